@@ -46,11 +46,11 @@ def check(run: Run, only: tuple[CheckPart, ...], form: str, *, verbose: bool) ->
       apiglot check
       apiglot check --only catalogs --format github
     """
-    from apiglot.pipeline.checks import PARTS, findings
+    from apiglot.pipeline.checks import PARTS, findings, is_worth_a_process
     from apiglot.pipeline.project import below_repository
 
     project = run.project()
-    found = findings(project, only or PARTS)
+    found = findings(project, only or PARTS, parallel=is_worth_a_process(project))
     if text := _check_report(found, form, verbose=verbose, below=below_repository(project.root)):
         click.echo(text)
     errors = [finding for finding in found if finding.severity == "error"]

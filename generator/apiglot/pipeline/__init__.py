@@ -5,7 +5,6 @@ each module is a command or several that belong together: importing, updating, h
 `schemas`), checks, comparing (`diff`), coverage (`stats`), explaining, building (`build`, `serve`), starting (`init`,
 `templates`).
 
-`generate` and `check` render every page in every run, in one process. For all of Kubernetes 1.36 in three locales that
-takes 6 and 9 s. A cache, more processes, and parsers of our own in the place of PyYAML's and polib's would save some of
-that, and were not worth their code.
+`generate` and `check` render every page in every run. A cache, and parsers of our own in the place of PyYAML's and
+polib's, saved some seconds of all of Kubernetes 1.36, and were not worth their code.
 """

@@ -9,6 +9,7 @@ Links to other hosts are never fetched.
 from __future__ import annotations
 
 import difflib
+import os
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Mapping
@@ -37,22 +38,37 @@ from apiglot.pipeline.generating import output_plans, pages_plan
 from apiglot.pipeline.importing import ImportRequest, model_plan, planned_import, sources_present
 from apiglot.pipeline.project import Project
 from apiglot.pipeline.updating import contexts, planned_update
+from apiglot.processes import Processes, result
 from apiglot.tree import Plan, generated, read_tree
 
 CheckPart = Literal["model", "pages", "catalogs", "links"]
 PARTS: tuple[CheckPart, ...] = ("model", "pages", "catalogs", "links")
 _DIFF_LINES = 12
+_LARGE = 1_000_000
+"""Bytes of model files; all of Kubernetes 1.36 has about twice as many."""
 
 
-def findings(project: Project, parts: tuple[CheckPart, ...] = PARTS) -> tuple[Finding, ...]:
+def is_worth_a_process(project: Project) -> bool:
+    """Whether a second process saves more time than it takes to start: of all of Kubernetes, a third."""
+    return (os.cpu_count() or 1) > 1 and sum(map(len, project.model_files.values())) > _LARGE
+
+
+def findings(project: Project, parts: tuple[CheckPart, ...] = PARTS, *, parallel: bool = False) -> tuple[Finding, ...]:
     """Everything that is wrong in the named parts, without what the project accepts.
+
+    parallel: another process looks at the pages while this one looks at the catalogs; the findings are the same.
 
     Raises:
         ModelError: the model cannot be read.
         RenderError: a template fails.
         CatalogError: a catalog cannot be parsed, and pages were asked for without catalogs.
     """
-    found = tuple(_found(project, parts))
+    if "catalogs" in parts and "pages" in parts and parallel:
+        with Processes(1, __name__) as other:
+            pages = other.submit(_page_findings_at, project.root, parts)
+            found = (*_found(project, parts), *result(pages))
+    else:
+        found = (*_found(project, parts), *_page_findings(project, parts))
     ignores = project.config.checks.ignore
     paths = {message.msgid: tuple(map(str, message.paths)) for message in project.languages.messages} if ignores else {}
     # An ignore is unused only where everything was looked at.
@@ -60,9 +76,8 @@ def findings(project: Project, parts: tuple[CheckPart, ...] = PARTS) -> tuple[Fi
 
 
 def _found(project: Project, parts: tuple[CheckPart, ...]) -> Iterator[Finding]:
-    """Everything that is wrong in the named parts, in the order of the report."""
+    """Everything that is wrong in the named parts, the pages apart."""
     errors = project.languages.catalogs.errors
-    locales = project.config.locale_codes
     if "model" in parts:
         yield from _source_findings(project)
         yield from _model_findings(project)
@@ -74,16 +89,27 @@ def _found(project: Project, parts: tuple[CheckPart, ...]) -> Iterator[Finding]:
             yield from _locale_findings(project, context)
         for path in unused_splits(project.readable(project.api), project.config.splits):
             yield finding_of("split-unused", FILE_NAME, f"split: {path} has no text; correct the path or take it out")
-    if "pages" in parts:
-        yield from _unused_templates(project)
-        if not errors or "catalogs" not in parts:
-            yield from _drift(pages_plan(project, locales), project, project.config.paths.docs, "page")
-            for folder, other in output_plans(project, locales, project.config.outputs):
-                yield from _drift(other, project, folder, "page")
     if "links" in parts:
         yield from _broken_links(project)
         yield from _windows_lines(project)
         yield from settings_findings(project)
+
+
+def _page_findings(project: Project, parts: tuple[CheckPart, ...]) -> Iterator[Finding]:
+    if "pages" not in parts:
+        return
+    yield from _unused_templates(project)
+    # No page can be rendered with a broken catalog; where catalogs are looked at, that is a finding of theirs.
+    if not project.languages.catalogs.errors or "catalogs" not in parts:
+        locales = project.config.locale_codes
+        yield from _drift(pages_plan(project, locales), project, project.config.paths.docs, "page")
+        for folder, other in output_plans(project, locales, project.config.outputs):
+            yield from _drift(other, project, folder, "page")
+
+
+def _page_findings_at(root: Path, parts: tuple[CheckPart, ...]) -> tuple[Finding, ...]:
+    """The same in another process, which reads the project for itself."""
+    return tuple(_page_findings(Project(root), parts))
 
 
 def _model_findings(project: Project) -> Iterator[Finding]:

@@ -4,28 +4,20 @@ In: a Site. Out: the site's folder and a BuildReport. A build that breaks or is 
 One build at a time holds the lock; whatever another one left behind when it was killed is put back or removed first.
 
 A build a locale gives each language its own search index, 404 page and translated theme; with two processors it takes
-half the time. The processes load MkDocs, which this one does not; they end when they are closed, and when the process
-that started them is gone, however it ended: each of them waits for the other end of a pipe to close.
+half the time. The processes load MkDocs, which this one does not.
 """
 
 from __future__ import annotations
 
 import contextlib
-import gc
-import multiprocessing
 import os
 import shutil
-import signal
-import threading
 from collections.abc import Iterable, Iterator
-from concurrent.futures import FIRST_COMPLETED, Future, ProcessPoolExecutor, wait
-from concurrent.futures.process import BrokenProcessPool
-from multiprocessing.connection import Connection
-from multiprocessing.queues import SimpleQueue
+from concurrent.futures import FIRST_COMPLETED, Future, wait
 from pathlib import Path
-from typing import Any, Self, TypeVar
 
 from apiglot.errors import ConfigError, OutputError
+from apiglot.processes import Processes, report_step, result
 from apiglot.site.records import (
     SCHEMAS,
     STATE_DIR,
@@ -46,68 +38,8 @@ ROOT_FILES = frozenset({".nojekyll", "404.html", POLICY_FILE, "index.html", "sit
 """What a build writes beside the locales."""
 _POLL = 0.1
 """Seconds between two looks at how far the builds are."""
-
-Step = tuple[str, int, int]
-"""A locale, the number of its pages that are written, and the number of all of them."""
-_Result = TypeVar("_Result")
-_steps: SimpleQueue[Step]
-"""In a process that builds: where it says how far it is."""
-
-
-class Processes:
-    """Some processes, started and getting ready at once."""
-
-    def __init__(self, count: int) -> None:
-        context = multiprocessing.get_context("spawn")
-        theirs, self._ours = context.Pipe(duplex=False)
-        self._steps: SimpleQueue[Step] = context.SimpleQueue()
-        self._executor = ProcessPoolExecutor(count, context, _begin, (theirs, self._steps))
-        self.submit = self._executor.submit
-        """Runs a function in the next process that is free."""
-        for _ in range(count):
-            self.submit(os.getpid)
-
-    def steps(self) -> Iterator[Step]:
-        """How far builds are, as they said since they were asked last."""
-        while not self._steps.empty():
-            yield self._steps.get()
-
-    def __enter__(self) -> Self:
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        self._ours.close()
-        self._executor.shutdown(cancel_futures=True)
-
-
-def result(future: Future[_Result]) -> _Result:
-    """What a process answered.
-
-    Raises:
-        OutputError: the process is no longer there.
-        ApiglotError: what it raised itself.
-    """
-    try:
-        return future.result()
-    except BrokenProcessPool as error:
-        raise OutputError("a build was killed or ran out of memory; try again") from error
-
-
-def report_step(*step: Any) -> None:
-    """Says, in a process that builds, how far it is."""
-    _steps.put(step)
-
-
-def _begin(closing: Connection, steps: SimpleQueue[Step]) -> None:
-    global _steps  # noqa: PLW0603 - a process has one
-    # An interrupt reaches every process of a terminal; the one that was started by a person ends the others.
-    signal.signal(signal.SIGINT, signal.SIG_IGN)
-    threading.Thread(target=lambda: (closing.poll(None), os._exit(1)), daemon=True).start()
-    _steps = steps
-    # As in run.py: the pages of a locale are there until the last one is written.
-    gc.set_threshold(200_000)
-    # All that a build needs is loaded while there is nothing to build yet.
-    from apiglot.site import plugin, worker  # noqa: F401, PLC0415
+WORKER = "apiglot.site.worker"
+"""The module that builds a locale; it loads MkDocs."""
 
 
 def builders(locales: tuple[str, ...]) -> Processes:
@@ -115,7 +47,7 @@ def builders(locales: tuple[str, ...]) -> Processes:
 
     One more than processors: the last locale of three must not have one of two processors to itself.
     """
-    return Processes(min(len(locales), (os.cpu_count() or 1) + 1))
+    return Processes(min(len(locales), (os.cpu_count() or 1) + 1), WORKER)
 
 
 def _finished(processes: Processes, waiting: set[Future[BuiltLocale]], progress: Progress) -> Iterator[BuiltLocale]:

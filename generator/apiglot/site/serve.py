@@ -22,7 +22,8 @@ from apiglot.bundled import bundled_path
 from apiglot.errors import ApiglotError
 from apiglot.model.record import Record
 from apiglot.output import counted
-from apiglot.site.build import Processes, result
+from apiglot.processes import Processes, result
+from apiglot.site.build import WORKER
 from apiglot.site.preview import Preview
 from apiglot.site.records import STATE_DIR, BuiltLocale, Rebuilt, Site
 from apiglot.site.root import write_root
@@ -80,7 +81,7 @@ def serve_site(
         shutil.rmtree(session.folder, ignore_errors=True)
         session.folder.mkdir(parents=True)
         stack.callback(shutil.rmtree, session.folder, ignore_errors=True)
-        session.processes = {locale: stack.enter_context(Processes(1)) for locale in locales}
+        session.processes = {locale: stack.enter_context(Processes(1, WORKER)) for locale in locales}
         changes = _changes(site, stop)
         # From here on nothing is missed, not even what is saved during the first build.
         next(changes, None)
