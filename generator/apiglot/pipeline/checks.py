@@ -13,6 +13,7 @@ import os
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from functools import cache
 from itertools import chain, count
 from pathlib import Path
 from typing import Literal
@@ -39,13 +40,14 @@ from apiglot.pipeline.importing import ImportRequest, model_plan, planned_import
 from apiglot.pipeline.project import Project
 from apiglot.pipeline.updating import contexts, planned_update
 from apiglot.processes import Processes, result
+from apiglot.site.article import codes as code_spans
 from apiglot.tree import Plan, generated, read_tree
 
 CheckPart = Literal["model", "pages", "catalogs", "links"]
 PARTS: tuple[CheckPart, ...] = ("model", "pages", "catalogs", "links")
 _DIFF_LINES = 12
 _LARGE = 1_000_000
-"""Bytes of model files; all of Kubernetes 1.36 has about twice as many."""
+"""Bytes of model files; all of Kubernetes 1.36 has 2.4 million."""
 
 
 def is_worth_a_process(project: Project) -> bool:
@@ -342,15 +344,21 @@ class _LocalePages:
 def _faulty_links(path: str, text: str, pages: _LocalePages, docs: str) -> Iterator[Finding]:
     """The faults of what is a link once the page is converted: what stands in code only looks like one."""
     # Loaded where a link is in doubt: most runs of `check` need no Markdown.
-    from markdown import markdown  # noqa: PLC0415
+    from markdown import Markdown  # noqa: PLC0415
 
+    md = Markdown(extensions=_EXTENSIONS)
     numbers = count()
-    converted = markdown(_LINK.sub(lambda _: f"](link-{next(numbers)})", text), extensions=_EXTENSIONS)
+    numbered = _LINK.sub(lambda _: f"](link-{next(numbers)})", text)
+    lines, is_generated = numbered.split("\n"), generated(path, text.encode())
+    converted = cache(lambda source: md.reset().convert(source))
     for number, match in enumerate(_LINK.finditer(text)):
-        fault = pages.fault(path, match[1])
-        if fault and f'href="link-{number}"' in converted:
+        if fault := pages.fault(path, match[1]):
             line = text.count("\n", 0, match.start()) + 1
-            yield finding_of("link-broken", f"{docs}/{path}", f"{match[1]} {fault}; correct the link", line=line)
+            # In a generated page no code span goes beyond its line. So the line alone tells that a pattern such as
+            # `[a-z]([a-z]*)` is code, where the whole page of a large kind would take seconds.
+            spans = code_spans(converted(lines[line - 1].strip())) if is_generated else ()
+            if f"](link-{number})" not in "".join(spans) and f'href="link-{number}"' in converted(numbered):
+                yield finding_of("link-broken", f"{docs}/{path}", f"{match[1]} {fault}; correct the link", line=line)
 
 
 def settings_findings(project: Project) -> Iterator[Finding]:
