@@ -148,7 +148,7 @@ class PageMarkdown:
             seen.add(kind.word)
             return f"[{shown}]({self.uri(kind.link.src_uri)})"
 
-        return _MENTION.sub(linked, text) if any(word in text for word in self._locale.kinds) else text
+        return _MENTION.sub(linked, text) if any(map(text.__contains__, self._locale.kinds)) else text
 
     def _titled(self, says: Statement) -> str:
         return f"**{self.inline(says.title)}**\n\n" if says.title else ""

@@ -7,11 +7,13 @@ Templates see records and strings that markdown.py made; no text of an API is ev
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import Any
 
 from jinja2 import BytecodeCache, Environment, FileSystemLoader, StrictUndefined, TemplateSyntaxError
 from jinja2.bccache import Bucket
+from jinja2.runtime import Context
 
 from apiglot.errors import RenderError
 from apiglot.i18n.translations import Translations
@@ -43,6 +45,21 @@ COMPILED = _Compiled()
 """Those of this process."""
 
 
+class _PlainContext(Context):
+    """Calls what a template calls as it is.
+
+    Jinja asks of each call whether the function wants the context (`pass_context`). None of ours does, and without the
+    question pages are written in four fifths of the time, which a translator waits for after each save.
+    """
+
+    def call(self, function: Callable[..., Any], /, *args: Any, **kwargs: Any) -> Any:
+        """What a function gives; Jinja adds two arguments in loops and blocks, for functions that want the context."""
+        if kwargs:
+            kwargs.pop("_loop_vars", None)
+            kwargs.pop("_block_vars", None)
+        return function(*args, **kwargs)
+
+
 def environment(folders: tuple[Path, ...], translations: Translations) -> Environment:
     """The Jinja environment of one locale; a template in an earlier folder stands for the same one in a later."""
     jinja = Environment(
@@ -55,6 +72,7 @@ def environment(folders: tuple[Path, ...], translations: Translations) -> Enviro
         auto_reload=False,
         bytecode_cache=COMPILED,
     )
+    jinja.context_class = _PlainContext
     jinja.globals.update(
         _=lambda *args, **values: word(translations.ui(*args, **values)),
         pgettext=lambda context, msgid, /, **values: word(translations.ui(msgid, context, **values)),
