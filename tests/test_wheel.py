@@ -138,6 +138,18 @@ def test_what_was_generated_is_what_check_expects(environment: Path, project: Pa
     output(environment / "apiglot", "--project", project, "check", "--only", "pages", cwd=project.parent)
 
 
+def test_a_build_sees_that_what_is_installed_has_changed(environment: Path, project: Path):
+    """Even where the new file has the size and the time of the old one, as in images that are built reproducibly."""
+    (styles,) = environment.parent.glob("lib/*/site-packages/apiglot/bundled/templates/theme/assets/print.css")
+    before = styles.stat()
+    styles.write_bytes(styles.read_bytes().upper())
+    os.utime(styles, ns=(before.st_atime_ns, before.st_mtime_ns))
+
+    output(environment / "apiglot", "--project", project, "build", "--locale", "en", cwd=project.parent)
+
+    assert styles.read_bytes() == (project / "site/en/assets/print.css").read_bytes()
+
+
 def version(wheel: Path) -> str:
     return wheel.name.split("-")[1]
 

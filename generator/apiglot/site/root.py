@@ -8,6 +8,7 @@ theme has no hash, whoever brought it into a page.
 
 from __future__ import annotations
 
+import glob
 import re
 from base64 import b64encode
 from collections.abc import Iterable, Iterator
@@ -210,7 +211,9 @@ def _template_scripts(folder: Path) -> Iterator[bytes]:
 
 
 def _html_files(folder: Path) -> Iterator[bytes]:
-    return (path.read_bytes() for path in folder.rglob("*.html") if path.is_file())
+    # Unlike pathlib, glob passes hidden folders by: the theme keeps thousands of icons in one.
+    paths = (folder / name for name in glob.iglob("**/*.html", root_dir=folder, recursive=True))  # noqa: PTH207
+    return (path.read_bytes() for path in paths if path.is_file())
 
 
 def _hashes(scripts: Iterable[bytes]) -> tuple[str, ...]:

@@ -13,6 +13,7 @@ from __future__ import annotations
 import os
 import shutil
 import sys
+import sysconfig
 import time
 from functools import cache
 from hashlib import blake2b
@@ -31,6 +32,7 @@ _BEYOND_FILES = frozenset({"socket.connect", "subprocess.Popen"})
 _LISTINGS = frozenset({"os.listdir", "os.scandir"})
 _OF_THE_ROOT = frozenset({"sitemap.xml", "sitemap.xml.gz"})
 """Files that are written again, or removed, once all locales are built."""
+_INSTALLED = tuple(sysconfig.get_path(name) + os.sep for name in ("stdlib", "purelib", "platlib"))
 _read: set[str] = set()
 """The files that this process opened to read and the folders that it listed since `note_reads`, and what it did that a
 digest cannot tell."""
@@ -63,7 +65,7 @@ def read_files(folder: Path, started: float) -> dict[str, str]:
         return {}
     paths = {path for path in _read if not path.endswith(".pyc") and not Path(path).is_relative_to(folder)}
     paths |= {file for module in tuple(sys.modules.values()) if (file := getattr(module, "__file__", None))}
-    found = {path: _digest(Path(path)) for path in sorted(paths)}
+    found = {path: _input_digest(path) for path in sorted(paths)}
     # What was saved during the build may have been read before that.
     saved = any(digest and Path(path).stat().st_mtime > started for path, digest in found.items())
     return {} if saved else found
@@ -97,7 +99,7 @@ def taken_over(last: BuiltLocale, standing: Path, folder: Path) -> bool:
     """
     if not last.besides_files or not last.inputs:
         return False
-    if any(_digest(Path(path)) != digest for path, digest in last.inputs.items()):
+    if any(_input_digest(path) != digest for path, digest in last.inputs.items()):
         return False
     if not last.files.items() <= written_files(standing).items():
         return False
@@ -108,6 +110,17 @@ def taken_over(last: BuiltLocale, standing: Path, folder: Path) -> bool:
         except OSError:
             shutil.copyfile(standing / name, folder / name)
     return True
+
+
+def _input_digest(path: str) -> str:
+    """Of what a build read. What is installed, a thousand files that nobody edits, goes by its size and times."""
+    if not path.startswith(_INSTALLED):
+        return _digest(Path(path))
+    try:
+        found = Path(path).stat()
+    except OSError:
+        return ""
+    return f"{found.st_size} {found.st_mtime_ns} {found.st_ctime_ns}"
 
 
 def _digest(path: Path) -> str:
