@@ -10,7 +10,7 @@ import ast
 import inspect
 import sys
 from collections.abc import Iterator, Mapping
-from functools import lru_cache
+from functools import cache
 from itertools import pairwise
 from typing import Any
 
@@ -37,6 +37,7 @@ def schemas() -> tuple[tuple[str, str], ...]:
     return tuple(sorted((f"{FOLDER}/{name}.json", schema(type_)) for type_, name in names.items()))
 
 
+@cache
 def schema(type_: type[Record]) -> str:
     """The JSON Schema (draft 7, which editors know best) of the files that hold one such record."""
     _, parts = msgspec.json.schema_components((type_,), schema_hook=_hook, ref_template="#/$defs/{name}")
@@ -86,7 +87,7 @@ def _hints(type_: type) -> Mapping[str, str]:
     return found
 
 
-@lru_cache(maxsize=32)
+@cache
 def _module_hints(module: str) -> Mapping[str, Mapping[str, str]]:
     tree = ast.parse(inspect.getsource(sys.modules[module]))
     return {node.name: dict(_class_hints(node)) for node in tree.body if isinstance(node, ast.ClassDef)}

@@ -13,7 +13,7 @@ from functools import cache
 from itertools import chain, islice, starmap
 from urllib.parse import quote
 
-from msgspec.structs import asdict, replace
+from msgspec.structs import asdict, astuple, replace
 
 from apiglot.config import ConfigFile
 from apiglot.i18n.coverage import Coverage, LocaleStats, Part, stats
@@ -128,7 +128,7 @@ def _files(project: Project, *, proposals: bool) -> dict[str, bytes]:
     shares = covered(project)
     kinds = {str(page.gvk): page.src_uri for page in project.outline.pages if isinstance(page, ResourcePage)}
     partials = {partial.name: partial.entry.says for partial in project.outline.partials}
-    pages = {page.src_uri: tuple(_blocks(page, partials)) for page in project.outline.pages}
+    pages = {page.src_uri: tuple(dict.fromkeys(_blocks(page, partials))) for page in project.outline.pages}
     texts = {
         page: tuple(dict.fromkeys((each.text, each.context) for _, each in translatable(blocks)))
         for page, blocks in pages.items()
@@ -188,8 +188,7 @@ def _blocks(value: object, partials: Mapping[str, object]) -> Iterator[Block]:
     elif isinstance(value, Entry) and value.partial:
         yield from _blocks(partials[value.partial], partials)
     elif isinstance(value, (Record, tuple)):
-        parts = value if isinstance(value, tuple) else (getattr(value, name) for name in value.__struct_fields__)
-        for part in parts:
+        for part in filter(None, value if isinstance(value, tuple) else astuple(value)):
             yield from _blocks(part, partials)
 
 

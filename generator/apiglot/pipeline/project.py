@@ -131,7 +131,7 @@ class Languages:
         if locale == PSEUDO_LOCALE:
             return PseudoTranslations()
         own = self.catalogs.readable().of(locale)
-        words = (found for found in shipped_catalogs(self.targets).of(locale) if found.domain == UI)
+        words = shipped_catalogs(self.targets).of(locale)
         return Translations(locale, (*own, *words), glossary=self.glossary(locale))
 
     def glossary(self, locale: str) -> Glossary:
@@ -155,9 +155,9 @@ class Languages:
     def _shipped_words(self) -> Iterator[Message]:
         """The words of the templates that ship, for the locales for which their translations do not."""
         shipped = shipped_catalogs(self.targets)
-        translated = {catalog.locale for catalog in shipped.catalogs if catalog.domain == UI}
+        translated = {catalog.locale for catalog in shipped.catalogs}
         locales = tuple(locale for locale in self.targets if locale not in translated)
-        entries = (entry for catalog in shipped.pots if catalog.domain == UI for entry in catalog.entries)
+        entries = (entry for catalog in shipped.pots for entry in catalog.entries)
         for entry in entries:
             yield Message(
                 msgid=entry.msgid,
@@ -189,9 +189,9 @@ def below_repository(folder: Path) -> str:
 
 
 @cache
-def shipped_catalogs(locales: tuple[str, ...]) -> Catalogs:
-    """The catalogs and glossaries that ship, of some locales."""
-    return read_catalogs(bundled_path(), Layout(locales=locales))
+def shipped_catalogs(locales: tuple[str, ...], domain: str = UI) -> Catalogs:
+    """The glossaries that ship, of some locales, and their catalogs of one domain; `*` stands for all."""
+    return read_catalogs(bundled_path(), Layout(locales=locales), domain)
 
 
 def _rule_words() -> Iterator[Message]:

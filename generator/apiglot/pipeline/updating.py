@@ -107,7 +107,7 @@ def _accepted(result: Merged, project: Project, sources: tuple[str, ...]) -> Mer
 
 
 def _offered(result: Merged, project: Project) -> Iterator[tuple[str, int]]:
-    shipped = shipped_catalogs(project.languages.targets)
+    shipped = shipped_catalogs(project.languages.targets, "*")
     filled = with_proposals(result.pots, result.catalogs, shipped.pots, shipped.catalogs)
     for report in _with_catalogs(result, filled, "proposed").report.locales:
         if report.proposed:

@@ -141,18 +141,13 @@ def published_findings(catalogs: Iterable[Catalog], pages: Iterable[str], contex
 
     A text that a confirmed message has too may stand there, and so may the English.
     """
-    fuzzy: dict[str, tuple[Catalog, Entry]] = {}
-    confirmed: set[str] = set()
-    for catalog in catalogs:
-        for entry in catalog.by_key.values():
-            confirmed.add(_letters(entry.msgid))
-            if entry.translated:
-                confirmed.add(_letters(entry.msgstr))
-            elif entry.fuzzy and entry.msgstr:
-                fuzzy.setdefault(_letters(entry.msgstr), (catalog, entry))
-    wanted = fuzzy.keys() - confirmed - {""}
-    if not wanted:
+    entries = [(catalog, entry) for catalog in catalogs for entry in catalog.by_key.values()]
+    fuzzy = {_letters(entry.msgstr): (catalog, entry) for catalog, entry in reversed(entries) if entry.fuzzy}
+    if not fuzzy:
         return
+    confirmed = {_letters(entry.msgid) for _, entry in entries}
+    confirmed |= {_letters(entry.msgstr) for _, entry in entries if entry.translated}
+    wanted = fuzzy.keys() - confirmed - {""}
     shown = {_letters(cell) for page in pages for line in page.split("\n") for cell in (line, *line.split("|"))}
     for text in sorted(wanted & shown):
         catalog, entry = fuzzy[text]
