@@ -24,7 +24,8 @@ Motion = Literal["reduce", "no-preference"]
 SUB_PATH = "/docs/api"
 """Where the site stands on its host: not at the root, so that a link that starts with / leads nowhere."""
 SCREEN: ViewportSize = {"width": 1280, "height": 720}
-PROGRAMS = ("chromium", "chromium-browser", "google-chrome-stable", "google-chrome")
+PROGRAMS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome-stable", "google-chrome")
+"""The first is Chromium without its own windows and bars, in which a page takes half the time."""
 ARGUMENTS = (
     "--no-sandbox",
     "--disable-gpu",

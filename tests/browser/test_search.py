@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from apiglot.site.build import build_site
 from apiglot.site.search import FIRST_QUERY
-from playwright.sync_api import Browser, Page, Route, expect
+from playwright.sync_api import Browser, Locator, Page, Route, expect
 
 from tests.browser.chromium import SUB_PATH, Tab, serving
 from tests.browser.conftest import LOCALES, Opener
@@ -55,22 +55,22 @@ class Results:
 
     def hrefs(self, group: int) -> list[str]:
         """Where the rows of a page lead: the page first, then its places."""
-        return self._hrefs(self.groups.nth(group).locator("a").all())
+        return self._hrefs(self.groups.nth(group).locator("a"))
 
     def all_hrefs(self) -> set[str]:
-        return set(self._hrefs(self.groups.locator("a").all()))
+        return set(self._hrefs(self.groups.locator("a")))
 
     def best(self) -> str:
         """Where the best row of the first page leads, by the score that the theme's Enter key reads."""
-        rows = self.groups.first.locator("a").all()
-        scores = [float(row.locator("article").get_attribute("data-md-score") or 0) for row in rows]
+        rows = self.groups.first.locator("a")
+        scores = rows.evaluate_all("rows => rows.map(row => Number(row.querySelector('article').dataset.mdScore ?? 0))")
         return self._hrefs(rows)[scores.index(max(scores))]
 
-    def _hrefs(self, links: list) -> list[str]:
+    def _hrefs(self, links: Locator) -> list[str]:
         base = self.shown.evaluate(
             "new URL(JSON.parse(document.querySelector('#__config').textContent).base, location).href"
         )
-        return [link.evaluate("link => link.href").removeprefix(base) for link in links]
+        return [href.removeprefix(base) for href in links.evaluate_all("links => links.map(link => link.href)")]
 
 
 def results(shown: Page, query: str) -> Results:

@@ -48,7 +48,8 @@ class LanguageServer:
     def problems(self, name: str, text: str) -> list[str]:
         """What the server reports of a file, sorted."""
         self._reports.pop(name, None)
-        document = {"uri": _uri(name), "languageId": "yaml", "version": 1, "text": text}
+        # The server keeps what it parsed by name and version.
+        document = {"uri": _uri(name), "languageId": "yaml", "version": next(self._numbers), "text": text}
         self._tell("textDocument/didOpen", textDocument=document)
         while name not in self._reports:
             self._take(self._read())

@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import re
-import subprocess
-import sys
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from apiglot.pages.outline import ResourcePage
 from apiglot.pipeline.project import Project
+from check_jsonschema import main as check_jsonschema
+from click.testing import CliRunner
 
 from tests.conftest import ROOT
 from tests.editor.language_server import LanguageServer, program
@@ -28,7 +28,7 @@ reclaimPolicy: Retain
 LINK = re.compile(r"\]\((https://example\.org/[^)]+)\)")
 
 
-@pytest.fixture(params=["uk", "ko"])
+@pytest.fixture(scope="module", params=["uk", "ko"])
 def server(request: pytest.FixtureRequest, built: Path) -> Iterator[tuple[str, LanguageServer]]:
     """The locale, and a server that knows its schemas."""
     with started(built / request.param / "schemas" / "all.json") as running:
@@ -107,6 +107,6 @@ def test_every_example_passes_check_jsonschema(built: Path, tmp_path: Path, vari
         manifest = tmp_path / f"{page.title}.yaml"
         manifest.write_text(page.example.manifest, encoding="utf-8")
         name = f"{page.gvk.group}/{page.gvk.kind.lower()}_{page.gvk.version}{variant}.json"
-        command = [sys.executable, "-m", "check_jsonschema", "--schemafile", built / "uk" / "schemas" / name, manifest]
+        result = CliRunner().invoke(check_jsonschema, ["--schemafile", str(built / "uk/schemas" / name), str(manifest)])
 
-        subprocess.run(command, check=True, capture_output=True)
+        assert 0 == result.exit_code, result.output

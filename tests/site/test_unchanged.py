@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import msgspec
 import pytest
-from apiglot.site.build import build_site
+from apiglot.processes import Processes
+from apiglot.site.build import build_site, builders
 from apiglot.site.records import BuiltLocale, Site, last_build
 from apiglot.site.unchanged import taken_over, written_files
 from apiglot.site.worker import built_locale
@@ -19,10 +20,10 @@ from tests.site.projects import contents, new_project, with_address, write_files
 pytestmark = pytest.mark.slow
 
 
-def built(site: Site) -> set[str]:
-    """Builds a site, and gives the locales that were not taken over."""
+def built(site: Site, workers: Processes | None = None) -> set[str]:
+    """Builds a site, in new processes unless some are given, and gives the locales that were not taken over."""
     steps: Counter[str] = Counter()
-    build_site(site, progress=lambda locale, *_: steps.update((locale,)))
+    build_site(site, progress=lambda locale, *_: steps.update((locale,)), started=workers)
     return {locale for locale, count in steps.items() if count > 1}
 
 
@@ -34,6 +35,13 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Site:
     return site
 
 
+@pytest.fixture(scope="module")
+def workers(site: Site) -> Iterator[Processes]:
+    """For one build after the other: to start them takes longer than to build so small a site."""
+    with builders(site.locales) as started:
+        yield started
+
+
 def test_nothing_is_built_where_nothing_has_changed(site: Site):
     before = contents(site.site_dir)
 
@@ -41,10 +49,10 @@ def test_nothing_is_built_where_nothing_has_changed(site: Site):
     assert before == contents(site.site_dir)
 
 
-def test_locale_with_a_changed_page_is_built_alone(site: Site):
+def test_locale_with_a_changed_page_is_built_alone(site: Site, workers: Processes):
     write_files(site.project, {"docs/uk/reference/app/index.md": "# Застосунки\n"})
 
-    assert {"uk"} == built(site)
+    assert {"uk"} == built(site, workers)
     assert "Застосунки" in (site.site_dir / "uk/reference/app/index.html").read_text(encoding="utf-8")
 
 
@@ -57,61 +65,61 @@ def test_locale_with_a_changed_page_is_built_alone(site: Site):
         lambda page: (page.rename(page.with_name("moved.html")), page.symlink_to("moved.html")),
     ],
 )
-def test_site_that_somebody_changed_is_built_again(site: Site, spoil: Callable[[Path], object]):
-    built(site)
+def test_site_that_somebody_changed_is_built_again(site: Site, workers: Processes, spoil: Callable[[Path], object]):
+    built(site, workers)
     before = contents(site.site_dir)
     spoil(site.site_dir / "en/reference/app/index.html")
 
-    assert {"en"} == built(site)
+    assert {"en"} == built(site, workers)
     assert before == contents(site.site_dir)
 
 
-def test_what_somebody_added_to_the_site_is_not_taken_over(site: Site):
-    built(site)
+def test_what_somebody_added_to_the_site_is_not_taken_over(site: Site, workers: Processes):
+    built(site, workers)
     before = contents(site.site_dir)
     write_files(site.site_dir, {"en/added.html": "<p>by hand</p>"})
 
-    assert set() == built(site)
+    assert set() == built(site, workers)
     assert before == contents(site.site_dir)
 
 
-def test_redirects_are_those_of_now(site: Site):
+def test_redirects_are_those_of_now(site: Site, workers: Processes):
     there = msgspec.structs.replace(site, redirects=(("reference/old/", "reference/app/"),))
-    built(there)
+    built(there, workers)
     assert (site.site_dir / "uk/reference/old/index.html").is_file()
 
-    assert set() == built(site)
+    assert set() == built(site, workers)
     assert not (site.site_dir / "uk/reference/old").exists()
 
 
-def test_warnings_of_a_locale_that_is_taken_over_are_said_again(site: Site):
+def test_warnings_of_a_locale_that_is_taken_over_are_said_again(site: Site, workers: Processes):
     write_files(site.project, {"docs/en/reference/app/index.md": "# App\n\n[Nowhere](none.md)\n"})
-    first = build_site(site)
+    first = build_site(site, started=workers)
 
-    again = build_site(site)
+    again = build_site(site, started=workers)
 
     assert 1 == len(first.warnings)
     assert first == again
 
 
-def test_damaged_record_is_none(site: Site):
-    built(site)
+def test_damaged_record_is_none(site: Site, workers: Processes):
+    built(site, workers)
     path = site.project / ".apiglot/built/uk"
     path.write_bytes(path.read_bytes()[:-1])
 
     assert last_build(site.project, "uk") is None
-    assert {"uk"} == built(site)
+    assert {"uk"} == built(site, workers)
 
 
-def test_change_behind_a_link_is_seen(site: Site):
+def test_change_behind_a_link_is_seen(site: Site, workers: Processes):
     write_files(site.project, {"elsewhere/linked.md": "# Linked\n"})
     link = site.project / "docs/uk/linked"
     link.symlink_to(site.project / "elsewhere")
-    built(site)
-    assert set() == built(site)
+    built(site, workers)
+    assert set() == built(site, workers)
     write_files(site.project, {"elsewhere/linked.md": "# Changed\n"})
 
-    assert {"uk"} == built(site)
+    assert {"uk"} == built(site, workers)
     link.unlink()
 
 
@@ -133,24 +141,24 @@ def test_record_that_names_a_file_outside_of_the_locale_is_refused(tmp_path: Pat
 
 
 @pytest.mark.parametrize("name", [b"\xff", b"en/a\0b"])
-def test_file_that_is_no_text_is_copied_as_ever(site: Site, name: bytes):
+def test_file_that_is_no_text_is_copied_as_ever(site: Site, workers: Processes, name: bytes):
     """It looks as if it included something."""
-    built(site)
+    built(site, workers)
     data = b'--8<-- "' + name + b'"'
     (site.project / "docs/en/data.bin").write_bytes(data)
 
-    assert {"en"} == built(site)
+    assert {"en"} == built(site, workers)
     assert data == (site.site_dir / "en/data.bin").read_bytes()
 
 
-def test_project_with_a_hook_is_always_built(site: Site):
+def test_project_with_a_hook_is_always_built(site: Site, workers: Processes):
     """Nobody knows what a hook looks at."""
     settings = site.project / "mkdocs.yml"
     settings.write_text(f"{settings.read_text(encoding='utf-8')}hooks: [hook.py]\n", encoding="utf-8")
     write_files(site.project, {"hook.py": ""})
-    built(site)
+    built(site, workers)
 
-    assert {"en", "uk"} == built(site)
+    assert {"en", "uk"} == built(site, workers)
 
 
 def test_build_during_which_a_page_was_saved_is_not_taken_over(site: Site, tmp_path: Path):
