@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from statistics import median
 
 import msgspec
@@ -16,7 +16,7 @@ import msgspec
 from bench import naive, preview, search
 from bench.edits import edits
 from bench.measure import BenchError, Run, Timing, run, timing, tree_peak
-from bench.project import LOCALES, Case, prepare
+from bench.project import LOCALES, Case, prepared
 from bench.sizes import Sizes, sizes
 
 STEPS = ("import", "generate", "check", "site", "search", "preview", "memory")
@@ -73,9 +73,14 @@ def measured(case: Case, wanted: Wanted, former: Result | None = None) -> Iterat
         BenchError: a step fails; it names the case and the step.
     """
     bench = _Bench(case, wanted)
-    found = former or Result(name=case.name)
-    with bench.at("preparation"):
-        prepare(case)
+    with ExitStack() as stack:
+        with bench.at("preparation"):
+            stack.enter_context(prepared(case))
+        yield from _parts(bench, former or Result(name=case.name))
+
+
+def _parts(bench: _Bench, found: Result) -> Iterator[Result]:
+    case, wanted = bench.case, bench.wanted
     if case.document is not None:
         found = msgspec.structs.replace(found, document_bytes=case.document.stat().st_size)
     found = msgspec.structs.replace(found, steps=found.steps | bench.timings())

@@ -8,6 +8,8 @@ from __future__ import annotations
 
 import shutil
 import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 import msgspec
@@ -50,15 +52,25 @@ class Case(msgspec.Struct, frozen=True, kw_only=True):
         return run(self.command(*arguments), self.root, self.log)
 
 
-def prepare(case: Case) -> None:
-    """Makes the project, unless a former run did.
+@contextmanager
+def prepared(case: Case) -> Iterator[None]:
+    """Makes the project for the block, unless a former run left it whole.
+
+    Steps remove the model and change translations, so a project in which a run broke off is made anew.
 
     Raises:
         BenchError: a command fails.
     """
     ready = case.folder / f"{case.name}.ready"
     if ready.is_file():
-        return
+        ready.unlink()
+    else:
+        _make(case)
+    yield
+    ready.touch()
+
+
+def _make(case: Case) -> None:
     shutil.rmtree(case.root, ignore_errors=True)
     case.folder.mkdir(parents=True, exist_ok=True)
     if case.document is None:
@@ -67,7 +79,6 @@ def prepare(case: Case) -> None:
         _new_project(case, case.document)
     case.apiglot("update")
     case.apiglot("generate")
-    ready.touch()
 
 
 def copy_repository(root: Path) -> None:
