@@ -7,10 +7,12 @@ for the other end of a pipe to close.
 
 from __future__ import annotations
 
+import contextlib
 import gc
 import multiprocessing
 import os
 import signal
+import sys
 import threading
 from collections.abc import Iterator
 from concurrent.futures import Future, ProcessPoolExecutor
@@ -40,8 +42,9 @@ class Processes:
         self._executor = ProcessPoolExecutor(count, context, _begin, (theirs, self._steps, module))
         self.submit = self._executor.submit
         """Runs a function in the next process that is free."""
-        for _ in range(count):
-            self.submit(os.getpid)
+        with _interrupts_deferred():
+            for _ in range(count):
+                self.submit(os.getpid)
 
     def steps(self) -> Iterator[Step]:
         """How far builds are, as they said since they were asked last."""
@@ -72,6 +75,16 @@ def result(future: Future[_Result]) -> _Result:
 def report_step(*step: Any) -> None:
     """Says, in a process that builds, how far it is."""
     _steps.put(step)
+
+
+@contextlib.contextmanager
+def _interrupts_deferred() -> Iterator[None]:
+    """Holds Ctrl+C back, also in the processes that the block starts, which it would end with a traceback."""
+    with contextlib.ExitStack() as stack:
+        if sys.platform != "win32":
+            former = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
+            stack.callback(signal.pthread_sigmask, signal.SIG_SETMASK, former)
+        yield
 
 
 def _begin(closing: Connection, steps: SimpleQueue[Step], module: str) -> None:
