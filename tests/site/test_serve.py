@@ -150,6 +150,28 @@ def test_saved_partial_shows_on_a_generated_page(watched: Watched):
     assert "SECOND" in watched.page("/uk/reference/storage/node-v1/")
 
 
+def test_of_the_pages_that_share_a_text_the_open_one_is_shown_first(watched: Watched):
+    project = watched.site.project
+    write_files(project, {"docs/uk/_partials/shared.md": "FIRST\n"})
+    for path, title in (("guides/start", "Start"), ("reference/storage/driver-v1", "Driver")):
+        write_files(project, {f"docs/uk/{path}.md": f'# {title}\n\n--8<-- "uk/_partials/shared.md"\n'})
+        watched.told()
+    watched.page("/uk/reference/storage/driver-v1/")
+    watched.page("/uk/no-such-picture.png")
+    write_files(project, {"docs/uk/_partials/shared.md": "SECOND\n"})
+
+    for page in ("/uk/reference/storage/driver-v1/", "/uk/guides/start/"):
+        assert {"pages": [page], "error": ""} == watched.told()
+        assert "SECOND" in watched.page(page)
+
+
+def test_new_description_reloads_its_page_alone(watched: Watched):
+    write_files(watched.site.project, {"docs/uk/guides/start.md": "---\ndescription: SHORT\n---\n\n# Start\n"})
+
+    assert {"pages": ["/uk/guides/start/"], "error": ""} == watched.told()
+    assert 'content="SHORT"' in watched.page("/uk/guides/start/")
+
+
 def test_new_page_reloads_everything_and_is_in_the_navigation(watched: Watched):
     write_files(watched.site.project, {"docs/en/guides/more.md": "# More things\n"})
 

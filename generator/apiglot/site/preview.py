@@ -75,6 +75,8 @@ class Preview(ThreadingHTTPServer):
         """
         self.folders: dict[str, Path] = {}
         """First segment of an address (a locale) -> the folder with its pages; '' -> the root page and 404."""
+        self.opened: dict[str, str] = {}
+        """Of each locale, the page that was asked for last, relative to the locale: `guides/start/`."""
         self.events: list[str] = []
         self.told = threading.Condition()
         """Notified of each new event."""
@@ -179,6 +181,9 @@ class _Handler(BaseHTTPRequestHandler):
         if source and source.name == "index.html" and not path.endswith(("/", "/index.html")):
             self._send(HTTPStatus.MOVED_PERMANENTLY, b"", "text/html", {"Location": f"{path}/"})
             return
+        if source and source.suffix == ".html":
+            locale, _, url = path[1:].partition("/")
+            self.server.opened[locale] = url
         if source is None:
             # The page of the locale that the address names, else the root's.
             missing = "/".join([*path.split("/")[:2], "404.html"])

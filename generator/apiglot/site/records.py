@@ -98,6 +98,8 @@ class Rebuilt(Record, frozen=True, kw_only=True):
 
     urls: tuple[str, ...] = ()
     """Relative to the locale; the pages that are new, when not all are."""
+    waiting: tuple[str, ...] = ()
+    """Relative to docs/; the pages that are still to be built, because the open one went first."""
     stale: bool = False
     """The change is more than pages of their own (a new page, a new title): all of them are to be built."""
     warnings: tuple[str, ...] = ()

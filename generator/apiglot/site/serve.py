@@ -199,8 +199,13 @@ class _Session:
         self._touched({locale: names for locale, names in inside.items() if names})
 
     def _touched(self, paths: dict[str, tuple[str, ...]], *, coverage: bool = False) -> None:
+        # With several locales no page goes first: an error in one would leave the waiting pages of another unbuilt.
+        opened = self.preview.opened if len(paths) == 1 else {}
         rebuilt = self._results(
-            {locale: self._ask(locale, _touched, names, coverage) for locale, names in paths.items()}
+            {
+                locale: self._ask(locale, _touched, names, coverage, opened.get(locale))
+                for locale, names in paths.items()
+            }
         )
         stale = tuple(locale for locale, each in rebuilt.items() if each.stale)
         if stale and not coverage:
@@ -208,6 +213,8 @@ class _Session:
             self.preview.tell()
         elif pages := tuple(f"/{locale}/{url}" for locale, each in rebuilt.items() for url in each.urls):
             self.preview.tell(pages=pages)
+        if waiting := {locale: each.waiting for locale, each in rebuilt.items() if each.waiting}:
+            self._touched(waiting)
 
     def _whole(self, locales: tuple[str, ...]) -> dict[str, Rebuilt]:
         """Builds locales into new folders, so that a browser never meets a half-built one."""
@@ -259,11 +266,11 @@ def _whole(live: tuple[Path, str, str], folder: Path) -> Rebuilt:
     return live_locale(*live).whole(folder)
 
 
-def _touched(live: tuple[Path, str, str], paths: tuple[str, ...], coverage: bool) -> Rebuilt:  # noqa: FBT001
+def _touched(live: tuple[Path, str, str], paths: tuple[str, ...], coverage: bool, opened: str | None) -> Rebuilt:  # noqa: FBT001
     """What a process does: it builds the pages of its locale that some files concern."""
     from apiglot.site.worker import live_locale  # noqa: PLC0415 - as above
 
-    return live_locale(*live).touched(paths, coverage=coverage)
+    return live_locale(*live).touched(paths, coverage=coverage, opened=opened)
 
 
 def _changes(site: Site, stop: threading.Event) -> Iterator[frozenset[Path]]:

@@ -233,16 +233,20 @@ class LiveLocale:
         """
         return self._attempted(lambda findings: self._whole(folder, findings))
 
-    def touched(self, paths: Iterable[str] = (), *, coverage: bool = False) -> Rebuilt:
+    def touched(self, paths: Iterable[str] = (), *, coverage: bool = False, opened: str | None = None) -> Rebuilt:
         """Builds the pages that some files concern.
 
         paths: relative to docs/: `uk/reference/storage/csi-driver-v1.md`, `uk/_partials/continue.md`.
         coverage: whether the page of coverage is wanted, too: its numbers are others.
+        opened: the address of a page that somebody looks at. If it is among them, the others are left for the next
+            call: a shared parameter stands on seventy pages, and a translator waits for one of them.
 
         Raises:
             ApiglotError: that cannot be done; the next build is a whole one.
         """
-        return Rebuilt(stale=True) if self.broken else self._attempted(lambda _: self._touched(paths, coverage))
+        if self.broken:
+            return Rebuilt(stale=True)
+        return self._attempted(lambda _: self._touched(paths, coverage, opened))
 
     def _attempted(self, attempt: Callable[[Findings], Rebuilt]) -> Rebuilt:
         self.broken = True
@@ -263,7 +267,7 @@ class LiveLocale:
         gc.freeze()
         return Rebuilt(site_name=unescape(str(config.site_name)))
 
-    def _touched(self, paths: Iterable[str], coverage: bool) -> Rebuilt:  # noqa: FBT001
+    def _touched(self, paths: Iterable[str], coverage: bool, opened: str | None) -> Rebuilt:  # noqa: FBT001
         files, nav, env = self.watcher.files, self.watcher.nav, self.watcher.env
         uris = self._uris(paths, files)
         if uris is None:
@@ -273,16 +277,20 @@ class LiveLocale:
         if coverage and numbers and numbers.generated_by:
             uris.add(SRC_URI)
         pages = [file.page for uri in sorted(uris) if (file := files.get_file_from_path(uri)) and file.page]
+        waiting: tuple[str, ...] = ()
+        if first := [page for page in pages if page.url == opened]:
+            waiting = tuple(f"{self.locale}/{page.file.src_uri}" for page in pages if page.url != opened)
+            pages = first
         for page in pages:
-            before = (page.title, dict(page.meta))
+            before = _shown_elsewhere(page)
             _populate_page(page, self.config, files)
-            if before != (page.title, page.meta):
+            if before != _shown_elsewhere(page):
                 return Rebuilt(stale=True)
         documents = files.documentation_pages()
         for page in pages:
             _build_page(page, self.config, documents, nav, env)
             page.validate_anchor_links(files=files, log_level=self.config.validation.links.anchors)
-        return Rebuilt(urls=tuple(page.url for page in pages))
+        return Rebuilt(urls=tuple(page.url for page in pages), waiting=waiting)
 
     def _uris(self, paths: Iterable[str], files: Files) -> set[str] | None:
         """The pages that the files concern; None when that takes more than pages that are there already."""
@@ -302,6 +310,11 @@ class LiveLocale:
             else:
                 return None
         return uris
+
+
+def _shown_elsewhere(page: Page) -> object:
+    """What other pages may show of a page, in their navigation; its description stands in its own head alone."""
+    return page.title, {**page.meta, "description": None}
 
 
 @functools.cache
