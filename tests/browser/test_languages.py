@@ -77,8 +77,7 @@ def test_missing_page_speaks_the_language_of_its_address(opened: Opener, locale:
 
     assert locale == shown.locator("html").get_attribute("lang")
     assert [words] == shown.locator("h1:visible").all_inner_texts()
-    # Pages that may have been meant are put before the link to the start page, whenever their list has arrived.
-    assert f"{tab.host}{locale}/" == shown.locator("section:not([hidden]) a").last.evaluate("link => link.href")
+    assert f"{tab.host}{locale}/" == shown.locator("section:not([hidden]) > p > a").evaluate("link => link.href")
 
 
 def test_missing_page_without_script_has_every_language(opened: Opener):
