@@ -165,6 +165,24 @@ def test_of_the_pages_that_share_a_text_the_open_one_is_shown_first(watched: Wat
         assert "SECOND" in watched.page(page)
 
 
+def test_links_of_the_open_page_are_checked_against_the_others_as_they_are_now(watched: Watched):
+    links = "[a](../../guides/start.md#added) [b](../../guides/start.md#absent)"
+    project = watched.site.project
+    write_files(project, {"docs/uk/_partials/anchor.md": "None yet.\n"})
+    for path, title in (("guides/start", "Start"), ("reference/storage/driver-v1", "Driver")):
+        write_files(project, {f"docs/uk/{path}.md": f'# {title}\n\n--8<-- "uk/_partials/anchor.md"\n'})
+        watched.told()
+    watched.page("/uk/reference/storage/driver-v1/")
+    write_files(project, {"docs/uk/_partials/anchor.md": f"## Added\n\n{links}\n"})
+    watched.told()
+    watched.told()
+
+    said = [watched.said.get() for _ in range(watched.said.qsize())]
+    of_the_open_page = " ".join(line for line in said if "driver-v1" in line)
+    assert "#absent" in of_the_open_page
+    assert "#added" not in of_the_open_page
+
+
 def test_new_description_reloads_its_page_alone(watched: Watched):
     write_files(watched.site.project, {"docs/uk/guides/start.md": "---\ndescription: SHORT\n---\n\n# Start\n"})
 

@@ -216,6 +216,8 @@ class LiveLocale:
 
     config: MkDocsConfig
     watcher: Watcher
+    unchecked: list[Page]
+    """Pages whose links are checked once no other page waits: that one may bring the anchor."""
 
     def __init__(self, project: Path, locale: str, address: str) -> None:
         """Take where the project is and under which address the locale will be served."""
@@ -261,7 +263,7 @@ class LiveLocale:
         config.plugins["apiglot.watcher"] = watcher
         config.extra["live"] = True
         build(config)
-        self.config, self.watcher = config, watcher
+        self.config, self.watcher, self.unchecked = config, watcher, []
         # What lives as long as the preview is no garbage; looking through it would take longer than a page.
         gc.collect()
         gc.freeze()
@@ -289,7 +291,9 @@ class LiveLocale:
         documents = files.documentation_pages()
         for page in pages:
             _build_page(page, self.config, documents, nav, env)
-            page.validate_anchor_links(files=files, log_level=self.config.validation.links.anchors)
+        self.unchecked += pages
+        while self.unchecked and not waiting:
+            self.unchecked.pop(0).validate_anchor_links(files=files, log_level=self.config.validation.links.anchors)
         return Rebuilt(urls=tuple(page.url for page in pages), waiting=waiting)
 
     def _uris(self, paths: Iterable[str], files: Files) -> set[str] | None:
