@@ -114,7 +114,7 @@ def test_a_line_separator_inside_a_text_breaks_nothing():
         (HEADER + 'msgid "A"\n', 5, "cut off"),
         (HEADER + 'msgid "A"\n\n# A note.\nmsgid "B"\nmsgstr "Б"\n', 8, "not a PO file"),
         (HEADER.replace("uk", "ru"), 1, "Language is 'ru'"),
-        (HEADER + 'msgid "A"\nmsgid_plural "B"\nmsgstr[0] "А"\n', 5, "msgid_plural"),
+        (HEADER + 'msgid "A"\nmsgid_plural "B"\nmsgstr[1] "А"\n', 7, "not a PO file"),
         ("this is no catalog\n", 1, "not a PO file"),
     ],
 )

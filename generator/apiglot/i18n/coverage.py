@@ -23,6 +23,12 @@ class Coverage(Record, frozen=True, kw_only=True):
     words: int = 0
     """English words of all messages, as `str.split` counts them."""
     translated_words: int = 0
+    drafts: int = 0
+    """The fuzzy messages that translate the current English."""
+    draft_words: int = 0
+    built_in: int = 0
+    """The translated messages whose translation comes with Apiglot."""
+    built_in_words: int = 0
 
     @property
     def percent(self) -> int:

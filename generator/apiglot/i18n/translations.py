@@ -1,37 +1,53 @@
-"""One locale's translations, looked up by English text.
+"""Look up the translations of one locale by their English text.
 
-In: the locale's catalogs and glossary. Out: for each text of the API its translation, or the English with its language;
-for each word of our own pages a filled sentence; for each msgid where it stands in the PO files.
-
-PseudoTranslations are of no language: every word accented, a third longer, in brackets, so that a word that comes from
-no catalog, or a layout that cuts long words, shows at once. Placeholders, code spans, addresses, links and everything
-in angle brackets stay as they are.
+A project's reviewed translation wins, then a built-in one, then a published draft; otherwise the text stays English.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from typing import Literal
 
 from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.grammar import PLACEHOLDER, filled
 from apiglot.i18n.messages import matched
+from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.po import Catalog, Entry, MessageKey
 from apiglot.model.record import Record
 
 
+TextState = Literal["translated", "draft", "fallback"]
+Origin = Literal["project", "built-in", ""]
+
+
 class Location(Record, frozen=True, kw_only=True):
-    """Where a message stands in the PO files."""
+    """The position of a message in the PO files."""
 
     where: str
     """The file, relative to the project."""
     lineno: int
-    """The line of its msgid, counted from 1."""
+    """The line of the msgid, from 1."""
+
+
+class Localized(Record, frozen=True, kw_only=True, gc=False):
+    """A text of the API as one locale shows it."""
+
+    text: str
+    language: str
+    """The locale, or `en` for a fallback."""
+    state: TextState
+    key: MessageKey
+    """The message to edit. For a text that fits a shared pattern, the msgid is that pattern."""
+    source: str
+    """The English text."""
+    origin: Origin = ""
+    """Empty if the text is English."""
 
 
 class Translations:
-    """The translations of one locale. Lookups are remembered, so that a text on a thousand pages costs one."""
+    """The translations of one locale. Lookups are cached, since one text can be on a thousand pages."""
 
     def __init__(
         self,
@@ -39,84 +55,121 @@ class Translations:
         catalogs: Iterable[Catalog] = (),
         *,
         glossary: Glossary | None = None,
+        built_in: Mapping[MessageKey, str] | None = None,
+        drafts: Iterable[MessageKey] = (),
     ) -> None:
-        """Take the catalogs of the locale, those first that win."""
+        """Index the catalogs of a locale.
+
+        Args:
+            locale: The locale's code.
+            catalogs: The catalogs, in order of precedence.
+            glossary: Supplies the inflected forms of names in placeholders.
+            built_in: The built-in translations that apply to the project's API.
+            drafts: The messages whose drafts may be published.
+        """
         self.locale = locale
         self.glossary = glossary or Glossary()
+        self.built_in = built_in or {}
+        self._drafts = frozenset(drafts)
         self._catalogs = tuple(catalogs)
         self._entries: dict[MessageKey, tuple[Catalog, Entry]] = {}
-        self._texts: dict[MessageKey, tuple[str, str]] = {}
+        self._cache: dict[MessageKey, Localized] = {}
         for catalog in self._catalogs:
             if catalog.domain != "archive":
-                self._add(catalog)
+                self._index(catalog)
 
-    def _add(self, catalog: Catalog) -> None:
+    def _index(self, catalog: Catalog) -> None:
         for key, entry in catalog.by_key.items():
             known = self._entries.get(key)
             if known is None or (entry.translated and not known[1].translated):
                 self._entries[key] = (catalog, entry)
 
     def same_as(self, other: Translations) -> bool:
-        """Whether both are made of the same, so that each lookup in one gives what it gives in the other."""
-        return type(self) is type(other) and self._made_of() == other._made_of()
+        """Return whether every lookup gives the same result in both."""
+        return type(self) is type(other) and self._inputs() == other._inputs()
 
-    def _made_of(self) -> tuple[object, ...]:
-        return self.locale, self.glossary, self._catalogs
+    def _inputs(self) -> tuple[object, ...]:
+        return self.locale, self.glossary, self._catalogs, self.built_in, self._drafts
+
+    def lookup(self, text: str, context: str = "") -> Localized:
+        """Localize one block of a description. Its braces and percent signs are never read as a format."""
+        localized = self._cache.get((context, text))
+        if localized is None:
+            localized = self._cache[context, text] = self._localize(text, context)
+        return localized
+
+    def _localize(self, text: str, context: str) -> Localized:
+        pattern, values = matched(text) or (text, {})
+        if self.locale != SOURCE_LANGUAGE:
+            for key in dict.fromkeys(((context, text), (context, pattern))):
+                if published := self._published(key):
+                    msgstr, state, origin = published
+                    shown = self._fill(msgstr, values) if values else msgstr
+                    return Localized(text=shown, language=self.locale, state=state, key=key, source=text, origin=origin)
+        state = "translated" if self.locale == SOURCE_LANGUAGE else "fallback"
+        return Localized(text=text, language=SOURCE_LANGUAGE, state=state, key=(context, pattern), source=text)
+
+    def _published(self, key: MessageKey) -> tuple[str, TextState, Origin] | None:
+        entry = self.entry(key[1], key[0])
+        if entry is not None and entry.translated:
+            return entry.msgstr, "translated", "project"
+        if key in self.built_in:
+            return self.built_in[key], "translated", "built-in"
+        if entry is not None and key in self._drafts and entry.state == "draft":
+            return entry.msgstr, "draft", "project"
+        return None
+
+    def _fill(self, text: str, values: Mapping[str, object]) -> str:
+        return filled(text, values, self.locale, self.glossary)
 
     def text(self, msgid: str, context: str = "") -> tuple[str, str]:
-        """The text of the API in this locale and its language: the English one where no confirmed translation stands.
-
-        The text is one block as model/text.py gives it; it is never read as a format, save by the rows of PATTERNS.
-        """
-        key = (context, msgid)
-        known = self._texts.get(key)
-        if known is None:
-            known = self._texts[key] = self._text(msgid, context)
-        return known
-
-    def _text(self, text: str, context: str) -> tuple[str, str]:
-        if self.locale == SOURCE_LANGUAGE:
-            return text, SOURCE_LANGUAGE
-        found = self._found(text, context, fuzzy=False)
-        return (found, self.locale) if found else (text, SOURCE_LANGUAGE)
+        """Return (text, language) for an output that cannot label drafts, and so shows the English instead."""
+        localized = self.lookup(msgid, context)
+        return (msgid, SOURCE_LANGUAGE) if localized.state == "draft" else (localized.text, localized.language)
 
     def proposal(self, text: str, context: str = "") -> str:
-        """The translation of a text that nobody has confirmed yet; empty if there is none."""
-        return "" if self.text(text, context)[1] == self.locale else self._found(text, context, fuzzy=True)
+        """Return the fuzzy translation of an untranslated text, for the live preview; empty if there is none."""
+        if self.lookup(text, context).state == "translated":
+            return ""
+        pattern, values = matched(text) or (text, {})
+        entry = self.entry(text, context) or self.entry(pattern, context)
+        return self._fill(entry.msgstr, values) if entry is not None and entry.fuzzy else ""
 
-    def _found(self, text: str, context: str, *, fuzzy: bool) -> str:
-        """The translation of a text, or of the pattern that it fits; empty where none is in this state."""
-        entry = self.entry(text, context)
-        if entry is not None and entry.msgstr and entry.fuzzy == fuzzy:
-            return entry.msgstr
-        match = matched(text)
-        entry = self.entry(match[0], context) if match else None
-        if match and entry is not None and entry.msgstr and entry.fuzzy == fuzzy:
-            return filled(entry.msgstr, match[1], self.locale, self.glossary)
-        return ""
+    def gettext(self, msgid: str, context: str = "") -> str:
+        """Return a UI string with its placeholders unfilled; in English if it has no reviewed translation."""
+        entry = self.entry(msgid, context)
+        return entry.msgstr if self.locale != SOURCE_LANGUAGE and entry is not None and entry.translated else msgid
+
+    def ngettext(self, singular: str, plural: str, count: int, context: str = "") -> str:
+        """Return the form of a UI string for a count, by the rule of the catalog that translates it."""
+        catalog, entry = self._entries.get((context, singular), (None, None))
+        if catalog is not None and entry is not None and entry.translated:
+            index = plural_rule(self.locale, catalog.header).select(abs(count))
+            return entry.forms[min(index, len(entry.plurals))]
+        return singular if count == 1 else plural
 
     def ui(self, msgid: str, context: str = "", /, **values: object) -> str:
-        """A word or sentence of our own pages, its `{name}` placeholders filled; English where it is not translated."""
-        entry = self.entry(msgid, context)
-        if self.locale != SOURCE_LANGUAGE and entry is not None and entry.translated:
-            return filled(entry.msgstr, values, self.locale, self.glossary)
-        return filled(msgid, values, SOURCE_LANGUAGE, self.glossary)
+        """Return a UI string with its `{name}` placeholders filled."""
+        return self._fill(self.gettext(msgid, context), values)
+
+    def ui_plural(self, singular: str, plural: str, count: int, context: str = "", /, **values: object) -> str:
+        """Return a plural UI string with its placeholders filled. `{count}` and `{num}` default to the count."""
+        return self._fill(self.ngettext(singular, plural, count, context), {"count": count, "num": count, **values})
 
     def entry(self, msgid: str, context: str = "") -> Entry | None:
-        """The entry of a msgid in any domain, whatever its state."""
+        """Return the entry of a msgid from any domain, in any state."""
         found = self._entries.get((context, msgid))
         return found[1] if found else None
 
     def location(self, msgid: str, context: str = "") -> Location | None:
-        """Where a text or its pattern stands in this locale's PO files."""
-        found = self._entries.get((context, msgid))
-        if found is None:
-            match = matched(msgid)
-            found = self._entries.get((context, match[0])) if match else None
+        """Return the position of a text, or of the pattern that it fits, in the locale's PO files."""
+        found = self._entries.get((context, msgid)) or self._entries.get(self.lookup(msgid, context).key)
         return Location(where=found[0].where, lineno=found[1].lineno) if found else None
 
 
-_KEPT = re.compile(rf"(?:{PLACEHOLDER.pattern})|`[^`]*`|https?://[^\s)]+|\]\([^)\s]*\)|<[^<>\s]*>|&[a-z]+;|%[a-z]")
+_KEPT = re.compile(
+    rf"(?:{PLACEHOLDER.pattern})|`[^`]*`|https?://[^\s)]+|\]\([^)\s]*\)|<[^<>\s]*>|&[a-z]+;|%(?:\(\w+\))?[a-z]"
+)
 _ACCENTED = str.maketrans(
     "AaBCcDdEeGgHhIiJjKkLlNnOoRrSsTtUuWwYyZz",
     "\u00c1\u00e1\u0181\u00c7\u00e7\u00d0\u0111\u00c9\u00e9\u011c\u011d\u0124\u0125\u00cd\u00ed\u0134\u0135"
@@ -127,7 +180,10 @@ _PADDING = "~"
 
 
 def pseudo(text: str) -> str:
-    """The text in the pseudo-locale: same code, addresses and placeholders, about a third longer."""
+    """Return the text accented, bracketed and a third longer, which exposes hard-coded strings and tight layouts.
+
+    Placeholders, code spans, URLs and tags stay as they are.
+    """
     if not text.strip():
         return text
     parts: list[str] = []
@@ -149,12 +205,15 @@ class PseudoTranslations(Translations):
     def __init__(self, locale: str = PSEUDO_LOCALE, *, glossary: Glossary | None = None) -> None:
         super().__init__(locale, glossary=glossary)
 
-    def _text(self, text: str, context: str) -> tuple[str, str]:  # noqa: ARG002 - it needs no catalogs
-        match = matched(text)
-        if match is None:
-            return pseudo(text), self.locale
-        return filled(pseudo(match[0]), match[1], self.locale, self.glossary), self.locale
+    def _localize(self, text: str, context: str) -> Localized:
+        pattern, values = matched(text) or (text, {})
+        shown = self._fill(pseudo(pattern), values)
+        return Localized(text=shown, language=self.locale, state="translated", key=(context, pattern), source=text)
+
+    def ngettext(self, singular: str, plural: str, count: int, context: str = "") -> str:
+        """Return the English form for the count, in the pseudo-locale."""
+        return pseudo(super().ngettext(singular, plural, count, context))
 
     def entry(self, msgid: str, context: str = "") -> Entry:
-        """An entry that is always translated."""
+        """Return an entry that is always translated."""
         return Entry(msgid=msgid, msgctxt=context, msgstr=pseudo(msgid))
