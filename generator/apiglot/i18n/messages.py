@@ -24,8 +24,8 @@ from apiglot.i18n.po import MessageKey
 from apiglot.i18n.texts import UI, Described, Path, TextPlace, descriptions
 from apiglot.model.api import Api
 from apiglot.model.record import Record
-from apiglot.model.text import parse
-from apiglot.model.text_blocks import translatable
+from apiglot.text.blocks import iter_translatable
+from apiglot.text.description import parse_description
 
 
 class Message(Record, frozen=True, kw_only=True):
@@ -33,6 +33,8 @@ class Message(Record, frozen=True, kw_only=True):
 
     msgid: str
     """A block's text with inline code in backticks, nothing escaped; or a row of PATTERNS."""
+    msgid_plural: str = ""
+    """The English plural of a UI string that depends on a number."""
     msgctxt: str = ""
     domain: str
     comment: str = ""
@@ -87,17 +89,17 @@ def _message(key: MessageKey, texts: list[Described]) -> Message:
 
 def _texts(described: Described) -> Iterator[Described]:
     """The blocks of a text, each as a text of its own."""
-    labelled = _labelled(described.text, described.path.stands_alone)
+    labelled = _labelled(described.text)
     for number, (name, text) in enumerate(labelled, 1):
         label = f"{described.label}, {name}" if len(labelled) > 1 else described.label
         yield described._replace(text=text, path=described.path.at(number), label=label)
 
 
 @lru_cache(maxsize=65536)
-def _labelled(description: str, whole: bool) -> tuple[tuple[str, str], ...]:  # noqa: FBT001 - a cache key
+def _labelled(description: str) -> tuple[tuple[str, str], ...]:
     counts: dict[str, int] = {}
     found = []
-    for noun, said in translatable(parse(description, whole=whole).blocks):
+    for noun, said in iter_translatable(parse_description(description).blocks):
         counts[noun] = counts.get(noun, 0) + 1
         found.append((noun if noun.startswith("value ") else f"{noun} {counts[noun]}", said.text))
     return tuple(found)
@@ -279,9 +281,17 @@ def explanation(msgid: str) -> str:
 NamedText = tuple[str, str]
 """(name, text) of a template or module; the name is POSIX and relative to the project."""
 
+_FORMATS = {FLAG: PLACEHOLDER, "python-format": re.compile(r"%\(\w+\)s")}
+"""The flag for each placeholder syntax; `{% trans %}` blocks yield the second."""
 _TAGS = ("Translators:",)
-_TEMPLATE_WORDS: dict[str, Any] = {"_": None, "pgettext": ((1, "c"), 2)}
-_PYTHON_WORDS: dict[str, Any] = {"N_": None, "NP_": ((1, "c"), 2)}
+_TEMPLATE_WORDS: dict[str, Any] = {
+    "_": None,
+    "gettext": None,
+    "pgettext": ((1, "c"), 2),
+    "ngettext": (1, 2),
+    "npgettext": ((1, "c"), 2, 3),
+}
+_PYTHON_WORDS: dict[str, Any] = {"N_": None, "NP_": ((1, "c"), 2), "NN_": (1, 2)}
 
 
 def ui_messages(templates: Iterable[NamedText], modules: Iterable[NamedText] = ()) -> tuple[Message, ...]:
@@ -291,36 +301,39 @@ def ui_messages(templates: Iterable[NamedText], modules: Iterable[NamedText] = (
         RenderError: a template has a syntax error, so that its words cannot be known.
     """
     found: dict[MessageKey, tuple[list[str], list[str]]] = {}
+    plurals: dict[MessageKey, str] = {}
     sources = [*((name, _template_words(name, text)) for name, text in templates)]
     sources += [(name, _module_words(text)) for name, text in modules]
     for name, words in sorted(sources, key=lambda source: source[0]):
-        for key, comment in words:
+        for key, plural, comment in words:
+            plurals[key] = plural or plurals.get(key, "")
             files, comments = found.setdefault(key, ([], []))
             files += [name] if name not in files else []
             comments += [comment] if comment and comment not in comments else []
-    return tuple(_word_message(key, files, comments) for key, (files, comments) in found.items())
+    return tuple(_word_message(key, plurals[key], files, comments) for key, (files, comments) in found.items())
 
 
-def _word_message(key: MessageKey, files: list[str], comments: list[str]) -> Message:
+def _word_message(key: MessageKey, plural: str, files: list[str], comments: list[str]) -> Message:
     context, msgid = key
     return Message(
         msgid=msgid,
         msgctxt=context,
+        msgid_plural=plural,
         domain=UI,
         comment=" ".join(comments),
         paths=tuple(Path(owner=file) for file in files),
         file=files[0],
-        flags=(FLAG,) if PLACEHOLDER.search(msgid) else (),
+        flags=tuple(flag for flag, pattern in _FORMATS.items() if pattern.search(f"{msgid} {plural}")),
     )
 
 
 # A live preview asks for the same templates after each change of a catalog.
 @lru_cache(maxsize=512)
-def _template_words(name: str, text: str) -> tuple[tuple[MessageKey, str], ...]:
+def _template_words(name: str, text: str) -> tuple[tuple[MessageKey, str, str], ...]:
     from jinja2.ext import babel_extract  # noqa: PLC0415 - most runs have no templates to look at
 
     # Babel leaves out a template with a syntax error unless told otherwise.
-    options = {"silent": "false"}
+    options = {"silent": "false", "trimmed": "true"}
     try:
         return tuple(_words(babel_extract, text, _TEMPLATE_WORDS, options))
     except TemplateSyntaxError as error:
@@ -330,7 +343,7 @@ def _template_words(name: str, text: str) -> tuple[tuple[MessageKey, str], ...]:
 
 
 @lru_cache(maxsize=64)
-def _module_words(text: str) -> tuple[tuple[MessageKey, str], ...]:
+def _module_words(text: str) -> tuple[tuple[MessageKey, str, str], ...]:
     from babel.messages.extract import extract_python  # noqa: PLC0415 - see above
 
     return tuple(_words(extract_python, text, _PYTHON_WORDS, {}))
@@ -338,15 +351,15 @@ def _module_words(text: str) -> tuple[tuple[MessageKey, str], ...]:
 
 def _words(
     method: Any, text: str, keywords: dict[str, Any], options: dict[str, str]
-) -> Iterator[tuple[MessageKey, str]]:
+) -> Iterator[tuple[MessageKey, str, str]]:
     from babel.messages.extract import extract  # noqa: PLC0415 - see above
 
     file = io.BytesIO(text.encode())
     found = extract(method, file, keywords, _TAGS, options, strip_comment_tags=True)
     for _, message, comments, context in found:
-        msgid = message if isinstance(message, str) else message[-1]
+        msgid, plural = (message, "") if isinstance(message, str) else message
         if msgid:
-            yield (context or "", msgid), " ".join(" ".join(comments).split())
+            yield (context or "", msgid), plural, " ".join(" ".join(comments).split())
 
 
 def all_messages(

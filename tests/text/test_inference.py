@@ -1,13 +1,13 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.model.text import parse
-from apiglot.model.text_blocks import Block, Paragraph
-from apiglot.model.text_marks import Marks
+from apiglot.text.blocks import Block, Paragraph
+from apiglot.text.description import parse_description
+from apiglot.text.inference import Marks
 
 
 def blocks(description: str) -> tuple[Block, ...]:
-    return parse(description).blocks
+    return parse_description(description).blocks
 
 
 def paragraph(text: str) -> Paragraph:
@@ -57,7 +57,7 @@ def paragraph(text: str) -> Paragraph:
     ],
 )
 def test_prose_that_deprecates_the_field_marks_it(description: str):
-    assert Marks(deprecated=True) == parse(description).marks
+    assert Marks(deprecated=True) == parse_description(description).marks
 
 
 @pytest.mark.parametrize(
@@ -79,7 +79,7 @@ def test_prose_that_deprecates_the_field_marks_it(description: str):
     ],
 )
 def test_a_mention_of_something_deprecated_marks_nothing(description: str):
-    assert Marks() == parse(description).marks
+    assert Marks() == parse_description(description).marks
 
 
 @pytest.mark.parametrize(
@@ -101,7 +101,7 @@ def test_a_mention_of_something_deprecated_marks_nothing(description: str):
     ],
 )
 def test_prose_that_stages_the_field_marks_it(description: str, stage: str, gate: str):
-    marks = parse(description).marks
+    marks = parse_description(description).marks
 
     assert (stage, gate) == (marks.stage, marks.feature_gate)
 
@@ -118,7 +118,7 @@ def test_prose_that_stages_the_field_marks_it(description: str, stage: str, gate
     ],
 )
 def test_a_mention_of_a_stage_marks_nothing(description: str):
-    assert Marks() == parse(description).marks
+    assert Marks() == parse_description(description).marks
 
 
 @pytest.mark.parametrize(
@@ -139,7 +139,7 @@ def test_a_mention_of_a_stage_marks_nothing(description: str):
     ],
 )
 def test_prose_that_says_immutable_marks_the_field(description: str):
-    assert Marks(immutable=True) == parse(description).marks
+    assert Marks(immutable=True) == parse_description(description).marks
 
 
 @pytest.mark.parametrize(
@@ -156,7 +156,7 @@ def test_prose_that_says_immutable_marks_the_field(description: str):
     ],
 )
 def test_a_mention_of_immutable_marks_nothing(description: str):
-    assert Marks() == parse(description).marks
+    assert Marks() == parse_description(description).marks
 
 
 @pytest.mark.parametrize(
@@ -180,7 +180,7 @@ def test_a_mention_of_immutable_marks_nothing(description: str):
     ],
 )
 def test_prose_that_states_a_default_gives_it(description: str, default: str):
-    assert default == parse(description).marks.default
+    assert default == parse_description(description).marks.default
 
 
 @pytest.mark.parametrize(
@@ -202,7 +202,7 @@ def test_prose_that_states_a_default_gives_it(description: str, default: str):
     ],
 )
 def test_a_default_that_depends_on_something_is_none(description: str):
-    assert parse(description).marks.default is None
+    assert parse_description(description).marks.default is None
 
 
 @pytest.mark.parametrize(
@@ -224,8 +224,8 @@ def test_a_sentence_that_is_a_mark_and_nothing_else_is_not_said_again(descriptio
     first = blocks(description)[0]
 
     assert paragraph(rest) == first
-    assert parse(description).said
-    assert blocks(description) != parse(description, whole=True).blocks
+    assert parse_description(description).said
+    assert blocks(description) != parse_description(description, whole=True).blocks
 
 
 @pytest.mark.parametrize(

@@ -1,9 +1,9 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.model.text import parse
-from apiglot.model.text_blocks import Item, ListBlock, Paragraph, split_first_sentence
-from apiglot.model.text_inline import plain, spans, split_sentence
+from apiglot.text.blocks import Item, ListBlock, Paragraph, split_first_sentence
+from apiglot.text.description import parse_description
+from apiglot.text.inline import parse_spans, plain_text, split_sentence
 
 
 def paragraph(text: str) -> Paragraph:
@@ -15,7 +15,7 @@ def bullets(*items: str | Item) -> ListBlock:
 
 
 def kinds(text: str) -> list[tuple[str, str]]:
-    return [(span.kind, span.text) for span in spans(text)]
+    return [(span.kind, span.text) for span in parse_spans(text)]
 
 
 # Spans
@@ -52,7 +52,7 @@ def test_spans_are_code_links_and_literal_text(text: str, expected: list[tuple[s
 
 
 def test_a_link_leads_to_its_target():
-    assert ["https://host/x_(y)"] == [span.href for span in spans("[`t`](https://host/x_(y))")]
+    assert ["https://host/x_(y)"] == [span.href for span in parse_spans("[`t`](https://host/x_(y))")]
 
 
 @pytest.mark.parametrize(
@@ -106,7 +106,7 @@ def test_an_escaped_sign_stands_without_its_backslash():
 def test_plain_text_has_no_marks():
     text = "**Note:** see [the `x` **page**](https://a.b), <https://c.d> or <code>_y_</code>"
 
-    assert "Note: see the x page, https://c.d or _y_" == plain(text)
+    assert "Note: see the x page, https://c.d or _y_" == plain_text(text)
 
 
 # Summaries
@@ -138,17 +138,17 @@ def test_the_first_sentence_is_a_full_one(text: str, first: str):
 
 
 def test_the_rest_stands_without_the_summary():
-    blocks = parse("One. Two.\n\n- a").blocks
+    blocks = parse_description("One. Two.\n\n- a").blocks
 
     assert (paragraph("One."), (paragraph("Two."), bullets("a"))) == split_first_sentence(blocks)
 
 
 def test_a_summary_that_fills_its_paragraph_leaves_none():
-    assert (paragraph("One."), ()) == split_first_sentence(parse("One.").blocks)
+    assert (paragraph("One."), ()) == split_first_sentence(parse_description("One.").blocks)
 
 
 def test_a_description_that_begins_with_a_list_has_no_summary():
-    blocks = parse("- a\n- b").blocks
+    blocks = parse_description("- a\n- b").blocks
 
     assert (None, blocks) == split_first_sentence(blocks)
 
@@ -177,7 +177,7 @@ CONVENTIONS = "https://git.k8s.io/community/contributors/devel/sig-architecture/
     ],
 )
 def test_a_long_address_of_further_reading_is_told_in_words(text: str, words: str):
-    link = next(span for span in spans(text) if span.kind == "link")
+    link = next(span for span in parse_spans(text) if span.kind == "link")
 
     assert words == link.text
     assert link.href in text
@@ -194,6 +194,6 @@ def test_a_long_address_of_further_reading_is_told_in_words(text: str, words: st
     ],
 )
 def test_an_address_that_is_short_or_a_value_stands_as_it_is(text: str):
-    link = next(span for span in spans(text) if span.kind == "link")
+    link = next(span for span in parse_spans(text) if span.kind == "link")
 
     assert link.href == link.text

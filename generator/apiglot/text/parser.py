@@ -9,8 +9,8 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from apiglot.model.text_blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
-from apiglot.model.text_code import (
+from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
+from apiglot.text.code import (
     Code,
     bracketed,
     dedented,
@@ -22,7 +22,7 @@ from apiglot.model.text_code import (
     paragraph,
     without_margin,
 )
-from apiglot.model.text_lines import MARKER
+from apiglot.text.lines import MARKER
 
 ENUM_TITLE = "Possible enum values:"
 

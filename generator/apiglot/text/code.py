@@ -10,7 +10,7 @@ import re
 from collections.abc import Sequence
 
 from apiglot.model.record import Record
-from apiglot.model.text_lines import FENCE
+from apiglot.text.lines import FENCE
 
 # The `yaml` of a fence's first line.
 _LANGUAGE = re.compile(r"[A-Za-z0-9_+#-]+")

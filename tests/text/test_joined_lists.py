@@ -1,12 +1,12 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.model.text import parse
-from apiglot.model.text_blocks import Block, Item, ListBlock, Paragraph, texts
+from apiglot.text.blocks import Block, Item, ListBlock, Paragraph, iter_texts
+from apiglot.text.description import parse_description
 
 
 def blocks(description: str) -> tuple[Block, ...]:
-    return parse(description).blocks
+    return parse_description(description).blocks
 
 
 def paragraph(text: str) -> Paragraph:
@@ -67,4 +67,4 @@ def test_what_follows_a_joined_list_of_sentences_is_a_paragraph():
     "text", ["the product a * b", "handled - allowed are Ignore or Fail", "- None - Workloads are admitted"]
 )
 def test_a_dash_or_star_within_a_sentence_splits_nothing(text: str):
-    assert [text.removeprefix("- ")] == list(texts(blocks(text)))
+    assert [text.removeprefix("- ")] == list(iter_texts(blocks(text)))

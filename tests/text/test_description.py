@@ -4,8 +4,7 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
-from apiglot.model.text import for_readers, parse
-from apiglot.model.text_blocks import (
+from apiglot.text.blocks import (
     Block,
     CodeBlock,
     EnumTable,
@@ -14,10 +13,11 @@ from apiglot.model.text_blocks import (
     ListBlock,
     Paragraph,
     Table,
-    mapped,
-    texts,
+    iter_texts,
+    translate_blocks,
 )
-from apiglot.model.text_lines import without_internal
+from apiglot.text.description import parse_description, strip_internal_notes
+from apiglot.text.lines import split_internal_lines
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -25,7 +25,7 @@ from tests.model.descriptions import characters, descriptions
 
 
 def blocks(description: str) -> tuple[Block, ...]:
-    return parse(description).blocks
+    return parse_description(description).blocks
 
 
 def paragraph(text: str) -> Paragraph:
@@ -266,17 +266,17 @@ INTERNAL = "Shown.\n+kubebuilder:validation:Enum=A\nTODO(x): mend\n```\n---\n```
 
 
 def test_internal_lines_are_shown_unless_dropped():
-    assert visible(INTERNAL) == visible("".join((*characters(blocks(INTERNAL)), *parse(INTERNAL).taken)))
+    assert visible(INTERNAL) == visible("".join((*characters(blocks(INTERNAL)), *parse_description(INTERNAL).taken)))
 
 
 def test_internal_lines_can_be_dropped():
-    assert (paragraph("Shown."), CodeBlock(text="---")) == parse(for_readers(INTERNAL)).blocks
+    assert (paragraph("Shown."), CodeBlock(text="---")) == parse_description(strip_internal_notes(INTERNAL)).blocks
 
 
 def test_dropped_lines_are_counted():
     dropped = ["+kubebuilder:validation:Enum=A", "TODO(x): mend", "---", "never for readers", "TODO"]
 
-    assert dropped == without_internal(INTERNAL.split("\n"))[1]
+    assert dropped == split_internal_lines(INTERNAL.split("\n"))[1]
 
 
 # Texts of blocks
@@ -285,7 +285,7 @@ NESTED = 'One.\n\n- a\n\n  more\n- b:\n  1. c\n\n         code\n\nPossible enum 
 
 
 def test_texts_come_in_reading_order_without_code():
-    assert ["One.", "a", "more", "b:", "c", "means x"] == list(texts(blocks(NESTED)))
+    assert ["One.", "a", "more", "b:", "c", "means x"] == list(iter_texts(blocks(NESTED)))
 
 
 def test_mapped_replaces_each_text_and_nothing_else():
@@ -295,17 +295,17 @@ def test_mapped_replaces_each_text_and_nothing_else():
         seen.append(text)
         return text.upper(), "en"
 
-    result = mapped(blocks(NESTED), translated)
+    result = translate_blocks(blocks(NESTED), translated)
 
-    assert list(texts(blocks(NESTED))) == seen
-    assert [text.upper() for text in seen] == list(texts(result))
+    assert list(iter_texts(blocks(NESTED))) == seen
+    assert [text.upper() for text in seen] == list(iter_texts(result))
     assert [block for block in result if isinstance(block, CodeBlock)] == [
         block for block in blocks(NESTED) if isinstance(block, CodeBlock)
     ]
 
 
 def test_mapping_to_itself_changes_nothing():
-    assert blocks(NESTED) == mapped(blocks(NESTED), lambda text: (text, ""))
+    assert blocks(NESTED) == translate_blocks(blocks(NESTED), lambda text: (text, ""))
 
 
 # Nothing is lost
@@ -338,7 +338,7 @@ FRAGMENTS = (
 @settings(max_examples=300, deadline=None)
 @given(st.lists(st.sampled_from(FRAGMENTS), max_size=30).map("".join))
 def test_blocks_hold_every_character_but_the_marks_taken(description: str):
-    parsed = parse(description, whole=True)
+    parsed = parse_description(description, whole=True)
     written = Counter({key: count for key, count in visible(description).items() if key.isprintable()})
 
     assert written == visible("".join((*characters(parsed.blocks), *parsed.taken)))
@@ -346,13 +346,13 @@ def test_blocks_hold_every_character_but_the_marks_taken(description: str):
 
 def test_blocks_hold_every_character_of_the_real_descriptions(data: Path):
     for description in descriptions(data):
-        parsed = parse(description, whole=True)
+        parsed = parse_description(description, whole=True)
 
         assert visible(description) == visible("".join((*characters(parsed.blocks), *parsed.taken))), description
 
 
 def test_what_is_taken_from_the_real_descriptions_is_marks_only(data: Path):
-    taken = {mark for description in descriptions(data) for mark in parse(description).taken}
+    taken = {mark for description in descriptions(data) for mark in parse_description(description).taken}
 
     assert {mark for mark in taken if not mark.rstrip(".)").isdigit()} <= {
         "-",
@@ -369,7 +369,7 @@ def test_what_is_taken_from_the_real_descriptions_is_marks_only(data: Path):
 )
 def test_a_very_long_description_is_parsed(repeated: str):
     description = repeated * (200_000 // len(repeated))
-    parsed = parse(description)
+    parsed = parse_description(description)
 
     assert visible(description) == visible("".join((*characters(parsed.blocks), *parsed.taken)))
 
@@ -377,7 +377,9 @@ def test_a_very_long_description_is_parsed(repeated: str):
 def test_deep_lists_end_as_text():
     description = "\n".join(f"{'  ' * depth}- a" for depth in range(500))
 
-    assert visible(description) == visible("".join((*characters(blocks(description)), *parse(description).taken)))
+    assert visible(description) == visible(
+        "".join((*characters(blocks(description)), *parse_description(description).taken))
+    )
 
 
 # Markdown and HTML
@@ -395,7 +397,7 @@ def test_a_table_of_markdown_has_rows_of_cells():
     assert (paragraph("Modes:"), table, paragraph("After.")) == blocks(
         "Modes:\n| Mode | Meaning |\n|:-----|---------|\n| `A`  | one \\| two |\n| `B` |\nAfter."
     )
-    assert ["Modes:", "Mode", "Meaning", "one | two"] == list(texts(blocks("Modes:\n\n" + TABLE)))
+    assert ["Modes:", "Mode", "Meaning", "one | two"] == list(iter_texts(blocks("Modes:\n\n" + TABLE)))
 
 
 TABLE = "| Mode | Meaning |\n|---|---|\n| `A` | one \\| two |\n| 1 | `b` |"

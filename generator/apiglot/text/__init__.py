@@ -1,0 +1,12 @@
+"""The description parser: from a Go comment or a CRD's text to blocks that can be translated and rendered.
+
+    description.py   `parse_description`, the entry point
+    lines.py         normalization, HTML tags, and lists that a generator joined into one line
+    parser.py        lines to blocks; code.py recognizes code
+    blocks.py        the block records and their traversal
+    inline.py        code spans, links, emphasis and sentence boundaries
+    inference.py     facts that the prose states, such as a default or a deprecation
+
+The text of each block is a msgid, so the split into blocks is part of the catalog format: changing it needs a
+migration in `apiglot.compat.msgids`. Inference only reads blocks and can change freely.
+"""

@@ -1,0 +1,181 @@
+"""What a description consists of once its comment text is read: paragraphs, lists, tables, code and enum tables.
+
+In: records made by the parser. Out: their texts in reading order, the same blocks with other texts.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from typing import Any, Literal
+
+from msgspec.structs import replace
+
+from apiglot.model.record import Record
+from apiglot.text.inline import split_sentence
+
+TextState = Literal["", "translated", "draft", "fallback"]
+
+
+class Paragraph(Record, frozen=True, kw_only=True, tag=True):
+    """Running text."""
+
+    text: str
+    """Plain text on one line; inline code stands in backticks, nothing is escaped."""
+    lang: str = ""
+    """"" for the language of the page, "en" for English shown in its place."""
+    context: str = ""
+    """msgctxt, where a translator has this place apart from the same text elsewhere."""
+    msgid: str = ""
+    """The English source of a localized text."""
+    state: TextState = ""
+    """The translation state of a localized text; empty in English."""
+
+
+class Item(Record, frozen=True, kw_only=True):
+    """An entry of a list."""
+
+    text: str
+    """As a paragraph's; empty only where the entry begins with code."""
+    lang: str = ""
+    context: str = ""
+    msgid: str = ""
+    state: TextState = ""
+    blocks: tuple[Block, ...] = ()
+    """What belongs to the entry beyond its first text, nested lists among it."""
+
+
+class ListBlock(Record, frozen=True, kw_only=True, tag=True):
+    """A list; what its source used as bullets is not kept."""
+
+    ordered: bool = False
+    start: int = 1
+    """The number of the first entry of an ordered list."""
+    letters: bool = False
+    """Whether an ordered list counts a, b, c."""
+    items: tuple[Item, ...]
+
+
+class Table(Record, frozen=True, kw_only=True, tag=True):
+    """Rows of cells, as many in each; the first row names the columns."""
+
+    rows: tuple[tuple[Paragraph, ...], ...]
+
+    @property
+    def cells(self) -> tuple[Paragraph, ...]:
+        """The cells that say something in words, in reading order: numbers and code are the same in every language."""
+        return tuple(cell for row in self.rows for cell in row if has_words(cell.text))
+
+
+class CodeBlock(Record, frozen=True, kw_only=True, tag=True):
+    """Preformatted text; no message, never translated."""
+
+    text: str
+    """Lines without common indentation, tabs as four spaces, no line end after the last."""
+    language: str = ""
+
+
+class EnumValue(Record, frozen=True, kw_only=True):
+    """One permitted value and what it means."""
+
+    value: str
+    text: str = ""
+    """Often the rest of a sentence that begins with the value: `means that ...`; empty where nothing is said."""
+    lang: str = ""
+    context: str = ""
+    msgid: str = ""
+    state: TextState = ""
+
+
+class EnumTable(Record, frozen=True, kw_only=True, tag=True):
+    """The values that a description lists under `Possible enum values:`."""
+
+    values: tuple[EnumValue, ...]
+    open: bool = False
+    """Whether the description says that other values are allowed too."""
+
+
+Block = Paragraph | ListBlock | Table | CodeBlock | EnumTable
+
+_CODE = re.compile(r"`[^`]*`")
+
+
+def has_words(text: str) -> bool:
+    """Return whether a text has a letter outside of code."""
+    return any(map(str.isalpha, _CODE.sub("", text)))
+
+
+def iter_translatable(blocks: tuple[Block, ...]) -> Iterator[tuple[str, Paragraph | Item | EnumValue]]:
+    """Yield whatever has a text to translate, in reading order, and before it what it is.
+
+    That is `paragraph`, `list item`, `cell` or `value Retain`. The position is the block's index in message paths.
+    """
+    for block in blocks:
+        match block:
+            case Paragraph():
+                yield "paragraph", block
+            case ListBlock():
+                for item in block.items:
+                    if item.text:
+                        yield "list item", item
+                    yield from iter_translatable(item.blocks)
+            case Table():
+                yield from (("cell", cell) for cell in block.cells)
+            case EnumTable():
+                yield from ((f"value {value.value}", value) for value in block.values if value.text)
+
+
+def iter_texts(blocks: tuple[Block, ...]) -> Iterator[str]:
+    """Yield every translatable text in reading order."""
+    return (each.text for _, each in iter_translatable(blocks))
+
+
+def with_contexts(blocks: tuple[Block, ...], contexts: Mapping[str, str]) -> tuple[Block, ...]:
+    """Return the blocks with the context of each text that has one."""
+    return map_texts(blocks, lambda each: replace(each, context=contexts.get(each.text, "")))
+
+
+Translated = Callable[..., tuple[str, str]]
+"""Text and lang for a text, and for its context where it has one."""
+
+
+def translate_blocks(blocks: tuple[Block, ...], translated: Translated) -> tuple[Block, ...]:
+    """Return the blocks with every text, in the order of `texts`, replaced by the text and lang of `translated`."""
+
+    def looked_up(each: Any) -> Any:
+        known = (each.text, each.context) if each.context else (each.text,)
+        text, lang = translated(*known) if each.text else ("", "")
+        return replace(each, text=text, lang=lang, context="")
+
+    return map_texts(blocks, looked_up)
+
+
+def map_texts(blocks: tuple[Block, ...], change: Callable[[Any], Any]) -> tuple[Block, ...]:
+    """Return the blocks with each paragraph, entry, cell and value that has words as `change` gives it back."""
+    return tuple(_map_block(block, change) for block in blocks)
+
+
+def _map_block(block: Block, change: Callable[[Any], Any]) -> Block:
+    match block:
+        case Paragraph():
+            return change(block)  # type: ignore[no-any-return]
+        case ListBlock():
+            items = (replace(change(item), blocks=map_texts(item.blocks, change)) for item in block.items)
+            return replace(block, items=tuple(items))
+        case Table():
+            rows = (tuple(change(cell) if has_words(cell.text) else cell for cell in row) for row in block.rows)
+            return Table(rows=tuple(rows))
+        case EnumTable():
+            return replace(block, values=tuple(map(change, block.values)))
+    return block
+
+
+def split_first_sentence(blocks: tuple[Block, ...]) -> tuple[Paragraph | None, tuple[Block, ...]]:
+    """Return the first sentence of blocks, in whatever language they are, and the blocks without it."""
+    if not blocks or not isinstance(blocks[0], Paragraph):
+        return None, blocks
+    first = blocks[0]
+    sentence, rest = split_sentence(first.text)
+    if not rest:
+        return first, blocks[1:]
+    return replace(first, text=sentence), (replace(first, text=rest), *blocks[1:])

@@ -1,0 +1,81 @@
+"""A description as blocks: the comment of a Go type, or a CRD's text, read as its writer meant it.
+
+In: the description string of a document. Out: paragraphs, lists, code and enum tables, whose texts are what a
+translator sees, and the marks that the prose puts on the field. Pure; nothing is lost but list marks, fences and the
+quotes of enum values, which are reported.
+"""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+
+from apiglot.model.record import Record
+from apiglot.text.blocks import Block, EnumTable, Paragraph
+from apiglot.text.inference import NO_MARKS, Marks, marks
+from apiglot.text.lines import Markup, convert_markup, normalize_text, split_internal_lines, split_joined_lists
+from apiglot.text.parser import Parser, joined
+
+_COMPLEX = ("\n", "- ", "* ", "• ", "1. ", "1) ", "0. ", "0) ", "```", "~~~")
+"""What every description holds that is more than a paragraph."""
+# A line `---`, `+kubebuilder:validation:Required` or `TODO: rename`.
+_INTERNAL = re.compile(r"^[ \t]*(?:---|\+[a-z]|TODO\b)", re.MULTILINE)
+# `Custom values may be allowed`, but not `no other values are allowed`.
+_OPEN = re.compile(
+    r"(?<!no )\b(?:custom|other|arbitrary) values (?:(?:are|may be|can be) )?(?:also )?(?:allowed|accepted)\b",
+    re.IGNORECASE,
+)
+
+
+class Description(Record, frozen=True, kw_only=True):
+    """What a description says."""
+
+    blocks: tuple[Block, ...] = ()
+    marks: Marks = NO_MARKS
+    said: frozenset[str] = frozenset()
+    """Sentences that are not in the blocks, as the marks say the same."""
+    taken: tuple[str, ...] = ()
+    """What the blocks do not hold, in reading order: list marks, fences, the quotes of enum values."""
+
+
+def strip_internal_notes(description: str) -> str:
+    """Return a description without what it says to the API's own developers: what follows `---`, and TODO lines."""
+    text = normalize_text(description).strip(" \n")
+    return "\n".join(split_internal_lines(text.split("\n"))[0]) if _INTERNAL.search(text) else description
+
+
+@lru_cache(maxsize=32_768)
+def parse_description(description: str, *, whole: bool = False) -> Description:
+    """Return the blocks and marks of a description.
+
+    `whole` keeps the sentences that the marks say as well: for a text beside which no marks stand.
+    """
+    text = normalize_text(description).strip(" \n")
+    if not text:
+        return Description()
+    blocks, taken = _read(convert_markup(text)) or _read(Markup(text)) or ((), ())
+    prose = [block.text for block in blocks if isinstance(block, Paragraph)]
+    values = {value.value for block in blocks if isinstance(block, EnumTable) for value in block.values}
+    return Description(blocks=blocks, marks=marks(prose, values)[0], taken=taken)
+
+
+def _read(markup: Markup) -> tuple[tuple[Block, ...], tuple[str, ...]] | None:
+    """Return the blocks of a text and what they do not hold; None if a mark that stands for a tag would be text."""
+    if not any(mark in markup.text for mark in _COMPLEX):
+        return (Paragraph(text=joined([markup.text])),), markup.taken
+    taken: list[str] = []
+    blocks = _opened(Parser(list(split_joined_lists(markup.text.split("\n"))), taken).parsed())
+    for mark in markup.given:
+        if mark not in taken:
+            return None
+        taken.remove(mark)
+    return blocks, (*markup.taken, *taken)
+
+
+def _opened(blocks: tuple[Block, ...]) -> tuple[Block, ...]:
+    """Return the blocks; an enum table is open if a paragraph allows other values."""
+    if not any(isinstance(block, Paragraph) and _OPEN.search(block.text) for block in blocks):
+        return blocks
+    return tuple(
+        EnumTable(values=block.values, open=True) if isinstance(block, EnumTable) else block for block in blocks
+    )
