@@ -7,15 +7,15 @@ from pathlib import Path
 from typing import Any
 
 from apiglot.config import ConfigFile
+from apiglot.document.localize import Locale, localize
+from apiglot.document.nodes import Entry, OperationSection, Outline, Page, Phrase, ResourcePage, Section
+from apiglot.document.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation, Parameter, Resource, Response
 from apiglot.model.types import parse_type
-from apiglot.pages.build import outline
-from apiglot.pages.helper import PageLocale
-from apiglot.pages.outline import Entry, OperationSection, Outline, Page, ResourcePage, Section
-from apiglot.pages.render import environment, page_files
-from apiglot.pages.words import Phrase
 from apiglot.sources import Document, import_documents
+from apiglot.writers.mkdocs import MkDocsWriter
+from apiglot.writers.templates import create_environment
 
 ROOT = Path(__file__).parents[2]
 SPECS = ROOT / "tests" / "specs"
@@ -30,7 +30,7 @@ def imported(name: str) -> Api:
 
 def outline_of(name: str) -> Outline:
     """The outline of a file under tests/specs/, made anew."""
-    return outline(imported(name))
+    return build_outline(imported(name))
 
 
 @cache
@@ -77,12 +77,12 @@ def api(*resources: Resource, **stated: Any) -> Api:
 
 def pages(of: Api, settings: ConfigFile | None = None, **options: Any) -> dict[str, Page]:
     """The pages of an API by address."""
-    return {page.src_uri: page for page in outline(of, settings, **options).pages}
+    return {page.src_uri: page for page in build_outline(of, settings, **options).pages}
 
 
 def kind_page(of: Resource, *others: Any, **stated: Any) -> ResourcePage:
     """The page of one kind of an API."""
-    found = [page for page in outline(api(of, *others, **stated)).pages if isinstance(page, ResourcePage)]
+    found = [page for page in build_outline(api(of, *others, **stated)).pages if isinstance(page, ResourcePage)]
     return next(page for page in found if page.gvk == of.gvk)
 
 
@@ -105,5 +105,5 @@ def rendered(
     **more: Any,
 ) -> dict[str, str]:
     """Path -> Markdown of every page and partial."""
-    shared = PageLocale(translations or Translations(locale), locale, **more)
-    return dict(page_files(of, shared, environment(folders, shared.translations)))
+    shared = Locale(translations or Translations(locale), locale, **more)
+    return dict(MkDocsWriter(localize(of, shared), create_environment(folders, shared.translations)).render_all())

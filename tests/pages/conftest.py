@@ -6,9 +6,9 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
+from apiglot.document.nodes import Outline
+from apiglot.document.outline import build_outline
 from apiglot.model.api import Api
-from apiglot.pages.build import outline
-from apiglot.pages.outline import Outline
 
 from tests.pages.builders import rendered
 from tests.sources.accounting import RawDocument
@@ -22,7 +22,7 @@ class Release(NamedTuple):
 
     raw: RawDocument
     api: Api
-    outline: Outline
+    build_outline: Outline
     english: dict[str, str]
     """Path -> Markdown."""
 
@@ -31,5 +31,5 @@ class Release(NamedTuple):
 def release(request: pytest.FixtureRequest, data: Path) -> Release:  # noqa: ARG001 - marks its tests
     relative = f"openapi/kubernetes-{request.param}-swagger.json"
     api = imported(relative).api
-    found = outline(api)
+    found = build_outline(api)
     return Release(RawDocument(document(relative).data.decode()), api, found, rendered(found))

@@ -13,10 +13,10 @@ from html import unescape
 from typing import Any
 
 import yaml
+from apiglot.document.nodes import Entry, OperationSection, Outline, Page, ResourcePage, Section
+from apiglot.document.phrases import BODY_PARAMETERS, PATH_PARAMETERS, QUERY_PARAMETERS
 from apiglot.model.text import parse
 from apiglot.model.text_blocks import EnumTable
-from apiglot.pages.outline import Entry, OperationSection, Outline, Page, ResourcePage, Section
-from apiglot.pages.words import BODY_PARAMETERS, PATH_PARAMETERS, QUERY_PARAMETERS
 
 from tests.pages.builders import entries
 from tests.pages.conftest import Release
@@ -60,9 +60,9 @@ def unmarked(text: str) -> str:
 
 def shown_values(row: Entry) -> set[str]:
     """The values that a field's lists and lines name."""
-    tables = [table for table in (row.says.values, *row.says.item_blocks) if isinstance(table, EnumTable)]
+    tables = [table for table in (row.details.values, *row.details.item_blocks) if isinstance(table, EnumTable)]
     listed = [value.value or '""' for table in tables for value in table.values]
-    phrases = (*row.says.facts, *row.says.item_facts)
+    phrases = (*row.details.facts, *row.details.item_facts)
     named = [value for phrase in phrases for name, values in phrase.values if name == "values" for value in values]
     return {*listed, *named}
 
@@ -124,11 +124,11 @@ def test_every_parameter_stands_at_its_operation_with_its_text(release: Release)
 
 
 def _texts(entry: Entry) -> Iterator[str]:
-    for block in entry.says.blocks:
+    for block in entry.details.blocks:
         yield getattr(block, "text", "") or "".join(item.text for item in getattr(block, "items", ()))
-    if entry.says.values:
+    if entry.details.values:
         yield "Validvaluesare"
-        yield from (f"{value.value}{value.text}" for value in entry.says.values.values)
+        yield from (f"{value.value}{value.text}" for value in entry.details.values.values)
 
 
 def test_query_parameters_keep_the_documents_order(release: Release):
@@ -174,7 +174,7 @@ def test_a_sentence_that_is_not_said_again_stands_beside_its_field(release: Rele
         text = release.raw.definitions[section.definition]["properties"][row.name].get("description", "")
         if row.name not in _EVERY_KIND and parse(text).said:
             told += 1
-            assert row.says.has_marks or row.says.facts or row.says.values, f"{section.definition}.{row.name}"
+            assert row.details.has_marks or row.details.facts or row.details.values, f"{section.definition}.{row.name}"
 
     assert told > 150
 

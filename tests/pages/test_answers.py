@@ -6,16 +6,17 @@ from functools import cache
 
 import pytest
 from apiglot.changes.report_text import plain
+from apiglot.document.briefs import type_briefs
+from apiglot.document.localize import Locale
+from apiglot.document.nodes import Outline
+from apiglot.document.outline import build_outline
+from apiglot.document.query import Reference, build_reference, resolve_query
 from apiglot.errors import QueryError
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
-from apiglot.pages.answers import Reference, Speaker, answer, reference_of
-from apiglot.pages.brief import type_briefs
-from apiglot.pages.build import outline
-from apiglot.pages.helper import PageLocale
-from apiglot.pages.outline import Outline
 from apiglot.pipeline.project import Project
 from apiglot.sources import import_documents
+from apiglot.writers.explain import Speaker
 
 from tests.conftest import ROOT, Golden
 from tests.pages.builders import api, definition, field, resource
@@ -61,17 +62,17 @@ def kubernetes(locale: str) -> Reference:
         "crds/cert-manager_issuers.yaml",
     )
     of = import_documents([document(name) for name in names]).api
-    return said(of, outline(of), Project(ROOT).languages.translations(locale))
+    return said(of, build_outline(of), Project(ROOT).languages.translations(locale))
 
 
 def said(of: Api, laid_out: Outline, translations: Translations) -> Reference:
-    return reference_of(of, type_briefs(of, laid_out, PageLocale(translations, translations.locale)), translations)
+    return build_reference(of, type_briefs(of, laid_out, Locale(translations, translations.locale)), translations)
 
 
 def in_short(reference: Reference, query: str) -> str:
     """An answer without the texts of its document."""
     try:
-        found = answer(reference, query)
+        found = resolve_query(reference, query)
     except QueryError as error:
         return f"! {error}"
     head = [plain(line) for line in Speaker(reference).lines(found)][:1]
@@ -82,14 +83,14 @@ def in_short(reference: Reference, query: str) -> str:
 @pytest.mark.parametrize("locale", ["en", "uk", "ko"])
 def test_an_answer_says_what_the_site_says(golden: Golden, locale: str):
     speaker = Speaker(bundled(locale))
-    answers = ("\n".join(map(plain, speaker.lines(answer(bundled(locale), query)))) for query in BUNDLED.split())
+    answers = ("\n".join(map(plain, speaker.lines(resolve_query(bundled(locale), query)))) for query in BUNDLED.split())
 
     golden(f"explain/{locale}.txt", "\n\n\n".join(answers) + "\n")
 
 
 def test_each_form_says_the_same(golden: Golden):
     reference = bundled("uk")
-    found = answer(reference, "csidriver.spec")
+    found = resolve_query(reference, "csidriver.spec")
     speaker = Speaker(reference, recursive=True)
 
     golden("explain/recursive.txt", "\n".join(map(plain, speaker.lines(found))) + "\n")
@@ -116,7 +117,7 @@ def test_what_people_type_finds_its_place(golden: Golden, data: object, locale: 
     ],
 )
 def test_a_path_may_be_written_in_many_ways(query: str):
-    found = answer(bundled("en"), query)
+    found = resolve_query(bundled("en"), query)
 
     assert ("CSIDriver", "spec", "tokenRequests", "audience") == (found.start, *found.path)
 
@@ -125,13 +126,13 @@ def test_a_field_that_stands_deeper_is_found():
     with pytest.raises(
         QueryError, match=r"CSIDriver: has no field audience; did you mean spec\.tokenRequests\.audience\?"
     ):
-        answer(bundled("en"), "csidriver.audience")
+        resolve_query(bundled("en"), "csidriver.audience")
 
 
 def test_all_fields_below_end_where_a_type_leads_to_itself():
     given = api(resource("Thing", definition("g.v1.Thing", field("inner", "[]g.v1.Thing"), field("size", "integer"))))
-    reference = said(given, outline(given), Translations("en"))
-    lines = [plain(line) for line in Speaker(reference, recursive=True).lines(answer(reference, "thing"))]
+    reference = said(given, build_outline(given), Translations("en"))
+    lines = [plain(line) for line in Speaker(reference, recursive=True).lines(resolve_query(reference, "thing"))]
 
     assert ["  inner  Thing array", "    inner  Thing array", "    size  integer", "  size  integer"] == lines[4:8]
 
@@ -140,7 +141,7 @@ def test_all_fields_below_end_where_a_type_leads_to_itself():
 @pytest.mark.parametrize("locale", ["uk", "ko"])
 def test_no_line_of_prose_is_wider_than_the_terminal(locale: str, width: int):
     speaker = Speaker(bundled(locale), width=width)
-    lines = [plain(line) for line in speaker.lines(answer(bundled(locale), "csidriver.spec.podInfoOnMount"))]
+    lines = [plain(line) for line in speaker.lines(resolve_query(bundled(locale), "csidriver.spec.podInfoOnMount"))]
 
     prose = [line for line in lines if " " in line.strip() and not line.startswith("CSIDriver")]
     assert prose

@@ -4,12 +4,8 @@ from __future__ import annotations
 
 import pytest
 from apiglot.config import ConfigFile, Group
-from apiglot.model.api import Link as WebLink
-from apiglot.model.api import PrinterColumn, ScaleSubresource
-from apiglot.model.types import parse_type
-from apiglot.pages import words
-from apiglot.pages.build import outline
-from apiglot.pages.outline import (
+from apiglot.document import phrases
+from apiglot.document.nodes import (
     DefinitionsPage,
     DiscoveryPage,
     GroupPage,
@@ -18,6 +14,10 @@ from apiglot.pages.outline import (
     ReferencePage,
     ResourcePage,
 )
+from apiglot.document.outline import build_outline
+from apiglot.model.api import Link as WebLink
+from apiglot.model.api import PrinterColumn, ScaleSubresource
+from apiglot.model.types import parse_type
 from msgspec.structs import replace
 
 from tests.pages.builders import api, common, definition, field, kind_page, operation, orchard, pages, resource
@@ -55,26 +55,30 @@ def test_an_address_without_a_version_leads_to_the_preferred_one():
 
 def test_a_redirect_never_stands_where_a_page_does():
     """Kind FooV1 without its version would stand where Foo in version v1 does."""
-    found = outline(api(resource("Foo"), resource("FooV1", version="v2")))
+    found = build_outline(api(resource("Foo"), resource("FooV1", version="v2")))
 
     assert ("reference/g/foo/",) == tuple(redirect.uri for redirect in found.redirects)
 
 
 def test_two_kinds_that_read_alike_share_one_redirect():
-    found = outline(api(resource("AB", definition("g.v1.AB")), resource("Ab", definition("g.v1.Ab"))))
+    found = build_outline(api(resource("AB", definition("g.v1.AB")), resource("Ab", definition("g.v1.Ab"))))
 
     assert len({redirect.uri for redirect in found.redirects}) == len(found.redirects)
 
 
 def test_groups_that_share_a_word_take_their_full_names_and_the_short_address_leads_on():
-    found = outline(api(resource("One", group="app.a.org"), resource("Two", definition("h.v1.Two"), group="app.b.org")))
+    found = build_outline(
+        api(resource("One", group="app.a.org"), resource("Two", definition("h.v1.Two"), group="app.b.org"))
+    )
 
     assert Redirect(uri="reference/app/one-v1/", target="reference/app.a.org/one-v1.md") in found.redirects
     assert Redirect(uri="reference/app/two-v1/", target="reference/app.b.org/two-v1.md") in found.redirects
 
 
 def test_a_short_address_that_two_pages_could_have_leads_nowhere():
-    found = outline(api(resource("One", group="app.a.org"), resource("One", definition("h.v1.One"), group="app.b.org")))
+    found = build_outline(
+        api(resource("One", group="app.a.org"), resource("One", definition("h.v1.One"), group="app.b.org"))
+    )
 
     assert all(
         "one" not in redirect.uri.removeprefix("reference/app/")
@@ -96,7 +100,7 @@ def test_the_preferred_version_is_canonical_and_every_page_lists_all_versions():
     assert current.src_uri == former.canonical
     assert ("v1", "v1beta1") == tuple(version.version for version in current.versions)
     assert current.versions == former.versions
-    assert (words.BETA_VERSION, words.DEPRECATED_VERSION) == current.versions[1].marks
+    assert (phrases.BETA_VERSION, phrases.DEPRECATED_VERSION) == current.versions[1].marks
 
 
 def test_a_kind_with_one_version_lists_none():
@@ -134,7 +138,7 @@ def test_a_custom_resource_shows_names_columns_fields_and_paths():
     assert (".spec.size",) == page.selectable_fields
     assert ("v1alpha1",) == page.unserved_versions
     assert ("status", "scale (.spec.n, .status.n)") == page.subresources
-    assert words.BY_WEBHOOK == page.conversion
+    assert phrases.BY_WEBHOOK == page.conversion
     assert [("Age", "date", ".age", True)] == [(c.name, c.type, c.json_path, c.wide) for c in page.columns]
 
 
@@ -146,7 +150,7 @@ def test_only_versions_of_the_kubernetes_form_have_a_stage():
     names = ("v2", "v1beta1", "v1api20210501preview")
     page = kind_page(*(resource("Tree", version=version) for version in names))
 
-    stages = ((words.STABLE_VERSION,), (words.BETA_VERSION,), ())
+    stages = ((phrases.STABLE_VERSION,), (phrases.BETA_VERSION,), ())
     assert dict(zip(names, stages, strict=True)) == {each.version: each.marks for each in page.versions}
 
 

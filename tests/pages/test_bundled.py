@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 from functools import cache
 
+from apiglot.document.nodes import DefinitionPage, Outline, ResourcePage
+from apiglot.document.phrases import QUERY_PARAMETERS
 from apiglot.i18n.translations import PseudoTranslations
-from apiglot.pages.outline import DefinitionPage, Outline, ResourcePage
-from apiglot.pages.words import QUERY_PARAMETERS
 from apiglot.pipeline.project import Project
 
 from tests.pages.builders import ROOT, entries, orchard, rendered

@@ -6,11 +6,11 @@ from typing import Any
 
 import msgspec
 import pytest
+from apiglot.document.nodes import ChangesPage, ReleaseSection, ResourcePage
+from apiglot.document.outline import build_outline
+from apiglot.document.releases import NOTHING, word_diff
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Release, ReleaseChange, Resource
 from apiglot.model.types import parse_type
-from apiglot.pages.build import outline
-from apiglot.pages.outline import ChangesPage, ReleaseSection, ResourcePage
-from apiglot.pages.releases import NOTHING, word_diff
 
 LAMP = "org.x.v1.Lamp"
 WICK = Field(name="wick", type=parse_type("string"))
@@ -35,7 +35,7 @@ def api(*changes: ReleaseChange) -> Api:
 
 
 def release(*changes: ReleaseChange) -> ReleaseSection:
-    (page,) = (page for page in outline(api(*changes)).pages if isinstance(page, ChangesPage))
+    (page,) = (page for page in build_outline(api(*changes)).pages if isinstance(page, ChangesPage))
     return page.releases[0]
 
 
@@ -54,7 +54,7 @@ def test_a_shared_type_is_named_with_its_group_and_version():
     changed = api(change("field-added", "shardInfo", type=name, page=name, kind=""))
     (page,) = (
         page
-        for page in outline(msgspec.structs.replace(changed, common=(shared,))).pages
+        for page in build_outline(msgspec.structs.replace(changed, common=(shared,))).pages
         if isinstance(page, ChangesPage)
     )
     (group,) = page.releases[0].groups
@@ -63,7 +63,7 @@ def test_a_shared_type_is_named_with_its_group_and_version():
 
 
 def test_no_release_gives_no_page():
-    assert [] == [page for page in outline(Api()).pages if isinstance(page, ChangesPage)]
+    assert [] == [page for page in build_outline(Api()).pages if isinstance(page, ChangesPage)]
 
 
 def test_a_field_is_linked_where_it_stands():
@@ -125,7 +125,7 @@ def test_what_breaks_clients_comes_first_then_new_kinds_new_fields_and_the_rest(
 
 
 def test_the_head_of_a_kind_leads_to_its_changes():
-    pages = outline(api(change("field-added", "wick"), change("description-changed", "wick"))).pages
+    pages = build_outline(api(change("field-added", "wick"), change("description-changed", "wick"))).pages
     (lamp,) = (page for page in pages if isinstance(page, ResourcePage))
     (changes,) = (page for page in pages if isinstance(page, ChangesPage))
 

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 import yaml
-from apiglot.pages.build import outline
+from apiglot.document.outline import build_outline
 from apiglot.sources import Document, import_documents
 
 from tests.pages.builders import ROOT, SPECS, rendered
@@ -21,7 +21,7 @@ SPEC = "orchard.yaml"
 
 def digest(content: bytes) -> str:
     api = import_documents([Document(name="spec.json", source="spec", data=content)]).api
-    return hashlib.sha256(json.dumps(rendered(outline(api))).encode()).hexdigest()
+    return hashlib.sha256(json.dumps(rendered(build_outline(api))).encode()).hexdigest()
 
 
 def reversed_keys(value: Any) -> Any:

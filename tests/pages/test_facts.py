@@ -5,18 +5,18 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
+from apiglot.document.constraints import is_immutable, list_constraints, list_rules, split_values
+from apiglot.document.nodes import Phrase
 from apiglot.model.api import Facts, RequiredSet, Union, Validation
 from apiglot.model.text_blocks import EnumTable, EnumValue, Paragraph
 from apiglot.model.text_marks import Marks
 from apiglot.model.types import Json
-from apiglot.pages.facts import facts, immutable, rules, split_values
-from apiglot.pages.words import Phrase
 
 NO_MARKS = Marks()
 
 
 def said(marks: Marks = NO_MARKS, **stated: Any) -> list[str]:
-    return list(map(str, facts(Facts(**stated), marks)))
+    return list(map(str, list_constraints(Facts(**stated), marks)))
 
 
 @pytest.mark.parametrize(
@@ -113,7 +113,7 @@ def test_an_address_that_another_field_asks_for_is_said_in_words():
 def test_schema_with_words_is_not_shown_as_code():
     stated = Facts(other_rules=(Json({"additionalProperties": False}), Json({"not": {"pattern": "^a"}})))
 
-    assert ['{"not": {"pattern": "^a"}}'] == [rule.code for rule in rules(stated, marked=False)]
+    assert ['{"not": {"pattern": "^a"}}'] == [rule.code for rule in list_rules(stated, marked=False)]
 
 
 def test_nothing_is_said_of_a_schema_that_states_nothing():
@@ -139,13 +139,13 @@ def test_a_feature_gate_names_its_stage(expected: str, marks: Marks):
 
 
 def test_values_of_an_enum_stay_what_they_are():
-    [phrase] = facts(Facts(enum=(Json("!="), Json("="), Json(301), Json(True), Json(""))), NO_MARKS)
+    [phrase] = list_constraints(Facts(enum=(Json("!="), Json("="), Json(301), Json(True), Json(""))), NO_MARKS)
 
     assert 'Valid values: !=, =, 301, true, ""' == str(phrase)
 
 
 def rules_of(*, marked: bool = True, **stated: Any) -> list[tuple[str, str]]:
-    found = rules(Facts(**stated), marked=marked)
+    found = list_rules(Facts(**stated), marked=marked)
     return [("".join(getattr(block, "text", "") for block in rule.message), rule.code) for rule in found]
 
 
@@ -164,7 +164,7 @@ def test_a_rule_says_how_it_is_reported():
         optional_old_self=True,
     )
 
-    [found] = rules(Facts(validations=(rule,)), marked=True)
+    [found] = list_rules(Facts(validations=(rule,)), marked=True)
 
     assert "'no ' + self.a" == found.computed
     assert ["Reason: FieldValueInvalid", "Reported at: .a", "Also checked when there is no earlier value"] == list(
@@ -176,7 +176,7 @@ def test_a_rule_that_the_mark_immutable_says_is_not_repeated():
     rule = Validation(rule="self == oldSelf")
 
     assert [] == rules_of(validations=(rule,))
-    assert immutable(Facts(validations=(rule,)), NO_MARKS)
+    assert is_immutable(Facts(validations=(rule,)), NO_MARKS)
 
 
 def test_the_message_of_a_rule_is_shown_whatever_the_mark_says():

@@ -5,8 +5,8 @@ from __future__ import annotations
 from functools import cache
 
 import pytest
+from apiglot.document.outline import build_outline
 from apiglot.i18n.translations import PseudoTranslations
-from apiglot.pages.build import outline
 
 from tests.conftest import Golden
 from tests.pages.builders import imported, orchard, rendered
@@ -42,12 +42,12 @@ def test_in_the_pseudo_locale_every_word_is_a_message(golden: Golden):
 
 
 def test_a_custom_resource_shows_what_its_definition_says(golden: Golden):
-    pages = rendered(outline(imported("crd-versions.yaml")))
+    pages = rendered(build_outline(imported("crd-versions.yaml")))
 
     golden("pages/widget-v1.md", pages["reference/example/widget-v1.md"])
 
 
 def test_a_deprecated_version_says_so_and_names_the_preferred_one(golden: Golden):
-    pages = rendered(outline(imported("crd-versions.yaml")))
+    pages = rendered(build_outline(imported("crd-versions.yaml")))
 
     golden("pages/widget-v1beta1.md", pages["reference/example/widget-v1beta1.md"])

@@ -7,8 +7,8 @@ from urllib.parse import unquote
 import pytest
 from apiglot.model.text import parse
 from apiglot.model.text_blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph
-from apiglot.pages import markdown
-from apiglot.pages.render import as_definition
+from apiglot.writers import markdown
+from apiglot.writers.templates import as_definition
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

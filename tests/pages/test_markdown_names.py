@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 import yaml
-from apiglot.pages import markdown
+from apiglot.writers import markdown
 from hypothesis import given
 from hypothesis import strategies as st
 

@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import pytest
 from apiglot.config import ConfigFile
+from apiglot.document.localize import Locale, localize
+from apiglot.document.nodes import ResourcePage
+from apiglot.document.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, Field
-from apiglot.pages.build import outline
-from apiglot.pages.helper import PageLocale, PageMarkdown
-from apiglot.pages.outline import ResourcePage
+from apiglot.writers.template_context import PageMarkdown
 
 from tests.pages.builders import api, definition, field, resource
 
@@ -22,14 +23,14 @@ def claim(*fields: Field) -> Api:
 
 
 def pages(of: Api, *names: tuple[str, str]) -> dict[str, ResourcePage]:
-    laid_out = outline(of, ConfigFile(names=dict(names)))
+    laid_out = build_outline(of, ConfigFile(names=dict(names)))
     return {page.title: page for page in laid_out.pages if isinstance(page, ResourcePage)}
 
 
 def named(of: Field, *rules: tuple[str, str]) -> str:
     """The kind that a field is said to name."""
     (entry,) = pages(claim(of), *rules)["Claim"].sections[1].fields
-    return entry.says.names.text if entry.says.names else ""
+    return entry.details.names.text if entry.details.names else ""
 
 
 @pytest.mark.parametrize(
@@ -57,7 +58,7 @@ def test_a_kind_that_two_groups_have_is_named_by_nothing():
     of = claim(field("storageClassName"))
     found = pages(api(*of.resources, other))
 
-    assert found["Claim"].sections[1].fields[0].says.names is None
+    assert found["Claim"].sections[1].fields[0].details.names is None
 
 
 def test_a_project_adds_and_takes_out():
@@ -74,11 +75,11 @@ def test_a_kind_says_which_fields_name_it_by_their_shortest_path():
 
 def shown(text: str, *rules: tuple[str, str], page: str = "") -> str:
     """What a text of the claim's page looks like in Markdown."""
-    laid_out = outline(claim(field("a", description=text)), ConfigFile(names=dict(rules)))
+    laid_out = build_outline(claim(field("a", description=text)), ConfigFile(names=dict(rules)))
     (claim_page,) = (each for each in laid_out.pages if each.title == "Claim")
     assert isinstance(claim_page, ResourcePage)
-    locale = PageLocale(Translations("en"), "en", kinds={kind.word: kind for kind in laid_out.kinds})
-    return PageMarkdown(page or claim_page.src_uri, locale).all(claim_page.sections[1].fields[0].says.blocks)
+    document = localize(laid_out, Locale(Translations("en"), "en"))
+    return PageMarkdown(page or claim_page.src_uri, document).all(claim_page.sections[1].fields[0].details.blocks)
 
 
 LINK = "(storage-class-v1.md)"

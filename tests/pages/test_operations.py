@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from apiglot.document import phrases
+from apiglot.document.nodes import OperationSection
 from apiglot.model.api import Body, Operation
 from apiglot.model.types import GroupVersionKind, parse_type
-from apiglot.pages import words
-from apiglot.pages.outline import OperationSection
 
 from tests.pages.builders import entries, kind_page, operation, parameter, resource, response
 
@@ -126,7 +126,7 @@ def test_parameters_and_responses_have_anchors_that_name_their_place():
     [section] = sections(*given, parameters=known)
 
     assert ["patch-path-name", "patch-query-force", "patch-body"] == [entry.anchor for entry in entries(section)]
-    assert [words.PATH_PARAMETERS, words.QUERY_PARAMETERS, words.BODY_PARAMETERS] == [
+    assert [phrases.PATH_PARAMETERS, phrases.QUERY_PARAMETERS, phrases.BODY_PARAMETERS] == [
         group.label for group in section.groups
     ]
     assert ["patch-response-200"] == [row.anchor for row in section.responses]
@@ -145,9 +145,9 @@ def test_a_shared_parameter_has_a_partial_and_no_text_on_the_page():
 
     [section] = sections(operation("list", "GET", SPACE, "pretty"), parameters=known)
 
-    [entry] = entries(section, words.QUERY_PARAMETERS)
+    [entry] = entries(section, phrases.QUERY_PARAMETERS)
     assert "pretty" == entry.partial
-    assert () == entry.says.blocks
+    assert () == entry.details.blocks
 
 
 def test_the_name_of_a_kind_stands_on_the_page():
@@ -156,25 +156,25 @@ def test_the_name_of_a_kind_stands_on_the_page():
 
     [section] = sections(operation("get", "GET", ONE, "name.Tree"), parameters=known)
 
-    [entry] = entries(section, words.PATH_PARAMETERS)
+    [entry] = entries(section, phrases.PATH_PARAMETERS)
     assert "" == entry.partial
-    assert words.REQUIRED_PARAMETER == entry.required
+    assert phrases.REQUIRED_PARAMETER == entry.required
 
 
 def test_the_body_says_what_it_is_for_where_no_document_does():
-    def body_of(action: str, method: str, **stated: object) -> words.Phrase | None:
+    def body_of(action: str, method: str, **stated: object) -> phrases.Phrase | None:
         given = Operation(
             id="x", action=action, method=method, path=ONE, body=Body(type=parse_type("string"), **stated)
         )
         [section] = sections(given)
-        [body] = entries(section, words.BODY_PARAMETERS)
+        [body] = entries(section, phrases.BODY_PARAMETERS)
         return body.body_text
 
-    assert words.BODY_CREATE == body_of("post", "POST")
-    assert words.BODY_REPLACE == body_of("put", "PUT")
-    assert words.BODY_PATCH == body_of("patch", "PATCH")
-    assert words.BODY_DELETE == body_of("delete", "DELETE")
-    assert words.BODY_OTHER == body_of("", "POST")
+    assert phrases.BODY_CREATE == body_of("post", "POST")
+    assert phrases.BODY_REPLACE == body_of("put", "PUT")
+    assert phrases.BODY_PATCH == body_of("patch", "PATCH")
+    assert phrases.BODY_DELETE == body_of("delete", "DELETE")
+    assert phrases.BODY_OTHER == body_of("", "POST")
     assert body_of("post", "POST", description="What to plant.") is None
 
 
@@ -190,8 +190,8 @@ def test_a_patch_names_the_formats_that_it_takes():
 
     [section] = sections(given)
 
-    [body] = entries(section, words.BODY_PARAMETERS)
-    assert (words.CONTENT_TYPES.filled(types=("application/json-patch+json",)),) == body.says.facts
+    [body] = entries(section, phrases.BODY_PARAMETERS)
+    assert (phrases.CONTENT_TYPES.filled(types=("application/json-patch+json",)),) == body.details.facts
 
 
 def test_a_response_without_a_schema_has_a_row():
@@ -216,8 +216,8 @@ def test_headers_and_cookies_have_groups_of_their_own():
 
     [section] = sections(operation("get", "GET", ONE, "X-A", "token"), parameters=known)
 
-    assert ["X-A"] == [entry.name for entry in entries(section, words.HEADER_PARAMETERS)]
-    assert ["token"] == [entry.name for entry in entries(section, words.COOKIE_PARAMETERS)]
+    assert ["X-A"] == [entry.name for entry in entries(section, phrases.HEADER_PARAMETERS)]
+    assert ["token"] == [entry.name for entry in entries(section, phrases.COOKIE_PARAMETERS)]
 
 
 def test_an_operation_has_no_empty_group():

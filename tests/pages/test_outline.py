@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from apiglot.pages.outline import Link, TypeText
+from apiglot.document.nodes import Link, TypeText
 
 from tests.pages.builders import orchard, outline_of
 

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
+from apiglot.document.nodes import FieldPaths, ResourcePage
 from apiglot.model.api import Definition
 from apiglot.model.types import Array, Map, Scalar
-from apiglot.pages.outline import FieldPaths, ResourcePage
 from apiglot.pages.uses import steps_into
 
 from tests.pages.builders import api, definition, field, pages, resource

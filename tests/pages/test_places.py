@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 import pytest
+from apiglot.document.nodes import Link, TypeText
+from apiglot.document.sitemap import SiteMap
 from apiglot.model.types import parse_type
-from apiglot.pages.outline import Link, TypeText
-from apiglot.pages.places import Places
 
 from tests.pages.builders import api, definition, resource
 
 INT_OR_STRING = "io.k8s.apimachinery.pkg.util.intstr.IntOrString"
 RAW = "io.k8s.apimachinery.pkg.runtime.RawExtension"
-PLACES = Places(
+PLACES = SiteMap(
     api(
         resource("Pod", definition("a.v1.Pod"), group=""),
         resource("Soil", definition("a.v1.Soil"), definition("a.v1.Soil.deep", heading="Soil.deep"), group=""),

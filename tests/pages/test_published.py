@@ -7,8 +7,8 @@ from functools import cache
 from pathlib import Path
 
 import pytest
-from apiglot.pages.build import outline
-from apiglot.pages.places import folder_uri
+from apiglot.document.outline import build_outline
+from apiglot.document.sitemap import folder_uri
 
 from tests.pages.builders import rendered
 from tests.pages.test_bundled import bundled
@@ -41,7 +41,7 @@ def test_a_published_address_leads_to_the_same_thing(address: str, anchors: list
 )
 def test_a_page_that_a_field_of_a_heavy_kind_had_leads_to_its_types(data: Path, address: str, type_: str):  # noqa: ARG001
     """Once a heavy kind had a page for each field of its spec."""
-    found = outline(imported("crds/prometheus_alertmanagerconfigs.yaml").api)
+    found = build_outline(imported("crds/prometheus_alertmanagerconfigs.yaml").api)
     redirects = {redirect.uri: folder_uri(redirect.target) for redirect in found.redirects}
     texts = {folder_uri(path): text for path, text in rendered(found).items()}
     published = f"reference/monitoring/alertmanager-config-v1alpha1/{address}/"

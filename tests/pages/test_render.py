@@ -5,12 +5,12 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from apiglot.document.outline import build_outline
 from apiglot.errors import RenderError
 from apiglot.i18n.po import Catalog, Entry
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Body, Link, PrinterColumn, Resource, Validation
 from apiglot.model.types import parse_type
-from apiglot.pages.build import outline
 
 from tests.pages.builders import (
     ROOT,
@@ -35,7 +35,7 @@ def page(of: Resource, msgstrs: dict[str, str] | None = None, **more: object) ->
     entries = tuple(Entry(msgid=msgid, msgstr=msgstr) for msgid, msgstr in (msgstrs or {}).items())
     catalog = Catalog(domain="g", locale="uk", entries=entries)
     translations = Translations("uk", (catalog,)) if msgstrs is not None else Translations("en")
-    return rendered(outline(api(of, **more)), locale=translations.locale, translations=translations)[TREE]
+    return rendered(build_outline(api(of, **more)), locale=translations.locale, translations=translations)[TREE]
 
 
 def tree(*fields: object, **stated: object) -> Resource:
@@ -205,7 +205,7 @@ def test_an_address_that_the_settings_map_is_shown_as_they_say():
     text = "See https://old.example/a, [b](https://old.example/b) and https://old.example/a/b; `https://old.example/a`."
     addresses = {"https://old.example/a": "https://new.example/A", "https://old.example/b": "https://new.example/B"}
 
-    shown = rendered(outline(api(tree(field("a", description=text)))), addresses=addresses)[TREE]
+    shown = rendered(build_outline(api(tree(field("a", description=text)))), url_map=addresses)[TREE]
 
     assert "<https://new.example/A>, [b](https://new.example/B) and <https://old.example/a/b>" in shown
     assert "`https://old.example/a`" in shown
@@ -227,7 +227,7 @@ def test_a_term_holds_name_mark_and_type_and_has_the_anchor():
 
 
 def test_an_old_version_names_its_canonical_page_in_its_head():
-    found = rendered(outline(api(resource("Tree", version="v1beta1"), resource("Tree", version="v1"))))
+    found = rendered(build_outline(api(resource("Tree", version="v1beta1"), resource("Tree", version="v1"))))
 
     assert 'canonical: "reference/g/tree-v1/"\n' in found["reference/g/tree-v1beta1.md"]
     assert "canonical:" not in found["reference/g/tree-v1.md"]
@@ -255,7 +255,7 @@ def test_every_page_ends_with_one_line_end():
 
 
 def test_a_type_that_starts_with_a_list_has_no_summary():
-    text = rendered(outline(api(common=(common(definition("g.v1.Leaf", description="- green\n- flat")),))))
+    text = rendered(build_outline(api(common=(common(definition("g.v1.Leaf", description="- green\n- flat")),))))
 
     assert "{ .summary }" not in text["reference/definitions/leaf.md"]
 

@@ -6,12 +6,12 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from apiglot.document.nodes import Outline
+from apiglot.document.outline import build_outline
 from apiglot.i18n.po import Catalog, Entry
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Body, Parameter
 from apiglot.model.types import parse_type
-from apiglot.pages.build import outline
-from apiglot.pages.outline import Outline
 
 from tests.pages.builders import TEMPLATES, api, operation, parameter, rendered, resource
 from tests.pages.reading import Reader
@@ -27,7 +27,7 @@ def operations(*parameters: Parameter, actions: tuple[str, ...] = ("post", "patc
     """The pages of a kind whose operations (Create, Patch, Replace) have all of the parameters."""
     keys = tuple(each.key for each in parameters)
     given = tuple(operation(action, action.upper(), PATH, *keys, **stated) for action in actions)
-    return outline(api(resource("Tree", operations=given), parameters=parameters))
+    return build_outline(api(resource("Tree", operations=given), parameters=parameters))
 
 
 def below(page: str, anchor: str) -> str:
@@ -68,7 +68,7 @@ def test_what_is_said_of_lists_stands_under_list_and_the_rest_under_create():
             operation("post", "POST", PATH, "dryRun"),
         ),
     )
-    page = rendered(outline(api(kind, parameters=(DRY_RUN, limit))))[PAGE]
+    page = rendered(build_outline(api(kind, parameters=(DRY_RUN, limit))))[PAGE]
 
     assert "[More: Create](#create-query-dryRun)" in below(page, "delete-collection-query-dryRun")
     assert "[More: List](#list-query-limit)" in below(page, "delete-collection-query-limit")
@@ -87,7 +87,7 @@ def test_texts_of_two_parameters_that_say_the_same_are_one():
         "Tree",
         operations=(operation("post", "POST", PATH, "dryRun"), operation("patch", "PATCH", PATH, "dryRun.patch")),
     )
-    page = rendered(outline(api(kind, parameters=(DRY_RUN, other))))[PAGE]
+    page = rendered(build_outline(api(kind, parameters=(DRY_RUN, other))))[PAGE]
 
     assert "[More: Create](#create-query-dryRun){ .again }" in below(page, "patch-query-dryRun")
 
@@ -99,7 +99,7 @@ def test_texts_that_say_different_things_stay(other: str):
         "Tree",
         operations=(operation("post", "POST", PATH, "dryRun"), operation("patch", "PATCH", PATH, "dryRun.patch")),
     )
-    files = rendered(outline(api(kind, parameters=(DRY_RUN, changed))))
+    files = rendered(build_outline(api(kind, parameters=(DRY_RUN, changed))))
 
     assert ".again" not in files[PAGE]
 
@@ -128,7 +128,7 @@ def test_a_text_that_begins_with_no_sentence_is_called_by_its_name():
 
 def test_operations_without_a_kind_lead_to_each_other():
     given = tuple(operation("get", "GET", path, "dryRun") for path in ("/a", "/b*c*"))
-    page = rendered(outline(api(parameters=(DRY_RUN,), discovery=given)))["reference/discovery.md"]
+    page = rendered(build_outline(api(parameters=(DRY_RUN,), discovery=given)))["reference/discovery.md"]
 
     assert "    [More: GET /a](#get-a-query-dryRun){ .again }" in page
 
@@ -155,7 +155,7 @@ def test_a_project_whose_own_template_knows_nothing_of_it_shows_each_text_whole(
         "{% macro parameters(md, group) %}{% for each in group.entries %}{{ parameter(md, each) }}{% endfor %}"
         "{% endmacro %}{% macro parameter(md, entry) %}{{ md.term(entry, 'param') }}\n"
         '--8<-- "{{ md.partial(entry.partial) }}"\n\n{% endmacro %}'
-        "{% macro folded(md, entry) %}:   OURS: {{ md.all(entry.says.blocks) }}{% endmacro %}"
+        "{% macro folded(md, entry) %}:   OURS: {{ md.all(entry.details.blocks) }}{% endmacro %}"
     )
     files = rendered(operations(DRY_RUN), folders=(tmp_path, TEMPLATES))
 

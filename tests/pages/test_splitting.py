@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.formats.rendering import format_files
+from apiglot.document.localize import Locale
+from apiglot.document.nodes import Link, ResourcePage, SplitPage
+from apiglot.document.outline import build_outline
+from apiglot.document.splitting import MAX_PAGE_SIZE, Split, estimate_page_size, split_resource
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Definition, Resource
-from apiglot.pages.build import outline
-from apiglot.pages.helper import PageLocale
-from apiglot.pages.outline import Link, ResourcePage, SplitPage
-from apiglot.pages.render import environment
-from apiglot.pages.splitting import HEAVIEST, Split, split, weight
+from apiglot.writers.export import export_files
+from apiglot.writers.templates import create_environment
 
 from tests.pages.builders import TEMPLATES, api, common, definition, field, pages, rendered, resource
 
@@ -49,11 +49,11 @@ def titles(of: Split) -> list[str]:
 
 
 def test_a_light_page_stays_whole():
-    assert tree().definitions == split(tree(), weight(tree())).kept
+    assert tree().definitions == split_resource(tree(), estimate_page_size(tree())).kept
 
 
 def test_what_is_heavy_moves_with_all_that_it_leads_to_and_what_is_small_stays():
-    spread = split(tree(), LIGHT)
+    spread = split_resource(tree(), LIGHT)
 
     assert [("spec.branches", "branches", ["Branch", "Leaf"])] == [
         (part.title, part.slug, names(part.definitions)) for part in spread.parts
@@ -64,7 +64,7 @@ def test_what_is_heavy_moves_with_all_that_it_leads_to_and_what_is_small_stays()
 @pytest.mark.parametrize("place", ["spec", "status", "data"])
 def test_weight_is_split_wherever_it_stands(place: str):
     heavy = [nested(f"Tree.{place}.{name}", description=LONG) for name in ("a", "b", "c")]
-    found = split(
+    found = split_resource(
         resource("Tree", nested("Tree", place), nested(f"Tree.{place}", "a", "b", "c"), *heavy), LIGHT + 15_000
     )
 
@@ -76,7 +76,9 @@ def test_weight_is_split_however_deep_it_stands():
     deep = [nested(f"Tree.spec.only.{name}", "x", description=LONG) for name in ("a", "b")]
     deeper = [nested(f"Tree.spec.only.{name}.x", description=LONG) for name in ("a", "b")]
     only = nested("Tree.spec.only", "a", "b", description=LONG)
-    found = split(resource("Tree", nested("Tree", "spec"), nested("Tree.spec", "only"), only, *deep, *deeper), 85_000)
+    found = split_resource(
+        resource("Tree", nested("Tree", "spec"), nested("Tree.spec", "only"), only, *deep, *deeper), 85_000
+    )
 
     assert ["spec.only", "spec.only.a", "spec.only.b"] == titles(found)
     assert ["only", "only.a", "only.b"] == [part.slug for part in found.parts]
@@ -85,7 +87,7 @@ def test_weight_is_split_however_deep_it_stands():
 def test_many_small_neighbours_share_a_page():
     fields = [f"f{number:03d}" for number in range(200)]
     small = [nested(f"Tree.spec.{name}", description="It grows. " * 25) for name in fields]
-    found = split(resource("Tree", nested("Tree", "spec"), nested("Tree.spec", *fields), *small), 200_000)
+    found = split_resource(resource("Tree", nested("Tree", "spec"), nested("Tree.spec", *fields), *small), 200_000)
 
     assert len(found.parts) < 4
     assert all(" … " in title for title in titles(found))
@@ -97,7 +99,7 @@ def test_fields_that_read_alike_have_addresses_of_their_own():
     heavy = (definition(name, description=LONG) for name in ("g.v1.A", "g.v1.B", "g.v1.C"))
     kinds = resource("Tree", definition("g.v1.Tree", field("spec", "g.v1.TreeSpec")), spec, *heavy)
 
-    slugs = [part.slug for part in split(kinds, 0).parts]
+    slugs = [part.slug for part in split_resource(kinds, 0).parts]
 
     assert ["Index~", "a~20b", "index~2"] == slugs
 
@@ -118,7 +120,7 @@ def test_links_follow_and_the_old_anchor_links_on():
 
 def test_a_part_that_is_whole_again_or_shares_a_page_leads_to_where_its_types_are():
     """Pages were split by the fields of the spec alone, each of which had an address."""
-    found = outline(api(tree()), heaviest=LIGHT)
+    found = build_outline(api(tree()), heaviest=LIGHT)
 
     assert {"reference/g/tree-v1/roots/": "reference/g/tree-v1/index.md"}.items() <= {
         redirect.uri: redirect.target for redirect in found.redirects
@@ -142,7 +144,7 @@ def test_a_short_name_that_stands_twice_keeps_its_anchor_wherever_it_moves():
 
 
 def test_a_part_says_where_it_belongs():
-    text = rendered(outline(api(tree(), common=(common(definition("m.Other")),)), heaviest=LIGHT))
+    text = rendered(build_outline(api(tree(), common=(common(definition("m.Other")),)), heaviest=LIGHT))
 
     assert "The types that `spec.branches` of `Tree` leads to.\n{ .summary }" in text["reference/g/tree-v1/branches.md"]
     assert "This page belongs to [`Tree`](index.md)." in text["reference/g/tree-v1/branches.md"]
@@ -150,21 +152,21 @@ def test_a_part_says_where_it_belongs():
 
 
 def test_a_page_is_split_only_where_it_weighs_too_much():
-    light, heavy = outline(api(tree())), outline(api(tree()), heaviest=LIGHT)
+    light, heavy = build_outline(api(tree())), build_outline(api(tree()), heaviest=LIGHT)
 
-    assert weight(tree()) < HEAVIEST
+    assert estimate_page_size(tree()) < MAX_PAGE_SIZE
     assert not any(isinstance(page, SplitPage) for page in light.pages)
     assert 1 == sum(isinstance(page, SplitPage) for page in heavy.pages)
 
 
 def test_plain_markdown_leads_to_the_parts():
     english = Translations("en")
-    files = format_files(
+    files = export_files(
         "markdown",
-        outline(api(tree()), heaviest=LIGHT),
+        build_outline(api(tree()), heaviest=LIGHT),
         "kind",
-        PageLocale(english, "en"),
-        environment((TEMPLATES,), english),
+        Locale(english, "en"),
+        create_environment((TEMPLATES,), english),
     )
 
     assert files["g/tree-v1/index.md"].endswith("\n- [spec.branches](branches.md): Types: <code>2</code>\n")

@@ -2,20 +2,20 @@
 
 from __future__ import annotations
 
+from apiglot.document import phrases
+from apiglot.document.anchors import claim_anchor
+from apiglot.document.details import build_details
 from apiglot.model.api import Facts, Validation
 from apiglot.model.text_blocks import Paragraph
 from apiglot.model.types import GroupVersionKind, Json, parse_type
-from apiglot.pages import words
-from apiglot.pages.places import free_anchor
-from apiglot.pages.types import statement
 
 from tests.pages.builders import definition, field, kind_page, operation, parameter, resource, section_of
 
 
 def test_marks_stand_beside_the_name():
-    says = statement(field("a", description="This field is immutable.", since="1.36"))
+    says = build_details(field("a", description="This field is immutable.", since="1.36"))
 
-    assert (words.IMMUTABLE, words.SINCE.filled(release="1.36")) == says.marks
+    assert (phrases.IMMUTABLE, phrases.SINCE.filled(release="1.36")) == says.marks
     assert says.has_marks
 
 
@@ -23,45 +23,45 @@ def test_the_default_of_the_text_stands_beside_the_name_where_the_schema_has_ano
     text = "Is a. Defaults to `b`."
     stated = (field("a", description=text), *(field("a", description=text, default=Json(each)) for each in "cb"))
 
-    assert ["default b", "default b", "None"] == [str(statement(each).default) for each in stated]
+    assert ["default b", "default b", "None"] == [str(build_details(each).default) for each in stated]
 
 
 def test_the_default_of_an_integer_has_no_unit():
     text = "Is a. Defaults to 600s."
     stated = field("a", "integer(int32)", description=text), field("a", description=text)
 
-    assert ["default 600", "default 600s"] == [str(statement(each).default) for each in stated]
+    assert ["default 600", "default 600s"] == [str(build_details(each).default) for each in stated]
 
 
 def test_what_the_schema_says_of_a_field_is_marked():
-    says = statement(field("a", read_only=True, deprecated=True))
+    says = build_details(field("a", read_only=True, deprecated=True))
 
     assert (["read-only"], ["deprecated"]) == (list(map(str, says.marks)), list(map(str, says.warnings)))
 
 
 def test_warnings_are_deprecation_and_stage():
-    says = statement(field("a", description="Deprecated: use b. (Alpha) needs the Grow feature gate."))
+    says = build_details(field("a", description="Deprecated: use b. (Alpha) needs the Grow feature gate."))
 
-    assert words.DEPRECATED_FIELD in says.warnings
+    assert phrases.DEPRECATED_FIELD in says.warnings
 
 
 def test_a_deprecated_parameter_agrees_in_gender():
-    assert (words.DEPRECATED_PARAMETER,) == statement(parameter("a", description="Deprecated: use b.")).warnings
+    assert (phrases.DEPRECATED_PARAMETER,) == build_details(parameter("a", description="Deprecated: use b.")).warnings
 
 
 def test_a_beta_field_is_marked_as_such():
-    assert (words.BETA,) == statement(field("a", description="This field is beta-level.")).warnings
+    assert (phrases.BETA,) == build_details(field("a", description="This field is beta-level.")).warnings
 
 
 def test_an_enum_without_meanings_is_one_line():
-    says = statement(field("a", enum=(Json("A"), Json("B"))))
+    says = build_details(field("a", enum=(Json("A"), Json("B"))))
 
     assert says.values is None
-    assert (words.VALID_VALUES.filled(values=("A", "B")),) == says.facts
+    assert (phrases.VALID_VALUES.filled(values=("A", "B")),) == says.facts
 
 
 def test_an_enum_with_meanings_is_a_list_and_no_line():
-    says = statement(field("a", description='Possible enum values:\n - `"A"` first', enum=(Json("A"),)))
+    says = build_details(field("a", description='Possible enum values:\n - `"A"` first', enum=(Json("A"),)))
 
     assert says.values is not None
     assert () == says.facts
@@ -69,32 +69,35 @@ def test_an_enum_with_meanings_is_a_list_and_no_line():
 
 
 def test_what_is_said_of_each_item_stands_apart():
-    says = statement(field("a", "[]string", items=Facts(min_length=1, description="One name.")))
+    says = build_details(field("a", "[]string", items=Facts(min_length=1, description="One name.")))
 
-    assert words.ITEMS_LABEL == says.item_label
+    assert phrases.ITEMS_LABEL == says.item_label
     assert (Paragraph(text="One name."),) == says.item_blocks
-    assert (words.MIN_LENGTH.filled(value="1"),) == says.item_facts
+    assert (phrases.MIN_LENGTH.filled(value="1"),) == says.item_facts
 
 
 def test_a_map_has_values_and_no_items():
-    assert words.VALUES_OF_MAP_LABEL == statement(field("a", "map[string]string", items=Facts(min_length=1))).item_label
+    assert (
+        phrases.VALUES_OF_MAP_LABEL
+        == build_details(field("a", "map[string]string", items=Facts(min_length=1))).item_label
+    )
 
 
 def test_facts_of_items_of_items_are_said_too():
     inner = Facts(max_length=9, title="Name", validations=(Validation(rule="self != ''"),))
-    says = statement(field("a", "[][]string", items=Facts(items=inner)))
+    says = build_details(field("a", "[][]string", items=Facts(items=inner)))
 
-    assert (words.MAX_LENGTH.filled(value="9"),) == says.item_facts
+    assert (phrases.MAX_LENGTH.filled(value="9"),) == says.item_facts
     assert (Paragraph(text="Name"),) == says.item_blocks
     assert ["self != ''"] == [rule.code for rule in says.rules]
 
 
 def test_the_title_of_a_schema_is_a_text_of_its_own():
-    assert (Paragraph(text="Tall tree"),) == statement(definition("g.v1.Tree", title="Tall tree")).title
+    assert (Paragraph(text="Tall tree"),) == build_details(definition("g.v1.Tree", title="Tall tree")).title
 
 
 def test_a_field_of_which_nothing_is_said_has_nothing():
-    says = statement(field("a"))
+    says = build_details(field("a"))
 
     assert not says.has_more
     assert not says.has_marks
@@ -144,7 +147,7 @@ def test_a_field_whose_anchor_is_a_type_gets_a_number():
 def test_anchors_are_handed_out_once():
     taken = {"a"}
 
-    assert ["b", "a~2", "a~3"] == [free_anchor(taken, *wishes) for wishes in (("a", "b"), ("a",), ("a",))]
+    assert ["b", "a~2", "a~3"] == [claim_anchor(taken, *wishes) for wishes in (("a", "b"), ("a",), ("a",))]
 
 
 def test_a_kind_shows_the_values_that_name_it():
@@ -175,7 +178,7 @@ def test_an_object_does_not_say_that_it_is_one():
 def test_required_is_what_the_schema_says():
     section = section_of(definition("g.v1.Leaf", field("a", description="Required: a."), field("b", required=True)))
 
-    assert [None, words.REQUIRED_FIELD] == [row.required for row in section.fields]
+    assert [None, phrases.REQUIRED_FIELD] == [row.required for row in section.fields]
 
 
 def test_a_recursive_type_ends_in_a_link():

@@ -16,6 +16,9 @@ from typing import Any, Literal
 
 import yaml
 from apiglot.bundled import bundled_path
+from apiglot.document.localize import Locale, localize
+from apiglot.document.nodes import Outline
+from apiglot.document.outline import build_outline
 from apiglot.errors import ApiglotError
 from apiglot.i18n.catalogs import Layout
 from apiglot.i18n.merge import files as catalog_files
@@ -25,11 +28,9 @@ from apiglot.i18n.po import catalog
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.model.files import files, load
-from apiglot.pages.build import outline
-from apiglot.pages.helper import PageLocale
-from apiglot.pages.outline import Outline
-from apiglot.pages.render import environment, page_files
 from apiglot.sources import Document, ImportOptions, Limits, import_documents
+from apiglot.writers.mkdocs import MkDocsWriter
+from apiglot.writers.templates import create_environment
 from hypothesis import HealthCheck, settings
 
 ROUNDS = int(os.environ.get("APIGLOT_FUZZ", "1"))
@@ -41,8 +42,8 @@ Outcome = Literal["site", "refused"]
 
 _ANCHOR = re.compile(r"(?<!\\)\{#([^\s}]+)[^{}]*\}")
 _CODE = re.compile(r"(?ms)^ *(`{3,}).*?^ *\1$|(`+)(?!`).*?(?<!`)\2(?!`)")
-_ENGLISH = PageLocale(Translations("en"), "en")
-_TEMPLATES = environment((bundled_path("templates"),), _ENGLISH.translations)
+_ENGLISH = Locale(Translations("en"), "en")
+_TEMPLATES = create_environment((bundled_path("templates"),), _ENGLISH.translations)
 
 
 def fuzzed(cases: int) -> settings:
@@ -112,7 +113,7 @@ def outcome_of_model(texts: Mapping[str, str], *, render: bool = False) -> Outco
 
 def outcome_of_api(api: Api, *, render: bool) -> Outcome:
     """The pages and catalogs of a model, with what must hold of them."""
-    pages = outline(api)
+    pages = build_outline(api)
     uris = [page.src_uri.casefold() for page in pages.pages]
     assert len(uris) == len(set(uris))
     layout = Layout(locales=("uk",))
@@ -125,7 +126,7 @@ def outcome_of_api(api: Api, *, render: bool) -> Outcome:
 
 
 def _check_pages(pages: Outline) -> None:
-    written = dict(page_files(pages, _ENGLISH, _TEMPLATES))
+    written = dict(MkDocsWriter(localize(pages, _ENGLISH), _TEMPLATES).render_all())
     for uri, text in written.items():
         bare = _CODE.sub("", text)
         anchors = _ANCHOR.findall(bare)

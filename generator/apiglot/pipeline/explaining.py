@@ -16,8 +16,8 @@ from pathlib import Path
 import msgspec
 
 from apiglot.config import FILE_NAME, ConfigFile
+from apiglot.document.query import Reference, build_reference
 from apiglot.errors import ApiglotError
-from apiglot.pages.answers import Reference, reference_of
 from apiglot.tree import File, Plan, apply
 
 _FOLDER = Path(".apiglot", "explain")
@@ -46,7 +46,7 @@ def _made(root: Path, locale: str) -> Reference:
     from apiglot.pipeline.project import Project
 
     project = Project(root)
-    return reference_of(*told(project, locale), project.languages.translations(locale))
+    return build_reference(*told(project, locale), project.languages.translations(locale))
 
 
 def _digest(root: Path, config: ConfigFile, locale: str) -> bytes:

@@ -16,19 +16,34 @@ from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, Output
+from apiglot.document.briefs import TypeBrief, type_briefs
+from apiglot.document.localize import Document, Locale, localize
+from apiglot.document.sitemap import ROOT
 from apiglot.errors import ConfigError
-from apiglot.formats.rendering import format_files
 from apiglot.model.api import Api, CommonDefinition
 from apiglot.model.order import reached, used_types
 from apiglot.model.paths import distinct, safe_segment
 from apiglot.model.types import GroupVersionKind
-from apiglot.pages.brief import TypeBrief, type_briefs
-from apiglot.pages.helper import PageLocale
-from apiglot.pages.places import ROOT
-from apiglot.pages.render import PARTIALS, environment, page_files
 from apiglot.pages.schemas import Schemas, any_kind
 from apiglot.pipeline.project import Project
 from apiglot.tree import Plan, generated, plan, read_tree, whole_folders
+from apiglot.writers.export import export_files
+from apiglot.writers.mkdocs import PARTIALS, MkDocsWriter
+from apiglot.writers.templates import create_environment
+
+
+def build_document(project: Project, locale: str) -> Document:
+    """Return a project's reference in one locale.
+
+    Raises:
+        CatalogError: A catalog cannot be read.
+    """
+    return localize(project.outline, page_locale(project, locale))
+
+
+def create_writer(project: Project, document: Document) -> MkDocsWriter:
+    """Return the writer of a Document's pages, which uses the project's template overrides."""
+    return MkDocsWriter(document, create_environment(project.template_folders, document.locale.translations))
 
 
 def desired_pages(project: Project, locale: str) -> dict[str, str]:
@@ -38,18 +53,17 @@ def desired_pages(project: Project, locale: str) -> dict[str, str]:
         RenderError: a template fails.
         CatalogError: a catalog cannot be read.
     """
-    of = page_locale(project, locale)
-    jinja = environment(project.template_folders, of.translations)
-    return {f"{locale}/{path}": text for path, text in page_files(project.outline, of, jinja)}
+    writer = create_writer(project, build_document(project, locale))
+    return {f"{locale}/{path}": text for path, text in writer.render_all()}
 
 
-def page_locale(project: Project, locale: str) -> PageLocale:
+def page_locale(project: Project, locale: str) -> Locale:
     """What the texts of a locale are made with.
 
     Raises:
         CatalogError: a catalog cannot be read.
     """
-    return PageLocale(project.languages.translations(locale), locale, project.config.address_links)
+    return Locale(project.languages.translations(locale), locale, project.config.address_links)
 
 
 def output_plans(project: Project, locales: tuple[str, ...], outputs: tuple[Output, ...]) -> Iterator[tuple[str, Plan]]:
@@ -61,11 +75,11 @@ def output_plans(project: Project, locales: tuple[str, ...], outputs: tuple[Outp
         OutputError: a file that a person wrote stands where a page belongs.
     """
     for locale in locales:
-        shared = page_locale(project, locale)
-        jinja = environment(project.template_folders, shared.translations)
+        document = build_document(project, locale)
+        jinja = create_environment(project.template_folders, document.locale.translations)
         for output in outputs:
             folder = output.folder.replace("{locale}", locale)
-            files = format_files(output.format, project.outline, output.by, shared, jinja)
+            files = export_files(output.format, document, output.by, jinja)
             existing = read_tree(project.root / folder, suffixes=(".md",))
             yield folder, plan(files, existing, generated)
 

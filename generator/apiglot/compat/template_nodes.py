@@ -1,0 +1,50 @@
+"""Attributes of document nodes that templates and programs written for earlier releases use.
+
+This layer is below `apiglot.document`, so it cannot name the node types.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any, TypeVar
+
+_Class = TypeVar("_Class", bound=type)
+
+_ATTRIBUTES: dict[str, dict[str, Callable[[Any], Any]]] = {
+    "Details": {
+        "facts": lambda node: tuple(each for each in node.constraints if not each.link),
+        "names": lambda node: next((each.link for each in node.constraints if each.link), None),
+        "item_facts": lambda node: node.item_constraints,
+        "marks": lambda node: tuple(each.label for each in node.badges if not each.warning and each.id != "default"),
+        "warnings": lambda node: tuple(each.label for each in node.badges if each.warning),
+        "default": lambda node: next((each.label for each in node.badges if each.id == "default"), None),
+        "has_marks": lambda node: bool(node.badges),
+    },
+    "Entry": {"says": lambda node: node.details},
+    "KindRow": {"target": lambda _: ""},
+    # The first release listed moved types as index rows.
+    "MovedTypes": {
+        "title": lambda node: node.page.text,
+        "src_uri": lambda node: node.page.src_uri,
+        "anchor": lambda node: node.types[0].anchor,
+        "target": lambda node: node.types[0].anchor,
+        "versions": lambda _: (),
+        "blocks": lambda _: (),
+    },
+    "Section": {
+        "says": lambda node: node.details,
+        "appears_in": lambda node: tuple(link for uses in _containing_types(node) for link in uses.links),
+        "appears_fold": lambda node: next((uses.fold for uses in _containing_types(node)), None),
+    },
+}
+
+
+def _containing_types(section: Any) -> list[Any]:
+    return [uses for uses in section.uses if uses.label.msgid == "Appears in:"]
+
+
+def with_released_attributes(cls: _Class) -> _Class:
+    """Add a node class's earlier attribute names to it as read-only properties."""
+    for name, getter in _ATTRIBUTES.get(cls.__name__, {}).items():
+        setattr(cls, name, property(getter))
+    return cls

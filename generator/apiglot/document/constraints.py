@@ -1,0 +1,257 @@
+"""The facts of a schema in words.
+
+In: Facts of a field, parameter or definition. Out: Phrases, rules and enum values, in the order of the page.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import chain
+from typing import Any
+
+from msgspec import UNSET
+
+from apiglot.document import phrases
+from apiglot.document.nodes import Phrase, Rule
+from apiglot.model.api import Definition, Facts, Number, RequiredSet, Union, Validation
+from apiglot.model.text import parse
+from apiglot.model.text_blocks import Block, EnumTable, EnumValue
+from apiglot.model.text_marks import Marks
+from apiglot.model.types import Json
+
+IMMUTABLE_RULES = frozenset({"self == oldSelf", "oldSelf == self"})
+_SETS = {
+    "exactly-one": phrases.EXACTLY_ONE,
+    "at-least-one": phrases.AT_LEAST_ONE,
+    "at-most-one": phrases.AT_MOST_ONE,
+    "none": phrases.NONE_OF,
+}
+
+
+def list_constraints(of: Facts, marks: Marks, *, listed: bool = True) -> tuple[Phrase, ...]:
+    """What a schema states beside type and description, in the order of the page.
+
+    `listed`: its enum in a line, which it needs where the prose has no table of the values.
+    """
+    enum = (phrases.VALID_VALUES.filled(values=tuple(map(format_value, of.enum))),) if of.enum and listed else ()
+    others = chain.from_iterable(map(_in_words, of.other_rules))
+    return (*enum, *_values(of), *_bounds(of), *_sizes(of), *_merging(of), *_objects(of), *others, *_gate(marks))
+
+
+def list_rules(of: Facts, *, marked: bool) -> tuple[Rule, ...]:
+    """Validation rules, the message first, then JSON Schema that has no words of its own.
+
+    `marked`: a mark says that the value is immutable, so that a rule that says nothing else is left out.
+    """
+    if not (of.validations or of.other_rules):
+        return ()
+    cel = (_rule(rule, parse(rule.message).blocks) for rule in of.validations if not (marked and _says_immutable(rule)))
+    return (*cel, *(Rule(code=str(rule), language="json") for rule in of.other_rules if not _in_words(rule)))
+
+
+def _in_words(rule: Json) -> tuple[Phrase, ...]:
+    """JSON Schema without an attribute of its own in words; nothing where there are none for it."""
+    stated = rule.value
+    return tuple(_keyword(*next(iter(stated.items())))) if isinstance(stated, dict) and len(stated) == 1 else ()
+
+
+def _keyword(keyword: str, stated: Any) -> Iterator[Phrase]:
+    match keyword, stated:
+        case "required", [*names]:
+            yield phrases.ALSO_REQUIRED.filled(fields=tuple(map(str, names)))
+        case "additionalProperties", False:
+            yield phrases.CLOSED
+        case "writeOnly", True:
+            yield phrases.WRITE_ONLY
+        case "discriminator", str():
+            yield phrases.DISCRIMINATOR.filled(field=stated)
+        case "discriminator", {"propertyName": str(), **others} if others.keys() <= {"mapping"}:
+            yield phrases.DISCRIMINATOR.filled(field=stated["propertyName"])
+            yield from _meanings(stated.get("mapping") or {})
+        case "examples", {} if stated and all("value" in each for each in stated.values()):
+            yield phrases.EXAMPLE.filled(value=tuple(format_value(Json(each["value"])) for each in stated.values()))
+        case "oneOf", [{"properties": dict(first)}, {"properties": dict(second)}] if phrase := _address_by(
+            first, second
+        ):
+            yield phrase
+        case "anyOf" | "oneOf", [*branches] if all(branch.keys() == {"format"} for branch in branches):
+            formats = tuple(sorted(str(branch["format"]) for branch in branches))
+            yield phrases.IP_ADDRESS if formats == ("ipv4", "ipv6") else phrases.FORMATS.filled(formats=formats)
+
+
+def _address_by(first: dict[str, Any], second: dict[str, Any]) -> Phrase | None:
+    """That a field holds an IP address where another one has some value, as the addresses of a Gateway do."""
+    addresses = {"anyOf": [{"format": "ipv4"}, {"format": "ipv6"}]}
+    chosen = {name: stated["enum"] for name, stated in first.items() if stated.keys() == {"enum"}}
+    others = [name for name, stated in first.items() if stated == addresses]
+    if len(chosen) != 1 or len(others) != 1 or second != {name: {"not": first[name]} for name in chosen}:
+        return None
+    ((field, values),) = chosen.items()
+    return phrases.IP_ADDRESS_IF.filled(field=field, value=tuple(map(str, values)), other=others[0])
+
+
+def _meanings(mapping: dict[str, str]) -> Iterator[Phrase]:
+    """Which type each value of a discriminator means."""
+    for value, target in mapping.items():
+        yield phrases.DISCRIMINATOR_VALUE.filled(value=value, type=target.rpartition("/")[2].rpartition(".")[2])
+
+
+def _rule(of: Validation, message: tuple[Block, ...]) -> Rule:
+    return Rule(
+        message=message,
+        code=of.rule,
+        computed=of.message_expression,
+        facts=(
+            *([phrases.RULE_REASON.filled(reason=of.reason)] if of.reason else ()),
+            *([phrases.RULE_FIELD.filled(path=of.field_path)] if of.field_path else ()),
+            *([phrases.RULE_OLD_SELF] if of.optional_old_self else ()),
+        ),
+    )
+
+
+def _says_immutable(of: Validation) -> bool:
+    """Whether the mark says all of a rule: a message of its own is shown."""
+    return of.rule.strip() in IMMUTABLE_RULES and not of.message and not of.message_expression
+
+
+def is_immutable(of: Facts, marks: Marks) -> bool:
+    """Whether a rule or the description says that a value cannot change."""
+    return marks.immutable or any(rule.rule.strip() in IMMUTABLE_RULES for rule in of.validations)
+
+
+def split_values(blocks: tuple[Block, ...], of: Facts) -> tuple[tuple[Block, ...], EnumTable | None]:
+    """The prose without its enum table, and the table with every value of the schema in it.
+
+    A schema with an enum and prose without a table gives no table: its values stand in one line (`facts`).
+    """
+    prose = tuple(block for block in blocks if not isinstance(block, EnumTable))
+    tables = [block for block in blocks if isinstance(block, EnumTable)]
+    if not tables:
+        return blocks, None
+    described = tuple(value for table in tables for value in table.values)
+    names = {value.value for value in described}
+    others = tuple(
+        EnumValue(value=format_value(value), text="") for value in _enum(of) if format_value(value) not in names
+    )
+    return prose, EnumTable(values=(*described, *others), open=all(table.open for table in tables) and not _enum(of))
+
+
+def _enum(of: Facts) -> tuple[Json, ...]:
+    """The enum of the value itself, or of the items of a list: prose speaks of either in the same words."""
+    return of.enum or (of.items.enum if of.items else ())
+
+
+def fixed_values(of: Definition) -> dict[str, str]:
+    """What `apiVersion` and `kind` are in a type that is one kind; DeleteOptions and WatchEvent have many."""
+    if len(of.kinds) != 1:
+        return {}
+    return {"apiVersion": of.kinds[0].api_version, "kind": of.kinds[0].kind}
+
+
+def format_value(value: Json) -> str:
+    """A value as a manifest would hold it: text as it is, everything else as JSON, and so text whose spaces matter."""
+    plain = value.value
+    if isinstance(plain, str) and plain and plain == " ".join(plain.split()):
+        return plain
+    # A line of a page has no two spaces in a row.
+    return str(value).replace("  ", " \\u0020") if isinstance(plain, str) else str(value)
+
+
+def value_phrase(phrase: Phrase, value: Json) -> Phrase:
+    """A phrase about one JSON value."""
+    return phrase.filled(value=format_value(value))
+
+
+def _values(of: Facts) -> Iterator[Phrase]:
+    if of.default is not UNSET:
+        yield value_phrase(phrases.DEFAULT, of.default)
+    if of.example is not UNSET:
+        yield value_phrase(phrases.EXAMPLE, of.example)
+    if of.nullable:
+        yield phrases.NULLABLE
+
+
+def _bounds(of: Facts) -> Iterator[Phrase]:
+    if of.minimum is not None:
+        yield (phrases.ABOVE if of.exclusive_minimum else phrases.MINIMUM).filled(value=_number(of.minimum))
+    if of.maximum is not None:
+        yield (phrases.BELOW if of.exclusive_maximum else phrases.MAXIMUM).filled(value=_number(of.maximum))
+    if of.multiple_of is not None:
+        yield phrases.MULTIPLE_OF.filled(value=_number(of.multiple_of))
+
+
+def _number(value: Number) -> str:
+    return str(int(value)) if isinstance(value, float) and value.is_integer() else str(value)
+
+
+def _sizes(of: Facts) -> Iterator[Phrase]:
+    sizes = (
+        (phrases.MIN_LENGTH, of.min_length),
+        (phrases.MAX_LENGTH, of.max_length),
+        (phrases.MIN_ITEMS, of.min_items),
+        (phrases.MAX_ITEMS, of.max_items),
+        (phrases.MIN_PROPERTIES, of.min_properties),
+        (phrases.MAX_PROPERTIES, of.max_properties),
+    )
+    for phrase, size in sizes:
+        if size is not None:
+            yield phrase.filled(value=str(size))
+    if of.unique_items:
+        yield phrases.UNIQUE_ITEMS
+    if of.pattern is not None:
+        yield phrases.PATTERN.filled(value=format_value(Json(of.pattern)))
+
+
+def _merging(of: Facts) -> Iterator[Phrase]:
+    if of.list_type == "map":
+        keys = phrases.LIST_MAP.filled(type="map", keys=of.list_map_keys)
+        yield keys if of.list_map_keys else phrases.LIST_MAP_KEYLESS.filled(type="map")
+    elif of.list_type:
+        yield (phrases.LIST_SET if of.list_type == "set" else phrases.LIST_ATOMIC).filled(type=of.list_type)
+    if of.map_type:
+        yield (phrases.MAP_ATOMIC if of.map_type == "atomic" else phrases.MAP_GRANULAR).filled(type=of.map_type)
+    yield from _patching(of)
+
+
+def _patching(of: Facts) -> Iterator[Phrase]:
+    """How a strategic merge patch treats the value."""
+    if not (of.patch_strategy or of.patch_merge_key):
+        return
+    strategies = tuple(filter(None, of.patch_strategy.split(",")))
+    others = tuple(strategy for strategy in strategies if strategy != "merge")
+    if "merge" in strategies and of.patch_merge_key:
+        phrase = phrases.PATCH_MERGE_AND if others else phrases.PATCH_MERGE_ON
+        yield phrase.filled(key=of.patch_merge_key, strategy=others)
+        return
+    if strategies == ("merge",):
+        yield phrases.PATCH_MERGE
+    elif strategies:
+        yield phrases.PATCH_STRATEGY.filled(strategy=strategies)
+    if of.patch_merge_key:
+        yield phrases.PATCH_MERGE_KEY.filled(key=of.patch_merge_key)
+
+
+def _objects(of: Facts) -> Iterator[Phrase]:
+    if of.preserve_unknown_fields:
+        yield phrases.PRESERVE_UNKNOWN
+    if of.embedded_resource:
+        yield phrases.EMBEDDED_RESOURCE
+    yield from map(_union, of.unions)
+    yield from map(_required_set, of.required_sets)
+
+
+def _union(union: Union) -> Phrase:
+    fields = tuple(name for name, _ in union.fields)
+    if union.discriminator:
+        return phrases.UNION_BY.filled(fields=fields, discriminator=union.discriminator)
+    return phrases.UNION.filled(fields=fields)
+
+
+def _required_set(of: RequiredSet) -> Phrase:
+    return _SETS[of.rule].filled(fields=tuple(" + ".join(member) for member in of.members))
+
+
+def _gate(marks: Marks) -> Iterator[Phrase]:
+    if marks.feature_gate:
+        by_stage = {"alpha": phrases.FEATURE_GATE_ALPHA, "beta": phrases.FEATURE_GATE_BETA}
+        yield by_stage.get(marks.stage, phrases.FEATURE_GATE).filled(gate=marks.feature_gate)

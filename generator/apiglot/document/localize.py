@@ -1,0 +1,188 @@
+"""Translate an outline into the Document of one locale.
+
+A Document has the same node types as its outline. Pages are translated on first use, so the preview can render one
+page without the others.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from functools import cached_property, lru_cache
+from hashlib import blake2b
+from typing import Any, TypeVar
+
+from msgspec.structs import replace
+
+from apiglot.config import SOURCE_LANGUAGE
+from apiglot.document.mentions import Mentions
+from apiglot.document.nodes import Details, Entry, GroupPage, GroupRow, Outline, Page, Partial, Phrase, Text
+from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
+from apiglot.i18n.translations import Translations
+from apiglot.model.text_blocks import map_texts, translatable
+from apiglot.model.text_inline import leaves
+
+_T = TypeVar("_T")
+
+
+class Locale:
+    """The translations and link settings of one language.
+
+    Attributes:
+        translations: The locale's catalogs.
+        folder: The locale's folder below docs/.
+        url_map: Replacements for URLs in descriptions.
+    """
+
+    def __init__(self, translations: Translations, folder: str, url_map: Mapping[str, str] | None = None) -> None:
+        self.translations = translations
+        self.folder = folder
+        self.url_map = url_map or {}
+        self._phrases: dict[Phrase, str] = {}
+
+    def phrase(self, phrase: Phrase | str) -> str:
+        """Return a UI string as plain text. A `str` is the same in every language."""
+        if isinstance(phrase, str):
+            return phrase
+        if (text := self._phrases.get(phrase)) is None:
+            text = self._phrases[phrase] = self.fill(phrase, {name: ", ".join(each) for name, each in phrase.values})
+        return text
+
+    def fill(self, phrase: Phrase, values: Mapping[str, str]) -> str:
+        """Return a UI string with the given values in place of its own."""
+        if phrase.plural:
+            return self.translations.ui_plural(phrase.msgid, phrase.plural, phrase.count, phrase.context, **values)
+        return self.translations.ui(phrase.msgid, phrase.context, **values)
+
+    def translate(self, source: Text) -> Text:
+        """Return a text in this language, or in English if it has no published translation."""
+        if not source.text:
+            return source
+        if self.translations.locale == SOURCE_LANGUAGE:
+            return replace(source, text=rewrite_urls(source.text, self.url_map))
+        found = self.translations.lookup(source.text, source.context)
+        return replace(
+            source,
+            text=rewrite_urls(found.text, self.url_map) if self.url_map else found.text,
+            lang=found.language if found.state == "fallback" else "",
+            msgid=source.text,
+            state=found.state,
+        )
+
+
+class Document:
+    """The whole reference in one language.
+
+    Attributes:
+        outline: The untranslated pages, and the redirects.
+        locale: Translates the UI strings that nodes contain as a `Phrase`.
+    """
+
+    def __init__(self, outline: Outline, locale: Locale) -> None:
+        self.outline = outline
+        self.locale = locale
+        self._sources = {page.src_uri: page for page in outline.pages}
+        self._kinds = {kind.word: kind for kind in outline.kinds}
+        self._pages: dict[str, Page] = {}
+        self._is_source = locale.translations.locale == SOURCE_LANGUAGE and not locale.url_map
+
+    @property
+    def pages(self) -> tuple[Page, ...]:
+        """Every page, sorted by `src_uri`."""
+        return tuple(map(self.page, self._sources))
+
+    def page(self, src_uri: str) -> Page:
+        """Return one page.
+
+        Raises:
+            KeyError: The reference has no such page.
+        """
+        if (page := self._pages.get(src_uri)) is None:
+            page = self.localize_node(self._sources[src_uri])
+            if page.label:
+                page = replace(page, title=self.locale.phrase(page.label))
+            self._pages[src_uri] = page
+        return page
+
+    @cached_property
+    def partials(self) -> tuple[Partial, ...]:
+        """The parameters that operations share."""
+        return self.localize_node(self.outline.partials)
+
+    @cached_property
+    def _shared_details(self) -> dict[str, Details]:
+        return {partial.name: partial.entry.details for partial in self.partials}
+
+    def details(self, entry: Entry) -> Details:
+        """Return the details of a field or parameter, even if they are stored in a partial."""
+        return self._shared_details[entry.partial] if entry.partial else entry.details
+
+    def mentions(self, src_uri: str) -> Mentions | None:
+        """Return a finder of kind names for one description on a page.
+
+        A partial gets None: it is included from several folders, so it cannot have relative links.
+        """
+        return Mentions(self._kinds, src_uri) if self._kinds and src_uri in self._sources else None
+
+    def iter_texts(self, node: object, *, shared: bool = True) -> Iterator[Text]:
+        """Yield the texts of a node or a tuple of nodes; `shared=False` skips those of shared parameters."""
+        pending: list[Any] = [node]
+        while pending:
+            each = pending.pop()
+            if isinstance(each, tuple):
+                pending += reversed(each)
+            elif isinstance(each, Entry):
+                pending.append(self.details(each) if shared else each.details)
+            elif isinstance(each, BLOCK_TYPES):
+                yield from (text for _, text in translatable((each,)))
+            else:
+                pending += [child for name in attributes_with_text(each)[::-1] if (child := getattr(each, name))]
+
+    def localize_node(self, node: _T) -> _T:
+        """Translate any part of the outline, such as a single section, or a tuple of such parts."""
+        localized: _T = node if self._is_source or not node else self._localize(node)
+        return localized
+
+    def _localize(self, node: Any) -> Any:
+        if isinstance(node, tuple):
+            if isinstance(node[0], BLOCK_TYPES):
+                return map_texts(node, self.locale.translate)
+            return tuple(map(self._localize, node))
+        if isinstance(node, Entry) and node.partial:
+            return node
+        if isinstance(node, BLOCK_TYPES):
+            return map_texts((node,), self.locale.translate)[0]
+        changes = {name: self._localize(child) for name in attributes_with_text(node) if (child := getattr(node, name))}
+        if isinstance(node, (GroupPage, GroupRow)):
+            # `text` ignores drafts, which could not be labelled in the navigation.
+            changes["title"] = self.locale.translations.text(node.title)[0]
+        return replace(node, **changes) if changes else node
+
+
+def localize(outline: Outline, locale: Locale) -> Document:
+    """Return the Document of an outline in one locale."""
+    return Document(outline, locale)
+
+
+@lru_cache(maxsize=16_384)
+def message_id(msgid: str, context: str = "") -> str:
+    """Return the short id by which a page's markup refers to a message."""
+    return blake2b(f"{context}\0{msgid}".encode(errors="surrogatepass"), digest_size=4).hexdigest()
+
+
+def rewrite_urls(text: str, url_map: Mapping[str, str]) -> str:
+    """Replace link targets and bare URLs in a text, leaving code untouched."""
+    if not any(target in text for target in url_map):
+        return text
+    parts: list[str] = []
+    done = at = 0
+    for span in leaves(text):
+        at = max(text.find(span.text, at), at)
+        if span.kind != "link":
+            at += len(span.text)
+            continue
+        at = max(text.find(span.href, at), at)
+        if span.href in url_map:
+            parts += (text[done:at], url_map[span.href])
+            done = at + len(span.href)
+        at += len(span.href)
+    return "".join((*parts, text[done:]))

@@ -1,0 +1,38 @@
+"""Find the names of kinds in descriptions, so that writers can link them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+
+from apiglot.document.nodes import KindWord, Link
+
+# A placeholder in braces is matched so that the words in it are skipped.
+_NAME = re.compile(r"\{[^}]{0,1000}\}|(?<![\w./@:-])[A-Z][A-Za-z0-9]+(?![A-Za-z0-9_/@-]|\.[A-Za-z])")
+_CAPITALIZED = re.compile(r"[A-Z][A-Za-z0-9]+")
+
+
+class Mentions:
+    """Tracks one description: only the first mention of each kind is linked, and never on the kind's own pages."""
+
+    def __init__(self, kinds: Mapping[str, KindWord], src_uri: str) -> None:
+        self._kinds = kinds
+        self._src_uri = src_uri
+        self._seen: set[str] = set()
+
+    def may_occur(self, text: str) -> bool:
+        """Return whether a text is worth searching. Most are not."""
+        return any(map(self._lookup, _CAPITALIZED.findall(text)))
+
+    def find(self, prose: str) -> Iterator[tuple[int, int, Link]]:
+        """Yield the start, end and target of each word to link in a run of text without code or links."""
+        for match in _NAME.finditer(prose):
+            if kind := self._lookup(match[0]):
+                self._seen.add(kind.word)
+                yield match.start(), match.end(), kind.link
+
+    def _lookup(self, word: str) -> KindWord | None:
+        kind = self._kinds.get(word)
+        if kind is None and word[-1] == "s":
+            kind = self._kinds.get(word[:-2] if word.endswith("ses") else word[:-1])
+        return kind if kind and self._src_uri not in kind.own and kind.word not in self._seen else None

@@ -1,0 +1,545 @@
+"""The outline of the reference: what stands on each page, in which order, under which anchor.
+
+In: nothing (records only; build.py fills them from an Api). Out: frozen values without a language: texts are blocks
+of English, words are Phrases, and the renderer looks both up in a locale.
+"""
+
+from __future__ import annotations
+
+from typing import Literal
+
+from msgspec.structs import replace
+
+from apiglot.compat.template_nodes import with_released_attributes
+from apiglot.model.api import Link as WebLink
+from apiglot.model.record import Record
+from apiglot.model.text_blocks import Block, EnumTable, EnumValue, Item, Paragraph
+from apiglot.model.types import GroupVersionKind
+
+Text = Paragraph | Item | EnumValue
+"""A unit of translation. In a Document it carries its message key, language and state."""
+Shape = Literal["", "list", "map"]
+
+
+class Link(Record, frozen=True, kw_only=True):
+    """Where a name leads: a page and an anchor of this site, or another site."""
+
+    text: str
+    src_uri: str = ""
+    """The target page, relative to docs_dir; empty for an external or a dead end."""
+    anchor: str = ""
+    url: str = ""
+    """An address outside the site."""
+
+
+class Phrase(Record, frozen=True, kw_only=True, cache_hash=True):
+    """A UI string with the values of its placeholders. `Locale.phrase` translates it."""
+
+    msgid: str
+    context: str = ""
+    plural: str = ""
+    """The English plural form, chosen by the placeholder `count`."""
+    values: tuple[tuple[str, tuple[str, ...]], ...] = ()
+    """Pairs of a placeholder and its values, which are shown as a comma-separated list."""
+    link: Link | None = None
+    """The link for the value that equals its text."""
+
+    def __str__(self) -> str:
+        text = self.plural if self.plural and self.count != 1 else self.msgid
+        return text.format_map({name: ", ".join(values) for name, values in self.values}) if self.values else text
+
+    @property
+    def count(self) -> int:
+        """The number that selects the plural form."""
+        return int(dict(self.values)["count"][0])
+
+    def filled(self, **values: str | tuple[str, ...]) -> Phrase:
+        """Return the phrase with values for its placeholders."""
+        given = tuple((name, (value,) if isinstance(value, str) else value) for name, value in values.items())
+        return replace(self, values=given)
+
+
+class Badge(Record, frozen=True, kw_only=True):
+    """A short fact beside a name or title."""
+
+    id: str
+    """The same in every locale: `default`, `immutable`, `deprecated`."""
+    label: Phrase
+    warning: bool = False
+    """Whether a reader must not overlook it."""
+    origin: str = "schema"
+    """`schema`, `overlay`, `built-in` or `inferred`."""
+    note: Phrase | None = None
+    """An explanation, for formats that have tooltips."""
+
+
+class Value(Record, frozen=True, kw_only=True):
+    """One value of a page property."""
+
+    text: str | Phrase
+    style: Literal["text", "code", "strong"] = "text"
+    link: Link | None = None
+    notes: tuple[Phrase, ...] = ()
+    """Shown in parentheses after the value."""
+
+
+class Property(Record, frozen=True, kw_only=True):
+    """One row of a page's header, such as the scope or the short names."""
+
+    id: str
+    label: Phrase | str
+    values: tuple[Value, ...]
+    separator: str = ", "
+
+
+class Notice(Record, frozen=True, kw_only=True):
+    """A warning or note at the top of a page."""
+
+    title: Phrase
+    warning: bool = False
+    blocks: tuple[Block, ...] = ()
+    see_also: Value | None = None
+
+
+class TypeText(Record, frozen=True, kw_only=True):
+    """A type as a reader sees it: one or more parts, each possibly linked."""
+
+    parts: tuple[Link, ...]
+
+    def __str__(self) -> str:
+        return "".join(part.text for part in self.parts)
+
+
+class Rule(Record, frozen=True, kw_only=True):
+    """A validation rule, or JSON Schema without words of its own."""
+
+    message: tuple[Block, ...] = ()
+    code: str
+    language: str = "text"
+    computed: str = ""
+    """The expression that gives the message."""
+    facts: tuple[Phrase, ...] = ()
+
+
+@with_released_attributes
+class Details(Record, frozen=True, kw_only=True):
+    """The description, badges and constraints of a type, field or parameter."""
+
+    title: tuple[Block, ...] = ()
+    """The schema's `title`."""
+    blocks: tuple[Block, ...] = ()
+    """The description."""
+    values: EnumTable | None = None
+    """The valid values, if the description explains them."""
+    badges: tuple[Badge, ...] = ()
+    constraints: tuple[Phrase, ...] = ()
+    item_label: Phrase | None = None
+    """Introduces the details of a list's items or a map's values, if there are any."""
+    item_blocks: tuple[Block, ...] = ()
+    item_constraints: tuple[Phrase, ...] = ()
+    rules: tuple[Rule, ...] = ()
+
+    @property
+    def has_more(self) -> bool:
+        """Whether anything follows the description."""
+        return bool(self.values or self.constraints or self.item_label or self.rules)
+
+
+class WholeText(Record, frozen=True, kw_only=True):
+    """The place on a page that has the whole of a text which several operations have."""
+
+    operation: Phrase
+    """The title of the operation."""
+    anchor: str
+    """The anchor of the parameter under it."""
+
+
+@with_released_attributes
+class Entry(Record, frozen=True, kw_only=True):
+    """A field, parameter or body: one term of a definition list and what stands below it."""
+
+    anchor: str
+    name: str
+    type: TypeText
+    target: str = ""
+    """The full name of the definition that the type refers to, if any."""
+    shape: Shape = ""
+    required: Phrase | None = None
+    details: Details = Details()
+    body_text: Phrase | None = None
+    """What a body is for; a Phrase, since no document describes it."""
+    partial: str = ""
+    """The name of the shared partial that holds the text; empty when the text stands here."""
+    whole: WholeText | None = None
+    """Where the whole text stands, of which only the first sentence stands here; None for a text that stands whole."""
+
+
+class FieldPaths(Record, frozen=True, kw_only=True):
+    """Where in a kind a type stands."""
+
+    kind: str
+    paths: tuple[Link, ...]
+    """The shortest ones, each linked to the field that it names: `spec.template.spec`."""
+    more: int = 0
+    """How many others there are."""
+
+
+class Uses(Record, frozen=True, kw_only=True):
+    """Where a type is used, as one line."""
+
+    label: Phrase
+    links: tuple[Link, ...]
+    fold: Phrase | None = None
+    """The title under which a long list is folded."""
+
+
+LONG_TYPE = 12
+"""A type with more fields begins with their names, each a link."""
+
+
+@with_released_attributes
+class Section(Record, frozen=True, kw_only=True):
+    """One type."""
+
+    anchor: str
+    title: str
+    definition: str
+    """The full name."""
+    details: Details = Details()
+    paths: FieldPaths | None = None
+    """None for a type that no single kind owns, and for a kind."""
+    under: str = ""
+    """The anchor of the section under which the contents list it: of the Spec that leads to it."""
+    uses: tuple[Uses, ...] = ()
+    type: TypeText | None = None
+    """What the type is, where it has no fields."""
+    target: str = ""
+    """The full name of the definition that the type refers to, if any."""
+    fields: tuple[Entry, ...] = ()
+    is_list: bool = False
+    """Whether it is the list of the page's kind, which is folded."""
+
+    @property
+    def is_long(self) -> bool:
+        """Whether it has so many fields that a reader wants their names first."""
+        return len(self.fields) > LONG_TYPE
+
+
+class ResponseRow(Record, frozen=True, kw_only=True):
+    """One status code of an operation."""
+
+    anchor: str
+    code: str
+    reason: str = ""
+    """HTTP's own phrase, such as Created: code, never translated."""
+    blocks: tuple[Block, ...] = ()
+    """The description where it is another text."""
+    type: TypeText | None = None
+
+
+class ParameterGroup(Record, frozen=True, kw_only=True):
+    """Parameters that stand in one place of a request, under a label."""
+
+    label: Phrase
+    entries: tuple[Entry, ...]
+
+
+class OperationSection(Record, frozen=True, kw_only=True):
+    """One operation."""
+
+    anchor: str
+    title: Phrase
+    rbac_verb: str = ""
+    """The verb that RBAC checks; empty when the document does not tell."""
+    method: str
+    path: str
+    blocks: tuple[Block, ...] = ()
+    deprecated: bool = False
+    groups: tuple[ParameterGroup, ...] = ()
+    """What a request carries, in the order of the page: parameters by their place, the body last; no empty group."""
+    responses: tuple[ResponseRow, ...] = ()
+    commands: tuple[str, ...] = ()
+    """The request as shell commands: kubectl, where it can make it, and curl."""
+
+
+class VersionLink(Record, frozen=True, kw_only=True):
+    """One served version of a kind."""
+
+    version: str
+    src_uri: str
+    marks: tuple[Phrase, ...] = ()
+    """Its stage, and whether it is deprecated."""
+    badges: tuple[Badge, ...] = ()
+    """The badges of that version's page."""
+
+
+class Page(Record, frozen=True, kw_only=True):
+    """What every page has."""
+
+    src_uri: str
+    """Relative to docs_dir: `reference/storage/csi-driver-v1.md`."""
+    template: str
+    """The Jinja template that lays it out."""
+    title: str
+    blocks: tuple[Block, ...] = ()
+    """The description whose first sentence is the page's summary."""
+    label: Phrase | None = None
+    """The title, if it is a UI string. In a Document, `title` is its translation."""
+    intro: Phrase | None = None
+    """The summary of a page that has no description."""
+    badges: tuple[Badge, ...] = ()
+    notices: tuple[Notice, ...] = ()
+    properties: tuple[Property, ...] = ()
+
+
+@with_released_attributes
+class KindRow(Record, frozen=True, kw_only=True):
+    """A kind on the index of its group, or a type on the index of definitions."""
+
+    anchor: str
+    title: str
+    src_uri: str
+    badges: tuple[Badge, ...] = ()
+    versions: tuple[VersionLink, ...] = ()
+    blocks: tuple[Block, ...] = ()
+
+
+@with_released_attributes
+class MovedTypes(Record, frozen=True, kw_only=True):
+    """What a page that would be too heavy gave to another one; each type leaves its anchor behind."""
+
+    page: Link
+    count: Phrase
+    types: tuple[Link, ...]
+
+
+class Column(Record, frozen=True, kw_only=True):
+    """One column of `kubectl get`."""
+
+    name: str
+    type: str
+    json_path: str
+    blocks: tuple[Block, ...] = ()
+    wide: bool = False
+    """True when kubectl prints it with `-o wide` alone."""
+
+
+class Example(Record, frozen=True, kw_only=True):
+    """A manifest of a kind."""
+
+    anchor: str
+    manifest: str
+    """YAML; empty where none is known that the schema accepts."""
+    placeholders: bool = False
+    """Whether values in angle brackets stand in it."""
+    skeleton: str = ""
+    """The fields that a manifest can have, as YAML with their types as comments; empty for a kind without any."""
+
+
+class ResourcePage(Page, frozen=True, kw_only=True):
+    """One version of a kind."""
+
+    gvk: GroupVersionKind
+    scope: Phrase
+    plural: str = ""
+    go_import: str = ""
+    short_names: tuple[str, ...] = ()
+    categories: tuple[str, ...] = ()
+    storage_version: str = ""
+    """The version in which objects of the kind are stored, where a source says so."""
+    conversion: Phrase | None = None
+    """What converts objects between versions that differ in more than their name."""
+    unserved_versions: tuple[str, ...] = ()
+    subresources: tuple[str, ...] = ()
+    deprecated: bool = False
+    deprecation_warning: tuple[Block, ...] = ()
+    columns: tuple[Column, ...] = ()
+    column_names: tuple[str, ...] = ()
+    """The columns of a kind of Kubernetes' own, of which no document says more."""
+    selectable_fields: tuple[str, ...] = ()
+    versions: tuple[VersionLink, ...] = ()
+    """Every served version, the preferred one first; empty when there is only one."""
+    canonical: str = ""
+    """src_uri of the preferred version's page; empty when it is this one."""
+    further: tuple[WebLink, ...] = ()
+    """Further reading."""
+    changes: tuple[tuple[Phrase, Link], ...] = ()
+    """How much the newest releases changed of the kind, and where that is told."""
+    sections: tuple[Section, ...] = ()
+    moved: tuple[MovedTypes, ...] = ()
+    """The types that stand on pages of their own because this one would be too heavy."""
+    example: Example | None = None
+    operations: tuple[OperationSection, ...] = ()
+
+    @property
+    def has_notice(self) -> bool:
+        """Whether another version of the kind is the better one, or none is good."""
+        return bool(self.notices)
+
+
+class SplitPage(Page, frozen=True, kw_only=True):
+    """Types of a kind whose own page would be too heavy: those that some of its fields lead to."""
+
+    kind: Link
+    """The page of the kind."""
+    summary: Phrase
+    back: Phrase
+    sections: tuple[Section, ...] = ()
+    moved: tuple[MovedTypes, ...] = ()
+
+
+class DefinitionPage(Page, frozen=True, kw_only=True):
+    """A type that several kinds use."""
+
+    group: str | None = None
+    version: str = ""
+    group_version: str = ""
+    """`meta/v1`; empty where no group is known."""
+    go_import: str = ""
+    further: tuple[WebLink, ...] = ()
+    sections: tuple[Section, ...] = ()
+
+
+class GroupPage(Page, frozen=True, kw_only=True):
+    """The index of a group."""
+
+    group: str
+    kinds: tuple[KindRow, ...] = ()
+
+
+class DefinitionsPage(Page, frozen=True, kw_only=True):
+    """The index of the common definitions."""
+
+    rows: tuple[KindRow, ...] = ()
+
+
+class DiscoveryPage(Page, frozen=True, kw_only=True):
+    """Operations that belong to no kind: those of one tag, or what each API server offers."""
+
+    operations: tuple[OperationSection, ...] = ()
+
+
+class ChangeRow(Record, frozen=True, kw_only=True):
+    """One difference that a release brought."""
+
+    sentence: Phrase
+    level: Phrase | None = None
+    """What it does to a client, where a reader must not overlook it."""
+    link: Link | None = None
+    """What changed; its text stands in the sentence, or before it. None where the heading above says it."""
+    users: Phrase | None = None
+
+
+class ChangeGroup(Record, frozen=True, kw_only=True):
+    """What changed on one page, texts apart."""
+
+    anchor: str
+    title: Link | None = None
+    """The kind or type, without a target where it is gone; None for operations that several kinds share."""
+    rows: tuple[ChangeRow, ...] = ()
+    """The gravest first."""
+
+
+class TextPart(Record, frozen=True, kw_only=True):
+    """Some words of a text that changed."""
+
+    text: str
+    state: Literal["", "removed", "added"] = ""
+
+
+class TextChange(Record, frozen=True, kw_only=True):
+    """One text that changed: the sentences that differ, the words of both."""
+
+    link: Link
+    parts: tuple[TextPart, ...]
+
+
+class TextGroup(Record, frozen=True, kw_only=True):
+    """The texts that changed on one page."""
+
+    title: Link | None = None
+    """As in ChangeGroup."""
+    changes: tuple[TextChange, ...] = ()
+
+
+class ReleaseSection(Record, frozen=True, kw_only=True):
+    """What one release changed."""
+
+    anchor: str
+    name: str
+    base: str = ""
+    counts: tuple[Phrase, ...] = ()
+    """How many changes of each weight there are, the gravest first."""
+    groups: tuple[ChangeGroup, ...] = ()
+    """Pages with changes that break clients, then new kinds, new fields, the rest."""
+    texts: tuple[TextGroup, ...] = ()
+
+
+class ChangesPage(Page, frozen=True, kw_only=True):
+    """What the recorded releases changed, the newest first."""
+
+    releases: tuple[ReleaseSection, ...] = ()
+
+
+class GroupRow(Record, frozen=True, kw_only=True):
+    """A group on the index of the reference."""
+
+    anchor: str
+    title: str
+    group: str
+    src_uri: str
+    kinds: tuple[Link, ...] = ()
+
+
+class ReferencePage(Page, frozen=True, kw_only=True):
+    """The index of the reference."""
+
+    groups: tuple[GroupRow, ...] = ()
+    definitions: str = ""
+    """src_uri of the index of definitions; empty when there is none."""
+    discovery: str = ""
+    tags: tuple[Link, ...] = ()
+    """The pages of other operations that belong to no kind."""
+    changes: str = ""
+    """src_uri of the page of changes; empty when no release is recorded."""
+
+
+class Partial(Record, frozen=True, kw_only=True):
+    """A shared parameter text."""
+
+    name: str
+    """The file's name without suffix: `fieldManager.patch`."""
+    entry: Entry
+    repeated: bool = False
+    """Whether some pages show its first sentence alone, which then has a file of its own."""
+
+
+class Redirect(Record, frozen=True, kw_only=True):
+    """An address without a version, or an old one, and where it leads."""
+
+    uri: str
+    """A folder relative to a locale's root, with a final slash: `reference/storage/csi-driver/`."""
+    target: str
+    """src_uri of a page."""
+
+
+class KindWord(Record, frozen=True, kw_only=True):
+    """A word of prose that names a kind."""
+
+    word: str
+    """`StorageClass`."""
+    link: Link
+    """Its page."""
+    own: tuple[str, ...]
+    """src_uris of the pages of all its versions, where the word is no news."""
+
+
+class Outline(Record, frozen=True, kw_only=True):
+    """The whole reference."""
+
+    pages: tuple[Page, ...]
+    """Sorted by src_uri."""
+    partials: tuple[Partial, ...] = ()
+    kinds: tuple[KindWord, ...] = ()
+    """The words of prose that lead to a kind, sorted."""
+    redirects: tuple[Redirect, ...] = ()

@@ -1,0 +1,159 @@
+"""The titles of operations, their order on a page and their anchors.
+
+In: the operations of a resource, or those that belong to no kind. Out: titles as Phrases, in the order of
+the published reference.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+
+from apiglot.document import phrases
+from apiglot.document.anchors import anchor_id
+from apiglot.document.nodes import Phrase
+from apiglot.model.api import Operation, Parameter, Resource, Response
+
+_PLAIN = {
+    "post": phrases.CREATE,
+    "patch": phrases.PATCH,
+    "put": phrases.REPLACE,
+    "delete": phrases.DELETE,
+    "deletecollection": phrases.DELETE_COLLECTION,
+    "get": phrases.READ,
+    "list": phrases.LIST,
+    "watch": phrases.WATCH,
+    "watchlist": phrases.WATCH_LIST,
+}
+_EVERYWHERE = {"list": phrases.LIST_ALL, "watchlist": phrases.WATCH_LIST_ALL}
+_STATUS = {"patch": phrases.PATCH_STATUS, "get": phrases.READ_STATUS, "put": phrases.REPLACE_STATUS}
+_SUBRESOURCE = {
+    "post": phrases.CREATE_SUB,
+    "patch": phrases.PATCH_SUB,
+    "get": phrases.READ_SUB,
+    "put": phrases.REPLACE_SUB,
+    "delete": phrases.DELETE_SUB,
+}
+_CONNECT = {
+    "GET": phrases.GET_CONNECT,
+    "POST": phrases.CREATE_CONNECT,
+    "PUT": phrases.REPLACE_CONNECT,
+    "PATCH": phrases.PATCH_CONNECT,
+    "DELETE": phrases.DELETE_CONNECT,
+    "HEAD": phrases.HEAD_CONNECT,
+    "OPTIONS": phrases.OPTIONS_CONNECT,
+}
+
+
+def subresource_path(operation: Operation, resource: Resource) -> tuple[str, ...]:
+    """The segments behind an object's name: ("log",), ("proxy", "{path}"), or none."""
+    segments = _segments(operation.path)
+    if resource.plural not in segments:
+        return ()
+    # `namespaces` is a plural of its own, and a prefix of everything that is namespaced.
+    start = len(segments) - 1 - segments[::-1].index(resource.plural)
+    return tuple(segments[start + 2 :])
+
+
+def _segments(path: str) -> list[str]:
+    segments = path.strip("/").split("/")
+    if "namespaces" in segments:
+        at = segments.index("namespaces")
+        if segments[at + 1 : at + 2] == ["{namespace}"]:
+            del segments[at : at + 2]
+    return segments
+
+
+def _title(operation: Operation, resource: Resource) -> tuple[Phrase, tuple[object, ...]]:
+    """The title of a kind's operation, such as `Read Log`, and its place in the order of the published reference.
+
+    That order is the one of the tables above.
+    """
+    action, method, segments = operation.action, operation.method, subresource_path(operation, resource)
+    # `Proxy Path` for ("proxy", "{path}").
+    part = " ".join(segment.strip("{}").capitalize() for segment in segments)
+    if action == "connect" and method in _CONNECT:
+        return _CONNECT[method].filled(subresource=part), (3, segments, [*_CONNECT].index(method))
+    if segments == ("status",) and action in _STATUS:
+        return _STATUS[action], (1, [*_STATUS].index(action), operation.path)
+    if segments and action in _SUBRESOURCE:
+        return _SUBRESOURCE[action].filled(subresource=part), (2, segments, [*_SUBRESOURCE].index(action))
+    if action not in _PLAIN:
+        return path_title(operation), (4, operation.path, method)
+    everywhere = action in _EVERYWHERE and resource.scope == "Namespaced" and "{namespace}" not in operation.path
+    titles = _EVERYWHERE if everywhere else _PLAIN
+    return titles[action], (0, [*_PLAIN].index(action), everywhere, operation.path)
+
+
+def path_title(operation: Operation) -> Phrase:
+    """The title of an operation that no word names."""
+    return phrases.OTHER_OPERATION.filled(method=operation.method, path=operation.path)
+
+
+_RBAC_VERBS = {
+    "post": "create",
+    "put": "update",
+    "patch": "patch",
+    "delete": "delete",
+    "deletecollection": "deletecollection",
+    "get": "get",
+    "head": "get",
+    "list": "list",
+    "watch": "watch",
+    "watchlist": "watch",
+}
+
+
+def rbac_verb(operation: Operation) -> str:
+    """The verb that RBAC checks for an operation; empty where the document names no action."""
+    # A connect operation is authorized by its HTTP method.
+    word = operation.method.lower() if operation.action == "connect" else operation.action
+    return _RBAC_VERBS.get(word, "")
+
+
+def _anchor(phrase: Phrase) -> str:
+    """The English title in lower case with hyphens: `list-all-namespaces`, `get-connect-exec`."""
+    return anchor_id("-".join(str(phrase).lower().split()))
+
+
+def title_operations(resource: Resource) -> Iterator[tuple[Operation, Phrase, str]]:
+    """The operations of a kind in the order of its page, each with its title and its anchor."""
+    ordered = [(operation, *_title(operation, resource)) for operation in resource.operations]
+    seen: set[str] = set()
+    for operation, phrase, _ in sorted(ordered, key=lambda title_operations: title_operations[2]):
+        # Where one kind is served by two paths, the path tells the second from the first.
+        unique = path_title(operation) if _anchor(phrase) in seen else phrase
+        anchor = _anchor(unique)
+        seen.add(anchor)
+        yield operation, unique, anchor
+
+
+def title_operations_by_path(operations: Iterable[Operation]) -> Iterator[tuple[Operation, Phrase, str]]:
+    """Operations without a kind by path and method, each with its title and its anchor: `get-apis-apps-v1`."""
+    seen: set[str] = set()
+    for operation in sorted(operations, key=lambda operation: (operation.path, operation.method)):
+        segments = (segment.strip("{}") for segment in operation.path.split("/"))
+        anchor = anchor_id("-".join((operation.method.lower(), *filter(None, segments))))
+        # `/api` and `/api/` are two paths.
+        while anchor in seen:
+            anchor += "~2f"
+        seen.add(anchor)
+        yield operation, path_title(operation), anchor
+
+
+def parameter_anchor(anchor: str, parameter: Parameter) -> str:
+    """The anchor of a parameter of the operation that has the first one."""
+    return f"{anchor}-{parameter.location}-{anchor_id(parameter.name)}"
+
+
+def response_anchor(anchor: str, response: Response) -> str:
+    """The anchor of what that operation answers."""
+    return f"{anchor}-response-{anchor_id(response.code)}"
+
+
+def operation_anchors(resource: Resource, parameters: Mapping[str, Parameter]) -> Iterator[str]:
+    """Every anchor that the operations of a kind take on its page: types have the others, known before any link."""
+    for operation, _, anchor in title_operations(resource):
+        yield anchor
+        yield f"{anchor}-body"
+        yield from (parameter_anchor(anchor, parameters[key]) for key in operation.parameters)
+        yield from (response_anchor(anchor, response) for response in operation.responses)

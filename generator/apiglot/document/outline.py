@@ -1,0 +1,358 @@
+"""From an Api to the outline of its reference: the pages, what stands on each, and which redirects there are.
+
+In: an Api, and what the project's settings say of its pages. Out: an Outline; no language, no file system. The page of
+a kind that would be too heavy keeps the kind, its spec, status and list; its other types move to parts, one a field of
+the spec, each with the types that the field leads to. Texts that `split` in apiglot.yml sets apart carry their msgctxt.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from itertools import chain, groupby
+
+from msgspec.structs import replace
+
+from apiglot.config import ConfigFile
+from apiglot.document import phrases
+from apiglot.document.anchors import anchor_id
+from apiglot.document.details import apply_contexts
+from apiglot.document.header import add_header
+from apiglot.document.nodes import (
+    Badge,
+    Column,
+    DefinitionPage,
+    DefinitionsPage,
+    DiscoveryPage,
+    Example,
+    GroupPage,
+    GroupRow,
+    KindRow,
+    Link,
+    MovedTypes,
+    Outline,
+    Page,
+    Partial,
+    ReferencePage,
+    ResourcePage,
+    SplitPage,
+    VersionLink,
+)
+from apiglot.document.operations import OperationSections, is_inline, partial_name
+from apiglot.document.redirects import build_redirects
+from apiglot.document.releases import CHANGES, Releases
+from apiglot.document.sections import TypeSections
+from apiglot.document.sitemap import (
+    DEFINITIONS,
+    DISCOVERY,
+    EXAMPLE_ANCHOR,
+    INDEX,
+    ROOT,
+    Family,
+    SiteMap,
+    group_operations_by_page,
+)
+from apiglot.document.splitting import MAX_PAGE_SIZE, Part
+from apiglot.i18n.messages import split_texts
+from apiglot.model.api import Api, CommonDefinition, PrinterColumn, Resource
+from apiglot.model.paths import RESERVED
+from apiglot.model.text import parse
+from apiglot.model.types import has_stage, stability
+from apiglot.pages.example import PLACEHOLDER, example, skeleton
+from apiglot.pages.kubernetes import known_example, known_kind
+from apiglot.pages.uses import Naming
+from apiglot.sources.assembly import go_import
+
+_STAGES = {"": phrases.STABLE_VERSION, "alpha": phrases.ALPHA_VERSION, "beta": phrases.BETA_VERSION}
+_WELL_KNOWN = {
+    "admissionregistration.k8s.io": "Admission registration",
+    "apiextensions.k8s.io": "API extensions",
+    "apiregistration.k8s.io": "API registration",
+    "discovery.k8s.io": "Service discovery",
+    "flowcontrol.apiserver.k8s.io": "Flow control",
+    "internal.apiserver.k8s.io": "API server internals",
+    "rbac.authorization.k8s.io": "RBAC",
+    "resource.k8s.io": "Dynamic resource allocation",
+    "storagemigration.k8s.io": "Storage migration",
+}
+"""What Kubernetes' documentation calls groups whose own names are no words."""
+
+
+def build_outline(api: Api, settings: ConfigFile | None = None, *, heaviest: int = MAX_PAGE_SIZE) -> Outline:
+    """The outline of the whole reference, as the settings of a project want it.
+
+    `heaviest` is how many bytes of HTML a page may have, as `weight` estimates them.
+    """
+    return _Builder(api, settings or ConfigFile(), heaviest).build()
+
+
+class _Builder:
+    def __init__(self, api: Api, settings: ConfigFile, heaviest: int) -> None:
+        self._api = api
+        self._contexts = split_texts(api, settings.splits)
+        self._groups = {group.name: group for group in settings.groups}
+        self._places = SiteMap(api, heaviest=heaviest, outside=settings.definition_links)
+        self._naming = Naming(api, self._places, settings.names)
+        self._releases = Releases(api, self._places)
+        self._types = TypeSections(api, self._places, self._naming, self._contexts)
+        self._operations = OperationSections(api, self._places)
+        self._definitions = {definition.name: definition for definition in api.definitions()}
+
+    def build(self) -> Outline:
+        """Every page, partial and redirect."""
+        pages: tuple[Page, ...] = (
+            *self._resource_pages(),
+            *self._definition_pages(),
+            *self._discovery_pages(),
+            *self._releases.pages(),
+            *self._indexes(),
+        )
+        return Outline(
+            pages=tuple(sorted(map(add_header, pages), key=lambda page: page.src_uri)),
+            partials=tuple(sorted(self._partials(pages), key=lambda partial: partial.name)),
+            kinds=tuple(self._naming.words()),
+            redirects=build_redirects(self._api, self._places, (page.src_uri for page in pages)),
+        )
+
+    def _partials(self, pages: Iterable[Page]) -> Iterator[Partial]:
+        """The shared parameters, and whether some page shows the first sentence alone."""
+        operations = chain.from_iterable(getattr(page, "operations", ()) for page in pages)
+        entries = (entry for operation in operations for group in operation.groups for entry in group.entries)
+        repeated = {entry.partial for entry in entries if entry.whole}
+        for parameter in self._api.parameters:
+            if not is_inline(parameter):
+                name, entry = partial_name(parameter), self._operations.entry(parameter)
+                details = apply_contexts(entry.details, self._contexts.get((f"parameters/{name}", ""), {}))
+                yield Partial(name=name, entry=replace(entry, details=details), repeated=name in repeated)
+
+    def _resource_pages(self) -> Iterator[Page]:
+        for family in self._places.families:
+            for resource in family:
+                yield self._resource_page(resource, family)
+                yield from self._split_pages(resource)
+
+    def _resource_page(self, resource: Resource, family: Family) -> ResourcePage:
+        versions = self._versions(family)
+        spread = self._places.splits[resource.gvk]
+        known = known_kind(resource)
+        sections = self._types.of(spread.kept, self._places.taken[resource.gvk])
+        return ResourcePage(
+            src_uri=self._places.page(resource),
+            template="resource.md.j2",
+            title=resource.kind,
+            blocks=sections[0].details.blocks,
+            gvk=resource.gvk,
+            plural=resource.plural,
+            scope=phrases.NAMESPACED if resource.scope == "Namespaced" else phrases.CLUSTER,
+            go_import=resource.go_import,
+            short_names=resource.short_names or known.short,
+            categories=resource.categories or known.categories,
+            storage_version=_storage_version(family),
+            conversion=phrases.BY_WEBHOOK if resource.conversion else None,
+            unserved_versions=resource.unserved_versions,
+            subresources=_subresources(resource),
+            deprecated=resource.deprecated,
+            deprecation_warning=parse(resource.deprecation_warning).blocks,
+            columns=tuple(map(self._column, resource.printer_columns)),
+            column_names=() if resource.printer_columns else known.columns,
+            selectable_fields=resource.selectable_fields,
+            versions=versions if len(versions) > 1 else (),
+            canonical="" if resource is family[0] else versions[0].src_uri,
+            further=resource.links,
+            changes=self._releases.of_kind(resource.definitions[0].name),
+            sections=sections,
+            moved=tuple(self._moved(resource, part) for part in spread.parts),
+            example=self._example(resource),
+            operations=self._operations.of(resource),
+        )
+
+    def _moved(self, resource: Resource, part: Part) -> MovedTypes:
+        links = (self._places.link(definition.name) for definition in part.definitions)
+        above = f"{resource.kind}.{part.paths[0]}."
+        return MovedTypes(
+            page=Link(text=part.title, src_uri=self._places.part(resource, part.slug)),
+            count=phrases.MOVED_TYPES.filled(count=str(len(part.definitions))),
+            types=tuple(replace(link, text=link.text.removeprefix(above)) for link in links),
+        )
+
+    def _split_pages(self, resource: Resource) -> Iterator[SplitPage]:
+        parts = self._places.splits[resource.gvk].parts
+        for part in parts:
+            yield SplitPage(
+                src_uri=self._places.part(resource, part.slug),
+                template="split.md.j2",
+                title=f"{resource.kind} {part.title}",
+                kind=Link(text=resource.kind, src_uri=self._places.page(resource)),
+                summary=phrases.SPLIT_SUMMARY.filled(field=part.title, kind=resource.kind),
+                back=phrases.SPLIT_BACK,
+                sections=self._types.of(part.definitions),
+                moved=tuple(self._moved(resource, inner) for inner in parts if inner.is_below(part)),
+            )
+
+    def _example(self, resource: Resource) -> Example | None:
+        page = self._places.page(resource).removeprefix(f"{ROOT}/").removesuffix(".md")
+        own = resource.example or known_example(resource, page, self._definitions)
+        manifest = own or example(resource, self._definitions)
+        fields = skeleton(resource, self._definitions, lambda type_: str(self._places.type_text(type_)))
+        if not (manifest or fields):
+            return None
+        return Example(
+            anchor=EXAMPLE_ANCHOR,
+            manifest=manifest,
+            placeholders=not own and PLACEHOLDER in manifest,
+            skeleton=fields,
+        )
+
+    def _column(self, column: PrinterColumn) -> Column:
+        return Column(
+            name=column.name,
+            type=f"{column.type} ({column.format})" if column.format else column.type,
+            json_path=column.json_path,
+            blocks=parse(column.description).blocks,
+            wide=column.priority > 0,
+        )
+
+    def _definition_pages(self) -> Iterator[DefinitionPage]:
+        for common in self._api.common:
+            sections = self._types.of(common.definitions)
+            yield DefinitionPage(
+                src_uri=self._places.page(common),
+                template="definition.md.j2",
+                title=sections[0].title,
+                blocks=sections[0].details.blocks,
+                group=common.group,
+                version=common.version,
+                group_version=common.group_version,
+                go_import=go_import(common.definitions[0].name),
+                further=common.links,
+                sections=sections,
+            )
+
+    def _discovery_pages(self) -> Iterator[DiscoveryPage]:
+        for page, operations in group_operations_by_page(self._api).items():
+            yield DiscoveryPage(
+                src_uri=page,
+                template="discovery.md.j2" if page == DISCOVERY else "operations.md.j2",
+                title=operations[0].tag or "Discovery",
+                label=phrases.DISCOVERY_TITLE if page == DISCOVERY else None,
+                intro=phrases.DISCOVERY_INTRO if page == DISCOVERY else None,
+                operations=self._operations.discovery(operations),
+            )
+
+    def _indexes(self) -> Iterator[Page]:
+        """Every index page."""
+        groups = tuple(self._group_pages())
+        yield from groups
+        if self._api.common:
+            yield self._definitions_page()
+        others = group_operations_by_page(self._api)
+        yield ReferencePage(
+            src_uri=INDEX,
+            template="reference.md.j2",
+            title="API groups",
+            label=phrases.REFERENCE_TITLE,
+            intro=phrases.REFERENCE_INTRO,
+            groups=tuple(map(_group_row, sorted(groups, key=self._rank))),
+            definitions=DEFINITIONS if self._api.common else "",
+            discovery=DISCOVERY if DISCOVERY in others else "",
+            tags=tuple(Link(text=rows[0].tag, src_uri=page) for page, rows in others.items() if page != DISCOVERY),
+            changes=CHANGES if self._api.releases else "",
+        )
+
+    def _rank(self, page: GroupPage) -> tuple[int, str, str]:
+        titled = self._groups.get(page.group)
+        return (titled.order if titled else 0, page.title.casefold(), page.group)
+
+    def _group_pages(self) -> Iterator[GroupPage]:
+        for group, kinds in groupby(self._places.families, key=lambda family: family[0].group):
+            folder = self._places.folder(group)
+            titled = self._groups.get(group)
+            yield GroupPage(
+                src_uri=f"{ROOT}/{folder}/index.md",
+                template="group.md.j2",
+                title=(titled.title if titled else "") or _WELL_KNOWN.get(group) or _title(folder),
+                group=group,
+                kinds=tuple(map(self._kind_row, kinds)),
+            )
+
+    def _kind_row(self, family: Family) -> KindRow:
+        newest = family[0]
+        return KindRow(
+            anchor=anchor_id(newest.kind),
+            title=newest.kind,
+            src_uri=self._places.page(newest),
+            versions=self._versions(family),
+            blocks=parse(newest.definitions[0].description).blocks,
+        )
+
+    def _definitions_page(self) -> DefinitionsPage:
+        rows = map(self._definition_row, self._api.common)
+        return DefinitionsPage(
+            src_uri=DEFINITIONS,
+            template="definitions.md.j2",
+            title="Definitions",
+            label=phrases.DEFINITIONS_TITLE,
+            intro=phrases.DEFINITIONS_INTRO,
+            rows=tuple(sorted(rows, key=lambda row: (row.title, row.anchor))),
+        )
+
+    def _definition_row(self, common: CommonDefinition) -> KindRow:
+        first = common.definitions[0]
+        return KindRow(
+            anchor=anchor_id(first.name),
+            title=first.short_name,
+            src_uri=self._places.page(common),
+            blocks=parse(first.description).blocks,
+        )
+
+    def _versions(self, family: Family) -> tuple[VersionLink, ...]:
+        """The served versions of a kind."""
+        return tuple(
+            VersionLink(
+                version=resource.version,
+                src_uri=self._places.page(resource),
+                badges=_resource_badges(resource),
+                marks=(
+                    *([_STAGES[stability(resource.version)]] if has_stage(resource.version) else ()),
+                    *([phrases.DEPRECATED_VERSION] if resource.deprecated else ()),
+                ),
+            )
+            for resource in family
+        )
+
+
+def _resource_badges(resource: Resource) -> tuple[Badge, ...]:
+    return (Badge(id="deprecated", label=phrases.DEPRECATED_VERSION, warning=True),) if resource.deprecated else ()
+
+
+def _storage_version(family: Family) -> str:
+    """The version in which objects are stored, where that is a question."""
+    several = len(family) > 1 or bool(family[0].unserved_versions)
+    return next((resource.version for resource in family if resource.storage), "") if several else ""
+
+
+def _subresources(resource: Resource) -> tuple[str, ...]:
+    """What a CRD states; of built-in kinds the operations show which there are."""
+    if resource.storage is None:
+        return ()
+    status = ("status",) if resource.status_subresource else ()
+    scale = resource.scale_subresource
+    if scale is None:
+        return status
+    paths = (scale.spec_replicas_path, scale.status_replicas_path, scale.label_selector_path)
+    return (*status, f"scale ({', '.join(filter(None, paths))})")
+
+
+def _title(folder: str) -> str:
+    """What a group is called: `Storage`; a name that is no plain word stays as it is: `discovery.k8s.io`."""
+    return folder[:1].upper() + folder[1:] if folder.isalnum() else folder
+
+
+def _group_row(page: GroupPage) -> GroupRow:
+    return GroupRow(
+        # A group may be called like one of the rows below the groups.
+        anchor=anchor_id(page.group or "core") + ("~" if page.group in RESERVED else ""),
+        title=page.title,
+        group=page.group,
+        src_uri=page.src_uri,
+        kinds=tuple(Link(text=row.title, src_uri=row.src_uri) for row in page.kinds),
+    )

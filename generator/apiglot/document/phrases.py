@@ -1,0 +1,275 @@
+"""The words that the outline puts on a page, as messages of the `ui` catalogs.
+
+In: nothing. Out: Phrases, each a message with its values. Babel reads this file: N_ marks a message, NP_ one with a
+context. Words that stand in a template alone are marked there.
+"""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from apiglot.document.nodes import Link, Phrase
+
+
+def N_(msgid: str) -> Phrase:  # noqa: N802 - gettext's own name for a marked message
+    """A message without context."""
+    return Phrase(msgid=msgid)
+
+
+def NP_(context: str, msgid: str) -> Phrase:  # noqa: N802 - gettext's own name for a marked message
+    """A message with a context (msgctxt)."""
+    return Phrase(msgid=msgid, context=context)
+
+
+def NN_(singular: str, plural: str) -> Phrase:  # noqa: N802 - follows gettext's N_
+    """Mark a UI string with plural forms, which the placeholder `count` selects."""
+    return Phrase(msgid=singular, plural=plural)
+
+
+SEPARATOR = " · "
+"""Separates constraints or badges on one line."""
+
+REQUIRED_FIELD = NP_("field", "required")
+REQUIRED_PARAMETER = NP_("parameter", "required")
+IMMUTABLE = NP_("field", "immutable")
+READ_ONLY = NP_("field", "read-only")
+DEPRECATED_FIELD = NP_("field", "deprecated")
+DEPRECATED_PARAMETER = NP_("parameter", "deprecated")
+ALPHA = N_("alpha")
+BETA = N_("beta")
+STABLE_VERSION = NP_("version", "stable")
+ALPHA_VERSION = NP_("version", "alpha")
+BETA_VERSION = NP_("version", "beta")
+DEPRECATED_VERSION = NP_("version", "deprecated")
+THIS_PAGE = NP_("version", "this page")
+BY_WEBHOOK = N_("by a webhook")
+SINCE = N_("since {release}")
+
+DEFAULT = N_("Default: {value}")
+# Translators: beside a field's name: the value that it has where none is set
+DEFAULT_IN_TEXT = N_("default {value}")
+# Translators: shown under the pointer, of a default that no schema states
+STATED_IN_TEXT = N_("Stated by the description")
+EXAMPLE = N_("Example: {value}")
+VALID_VALUES = N_("Valid values: {values}")
+VALIDATION_RULE = N_("Validation rule")
+COMPUTED_MESSAGE = N_("The message is computed:")
+NULLABLE = N_("May be null")
+MINIMUM = N_("Minimum: {value}")
+MAXIMUM = N_("Maximum: {value}")
+ABOVE = N_("Greater than {value}")
+BELOW = N_("Less than {value}")
+MULTIPLE_OF = N_("Multiple of {value}")
+MIN_LENGTH = N_("Minimum length: {value}")
+MAX_LENGTH = N_("Maximum length: {value}")
+PATTERN = N_("Pattern: {value}")
+MIN_ITEMS = N_("Minimum number of items: {value}")
+MAX_ITEMS = N_("Maximum number of items: {value}")
+IP_ADDRESS = N_("An IPv4 or IPv6 address")
+# Translators: {field} and {other} are names of fields, {value} is one or several words
+IP_ADDRESS_IF = N_("If {field} is {value}, {other} is an IPv4 or IPv6 address")
+# Translators: {formats} are formats of OpenAPI, such as `ipv4`
+FORMATS = N_("One of the formats {formats}")
+UNIQUE_ITEMS = N_("No item twice")
+MIN_PROPERTIES = N_("Minimum number of keys: {value}")
+MAX_PROPERTIES = N_("Maximum number of keys: {value}")
+LIST_ATOMIC = N_("List type: {type}, replaced as a whole")
+LIST_SET = N_("List type: {type}, no value twice")
+LIST_MAP = N_("List type: {type}, merged by the key {keys}")
+LIST_MAP_KEYLESS = N_("List type: {type}")
+MAP_ATOMIC = N_("Map type: {type}, replaced as a whole")
+MAP_GRANULAR = N_("Map type: {type}, merged key by key")
+PATCH_MERGE = N_("patch strategy: merge")
+PATCH_MERGE_ON = N_("patch strategy: merge on key {key}")
+# Translators: {strategy} is code, such as `retainKeys`
+PATCH_MERGE_AND = N_("patch strategy: merge on key {key}, {strategy}")
+PATCH_STRATEGY = N_("patch strategy: {strategy}")
+PATCH_MERGE_KEY = N_("patch merge key: {key}")
+WRITE_ONLY = N_("Never shown once it is set")
+# Translators: {fields} are names of fields that the schema requires and does not describe
+ALSO_REQUIRED = N_("Also required: {fields}")
+CLOSED = N_("No other fields are allowed")
+# Translators: {field} holds a word that says of which of several types an object is; {value} is {type} follows for each
+DISCRIMINATOR = N_("{field} says which")
+# Translators: {value} is what the field before holds, {type} the type that it means
+DISCRIMINATOR_VALUE = N_("{value} is {type}")
+PRESERVE_UNKNOWN = N_("Unknown fields are kept")
+EMBEDDED_RESOURCE = N_("Holds a complete object with its own apiVersion, kind and metadata")
+FEATURE_GATE = N_("Feature gate: {gate}")
+FEATURE_GATE_ALPHA = N_("Feature gate: {gate} (alpha)")
+FEATURE_GATE_BETA = N_("Feature gate: {gate} (beta)")
+EXACTLY_ONE = N_("Exactly one of {fields} is set")
+AT_LEAST_ONE = N_("At least one of {fields} is set")
+AT_MOST_ONE = N_("At most one of {fields} is set")
+NONE_OF = N_("None of {fields} is set")
+UNION = N_("At most one of {fields} is set")
+UNION_BY = N_("At most one of {fields} is set; {discriminator} says which")
+FIELDS_LABEL = N_("Fields:")
+KNOWN_VALUES = N_("Known values:")
+VALUES_LABEL = N_("Valid values:")
+ITEMS_LABEL = N_("Each item:")
+VALUES_OF_MAP_LABEL = N_("Each value:")
+RULE_REASON = N_("Reason: {reason}")
+# Translators: a failed rule is reported at the field {path}
+RULE_FIELD = N_("Reported at: {path}")
+RULE_OLD_SELF = N_("Also checked when there is no earlier value")
+# Translators: a link after a parameter's first sentence, to the operation (Create, List) where the rest of it stands;
+# on a screen only what stands before the colon is shown, and the rest appears in its place
+MORE_OF = N_("More: {operation}")
+# Translators: {operations} is a list of titles, such as Watch, Watch List
+DEPRECATED_OPERATIONS = N_("Deprecated: {operations}")
+# Translators: formats of a request's body, such as `application/yaml`
+CONTENT_TYPES = N_("Content types: {types}")
+# Translators: {verb} is what a role of RBAC allows, such as create
+RBAC = N_("RBAC: {verb}")
+APPEARS_IN = N_("Appears in:")
+# Translators: a list of kinds such as Pod follows, which contain a type
+IN_KINDS = N_("In kinds:")
+# Translators: {names} is a list of kinds, {count} a number
+IN_KINDS_MORE = N_("In kinds {names} and {count} more")
+# Translators: {names} is a list of types, {count} a number
+APPEARS_IN_MORE = N_("Appears in {names} and {count} more")
+# Translators: {paths} is a list of paths such as spec.template.spec; {kind} is a name such as Deployment
+IN_KIND = N_("In {kind}: {paths}")
+# Translators: {count} is a number of further paths
+IN_KIND_MORE = N_("In {kind}: {paths} and {count} more")
+# Translators: the value of a field is the name of an object of the kind {kind}; the second one is for English words
+# that begin with a vowel
+NAMES_A = N_("Names a {kind}")
+NAMES_AN = N_("Names an {kind}")
+# Translators: what follows is a list of fields that hold the name of such an object
+NAMED_BY = N_("Named by:")
+# Translators: {names} is a list of fields, {count} a number
+NAMED_BY_MORE = N_("Named by {names} and {count} more")
+# Translators: a column that kubectl prints with the option {option} alone
+WIDE_COLUMN = N_("only with {option}")
+
+# Translators: the summary of a page that holds a part of a kind's types, for instance those of {field} spec.containers
+SPLIT_SUMMARY = N_("The types that {field} of {kind} leads to.")
+# Translators: {count} is how many types stand on another page
+MOVED_TYPES = N_("Types: {count}")
+# Translators: {kind} is a link to the page of the kind
+SPLIT_BACK = N_("This page belongs to {kind}.")
+
+# Translators: {release} is a name such as 1.36
+CHANGED_IN = N_("changed in {release}")
+# Translators: {fields} are names of fields that are gone
+REMOVED_IN = N_("Removed in {release}: {fields}")
+# Translators: {count} is a number of kinds or operations
+USED_BY = N_("used by: {count}")
+# Translators: how many changes of a kind a release has, such as "In 1.36: 3"; a link to them
+CHANGES_IN = N_("In {release}: {count}")
+COUNT_BREAKING = N_("Breaking: {count}")
+COUNT_MAY_BREAK = N_("May break: {count}")
+COUNT_NEW_KINDS = N_("New kinds: {count}")
+COUNT_NEW_FIELDS = N_("New fields: {count}")
+# Translators: how many changes are neither breaking nor new kinds or fields
+COUNT_OTHERS = N_("Other changes: {count}")
+COUNT_TEXTS = N_("Changed texts: {count}")
+CHANGE_BREAKS = NP_("change", "breaking")
+CHANGE_MAY_BREAK = NP_("change", "may break")
+
+SCOPE = N_("Scope")
+GROUP = N_("Group")
+VERSIONS = N_("Versions")
+STORAGE_VERSION = N_("Storage version")
+CONVERSION = N_("Conversion between versions")
+UNSERVED_VERSIONS = N_("Versions not served")
+SHORT_NAMES = N_("Short names")
+CATEGORIES = N_("Categories")
+SELECTABLE_FIELDS = N_("Selectable fields")
+SUBRESOURCES = N_("Subresources")
+FURTHER_READING = N_("Further reading")
+VERSION_IS_DEPRECATED = N_("This version is deprecated.")
+VERSION_IS_NOT_PREFERRED = N_("This is not the preferred version of the kind.")
+SEE_VERSION = N_("See {version}.")
+
+REFERENCE_TITLE = N_("API groups")
+REFERENCE_INTRO = N_("Every group of the API, with its kinds.")
+DEFINITIONS_TITLE = N_("Common definitions")
+DEFINITIONS_INTRO = N_("Types that several kinds use, and types that belong to no kind.")
+DISCOVERY_TITLE = N_("Discovery")
+DISCOVERY_INTRO = N_("Operations that belong to no kind: what a server offers, its version and its logs.")
+CHANGES_TITLE = N_("What changed")
+CHANGES_INTRO = N_("What each release added, changed and removed, by kind.")
+
+# Translators: a badge on a translation that nobody has reviewed yet
+DRAFT = NP_("translation", "draft")
+# Translators: the title of a collapsed section that contains the English text
+DRAFT_SOURCE = N_("Draft translation, not reviewed. English original")
+
+CLUSTER = N_("Cluster")
+NAMESPACED = N_("Namespaced")
+
+# Translators: heads the operation that creates an object of the kind
+CREATE = N_("Create")
+# Translators: heads the operation that changes parts of an object
+PATCH = N_("Patch")
+# Translators: heads the operation that stores an object anew, whole
+REPLACE = N_("Replace")
+# Translators: heads the operation that deletes an object
+DELETE = N_("Delete")
+# Translators: heads the operation that deletes many objects of the kind at once
+DELETE_COLLECTION = N_("Delete Collection")
+# Translators: heads the operation that gives one object
+READ = N_("Read")
+# Translators: heads the operation that lists the objects of the kind in one namespace, or in the cluster
+LIST = N_("List")
+# Translators: heads the operation that lists the objects of the kind across all namespaces; it lists no namespaces
+LIST_ALL = N_("List All Namespaces")
+# Translators: heads the operation that reports each change of one object
+WATCH = N_("Watch")
+# Translators: heads the operation that reports each change of the objects of a list
+WATCH_LIST = N_("Watch List")
+# Translators: heads the operation that reports each change of the kind's objects across all namespaces
+WATCH_LIST_ALL = N_("Watch List All Namespaces")
+# Translators: heads an operation on a part of an object; {subresource} is its name, such as Eviction
+CREATE_SUB = N_("Create {subresource}")
+# Translators: {subresource} is the name of a part of an object, such as Scale
+PATCH_SUB = N_("Patch {subresource}")
+# Translators: {subresource} is the name of a part of an object, such as Log
+READ_SUB = N_("Read {subresource}")
+# Translators: {subresource} is the name of a part of an object, such as Scale
+REPLACE_SUB = N_("Replace {subresource}")
+# Translators: {subresource} is the name of a part of an object, such as Scale
+DELETE_SUB = N_("Delete {subresource}")
+# Translators: heads the operation that changes parts of an object's status
+PATCH_STATUS = N_("Patch Status")
+# Translators: heads the operation that gives an object with its status
+READ_STATUS = N_("Read Status")
+# Translators: heads the operation that stores an object's status anew, whole
+REPLACE_STATUS = N_("Replace Status")
+# Translators: opens a connection to {subresource}, such as Exec, by the HTTP method GET; it gets none
+GET_CONNECT = N_("Get Connect {subresource}")
+# Translators: opens a connection to {subresource}, such as Exec, by the HTTP method POST
+CREATE_CONNECT = N_("Create Connect {subresource}")
+# Translators: opens a connection to {subresource}, such as Proxy, by the HTTP method PUT; it replaces none
+REPLACE_CONNECT = N_("Replace Connect {subresource}")
+# Translators: opens a connection to {subresource}, such as Proxy, by the HTTP method PATCH
+PATCH_CONNECT = N_("Patch Connect {subresource}")
+# Translators: opens a connection to {subresource}, such as Proxy, by the HTTP method DELETE; it deletes none
+DELETE_CONNECT = N_("Delete Connect {subresource}")
+# Translators: opens a connection to {subresource}, such as Proxy, by the HTTP method HEAD
+HEAD_CONNECT = N_("Head Connect {subresource}")
+# Translators: opens a connection to {subresource}, such as Proxy, by the HTTP method OPTIONS
+OPTIONS_CONNECT = N_("Options Connect {subresource}")
+OTHER_OPERATION = Phrase(msgid="{method} {path}")
+"""Method and path are code: no message."""
+
+PATH_PARAMETERS = N_("Path Parameters")
+QUERY_PARAMETERS = N_("Query Parameters")
+HEADER_PARAMETERS = N_("Header Parameters")
+COOKIE_PARAMETERS = N_("Cookie Parameters")
+BODY_PARAMETERS = N_("Body Parameters")
+
+BODY_CREATE = N_("The object to create.")
+BODY_REPLACE = N_("The object as it is to be stored.")
+BODY_PATCH = N_("The changes, in the format that the Content-Type header names.")
+BODY_DELETE = N_("Options of the deletion.")
+BODY_OTHER = N_("The body of the request.")
+
+
+def names_kind(kind: Link) -> Phrase:
+    """Return the constraint that a value is the name of an object of a kind."""
+    phrase = NAMES_AN if kind.text[0] in "AEIO" else NAMES_A
+    return replace(phrase.filled(kind=kind.text), link=kind)

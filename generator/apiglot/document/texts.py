@@ -1,0 +1,22 @@
+"""Parts of localized descriptions that several writers need."""
+
+from __future__ import annotations
+
+from apiglot.config import SOURCE_LANGUAGE
+from apiglot.document.nodes import Text
+from apiglot.model.text_blocks import Block, Paragraph, split_first_sentence, translatable
+
+
+def first_sentence(blocks: tuple[Block, ...], default: str = "") -> Paragraph:
+    """Return the first sentence of a description, or `default` if it does not start with a paragraph."""
+    return split_first_sentence(blocks[:1])[0] or Paragraph(text=default)
+
+
+def source_of(text: Text) -> Paragraph:
+    """Return the English original of a translated text."""
+    return Paragraph(text=text.msgid, lang=SOURCE_LANGUAGE)
+
+
+def draft_sources(blocks: tuple[Block, ...]) -> list[Paragraph]:
+    """Return the English originals of the draft translations in a description."""
+    return [source_of(text) for _, text in translatable(blocks) if text.state == "draft"]

@@ -1,0 +1,31 @@
+"""Find where nodes contain translatable text. It follows from their annotations, so new nodes need no code here."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import Any, get_args, get_type_hints
+
+from apiglot.document.nodes import GroupRow
+from apiglot.model.record import Record
+from apiglot.model.text_blocks import CodeBlock, EnumTable, ListBlock, Paragraph, Table
+
+BLOCK_TYPES = (Paragraph, ListBlock, Table, CodeBlock, EnumTable)
+
+
+def attributes_with_text(node: object) -> tuple[str, ...]:
+    """Return the names of a node's attributes that can contain text, at any depth."""
+    cls: type = type(node)
+    return _attributes_with_text(cls)
+
+
+@cache
+def _attributes_with_text(cls: type) -> tuple[str, ...]:
+    return tuple(name for name, annotation in get_type_hints(cls).items() if _contains_text(annotation))
+
+
+def _contains_text(annotation: Any) -> bool:
+    if annotation in BLOCK_TYPES or annotation is GroupRow:
+        return True
+    if isinstance(annotation, type) and issubclass(annotation, Record):
+        return bool(_attributes_with_text(annotation))
+    return any(map(_contains_text, get_args(annotation)))

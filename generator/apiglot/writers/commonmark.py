@@ -1,0 +1,230 @@
+"""What the templates of a format call, as `md`: texts, types and links in a form that every reader of Markdown takes.
+
+In: a page, its place among the files, a locale. Out: strings for one line, a cell of a table or a paragraph. They hold
+no syntax that only some engines know: marks are HTML, and each character that could act in any of them (Markdown, GFM,
+Hugo's shortcodes, MDX) is an entity. Only links differ between formats, since engines follow them in their own ways.
+"""
+
+from __future__ import annotations
+
+import html
+import posixpath
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from apiglot.document import phrases
+from apiglot.document.localize import Document
+from apiglot.document.nodes import Details, Entry, GroupRow, KindRow, Link, Page, Rule
+from apiglot.document.phrases import SEPARATOR
+from apiglot.document.texts import first_sentence
+from apiglot.model.record import Record
+from apiglot.model.text_blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
+from apiglot.model.text_inline import Span, spans
+from apiglot.model.text_lines import normalised
+from apiglot.writers.markdown import safe_uri
+from apiglot.writers.plain_text import NO_TEXT
+from apiglot.writers.template_context import PageMarkdown
+
+# Marks of Markdown and its dialects, of shortcodes, mathematics and emoji; addresses that GFM links by itself.
+_ACTIVE = re.compile(r"[\\`*_{}\[\]#|~$]|^[-+=](?=\s|$)|(?<=^\d)[.)]|(?<=:)//|(?<=www)\.|(?<=\w)@(?=\w)|:(?=[\w+-]+:)")
+_TAGS = {"strong": "strong", "emphasis": "em"}
+_BREAK = "<br/>"
+_BLOCK_BEGINS, _BLOCK_ENDS = ("<ul", "<ol", "<pre", "<table"), ("</ul>", "</ol>", "</pre>", "</table>")
+
+
+def escape_text(text: str) -> str:
+    """A text on one line, whose characters nothing takes for anything else."""
+    return _entities(" ".join(normalised(text).split()))
+
+
+def _entities(text: str) -> str:
+    return _ACTIVE.sub(_entity, html.escape(text, quote=False))
+
+
+def _entity(match: re.Match[str]) -> str:
+    return "".join(f"&#{ord(letter)};" for letter in match[0])
+
+
+class ExportLocation(Record, frozen=True, kw_only=True):
+    """Where a page stands."""
+
+    file: str
+    """POSIX, relative to the folder of a locale."""
+    prefix: str = ""
+    """What stands before each of its anchors: `csi-driver-v1--`."""
+
+
+class CommonMarkPage(PageMarkdown):
+    """The helper `md` of one page."""
+
+    is_brief = True
+    """Whether what operations share stands whole at the first only, bodies and long addresses are told in words."""
+
+    def __init__(self, page: Page, places: Mapping[str, ExportLocation], document: Document) -> None:
+        super().__init__(page.src_uri, document)
+        self._places = places
+        self._place = places[page.src_uri]
+
+    # Texts
+
+    def html(self, text: str) -> str:
+        """One text in a line."""
+        return "".join(map(self._span, spans(text))).strip()
+
+    def _span(self, span: Span) -> str:
+        if span.kind == "code":
+            return self.code(span.text)
+        if span.kind == "link":
+            return _away(span.text if self.is_brief else span.typed or span.text, span.href)
+        if span.kind in _TAGS:
+            return f"<{_TAGS[span.kind]}>{escape_text(span.text)}</{_TAGS[span.kind]}>"
+        before, after = (" " if text.isspace() else "" for text in (span.text[:1], span.text[-1:]))
+        return f"{before}{escape_text(span.text)}{after}" if span.text.strip() else " "
+
+    @staticmethod
+    def code(text: str) -> str:
+        """Code in a line."""
+        return f"<code>{escape_text(text)}</code>" if text.strip() else ""
+
+    @staticmethod
+    def name_cell(text: str) -> str:
+        """A name in a cell of a table."""
+        return escape_text(text)
+
+    @staticmethod
+    def pre(code: str) -> str:
+        """Lines of code, on one line of HTML: an empty one would end it, and Hugo reads fences for its shortcodes."""
+        return f"<pre><code>{'&#10;'.join(map(_entities, code.rstrip().split(chr(10))))}</code></pre>"
+
+    def cell(self, blocks: Iterable[Block]) -> str:
+        """A description on one line: for a cell of a table, or a paragraph."""
+        line = ""
+        for part in filter(None, map(self._block, blocks)):
+            apart = not line or line.endswith(_BLOCK_ENDS) or part.startswith(_BLOCK_BEGINS)
+            line += part if apart else f"{_BREAK}{_BREAK}{part}"
+        return line
+
+    def paragraphs(self, blocks: Iterable[Block]) -> str:
+        """A description with each block by itself."""
+        return "\n\n".join(filter(None, map(self._block, blocks)))
+
+    def _block(self, block: Block) -> str:
+        match block:
+            case Paragraph(text=text):
+                return self.html(text)
+            case CodeBlock(text=text):
+                return self.pre(text.expandtabs(4))
+            case ListBlock(items=items, ordered=ordered, start=start):
+                tag = "ol" if ordered else "ul"
+                begins = f' start="{start}"' if ordered and start != 1 else ""
+                return f"<{tag}{begins}>{''.join(map(self._item, items))}</{tag}>"
+            case EnumTable(values=values):
+                return f"<ul>{''.join(map(self._value, values))}</ul>"
+            case Table(rows=rows):
+                cells = ("".join(f"<td>{self.html(each.text)}</td>" for each in row) for row in rows)
+                return f"<table>{''.join(f'<tr>{row}</tr>' for row in cells)}</table>"
+
+    def _item(self, item: Item) -> str:
+        return f"<li>{self.html(item.text)}{''.join(map(self._block, item.blocks))}</li>"
+
+    def _value(self, value: EnumValue) -> str:
+        meaning = f": {self.html(value.text)}" if value.text else ""
+        return f"<li>{self.code(value.value or NO_TEXT)}{meaning}</li>"
+
+    def sentence(self, blocks: tuple[Block, ...]) -> str:
+        """The first sentence of a description."""
+        return self.html(first_sentence(blocks).text)
+
+    # Words and facts
+
+    def facts_of(self, details: Details) -> str:
+        """Marks, valid values, facts and rules of a field or a type; the values with their meanings as a list."""
+        values = ""
+        if details.values:
+            label = phrases.KNOWN_VALUES if details.values.open else phrases.VALUES_LABEL
+            values = f"{_facts(self.phrase(label))}{self.cell((details.values,))}"
+        return f"{values}{_facts(_BREAK.join(filter(None, self._lines(details))))}"
+
+    def _lines(self, details: Details) -> Iterator[str]:
+        yield ", ".join(f"<em>{self.phrase(mark)}</em>" for mark in (*details.warnings, *details.marks))
+        yield SEPARATOR.join(map(self.phrase, details.facts))
+        if details.item_label:
+            yield f"{self.phrase(details.item_label)} {SEPARATOR.join(map(self.phrase, details.item_facts))}".rstrip()
+            yield self.cell(details.item_blocks)
+        yield from map(self._rule, details.rules)
+
+    def _rule(self, rule: Rule) -> str:
+        message = self.cell(rule.message) or self.phrase(phrases.VALIDATION_RULE)
+        return f"{message}: {self.code(rule.code)}"
+
+    def entry_text(self, entry: Entry) -> str:
+        """What is said of a field, a parameter or a body; of what stands above, the first sentence and a link."""
+        details = self._document.details(entry)
+        if entry.whole and self.is_brief:
+            more = phrases.MORE_OF.filled(operation=self.title(entry.whole.operation))
+            return f"{self.sentence(details.blocks)} [{self.phrase(more)}](#{self.anchor(entry.whole.anchor)})"
+        text = self.cell(details.blocks) or (self.phrase(entry.body_text) if entry.body_text and self.is_brief else "")
+        return f"{text}{self.facts_of(details)}"
+
+    def code_block(self, code: str, language: str) -> str:
+        """Lines of code as a fence, which engines colour; as HTML where Hugo would find a shortcode in it."""
+        return self.pre(code) if "{{" in code or "8<" in code else self.fence(code, language)
+
+    # Pages and links
+
+    @staticmethod
+    def of(page: Page, name: str) -> Any:
+        """What a page has of a name; nothing where its sort of pages has none."""
+        return getattr(page, name, ())
+
+    @property
+    def top(self) -> str:
+        """The anchor of the page itself, where its file holds several."""
+        return _top(self._place)
+
+    def anchor(self, anchor: str) -> str:
+        """An anchor of this page, as its file has it."""
+        return f"{self._place.prefix}{anchor}"
+
+    def titled(self, level: int, title: str, anchor: str) -> str:
+        """A heading that links reach in every engine; a level deeper where the file holds several pages."""
+        return f'{"#" * (level + bool(self._place.prefix))} <a id="{self.anchor(anchor)}"></a>{title}'
+
+    def row_link(self, row: KindRow | GroupRow) -> str:
+        """A kind, type or group on an index, linked."""
+        return self.link(Link(text=row.title, src_uri=row.src_uri))
+
+    def target(self, link: Link) -> tuple[str, str] | None:
+        """(file, anchor) of a link within the reference; None for one that leads out of these files, or nowhere.
+
+        The file is relative to the folder of this page; empty within one file.
+        """
+        place = None if link.url else self._places.get(link.src_uri)
+        if place is None:
+            return None
+        folder = posixpath.dirname(self._place.file) or "."
+        file = "" if place.file == self._place.file else posixpath.relpath(place.file, folder)
+        return file, f"{place.prefix}{link.anchor}" if link.anchor else _top(place)
+
+    def link(self, link: Link) -> str:
+        """A name, linked where it leads somewhere: `[text](file.md#anchor)`, which every engine follows."""
+        target = self.target(link)
+        if target is None:
+            return _away(link.text, link.url) if link.url else escape_text(link.text)
+        file, anchor = target
+        return f"[{escape_text(link.text)}]({safe_uri(file)}{f'#{anchor}' if anchor else ''})"
+
+
+def _facts(text: str) -> str:
+    """What is said beside a description; `apiglot harvest` knows it by its class."""
+    return f'<div class="facts">{text}</div>' if text else ""
+
+
+def _away(text: str, address: str) -> str:
+    """A link to another site."""
+    return f'<a href="{html.escape(safe_uri(address))}">{escape_text(text)}</a>'
+
+
+def _top(place: ExportLocation) -> str:
+    return place.prefix.removesuffix("--")

@@ -1,0 +1,56 @@
+"""X."""
+
+from __future__ import annotations
+
+import json
+
+from apiglot.document.nodes import Link, Page, Phrase
+from apiglot.document.texts import first_sentence
+from apiglot.model.text_inline import plain
+from apiglot.writers.commonmark import CommonMarkPage, escape_text
+
+
+class HugoPage(CommonMarkPage):
+    """The same for Hugo, whose `ref` finds a page of the same language and ends the build where there is none."""
+
+    is_brief = False
+
+    def metadata(self, page: Page, title: str, weight: int) -> str:
+        """The front matter of kubernetes.io's pages."""
+        kind = {"apiVersion": self.api_version(page), "import": self.of(page, "go_import"), "kind": page.title}
+        values = {
+            "api_metadata": {key: value for key, value in kind.items() if value} if self.of(page, "sections") else None,
+            "content_type": "api_reference",
+            "description": plain(first_sentence(page.blocks).text),
+            "title": title,
+            "weight": weight,
+            "auto_generated": True,
+        }
+        lines = (f"{key}:{_yaml(value)}\n" for key, value in values.items() if value is not None)
+        return f"---\n{''.join(lines)}generated_by: apiglot\n---\n"
+
+    def api_version(self, page: Page) -> str:
+        """`storage.k8s.io/v1`, `meta/v1`; empty where no group is known."""
+        if gvk := self.of(page, "gvk"):
+            return str(gvk.api_version)
+        return str(self.of(page, "group_version") or "").removeprefix("core/")
+
+    @staticmethod
+    def slug(phrase: Phrase) -> str:
+        """A label of ours as an id, the same in every locale."""
+        return phrase.msgid.lower().replace(" ", "-")
+
+    def link(self, link: Link) -> str:
+        """A name in an `a` element, its address a shortcode."""
+        target = self.target(link)
+        if target is None:
+            return super().link(link)
+        file, anchor = target
+        address = f"{file.removesuffix('.md').removesuffix('/_index')}{f'#{anchor}' if anchor else ''}"
+        return f'<a href="{{{{< ref "{address}" >}}}}">{escape_text(link.text)}</a>'
+
+
+def _yaml(value: object) -> str:
+    if isinstance(value, dict):
+        return "".join(f"\n  {key}:{_yaml(each)}" for key, each in value.items())
+    return f" {json.dumps(value, ensure_ascii=False)}"

@@ -1,0 +1,48 @@
+"""Write a Document as Markdown for MkDocs, through the page templates."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from jinja2 import Environment
+
+from apiglot.document.localize import Document
+from apiglot.writers.template_context import PageMarkdown, RenderCache
+from apiglot.writers.templates import render_template
+
+PARTIALS = "_partials"
+FIRST = "first"
+"""The subfolder of the partials that contains only their first sentences."""
+
+
+class MkDocsWriter:
+    """Renders the pages and partials of one locale. Each method raises `RenderError` if a template fails."""
+
+    def __init__(self, document: Document, jinja: Environment) -> None:
+        self.document = document
+        self._jinja = jinja
+        self._cache: RenderCache = {}
+
+    def render_page(self, src_uri: str) -> str:
+        """Return the Markdown of one page, without translating any other."""
+        page = self.document.page(src_uri)
+        return self._render(page.template, src_uri, page=page)
+
+    def render_partials(self) -> Iterator[tuple[str, str]]:
+        """Yield the path and Markdown of each file that pages include."""
+        for partial in self.document.partials:
+            path = f"{PARTIALS}/{partial.name}.md"
+            yield path, self._render("partial.md.j2", path, entry=partial.entry)
+            if partial.repeated:
+                path = f"{PARTIALS}/{FIRST}/{partial.name}.md"
+                yield path, self._render("first.md.j2", path, entry=partial.entry)
+
+    def render_all(self) -> Iterator[tuple[str, str]]:
+        """Yield the path and Markdown of every page and partial. Paths are relative to the locale's folder."""
+        for page in self.document.outline.pages:
+            yield page.src_uri, self.render_page(page.src_uri)
+        yield from self.render_partials()
+
+    def _render(self, template: str, src_uri: str, **context: object) -> str:
+        md = PageMarkdown(src_uri, self.document, self._cache)
+        return render_template(self._jinja, template, src_uri, md=md, **context)

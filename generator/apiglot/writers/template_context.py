@@ -1,0 +1,427 @@
+"""The `md` object of page templates, which formats nodes as Markdown for MkDocs.
+
+Its public methods are a stable interface, documented in the guide to templates.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import textwrap
+from collections.abc import Callable, Iterable
+from functools import lru_cache
+from itertools import groupby
+
+from apiglot.compat.template_helpers import ReleasedHelpers
+from apiglot.document import phrases
+from apiglot.document.localize import Document
+from apiglot.document.nodes import (
+    Badge,
+    ChangeRow,
+    Column,
+    Details,
+    Entry,
+    FieldPaths,
+    GroupRow,
+    KindRow,
+    Link,
+    MovedTypes,
+    OperationSection,
+    ParameterGroup,
+    Phrase,
+    Property,
+    ResourcePage,
+    ResponseRow,
+    Rule,
+    Section,
+    Text,
+    TextPart,
+    TypeText,
+    Value,
+    VersionLink,
+    WholeText,
+)
+from apiglot.document.phrases import SEPARATOR
+from apiglot.document.sitemap import folder_uri
+from apiglot.document.texts import draft_sources, first_sentence, source_of
+from apiglot.model.text_blocks import Block, Paragraph, split_first_sentence, translatable
+from apiglot.model.text_inline import plain
+from apiglot.writers import markdown
+from apiglot.writers.template_i18n import unescaped
+
+REPEATED = "repeated"
+"""The CSS class of a fallback text whose "translate this" link is elsewhere on the page."""
+_FIRST_MARKER = 0xE000
+"""Private-use characters hold the places of values while a UI string is escaped."""
+_FILTERED_BADGES = frozenset({"since", "deprecated"})
+"""Badges with a CSS class of their own, by which the field tree filters."""
+_relative_path = lru_cache(maxsize=65_536)(posixpath.relpath)
+
+RenderCache = dict[ParameterGroup | Phrase, str]
+"""Markup that is the same on every page of one locale and format."""
+
+
+class PageMarkdown(ReleasedHelpers):
+    """Formats the nodes of one page. Every result is escaped, and links are relative to the page."""
+
+    def __init__(self, src_uri: str, document: Document, cache: RenderCache | None = None) -> None:
+        self.src_uri = src_uri
+        self._folder = posixpath.dirname(src_uri) or "."
+        self._document = document
+        self._locale = document.locale
+        self._cache = {} if cache is None else cache
+
+    # Descriptions
+
+    def all(self, blocks: Iterable[Block]) -> str:
+        """Format a whole description."""
+        blocks = tuple(blocks)
+        return markdown.blocks(blocks, self._prose()) + self.draft_source(blocks) if blocks else ""
+
+    def body(self, details: Details) -> str:
+        """Format the schema's title and the description."""
+        return self._schema_title(details) + self.all(details.blocks)
+
+    def rest(self, details: Details, *, expanded: bool = False) -> str:
+        """Format the same as `body`, without the first sentence. `expanded` is passed to `draft_source`."""
+        rest = markdown.blocks(split_first_sentence(details.blocks)[1], self._prose())
+        return self._schema_title(details) + (rest + self.draft_source(details.blocks, expanded=expanded)).lstrip("\n")
+
+    def summary(self, blocks: tuple[Block, ...]) -> str:
+        """Format the first sentence as the paragraph below a page's title."""
+        first = first_sentence(blocks)
+        text = markdown.linked(first.text, self._prose())
+        return f"{text}{self._draft_badge(first)}\n{markdown.text_attr(first, 'summary')}\n" if text else ""
+
+    def summary_inline(self, blocks: tuple[Block, ...]) -> str:
+        """Format the first sentence for use inside a line."""
+        return self._embedded(first_sentence(blocks))
+
+    def inline(self, blocks: tuple[Block, ...]) -> str:
+        """Format a title or warning on one line. Emphasis markers are shown as typed."""
+        return " ".join(self._with_source(text, verbatim=True) for _, text in translatable(blocks))
+
+    def cell(self, blocks: tuple[Block, ...]) -> str:
+        """Format a description for a table cell."""
+        return " ".join(self._with_source(text, in_cell=True) for _, text in translatable(blocks))
+
+    def draft_source(self, blocks: tuple[Block, ...], *, expanded: bool = False) -> str:
+        """Format the label and the collapsible English original that follow draft translations, if there are any."""
+        sources = draft_sources(blocks)
+        if not sources:
+            return ""
+        body = textwrap.indent(markdown.blocks(sources), "    ")
+        return f"\n\n???{'+' if expanded else ''} more draft {self.quoted(phrases.DRAFT_SOURCE)}\n\n{body}"
+
+    def front_matter(self, title: str, blocks: tuple[Block, ...], **more: str) -> str:
+        """Format a page's front matter, including the key that marks the file as generated."""
+        summary = plain(first_sentence(blocks).text)
+        values = {"title": unescaped(title), "description": summary, "generated_by": "apiglot", **more}
+        return markdown.front_matter({name: value for name, value in values.items() if value})
+
+    def _prose(self) -> markdown.Prose:
+        return markdown.Prose(self._document.mentions(self.src_uri), self.uri)
+
+    def _schema_title(self, details: Details) -> str:
+        return f"**{self.inline(details.title)}**\n\n" if details.title else ""
+
+    def _draft_badge(self, text: Text) -> str:
+        return f" *{self.phrase(phrases.DRAFT)}*{{ .draft }}" if text.state == "draft" else ""
+
+    def _embedded(self, text: Text, **options: bool) -> str:
+        return markdown.embedded(text, **options) + self._draft_badge(text)
+
+    def _with_source(self, text: Text, **options: bool) -> str:
+        """Format a text where no collapsible section fits: the English of a draft follows in parentheses."""
+        source = f" ({markdown.embedded(source_of(text), **options)})" if text.state == "draft" else ""
+        return self._embedded(text, **options) + source
+
+    # Collapsible sections
+
+    def fold_title(self, entry: Entry) -> str:
+        """Format a parameter's first sentence as the quoted title of a collapsible section."""
+        return f'"{self._embedded(self._parameter_summary(entry))}"'
+
+    def list_title(self, section: Section) -> str:
+        """Format a type's first sentence, or its name, as a quoted title."""
+        return f'"{self._embedded(first_sentence(section.details.blocks, section.title))}"'
+
+    def first_sentence(self, entry: Entry) -> str:
+        """Format the first sentence of a parameter whose full description is elsewhere on the page."""
+        first = self._parameter_summary(entry)
+        if first.lang:
+            return f"*{markdown.inline(first.text)}*{markdown.attr(classes=(REPEATED,), lang=first.lang)}"
+        return self._embedded(first)
+
+    def first_line(self, entry: Entry) -> str:
+        """Format a parameter's description that has only one sentence."""
+        return self.summary_inline(entry.details.blocks) or (self.phrase(entry.body_text) if entry.body_text else "")
+
+    def rule_title(self, rule: Rule, otherwise: str) -> str:
+        """Format the first paragraph of a rule's message, or else `otherwise`, as a quoted title."""
+        if rule.message and isinstance(rule.message[0], Paragraph):
+            return f'"{self._embedded(rule.message[0])}"'
+        return markdown.details_title(unescaped(otherwise))
+
+    def rule_rest(self, rule: Rule) -> str:
+        """Format the part of a rule's message that `rule_title` leaves out."""
+        has_title = bool(rule.message) and isinstance(rule.message[0], Paragraph)
+        rest = markdown.blocks(rule.message[1:] if has_title else rule.message)
+        return (rest + self.draft_source(rule.message, expanded=True)).lstrip("\n")
+
+    def quoted(self, phrase: Phrase) -> str:
+        """Format a UI string as a quoted title."""
+        return markdown.details_title(self.title(phrase))
+
+    def _parameter_summary(self, entry: Entry) -> Paragraph:
+        return first_sentence(entry.details.blocks, self.title(entry.body_text or entry.name))
+
+    # UI strings, badges and constraints
+
+    def phrase(self, phrase: Phrase | str) -> str:
+        """Format a UI string with its values as code."""
+        if isinstance(phrase, str):
+            return self.name_cell(phrase)
+        if (text := self._cache.get(phrase)) is None:
+            link = phrase.link
+            values = {
+                name: ", ".join(self.link(link) if link and link.text == each else self.code(each) for each in given)
+                for name, given in phrase.values
+            }
+            text = self.filled(phrase, **values)
+            if link is None:
+                self._cache[phrase] = text
+        return text
+
+    def filled(self, phrase: Phrase, **values: str) -> str:
+        """Format a UI string with values that are already markup."""
+        markers = {name: chr(_FIRST_MARKER + index) for index, name in enumerate(values)}
+        # UI strings also appear in terms and cells, where bars and braces are syntax.
+        text = self.name_cell(self._locale.fill(phrase, markers))
+        return text.translate({ord(marker): values[name] for name, marker in markers.items()}) if values else text
+
+    def title(self, phrase: Phrase | str) -> str:
+        """Return a UI string as unescaped text, to pass to `heading` or `text`."""
+        return self._locale.phrase(phrase)
+
+    def constraints(self, constraints: Iterable[Phrase]) -> str:
+        """Format constraints on one line."""
+        return SEPARATOR.join(map(self.phrase, constraints))
+
+    def badges(self, badges: Iterable[Badge]) -> str:
+        """Format badges on one line."""
+        return " ".join(map(self._badge, badges))
+
+    def values(self, row: Property) -> str:
+        """Format the values of a page property."""
+        return row.separator.join(map(self.value, row.values))
+
+    def value(self, value: Value) -> str:
+        """Format one value of a page property or notice."""
+        text = self.title(value.text)
+        if value.link:
+            shown = self._text_link(text, value.link)
+        else:
+            shown = self.code(text) if value.style == "code" else self.name_cell(text)
+        if value.style == "strong":
+            shown = f"**{shown}**"
+        return f"{shown} ({', '.join(map(self.phrase, value.notes))})" if value.notes else shown
+
+    def _badge(self, badge: Badge) -> str:
+        classes = [*(["warn"] if badge.warning else []), *_FILTERED_BADGES & {badge.id}]
+        return f"*{self.phrase(badge.label)}*{markdown.attr(classes=classes, title=self.title(badge.note or ''))}"
+
+    def _names_kind(self, kind: Link) -> str:
+        return self.phrase(phrases.names_kind(kind))
+
+    # Names and syntax
+
+    text = staticmethod(markdown.inline)
+    fence = staticmethod(markdown.fence)
+    link_to = staticmethod(markdown.link)
+
+    @staticmethod
+    def code(text: str) -> str:
+        """A code span."""
+        return markdown.code_span(text)
+
+    @staticmethod
+    def codes(texts: Iterable[str]) -> str:
+        """Code spans, joined by a comma."""
+        return ", ".join(map(markdown.code_span, texts))
+
+    @staticmethod
+    def name_cell(text: str) -> str:
+        """A name in a cell of a table."""
+        return markdown.cell(text)
+
+    @staticmethod
+    def attr(anchor: str = "", *classes: str) -> str:
+        """An attribute list."""
+        return markdown.attr(id=anchor, classes=classes)
+
+    @staticmethod
+    def heading(text: str, level: int, anchor: str = "", under: str = "") -> str:
+        """A heading with its anchor, and the anchor of the one under which the contents list it."""
+        return markdown.heading(unescaped(text), level, anchor, under)
+
+    # Links and rows
+
+    def uri(self, src_uri: str) -> str:
+        """Return the path of another page, relative to this one."""
+        return _relative_path(src_uri, self._folder)
+
+    def href(self, link: Link) -> str:
+        """Return the target of a link, or an empty string if it has none."""
+        if link.url or not link.src_uri:
+            return link.url
+        page = "" if link.src_uri == self.src_uri else self.uri(link.src_uri)
+        return f"{page}#{link.anchor}" if link.anchor else page
+
+    def link(self, link: Link) -> str:
+        """Format a name as code, linked if it has a target."""
+        return markdown.code_span(link.text, self.href(link))
+
+    def _text_link(self, text: str, link: Link) -> str:
+        return markdown.link(text, self.href(link))
+
+    def parameters(self, group: ParameterGroup, write: Callable[[PageMarkdown, ParameterGroup], str]) -> str:
+        """Call the macro `write` for a group of parameters, reusing its result across pages where possible."""
+        if (text := self._cache.get(group)) is None:
+            text = write(self, group)
+            # Links to other pages are relative, and an inline description may mention a kind.
+            if all(entry.partial for entry in group.entries) and ".md)" not in text and ".md#" not in text:
+                self._cache[group] = text
+        return text
+
+    def row_term(self, row: KindRow | MovedTypes) -> str:
+        """Format a row of an index page: the name, badges and versions of a kind or type."""
+        if isinstance(row, MovedTypes):
+            return f"{self.link(row.page)}: {self.moved(row)}"
+        name = self.link(Link(text=row.title, src_uri=row.src_uri))
+        versions = (self._row_version(version, row) for version in row.versions)
+        badges = "" if row.versions else self.badges(row.badges)
+        return " ".join(filter(None, (name, badges, *versions, self.attr(row.anchor))))
+
+    def _row_version(self, version: VersionLink, row: KindRow) -> str:
+        uri = "" if version.src_uri == row.src_uri else self.uri(version.src_uri)
+        return f"{markdown.code_span(version.version, uri)} {self.badges(version.badges)}".rstrip()
+
+    def answers(self, operation: OperationSection | tuple[ResponseRow, ...]) -> str:
+        """Format responses on one line, grouping status codes with the same body: `200, 201: Deployment · 401`."""
+        responses = operation if isinstance(operation, tuple) else operation.responses
+        same = groupby(responses, key=lambda row: (row.type, row.blocks))
+        return SEPARATOR.join(self._answer(tuple(rows)) for _, rows in same)
+
+    def links(self, links: Iterable[Link]) -> str:
+        """Several names, joined by a comma."""
+        return ", ".join(map(self.link, links))
+
+    def type(self, type_text: TypeText | None) -> str:
+        """A type as code, linked to its section; nothing where there is none."""
+        return "".join(map(self.link, type_text.parts)) if type_text else ""
+
+    def partial(self, name: str) -> str:
+        """The address of a partial in an include line."""
+        return f"{self._locale.folder}/_partials/{name}.md"
+
+    def page_front_matter(self, page: ResourcePage) -> str:
+        """The front matter of a kind; a version that is not the preferred one names the address to index instead."""
+        api_version = page.gvk.api_version
+        if not page.canonical:
+            return self.front_matter(page.title, page.blocks, api_version=api_version)
+        title = f"{page.title} {page.gvk.version}"
+        return self.front_matter(title, page.blocks, api_version=api_version, canonical=folder_uri(page.canonical))
+
+    def column_text(self, column: Column) -> str:
+        """What a column of kubectl's table holds, in a cell."""
+        option = f"({self.phrase(phrases.WIDE_COLUMN.filled(option='-o wide'))})" if column.wide else ""
+        return " ".join(filter(None, (self.cell(column.blocks), option)))
+
+    def paths(self, paths: FieldPaths) -> str:
+        """Where in a kind a type stands."""
+        phrase = phrases.IN_KIND_MORE if paths.more else phrases.IN_KIND
+        kind, links = markdown.inline(paths.kind), self.links(paths.paths)
+        return self.filled(phrase, kind=kind, paths=links, count=str(paths.more))
+
+    def field_names(self, section: Section) -> str:
+        """The names of a type's fields, each a link to its field."""
+        return " ".join(markdown.code_span(field.name, f"#{field.anchor}") for field in section.fields)
+
+    def term(self, entry: Entry, *classes: str) -> str:
+        """Name, type and marks of a field or parameter, with its anchor."""
+        parts = (
+            markdown.code_span(entry.name, f"#{entry.anchor}"),
+            self.type(entry.type),
+            f"**{self.phrase(entry.required)}**" if entry.required else "",
+            self.badges(entry.details.badges),
+            markdown.attr(id=entry.anchor, classes=classes),
+        )
+        return " ".join(filter(None, parts))
+
+    def change(self, row: ChangeRow) -> str:
+        """One difference of a release, linked to what changed."""
+        sentence = self.phrase(row.sentence)
+        if row.link:
+            plain, linked = markdown.code_span(row.link.text), self.link(row.link)
+            sentence = sentence.replace(plain, linked, 1) if plain and plain in sentence else f"{linked}: {sentence}"
+        level = f"*{self.phrase(row.level)}*{{ .warn }} " if row.level else ""
+        users = f" · {self._plain(row.users)}" if row.users else ""
+        return f"{level}{sentence}{users}"
+
+    def plain_facts(self, counts: Iterable[Phrase]) -> str:
+        """Facts in one line, their values as plain text: numbers are no code."""
+        return SEPARATOR.join(map(self._plain, counts))
+
+    def _plain(self, phrase: Phrase) -> str:
+        return self.filled(phrase, **{name: markdown.inline(", ".join(values)) for name, values in phrase.values})
+
+    def kind_name(self, title: Link) -> str:
+        """A kind with its group and version, or a type with its package, as a heading says it."""
+        version, _, name = title.text.rpartition(" ")
+        shown = markdown.inline(name)
+        if title.src_uri:
+            shown = markdown.link(name, f"{self.uri(title.src_uri)}#{title.anchor}")
+        return f"{shown} *{markdown.inline(version)}*" if version else shown
+
+    def word_diff(self, parts: Iterable[TextPart]) -> str:
+        """An English text with the words that went and those that came, as HTML marks them."""
+        tags = {"removed": "del", "added": "ins"}
+        shown = ((markdown.inline(part.text), tags.get(part.state)) for part in parts)
+        text = " ".join(f"<{tag}>{text}</{tag}>" if tag else text for text, tag in shown)
+        return text if self._locale.translations.locale == "en" else f'<span lang="en">{text}</span>'
+
+    def moved(self, moved: MovedTypes) -> str:
+        """Links to types that have moved to another page, each under the anchor that the type had on this one."""
+        return " ".join(f"{self.link(link)}{markdown.attr(id=link.anchor)}" for link in moved.types)
+
+    def group_term(self, row: GroupRow) -> str:
+        """A group on the index of the reference."""
+        name = markdown.link(row.title, self.uri(row.src_uri))
+        return " ".join(filter(None, (name, self.code(row.group) if row.group else "", markdown.attr(id=row.anchor))))
+
+    def request(self, operation: OperationSection) -> str:
+        """Method, path and the verb that RBAC checks."""
+        verb = phrases.RBAC.filled(verb=operation.rbac_verb)
+        mark = f" *{markdown.inline(self.title(verb))}*" if operation.rbac_verb else ""
+        return f"{markdown.code_span(operation.method)} {markdown.code_span(operation.path)}{mark}"
+
+    def operation_link(self, operation: OperationSection) -> str:
+        """The title of an operation, linked to its section; to its row where the project has no more."""
+        link = markdown.link(self.title(operation.title), f"#{operation.anchor}")
+        return link if operation.responses else f"{link}{{#{operation.anchor}}}"
+
+    def deprecated_operations(self, operations: Iterable[OperationSection]) -> str:
+        """The quoted title of the fold that holds operations to avoid."""
+        titles = ", ".join(self.title(operation.title) for operation in operations)
+        return self.quoted(phrases.DEPRECATED_OPERATIONS.filled(operations=titles))
+
+    def _answer(self, rows: tuple[ResponseRow, ...]) -> str:
+        """Status codes, each with its anchor, and what comes with them."""
+        codes = ", ".join(f"{markdown.link(row.code, f'#{row.anchor}')}{markdown.attr(id=row.anchor)}" for row in rows)
+        details = " ".join(filter(None, (self.type(rows[0].type), self.inline(rows[0].blocks))))
+        return f"{codes}: {details}" if details else codes
+
+    def more_link(self, whole: WholeText) -> str:
+        """The link from a first sentence to the place that has the whole text."""
+        phrase = phrases.MORE_OF.filled(operation=self.title(whole.operation))
+        return f"{markdown.link(self.title(phrase), f'#{whole.anchor}')}{markdown.attr(classes=('again',))}"

@@ -1,0 +1,65 @@
+"""The gettext functions of page templates.
+
+Jinja's own new-style functions apply `%` formatting to every message, so "25% of pods" would raise, and a mistake in a
+translation would stop the build. These fill named placeholders only, then escape the result.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from functools import lru_cache
+
+from apiglot.i18n.translations import Translations
+from apiglot.writers import markdown
+
+_PLACEHOLDER = re.compile(r"%\((\w+)\)[sd]")
+
+
+class EscapedText(str):
+    """A translated UI string, escaped for a line, term or table cell."""
+
+    __slots__ = ("plain",)
+    plain: str
+    """The text before escaping."""
+
+    def __mod__(self, values: object) -> str:
+        """Fill placeholders. `{% trans %}` compiles to this operator."""
+        if not isinstance(values, Mapping):
+            return str(self) % values
+        return _escape("%".join(_fill(part, values) for part in self.plain.split("%%")))
+
+
+def unescaped(text: object) -> str:
+    """Return the text of a value for a helper that does its own escaping."""
+    return text.plain if isinstance(text, EscapedText) else str(text)
+
+
+def gettext_functions(translations: Translations) -> dict[str, Callable[..., str]]:
+    """Return `_`, `gettext`, `pgettext`, `ngettext` and `npgettext` for one locale."""
+
+    def gettext(msgid: str, context: str = "", /, **values: object) -> str:
+        return _escape(_fill(translations.ui(msgid, context, **values), values))
+
+    def npgettext(context: str, singular: str, plural: str, number: int, /, **values: object) -> str:
+        text = translations.ui_plural(singular, plural, number, context, **values)
+        return _escape(_fill(text, {"num": number, **values}))
+
+    return {
+        "_": gettext,
+        "gettext": gettext,
+        "pgettext": lambda context, msgid, /, **values: gettext(msgid, context, **values),
+        "ngettext": lambda *arguments, **values: npgettext("", *arguments, **values),
+        "npgettext": npgettext,
+    }
+
+
+def _fill(text: str, values: Mapping[str, object]) -> str:
+    return _PLACEHOLDER.sub(lambda match: unescaped(values.get(match[1], match[0])), text) if values else text
+
+
+@lru_cache(maxsize=4096)
+def _escape(text: str) -> EscapedText:
+    escaped = EscapedText(markdown.cell(text))
+    escaped.plain = text
+    return escaped
