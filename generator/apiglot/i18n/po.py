@@ -99,8 +99,13 @@ def _reject_duplicates(entries: Iterable[Entry], where: str) -> None:
 
 def format_po(catalog: Catalog) -> str:
     """Return the canonical text of a catalog."""
-    header = "".join(f"{name}: {value}\n" for name, value in catalog.header)
-    return "\n".join(map(format_entry, (Entry(msgid="", msgstr=header, notes=catalog.notes), *catalog.entries)))
+    return "\n".join(map(format_entry, (header_entry(catalog), *catalog.entries)))
+
+
+def header_entry(catalog: Catalog) -> Entry:
+    """Return the entry with an empty msgid that stores a catalog's header."""
+    fields = "".join(f"{name}: {value}\n" for name, value in catalog.header)
+    return Entry(msgid="", msgstr=fields, notes=catalog.notes)
 
 
 def format_entry(entry: Entry) -> str:

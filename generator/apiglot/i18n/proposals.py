@@ -1,107 +1,85 @@
-"""Translations from elsewhere, offered for the same place in the API, for a translator to confirm.
+"""Enter translations from another project or from existing pages as fuzzy entries.
 
-In: our catalogs; the pots and POs of a project whose English differs, the shipped ones for instance. Out: our catalogs
-with fuzzy proposals: the other translation, and as `#| msgid` the English that it was made for. A note says where each
-comes from, as it does where harvest/ enters what pages have. Nothing of them is published before a translator confirms
-it: one by one in an editor, or all that come from one place with `accepted`.
+A proposal has a note that names its origin, and as `#| msgid` the English that it was translated from, if known.
 """
 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from fnmatch import fnmatchcase
 from functools import partial
 from itertools import chain
 
-import msgspec
+from msgspec.structs import replace
 
-from apiglot.i18n.messages import FLAG, Message
-from apiglot.i18n.po import Catalog, Entry, MessageKey
+from apiglot.i18n.entries import PROPOSED_FROM, Catalog, Entry, MessageKey
+from apiglot.i18n.messages import FLAG
+from apiglot.i18n.predecessors import Blocks, index_blocks
 from apiglot.i18n.texts import ARCHIVE, UI
 
-_PROPOSED, _REVIEW = "Proposed from ", "; review it before use."
+_REVIEW = "; review it before use."
 
 
-def proposed_from(source: str, remark: str = "", text: str = "") -> str:
-    """The note of a proposal that comes from elsewhere, or of another one for the same message, whose text it states.
-
-    It goes when a translator confirms the message.
-    """
-    return f"{_PROPOSED}{source}, {remark}: {text}" if text else f"{_PROPOSED}{source}{_REVIEW}"
+def proposal_note(source: str, remark: str = "", text: str = "") -> str:
+    """Return the note that names a proposal's origin, or that quotes an alternative `text` with a remark."""
+    return f"{PROPOSED_FROM}{source}, {remark}: {text}" if text else f"{PROPOSED_FROM}{source}{_REVIEW}"
 
 
-PROPOSED = proposed_from("another project")
+PROPOSED = proposal_note("another project")
 """The note of a translation that `update --proposals` entered."""
 
 
 def is_proposal(entry: Entry) -> bool:
-    """Whether a translation comes from elsewhere and nobody has confirmed it."""
-    return any(line.startswith(_PROPOSED) for line in entry.notes.split("\n"))
+    """Return whether an entry has the note of a proposal."""
+    return entry.has_note(PROPOSED_FROM)
 
 
-def without_proposal(notes: str) -> str:
-    """Notes without those that proposals brought."""
-    return "\n".join(line for line in notes.split("\n") if not line.startswith(_PROPOSED))
+def proposal_origin(entry: Entry) -> str:
+    """Return the page or project that a proposal came from; empty for other entries."""
+    notes = (line for line in entry.notes.split("\n") if line.startswith(PROPOSED_FROM) and line.endswith(_REVIEW))
+    return next(notes, "").removeprefix(PROPOSED_FROM).removesuffix(_REVIEW)
 
 
-def proposed(entry: Entry, msgstr: str, previous: str, notes: Iterable[str]) -> Entry:
-    """An entry without a translation, with a proposal and the English that it was made for; notes stand there once."""
-    standing = entry.notes.split("\n") if entry.notes else []
-    lines = "\n".join((*standing, *(line for line in dict.fromkeys(notes) if line not in standing)))
-    flags = ("fuzzy", *entry.flags) if msgstr else entry.flags
-    return msgspec.structs.replace(entry, msgstr=msgstr, flags=flags, previous=previous, notes=lines)
-
-
-Blocks = Mapping[str, Mapping[int, MessageKey]]
-"""The messages of each text of an API, by its place and their number in it."""
-
-
-def blocks(found: Iterable[Entry | Message]) -> Blocks:
-    """The texts that some messages, or the entries of pots, make together."""
-    places: dict[str, dict[int, MessageKey]] = {}
-    for each in found:
-        for reference in each.references:
-            place, _, number = reference.rpartition(":")
-            if number.isdecimal():
-                places.setdefault(place, {})[int(number)] = each.key
-    return places
+def add_proposal(entry: Entry, msgstr: str, previous: str, notes: Iterable[str]) -> Entry:
+    """Fill an untranslated entry with a proposal that was translated from the English `previous`."""
+    entry = replace(entry, msgstr=msgstr, previous=previous).with_notes(*notes)
+    return entry.as_fuzzy() if msgstr else entry
 
 
 def with_proposals(
     pots: Iterable[Catalog], catalogs: Iterable[Catalog], other_pots: Iterable[Catalog], other: Iterable[Catalog]
 ) -> tuple[Catalog, ...]:
-    """The catalogs, each message without a translation that has one elsewhere filled with it, as fuzzy.
+    """Fill untranslated entries with the translations of another project.
 
-    `pots` are the project's new ones: their references say where each message stands. The same English comes first,
-    then another one in the same place: block by block where both have as many, the whole text where ours is one block.
+    The same English is preferred, then the text at the same path: block by block if both descriptions have equally
+    many, or all blocks joined if ours has only one.
     """
     ours = [entry for pot in pots for entry in pot.entries]
     references = {entry.key: entry.references for entry in ours}
-    here, there = blocks(ours), blocks(entry for pot in other_pots if pot.domain != UI for entry in pot.entries)
+    here, there = index_blocks(ours), index_blocks(entry for pot in other_pots if pot.domain != UI for entry in pot.entries)
     theirs: dict[str, dict[MessageKey, Entry]] = {}
     for catalog in other:
         if catalog.domain not in {ARCHIVE, UI}:
             translated = {entry.key: entry for entry in catalog.entries if entry.translated}
             theirs.setdefault(catalog.locale, {}).update(translated)
 
-    def filled(entry: Entry, known: Mapping[MessageKey, Entry]) -> Entry:
-        in_place = (_in_place(each, here, there, known) for each in references.get(entry.key, ()))
+    def fill(entry: Entry, known: Mapping[MessageKey, Entry]) -> Entry:
+        in_place = (_find_by_path(each, here, there, known) for each in references.get(entry.key, ()))
         found = next(filter(None, chain([known.get(entry.key)], in_place)), None) if not entry.msgstr else None
         # A sentence with placeholders is no proposal for one without: the braces would be text there.
         if found is None or (FLAG in found.flags) != (FLAG in entry.flags):
             return entry
-        return proposed(entry, found.msgstr, found.msgid, [PROPOSED])
+        return add_proposal(entry, found.msgstr, found.msgid, [PROPOSED])
 
     return tuple(
         catalog
         if catalog.domain in {ARCHIVE, UI} or catalog.locale not in theirs
-        else catalog.mapped(partial(filled, known=theirs[catalog.locale]))
+        else catalog.mapped(partial(fill, known=theirs[catalog.locale]))
         for catalog in catalogs
     )
 
 
-def _in_place(reference: str, here: Blocks, there: Blocks, known: Mapping[MessageKey, Entry]) -> Entry | None:
-    """What another project says in the place of one of our blocks."""
+def _find_by_path(reference: str, here: Blocks, there: Blocks, known: Mapping[MessageKey, Entry]) -> Entry | None:
+    """Return the other project's translation at the path of one of our blocks."""
     place, _, number = reference.rpartition(":")
     if place not in there or not number.isdecimal():
         return None
@@ -118,23 +96,6 @@ def _in_place(reference: str, here: Blocks, there: Blocks, known: Mapping[Messag
     return Entry(msgid=" ".join(part.msgid for part in whole), msgstr=" ".join(part.msgstr for part in whole))
 
 
-def accepted(catalogs: Iterable[Catalog], sources: Iterable[str]) -> tuple[Catalog, ...]:
-    """The catalogs, with the proposals of some sources confirmed whose English is the one that they were made for.
-
-    A source is a domain, a PO file, or what a proposal's note names; it may have wildcards.
-    """
-    wanted = tuple(sources)
-    return tuple(catalog.mapped(partial(_accepted, catalog=catalog, sources=wanted)) for catalog in catalogs)
-
-
-def _accepted(entry: Entry, catalog: Catalog, sources: tuple[str, ...]) -> Entry:
-    lines = entry.notes.split("\n") if entry.fuzzy and entry.msgstr else ()
-    notes = (line for line in lines if line.startswith(_PROPOSED) and line.endswith(_REVIEW))
-    origin = next(notes, "").removeprefix(_PROPOSED).removesuffix(_REVIEW)
-    if not origin or entry.previous not in {"", entry.msgid}:
-        return entry
-    places = (catalog.domain, catalog.where, origin, origin.rpartition("/")[2])
-    if not any(fnmatchcase(place, source) for place in places for source in sources):
-        return entry
-    flags = tuple(flag for flag in entry.flags if flag != "fuzzy")
-    return msgspec.structs.replace(entry, flags=flags, previous="", notes=without_proposal(entry.notes))
+proposed = add_proposal  # TEMP-ALIAS
+proposed_from = proposal_note  # TEMP-ALIAS
+blocks = index_blocks  # TEMP-ALIAS

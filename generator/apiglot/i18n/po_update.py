@@ -1,0 +1,60 @@
+"""Update a PO file with the smallest change, so that Git can merge it with the edits of other tools."""
+
+from __future__ import annotations
+
+from apiglot.errors import CatalogError
+from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.headers import header_problems
+from apiglot.i18n.po import format_entry, format_po, header_entry, read_po
+from apiglot.i18n.po_syntax import parse_entries
+
+
+def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
+    """Return the new content of a PO file.
+
+    If no message changed, that is the existing content. Otherwise the header and every unchanged entry keep their
+    wrapping, and the other entries are written in canonical form.
+
+    Raises:
+        CatalogError: The existing content cannot be parsed.
+    """
+    canonical = format_po(catalog).encode()
+    if existing is None or existing == canonical:
+        return canonical
+    old = read_po(existing, catalog.where, catalog.domain, catalog.locale)
+    if _needs_new_header(old):
+        return canonical
+    if old.notes == catalog.notes and set(map(_content, old.entries)) == set(map(_content, catalog.entries)):
+        return existing
+    texts = _split_entries(existing.decode("utf-8-sig").replace("\r\n", "\n"))
+    entries = (header_entry(catalog), *catalog.entries)
+    return "\n".join(texts.get(_content(entry)) or format_entry(entry) for entry in entries).encode()
+
+
+def _needs_new_header(catalog: Catalog) -> bool:
+    fields = dict(catalog.header)
+    lacks_rule = "Plural-Forms" not in fields and any(entry.msgid_plural for entry in catalog.entries)
+    return lacks_rule or "Content-Type" not in fields or any(header_problems(catalog))
+
+
+def _content(entry: Entry) -> tuple[object, ...]:
+    """Return what an entry states, whatever its wrapping. Status lines left on a reviewed entry state nothing."""
+    if entry.translated or not entry.msgid:
+        entry = entry.as_reviewed()
+    comments = ("".join(text.split()) for text in (entry.comment, "".join(entry.references)))
+    state = (frozenset(entry.flags), entry.previous, entry.notes, entry.obsolete)
+    return (entry.key, entry.msgid_plural, entry.forms, *state, *comments)
+
+
+def _split_entries(text: str) -> dict[tuple[object, ...], str]:
+    """Map the content of each entry that blank lines set apart to its text."""
+    texts = {}
+    for paragraph in text.split("\n\n"):
+        try:
+            (entry,) = parse_entries(paragraph, "")
+        except (CatalogError, ValueError):
+            continue
+        # A comment after the last string would become part of the next entry.
+        if paragraph.rstrip().endswith('"'):
+            texts[_content(entry)] = paragraph.strip("\n") + "\n"
+    return texts
