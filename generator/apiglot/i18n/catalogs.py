@@ -162,3 +162,8 @@ flags=message_flags(message),
 
 
 header = make_header  # TEMP-ALIAS
+
+
+def plural_counts(locale: str) -> frozenset[int]:
+    """Return the numbers of plural forms that a header may declare."""
+    return frozenset(range(1 if plural_forms(locale) < "nplurals=3" else 3, 7))

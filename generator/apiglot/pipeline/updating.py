@@ -1,11 +1,11 @@
-"""Messages -> locales/: pots and POs in canonical form, every translation in its place.
-
-In: a Project. Out: a Plan for the project's folder, and what the merge did. Nothing is written here.
-"""
+"""Plan `apiglot update`: merge the current messages into locales/. Nothing is written here."""
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator
+from difflib import get_close_matches
+from fnmatch import fnmatchcase
 from functools import partial
 from pathlib import Path
 from typing import Literal
@@ -18,138 +18,164 @@ from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import api_names
 from apiglot.i18n.checks.shape import fixed
-from apiglot.i18n.merge import LocaleReport, Merged, MergeReport, files, merged
-from apiglot.i18n.po import Catalog
-from apiglot.i18n.proposals import accepted, with_proposals
+from apiglot.i18n.drafts import Skipped, accept_drafts, selector_names
+from apiglot.i18n.merge import LocaleReport, Merged, MergeReport, merge_catalogs
+from apiglot.i18n.po import Catalog, format_po
+from apiglot.i18n.po_update import update_po
+from apiglot.i18n.proposals import with_proposals
 from apiglot.model.record import Record
 from apiglot.output import counted
-from apiglot.pipeline.project import Project, shipped_catalogs
+from apiglot.pipeline.project import Project
 from apiglot.tree import Plan, plan, read_tree
+
+_FILES_SHOWN = 3
 
 
 class UpdateOptions(Record, frozen=True, kw_only=True):
-    """What a user asked of an update beside the merge."""
+    """The steps of an update besides the merge."""
 
     fix: bool = False
-    """Mend what is certain in translations."""
+    """Apply safe automatic fixes to translations."""
     proposals: str | None = None
-    """A project whose translations are taken as proposals; empty: the ones that ship; None: none."""
+    """A project whose translations are entered as proposals; an empty string means the built-in ones."""
     accept: tuple[str, ...] = ()
-    """Domains, PO files or pages whose proposals are confirmed."""
+    """The locales, domains, PO files or harvested pages whose drafts are accepted."""
+    unverified: bool = False
+    """Also accept proposals whose English original is unknown."""
     offer: bool = False
-    """Count the proposals that there would be of the ones that ship, where none are taken."""
+    """Count the messages that `proposals=""` would fill."""
 
 
 class Update(Record, frozen=True, kw_only=True):
-    """What an update would do."""
+    """The planned result of an update."""
 
     plan: Plan
     report: MergeReport
     offered: tuple[tuple[str, int], ...] = ()
-    """(locale, messages without a translation that the ones that ship have one for), where there are any."""
+    """(locale, number of untranslated messages for which Apiglot has a proposal)."""
+    skipped: tuple[Skipped, ...] = ()
+    """The fuzzy entries that `accept` selected but did not accept."""
 
 
 def planned_update(project: Project, options: UpdateOptions | None = None) -> Update:
-    """What `update` would do to the locales folder.
+    """Plan the changes that `update` makes to the locales folder.
 
     Raises:
-        CatalogError: a catalog cannot be read; nothing may be written then.
-        ModelError: the model cannot be read.
+        CatalogError: A catalog cannot be read.
+        ConfigError: `proposals` is not a project, or a value of `accept` matches nothing.
+        ModelError: The model cannot be read.
     """
     options = options or UpdateOptions()
-    catalogs = project.languages.catalogs.readable()
-    result = merged(catalogs.pots, catalogs.catalogs, project.languages.messages, project.languages.layout)
+    result = merge_project(project)
     offered: tuple[tuple[str, int], ...] = ()
+    skipped: tuple[Skipped, ...] = ()
     if options.proposals is not None:
-        result = _with_proposals(result, project, options.proposals)
+        result = _add_proposals(result, project, options.proposals)
     elif options.offer and not project.ships:
-        offered = tuple(_offered(result, project))
+        offered = tuple(_count_offers(result, project))
     if options.accept:
-        result = _accepted(result, project, options.accept)
+        patterns = [pattern for value in options.accept for pattern in _resolve_selector(value, result, project)]
+        by_locale = {context.locale: context for context in contexts(project)}
+        catalogs, skipped = accept_drafts(result.catalogs, patterns, by_locale, unverified=options.unverified)
+        result = _replace_catalogs(result, catalogs, "accepted")
     if options.fix:
-        result = _mended(result)
-    return Update(plan=catalogs_plan(project, result), report=result.report, offered=offered)
+        catalogs = tuple(catalog.mapped(partial(fixed, locale=catalog.locale)) for catalog in result.catalogs)
+        result = replace(result, catalogs=catalogs)
+    return Update(plan=catalogs_plan(project, result), report=result.report, offered=offered, skipped=skipped)
+
+
+def merge_project(project: Project) -> Merged:
+    """Merge a project's messages into its catalogs, in memory."""
+    catalogs = project.languages.catalogs.readable()
+    return merge_catalogs(catalogs.pots, catalogs.catalogs, project.languages.messages, project.languages.layout)
 
 
 def catalogs_plan(project: Project, result: Merged) -> Plan:
-    """What is to be written for the catalogs of a merge."""
-    folder = project.config.paths.locales
-    existing = read_tree(project.root, folder, suffixes=(".pot", ".po"))
-    listed = tuple(f"{folder}/{locale}/LC_MESSAGES/" for locale in project.languages.targets)
-    # Catalogs of a locale that apiglot.yml does not name may be somebody's work in waiting.
-    ours = {path: data for path, data in existing.items() if path.endswith(".pot") or path.startswith(listed)}
-    return plan(files(result), ours, lambda *_: True)
+    """Plan writing the result of a merge. A PO file whose messages did not change is left alone."""
+    stored = project.languages.catalogs
+    # A file that nothing reads, such as one of an unlisted locale, may be someone's work in progress.
+    read = {catalog.where for catalog in (*stored.pots, *stored.catalogs, *result.pots, *result.catalogs)}
+    files = read_tree(project.root, project.config.paths.locales, suffixes=(".pot", ".po"))
+    existing = {path: data for path, data in files.items() if path in read}
+    desired = {pot.where: format_po(pot).encode() for pot in result.pots}
+    desired |= {catalog.where: update_po(existing.get(catalog.where), catalog) for catalog in result.catalogs}
+    return plan(desired, existing, lambda *_: True)
 
 
-def _mended(result: Merged) -> Merged:
-    """The catalogs with every mend that is certain."""
-    catalogs = (catalog.mapped(partial(fixed, locale=catalog.locale)) for catalog in result.catalogs)
-    return replace(result, catalogs=tuple(catalogs))
-
-
-def _with_proposals(result: Merged, project: Project, other: str) -> Merged:
-    root = Path(other) if other else bundled_path()
-    found = read_catalogs(root, Layout(locales=project.languages.targets)).readable()
-    if not found.pots:
+def _add_proposals(result: Merged, project: Project, folder: str) -> Merged:
+    root = Path(folder) if folder else bundled_path()
+    other = read_catalogs(root, Layout(locales=project.languages.targets)).readable()
+    if not other.pots:
         raise ConfigError("holds no locales/*.pot; name the folder of a project", where=str(root))
-    return _with_catalogs(result, with_proposals(result.pots, result.catalogs, found.pots, found.catalogs), "proposed")
+    catalogs = with_proposals(result.pots, result.catalogs, other.pots, other.catalogs)
+    return _replace_catalogs(result, catalogs, "proposed")
 
 
-def _accepted(result: Merged, project: Project, sources: tuple[str, ...]) -> Merged:
-    root = project.root.resolve()
-    files = {source: Path(source).resolve() for source in sources}
-    catalogs = accepted(
-        result.catalogs,
-        [file.relative_to(root).as_posix() if file.is_relative_to(root) else name for name, file in files.items()]
-        + [*sources],
-    )
-    return _with_catalogs(result, catalogs, "accepted")
+def _resolve_selector(value: str, result: Merged, project: Project) -> list[str]:
+    """Return the patterns for one value of `--accept`, which may be a path relative to the working directory."""
+    root, file = project.root.resolve(), Path(value).resolve()
+    patterns = [value, file.relative_to(root).as_posix()] if file.is_relative_to(root) else [value]
+    if file.is_dir():
+        patterns += [f"{pattern.rstrip('/')}/*" for pattern in patterns]
+    names = {name for each in result.catalogs for entry in each.entries for name in selector_names(each, entry)}
+    # A harvested page is forgotten once its proposals are accepted, and naming it again is no mistake.
+    if value == "*" or file.is_file() or any(fnmatchcase(name, pattern) for name in names for pattern in patterns):
+        return patterns
+    close = get_close_matches(value, sorted(names), n=1)
+    advice = f"Did you mean {close[0]!r}?" if close else "Use '*' to accept all drafts."
+    raise ConfigError(f"{value!r} matches no locale, domain, PO file or harvested page. {advice}", where="--accept")
 
 
-def _offered(result: Merged, project: Project) -> Iterator[tuple[str, int]]:
-    shipped = shipped_catalogs(project.languages.targets, "*")
-    filled = with_proposals(result.pots, result.catalogs, shipped.pots, shipped.catalogs)
-    for report in _with_catalogs(result, filled, "proposed").report.locales:
-        if report.proposed:
-            yield report.locale, len(report.proposed)
+def _count_offers(result: Merged, project: Project) -> Iterator[tuple[str, int]]:
+    for report in _add_proposals(result, project, "").report.locales:
+        built_in = project.languages.translations(report.locale).built_in
+        if count := sum(("", msgid) not in built_in for msgid in report.proposed):
+            yield report.locale, count
 
 
-def _with_catalogs(result: Merged, catalogs: tuple[Catalog, ...], what: Literal["proposed", "accepted"]) -> Merged:
-    """A merge with other catalogs, whose report names the messages that have got a translation, or whose it is now."""
-    found: dict[str, list[str]] = {}
+def _replace_catalogs(result: Merged, catalogs: tuple[Catalog, ...], step: Literal["proposed", "accepted"]) -> Merged:
+    """Put the catalogs after a step into a merge, and report the messages that the step changed."""
+    changed: dict[str, list[str]] = {}
     for before, after in zip(result.catalogs, catalogs, strict=True):
-        for was, now in zip(before.entries, after.entries, strict=True):
-            if (now.msgstr and not was.msgstr) if what == "proposed" else (was.fuzzy and not now.fuzzy):
-                found.setdefault(after.locale, []).append(now.msgid)
-    locales = tuple(replace(each, **{what: tuple(found.get(each.locale, ()))}) for each in result.report.locales)
+        for old, new in zip(before.entries, after.entries, strict=True):
+            if old.state != new.state:
+                changed.setdefault(after.locale, []).append(new.msgid)
+    locales = tuple(replace(each, **{step: tuple(changed.get(each.locale, ()))}) for each in result.report.locales)
     return replace(result, catalogs=catalogs, report=replace(result.report, locales=locales))
 
 
-def update_lines(found: Update) -> Iterator[str]:
-    """What a merge did, a line a locale, and what might be done next."""
-    report = found.report
-    yield f"{counted(len(report.added), 'new message')}, {len(report.removed)} gone"
-    for locale in report.locales:
-        yield from _locale_lines(locale)
-    if found.offered:
-        counts = ", ".join(f"{locale}: {count}" for locale, count in found.offered)
-        advice = "`apiglot update --proposals` enters them, to be confirmed"
-        yield f"translations that ship fit messages without one ({counts}); {advice}"
+def update_lines(update: Update) -> Iterator[str]:
+    """Yield the summary of an update: a line for each locale, what `--accept` skipped, and the next step."""
+    report = update.report
+    yield f"{counted(len(report.added), 'new message')}, {len(report.removed)} removed"
+    yield from map(_summarize_locale, report.locales)
+    groups: dict[tuple[str, str], Counter[str]] = {}
+    for entry in update.skipped:
+        groups.setdefault((entry.locale, entry.reason), Counter())[entry.file.rpartition("/")[2]] += 1
+    for (locale, reason), files in groups.items():
+        names = ", ".join(name for name, _ in files.most_common(_FILES_SHOWN))
+        more = f" and {counted(len(files) - _FILES_SHOWN, 'more file')}" if len(files) > _FILES_SHOWN else ""
+        yield f"{locale}: skipped {files.total()} in {names}{more}: {reason}"
+    if update.offered:
+        counts = ", ".join(f"{locale}: {count}" for locale, count in update.offered)
+        advice = "`apiglot update --proposals` enters them for review"
+        yield f"Apiglot has translations of other wordings of some descriptions ({counts}); {advice}"
 
 
-def _locale_lines(report: LocaleReport) -> Iterator[str]:
-    counts = (
-        (len(report.kept), "kept"),
-        (len(report.carried), "kept through a change of form"),
-        (len(report.fuzzy), "fuzzy after a change of substance"),
-        (len(report.moved), "moved"),
-        (len(report.returned), "came back"),
-        (len(report.untranslated), "new"),
-        (len(report.archived), "archived"),
-        (len(report.proposed), "proposed by another project, to be confirmed"),
-        (len(report.accepted), "confirmed"),
+def _summarize_locale(report: LocaleReport) -> str:
+    outcomes = (
+        (report.kept, "kept"),
+        (report.carried, "kept after a cosmetic change"),
+        (report.fuzzy, "fuzzy because the English changed"),
+        (report.moved, "moved"),
+        (report.returned, "restored"),
+        (report.untranslated, "new"),
+        (report.archived, "archived"),
+        (report.proposed, "proposed for review"),
+        (report.accepted, "accepted"),
     )
-    yield f"{report.locale}: " + (", ".join(f"{count} {word}" for count, word in counts if count) or "nothing to do")
+    summary = ", ".join(f"{len(messages)} {label}" for messages, label in outcomes if messages)
+    return f"{report.locale}: {summary or 'nothing to do'}"
 
 
 def contexts(project: Project) -> Iterator[Context]:
