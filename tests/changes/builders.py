@@ -6,7 +6,7 @@ from typing import Any
 
 import msgspec
 from apiglot.changes.change import Change
-from apiglot.changes.diff import changes
+from apiglot.changes.diff import find_changes
 from apiglot.model.api import (
     Api,
     Body,
@@ -89,10 +89,10 @@ def from_openapi(model: Api) -> Api:
 
 
 def rules(base: Api, revision: Api) -> list[str]:
-    return [change.rule for change in changes(base, revision)]
+    return [change.rule for change in find_changes(base, revision)]
 
 
 def the_change(base: Api, revision: Api) -> Change:
     """The only change that is not hidden."""
-    (change,) = (each for each in changes(base, revision) if each.level != "hidden")
+    (change,) = (each for each in find_changes(base, revision) if each.level != "hidden")
     return change

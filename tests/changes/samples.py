@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from apiglot.changes.acknowledgements import Ack, sifted
+from apiglot.changes.acknowledgements import Ack, apply_acknowledgements
 from apiglot.changes.change import Change
-from apiglot.changes.diff import changes
+from apiglot.changes.diff import find_changes
 from apiglot.changes.report import Cost, MessageImpact, Report, TranslationImpact
 from apiglot.model.api import Api, Definition
 from apiglot.model.types import Json
@@ -83,7 +83,7 @@ def where(change: Change) -> tuple[str, int] | None:
 
 
 def report() -> Report:
-    found = sifted(changes(base(), revision()), ACKS)
+    found = apply_acknowledgements(find_changes(base(), revision()), ACKS)
     return Report(
         base="main",
         revision="model",
@@ -111,5 +111,5 @@ def hostile() -> Report:
         locale=HOSTILE, domain=HOSTILE, fuzzy=some, new=none, gone=none, kept=none, messages=(message,)
     )
     ack = Ack(rule="field-removed", path=HOSTILE, reason=HOSTILE)
-    found = sifted(changes(api(old), api(new)), (ack,))
+    found = apply_acknowledgements(find_changes(api(old), api(new)), (ack,))
     return Report(base=HOSTILE, revision=HOSTILE, changes=found.remaining, unused=found.unused, translations=(impact,))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.changes.acknowledgements import Ack, parse_acks, sifted
+from apiglot.changes.acknowledgements import Ack, apply_acknowledgements, parse_acks
 from apiglot.changes.change import Change
 from apiglot.errors import ConfigError
 
@@ -12,7 +12,7 @@ ADDED = Change(rule="field-added", level="info", path="a.B.d", revision="string"
 
 
 def test_a_fingerprint_acknowledges_its_change():
-    found = sifted([REMOVED, ADDED], (Ack(fingerprint=REMOVED.fingerprint, reason="Known."),))
+    found = apply_acknowledgements([REMOVED, ADDED], (Ack(fingerprint=REMOVED.fingerprint, reason="Known."),))
 
     assert (ADDED,) == found.remaining
     assert [(REMOVED, "Known.")] == [(each.change, each.reason) for each in found.acknowledged]
@@ -22,13 +22,18 @@ def test_a_fingerprint_acknowledges_its_change():
 def test_a_rule_and_a_path_acknowledge_every_such_change():
     other = Change(rule="field-removed", level="error", path="a.B.c", base="boolean")
 
-    assert () == sifted([REMOVED, other], (Ack(rule="field-removed", path="a.B.c", reason="Known."),)).remaining
+    assert (
+        ()
+        == apply_acknowledgements(
+            [REMOVED, other], (Ack(rule="field-removed", path="a.B.c", reason="Known."),)
+        ).remaining
+    )
 
 
 def test_an_entry_that_means_no_change_is_reported():
     ack = Ack(rule="field-removed", path="a.B.gone", reason="Known.")
 
-    assert (ack,) == sifted([REMOVED], (ack,)).unused
+    assert (ack,) == apply_acknowledgements([REMOVED], (ack,)).unused
 
 
 def test_an_acknowledgement_file_has_entries_of_both_sorts():
@@ -51,7 +56,7 @@ def test_an_acknowledgement_file_has_entries_of_both_sorts():
         ("{reason: Known.}", 2, "either a fingerprint, or a rule and a path"),
         ("{rule: field-removed, reason: Known.}", 2, "either a fingerprint, or a rule and a path"),
         ("{fingerprint: 0a1b2c3d4e5f, rule: field-removed, path: a, reason: Known.}", 2, "either a fingerprint"),
-        ("{fingerprint: 0A1B, reason: Known.}", 2, "12 hex digits"),
+        ("{fingerprint: 0A1B, reason: Known.}", 2, "12 lowercase hex digits"),
         ("{fingerprint: 123456789012, reason: Known.}", 2, "put it in quotes"),
         ("{rule: field-remove, path: a, reason: Known.}", 2, "did you mean field-removed?"),
         ("{rule: field-removed, path: a, reason: Known., until: 2}", 2, "unknown key 'until'"),

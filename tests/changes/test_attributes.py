@@ -6,7 +6,7 @@ from typing import Any
 
 import msgspec
 import pytest
-from apiglot.changes.diff import changes
+from apiglot.changes.diff import find_changes
 from apiglot.model.api import (
     Api,
     Body,
@@ -165,7 +165,7 @@ def test_every_attribute_of_the_model_has_a_sample_or_a_reason(class_: type[Reco
 def test_an_attribute_that_differs_is_a_change_that_a_rule_names(class_: type[Record], name: str):
     differing = msgspec.structs.replace(PLAIN[class_], **{name: SAMPLES[class_][name]})
 
-    rules = [change.rule for change in changes(around(PLAIN[class_]), around(differing))]
+    rules = [change.rule for change in find_changes(around(PLAIN[class_]), around(differing))]
 
     assert rules
     assert "unclassified" not in rules
@@ -173,7 +173,7 @@ def test_an_attribute_that_differs_is_a_change_that_a_rule_names(class_: type[Re
 
 @pytest.mark.parametrize("name", sorted(NO_MEANING[Resource] - {"links", "unserved_versions"}))
 def test_where_a_page_came_from_is_no_change_of_the_api(name: str):
-    assert [] == list(changes(around(resource()), around(resource(**{name: "other"}))))
+    assert [] == list(find_changes(around(resource()), around(resource(**{name: "other"}))))
 
 
 @pytest.mark.parametrize("edge", sorted(EDGES))
@@ -182,12 +182,12 @@ def test_an_excluded_edge_is_a_tighter_bound(edge: str):
     exclusive = "exclusiveM" + bound.removeprefix("m")
     base, revision = field(**{bound: 5}), field(**{bound: 5, edge: True})
 
-    (change,) = changes(around(base), around(revision))
+    (change,) = find_changes(around(base), around(revision))
 
     assert ("bound-tightened", f"{bound} 5", f"{exclusive} 5") == (change.rule, change.base, change.revision)
 
 
 def test_an_excluded_edge_without_a_bound_is_still_reported():
-    (change,) = changes(around(field()), around(field(exclusive_minimum=True)))
+    (change,) = find_changes(around(field()), around(field(exclusive_minimum=True)))
 
     assert ("unclassified", "error", "false", "true") == (change.rule, change.level, change.base, change.revision)

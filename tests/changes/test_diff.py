@@ -7,7 +7,7 @@ import hashlib
 import msgspec
 import pytest
 from apiglot.changes.change import Change
-from apiglot.changes.diff import changes
+from apiglot.changes.diff import find_changes
 from apiglot.model.api import Api, Facts, RequiredSet, Source, Validation
 from apiglot.model.types import GroupVersionKind, Json
 
@@ -36,7 +36,7 @@ def without_field(version: str) -> Api:
 
 
 def visible(base: Api, revision: Api) -> list[str]:
-    return [change.rule for change in changes(base, revision) if change.level != "hidden"]
+    return [change.rule for change in find_changes(base, revision) if change.level != "hidden"]
 
 
 @pytest.mark.parametrize(("version", "level"), LEVELS)
@@ -84,7 +84,7 @@ def test_a_removed_kind_is_one_change_that_its_types_and_operations_name_as_thei
     other = resource(definition(name="com.example.v1.Gadget"), kind="Gadget", plural="gadgets")
     base = api(other, resource(owner, spec, operations=(operation(),)))
 
-    found = list(changes(base, api(other)))
+    found = list(find_changes(base, api(other)))
 
     (kind,) = (change for change in found if change.level != "hidden")
     assert "kind-removed" == kind.rule
@@ -112,7 +112,7 @@ def versioned(version: str, type_: str = "string") -> Api:
 
 
 def graduations(base: Api, revision: Api) -> set[tuple[str, str, str]]:
-    found = (change for change in changes(base, revision) if change.rule.startswith("version-"))
+    found = (change for change in find_changes(base, revision) if change.rule.startswith("version-"))
     return {(change.rule, change.graduated_to, change.graduated_from) for change in found}
 
 
@@ -155,7 +155,7 @@ def test_a_field_that_led_to_a_type_explains_that_the_type_is_gone():
     branch = definition(field("leaf", f"map[string]{leaf.name}"), name="com.example.v1.Branch")
     base = api(resource(definition(field("branch", f"[]{branch.name}")), branch, leaf))
 
-    found = list(changes(base, api(resource(definition()))))
+    found = list(find_changes(base, api(resource(definition()))))
 
     (cause,) = (change for change in found if change.level == "error")
     assert "field-removed" == cause.rule
@@ -184,7 +184,7 @@ def test_a_kind_that_is_gone_is_no_user_of_a_type_that_came_after_it():
         pages = (resource(each, kind=kind, plural=kind.lower()) for each, kind in zip(types, kinds, strict=True))
         return api(*pages, common=(common(meta), *shard))
 
-    found = changes(model("Gadget", "Widget"), model("Widget", shard="org.shared.Shard"))
+    found = find_changes(model("Gadget", "Widget"), model("Widget", shard="org.shared.Shard"))
 
     assert [1] == [change.used_by for change in found if change.type == "org.shared.Shard"]
 
@@ -262,7 +262,7 @@ def test_values_of_an_enum_keep_their_json_type():
     base, revision = of_field(enum=(Json(301),)), of_field(enum=(Json("301"),))
 
     assert [("301", ""), ("", '"301"')] == sorted(
-        ((change.base, change.revision) for change in changes(base, revision)), reverse=True
+        ((change.base, change.revision) for change in find_changes(base, revision)), reverse=True
     )
 
 
@@ -273,7 +273,7 @@ def test_items_are_a_place_of_their_own():
 
 
 def test_letter_case_and_white_space_hide_a_change_of_text():
-    (change,) = changes(of_field(description="Size of it."), of_field(description="size  of\nit."))
+    (change,) = find_changes(of_field(description="Size of it."), of_field(description="size  of\nit."))
 
     assert ("description-changed", "hidden", "restyled") == (change.rule, change.level, change.variant)
 
@@ -343,7 +343,7 @@ def test_bodies_and_responses_are_places_of_an_operation():
         call = operation(method="PUT", body=body(type_), responses=(response("200", "string", description=text),))
         return api(resource(operations=(call,)))
 
-    found = {change.path: change.rule for change in changes(model("string", "OK"), model("boolean", "Fine"))}
+    found = {change.path: change.rule for change in find_changes(model("string", "OK"), model("boolean", "Fine"))}
 
     call = "PUT /apis/example.com/v1/widgets"
     assert {f"{call} body": "type-changed", f"{call} response 200": "description-changed"} == found
@@ -352,6 +352,6 @@ def test_bodies_and_responses_are_places_of_an_operation():
 def test_changes_come_in_one_order_whatever_the_order_of_the_model():
     base = api(resource(definition(field("a"), field("b"))))
     revision = api(resource(definition(field("a", "boolean"), field("b", "boolean"))))
-    found = list(changes(base, revision))
+    found = list(find_changes(base, revision))
 
     assert ["a", "b"] == [change.field for change in found]

@@ -8,8 +8,8 @@ from typing import Any
 
 import msgspec
 from apiglot.changes.change import Change
-from apiglot.changes.diff import changes
-from apiglot.changes.rules import rule_of
+from apiglot.changes.diff import find_changes
+from apiglot.changes.rules import get_rule
 from apiglot.model.api import Api
 from hypothesis import HealthCheck, Phase, given, settings
 from hypothesis import strategies as st
@@ -31,7 +31,7 @@ def told(change: Change) -> tuple[object, ...]:
 
 
 def turned(change: Change) -> tuple[object, ...]:
-    mirror = rule_of(change.rule).mirror
+    mirror = get_rule(change.rule).mirror
     return (mirror, change.type, change.field, change.path, change.revision, change.base, change.used_by)
 
 
@@ -53,19 +53,19 @@ def shuffled(record: Any, order: random.Random) -> Any:
 def test_a_comparison_turned_round_is_its_mirror(pair: tuple[Api, Api]):
     base, revision = pair
 
-    assert Counter(map(turned, changes(base, revision))) == Counter(map(told, changes(revision, base)))
+    assert Counter(map(turned, find_changes(base, revision))) == Counter(map(told, find_changes(revision, base)))
 
 
 @given(apis(), st.randoms(use_true_random=False))
 @thorough
 def test_another_order_is_no_change(model: Api, order: random.Random):
-    assert [] == [told(change) for change in changes(model, shuffled(model, order))]
+    assert [] == [told(change) for change in find_changes(model, shuffled(model, order))]
 
 
 @given(pairs())
 @thorough
 def test_a_cause_is_a_change_of_the_same_comparison(pair: tuple[Api, Api]):
-    found = list(changes(*pair))
+    found = list(find_changes(*pair))
 
     assert {change.cause for change in found if change.cause} <= {change.fingerprint for change in found}
     assert all(change.level == "hidden" for change in found if change.cause)
@@ -74,6 +74,6 @@ def test_a_cause_is_a_change_of_the_same_comparison(pair: tuple[Api, Api]):
 @given(pairs())
 @thorough
 def test_fingerprints_are_distinct(pair: tuple[Api, Api]):
-    found = Counter(change.fingerprint for change in changes(*pair))
+    found = Counter(change.fingerprint for change in find_changes(*pair))
 
     assert [] == [fingerprint for fingerprint, number in found.items() if number > 1]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from apiglot.changes.diff import changes
+from apiglot.changes.diff import find_changes
 from apiglot.model.api import Api
 
 from tests.sources.build import api, crd, v2
@@ -30,7 +30,7 @@ def held(shape: str, schema: dict[str, Any]) -> dict[str, Any]:
 
 
 def shown(base: Api, revision: Api) -> list[tuple[str, str]]:
-    return [(change.rule, change.label) for change in changes(base, revision) if change.level != "hidden"]
+    return [(change.rule, change.label) for change in find_changes(base, revision) if change.level != "hidden"]
 
 
 @pytest.mark.parametrize("shape", ["object", "list", "map", "list list", "map list", "list map"])

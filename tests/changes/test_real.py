@@ -10,8 +10,8 @@ from typing import Any
 
 import pytest
 from apiglot.changes.change import Change
-from apiglot.changes.diff import changes
-from apiglot.changes.report import entries
+from apiglot.changes.diff import find_changes
+from apiglot.changes.report import group_entries
 from apiglot.model.api import Api
 from apiglot.sources import Document, import_documents
 
@@ -39,7 +39,7 @@ def models(data: Path) -> dict[str, Api]:  # noqa: ARG001 - marks its tests
 
 @pytest.fixture(scope="module")
 def found(models: dict[str, Api]) -> list[Change]:
-    return list(changes(models["1.35"], models["1.36"]))
+    return list(find_changes(models["1.35"], models["1.36"]))
 
 
 def of_rule(found: list[Change], rule: str) -> list[Change]:
@@ -58,7 +58,7 @@ def test_an_independent_comparison_of_the_documents_finds_the_same(texts: dict[s
 def test_edits_of_every_sort_are_found_and_none_is_invented(texts: dict[str, bytes], models: dict[str, Api], seed: int):
     edited = json.loads(texts["1.36"])
     mutate(edited, random.Random(seed), 200)  # noqa: S311 - an order, no secret
-    found = list(changes(models["1.36"], imported("kubernetes", json.dumps(edited).encode())))
+    found = list(find_changes(models["1.36"], imported("kubernetes", json.dumps(edited).encode())))
 
     raw, told = raw_differences(json.loads(texts["1.36"]), edited), told_differences(found)
 
@@ -86,7 +86,7 @@ def test_every_change_has_a_rule_and_a_fingerprint_of_its_own(found: list[Change
 
 
 def test_what_a_person_is_shown_has_each_text_once(found: list[Change]):
-    shown = [entry.change for entry in entries(found) if entry.change.rule == "description-changed"]
+    shown = [entry.change for entry in group_entries(found) if entry.change.rule == "description-changed"]
 
     assert 88 == len(shown) == len({(change.base, change.revision) for change in shown})
 
@@ -98,7 +98,7 @@ def test_types_and_operations_of_new_and_removed_kinds_are_explained_by_them(fou
 
 
 def test_the_way_back_is_the_mirror(models: dict[str, Api], found: list[Change]):
-    back = list(changes(models["1.36"], models["1.35"]))
+    back = list(find_changes(models["1.36"], models["1.35"]))
 
     assert Counter((change.path, change.base, change.revision) for change in found) == Counter(
         (change.path, change.revision, change.base) for change in back
@@ -111,7 +111,7 @@ def test_a_document_against_itself_is_no_change_after_any_shuffle(
 ):
     shuffled = _shuffled(json.loads(texts["1.35"]), random.Random(seed))  # noqa: S311 - an order, no secret
 
-    assert [] == list(changes(models["1.35"], imported("kubernetes", json.dumps(shuffled).encode())))
+    assert [] == list(find_changes(models["1.35"], imported("kubernetes", json.dumps(shuffled).encode())))
 
 
 UNORDERED = {"required", "enum", "parameters", "consumes", "produces", "x-kubernetes-group-version-kind", "tags"}
@@ -135,7 +135,7 @@ def routes(data: Path) -> list[Change]:
     """GRPCRoute of Gateway API, standard to experimental."""
     names = [f"crds/gateway-api_grpcroutes_{channel}.yaml" for channel in ("standard", "experimental")]
     base, revision = (imported("gateway", (data / name).read_bytes()) for name in names)
-    return list(changes(base, revision))
+    return list(find_changes(base, revision))
 
 
 def test_the_experimental_grpcroute_differs_as_known(routes: list[Change]):
@@ -152,7 +152,7 @@ def test_the_experimental_grpcroute_differs_as_known(routes: list[Change]):
         "validation-changed": 2,
         "validation-added": 1,
         "description-changed": 5,
-    } == Counter(entry.change.rule for entry in entries(routes))
+    } == Counter(entry.change.rule for entry in group_entries(routes))
 
 
 def test_rules_of_one_list_that_look_alike_are_paired_by_their_messages(routes: list[Change]):

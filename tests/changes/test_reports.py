@@ -12,10 +12,10 @@ from typing import Any
 import msgspec
 import pytest
 from apiglot.changes.change import Change, Level
-from apiglot.changes.report import FailOn, Report, entries, fails, summary
-from apiglot.changes.report_json import json_report
-from apiglot.changes.report_markdown import MARKER, github_report, markdown_report
-from apiglot.changes.report_text import plain, text_report
+from apiglot.changes.report import FailOn, Report, count_levels, group_entries, reaches_threshold
+from apiglot.changes.report_json import render_json
+from apiglot.changes.report_markdown import MARKER, render_github, render_markdown
+from apiglot.changes.report_text import render_text, strip_styles
 from apiglot.output import MOST
 
 from tests.changes.samples import HOSTILE, hostile, report, where
@@ -24,20 +24,20 @@ EMPTY = Report(base="main", revision="model")
 
 
 def as_text(shown: Report) -> str:
-    return "".join(f"{plain(line)}\n" for line in text_report(shown, where))
+    return "".join(f"{strip_styles(line)}\n" for line in render_text(shown, where))
 
 
 def as_github(shown: Report) -> str:
-    return "".join(f"{line}\n" for line in github_report(shown, where).annotations)
+    return "".join(f"{line}\n" for line in render_github(shown, where).annotations)
 
 
 @pytest.mark.parametrize(
     ("name", "rendered"),
     [
         ("report.txt", as_text),
-        ("report.md", lambda shown: markdown_report(shown, where)),
+        ("report.md", lambda shown: render_markdown(shown, where)),
         ("report.github.txt", as_github),
-        ("report.json", lambda shown: json_report(shown, where)),
+        ("report.json", lambda shown: render_json(shown, where)),
     ],
 )
 def test_the_report_is_as_it_was_read(name: str, rendered: Callable[[Report], str], golden: Callable[[str, str], None]):
@@ -46,13 +46,13 @@ def test_the_report_is_as_it_was_read(name: str, rendered: Callable[[Report], st
 
 def test_no_changes_are_said_in_every_format():
     assert "main to model: no changes\n" == as_text(EMPTY)
-    assert "### API changes: no changes" in markdown_report(EMPTY)
-    assert () == github_report(EMPTY).annotations
-    assert [] == json.loads(json_report(EMPTY))["changes"]
+    assert "### API changes: no changes" in render_markdown(EMPTY)
+    assert () == render_github(EMPTY).annotations
+    assert [] == json.loads(render_json(EMPTY))["changes"]
 
 
 def test_styles_make_up_the_lines():
-    styles = {span.style for line in text_report(report(), where) for span in line if span.text.strip()}
+    styles = {span.style for line in render_text(report(), where) for span in line if span.text.strip()}
 
     assert {"error", "warning", "info", "note", "heading", "code", "faint", "removed", "added", ""} == styles
 
@@ -71,7 +71,7 @@ def test_a_run_fails_from_its_threshold_on(level: Level, failing: set[FailOn]):
     shown = Report(base="a", revision="b", changes=(Change(rule="field-removed", level=level),))
     thresholds: tuple[FailOn, ...] = ("error", "warning", "info", "none")
 
-    assert failing == {threshold for threshold in thresholds if fails(shown, threshold)}
+    assert failing == {threshold for threshold in thresholds if reaches_threshold(shown, threshold)}
 
 
 def test_a_text_that_changed_alike_in_many_places_is_one_entry():
@@ -82,10 +82,10 @@ def test_a_text_that_changed_alike_in_many_places_is_one_entry():
         for name in ("b", "c", "d", "e", "f")
     ]
 
-    (entry,) = entries(places)
+    (entry,) = group_entries(places)
 
     assert 4 == len(entry.also)
-    assert {"error": 0, "warning": 0, "info": 0, "note": 1, "hidden": 0} == summary(places)
+    assert {"error": 0, "warning": 0, "info": 0, "note": 1, "hidden": 0} == count_levels(places)
 
 
 def test_fields_that_became_required_are_an_entry_each():
@@ -93,11 +93,11 @@ def test_fields_that_became_required_are_an_entry_each():
         Change(rule="field-became-required", level="error", type=f"a.{name}", field="spec") for name in ("b", "c")
     ]
 
-    assert 2 == len(entries(changes))
+    assert 2 == len(group_entries(changes))
 
 
 def test_nothing_in_a_text_acts_on_a_terminal():
-    lines = [plain(line) for line in text_report(hostile())]
+    lines = [strip_styles(line) for line in render_text(hostile())]
 
     assert all(line.isprintable() for line in lines)
     assert not any("\n" in line for line in lines)
@@ -142,7 +142,7 @@ class Elements(html.parser.HTMLParser):
 
 
 def test_nothing_in_a_text_forges_markdown():
-    markup = outside_code(markdown_report(hostile(), lambda _: (HOSTILE, 1)))
+    markup = outside_code(render_markdown(hostile(), lambda _: (HOSTILE, 1)))
 
     assert not re.search(r"@someone|\*\*bold|#1\b|<b>|^::", markup, re.MULTILINE)
     elements = Elements()
@@ -153,7 +153,7 @@ def test_nothing_in_a_text_forges_markdown():
 
 
 def test_nothing_in_a_text_adds_a_cell_to_a_table():
-    rows = [line for line in markdown_report(hostile()).split("\n") if line.startswith("|")]
+    rows = [line for line in render_markdown(hostile()).split("\n") if line.startswith("|")]
 
     assert {4, 7} == {row.count("|") for row in rows}
 
@@ -170,7 +170,7 @@ def test_the_comment_of_a_small_change_fits_a_screen():
         revision="The size. It can not be changed.",
     )
     whole = report()
-    small = markdown_report(msgspec.structs.replace(whole, changes=(text,), acknowledged=(), unused=()))
+    small = render_markdown(msgspec.structs.replace(whole, changes=(text,), acknowledged=(), unused=()))
 
     assert small.count("\n") < 60
     assert small.startswith(MARKER)
@@ -183,7 +183,7 @@ def test_a_comment_keeps_within_its_limit_and_says_what_is_missing():
         Change(rule="field-removed", level="error", type=f"a.{n}", page=f"a.{n}", label="x" * 200) for n in range(500)
     )
 
-    comment = markdown_report(Report(base="a", revision="b", changes=many))
+    comment = render_markdown(Report(base="a", revision="b", changes=many))
 
     assert len(comment) < 61_000
     assert re.search(r"\d+ of 500 parts are left out", comment)
@@ -210,7 +210,7 @@ def test_an_annotation_is_read_back_as_it_was_meant():
     place = ("model/a,b:c%.yaml", 12)
     change = Change(rule="field-removed", level="error", type="a.B", page="a.B", label="B.c", base="100%: a,b")
 
-    (line,) = github_report(Report(base="a", revision="b", changes=(change,)), lambda _: place).annotations
+    (line,) = render_github(Report(base="a", revision="b", changes=(change,)), lambda _: place).annotations
 
     assert (
         "error",
@@ -220,7 +220,7 @@ def test_an_annotation_is_read_back_as_it_was_meant():
 
 
 def test_nothing_in_a_text_is_a_command():
-    lines = github_report(hostile(), lambda _: (HOSTILE, 1)).annotations
+    lines = render_github(hostile(), lambda _: (HOSTILE, 1)).annotations
 
     assert lines
     assert all(line.isprintable() and {"title", "file", "line"} == set(read(line)[1]) for line in lines)
@@ -234,7 +234,7 @@ def test_ten_annotations_of_a_level_are_written_and_the_summary_has_them_all():
         for n in range(12)
     )
 
-    shown = github_report(Report(base="a", revision="b", changes=many))
+    shown = render_github(Report(base="a", revision="b", changes=many))
     commands = [read(line)[0] for line in shown.annotations]
 
     assert MOST == 10
@@ -245,7 +245,7 @@ def test_ten_annotations_of_a_level_are_written_and_the_summary_has_them_all():
 def test_the_json_report_keeps_every_change():
     whole = report()
 
-    read_back = json.loads(json_report(whole, where))
+    read_back = json.loads(render_json(whole, where))
 
     assert [change.fingerprint for change in whole.changes] == [each["fingerprint"] for each in read_back["changes"]]
     assert 1 == read_back["schema_version"]
@@ -255,7 +255,7 @@ def test_the_summary_of_the_json_report_adds_up_with_its_changes():
     wide = Change(rule="field-removed", level="error", type="a.Wide", field="size", label="Wide.size", base="string")
     alike = msgspec.structs.replace(wide, type="a.Tall", label="Tall.size")
     hidden = msgspec.structs.replace(wide, level="hidden")
-    whole = json.loads(json_report(Report(base="a", revision="b", changes=(wide, alike, hidden))))
+    whole = json.loads(render_json(Report(base="a", revision="b", changes=(wide, alike, hidden))))
 
     levels = Counter(change["level"] for change in whole["changes"])
     assert {"error": 2, "hidden": 1} == levels == {each: whole["summary"][each] for each in levels}
@@ -263,7 +263,7 @@ def test_the_summary_of_the_json_report_adds_up_with_its_changes():
 
 
 def test_the_keys_of_the_json_report_are_the_promised_ones():
-    whole: dict[str, Any] = json.loads(json_report(report(), where))
+    whole: dict[str, Any] = json.loads(render_json(report(), where))
     promised = {
         *("rule", "level", "type", "field", "path", "label", "base", "revision", "used_by", "gvk", "variant"),
         *("graduated_to", "graduated_from", "cause", "operations", "file", "line", "fingerprint"),
@@ -277,11 +277,11 @@ def test_the_keys_of_the_json_report_are_the_promised_ones():
 
 
 def test_without_a_project_the_translations_are_left_out():
-    assert "translations" not in json.loads(json_report(EMPTY))
-    assert "Translations" not in as_text(EMPTY) + markdown_report(EMPTY)
+    assert "translations" not in json.loads(render_json(EMPTY))
+    assert "Translations" not in as_text(EMPTY) + render_markdown(EMPTY)
 
 
 def test_the_json_report_of_a_hostile_text_can_be_read():
-    texts = [change["revision"] for change in json.loads(json_report(hostile()))["changes"]]
+    texts = [change["revision"] for change in json.loads(render_json(hostile()))["changes"]]
 
     assert HOSTILE.replace("\ud800", "?") in texts

@@ -8,8 +8,8 @@ from collections import Counter
 
 import pytest
 from apiglot.changes.change import LEVELS, Change
-from apiglot.changes.diff import changes
-from apiglot.changes.rules import RULES, ChangeRule, Levels, rule_of, rules_page
+from apiglot.changes.diff import find_changes
+from apiglot.changes.rules import RULES, ChangeRule, Levels, get_rule, render_rules_page
 from apiglot.model.api import Api
 
 from tests.changes.builders import rules
@@ -38,7 +38,7 @@ def test_every_rule_has_an_example():
 def test_the_example_of_a_rule_shows_it_and_nothing_else(rule_id: str):
     base, revision = EXAMPLES[rule_id]
 
-    shown = {change.rule for change in changes(base, revision) if change.level != "hidden"}
+    shown = {change.rule for change in find_changes(base, revision) if change.level != "hidden"}
 
     assert {rule_id} == shown
 
@@ -47,7 +47,7 @@ def test_the_example_of_a_rule_shows_it_and_nothing_else(rule_id: str):
 def test_turned_round_the_example_shows_the_mirror(rule_id: str):
     base, revision = EXAMPLES[rule_id]
 
-    assert Counter(rule_of(each).mirror for each in rules(base, revision)) == Counter(rules(revision, base))
+    assert Counter(get_rule(each).mirror for each in rules(base, revision)) == Counter(rules(revision, base))
 
 
 @pytest.mark.parametrize("rule_id", ITEM_RULES)
@@ -57,7 +57,7 @@ def test_a_rule_holds_in_its_other_places(rule_id: str):
 
 @pytest.mark.parametrize("rule", RULES, ids=IDS)
 def test_the_mirror_of_the_mirror_is_the_rule(rule: ChangeRule):
-    assert rule.id == rule_of(rule_of(rule.mirror).mirror).id
+    assert rule.id == get_rule(get_rule(rule.mirror).mirror).id
 
 
 @pytest.mark.parametrize("rule", RULES, ids=IDS)
@@ -76,7 +76,7 @@ def test_a_sentence_has_only_placeholders_that_a_change_fills(rule: ChangeRule):
 
 @pytest.mark.parametrize("rule", RULES, ids=IDS)
 def test_the_docs_page_has_a_line_in_the_table_and_a_chapter_for_each_rule(rule: ChangeRule):
-    page = rules_page()
+    page = render_rules_page()
 
     assert 1 == page.count(f"| [`{rule.id}`](#{rule.id}) |")
     assert 1 == page.count(f"### {rule.id} {{#{rule.id}}}")
@@ -85,7 +85,7 @@ def test_the_docs_page_has_a_line_in_the_table_and_a_chapter_for_each_rule(rule:
 
 
 def test_the_docs_page_links_only_to_rules():
-    assert set(IDS) == set(re.findall(r"\(#([^)]+)\)", rules_page()))
+    assert set(IDS) == set(re.findall(r"\(#([^)]+)\)", render_rules_page()))
 
 
 @pytest.mark.parametrize(
@@ -141,10 +141,10 @@ def test_the_docs_page_links_only_to_rules():
     ],
 )
 def test_levels_are_those_of_the_design(rule_id: str, variant: str, expected: str):
-    assert expected == " ".join(rule_of(rule_id).level(stage, variant) for stage in (0, 1, 2))
+    assert expected == " ".join(get_rule(rule_id).level(stage, variant) for stage in (0, 1, 2))
 
 
 def test_an_example_is_no_change_against_itself():
     models: list[Api] = [model for pair in EXAMPLES.values() for model in pair]
 
-    assert [] == [change for model in models for change in changes(model, model)]
+    assert [] == [change for model in models for change in find_changes(model, model)]

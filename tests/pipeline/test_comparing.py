@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from apiglot.changes.report import Cost, MessageImpact, TranslationImpact
-from apiglot.pipeline.comparing import translation_impacts
+from apiglot.pipeline.comparing.translations import find_translation_impacts
 
 from tests.i18n.builders import LAYOUT, message, started, translated
 
@@ -24,7 +24,7 @@ def test_a_change_is_counted_by_what_it_does_to_the_translations():
         message("All new here.", "x.E:1", domain="apps"),
     )
 
-    found = tuple(translation_impacts(BASE, revision, catalogs, LAYOUT))
+    found = tuple(find_translation_impacts(BASE, revision, catalogs, LAYOUT))
 
     nothing = Cost(messages=0, words=0)
     assert (
@@ -57,4 +57,4 @@ def test_a_change_is_counted_by_what_it_does_to_the_translations():
 
 
 def test_the_same_api_costs_nothing():
-    assert () == tuple(translation_impacts(BASE, BASE, started(*BASE).catalogs, LAYOUT))
+    assert () == tuple(find_translation_impacts(BASE, BASE, started(*BASE).catalogs, LAYOUT))

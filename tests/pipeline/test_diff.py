@@ -234,7 +234,7 @@ def test_a_branch_that_only_the_remote_has_is_proposed(repository: Path, tmp_pat
     result = apiglot("--project", tmp_path / "clone", "diff", "main")
 
     assert 3 == result.exit_code
-    assert "did you mean origin/main?" in result.stderr
+    assert "Did you mean origin/main?" in result.stderr
 
 
 def test_lines_that_a_project_drops_are_no_difference_to_the_document(
@@ -249,3 +249,33 @@ def test_lines_that_a_project_drops_are_no_difference_to_the_document(
     assert 0 == apiglot("--project", imported, "import", document, "--source", "lanterns").exit_code
 
     assert "description-changed" not in apiglot("--project", imported, "diff", document).stdout
+
+
+def test_a_source_change_under_an_overlay_is_reported(repository, apiglot):
+    path, old = sentence(repository)
+    overlay = repository / "model/overlay" / path.relative_to(repository / "model")
+    overlay.parent.mkdir(parents=True)
+    overlay.write_text("texts: {Lantern: Our own words.}\n")
+    git(repository, "add", "-A")
+    git(repository, "commit", "-qm", "Add an overlay")
+    new = "Deprecated: use Lamp."
+    path.write_text(path.read_text().replace(old, json.dumps(new)))
+
+    report = json.loads(apiglot("--project", repository, "diff", "HEAD", "--format", "json").stdout)
+
+    assert [(new, "under-overlay")] == [(change["revision"], change["adjustment"]) for change in report["changes"]]
+    assert [] == report["translations"]
+
+
+def test_a_model_that_git_excludes_from_archives_is_still_compared(repository, apiglot):
+    (repository / ".gitattributes").write_text("model export-ignore\n")
+    git(repository, "commit", "-qam", "Exclude the model from archives")
+
+    assert "no changes" in apiglot("--project", repository, "diff", "HEAD").stdout
+
+
+def test_a_source_directory_may_contain_a_file_called_api_yaml(tmp_path, spec, apiglot, monkeypatch):
+    (tmp_path / "api.yaml").write_text(json.dumps(spec, indent=2))
+    monkeypatch.chdir(tmp_path)
+
+    assert "no changes" in apiglot("diff", tmp_path, tmp_path).stdout

@@ -1,8 +1,4 @@
-"""What a comparison finds: a Change between two models, named by the rule that says how grave it is.
-
-In: what the comparison found. Out: records that every report, the acknowledgements and the exit code read. A change
-says what is different, its rule (rules.py) what that means; neither says how a report looks.
-"""
+"""The records that a comparison produces."""
 
 from __future__ import annotations
 
@@ -10,64 +6,94 @@ import hashlib
 from typing import Literal
 
 from apiglot.model.record import Record
-from apiglot.model.types import GroupVersionKind
+from apiglot.model.types import GroupVersionKind, Json
 
 Level = Literal["error", "warning", "info", "note", "hidden"]
 LEVELS: tuple[Level, ...] = ("error", "warning", "info", "note", "hidden")
-"""The gravest first. A note never fails a run; what is hidden stands in the JSON report only."""
+"""Most severe first. A note never fails a run, and hidden changes appear only in the JSON report."""
+
+Effect = Literal["breaking", "may-break", "compatible"]
+EFFECTS: tuple[Effect, ...] = ("breaking", "may-break", "compatible")
+
+Direction = Literal["", "request", "response", "both"]
+"""Where a REST API uses a value. Empty for Kubernetes objects, which clients both write and read."""
+
+Outcome = Literal["refused", "pruned", "changed", "unserved"]
+
+
+class Counterexample(Record, frozen=True, kw_only=True):
+    """A manifest that worked with the base and does not work the same way with the revision."""
+
+    manifest: Json
+    outcome: Outcome
+    """`changed` means that the server stores another value, for example a new default."""
+    path: tuple[str | int, ...] = ()
+    """The keys and indexes that lead to the affected value."""
+    message: str = ""
+    previous: Json | None = None
+    """The existing object, if the manifest only fails as an update."""
+    subresource: str = ""
+    """`status` if the manifest has to be sent to that subresource."""
 
 
 class Change(Record, frozen=True, kw_only=True):
-    """One difference, named by a rule."""
+    """One difference between two models."""
 
     rule: str
-    """The id of a rule: `field-removed`."""
+    """A rule id, such as `field-removed`."""
     level: Level
     type: str = ""
-    """The full name of the definition; empty for an operation or a parameter."""
+    """The full name of the definition. Empty for operations and parameters."""
     field: str = ""
-    """The field of `type`; empty when the definition itself is meant."""
+    """The field of `type`. Empty if the definition itself changed."""
     path: str = ""
-    """Where in the API: `io.k8s.api.core.v1.PodSpec.workloadRef`, `GET /api/v1/pods`, `query shardSelector`."""
+    """The location: `io.k8s.api.core.v1.PodSpec.workloadRef`, `GET /api/v1/pods` or `query shardSelector`."""
     label: str = ""
-    """The same place as a reader of its page calls it: `PodSpec.workloadRef`."""
+    """The short form of `path`: `PodSpec.workloadRef`."""
     base: str = ""
-    """What the base states: a type, a JSON value, a text; empty when it states nothing."""
+    """The old type, JSON value or text, if there was one."""
     revision: str = ""
-    """What the revision states; empty when it states nothing."""
+    """The new type, JSON value or text, if there is one."""
     used_by: int = 0
-    """How many kinds use the type; of an operation's or a parameter's change: on how many operations it shows."""
+    """The number of affected kinds or operations."""
     gvk: GroupVersionKind | None = None
-    """The kind on whose page it stands; None on the page of a common type, or when several kinds are meant."""
+    """None for common types and for changes to several kinds."""
     page: str = ""
-    """The full name of the first definition of that page, which names its model file; empty when there is none."""
+    """The full name of the first definition on the affected page, which identifies its model file."""
     variant: str = ""
-    """Which variant of the rule set the level: `required`, `same-shape`; empty for the rule itself."""
+    """The variant of the rule, such as `required`."""
     graduated_to: str = ""
-    """Of a removed version: the newer version that has the same shape, `storage.k8s.io/v1 CSIDriver`."""
+    """For a removed version, the newer version with the same schema."""
     graduated_from: str = ""
-    """Of an added version: the older version that has the same shape."""
+    """For an added version, the older version with the same schema."""
     cause: str = ""
-    """The fingerprint of the change that brought this one with it; such a change is hidden."""
+    """The fingerprint of the change that implies this one. Implied changes are hidden."""
     operations: tuple[str, ...] = ()
-    """The operations on which it shows, sorted: `GET /api/v1/pods`."""
+    """The affected operations, sorted."""
+    effect: Effect = "compatible"
+    """The effect on clients. Unlike `level`, it depends on neither stability nor project policy."""
+    direction: Direction = ""
+    adjustment: str = ""
+    """The id of the adjustment that replaced the rule's own levels, such as `equivalent`."""
+    detail: str = ""
+    """For a replaced type, the most severe difference inside it."""
+    stage: int = 0
+    """0 for stable, 1 for beta, 2 for alpha, plus 1 behind a feature gate."""
+    counterexample: Counterexample | None = None
 
     @property
     def fingerprint(self) -> str:
-        """The first 12 hex digits of SHA-256 over rule, GVK, path and operands."""
+        """A short hash that identifies the change. Acknowledgement files store it, so its inputs must not change."""
         parts = (self.rule, str(self.gvk or ""), self.path, self.base, self.revision)
         return hashlib.sha256("\0".join(parts).encode("utf-8", "surrogatepass")).hexdigest()[:12]
 
 
 def change_order(change: Change) -> tuple[str, ...]:
-    """The order in which changes are reported: by page, then type, field and path, then rule and operands."""
-    return (
-        change.page,
-        change.type,
-        change.field,
-        change.path,
-        change.rule,
-        change.base,
-        change.revision,
-        str(change.gvk or ""),
-    )
+    """Return the key that sorts changes by page, location and rule."""
+    location = (change.page, change.type, change.field, change.path)
+    return (*location, change.rule, change.base, change.revision, str(change.gvk or ""))
+
+
+def severity_order(change: Change) -> tuple[int, int, int]:
+    """Return the key that sorts the most severe change first."""
+    return EFFECTS.index(change.effect), LEVELS.index(change.level), change.stage

@@ -1,6 +1,6 @@
 """What differs between two models: the entry point of the comparison.
 
-In: base and revision. Out: changes, sorted. Pure; `changes(a, a)` is empty, and `changes(b, a)` is `changes(a, b)` with
+In: base and revision. Out: changes, sorted. Pure; `find_changes(a, a)` is empty, and `find_changes(b, a)` is `find_changes(a, b)` with
 each rule's mirror. What another change brought with it (the types and operations of a removed kind, the types that only
 a removed field led to) is hidden and names its cause, so that a report shows each cause once.
 """
@@ -27,7 +27,7 @@ _KIND_RULES = {
 _FIELD_RULES = ("type-changed", "body-removed", "body-added", "field-removed", "field-added")
 
 
-def changes(base: Api, revision: Api) -> Iterator[Change]:
+def find_changes(base: Api, revision: Api) -> Iterator[Change]:
     """Every difference between two models, in the order of `change_order`."""
     if base == revision:
         return
@@ -133,3 +133,6 @@ def _version_causes(kinds: list[Change], side: Side) -> dict[tuple[str, str], Ch
             if cause := versions.get((gvk.group, gvk.version)):
                 causes[f"gvk-{verb}", str(gvk)] = cause
     return causes
+
+
+changes = find_changes  # TEMP-ALIAS

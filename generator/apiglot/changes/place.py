@@ -14,7 +14,7 @@ import msgspec
 from msgspec import UNSET
 
 from apiglot.changes.change import Change
-from apiglot.changes.rules import rule_of
+from apiglot.changes.rules import get_rule
 from apiglot.model.api import Facts, RequiredSet
 from apiglot.model.record import Record
 from apiglot.model.types import Array, GroupVersionKind, Json, Map, OneOf, Type
@@ -45,7 +45,7 @@ class ApiPlace(Record, frozen=True, kw_only=True):
         """The change that a rule names here."""
         return Change(
             rule=rule,
-            level=rule_of(rule).level(self.stage, variant),
+            level=get_rule(rule).level(self.stage, variant),
             type=self.type,
             field=self.field,
             path=self.path,

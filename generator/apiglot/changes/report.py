@@ -15,13 +15,13 @@ from typing import Literal, NamedTuple
 
 from apiglot.changes.acknowledgements import Ack, Acknowledged
 from apiglot.changes.change import LEVELS, Change, Level
-from apiglot.changes.rules import rule_of
+from apiglot.changes.rules import get_rule
 from apiglot.model.record import Record
 from apiglot.model.types import version_priority
 from apiglot.output import counted
 
 FailOn = Literal["error", "warning", "info", "none"]
-Where = Callable[[Change], tuple[str, int] | None]
+Locator = Callable[[Change], tuple[str, int] | None]
 """File and line (from 1) of a change, relative to the project; None when it has none."""
 
 
@@ -108,25 +108,25 @@ class SentencePart(NamedTuple):
     """A value of the API; each format makes it harmless in its own way."""
 
 
-def nowhere(_change: Change) -> None:
+def locate_nothing(_change: Change) -> None:
     """No file and line: for documents that are no model."""
     return
 
 
-def summary(changes: Iterable[Change]) -> dict[Level, int]:
+def count_levels(changes: Iterable[Change]) -> dict[Level, int]:
     """How many entries each level has, the gravest first; hidden changes are counted one by one."""
     changes = tuple(changes)
-    counts = Counter(entry.change.level for entry in entries(changes))
+    counts = Counter(entry.change.level for entry in group_entries(changes))
     counts["hidden"] = sum(change.level == "hidden" for change in changes)
     return {level: counts[level] for level in LEVELS}
 
 
-def fails(report: Report, fail_on: FailOn) -> bool:
+def reaches_threshold(report: Report, fail_on: FailOn) -> bool:
     """Whether a change that is not acknowledged reaches the threshold; a note never does."""
     return fail_on != "none" and any(LEVELS.index(change.level) <= LEVELS.index(fail_on) for change in report.changes)
 
 
-def entries(changes: Iterable[Change]) -> tuple[ReportEntry, ...]:
+def group_entries(changes: Iterable[Change]) -> tuple[ReportEntry, ...]:
     """The changes that a person is shown, those alike as one entry, in the order of the first of each."""
     groups: defaultdict[tuple[str, ...], list[Change]] = defaultdict(list)
     for number, change in enumerate(changes):
@@ -143,13 +143,13 @@ def _alike(change: Change, number: int) -> tuple[str, ...]:
     return (change.rule, change.level, name, change.base, change.revision)
 
 
-def sections(changes: Iterable[Change]) -> tuple[ReportSection, ...]:
+def group_sections(changes: Iterable[Change]) -> tuple[ReportSection, ...]:
     """The entries by page: groups, then kinds by group, kind and version, then common types, then operations."""
     found: defaultdict[tuple[object, ...], list[ReportEntry]] = defaultdict(list)
-    for entry in entries(changes):
+    for entry in group_entries(changes):
         found[_section_key(entry.change)].append(entry)
     return tuple(
-        ReportSection(heading=heading(found[key][0].change), entries=tuple(sorted(found[key], key=_gravity)))
+        ReportSection(heading=format_heading(found[key][0].change), entries=tuple(sorted(found[key], key=_gravity)))
         for key in sorted(found)
     )
 
@@ -163,7 +163,7 @@ def _section_key(change: Change) -> tuple[object, ...]:
     return (3, "", "", (), "") if change.operations else (0, change.path, "", (), "")
 
 
-def heading(change: Change) -> str:
+def format_heading(change: Change) -> str:
     """What a change is reported under: `storage.k8s.io/v1 CSIDriver`, a common type's full name, `Operations`."""
     if change.gvk:
         return str(change.gvk)
@@ -176,10 +176,10 @@ def _gravity(entry: ReportEntry) -> tuple[int, str, str]:
     return (LEVELS.index(entry.change.level), entry.change.label, entry.change.rule)
 
 
-def sentence(entry: ReportEntry) -> Iterator[SentencePart]:
+def describe_entry(entry: ReportEntry) -> Iterator[SentencePart]:
     """The sentence of an entry, then what weighs beside it: graduation, users, other places."""
     change = entry.change
-    for text, name, _, _ in string.Formatter().parse(rule_of(change.rule).text(change.variant)):
+    for text, name, _, _ in string.Formatter().parse(get_rule(change.rule).text(change.variant)):
         if text:
             yield SentencePart(text)
         if name is not None:
@@ -212,7 +212,7 @@ def _places(entry: ReportEntry) -> Iterator[SentencePart]:
 _SENTENCE = re.compile(r"(?<=[.!?])\s+|\n+")
 
 
-def excerpt(change: Change) -> tuple[str, str]:
+def extract_changed_sentences(change: Change) -> tuple[str, str]:
     """From the first to the last sentence that differs, of base and revision; both empty for other changes."""
     if change.rule not in {"description-changed", "deprecation-warning-changed"}:
         return "", ""
@@ -227,7 +227,10 @@ def _common_length(base: list[str], revision: list[str]) -> int:
     return next((length for length, (old, new) in pairs if old != new), min(len(base), len(revision)))
 
 
-def in_short(counts: dict[Level, int]) -> str:
+def format_counts(counts: dict[Level, int]) -> str:
     """`1 error, 2 notes`; `no changes` when nothing is to be shown."""
     shown = [counted(number, level) for level, number in counts.items() if number and level != "hidden"]
     return ", ".join(shown) or "no changes"
+
+
+fails = reaches_threshold  # TEMP-ALIAS

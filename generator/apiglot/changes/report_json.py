@@ -14,19 +14,19 @@ import msgspec
 from msgspec.structs import asdict
 
 from apiglot.changes.change import LEVELS, Change
-from apiglot.changes.report import Report, Where, nowhere, summary
+from apiglot.changes.report import Locator, Report, count_levels, locate_nothing
 
 SCHEMA_VERSION = 1
 """Raised when a key changes its meaning or goes away."""
 
 
-def json_report(report: Report, where: Where = nowhere) -> str:
+def render_json(report: Report, where: Locator = locate_nothing) -> str:
     """The JSON text, indented by two spaces, with a line end.
 
     `summary` counts the changes of each level, and as `entries` what the other formats show: what changed alike in
     several places is one entry.
     """
-    levels, shown = Counter(change.level for change in report.changes), summary(report.changes)
+    levels, shown = Counter(change.level for change in report.changes), count_levels(report.changes)
     whole: dict[str, Any] = {
         "schema_version": SCHEMA_VERSION,
         "base": report.base,
@@ -49,9 +49,12 @@ def json_report(report: Report, where: Where = nowhere) -> str:
     return text.encode("utf-8", "replace").decode() + "\n"
 
 
-def _change(change: Change, where: Where) -> dict[str, Any]:
+def _change(change: Change, where: Locator) -> dict[str, Any]:
     """A change as change.py describes it, and where it stands: file, and line from 1; '' and 0 for none."""
     stated = asdict(change)
     del stated["page"]  # the file says it
     file, line = where(change) or ("", 0)
     return stated | {"gvk": str(change.gvk or ""), "file": file, "line": line, "fingerprint": change.fingerprint}
+
+
+json_report = render_json  # TEMP-ALIAS

@@ -13,20 +13,20 @@ from collections.abc import Iterator
 from apiglot.changes.change import LEVELS, Level
 from apiglot.changes.report import (
     MESSAGE_STATES,
+    Locator,
     MessageImpact,
     Report,
     ReportEntry,
     ReportSection,
     TranslationImpact,
-    Where,
-    entries,
-    excerpt,
-    heading,
-    in_short,
-    nowhere,
-    sections,
-    sentence,
-    summary,
+    count_levels,
+    describe_entry,
+    extract_changed_sentences,
+    format_counts,
+    format_heading,
+    group_entries,
+    group_sections,
+    locate_nothing,
 )
 from apiglot.model.record import Record
 from apiglot.output import MOST, AnnotationLevel, annotation, code_span, cut, html_code, one_line
@@ -43,11 +43,11 @@ _OPEN_UP_TO = 5
 _NAMED_MESSAGES = 10
 
 
-def markdown_report(report: Report, where: Where = nowhere, *, limit: int = COMMENT_LIMIT) -> str:
+def render_markdown(report: Report, where: Locator = locate_nothing, *, limit: int = COMMENT_LIMIT) -> str:
     """The comment; sections that would make it longer than `limit` characters are left out and counted."""
     shown = "\n".join([*_head(report), *_table(report), *_translation_table(report.translations)])
     # The gravest first: what a limit cuts off is at the end.
-    found = sorted(sections(report.changes), key=lambda section: LEVELS.index(section.entries[0].change.level))
+    found = sorted(group_sections(report.changes), key=lambda section: LEVELS.index(section.entries[0].change.level))
     few = sum(len(section.entries) for section in found) <= _OPEN_UP_TO
     folded = ["\n".join(_section(section, where, unfolded=few)) for section in found]
     folded += ["\n".join(_messages(report.translations or ())), "\n".join(_acknowledgements(report))]
@@ -72,14 +72,14 @@ def _joined(shown: str, folded: list[str], limit: int) -> str:
 
 def _head(report: Report) -> Iterator[str]:
     yield MARKER
-    yield f"### API changes: {in_short(summary(report.changes))}"
+    yield f"### API changes: {format_counts(count_levels(report.changes))}"
     yield ""
     yield f"{code_span(report.base)} → {code_span(report.revision)}"
     yield ""
 
 
 def _table(report: Report) -> Iterator[str]:
-    found = entries(report.changes)
+    found = group_entries(report.changes)
     if not found:
         return
     yield "| level | changes | rules |"
@@ -92,9 +92,9 @@ def _table(report: Report) -> Iterator[str]:
     yield ""
 
 
-def _section(section: ReportSection, where: Where, *, unfolded: bool) -> Iterator[str]:
+def _section(section: ReportSection, where: Locator, *, unfolded: bool) -> Iterator[str]:
     counts = Counter(entry.change.level for entry in section.entries)
-    short = in_short({level: counts[level] for level in LEVELS})
+    short = format_counts({level: counts[level] for level in LEVELS})
     yield f"<details{' open' if unfolded else ''}><summary>{html_code(section.heading)}: {short}</summary>"
     yield ""
     for entry in section.entries:
@@ -103,13 +103,13 @@ def _section(section: ReportSection, where: Where, *, unfolded: bool) -> Iterato
     yield "</details>"
 
 
-def _entry(entry: ReportEntry, where: Where) -> Iterator[str]:
+def _entry(entry: ReportEntry, where: Locator) -> Iterator[str]:
     change = entry.change
-    said = "".join(code_span(cut(part.text)) if part.code else part.text for part in sentence(entry))
+    said = "".join(code_span(cut(part.text)) if part.code else part.text for part in describe_entry(entry))
     place = where(change)
     at = f", {code_span(f'{place[0]}:{place[1]}')}" if place else ""
     yield f"- **{change.level}** {said} (`{change.rule}` `{change.fingerprint}`{at})"
-    yield from _difference(*excerpt(change))
+    yield from _difference(*extract_changed_sentences(change))
 
 
 def _difference(base: str, revision: str) -> Iterator[str]:
@@ -176,20 +176,23 @@ class GithubReport(Record, frozen=True, kw_only=True):
     summary: str
 
 
-def github_report(report: Report, where: Where = nowhere) -> GithubReport:
+def render_github(report: Report, where: Locator = locate_nothing) -> GithubReport:
     """Annotations for the gravest entries, at most ten a command, and the whole report as the summary."""
     shown: Counter[str] = Counter()
     annotations: list[str] = []
-    for entry in sorted(entries(report.changes), key=lambda entry: LEVELS.index(entry.change.level)):
+    for entry in sorted(group_entries(report.changes), key=lambda entry: LEVELS.index(entry.change.level)):
         command = _COMMANDS[entry.change.level]
         if shown[command] < MOST:
             shown[command] += 1
             annotations.append(_annotation(command, entry, where))
-    return GithubReport(annotations=tuple(annotations), summary=markdown_report(report, where, limit=SUMMARY_LIMIT))
+    return GithubReport(annotations=tuple(annotations), summary=render_markdown(report, where, limit=SUMMARY_LIMIT))
 
 
-def _annotation(command: AnnotationLevel, entry: ReportEntry, where: Where) -> str:
+def _annotation(command: AnnotationLevel, entry: ReportEntry, where: Locator) -> str:
     file, line = where(entry.change) or ("", 0)
-    said = "".join(cut(one_line(part.text)) if part.code else part.text for part in sentence(entry))
-    text = f"{one_line(heading(entry.change))}: {said}"
+    said = "".join(cut(one_line(part.text)) if part.code else part.text for part in describe_entry(entry))
+    text = f"{one_line(format_heading(entry.change))}: {said}"
     return annotation(command, text, file=one_line(file), line=line, title=entry.change.rule)
+
+
+markdown_report = render_markdown  # TEMP-ALIAS

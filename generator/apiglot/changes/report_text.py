@@ -12,16 +12,16 @@ from typing import NamedTuple
 from apiglot.changes.change import Change
 from apiglot.changes.report import (
     MESSAGE_STATES,
+    Locator,
     Report,
     ReportEntry,
     TranslationImpact,
-    Where,
-    excerpt,
-    in_short,
-    nowhere,
-    sections,
-    sentence,
-    summary,
+    count_levels,
+    describe_entry,
+    extract_changed_sentences,
+    format_counts,
+    group_sections,
+    locate_nothing,
 )
 from apiglot.output import cut, one_line
 
@@ -37,14 +37,14 @@ class Styled(NamedTuple):
 Line = tuple[Styled, ...]
 
 
-def plain(line: Line) -> str:
+def strip_styles(line: Line) -> str:
     """A line without its styles."""
     return "".join(span.text for span in line)
 
 
-def text_report(report: Report, where: Where = nowhere) -> Iterator[Line]:
+def render_text(report: Report, where: Locator = locate_nothing) -> Iterator[Line]:
     """The lines of the report: sections, acknowledgements, translations, and the summary last."""
-    for section in sections(report.changes):
+    for section in group_sections(report.changes):
         yield (Styled(one_line(section.heading), "heading"),)
         for entry in section.entries:
             yield from _entry(entry, where)
@@ -52,22 +52,24 @@ def text_report(report: Report, where: Where = nowhere) -> Iterator[Line]:
     yield from _acknowledgements(report)
     yield from _translations(report.translations or ())
     names = f"{one_line(report.base)} to {one_line(report.revision)}: "
-    yield (Styled(names), Styled(in_short(summary(report.changes)), "heading"))
+    yield (Styled(names), Styled(format_counts(count_levels(report.changes)), "heading"))
 
 
-def _entry(entry: ReportEntry, where: Where) -> Iterator[Line]:
+def _entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:
     change = entry.change
-    said = (Styled(cut(one_line(part.text)), "code") if part.code else Styled(part.text) for part in sentence(entry))
+    said = (
+        Styled(cut(one_line(part.text)), "code") if part.code else Styled(part.text) for part in describe_entry(entry)
+    )
     rule = f"  [{change.rule} {change.fingerprint}]{_place(change, where)}"
     yield (Styled(f"  {change.level:<8}", change.level), *said, Styled(rule, "faint"))
-    removed, added = excerpt(change)
+    removed, added = extract_changed_sentences(change)
     if removed:
         yield (Styled(f"          - {cut(one_line(removed))}", "removed"),)
     if added:
         yield (Styled(f"          + {cut(one_line(added))}", "added"),)
 
 
-def _place(change: Change, where: Where) -> str:
+def _place(change: Change, where: Locator) -> str:
     place = where(change)
     return f" {one_line(place[0])}:{place[1]}" if place else ""
 
@@ -96,3 +98,7 @@ def _translations(impacts: tuple[TranslationImpact, ...]) -> Iterator[Line]:
             costs = ", ".join(f"{state} {getattr(impact, state)}" for state in MESSAGE_STATES)
             yield (Styled(f"  {one_line(impact.locale)} {one_line(impact.domain)}: {costs}"),)
         yield ()
+
+
+text_report = render_text  # TEMP-ALIAS
+plain = strip_styles  # TEMP-ALIAS

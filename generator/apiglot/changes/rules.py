@@ -80,7 +80,7 @@ TEXT_RULES = frozenset(rule.id for rule in RULES if rule.of_text)
 _BY_ID = {rule.id: rule for rule in RULES}
 
 
-def rule_of(rule_id: str) -> ChangeRule:
+def get_rule(rule_id: str) -> ChangeRule:
     """The rule that has an id.
 
     Raises:
@@ -89,7 +89,7 @@ def rule_of(rule_id: str) -> ChangeRule:
     return _BY_ID[rule_id]
 
 
-def rules_page() -> str:
+def render_rules_page() -> str:
     """The docs page of the rules, in Markdown: a table of levels, then a definition of each rule with its anchor."""
     chapters = (line for title, rules in _CHAPTERS.items() for line in _chapter(title, rules))
     return "\n".join([*_INTRODUCTION, *_table(), *chapters])
@@ -132,3 +132,6 @@ def _of_stages(rule: ChangeRule, variant: str = "") -> tuple[Level, Level, Level
 
 def _in_words(rule: ChangeRule, variant: str = "") -> str:
     return "{} (GA), {} (beta), {} (alpha)".format(*_of_stages(rule, variant))
+
+
+rule_of = get_rule  # TEMP-ALIAS

@@ -1,0 +1,46 @@
+"""Render a report in the format that the user chose."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+from apiglot.changes.report import (
+    Locator,
+    Report,
+)
+from apiglot.changes.report_json import render_json
+from apiglot.changes.report_markdown import render_github, render_markdown
+from apiglot.changes.report_text import Line, render_text, strip_styles
+from apiglot.tree import output_error
+
+
+def render_report(
+    report: Report, form: str, where: Locator, paint: Callable[[Line], str] = strip_styles
+) -> Iterator[str]:
+    """Yield the report as `text`, `markdown`, `github` or `json`. `paint` colors a line of text.
+
+    The `github` format also appends to the job summary file, if the runner provides one.
+    """
+    if form == "json":
+        yield render_json(report, where)
+    elif form == "markdown":
+        yield render_markdown(report, where)
+    elif form == "github":
+        found = render_github(report, where)
+        yield from found.annotations
+        _append_summary(found.summary)
+    else:
+        yield from map(paint, render_text(report, where))
+
+
+def _append_summary(text: str) -> None:
+    """Append to the file named by GITHUB_STEP_SUMMARY."""
+    path = os.environ.get("GITHUB_STEP_SUMMARY")
+    if path:
+        try:
+            with Path(path).open("a", encoding="utf-8") as file:
+                file.write(text + "\n")
+        except OSError as error:
+            raise output_error(error, Path(path).parent) from None

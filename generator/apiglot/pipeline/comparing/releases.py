@@ -1,0 +1,74 @@
+"""Record a release in the model, so that the "What changed" page needs neither git nor the old sources."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change
+from apiglot.changes.report import (
+    extract_changed_sentences,
+    group_sections,
+)
+from apiglot.errors import ConfigError
+from apiglot.model.api import Api, Release, ReleaseChange
+from apiglot.pipeline.importing import dated
+
+_ADDED = frozenset({"field-added", "definition-added"})
+
+
+def record_release(api: Api, changes: Iterable[Change], name: str, base: str) -> Api:
+    """Return the model with a new release, which replaces any release of the same name.
+
+    Raises:
+        ConfigError: The previous release already contains these changes.
+    """
+    changes = tuple(changes)
+    release = Release(name=name, base=base, changes=tuple(_convert_changes(changes)))
+    others = tuple(each for each in api.releases if each.name != name)
+    if others and others[0].changes and _differences(others[0]) <= _differences(release):
+        raise ConfigError(
+            f"the release {others[0].name} holds these differences already; compare with a BASE that has them, "
+            "or delete that release from changes.yaml to record it under another name",
+            where=base,
+        )
+    releases = (release, *others)
+    added = {(change.type, change.field) for change in changes if change.rule in _ADDED}
+    # A new type gets the "since" badge; its fields do not repeat it.
+    dates = {(type_, field): name for type_, field in added if not field or (type_, "") not in added}
+    return replace(dated(api, dates), releases=releases)
+
+
+def shorten_base_name(name: str) -> str:
+    """Reduce a path to its last component. Git revisions stay as they are."""
+    path = Path(name)
+    return path.stem if path.is_file() else path.resolve().name if path.exists() else name
+
+
+def _differences(release: Release) -> set[ReleaseChange]:
+    """Return a release's changes without the attributes that depend on context or policy."""
+    return {replace(change, used_by=0, level="note") for change in release.changes}
+
+
+def _convert_changes(changes: tuple[Change, ...]) -> Iterator[ReleaseChange]:
+    """Yield the changes that readers should see, in report order."""
+    for section in group_sections(changes):
+        for change in (change for entry in section.entries for change in (entry.change, *entry.also)):
+            if change.level == "hidden" or change.adjustment == "under-overlay":
+                continue
+            texts = extract_changed_sentences(change)
+            yield ReleaseChange(
+                rule=change.rule,
+                variant=change.variant,
+                level=change.level,
+                type=change.type,
+                field=change.field,
+                label=change.label or change.path,
+                page=change.page,
+                kind=str(change.gvk or ""),
+                base=texts[0] if any(texts) else change.base,
+                revision=texts[1] if any(texts) else change.revision,
+                used_by=change.used_by,
+            )
