@@ -39,6 +39,8 @@ class NewProject(Record, frozen=True, kw_only=True):
     """A folder of theme files that win over those that ship."""
     below: str = ""
     """Where the project is in its git repository: `website/api/`; empty at the top."""
+    package: str = ""
+    """The argument for `pip install` that installs Apiglot in CI. Defaults to the source of this installation."""
 
 
 OF_THE_REPOSITORY = (".github/workflows/apiglot.yml", ".pre-commit-config.yaml")
@@ -93,6 +95,7 @@ def _rendered(template: str, new: NewProject, locale: str = "") -> str:
             title=_title(new, locale or new.locales[0], words),
             custom_dir=new.custom_dir,
             below=new.below,
+            package=new.package,
             version=version("apiglot"),
             locale=_locale(locale or new.locales[0]),
             locales=[_locale(each) for each in new.locales],
