@@ -30,6 +30,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     for item in items:
         if item.path.is_relative_to(ROOT / "tests" / "browser"):
             item.add_marker("browser")
+        if item.path.is_relative_to(ROOT / "tests" / "server"):
+            item.add_marker("server")
         if "data" in getattr(item, "fixturenames", ()):
             item.add_marker("data")
         if getattr(getattr(item, "obj", None), "is_hypothesis_test", False):

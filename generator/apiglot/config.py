@@ -9,7 +9,7 @@ from __future__ import annotations
 import glob
 import re
 import shlex
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from fnmatch import translate
 from pathlib import Path, PurePosixPath
 from typing import Literal
@@ -193,6 +193,19 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     def locale_codes(self) -> tuple[str, ...]:
         """`("en", "uk", "ko")`."""
         return tuple(locale.code for locale in self.languages)
+
+    def select_locales(self, codes: Collection[str] = ()) -> tuple[str, ...]:
+        """Return the given locales in the project's order, or all locales if none is given.
+
+        Raises:
+            ConfigError: The project does not have one of the locales.
+        """
+        known = self.locale_codes
+        for code in codes:
+            if code not in known:
+                message = f"has no locale {code!r}; add it to `locales`, or choose one of {', '.join(known)}"
+                raise ConfigError(message, where=FILE_NAME)
+        return tuple(code for code in known if not codes or code in codes)
 
     @property
     def definition_links(self) -> dict[str, str]:

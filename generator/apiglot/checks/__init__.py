@@ -1,0 +1,1 @@
+"""The project-wide checks of `apiglot check`, one module per subject."""

@@ -1,0 +1,46 @@
+"""Checks of the PO catalogs and of translated pages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from apiglot.checks.drift import report_drift
+from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
+from apiglot.i18n.checks.finding import Context, Finding, finding_of
+from apiglot.i18n.checks.locale import WrittenPage, broken, catalog_findings, published_findings, written_findings
+from apiglot.i18n.messages import unused_splits
+from apiglot.pipeline.project import Project
+from apiglot.pipeline.updating import contexts, planned_update
+from apiglot.tree import generated, read_tree
+
+
+def check_catalogs(project: Project) -> Iterator[Finding]:
+    """Report unreadable or stale catalogs, and problems in translations."""
+    errors = project.languages.catalogs.errors
+    yield from map(broken, errors)
+    if not errors:
+        yield from report_drift(planned_update(project).plan, project, "", "catalog")
+    for context in contexts(project):
+        yield from _check_locale(project, context)
+    for path in unused_splits(project.readable(project.api), project.config.splits):
+        yield finding_of("split-unused", FILE_NAME, f"split: {path} has no text; correct the path or take it out")
+
+
+def _check_locale(project: Project, context: Context) -> Iterator[Finding]:
+    catalogs = project.languages.catalogs.of(context.locale)
+    yield from catalog_findings(catalogs, context)
+    pages = read_tree(project.root, f"{project.config.paths.docs}/{context.locale}", suffixes=(".md",))
+    yield from published_findings(catalogs, (text.decode(errors="replace") for text in pages.values()), context)
+    if not project.languages.catalogs.errors:
+        yield from _check_user_pages(project, context, pages)
+
+
+def _check_user_pages(project: Project, context: Context, pages: Mapping[str, bytes]) -> Iterator[Finding]:
+    """Check the translated pages that the project's authors wrote."""
+    docs, word = project.config.paths.docs, project.languages.translations(context.locale).ui
+    for path, content in pages.items():
+        if not generated(path, content) and "_partials/" not in path:
+            english = project.root / docs / SOURCE_LANGUAGE / path.removeprefix(f"{docs}/{context.locale}/")
+            source = english.read_text(encoding="utf-8", errors="replace") if english.is_file() else ""
+            page = WrittenPage(where=path, text=content.decode(errors="replace"), english=source)
+            yield from written_findings(page, context, word)

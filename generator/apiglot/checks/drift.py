@@ -1,0 +1,64 @@
+"""Compare committed files with the files that Apiglot would generate."""
+
+from __future__ import annotations
+
+import difflib
+import re
+from collections.abc import Iterator
+
+from apiglot.i18n.checks.finding import Finding, finding_of
+from apiglot.i18n.po import same_messages
+from apiglot.output import counted
+from apiglot.pipeline.project import Project
+from apiglot.tree import Plan, read_tree
+
+_DIFF_LINES = 12
+
+
+def report_drift(plan: Plan, project: Project, folder: str, noun: str) -> Iterator[Finding]:
+    """Report each file that a plan would add, change or remove, as `<noun>-missing`, `-stale` or `-orphaned`."""
+    for file in plan.added:
+        yield finding_of(f"{noun}-missing", _relative_path(folder, file.path))
+    for file in plan.changed:
+        place = _relative_path(folder, file.path)
+        before = (project.root / place).read_bytes()
+        if noun == "catalog" and _differs_in_header_alone(before, file.content):
+            continue
+        if place.endswith(".po") and same_messages(before, file.content):
+            yield finding_of("catalog-stale", place, "only its form differs; run `apiglot update`")
+            continue
+        line, detail = _first_difference(before, file.content)
+        yield finding_of(f"{noun}-stale", place, line=line, detail=detail)
+    for path in plan.removed:
+        yield finding_of(f"{noun}-orphaned", _relative_path(folder, path))
+
+
+def check_line_endings(project: Project) -> Iterator[Finding]:
+    """Report CRLF line endings, once per project."""
+    paths = project.config.paths
+    files = read_tree(project.root, paths.model, paths.locales, paths.docs, suffixes=(".yaml", ".po", ".pot", ".md"))
+    if found := [path for path, content in files.items() if b"\r\n" in content]:
+        advice = "write `* text=auto eol=lf` into .gitattributes, then run `git add --renormalize .`"
+        what = f"line ends are CRLF in {counted(len(found), 'file')}; {advice}"
+        yield finding_of("lines-windows", found[0], what)
+
+
+def _differs_in_header_alone(before: bytes, after: bytes) -> bool:
+    """Whether a catalog is as it should be but for what an editor, such as Weblate, writes into each header."""
+    (old, _, old_rest), (new, _, new_rest) = before.partition(b"\n\n"), after.partition(b"\n\n")
+    missing = set(new.splitlines()) - set(old.splitlines())
+    return old_rest == new_rest and all(line.startswith(b'"Plural-Forms:') for line in missing)
+
+
+def _relative_path(folder: str, path: str) -> str:
+    return f"{folder}/{path}" if folder else path
+
+
+def _first_difference(before: bytes, after: bytes) -> tuple[int, tuple[str, ...]]:
+    """The first line that differs, and a short unified diff."""
+    old, new = (data.decode(errors="replace").splitlines() for data in (before, after))
+    lines = list(difflib.unified_diff(old, new, "committed", "generated", lineterm="", n=0))
+    match = re.match(r"@@ -(\d+)", lines[2]) if len(lines) > 2 else None  # noqa: PLR2004 - two lines of file names
+    rest = len(lines) - _DIFF_LINES
+    cut = (f"... {counted(rest, 'more line')}",) if rest > 0 else ()
+    return int(match[1]) if match else 1, (*lines[:_DIFF_LINES], *cut)

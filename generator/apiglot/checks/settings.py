@@ -1,0 +1,39 @@
+"""Find entries in apiglot.yml that match nothing in the model."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from apiglot.config import hidden
+from apiglot.model.hiding import names
+from apiglot.model.yamlread import nearest
+from apiglot.pipeline.project import Project
+
+
+def find_unused_settings(project: Project) -> Iterator[tuple[str, str]]:
+    """Yield (check id, message) for each setting that matches nothing in the model."""
+    config = project.config
+    yield from (("hide-unused", line) for line in find_unused_hide_rules(project))
+    groups, kinds = ({getattr(page, name) for page in project.api.resources} for name in ("group", "kind"))
+    for group in config.groups:
+        if group.name not in groups:
+            yield "setting-unused", f"groups: the model has no group {group.name!r}{_suggest(group.name, groups)}"
+    # Names and addresses stand in the files as they are.
+    for target in sorted(config.links):
+        if not any(target.encode() in content for content in project.model_files.values()):
+            yield "setting-unused", f"links: {target} stands nowhere in the model; correct it or take it out"
+    for what, kind in config.names.items():
+        if kind and kind not in kinds:
+            yield "setting-unused", f"names: {what}: the model has no kind {kind}{_suggest(kind, kinds)}"
+
+
+def _suggest(name: str, names: Iterable[str]) -> str:
+    return nearest(name, names) or "; correct it or take it out"
+
+
+def find_unused_hide_rules(project: Project) -> Iterator[str]:
+    """Yield a message for each `hide` pattern that matches nothing."""
+    known = tuple(names(project.api)) if project.config.hide else ()
+    for pattern in project.config.hide:
+        if not any(map(hidden((pattern,)), known)):
+            yield f"hide: {pattern} fits nothing of the model{_suggest(pattern, known)}"

@@ -1,0 +1,75 @@
+"""The `apiglot` command: arguments and printing only.
+
+Each command imports its dependencies when it runs, so that `--help` is fast and only `build` and `serve` load MkDocs.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+from pathlib import Path
+
+import click
+
+from apiglot.cli import (
+    build,
+    check,
+    diff,
+    explain,
+    generate,
+    harvest,
+    importing,
+    init,
+    schemas,
+    serve,
+    stats,
+    templates,
+    update,
+)
+from apiglot.cli.context import Run
+from apiglot.cli.group import Commands
+from apiglot.output import escape_unspeakable
+
+
+@click.group(cls=Commands, context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100})
+@click.version_option(package_name="apiglot", message="apiglot %(version)s")
+@click.option(
+    "--project",
+    type=click.Path(path_type=Path, file_okay=False),
+    help="The project's folder; default: the nearest one upwards with apiglot.yml.",
+)
+@click.option("-q", "--quiet", is_flag=True, help="No progress and no summaries; reports and errors only.")
+@click.pass_context
+def main(ctx: click.Context, project: Path | None, *, quiet: bool) -> None:
+    """Make a multilingual reference site out of a Kubernetes-style API.
+
+    \b
+    Example:
+      apiglot init docs-site --locales en,uk,ko
+      cd docs-site
+      apiglot import swagger.json
+      apiglot update
+      apiglot build
+    """
+    escape_unspeakable(sys.stdout, sys.stderr)
+    ctx.obj = Run(project=project, quiet=quiet)
+    if os.environ.get("NO_COLOR"):
+        ctx.color = False
+
+
+for command in (
+    build.build,
+    check.check,
+    diff.diff,
+    explain.explain,
+    generate.generate,
+    harvest.harvest,
+    importing.import_,
+    init.init,
+    schemas.schemas,
+    serve.serve,
+    stats.stats,
+    templates.templates,
+    update.update,
+):
+    main.add_command(command)

@@ -1,0 +1,53 @@
+"""The `apiglot build` command."""
+
+from __future__ import annotations
+
+import shlex
+import sys
+from pathlib import Path
+
+import click
+
+from apiglot.cli.context import Run
+from apiglot.cli.exit_codes import FINDINGS
+from apiglot.cli.printing import progress_bars, summarize_plan
+from apiglot.output import counted, harmless_line
+
+
+@click.command()
+@click.option("--locale", "locales", multiple=True, metavar="L", help="Only this locale; the others stay as built.")
+@click.option("--site", "site_dir", type=click.Path(path_type=Path, file_okay=False), help="Default: site/.")
+@click.option(
+    "--strict",
+    is_flag=True,
+    help="A warning of MkDocs ends the build with 1 and leaves the former site; `apiglot check` judges translations.",
+)
+@click.pass_obj
+def build(run: Run, locales: tuple[str, ...], site_dir: Path | None, *, strict: bool) -> None:
+    """Generate the pages, then build the site: one MkDocs build a locale, side by side.
+
+    \b
+    Example:
+      apiglot check
+      apiglot build --strict
+      python -m http.server -d site
+    """
+    project = run.project()
+    with progress_bars(quiet=run.quiet) as progress:
+        report = project.build(
+            locales=locales,
+            site_dir=site_dir,
+            strict=strict,
+            progress=progress,
+            on_generated=lambda plan: run.info(summarize_plan(plan)),
+        )
+    for warning in report.warnings:
+        click.echo(harmless_line(f"warning: {warning}"))
+    for notice in report.notices:
+        run.info(f"notice: {notice}")
+    if not report.published:
+        run.info("the former site stays: mend the warnings, or build without --strict")
+        sys.exit(FINDINGS)
+    folder = site_dir or project.root / project.config.paths.site
+    server = f"python -m http.server --bind 127.0.0.1 -d {shlex.quote(str(folder))}"
+    run.info(f"{counted(report.pages, 'page')} in {folder}; look at them with `{server}`, or with `apiglot serve`")

@@ -1,0 +1,64 @@
+"""The `apiglot check` command."""
+
+from __future__ import annotations
+
+import sys
+from typing import TYPE_CHECKING
+
+import click
+
+from apiglot.cli.context import Run
+from apiglot.cli.exit_codes import FAILED, FINDINGS
+from apiglot.output import harmless, harmless_json, visible
+
+if TYPE_CHECKING:
+    from apiglot.checks.runner import CheckPart
+    from apiglot.i18n.checks.finding import Finding
+
+
+@click.command()
+@click.option(
+    "--only",
+    type=click.Choice(("model", "pages", "catalogs", "links")),
+    multiple=True,
+    help="Only this part; may be repeated.",
+)
+@click.option("--format", "form", type=click.Choice(("text", "github", "json")), default="text", show_default=True)
+@click.option(
+    "-v", "--verbose", is_flag=True, help="Every finding as text, not the first of each check; json has them all."
+)
+@click.pass_obj
+def check(run: Run, only: tuple[CheckPart, ...], form: str, *, verbose: bool) -> None:
+    """Say what is committed but not what would be generated, and what is wrong in catalogs and links.
+
+    Nothing is written. Exit code 1 when there is an error, 3 when a catalog cannot be read.
+
+    \b
+    Example:
+      apiglot check
+      apiglot check --only catalogs --format github
+    """
+    from apiglot.pipeline.project import below_repository
+
+    project = run.project()
+    found = project.check(only=only)
+    if text := _format_report(found, form, verbose=verbose, below=below_repository(project.root)):
+        click.echo(text)
+    errors = [finding for finding in found if finding.severity == "error"]
+    if any(finding.check == "catalog-broken" for finding in errors):
+        sys.exit(FAILED)
+    if errors:
+        sys.exit(FINDINGS)
+    run.info("no errors")
+
+
+def _format_report(found: tuple[Finding, ...], form: str, *, verbose: bool, below: str) -> str:
+    """Format the findings for printing. `below` is the project's path in its repository, for GitHub."""
+    from apiglot.i18n.checks.report import github_report, json_report, text_report
+
+    if form == "json":
+        return harmless_json(json_report(found).rstrip("\n"))
+    if form == "github":
+        # The commands for GitHub's runner are ours; `annotation` escapes what stands in them.
+        return visible(github_report(found, below).rstrip("\n"))
+    return harmless(text_report(found, verbose=verbose).rstrip("\n"))

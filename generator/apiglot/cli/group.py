@@ -1,0 +1,77 @@
+"""The Click group: global options, and the mapping from errors to exit codes."""
+
+from __future__ import annotations
+
+import contextlib
+import gc
+import os
+import sys
+from collections.abc import Iterator
+from copy import copy
+from pathlib import Path
+from typing import Any
+
+import click
+
+from apiglot.cli.exit_codes import BROKEN_PIPE, FAILED, INTERRUPTED
+from apiglot.errors import ApiglotError
+from apiglot.output import harmless_line
+from apiglot.tree import output_error
+
+_GC_THRESHOLD = 200_000
+"""How many new objects make it worth to look for some that nobody needs any more."""
+
+
+class Commands(click.Group):
+    """A command group that turns an ApiglotError into one line on stderr and exit code 3."""
+
+    def add_command(self, cmd: click.Command, name: str | None = None) -> None:
+        """Accept the global options after the command too, because pre-commit hooks can only append arguments."""
+        cmd.params += [_copy_global_option(option) for option in self.params if option.name in {"project", "quiet"}]
+        super().add_command(cmd, name)
+
+    def invoke(self, ctx: click.Context) -> object:
+        """Run the command and map its errors to exit codes."""
+        # Most of what a run makes is there until it ends: to look for garbage often takes a tenth of the time.
+        gc.set_threshold(_GC_THRESHOLD)
+        try:
+            with _exit_on_broken_pipe():
+                return super().invoke(ctx)
+        except ApiglotError as error:
+            click.echo(f"apiglot: {harmless_line(str(error))}", err=True)
+            ctx.exit(FAILED)
+        except OSError as error:
+            # A file that went away, or became unreadable, while the run was at it.
+            click.echo(f"apiglot: {harmless_line(str(output_error(error, Path.cwd())))}", err=True)
+            ctx.exit(FAILED)
+        except KeyboardInterrupt:
+            # Click would make it 1, which means findings here.
+            ctx.exit(INTERRUPTED)
+
+    def make_context(self, *args: Any, **extra: Any) -> click.Context:
+        """Parse the arguments, which may print help or a usage error."""
+        with _exit_on_broken_pipe():
+            return super().make_context(*args, **extra)
+
+
+def _copy_global_option(option: click.Parameter) -> click.Parameter:
+    """Return a copy of a global option that a subcommand can take."""
+
+    def remember(ctx: click.Context, param: click.Parameter, value: object) -> None:
+        if value:
+            ctx.obj.options[param.name] = value
+
+    duplicate = copy(option)
+    duplicate.expose_value, duplicate.callback = False, remember
+    return duplicate
+
+
+@contextlib.contextmanager
+def _exit_on_broken_pipe() -> Iterator[None]:
+    """Exit silently when stdout is closed, as by `| head`. Click's exit code 1 would mean findings."""
+    try:
+        yield
+    except BrokenPipeError:
+        # Python flushes stdout once more when it ends, and would complain: what is left is written to nowhere.
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
+        sys.exit(BROKEN_PIPE)

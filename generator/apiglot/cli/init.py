@@ -1,0 +1,55 @@
+"""The `apiglot init` command."""
+
+from __future__ import annotations
+
+import os
+import shlex
+from pathlib import Path
+
+import click
+
+from apiglot.cli.context import Run
+from apiglot.errors import ConfigError
+from apiglot.output import counted
+
+
+@click.command()
+@click.argument("folder", metavar="DIR", type=click.Path(path_type=Path, file_okay=False))
+@click.option("--locales", default="en,uk,ko", show_default=True, help="Codes, joined by commas; English is the first.")
+@click.option("--title", default="", help="The title of the site.")
+@click.pass_obj
+def init(run: Run, folder: Path, locales: str, title: str) -> None:
+    """Write a small project that builds as it is; no file is ever overwritten.
+
+    \b
+    Example:
+      apiglot init docs-site --locales en,uk --title "Widget API"
+    """
+    codes = tuple(dict.fromkeys(code.strip() for code in locales.split(",") if code.strip()))
+    _check_locales(codes)
+    from apiglot.pipeline.starting import new_project, unread_lines
+    from apiglot.site.scaffold import NewProject
+
+    written = new_project(folder, NewProject(locales=codes, title=_decode_title(title)))
+    for line in (*(f"added {path}" for path in written), *unread_lines(folder, written)):
+        run.info(line)
+    option = f"--project {shlex.quote(str(folder))}"
+    run.info(f"{counted(len(written), 'file')} in {folder}; next: apiglot {option} import DOCUMENT")
+
+
+def _decode_title(title: str) -> str:
+    """A title out of the command line, whose bytes Python keeps where the locale of the system cannot read them."""
+    try:
+        return title if title.isprintable() else os.fsencode(title).decode()
+    except UnicodeError:
+        raise click.BadParameter("is not UTF-8; write it into apiglot.yml instead", param_hint="--title") from None
+
+
+def _check_locales(codes: tuple[str, ...]) -> None:
+    from apiglot.config import parsed_config
+
+    text = f"locales: [{', '.join(codes)}]"
+    try:
+        parsed_config(text)
+    except ConfigError as error:
+        raise click.BadParameter(error.message, param_hint="--locales") from None

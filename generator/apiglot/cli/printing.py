@@ -1,0 +1,90 @@
+"""Terminal output: colours, the pager, file lists and progress bars."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import shutil
+import sys
+from collections.abc import Callable, Iterable, Iterator
+from typing import TYPE_CHECKING, Any
+
+import click
+
+from apiglot.output import harmless, harmless_line
+from apiglot.tree import Plan
+
+if TYPE_CHECKING:
+    from apiglot.changes.report_text import Line
+
+_STYLES: dict[str, dict[str, Any]] = {
+    "error": {"fg": "red", "bold": True},
+    "warning": {"fg": "yellow"},
+    "info": {"fg": "cyan"},
+    "note": {"dim": True},
+    "heading": {"bold": True},
+    "code": {"fg": "blue"},
+    "faint": {"dim": True},
+    "removed": {"fg": "red"},
+    "added": {"fg": "green"},
+}
+"""By the style of a span."""
+
+
+def colorize(line: Line) -> str:
+    """Add ANSI colours to a line. Click removes them for pipes and NO_COLOR."""
+    return "".join(click.style(span.text, **_STYLES[span.style]) if span.style else span.text for span in line)
+
+
+def terminal_width() -> int:
+    """Return the width for wrapped prose: 40 to 120 columns, and 80 in a pipe."""
+    return max(40, min(120, shutil.get_terminal_size().columns))
+
+
+def print_with_pager(lines: Iterable[Line]) -> None:
+    """Print lines, through the pager if stdout is a terminal."""
+    from apiglot.changes.report_text import plain
+
+    if not sys.stdout.isatty():
+        click.echo(harmless("\n".join(map(plain, lines))))
+        return
+    os.environ.setdefault("LESS", "FRX")
+    click.echo_via_pager("\n".join(map(colorize, lines)), color=click.get_current_context().color is not False)
+
+
+def summarize_plan(plan: Plan) -> str:
+    """Return the numbers of added, changed, removed and unchanged files."""
+    parts = (f"{len(plan.added)} added", f"{len(plan.changed)} changed", f"{len(plan.removed)} removed")
+    return f"{', '.join(parts)}, {plan.unchanged} unchanged"
+
+
+def print_plan(plan: Plan, folder: str, limit: int = 0) -> None:
+    """Print one line per affected file, up to `limit` lines."""
+    rows = [("added", file.path) for file in plan.added]
+    rows += [("changed", file.path) for file in plan.changed]
+    rows += [("removed", path) for path in plan.removed]
+    for word, path in rows[: limit or None]:
+        click.echo(harmless_line(f"{word} {folder}/{path}" if folder else f"{word} {path}"))
+    if limit and len(rows) > limit:
+        click.echo(f"... and {len(rows) - limit} more")
+
+
+@contextlib.contextmanager
+def progress_bars(*, quiet: bool) -> Iterator[Callable[[str, int, int], None] | None]:
+    """Yield a callback that draws one bar per name, or None if stderr is not a terminal."""
+    if quiet or not sys.stderr.isatty():
+        yield None
+        return
+    from rich.console import Console
+    from rich.progress import Progress as Bars
+    from rich.progress import TaskID
+
+    with Bars(console=Console(stderr=True), transient=True) as bars:
+        tasks: dict[str, TaskID] = {}
+
+        def show(locale: str, done: int, total: int) -> None:
+            if locale not in tasks:
+                tasks[locale] = bars.add_task(locale, total=total)
+            bars.update(tasks[locale], completed=done, total=total)
+
+        yield show

@@ -1,0 +1,33 @@
+"""The `apiglot schemas` command."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import click
+
+from apiglot.cli.context import Run
+from apiglot.cli.printing import summarize_plan
+from apiglot.tree import apply
+
+
+@click.command()
+@click.argument("folder", metavar="DIR", type=click.Path(path_type=Path, file_okay=False))
+@click.option("--locale", "locales", multiple=True, metavar="L", help="Only this locale; may be repeated.")
+@click.pass_obj
+def schemas(run: Run, folder: Path, locales: tuple[str, ...]) -> None:
+    """Write JSON Schemas of every kind, with texts in each language, for editors and checks of manifests.
+
+    DIR gets a folder a locale. `apiglot build` writes the same beside the pages, where apiglot.yml has `schemas: true`.
+
+    \b
+    Example:
+      apiglot schemas schemas --locale uk
+      check-jsonschema --schemafile schemas/uk/all.json manifests/*.yaml
+    """
+    from apiglot.pipeline.generating import schemas_plan
+
+    project = run.project()
+    plan = schemas_plan(project, project.config.select_locales(locales), folder)
+    apply(plan, folder)
+    run.info(summarize_plan(plan))

@@ -1,0 +1,1 @@
+"""Names, templates and stored formats of earlier releases."""

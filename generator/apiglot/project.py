@@ -1,0 +1,218 @@
+"""The public API: one method per command."""
+# ruff: noqa: PLC0415 - each method imports its own stage, so that only `build` pays for loading MkDocs
+
+from __future__ import annotations
+
+from collections.abc import Callable, Sequence
+from contextlib import AbstractContextManager, nullcontext
+from pathlib import Path
+from typing import TYPE_CHECKING, Self
+
+from apiglot.config import Output, load_config
+from apiglot.pipeline.project import Project as ProjectState
+from apiglot.tree import Plan, apply, locked
+
+if TYPE_CHECKING:
+    from apiglot.changes.report import Report
+    from apiglot.checks.runner import CheckPart
+    from apiglot.i18n.checks.finding import Finding
+    from apiglot.pipeline.importing import Import
+    from apiglot.pipeline.updating import Update
+    from apiglot.site.records import BuildReport
+    from apiglot.sources import Selector
+
+LOCK_TIMEOUT = 5.0
+"""Seconds to wait for another process that is writing to the project, such as a live preview."""
+
+
+class Project(ProjectState):
+    """An Apiglot project.
+
+    Methods that write take the project's lock, and later calls see what they wrote. Call `reload` after changing
+    files by other means. Every method raises a subclass of `ApiglotError` for bad input.
+    """
+
+    _on_scaffold: Callable[[Plan], None] | None = None
+
+    @classmethod
+    def load(cls, path: str | Path = ".", *, on_scaffold: Callable[[Plan], None] | None = None) -> Self:
+        """Open the project in a directory.
+
+        Args:
+            path: The directory that contains apiglot.yml.
+            on_scaffold: Called with the files that a method created for a newly added locale.
+
+        Raises:
+            ConfigError: apiglot.yml is missing or invalid.
+        """
+        project = cls(Path(path))
+        project._on_scaffold = on_scaffold
+        return project
+
+    def reload(self) -> None:
+        """Read the settings, the model and the catalogs again."""
+        self.config = load_config(self.root)
+        self._forget_model()
+
+    def lock(self) -> AbstractContextManager[None]:
+        """Keep other Apiglot processes from writing to the project. The lock is not reentrant."""
+        return locked(self.root, LOCK_TIMEOUT)
+
+    def import_sources(
+        self,
+        *sources: str | Path,
+        only: Sequence[str | Selector] = (),
+        name: str = "",
+        strict: bool = False,
+        dry_run: bool = False,
+    ) -> Import:
+        """Import OpenAPI documents or CRDs into the model, like `apiglot import`.
+
+        Args:
+            *sources: Files, directories or globs. Default: the `sources` setting.
+            only: Import only these `GROUP[/VERSION[/KIND]]` selectors.
+            name: The source's name in the model. Default: the file or directory name.
+            strict: Fail on input that would otherwise be skipped with a notice.
+            dry_run: Compute the result without writing it.
+
+        Returns:
+            The changed files in `plan`, and anything skipped in `notices`.
+        """
+        from apiglot.pipeline.importing import ImportRequest, planned_import
+        from apiglot.sources import parse_selector
+
+        request = ImportRequest(
+            sources=tuple(map(str, sources)),
+            only=tuple(parse_selector(each) if isinstance(each, str) else each for each in only),
+            source=name,
+            strict=strict,
+        )
+        with nullcontext() if dry_run else self.lock():
+            result = planned_import(self, request)
+            if not dry_run:
+                apply(result.plan, self.root, self.config.paths.model)
+                self._forget_model()
+        return result
+
+    def update_catalogs(self, *, fix: bool = False, proposals: str | None = None, accept: Sequence[str] = ()) -> Update:
+        """Synchronize the POT and PO files with the model, like `apiglot update`.
+
+        Args:
+            fix: Apply safe automatic fixes to translations.
+            proposals: A project whose translations to add as suggestions; "" selects the built-in ones.
+            accept: Domains, PO files or pages whose suggestions to accept.
+
+        Returns:
+            The changed files in `plan`, and the counts per locale in `report`.
+        """
+        from apiglot.pipeline.importing import model_plan
+        from apiglot.pipeline.updating import UpdateOptions, planned_update
+
+        with self.lock():
+            result = planned_update(self, UpdateOptions(fix=fix, proposals=proposals, accept=tuple(accept), offer=True))
+            apply(model_plan(self, self.imported), self.root, self.config.paths.model)
+            apply(result.plan, self.root)
+            self._scaffold_locales()
+        self._forget_model()
+        return result
+
+    def generate(self, *, locales: Sequence[str] = (), output: Output | None = None) -> dict[str, Plan]:
+        """Write the Markdown pages, like `apiglot generate`.
+
+        Args:
+            locales: The locales to write. Default: all.
+            output: Write only this export. Default: the site's pages and the `outputs` setting.
+
+        Returns:
+            The changed files, by output directory.
+        """
+        from apiglot.pipeline.generating import output_plans, pages_plan
+
+        selected = self.config.select_locales(locales)
+        with self.lock():
+            plans = [] if output else [(self.config.paths.docs, pages_plan(self, selected))]
+            plans += output_plans(self, selected, (output,) if output else self.config.outputs)
+            self._scaffold_locales()
+            for folder, plan in plans:
+                apply(plan, self.root, folder)
+        return dict(plans)
+
+    def check(self, *, only: Sequence[CheckPart] = ()) -> tuple[Finding, ...]:
+        """Find stale files, bad translations and broken links, like `apiglot check`.
+
+        Args:
+            only: Any of "model", "pages", "catalogs" and "links". Default: all.
+
+        Returns:
+            The findings. The command fails if one has the severity "error".
+        """
+        from apiglot.checks.runner import PARTS, run_checks, should_check_in_parallel
+
+        return run_checks(self, tuple(only) or PARTS, parallel=should_check_in_parallel(self))
+
+    def diff(self, base: str | Path, revision: str | Path | None = None, *, ack: str | Path | None = None) -> Report:
+        """Report API changes and affected translations, like `apiglot diff`.
+
+        Args:
+            base: A git revision, a source document, a project or a model directory.
+            revision: The newer side, in the same forms. Default: this project's model.
+            ack: A file of acknowledged changes.
+
+        Returns:
+            The report, with the classified changes in `changes`.
+        """
+        from apiglot.pipeline.comparing import acknowledgements, compared, sides
+
+        before, after = sides(self, str(base), None if revision is None else str(revision))
+        return compared(before, after, self, acknowledgements(Path(ack) if ack else None))
+
+    def build(
+        self,
+        *,
+        locales: Sequence[str] = (),
+        site_dir: str | Path | None = None,
+        strict: bool = False,
+        progress: Callable[[str, int, int], None] | None = None,
+        on_generated: Callable[[Plan], None] | None = None,
+    ) -> BuildReport:
+        """Generate the pages and build the site, like `apiglot build`.
+
+        Args:
+            locales: The locales to build; the others keep their previous build. Default: all.
+            site_dir: The output directory. Default: the `paths.site` setting.
+            strict: Keep the previous site if there is a warning.
+            progress: Called with a locale, its finished pages and its total pages.
+            on_generated: Called with the changes to the Markdown pages.
+
+        Returns:
+            The number of `pages`, the `warnings`, and whether the site was `published`.
+        """
+        from apiglot.pipeline.building import site
+        from apiglot.pipeline.coverage import progress_plan
+        from apiglot.pipeline.generating import pages_plan
+        from apiglot.site.build import build_site, builders
+
+        selected = self.config.select_locales(locales)
+        with builders(selected) as workers:
+            with self.lock():
+                plan = pages_plan(self, selected)
+                self._scaffold_locales()
+                apply(plan, self.root, self.config.paths.docs)
+                apply(progress_plan(self), self.root)
+                whole = site(self, Path(site_dir) if site_dir else None)
+            if on_generated:
+                on_generated(plan)
+            return build_site(whole, only=selected, strict=strict, progress=progress, started=workers)
+
+    def _scaffold_locales(self) -> None:
+        """Create the home page and the MkDocs configuration of newly added locales."""
+        from apiglot.checks.mkdocs_config import check_mkdocs_config
+
+        # The scaffold loads the MkDocs theme, so import it only if a file is missing.
+        if any(check_mkdocs_config(self)):
+            from apiglot.pipeline.starting import locale_plan
+
+            plan = locale_plan(self)
+            apply(plan, self.root)
+            if self._on_scaffold:
+                self._on_scaffold(plan)
