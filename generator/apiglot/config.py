@@ -82,6 +82,26 @@ class Texts(Record, frozen=True, kw_only=True):
 
     drop_internal: bool = False
     """Leave out what follows a line `---`, `+kubebuilder:...` and TODO lines; the import counts them."""
+    infer_badges: bool = True
+    """Add badges for facts that a description states: default, immutable, read-only, deprecated, alpha or beta."""
+
+
+class TranslationSettings(Record, frozen=True, kw_only=True):
+    """The translations that are published."""
+
+    built_in: bool = True
+    """Use Apiglot's built-in translations of Kubernetes descriptions where the project has none."""
+    publish_drafts: bool = False
+    """Publish unreviewed drafts, with a label and the English text one click away."""
+
+
+class Diff(Record, frozen=True, kw_only=True):
+    """The policy of `apiglot diff`."""
+
+    stability: Literal["by-version", "stable"] = "by-version"
+    """`stable` treats alpha and beta versions, and fields behind feature gates, as stable."""
+    levels: dict[str, Literal["error", "warning", "info", "note", "hidden"]] = msgspec.field(default_factory=dict)
+    """Overrides the level of diff rules, by rule id."""
 
 
 class Paths(Record, frozen=True, kw_only=True):
@@ -154,6 +174,8 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     operations: bool = True
     """Whether the page of a kind says what each request carries and what comes back. `false` leaves a table of the
     operations, enough for who works with kubectl, and takes the rest from the catalogs too."""
+    examples: tuple[str, ...] = ()
+    """Files, directories or globs of manifests to show as examples, relative to the project."""
     groups: tuple[Group, ...] = ()
     paths: Paths = Paths()
     outputs: tuple[Output, ...] = ()
@@ -171,6 +193,8 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     """An import refuses what it otherwise takes as far as it goes, with a line that says what was left out."""
     limits: Limits = Limits()
     checks: Checks = Checks()
+    diff: Diff = msgspec.field(default_factory=Diff)
+    translations: TranslationSettings = TranslationSettings()
     split: tuple[Split, ...] = ()
     """Places where a translator needs a text apart from the same text elsewhere."""
     locales: tuple[str | Locale, ...] = (SOURCE_LANGUAGE,)

@@ -22,7 +22,7 @@ from apiglot.tree import read_tree
 if TYPE_CHECKING:
     from apiglot.pipeline.project import Project
 
-_MODULES = ("generator/apiglot/pages/words.py", "generator/apiglot/site/words.py")
+_MODULES = ("generator/apiglot/document/phrases.py", "generator/apiglot/site/words.py")
 _TEMPLATES = (".j2", ".jinja", ".html")
 
 
