@@ -68,7 +68,7 @@ def messages(api: Api, splits: Splits = MappingProxyType({})) -> tuple[Message, 
     for described in descriptions(api):
         for text in _texts(described):
             match = matched(text.text)
-            found.setdefault((_context(splits, text.path), match[0] if match else text.text), []).append(text)
+            found.setdefault((find_context(splits, text.path), match[0] if match else text.text), []).append(text)
     return tuple(_message(key, texts) for key, texts in found.items())
 
 
@@ -109,7 +109,7 @@ Splits = Mapping[str, str]
 """What apiglot.yml says under `split`: the msgctxt of a block, or of a whole description, by its path."""
 
 
-def _context(splits: Splits, path: Path) -> str:
+def find_context(splits: Splits, path: Path) -> str:
     """The msgctxt of a block; the rule of the block comes before the one of the whole description."""
     reference = str(path) if splits else ""
     return splits.get(reference) or splits.get(reference.rpartition(":")[0], "")
@@ -127,7 +127,7 @@ def split_texts(api: Api, splits: Splits) -> Mapping[tuple[str, str], Splits]:
     """Text -> msgctxt of what has one, by (definition, field), or (`parameters/<key>`, nothing)."""
     found: dict[tuple[str, str], dict[str, str]] = {}
     for text in _separable(api) if splits else ():
-        if context := _context(splits, text.path):
+        if context := find_context(splits, text.path):
             found.setdefault((text.path.owner, text.path.field), {})[text.text] = context
     return found
 
@@ -137,6 +137,9 @@ def unused_splits(api: Api, splits: Splits) -> tuple[str, ...]:
     blocks = {str(text.path) for text in _separable(api)} if splits else set()
     return tuple(sorted(splits.keys() - blocks - {block.rpartition(":")[0] for block in blocks}))
 
+
+FORMAT_HEADER = ("X-Apiglot-Catalog-Format", "2")
+"""The POT header field that numbers the rules by which descriptions become msgids. Version 0.1.0 wrote none."""
 
 FLAG = "apiglot-format"
 """The flag of a message whose braces are placeholders; elsewhere braces are text."""
@@ -360,6 +363,15 @@ def _words(
         msgid, plural = (message, "") if isinstance(message, str) else message
         if msgid:
             yield (context or "", msgid), plural, " ".join(" ".join(comments).split())
+
+
+def extract_group_titles(titles: Iterable[str]) -> tuple[Message, ...]:
+    """Return a message for each title of an API group. Titles are navigation labels, so their domain is `ui`."""
+    file = "apiglot.yml"
+    return tuple(
+        Message(msgid=title, domain=UI, comment="The title of an API group", paths=(Path(owner=file),), file=file)
+        for title in sorted(set(titles) - {""})
+    )
 
 
 def all_messages(

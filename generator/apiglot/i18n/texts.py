@@ -37,6 +37,21 @@ def descriptions(api: Api) -> Iterator[Described]:
     return (described for described in _all(api) if described.text)
 
 
+def find_untrimmed_descriptions(api: Api) -> dict[Path, str]:
+    """Return the full text of each description that `descriptions` yields without its boilerplate."""
+    fields = {
+        Path(owner=owner.name, field=field.name): field.description
+        for owner in api.definitions()
+        for field in owner.fields
+        if own_description(field, owner) != field.description
+    }
+    return fields | {
+        Path(owner=f"operations/{operation.id}"): operation.description
+        for operation in api.operations()
+        if own_operation_description(operation) != operation.description
+    }
+
+
 def _all(api: Api) -> Iterator[Described]:
     book = TextPlaces(api)
     for page in api.pages():
