@@ -19,7 +19,7 @@ import jinja2
 from markupsafe import Markup
 from mkdocs.config.base import Config
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.plugins import BasePlugin, event_priority
+from mkdocs.plugins import BasePlugin
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
@@ -28,11 +28,11 @@ from mkdocs.utils.templates import TemplateContext
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
 from apiglot.pages.render import COMPILED
+from apiglot.site.conversion.page import PageConverter, install_fast_pages
 from apiglot.site.coverage import SRC_URI, Notices, Progress, coverage_markdown, drafts, read_progress
 from apiglot.site.extras import Extras
 from apiglot.site.fields import with_fields
 from apiglot.site.navigation import arrange, arrange_contents
-from apiglot.site.quick_markdown import QuickMarkdown
 from apiglot.site.search import SearchEngine
 from apiglot.site.words import Words, language_name, language_tag, ui_words
 
@@ -64,7 +64,7 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
     search: SearchEngine
     env: jinja2.Environment
     extras: Extras
-    quick: QuickMarkdown
+    converter: PageConverter
     progress: Progress
     notices: Notices
 
@@ -87,7 +87,7 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
 
     def refresh(self, config: MkDocsConfig) -> None:
         """Takes what may have changed since the last page of a live preview."""
-        self.quick.forget()
+        self.converter.clear_snippets()
         self.read_progress(config)
 
     def read_progress(self, config: MkDocsConfig) -> None:
@@ -103,8 +103,8 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
         if self.progress.shares and files.get_file_from_path(SRC_URI) is None:
             files.append(File.generated(config, SRC_URI, content=""))
         # Whatever else extends Markdown has done so by now.
-        self.quick = QuickMarkdown(config)
-        config.markdown_extensions.append(self.quick)  # type: ignore[arg-type]
+        self.converter = PageConverter(config)
+        install_fast_pages(files, config, self.converter)
         return files
 
     def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> Navigation:
@@ -141,11 +141,6 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
         if title is not None:
             plain = str(title) if "generated_by" in page.meta else unescape(str(title))
             page.meta["title"] = escape(plain, quote=True)
-
-    @event_priority(100)
-    def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
-        """Puts what was converted once for many pages in its place, before others look at the page."""
-        return self.quick.completed(html, page)
 
     def _escaped_word(self, msgid: str, /, **values: object) -> Markup:
         """A word as HTML, which needs no further escape."""

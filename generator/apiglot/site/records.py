@@ -87,7 +87,7 @@ class BuiltLocale(Record, frozen=True, kw_only=True):
     findings: tuple[Finding, ...] = ()
     inputs: dict[str, str] = msgspec.field(default_factory=dict)
     """Each file and folder that the build read, with a digest; empty where it may have looked at something else."""
-    besides_files: str = ""
+    settings: str = ""
     """A digest of the rest that it looked at."""
     files: dict[str, str] = msgspec.field(default_factory=dict)
     """What it wrote, relative to the locale's folder, each with its digest."""

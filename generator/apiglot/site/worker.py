@@ -14,6 +14,7 @@ import gc
 import logging
 import os
 import re
+import time
 from collections.abc import Callable, Iterable, Iterator
 from html import unescape
 from pathlib import Path
@@ -22,10 +23,7 @@ from typing import cast
 import jinja2
 import msgspec
 import yaml
-
-# The only private names of MkDocs that are used; it has no public ones for a page of its own. MkDocs no longer changes,
-# and tests/site/test_worker.py says what breaks if it does.
-from mkdocs.commands.build import _build_page, _populate_page, build
+from mkdocs.commands.build import build
 from mkdocs.config import load_config
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import Abort, ConfigurationError
@@ -38,9 +36,16 @@ from apiglot.config import load_config as project_config
 from apiglot.errors import ApiglotError, ConfigError, RenderError
 from apiglot.site.coverage import SRC_URI
 from apiglot.site.plugin import ApiglotPlugin, NoSettings
+from apiglot.site.private_api import read_page, write_page
 from apiglot.site.records import SCHEMAS, BuiltLocale, Finding, PageAddress, Progress, Rebuilt, config_path, last_build
+from apiglot.site.reuse import (
+    fingerprint_inputs,
+    fingerprint_outputs,
+    fingerprint_settings,
+    reuse_previous_build,
+    was_modified,
+)
 from apiglot.site.root import theme_hashes
-from apiglot.site.unchanged import besides_files, note_reads, read_files, taken_over, written_files
 
 _NAMED_PAGE = re.compile(r"(?:Doc file|Error (?:reading|building) page) '([^']+)':?\s*(.*)", re.DOTALL)
 
@@ -189,14 +194,19 @@ def built_locale(
         last = last_build(project, locale)
         config = locale_config(project, locale, site_dir)
         config.extra[SCHEMAS] = project_config(project).schemas
-        besides = besides_files(config)
-        if standing and last and besides == last.besides_files and taken_over(last, standing, site_dir):
+        started = time.time()
+        settings = fingerprint_settings(config, b"")
+        inputs = fingerprint_inputs(project, locale, config) if settings else {}
+        unchanged = last and inputs and (settings, inputs) == (last.settings, last.inputs)
+        if last and unchanged and standing and reuse_previous_build(last, standing, site_dir):
             return last
         watcher = Watcher(findings, report)
         config.plugins["apiglot.watcher"] = watcher
-        started = note_reads()
-        build(config)
-        inputs = read_files(site_dir, started)
+        config.plugins.on_startup(command="build", dirty=False)
+        try:
+            build(config)
+        finally:
+            config.plugins.on_shutdown()
     return BuiltLocale(
         locale=locale,
         language=str(config.theme["language"]) if "language" in config.theme else locale,
@@ -205,9 +215,9 @@ def built_locale(
         pages=tuple(sorted(watcher.pages, key=lambda page: page.url)),
         scripts=theme_hashes(site_dir, config.theme.dirs),
         findings=tuple(findings.seen),
-        inputs=inputs,
-        besides_files=besides,
-        files=written_files(site_dir),
+        inputs={} if was_modified(inputs, started) else inputs,
+        settings=settings,
+        files=fingerprint_outputs(site_dir),
     )
 
 
@@ -285,12 +295,11 @@ class LiveLocale:
             pages = first
         for page in pages:
             before = _shown_elsewhere(page)
-            _populate_page(page, self.config, files)
+            read_page(page, self.config, files)
             if before != _shown_elsewhere(page):
                 return Rebuilt(stale=True)
-        documents = files.documentation_pages()
         for page in pages:
-            _build_page(page, self.config, documents, nav, env)
+            write_page(page, self.config, files, nav, env)
         self.unchecked += pages
         while self.unchecked and not waiting:
             self.unchecked.pop(0).validate_anchor_links(files=files, log_level=self.config.validation.links.anchors)

@@ -11,7 +11,7 @@ import pytest
 from apiglot.processes import Processes
 from apiglot.site.build import build_site, builders
 from apiglot.site.records import BuiltLocale, Site, last_build
-from apiglot.site.unchanged import taken_over, written_files
+from apiglot.site.reuse import fingerprint_outputs, reuse_previous_build
 from apiglot.site.worker import built_locale
 
 from tests.site.conversion import inside
@@ -132,11 +132,11 @@ def test_record_that_names_a_file_outside_of_the_locale_is_refused(tmp_path: Pat
         language="en",
         site_name="Reference",
         inputs={str(tmp_path / "none"): ""},
-        besides_files="known",
-        files={path: written_files(tmp_path / "former")["secret"]},
+        settings="known",
+        files={path: fingerprint_outputs(tmp_path / "former")["secret"]},
     )
 
-    assert not taken_over(built, tmp_path / "former/en", tmp_path / "staged/en")
+    assert not reuse_previous_build(built, tmp_path / "former/en", tmp_path / "staged/en")
     assert {"former/en/index.html", "former/secret"} == contents(tmp_path).keys()
 
 
@@ -161,8 +161,9 @@ def test_project_with_a_hook_is_always_built(site: Site, workers: Processes):
     assert {"en", "uk"} == built(site, workers)
 
 
-def test_build_during_which_a_page_was_saved_is_not_taken_over(site: Site, tmp_path: Path):
+def test_build_during_which_a_page_was_saved_is_not_taken_over(tmp_path: Path):
     """Nobody knows which of its two texts the build has read."""
+    site = new_project(tmp_path / "project")
     page = site.project / "docs/en/reference/app/index.md"
     with inside(site.project):
         assert built_locale(site.project, "en", tmp_path / "whole").inputs
