@@ -1,0 +1,106 @@
+"""Evaluate CEL expressions with cel-expr-python, which is loaded on first use."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from dataclasses import dataclass
+from functools import cache, lru_cache
+from typing import TYPE_CHECKING, Any
+
+if TYPE_CHECKING:
+    from cel_expr_python.cel import Env, Expression
+
+_MAX_LENGTH = 100_000
+_SERVER_ERRORS = (
+    "Key not found in map",
+    "Index error",
+    "divide by zero",
+    "modulus by zero",
+    "cannot convert string to",
+    "String to Duration conversion failed",
+    "String to Timestamp conversion failed",
+    "invalid quantity",
+)
+"""Runtime errors that the server raises too. Any other error may be a limit of this implementation."""
+
+
+class UnsupportedError(Exception):
+    """The expression cannot be evaluated here, so the server's result is unknown."""
+
+
+class EvaluationError(Exception):
+    """The expression fails on the server too, for example because it reads a missing field."""
+
+
+@dataclass(frozen=True)
+class Call:
+    """A value that the library cannot take from Python, as the CEL call that creates it: `duration("1h")`."""
+
+    function: str
+    arguments: tuple[Any, ...] = ()
+
+
+def evaluate(expression: str, variables: Mapping[str, Any]) -> Any:
+    """Return the value of an expression over the variables `self`, `oldSelf` and `pattern`.
+
+    Raises:
+        EvaluationError: The expression fails for these values.
+        UnsupportedError: It uses unknown syntax or functions, or exceeds the library's iteration budget.
+    """
+    data = {}
+    for name, value in variables.items():
+        if _needs_literal(value):
+            expression = f"[dyn({_literal(value)})].map({name}, {expression}\n)[0]"
+        else:
+            data[name] = value
+    program = _compile(expression)
+    if program is None:
+        raise UnsupportedError("it uses a function or syntax that Apiglot does not support")
+    try:
+        result = program.eval(data=data)
+        if result.type().name() != "ERROR":
+            return result.plain_value()
+        message = str(result.value()).partition(": ")[2]
+    except (RuntimeError, ValueError) as error:
+        raise UnsupportedError(str(error).partition("\n")[0]) from None
+    if message.startswith(_SERVER_ERRORS):
+        raise EvaluationError(message.replace("Key not found in map :", "no such key:"))
+    raise UnsupportedError(message)
+
+
+def _needs_literal(value: Any) -> bool:
+    if isinstance(value, dict):
+        return any(map(_needs_literal, value.values()))
+    if isinstance(value, list):
+        return any(map(_needs_literal, value))
+    # The library cuts a Python string off at the first NUL.
+    return isinstance(value, Call) or (isinstance(value, str) and "\0" in value)
+
+
+def _literal(value: Any) -> str:
+    match value:
+        case Call(function, arguments):
+            return f"{function}({', '.join(map(_literal, arguments))})"
+        case dict():
+            return "{" + ", ".join(f"{_literal(key)}: {_literal(item)}" for key, item in value.items()) + "}"
+        case list():
+            return f"[{', '.join(map(_literal, value))}]"
+        case bytes():
+            return 'b"' + "".join(f"\\x{byte:02x}" for byte in value) + '"'
+    return json.dumps(value, ensure_ascii=False)
+
+
+@lru_cache(maxsize=2048)
+def _compile(expression: str) -> Expression | None:
+    try:
+        return _environment().compile(expression) if len(expression) <= _MAX_LENGTH else None
+    except (RuntimeError, TypeError, ValueError):
+        return None
+
+
+@cache
+def _environment() -> Env:
+    from apiglot.kubernetes.cel_library import create_environment  # noqa: PLC0415 - many builds evaluate no rule
+
+    return create_environment()

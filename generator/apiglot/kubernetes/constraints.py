@@ -1,0 +1,160 @@
+"""Check one value against the OpenAPI keywords of its schema, without descending into it."""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Iterator
+from fractions import Fraction
+from typing import Any
+
+from msgspec import UNSET
+
+from apiglot.kubernetes.formats import matches_format, parse_quantity
+from apiglot.kubernetes.patterns import matches
+from apiglot.kubernetes.problem import Problem
+from apiglot.kubernetes.raw_schemas import check_raw_schema
+from apiglot.kubernetes.schema import QUANTITY, Schema
+from apiglot.model.api import Facts, RequiredSet
+from apiglot.model.types import Array, IntOrString, Json, Map, Object, Scalar
+
+_JSON_TYPES = {bool: "boolean", int: "integer", float: "number", str: "string", list: "array", dict: "object"}
+
+
+def check_type(schema: Schema, value: Any) -> Problem | None:
+    """Return the problem if a value has the wrong JSON type."""
+    allowed = _allowed_types(schema)
+    actual = "integer" if isinstance(value, float) and value.is_integer() else _JSON_TYPES.get(type(value))
+    if not allowed or actual in allowed or (actual == "integer" and "number" in allowed):
+        return None
+    shown = "null" if value is None else repr(value)
+    return Problem(keyword="type", message=f"{shown} is not of type {' or '.join(map(repr, allowed))}")
+
+
+def _allowed_types(schema: Schema) -> tuple[str, ...]:
+    match schema.type:
+        case Scalar(name):
+            return ("string", "number") if QUANTITY in schema.names else (name,)
+        case IntOrString():
+            return ("integer", "string")
+        case Array():
+            return ("array",)
+        case Map() | Object():
+            return ("object",)
+    return ()
+
+
+def check_constraints(schema: Schema, value: Any) -> Iterator[Problem]:
+    """Yield the problems of a value that has the right type. Their paths are relative to the value."""
+    yield from _check_format(schema, value)
+    if isinstance(value, dict):
+        for name, field in schema.fields.items():
+            if field.required and name not in value:
+                yield Problem(keyword="required", message=f"{name!r} is a required property")
+    # Built-in kinds declare list keys for merging, but many accept duplicates, as in a container's `env`.
+    if isinstance(value, list) and schema.list_type in {"set", "map"} and not schema.built_in:
+        yield from _check_unique(list(map(schema.item_key, value)), "x-kubernetes-list-type")
+    for facts in schema.layers:
+        # Go cannot tell an empty string from an unset field.
+        if facts.enum and not (schema.built_in and value == ""):
+            yield from _check_enum(facts, value)
+        yield from _check_bounds(facts, value)
+        for rule in facts.other_rules:
+            yield from check_raw_schema(rule, value)
+
+
+def same_value(left: Any, right: Any) -> bool:
+    """Compare JSON values: 1 equals 1.0, but not true."""
+    return right is not UNSET and left == right and isinstance(left, bool) == isinstance(right, bool)
+
+
+def _check_enum(facts: Facts, value: Any) -> Iterator[Problem]:
+    allowed = [each.value for each in facts.enum]
+    if not any(same_value(value, each) for each in allowed):
+        yield Problem(keyword="enum", message=f"{value!r} is not one of {allowed!r}")
+
+
+def _check_format(schema: Schema, value: Any) -> Iterator[Problem]:
+    name = schema.type.format if isinstance(schema.type, Scalar) else ""
+    valid: bool | None = True
+    if isinstance(value, str):
+        if QUANTITY in schema.names:
+            name, valid = "quantity", parse_quantity(value.strip()) is not None
+        elif schema.built_in and name == "byte":
+            # Go's decoder skips line breaks and accepts an empty string.
+            valid = not value or matches_format(name, re.sub(r"[\r\n]", "", value))
+        elif name:
+            valid = matches_format(name, value)
+    elif isinstance(schema.type, Scalar) and schema.type.type == "integer" and name in {"", "int32", "int64"}:
+        name = name or "int64"
+        limit = 2**31 if name == "int32" else 2**63
+        valid = -limit <= value < limit
+    if not valid:
+        message = f"the format {name} was not checked" if valid is None else f"{value!r} is not a valid {name}"
+        yield Problem(keyword="format", rule=name, message=message, unchecked=valid is None)
+
+
+def _check_bounds(facts: Facts, value: Any) -> Iterator[Problem]:
+    match value:
+        case str():
+            yield from _check_size(len(value), facts.min_length, facts.max_length, "Length", "characters")
+            if facts.pattern:
+                yield from _check_pattern(facts.pattern, value)
+        case list():
+            yield from _check_size(len(value), facts.min_items, facts.max_items, "Items", "items")
+            if facts.unique_items:
+                yield from _check_unique(value, "uniqueItems")
+        case dict():
+            yield from _check_size(len(value), facts.min_properties, facts.max_properties, "Properties", "properties")
+            for choice in facts.required_sets:
+                yield from _check_required_set(choice, value)
+        case int() | float() if not isinstance(value, bool):
+            yield from _check_number(facts, value)
+
+
+def _check_pattern(pattern: str, text: str) -> Iterator[Problem]:
+    result = matches(pattern, text)
+    if result is None:
+        message = f"the pattern {pattern} was not checked: it is not valid RE2"
+        yield Problem(keyword="pattern", rule=pattern, message=message, unchecked=True)
+    elif not result:
+        yield Problem(keyword="pattern", rule=pattern, message=f"{text!r} does not match {pattern}")
+
+
+def _check_size(size: int, low: int | None, high: int | None, keyword: str, unit: str) -> Iterator[Problem]:
+    if low is not None and size < low:
+        yield Problem(keyword=f"min{keyword}", message=f"too few {unit}: {size}, the minimum is {low}")
+    if high is not None and size > high:
+        yield Problem(keyword=f"max{keyword}", message=f"too many {unit}: {size}, the maximum is {high}")
+
+
+def _check_number(facts: Facts, value: float) -> Iterator[Problem]:
+    low, high, step = facts.minimum, facts.maximum, facts.multiple_of
+    if low is not None and (value < low or (facts.exclusive_minimum and value == low)):
+        relation = "greater than" if facts.exclusive_minimum else "at least"
+        yield Problem(keyword="minimum", message=f"{value} must be {relation} {low}")
+    if high is not None and (value > high or (facts.exclusive_maximum and value == high)):
+        relation = "less than" if facts.exclusive_maximum else "at most"
+        yield Problem(keyword="maximum", message=f"{value} must be {relation} {high}")
+    if step and abs(value) < math.inf and abs(step) < math.inf and Fraction(str(value)) % Fraction(str(step)):
+        yield Problem(keyword="multipleOf", message=f"{value} is not a multiple of {step}")
+
+
+def _check_unique(keys: list[Any], keyword: str) -> Iterator[Problem]:
+    seen = set()
+    for index, key in enumerate(map(Json, keys)):
+        if key in seen:
+            yield Problem(path=(index,), keyword=keyword, message=f"duplicate value {key}")
+        seen.add(key)
+
+
+def _check_required_set(choice: RequiredSet, value: dict[str, Any]) -> Iterator[Problem]:
+    count = sum(all(name in value for name in member) for member in choice.members)
+    valid, keyword, message = {
+        "exactly-one": (count == 1, "oneOf", "exactly one of {} has to be set"),
+        "at-least-one": (count >= 1, "anyOf", "at least one of {} has to be set"),
+        "at-most-one": (count <= 1, "not", "at most one of {} may be set"),
+        "none": (count == 0, "not", "none of {} may be set"),
+    }[choice.rule]
+    if not valid:
+        yield Problem(keyword=keyword, message=message.format(", ".join(map(" + ".join, choice.members))))

@@ -1,0 +1,130 @@
+"""String formats, as the API server checks them in custom resources."""
+
+from __future__ import annotations
+
+import ipaddress
+import re
+from collections.abc import Callable
+from datetime import date
+from decimal import Decimal
+
+SAMPLES = {
+    "byte": "ZXhhbXBsZQ==",
+    "cidr": "192.0.2.0/24",
+    "date": "2026-01-31",
+    "date-time": "2026-01-31T12:00:00Z",
+    "duration": "1h",
+    "email": "user@example.com",
+    "hostname": "example.com",
+    "ip": "192.0.2.1",
+    "ipv4": "192.0.2.1",
+    "ipv6": "2001:db8::1",
+    "mac": "00:00:5e:00:53:01",
+    "uri": "https://example.com/",
+    "url": "https://example.com/",
+    "uuid": "00000000-0000-4000-8000-000000000000",
+    "uuid4": "00000000-0000-4000-8000-000000000000",
+}
+"""A valid value of each common format."""
+
+_NUMBER = r"(?:\d+(?:\.\d*)?|\.\d+)"
+GO_DURATION = rf"[-+]?(?:0|(?:{_NUMBER}(?:ns|us|\u00b5s|ms|s|m|h))+)"
+_LABEL = r"[a-z0-9](?:[-a-z0-9]*[a-z0-9])?"
+_HEX = "[0-9a-fA-F]"
+_TIME = r"[Tt](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:.\d+)?(?:[Zz]|[-+]\d\d:\d\d)"
+_SUFFIXES = {
+    **{suffix: Decimal(1000) ** power for power, suffix in enumerate(("n", "u", "m", "", *"kMGTPE"), -3)},
+    **{f"{prefix}i": Decimal(1024) ** power for power, prefix in enumerate("KMGTPE", 1)},
+}
+
+_Check = Callable[[str], bool | None]
+
+
+def matches_format(name: str, text: str) -> bool | None:
+    """Return whether the server accepts a string for a format, or None if that is not certain.
+
+    The server ignores formats that it does not know, and hyphens in their names.
+    """
+    check = _CHECKS.get(name.replace("-", ""))
+    return check(text) if check else True
+
+
+def parse_quantity(text: str) -> Decimal | None:
+    """Return the value of a quantity such as `500m` or `1Gi`, or None if it is invalid."""
+    match = re.fullmatch(rf"([-+]?)({_NUMBER}|\.?)(?:([eE][-+]?\d{{1,4}})|([a-zA-Z]*))", text, re.ASCII)
+    if not text or not match or (match[4] or "") not in _SUFFIXES:
+        return None
+    return Decimal(f"{match[1]}0{match[2]}{match[3] or ''}") * _SUFFIXES[match[4] or ""]
+
+
+def parse_ip(text: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
+    """Return an IP address, or None if it is invalid or has a zone."""
+    try:
+        return None if "%" in text else ipaddress.ip_address(text)
+    except ValueError:
+        return None
+
+
+def _regex(valid: str, possible: str = "") -> _Check:
+    """Create a check that accepts `valid`, is undecided about the rest of `possible`, and rejects everything else."""
+
+    def check(text: str) -> bool | None:
+        if re.fullmatch(valid, text, re.ASCII):
+            return True
+        return None if possible and re.fullmatch(possible, text, re.DOTALL) else False
+
+    return check
+
+
+_SCHEME = "[a-zA-Z][-+.a-zA-Z0-9]*:"
+_URI_REST = rf"(?:[^%\x00-\x1f\x7f]|%{_HEX}{{2}})*"
+is_request_uri = _regex(
+    rf"{_SCHEME}//(?:[-\w.:]+@)?[-\w.]*(?::\d*)?(?:[/?]{_URI_REST})?|(?:/|{_SCHEME}(?!//)){_URI_REST}",
+    rf"\*|(?:/|{_SCHEME}).*",
+)
+
+
+def _is_date(text: str) -> bool:
+    try:
+        return date.fromisoformat(text).isoformat() == text
+    except ValueError:
+        return False
+
+
+def _is_lenient_ip(text: str) -> bool:
+    """The formats `ipv4` and `cidr` allow leading zeros."""
+    return parse_ip(re.sub(r"\b0+(?=\w)", "", text)) is not None
+
+
+def _is_cidr(text: str) -> bool:
+    host, _, length = text.partition("/")
+    limit = 128 if ":" in host else 32
+    return _is_lenient_ip(host) and re.fullmatch(r"[0-9]{1,9}", length) is not None and int(length) <= limit
+
+
+def _uuid(version: str = _HEX, variant: str = _HEX) -> _Check:
+    return _regex(f"{_HEX}{{8}}-?{_HEX}{{4}}-?{version}{_HEX}{{3}}-?{variant}{_HEX}{{3}}-?{_HEX}{{12}}")
+
+
+_CHECKS: dict[str, _Check] = {
+    "bsonobjectid": _regex(f"{_HEX}{{24}}"),
+    "byte": _regex(r"(?=.)(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?"),
+    "cidr": _is_cidr,
+    "date": _is_date,
+    "datetime": lambda text: _is_date(text[:10]) and re.fullmatch(_TIME, text[10:], re.ASCII) is not None,
+    "duration": _regex(rf"{GO_DURATION}|\d+ ?(?:d|w|(?:second|minute|hour|day|week)s?)", r".*\d\s*[^\W\d].*"),
+    "email": _regex(r"[-+\w]+(?:\.[-+\w]+)*@[-\w]+(?:\.[-\w]+)*", r"[^@]+@.+"),
+    "hexcolor": _regex(f"#?(?:{_HEX}{{3}}){{1,2}}"),
+    "hostname": _regex(rf"(?i)(?=.{{1,63}}$)(?:[a-z0-9]+|(?:{_LABEL}\.)+[a-z]{{2,}})", r"(?![-.])[^\s_/:@*]+"),
+    "ipv4": lambda text: "." in text and _is_lenient_ip(text),
+    "ipv6": lambda text: ":" in text and parse_ip(text) is not None,
+    "k8slongname": _regex(rf"(?=.{{1,253}}$){_LABEL}(?:\.{_LABEL})*"),
+    "k8sshortname": _regex(rf"(?=.{{1,63}}$){_LABEL}"),
+    "mac": _regex(rf"{_HEX}{{2}}([:-]){_HEX}{{2}}(?:\1{_HEX}{{2}}){{4}}", r"[-:.0-9a-fA-F]{12,}"),
+    "uri": is_request_uri,
+    "uuid": _uuid(),
+    "uuid3": _uuid("3"),
+    "uuid4": _uuid("4", "[89abAB]"),
+    "uuid5": _uuid("5", "[89abAB]"),
+    **dict.fromkeys(("creditcard", "isbn", "isbn10", "isbn13", "rgbcolor", "ssn"), lambda _: None),
+}

@@ -1,0 +1,54 @@
+"""The server's checks of object metadata, which no schema states."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from apiglot.kubernetes.formats import matches_format
+from apiglot.kubernetes.problem import Problem
+from apiglot.model.api import Resource
+
+_LABEL_VALUE = r"(?:[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?"
+
+
+def is_custom_resource(resource: Resource) -> bool:
+    """Return whether a kind was imported from a CRD, the only source that states the storage version."""
+    return resource.storage is not None
+
+
+def check_metadata(resource: Resource, manifest: dict[str, Any]) -> Iterator[Problem]:
+    """Yield the problems of a manifest's apiVersion, kind, name, namespace, labels and annotations."""
+    for key, expected in (("apiVersion", resource.gvk.api_version), ("kind", resource.kind)):
+        if manifest.get(key) != expected:
+            yield Problem(path=(key,), keyword="const", message=f"must be {expected}")
+    metadata = _mapping(manifest.get("metadata"))
+    name, namespace = metadata.get("name"), metadata.get("namespace")
+    # Each built-in kind has its own rules for names.
+    if is_custom_resource(resource):
+        if not name and not metadata.get("generateName"):
+            yield _problem("name or generateName is required")
+        elif name and not matches_format("k8s-long-name", str(name)):
+            yield _problem(f"{name!r} is not a DNS subdomain; use lowercase letters, digits, '-' and '.'", "name")
+    if namespace and resource.scope == "Namespaced" and not matches_format("k8s-short-name", str(namespace)):
+        yield _problem(f"{namespace!r} is not a DNS label; use lowercase letters, digits and '-'", "namespace")
+    for key, value in _mapping(metadata.get("labels")).items():
+        if not _is_qualified_name(key) or not re.fullmatch(_LABEL_VALUE, str(value or "")):
+            yield _problem("invalid label; use up to 63 letters, digits, '-', '_' and '.'", "labels", key)
+    for key in _mapping(metadata.get("annotations")):
+        if not _is_qualified_name(key.lower()):
+            yield _problem("invalid key; use up to 63 letters, digits, '-', '_' and '.'", "annotations", key)
+
+
+def _mapping(value: Any) -> dict[str, Any]:
+    return value if isinstance(value, dict) else {}
+
+
+def _is_qualified_name(key: str) -> bool:
+    prefix, slash, name = key.rpartition("/")
+    return bool(name and re.fullmatch(_LABEL_VALUE, name) and (not slash or matches_format("k8s-long-name", prefix)))
+
+
+def _problem(message: str, *path: str) -> Problem:
+    return Problem(path=("metadata", *path), keyword="metadata", message=message)

@@ -1,0 +1,84 @@
+"""Regular expressions in RE2 syntax, which the API server uses and which differs from Python's."""
+
+from __future__ import annotations
+
+import re
+import string
+import warnings
+from collections.abc import Iterator
+from functools import lru_cache
+from re import _constants as code  # type: ignore[attr-defined] # Python has no public API for a pattern's syntax tree
+from re import _parser  # type: ignore[attr-defined]
+from typing import Any
+
+from apiglot.kubernetes.cel import UnsupportedError, evaluate
+
+_CHARACTERS = string.ascii_letters + string.digits + string.punctuation + " "
+_CATEGORIES = {
+    code.CATEGORY_DIGIT: string.digits,
+    code.CATEGORY_NOT_DIGIT: string.ascii_letters,
+    code.CATEGORY_SPACE: " ",
+    code.CATEGORY_NOT_SPACE: string.ascii_letters,
+    code.CATEGORY_WORD: f"{string.ascii_letters}{string.digits}_",
+    code.CATEGORY_NOT_WORD: string.punctuation.replace("_", ""),
+}
+_MAX_SAMPLE_LENGTH = 1_000
+
+
+@lru_cache(maxsize=4096)
+def matches(pattern: str, text: str) -> bool | None:
+    """Return whether a pattern matches anywhere in a string, or None if RE2 rejects the pattern.
+
+    RE2 runs in linear time, so a hostile pattern cannot stall a build.
+    """
+    try:
+        return bool(evaluate("self.matches(pattern)", {"self": text, "pattern": pattern}))
+    except UnsupportedError:
+        return None
+
+
+def sample_string(pattern: str) -> str:
+    """Return a short string that probably matches a pattern, or an empty one. Confirm it with `matches`."""
+    try:
+        # Unlike Python, RE2 has \z and allows flags anywhere.
+        with warnings.catch_warnings(action="ignore"):
+            tree = _parser.parse(re.sub(r"\(\?[a-zA-Z]+\)", "", pattern.replace("\\z", "$")))
+    except (re.error, OverflowError, RecursionError):
+        return ""
+    return "".join(_generate(tree, [_MAX_SAMPLE_LENGTH]))
+
+
+def _generate(tree: Any, budget: list[int]) -> Iterator[str]:
+    """Yield the characters for a parsed pattern until the shared budget is used up."""
+    for opcode, argument in tree:
+        if budget[0] <= 0:
+            return
+        if opcode is code.LITERAL:
+            yield chr(argument)
+        elif opcode is code.IN:
+            yield _pick_character(argument)
+        elif opcode in {code.ANY, code.NOT_LITERAL}:
+            yield "a" if argument != ord("a") else "b"
+        elif opcode is code.BRANCH:
+            yield from _generate(argument[1][-1], budget)
+        elif opcode is code.SUBPATTERN:
+            yield from _generate(argument[-1], budget)
+        elif opcode in {code.MAX_REPEAT, code.MIN_REPEAT}:
+            for _ in range(min(argument[0], budget[0])):
+                yield from _generate(argument[2], budget)
+        budget[0] -= 1
+
+
+def _pick_character(choices: list[Any]) -> str:
+    """Return a character of a character class, preferably a letter or digit."""
+    negated = choices[0][0] is code.NEGATE
+    members = choices[negated:]
+    return next(
+        (each for each in _CHARACTERS if any(_set_member_matches(each, *one) for one in members) != negated), ""
+    )
+
+
+def _set_member_matches(character: str, opcode: Any, argument: Any) -> bool:
+    if opcode is code.RANGE:
+        return bool(argument[0] <= ord(character) <= argument[1])
+    return character in _CATEGORIES.get(argument, "") if opcode is code.CATEGORY else ord(character) == argument

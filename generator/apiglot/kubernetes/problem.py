@@ -1,0 +1,19 @@
+"""One result of validation."""
+
+from __future__ import annotations
+
+from apiglot.kubernetes.schema import Path
+from apiglot.model.record import Record
+
+
+class Problem(Record, frozen=True, kw_only=True):
+    """A constraint that a value violates, or that could not be evaluated."""
+
+    path: Path = ()
+    keyword: str
+    """The schema keyword, such as `maxLength` or `x-kubernetes-validations`."""
+    message: str
+    rule: str = ""
+    """The CEL rule, pattern or format, if the keyword has one."""
+    unchecked: bool = False
+    """The constraint could not be evaluated, so the value may well be valid."""

@@ -1,0 +1,65 @@
+"""Check values against the JSON Schema fragments that the model keeps verbatim, such as a `oneOf` over values.
+
+Few schemas have such fragments and jsonschema is slow to import, so it is loaded on first use.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from functools import cache, lru_cache
+from typing import Any
+
+from apiglot.kubernetes.formats import matches_format
+from apiglot.kubernetes.patterns import matches
+from apiglot.kubernetes.problem import Problem
+from apiglot.model.types import Json
+
+# jsonschema would fetch a reference, and would run patterns with Python's backtracking engine for the other two.
+_UNSAFE_KEYWORDS = ('"$ref":', '"$schema":', '"patternProperties":')
+
+
+class _UndecidedError(Exception):
+    """A pattern or format could not be evaluated."""
+
+
+def check_raw_schema(fragment: Json, value: Any) -> Iterator[Problem]:
+    """Yield the problems of a value, or one unchecked problem if the fragment cannot be evaluated."""
+    schema = fragment.value
+    keyword = next((key for key in schema if not key.startswith("x-")), "") if isinstance(schema, dict) else "allOf"
+    if not keyword:
+        return
+    try:
+        errors = list(_validator_class()(schema).iter_errors(value)) if is_draft_7(fragment) else None
+    except _UndecidedError:
+        errors = None
+    if errors is None:
+        yield Problem(keyword=keyword, rule=fragment.text, message=f"{fragment} was not checked", unchecked=True)
+    for error in errors or ():
+        yield Problem(path=tuple(error.absolute_path), keyword=keyword, rule=fragment.text, message=error.message)
+
+
+@lru_cache(maxsize=1024)
+def is_draft_7(fragment: Json) -> bool:
+    """Return whether a fragment is a valid, self-contained schema of JSON Schema draft 7."""
+    from jsonschema import Draft7Validator  # noqa: PLC0415 - see the module docstring
+
+    is_safe = not any(keyword in fragment.text for keyword in _UNSAFE_KEYWORDS)
+    return is_safe and Draft7Validator(Draft7Validator.META_SCHEMA).is_valid(fragment.value)
+
+
+@cache
+def _validator_class() -> Any:
+    from jsonschema import Draft7Validator, ValidationError, validators  # noqa: PLC0415 - see the module docstring
+
+    def string_keyword(test: Callable[[str, str], bool | None]) -> Callable[..., Iterator[ValidationError]]:
+        def check(_validator: Any, expected: str, value: Any, _schema: Any) -> Iterator[ValidationError]:
+            result = test(expected, value) if isinstance(value, str) else True
+            if result is None:
+                raise _UndecidedError
+            if not result:
+                yield ValidationError(f"{value!r} does not match {expected}")
+
+        return check
+
+    keywords = {"pattern": string_keyword(matches), "format": string_keyword(matches_format)}
+    return validators.extend(Draft7Validator, keywords)  # type: ignore[no-untyped-call]

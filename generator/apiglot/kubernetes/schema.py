@@ -1,0 +1,98 @@
+"""The schema of one value, with its references resolved: the tree that defaulting and validation walk."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import cached_property
+from typing import Any
+
+from msgspec import UNSET
+
+from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.types import AnyType, Array, Map, Ref, Type
+
+Path = tuple[str | int, ...]
+"""The field names, map keys and list indexes that lead to a value."""
+
+QUANTITY = "io.k8s.apimachinery.pkg.api.resource.Quantity"
+RESOURCE_FIELDS = ("apiVersion", "kind", "metadata")
+NO_FACTS = Facts()
+_BUILT_IN = ("io.k8s.api.", "io.k8s.apimachinery.", "io.k8s.apiextensions-apiserver.", "io.k8s.kube-aggregator.")
+
+
+def is_built_in(definition_name: str) -> bool:
+    """Return whether a type belongs to Kubernetes itself, which validates it in Go code instead of by its schema."""
+    return definition_name.startswith(_BUILT_IN)
+
+
+class Schema:
+    """A type together with the facts of the field and of each definition that it refers to.
+
+    Attributes:
+        type: The type, never a reference. An undefined or circular reference becomes `any`.
+        layers: The facts that apply to the value, starting with those of the field.
+        names: The full names of the definitions among the layers.
+        built_in: Whether the value is, or is part of, a built-in type.
+    """
+
+    def __init__(
+        self, type_: Type, facts: Facts, definitions: Mapping[str, Definition], *, built_in: bool = False
+    ) -> None:
+        self._definitions = definitions
+        self._children: dict[str, Schema] = {}
+        self.layers = [facts]
+        self.names = [facts.name] if isinstance(facts, Definition) else []
+        while isinstance(type_, Ref) and type_.name in definitions and type_.name not in self.names:
+            self.names.append(type_.name)
+            self.layers.append(definitions[type_.name])
+            type_ = definitions[type_.name].type
+        self.type = AnyType() if isinstance(type_, Ref) else type_
+        self.built_in = built_in or any(map(is_built_in, self.names))
+        self.nullable = any(layer.nullable for layer in self.layers)
+        self.embedded = any(layer.embedded_resource for layer in self.layers)
+        self.list_type = next((layer.list_type for layer in self.layers if layer.list_type), None)
+
+    @cached_property
+    def fields(self) -> dict[str, Field]:
+        """The fields of an object by name, including inherited ones."""
+        owners = (layer for layer in reversed(self.layers) if isinstance(layer, Definition))
+        return {field.name: field for owner in owners for field in owner.fields}
+
+    @cached_property
+    def items(self) -> Schema | None:
+        """The schema of a list's items or a map's values."""
+        match self.type:
+            case Array(inner) | Map(inner):
+                return self.nested(inner, next((layer.items for layer in self.layers if layer.items), NO_FACTS))
+        return None
+
+    @cached_property
+    def keeps_unknown_fields(self) -> bool:
+        """Whether the schema allows fields that it does not list."""
+        rules = (rule.value for layer in self.layers for rule in layer.other_rules)
+        return any(layer.preserve_unknown_fields for layer in self.layers) or any(
+            isinstance(rule, dict) and rule.get("additionalProperties", False) is not False for rule in rules
+        )
+
+    def default(self) -> Any:
+        """Return a new copy of the default, or UNSET. The Go zero values of built-in types are not defaults."""
+        value = next((layer.default.value for layer in self.layers if layer.default is not UNSET), None)
+        return UNSET if value is None or (self.built_in and not value) else value
+
+    def child(self, key: str) -> Schema | None:
+        """Return the schema of a field or map value, or None for an unknown field."""
+        if key not in self.fields:
+            return self.items if isinstance(self.type, Map) else None
+        if key not in self._children:
+            self._children[key] = self.nested(self.fields[key].type, self.fields[key])
+        return self._children[key]
+
+    def nested(self, type_: Type, facts: Facts = NO_FACTS) -> Schema:
+        """Return the schema of a value inside this one."""
+        return Schema(type_, facts, self._definitions, built_in=self.built_in)
+
+    def item_key(self, item: Any) -> Any:
+        """Return the identity of a list item: its keys in a list of type `map`, otherwise the item itself."""
+        if self.list_type == "map" and isinstance(item, dict):
+            return {key: item.get(key) for layer in self.layers for key in layer.list_map_keys}
+        return item

@@ -1,0 +1,162 @@
+"""Validate manifests and values as the Kubernetes API server does.
+
+For a custom resource the schema is the whole validation, apart from webhooks. A built-in kind has further checks in Go
+code, so the server may still refuse a manifest that passes here.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from msgspec import UNSET
+from msgspec.structs import replace
+
+from apiglot.kubernetes import rules
+from apiglot.kubernetes.constraints import check_constraints, check_type, same_value
+from apiglot.kubernetes.defaulting import Normalizer
+from apiglot.kubernetes.metadata import check_metadata, is_custom_resource
+from apiglot.kubernetes.problem import Problem
+from apiglot.kubernetes.schema import Path, Schema
+from apiglot.model.api import Definition, Facts, Resource
+from apiglot.model.record import Record
+from apiglot.model.types import Json, OneOf, Ref, Type
+from apiglot.model.yamlread import nearest
+
+__all__ = ["Problem", "Result", "Validator"]
+
+_ROOT = Facts(embedded_resource=True)
+
+
+class Result(Record, frozen=True, kw_only=True):
+    """The outcome of validation."""
+
+    value: Any
+    """The value as the server would store it: pruned, without nulls and with defaults."""
+    errors: tuple[Problem, ...] = ()
+    """Reasons for the server to refuse the value."""
+    unchecked: tuple[Problem, ...] = ()
+    """Rules, patterns and formats that could not be evaluated."""
+    unknown_fields: tuple[Problem, ...] = ()
+    """Fields that the server prunes, or refuses under strict field validation."""
+
+    @property
+    def pruned(self) -> tuple[Path, ...]:
+        """The paths of the unknown fields."""
+        return tuple(problem.path for problem in self.unknown_fields)
+
+    @property
+    def strict_errors(self) -> tuple[Problem, ...]:
+        """The errors under strict field validation, which is kubectl's default."""
+        return (*self.unknown_fields, *self.errors)
+
+    @property
+    def is_valid(self) -> bool:
+        """Whether every constraint was evaluated and is met, once unknown fields are pruned."""
+        return not self.errors and not self.unchecked
+
+
+class Validator:
+    """Validates values against the types of one API. It is cheap to create, and resolves schemas on demand."""
+
+    def __init__(self, definitions: Mapping[str, Definition]) -> None:
+        """Take the definitions of the API by full name. A reference to any other type accepts every value."""
+        self._definitions = definitions
+        self._roots: dict[str, Schema] = {}
+
+    def validate(self, resource: Resource, manifest: Any, old: Any = None) -> Result:
+        """Validate a request that creates an object, or that replaces the stored object `old`.
+
+        An update also runs transition rules, and tolerates invalid values that it leaves unchanged (ratcheting).
+        With a status subresource, the request cannot set `status`.
+        """
+        name = resource.definitions[0].name
+        if name not in self._roots:
+            self._roots[name] = Schema(Ref(name), _ROOT, self._definitions)
+        schema, custom = self._roots[name], is_custom_resource(resource)
+        normalizer = Normalizer(custom_resource=custom)
+        value = normalizer.normalize(schema, manifest)
+        previous = UNSET if old is None else Normalizer(custom_resource=custom).normalize(schema, old)
+        if not isinstance(value, dict):
+            return _result(value, [Problem(keyword="type", message="a manifest must be a mapping")], normalizer)
+        if resource.status_subresource:
+            value.pop("status", None)
+            if isinstance(previous, dict) and "status" in previous:
+                value["status"] = previous["status"]
+        return _result(value, [*check_metadata(resource, value), *_check(schema, value, previous, ())], normalizer)
+
+    def validate_value(self, type_: Type, facts: Facts, value: Any, old: Any = UNSET) -> Result:
+        """Validate the value of one field or type. `old` is its previous value in an update."""
+        schema = Schema(type_, facts, self._definitions)
+        normalizer = Normalizer(custom_resource=False)
+        value = normalizer.normalize(schema, value)
+        previous = Normalizer(custom_resource=False).normalize(schema, old)
+        return _result(value, _check(schema, value, previous, ()), normalizer)
+
+
+def _result(value: Any, problems: Iterable[Problem], normalizer: Normalizer) -> Result:
+    unique = dict.fromkeys(problems)
+    return Result(
+        value=value,
+        errors=tuple(problem for problem in unique if not problem.unchecked),
+        unchecked=tuple(problem for problem in unique if problem.unchecked),
+        unknown_fields=tuple(
+            Problem(path=path, keyword="properties", message=f"unknown field{nearest(str(path[-1]), owner.fields)}")
+            for path, owner in normalizer.pruned.items()
+        ),
+    )
+
+
+def _check(schema: Schema, value: Any, old: Any, path: Path) -> list[Problem]:
+    """Return the problems of a normalized value and of everything in it."""
+    if value is None and (schema.nullable or schema.built_in):
+        return []
+    if wrong_type := check_type(schema, value):
+        problems = _below(path, [wrong_type])
+    else:
+        problems = _below(path, [*check_constraints(schema, value), *_check_options(schema, value)])
+        if path and schema.embedded and isinstance(value, dict):
+            missing = (key for key in ("apiVersion", "kind") if not value.get(key))
+            problems += (
+                Problem(path=path, keyword="required", message=f"{key!r} is a required property") for key in missing
+            )
+        for step, child, previous in _children(schema, value, old):
+            problems += _check(child, value[step], previous, (*path, step))
+        # Rules rely on types and required fields. Like the server, report only the cause.
+        if not any(each.keyword in {"type", "required"} and not each.unchecked for each in problems):
+            problems += _below(path, rules.check_rules(schema, value, UNSET if old is None else old))
+    if problems and same_value(value, old):
+        return [each for each in problems if each.keyword == rules.KEYWORD and rules.is_transition_rule(each.rule)]
+    return problems
+
+
+def _below(path: Path, problems: Iterable[Problem]) -> list[Problem]:
+    return [replace(problem, path=(*path, *problem.path)) for problem in problems]
+
+
+def _check_options(schema: Schema, value: Any) -> list[Problem]:
+    """Check a value that may have one of several types."""
+    if not isinstance(schema.type, OneOf):
+        return []
+    options: dict[Type, Schema] = {}
+    pending = list(schema.type.options)
+    for type_ in pending:
+        if type_ not in options:
+            options[type_] = option = schema.nested(type_)
+            pending += option.type.options if isinstance(option.type, OneOf) else ()
+    results = (_check(each, value, UNSET, ()) for each in options.values() if not isinstance(each.type, OneOf))
+    possible = (problems for problems in results if all(problem.unchecked for problem in problems))
+    return min(possible, key=len, default=[Problem(keyword="type", message=f"{value!r} is not of type {schema.type}")])
+
+
+def _children(schema: Schema, value: Any, old: Any) -> Iterator[tuple[Any, Schema, Any]]:
+    """Yield the key or index, schema and previous value of each child. Only keyed list items have a previous value."""
+    if isinstance(value, dict):
+        for key in value:
+            if child := schema.child(key):
+                yield key, child, old.get(key, UNSET) if isinstance(old, dict) else UNSET
+    elif isinstance(value, list) and schema.items:
+        is_keyed = schema.list_type == "map" and isinstance(old, list)
+        previous = {Json(schema.item_key(item)): item for item in old} if is_keyed else {}
+        for index, item in enumerate(value):
+            yield index, schema.items, previous.get(Json(schema.item_key(item)), UNSET) if previous else UNSET
