@@ -51,6 +51,20 @@ class RequiredSet(Record, frozen=True, kw_only=True):
     """Each member is a set of fields that go together, in the document's order."""
 
 
+class BadgeOverrides(Record, frozen=True, kw_only=True):
+    """Corrections to the badges of a field, type or parameter. Each key overrides the schema and the description."""
+
+    default: Json | UnsetType = UNSET
+    """The default value; null means that there is no default."""
+    required: bool | None = None
+    immutable: bool | None = None
+    read_only: bool | None = None
+    deprecated: bool | None = None
+    stage: Literal["alpha", "beta", "stable"] | None = None
+    feature_gate: str | None = None
+    """The feature gates that the field needs, separated by `, `; an empty string means none."""
+
+
 class Facts(Record, frozen=True, kw_only=True):
     """What a schema states of a value beside its type and description; `None`, `()` or False: it states nothing."""
 
@@ -95,6 +109,8 @@ class Facts(Record, frozen=True, kw_only=True):
     required_sets: tuple[RequiredSet, ...] = ()
     other_rules: tuple[Json, ...] = ()
     """JSON Schema that has no attribute of its own (`not`, `oneOf` over values), kept whole and shown as code."""
+    badges: BadgeOverrides | None = None
+    """Corrections to the badges, usually from an overlay."""
     items: Facts | None = None
     """The facts of each item of a list, or of each value of a map, when it states any."""
 
@@ -156,6 +172,8 @@ class Body(Record, frozen=True, kw_only=True):
     type: Type
     required: bool = False
     description: str = ""
+    facts: Facts | None = None
+    """Constraints on the whole body, such as `max_items` of an array."""
 
 
 class Response(Record, frozen=True, kw_only=True):
@@ -166,6 +184,8 @@ class Response(Record, frozen=True, kw_only=True):
     description: str = ""
     type: Type | None = None
     """None when the response has no schema (401)."""
+    facts: Facts | None = None
+    """Constraints on the whole response body."""
 
     @property
     def is_reason(self) -> bool:
@@ -195,6 +215,8 @@ class Operation(Record, frozen=True, kw_only=True):
     """Sorted by code."""
     consumes: tuple[str, ...] = ()
     produces: tuple[str, ...] = ()
+    badges: BadgeOverrides | None = None
+    """Corrections to the badges, usually from an overlay."""
     tag: str = ""
     """Of an operation that belongs to no kind, what it is about: those of one tag share a page. Empty for all others,
     and for what each API server offers."""
@@ -268,6 +290,10 @@ class Resource(Record, frozen=True, kw_only=True):
     since: str = ""
     example: str = ""
     """A manifest, as YAML text, that stands on the page instead of the one made from the fields."""
+    path_badges: tuple[tuple[str, BadgeOverrides], ...] = ()
+    """Corrections to badges that apply at one field path only, such as `spec.template.spec.restartPolicy`."""
+    samples: tuple[str, ...] = ()
+    """Manifests that came with the source (`alm-examples` of an OLM bundle), as YAML text."""
     links: tuple[Link, ...] = ()
     """Further reading, in the order of the page."""
     definitions: tuple[Definition, ...]
@@ -338,6 +364,15 @@ class Release(Record, frozen=True, kw_only=True):
     """In the order of the report."""
 
 
+class Omission(Record, frozen=True, kw_only=True):
+    """A part of a source that the import left out, so that no page shows it and `diff` cannot compare it."""
+
+    reason: str
+    """A stable id, such as `dangling-ref`."""
+    what: str
+    explanation: str
+
+
 class Source(Record, frozen=True, kw_only=True):
     """One source document that the model was imported from."""
 
@@ -345,6 +380,8 @@ class Source(Record, frozen=True, kw_only=True):
     format: Literal["openapi-v2", "openapi-v3", "crd"]
     title: str = ""
     version: str = ""
+    left_out: tuple[Omission, ...] = ()
+    """The parts of the API that the last import left out."""
 
 
 class GroupFolder(Record, frozen=True, kw_only=True):

@@ -1,13 +1,11 @@
-"""What a person adds over the imported model: texts, examples, links, each in a file of its own beside it.
+"""Overlays: a project's own descriptions, examples, badges and links, applied on top of the imported model.
 
-In: an Api and the texts below `overlay/`, one file a page: `overlay/storage/csi-driver-v1.yaml` lies over
-`storage/csi-driver-v1.yaml`, `overlay/parameters.yaml` over `parameters.yaml`. Out: the Api with the additions. An
-import never touches an overlay; one that meets nothing is an error, so that no text is lost in silence.
+`overlay/storage/csi-driver-v1.yaml` applies to `storage/csi-driver-v1.yaml`, and `overlay/parameters.yaml` to
+`parameters.yaml`. An entry that matches nothing is an error, so that no text is lost silently.
 """
 
 from __future__ import annotations
 
-from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any, TypeVar
 
@@ -15,207 +13,296 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.errors import ModelError
-from apiglot.model.api import Api, CommonDefinition, Definition, Link, Operation, Parameter, Resource
+from apiglot.model.api import (
+    Api,
+    BadgeOverrides,
+    CommonDefinition,
+    Definition,
+    Field,
+    Link,
+    Operation,
+    Page,
+    Parameter,
+    Resource,
+)
+from apiglot.model.files import DiscoveryFile, ParametersFile
+from apiglot.model.patches import apply_patch
 from apiglot.model.paths import Stems
 from apiglot.model.record import Record
-from apiglot.model.types import Json
-from apiglot.model.yamlread import escaped, located, nearest, plain_data, record
+from apiglot.model.types import Json, refs
+from apiglot.model.yamlread import ConversionError, escaped, located, nearest, plain_data, record
 
-_FOLDER = "overlay/"
-_Page = TypeVar("_Page", Resource, CommonDefinition)
-_Row = TypeVar("_Row", Operation, Parameter)
+FOLDER = "overlay/"
 
-Place = tuple[str, str]
-"""The full name of a type, and the name of a field of it or ''."""
+Content = Page | DiscoveryFile | ParametersFile
+"""A model file that can have an overlay."""
+Target = Definition | Field | Operation | Parameter
+"""A record that an overlay can name."""
+_Target = TypeVar("_Target", Definition, Field, Operation, Parameter)
 
 
 class OverlayFile(Record, frozen=True, kw_only=True):
-    """What one file below overlay/ says."""
+    """One file in model/overlay/."""
 
     texts: dict[str, str] = msgspec.field(default_factory=dict)
-    """Address -> the text that takes the place of the description. An address is a type (`CSIDriverSpec`, or its full
-    name), a field (`CSIDriverSpec.attachRequired`), an operationId, or in overlay/parameters.yaml a parameter's key."""
+    """Descriptions that override the imported ones. A key is a type (`CSIDriverSpec`, or its full name), a field
+    (`CSIDriverSpec.attachRequired`), an operationId or, in overlay/parameters.yaml, the key of a parameter."""
     examples: dict[str, Json] = msgspec.field(default_factory=dict)
-    """Address of a field or type -> an example of its value."""
+    """Example values, by field or type."""
+    badges: dict[str, BadgeOverrides] = msgspec.field(default_factory=dict)
+    """Corrections to badges, with the keys of `texts`. A field path (`Deployment.spec.template.spec.restartPolicy`)
+    corrects the badges at that path only."""
     example: str = ""
-    """A manifest, as YAML text, that stands on the page instead of the one made from the fields."""
+    """A manifest, as YAML text, to show instead of the generated one."""
     links: tuple[Link, ...] = ()
-    """Further reading, in the order of the page."""
+    """Further reading, in page order."""
+    patch: dict[str, Any] = msgspec.field(default_factory=dict)
+    """Any other change, in the shape of the model file. Definitions, fields, operations and parameters are mappings by
+    name, and null removes a key."""
+    based_on: dict[str, str] = msgspec.field(default_factory=dict)
+    """The source description that an entry of `texts` was written for. An import adds it when that description
+    changes, and `apiglot check` warns until you remove or update it."""
 
 
 class Overlay(Record, frozen=True, kw_only=True):
-    """One overlay file and the page that it lies over."""
+    """An overlay file and the page that it applies to."""
 
     page: str
-    """The stem of the page: `storage/csi-driver-v1`; or `parameters`, `discovery`."""
+    """The stem of the page (`storage/csi-driver-v1`), or `parameters` or `discovery`."""
     file: OverlayFile
     where: str
-    """The file, relative to the project."""
+    """The path of the file, relative to the project."""
     text: str
-    """The YAML itself, for line numbers."""
+    """The YAML source, for line numbers."""
 
     def error(self, message: str, pointer: str) -> ModelError:
-        """What is wrong at a pointer of the file, with its line."""
+        """Return an error located at a JSON Pointer into the file."""
         return located(message, self.text, pointer, where=self.where, error=ModelError)
 
 
 def load_overlays(texts: Mapping[str, str], *, folder: str = "model") -> tuple[Overlay, ...]:
-    """The overlays among the texts of a model folder, sorted by page.
+    """Parse the overlays among the files of a model folder, and return them sorted by path.
 
     Raises:
-        ModelError: a file does not fit; file, line and pointer are in the error.
+        ModelError: A file is not a valid overlay.
     """
-    found = []
+    overlays: dict[str, Overlay] = {}
     for path, text in sorted(texts.items()):
-        if path.startswith(_FOLDER):
-            where = f"{folder}/{path}" if folder else path
-            if not path.endswith(".yaml"):
-                raise ModelError(
-                    "is no overlay; name it like the file it lies over, <kind>-<version>.yaml", where=where
-                )
-            file = record(text, OverlayFile, where=where)
-            overlay = Overlay(page=path[len(_FOLDER) : -len(".yaml")], file=file, where=where, text=text)
-            _check_links(overlay)
-            found.append(overlay)
-    return tuple(found)
+        if not path.startswith(FOLDER):
+            continue
+        where = f"{folder}/{path}" if folder else path
+        page, _, extension = path.removeprefix(FOLDER).rpartition(".")
+        if extension not in ("yaml", "yml"):
+            raise ModelError("not an overlay; name it like its model file, <kind>-<version>.yaml", where=where)
+        if page in overlays:
+            raise ModelError(f"{overlays[page].where} exists too; merge the two files", where=where)
+        file = OverlayFile() if plain_data(text, where=where) is None else record(text, OverlayFile, where=where)
+        overlays[page] = Overlay(page=page, file=file, where=where, text=text)
+        _check_links(overlays[page], file.links, "/links")
+    return tuple(overlays.values())
 
 
-def applied(api: Api, overlays: Iterable[Overlay]) -> Api:
-    """The Api with every overlay laid over it.
+def split_model(api: Api) -> dict[str, Content]:
+    """Return the content of each model file that can have an overlay, by stem."""
+    return {
+        **dict(Stems(api).pages(api)),
+        "discovery": DiscoveryFile(operations=api.discovery),
+        "parameters": ParametersFile(parameters=api.parameters),
+    }
+
+
+def follow_renames(api: Api, overlays: Iterable[Overlay]) -> tuple[Overlay, ...]:
+    """Point each overlay of a renamed page at the page that now has its type.
+
+    Another version of a kind is not a rename: text written for v1beta1 may be false for v1.
+    """
+    overlays = tuple(overlays)
+    former = {page.stem: page.type for page in api.former}
+    if not any(overlay.page in former for overlay in overlays):
+        return overlays
+    pages = dict(Stems(api).pages(api))
+    stems = {definition.name: stem for stem, page in pages.items() for definition in page.definitions}
+    moved = {stem: stems[name] for stem, name in former.items() if name in stems and stem not in pages}
+    return tuple(replace(overlay, page=moved.get(overlay.page, overlay.page)) for overlay in overlays)
+
+
+def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
+    """Return the model with its overlays applied.
 
     Raises:
-        ModelError: a page or an address is not in the model; the nearest one that is stands in the message.
+        ModelError: An overlay names a page or an entry that the model lacks. The message suggests the closest one.
     """
-    by_page = {overlay.page: overlay for overlay in overlays}
-    if not by_page:
+    overlays = follow_renames(api, overlays)
+    if not overlays:
         return api
-    stems = Stems(api)
-    pages = {*dict(stems.pages(api)), "parameters", "discovery"}
-    for stem, overlay in by_page.items():
-        if stem not in pages:
-            raise overlay.error(f"the model has no page {stem}{nearest(stem, pages)}", "")
-    api = replace(
+    contents = split_model(api)
+    for overlay in overlays:
+        if overlay.page not in contents:
+            raise overlay.error(f"the model has no page {overlay.page}{nearest(overlay.page, contents)}", "")
+        contents[overlay.page] = _apply(overlay, _patch(overlay, contents[overlay.page]), api)
+    files = contents.values()
+    result = replace(
         api,
-        resources=tuple(_resource(page, by_page.get(stems.of(page))) for page in api.resources),
-        common=tuple(_common(page, by_page.get(stems.of(page))) for page in api.common),
+        resources=tuple(file for file in files if isinstance(file, Resource)),
+        common=tuple(file for file in files if isinstance(file, CommonDefinition)),
+        discovery=next(file.operations for file in files if isinstance(file, DiscoveryFile)),
+        parameters=next(file.parameters for file in files if isinstance(file, ParametersFile)),
     )
-    if discovery := by_page.get("discovery"):
-        _check_texts_only(discovery)
-        _check_addresses(discovery, {}, api.discovery)
-        api = replace(api, discovery=_described(api.discovery, discovery.file, "id"))
-    if parameters := by_page.get("parameters"):
-        _check_texts_only(parameters)
-        _check_keys(parameters, {each.key for each in api.parameters})
-        api = replace(api, parameters=_described(api.parameters, parameters.file, "key"))
-    return api
+    _check_parameter_keys(result, contents, [overlay for overlay in overlays if overlay.file.patch])
+    return result
 
 
-def _resource(page: Resource, overlay: Overlay | None) -> Resource:
-    if overlay is None:
-        return page
-    shown = _with_types(page, overlay, page.operations)
-    if overlay.file.example:
-        _check_manifest(page, overlay)
-    return replace(
-        shown,
-        operations=_described(page.operations, overlay.file, "id"),
-        example=overlay.file.example or page.example,
-    )
+def index_types(definitions: tuple[Definition, ...]) -> Mapping[str, tuple[tuple[str, str], ...]]:
+    """Map each overlay key to the (type name, field name or "") pairs that it can mean.
 
-
-def _common(page: CommonDefinition, overlay: Overlay | None) -> CommonDefinition:
-    if overlay is None:
-        return page
-    shown = _with_types(page, overlay)
-    if overlay.file.example:
-        raise overlay.error("only a kind has a manifest; write `examples` for a type or field", "/example")
-    return shown
-
-
-def _with_types(page: _Page, overlay: Overlay, operations: tuple[Operation, ...] = ()) -> _Page:
-    """A page with the texts and examples that an overlay has for its types and fields, and with its links."""
-    places = meant(page.definitions)
-    _check_addresses(overlay, places, operations)
-    stated: dict[Place, dict[str, Any]] = {}
-    for address, (place, *_) in places.items():
-        for attribute, values in (("description", overlay.file.texts), ("example", overlay.file.examples)):
-            if address in values:
-                stated.setdefault(place, {})[attribute] = values[address]
-    definitions = (
-        replace(
-            each,
-            **stated.get((each.name, ""), {}),
-            fields=tuple(replace(field, **stated.get((each.name, field.name), {})) for field in each.fields),
-        )
-        for each in page.definitions
-    )
-    return replace(page, definitions=tuple(definitions), links=page.links + overlay.file.links)
-
-
-def _described(rows: tuple[_Row, ...], file: OverlayFile, key: str) -> tuple[_Row, ...]:
-    """Operations or parameters with the texts that stand under their id or key."""
-    texts = ((row, file.texts.get(getattr(row, key))) for row in rows)
-    return tuple(row if text is None else replace(row, description=text) for row, text in texts)
-
-
-def meant(definitions: tuple[Definition, ...]) -> Mapping[str, tuple[Place, ...]]:
-    """Address -> the type or field that it means; several where a short name is that of two.
-
-    An object nested in a field is called like the field: the address means the field, whose text says what both are.
+    An inline object has the same name as the field that contains it. That key means the field, whose description covers
+    both.
     """
-    types: dict[str, tuple[Place, ...]] = {}
-    fields: dict[str, tuple[Place, ...]] = {}
+    types: dict[str, tuple[tuple[str, str], ...]] = {}
+    fields: dict[str, tuple[tuple[str, str], ...]] = {}
     for definition in definitions:
         for name in dict.fromkeys((definition.short_name, definition.name)):
             types[name] = (*types.get(name, ()), (definition.name, ""))
             for field in definition.fields:
-                address = f"{name}.{field.name}"
-                fields[address] = (*fields.get(address, ()), (definition.name, field.name))
+                key = f"{name}.{field.name}"
+                fields[key] = (*fields.get(key, ()), (definition.name, field.name))
     return types | fields
 
 
-def _check_addresses(
-    overlay: Overlay, types: Mapping[str, tuple[Place, ...]], operations: tuple[Operation, ...]
-) -> None:
-    ids = Counter(operation.id for operation in operations)
-    for key, known in (("texts", {*types, *ids}), ("examples", {*types})):
-        for address in getattr(overlay.file, key):
-            if address not in known:
-                message = f"{overlay.page} has nothing with the address {address!r}{_nearest(address, known)}"
-                raise overlay.error(message, f"/{key}/{escaped(address)}")
-            if len(types.get(address, ())) + (ids[address] if key == "texts" else 0) > 1:
-                raise overlay.error(f"{address!r} means several; write a full name", f"/{key}/{escaped(address)}")
+Location = tuple[str, ...]
+"""Where an entry is in its file, as a patch names it: `("definitions", "com.example.v1.Lamp", "fields", "watts")`."""
 
 
-def _check_keys(overlay: Overlay, keys: set[str]) -> None:
-    for key in overlay.file.texts:
-        if key not in keys:
-            message = f"parameters.yaml has no parameter {key!r}{nearest(key, keys)}"
-            raise overlay.error(message, f"/texts/{escaped(key)}")
+def index_targets(content: Content) -> dict[str, dict[Location, Target]]:
+    """Map each overlay key of a model file to the records that it can mean. A usable key means exactly one."""
+    if isinstance(content, ParametersFile):
+        return {each.key: {("parameters", each.key): each} for each in content.parameters}
+    definitions = () if isinstance(content, DiscoveryFile) else content.definitions
+    records: dict[tuple[str, str], tuple[Location, Target]] = {}
+    for owner in definitions:
+        location = ("definitions", owner.name)
+        records[owner.name, ""] = (location, owner)
+        records |= {(owner.name, field.name): ((*location, "fields", field.name), field) for field in owner.fields}
+    targets = {key: dict(records[each] for each in pairs) for key, pairs in index_types(definitions).items()}
+    for operation in () if isinstance(content, CommonDefinition) else content.operations:
+        targets.setdefault(operation.id, {})["operations", operation.request] = operation
+    return targets
 
 
-def _nearest(address: str, known: Iterable[str]) -> str:
-    """Another name beside it, or the same name elsewhere: what they share of a long address says nothing.
+def _patch(overlay: Overlay, content: Content) -> Content:
+    if not overlay.file.patch:
+        return content
+    try:
+        content = apply_patch(content, overlay.file.patch)
+    except ConversionError as error:
+        raise overlay.error(error.message, f"/patch{error.pointer}") from None
+    _check_links(overlay, getattr(content, "links", ()), "/patch/links")
+    return content
 
-    A text of `Certificate.spec.commonName`, which a release took, must not end up on `Certificate.spec.dnsNames`.
+
+def _apply(overlay: Overlay, content: Content, api: Api) -> Content:
+    _check_sections(overlay, content)
+    targets = index_targets(content)
+    at_paths = {
+        key: badges for key, badges in overlay.file.badges.items() if key not in targets and _is_path(key, content, api)
+    }
+    changes: dict[Location, dict[str, Any]] = {}
+    for section, attribute in (("texts", "description"), ("examples", "example"), ("badges", "badges")):
+        for key, value in getattr(overlay.file, section).items():
+            if section != "badges" or key not in at_paths:
+                changes.setdefault(_locate(overlay, section, key, targets), {})[attribute] = value
+    content = _change_entries(content, changes)
+    if isinstance(content, Resource):
+        paths = dict(content.path_badges) | {key.partition(".")[2]: badges for key, badges in at_paths.items()}
+        content = replace(content, example=overlay.file.example or content.example, path_badges=tuple(paths.items()))
+    return replace(content, links=content.links + overlay.file.links) if isinstance(content, Page) else content
+
+
+def _change_entries(content: Content, changes: Mapping[Location, dict[str, Any]]) -> Content:
+    def change(target: _Target, *location: str) -> _Target:
+        attributes = changes.get(location, {})
+        if "badges" in attributes and attributes["badges"].required is not None and hasattr(target, "required"):
+            attributes["required"] = attributes["badges"].required
+        return replace(target, **attributes) if attributes else target
+
+    def change_type(owner: Definition) -> Definition:
+        fields = tuple(change(field, "definitions", owner.name, "fields", field.name) for field in owner.fields)
+        return replace(change(owner, "definitions", owner.name), fields=fields)
+
+    if isinstance(content, ParametersFile):
+        return replace(content, parameters=tuple(change(each, "parameters", each.key) for each in content.parameters))
+    lists: dict[str, Any] = {}
+    if not isinstance(content, DiscoveryFile):
+        lists["definitions"] = tuple(map(change_type, content.definitions))
+    if not isinstance(content, CommonDefinition):
+        lists["operations"] = tuple(change(each, "operations", each.request) for each in content.operations)
+    return replace(content, **lists)
+
+
+def _is_path(key: str, content: Content, api: Api) -> bool:
+    """Return whether a key is a field path that starts at the kind of a page."""
+    kind, *steps = key.split(".")
+    if not isinstance(content, Resource) or kind != content.kind:
+        return False
+    definitions = {each.name: each for each in (*api.definitions(), *content.definitions)}
+    owners = [content.definitions[0]]
+    for step in steps:
+        fields = [field for owner in owners for field in owner.fields if field.name == step]
+        if not fields:
+            return False
+        owners = [definitions[name] for field in fields for name in refs(field.type) if name in definitions]
+    return True
+
+
+def _locate(overlay: Overlay, section: str, key: str, targets: Mapping[str, Mapping[Location, Target]]) -> Location:
+    found = [each for each in targets.get(key, ()) if section != "examples" or each[0] == "definitions"]
+    if len(found) == 1:
+        return found[0]
+    if found:
+        message = f"{key!r} is ambiguous; use the full name of the type"
+    elif overlay.page == "parameters":
+        message = f"parameters.yaml has no parameter {key!r}{nearest(key, targets)}"
+    else:
+        message = f"{overlay.page} has nothing named {key!r}{_suggest_key(key, targets.keys() - {key})}"
+    raise overlay.error(message, f"/{section}/{escaped(key)}")
+
+
+def _suggest_key(key: str, known: Iterable[str]) -> str:
+    """Suggest a similar sibling, or the same name elsewhere. A long shared prefix is no evidence.
+
+    The text of a removed `Certificate.spec.commonName` must not end up on `Certificate.spec.dnsNames`.
     """
-    parent, _, name = address.rpartition(".")
-    places = [each.rpartition(".") for each in known]
-    if beside := nearest(name, {other for place, _, other in places if place == parent}):
-        return beside.replace("did you mean ", f"did you mean {parent}." if parent else "did you mean ")
-    return nearest(address, {f"{place}.{name}" for place, _, other in places if place and other == name})
+    parent, _, name = key.rpartition(".")
+    parts = [each.rpartition(".") for each in known]
+    if sibling := nearest(name, {other for owner, _, other in parts if owner == parent}):
+        return sibling.replace("did you mean ", f"did you mean {parent}." if parent else "did you mean ")
+    return nearest(key, {f"{owner}.{name}" for owner, _, other in parts if owner and other == name})
 
 
-def _check_texts_only(overlay: Overlay) -> None:
-    for key in ("examples", "example", "links"):
-        if getattr(overlay.file, key):
-            raise overlay.error("has no place here; only `texts` can be laid over this file", f"/{key}")
+def _check_sections(overlay: Overlay, content: Content) -> None:
+    if not isinstance(content, Page):
+        for key in ("examples", "example", "links"):
+            if getattr(overlay.file, key):
+                raise overlay.error("not allowed here; this overlay takes `texts`, `badges` and `patch`", f"/{key}")
+    elif overlay.file.example:
+        if not isinstance(content, Resource):
+            raise overlay.error("only a kind has a manifest; write `examples` for a type or field", "/example")
+        _check_manifest(content, overlay)
 
 
-def _check_links(overlay: Overlay) -> None:
-    for index, link in enumerate(overlay.file.links):
+def _check_links(overlay: Overlay, links: Iterable[Link], pointer: str) -> None:
+    for index, link in enumerate(links):
         if not link.url.startswith("https://"):
-            raise overlay.error(f"{link.url!r} must begin with https://", f"/links/{index}/url")
+            raise overlay.error(f"{link.url!r} must begin with https://", f"{pointer}/{index}/url")
+
+
+def _check_parameter_keys(api: Api, contents: Mapping[str, Content], patches: Iterable[Overlay]) -> None:
+    known = {parameter.key for parameter in api.parameters}
+    for overlay in patches:
+        patched = getattr(contents[overlay.page], "operations", ())
+        for operation in api.operations() if overlay.page == "parameters" else patched:
+            if missing := set(operation.parameters) - known:
+                raise overlay.error(f"{operation.request} uses the undefined parameter {min(missing)!r}", "/patch")
 
 
 def _check_manifest(page: Resource, overlay: Overlay) -> None:
@@ -227,3 +314,7 @@ def _check_manifest(page: Resource, overlay: Overlay) -> None:
     if not isinstance(manifest, dict) or any(manifest.get(key) != value for key, value in expected.items()):
         lines = ", ".join(f"{key}: {value}" for key, value in expected.items())
         raise overlay.error(f"the manifest must have {lines}", "/example")
+
+
+applied = apply_overlays  # TEMP-ALIAS
+meant = index_types  # TEMP-ALIAS

@@ -333,14 +333,34 @@ def record(text: str, type_: type[_Record], *, where: str, error: type[ApiglotEr
     Raises:
         ApiglotError: of the class `error`; it has file, line and pointer.
     """
-    data = plain_data(text, where=where, error=error)
+    try:
+        return convert_data(plain_data(text, where=where, error=error), type_)
+    except ConversionError as problem:
+        raise located(problem.message, text, problem.pointer, where=where, error=error) from None
+
+
+class ConversionError(ValueError):
+    """Plain data does not match a record."""
+
+    def __init__(self, message: str, pointer: str) -> None:
+        super().__init__(message, pointer)
+        self.message = message
+        self.pointer = pointer
+
+
+def convert_data(data: Any, type_: type[_Record]) -> _Record:
+    """Convert plain data to a record.
+
+    Raises:
+        ConversionError: The data does not match the record.
+    """
     try:
         return msgspec.convert(data, type_, dec_hook=_decoded)
     except msgspec.ValidationError as problem:
         pointer, message = _explained(str(problem), type_)
     except RecursionError:
         pointer, message = "", "nests too deep; write it flatter"
-    raise located(message, text, pointer, where=where, error=error) from None
+    raise ConversionError(message, pointer) from None
 
 
 def located(message: str, text: str, pointer: str, *, where: str, error: type[_Error]) -> _Error:

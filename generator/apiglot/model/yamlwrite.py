@@ -62,6 +62,11 @@ def dumped(record: Record, *, schema: str = "") -> str:
     return head + _emitted(_data(record, 0))
 
 
+def dump_data(data: Any) -> str:
+    """Return plain data as YAML in the style of model files, with keys in their given order."""
+    return _emitted(_data(data, 0))
+
+
 @lru_cache(maxsize=65536)
 def scalar_text(text: str) -> str:
     """A text as a scalar on one line: plain where nobody can misread it, else in quotes."""

@@ -20,7 +20,8 @@ from apiglot.model.files import sorted_api
 from apiglot.model.types import GroupVersionKind
 from apiglot.sources.crd import CustomResource
 from apiglot.sources.documents import Recognised
-from apiglot.sources.openapi import Found
+from apiglot.sources.keywords import read_selectable_fields
+from apiglot.sources.openapi import Found, raw_schemas
 from apiglot.sources.ownership import Ownership, ownership
 from apiglot.sources.paths import Uses, by_resource, path_parts, subject, with_kinds
 from apiglot.sources.report import Notes
@@ -44,6 +45,7 @@ class Parts:
         """Of the OpenAPI documents, by path and method; their parameters have no key yet."""
         self.customs: dict[GroupVersionKind, CustomResource] = {}
         """What CRDs define; the parameters of their operations have the keys that built-in kinds use."""
+        self.samples: defaultdict[GroupVersionKind, list[str]] = defaultdict(list)
         self._notes = notes
 
     def add_definitions(self, definitions: tuple[Definition, ...], document: Recognised) -> None:
@@ -192,8 +194,9 @@ def _resource(page: _Page, owners: Ownership, parts: Parts) -> Resource:
         msgspec.structs.replace(each, tag="")
         for each in sorted(page.operations, key=lambda operation: (operation.path, operation.method))
     )
+    samples = tuple(dict.fromkeys(parts.samples[page.gvk]))
     if custom := parts.customs.get(page.gvk):
-        return msgspec.structs.replace(custom.resource, definitions=definitions, operations=operations)
+        return msgspec.structs.replace(custom.resource, definitions=definitions, operations=operations, samples=samples)
     subresources = {split.subresource for each in operations if (split := path_parts(each.path))}
     return Resource(
         group=page.gvk.group,
@@ -203,6 +206,8 @@ def _resource(page: _Page, owners: Ownership, parts: Parts) -> Resource:
         scope="Namespaced" if page.namespaced else "Cluster",
         source=parts.origins[page.definition].source,
         go_import=go_import(page.definition),
+        selectable_fields=read_selectable_fields(raw_schemas(parts.origins[page.definition]).get(page.definition)),
+        samples=samples,
         status_subresource="status" in subresources,
         definitions=definitions,
         operations=operations,
@@ -309,7 +314,16 @@ def _only(values: Iterable[str]) -> str:
 
 
 def _identity(parameter: Parameter) -> bytes:
-    return msgspec.json.encode(msgspec.structs.asdict(parameter) | {"type": str(parameter.type)}, enc_hook=str)
+    return msgspec.json.encode(_hashed_attributes(parameter), enc_hook=str)
+
+
+_SINCE_FORMAT_2 = frozenset({"badges"})
+"""Attributes that count toward a hash only when set. Hashes are part of keys, which overlays and partials use."""
+
+
+def _hashed_attributes(parameter: Parameter) -> dict[str, object]:
+    attributes = msgspec.structs.asdict(parameter)
+    return {name: value for name, value in attributes.items() if value or name not in _SINCE_FORMAT_2}
 
 
 def _hash(parameter: Parameter) -> str:

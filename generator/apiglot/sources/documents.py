@@ -16,9 +16,10 @@ from typing import Any, Literal, NamedTuple, NoReturn
 from apiglot.errors import SourceError
 from apiglot.model.record import Record
 from apiglot.model.yamlread import Limits, source_documents
+from apiglot.sources.olm import find_alm_examples
 from apiglot.sources.report import Notes
 
-Format = Literal["openapi-v2", "openapi-v3", "crd"]
+Format = Literal["openapi-v2", "openapi-v3", "crd", "olm"]
 
 _SURROGATE = re.compile(r"\\u[dD][89a-fA-F]")
 _CRD_V1 = "apiextensions.k8s.io/v1"
@@ -212,7 +213,7 @@ def _format(data: Any, where: str, pointer: str) -> Format | None:
             message = f"CRD of {data['apiVersion']}; CRDs must be {_CRD_V1}: `kubectl get crd NAME -o yaml` gives that"
             raise SourceError(message, where=where, pointer=f"{pointer}/apiVersion")
         return "crd"
-    return None
+    return "olm" if find_alm_examples(data) else None
 
 
 def _title(data: Any) -> str:

@@ -22,6 +22,7 @@ from apiglot.model.types import GroupVersionKind
 from apiglot.sources.assembly import Parts, assembled
 from apiglot.sources.crd import CustomResource, custom_resources
 from apiglot.sources.documents import Document, Recognised, recognised
+from apiglot.sources.olm import read_samples
 from apiglot.sources.openapi import OpenApiReader, raw_schemas
 from apiglot.sources.ownership import is_kind
 from apiglot.sources.report import LeftOut, Notes, left_out_lines
@@ -53,6 +54,7 @@ def import_documents(
     notes = Notes()
     found: list[Recognised] = []
     for document in sorted(documents, key=lambda document: (document.name, document.source)):
+        notes.source = document.source
         with _left_out(document.name, options, notes, found=document.found):
             found.extend(recognised(document, options.limits, notes))
     if not found:
@@ -91,11 +93,12 @@ def _left_out(name: str, options: ImportOptions, notes: Notes, *, found: bool) -
 
 def _parts(found: list[Recognised], options: ImportOptions, notes: Notes) -> Parts:
     """What the documents hold, the CRDs first: they state more than a server publishes of them."""
-    apis = [document for document in found if document.format != "crd"]
+    apis = [document for document in found if document.format.startswith("openapi")]
     known = frozenset(name for document in apis for name in raw_schemas(document))
     read_options = ReadOptions(notes=notes, known=known, **asdict(options))
     parts = Parts(notes)
     for document in (each for each in found if each.format == "crd"):
+        notes.source = document.source
         customs: tuple[CustomResource, ...] = ()
         with _left_out(document.where, options, notes, found=document.found):
             customs = custom_resources(document, read_options)
@@ -104,6 +107,7 @@ def _parts(found: list[Recognised], options: ImportOptions, notes: Notes) -> Par
             parts.add_custom_resource(custom, document)
     read: dict[str, Any] = {}
     for document in apis:
+        notes.source = document.source
         if parts.sources.get(document.source, _source(document)).format == "crd":
             del parts.sources[document.source]  # a folder of both is known by the document that has a title and version
         parts.sources.setdefault(document.source, _source(document))
@@ -115,10 +119,16 @@ def _parts(found: list[Recognised], options: ImportOptions, notes: Notes) -> Par
             parts.add_definitions(definitions, document)
         for operation in contents.operations:
             parts.add_operation(operation, document)
+    for document in (each for each in found if each.format == "olm"):
+        for gvk, sample in read_samples(document.data, document.where, notes):
+            parts.samples[gvk].append(sample)
+    for name, source in parts.sources.items():
+        parts.sources[name] = msgspec.structs.replace(source, left_out=notes.list_omissions(name))
     return parts
 
 
 def _source(document: Recognised) -> Source:
+    assert document.format != "olm"
     info = document.data.get("info")
     info = info if isinstance(info, dict) else {}
     return Source(

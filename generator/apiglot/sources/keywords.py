@@ -167,12 +167,22 @@ STRUCTURE = frozenset(
     {
         "$ref", "type", "format", "properties", "required", "items", "additionalProperties", "allOf", "oneOf", "anyOf",
         "not", "externalDocs", "x-kubernetes-group-version-kind", "x-kubernetes-int-or-string",
+        "x-kubernetes-selectable-fields",
     },
 )  # fmt: skip
 """Keywords that are read together with others, not as a fact of their own."""
 
 RULES = re.compile(r"x-kubernetes-|(?!x-)")
 """Names of keywords that, when nothing else reads them, still say something of the value: kept in `other_rules`."""
+
+
+def read_selectable_fields(schema: Any) -> tuple[str, ...]:
+    """Return the selectable fields that a server publishes with a kind, spelled as in a CRD: `.spec.color`."""
+    entries = schema.get("x-kubernetes-selectable-fields") if isinstance(schema, dict) else None
+    if not isinstance(entries, list):
+        return ()
+    paths = (entry.get("fieldPath") for entry in entries if isinstance(entry, dict))
+    return tuple(f".{path.removeprefix('.')}" for path in paths if isinstance(path, str))
 
 
 def kinds(value: Any) -> tuple[GroupVersionKind, ...]:

@@ -10,12 +10,13 @@ from collections.abc import Callable, Iterator
 from typing import Any, NamedTuple
 
 from apiglot.errors import SourceError
-from apiglot.model.api import Body, Definition, Operation, Parameter, Response
+from apiglot.model.api import Body, Definition, Facts, Operation, Parameter, Response
 from apiglot.model.types import AnyType, OneOf, Type
 from apiglot.model.yamlread import escaped
 from apiglot.sources import keywords
 from apiglot.sources.documents import Recognised
 from apiglot.sources.schema import Place, ReadOptions, SchemaReader, converted, unescaped
+from apiglot.sources.zero_values import ZeroPolicy, is_generated_from_go
 
 METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace")
 _FIRST = {"name": 0, "namespace": 1}
@@ -26,7 +27,7 @@ _READ_OF_OPERATION = frozenset(
         "deprecated", "tags", "x-kubernetes-action", "x-kubernetes-group-version-kind",
     },
 )  # fmt: skip
-_NOT_OF_THE_API = frozenset({"schemes", "security", "servers", "x-codegen-request-body-name"})
+_NOT_OF_THE_API = frozenset({"schemes", "x-codegen-request-body-name"})
 """How a client is built or reached: no part of a reference."""
 
 
@@ -75,8 +76,11 @@ class OpenApiReader:
         self._options = options
         self._notes = options.notes
         self._parameters: dict[str, Parameter | Body] = {}
+        self._has_forms = False
         self._nested: list[tuple[Definition, ...]] = []
-        self._schemas = SchemaReader(self._where, self._resolved, options, drop_zeros=True)
+        self._from_go = is_generated_from_go(raw_schemas(document))
+        zeros = ZeroPolicy.DROP if self._from_go else ZeroPolicy.DROP_UNUSABLE
+        self._schemas = SchemaReader(self._where, self._resolved, options, zeros)
 
     def contents(self, skip: frozenset[str] = frozenset()) -> Contents:
         """The document's definitions, but those to skip, and its operations.
@@ -92,6 +96,8 @@ class OpenApiReader:
             for name in sorted(schemas)
             if name not in skip
         ]
+        for key in sorted(self._document.data.keys() & {"security", "servers", "webhooks"}):
+            self._left_out(key, "")
         operations = tuple(self._operations())
         return Contents((*definitions, *self._nested), operations)
 
@@ -137,7 +143,7 @@ class OpenApiReader:
                 self._left_out(key, pointer)
 
     def _left_out(self, key: str, pointer: str) -> None:
-        if key not in _NOT_OF_THE_API:
+        if key not in _NOT_OF_THE_API and not (self._from_go and key == "security"):
             self._notes.add(
                 "operation-keyword", key, "has no place on a page", where=self._where, pointer=f"{pointer}/{key}"
             )
@@ -151,6 +157,7 @@ class OpenApiReader:
         inputs = self._inputs(raw.get("parameters"), id_, f"{pointer}/parameters")
         parameters = _in_page_order(shared, inputs, path)
         body = next((value for value in (*inputs, *shared) if isinstance(value, Body)), None)
+        body = body or self._form_body(raw, path, id_, pointer)
         consumes = self._media_types(raw, "consumes")
         if "requestBody" in raw:
             body, consumes = self._request_body(raw["requestBody"], id_, f"{pointer}/requestBody")
@@ -171,6 +178,23 @@ class OpenApiReader:
             tag=_first_text(raw.get("tags")),
         )
         return Found(operation, parameters)
+
+    def _form_body(self, raw: dict[str, Any], path: str, id_: str, pointer: str) -> Body | None:
+        """Return the formData parameters of Swagger 2 as one object, as OpenAPI 3 describes a form."""
+        if not self._has_forms:
+            return None
+        item = self._local(self._document.data["paths"][path], pointer)
+        stated = (self._local(each, pointer) for owner in (item, raw) for each in owner.get("parameters") or ())
+        fields = {each["name"]: each for each in stated if each.get("in") == "formData"}
+        if not fields:
+            return None
+        required = [name for name, each in fields.items() if each.get("required") is True]
+        properties = {
+            name: {key: value for key, value in each.items() if key not in ("name", "in", "required")}
+            for name, each in fields.items()
+        }
+        type_, _ = self._anonymous({"properties": properties, "required": required}, f"{id_}.body", pointer)
+        return Body(type=type_, required=bool(required))
 
     def _text(self, raw: dict[str, Any], pointer: str) -> str:
         texts = [self._described(raw, pointer, key) for key in ("summary", "description")]
@@ -210,10 +234,18 @@ class OpenApiReader:
         location, name = raw.get("in"), raw.get("name")
         if location == "body":
             type_, facts = self._anonymous(raw.get("schema", {}), f"{owner}.body", pointer)
-            text = self._described(raw, pointer) or facts.get("description", "")
-            return Body(type=type_, required=raw.get("required") is True, description=text)
+            text = self._described(raw, pointer) or facts.pop("description", "")
+            return Body(
+                type=type_,
+                required=raw.get("required") is True,
+                description=text,
+                facts=Facts(**facts) if facts else None,
+            )
         if not isinstance(name, str):
             raise self._error("a parameter has no name", pointer)
+        if location == "formData":
+            self._has_forms = True
+            return None
         if location not in _LOCATIONS:
             self._notes.add(
                 "parameter-location", f"{location} {name}", "only path, query, header and cookie are parameters",
@@ -241,26 +273,24 @@ class OpenApiReader:
             self._nested.append(nested)
         return type_, facts
 
-    def _message_type(self, schema: Any, label: str, pointer: str) -> Type:
-        """The type of a body or response; of a message, a page shows nothing else that its schema states."""
+    def _message_type(self, schema: Any, label: str, pointer: str) -> tuple[Type, Facts | None]:
+        """Return the type and constraints of a body or response."""
         type_, facts = self._anonymous(schema, label, pointer)
-        for fact in sorted(facts):
-            self._notes.add(
-                "message-fact", fact, "stated of a whole body or response", where=self._where, pointer=pointer
-            )
-        return type_
+        return type_, Facts(**facts) if facts else None
 
     def _request_body(self, raw: Any, id_: str, pointer: str) -> tuple[Body, tuple[str, ...]]:
         raw = self._local(raw, pointer)
-        type_, media = self._content(raw, f"{id_}.body", pointer)
+        type_, facts, media = self._content(raw, f"{id_}.body", pointer)
         text = self._described(raw, pointer)
-        body = Body(type=type_ or AnyType(), required=raw.get("required") is True, description=text)
+        body = Body(type=type_ or AnyType(), required=raw.get("required") is True, description=text, facts=facts)
         return body, media
 
-    def _content(self, raw: dict[str, Any], label: str, pointer: str) -> tuple[Type | None, tuple[str, ...]]:
+    def _content(
+        self, raw: dict[str, Any], label: str, pointer: str
+    ) -> tuple[Type | None, Facts | None, tuple[str, ...]]:
         """The type that a body or response has, whatever its media type, and the media types."""
         content = _mapping(self._document, raw.get("content") or {}, f"{pointer}/content")
-        types: dict[Type, None] = {}
+        types: dict[Type, Facts | None] = {}
         seen: list[Any] = []
         for media in sorted(content):
             stated = _mapping(self._document, content[media], f"{pointer}/content")
@@ -271,10 +301,11 @@ class OpenApiReader:
                 continue
             seen.append(schema)
             name = label if len(seen) == 1 else f"{label}.{len(seen)}"
-            types[self._message_type(schema, name, f"{pointer}/content/{escaped(media)}/schema")] = None
+            types.setdefault(*self._message_type(schema, name, f"{pointer}/content/{escaped(media)}/schema"))
         if not types:
-            return None, tuple(sorted(content))
-        return next(iter(types)) if len(types) == 1 else OneOf(tuple(types)), tuple(sorted(content))
+            return None, None, tuple(sorted(content))
+        type_, facts = next(iter(types.items())) if len(types) == 1 else (OneOf(tuple(types)), None)
+        return type_, facts, tuple(sorted(content))
 
     def _responses(self, raw: Any, id_: str, pointer: str) -> tuple[tuple[Response, ...], tuple[str, ...]]:
         responses, media = [], set[str]()
@@ -289,14 +320,14 @@ class OpenApiReader:
         code, pointer = at
         value = self._local(raw, pointer)
         media: tuple[str, ...] = ()
-        type_ = None
+        type_, facts = None, None
         if self._v2 and "schema" in value:
-            type_ = self._message_type(value["schema"], label, f"{pointer}/schema")
+            type_, facts = self._message_type(value["schema"], label, f"{pointer}/schema")
         elif not self._v2:
-            type_, media = self._content(value, label, pointer)
+            type_, facts, media = self._content(value, label, pointer)
         for other in sorted(value.keys() - {"description", "schema", "content"}):
             self._left_out(other, pointer)
-        return Response(code=code, description=self._described(value, pointer), type=type_), media
+        return Response(code=code, description=self._described(value, pointer), type=type_, facts=facts), media
 
 
 def _first_text(values: Any) -> str:

@@ -9,7 +9,9 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from itertools import groupby
+from pathlib import PurePath
 
+from apiglot.model.api import Omission
 from apiglot.model.record import Record
 from apiglot.output import listed
 
@@ -30,6 +32,19 @@ class LeftOut(Record, frozen=True, kw_only=True):
 
 
 _NAMED = 8
+_HARMLESS = frozenset(
+    {
+        "bad-sample",
+        "idle-keyword",
+        "internal-text",
+        "no-type",
+        "other-object",
+        "patch",
+        "same-again",
+        "unserved-version",
+    }
+)
+"""Reasons that cannot hide a change of the API."""
 
 
 def left_out_lines(left_out: Iterable[LeftOut]) -> Iterator[str]:
@@ -52,10 +67,26 @@ class Notes:
 
     def __init__(self) -> None:
         self._places: defaultdict[tuple[str, str, str], list[str]] = defaultdict(list)
+        self._by_source: defaultdict[str, set[tuple[str, str, str]]] = defaultdict(set)
+        self.source = ""
+        """The source that is being read."""
 
     def add(self, reason: str, what: str, explanation: str, *, where: str = "", pointer: str = "") -> None:
         """Notes one occurrence."""
         self._places[reason, what, explanation].append(f"{where}#{pointer}" if pointer else where)
+        if reason not in _HARMLESS:
+            self._by_source[self.source].add((reason, what, explanation))
+
+    def list_omissions(self, source: str) -> tuple[Omission, ...]:
+        """Return the omissions that the model records for a source. They have no paths, which vary by checkout."""
+        return tuple(
+            Omission(
+                reason=reason,
+                what=PurePath(what).name if reason == "other-file" else what,
+                explanation="another document defines it first" if reason == "second-definition" else explanation,
+            )
+            for reason, what, explanation in sorted(self._by_source[source])
+        )
 
     def left_out(self) -> tuple[LeftOut, ...]:
         """Every note, equal ones counted."""

@@ -19,14 +19,13 @@ from apiglot.model.types import SCALARS, AnyType, Array, IntOrString, Json, Map,
 from apiglot.model.yamlread import Limits, escaped
 from apiglot.sources import combinations, keywords
 from apiglot.sources.report import Notes
+from apiglot.sources.zero_values import ZeroPolicy, is_custom_resource
 
 OBJECT_META = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"
 
 _ANY, _OBJECT, _INT_OR_STRING = AnyType(), Object(), IntOrString()
 _scalar = lru_cache(maxsize=512)(Scalar)
 _ref = lru_cache(maxsize=8192)(Ref)
-
-_ZEROS = ('""', "0", "false")
 
 _OWN_STRUCTURE = {
     "format": SCALARS,
@@ -107,19 +106,15 @@ class SchemaReader:
     """Reads the schemas of one document."""
 
     def __init__(
-        self, where: str, resolve: Callable[[str, str], str], options: ReadOptions, *, drop_zeros: bool = False
+        self, where: str, resolve: Callable[[str, str], str], options: ReadOptions, zeros: ZeroPolicy = ZeroPolicy.KEEP
     ) -> None:
-        """Take the document's name, and what gives a definition's full name for a `$ref` and its pointer.
-
-        `drop_zeros` leaves out the defaults `""`, 0 and false of list items and map values: OpenAPI documents of
-        Kubernetes state the zero value of the Go type for each, and no server ever fills one in.
-        """
+        """Take the document's name, and what gives a definition's full name for a `$ref` and its pointer."""
         self._where = where
         self._resolve = resolve
         self._notes = options.notes
         self._limits = options.limits
         self._drop_internal = options.drop_internal
-        self._drop_zeros = drop_zeros
+        self._document_zeros = self._zeros = zeros
         self._nested: list[Definition] = []
 
     def definitions(self, schema: Any, place: Place) -> tuple[Definition, ...]:
@@ -129,7 +124,10 @@ class SchemaReader:
         heading = "" if place.heading == short_name else place.heading
         schema = self._mapping(schema, place.pointer)
         kinds = self._converted(keywords.kinds, schema, "x-kubernetes-group-version-kind", place) or ()
+        if is_custom_resource(place.name, kinds):
+            self._zeros = ZeroPolicy.KEEP
         type_, facts, fields = self._root(self._combined(schema, place), place)
+        self._zeros = self._document_zeros
         root = Definition(name=place.name, heading=heading, kinds=kinds, type=type_, fields=fields, **facts)
         nested = sorted(self._nested, key=lambda definition: definition.heading)
         self._nested = []
@@ -265,7 +263,7 @@ class SchemaReader:
     def _inner(self, schema: dict[str, Any], place: Place, facts: dict[str, Any]) -> Type:
         before = len(self._nested)
         type_, inner = self.value(schema, place)
-        if self._drop_zeros and "default" in inner and inner["default"].text in _ZEROS:
+        if self._zeros.drops(inner, required=True):
             del inner["default"]
         if len(self._nested) > before and type_ == _ref(place.name):
             # The text about each item is the text of the item's own section.
@@ -280,12 +278,12 @@ class SchemaReader:
         properties, values = schema.get("properties"), schema.get("additionalProperties")
         if isinstance(properties, dict) and properties:
             return self._nested_object(schema, place, facts)
+        self._unlisted(schema, facts, place)
         if isinstance(values, dict):
             return Map(self._inner(values, place.inner("additionalProperties"), facts))
         if values is True:
             return Map(_ANY)
         self._closed(schema, facts)
-        self._unlisted(schema, facts, place)
         return _OBJECT
 
     def _nested_object(self, schema: dict[str, Any], place: Place, facts: dict[str, Any], base: Type = _OBJECT) -> Type:
@@ -319,6 +317,8 @@ class SchemaReader:
             if embedded and name == "metadata" and isinstance(value, dict):
                 value = object_meta(value)
             type_, facts = self.value(value, inner)
+            if self._zeros.drops(facts, required=name in required):
+                del facts["default"]
             fields.append(Field(name=name, type=type_, required=name in required, **facts))
         return tuple(fields)
 

@@ -1,0 +1,102 @@
+"""Patch model records: the `patch` key of an overlay.
+
+A patch has the shape of the model file, except that `definitions`, `fields`, `operations` and the list in
+parameters.yaml are mappings by name. Those merge entry by entry. Any other key is replaced whole, and null removes it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, TypeVar
+
+import msgspec
+
+from apiglot.model.record import Record
+from apiglot.model.types import Json
+from apiglot.model.yamlread import ConversionError, convert_data, escaped, nearest
+
+_Record = TypeVar("_Record", bound=Record)
+
+IDENTITY = {"definitions": ("name",), "fields": ("name",), "operations": ("method", "path"), "parameters": ("key",)}
+"""For each list of named entries, the keys whose values make up the name of an entry."""
+CHILDREN = {"": ("definitions", "operations", "parameters"), "definitions": ("fields",)}
+"""The lists of named entries at the top of a file, and inside an entry of another list."""
+
+
+def to_data(record: Record) -> dict[str, Any]:
+    """Return a record as plain data with the keys of its YAML form. Attributes at their default are left out."""
+    data: dict[str, Any] = msgspec.to_builtins(record, enc_hook=_encode)
+    return data
+
+
+def _encode(value: object) -> Any:
+    return value.value if isinstance(value, Json) else str(value)
+
+
+def entry_name(section: str, entry: Mapping[str, Any]) -> str:
+    """Return the name of an entry in one of the `IDENTITY` lists: `watts`, `GET /lamps`."""
+    return " ".join([entry[key] for key in IDENTITY[section]])
+
+
+def apply_patch(record: _Record, patch: Mapping[str, Any]) -> _Record:
+    """Return the record of a model file with a patch applied.
+
+    Raises:
+        ConversionError: The patch is malformed or its result is invalid. The pointer is relative to the patch.
+    """
+    data = _merge(to_data(record), patch, "", "")
+    try:
+        return convert_data(data, type(record))
+    except ConversionError as error:
+        raise ConversionError(error.message, _name_steps(error.pointer, data)) from None
+
+
+def _merge(data: dict[str, Any], patch: Any, section: str, pointer: str) -> dict[str, Any]:
+    for key, value in _require_mapping(patch, pointer).items():
+        if key in IDENTITY.get(section, ("group", "version", "kind")):
+            raise ConversionError(f"a patch cannot change {key!r}; remove this key", f"{pointer}/{key}")
+        if value is None:
+            data.pop(key, None)
+        elif key in CHILDREN.get(section, ()):
+            data[key] = _merge_entries(data.get(key, ()), value, key, f"{pointer}/{key}")
+        else:
+            data[key] = value
+    return data
+
+
+def _merge_entries(entries: Any, patch: Any, section: str, pointer: str) -> list[dict[str, Any]]:
+    by_name = {entry_name(section, entry): entry for entry in entries}
+    for name, changes in _require_mapping(patch, pointer).items():
+        below = f"{pointer}/{escaped(name)}"
+        if changes is None:
+            by_name.pop(name, None)
+            continue
+        if name not in by_name:
+            needed = "id" if section == "operations" else "type"
+            if needed not in _require_mapping(changes, below):
+                advice = nearest(name, by_name) or f"; remove it, or give it the key {needed!r} to add it"
+                raise ConversionError(f"{name!r} is not among the {section}{advice}", below)
+            keys = IDENTITY[section]
+            by_name[name] = dict.fromkeys(keys, "") | dict(zip(keys, name.split(" ", len(keys) - 1), strict=False))
+        _merge(by_name[name], changes, section, below)
+    if section == "definitions" and entries and entry_name(section, entries[0]) not in by_name:
+        raise ConversionError("a patch cannot remove the type that names the page; use `hide` in apiglot.yml", pointer)
+    return [by_name[name] for name in (sorted(by_name) if section == "fields" else by_name)]
+
+
+def _require_mapping(value: Any, pointer: str) -> Mapping[str, Any]:
+    if not isinstance(value, Mapping):
+        raise ConversionError("expected a mapping; a patch lists its entries by name", pointer)
+    return value
+
+
+def _name_steps(pointer: str, data: Any) -> str:
+    """Replace the list indexes of a pointer into patched data with the names that the patch uses."""
+    steps, section = pointer.split("/"), ""
+    for index in range(2, len(steps), 2):
+        if steps[index - 1] not in CHILDREN.get(section, ()):
+            break
+        section = steps[index - 1]
+        data = data[section][int(steps[index])]
+        steps[index] = escaped(entry_name(section, data))
+    return "/".join(steps)

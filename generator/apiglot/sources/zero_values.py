@@ -1,0 +1,54 @@
+"""Tell Go zero values from real defaults in OpenAPI documents.
+
+kube-openapi writes `default: ""`, `0` or `false` on every Go field that is neither a pointer nor `omitempty`. No server
+fills these in. The schema of a custom resource is different, also when a server republishes it: its author wrote each
+default, and the server applies it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from enum import Enum, auto
+from typing import Any
+
+from apiglot.model.types import GroupVersionKind
+
+_ZEROS = ('""', "0", "false")
+
+
+class ZeroPolicy(Enum):
+    """Which defaults of `""`, 0 and false an import drops."""
+
+    KEEP = auto()
+    """None: the schema is a CRD's."""
+    DROP_UNUSABLE = auto()
+    """Those on a required value, and those that the value's own constraints reject."""
+    DROP = auto()
+    """All: the schema was generated from Go types."""
+
+    def drops(self, facts: Mapping[str, Any], *, required: bool) -> bool:
+        """Return whether the default among the attributes of a value is only a zero value."""
+        if self is ZeroPolicy.KEEP or "default" not in facts or facts["default"].text not in _ZEROS:
+            return False
+        return self is ZeroPolicy.DROP or required or _rejects_zero(facts)
+
+
+def _rejects_zero(facts: Mapping[str, Any]) -> bool:
+    if facts.get("enum"):
+        return facts["default"] not in facts["enum"]
+    return bool(facts.get("min_length") or facts.get("minimum", 0) > 0)
+
+
+def is_generated_from_go(schemas: Mapping[str, Any]) -> bool:
+    """Return whether the named schemas of a document come from kube-openapi."""
+    return any(".apimachinery.pkg." in name or name.startswith("io.k8s.") for name in schemas)
+
+
+def custom_resource_name(gvk: GroupVersionKind) -> str:
+    """Return the name that an API server gives the schema of a custom resource: `io.cert-manager.v1.Issuer`."""
+    return ".".join((*reversed(gvk.group.split(".")), gvk.version, gvk.kind))
+
+
+def is_custom_resource(name: str, kinds: Iterable[GroupVersionKind]) -> bool:
+    """Return whether a named schema is a CRD's, as a server publishes it. Go types are named after their package."""
+    return any(name == custom_resource_name(gvk) for gvk in kinds)
