@@ -145,7 +145,7 @@ def test_name_of_the_operation_is_text_whatever_a_translator_wrote():
 def test_untranslated_text_is_named_but_not_offered_to_translators_again():
     files = rendered(operations(DRY_RUN), locale="uk", translations=Translations("uk"))
 
-    assert '??? more "*Changes are not kept.*{ lang=en }"' in files["_partials/dryRun.md"]
+    assert '??? more "*Changes are not kept.*{ lang=en data-message=' in files["_partials/dryRun.md"]
     assert ":   *Changes are not kept.*{ .repeated lang=en }\n" == files["_partials/first/dryRun.md"]
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.document.localize import Locale
+from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import Link, ResourcePage, SplitPage
 from apiglot.document.outline import build_outline
 from apiglot.document.splitting import MAX_PAGE_SIZE, Split, estimate_page_size, split_resource
@@ -163,9 +163,8 @@ def test_plain_markdown_leads_to_the_parts():
     english = Translations("en")
     files = export_files(
         "markdown",
-        build_outline(api(tree()), heaviest=LIGHT),
+        localize(build_outline(api(tree()), heaviest=LIGHT), Locale(english, "en")),
         "kind",
-        Locale(english, "en"),
         create_environment((TEMPLATES,), english),
     )
 

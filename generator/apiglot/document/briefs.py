@@ -1,53 +1,83 @@
-"""What the site says of each type and field, for readers elsewhere: the hover of an editor, a terminal, a program.
+"""Briefs: the types and fields of a Document, flattened for terminals and editors.
 
-In: an Api, its outline and a locale. Out: records whose texts are blocks in that locale, facts and rules among them:
-code stands in backticks, nothing is escaped. `plain_lines` writes blocks as characters, markdown.py as Markdown.
+Badges, constraints and rules become plain blocks of text. Code is in backticks and nothing is escaped.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+import json
+import re
+from collections.abc import Callable, Iterable, Iterator
 
 from msgspec.structs import replace
 
 from apiglot.document import phrases
-from apiglot.document.localize import Locale, localize
-from apiglot.document.nodes import Details, Entry, Outline, Phrase, Rule, Section, Uses
+from apiglot.document.localize import Document, Locale, localize
+from apiglot.document.nodes import (
+    Column,
+    DefinitionPage,
+    Details,
+    Entry,
+    Outline,
+    Page,
+    Phrase,
+    ResourcePage,
+    Rule,
+    Section,
+    Uses,
+    Value,
+)
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.sitemap import folder_uri
-from apiglot.model.api import Api, Definition, Field
+from apiglot.document.texts import draft_sources
+from apiglot.model.api import Api
 from apiglot.model.record import Record
-from apiglot.model.text_blocks import Block, EnumTable, EnumValue, Item, ListBlock, Paragraph
-from apiglot.model.types import refs
-from apiglot.writers import markdown
+from apiglot.model.types import Json
+from apiglot.text.blocks import (
+    Block,
+    EnumTable,
+    EnumValue,
+    Item,
+    ListBlock,
+    Paragraph,
+    iter_texts,
+    map_texts,
+)
+from apiglot.text.lines import normalize_text
 
 Address = Callable[[str], str]
-"""From an address relative to the site, such as `reference/core/pod-v1/#PodSpec`, to the whole one."""
+"""Maps a URL relative to the locale, such as `reference/core/pod-v1/#PodSpec`, to an absolute one."""
+_BACKTICKS = re.compile(r"`+")
 
 
 class Brief(Record, frozen=True, kw_only=True):
-    """What is said of a type or a field."""
+    """A type or field in one locale."""
 
     name: str
     type: str = ""
-    """As a reader sees it: `Container array`; empty for a type that has fields."""
+    """The type as displayed, such as `Container array`. Empty for a type that has fields."""
     target: str = ""
-    """The full name of the definition that the type leads to; empty where it leads to none."""
+    """The full name of the definition that the type refers to, if any."""
     required: bool = False
     deprecated: bool = False
     marks: tuple[str, ...] = ()
-    """What stands beside the name, the gravest first: required, deprecated."""
+    """The labels of its badges, the most important first."""
     text: tuple[Block, ...] = ()
     values: EnumTable | None = None
-    """The valid values with their meanings."""
     more: tuple[Block, ...] = ()
-    """Facts and rules."""
+    """Constraints, rules, and the English original of draft translations."""
     address: str = ""
-    """Of its entry on the site; relative to the locale where the site has no address yet."""
+    """Its URL on the site, which is relative to the locale if the site has no URL yet."""
+    default_json: str = ""
+
+    @property
+    def default(self) -> Json | None:
+        """The default, if it applies without a qualifier."""
+        return Json(json.loads(self.default_json)) if self.default_json else None
 
     @property
     def described(self) -> tuple[Block, ...]:
-        """Everything that the document's own words say."""
+        """The description, followed by the valid values."""
         return (*self.text, *((self.values,) if self.values else ()))
 
 
@@ -56,103 +86,178 @@ class TypeBrief(Record, frozen=True, kw_only=True):
 
     itself: Brief
     fields: tuple[Brief, ...] = ()
-    """Sorted by name, as in the model."""
+    """In the order of the model."""
     uses: tuple[str, ...] = ()
-    """Where the type is used, a line each."""
+    """Lines that list where the type is used."""
+    notices: tuple[Block, ...] = ()
+    """The notices of the type's page, if it is the first type there."""
+    properties: tuple[Block, ...] = ()
+    """The properties and kubectl columns of that page."""
+    at_paths: tuple[tuple[tuple[str, ...], Brief], ...] = ()
+    """For a kind: the field paths at which a field's facts differ from those in its type."""
 
 
 def type_briefs(api: Api, outline: Outline, locale: Locale, address: Address | None = None) -> dict[str, TypeBrief]:
-    """Full name -> what the site says of each type."""
-    speaker = _Speaker(locale, address or str)
-    definitions = {definition.name: definition for definition in api.definitions()}
-    found = {
-        section.definition: speaker.of(definitions[section.definition], section, folder_uri(page.src_uri))
-        for page in localize(outline, locale).pages
-        for section in getattr(page, "sections", ())
-    }
-    return {
-        name: replace(each, fields=tuple(_told(field, found) for field in each.fields)) for name, each in found.items()
-    }
+    """Return `build_briefs` of an outline."""
+    del api
+    return build_briefs(localize(outline, locale), address)
 
 
-def _told(field: Brief, types: Mapping[str, TypeBrief]) -> Brief:
-    """A field of which nothing is said, with what is said of its type, which the site shows beside it."""
-    type_ = types.get(field.target)
-    return field if field.text or type_ is None else replace(field, text=type_.itself.text)
+def build_briefs(document: Document, address: Address | None = None) -> dict[str, TypeBrief]:
+    """Return the brief of every type in a Document, by its full name."""
+    return _BriefBuilder(document, address or str).build()
 
 
-class _Speaker:
-    def __init__(self, locale: Locale, address: Address) -> None:
+class _BriefBuilder:
+    def __init__(self, document: Document, address: Address) -> None:
         self._address = address
-        self._locale = locale
+        self._locale = document.locale
+        self._labels: dict[Phrase, str] = {}
+        self._sections: dict[str, tuple[Page, Section]] = {
+            section.definition: (page, section) for page in document.pages for section in getattr(page, "sections", ())
+        }
 
-    def _phrase(self, phrase: Phrase) -> str:
-        shown = {name: ", ".join(map(markdown.code_span, values)) for name, values in phrase.values}
-        return self._locale.translations.ui(phrase.msgid, phrase.context, **shown)
+    def build(self) -> dict[str, TypeBrief]:
+        return {name: self._build_type(*found) for name, found in self._sections.items()}
 
-    def of(self, definition: Definition, section: Section, page: str) -> TypeBrief:
-        """What is said of a type and its fields."""
-        fields = zip(definition.fields, section.fields, strict=True)
+    def _build_type(self, page: Page, section: Section) -> TypeBrief:
+        owns_page = isinstance(page, (ResourcePage, DefinitionPage)) and page.sections[0] is section
+        if owns_page:
+            badges = {badge.id: badge for badge in (*section.details.badges, *page.badges)}
+            section = replace(section, details=replace(section.details, badges=tuple(badges.values())))
         return TypeBrief(
-            itself=self._brief(definition, section, f"{page}#{section.anchor}"),
-            fields=tuple(self._brief(field, entry, f"{page}#{entry.anchor}") for field, entry in fields),
-            uses=tuple(map(self._used, section.uses)),
+            itself=self._build_brief(section, page),
+            fields=tuple(self._build_brief(entry, page) for entry in section.fields),
+            uses=tuple(map(self._format_uses, section.uses)),
+            notices=_without_state(self._list_notices(page)) if owns_page else (),
+            properties=_without_state(self._list_properties(page)) if owns_page else (),
+            at_paths=tuple(self._list_paths(page)) if owns_page and isinstance(page, ResourcePage) else (),
         )
 
-    def _used(self, uses: Uses) -> str:
-        if uses.fold:
-            return self._phrase(uses.fold)
-        return f"{self._phrase(uses.label)} {', '.join(markdown.code_span(link.text) for link in uses.links)}"
+    def _list_paths(self, kind: ResourcePage) -> Iterator[tuple[tuple[str, ...], Brief]]:
+        for each in kind.path_facts:
+            page, section = self._sections[each.definition]
+            entry = next(entry for entry in section.fields if entry.name == each.path[-1])
+            details = replace(
+                entry.details, badges=each.badges, constraints=each.constraints, default_json=each.default_json
+            )
+            yield each.path, self._build_brief(replace(entry, details=details), page)
 
-    def _brief(self, of: Definition | Field, shown: Section | Entry, address: str) -> Brief:
-        details, values = _with_table(shown.details)
-        required = (shown.required,) if isinstance(shown, Entry) and shown.required else ()
-        stated = (details.default,) if details.default else ()
+    def _build_brief(self, node: Section | Entry, page: Page) -> Brief:
+        details = _tabulate_values(node.details)
+        text = (*details.title, *details.blocks)
+        if not text and isinstance(node, Entry) and node.target in self._sections:
+            # The site links to the type's description. A hover has to show it.
+            of_type = self._sections[node.target][1].details
+            text = (*of_type.title, *of_type.blocks)
+        table = (details.values,) if details.values else ()
+        more = tuple(self._list_constraints(details))
+        sources = self._list_sources((*text, *table, *more))
+        required = (node.required,) if isinstance(node, Entry) and node.required else ()
+        badges = sorted(details.badges, key=lambda badge: (badge.id != "default", not badge.warning))
+        labels = (*required, *(badge.label for badge in badges), *((phrases.DRAFT,) if sources else ()))
         return Brief(
-            name=shown.name if isinstance(shown, Entry) else shown.title,
-            type=str(shown.type or ""),
-            target=next(refs(of.type), ""),
+            name=node.name if isinstance(node, Entry) else node.title,
+            type=str(node.type or ""),
+            target=node.target,
+            default_json=details.default_json,
             required=bool(required),
-            deprecated=phrases.DEPRECATED_FIELD in details.warnings,
-            marks=tuple(map(self._phrase, (*required, *stated, *details.warnings, *details.marks))),
-            text=(*details.title, *details.blocks),
-            values=values,
-            more=tuple(self._more(details)),
-            address=self._address(address),
+            deprecated=any(badge.id == "deprecated" for badge in badges),
+            marks=tuple(map(self._format, labels)),
+            text=_without_state(text),
+            values=next((each for each in _without_state(table) if isinstance(each, EnumTable)), None),
+            more=_without_state((*more, *sources)),
+            address=self._address(f"{folder_uri(page.src_uri)}#{node.anchor}"),
         )
 
-    def _more(self, details: Details) -> Iterator[Block]:
-        """What the site shows below a text, in its order."""
-        if details.facts:
-            yield self._line(details.facts)
+    def _list_constraints(self, details: Details) -> Iterator[Block]:
+        if details.constraints:
+            yield Paragraph(text=self._format_all(details.constraints))
         if details.item_label:
-            yield Paragraph(text=f"{self._phrase(details.item_label)} {self._line(details.item_facts).text}".strip())
+            yield Paragraph(
+                text=f"{self._format(details.item_label)} {self._format_all(details.item_constraints)}".strip()
+            )
             yield from details.item_blocks
         if details.rules:
-            yield ListBlock(items=tuple(map(self._rule, details.rules)))
+            yield ListBlock(items=tuple(map(self._format_rule, details.rules)))
 
-    def _line(self, phrases: Iterable[Phrase]) -> Paragraph:
-        return Paragraph(text=SEPARATOR.join(map(self._phrase, phrases)))
+    def _list_sources(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
+        sources = draft_sources(blocks)
+        return (Paragraph(text=f"{self._format(phrases.DRAFT_SOURCE)}:"), *sources) if sources else ()
 
-    def _rule(self, rule: Rule) -> Item:
-        """The message of a rule, or a word for it, and its code."""
-        first, *others = rule.message or (Paragraph(text=self._phrase(phrases.VALIDATION_RULE)),)
+    def _list_notices(self, page: Page) -> Iterator[Block]:
+        for notice in page.notices:
+            see_also = f" {self._format_value(notice.see_also)}" if notice.see_also else ""
+            yield Paragraph(text=self._format(notice.title) + see_also)
+            yield from (*notice.blocks, *self._list_sources(notice.blocks))
+
+    def _list_properties(self, page: Page) -> Iterator[Block]:
+        items = [
+            Item(text=f"{self._locale.phrase(row.label)}: {row.separator.join(map(self._format_value, row.values))}")
+            for row in page.properties
+            if row.id != "api-version"
+        ]
+        if items:
+            yield ListBlock(items=tuple(items))
+        if isinstance(page, ResourcePage) and page.columns:
+            yield Paragraph(text=f"{self._format(phrases.COLUMNS)}:")
+            yield ListBlock(items=tuple(map(self._format_column, page.columns)))
+            yield from self._list_sources(tuple(block for column in page.columns for block in column.blocks))
+
+    def _format_column(self, column: Column) -> Item:
+        wide = f"({self._format(phrases.WIDE_COLUMN.filled(option='-o wide'))})" if column.wide else ""
+        parts = (f"{column.name} ({column.type}):", _code(column.json_path), *iter_texts(column.blocks), wide)
+        return Item(text=" ".join(filter(None, parts)))
+
+    def _format_value(self, value: Value) -> str:
+        text = self._locale.phrase(value.text)
+        notes = ", ".join(
+            (*map(self._format, value.notes), *([value.link.url] if value.link and value.link.url else ()))
+        )
+        return (_code(text) if value.style == "code" else text) + (f" ({notes})" if notes else "")
+
+    def _format_uses(self, uses: Uses) -> str:
+        if uses.fold:
+            return self._format(uses.fold)
+        return f"{self._format(uses.label)} {', '.join(_code(link.text) for link in uses.links)}"
+
+    def _format_rule(self, rule: Rule) -> Item:
+        first, *others = rule.message or (Paragraph(text=self._format(phrases.VALIDATION_RULE)),)
         if not isinstance(first, Paragraph):
             first, others = Paragraph(text=""), [first, *others]
-        parts = [first.text, markdown.code_span(rule.code)]
+        parts = [first.text, _code(rule.code)]
         if rule.computed:
-            parts += [self._phrase(phrases.COMPUTED_MESSAGE), markdown.code_span(rule.computed)]
+            parts += [self._format(phrases.COMPUTED_MESSAGE), _code(rule.computed)]
         if rule.facts:
-            parts.append(f"({self._line(rule.facts).text})")
-        return Item(text=" ".join(filter(None, parts)), blocks=tuple(others))
+            parts.append(f"({self._format_all(rule.facts)})")
+        return Item(text=" ".join(filter(None, parts)), blocks=tuple(others), msgid=first.msgid, state=first.state)
+
+    def _format_all(self, labels: Iterable[Phrase]) -> str:
+        return SEPARATOR.join(map(self._format, labels))
+
+    def _format(self, phrase: Phrase) -> str:
+        if phrase not in self._labels:
+            values = {name: ", ".join(map(_code, given)) for name, given in phrase.values}
+            self._labels[phrase] = self._locale.fill(phrase, values)
+        return self._labels[phrase]
 
 
-def _with_table(details: Details) -> tuple[Details, EnumTable | None]:
-    """A statement without its valid values, and their table; the site has those without a meaning in a line."""
-    listed = next((each for each in details.facts if each.msgid == phrases.VALID_VALUES.msgid), None)
-    if listed is None:
-        return details, details.values
-    values = tuple(EnumValue(value=value) for _, given in listed.values for value in given)
-    return replace(details, constraints=tuple(each for each in details.facts if each is not listed)), EnumTable(
-        values=values
-    )
+def _tabulate_values(details: Details) -> Details:
+    """Move an enum that pages list on one line into the table of values."""
+    enum = next((each for each in details.constraints if each.msgid == phrases.VALID_VALUES.msgid), None)
+    if enum is None:
+        return details
+    table = EnumTable(values=tuple(EnumValue(value=value) for _, given in enum.values for value in given))
+    return replace(details, values=table, constraints=tuple(each for each in details.constraints if each is not enum))
+
+
+def _without_state(blocks: Iterable[Block]) -> tuple[Block, ...]:
+    """Drop languages and message keys, for which terminals and editors have no markup."""
+    return map_texts(tuple(blocks), lambda text: replace(text, lang="", context="", msgid="", state=""))
+
+
+def _code(text: str) -> str:
+    text = " ".join(normalize_text(text).split())
+    fence = "`" * (max(map(len, _BACKTICKS.findall(text)), default=0) + 1)
+    padding = " " if text.startswith("`") or text.endswith("`") else ""
+    return f"{fence}{padding}{text}{padding}{fence}" if text else ""

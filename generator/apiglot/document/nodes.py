@@ -138,6 +138,8 @@ class Details(Record, frozen=True, kw_only=True):
     item_blocks: tuple[Block, ...] = ()
     item_constraints: tuple[Phrase, ...] = ()
     rules: tuple[Rule, ...] = ()
+    default_json: str = ""
+    """The default as JSON, if it applies without a qualifier. Readers see it as a badge or constraint."""
 
     @property
     def has_more(self) -> bool:
@@ -255,6 +257,7 @@ class OperationSection(Record, frozen=True, kw_only=True):
     path: str
     blocks: tuple[Block, ...] = ()
     deprecated: bool = False
+    badges: tuple[Badge, ...] = ()
     groups: tuple[ParameterGroup, ...] = ()
     """What a request carries, in the order of the page: parameters by their place, the body last; no empty group."""
     responses: tuple[ResponseRow, ...] = ()
@@ -328,12 +331,25 @@ class Example(Record, frozen=True, kw_only=True):
     """A manifest of a kind."""
 
     anchor: str
+    title: Phrase
+    notes: tuple[Phrase, ...] = ()
     manifest: str
     """YAML; empty where none is known that the schema accepts."""
     placeholders: bool = False
     """Whether values in angle brackets stand in it."""
     skeleton: str = ""
     """The fields that a manifest can have, as YAML with their types as comments; empty for a kind without any."""
+
+
+class PathFacts(Record, frozen=True, kw_only=True):
+    """The badges and constraints of a field at one path of a kind, where they differ from those in its type."""
+
+    path: tuple[str, ...]
+    definition: str
+    """The full name of the type that declares the field."""
+    badges: tuple[Badge, ...]
+    constraints: tuple[Phrase, ...]
+    default_json: str = ""
 
 
 class ResourcePage(Page, frozen=True, kw_only=True):
@@ -370,6 +386,13 @@ class ResourcePage(Page, frozen=True, kw_only=True):
     """The types that stand on pages of their own because this one would be too heavy."""
     example: Example | None = None
     operations: tuple[OperationSection, ...] = ()
+
+    path_facts: tuple[PathFacts, ...] = ()
+
+    @property
+    def path_badges(self) -> tuple[tuple[tuple[str, ...], tuple[Badge, ...]], ...]:
+        """The badges of `path_facts`, by path."""
+        return tuple((each.path, each.badges) for each in self.path_facts)
 
     @property
     def has_notice(self) -> bool:
@@ -489,6 +512,8 @@ class GroupRow(Record, frozen=True, kw_only=True):
     group: str
     src_uri: str
     kinds: tuple[Link, ...] = ()
+    kind_badges: tuple[tuple[str, tuple[Badge, ...]], ...] = ()
+    """The names of the kinds that have badges, with those badges."""
 
 
 class ReferencePage(Page, frozen=True, kw_only=True):

@@ -16,7 +16,16 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.details import build_details
-from apiglot.document.nodes import Details, Entry, OperationSection, ParameterGroup, Phrase, ResponseRow, WholeText
+from apiglot.document.nodes import (
+    Badge,
+    Details,
+    Entry,
+    OperationSection,
+    ParameterGroup,
+    Phrase,
+    ResponseRow,
+    WholeText,
+)
 from apiglot.document.operation_titles import (
     parameter_anchor,
     rbac_verb,
@@ -123,6 +132,9 @@ class OperationSections:
             path=operation.path,
             blocks=description.blocks,
             deprecated=operation.deprecated or description.marks.deprecated,
+            badges=(Badge(id="deprecated", label=phrases.DEPRECATED_OPERATION, warning=True),)
+            if operation.deprecated or description.marks.deprecated
+            else (),
             groups=tuple(self._groups(operation, anchor)),
             responses=tuple(self._response(row, anchor) for row in operation.responses),
             commands=commands,

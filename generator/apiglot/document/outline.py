@@ -139,6 +139,7 @@ class _Builder:
             src_uri=self._places.page(resource),
             template="resource.md.j2",
             title=resource.kind,
+            badges=_resource_badges(resource),
             blocks=sections[0].details.blocks,
             gvk=resource.gvk,
             plural=resource.plural,
@@ -197,6 +198,8 @@ class _Builder:
             return None
         return Example(
             anchor=EXAMPLE_ANCHOR,
+            title=phrases.EXAMPLE_TITLE if manifest else phrases.SKELETON_TITLE,
+            notes=(phrases.REPLACE_PLACEHOLDERS,) if not own and PLACEHOLDER in manifest else (),
             manifest=manifest,
             placeholders=not own and PLACEHOLDER in manifest,
             skeleton=fields,
@@ -279,6 +282,7 @@ class _Builder:
         return KindRow(
             anchor=anchor_id(newest.kind),
             title=newest.kind,
+            badges=_resource_badges(newest),
             src_uri=self._places.page(newest),
             versions=self._versions(family),
             blocks=parse(newest.definitions[0].description).blocks,
@@ -355,4 +359,5 @@ def _group_row(page: GroupPage) -> GroupRow:
         group=page.group,
         src_uri=page.src_uri,
         kinds=tuple(Link(text=row.title, src_uri=row.src_uri) for row in page.kinds),
+        kind_badges=tuple((row.title, row.badges) for row in page.kinds if row.badges),
     )

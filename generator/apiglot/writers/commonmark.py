@@ -13,11 +13,12 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
+from msgspec.structs import replace
+
 from apiglot.document import phrases
 from apiglot.document.localize import Document
-from apiglot.document.nodes import Details, Entry, GroupRow, KindRow, Link, Page, Rule
-from apiglot.document.phrases import SEPARATOR
-from apiglot.document.texts import first_sentence
+from apiglot.document.nodes import Badge, Details, Entry, GroupRow, KindRow, Link, Page, Rule
+from apiglot.document.texts import draft_sources, first_sentence
 from apiglot.model.record import Record
 from apiglot.model.text_blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
 from apiglot.model.text_inline import Span, spans
@@ -99,15 +100,52 @@ class CommonMarkPage(PageMarkdown):
 
     def cell(self, blocks: Iterable[Block]) -> str:
         """A description on one line: for a cell of a table, or a paragraph."""
+        blocks = tuple(blocks)
         line = ""
         for part in filter(None, map(self._block, blocks)):
             apart = not line or line.endswith(_BLOCK_ENDS) or part.startswith(_BLOCK_BEGINS)
             line += part if apart else f"{_BREAK}{_BREAK}{part}"
-        return line
+        return line + self.draft_source(blocks)
 
     def paragraphs(self, blocks: Iterable[Block]) -> str:
         """A description with each block by itself."""
-        return "\n\n".join(filter(None, map(self._block, blocks)))
+        blocks = tuple(blocks)
+        return "\n\n".join(filter(None, (*map(self._block, blocks), self.draft_source(blocks))))
+
+    def draft_source(self, blocks: tuple[Block, ...], *, expanded: bool = False) -> str:
+        """Format the label and the collapsible English original that follow draft translations, if there are any."""
+        sources = _BREAK.join(self.html(source.text) for source in draft_sources(blocks))
+        if not sources:
+            return ""
+        body = f'<summary>{self.phrase(phrases.DRAFT_SOURCE)}</summary><span lang="en">{sources}</span>'
+        return _facts(f'<details class="draft"{" open" if expanded else ""}>{body}</details>')
+
+    @staticmethod
+    def text(text: str) -> str:
+        """Format a name as plain text."""
+        return escape_text(text)
+
+    def aside(self, markup: str) -> str:
+        """Format a paragraph that is not part of a description."""
+        return markup
+
+    def bullets(self, items: Iterable[str]) -> str:
+        """Format lines of markup as a list."""
+        return "\n".join(f"- {item.strip()}" for item in items)
+
+    def _badge(self, badge: Badge) -> str:
+        return f"<em>{self.phrase(badge.label)}</em>"
+
+    def badges(self, badges: Iterable[Badge]) -> str:
+        """Format badges on one line."""
+        return ", ".join(map(self._badge, badges))
+
+    @staticmethod
+    def _strong(markup: str) -> str:
+        return f"<strong>{markup}</strong>"
+
+    def _text_link(self, text: str, link: Link) -> str:
+        return self.link(replace(link, text=text))
 
     def _block(self, block: Block) -> str:
         match block:
@@ -134,7 +172,8 @@ class CommonMarkPage(PageMarkdown):
 
     def sentence(self, blocks: tuple[Block, ...]) -> str:
         """The first sentence of a description."""
-        return self.html(first_sentence(blocks).text)
+        first = first_sentence(blocks)
+        return self.html(first.text) + self._draft_badge(first)
 
     # Words and facts
 
@@ -147,16 +186,20 @@ class CommonMarkPage(PageMarkdown):
         return f"{values}{_facts(_BREAK.join(filter(None, self._lines(details))))}"
 
     def _lines(self, details: Details) -> Iterator[str]:
-        yield ", ".join(f"<em>{self.phrase(mark)}</em>" for mark in (*details.warnings, *details.marks))
-        yield SEPARATOR.join(map(self.phrase, details.facts))
+        if details.title:
+            yield self._strong(self.cell(details.title))
+        yield self.badges(details.badges)
+        yield self.constraints(details.constraints)
         if details.item_label:
-            yield f"{self.phrase(details.item_label)} {SEPARATOR.join(map(self.phrase, details.item_facts))}".rstrip()
+            yield f"{self.phrase(details.item_label)} {self.constraints(details.item_constraints)}".rstrip()
             yield self.cell(details.item_blocks)
         yield from map(self._rule, details.rules)
 
     def _rule(self, rule: Rule) -> str:
         message = self.cell(rule.message) or self.phrase(phrases.VALIDATION_RULE)
-        return f"{message}: {self.code(rule.code)}"
+        computed = f" {self.phrase(phrases.COMPUTED_MESSAGE)} {self.code(rule.computed)}" if rule.computed else ""
+        facts = f" ({self.constraints(rule.facts)})" if rule.facts else ""
+        return f"{message}: {self.code(rule.code)}{computed}{facts}"
 
     def entry_text(self, entry: Entry) -> str:
         """What is said of a field, a parameter or a body; of what stands above, the first sentence and a link."""
@@ -164,7 +207,7 @@ class CommonMarkPage(PageMarkdown):
         if entry.whole and self.is_brief:
             more = phrases.MORE_OF.filled(operation=self.title(entry.whole.operation))
             return f"{self.sentence(details.blocks)} [{self.phrase(more)}](#{self.anchor(entry.whole.anchor)})"
-        text = self.cell(details.blocks) or (self.phrase(entry.body_text) if entry.body_text and self.is_brief else "")
+        text = self.cell(details.blocks) or (self.aside(self.phrase(entry.body_text)) if entry.body_text else "")
         return f"{text}{self.facts_of(details)}"
 
     def code_block(self, code: str, language: str) -> str:

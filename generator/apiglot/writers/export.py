@@ -16,7 +16,7 @@ from jinja2 import Environment
 
 from apiglot.config import By, FormatName
 from apiglot.document.localize import Document, Locale
-from apiglot.document.nodes import ChangesPage, DefinitionPage, DefinitionsPage, GroupPage, Page, ReferencePage
+from apiglot.document.nodes import DefinitionPage, DefinitionsPage, GroupPage, Page, ReferencePage
 from apiglot.document.sitemap import ROOT
 from apiglot.model.record import Record
 from apiglot.writers.commonmark import CommonMarkPage, ExportLocation
@@ -78,7 +78,7 @@ def export_files(name: FormatName, document: Document, by: By, jinja: Environmen
     places: dict[str, ExportLocation] = {}
     files: dict[str, list[Page]] = {}
     for page in document.pages:
-        place = None if isinstance(page, ChangesPage) else format_.place(page, by, files)
+        place = format_.place(page, by, files)
         if place:
             places[page.src_uri] = place
             files.setdefault(place.file, []).append(page)

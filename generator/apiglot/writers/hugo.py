@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterable
 
 from apiglot.document.nodes import Link, Page, Phrase
 from apiglot.document.texts import first_sentence
@@ -14,6 +15,18 @@ class HugoPage(CommonMarkPage):
     """The same for Hugo, whose `ref` finds a page of the same language and ends the build where there is none."""
 
     is_brief = False
+
+    def aside(self, markup: str) -> str:
+        """Format a paragraph that is not part of a description, so that `apiglot harvest` skips it."""
+        return f'<div class="facts">{markup}</div>'
+
+    def bullets(self, items: Iterable[str]) -> str:
+        """Format lines of markup as a list."""
+        return self.aside(f"<ul>{''.join(f'<li>{item.strip()}</li>' for item in items)}</ul>")
+
+    def titled(self, level: int, title: str, anchor: str) -> str:
+        """Format a heading with an anchor."""
+        return f"{'#' * level} {title} {self.attr(anchor)}"
 
     def metadata(self, page: Page, title: str, weight: int) -> str:
         """The front matter of kubernetes.io's pages."""

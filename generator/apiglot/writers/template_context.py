@@ -6,6 +6,7 @@ Its public methods are a stable interface, documented in the guide to templates.
 from __future__ import annotations
 
 import posixpath
+import re
 import textwrap
 from collections.abc import Callable, Iterable
 from functools import lru_cache
@@ -52,8 +53,9 @@ REPEATED = "repeated"
 """The CSS class of a fallback text whose "translate this" link is elsewhere on the page."""
 _FIRST_MARKER = 0xE000
 """Private-use characters hold the places of values while a UI string is escaped."""
-_FILTERED_BADGES = frozenset({"since", "deprecated"})
-"""Badges with a CSS class of their own, by which the field tree filters."""
+_STYLED_BADGES = frozenset({"since", "deprecated", "draft"})
+"""Badges with a CSS class of their own."""
+_RELATIVE_LINK = re.compile(r"\]\((?!#|https?:)")
 _relative_path = lru_cache(maxsize=65_536)(posixpath.relpath)
 
 RenderCache = dict[ParameterGroup | Phrase, str]
@@ -125,7 +127,7 @@ class PageMarkdown(ReleasedHelpers):
         return f"**{self.inline(details.title)}**\n\n" if details.title else ""
 
     def _draft_badge(self, text: Text) -> str:
-        return f" *{self.phrase(phrases.DRAFT)}*{{ .draft }}" if text.state == "draft" else ""
+        return " " + self._badge(Badge(id="draft", label=phrases.DRAFT)) if text.state == "draft" else ""
 
     def _embedded(self, text: Text, **options: bool) -> str:
         return markdown.embedded(text, **options) + self._draft_badge(text)
@@ -223,21 +225,29 @@ class PageMarkdown(ReleasedHelpers):
         else:
             shown = self.code(text) if value.style == "code" else self.name_cell(text)
         if value.style == "strong":
-            shown = f"**{shown}**"
+            shown = self._strong(shown)
         return f"{shown} ({', '.join(map(self.phrase, value.notes))})" if value.notes else shown
 
     def _badge(self, badge: Badge) -> str:
-        classes = [*(["warn"] if badge.warning else []), *_FILTERED_BADGES & {badge.id}]
+        classes = [*(["warn"] if badge.warning else []), *_STYLED_BADGES & {badge.id}]
         return f"*{self.phrase(badge.label)}*{markdown.attr(classes=classes, title=self.title(badge.note or ''))}"
+
+    @staticmethod
+    def _strong(markup: str) -> str:
+        return f"**{markup}**"
 
     def _names_kind(self, kind: Link) -> str:
         return self.phrase(phrases.names_kind(kind))
 
     # Names and syntax
 
-    text = staticmethod(markdown.inline)
     fence = staticmethod(markdown.fence)
     link_to = staticmethod(markdown.link)
+
+    @staticmethod
+    def text(text: str) -> str:
+        """Format a name as plain text."""
+        return markdown.inline(text)
 
     @staticmethod
     def code(text: str) -> str:
@@ -289,7 +299,7 @@ class PageMarkdown(ReleasedHelpers):
         if (text := self._cache.get(group)) is None:
             text = write(self, group)
             # Links to other pages are relative, and an inline description may mention a kind.
-            if all(entry.partial for entry in group.entries) and ".md)" not in text and ".md#" not in text:
+            if all(entry.partial for entry in group.entries) and not _RELATIVE_LINK.search(text):
                 self._cache[group] = text
         return text
 
@@ -301,6 +311,11 @@ class PageMarkdown(ReleasedHelpers):
         versions = (self._row_version(version, row) for version in row.versions)
         badges = "" if row.versions else self.badges(row.badges)
         return " ".join(filter(None, (name, badges, *versions, self.attr(row.anchor))))
+
+    def kind_links(self, row: GroupRow) -> str:
+        """Format the kinds of a group, each with its badges."""
+        badges = dict(row.kind_badges)
+        return ", ".join(f"{self.link(kind)} {self.badges(badges.get(kind.text, ()))}".rstrip() for kind in row.kinds)
 
     def _row_version(self, version: VersionLink, row: KindRow) -> str:
         uri = "" if version.src_uri == row.src_uri else self.uri(version.src_uri)
@@ -340,7 +355,7 @@ class PageMarkdown(ReleasedHelpers):
     def paths(self, paths: FieldPaths) -> str:
         """Where in a kind a type stands."""
         phrase = phrases.IN_KIND_MORE if paths.more else phrases.IN_KIND
-        kind, links = markdown.inline(paths.kind), self.links(paths.paths)
+        kind, links = self.text(paths.kind), self.links(paths.paths)
         return self.filled(phrase, kind=kind, paths=links, count=str(paths.more))
 
     def field_names(self, section: Section) -> str:
@@ -354,7 +369,7 @@ class PageMarkdown(ReleasedHelpers):
             self.type(entry.type),
             f"**{self.phrase(entry.required)}**" if entry.required else "",
             self.badges(entry.details.badges),
-            markdown.attr(id=entry.anchor, classes=classes),
+            self.attr(entry.anchor, *classes),
         )
         return " ".join(filter(None, parts))
 
@@ -362,9 +377,9 @@ class PageMarkdown(ReleasedHelpers):
         """One difference of a release, linked to what changed."""
         sentence = self.phrase(row.sentence)
         if row.link:
-            plain, linked = markdown.code_span(row.link.text), self.link(row.link)
-            sentence = sentence.replace(plain, linked, 1) if plain and plain in sentence else f"{linked}: {sentence}"
-        level = f"*{self.phrase(row.level)}*{{ .warn }} " if row.level else ""
+            code, linked = self.code(row.link.text), self.link(row.link)
+            sentence = sentence.replace(code, linked, 1) if code and code in sentence else f"{linked}: {sentence}"
+        level = self._badge(Badge(id="level", label=row.level, warning=True)) + " " if row.level else ""
         users = f" · {self._plain(row.users)}" if row.users else ""
         return f"{level}{sentence}{users}"
 
@@ -373,37 +388,40 @@ class PageMarkdown(ReleasedHelpers):
         return SEPARATOR.join(map(self._plain, counts))
 
     def _plain(self, phrase: Phrase) -> str:
-        return self.filled(phrase, **{name: markdown.inline(", ".join(values)) for name, values in phrase.values})
+        return self.filled(phrase, **{name: self.text(", ".join(values)) for name, values in phrase.values})
 
     def kind_name(self, title: Link) -> str:
         """A kind with its group and version, or a type with its package, as a heading says it."""
         version, _, name = title.text.rpartition(" ")
-        shown = markdown.inline(name)
+        shown = self.text(name)
         if title.src_uri:
-            shown = markdown.link(name, f"{self.uri(title.src_uri)}#{title.anchor}")
-        return f"{shown} *{markdown.inline(version)}*" if version else shown
+            shown = self._text_link(name, title)
+        return f"{shown} *{self.text(version)}*" if version else shown
 
     def word_diff(self, parts: Iterable[TextPart]) -> str:
         """An English text with the words that went and those that came, as HTML marks them."""
         tags = {"removed": "del", "added": "ins"}
-        shown = ((markdown.inline(part.text), tags.get(part.state)) for part in parts)
+        shown = ((self.text(part.text), tags.get(part.state)) for part in parts)
         text = " ".join(f"<{tag}>{text}</{tag}>" if tag else text for text, tag in shown)
         return text if self._locale.translations.locale == "en" else f'<span lang="en">{text}</span>'
 
     def moved(self, moved: MovedTypes) -> str:
         """Links to types that have moved to another page, each under the anchor that the type had on this one."""
-        return " ".join(f"{self.link(link)}{markdown.attr(id=link.anchor)}" for link in moved.types)
+        return " ".join(f"{self.link(link)}{self.attr(link.anchor)}" for link in moved.types)
 
     def group_term(self, row: GroupRow) -> str:
         """A group on the index of the reference."""
         name = markdown.link(row.title, self.uri(row.src_uri))
-        return " ".join(filter(None, (name, self.code(row.group) if row.group else "", markdown.attr(id=row.anchor))))
+        return " ".join(filter(None, (name, self.code(row.group) if row.group else "", self.attr(row.anchor))))
 
     def request(self, operation: OperationSection) -> str:
-        """Method, path and the verb that RBAC checks."""
-        verb = phrases.RBAC.filled(verb=operation.rbac_verb)
-        mark = f" *{markdown.inline(self.title(verb))}*" if operation.rbac_verb else ""
-        return f"{markdown.code_span(operation.method)} {markdown.code_span(operation.path)}{mark}"
+        """Format an operation's method, path and RBAC rule."""
+        rbac = f" *{self.rbac(operation)}*" if operation.rbac_verb else ""
+        return f"{self.code(operation.method)} {self.code(operation.path)}{rbac}"
+
+    def rbac(self, operation: OperationSection) -> str:
+        """Format the permission that an operation needs, with a label."""
+        return self.text(self.title(phrases.RBAC.filled(verb=operation.rbac_verb))) if operation.rbac_verb else ""
 
     def operation_link(self, operation: OperationSection) -> str:
         """The title of an operation, linked to its section; to its row where the project has no more."""
@@ -417,11 +435,11 @@ class PageMarkdown(ReleasedHelpers):
 
     def _answer(self, rows: tuple[ResponseRow, ...]) -> str:
         """Status codes, each with its anchor, and what comes with them."""
-        codes = ", ".join(f"{markdown.link(row.code, f'#{row.anchor}')}{markdown.attr(id=row.anchor)}" for row in rows)
+        codes = ", ".join(f"{markdown.link(row.code, f'#{row.anchor}')}{self.attr(row.anchor)}" for row in rows)
         details = " ".join(filter(None, (self.type(rows[0].type), self.inline(rows[0].blocks))))
         return f"{codes}: {details}" if details else codes
 
     def more_link(self, whole: WholeText) -> str:
         """The link from a first sentence to the place that has the whole text."""
         phrase = phrases.MORE_OF.filled(operation=self.title(whole.operation))
-        return f"{markdown.link(self.title(phrase), f'#{whole.anchor}')}{markdown.attr(classes=('again',))}"
+        return f"{markdown.link(self.title(phrase), f'#{whole.anchor}')}{self.attr('', 'again')}"
