@@ -10,8 +10,8 @@ from pathlib import Path as FilePath
 
 from apiglot.errors import CatalogError
 from apiglot.i18n.glossary import Glossary, glossary
-from apiglot.i18n.messages import FLAG, Message
 from apiglot.i18n.headers import make_header, merge_header
+from apiglot.i18n.messages import FLAG, FORMAT_HEADER, Message
 from apiglot.i18n.plurals import plural_forms as plural_forms  # TEMP-ALIAS
 from apiglot.i18n.po import Catalog, Entry, read_po
 from apiglot.i18n.texts import ARCHIVE
@@ -147,7 +147,7 @@ flags=message_flags(message),
             for message in messages
         )
         where = self.pot_path(domain)
-        return Catalog(domain=domain, where=where, header=make_header(self.title), entries=entries)
+        return Catalog(domain=domain, where=where, header=(*make_header(self.title), FORMAT_HEADER), entries=entries)
 
     def po(self, locale: str, domain: str, entries: Iterable[Entry], existing: Catalog | None = None) -> Catalog:
         """Build a PO file, keeping the header of the existing one."""

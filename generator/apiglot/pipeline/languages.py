@@ -8,7 +8,9 @@ from typing import TYPE_CHECKING
 
 from apiglot.bundled import bundled_path
 from apiglot.changes.rules import RULES
+from apiglot.compat.msgids import migrate_catalogs
 from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
+from apiglot.errors import ModelError
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.messages import FLAG, Message, all_messages, messages, ui_messages
@@ -39,7 +41,13 @@ class Languages:
     @cached_property
     def catalogs(self) -> Catalogs:
         """What stands in the locales folder, its errors included."""
-        return read_catalogs(self._project.root, self.layout)
+        project = self._project
+        stored = read_catalogs(project.root, self.layout)
+        try:
+            return migrate_catalogs(stored, lambda: project.visible.api, project.config.splits)
+        except ModelError:
+            # Whatever needs the model reports this error; the catalogs can be checked without it.
+            return stored
 
     def translations(self, locale: str) -> Translations:
         """The translations of one locale: the project's own, then the words that ship.
