@@ -1,62 +1,71 @@
-"""Apiglot: multilingual reference sites from Kubernetes-style API documents.
+"""Apiglot builds multilingual API reference sites from OpenAPI documents and Kubernetes CRDs.
 
-Everything that a command does can be done from Python with the names below; each is loaded when it is first asked for.
+Example:
+    from apiglot import Project
 
-    init      new_project(folder, NewProject(locales=("en", "uk")))
-    import    planned_import(project, ImportRequest(sources=("swagger.json",)))
-    update    planned_update(project)
-    generate  pages_plan(project, ("en", "uk"))
-    harvest   planned_harvest(project, "uk", [Path("pages")])
-    check     findings(project)
-    stats     covered(project)
-    diff      compared(*sides(project, "main", None), project)
-    templates template_plan(project, "parts/example.md.j2")
-    build     progress_plan(project), then build_site(site(project))
-    explain   answer(reference(folder, load_config(folder), "uk"), "deployment.spec")
-    schemas   schemas_plan(project, ("en", "uk"), folder)
-    serve     serve_site(site(project), regenerate)
-
-`Project(folder)` reads; `apply(plan, folder)` writes, inside of `locked(folder)`.
+    project = Project.load("my-reference")
+    project.import_sources("openapi.json")
+    project.update_catalogs()
+    project.build(strict=True)
 """
 
 from __future__ import annotations
 
 from importlib import import_module
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
-_HOMES = {
-    "ApiglotError": "errors",
-    "ImportRequest": "pipeline.importing",
-    "NewProject": "site.scaffold",
-    "Project": "pipeline.project",
-    "answer": "pages.answers",
-    "apply": "tree",
-    "build_site": "site.build",
-    "compared": "pipeline.comparing",
-    "covered": "pipeline.coverage",
-    "find_project": "config",
-    "findings": "pipeline.checks",
-    "import_documents": "sources",
-    "load_config": "config",
-    "locked": "tree",
-    "new_project": "pipeline.starting",
-    "pages_plan": "pipeline.generating",
-    "planned_harvest": "pipeline.harvesting",
-    "planned_import": "pipeline.importing",
-    "planned_update": "pipeline.updating",
-    "progress_plan": "pipeline.coverage",
-    "reference": "pipeline.explaining",
-    "schemas_plan": "pipeline.generating",
-    "serve_site": "site.serve",
-    "sides": "pipeline.comparing",
-    "site": "pipeline.building",
-    "template_plan": "pipeline.starting",
+from apiglot.compat.python_api import ALIASES, resolve_alias
+from apiglot.errors import (
+    ApiglotError,
+    CatalogError,
+    ConfigError,
+    ModelError,
+    OutputError,
+    QueryError,
+    RenderError,
+    SourceError,
+)
+
+if TYPE_CHECKING:
+    from apiglot.changes.report import Report
+    from apiglot.config import Output
+    from apiglot.i18n.checks.finding import Finding
+    from apiglot.project import Project
+    from apiglot.site.records import BuildReport
+    from apiglot.tree import Plan
+
+__all__ = [
+    "ApiglotError",
+    "BuildReport",
+    "CatalogError",
+    "ConfigError",
+    "Finding",
+    "ModelError",
+    "Output",
+    "OutputError",
+    "Plan",
+    "Project",
+    "QueryError",
+    "RenderError",
+    "Report",
+    "SourceError",
+]
+__all__ += list(ALIASES)
+
+# Imported on first use, so that the CLI starts quickly.
+_MODULES = {
+    "BuildReport": "site.records",
+    "Finding": "i18n.checks.finding",
+    "Output": "config",
+    "Plan": "tree",
+    "Project": "project",
+    "Report": "changes.report",
 }
-
-__all__ = list(_HOMES)
 
 
 def __getattr__(name: str) -> Any:
-    if name not in _HOMES:
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return getattr(import_module(f"{__name__}.{_HOMES[name]}"), name)
+    if name in _MODULES:
+        return getattr(import_module(f"{__name__}.{_MODULES[name]}"), name)
+    if name in ALIASES:
+        return resolve_alias(name)
+    raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

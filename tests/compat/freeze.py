@@ -1,0 +1,128 @@
+"""Freeze a project as a release writes it, with a record of that release's interface.
+
+Usage: python -m tests.compat.freeze NAME VENV CHECKOUT
+
+VENV has the release installed, and CHECKOUT is its source tree. The result in releases/NAME is never edited.
+"""
+
+import json
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import lxml.html
+import polib
+
+HERE = Path(__file__).parent
+SETTINGS = """\
+hide: ["*.spec.secret"]
+groups: [{name: light.example.com, title: Light, order: 1}]
+repo_url: https://example.com/r
+split: [{path: com.example.light.v1.Lamp.spec/watts, context: lamp}]
+"""
+TEMPLATE = "{% macro example(md, example) %}\n{{ md.heading(_('Our sample'), 2, example.anchor) }}\n\n{% endmacro %}\n"
+REPORTS = ("diff before.yaml crd.yaml --fail-on none --format json", "stats --format json", "check --format json")
+
+
+def list_json_keys(value, path=""):
+    if isinstance(value, list):
+        return {key for each in value for key in list_json_keys(each, path)}
+    if isinstance(value, dict):
+        return {
+            key for name, each in value.items() for key in (f"{path}/{name}", *list_json_keys(each, f"{path}/{name}"))
+        }
+    return set()
+
+
+def read_page(path):
+    return lxml.html.fromstring(path.read_text(encoding="utf-8"))
+
+
+def list_anchors(page):
+    return sorted(each for each in page.xpath("//article//@id") if not each.startswith("_"))
+
+
+def list_api_translations(site, project):
+    """Return the translated descriptions that each German page shows."""
+    catalogs = [path for path in project.glob("locales/de/*/*.po") if path.stem != "ui"]
+    texts = sorted({entry.msgstr for path in catalogs for entry in polib.pofile(str(path)) if entry.msgstr})
+    pages = {
+        path.relative_to(site).as_posix(): read_page(path).text_content()
+        for path in sorted(site.glob("de/reference/*/*-v?/index.html"))
+    }
+    return {url: [text for text in texts if text in content] for url, content in pages.items()}
+
+
+def write(path, text):
+    path.parent.mkdir(parents=True, exist_ok=True)
+    path.write_text(text, encoding="utf-8")
+
+
+def make_project(project, run):
+    run("init . --locales en,de --title Lamps")
+    shutil.copytree(HERE / "inputs", project, dirs_exist_ok=True)
+    write(project / "apiglot.yml", (project / "apiglot.yml").read_text() + SETTINGS)
+    run("import crd.yaml api.json")
+    shutil.copytree(project / "model", project.parent / "1.0")
+    crd = (project / "crd.yaml").read_text()
+    write(project / "before.yaml", crd)
+    write(project / "crd.yaml", re.sub(r".* oil:.*\n", "", crd))
+    run("import crd.yaml")
+    run("diff ../1.0 --record 1.1 --fail-on none")
+    fingerprints = sorted(set(re.findall(r'"fingerprint": *("\w+")', run(REPORTS[0]))))
+    write(
+        project / "ack.yml",
+        "acknowledgements:\n" + "".join(f"- {{fingerprint: {each}, reason: Intended.}}\n" for each in fingerprints),
+    )
+    bulb = project / "model/stock/bulb-v1.yaml"
+    write(bulb, bulb.read_text().replace("A bulb glows", "An edit of the model"))
+    (meta,) = project.glob("model/definitions/*object-meta*")
+    write(project / "model/overlay/definitions" / meta.name, "texts: {ObjectMeta.name: Our own words.}\n")
+    write(project / "templates/parts/example.md.j2", TEMPLATE)
+    run("update")
+    for path in project.glob("locales/de/*/*.po"):
+        catalog = polib.pofile(str(path), wrapwidth=0)
+        for entry in catalog:
+            entry.msgstr = f"Ü {entry.msgid}"
+        catalog.save()
+    run("update")
+    run("build --strict")
+
+
+def freeze(name, venv, checkout, project):
+    def run(command):
+        return subprocess.check_output([venv / "bin/apiglot", *command.split()], cwd=project, text=True)
+
+    project.mkdir()
+    make_project(project, run)
+    package = "apiglot" if (checkout / "generator/apiglot").is_dir() else "generator"
+    record = json.loads(subprocess.check_output([venv / "bin/python", HERE / "surface.py", package]))
+    record["package"] = package
+    record["reports"] = {command: sorted(list_json_keys(json.loads(run(command)))) for command in REPORTS}
+    for subject in ("checks", "rules"):
+        record[subject] = re.findall(
+            r"^\| \[`([\w-]+)`\]", (checkout / f"docs/en/guides/{subject}.md").read_text(), re.MULTILINE
+        )
+    site = project / "site"
+    record["translations"] = list_api_translations(site, project)
+    record["urls"] = {
+        path.relative_to(site).as_posix(): " ".join(list_anchors(read_page(path)))
+        if path.suffix == ".html" and path.parent.name != "print"
+        else ""
+        for path in sorted(site.rglob("*"))
+        if path.suffix in {".html", ".md", ".txt", ".xml"} and "assets" not in path.parts
+    }
+    target = HERE / "releases" / name
+    # The CI files of a project are not read by Apiglot.
+    shutil.copytree(
+        project, target / "project", ignore=shutil.ignore_patterns("site", ".apiglot", ".git*", ".pre-commit*")
+    )
+    write(target / "interface.json", json.dumps(record, indent=1, ensure_ascii=False) + "\n")
+
+
+if __name__ == "__main__":
+    with tempfile.TemporaryDirectory() as scratch:
+        freeze(sys.argv[1], Path(sys.argv[2]).absolute(), Path(sys.argv[3]), Path(scratch) / "project")

@@ -1,0 +1,10 @@
+# yaml-language-server: $schema=.schema/api.json
+format: 1
+title: Stock
+sources:
+  - name: api.json
+    format: openapi-v2
+    title: Stock
+    version: '1'
+  - name: crd.yaml
+    format: crd
