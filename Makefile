@@ -6,7 +6,6 @@ VENV := .venv
 BIN := $(VENV)/bin
 TOOLS := build/tools
 DATA ?= $(or $(APIGLOT_DATA),../shared/data)
-DOCUMENT ?= $(DATA)/openapi/kubernetes-1.36-swagger.json
 ROUNDS ?= 3
 WORKERS ?= auto
 ARGS ?=
@@ -15,16 +14,15 @@ NEW_ENOUGH = "$(PYTHON)" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2
 PIP = -m pip --disable-pip-version-check --quiet
 # A file of tests as a whole to a worker, for what its tests share; tests/conftest.py says which file is first.
 PYTEST = $(BIN)/python -m pytest --numprocesses $(WORKERS) --dist loadfile --no-loadscope-reorder
-QUICK = not (browser or data or fuzz or slow)
 
 .DEFAULT_GOAL := help
-.PHONY: help setup site serve test test-quick fuzz check golden bench canary wheel lock audit clean
+.PHONY: help setup site serve test test-extended test-all test-quick fuzz check docs golden bench canary wheel lock audit clean
 .DELETE_ON_ERROR:
 
 help: ## print this list
 	@echo "Two commands are enough to begin: make site, make test."
 	@echo
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-10s %s\n", $$1, $$2 }' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' Makefile
 
 setup: $(VENV)/.ready ## create .venv with the locked dependencies and this project; done again only when they change
 
@@ -38,29 +36,39 @@ site: setup ## build the site of this repository in every language, into site/
 serve: setup ## show the site in a browser and follow edits of catalogs, model and templates
 	@$(BIN)/apiglot serve $(ARGS)
 
-# Every worker of pytest and every command that a test starts reads the same files: compiled once, not each time.
-test test-quick bench: export PYTHONDONTWRITEBYTECODE :=
+# The tests start many processes, which should share compiled files.
+test test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
 
-test: setup ## run the tests, a worker a processor; some of them: make test ARGS="tests/i18n -k merge"
+test: setup ## run the tests that need only Python; select some with ARGS="tests/i18n -k merge"
+	@$(PYTEST) -m "not extended" $(ARGS)
+
+test-extended: setup ## run the rest: browser, API server, real documents and long property tests
+	@$(PYTEST) -m extended $(ARGS)
+
+test-all: setup ## run every test
 	@$(PYTEST) $(ARGS)
 
-test-quick: setup ## run all tests but those with a browser, the real documents, fuzzing or whole sites: what one runs all day
-	@$(PYTEST) -m "$(QUICK)" $(ARGS)
+test-quick: test ## an alias of make test
 
-fuzz: setup ## look for what no test names: hostile documents, many times as many as in CI: make fuzz ROUNDS=20
+fuzz: setup ## run the security property tests with ROUNDS times as many cases as in CI
 	@APIGLOT_FUZZ=$(ROUNDS) $(BIN)/python -m pytest tests/security $(ARGS)
 
-check: setup ## format, lint, types, layers, and whether what is committed is what would be generated
-	@failed=; for each in "ruff format --check ." "ruff check ." mypy "mypy bench" lint-imports "apiglot check"; do \
+check: setup ## check formatting, lint, types, import layers and generated files
+	@failed=; for each in "ruff format --check ." "ruff check ." mypy "mypy bench tools" lint-imports "apiglot check"; do \
 		echo "== $$each"; $(BIN)/$$each || failed="$$failed, $$each"; done; \
 		test -z "$$failed" || { echo "Failed: $${failed#, }" >&2; exit 1; }
 
-golden: setup ## write the golden pages anew; then read the diff
+docs: setup ## regenerate the manual's reference pages, and the sample project's catalogs and pages
+	@$(BIN)/python -m tools.reference_pages
+	@$(BIN)/apiglot update
+	@$(BIN)/apiglot generate
+
+golden: setup ## regenerate the golden files; review the diff afterwards
 	@$(BIN)/python -m pytest --golden $(ARGS)
 	@git --no-pager diff --stat -- tests/golden
 
-bench: setup ## measure each step beside a plain build; some of it: make bench ARGS="--only whole site" ROUNDS=1
-	@$(BIN)/python -m bench $(DOCUMENT) --rounds $(ROUNDS) $(ARGS)
+bench: setup ## measure speed and page sizes; select rows with ARGS="peer cold"
+	@$(BIN)/python -m bench --data $(DATA) --rounds $(ROUNDS) $(ARGS)
 
 canary: setup $(TOOLS)/.ready ## build with the newest Zensical, too, and say which pages read differently
 	@$(TOOLS)/bin/python $(PIP) install --upgrade zensical

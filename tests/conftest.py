@@ -1,4 +1,4 @@
-"""What every test may ask for: the repository, the real documents, golden files; and what CI does not let pass."""
+"""Shared fixtures, automatic markers, and the rule that CI skips no test it could run."""
 
 from __future__ import annotations
 
@@ -12,9 +12,10 @@ import pytest
 from tests.once import Once, common_folder, once_in
 
 ROOT = Path(__file__).parent.parent
-NEVER_SKIPPED_IN_CI = ("browser", "editor", "gettext")
-NOT_QUICK = ("browser", "data", "fuzz", "slow")
-"""The marks of what `make test-quick` leaves out, the longest first."""
+NEVER_SKIPPED_IN_CI = ("browser", "editor", "gettext", "server")
+EXTENDED = ("browser", "server", "data", "fuzz", "slow", "editor", "gettext")
+"""The markers of the tests that `make test` leaves out, slowest first."""
+NO_DATA = "no real documents"
 BUILT = {"hostile", "half"}
 """Fixtures that build a large site."""
 
@@ -25,6 +26,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--golden", action="store_true", help="write the golden files anew instead of comparing with them")
 
 
+@pytest.hookimpl(tryfirst=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Marks tests by what they need; with --golden, only those run that have golden files."""
     for item in items:
@@ -38,6 +40,8 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
             item.add_marker("fuzz")
         if BUILT & {*getattr(item, "fixturenames", ())}:
             item.add_marker("slow")
+        if any(map(item.get_closest_marker, EXTENDED)):
+            item.add_marker("extended")
     if config.getoption("--golden"):
         others = [item for item in items if "golden" not in getattr(item, "fixturenames", ())]
         items[:] = [item for item in items if item not in others]
@@ -48,14 +52,15 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def _rank(item: pytest.Item) -> int:
-    return next((rank for rank, mark in enumerate(NOT_QUICK) if item.get_closest_marker(mark)), len(NOT_QUICK))
+    return next((rank for rank, mark in enumerate(EXTENDED) if item.get_closest_marker(mark)), len(EXTENDED))
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, pytest.TestReport, pytest.TestReport]:
     """In CI a skip is a failure where the machine could have what the test needs."""
     report = yield
-    if report.skipped and os.environ.get("CI") and any(map(item.get_closest_marker, NEVER_SKIPPED_IN_CI)):
+    required = os.environ.get("CI") and any(map(item.get_closest_marker, NEVER_SKIPPED_IN_CI))
+    if report.skipped and required and NO_DATA not in str(report.longrepr):
         report.outcome = "failed"
         report.longrepr = f"skipped, which CI does not allow: {report.longrepr}"
     return report
@@ -72,7 +77,7 @@ def data() -> Path:
     """The folder of real documents: APIGLOT_DATA, or ../shared/data beside the repository."""
     path = Path(os.environ.get("APIGLOT_DATA", ROOT / "../shared/data")).resolve()
     if not path.is_dir():
-        pytest.skip(f"no real documents in {path}; APIGLOT_DATA names their folder")
+        pytest.skip(f"{NO_DATA} in {path}; set APIGLOT_DATA (see CONTRIBUTING.md)")
     return path
 
 

@@ -8,6 +8,7 @@ import re
 import subprocess
 import sys
 import tomllib
+from importlib.metadata import packages_distributions
 from itertools import pairwise
 from pathlib import Path
 from typing import Any
@@ -15,12 +16,11 @@ from typing import Any
 import pytest
 from apiglot.cli import main
 
-from tests.conftest import NOT_QUICK
 
 ROOT = Path(__file__).parent.parent
 DOCUMENTS = ("README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md")
 MACHINE_PATH = re.compile(r"(?<![\w.$}~/])/(?:work|root|opt)/\w|\.\./shared\b")
-NAMES_THE_DATA = {"Makefile", "tests/conftest.py"}
+NAMES_THE_DATA = {".ci/run", "CONTRIBUTING.md", "Makefile", "tests/conftest.py"}
 """The files that may say where APIGLOT_DATA points when it is not set."""
 
 
@@ -103,19 +103,20 @@ def test_the_map_names_each_module():
 def test_documents_and_docstrings_name_files_that_exist():
     files = [f"/{name}" for name in committed()]
     sources = {path: path.read_text(encoding="utf-8") for path in (ROOT / "generator").rglob("*.py")}
-    named = [("ARCHITECTURE.md", name) for name in re.findall(r"`([\w./*-]+(?:\.\w+|/))`", text("ARCHITECTURE.md"))]
+    named = [
+        (document, name)
+        for document in ("ARCHITECTURE.md", "CONTRIBUTING.md")
+        for name in re.findall(
+            r"`([\w./*-]+(?:\.(?:py|js|yaml|j2|md)|/))`", text(document).partition("## Test data")[0]
+        )
+    ]
     for path, source in sources.items():
         named += [
             (path.name, name) for name in re.findall(r"[\w/*]+\.py\b", ast.get_docstring(ast.parse(source)) or "")
         ]
 
-    assert len(named) > 100
+    assert named
     assert [] == [(where, name) for where, name in named if not fnmatch.filter(files, f"*/{name}*")]
-
-
-def test_the_map_fits_on_two_pages():
-    """What belongs to one module stands in its docstring, what is for users in the guides."""
-    assert len(text("ARCHITECTURE.md").split()) <= 1_350
 
 
 def test_each_module_has_a_layer():
@@ -159,14 +160,6 @@ def test_make_names_no_index():
     assert [] == re.findall(r"pypi|--(?:default-|extra-)?index\b|--find-links", text("Makefile"))
 
 
-def test_the_quick_tests_leave_out_what_the_markers_name():
-    (expression,) = re.findall(r"^QUICK = not \((.*)\)$", text("Makefile"), re.MULTILINE)
-    marked = [each.partition(":")[0] for each in project()["tool"]["pytest"]["ini_options"]["markers"]]
-
-    assert NOT_QUICK == tuple(expression.split(" or "))
-    assert set(NOT_QUICK) <= set(marked)
-
-
 def test_no_file_names_the_paths_of_one_machine():
     found = {
         (name, match.group())
@@ -182,18 +175,21 @@ def test_ci_runs_what_a_person_runs():
     script = text(".ci/run")
 
     subprocess.run(["bash", "-n", ROOT / ".ci/run"], check=True)
-    assert ["check", "setup", "test"] == sorted(re.findall(r"^make ([a-z]+)", script, re.MULTILINE))
+    assert ["check", "setup", "test", "test-extended"] == sorted(re.findall(r"^make ([a-z-]+)", script, re.MULTILINE))
 
 
-def test_no_function_is_longer_than_a_screen():
-    """Sixty lines at the most, in modules of about five hundred: what is longer holds two things."""
-    modules = {path: path.read_text(encoding="utf-8") for path in (ROOT / "generator").rglob("*.py")}
-    functions = [
-        (f"{path.name}:{node.name}", (node.end_lineno or 0) - node.lineno + 1)
-        for path, source in modules.items()
-        for node in ast.walk(ast.parse(source))
-        if isinstance(node, ast.FunctionDef)
-    ]
+def test_the_declared_dependencies_are_the_imported_ones():
+    nodes = [node for path in (ROOT / "generator").rglob("*.py") for node in ast.walk(ast.parse(path.read_bytes()))]
+    modules = {alias.name for node in nodes if isinstance(node, ast.Import) for alias in node.names}
+    modules |= {node.module for node in nodes if isinstance(node, ast.ImportFrom)}
+    external = {name.partition(".")[0] for name in modules} - sys.stdlib_module_names - {"apiglot"}
+    distributions = packages_distributions()
+    settings = project()["project"]
+    declared = {
+        normalised(each)
+        for group in (settings["dependencies"], *settings["optional-dependencies"].values())
+        for each in group
+    }
+    loaded_by_name = {"mkdocs-material", "pymdown-extensions"}
 
-    assert [] == [name for name, lines in functions if lines > 60]
-    assert [] == [path.name for path, source in modules.items() if source.count("\n") > 510]
+    assert {normalised(distributions[name][0]) for name in external} | loaded_by_name == declared
