@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=model/.schema/apiglot.json
-# What Apiglot makes of this project; `apiglot --help` names the commands.
+# The sample project. docs/en/guides/settings.md describes every setting.
 title: Kubernetes API reference
 locales: [en, uk, ko]
 schemas: true
 checks:
+  house_style: true
   ignore:
     - id: term-missing
       path: templates/formats/hugo/operation.md.j2
-      reason: Over the codes of responses, Status is the status code, in Ukrainian «Код»
+      reason: In a table of responses, Status means the status code, which is «Код» in Ukrainian

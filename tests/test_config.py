@@ -63,7 +63,7 @@ def test_every_key_is_read():
     [
         (
             "a: 1\ntitel: x",
-            "apiglot.yml:1#/a: unknown key 'a'; take it out, or write one of checks, edit_uri, groups, hide",
+            "apiglot.yml:1#/a: unknown key 'a'; take it out, or write one of checks, diff, edit_uri",
         ),
         ("title: x\nlocals: [en]", "apiglot.yml:2#/locals: unknown key 'locals'; did you mean locales?"),
         (
@@ -172,7 +172,7 @@ def test_the_schema_takes_a_locale_as_a_code_or_a_mapping():
     found = json.loads(schema(ConfigFile))
 
     assert [{"type": "string"}, {"$ref": "#/$defs/Locale"}] == found["properties"]["locales"]["items"]["anyOf"]
-    assert "Name -> path" in found["properties"]["sources"]["description"]
+    assert "Maps a name to a file" in found["properties"]["sources"]["description"]
 
 
 def test_types_of_kubernetes_lead_to_its_reference_unless_the_project_links_them():

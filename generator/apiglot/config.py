@@ -1,7 +1,6 @@
-"""The settings of a project: apiglot.yml as one record.
+"""The settings in apiglot.yml.
 
-In: a project's folder. Out: its settings, checked down to the last key. What stands in the file is documented at the
-attributes below, of which the JSON Schema is made by which editors complete it.
+The attribute docstrings become the settings page of the manual and the JSON Schema for editors.
 """
 
 from __future__ import annotations
@@ -16,6 +15,7 @@ from typing import Literal
 
 import msgspec
 
+from apiglot.compat.settings import find_conflicting_names, merge_renamed_settings
 from apiglot.errors import ConfigError
 from apiglot.model.paths import kebab
 from apiglot.model.record import Record
@@ -59,29 +59,32 @@ class Locale(Record, frozen=True, kw_only=True):
     """One language of the site."""
 
     code: str
-    """`uk`, `pt-BR`: the name of its folders and the site's `lang`."""
+    """The language code, such as `uk` or `pt-BR`. Also the name of its directories."""
     name: str = ""
-    """Its own name for itself, as the language switcher shows it; empty: what Babel calls it."""
+    """The name in the language switcher. By default, the language's name for itself."""
     offered_from: int = 0
-    """A percentage of translated words. While there are fewer, the language is built, but no visitor is led there."""
+    """Earlier name of `min_coverage`."""
+    min_coverage: int = 0
+    """The percentage of words that must be translated before visitors are offered the language. It is built
+    regardless."""
 
 
 class Group(Record, frozen=True, kw_only=True):
-    """How one API group is shown."""
+    """The titles and the order of API groups."""
 
     name: str
-    """`storage.k8s.io`; the core group is empty."""
+    """The API group, such as `storage.k8s.io`. Use `""` for the core group."""
     title: str = ""
-    """Instead of the first segment of the name in title case."""
+    """The group's title. By default, it is derived from the name."""
     order: int = 0
-    """Groups stand by this number, then by title."""
+    """Groups are sorted by this number, then by title."""
 
 
 class Texts(Record, frozen=True, kw_only=True):
-    """What is done to the texts of the source documents."""
+    """The processing of source descriptions."""
 
     drop_internal: bool = False
-    """Leave out what follows a line `---`, `+kubebuilder:...` and TODO lines; the import counts them."""
+    """Omit `+kubebuilder:` markers, TODO lines and any text after a `---` line."""
     infer_badges: bool = True
     """Add badges for facts that a description states: default, immutable, read-only, deprecated, alpha or beta."""
 
@@ -105,18 +108,18 @@ class Diff(Record, frozen=True, kw_only=True):
 
 
 class Paths(Record, frozen=True, kw_only=True):
-    """The folders of the project, relative to it."""
+    """The project's directories, relative to `apiglot.yml`."""
 
     model: str = "model"
     """The API as YAML, and its overlays."""
     templates: str = "templates"
-    """The project's own templates, which win over those that ship."""
+    """Templates that override the built-in ones."""
     locales: str = "locales"
     """Catalogs and glossaries."""
     docs: str = "docs"
-    """Pages, one folder a locale; `docs_dir` of each mkdocs.<locale>.yml says the same."""
+    """Markdown pages, one directory per locale."""
     site: str = "site"
-    """What `apiglot build` writes; it alone may be outside of the project."""
+    """The built site. This is the only directory that may be outside the project."""
 
 
 FormatName = Literal["markdown", "hugo"]
@@ -124,24 +127,24 @@ By = Literal["kind", "group", "all"]
 
 
 class Output(Record, frozen=True, kw_only=True):
-    """Pages for a docs site that is there already, which `apiglot generate` keeps up to date too."""
+    """An export for another site generator."""
 
     format: FormatName
-    """`markdown` for every engine, `hugo` as kubernetes.io has its pages."""
+    """`markdown` is CommonMark for any site generator; `hugo` follows the layout of kubernetes.io."""
     folder: str
-    """Where they go, relative to the project; `{locale}` stands for the code of the language."""
+    """The output directory, relative to the project. `{locale}` is replaced by the language code."""
     by: By = "kind"
-    """What one file of Markdown holds: a kind, a group, or all."""
+    """Write one file per kind, one per group, or a single file."""
 
 
 class Split(Record, frozen=True, kw_only=True):
-    """A place whose text is a message of its own, because one translation does not fit wherever the text stands."""
+    """A description that is translated separately from identical ones."""
 
     path: str
-    """A field's description, `io.k8s.api.storage.v1.StorageClass/provisioner`, or a parameter's, `parameters/limit`;
-    with the number of a block, `:2`, that block alone."""
+    """A field (`io.k8s.api.storage.v1.StorageClass/provisioner`) or a parameter (`parameters/limit`). Append `:2` to
+    select only the block with that number."""
     context: str
-    """The message's msgctxt: a word or two for the translator; places with the same one share a translation."""
+    """The `msgctxt` that translators see. Paths with the same context and text share a translation."""
 
 
 class Ignore(Record, frozen=True, kw_only=True):
@@ -150,67 +153,74 @@ class Ignore(Record, frozen=True, kw_only=True):
     id: str
     """The stable id of the check."""
     path: str = "*"
-    """A glob over what the finding is about: a file, or a message's path."""
+    """A glob that matches the finding's file or field path."""
     reason: str
-    """Why it is accepted; it must not be empty."""
+    """The reason for ignoring the finding."""
 
 
 class Checks(Record, frozen=True, kw_only=True):
-    """What `apiglot check` lets pass."""
+    """Options of `apiglot check`."""
 
     ignore: tuple[Ignore, ...] = ()
-    """Findings that are right and accepted: `id` of the check, `path` of the text or file, and the `reason`."""
+    """Findings to suppress."""
+    house_style: bool = False
+    """Also check Apiglot's house style: the built-in glossaries, punctuation, quotation marks and emphasis."""
 
 
 class ConfigFile(Record, frozen=True, kw_only=True):
-    """apiglot.yml as it is written."""
+    """The contents of apiglot.yml."""
 
     title: str = "API reference"
     """The name of the site."""
     texts: Texts = Texts()
     hide: tuple[str, ...] = ()
-    """Globs over full names, `io.k8s.api.core.v1.PodSpec` or `io.k8s.api.core.v1.PodSpec.serviceAccount`: what
-    matches is on no page."""
+    """Types and fields to omit from the site, as globs over their full names."""
     operations: bool = True
-    """Whether the page of a kind says what each request carries and what comes back. `false` leaves a table of the
-    operations, enough for who works with kubectl, and takes the rest from the catalogs too."""
+    """Show the parameters and responses of each operation. With `false`, pages keep only a table of operations, and the
+    catalogs omit the hidden descriptions."""
     examples: tuple[str, ...] = ()
     """Files, directories or globs of manifests to show as examples, relative to the project."""
     groups: tuple[Group, ...] = ()
     paths: Paths = Paths()
     outputs: tuple[Output, ...] = ()
-    """Pages for other docs sites than the one that Apiglot builds."""
+    """Markdown or Hugo exports that `apiglot generate` writes and `apiglot check` verifies."""
     repo_url: str = ""
-    """The address of the repository, for links to it."""
+    """The URL of the project's repository."""
     edit_uri: str = ""
-    """The address at which a file is edited, with `{path}` for its path: by it a page offers to translate it."""
+    """The URL for editing a file, with `{path}` as a placeholder. Pages use it to link untranslated text to its PO
+    file."""
     translate_uri: str = ""
-    """The address at which a message is translated, instead of edit_uri: with `{path}` and `{line}` of the PO file, or
-    with `{locale}`, `{domain}` and `{text}` as Weblate wants them."""
+    """The URL for translating a message; overrides `edit_uri`. Use `{path}` and `{line}` for a PO file, or `{locale}`,
+    `{domain}` and `{text}` for Weblate."""
     schemas: bool = False
-    """Whether `apiglot build` writes JSON Schemas beside each locale's pages, for editors and checks of manifests."""
+    """Publish JSON Schemas with each locale, for editors and manifest validation."""
     strict: bool = False
-    """An import refuses what it otherwise takes as far as it goes, with a line that says what was left out."""
+    """Fail an import on input that would otherwise be skipped with a notice."""
     limits: Limits = Limits()
     checks: Checks = Checks()
     diff: Diff = msgspec.field(default_factory=Diff)
     translations: TranslationSettings = TranslationSettings()
     split: tuple[Split, ...] = ()
-    """Places where a translator needs a text apart from the same text elsewhere."""
+    """Earlier name of `message_contexts`."""
+    message_contexts: tuple[Split, ...] = ()
+    """Identical descriptions share one translation. List a field here to translate its description separately."""
     locales: tuple[str | Locale, ...] = (SOURCE_LANGUAGE,)
-    """Codes such as `uk`, or {code, name}; the first is English, the language of the source texts."""
+    """The site's languages, as codes or mappings. The first must be `en`, the source language."""
     sources: dict[str, str] = msgspec.field(default_factory=dict)
-    """Name -> path of a document, folder or glob, relative to the project: `kubernetes: swagger.json`."""
+    """The sources that `apiglot import` reads by default. Maps a name to a file, directory or glob, relative to the
+    project."""
     links: dict[str, str] = msgspec.field(default_factory=dict)
-    """A definition's full name outside the model, or an address in a text -> the address that takes its place. Types
-    of Kubernetes such as ObjectMeta lead to kubernetes.io without being named here."""
+    """Maps the full name of an external type to its documentation, or a URL in a description to a replacement. Common
+    Kubernetes types such as ObjectMeta link to kubernetes.io by default."""
     names: dict[str, str] = msgspec.field(default_factory=dict)
-    """What names a kind and is not known to, or is taken for it: a glob over the full names of fields, or a word of
-    prose -> the kind, `org.example.Backup.spec.target: Volume`; empty for none."""
+    """Earlier name of `object_references`."""
+    object_references: dict[str, str] = msgspec.field(default_factory=dict)
+    """Links a field to the kind that it refers to. A key is a glob over full field names, or a word in descriptions.
+    Use it to add a link that Apiglot missed; an empty value removes a wrong one."""
 
     @property
     def languages(self) -> tuple[Locale, ...]:
-        """The locales, also those of which the file has no more than the code."""
+        """The locales as records, including those given as a bare code."""
         return tuple(Locale(code=each) if isinstance(each, str) else each for each in self.locales)
 
     @property
@@ -233,25 +243,25 @@ class ConfigFile(Record, frozen=True, kw_only=True):
 
     @property
     def definition_links(self) -> dict[str, str]:
-        """Full name of a definition outside the model -> its address, where it has one; the project's own win."""
+        """The URLs of types outside the model, by full name."""
         return _KUBERNETES_REFERENCE | {target: url for target, url in self.links.items() if "://" not in target}
 
     @property
     def splits(self) -> dict[str, str]:
-        """The places whose text is a message of its own, each with its msgctxt."""
-        return {each.path: each.context for each in self.split}
+        """The msgctxt of each separately translated description, by path."""
+        return {each.path: each.context for each in self.message_contexts or self.split}
 
     @property
     def address_links(self) -> dict[str, str]:
-        """Address in a text -> the address that takes its place."""
+        """Replacements for URLs in descriptions."""
         return {target: url for target, url in sorted(self.links.items()) if "://" in target}
 
 
 def find_project(start: Path) -> Path:
-    """The nearest folder, from `start` upwards, that holds apiglot.yml.
+    """Return the nearest directory at or above `start` that contains apiglot.yml.
 
     Raises:
-        ConfigError: there is none.
+        ConfigError: There is none.
     """
     folder = start.absolute()
     for candidate in (folder, *folder.parents):
@@ -269,10 +279,10 @@ def find_project(start: Path) -> Path:
 
 
 def load_config(project: Path) -> ConfigFile:
-    """The settings of the project in a folder.
+    """Read the settings of the project in a directory.
 
     Raises:
-        ConfigError: the file is missing or does not fit; file, line and pointer are in the error.
+        ConfigError: The file is missing or invalid.
     """
     try:
         text = (project / FILE_NAME).read_text(encoding="utf-8-sig")
@@ -289,20 +299,20 @@ def load_config(project: Path) -> ConfigFile:
 
 
 def parsed_config(text: str, *, where: str = FILE_NAME) -> ConfigFile:
-    """The settings that the text of an apiglot.yml states; an empty text states none.
+    """Parse and validate the text of an apiglot.yml, which may be empty.
 
     Raises:
-        ConfigError: the text does not fit; file, line and pointer are in the error.
+        ConfigError: A setting is invalid. The error has its line and JSON pointer.
     """
     stated = text if plain_data(text, where=where, error=ConfigError) is not None else "{}"
     config = record(stated, ConfigFile, where=where, error=ConfigError)
     for pointer, message in _faults(config):
         raise located(message, text, pointer, where=where, error=ConfigError)
-    return config
+    return merge_renamed_settings(config)
 
 
 def hidden(patterns: tuple[str, ...]) -> Callable[[str], bool]:
-    """Whether a definition or field, by its full name, is hidden by one of the globs; upper and lower case differ."""
+    """Return a predicate that matches full names against case-sensitive globs."""
     if not patterns:
         return lambda _: False
     matches = re.compile("|".join(map(translate, patterns))).match
@@ -310,7 +320,7 @@ def hidden(patterns: tuple[str, ...]) -> Callable[[str], bool]:
 
 
 def _faults(config: ConfigFile) -> Iterator[tuple[str, str]]:
-    """(pointer, message) of everything that the types alone do not catch."""
+    """Yield (JSON pointer, message) for each problem that the types do not catch."""
     yield from _locale_faults(config.locale_codes)
     yield from _path_faults(config.paths)
     for name, path in sorted(config.sources.items()):
@@ -328,17 +338,19 @@ def _faults(config: ConfigFile) -> Iterator[tuple[str, str]]:
     for index, output in enumerate(config.outputs):
         if "{locale}" not in output.folder and len(config.locales) > 1:
             yield f"/outputs/{index}/folder", "has no {locale}; each language needs a folder of its own"
-    yield from _split_faults(config.split)
+    yield from _split_faults("split", config.split)
+    yield from _split_faults("message_contexts", config.message_contexts)
+    yield from find_conflicting_names(config)
 
 
-def _split_faults(splits: tuple[Split, ...]) -> Iterator[tuple[str, str]]:
+def _split_faults(key: str, splits: tuple[Split, ...]) -> Iterator[tuple[str, str]]:
     for index, split in enumerate(splits):
         if "/" not in split.path:
-            yield f"/split/{index}/path", "is no field or parameter; write one such as org.example.Kind/field"
+            yield f"/{key}/{index}/path", "is no field or parameter; write one such as org.example.Kind/field"
         if not split.context.strip():
-            yield f"/split/{index}/context", "says nothing; write what sets this place apart"
+            yield f"/{key}/{index}/context", "says nothing; write what sets this place apart"
         if split.path in {earlier.path for earlier in splits[:index]}:
-            yield f"/split/{index}/path", f"{split.path!r} stands twice; keep one"
+            yield f"/{key}/{index}/path", f"{split.path!r} stands twice; keep one"
 
 
 def _address_faults(config: ConfigFile) -> Iterator[tuple[str, str]]:
@@ -366,9 +378,9 @@ def _locale_faults(codes: tuple[str, ...]) -> Iterator[tuple[str, str]]:
 
 
 def _language_fault(locale: str) -> str:
-    """What is wrong with the language of a locale; empty where nothing is.
+    """Return why a language code is wrong, or an empty string.
 
-    Codes of three letters are too many to know: of them, only another name for a shorter one is wrong.
+    A three-letter code is rejected only if it is an alias of a shorter one: Babel does not know them all.
     """
     language = language_of(locale)
     if language in _SHIPPED_LANGUAGES:

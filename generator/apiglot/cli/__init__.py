@@ -36,12 +36,12 @@ from apiglot.output import escape_unspeakable
 @click.option(
     "--project",
     type=click.Path(path_type=Path, file_okay=False),
-    help="The project's folder; default: the nearest one upwards with apiglot.yml.",
+    help="The project directory. Default: the nearest one with an apiglot.yml.",
 )
-@click.option("-q", "--quiet", is_flag=True, help="No progress and no summaries; reports and errors only.")
+@click.option("-q", "--quiet", is_flag=True, help="Print only reports and errors.")
 @click.pass_context
 def main(ctx: click.Context, project: Path | None, *, quiet: bool) -> None:
-    """Make a multilingual reference site out of a Kubernetes-style API.
+    """Build multilingual API reference sites from OpenAPI documents and CRDs.
 
     \b
     Example:

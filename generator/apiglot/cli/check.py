@@ -21,17 +21,15 @@ if TYPE_CHECKING:
     "--only",
     type=click.Choice(("model", "pages", "catalogs", "links")),
     multiple=True,
-    help="Only this part; may be repeated.",
+    help="Run only these checks. Can be repeated.",
 )
 @click.option("--format", "form", type=click.Choice(("text", "github", "json")), default="text", show_default=True)
-@click.option(
-    "-v", "--verbose", is_flag=True, help="Every finding as text, not the first of each check; json has them all."
-)
+@click.option("-v", "--verbose", is_flag=True, help="List every finding. JSON output always does.")
 @click.pass_obj
 def check(run: Run, only: tuple[CheckPart, ...], form: str, *, verbose: bool) -> None:
-    """Say what is committed but not what would be generated, and what is wrong in catalogs and links.
+    """Check for stale files, bad translations and broken links.
 
-    Nothing is written. Exit code 1 when there is an error, 3 when a catalog cannot be read.
+    Writes nothing. Exits with 1 if it finds an error, and with 3 if a catalog cannot be read.
 
     \b
     Example:

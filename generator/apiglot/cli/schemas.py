@@ -13,12 +13,12 @@ from apiglot.tree import apply
 
 @click.command()
 @click.argument("folder", metavar="DIR", type=click.Path(path_type=Path, file_okay=False))
-@click.option("--locale", "locales", multiple=True, metavar="L", help="Only this locale; may be repeated.")
+@click.option("--locale", "locales", multiple=True, metavar="L", help="Write only this locale. Can be repeated.")
 @click.pass_obj
 def schemas(run: Run, folder: Path, locales: tuple[str, ...]) -> None:
-    """Write JSON Schemas of every kind, with texts in each language, for editors and checks of manifests.
+    """Write translated JSON Schemas for editors and validators.
 
-    DIR gets a folder a locale. `apiglot build` writes the same beside the pages, where apiglot.yml has `schemas: true`.
+    Creates one directory per locale in DIR. To publish the schemas with the site, set `schemas: true` in apiglot.yml.
 
     \b
     Example:

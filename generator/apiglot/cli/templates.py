@@ -9,10 +9,10 @@ from apiglot.tree import apply
 
 
 @click.command()
-@click.option("--copy", "name", metavar="NAME", default="", help="Put this one into the project, to be changed there.")
+@click.option("--copy", "name", metavar="NAME", default="", help="Copy a built-in template into the project.")
 @click.pass_obj
 def templates(run: Run, name: str) -> None:
-    """List the templates that make the pages, or copy one into the project, where it wins.
+    """List the built-in templates, or copy one to override it.
 
     \b
     Example:
@@ -28,4 +28,4 @@ def templates(run: Run, name: str) -> None:
     project = run.project()
     with project.lock():
         apply(template_plan(project, name), project.root)
-    run.info(f"added {project.config.paths.templates}/{name}; delete it to have the template that ships again")
+    run.info(f"added {project.config.paths.templates}/{name}; delete it to use the built-in template again")

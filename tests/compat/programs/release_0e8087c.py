@@ -34,7 +34,7 @@ if __name__ == "__main__":
     with locked(root):
         imported = planned_import(Project(root), ImportRequest(sources=(after,)))
         apply(imported.plan, root / "model")
-    assert (imported.report.documents, imported.report.kinds, imported.new, imported.kept) == (1, 2, ("crd",), ())
+    assert (imported.report.documents, imported.report.kinds, imported.new, imported.kept) == (1, 2, ("crd.yaml",), ())
     project = Project(root)
     apply(planned_update(project, Languages(project)).plan, root)
     languages = Languages(project)

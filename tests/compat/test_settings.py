@@ -1,0 +1,22 @@
+"""Renamed settings work under both names."""
+
+import pytest
+from apiglot.config import parsed_config
+from apiglot.errors import ConfigError
+
+
+@pytest.mark.parametrize(
+    ("text", "old", "new"),
+    [
+        ("KEY: {a.B.c: Pod}", "names", "object_references"),
+        ("KEY: [{path: a.B/c, context: lamp}]", "split", "message_contexts"),
+        ("locales: [en, {code: uk, KEY: 50}]", "offered_from", "min_coverage"),
+    ],
+)
+def test_both_names_give_the_same_settings(text, old, new):
+    assert parsed_config(text.replace("KEY", old)) == parsed_config(text.replace("KEY", new)) != parsed_config("")
+
+
+def test_a_setting_under_both_names_is_rejected():
+    with pytest.raises(ConfigError, match=r"apiglot\.yml:2.*earlier name of `object_references`"):
+        parsed_config("object_references: {a: Pod}\nnames: {b: Pod}")

@@ -1,0 +1,121 @@
+"""Generate the manual's reference pages from the code. `make docs` runs this."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import click
+import yaml
+from apiglot.changes import rules_page
+from apiglot.cli import main
+from apiglot.config import ConfigFile
+from apiglot.i18n.checks.registry import checks_page
+from apiglot.model.jsonschema import schema
+
+GUIDES = Path(__file__).parent.parent / "docs/en/guides"
+EXAMPLE_SETTINGS = Path(__file__).with_name("example_settings.yml")
+
+_COMMANDS = """\
+# Commands
+
+Every command prints its report to stdout, and progress and errors to stderr.
+
+| Exit code | Meaning |
+|--:|---|
+| 0 | Success |
+| 1 | The command found problems at or above the failure level |
+| 2 | Invalid arguments |
+| 3 | The command could not run; stderr gives the location, the cause and the fix |
+| 130 | Interrupted with Ctrl+C |
+| 141 | The output pipe was closed |
+"""
+_SETTINGS = """\
+# Settings
+
+Settings go in `apiglot.yml`. All of them are optional, and an unknown key is an error. Start the file with this line
+to get completion in editors that use yaml-language-server:
+
+```yaml title="apiglot.yml"
+# yaml-language-server: $schema=model/.schema/apiglot.json
+```
+"""
+
+
+def render_commands() -> str:
+    """Return the help of every command as a page."""
+    settings = {**main.context_settings, "terminal_width": 100}
+    root = click.Context(main, info_name="apiglot", **settings)
+    parts = [_COMMANDS, f"```text\n{root.get_help()}\n```\n"]
+    for name, command in sorted(main.commands.items()):
+        context = click.Context(command, info_name=name, parent=root, **settings)
+        parts.append(f"## {name}\n\n```text\n{context.get_help()}\n```\n")
+    return "\n".join(parts)
+
+
+def render_settings() -> str:
+    """Return a page with the type, the default and an example of every setting."""
+    document = json.loads(schema(ConfigFile))
+    examples = yaml.safe_load(EXAMPLE_SETTINGS.read_bytes())
+    parts = [_SETTINGS]
+    for name, setting in sorted(document["properties"].items()):
+        records = list(_find_records(setting, document["$defs"]))
+        description = _describe(setting) or _describe(records[0])
+        parts.append(f"## {name} {{#{name}}}\n\n{description}\n")
+        if description.startswith("Earlier name"):
+            continue
+        default = "as below" if records and _format_type(setting) == "mapping" else _format_default(setting)
+        parts.append(f"Type: {_format_type(setting)}. Default: {default}.\n")
+        if records:
+            parts += ["| Key | Type | Default | Description |", "|---|---|---|---|"]
+            parts += [*_render_rows(setting, document["$defs"]), ""]
+        example = yaml.safe_dump({name: examples[name]}, allow_unicode=True, sort_keys=False)
+        parts.append(f"```yaml\n{example}```\n")
+    return "\n".join(parts)
+
+
+def _render_rows(setting: dict[str, Any], definitions: dict[str, Any], prefix: str = "") -> Iterator[str]:
+    for record in _find_records(setting, definitions):
+        for key, child in record["properties"].items():
+            default = "required" if key in record.get("required", ()) else _format_default(child)
+            yield f"| `{prefix}{key}` | {_format_type(child)} | {default} | {_describe(child)} |"
+            yield from _render_rows(child, definitions, f"{prefix}{key}[].")
+
+
+def _find_records(setting: dict[str, Any], definitions: dict[str, Any]) -> Iterator[dict[str, Any]]:
+    if "$ref" in setting:
+        yield definitions[setting["$ref"].rpartition("/")[2]]
+    for child in filter(None, (setting.get("items"), *setting.get("anyOf", ()), *setting.get("allOf", ()))):
+        yield from _find_records(child, definitions)
+
+
+def _describe(setting: dict[str, Any]) -> str:
+    return " ".join(setting.get("description", "").split())
+
+
+def _format_type(setting: dict[str, Any]) -> str:
+    if "enum" in setting:
+        return " or ".join(f"`{value}`" for value in setting["enum"])
+    if "anyOf" in setting:
+        return " or ".join(sorted(map(_format_type, setting["anyOf"])))
+    if "items" in setting:
+        return f"list of {_format_type(setting['items']).replace(' or ', 's or ')}s"
+    return str(setting.get("type", "object")).replace("object", "mapping")
+
+
+def _format_default(setting: dict[str, Any]) -> str:
+    default = setting.get("default")
+    return "empty" if default in (None, "", [], {}) else f"`{json.dumps(default, ensure_ascii=False)}`"
+
+
+def render_pages() -> dict[Path, str]:
+    """Return the content of each generated page, by path."""
+    pages = {"commands": render_commands, "settings": render_settings, "rules": rules_page, "checks": checks_page}
+    return {GUIDES / f"{name}.md": render().rstrip("\n") + "\n" for name, render in pages.items()}
+
+
+if __name__ == "__main__":
+    for path, content in render_pages().items():
+        path.write_text(content, encoding="utf-8", newline="\n")
