@@ -33,6 +33,10 @@ def check_metadata(resource: Resource, manifest: dict[str, Any]) -> Iterator[Pro
             yield _problem(f"{name!r} is not a DNS subdomain; use lowercase letters, digits, '-' and '.'", "name")
     if namespace and resource.scope == "Namespaced" and not matches_format("k8s-short-name", str(namespace)):
         yield _problem(f"{namespace!r} is not a DNS label; use lowercase letters, digits and '-'", "namespace")
+    yield from _check_labels_and_annotations(metadata)
+
+
+def _check_labels_and_annotations(metadata: dict[str, Any]) -> Iterator[Problem]:
     for key, value in _mapping(metadata.get("labels")).items():
         if not _is_qualified_name(key) or not re.fullmatch(_LABEL_VALUE, str(value or "")):
             yield _problem("invalid label; use up to 63 letters, digits, '-', '_' and '.'", "labels", key)

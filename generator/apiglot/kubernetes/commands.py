@@ -1,0 +1,193 @@
+"""The kubectl and curl commands that perform an operation. The reader replaces the words in capitals."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+
+from apiglot.kubernetes.kinds import is_built_in_kind_name
+from apiglot.kubernetes.metadata import is_custom_resource
+from apiglot.model.api import Operation, Resource
+from apiglot.model.paths import kebab
+from apiglot.model.types import GroupVersionKind
+
+CONNECTION_SETUP = """\
+cluster() { kubectl config view --minify --flatten -o "jsonpath={.clusters[0].cluster.$1}"; }
+APISERVER=$(cluster server)
+CACERT=$(mktemp)
+cluster certificate-authority-data | base64 -d > "$CACERT"
+TOKEN=$(kubectl create token SERVICE_ACCOUNT -n NAMESPACE)"""
+"""A shell script that sets the variables of the curl commands from the current kubectl context."""
+
+STREAMING_SUBRESOURCES = frozenset({"exec", "attach", "portforward"})
+"""These upgrade the connection to a protocol that curl does not speak."""
+
+_JSON, _YAML = "application/json", "application/yaml"
+_MERGE_PATCH = "application/merge-patch+json"
+_PATCH_OPTIONS = {
+    "application/strategic-merge-patch+json": "",
+    _MERGE_PATCH: " --type=merge",
+    "application/json-patch+json": " --type=json",
+}
+"""The patch types in order of preference, each with its kubectl option."""
+_SUBRESOURCES = frozenset({"status", "scale", "resize"})
+"""The values that `kubectl --subresource` accepts."""
+_RAW_VERBS = {"GET": "get", "POST": "create", "PUT": "replace", "DELETE": "delete"}
+_RESOURCE_COMMANDS = {
+    "post": "create{namespace} -f {file}.yaml",
+    "put": "replace{namespace} -f {file}.yaml",
+    "patch": "patch {name} NAME{namespace}{patch_type} --patch-file=patch.yaml",
+    "delete": "delete {name} NAME{namespace}",
+    "deletecollection": "delete {name}{namespace} --all",
+    "get": "get {name} NAME{namespace} -o yaml",
+    "list": "get {name}{namespace}",
+    "watch": "get {name} NAME{namespace} --watch",
+    "watchlist": "get {name}{namespace} --watch",
+}
+_SUBRESOURCE_COMMANDS = {
+    "put": "replace{namespace} --subresource={sub} -f {file}.yaml",
+    "patch": "patch {name} NAME{namespace} --subresource={sub}{patch_type} --patch-file=patch.yaml",
+    "get": "get {name} NAME{namespace} --subresource={sub} -o yaml",
+}
+_DEDICATED_COMMANDS = {
+    ("pods", "log", "GET"): "logs NAME{namespace}",
+    ("pods", "exec", "GET"): "exec NAME{namespace} -- COMMAND",
+    ("pods", "exec", "POST"): "exec NAME{namespace} -- COMMAND",
+    ("pods", "attach", "GET"): "attach NAME{namespace}",
+    ("pods", "attach", "POST"): "attach NAME{namespace}",
+    ("pods", "portforward", "GET"): "port-forward NAME{namespace} LOCAL_PORT:POD_PORT",
+    ("pods", "portforward", "POST"): "port-forward NAME{namespace} LOCAL_PORT:POD_PORT",
+    ("pods", "ephemeralcontainers", "PATCH"): "debug NAME{namespace} --image=IMAGE",
+    ("serviceaccounts", "token", "POST"): "create token NAME{namespace}",
+    ("certificatesigningrequests", "approval", "PATCH"): "certificate approve NAME",
+    ("certificatesigningrequests", "approval", "PUT"): "certificate approve NAME",
+}
+"""By plural, subresource and method."""
+_PLACEHOLDER = re.compile(r"\{([^{}]*)\}")
+_UNSAFE = re.compile(r"[^A-Za-z0-9_./:~-]")
+_UNSAFE_HEADER = re.compile(r"[^A-Za-z0-9 _.,;:=*/+-]")
+
+
+def kubectl_names(families: Sequence[Sequence[Resource]]) -> dict[GroupVersionKind, str]:
+    """Return kubectl's name for each kind: its plural, with the group or version where needed to tell it apart.
+
+    Each family holds the versions of one kind, the preferred one first.
+    """
+    groups: dict[str, set[str]] = defaultdict(set)
+    for preferred, *_ in families:
+        groups[preferred.plural].add(preferred.group)
+    found = {}
+    for preferred, *others in families:
+        # kubectl resolves a bare `services` to the built-in kind, even if this API does not include it.
+        shadowed = is_custom_resource(preferred) and is_built_in_kind_name(preferred.kind)
+        shared = shadowed or len(groups[preferred.plural]) > 1
+        found[preferred.gvk] = f"{preferred.plural}.{preferred.group}".rstrip(".") if shared else preferred.plural
+        found |= {each.gvk: f"{each.plural}.{each.version}.{each.group}" for each in others}
+    return found
+
+
+def resource_commands(operation: Operation, resource: Resource, name: str) -> tuple[str, ...]:
+    """Return the commands for an operation of a kind. `name` comes from `kubectl_names`."""
+    segments = subresource_path(operation, resource)
+    curl = () if segments and segments[0] in STREAMING_SUBRESOURCES else (_curl(operation),)
+    return (*_kubectl(operation, resource, name, segments), *curl)
+
+
+def raw_commands(operation: Operation) -> tuple[str, ...]:
+    """Return the commands for an operation that belongs to no kind. A REST API gets only curl."""
+    kubectl = _kubectl_raw(operation) if _is_kubernetes(operation) else ()
+    return (*kubectl, _curl(operation))
+
+
+def replaces_lists(operation: Operation) -> bool:
+    """Return whether the commands send a JSON merge patch, which replaces lists instead of merging them."""
+    is_patch = operation.method == "PATCH" and (operation.action == "patch" or operation.body is not None)
+    return is_patch and _content_type(operation) == _MERGE_PATCH
+
+
+def subresource_path(operation: Operation, resource: Resource) -> tuple[str, ...]:
+    """Return the path segments after the object's name, such as `("log",)` or `("proxy", "{path}")`."""
+    segments = operation.path.replace("/namespaces/{namespace}", "", 1).strip("/").split("/")
+    if resource.plural not in segments:
+        return ()
+    last = len(segments) - 1 - segments[::-1].index(resource.plural)
+    return tuple(segments[last + 2 :])
+
+
+def _is_kubernetes(operation: Operation) -> bool:
+    return not operation.tag or operation.path.startswith("/apis/")
+
+
+def _kubectl(operation: Operation, resource: Resource, name: str, segments: tuple[str, ...]) -> Iterator[str]:
+    sub = segments[0] if len(segments) == 1 else ""
+    if sub in _SUBRESOURCES:
+        template = _SUBRESOURCE_COMMANDS.get(operation.action, "")
+    elif segments:
+        template = _DEDICATED_COMMANDS.get((resource.plural, sub, operation.method), "")
+    else:
+        template = _RESOURCE_COMMANDS.get(operation.action, "")
+    patch_type = _PATCH_OPTIONS.get(_content_type(operation)) if operation.method == "PATCH" else ""
+    if not template or patch_type is None:
+        yield from _kubectl_raw(operation)
+        return
+    # Names come from the source document and must not reach the shell unquoted.
+    words = {"name": name, "sub": sub, "file": "scale" if sub == "scale" else kebab(resource.kind)}
+    quoted = {key: shlex.quote(word) if word else "" for key, word in words.items()}
+    yield "kubectl " + template.format(
+        patch_type=patch_type, namespace=_namespace_option(operation, resource), **quoted
+    )
+
+
+def _namespace_option(operation: Operation, resource: Resource) -> str:
+    if "{namespace}" in operation.path:
+        return " -n NAMESPACE"
+    everywhere = resource.scope == "Namespaced" and operation.action in {"list", "watchlist"}
+    return " -A" if everywhere else ""
+
+
+def _kubectl_raw(operation: Operation) -> Iterator[str]:
+    verb = _RAW_VERBS.get(operation.method, "")
+    if verb:
+        body = f" -f {shlex.quote(_body_name(operation))}.json" if operation.method in {"POST", "PUT"} else ""
+        yield f'kubectl {verb} --raw "{_path(operation)}"{body}'
+
+
+def _curl(operation: Operation) -> str:
+    method = {"GET": "", "HEAD": "--head "}.get(operation.method, f"-X {operation.method} ")
+    words = [f'curl {method}"$APISERVER{_path(operation)}"', '-H "Authorization: Bearer $TOKEN"']
+    if _is_kubernetes(operation):
+        words[-1] += ' --cacert "$CACERT"'
+    if operation.body and operation.method in {"POST", "PUT", "PATCH"}:
+        content_type = _content_type(operation)
+        name = "patch" if operation.method == "PATCH" else _body_name(operation)
+        suffix = "yaml" if "yaml" in content_type else "json"
+        header = f"Content-Type: {content_type}"
+        quoted = shlex.quote(header) if _UNSAFE_HEADER.search(content_type) else f'"{header}"'
+        words += [f"-H {quoted}", f"--data-binary {shlex.quote(f'@{name}.{suffix}')}"]
+    return " \\\n  ".join(words)
+
+
+def _content_type(operation: Operation) -> str:
+    stated = [each for each in operation.consumes if each != "*/*"]
+    if operation.method == "PATCH":
+        return next((each for each in (*_PATCH_OPTIONS, *stated) if each in stated), _MERGE_PATCH)
+    usual = _JSON if operation.tag else _YAML
+    return usual if not stated or usual in stated else stated[0]
+
+
+def _body_name(operation: Operation) -> str:
+    return kebab(operation.kind.kind) if operation.kind and operation.body else "body"
+
+
+def _path(operation: Operation) -> str:
+    """Return the path, safe between double quotes, with the names of its parameters in capitals."""
+    parts = _PLACEHOLDER.split(operation.path)
+    shown = (
+        re.sub(r"[^A-Z0-9]", "_", part.upper())
+        if index % 2
+        else _UNSAFE.sub(lambda match: "".join(f"%{byte:02X}" for byte in match[0].encode()), part)
+        for index, part in enumerate(parts)
+    )
+    return "".join(shown)

@@ -1,0 +1,210 @@
+"""Generate a small manifest from a schema: the required fields, and those for which the author gave an example."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from itertools import chain, combinations, islice, product
+from typing import Any
+
+from msgspec import UNSET
+
+from apiglot.kubernetes.formats import SAMPLES
+from apiglot.kubernetes.manifest_yaml import PLACEHOLDER, Commented, format_manifest, strip_comments
+from apiglot.kubernetes.metadata import is_custom_resource
+from apiglot.kubernetes.schema import NO_FACTS, RESOURCE_FIELDS
+from apiglot.kubernetes.validation import Validator
+from apiglot.model.api import Definition, Facts, Field, Number, Resource
+from apiglot.model.types import Array, IntOrString, Map, OneOf, Ref, Scalar, Type, refs
+
+_NAME = "example"
+_LABELS = {"app": _NAME}
+_EMBEDDED_RESOURCE = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": _NAME}}
+_MAX_FIELD_SETS = 60
+"""How many combinations of fields to try for one object."""
+_MAX_ITEMS = 10
+_MAX_DEPTH = 16
+_MAX_ATTEMPTS = 5_000
+"""How many values to try for one manifest. Together, these limits keep a hostile schema from stalling a build."""
+_ZERO_VALUES = frozenset({'""', "0", "{}", "[]"})
+_WELL_KNOWN_STRINGS = {"Quantity": "1", "Time": "2026-01-31T12:00:00Z", "MicroTime": "2026-01-31T12:00:00.000000Z"}
+_COMMON_STRINGS = (
+    *("example", "Example", "EXAMPLE", "example.com", "example.com/example", "/example", "https://example.com/"),
+    *("192.0.2.1", "192.0.2.0/24", "1h", "1", "1Gi", "100m", "0.5", "v1", "user@example.com", "2026-01-31"),
+)
+"""Tried against a pattern or rule. A string derived from the pattern itself would match, but mean nothing."""
+
+
+def generate_example(resource: Resource, definitions: Mapping[str, Definition]) -> str:
+    """Return a manifest that certainly passes validation, as YAML.
+
+    The result is empty if no such manifest is found, or if it would hold nothing but a name.
+    """
+    validator = Validator(definitions)
+    for free_text in (PLACEHOLDER, _NAME):
+        for manifest in _Generator(definitions, free_text).manifests(resource):
+            data = strip_comments(manifest)
+            result = validator.validate(resource, data)
+            if result.is_valid and not result.unknown_fields:
+                has_content = any(value for name, value in data.items() if name not in (*RESOURCE_FIELDS, "status"))
+                return format_manifest(manifest) if has_content else ""
+    return ""
+
+
+def manifest_header(resource: Resource) -> dict[str, Any]:
+    """Return the apiVersion, kind and name of an example. A kind that is never stored, like a review, has no name."""
+    header: dict[str, Any] = {"apiVersion": resource.gvk.api_version, "kind": resource.kind}
+    is_stored = not resource.operations or any("{name}" in operation.path for operation in resource.operations)
+    if is_custom_resource(resource) or (is_stored and _has_metadata(resource.definitions[0])):
+        header["metadata"] = {"name": _NAME}
+    return header
+
+
+class _Generator:
+    """Searches for valid values. `parents` always names the definitions above a value, to end recursion."""
+
+    def __init__(self, definitions: Mapping[str, Definition], free_text: str) -> None:
+        self._definitions = definitions
+        self._validator = Validator(definitions)
+        self._free_text = free_text
+        self._attempts = 0
+        self._examples_below: dict[str, bool] = {}
+
+    def manifests(self, resource: Resource) -> Iterator[dict[str, Any]]:
+        kind = resource.definitions[0]
+        return self._objects(kind, (kind.name,), manifest_header(resource))
+
+    def _value(self, type_: Type, facts: Facts, parents: tuple[str, ...]) -> Any:
+        """Return the first valid candidate, or UNSET."""
+        if self._attempts < _MAX_ATTEMPTS and len(parents) < _MAX_DEPTH:
+            for candidate in chain(_stated_values(facts), self._candidates(type_, facts, parents)):
+                self._attempts += 1
+                result = self._validator.validate_value(type_, facts, strip_comments(candidate))
+                if result.is_valid and not result.unknown_fields:
+                    return candidate
+        return UNSET
+
+    def _candidates(self, type_: Type, facts: Facts, parents: tuple[str, ...]) -> Iterator[Any]:
+        match type_:
+            case Ref(name) if name in self._definitions:
+                yield from () if name in parents else self._instances(self._definitions[name], (*parents, name))
+            case Array(items):
+                item = self._value(items, facts.items or NO_FACTS, parents)
+                count = min(facts.min_items or 1, _MAX_ITEMS)
+                self._attempts += (count - 1) * len(repr(item))
+                yield [] if item is UNSET or self._attempts > _MAX_ATTEMPTS else [item] * count
+            case Map(values):
+                yield from () if self._has_example(values, facts.items or NO_FACTS) else ({},)
+                value = self._value(values, facts.items or NO_FACTS, parents)
+                yield {} if value is UNSET else {_NAME: value}
+            case OneOf(options):
+                yield from chain.from_iterable(self._candidates(option, facts, parents) for option in options)
+            case Scalar("boolean"):
+                yield from (Commented(value, "boolean") for value in (True, False))
+            case Scalar("string", format_):
+                yield from (SAMPLES.get(format_, self._free_text), *_COMMON_STRINGS)
+            case Scalar(name, format_):
+                yield from (Commented(value, f"{name} ({format_})" if format_ else name) for value in _numbers(facts))
+            case IntOrString():
+                yield from (Commented(value, "integer or string") for value in (*_numbers(facts), *_COMMON_STRINGS))
+            case _:
+                yield _EMBEDDED_RESOURCE if facts.embedded_resource else {}
+
+    def _instances(self, definition: Definition, parents: tuple[str, ...]) -> Iterator[Any]:
+        yield from _stated_values(definition)
+        if definition.fields:
+            yield from self._objects(definition, parents, _EMBEDDED_RESOURCE if definition.embedded_resource else {})
+            return
+        if definition.short_name in _WELL_KNOWN_STRINGS:
+            yield _WELL_KNOWN_STRINGS[definition.short_name]
+        yield from self._candidates(definition.type, definition, parents)
+
+    def _objects(self, owner: Definition, parents: tuple[str, ...], fixed: dict[str, Any]) -> Iterator[dict[str, Any]]:
+        """Yield candidate objects: first with the fields that have an example, then with as few as possible."""
+        fields = {field.name: field for field in owner.fields}
+        if {"matchLabels", "matchExpressions"} <= fields.keys():
+            yield {"matchLabels": _LABELS}
+        illustrated = [field.name for field in owner.fields if self._is_illustrated(field)]
+        rich = ((*names, *illustrated) for names in islice(_field_sets(owner), 1 if illustrated else 0))
+        values = dict(fixed)
+        for names in chain(rich, islice(_field_sets(owner), _MAX_FIELD_SETS)):
+            for name in names:
+                if name in fields and name not in values:
+                    values[name] = self._value(fields[name].type, fields[name], parents)
+            candidate = fixed | {name: values.get(name, UNSET) for name in names}
+            if UNSET not in candidate.values():
+                yield candidate | dict(_discriminators(owner, candidate)) | self._matching_labels(fields, candidate)
+
+    def _is_illustrated(self, field: Field) -> bool:
+        is_settable = not (field.read_only or field.deprecated or field.name in {"status", "metadata"})
+        return is_settable and self._has_example(field.type, field)
+
+    def _has_example(self, type_: Type, facts: Facts) -> bool:
+        """Return whether the author gave an example for a value or for anything inside it."""
+        if facts.example is not UNSET or (facts.items and facts.items.example is not UNSET):
+            return True
+        name = next(refs(type_), "")
+        if name in self._definitions and name not in self._examples_below:
+            self._examples_below[name] = False
+            inner = self._definitions[name]
+            self._examples_below[name] = inner.example is not UNSET or any(map(self._is_illustrated, inner.fields))
+        return self._examples_below.get(name, False)
+
+    def _matching_labels(self, fields: Mapping[str, Field], candidate: dict[str, Any]) -> dict[str, Any]:
+        """Return the changes that make a generated selector match the template beside it."""
+        template, selector = candidate.get("template"), candidate.get("selector")
+        if isinstance(template, dict) and selector in ({}, {"matchLabels": _LABELS}):
+            definition = self._definitions.get(next(refs(fields["template"].type), ""))
+            if definition and _has_metadata(definition):
+                selector = _LABELS if isinstance(fields["selector"].type, Map) else selector
+                labelled = {"metadata": {"labels": _LABELS}, **template}
+                if not self._validator.validate_value(fields["template"].type, NO_FACTS, labelled).unknown_fields:
+                    return {"selector": selector, "template": labelled}
+        return {}
+
+
+def _has_metadata(definition: Definition) -> bool:
+    return any(field.name == "metadata" for field in definition.fields)
+
+
+def _stated_values(facts: Facts) -> Iterator[Any]:
+    """Yield the author's example, the default and the enum values. An empty default illustrates nothing."""
+    if facts.example is not UNSET:
+        yield facts.example.value
+    if facts.default is not UNSET and facts.default.text not in _ZERO_VALUES:
+        yield facts.default.value
+    yield from (each.value for each in facts.enum)
+
+
+def _field_sets(owner: Definition) -> Iterator[tuple[str, ...]]:
+    """Yield the required fields with one member of each choice, then with one optional field, then with two."""
+    required = [field.name for field in owner.fields if field.required]
+    base = [*required, *(field.name for field in owner.fields if field.name == "spec")]
+    choices = [choice.members for choice in owner.required_sets if choice.rule in {"exactly-one", "at-least-one"}]
+    choices += [tuple((name,) for name, _ in union.fields) for union in owner.unions if union.discriminator in required]
+    optional = [field.name for field in sorted(owner.fields, key=_is_discouraged) if field.name not in base]
+    for extra in chain(((),), zip(optional), combinations(optional, 2)):
+        for chosen in product(*choices):
+            yield tuple(dict.fromkeys((*base, *chain.from_iterable(chosen), *extra)))
+
+
+def _is_discouraged(field: Field) -> bool:
+    """This only orders the search, so a mere mention in the description is enough."""
+    description = field.description.lower()
+    return field.deprecated or "deprecated" in description or " alpha" in description
+
+
+def _discriminators(owner: Definition, candidate: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
+    """Yield each union's discriminator with the value that names the member in use."""
+    for union in owner.unions:
+        if union.discriminator in candidate:
+            yield from ((union.discriminator, value) for name, value in union.fields if name in candidate)
+
+
+def _numbers(facts: Facts) -> Iterator[Number]:
+    """Yield 1 and 0, then numbers just inside the bounds."""
+    step = facts.multiple_of or 1
+    yield from (1, 0, step)
+    for bound, sign in ((facts.minimum, 1), (facts.maximum, -1)):
+        if bound is not None:
+            multiple = bound // step * step
+            yield from (bound, multiple, multiple + sign * step, bound + sign * step, bound + sign * 0.5)

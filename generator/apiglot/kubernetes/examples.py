@@ -1,0 +1,79 @@
+"""Choose the example manifest for a kind's page."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from functools import cache
+from pathlib import Path
+from typing import Literal
+
+from msgspec import UNSET
+
+from apiglot.errors import SourceError
+from apiglot.kubernetes.example_generator import generate_example, manifest_header
+from apiglot.kubernetes.manifest_yaml import PLACEHOLDER, format_manifest, parse_manifest
+from apiglot.kubernetes.schema import is_built_in
+from apiglot.kubernetes.validation import Validator
+from apiglot.model.api import Definition, Resource
+from apiglot.model.record import Record
+
+Origin = Literal["overlay", "sample", "schema", "built-in", "generated"]
+
+
+class Manifest(Record, frozen=True, kw_only=True):
+    """An example of a kind."""
+
+    text: str
+    """YAML, without a final line break."""
+    origin: Origin
+
+    @property
+    def has_placeholders(self) -> bool:
+        """Whether the reader has to fill in values."""
+        return self.origin == "generated" and PLACEHOLDER in self.text
+
+
+def choose_example(resource: Resource, definitions: Mapping[str, Definition]) -> Manifest | None:
+    """Return the best example that validation does not refuse, or None if the page can only show a skeleton.
+
+    The author's examples come first. Nothing is generated for a built-in kind, whose schema omits most of its rules.
+    """
+    validator = Validator(definitions)
+    for origin, text in _written_examples(resource):
+        try:
+            manifest = parse_manifest(text)
+        except SourceError:
+            continue  # `check` reports it.
+        if validator.validate(resource, manifest).strict_errors:
+            continue
+        # Kubebuilder scaffolds each sample with a spec that holds only a comment.
+        if origin != "sample" or manifest.get("spec", {}) is not None:
+            return Manifest(text=text.rstrip(), origin=origin)
+    generated = "" if is_built_in(resource.definitions[0].name) else generate_example(resource, definitions)
+    return Manifest(text=generated, origin="generated") if generated else None
+
+
+def _written_examples(resource: Resource) -> Iterator[tuple[Origin, str]]:
+    if resource.example:
+        yield "overlay", resource.example
+    for sample in resource.samples:
+        yield "sample", sample
+    stated = resource.definitions[0].example
+    if stated is not UNSET and isinstance(stated.value, dict):
+        yield "schema", format_manifest(manifest_header(resource) | stated.value)
+    if text := built_in_examples().get((resource.gvk.api_version, resource.kind)):
+        yield "built-in", text
+
+
+@cache
+def built_in_examples() -> Mapping[tuple[str, str], str]:
+    """Return the manifests of examples.yaml by apiVersion and kind, as text with their comments."""
+    examples = {}
+    for document in Path(__file__).with_suffix(".yaml").read_text(encoding="utf-8").split("\n---\n")[1:]:
+        match = re.fullmatch(r"apiVersion: (\S+/|)(\w+)(?:  # also ([\w ]+))?\n(kind: (\w+).*)", document, re.DOTALL)
+        assert match, document
+        group, first, others, body, kind = match.groups("")
+        for version in (first, *others.split()):
+            examples[group + version, kind] = f"apiVersion: {group}{version}\n{body}"
+    return examples

@@ -1,0 +1,38 @@
+"""Short names, categories and `kubectl get` columns of the built-in kinds, read from kinds.yaml."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import cache
+from pathlib import Path
+
+import msgspec
+
+from apiglot.model.api import Resource
+from apiglot.model.record import Record
+from apiglot.model.yamlread import plain_data
+
+
+class KnownKind(Record, frozen=True, kw_only=True):
+    """How kubectl names and lists a kind."""
+
+    short: tuple[str, ...] = ()
+    categories: tuple[str, ...] = ()
+    columns: tuple[str, ...] = ()
+    """The columns that `kubectl get` prints by default."""
+
+
+def known_kind(resource: Resource) -> KnownKind:
+    """Return the record of a built-in kind, or an empty one for any other kind."""
+    return _load_kinds().get(f"{resource.group}/{resource.kind}".lstrip("/"), KnownKind())
+
+
+def is_built_in_kind_name(kind: str) -> bool:
+    """Return whether any built-in API group has a kind of this name."""
+    return any(key.rpartition("/")[2] == kind for key in _load_kinds())
+
+
+@cache
+def _load_kinds() -> Mapping[str, KnownKind]:
+    path = Path(__file__).with_suffix(".yaml")
+    return msgspec.convert(plain_data(path.read_text(encoding="utf-8"), where=path.name), dict[str, KnownKind])

@@ -1,0 +1,73 @@
+"""Read manifests as kubectl does, and write them as block-style YAML with comments, which PyYAML cannot emit."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from typing import Any
+
+from apiglot.model.record import Record
+from apiglot.model.yamlread import Limits, source_documents
+from apiglot.model.yamlwrite import scalar_text
+
+PLACEHOLDER = "<string>"
+"""Marks a string that the reader has to supply."""
+
+
+class Commented(Record, frozen=True):
+    """A scalar that is written with a trailing comment."""
+
+    value: Any
+    comment: str
+
+
+def parse_manifest(text: str, where: str = "example") -> Any:
+    """Return the first document of a YAML 1.1 text, in which an unquoted `on` or `no` is a boolean.
+
+    Raises:
+        SourceError: The text is not valid YAML.
+    """
+    return next((value for value, _ in list(source_documents(text, where, Limits()))), None)
+
+
+def format_manifest(manifest: Any) -> str:
+    """Return JSON data, which may contain `Commented` scalars, as YAML without a final line break."""
+    return "\n".join(_lines(manifest, 0))
+
+
+def strip_comments(value: Any) -> Any:
+    """Return plain JSON data, with each `Commented` scalar replaced by its value."""
+    match value:
+        case Commented():
+            return value.value
+        case dict():
+            return {name: strip_comments(child) for name, child in value.items()}
+        case list():
+            return list(map(strip_comments, value))
+    return value
+
+
+def _lines(value: Any, indent: int) -> Iterator[str]:
+    pad = " " * indent
+    if value and isinstance(value, dict):
+        for name, child in value.items():
+            if child and isinstance(child, dict | list):
+                yield f"{pad}{scalar_text(name)}:"
+                yield from _lines(child, indent + 2)
+            else:
+                yield f"{pad}{scalar_text(name)}: {_inline(child)}"
+    elif value and isinstance(value, list):
+        for item in value:
+            first, *rest = _lines(item, indent + 2)
+            yield f"{pad}- {first.lstrip()}"
+            yield from rest
+    else:
+        yield pad + _inline(value)
+
+
+def _inline(value: Any) -> str:
+    if isinstance(value, Commented):
+        return f"{_inline(value.value)}  # {' '.join(value.comment.split())}"
+    if isinstance(value, str):
+        return value if value == PLACEHOLDER else scalar_text(value)
+    return json.dumps(value)

@@ -1,0 +1,85 @@
+"""Extract manifests from the author's sample files, such as those in an operator's config/samples."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from typing import Any
+
+from msgspec.structs import replace
+
+from apiglot.kubernetes.manifest_yaml import format_manifest, parse_manifest
+from apiglot.model.api import Api
+from apiglot.model.record import Record
+from apiglot.model.yamlread import Limits, source_documents
+
+_BOUNDARY = re.compile(r"(?:---|\.\.\.)(?:\s|$)")
+
+
+class Sample(Record, frozen=True, kw_only=True):
+    """One manifest of a sample file."""
+
+    api_version: str
+    kind: str
+    text: str
+    file: str
+    line: int
+    """Where the YAML document that holds it starts, counted from 1."""
+    verbatim: bool
+    """Whether `text` is the author's own, with its comments and line numbers."""
+
+
+def parse_samples(text: str, file: str) -> list[Sample]:
+    """Return the manifests of a YAML or JSON file, including those in a List or in OLM's `alm-examples`.
+
+    Raises:
+        SourceError: The file, or its `alm-examples` annotation, cannot be parsed.
+    """
+    lines = re.split(r"\r\n?|\n", text)
+    samples = []
+    for document, line in source_documents(text, file, Limits()):
+        start, source = _document_source(lines, line - 1)
+        for manifest in _unpack(document, file):
+            verbatim = manifest is document and re.search(r"^kind:", source, re.MULTILINE) is not None
+            samples.append(
+                Sample(
+                    api_version=str(manifest["apiVersion"]),
+                    kind=str(manifest["kind"]),
+                    text=source if verbatim else format_manifest(manifest),
+                    file=file,
+                    line=start + 1,
+                    verbatim=verbatim,
+                )
+            )
+    return samples
+
+
+def add_samples(api: Api, samples: Iterable[Sample]) -> Api:
+    """Return the API with each sample added to its kind, ahead of those that were imported."""
+    texts: dict[tuple[str, str], list[str]] = {}
+    for sample in samples:
+        texts.setdefault((sample.api_version, sample.kind), []).append(sample.text)
+    resources = (
+        replace(each, samples=(*texts.get((each.gvk.api_version, each.kind), ()), *each.samples))
+        for each in api.resources
+    )
+    return replace(api, resources=tuple(resources)) if texts else api
+
+
+def _document_source(lines: list[str], start: int) -> tuple[int, str]:
+    """Return the first line and text of a document. Comments above it are left out: most are licence headers."""
+    while start < len(lines) and re.fullmatch(r"%.*|(?:---)?\s*(?:#.*)?", lines[start]):
+        start += 1
+    end = next((index for index in range(start, len(lines)) if _BOUNDARY.match(lines[index])), len(lines))
+    return start, "\n".join(lines[start:end]).rstrip() + "\n"
+
+
+def _unpack(document: Any, file: str) -> Iterator[dict[str, Any]]:
+    match document:
+        case [*items] | {"kind": "List", "items": [*items]}:
+            for item in items:
+                yield from _unpack(item, file)
+        case {"kind": "ClusterServiceVersion", "metadata": {"annotations": {"alm-examples": str(examples)}}}:
+            yield from _unpack(parse_manifest(examples, f"{file} (alm-examples)"), file)
+        case {"apiVersion": _, "kind": _}:
+            yield document

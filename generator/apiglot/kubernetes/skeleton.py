@@ -1,0 +1,40 @@
+"""The skeleton of a manifest: its fields and their types, without values."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping
+
+from apiglot.kubernetes.schema import RESOURCE_FIELDS
+from apiglot.model.api import Definition, Field, Resource
+from apiglot.model.types import Array, Ref, Type, refs
+from apiglot.model.yamlwrite import scalar_text
+
+_MAX_LINES = 300
+
+
+def build_skeleton(resource: Resource, definitions: Mapping[str, Definition], type_name: Callable[[Type], str]) -> str:
+    """Return the fields of a kind's spec, or of a kind without one, as YAML with each type in a comment.
+
+    It is two levels deep, or one if that would be too long. `type_name` gives the displayed name of a type.
+    """
+
+    def rows(fields: Iterable[Field], levels: int, pad: str) -> Iterator[str]:
+        for field in fields:
+            inner = definitions.get(next(refs(field.type), ""))
+            comment = type_name(field.type)
+            # An inline type is named after its path, which the indentation already shows.
+            comment = comment.replace(inner.heading, "object") if inner and inner.heading else comment
+            yield f"{pad}{scalar_text(field.name)}:  # {comment}"
+            if not levels:
+                continue
+            if inner and isinstance(field.type, Ref):
+                yield from rows(inner.fields, levels - 1, f"{pad}  ")
+            elif inner and inner.fields and isinstance(field.type, Array):
+                first, *rest = rows(inner.fields, levels - 1, f"{pad}    ")
+                yield from (f"{pad}  - {first.lstrip()}", *rest)
+
+    kind = resource.definitions[0].fields
+    spec = [field for field in kind if field.name == "spec"]
+    shown = spec or [field for field in kind if field.name not in (*RESOURCE_FIELDS, "status")]
+    deep, flat = (list(rows(shown, levels, "")) for levels in ((2, 1) if spec else (1, 0)))
+    return "\n".join(deep if len(deep) <= _MAX_LINES else flat)
