@@ -1,2 +1,2 @@
-from apiglot.text.inference import Marks as Marks  # TEMP-ALIAS
-from apiglot.text.inference import sentences as sentences  # TEMP-ALIAS
+from apiglot.compat.msgid_cuts import split_as_released as sentences  # TEMP-ALIAS
+from apiglot.text.inference import Status as Marks  # TEMP-ALIAS

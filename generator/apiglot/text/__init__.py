@@ -5,7 +5,8 @@
     parser.py        lines to blocks; code.py recognizes code
     blocks.py        the block records and their traversal
     inline.py        code spans, links, emphasis and sentence boundaries
-    inference.py     facts that the prose states, such as a default or a deprecation
+    inference.py     the status that the prose states, such as a deprecation
+    defaults.py      the default that the prose states
 
 The text of each block is a msgid, so the split into blocks is part of the catalog format: changing it needs a
 migration in `apiglot.compat.msgids`. Inference only reads blocks and can change freely.

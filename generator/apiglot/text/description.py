@@ -1,9 +1,4 @@
-"""A description as blocks: the comment of a Go type, or a CRD's text, read as its writer meant it.
-
-In: the description string of a document. Out: paragraphs, lists, code and enum tables, whose texts are what a
-translator sees, and the marks that the prose puts on the field. Pure; nothing is lost but list marks, fences and the
-quotes of enum values, which are reported.
-"""
+"""Parse a description into paragraphs, lists, tables, code and enum tables. No sentence is dropped or changed."""
 
 from __future__ import annotations
 
@@ -12,7 +7,6 @@ from functools import lru_cache
 
 from apiglot.model.record import Record
 from apiglot.text.blocks import Block, EnumTable, Paragraph
-from apiglot.text.inference import NO_MARKS, Marks, marks
 from apiglot.text.lines import Markup, convert_markup, normalize_text, split_internal_lines, split_joined_lists
 from apiglot.text.parser import Parser, joined
 
@@ -28,14 +22,19 @@ _OPEN = re.compile(
 
 
 class Description(Record, frozen=True, kw_only=True):
-    """What a description says."""
+    """A parsed description."""
 
     blocks: tuple[Block, ...] = ()
-    marks: Marks = NO_MARKS
-    said: frozenset[str] = frozenset()
-    """Sentences that are not in the blocks, as the marks say the same."""
     taken: tuple[str, ...] = ()
-    """What the blocks do not hold, in reading order: list marks, fences, the quotes of enum values."""
+    """The syntax that the parser consumed, in reading order: list markers, fences, the quotes of enum values."""
+    source: str = ""  # TRANSITION
+    said: frozenset[str] = frozenset()  # TRANSITION
+
+    @property  # TRANSITION
+    def marks(self):  # TRANSITION
+        from apiglot.text.inference import infer_status  # TRANSITION
+
+        return infer_status(self.source)  # TRANSITION
 
 
 def strip_internal_notes(description: str) -> str:
@@ -46,17 +45,12 @@ def strip_internal_notes(description: str) -> str:
 
 @lru_cache(maxsize=32_768)
 def parse_description(description: str, *, whole: bool = False) -> Description:
-    """Return the blocks and marks of a description.
-
-    `whole` keeps the sentences that the marks say as well: for a text beside which no marks stand.
-    """
+    """Return the blocks of a description. The text of each block is a msgid."""
     text = normalize_text(description).strip(" \n")
     if not text:
         return Description()
     blocks, taken = _read(convert_markup(text)) or _read(Markup(text)) or ((), ())
-    prose = [block.text for block in blocks if isinstance(block, Paragraph)]
-    values = {value.value for block in blocks if isinstance(block, EnumTable) for value in block.values}
-    return Description(blocks=blocks, marks=marks(prose, values)[0], taken=taken)
+    return Description(blocks=blocks, taken=taken, source=description)
 
 
 def _read(markup: Markup) -> tuple[tuple[Block, ...], tuple[str, ...]] | None:

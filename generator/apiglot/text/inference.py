@@ -1,30 +1,28 @@
-"""What a description says about its field besides the meaning: deprecated, stage, gate, immutable, read-only, default.
+"""Infer the status of a field from its description: deprecated, alpha or beta, gated, immutable, read-only.
 
-In: the texts of its paragraphs, and the values of its enum table. Out: Marks, and which sentences say nothing else, so
-that a page need not say it twice. Only sentences about the field itself count: a list entry, an enum value or a
-sentence about another thing that is deprecated marks nothing; a default that depends on something is none.
+Only unconditional sentences about the field itself count. A list item, an enum value or a sentence about something
+else that is deprecated implies nothing. Inference never changes the text.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Iterable
+from functools import lru_cache
 from itertools import pairwise
 from typing import Literal
 
 from apiglot.model.record import Record
+from apiglot.text.blocks import Paragraph
+from apiglot.text.description import parse_description
 
 Stage = Literal["", "alpha", "beta"]
 
-_HINTS = (
-    "deprecated", "alpha", "beta", "feature gate", "feature-gate", "that enable", "immutable", "not be ", "n't be ",
-    "read-only", "default", "value", " be ", "one of",
-)  # fmt: skip
-# Between `Use B.` and `This field is immutable.`; also where the stop is missing.
-_SENTENCE = re.compile(
-    r"(?<=[.!?)]) +(?=\S)|(?<![:,]) +(?=Defaults? (?:to|is|value is) )"
-    r"| +(?=Th(?:is|e) (?:\w+ )?(?:is|has been) |[Dd]eprecated:|DEPRECATED[: ]"
-    r"|Deprecated (?:in favou?r|for removal|use) )"
+_HINTS = ("deprecated", "obsolete", "alpha", "beta", "feature", "immutable", "not", "n't", "read-only")
+"""A description without any of these words is not examined."""
+# Go comments often lack the full stop before a stock sentence.
+_SENTENCE_BREAK = re.compile(
+    r"(?<=[.!?])(?<!e\.g\.)(?<!i\.e\.) +(?=\S)|(?<=\)) +(?=[A-Z(])"
+    r"| +(?=Th(?:is|e) (?:\w+ )?(?:is|has been) |Deprecated:|DEPRECATED[: ]|Deprecated (?:in favou?r|for removal|use) )"
 )
 _THING = (
     r"(?:field|api|type|feature|option|property|parameter|resource|object|kind|spec|value"
@@ -50,7 +48,8 @@ _ITSELF_DEPRECATED = re.compile(
 )
 # `This is an alpha field`, `This field is beta-level`, `alpha, gated by X`.
 _STAGE = re.compile(
-    rf"(?:this is an? (?:optional, )?|{_THIS} is (?:an? |in )?)(alpha|beta)(?:[ -]level)?"
+    rf"\W{{0,2}}(?:(?:note|warning)\W{{1,4}})?(?:this|{_THIS}) is (?:currently |still )?(?:an? |in )?(?:optional, )?"
+    r"(alpha|beta)(?:[ -]level)?"
     rf"(?: {_THING}| stage|(?=[.,;]|$| and ))(?! in [0-9v])"
     r"|(alpha|beta), gated by",
     re.IGNORECASE,
@@ -58,7 +57,10 @@ _STAGE = re.compile(
 # `(Alpha)` before `Using this field requires ...`.
 _STAGE_TAG = re.compile(rf"\((alpha|beta)\)(?= (?:needs|requires|(?:using )?{_THIS})\b)", re.IGNORECASE)
 # `(Alpha) ...` or `Beta: ...` at the very start.
-_STAGE_FIRST = re.compile(r"\((alpha|beta)\)|(alpha|beta)[:.]", re.IGNORECASE)
+_STAGE_FIRST = re.compile(
+    r"[(\[](alpha|beta)[)\]]|(alpha|beta)[:.]|\w+ is an? (alpha|beta) (?:api|feature|field|resource|type)\b",
+    re.IGNORECASE,
+)
 # `This field requires the Foo feature gate`, `only honored by ...`.
 _NEEDS = re.compile(
     rf"(?:\((?:alpha|beta)\) |(?:alpha|beta), )?(?:(?:using )?(?:this|the {_THING}|an?|\w+ API enablement)\b.*?)?"
@@ -67,6 +69,8 @@ _NEEDS = re.compile(
     r"|the \w+ feature[ -]gate must be enabled to use",
     re.IGNORECASE,
 )
+# `the Foo feature gate (alpha)`, `the alpha Foo feature gate`.
+_GATE_STAGE = re.compile(r"feature[ -]gates? \((alpha|beta)\)|\b(alpha|beta) (?:\S+ )?feature[ -]gate", re.IGNORECASE)
 # `the Foo feature gate`, `Foo and Bar feature gates`, `--feature-gates=Foo=true`.
 _GATE = re.compile(
     r"`?\b(?!This\b|The\b|An?\b)([A-Z]\w+)`?(?: and `?([A-Z]\w+)`?)? (?:[Ff]eature[ -][Gg]ates?|feature)\b"
@@ -85,160 +89,67 @@ _IMMUTABLE = re.compile(
 )
 # `... if the type is changed` says when, and marks nothing; so does `Once populated, ...`, which is no user's doing.
 _CONDITION = re.compile(
-    r"(?:once|after|when|if) (?!set,|created,|specified,|defined,)|.*\b(?:if|when|unless|while|until)\b", re.IGNORECASE
+    r"(?:once|after|when|if) (?!set,|created,|specified,|defined,)|.*\b(?:if|when|unless|while|until|except)\b",
+    re.IGNORECASE,
 )
 _READ_ONLY = re.compile(r"(?:This (?:field|value) is )?read-only\.", re.IGNORECASE)
 
-_UNSET = (
-    r"(?:unset|empty|unspecified|omitted|undefined|nil|null|blank|not (?:set|specified|provided|given|defined|present))"
-)
-_IF_UNSET = rf"(?:if|when) (?:(?:it|this|this field|the field)(?: is|'s) |left )?{_UNSET}"
-_VALUE = (
-    r"(`[^`]+`|\"[^\"`]*\"|'[^'`]+'|-?\d[\w.%]*(?<!\.)|(?i:true|false)|(?<!\w)/[\w./-]*(?<!\.)|https?://[^\s()]+(?<!\.)"
-    r"|(?!(?:The|An?|If|When|No|Nil|Null|Empty|Unset)\b)[A-Z][A-Za-z0-9]*)"
-)
-# `Defaults to 25%.`, `Default is "xfs".`, `If unset, this field defaults to TCP.`, `[Default: 90s]`.
-_DEFAULT = re.compile(
-    rf"\W?(?:(?i:optional)[:.,] )?(?:(?i:{_IF_UNSET}),? )?"
-    rf"(?:(?i:(?:{_ITSELF} )?(?:will )?(?:defaults? to|(?:be|is) defaulted to|has a default value of))"
-    rf"|(?i:(?:the )?defaults?(?: value)?(?: of this field)?(?: is|:| =)))"
-    rf" {_VALUE}(?P<more> ?\([^()]*\)| for backward compatibility| (?:seconds?|minutes?|hours?|days?|pods?))?"
-    rf"(?:,? (?i:{_IF_UNSET}))?[.\]]*"
-)
-# `... (default: 50).`, `...; defaults to "a"`: at the end of a sentence that says more.
-_DEFAULT_ASIDE = re.compile(
-    rf"(?!.*\b(?i:if|when|unless|otherwise)\b).*"
-    rf"(?:\((?i:by default|defaults?(?: value)?(?:| is| to|:)) {_VALUE}\)"
-    rf"|[,;] (?i:(?:it |and |which )?(?:defaults? to|default is)) {_VALUE})\.?"
-)
-_DEFAULT_NAMED = re.compile(r"\[Default: ([^\s\]]+)\]\.?(?P<more>)")
-_DEFAULT_USED = re.compile(
-    rf"(?i:{_IF_UNSET}), the default(?: value)? (?:of )?{_VALUE} (?:will be|is) used\.?(?P<more>)"
-)
 
-_GATES = r"(?:the )?`?\w+`?(?: and `?\w+`?)? feature[ -]?gates?"
-# What says no more than one mark: immutable, deprecated, the stage, the gate.
-_ONLY_IMMUTABLE = re.compile(
-    rf"(?:{_THIS} is immutable|(?:{_ITSELF} )?(?:is immutable|{_CHANGED})|immutable)(?: after creation)?", re.IGNORECASE
-)
-_ONLY_DEPRECATED = re.compile(rf"(?:(?:{_THIS}|this) is )?(?:now )?deprecated", re.IGNORECASE)
-_ONLY_STAGE = re.compile(
-    rf"\((?:alpha|beta)\)|{_THIS} is (?:an? |in )?(?:alpha|beta)(?:[ -]level| stage)?"
-    rf"|this is an? (?:alpha|beta)(?:[ -]level)? {_THING}",
-    re.IGNORECASE,
-)
-_ONLY_GATE = re.compile(
-    rf"(?:this is an? (?:optional, )?(?:alpha|beta)(?:[ -]level)? {_THING} (?:and |that )"
-    rf"|(?:using )?(?:this|the) {_THING} )?(?:requires?|depends on) (?:that )?(?:enabling )?{_GATES}"
-    r"(?: (?:to be|being|is|are) enabled)?(?: to be set)?"
-    rf"|{_THIS} is (?:only available|available only) when {_GATES} is enabled"
-    rf"|(?:alpha|beta), gated by {_GATES}|{_GATES} must be enabled to use this {_THING}",
-    re.IGNORECASE,
-)
-# `Valid values are "A", "B" and "C".`, `Must be A or B`
-_LISTED = re.compile(
-    r"(?:\w+ )?(?:(?:the )?(?:currently )?(?:possible|valid|allowed|supported|permitted|accepted) \w+ (?:are|include)"
-    r"|(?:can|must|may|should) be|one of|supports)(?: one of| either)?(?: the following)?:? (?P<values>.+?)\.?",
-    re.IGNORECASE,
-)
-_BETWEEN = re.compile(r",? (?:and|or) |, ")
-
-
-class Marks(Record, frozen=True, kw_only=True):
-    """What prose says about the field."""
+class Status(Record, frozen=True, kw_only=True):
+    """The status that a description gives its field or type."""
 
     deprecated: bool = False
     stage: Stage = ""
     feature_gate: str = ""
-    """Names of the gates that the field needs, joined by `, `."""
+    """The names of the required feature gates, joined by `, `."""
     immutable: bool = False
     read_only: bool = False
-    default: str | None = None
-    """The value that the field has where none is set, as a manifest would hold it."""
+    default: None = None  # TRANSITION
 
 
-NO_MARKS = Marks()
-
-
-def marks(paragraphs: Iterable[str], values: Collection[str] = ()) -> tuple[Marks, frozenset[str]]:
-    """Return the marks that paragraphs put on the field that they describe, and the sentences that say no more.
-
-    `values` are those of an enum table, which a sentence may list once more.
-    """
-    paragraphs = tuple(paragraphs)
-    found = [sentence for text in paragraphs if values or _hinted(text.lower()) for sentence in sentences(text)]
-    if not found:
-        return NO_MARKS, frozenset()
-    pairs = list(pairwise([*found, ""]))
-    defaults = {stated[0] for stated in map(_default, found) if stated}
-    read = Marks(
-        deprecated=any(map(_DEPRECATED.match, found)) or _ITSELF_DEPRECATED.match(paragraphs[0]) is not None,
-        stage=_stage(pairs),
-        feature_gate=next(filter(None, map(_gate, found)), ""),
-        immutable=any(_IMMUTABLE.match(sentence) and not _CONDITION.match(sentence) for sentence in found),
-        read_only=any(map(_READ_ONLY.fullmatch, found)),
-        # Several defaults are those of several cases.
-        default=defaults.pop() if len(defaults) == 1 else None,
-    )
-    return read, frozenset(sentence for sentence, after in pairs if _is_said(sentence, after, read, values))
-
-
-def sentences(text: str) -> list[str]:
-    """Return the sentences of a text, each of which may say something of the field."""
-    return _SENTENCE.split(text)
-
-
-def _hinted(text: str) -> bool:
-    return any(hint in text for hint in _HINTS)
-
-
-def _default(sentence: str) -> tuple[str, bool] | None:
-    """Return the default that a sentence states, and whether it says nothing else."""
-    match = _DEFAULT.fullmatch(sentence) or _DEFAULT_USED.fullmatch(sentence) or _DEFAULT_NAMED.fullmatch(sentence)
-    if match:
-        return _bare(match[1]), not match["more"]
-    aside = _DEFAULT_ASIDE.fullmatch(sentence) if "efault" in sentence else None
-    return (_bare(aside[1] or aside[2]), False) if aside else None
-
-
-def _bare(value: str) -> str:
-    """Return a value without the quotes that it has in prose."""
-    bare = value[1:-1] if value[0] in "`\"'" else value
-    return bare.lower() if bare in {"True", "False"} else bare
-
-
-def _is_said(sentence: str, following: str, read: Marks, values: Collection[str]) -> bool:
-    """Return whether the marks, or the table of values, say all that a sentence says."""
-    bare = sentence.rstrip(".")
-    if default := _default(sentence):
-        return default[1] and read.default is not None
-    if _ONLY_STAGE.fullmatch(bare):
-        # `(Alpha)` belongs to the sentence behind it.
-        is_alone = bare[0] != "(" or _is_said(following, "", read, values)
-        return is_alone and bool(read.stage) and read.stage in bare.lower()
-    if _ONLY_GATE.fullmatch(bare):
-        return _gate(sentence) == read.feature_gate and _stage([(sentence, "")]) in {"", read.stage}
-    if listed := _LISTED.fullmatch(sentence) if values else None:
-        return {each.strip("`\"'") for each in _BETWEEN.split(listed["values"])} == set(values)
-    return (
-        (read.immutable and _ONLY_IMMUTABLE.fullmatch(bare) is not None)
-        or (read.deprecated and _ONLY_DEPRECATED.fullmatch(bare) is not None)
-        or (read.read_only and _READ_ONLY.fullmatch(sentence) is not None)
+@lru_cache(maxsize=32_768)
+def infer_status(description: str) -> Status:
+    """Return the status that the paragraphs of a description state."""
+    lowered = description.lower()
+    blocks = parse_description(description).blocks if any(hint in lowered for hint in _HINTS) else ()
+    paragraphs = [block.text for block in blocks if isinstance(block, Paragraph)]
+    if not paragraphs:
+        return Status()
+    sentences = [sentence for text in paragraphs for sentence in _SENTENCE_BREAK.split(text)]
+    return Status(
+        deprecated=any(map(_DEPRECATED.match, sentences)) or _deprecates_own_name(sentences),
+        stage=_find_stage(sentences),
+        feature_gate=next(filter(None, map(_find_gates, sentences)), ""),
+        immutable=any(_IMMUTABLE.match(sentence) and not _CONDITION.match(sentence) for sentence in sentences),
+        read_only=any(map(_READ_ONLY.fullmatch, sentences)),
     )
 
 
-def _stage(pairs: list[tuple[str, str]]) -> Stage:
-    """Return the stage from sentences, each with the next one: `(Alpha)` stands before the sentence that it marks."""
-    for index, (sentence, following) in enumerate(pairs):
-        match = _STAGE.match(sentence) or _STAGE_TAG.match(f"{sentence} {following}")
-        match = match or (_STAGE_FIRST.match(sentence) if index == 0 else None)
+def _deprecates_own_name(sentences: list[str]) -> bool:
+    """A Go comment starts with the name that it describes: "Lamp gives light. Lamp is deprecated."."""
+    name = sentences[0].partition(" ")[0]
+    own = [sentence for sentence in sentences[1:] if name != "The" and sentence.startswith(f"{name} ")]
+    return any(map(_ITSELF_DEPRECATED.match, (sentences[0], *own)))
+
+
+def _find_stage(sentences: list[str]) -> Stage:
+    for index, (sentence, following) in enumerate(pairwise([*sentences, ""])):
+        match = (
+            _STAGE.match(sentence)
+            or _STAGE_TAG.match(f"{sentence} {following}")
+            or (index == 0 and _STAGE_FIRST.match(sentence))
+            or (_NEEDS.match(sentence) and _GATE_STAGE.search(sentence))
+        )
         if match:
             return "alpha" if next(filter(None, match.groups())).lower() == "alpha" else "beta"
     return ""
 
 
-def _gate(sentence: str) -> str:
+def _find_gates(sentence: str) -> str:
     if not _NEEDS.match(sentence):
         return ""
     match = _GATE.search(sentence)
     return ", ".join(filter(None, match.groups())) if match else ""
+
+
+Marks = Status  # TEMP-ALIAS

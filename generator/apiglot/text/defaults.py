@@ -1,0 +1,96 @@
+"""Find the default that a description states unconditionally.
+
+This module reads English only. `apiglot.kubernetes.defaults` decides whether the words are a value of the field.
+"""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+from typing import NamedTuple
+
+from apiglot.text.blocks import iter_translatable
+from apiglot.text.description import parse_description
+from apiglot.text.inline import split_sentences
+
+_UNSET = (
+    r"(?:unset|empty|unspecified|omitted|undefined|nil|null|blank|not (?:set|specified|provided|given|defined|present))"
+)
+_SUBJECT = r"(?:(?:this|the) (?:field|value|property|option|parameter|setting|name)|this|it|field|value)"
+_IF_UNSET = rf"(?:if|when) (?:(?:it|this|this field|the field)(?: is|'s) |left )?{_UNSET}"
+_VALUE = r"(?P<value>`[^`]+`|\"[^\"`]*\"|'[^'`]*'|[\w/-][\w./:%-]*(?<![.:]))"
+_UNIT = r"(?:(?:milli)?second|minute|hour|day|byte|pod|replica)"
+_TAIL = rf"(?: \(?(?P<unit>{_UNIT})s?\)?)?(?: ?\((?P<remark>[^()]*)\)| for backwards? compatibility)?"
+_STATEMENTS = tuple(
+    re.compile(pattern, re.IGNORECASE)
+    for pattern in (
+        # `Defaults to 25%.`, `If unset, this field defaults to TCP.`, `[Default: 90s]`
+        (
+            rf"\W?(?:optional[:.,] )?(?:{_IF_UNSET},? )?"
+            rf"(?:(?:{_SUBJECT} )?(?:will )?(?:defaults? to|(?:be|is) defaulted to|has a default value of)"
+            rf"|(?:the )?defaults?(?: value)?(?: of this field)?(?: is|:| =)) {_VALUE}{_TAIL}(?:,? {_IF_UNSET})?[.\]]*"
+        ),
+        # Without "value" or "of", the word is a noun: "the default Room is used".
+        rf"{_IF_UNSET}, the default (?:value of|value|of|(?=[`\"'])) ?{_VALUE}{_TAIL} (?:will be|is) used\.?",
+        # `The size (default: 50).`, `The mode; defaults to "a".`
+        rf"(?P<lead>.*)[(\[](?:by default|defaults?(?: value)?(?:| is| to|:)) {_VALUE}{_TAIL}[)\]]\.?",
+        rf"(?P<lead>.*)[,;] (?:it |and )?(?:defaults? to|default is) {_VALUE}{_TAIL}\.?",
+    )
+)
+# Go comments often lack the full stop before these words.
+_MISSING_STOP = re.compile(r"(?<![:,])(?<!\b[Tt]he)(?<!\band) +(?=Defaults? (?:to|is|value is) |More info:)")
+_CONDITION_WORDS = r"\b(?:if|when\w*|unless|except|only|otherwise|else\w*|depend\w*|other|case|mode is|since|until)\b"
+_CONDITIONAL_LEAD = re.compile(
+    rf"{_CONDITION_WORDS}|\bdefault|(?:^|[,;:] )(?:for|on|in|with|without|under|before|after|from|as of|while|where)\b",
+    re.IGNORECASE,
+)
+_CONDITIONAL_REMARK = re.compile(rf"{_CONDITION_WORDS}|\b(?:for(?! \d)|on|in|or|with|linux|windows)\b", re.IGNORECASE)
+_OTHER_DEFAULT = re.compile(
+    r"(?<!are )\bdefault(?:s|ed)?(?: value)?(?: (?:to|is|becomes|will be|changes|depends|varies|differs|for|on)\b|:)",
+    re.IGNORECASE,
+)
+
+
+class StatedDefault(NamedTuple):
+    """A default in the words of the description."""
+
+    text: str
+    """Without its quotes."""
+    quoted: bool = False
+    unit: str = ""
+    """The noun after a number, in the singular: `minute`."""
+
+
+@lru_cache(maxsize=32_768)
+def find_stated_default(description: str) -> StatedDefault | None:
+    """Return the one default that a description states; None if it states none, several or a conditional one."""
+    if "default" not in description.lower():
+        return None
+    found: dict[tuple[str, str], StatedDefault] = {}
+    for noun, block in iter_translatable(parse_description(description).blocks):
+        for sentence in split_sentences(block.text):
+            parts = _MISSING_STOP.split(sentence)
+            for index, part in enumerate(parts):
+                is_qualified = noun != "paragraph" or (index > 0 and _CONDITIONAL_LEAD.match(parts[0]))
+                stated = None if is_qualified else _parse_statement(part)
+                if stated:
+                    found.setdefault((stated.text, stated.unit), stated)
+                elif _OTHER_DEFAULT.search(part) and not noun.startswith("value "):
+                    return None
+    return next(iter(found.values())) if len(found) == 1 else None
+
+
+def _parse_statement(sentence: str) -> StatedDefault | None:
+    if "default" not in sentence.lower():
+        return None
+    match = next(filter(None, (pattern.fullmatch(sentence) for pattern in _STATEMENTS)), None)
+    if match is None:
+        return None
+    parts = match.groupdict("")
+    if _CONDITIONAL_LEAD.search(parts.get("lead", "")) or _CONDITIONAL_REMARK.search(parts["remark"]):
+        return None
+    text = parts["value"]
+    for quote in "`\"'":
+        if len(text) > 1 and text[0] == text[-1] == quote:
+            text = text[1:-1]
+    return StatedDefault(text, text != parts["value"], parts["unit"].lower())
