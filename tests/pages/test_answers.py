@@ -6,8 +6,8 @@ from functools import cache
 
 import pytest
 from apiglot.changes.report_text import plain
-from apiglot.document.briefs import type_briefs
-from apiglot.document.localize import Locale
+from apiglot.document.briefs import build_briefs
+from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import Outline
 from apiglot.document.outline import build_outline
 from apiglot.document.query import Reference, build_reference, resolve_query
@@ -16,7 +16,8 @@ from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.pipeline.project import Project
 from apiglot.sources import import_documents
-from apiglot.writers.explain import Speaker
+from apiglot.writers.explain import format_json, format_markdown
+from apiglot.writers.terminal import format_answer
 
 from tests.conftest import ROOT, Golden
 from tests.pages.builders import api, definition, field, resource
@@ -66,7 +67,9 @@ def kubernetes(locale: str) -> Reference:
 
 
 def said(of: Api, laid_out: Outline, translations: Translations) -> Reference:
-    return build_reference(of, type_briefs(of, laid_out, Locale(translations, translations.locale)), translations)
+    return build_reference(
+        of, build_briefs(localize(laid_out, Locale(translations, translations.locale))), translations
+    )
 
 
 def in_short(reference: Reference, query: str) -> str:
@@ -75,15 +78,17 @@ def in_short(reference: Reference, query: str) -> str:
         found = resolve_query(reference, query)
     except QueryError as error:
         return f"! {error}"
-    head = [plain(line) for line in Speaker(reference).lines(found)][:1]
+    head = [plain(line) for line in format_answer(reference, found)][:1]
     fields = ", ".join(each.name for each in found.type.fields) if found.type else "-"
     return "\n".join((*head, f"  {found.kind.api_version if found.kind else '-'} {found.brief.address}", f"  {fields}"))
 
 
 @pytest.mark.parametrize("locale", ["en", "uk", "ko"])
 def test_an_answer_says_what_the_site_says(golden: Golden, locale: str):
-    speaker = Speaker(bundled(locale))
-    answers = ("\n".join(map(plain, speaker.lines(resolve_query(bundled(locale), query)))) for query in BUNDLED.split())
+    answers = (
+        "\n".join(map(plain, format_answer(bundled(locale), resolve_query(bundled(locale), query))))
+        for query in BUNDLED.split()
+    )
 
     golden(f"explain/{locale}.txt", "\n\n\n".join(answers) + "\n")
 
@@ -91,11 +96,10 @@ def test_an_answer_says_what_the_site_says(golden: Golden, locale: str):
 def test_each_form_says_the_same(golden: Golden):
     reference = bundled("uk")
     found = resolve_query(reference, "csidriver.spec")
-    speaker = Speaker(reference, recursive=True)
 
-    golden("explain/recursive.txt", "\n".join(map(plain, speaker.lines(found))) + "\n")
-    golden("explain/recursive.json", speaker.json(found) + "\n")
-    golden("explain/markdown.txt", Speaker(reference).markdown(found) + "\n")
+    golden("explain/recursive.txt", "\n".join(map(plain, format_answer(reference, found, recursive=True))) + "\n")
+    golden("explain/recursive.json", format_json(reference, found, recursive=True) + "\n")
+    golden("explain/markdown.txt", format_markdown(reference, found) + "\n")
 
 
 @pytest.mark.parametrize("locale", ["en", "uk", "ko"])
@@ -124,7 +128,7 @@ def test_a_path_may_be_written_in_many_ways(query: str):
 
 def test_a_field_that_stands_deeper_is_found():
     with pytest.raises(
-        QueryError, match=r"CSIDriver: has no field audience; did you mean spec\.tokenRequests\.audience\?"
+        QueryError, match=r"CSIDriver: Unknown field 'audience'\. Did you mean 'spec\.tokenRequests\.audience'\?"
     ):
         resolve_query(bundled("en"), "csidriver.audience")
 
@@ -132,16 +136,20 @@ def test_a_field_that_stands_deeper_is_found():
 def test_all_fields_below_end_where_a_type_leads_to_itself():
     given = api(resource("Thing", definition("g.v1.Thing", field("inner", "[]g.v1.Thing"), field("size", "integer"))))
     reference = said(given, build_outline(given), Translations("en"))
-    lines = [plain(line) for line in Speaker(reference, recursive=True).lines(resolve_query(reference, "thing"))]
+    lines = [plain(line) for line in format_answer(reference, resolve_query(reference, "thing"), recursive=True)]
 
-    assert ["  inner  Thing array", "    inner  Thing array", "    size  integer", "  size  integer"] == lines[4:8]
+    assert ["  inner  Thing array", "    inner  Thing array", "    size  integer", "  size  integer"] == lines[6:10]
 
 
 @pytest.mark.parametrize("width", [40, 80, 120])
 @pytest.mark.parametrize("locale", ["uk", "ko"])
 def test_no_line_of_prose_is_wider_than_the_terminal(locale: str, width: int):
-    speaker = Speaker(bundled(locale), width=width)
-    lines = [plain(line) for line in speaker.lines(resolve_query(bundled(locale), "csidriver.spec.podInfoOnMount"))]
+    lines = [
+        plain(line)
+        for line in format_answer(
+            bundled(locale), resolve_query(bundled(locale), "csidriver.spec.podInfoOnMount"), width=width
+        )
+    ]
 
     prose = [line for line in lines if " " in line.strip() and not line.startswith("CSIDriver")]
     assert prose

@@ -59,7 +59,7 @@ def test_outside_of_a_project_the_model_that_ships_answers(tmp_path: Path, monke
 
     assert 0 == result.exit_code
     assert "The type of the provisioner." in result.stdout
-    assert "no project here; this is the model that ships with Apiglot\n" == result.stderr
+    assert "No project found. Using the built-in sample model.\n" == result.stderr
 
 
 def test_a_wrong_field_says_which_ones_there_are():
@@ -67,7 +67,7 @@ def test_a_wrong_field_says_which_ones_there_are():
 
     assert 3 == result.exit_code
     assert result.stderr.startswith(
-        "apiglot: StorageClass: has no field provisoner; did you mean provisioner? It has allow"
+        "apiglot: StorageClass: Unknown field 'provisoner'. Did you mean 'provisioner'? Fields: allow"
     )
     assert 1 == result.stderr.count("\n")
 

@@ -60,9 +60,9 @@ def _templates_in_use(templates: Mapping[str, bytes]) -> frozenset[str] | None:
 
 def _find_references(text: str) -> set[str | None]:
     try:
-        return set(find_referenced_templates(Environment(autoescape=True).parse(text)))
+        return set(find_referenced_templates(Environment(autoescape=True, extensions=["jinja2.ext.i18n"]).parse(text)))
     except TemplateError:
-        # Whoever makes the pages says what is wrong; what the template names is unknown until then.
+        # Rendering reports the error. Until it is fixed, the references are unknown.
         return {None}
 
 

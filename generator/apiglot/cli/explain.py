@@ -13,9 +13,9 @@ from apiglot.output import harmless, harmless_json
 
 @click.command()
 @click.argument("words", metavar="[KIND[.FIELD]...]", nargs=-1)
-@click.option("--locale", default="", metavar="L", help="Default: the terminal's language, where the project has it.")
-@click.option("--api-version", default="", metavar="GROUP/VERSION", help="Of a kind that has several.")
-@click.option("--recursive", is_flag=True, help="All fields below, with their types.")
+@click.option("--locale", default="", metavar="L", help="Default: the terminal's language, if the project has it.")
+@click.option("--api-version", default="", metavar="GROUP/VERSION", help="Select a version of the kind.")
+@click.option("--recursive", is_flag=True, help="List all nested fields with their types.")
 @click.option(
     "-o",
     "--output",
@@ -26,10 +26,10 @@ from apiglot.output import harmless, harmless_json
 )
 @click.pass_obj
 def explain(run: Run, words: tuple[str, ...], locale: str, api_version: str, form: str, *, recursive: bool) -> None:
-    """Say what the reference says of a kind or a field, in the terminal.
+    """Show the documentation of a kind or field.
 
-    A kind goes by its name, plural or short name; alone, the command lists them. Outside of a project it answers from
-    the model that ships with Apiglot.
+    Give a kind by its name, plural or short name. Without arguments, the command lists all kinds. Outside a project, it
+    uses the built-in sample model.
 
     \b
     Example:
@@ -39,22 +39,25 @@ def explain(run: Run, words: tuple[str, ...], locale: str, api_version: str, for
     """
     from apiglot.bundled import bundled_path
     from apiglot.config import load_config
-    from apiglot.pages.answers import Speaker, answer
+    from apiglot.document.query import resolve_query
     from apiglot.pipeline.explaining import reference, terminal_locale
+    from apiglot.writers.explain import format_json, format_markdown
+    from apiglot.writers.terminal import format_answer, format_kinds
 
     root = run.folder_if_any()
     if root is None:
-        run.info("no project here; this is the model that ships with Apiglot")
+        run.info("No project found. Using the built-in sample model.")
         root = bundled_path()
     config = load_config(root)
     chosen = config.select_locales((locale,)) if locale else (terminal_locale(config.locale_codes, os.environ),)
     known = reference(root, config, chosen[0])
-    speaker = Speaker(known, width=terminal_width(), recursive=recursive)
     if not words:
-        print_with_pager(speaker.kinds())
+        print_with_pager(format_kinds(known))
         return
-    found = answer(known, " ".join(words), api_version)
+    found = resolve_query(known, " ".join(words), api_version)
     if form == "plaintext":
-        print_with_pager(speaker.lines(found))
+        print_with_pager(format_answer(known, found, width=terminal_width(), recursive=recursive))
+    elif form == "json":
+        click.echo(harmless_json(format_json(known, found, recursive=recursive)))
     else:
-        click.echo(harmless_json(speaker.json(found)) if form == "json" else harmless(speaker.markdown(found)))
+        click.echo(harmless(format_markdown(known, found, recursive=recursive)))

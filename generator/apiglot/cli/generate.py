@@ -17,15 +17,20 @@ if TYPE_CHECKING:
 
 @click.command()
 @click.option("--locale", "locales", multiple=True, metavar="L", help="Only this locale; may be repeated.")
-@click.option("--format", "form", type=click.Choice(("markdown", "hugo")), help="For another docs site than ours.")
-@click.option("--output", "folder", metavar="DIR", help="Where those pages go; {locale} stands for the language.")
-@click.option("--by", type=click.Choice(("kind", "group", "all")), default="kind", help="What one file holds.")
+@click.option("--format", "form", type=click.Choice(("markdown", "hugo")), help="Export in this format.")
+@click.option("--output", "folder", metavar="DIR", help="The export folder. {locale} is replaced by the locale.")
+@click.option(
+    "--by",
+    type=click.Choice(("kind", "group", "all")),
+    default="kind",
+    help="How to split a Markdown export into files.",
+)
 @click.option("--single-file", "by", flag_value="all", help="The same as --by all.")
 @click.pass_obj
 def generate(run: Run, locales: tuple[str, ...], form: FormatName | None, folder: str | None, by: By) -> None:
-    """Write the pages of docs/ from the model and the translations.
+    """Generate Markdown pages from the model and translations.
 
-    With --format, pages for another docs site, as plain Markdown or as Hugo's, and nothing else.
+    Pages are written to docs/. With --format, they are exported for another docs site instead.
 
     \b
     Example:
@@ -35,8 +40,7 @@ def generate(run: Run, locales: tuple[str, ...], form: FormatName | None, folder
     """
     from apiglot.checks.examples import check_examples
     from apiglot.checks.settings import find_unused_hide_rules
-    from apiglot.config import Output
-    from apiglot.pipeline.generating import hidden_lines
+    from apiglot.config import FILE_NAME, Output
 
     if bool(form) != bool(folder):
         raise click.UsageError("--format and --output go together")
@@ -49,9 +53,11 @@ def generate(run: Run, locales: tuple[str, ...], form: FormatName | None, folder
     plans = project.generate(locales=chosen, output=output).items()
     for place, plan in () if run.quiet else plans:
         print_plan(plan, place, limit=20)
-    for line in (
-        (*hidden_lines(project.visible.hidden), *find_unused_hide_rules(project)) if project.config.hide else ()
-    ):
+    if hidden := project.visible.hidden:
+        run.info(f"hidden by {FILE_NAME}: {len(hidden)} of the model's types and fields")
+        for name in hidden:
+            run.info(f"  {name}")
+    for line in find_unused_hide_rules(project) if project.config.hide else ():
         run.info(line)
     for found in check_examples(project):
         click.echo(harmless_line(f"warning: {found.file}:{found.line}: {found.advice}"))

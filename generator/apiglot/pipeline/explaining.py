@@ -1,9 +1,8 @@
-"""What `apiglot explain` reads: the project's model in one locale, or the model that ships where there is no project.
+"""Load the reference that `apiglot explain` queries.
 
-In: a project's folder and a locale. Out: a Reference. Reading all of Kubernetes takes seconds, so what came of it is
-kept in `.apiglot/explain/`, with a digest of the files that it was made of: the next answer takes 0.3 s, not 3.4.
+Loading all of Kubernetes takes seconds, so the result is cached in `.apiglot/explain/` with a digest of its inputs.
 """
-# ruff: noqa: PLC0415 - a kept reference is answered from without what made it
+# ruff: noqa: PLC0415 - a cached answer must not pay for importing the pipeline
 
 from __future__ import annotations
 
@@ -20,41 +19,41 @@ from apiglot.document.query import Reference, build_reference
 from apiglot.errors import ApiglotError
 from apiglot.tree import File, Plan, apply
 
-_FOLDER = Path(".apiglot", "explain")
+_CACHE_FOLDER = Path(".apiglot", "explain")
 
 
 def reference(root: Path, config: ConfigFile, locale: str) -> Reference:
-    """The model of the project in a folder, in one of its locales.
+    """Return the reference of the project in `root`, in one of its locales.
 
     Raises:
         ApiglotError: the project cannot be read.
     """
-    digest = _digest(root, config, locale)
-    kept = root / _FOLDER / locale
+    digest = _digest_inputs(root, config, locale)
+    cache = root / _CACHE_FOLDER / locale
     with contextlib.suppress(OSError, msgspec.MsgspecError):
-        data = kept.read_bytes()
+        data = cache.read_bytes()
         if data.startswith(digest):
             return msgspec.msgpack.decode(data[len(digest) :], type=Reference)
-    made = _made(root, locale)
+    built = _build_reference(root, locale)
     with contextlib.suppress(ApiglotError):
-        apply(Plan(added=(File(path=locale, content=digest + msgspec.msgpack.encode(made)),)), root / _FOLDER)
-    return made
+        apply(Plan(added=(File(path=locale, content=digest + msgspec.msgpack.encode(built)),)), root / _CACHE_FOLDER)
+    return built
 
 
-def _made(root: Path, locale: str) -> Reference:
-    from apiglot.pipeline.generating import told
+def _build_reference(root: Path, locale: str) -> Reference:
+    from apiglot.pipeline.briefs import collect_briefs
     from apiglot.pipeline.project import Project
 
     project = Project(root)
-    return build_reference(*told(project, locale), project.languages.translations(locale))
+    return build_reference(*collect_briefs(project, locale), project.languages.translations(locale))
 
 
-def _digest(root: Path, config: ConfigFile, locale: str) -> bytes:
-    """A digest of the names, sizes and times of every file that an answer may come from, our own code included."""
+def _digest_inputs(root: Path, config: ConfigFile, locale: str) -> bytes:
+    """Hash the name, size and time of every file that an answer depends on, including Apiglot's code."""
     digest = blake2b(locale.encode(), digest_size=16)
     paths = (config.paths.model, config.paths.locales, config.paths.templates)
     for folder in (*(root / path for path in paths), Path(__file__).parents[1]):
-        for line in _stated(str(folder)):
+        for line in _list_file_stats(str(folder)):
             digest.update(line.encode(errors="surrogateescape"))
     for name in (FILE_NAME, "mkdocs.yml", f"mkdocs.{locale}.yml"):
         with contextlib.suppress(OSError):
@@ -62,22 +61,21 @@ def _digest(root: Path, config: ConfigFile, locale: str) -> bytes:
     return digest.digest()
 
 
-def _stated(folder: str) -> Iterator[str]:
-    """Name, size and time of each file below a folder."""
+def _list_file_stats(folder: str) -> Iterator[str]:
     with contextlib.suppress(OSError):
         for entry in sorted(os.scandir(folder), key=lambda entry: entry.name):
             if entry.is_dir(follow_symlinks=False):
-                yield from _stated(entry.path)
-            elif entry.name.endswith((".yaml", ".po", ".pot", ".csv", ".py", ".j2")):
+                yield from _list_file_stats(entry.path)
+            elif entry.name.endswith((".yaml", ".yml", ".po", ".pot", ".csv", ".py", ".j2")):
                 found = entry.stat()
                 yield f"{entry.path} {found.st_size} {found.st_mtime_ns}\n"
 
 
 def terminal_locale(locales: tuple[str, ...], environment: Mapping[str, str]) -> str:
-    """The locale in which a terminal speaks, by the variables that gettext reads; the first one where none fits."""
+    """Choose a locale by gettext's environment variables, or the first one if none matches."""
     names = ("LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG")
-    stated = next((value for name in names if (value := environment.get(name))), "")
-    for wanted in stated.split(":"):
+    setting = next((value for name in names if (value := environment.get(name))), "")
+    for wanted in setting.split(":"):
         code = wanted.partition(".")[0].partition("@")[0].replace("_", "-").lower()
         for locale in locales:
             if locale.replace("_", "-").lower() in {code, code.partition("-")[0]}:

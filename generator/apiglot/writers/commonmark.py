@@ -24,7 +24,7 @@ from apiglot.model.text_blocks import Block, CodeBlock, EnumTable, EnumValue, It
 from apiglot.model.text_inline import Span, spans
 from apiglot.model.text_lines import normalised
 from apiglot.writers.markdown import safe_uri
-from apiglot.writers.plain_text import NO_TEXT
+from apiglot.writers.plain_text import EMPTY_STRING
 from apiglot.writers.template_context import PageMarkdown
 
 # Marks of Markdown and its dialects, of shortcodes, mathematics and emoji; addresses that GFM links by itself.
@@ -168,7 +168,7 @@ class CommonMarkPage(PageMarkdown):
 
     def _value(self, value: EnumValue) -> str:
         meaning = f": {self.html(value.text)}" if value.text else ""
-        return f"<li>{self.code(value.value or NO_TEXT)}{meaning}</li>"
+        return f"<li>{self.code(value.value or EMPTY_STRING)}{meaning}</li>"
 
     def sentence(self, blocks: tuple[Block, ...]) -> str:
         """The first sentence of a description."""

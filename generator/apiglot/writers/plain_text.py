@@ -1,4 +1,4 @@
-"""X."""
+"""Lay out descriptions as plain text."""
 
 from __future__ import annotations
 
@@ -9,44 +9,44 @@ from apiglot.model.text_blocks import Block, CodeBlock, EnumTable, Paragraph, Ta
 from apiglot.model.text_inline import leaves
 from apiglot.writers import markdown
 
-NO_TEXT = '""'
-"""The empty string among values."""
+EMPTY_STRING = '""'
+"""How an empty enum value is shown."""
 
 
 class Row(NamedTuple):
-    """A line of a description before it is broken into lines of a terminal."""
+    """One line of a description, before wrapping."""
 
     first: str
-    """What stands before it: indentation and the mark of a list."""
+    """The indentation and list marker."""
     others: str
-    """What stands before the lines that it is broken into."""
+    """The indentation of continuation lines."""
     text: str
     literal: bool = False
-    """Whether it is code, which is not broken; else code in it stands in backticks."""
+    """Whether it is a line of code, which is never wrapped."""
 
 
 def plain_lines(blocks: Iterable[Block]) -> Iterator[str]:
-    """The lines of a description as characters."""
+    """Yield the lines of a description without markup."""
     for row in layout_blocks(blocks):
-        yield f"{row.first}{row.text if row.literal else plain_text(row.text)}".rstrip()
+        yield f"{row.first}{row.text if row.literal else as_typed(row.text)}".rstrip()
 
 
-def plain_text(text: str) -> str:
-    """A text as plain characters; an address that a page tells in words stands there itself."""
+def as_typed(text: str) -> str:
+    """Return a text without markup, but with the full URLs that pages would shorten."""
     return "".join(span.typed or span.text for span in leaves(text))
 
 
 def layout_blocks(blocks: Iterable[Block], first: str = "", others: str = "") -> Iterator[Row]:
-    """The rows of a description: an empty one between two blocks, entries of lists behind their marks."""
+    """Yield the rows of a description, with an empty row between blocks."""
     for number, block in enumerate(blocks):
         if number:
             yield Row("", "", "", literal=True)
-        for row in _block_rows(block):
+        for row in _layout_block(block):
             yield row._replace(first=first + row.first, others=others + row.others)
             first = others
 
 
-def _block_rows(block: Block) -> Iterator[Row]:
+def _layout_block(block: Block) -> Iterator[Row]:
     if isinstance(block, Paragraph):
         yield Row("", "", block.text)
     elif isinstance(block, CodeBlock):
@@ -55,7 +55,7 @@ def _block_rows(block: Block) -> Iterator[Row]:
         yield from (Row("", "", " | ".join(cell.text for cell in row)) for row in block.rows)
     elif isinstance(block, EnumTable):
         for value in block.values:
-            shown = markdown.code_span(value.value or NO_TEXT)
+            shown = markdown.code_span(value.value or EMPTY_STRING)
             # As on a page: a value may begin the sentence that says what it does.
             apart = " " if value.text[:1].islower() else ": "
             yield Row("- ", "  ", f"{shown}{apart}{value.text}" if value.text else shown)

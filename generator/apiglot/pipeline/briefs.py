@@ -1,0 +1,42 @@
+"""Collect the briefs from which `explain` and the editor schemas are written."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from apiglot.bundled import bundled_path
+from apiglot.document.briefs import TypeBrief, build_briefs
+from apiglot.model.api import Api, CommonDefinition
+from apiglot.model.order import reached, used_types
+from apiglot.pipeline.documents import build_document
+from apiglot.pipeline.project import Project
+from apiglot.pipeline.site_url import read_site_url
+
+
+def collect_briefs(project: Project, locale: str) -> tuple[Api, dict[str, TypeBrief]]:
+    """Return the visible model and the brief of each type in it.
+
+    Kubernetes types that CRDs refer to without defining them, such as ObjectMeta, are added from the built-in model.
+    Their URLs are the external ones that the pages link to.
+
+    Raises:
+        CatalogError: a catalog cannot be read.
+    """
+    api = project.visible.api
+    briefs = build_briefs(build_document(project, locale), read_site_url(project.root, locale))
+    if project.ships or all(name in briefs for definition in api.definitions() for name in used_types(definition)):
+        return api, briefs
+    built_in = Project(bundled_path())
+    known = {definition.name: definition for definition in (*built_in.api.definitions(), *api.definitions())}
+    kinds = [resource.definitions[0].name for resource in api.resources]
+    names = sorted(set(reached(kinds, known, set())) - briefs.keys())
+    links = project.config.definition_links
+    built_in_briefs = build_briefs(build_document(built_in, locale))
+    more = {name: _link_externally(built_in_briefs[name], links.get(name, "")) for name in names}
+    common = tuple(CommonDefinition(definitions=(known[name],)) for name in names)
+    return replace(api, common=(*api.common, *common)), briefs | more
+
+
+def _link_externally(type_: TypeBrief, address: str) -> TypeBrief:
+    fields = tuple(replace(field, address=address) for field in type_.fields)
+    return replace(type_, itself=replace(type_.itself, address=address), fields=fields, uses=())
