@@ -3,12 +3,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 from typing import TYPE_CHECKING, Self
 
 from apiglot.config import Output, load_config
+from apiglot.errors import ConfigError
 from apiglot.pipeline.project import Project as ProjectState
 from apiglot.tree import Plan, apply, locked
 
@@ -49,6 +50,25 @@ class Project(ProjectState):
         project._on_scaffold = on_scaffold
         return project
 
+    @staticmethod
+    def from_sources(*sources: str | Path, settings: Mapping[str, object] | None = None) -> Project:
+        """Create a project in memory, without a project directory.
+
+        It writes only to the directories that you pass to `generate` and `build`. Steps that need files, such as the
+        MkDocs build, use a temporary directory that is deleted with the project.
+
+        Args:
+            *sources: Files, directories or globs of OpenAPI documents or CRDs.
+            settings: Any settings of apiglot.yml. Paths are relative to the working directory.
+
+        Raises:
+            ConfigError: A setting is invalid.
+            SourceError: A source cannot be imported.
+        """
+        from apiglot.memory_project import MemoryProject
+
+        return MemoryProject(sources, settings or {})
+
     def reload(self) -> None:
         """Read the settings, the model and the catalogs again."""
         self.config = load_config(self.root)
@@ -81,9 +101,13 @@ class Project(ProjectState):
         from apiglot.pipeline.importing import ImportRequest, planned_import
         from apiglot.sources import parse_selector
 
+        try:
+            selectors = tuple(parse_selector(each) if isinstance(each, str) else each for each in only)
+        except ValueError as error:
+            raise ConfigError(str(error), where="only") from None
         request = ImportRequest(
             sources=tuple(map(str, sources)),
-            only=tuple(parse_selector(each) if isinstance(each, str) else each for each in only),
+            only=selectors,
             source=name,
             strict=strict,
         )
@@ -148,6 +172,9 @@ class Project(ProjectState):
         """
         from apiglot.checks.runner import PARTS, run_checks, should_check_in_parallel
 
+        for part in only:
+            if part not in PARTS:
+                raise ConfigError(f"unknown group of checks {part!r}; choose from {', '.join(PARTS)}", where="only")
         return run_checks(self, tuple(only) or PARTS, parallel=should_check_in_parallel(self))
 
     def diff(self, base: str | Path, revision: str | Path | None = None, *, ack: str | Path | None = None) -> Report:
@@ -163,6 +190,8 @@ class Project(ProjectState):
         """
         from apiglot.pipeline.comparing import acknowledgements, compared, sides
 
+        if "" in (base, revision):
+            raise ConfigError("a side of the diff is empty; pass a git revision or a path")
         before, after = sides(self, str(base), None if revision is None else str(revision))
         return compared(before, after, self, acknowledgements(Path(ack) if ack else None))
 

@@ -1,0 +1,89 @@
+"""The public Python API, on disk and in memory."""
+
+import gc
+import re
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+from apiglot import ConfigError, Project
+from apiglot.cli import main
+from click.testing import CliRunner
+
+
+@pytest.fixture(autouse=True)
+def sources(root, tmp_path, monkeypatch):
+    for name in ("before.yaml", "crd.yaml"):
+        shutil.copy(root / "tests/compat/releases/9a36c76/project" / name, tmp_path)
+    monkeypatch.chdir(tmp_path)
+
+
+@pytest.fixture
+def project(sources):  # noqa: ARG001
+    assert CliRunner().invoke(main, ["init", "reference", "--locales", "en,uk"]).exit_code == 0
+    return Project.load("reference")
+
+
+def run_example(root, number):
+    guide = (root / "docs/en/guides/python-api.md").read_text(encoding="utf-8")
+    Path("example.py").write_text(re.findall(r"```python\n(.*?)```", guide, re.DOTALL)[number], encoding="utf-8")
+    return subprocess.check_output([sys.executable, "example.py"], text=True).splitlines()
+
+
+@pytest.mark.usefixtures("project")
+def test_the_guide_goes_from_a_crd_to_a_site(root):
+    first, *changes, last = run_example(root, 0)
+
+    assert (first, last) == ("0 errors", "published")
+    assert {tuple(line.split()[:2]) for line in changes} == {("error", "field-removed")}
+    assert "The power." in Path("reference/site/uk/reference/light/lamp-v1/index.html").read_text(encoding="utf-8")
+
+
+def test_a_project_in_memory_writes_only_its_output(root):
+    run_example(root, 1)
+
+    assert {path.name for path in Path().iterdir()} == {"api", "public", "before.yaml", "crd.yaml", "example.py"}
+    assert any("The power." in path.read_text(encoding="utf-8") for path in Path("api").rglob("*.md"))
+    assert "Lamps" in Path("public/en/reference/light/lamp-v1/index.html").read_text(encoding="utf-8")
+
+
+def test_a_project_in_memory_is_compared_checked_and_cleaned_up():
+    project = Project.from_sources("crd.yaml", settings={"hide": ["*.nothing"]})
+    scratch = project.root
+
+    assert {change.rule for change in project.diff("before.yaml").changes} == {"field-removed"}
+    assert [finding.check for finding in project.check()] == ["hide-unused"]
+    del project
+    gc.collect()
+    assert not scratch.exists()
+
+
+def test_a_dry_run_writes_nothing(project):
+    assert project.import_sources("crd.yaml", dry_run=True).plan.added
+    assert not Project.load("reference").api.resources
+
+
+def test_reload_sees_edited_files(project):
+    assert not project.api.resources
+    Project.load("reference").import_sources("crd.yaml", only=["light.example.com/v2"])
+
+    project.reload()
+
+    assert [resource.version for resource in project.api.resources] == ["v2"]
+
+
+@pytest.mark.parametrize(
+    "call",
+    [
+        lambda project: project.check(only=["modle"]),
+        lambda project: project.generate(locales=["fr"]),
+        lambda project: project.import_sources("crd.yaml", only=["a/b/c/d"]),
+        lambda project: project.diff(""),
+        lambda _: Project.from_sources("crd.yaml", settings={"titel": "Lamps"}),
+    ],
+)
+def test_an_invalid_argument_is_an_error(project, call):
+    with pytest.raises(ConfigError):
+        call(project)
