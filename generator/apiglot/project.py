@@ -118,13 +118,16 @@ class Project(ProjectState):
                 self._forget_model()
         return result
 
-    def update_catalogs(self, *, fix: bool = False, proposals: str | None = None, accept: Sequence[str] = ()) -> Update:
+    def update_catalogs(
+        self, *, fix: bool = False, proposals: str | None = None, accept: Sequence[str] = (), unverified: bool = False
+    ) -> Update:
         """Synchronize the POT and PO files with the model, like `apiglot update`.
 
         Args:
             fix: Apply safe automatic fixes to translations.
             proposals: A project whose translations to add as suggestions; "" selects the built-in ones.
-            accept: Domains, PO files or pages whose suggestions to accept.
+            accept: Locales, domains, PO files or harvested pages whose drafts to accept.
+            unverified: Also accept suggestions whose English original is unknown.
 
         Returns:
             The changed files in `plan`, and the counts per locale in `report`.
@@ -133,7 +136,10 @@ class Project(ProjectState):
         from apiglot.pipeline.updating import UpdateOptions, planned_update
 
         with self.lock():
-            result = planned_update(self, UpdateOptions(fix=fix, proposals=proposals, accept=tuple(accept), offer=True))
+            result = planned_update(
+                self,
+                UpdateOptions(fix=fix, proposals=proposals, accept=tuple(accept), unverified=unverified, offer=True),
+            )
             apply(model_plan(self, self.imported), self.root, self.config.paths.model)
             apply(result.plan, self.root)
             self._scaffold_locales()
