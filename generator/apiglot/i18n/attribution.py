@@ -1,0 +1,74 @@
+"""Credits for imported translations, which are stored in locales/<locale>/attribution.yaml and shown on the site."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import msgspec
+import yaml
+
+from apiglot.errors import CatalogError
+
+_URL = re.compile(r"https?://[^\s<>\"]+")
+_CREATIVE_COMMONS = re.compile(r"cc-(by(?:-nc)?(?:-sa|-nd)?)-([34]\.0)")
+_HEADER = "# Sources of imported translations. The site credits them in its footer.\n"
+
+
+class Attribution(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True, forbid_unknown_fields=True):
+    """The authors, location and license of imported translations."""
+
+    credit: str
+    url: str = ""
+    license: str = ""
+    license_url: str = ""
+
+    def __post_init__(self) -> None:
+        """Reject values that the site could not show or link to."""
+        if not self.credit.strip():
+            raise ValueError("the credit is empty")
+        for url in filter(None, (self.url, self.license_url)):
+            if not _URL.fullmatch(url):
+                raise ValueError(f"{url!r} is not an http or https URL")
+
+
+def find_license_url(name: str) -> str:
+    """Return the URL of a Creative Commons or Apache 2.0 license, or an empty string for any other."""
+    identifier = "-".join(name.lower().split())
+    if match := _CREATIVE_COMMONS.fullmatch(identifier):
+        return f"https://creativecommons.org/licenses/{match[1]}/{match[2]}/"
+    return "https://www.apache.org/licenses/LICENSE-2.0" if identifier == "apache-2.0" else ""
+
+
+def attribution_path(locales_folder: str, locale: str) -> str:
+    """Return the path of a locale's attribution file, relative to the project."""
+    return f"{locales_folder}/{locale}/attribution.yaml"
+
+
+def read_attributions(root: Path, locales_folder: str, locale: str) -> tuple[Attribution, ...]:
+    """Read a locale's attributions; a missing file means that there are none.
+
+    Raises:
+        CatalogError: the file is unreadable or invalid.
+    """
+    where = attribution_path(locales_folder, locale)
+    try:
+        return msgspec.convert(yaml.safe_load((root / where).read_bytes()) or (), tuple[Attribution, ...])
+    except (FileNotFoundError, NotADirectoryError):
+        return ()
+    except (OSError, ValueError, RecursionError, yaml.YAMLError, msgspec.ValidationError) as error:
+        reason = " ".join(str(error).split())
+        raise CatalogError(f"{reason}; expected a list with credit, url, license, license_url", where=where) from None
+
+
+def add_attribution(content: bytes, attribution: Attribution) -> bytes:
+    """Return the content of a valid attribution file with one more entry, keeping its comments if possible."""
+    entries = [*(yaml.safe_load(content) or ()), msgspec.to_builtins(attribution)]
+    opening = content.rstrip() + b"\n" if content.strip() else _HEADER.encode()
+    appended = opening + yaml.safe_dump(entries[-1:], allow_unicode=True, sort_keys=False).encode()
+    try:
+        if yaml.safe_load(appended) == entries:
+            return appended
+    except yaml.YAMLError:
+        pass  # An indented or flow-style list cannot be continued at the margin.
+    return (_HEADER + yaml.safe_dump(entries, allow_unicode=True, sort_keys=False)).encode()

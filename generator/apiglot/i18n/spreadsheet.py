@@ -1,0 +1,98 @@
+"""Read a table from a CSV file in the dialects that spreadsheet programs save."""
+
+from __future__ import annotations
+
+import codecs
+import csv
+import io
+import re
+import unicodedata
+from collections.abc import Iterator, Sequence
+
+from apiglot.errors import CatalogError
+
+_DELIMITERS = ",;\t|"
+_SEP_LINE = re.compile(r'"?sep=(.)', re.IGNORECASE)
+_SAVE_AS = 'save it as "CSV UTF-8"'
+_WORKBOOK_SIGNATURES = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
+_MIN_ROW_DELIMITERS = 4
+
+
+def read_table(data: bytes | str, required: Sequence[str], where: str) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield the line number and the cells, by lower-case column name, of each row below the header.
+
+    The header is the first line that has the `required` columns. It also determines the delimiter.
+
+    Raises:
+        CatalogError: the encoding is unknown, the header is missing, a quote is unclosed or a row is too long.
+    """
+    text = _decode(data, where) if isinstance(data, bytes) else data
+    text = unicodedata.normalize("NFC", text.lstrip("\ufeff").rstrip("\x1a"))
+    lines = list(io.StringIO(text, newline=None))
+    header_line, delimiter, columns = _find_header(lines, required, where)
+    if repeated := [name for name in required if columns.count(name) > 1]:
+        raise CatalogError(f"the column {repeated[0]!r} appears twice; remove one", where=where, lineno=header_line)
+    reader = csv.reader(lines[header_line:], delimiter=delimiter, skipinitialspace=True)
+    start = header_line
+    try:
+        for raw_cells in reader:
+            end = header_line + reader.line_num
+            if _has_unclosed_quote(lines[start:end], delimiter, len(columns)):
+                message = 'a quote in this row is never closed; close it, and write a quote inside a cell as ""'
+                raise CatalogError(message, where=where, lineno=start + 1)
+            cells = [" ".join(cell.split()) for cell in raw_cells]
+            if any(cells[len(columns) :]):
+                message = f"too many cells; put quotes around a cell that contains {delimiter!r}"
+                raise CatalogError(message, where=where, lineno=start + 1)
+            if any(cells) and [_normalize_name(cell) for cell in cells] != columns:
+                yield start + 1, dict(zip(columns, cells, strict=False))
+            start = end
+    except csv.Error as error:
+        raise CatalogError(f"{error}; look for an unclosed quote", where=where, lineno=start + 1) from None
+
+
+def _decode(data: bytes, where: str) -> str:
+    if data.startswith(_WORKBOOK_SIGNATURES):
+        raise CatalogError(f"this is a spreadsheet workbook, not a CSV file; {_SAVE_AS}", where=where)
+    is_utf16 = data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE))
+    # Most byte sequences are valid in several legacy code pages, so a guess could silently garble every term.
+    message = f"ambiguous encoding: the file is not UTF-8, nor UTF-16 with a byte order mark; {_SAVE_AS}"
+    try:
+        text = data.decode("utf-16" if is_utf16 else "utf-8")
+    except UnicodeDecodeError as error:
+        raise CatalogError(message, where=where, lineno=data.count(b"\n", 0, error.start) + 1) from None
+    if "\x00" in text:
+        raise CatalogError(message, where=where)
+    return text
+
+
+def _find_header(lines: list[str], required: Sequence[str], where: str) -> tuple[int, str, list[str]]:
+    declared = _SEP_LINE.match(lines[0]) if lines else None
+    delimiters = (declared[1].strip('" ') if declared else "") + _DELIMITERS
+    missing = list(required)
+    for lineno, line in enumerate(lines, 1):
+        for delimiter in delimiters:
+            cells = next(csv.reader([line[: csv.field_size_limit()]], delimiter=delimiter, skipinitialspace=True))
+            columns = [_normalize_name(cell) for cell in cells]
+            missing = min(missing, [name for name in required if name not in columns], key=len)
+            if not missing:
+                return lineno, delimiter, columns
+    message = f"the file lacks the column {missing[0]!r}; add a header row with at least {','.join(required)}"
+    raise CatalogError(message, where=where)
+
+
+def _normalize_name(cell: str) -> str:
+    return "_".join(cell.lower().replace("-", " ").split())
+
+
+def _has_unclosed_quote(lines: list[str], delimiter: str, width: int) -> bool:
+    """Return whether a quoted cell in the lines of one row runs on into other rows or to the end of the file."""
+    try:
+        cells = next(csv.reader(lines, delimiter=delimiter, skipinitialspace=True, strict=True))
+    except csv.Error:
+        # Text after a closing quote on the same line (`"a" b`) loses nothing.
+        return len(lines) > 1 or lines[0].count('"') % 2 == 1
+    # A stray quote at the end of a later row closes the cell, and the result is valid CSV.
+    row_break = re.compile(rf"{re.escape(delimiter)}(?! |\w+=)")
+    inner_lines = (line for cell in cells for line in cell.split("\n")[1:])
+    return any(len(row_break.findall(line)) >= max(width - 1, _MIN_ROW_DELIMITERS) for line in inner_lines)
