@@ -9,13 +9,13 @@ from apiglot.i18n import grammar
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.terms import phrase_hits
-from apiglot.i18n.glossary import Glossary, glossary, stem_pattern
+from apiglot.i18n.glossary import Glossary, compile_stems, parse_glossary
 from apiglot.i18n.po import Entry
 
 
 def shipped(root: Path, locale: str) -> Glossary:
     where = f"locales/{locale}/glossary.csv"
-    return glossary((root / where).read_text(encoding="utf-8"), where)
+    return parse_glossary((root / where).read_text(encoding="utf-8"), where)
 
 
 @pytest.mark.parametrize("locale", ["uk", "ko"])
@@ -24,7 +24,7 @@ def test_a_terms_stems_find_the_term_and_each_of_its_forms(root: Path, locale: s
         (term.en, word)
         for term in shipped(root, locale).terms
         for word in (*(name.partition(" (")[0] for name in term.terms), *(form for _, form in term.forms))
-        if term.stems and not stem_pattern(term.stems).search(word)
+        if term.stems and not compile_stems(term.stems).search(word)
     ]
 
     assert [] == missed
@@ -37,7 +37,7 @@ def test_no_term_is_forbidden_by_its_own_row(root: Path, locale: str):
         for term in shipped(root, locale).terms
         for name in term.terms
         for variant in term.forbidden
-        if stem_pattern(variant).search(name)
+        if compile_stems(variant).search(name)
     ]
 
     assert [] == wrong
@@ -58,7 +58,7 @@ def test_short_ukrainian_stems_find_no_other_word(root: Path, word: str, stems: 
     terms = {term.en: term for term in shipped(root, "uk").terms}
     pattern = terms["pod" if word.startswith("п") else "volume"].stems
 
-    assert stems == bool(stem_pattern(pattern).search(word))
+    assert stems == bool(compile_stems(pattern).search(word))
 
 
 def test_ukrainian_apostrophes_are_the_letter(root: Path):

@@ -1,146 +1,160 @@
-"""A locale's glossary: recommended terms, how they inflect, and what must not be used.
+"""A locale's glossary: recommended terms, their inflected forms and forbidden variants.
 
-In: the text of locales/<locale>/glossary.csv. Out: Terms, and the patterns by which the checks find a term in a
-sentence. Columns: en, pos, term, stems, forbidden, unless, forms (or reading), note, said; the checks, the grammar
-placeholders and the search read the same file.
-
-Stems are regular expressions that open a word, `|` between alternatives, a space between the words of a term:
-`вузол|вузл`, `клас сховищ`. Several terms, forbidden variants or `unless` words are separated by `;`. A row without an
-English term forbids a phrase whatever the English says: one that reads in two ways, or that nobody would write.
+The checks, the grammar placeholders and the search all read locales/<locale>/glossary.csv. The format is described in
+docs/en/guides/glossary.md.
 """
 
 from __future__ import annotations
 
-import csv
-import io
 import re
+import unicodedata
 from functools import cached_property, lru_cache
 
+from msgspec.structs import replace
+
 from apiglot.errors import CatalogError
+from apiglot.i18n.spreadsheet import read_table
 from apiglot.model.record import Record
 
-COLUMNS = ("en", "pos", "term", "stems", "forbidden", "unless", "note")
-"""Columns that every glossary has; `forms`, `reading` and `said` may stand beside them."""
+REQUIRED_COLUMNS = ("en", "term")
+COLUMNS = (*REQUIRED_COLUMNS, "pos", "stems", "forbidden", "unless", "note")
+"""The columns that the terminology checks read."""
 
-WORD_BEGINS = r"(?<!\w)"
-# A group that is repeated may be tried in as many ways as there are letters: who writes a glossary could stop a check.
-_REPEATED = re.compile(r"\)\s*[*+{]|[*+}]\s*[*+{]|\\\d|\(\?[^:]")
+WORD_START = r"(?<![^\W\u3040-\u30ff\u3400-\u9fff])"
+"""Chinese and Japanese have no spaces, so a word can start after any of their characters."""
+# Nested repetition, backreferences and lookarounds can take exponential time.
+_UNSAFE_PATTERN = re.compile(r"\)\s*[*+{]|[*+}]\s*[*+{]|\\\d|\(\?[^:]")
+_MIN_STEM_LENGTH, _ENDING_LENGTH = 3, 2
 
 
 class Term(Record, frozen=True, kw_only=True):
-    """One row: an English term and how this locale says it."""
+    """One row of a glossary."""
 
     en: str
-    """Empty in a row that forbids a phrase in any text."""
+    """The English term; empty in a row that forbids a phrase in every translation."""
     pos: str = ""
-    """Part of speech: noun, verb, adj, phrase; `kind` for the name of an API type."""
+    """The part of speech (noun, verb, adj, phrase), or `kind` for the name of an API type."""
     terms: tuple[str, ...] = ()
-    """The recommended words; more than one where the context decides (a field, a parameter)."""
+    """The recommended translations."""
     stems: str = ""
-    """How the term opens in any inflected form; empty when nothing can be checked."""
+    """A pattern for the start of any inflected form; if empty, the term is not checked."""
     forbidden: tuple[str, ...] = ()
-    """Stems of variants that must not stand for this term."""
+    """The stems of translations that must not be used."""
     unless: tuple[str, ...] = ()
-    """English words beside which a forbidden variant is right: `usually`."""
+    """English words whose presence allows a forbidden translation."""
     forms: tuple[tuple[str, str], ...] = ()
-    """(case, form): ("gen", "вузла"), ("gen_pl", "вузлів"); for the placeholder `{kind:gen}`."""
+    """(case, form) pairs, such as ("gen", "вузла"), for the placeholder `{kind:gen}`."""
     reading: str = ""
-    """How a Latin name is read: Korean particles follow its last syllable."""
-    said: tuple[str, ...] = ()
-    """Other words by which readers look for it; translations need not use them."""
+    """The pronunciation of a Latin name, which selects the Korean particle after it."""
+    search_synonyms: tuple[str, ...] = ()
+    """Other words that readers search for; translations need not use them."""
     note: str = ""
     lineno: int = 0
+    built_in: bool = False
+    """Whether the row comes from Apiglot's glossary rather than the project's."""
+
+    @property
+    def said(self) -> tuple[str, ...]:
+        """The released name of `search_synonyms`."""
+        return self.search_synonyms
 
 
 class Glossary(Record, frozen=True, kw_only=True, dict=True):
-    """All terms of one locale, in the order of the file."""
+    """The rows of one locale's glossary, in file order."""
 
     where: str = ""
     terms: tuple[Term, ...] = ()
     phrases: tuple[Term, ...] = ()
     """The rows without an English term."""
 
-    def over(self, other: Glossary) -> Glossary:
-        """The rows of both; of a term that both have, those of this one."""
-        own = {term.en for term in self.terms}
-        rest = tuple(term for term in other.terms if term.en not in own)
-        phrases = tuple(dict.fromkeys((*self.phrases, *other.phrases)))
-        return Glossary(where=self.where or other.where, terms=(*self.terms, *rest), phrases=phrases)
+    def over(self, built_in: Glossary) -> Glossary:
+        """Return this glossary plus the built-in rows that it does not override."""
+        terms = (replace(term, built_in=True) for term in built_in.terms if term.en not in self.by_name)
+        phrases = (replace(row, built_in=True) for row in built_in.phrases if row not in self.phrases)
+        return Glossary(
+            where=self.where or built_in.where, terms=(*self.terms, *terms), phrases=(*self.phrases, *phrases)
+        )
 
     @cached_property
     def by_name(self) -> dict[str, Term]:
-        """Terms by their English, exactly as written: `Pod` is not `pod`."""
+        """The rows by their case-sensitive English term: `Pod` is not `pod`."""
         return {term.en: term for term in reversed(self.terms)}
 
 
-def glossary(text: str, where: str = "") -> Glossary:
-    """The glossary that a CSV states.
+def parse_glossary(data: bytes | str, where: str = "") -> Glossary:
+    """Parse the content of a glossary file; `where` names the file in errors.
 
     Raises:
-        CatalogError: a column is missing, a row has too many cells, a stem is no regular expression.
+        CatalogError: the file is not a readable table, or a row has an invalid pattern or form.
     """
-    rows = csv.reader(io.StringIO(text.removeprefix("\ufeff")))
-    columns = next(rows, [])
-    missing = [name for name in COLUMNS if name not in columns]
-    if missing:
-        raise CatalogError(f"the glossary lacks the column {missing[0]!r}; write {','.join(COLUMNS)}", where=where)
-    terms = []
-    for cells in rows:
-        if not any(cells):
-            continue
-        if len(cells) > len(columns):
-            raise CatalogError("too many cells; quote a cell that holds a comma", where=where, lineno=rows.line_num)
-        terms.append(_term(dict(zip(columns, cells, strict=False)), where, rows.line_num))
+    rows = [_parse_row(cells, where, lineno) for lineno, cells in read_table(data, REQUIRED_COLUMNS, where)]
     return Glossary(
-        where=where,
-        terms=tuple(term for term in terms if term.en),
-        phrases=tuple(term for term in terms if not term.en),
+        where=where, terms=tuple(row for row in rows if row.en), phrases=tuple(row for row in rows if not row.en)
     )
 
 
-def _term(row: dict[str, str], where: str, lineno: int) -> Term:
-    term = Term(
-        en=row["en"].strip(),
-        pos=row.get("pos", ""),
-        terms=_cells(row.get("term", "")),
-        stems=row.get("stems", "").strip(),
-        forbidden=_cells(row.get("forbidden", "")),
-        unless=_cells(row.get("unless", "")),
-        forms=tuple(_form(cell, where, lineno) for cell in _cells(row.get("forms", ""))),
-        reading=row.get("reading", "").strip(),
-        said=_cells(row.get("said", "")),
-        note=row.get("note", ""),
+def _parse_row(cells: dict[str, str], where: str, lineno: int) -> Term:
+    def split(column: str) -> tuple[str, ...]:
+        return tuple(filter(None, map(str.strip, cells.get(column, "").split(";"))))
+
+    if any(set(term) <= set("? ") and "??" in term for term in split("term")):
+        message = 'the term was replaced by question marks when the file was saved; save it as "CSV UTF-8"'
+        raise CatalogError(message, where=where, lineno=lineno)
+    for stems in (cells.get("stems", ""), *split("forbidden")):
+        _validate_stems(stems, where, lineno)
+    return Term(
+        en=cells.get("en", ""),
+        pos=cells.get("pos", "").lower(),
+        terms=split("term"),
+        stems=cells["stems"] if "stems" in cells else _derive_stems(split("term")),
+        forbidden=split("forbidden"),
+        unless=split("unless"),
+        forms=tuple(_parse_form(form, where, lineno) for form in split("forms")),
+        reading=cells.get("reading", ""),
+        search_synonyms=split("search_synonyms") + split("said"),
+        note=cells.get("note", ""),
         lineno=lineno,
     )
-    for stems in (term.stems, *term.forbidden):
-        if _REPEATED.search(stems):
-            message = f"{stems!r} repeats a group, which can take for ever to look for; write the forms with |"
-            raise CatalogError(message, where=where, lineno=lineno)
-        try:
-            stem_pattern(stems)
-        except re.error as error:
-            raise CatalogError(f"{stems!r} is no regular expression: {error}", where=where, lineno=lineno) from None
-    return term
 
 
-def _cells(text: str) -> tuple[str, ...]:
-    return tuple(cell.strip() for cell in text.split(";") if cell.strip())
+def _derive_stems(terms: tuple[str, ...]) -> str:
+    """Return a lenient pattern for a glossary without a `stems` column: each word without its ending."""
+
+    def stem(word: str) -> str:
+        is_east_asian = unicodedata.east_asian_width(word[-1]) == "W"
+        return word if is_east_asian else word[: max(_MIN_STEM_LENGTH, len(word) - _ENDING_LENGTH)]
+
+    return "|".join(r"\w*+\W+".join(map(stem, re.findall(r"\w+", term.partition("(")[0]))) for term in terms)
 
 
-def _form(cell: str, where: str, lineno: int) -> tuple[str, str]:
-    case, equals, form = cell.partition("=")
+def _validate_stems(stems: str, where: str, lineno: int) -> None:
+    if _UNSAFE_PATTERN.search(stems):
+        message = f"{stems!r} repeats a group, which can make matching very slow; list the forms with | instead"
+        raise CatalogError(message, where=where, lineno=lineno)
+    try:
+        compile_stems(stems)
+    except re.error as error:
+        message = f"{stems!r} is not a valid regular expression: {error.msg}"
+        raise CatalogError(message, where=where, lineno=lineno) from None
+
+
+def _parse_form(text: str, where: str, lineno: int) -> tuple[str, str]:
+    case, equals, form = text.partition("=")
     if not equals:
-        raise CatalogError(f"{cell!r} is no form; write case=form, such as gen=вузла", where=where, lineno=lineno)
-    return (case.strip(), form.strip())
+        raise CatalogError(f"invalid form {text!r}; write case=form, such as gen=вузла", where=where, lineno=lineno)
+    return case.strip(), form.strip()
 
 
 @lru_cache(maxsize=4096)
-def stem_pattern(stems: str) -> re.Pattern[str]:
-    """A pattern that finds a term by its stems, as whole words in any inflected form, whatever the letter case.
+def compile_stems(stems: str) -> re.Pattern[str]:
+    """Compile space-separated stems into a case-insensitive pattern for consecutive words that start with them.
 
     Raises:
-        re.error: the stems are no regular expression.
+        re.error: a stem is not a valid regular expression.
     """
-    # A word that was read to its end is not read again for a stem that could also be longer.
+    # Atomic groups prevent backtracking into a word that was already matched.
     words = (rf"(?>(?:{word})\w*)" for word in stems.split())
-    return re.compile(WORD_BEGINS + r"\s+".join(words), re.IGNORECASE)
+    return re.compile(WORD_START + r"\s+".join(words), re.IGNORECASE)
+
+
+glossary = parse_glossary  # TEMP-ALIAS

@@ -5,7 +5,7 @@ from __future__ import annotations
 from apiglot.i18n.checks.finding import Context, Finding
 from apiglot.i18n.checks.locale import catalog_findings
 from apiglot.i18n.checks.pair import Names
-from apiglot.i18n.glossary import glossary
+from apiglot.i18n.glossary import parse_glossary
 from apiglot.i18n.messages import FLAG
 from apiglot.i18n.po import Catalog, Entry
 from apiglot.model.record import Record
@@ -18,7 +18,7 @@ NAMES = Names(
     gates=frozenset({"VolumeAttributesClass"}),
 )
 GLOSSARIES = {
-    "uk": glossary(
+    "uk": parse_glossary(
         "en,pos,term,stems,forbidden,unless,forms,note\n"
         "condition,noun,стан,стан,,,,\n"
         "status,noun,статус,статус,стан,state,,\n"
@@ -37,7 +37,7 @@ GLOSSARIES = {
         "node,noun,вузол,вузол|вузл,,,nom=вузол;gen=вузла;dat=вузлу;acc=вузол;ins=вузлом;loc=вузлі,\n"
         ",phrase,втулок томів,,[а-яі]+ тому повин|має,,,reads as therefore\n"
     ),
-    "ko": glossary(
+    "ko": parse_glossary(
         "en,pos,term,stems,forbidden,unless,reading,note\n"
         "condition,noun,컨디션,컨디션,,,,\n"
         "status,noun,상태,상태,,,,\n"

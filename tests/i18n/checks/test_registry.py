@@ -3,13 +3,13 @@ from __future__ import annotations
 import re
 
 import pytest
-from apiglot.i18n.checks.registry import CHAPTERS, CHECKS, checks_page
+from apiglot.i18n.checks.registry import CATEGORIES, CHECKS, render_checks_guide
 from apiglot.i18n.po import Entry
 
 from tests.i18n.checks.examples import EXAMPLES, GOOD, Example, context, entry_findings
 
 FILES = ("Model", "Catalogs", "Pages", "Links and settings of the site")
-WHOLE_LOCALE = {check for title in FILES for check in CHAPTERS[title]} | {
+WHOLE_LOCALE = {check for title in FILES for check in CATEGORIES[title]} | {
     "reading-missing", "term-unlisted", "translation-inconsistent", "translation-ambiguous", "translation-repeated",
     "label-different", "ignore-wrong", "ignore-unused",
 }  # fmt: skip
@@ -50,7 +50,7 @@ def test_each_check_has_an_example_in_each_language_that_it_is_for(check: str):
 
 
 def test_ids_are_unique_and_made_of_two_words():
-    assert len(CHECKS) == sum(map(len, CHAPTERS.values()))
+    assert len(CHECKS) == sum(map(len, CATEGORIES.values()))
     assert all(re.fullmatch(r"[a-z]+-[a-z]+", check) for check in CHECKS)
 
 
@@ -60,7 +60,7 @@ def test_each_check_says_what_it_is_for_in_whole_sentences_and_what_to_do_in_hal
 
 
 def test_the_docs_page_has_an_anchor_and_a_row_for_each_check():
-    page = checks_page()
+    page = render_checks_guide()
 
     assert all(f"### {check} {{#{check}}}" in page for check in CHECKS)
     assert all(f"| [`{name}`](#{name}) | {check.severity} |" in page for name, check in CHECKS.items())

@@ -88,7 +88,7 @@ def markup_hits(pair: Pair, _context: Context) -> Iterator[Hit]:
     source = pair.entry.msgid.lower()
     for match in _LEFT.finditer(translation.lower) if "translat" not in source else ():
         if match[0] not in source:
-            yield hit("tag-left", *match.span(), mark=translation.prose[slice(*match.span())])
+            yield hit("tag-left", *match.span(), marker=translation.prose[slice(*match.span())])
 
 
 def _code(pair: Pair) -> Iterator[Hit]:

@@ -48,7 +48,7 @@ class Finding(Record, frozen=True, kw_only=True):
 def finding_of(check: str, file: str, advice: str = "", **place: Any) -> Finding:
     """A defect of a file; `advice` where the sentence of the check has placeholders, `place` as a Finding names it."""
     known = CHECKS[check]
-    return Finding(check=check, severity=known.severity, file=file, advice=advice or known.sentence, **place)
+    return Finding(check=check, severity=known.severity, file=file, advice=advice or known.message, **place)
 
 
 class Hit(NamedTuple):
@@ -64,7 +64,7 @@ class Hit(NamedTuple):
 
 def hit(check: str, start: int = 0, end: int = 0, **values: object) -> Hit:
     """A defect, its place in the msgstr, and the values of its sentence."""
-    return Hit(check, CHECKS[check].sentence.format(**values), start, end)
+    return Hit(check, CHECKS[check].message.format(**values), start, end)
 
 
 def finding_order(finding: Finding) -> tuple[str, int, str, str, int, str, str]:
@@ -103,6 +103,9 @@ class Context(Record, frozen=True, kw_only=True, dict=True):
     """Every path of a message, the defining one first, as the pot lists them."""
     fillers: tuple[str, ...] = ()
     """Names that fill placeholders: the kinds of the API."""
+    house_style: bool = False
+    """Whether the built-in glossary and the stylistic checks apply."""
+    publish_drafts: bool = False
 
     @cached_property
     def language(self) -> str:
@@ -154,7 +157,7 @@ def kept(
             what = f"the ignore of {ignore.id} at {ignore.path} gives no reason; say why, or take it out"
             stay.append(finding_of("ignore-wrong", _SETTINGS, what))
         elif ignore.id in ids and ignore not in used:
-            advice = CHECKS["ignore-unused"].sentence.format(path=ignore.path, check=ignore.id)
+            advice = CHECKS["ignore-unused"].message.format(path=ignore.path, check=ignore.id)
             stay.append(finding_of("ignore-unused", _SETTINGS, advice))
     return tuple(sorted(stay, key=finding_order))
 

@@ -69,9 +69,9 @@ def catalog_findings(catalogs: Iterable[Catalog], context: Context) -> Iterator[
         yield _finding(found, context.glossary.where or f"{context.locale}/glossary.csv", None, context)
 
 
-def message_findings(entry: Entry, context: Context) -> Iterator[Finding]:
+def check_translation(entry: Entry, context: Context) -> list[Finding]:
     """Every defect of one translation that is in no catalog yet."""
-    return _pair_findings(Pair(entry), "", context)
+    return list(_pair_findings(Pair(entry), "", context))
 
 
 def _pair_findings(pair: Pair, where: str, context: Context) -> Iterator[Finding]:
@@ -208,3 +208,6 @@ def _page_finding(found: Hit, where: str, prose: str, place: int, context: Conte
 
 def _blank(match: re.Match[str]) -> str:
     return re.sub(r"[^\n]", " ", match[0])
+
+
+message_findings = check_translation  # TEMP-ALIAS

@@ -186,10 +186,10 @@ def _strength(pair: Pair, words: MeaningWords) -> Iterator[Hit]:
     recommends, demands = (_pattern(pattern).search(lower) for pattern in (words.recommends, words.demands))
     if demands and not recommends and _SHOULD.search(english_text) and not _DEMANDS.search(english_text):
         what = f"the English recommends (should), “{demands[0]}” demands; say it as a recommendation"
-        yield hit("strength-different", *demands.span(), what=what)
+        yield hit("strength-different", *demands.span(), word=demands[0])
     elif recommends and not demands and _MUST.search(english_text) and not _RECOMMENDS.search(english_text):
         what = f"the English demands (must), “{recommends[0]}” only recommends; say it as a demand"
-        yield hit("strength-different", *recommends.span(), what=what)
+        yield hit("strength-different", *recommends.span(), word=recommends[0])
 
 
 def _emphasis(pair: Pair, source: _English, context: Context) -> Iterator[Hit]:

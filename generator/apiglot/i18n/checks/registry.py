@@ -1,9 +1,4 @@
-"""Every check of a project: what it protects from, and the words of its findings.
-
-In: registry.yaml beside this module. Out: the checks by their ids, in the order of the docs, and the text of their
-page. What finds a defect names its check by the id (`hit`, `finding_of` in finding.py): in this package what looks at
-translations, in pipeline/ what looks at the model, the pages, links and settings.
-"""
+"""The table of all checks, loaded from registry.yaml."""
 
 from __future__ import annotations
 
@@ -13,40 +8,69 @@ from typing import Literal
 
 import msgspec
 
+from apiglot.compat.check_ids import MERGED_CHECKS
 from apiglot.model.record import Record
 
 Severity = Literal["error", "warning", "notice"]
 SEVERITIES: tuple[Severity, ...] = ("error", "warning", "notice")
-"""The gravest first. Errors fail `apiglot check`; notices say what is left to do."""
+"""Most severe first. Only errors fail `apiglot check`."""
 
 
 class Check(Record, frozen=True, kw_only=True):
-    """One sort of defect."""
+    """The definition of one check."""
 
     severity: Severity
-    sentence: str = "{what}"
-    """What is wrong and what to do, with placeholders: `{name} is missing; put it in as it stands`."""
-    docs: str
-    """What it protects from, and where it keeps silent; one or two sentences of Markdown."""
+    """The highest severity; a check reports an uncertain case as a warning."""
+    name: str = ""
+    """A clearer name for an obscure id. JSON reports keep the id, and users can write either."""
+    message: str = "{what}"
+    """The template of a finding: the problem, then the fix."""
+    trigger: str
+    fix: str
     fixable: bool = False
-    """Whether `apiglot update --fix` mends it where that is certain."""
+    """Whether `apiglot update --fix` repairs the safe cases."""
     language: str = ""
-    """The language that it is for; empty for every one."""
+    """The only language that the check applies to, if any."""
+    house_style: bool = False
+    """Whether the check needs `checks.house_style`."""
+    content: bool = False
+    """Whether a finding means that the translation has probably lost or changed content."""
 
 
-CHAPTERS = msgspec.yaml.decode(Path(__file__).with_suffix(".yaml").read_bytes(), type=dict[str, dict[str, Check]])
-"""The checks by their ids, noun and adjective, below the headings of the docs."""
-CHECKS: Mapping[str, Check] = {id_: check for chapter in CHAPTERS.values() for id_, check in chapter.items()}
+CATEGORIES = msgspec.yaml.decode(Path(__file__).with_suffix(".yaml").read_bytes(), type=dict[str, dict[str, Check]])
+CHECKS: Mapping[str, Check] = {id_: check for category in CATEGORIES.values() for id_, check in category.items()}
+CONTENT_CHECKS = frozenset(id_ for id_, check in CHECKS.items() if check.content)
+IDS_BY_NAME: Mapping[str, tuple[str, ...]] = {
+    **{name: (id_,) for id_, check in CHECKS.items() for name in (id_, check.name) if name},
+    **{name: merged.ids for name, merged in MERGED_CHECKS.items()},
+}
+"""Every name that a user may write, with the checks that it selects."""
 
 _INTRODUCTION = """\
 # Checks
 
-`apiglot check` compares the committed model, catalogs and pages with what would be written, follows the links
-between pages, and looks at every translation that a translator has confirmed; `--only` names some of `model`,
-`catalogs`, `pages` and `links`. Errors fail the run, warnings ask for a second look, notices say what is left to
-do. `apiglot update --fix` mends what is certain in a translation.
+`apiglot check` reports stale generated files, mistakes in translations and broken links. It writes nothing. Use
+`--only` with `model`, `catalogs`, `pages` or `links` to run some of the checks.
 
-Where a finding is right but what it found is too, apiglot.yml may ignore it, with the reason:
+Errors fail the run; warnings and notices do not. A translation gets an error only if it breaks a page or certainly
+changes a value. Drafts are checked too, and get errors only if the project publishes them.
+
+The report lists possible changes of meaning before other translation warnings, and shows one finding per glossary
+term. `--verbose` and `--format json` list every finding. Some checks have a name that differs from their id. You can
+write either; JSON has the id in `check` and the name in `name`.
+
+## Dismiss a finding {#dismiss}
+
+If a translation is correct, add a comment to its PO entry. Separate several checks with commas. The reason is optional.
+
+```po
+# apiglot-ignore: number-different (60 seconds are 1 minute)
+msgid "Waits for 60 seconds."
+msgstr "Wartet 1 Minute."
+```
+
+The flag `#, ignore-number-different` has the same effect. To suppress any other finding, or many at once, add an entry
+with a reason to apiglot.yml. `path` is a glob that matches a file or a message's path:
 
 ```yaml
 checks:
@@ -55,19 +79,40 @@ checks:
       path: io.k8s.api.storage.v1.CSIDriverSpec/attachRequired:2
       reason: Korean needs no second sentence here
 ```
+
+## Turn on the house style {#house-style}
+
+By default, terms are checked against [your own glossary](glossary.md) only. To also apply the built-in Ukrainian and
+Korean glossaries and the checks marked "house style" below, set:
+
+```yaml
+checks:
+  house_style: true
+```
+
+## All checks {#all}
 """
 _LANGUAGES = {"uk": "Ukrainian only", "ko": "Korean only"}
 
 
-def checks_page() -> str:
-    """The docs page of the checks, in Markdown: a table of all, then a definition of each with its anchor."""
-    lines = [_INTRODUCTION, "| check | severity | mended by `--fix` |", "|---|---|---|"]
-    for name, check in CHECKS.items():
-        lines.append(f"| [`{name}`](#{name}) | {check.severity} | {'yes' if check.fixable else 'no'} |")
-    for title, chapter in CHAPTERS.items():
+def render_checks_guide() -> str:
+    """Return the Markdown guide that lists every check with its trigger and fix."""
+    lines = [_INTRODUCTION, "| Check | Severity | Runs | Automatic fix |", "|---|---|---|---|"]
+    for id_, check in CHECKS.items():
+        runs, fixable = "house style" if check.house_style else "always", "yes" if check.fixable else "no"
+        lines.append(f"| [`{check.name or id_}`](#{id_}) | {check.severity} | {runs} | {fixable} |")
+    for title, category in CATEGORIES.items():
         lines += ["", f"## {title}"]
-        for name, check in chapter.items():
-            facts = [check.severity.capitalize(), _LANGUAGES.get(check.language, "")]
-            facts += ["mended by `--fix` where that is certain"] if check.fixable else []
-            lines += ["", f"### {name} {{#{name}}}", "", check.docs, "", f"{', '.join(filter(None, facts))}."]
+        for id_, check in category.items():
+            labels = [check.severity.capitalize(), _LANGUAGES.get(check.language), check.house_style * "house style"]
+            summary = ", ".join(filter(None, labels)) + (f". Id: `{id_}`." if check.name else ".")
+            lines += ["", f"### {check.name or id_} {{#{id_}}}", "", summary, "", check.trigger]
+            lines += ["", f"**Fix:** {check.fix}"]
+    lines += ["", "## Former ids", "", "These ids are still accepted, and select the findings that replaced them."]
+    for name, merged in MERGED_CHECKS.items():
+        successors = ", ".join(f"[`{id_}`](#{id_})" for id_ in merged.ids)
+        lines += ["", f"### {name} {{#{name}}}", "", f"Now part of {successors}."]
     return "\n".join([*lines, ""])
+
+
+checks_page = render_checks_guide  # TEMP-ALIAS

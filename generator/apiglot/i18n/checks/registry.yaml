@@ -1,304 +1,417 @@
-# Every check of a project, in the order of the docs page; registry.py says what the keys are. What finds a defect names its
-# check by the id: `hit` in this package, `finding_of` in pipeline/.
+# Every check, by category and stable id. Reports and the guide use this order. See `Check` in registry.py for the keys.
 Model:
   source-changed:
     severity: error
-    sentence: the sources say something else; run `apiglot import` and commit what it writes
-    docs: The model is what the `sources` of apiglot.yml give. Sources that are not in the repository are passed over.
+    message: differs from the sources; run `apiglot import` and commit the result
+    trigger: Importing the `sources` of apiglot.yml again would change the model. Sources that are not in the
+      repository are skipped.
+    fix: Run `apiglot import` and commit the result.
   model-missing:
     severity: error
-    sentence: is missing; run `apiglot update` and commit what it writes
-    docs: A file that the rest of the model asks for is there. `apiglot update` writes it.
+    message: is missing; run `apiglot update` and commit the result
+    trigger: A required model file is missing.
+    fix: Run `apiglot update` and commit the result.
   model-stale:
     severity: error
-    sentence: is not in canonical form; run `apiglot update` and commit what it writes
-    docs: A file of the model has one form, with one order and one way of quoting, so that a change of it shows what changed
-      in the API and nothing else. `apiglot update` restores it.
+    message: is not in canonical form; run `apiglot update` and commit the result
+    trigger: A model file differs from the canonical order and quoting, which keep diffs limited to API changes.
+    fix: Run `apiglot update` and commit the result.
   model-orphaned:
     severity: error
-    sentence: holds nothing of the model; run `apiglot update` and commit what it writes
-    docs: Each file below `model/` is a part of the model. `apiglot update` takes out what no page needs.
+    message: is no longer part of the model; run `apiglot update` and commit the result
+    trigger: A file under `model/` is not needed by any page.
+    fix: Run `apiglot update` to remove it.
   hide-unused:
     severity: error
-    docs: A rule of `hide` in apiglot.yml that fits nothing leaves on the pages what it was meant to keep off them.
+    trigger: A `hide` pattern in apiglot.yml matches nothing, so the content that it should hide may be published.
+    fix: Correct or remove the pattern.
   setting-unused:
     severity: warning
-    docs: '`groups` and `links` in apiglot.yml name what the model has.'
+    trigger: A setting such as `groups` or `links` refers to something that is not in the model.
+    fix: Correct or remove the entry in apiglot.yml.
   example-invalid:
     severity: error
-    docs: An example of an overlay has a field that its schema does not have, lacks one that it asks for, or has a value
-      that it refuses; validation rules are tried, too, where they can be read. Correct the example.
+    trigger: An example in an overlay has an unknown field, lacks a required field, or has a value that the schema
+      or a validation rule rejects.
+    fix: Correct the example.
 Catalogs:
   catalog-broken:
     severity: error
-    docs: A file that is no PO file, holds conflict markers or a message twice, is not UTF-8 or is for another language.
-      Nothing is written while there is one, and the run ends with 3.
+    trigger: A PO file or glossary cannot be read, for example because of a syntax error, conflict markers, a
+      duplicate message, its encoding or the wrong language. Commands write nothing and exit with code 3.
+    fix: Correct the reported line.
   catalog-missing:
     severity: error
-    sentence: is missing; run `apiglot update` and commit what it writes
-    docs: There is a pot for each domain, and a PO file for each domain and locale. `apiglot update` writes them.
+    message: is missing; run `apiglot update` and commit the result
+    trigger: A domain has no POT file, or no PO file for one of the locales.
+    fix: Run `apiglot update` and commit the result.
   catalog-stale:
     severity: error
-    sentence: is out of date; run `apiglot update` and commit what it writes
-    docs: 'The pots and PO files hold the texts of the model and the templates, with their paths, in one canonical form:
-      the order of the model, no wrapped lines, no dates. Every editor''s output is taken; `apiglot update` restores the
-      form and loses no translation.'
+    message: is out of date; run `apiglot update` and commit the result
+    trigger: The messages of a POT or PO file no longer match the model and the templates.
+    fix: Run `apiglot update` and commit the result. No translation is lost.
   catalog-orphaned:
     severity: error
-    sentence: holds nothing any more; run `apiglot update` and commit what it writes
-    docs: A catalog whose domain is gone. `apiglot update` moves its translations to the archive or to where their texts
-      stand now.
+    message: is no longer used; run `apiglot update` and commit the result
+    trigger: The domain of a catalog no longer exists.
+    fix: Run `apiglot update`. It moves the translations to their new domain or to the archive.
+  locale-unread:
+    severity: warning
+    trigger: Nothing reads a folder or PO file under `locales/`, such as `pt_BR` when the configured locale is
+      `pt-BR`.
+    fix: Move the translations to the configured locale's `LC_MESSAGES` folder, or add the locale to apiglot.yml.
   header-wrong:
     severity: error
-    sentence: 'the header says {name}: {found}, not {wanted}; `apiglot update` writes it'
-    docs: Language, Content-Type and Plural-Forms of the header are those of the locale.
     fixable: true
+    message: 'the header has {name}: {found}, expected {wanted}; run `apiglot update`'
+    trigger: The `Language`, `Content-Type` or `Plural-Forms` header is invalid for the locale.
+    fix: Run `apiglot update`.
   message-untranslated:
     severity: notice
-    docs: Pages show the English, with a quiet mark, where a translation is missing or fuzzy. New fuzzy messages after a
-      change of the English fail no build.
+    trigger: A message has no translation, or its translation is fuzzy. This never fails a build.
+    fix: Translate the message, or review it and remove the fuzzy flag.
   msgid-unknown:
     severity: warning
-    sentence: no text of the model says this{better}; put the English back if it was edited here, else run `apiglot update`
-    docs: 'The msgid of a message is the English of the model. Only the msgstr is a translator''s: with another msgid the
-      translation belongs to nothing, and `apiglot update` puts it into the archive.'
+    message: this msgid is not in the model{better}; restore it if it was edited, otherwise run `apiglot update`
+    trigger: A translated msgid matches no English text, usually because it was edited in the PO file.
+    fix: Restore the msgid. Otherwise `apiglot update` moves the translation to the archive.
   fuzzy-published:
     severity: error
-    sentence: a page shows this translation, which nobody has confirmed; confirm it, or run `apiglot generate`
-    docs: 'A fuzzy translation was made for another English text: pages show the English until it is confirmed.'
+    message: a committed page shows this fuzzy translation; review it, or run `apiglot generate`
+    trigger: A committed page contains a fuzzy translation, other than a draft that the project has chosen to
+      publish.
+    fix: Review the translation and remove the fuzzy flag, or run `apiglot generate`.
   split-unused:
     severity: error
-    docs: '`split` in apiglot.yml names places that the model has.'
+    name: message-context-unused
+    trigger: A `split` entry in apiglot.yml refers to a path that has no description.
+    fix: Correct the path or remove the entry.
 Pages:
   page-missing:
     severity: error
-    sentence: is missing; run `apiglot generate` and commit what it writes
-    docs: Each page, and each text that pages share, that the model and the catalogs give is committed.
+    message: is missing; run `apiglot generate` and commit the result
+    trigger: A generated page or partial is not committed.
+    fix: Run `apiglot generate` and commit the result.
   page-stale:
     severity: error
-    sentence: is out of date; run `apiglot generate` and commit what it writes
-    docs: 'A committed page is what would be generated: it was not changed by hand, and nothing behind it has changed since.'
+    message: is out of date; run `apiglot generate` and commit the result
+    trigger: A generated page was edited, or its model, translations or templates have changed.
+    fix: Move any manual edit to the model or a template, then run `apiglot generate`.
   page-orphaned:
     severity: error
-    sentence: has nothing behind it any more; run `apiglot generate` and commit what it writes
-    docs: A generated page whose kind is gone from the model. `apiglot generate` takes it out; pages that were written by
-      hand stay.
+    message: is no longer generated; run `apiglot generate` and commit the result
+    trigger: A generated page describes something that is no longer in the model.
+    fix: Run `apiglot generate` to remove it. Pages that you wrote are kept.
   template-unused:
     severity: warning
-    docs: A file in the templates folder has the name of a template that ships, or another one there uses it.
-Links and settings of the site:
+    trigger: A file in the templates folder overrides no built-in template, and no other template uses it.
+    fix: Correct the file name or delete the file.
+Links and site settings:
   link-broken:
     severity: error
-    docs: A link between pages leads to a page, and an anchor, that is there. Links to other hosts are not followed.
+    trigger: A relative link points to a missing page or anchor. Links to other hosts are not checked.
+    fix: Correct the link.
   settings-apart:
     severity: error
-    docs: The files mkdocs.<locale>.yml, the language switcher and the home pages are those of the `locales` of apiglot.yml.
+    name: locale-config-mismatch
+    trigger: The `mkdocs.<locale>.yml` files, the language switcher or the home pages do not match `locales` in
+      apiglot.yml.
+    fix: Run `apiglot update` to add missing files, and remove the settings of locales that you dropped.
   lines-windows:
     severity: warning
-    docs: Git for Windows may check files out with CRLF line ends. Apiglot reads them as they are; `* text=auto eol=lf`
-      in .gitattributes keeps editors and other tools from seeing changes where there are none.
-Placeholders:
-  placeholder-missing:
-    severity: error
-    sentence: '{name} of the English is missing; put it where the name belongs'
-    docs: A placeholder such as `{kind}` stands for a name. Without it every page shows a sentence without that name.
-  placeholder-unknown:
-    severity: error
-    sentence: the English has no {name}; write one of its own placeholders, unchanged
-    docs: Only the placeholders of the English are filled. Any other, a translated one for example, shows as it is.
-  modifier-unknown:
-    severity: error
-    sentence: '{name} has a modifier that {locale} does not have; known: {known}'
-    docs: A modifier asks for a Ukrainian case (`{kind:gen}`) or a Korean particle (`{kind|을를}`).
-  modifier-missing:
-    severity: error
-    sentence: the particle after {name} depends on the name; write {better}
-    docs: 'In Korean the particle after a placeholder depends on the name that fills it: `{kind|을를}`, not `{kind}를`.'
-    language: ko
-  reading-missing:
-    severity: notice
-    sentence: the grammar guesses for {names}; add the reading (ko) or all six cases (uk) to the glossary
-    docs: Placeholders with a modifier need to know how a name is read or declined; the glossary says it.
-Code, names and numbers:
-  code-different:
-    severity: error
-    docs: 'What stands in backticks is the API''s own word: the translation has the same code, in backticks, unchanged.'
-  link-different:
-    severity: error
-    docs: The translation has the same addresses and link targets as the English.
-  tag-different:
-    severity: error
-    docs: '`<placeholders>` in angle brackets stay as they are. A tag that the English lacks was left by a translation tool.'
-  tag-left:
-    severity: warning
-    sentence: '{mark} looks like the mark of a translation tool; take it out and read the sentence once more'
-    docs: Marks of machine translation (`[MT]`, `__PH0__`, a note that a machine translated) do not belong in a text.
-  identifier-missing:
-    severity: error
-    sentence: '{name} of the English is missing; names of the API stay as they are'
-    docs: Kinds, fields, dotted names and feature gates stay in Latin letters, unchanged. A plural counts as its kind.
-  identifier-added:
-    severity: error
-    sentence: the English does not speak of {name}; write what it speaks of
-    docs: 'A name that the English lacks comes from another text: a Deployment''s page that speaks of a `DaemonSet`.'
-  number-different:
-    severity: error
-    docs: Numbers and the units joined to them (`25%`, `30s`, `100Mi`) are those of the English. Decimal commas and grouped
-      digits are fine, and a digit may stand for an English number word.
-  version-missing:
-    severity: warning
-    sentence: '{version} of the English is missing; put it in'
-    docs: Versions such as `v1.27` or `v1beta1` are those of the English.
+    name: crlf-line-endings
+    trigger: Files have CRLF line endings. Apiglot reads them, but other tools may report changes on every line.
+    fix: Add `* text=auto eol=lf` to `.gitattributes` and run `git add --renormalize .`.
 Meaning:
   negation-missing:
     severity: warning
-    sentence: the English says “{word}”, the translation nothing of the kind; check that it is not reversed
-    docs: A negation (`not`, `never`, `unless`, `cannot`) has a counterpart in the same sentence.
+    content: true
+    message: the English has “{word}”, but the translation has no negation; check that the meaning is not reversed
+    trigger: A negation such as "not", "never" or "unless" has no counterpart. Checked in Chinese, French, German,
+      Italian, Japanese, Korean, Polish, Portuguese, Russian, Spanish and Ukrainian only.
+    fix: Restore the negation.
   negation-added:
     severity: warning
-    sentence: the English negates nothing, the translation says “{word}”; check that it is not reversed
-    docs: A translation does not negate what the English affirms.
-  default-missing:
+    message: the translation has “{word}”, but the English has no negation; check that the meaning is not reversed
+    trigger: The translation negates a sentence that is affirmative in English. Checked in Ukrainian and Korean
+      only.
+    fix: Remove the negation.
+  meaning-reversed:
     severity: warning
-    sentence: the English states a default ({word}); say it, and its value
-    docs: Where the English states a default, the translation calls it a default and gives the same value.
-  stage-different:
-    severity: warning
-    docs: Alpha stays alpha, and beta stays beta.
-  strength-different:
-    severity: warning
-    docs: What the English recommends (`should`) is not demanded in the translation, and what it demands (`must`) is not
-      recommended.
-  emphasis-missing:
-    severity: warning
-    sentence: '{word} stands in capitals in the English; {advice}'
-    docs: 'Requirements in capitals (MUST, NEVER) keep their force: capitals in Ukrainian, 반드시 or 절대 in Korean.'
-Terms:
-  term-missing:
-    severity: warning
-    sentence: “{term}” is {recommended} in the glossary; say it so, or add the stem to the row
-    docs: One English term has one translation throughout; `stems` of the glossary says how it may open.
-  term-forbidden:
-    severity: warning
-    sentence: “{word}” is not the word for “{term}”; write {recommended}
-    docs: The glossary forbids a word for a term, unless another term of the same text asks for it or the English has a
-      word of `unless`.
-  phrase-unclear:
-    severity: warning
-    sentence: '“{phrase}”: {why}; write {recommended}'
-    docs: 'A row of the glossary without an English term forbids a phrase in every text: one that reads in two ways («втулок
-      тому повинен»), or that only follows the English.'
-  term-unlisted:
-    severity: notice
-    sentence: '{terms} stand in several messages and have no row; the glossary of {others} says how it calls them'
-    docs: 'A term that stands in several messages and on which the glossary of another locale decides is worth a row: a
-      word that is wrong from the start is otherwise never seen.'
-  translation-inconsistent:
-    severity: warning
-    sentence: the same English is “{other}” at {place}; translate both alike
-    docs: Texts that differ in letter case, white space or their last mark only have one translation. A message with a context
-      of its own was split on purpose.
-  translation-ambiguous:
-    severity: warning
-    sentence: 'the same translation as at {place}, whose English differs in a negation: “{other}”'
-    docs: Two texts of which only one is negated cannot have one translation.
-  translation-repeated:
-    severity: warning
-    sentence: 'the same translation as at {place}, whose English is another: “{other}”'
-    docs: A translation that also stands for a quite different English text was put into the wrong message.
-Form of the text:
-  english-left:
-    severity: warning
-    sentence: “{words}” is still English; translate it
-    docs: A translation that equals the English, or half of one. Names, code and glosses in brackets are no English prose.
+    content: true
+    message: the English has “{word}”, but the translation has the opposite, “{opposite}”; correct it
+    trigger: '`true` and `false` are swapped. In Ukrainian and Korean, also minimum and maximum, and add and subtract.'
+    fix: Use the word that the English has.
   length-unusual:
     severity: warning
-    sentence: '{share} % of the length of the English; check that nothing is left out or added'
-    docs: A translation far shorter or longer than usual for its language often lacks a sentence, or has one too many.
-  punctuation-different:
+    content: true
+    message: the translation has {percent}% of the expected length; check for missing or extra text
+    trigger: A translation of 60 or more English characters is much shorter or longer than expected. The limits
+      are learned from the locale's own translations once it has 30 of a similar length; until then, defaults
+      that allow for the script apply.
+    fix: Translate the missing text, or remove text that the English does not have.
+  default-missing:
     severity: warning
-    sentence: the English ends with {wanted}, the translation with {found}; end it alike
-    docs: Both end with a full stop, a colon, a question mark, or none. A colon at the end often stands before a list that
-      was cut off.
-    fixable: true
-  space-stray:
+    message: the English states a default ({word}); state it with the same value
+    trigger: The English states a default, but the translation omits it or its value. Checked in Ukrainian and
+      Korean only.
+    fix: State the default, and leave its value untranslated.
+  stage-different:
     severity: warning
-    sentence: '{what}; take it out'
-    docs: White space before and after a text, doubled spaces and invisible characters.
-    fixable: true
-  newline-different:
-    severity: error
-    sentence: the English and the translation do not both {what} with a line end; make them alike
-    docs: Tools of gettext refuse a catalog in which a text and its translation do not both begin, or end, with `\n`.
-    fixable: true
-Ukrainian:
-  apostrophe-wrong:
-    severity: error
-    sentence: “{word}” has another apostrophe than ʼ (U+02BC); `apiglot update --fix` puts it in
-    docs: 'Between Cyrillic letters the apostrophe is ʼ (U+02BC), which is a letter: search depends on it.'
-    fixable: true
-    language: uk
-  script-mixed:
-    severity: error
-    sentence: '“{word}” mixes letters that look alike: {letters}'
-    docs: A Latin letter inside a Cyrillic word, or the reverse, looks right and cannot be found. Words joined by a hyphen
-      are judged one by one.
-    fixable: true
-    language: uk
-  letter-russian:
-    severity: error
-    sentence: “{word}” has the letter {letter}, which Ukrainian does not have
-    docs: The letters ы э ё ъ.
-    language: uk
-  stress-marked:
-    severity: error
-    sentence: “{word}” has a stress mark (U+0301); take it out
-    docs: Stress marks come from dictionaries; a word with one is not found by search.
-    fixable: true
-    language: uk
-  quotes-mixed:
+    content: true
+    name: feature-stage-different
+    trigger: Only one of the two texts mentions alpha or beta. Checked in Ukrainian and Korean only.
+    fix: Update the translation to the feature stage in the English.
+  strength-different:
     severity: warning
-    sentence: '{forms} in one text; use «» for prose throughout'
-    docs: Quotes around Ukrainian words have one form in a text. Literal values of the API may keep theirs.
-    language: uk
-  word-russian:
+    name: requirement-weakened
+    message: the English has “must”, but “{word}” only recommends; translate it as a requirement
+    trigger: '"Must" is translated as a recommendation. "Should" is not checked, because API descriptions often
+      use it for requirements. Checked in Ukrainian and Korean only.'
+    fix: Use wording that states a requirement.
+  translation-ambiguous:
     severity: warning
-    sentence: “{word}” is Russian; write {better}
-    docs: Words that are spelled with letters of both alphabets but are Russian only.
-    language: uk
-  gender-guessed:
+    message: 'same translation as at {place}, but only one English text is negated: “{other}”; correct one of
+      them'
+    trigger: Two similar English texts, only one of which is negated, have the same translation.
+    fix: Correct the translation that has the wrong meaning.
+  translation-repeated:
     severity: warning
-    sentence: '“{word}” has a gender, but nobody knows that of {placeholder}; say it without: «додано», «змінено»'
-    docs: 'What fills a placeholder may be a field, a parameter or an operation: an adjective that follows it is wrong for
-      most.'
-    language: uk
-Korean:
-  particle-double:
+    message: 'same translation as at {place}, whose English is different: “{other}”; correct one of them'
+    trigger: Two unrelated English texts have the same translation, which suggests a copy-and-paste mistake.
+    fix: Translate each message from its own English.
+  english-left:
+    severity: warning
+    content: true
+    name: text-untranslated
+    message: “{words}” is still English; translate it
+    trigger: All or part of the translation is English prose. Names, code, quotations and text in parentheses
+      are skipped.
+    fix: Translate the remaining text.
+Code, names and numbers:
+  number-different:
     severity: error
-    sentence: “{particle}” leaves the choice to the reader; write one form, or rephrase so that none is needed
-    docs: '은(는), 을(를), (으)로: after a known word one form is right; a placeholder has `{kind|을를}`.'
+    content: true
+    trigger: A number or its unit was replaced by another, such as `30s` by `30m`. A number that is only missing
+      or only added is a warning. Translated units, local digits and separators, and 0, 1 or 2 in words are accepted.
+    fix: Use the number that the English has.
+  code-different:
+    severity: error
+    content: true
+    trigger: Code in backticks was replaced by other code. Code that is only missing or only added is a warning.
+      Differences in backticks alone are reported with the house style.
+    fix: Copy the code from the English.
+  version-missing:
+    severity: warning
+    content: true
+    message: version {version} is missing; add it
+    trigger: A version such as `v1.27` or `v1beta1` is missing from the translation.
+    fix: Copy the version from the English.
+  identifier-missing:
+    severity: warning
+    content: true
+    message: '{name} is missing; keep API names untranslated'
+    trigger: A field name, dotted name or feature gate is missing. The house style also requires kinds, other
+      CamelCase words and the field name that starts a description.
+    fix: Copy the name from the English.
+  identifier-added:
+    severity: warning
+    content: true
+    message: the English does not mention {name}; check that this is the right name
+    trigger: The translation has an API name that the English lacks, such as `DaemonSet` in a text about Deployments.
+    fix: Use the name that the English has.
+  link-different:
+    severity: warning
+    content: true
+    trigger: A URL is missing, added or changed. A link to the same page, or to Wikipedia, in the locale's language
+      is accepted.
+    fix: Copy the URL from the English.
+  tag-different:
+    severity: warning
+    content: true
+    name: angle-brackets-different
+    trigger: The texts have a different number of `<placeholders>` in angle brackets. Translating their content
+      is reported only with the house style.
+    fix: Restore the placeholder, or remove the tag that a translation tool added.
+  tag-left:
+    severity: warning
+    content: true
+    name: tool-marker-left
+    message: '{marker} looks like a marker from a translation tool; remove it and review the text'
+    trigger: The translation contains a marker such as `[MT]`, `__PH0__` or an HTML entity.
+    fix: Remove the marker and review the text.
+Placeholders:
+  placeholder-missing:
+    severity: error
+    message: the placeholder {name} is missing; add it
+    trigger: A placeholder such as `{kind}` or `%(name)s` is missing, so pages would omit its value. A plural
+      form that is used for only one number may omit the count.
+    fix: Add the placeholder, unchanged.
+  placeholder-unknown:
+    severity: error
+    message: unknown placeholder {name}; copy the placeholders from the English
+    trigger: The translation has a placeholder that the English lacks, so it would not be filled in.
+    fix: Copy the placeholder from the English without translating it.
+  modifier-unknown:
+    severity: error
+    message: '{name} has an unknown modifier; the modifiers for {locale} are: {known}'
+    trigger: A placeholder has a modifier that is not a Ukrainian case (`{kind:gen}`) or a Korean particle (`{kind|을를}`),
+      or that belongs to another language.
+    fix: Use one of the listed modifiers, or remove it.
+  modifier-missing:
+    severity: warning
     language: ko
-  particle-detached:
+    message: the particle after {name} depends on its value; write {better}
+    trigger: A fixed particle follows a placeholder, as in `{kind}를`, and will be wrong for some names.
+    fix: Write `{kind|을를}`.
+  reading-missing:
+    severity: notice
+    name: glossary-grammar-missing
+    message: the glossary has no grammar for {names}; add the reading (ko) or all six cases (uk)
+    trigger: A placeholder with a modifier is filled with a name whose Korean reading or Ukrainian cases are incomplete.
+    fix: Fill in the `reading` or `forms` column of the glossary.
+Terminology:
+  term-missing:
     severity: warning
-    sentence: “{particle}” stands apart from its word; join it to the word before it
-    docs: 'A particle follows its word without a space, also after Latin letters and after code: API를, `spec`을.'
-    language: ko
-  particle-wrong:
+    message: the glossary translates “{term}” as {recommended}; use that, or put your own stems in {glossary}
+    trigger: The English has a glossary term, but the translation has none of its stems.
+    fix: Use the recommended translation, or add or edit the row in your glossary.
+  term-forbidden:
     severity: warning
-    sentence: after “{word}” ({reading}) write {better}
-    docs: 'The form of a particle follows the last syllable read: 노드는, 이름은, API를. A gloss in brackets is skipped.'
-    language: ko
-Pages written by hand:
+    message: the glossary forbids “{word}” for “{term}”; write {recommended}
+    trigger: The translation has a word from the term's `forbidden` column. The word is allowed if it translates
+      another term in the text, or if the English has a word from `unless`.
+    fix: Use the recommended translation.
+  phrase-unclear:
+    severity: warning
+    name: phrase-forbidden
+    message: '“{phrase}”: {why}; write {recommended}'
+    trigger: The translation has a phrase that a glossary row without an English term forbids.
+    fix: Rephrase the text as the row recommends.
+  term-unlisted:
+    severity: notice
+    house_style: true
+    message: the glossary of {others} has rows for {terms}; consider adding them to this one
+    trigger: A term occurs in several messages and is in another locale's glossary, but not in this one.
+    fix: Add a row for the term.
+  translation-inconsistent:
+    severity: warning
+    house_style: true
+    message: the same English is translated as “{other}” at {place}; use one translation
+    trigger: Two English texts that differ only in case, spacing or final punctuation are translated differently.
+      Messages with different contexts are not compared.
+    fix: Use the same translation for both.
   label-different:
     severity: warning
-    sentence: the English page speaks of “{label}”, which the pages of this language call “{shown}”; name it so
-    docs: A page written by hand names a label of the reference as the reader sees it. Labels are recognised in the English
-      page, in quotes or bold.
-Ignores:
+    message: the reference translates the label “{label}” as “{shown}”; use the same words
+    trigger: An English page that you wrote has a UI label in quotes or bold, and its translation does not use
+      the label's translation.
+    fix: Quote the label as the translated reference shows it.
+Formatting:
+  newline-different:
+    severity: error
+    fixable: true
+    message: only one of msgid and msgstr {edge}s with a newline; run `apiglot update --fix`
+    trigger: Only one of the two texts begins or ends with `\n`. gettext tools reject such a catalog.
+    fix: Run `apiglot update --fix`.
+  space-stray:
+    severity: warning
+    fixable: true
+    message: '{what}; run `apiglot update --fix`'
+    trigger: The translation has leading, trailing or doubled spaces, or invisible characters.
+    fix: Run `apiglot update --fix`.
+  punctuation-different:
+    severity: warning
+    fixable: true
+    house_style: true
+    message: the English ends with {wanted}, the translation with {found}; use the same punctuation
+    trigger: The texts end with different punctuation. Adding a full stop that the English lacks is accepted.
+    fix: '`apiglot update --fix` adds a missing full stop. Correct other differences yourself.'
+  emphasis-missing:
+    severity: warning
+    house_style: true
+    message: the English has {word} in capitals; {advice}
+    trigger: A requirement in capitals, such as MUST, is not emphasized. Checked in Ukrainian and Korean only.
+    fix: Use capitals in Ukrainian, and 반드시 or 절대 in Korean.
+Ukrainian:
+  script-mixed:
+    severity: warning
+    fixable: true
+    language: uk
+    message: '“{word}” mixes Latin and Cyrillic letters: {letters}; retype it'
+    trigger: A word mixes Latin and Cyrillic letters that look alike, so search cannot find it.
+    fix: Run `apiglot update --fix`, and retype any word that it leaves.
+  letter-russian:
+    severity: warning
+    language: uk
+    message: “{word}” has the letter {letter}, which is not Ukrainian; correct the spelling
+    trigger: A word contains ы, э, ё or ъ.
+    fix: Correct the spelling.
+  word-russian:
+    severity: warning
+    language: uk
+    message: “{word}” is Russian; write {better}
+    trigger: The translation has a common Russian word or calque.
+    fix: Use the suggested Ukrainian word.
+  stress-marked:
+    severity: warning
+    fixable: true
+    language: uk
+    message: “{word}” has a stress mark (U+0301); run `apiglot update --fix`
+    trigger: A word has a stress mark, which can keep search from finding it.
+    fix: Run `apiglot update --fix`.
+  gender-guessed:
+    severity: warning
+    language: uk
+    name: placeholder-gender
+    message: “{word}” assumes the gender of {placeholder}; use an impersonal form such as «додано»
+    trigger: An adjective agrees with a placeholder whose value can have any gender.
+    fix: Use an impersonal form such as «додано» or «змінено».
+  apostrophe-wrong:
+    severity: warning
+    fixable: true
+    house_style: true
+    language: uk
+    message: “{word}” needs the apostrophe ʼ (U+02BC); run `apiglot update --fix`
+    trigger: An apostrophe between Cyrillic letters is not ʼ (U+02BC), the one that counts as part of a word.
+    fix: Run `apiglot update --fix`.
+  quotes-mixed:
+    severity: warning
+    house_style: true
+    language: uk
+    message: the text mixes {forms}; use «» throughout
+    trigger: One text has several styles of quotation marks around Ukrainian words. Quoted API values are skipped.
+    fix: Use «» for prose.
+Korean:
+  particle-wrong:
+    severity: warning
+    language: ko
+    message: after “{word}” ({reading}) write {better}
+    trigger: A particle does not match the last syllable of the preceding word, as in 서버을. A gloss in parentheses
+      is skipped.
+    fix: Use the suggested particle.
+  particle-double:
+    severity: warning
+    house_style: true
+    language: ko
+    message: “{particle}” gives both forms of the particle; choose one
+    trigger: The translation has a double form such as 은(는) or (으)로.
+    fix: Choose the form that fits. After a placeholder, write `{kind|을를}`.
+  particle-detached:
+    severity: warning
+    house_style: true
+    language: ko
+    message: there is a space before the particle “{particle}”; remove it
+    trigger: A space separates a particle from the preceding word or code.
+    fix: Remove the space, as in API를.
+Suppressions:
   ignore-wrong:
     severity: error
-    docs: An ignore names a check that exists and gives a reason.
+    trigger: An entry in `checks.ignore` has an unknown check id or no reason. An unknown id in an `apiglot-ignore`
+      comment is a warning.
+    fix: Correct the id, or add a reason.
   ignore-unused:
     severity: warning
-    sentence: nothing at {path} is found by {check}; take the ignore out
-    docs: An ignore that fits no finding hides the next defect there.
+    message: '{check} reports nothing at {path}; remove the entry from `checks.ignore`'
+    trigger: An entry in `checks.ignore` matches no finding, and could hide a future one.
+    fix: Remove the entry.

@@ -67,7 +67,7 @@ def shape_hits(pair: Pair, context: Context) -> Iterator[Hit]:
         yield hit("punctuation-different", wanted=wanted, found=found)
     msgstr = pair.entry.msgstr
     for edge in _uneven_edges(pair.entry.msgid, msgstr):
-        yield hit("newline-different", what=edge)
+        yield hit("newline-different", edge=edge)
     if "  " in msgstr or msgstr != msgstr.strip() or not msgstr.isprintable():
         yield from _spaces(pair)
 
@@ -116,7 +116,7 @@ def _length(pair: Pair, context: Context) -> Iterator[Hit]:
         if english >= least:
             share = pair.translation.length / english
             if not shortest <= share <= longest:
-                yield hit("length-unusual", share=round(share * 100))
+                yield hit("length-unusual", percent=round(share * 100))
             return
 
 

@@ -21,7 +21,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair, english_words
-from apiglot.i18n.glossary import WORD_BEGINS, Glossary, Term, stem_pattern
+from apiglot.i18n.glossary import WORD_START, Glossary, Term, compile_stems
 
 _WORD = re.compile(r"[A-Za-z]+(?:['’-][A-Za-z]+)*")
 
@@ -72,11 +72,11 @@ class TermIndex:
 
 
 def _rows(terms: list[Term]) -> Rows:
-    found = tuple(stem_pattern(term.stems) for term in terms if term.stems)
+    found = tuple(compile_stems(term.stems) for term in terms if term.stems)
     return Rows(
         # A row without stems leaves open how the term is said.
         stems=found if len(found) == len(terms) else (),
-        forbidden=tuple((stem_pattern(variant), term) for term in terms for variant in term.forbidden),
+        forbidden=tuple((compile_stems(variant), term) for term in terms for variant in term.forbidden),
         recommended=" or ".join(dict.fromkeys(f"«{word}»" for term in terms for word in term.terms)) or "another word",
     )
 
@@ -109,7 +109,7 @@ def term_hits(pair: Pair, context: Context) -> Iterator[Hit]:
             place = forbidden.span()
             yield hit("term-forbidden", *place, word=forbidden[0], term=written, recommended=rows.recommended)
         else:
-            yield hit("term-missing", term=written, recommended=rows.recommended)
+            yield hit("term-missing", glossary=context.glossary.where, term=written, recommended=rows.recommended)
 
 
 def _forbidden(name: str, found: Iterable[str], pair: Pair, index: TermIndex) -> re.Match[str] | None:
@@ -140,10 +140,10 @@ def phrase_hits(pair: Pair, context: Context) -> Iterator[Hit]:
 
 def _phrases(glossary: Glossary) -> tuple[re.Pattern[str], tuple[tuple[re.Pattern[str], Term], ...]]:
     """What finds any of them, and each with its row."""
-    found = tuple((stem_pattern(variant), row) for row in glossary.phrases for variant in row.forbidden)
+    found = tuple((compile_stems(variant), row) for row in glossary.phrases for variant in row.forbidden)
     # Each begins where a word does, which is asked once for all.
-    anything = "|".join(stems.pattern.removeprefix(WORD_BEGINS) for stems, _ in found)
-    return re.compile(f"{WORD_BEGINS}(?:{anything or '(?!)'})", re.IGNORECASE), found
+    anything = "|".join(stems.pattern.removeprefix(WORD_START) for stems, _ in found)
+    return re.compile(f"{WORD_START}(?:{anything or '(?!)'})", re.IGNORECASE), found
 
 
 def forbidden_hits(pair: Pair, context: Context) -> Iterator[Hit]:
@@ -221,3 +221,9 @@ def _place(file: str, pair: Pair) -> str:
 
 def _cut(text: str) -> str:
     return text if len(text) <= _SHOWN else f"{text[:_SHOWN].rstrip()}…"
+
+
+def find_glossary_terms(msgid: str, context: Context) -> list[Term]:
+    """Return the glossary rows, built-in ones included, that recommend a translation for a term in an English text."""
+    names = context.index(TermIndex).terms(msgid)
+    return [row for row in context.glossary.terms if row.terms and row.pos != "kind" and _name(row) in names]

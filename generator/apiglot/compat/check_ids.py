@@ -1,0 +1,20 @@
+"""Check ids of earlier releases that were merged into other checks."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+
+class MergedCheck(NamedTuple):
+    """The current findings that a former id selects. It must not hide more than it used to."""
+
+    ids: tuple[str, ...]
+    file_suffixes: tuple[str, ...]
+    message_pattern: str = ""
+
+
+MERGED_CHECKS = {
+    "catalog-uncanonical": MergedCheck(("catalog-stale",), (".po",)),
+    "pot-outdated": MergedCheck(("catalog-stale", "catalog-missing", "catalog-orphaned"), (".pot",)),
+    "message-duplicate": MergedCheck(("catalog-broken",), (".po", ".pot"), "(?i)duplicate|keep one of the two"),
+}
