@@ -9,7 +9,7 @@ from apiglot.harvest.layouts import page_texts
 from apiglot.harvest.outcomes import Judge, Outcome, by_message
 from apiglot.harvest.places import Places
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.checks.pair import api_names
+from apiglot.i18n.checks.pair import collect_api_names
 from apiglot.i18n.messages import messages
 from apiglot.model.api import Api
 from apiglot.sources import Document
@@ -90,7 +90,7 @@ class Harvested:
 
     def __init__(self, *pages: str, locale: str = "uk", file: str = "page.md", beside: str = "") -> None:
         self.api = api()
-        judge = Judge(self.api, messages(self.api), Context(locale=locale, names=api_names(self.api)))
+        judge = Judge(self.api, messages(self.api), Context(locale=locale, names=collect_api_names(self.api)))
         places = Places(self.api)
         self.outcomes: tuple[Outcome, ...] = ()
         self.problems: list[str] = []

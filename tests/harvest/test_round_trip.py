@@ -12,7 +12,7 @@ from apiglot.harvest.layouts import page_texts
 from apiglot.harvest.outcomes import Judge, Outcome, by_message
 from apiglot.harvest.places import Places
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.checks.pair import api_names
+from apiglot.i18n.checks.pair import collect_api_names
 from apiglot.i18n.messages import messages
 from apiglot.model.api import Api, Definition
 from apiglot.model.text import parse
@@ -98,7 +98,7 @@ def bundled(root: Path) -> Api:
 @pytest.mark.parametrize("whole", [True, False])
 @pytest.mark.parametrize("layout", [with_tables, with_lists])
 def test_every_text_comes_back_to_its_message(bundled: Api, layout: Callable[..., str], whole: bool):  # noqa: FBT001
-    judge = Judge(bundled, messages(bundled), Context(locale="ru", names=api_names(bundled)))
+    judge = Judge(bundled, messages(bundled), Context(locale="ru", names=collect_api_names(bundled)))
     places = Places(bundled)
     outcomes: list[Outcome] = []
     for name, page in pages(bundled, layout, whole=whole):

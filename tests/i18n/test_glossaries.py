@@ -8,7 +8,7 @@ import pytest
 from apiglot.i18n import grammar
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.checks.terms import phrase_hits
+from apiglot.i18n.checks.terms import check_phrases
 from apiglot.i18n.glossary import Glossary, compile_stems, parse_glossary
 from apiglot.i18n.po import Entry
 
@@ -83,7 +83,7 @@ def test_ukrainian_apostrophes_are_the_letter(root: Path):
     ],
 )
 def test_kinds_are_read_by_their_last_word(root: Path, name: str, form: str):
-    assert form == grammar.particle(grammar.reading(name, shipped(root, "ko")), "을를")
+    assert form == grammar.choose_particle(grammar.find_reading(name, shipped(root, "ko")), "을를")
 
 
 @pytest.mark.parametrize(
@@ -111,9 +111,9 @@ def test_kinds_are_read_by_their_last_word(root: Path, name: str, form: str):
     ],
 )
 def test_a_phrase_that_reads_in_two_ways_or_only_follows_the_english_is_found(root: Path, locale: str, text: str):
-    context = Context(locale=locale, glossary=shipped(root, locale))
+    context = Context(locale=locale, house_style=True, glossary=shipped(root, locale))
 
-    assert 1 == len(list(phrase_hits(Pair(Entry(msgid="English.", msgstr=text)), context)))
+    assert 1 == len(list(check_phrases(Pair(Entry(msgid="English.", msgstr=text)), context)))
 
 
 @pytest.mark.parametrize(
@@ -128,6 +128,6 @@ def test_a_phrase_that_reads_in_two_ways_or_only_follows_the_english_is_found(ro
     ],
 )
 def test_a_phrase_that_reads_in_one_way_is_left_alone(root: Path, locale: str, text: str):
-    context = Context(locale=locale, glossary=shipped(root, locale))
+    context = Context(locale=locale, house_style=True, glossary=shipped(root, locale))
 
-    assert [] == list(phrase_hits(Pair(Entry(msgid="English.", msgstr=text)), context))
+    assert [] == list(check_phrases(Pair(Entry(msgid="English.", msgstr=text)), context))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from apiglot.i18n.glossary import Glossary, Term
-from apiglot.i18n.grammar import filled, missing_forms, particle, reading
+from apiglot.i18n.grammar import choose_particle, fill_placeholders, find_missing_forms, find_reading
 
 UK = Glossary(terms=(Term(en="node", forms=(("nom", "вузол"), ("gen", "вузла"), ("gen_pl", "вузлів"))),))
 KO = Glossary(
@@ -26,11 +26,11 @@ KO = Glossary(
     [("{kind:gen}", "вузла"), ("{kind:gen_pl}", "вузлів"), ("{kind}", "node"), ("{kind:loc}", "node")],
 )
 def test_a_declined_word_takes_its_case(text: str, expected: str):
-    assert expected == filled(text, {"kind": "node"}, "uk", UK)
+    assert expected == fill_placeholders(text, {"kind": "node"}, "uk", UK)
 
 
 def test_a_latin_kind_stays_as_it_is():
-    assert "список CSIDriver" == filled("список {kind:gen_pl}", {"kind": "CSIDriver"}, "uk", UK)
+    assert "список CSIDriver" == fill_placeholders("список {kind:gen_pl}", {"kind": "CSIDriver"}, "uk", UK)
 
 
 @pytest.mark.parametrize(
@@ -54,30 +54,30 @@ def test_a_latin_kind_stays_as_it_is():
     ],
 )
 def test_a_particle_follows_the_last_syllable_read(name: str, pair: str, form: str):
-    assert form == particle(reading(name, KO), pair)
+    assert form == choose_particle(find_reading(name, KO), pair)
 
 
 def test_the_translation_of_a_word_is_not_its_reading():
-    assert "" == reading("EarlyWarning", KO)
+    assert "" == find_reading("EarlyWarning", KO)
 
 
 def test_a_particle_stands_outside_the_code_span():
-    assert "`Pod`를 생성한다" == filled("`{kind|을를}` 생성한다", {"kind": "Pod"}, "ko", KO)
+    assert "`Pod`를 생성한다" == fill_placeholders("`{kind|을를}` 생성한다", {"kind": "Pod"}, "ko", KO)
 
 
 def test_a_modifier_of_another_language_is_ignored():
-    assert "Pod" == filled("{kind|을를}", {"kind": "Pod"}, "uk", UK)
+    assert "Pod" == fill_placeholders("{kind|을를}", {"kind": "Pod"}, "uk", UK)
 
 
 def test_braces_that_name_no_value_stay():
-    assert "{x} {a b} {} Pod" == filled("{x} {a b} {} {kind}", {"kind": "Pod"}, "en", UK)
+    assert "{x} {a b} {} Pod" == fill_placeholders("{x} {a b} {} {kind}", {"kind": "Pod"}, "en", UK)
 
 
 def test_a_value_is_not_read_as_a_format():
-    assert "{kind} 25%" == filled("{value}", {"value": "{kind} 25%", "kind": "Pod"}, "en", UK)
+    assert "{kind} 25%" == fill_placeholders("{value}", {"value": "{kind} 25%", "kind": "Pod"}, "en", UK)
 
 
 def test_names_that_nobody_says_how_to_read_or_decline_are_reported():
-    assert ("Unheard",) == missing_forms("ko", KO, ("Pod", "Unheard", "PersistentVolume"))
-    assert ("node",) == missing_forms("uk", UK, ("node", "CSIDriver"))
-    assert "" == reading("Unheard", KO)
+    assert ("Unheard",) == find_missing_forms("ko", KO, ("Pod", "Unheard", "PersistentVolume"))
+    assert ("node",) == find_missing_forms("uk", UK, ("node", "CSIDriver"))
+    assert "" == find_reading("Unheard", KO)

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.checks.locale import catalog_findings
+from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.glossary import glossary
 from apiglot.i18n.po import Catalog, Entry
@@ -87,10 +87,10 @@ def by_neighbours() -> set[str]:
     entries.append(Entry(msgid="a {kind}", msgstr="{kind|이가}", flags=("apiglot-format",), lineno=9))
     columns = "en,pos,term,stems,forbidden,unless,reading,note\n"
     others = (("uk", glossary(f"{columns}node,noun,вузол,вузол|вузл,,,,\n")),)
-    context = Context(locale="ko", glossary=glossary(columns), others=others, fillers=("Lantern",))
+    context = Context(locale="ko", house_style=True, glossary=glossary(columns), others=others, fillers=("Lantern",))
     return {
         found.check
-        for found in catalog_findings([Catalog(domain="light", locale="ko", entries=tuple(entries))], context)
+        for found in check_locale_catalogs([Catalog(domain="light", locale="ko", entries=tuple(entries))], context)
     }
 
 

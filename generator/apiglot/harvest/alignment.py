@@ -17,8 +17,8 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from itertools import accumulate, groupby, islice, pairwise
 
-from apiglot.i18n.checks.pair import MaskedText, Names, english, singulars
-from apiglot.i18n.grammar import PAIR_OF
+from apiglot.i18n.checks.pair import MaskedText, Names, mask_english, singular_candidates
+from apiglot.i18n.grammar import PAIR_BY_PARTICLE
 from apiglot.model.text import Description, parse
 from apiglot.model.text_blocks import translatable
 from apiglot.model.text_inline import spans, split_sentence
@@ -263,19 +263,19 @@ _PARTICLE = re.compile(r"\{(\w+)\}(으로|로|을|를|은|는|이|가|과|와)(?
 
 def fitted(msgid: str, translation: str, names: Names) -> str:
     """The translation as it may stand in a catalog."""
-    source = english(msgid)
+    source = mask_english(msgid)
     if "\\" not in msgid:
         translation = _ESCAPED.sub(r"\1", translation)
     if "**" not in msgid:
         translation = translation.replace("**", "")
     translation = _CODE.sub(lambda match: match[0] if match[1] in source.codes else match[1], translation)
-    translation = _with_addresses(translation, source.addresses)
+    translation = _with_addresses(translation, source.urls)
     for name in sorted(
-        (*source.addresses, *source.tags, *source.codes, *names.of_english(msgid)), key=len, reverse=True
+        (*source.urls, *source.tags, *source.codes, *names.find_in_english(msgid)), key=len, reverse=True
     ):
         if name not in translation:
             translation = _replaced(_spelled(name), name, translation)
-    for name in sorted(names.of(MaskedText(translation)) - names.of_english(msgid)):
+    for name in sorted(names.find_in_prose(MaskedText(translation)) - names.find_in_english(msgid)):
         if name not in msgid and (other := _spelled(name).search(msgid)):
             translation = _replaced(_spelled(name), other[0], translation)
     for code in sorted(source.codes, key=len, reverse=True):
@@ -321,10 +321,10 @@ def as_pattern(translation: str, values: Mapping[str, str]) -> str | None:
     """The translation of a text with names, for the message that has placeholders; None if a name is not there."""
     for placeholder, value in sorted(values.items(), key=lambda item: -len(item[1])):
         # English has a plural where other languages put the name after "objects".
-        forms = "|".join(map(re.escape, (value, *(singulars(value) if value.endswith("s") else ()))))
+        forms = "|".join(map(re.escape, (value, *(singular_candidates(value) if value.endswith("s") else ()))))
         name = re.compile(rf"(?<![A-Za-z0-9{{])(?:{forms})(?![A-Za-z0-9}}])")
         if not name.search(translation):
             return None
         translation = name.sub(f"{{{placeholder}}}", translation)
     # In Korean the particle belongs to the name that the page had.
-    return _PARTICLE.sub(lambda match: f"{{{match[1]}|{PAIR_OF[match[2]]}}}", translation)
+    return _PARTICLE.sub(lambda match: f"{{{match[1]}|{PAIR_BY_PARTICLE[match[2]]}}}", translation)

@@ -31,9 +31,9 @@ from apiglot.harvest.alignment import (
 )
 from apiglot.harvest.places import PageText
 from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.checks.locale import message_findings
 from apiglot.i18n.checks.pair import MaskedText
-from apiglot.i18n.checks.shape import fixed
 from apiglot.i18n.merge import is_trivial
 from apiglot.i18n.messages import Message, matched
 from apiglot.i18n.po import Catalog, Entry, MessageKey
@@ -183,7 +183,7 @@ class Judge:
             doubt = "it says more than the English: perhaps that was longer once"
         if msgstr is None or doubt:
             return Found(key=message.key, msgstr=translation, doubt=doubt)
-        entry = fixed(Entry(msgid=message.msgid, msgstr=msgstr, flags=message.flags), self._context.locale)
+        entry = apply_safe_fixes(Entry(msgid=message.msgid, msgstr=msgstr, flags=message.flags), self._context.locale)
         errors = (each.advice for each in message_findings(entry, self._context) if each.severity == "error")
         previous = made_for if made_for and not is_trivial(_plain(made_for), _plain(source)) else ""
         return Found(key=message.key, msgstr=entry.msgstr, previous=previous, doubt=next(errors, ""))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from apiglot.i18n.checks.finding import Context, Finding
-from apiglot.i18n.checks.locale import catalog_findings
+from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.glossary import parse_glossary
 from apiglot.i18n.messages import FLAG
@@ -62,12 +62,14 @@ GLOSSARIES = {
 def entry_findings(entry: Entry, context: Context, *, ui: bool = False) -> list[Finding]:
     """What is found in a catalog of one message."""
     return list(
-        catalog_findings([Catalog(domain="ui" if ui else "storage", locale=context.locale, entries=(entry,))], context)
+        check_locale_catalogs(
+            [Catalog(domain="ui" if ui else "storage", locale=context.locale, entries=(entry,))], context
+        )
     )
 
 
 def context(locale: str) -> Context:
-    return Context(locale=locale, names=NAMES, glossary=GLOSSARIES[locale])
+    return Context(locale=locale, house_style=True, names=NAMES, glossary=GLOSSARIES[locale])
 
 
 class Example(Record, frozen=True, kw_only=True):
@@ -282,9 +284,9 @@ EXAMPLES: tuple[Example, ...] = (
     *uk("term-forbidden", "A list of selector terms.", "Список умов селектора.", "Список термінів селектора."),
     *uk("term-forbidden", "The storage class in use.", "Клас сховища у вжитку.", "Клас зберігання у вжитку."),
     *both(
-        "strength-different", "The reference should exist in the cluster.",
-        ("Посиланню слід бути в кластері.", "Посилання повинно бути в кластері."),
-        ("참조는 클러스터에 있는 것이 좋다.", "참조는 클러스터에 있어야 한다."),
+        "meaning-reversed", "The minimum size.",
+        ("Мінімальний розмір.", "Максимальний розмір."),
+        ("최소 크기.", "최대 크기."),
     ),
     *both(
         "strength-different", "The value must be positive.",
@@ -372,6 +374,8 @@ EXAMPLES: tuple[Example, ...] = (
 GOOD: tuple[tuple[str, str, str], ...] = (
     ("uk", "PodInfoOnMount tells whether a driver learns of the pod.", "Чи дізнається драйвер про под."),
     # (locale, English, a translation that is right)
+    ("uk", "The reference should exist in the cluster.", "Посилання повинно бути в кластері."),
+    ("ko", "The reference should exist in the cluster.", "참조는 클러스터에 있어야 한다."),
     ("uk", "If true, the pod runs on a single node.", "Якщо true, под працює на одному вузлі."),
     ("uk", "Two values are allowed.", "Дозволено 2 значення."),
     ("uk", "It is usually a status; defaults to 0.", "Зазвичай це статус; стандартно 0."),

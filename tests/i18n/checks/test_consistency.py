@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.checks.locale import catalog_findings
+from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.po import Catalog, Entry
 
 
@@ -11,7 +11,9 @@ def ids(locale: str, *texts: tuple[str, str], domain: str = "storage") -> list[s
     )
     return [
         each.check
-        for each in catalog_findings([Catalog(domain=domain, entries=entries, locale=locale)], Context(locale=locale))
+        for each in check_locale_catalogs(
+            [Catalog(domain=domain, entries=entries, locale=locale)], Context(locale=locale, house_style=True)
+        )
     ]
 
 
@@ -33,7 +35,11 @@ def test_a_message_that_was_split_by_a_context_may_differ():
         Entry(msgid="required", msgctxt="parameter", msgstr="обовʼязковий", lineno=2),
     )
 
-    assert [] == list(catalog_findings([Catalog(domain="ui", locale="uk", entries=entries)], Context(locale="uk")))
+    assert [] == list(
+        check_locale_catalogs(
+            [Catalog(domain="ui", locale="uk", entries=entries)], Context(locale="uk", house_style=True)
+        )
+    )
 
 
 def test_two_texts_that_differ_in_a_negation_need_two_translations():

@@ -2,7 +2,7 @@ from __future__ import annotations
 
 import pytest
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.checks.shape import fixed
+from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.po import Entry
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
@@ -27,7 +27,7 @@ from tests.i18n.checks.examples import EXAMPLES, GOOD, entry_findings
     ],
 )  # fmt: skip
 def test_what_is_certain_is_mended_in_ukrainian(english: str, before: str, after: str):
-    assert after == fixed(Entry(msgid=english, msgstr=before), "uk").msgstr
+    assert after == apply_safe_fixes(Entry(msgid=english, msgstr=before), "uk").msgstr
 
 
 @pytest.mark.parametrize(
@@ -38,7 +38,7 @@ def test_what_is_certain_is_mended_in_ukrainian(english: str, before: str, after
     ],
 )
 def test_what_is_certain_is_mended_in_korean(english: str, before: str, after: str):
-    assert after == fixed(Entry(msgid=english, msgstr=before), "ko").msgstr
+    assert after == apply_safe_fixes(Entry(msgid=english, msgstr=before), "ko").msgstr
 
 
 @pytest.mark.parametrize(
@@ -54,11 +54,11 @@ def test_what_is_certain_is_mended_in_korean(english: str, before: str, after: s
 def test_what_is_not_certain_stays(english: str, msgstr: str):
     entry = Entry(msgid=english, msgstr=msgstr)
 
-    assert entry is fixed(entry, "uk")
+    assert entry is apply_safe_fixes(entry, "uk")
 
 
 def test_an_apostrophe_is_mended_in_a_fuzzy_translation_too_and_stays_fuzzy():
-    assert Entry(msgid="Name", msgstr="Імʼя", flags=("fuzzy",)) == fixed(
+    assert Entry(msgid="Name", msgstr="Імʼя", flags=("fuzzy",)) == apply_safe_fixes(
         Entry(msgid="Name", msgstr="Ім'я", flags=("fuzzy",)), "uk"
     )
 
@@ -66,15 +66,15 @@ def test_an_apostrophe_is_mended_in_a_fuzzy_translation_too_and_stays_fuzzy():
 def test_an_apostrophe_is_nobodys_business_in_another_language():
     entry = Entry(msgid="Name", msgstr="Ім'я")
 
-    assert entry is fixed(entry, "be")
+    assert entry is apply_safe_fixes(entry, "be")
 
 
 def test_a_mend_takes_its_finding_away():
-    context = Context(locale="uk")
+    context = Context(locale="uk", house_style=True)
     entry = Entry(msgid="The name of the object.", msgstr="Ім'я обєкта  з Oдеси ")
 
     before = {finding.check for finding in entry_findings(entry, context)}
-    after = {finding.check for finding in entry_findings(fixed(entry, "uk"), context)}
+    after = {finding.check for finding in entry_findings(apply_safe_fixes(entry, "uk"), context)}
 
     assert {"apostrophe-wrong", "script-mixed", "space-stray", "punctuation-different"} == before
     assert set() == after
@@ -84,13 +84,13 @@ def test_a_good_translation_is_not_touched():
     entries = [(example.entry(example.good), example.locale) for example in EXAMPLES]
     entries += [(Entry(msgid=english, msgstr=msgstr), locale) for locale, english, msgstr in GOOD]
 
-    assert [] == [entry.msgstr for entry, locale in entries if fixed(entry, locale) is not entry]
+    assert [] == [entry.msgstr for entry, locale in entries if apply_safe_fixes(entry, locale) is not entry]
 
 
 @example("'`  а`а'", "Names.")
 @given(st.text(alphabet="абіїo'`’ \u00a0.Podiс-", max_size=30), st.sampled_from(["Names.", "A `b` i"]))
 @settings(deadline=None)
 def test_mending_twice_changes_nothing(msgstr: str, english: str):
-    once = fixed(Entry(msgid=english, msgstr=msgstr), "uk")
+    once = apply_safe_fixes(Entry(msgid=english, msgstr=msgstr), "uk")
 
-    assert once == fixed(once, "uk")
+    assert once == apply_safe_fixes(once, "uk")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from apiglot.i18n.checks.locale import WrittenPage, written_findings
+from apiglot.i18n.checks.locale import WrittenPage, check_written_page
 
 from tests.i18n.checks.examples import context
 
@@ -12,7 +12,7 @@ LABELS = {"Scope": "Область дії", "State of translation": "Стан п
 def found(text: str, english: str = "", locale: str = "uk") -> list[tuple[str, int]]:
     page = WrittenPage(where="docs/uk/guide.md", text=text, english=english)
     word = lambda label: LABELS.get(label, label)  # noqa: E731 - a table as a function
-    return [(finding.check, finding.line) for finding in written_findings(page, context(locale), word)]
+    return [(finding.check, finding.line) for finding in check_written_page(page, context(locale), word)]
 
 
 def test_spelling_is_judged_with_its_line():

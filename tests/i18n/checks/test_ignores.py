@@ -1,8 +1,10 @@
 from __future__ import annotations
 
+import pytest
 from apiglot.config import Ignore
-from apiglot.i18n.checks.finding import Finding, kept
+from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.registry import CHECKS
+from apiglot.i18n.checks.suppression import apply_ignores
 
 FOUND = Finding(
     check="length-unusual",
@@ -18,7 +20,7 @@ PATHS = {"Size.": ("io.k8s.Volume/size:1", "io.k8s.Disk/size:2")}
 
 
 def left(*ignores: Ignore) -> list[str]:
-    return [finding.check for finding in kept([FOUND], ignores, PATHS, CHECKS)]
+    return [finding.check for finding in apply_ignores([FOUND], ignores, PATHS, CHECKS)]
 
 
 def test_an_ignore_with_a_reason_takes_its_finding_away():
@@ -42,11 +44,30 @@ def test_an_ignore_of_another_family_of_checks_is_left_alone():
     ignore = Ignore(id="link-broken", reason="their server is down")
 
     assert ["length-unusual"] == [
-        found.check for found in kept([FOUND], (ignore,), PATHS, CHECKS.keys() - {"link-broken"})
+        found.check for found in apply_ignores([FOUND], (ignore,), PATHS, CHECKS.keys() - {"link-broken"})
     ]
 
 
 def test_an_ignore_of_a_check_that_there_is_not_is_wrong():
     ignores = (Ignore(id="link-broken", reason="a"), Ignore(id="lenght-unusual", reason="a"))
 
-    assert ["ignore-wrong"] == [each.check for each in kept([], ignores, PATHS, frozenset())]
+    assert ["ignore-wrong"] == [each.check for each in apply_ignores([], ignores, PATHS, frozenset())]
+
+
+@pytest.mark.parametrize(
+    ("name", "check", "file", "advice", "expected"),
+    [
+        ("catalog-uncanonical", "catalog-stale", "a.po", "", []),
+        ("catalog-uncanonical", "catalog-stale", "a.pot", "", ["catalog-stale", "ignore-unused"]),
+        ("pot-outdated", "catalog-stale", "a.pot", "", []),
+        ("pot-outdated", "catalog-missing", "a.pot", "", []),
+        ("message-duplicate", "catalog-broken", "a.po", "duplicate of line 3", []),
+        ("message-duplicate", "catalog-broken", "a.po", "conflict markers", ["catalog-broken", "ignore-unused"]),
+        ("lines-windows", "lines-windows", "a.po", "CRLF", []),
+        ("crlf-line-endings", "lines-windows", "a.po", "CRLF", []),
+    ],
+)
+def test_former_ids_and_new_names_select_their_findings(name, check, file, advice, expected):
+    remaining = apply_ignores([create_finding(check, file, advice)], (Ignore(id=name, reason="known"),), {}, CHECKS)
+
+    assert expected == [finding.check for finding in remaining]

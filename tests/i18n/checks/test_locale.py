@@ -3,10 +3,10 @@ from __future__ import annotations
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs import header
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.checks.locale import broken, catalog_findings, published_findings
+from apiglot.i18n.checks.locale import check_locale_catalogs, check_published_fuzzy, report_catalog_error
 from apiglot.i18n.po import Catalog, Entry
 
-UK = Context(locale="uk")
+UK = Context(locale="uk", house_style=True)
 WHERE = "locales/uk/LC_MESSAGES/storage.po"
 
 
@@ -20,7 +20,7 @@ def entry(msgid: str, msgstr: str = "", *flags: str, lineno: int = 10) -> Entry:
 
 
 def ids(*catalogs: Catalog) -> list[str]:
-    return [finding.check for finding in catalog_findings(catalogs, UK)]
+    return [finding.check for finding in check_locale_catalogs(catalogs, UK)]
 
 
 def test_the_same_text_with_a_context_of_its_own_is_no_duplicate():
@@ -30,14 +30,16 @@ def test_the_same_text_with_a_context_of_its_own_is_no_duplicate():
 
 
 def test_an_untranslated_message_and_a_fuzzy_one_are_notices():
-    found = list(catalog_findings([catalog(entry("Size."), entry("Age.", "Вік.", "fuzzy"))], UK))
+    found = list(check_locale_catalogs([catalog(entry("Size."), entry("Age.", "Вік.", "fuzzy"))], UK))
 
     assert ["message-untranslated", "message-untranslated"] == [finding.check for finding in found]
     assert {"notice"} == {finding.severity for finding in found}
 
 
-def test_a_fuzzy_translation_is_not_judged():
-    assert ["message-untranslated"] == ids(catalog(entry("Not `a`.", "Об'єкт", "fuzzy")))
+def test_an_outdated_translation_is_not_checked():
+    assert ["message-untranslated"] == ids(
+        catalog(Entry(msgid="Not `a`.", msgstr="Об'єкт", flags=("fuzzy",), previous="Object"))
+    )
 
 
 def test_what_is_out_of_use_is_left_alone():
@@ -66,19 +68,21 @@ def test_the_number_of_plural_forms_may_be_that_of_cldr():
 
 
 def test_a_finding_names_file_line_message_and_path():
-    context = Context(locale="uk", paths={("", "Size."): ("io.k8s.Volume/size:1", "io.k8s.Disk/size:1")})
+    context = Context(
+        locale="uk", house_style=True, paths={("", "Size."): ("io.k8s.Volume/size:1", "io.k8s.Disk/size:1")}
+    )
 
-    found = next(catalog_findings([catalog(entry("Size.", "Розмір"))], context))
+    found = next(check_locale_catalogs([catalog(entry("Size.", "Розмір"))], context))
 
     assert (WHERE, 10, "Size.", "io.k8s.Volume/size:1") == (found.file, found.line, found.msgid, found.path)
 
 
 def test_without_a_path_the_comment_says_where_the_text_stands():
-    assert "storage/v1 Volume.size" == next(catalog_findings([catalog(entry("Size.", "Розмір"))], UK)).path
+    assert "storage/v1 Volume.size" == next(check_locale_catalogs([catalog(entry("Size.", "Розмір"))], UK)).path
 
 
 def test_a_catalog_that_cannot_be_parsed_is_a_finding_with_its_line():
-    found = broken(CatalogError("conflict markers", where=WHERE, lineno=3), "uk")
+    found = report_catalog_error(CatalogError("conflict markers", where=WHERE, lineno=3), "uk")
 
     assert (WHERE, 3, "error") == (found.file, found.line, found.severity)
 
@@ -88,15 +92,15 @@ def test_a_fuzzy_translation_on_a_page_is_an_error():
 
     page = "# Volume\n\n:   Розмір \\*тому\\* (`size`).\n"
 
-    assert ["fuzzy-published"] == [found.check for found in published_findings([catalog(fuzzy)], [page], UK)]
-    assert [] == list(published_findings([catalog(fuzzy)], ["# Volume\n\nThe size of the volume.\n"], UK))
+    assert ["fuzzy-published"] == [found.check for found in check_published_fuzzy([catalog(fuzzy)], [page], UK)]
+    assert [] == list(check_published_fuzzy([catalog(fuzzy)], ["# Volume\n\nThe size of the volume.\n"], UK))
 
 
 def test_a_fuzzy_translation_that_another_message_has_confirmed_may_stand_on_a_page():
     messages = catalog(entry("Size of it.", "Розмір.", "fuzzy"), entry("Size.", "Розмір."))
 
-    assert [] == list(published_findings([messages], ["Розмір.\n"], UK))
+    assert [] == list(check_published_fuzzy([messages], ["Розмір.\n"], UK))
 
 
 def test_a_fuzzy_translation_that_is_the_english_may_stand_on_a_page():
-    assert [] == list(published_findings([catalog(entry("OK", "OK", "fuzzy"))], ["| 200 | OK |\n"], UK))
+    assert [] == list(check_published_fuzzy([catalog(entry("OK", "OK", "fuzzy"))], ["| 200 | OK |\n"], UK))

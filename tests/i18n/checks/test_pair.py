@@ -1,7 +1,7 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.i18n.checks.pair import MaskedText, Names, api_names
+from apiglot.i18n.checks.pair import MaskedText, Names, collect_api_names
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Parameter
 from apiglot.model.types import parse_type
 
@@ -26,17 +26,17 @@ from tests.i18n.checks.examples import NAMES
     ],
 )
 def test_an_identifier_is_told_from_prose(prose: str, expected: set[str]):
-    assert expected == NAMES.of(MaskedText(prose))
-    assert expected == NAMES.of_english(prose)
+    assert expected == NAMES.find_in_prose(MaskedText(prose))
+    assert expected == NAMES.find_in_english(prose)
 
 
 def test_what_stands_in_backticks_is_no_prose():
-    assert set() == NAMES.of(MaskedText("The `CSIDriver` and https://example.com/aB."))
-    assert {"spec.nodeName"} == NAMES.of_code(MaskedText("The `spec.nodeName`."))
+    assert set() == NAMES.find_in_prose(MaskedText("The `CSIDriver` and https://example.com/aB."))
+    assert {"spec.nodeName"} == MaskedText("The `spec.nodeName`.").codes
 
 
 def test_a_feature_gate_that_looks_like_a_word_is_an_identifier():
-    assert {"Sysctls"} == Names(gates=frozenset({"Sysctls"})).of(MaskedText("Needs Sysctls to be on."))
+    assert {"Sysctls"} == Names(gates=frozenset({"Sysctls"})).find_in_prose(MaskedText("Needs Sysctls to be on."))
 
 
 def test_the_names_of_an_api_are_its_kinds_fields_parameters_and_gates():
@@ -47,7 +47,7 @@ def test_the_names_of_an_api_are_its_kinds_fields_parameters_and_gates():
         parameters=(Parameter(key="dryRun", name="dryRun", location="query", type=parse_type("string")),),
     )
 
-    found = api_names(api, ["Extra"])
+    found = collect_api_names(api, ["Extra"])
 
     assert ({"CSIDriver"}, {"attachRequired", "dryRun"}, {"FastAttach", "Extra"}) == (
         found.kinds,

@@ -8,7 +8,7 @@ from apiglot.i18n.po import Entry
 
 from tests.i18n.checks.examples import EXAMPLES, GOOD, Example, context, entry_findings
 
-FILES = ("Model", "Catalogs", "Pages", "Links and settings of the site")
+FILES = ("Model", "Catalogs", "Pages", "Links and site settings")
 WHOLE_LOCALE = {check for title in FILES for check in CATEGORIES[title]} | {
     "reading-missing", "term-unlisted", "translation-inconsistent", "translation-ambiguous", "translation-repeated",
     "label-different", "ignore-wrong", "ignore-unused",
@@ -49,18 +49,20 @@ def test_each_check_has_an_example_in_each_language_that_it_is_for(check: str):
     assert ({CHECKS[check].language} if CHECKS[check].language else {"uk", "ko"}) == languages
 
 
-def test_ids_are_unique_and_made_of_two_words():
+def test_ids_are_unique_and_hyphenated():
     assert len(CHECKS) == sum(map(len, CATEGORIES.values()))
-    assert all(re.fullmatch(r"[a-z]+-[a-z]+", check) for check in CHECKS)
+    assert all(re.fullmatch(r"[a-z]+(-[a-z]+)+", check) for check in CHECKS)
 
 
-def test_each_check_says_what_it_is_for_in_whole_sentences_and_what_to_do_in_half_ones():
-    assert [] == [name for name, check in CHECKS.items() if not check.docs.endswith(".")]
-    assert [] == [name for name, check in CHECKS.items() if check.sentence.endswith(".")]
+def test_each_check_has_a_trigger_and_a_fix():
+    assert [] == [
+        name for name, check in CHECKS.items() if not check.trigger.endswith(".") or not check.fix.endswith(".")
+    ]
+    assert [] == [name for name, check in CHECKS.items() if check.message.endswith(".")]
 
 
 def test_the_docs_page_has_an_anchor_and_a_row_for_each_check():
     page = render_checks_guide()
 
-    assert all(f"### {check} {{#{check}}}" in page for check in CHECKS)
-    assert all(f"| [`{name}`](#{name}) | {check.severity} |" in page for name, check in CHECKS.items())
+    assert all(f"### {check.name or id_} {{#{id_}}}" in page for id_, check in CHECKS.items())
+    assert all(f"| [`{check.name or name}`](#{name}) | {check.severity} |" in page for name, check in CHECKS.items())

@@ -4,7 +4,7 @@ import json
 
 import msgspec
 from apiglot.i18n.checks.finding import Finding
-from apiglot.i18n.checks.report import github_report, json_report, summary, text_report
+from apiglot.i18n.checks.report import count_by_locale, format_github, format_json, format_text
 
 
 def finding(check: str = "code-different", severity: str = "error", locale: str = "uk", line: int = 1) -> Finding:
@@ -24,7 +24,7 @@ def finding(check: str = "code-different", severity: str = "error", locale: str 
 def test_the_text_is_grouped_by_locale_and_check_with_one_summary_a_locale():
     found = [finding(locale="uk"), finding("length-unusual", "warning", "ko"), finding(locale="uk", line=9)]
 
-    assert text_report(found).split("\n") == [
+    assert format_text(found).split("\n") == [
         "ko",
         "  warning length-unusual (1)",
         "    locales/ko/LC_MESSAGES/storage.po:1: `size` is missing",
@@ -48,18 +48,18 @@ def test_the_text_is_grouped_by_locale_and_check_with_one_summary_a_locale():
 def test_many_findings_of_one_check_are_cut_and_counted():
     found = [finding(line=number) for number in range(1, 31)]
 
-    assert 10 == text_report(found).count("locales/uk")
-    assert "    and 20 more\n" in text_report(found)
-    assert text_report(found).endswith("\n`apiglot check --verbose` lists all of them\n")
-    assert 30 == text_report(found, verbose=True).count("locales/uk")
-    assert "--verbose" not in text_report(found, verbose=True)
+    assert 10 == format_text(found).count("locales/uk")
+    assert "    and 20 more\n" in format_text(found)
+    assert format_text(found).endswith("\n`apiglot check --verbose` lists all of them\n")
+    assert 30 == format_text(found, verbose=True).count("locales/uk")
+    assert "--verbose" not in format_text(found, verbose=True)
 
 
 def test_the_check_with_most_findings_comes_first_among_those_as_grave():
     found = [finding("aa", "warning"), *(finding("zz", "warning", line=line) for line in range(3)), finding("mm")]
 
     assert ["error mm (1)", "warning zz (3)", "warning aa (1)"] == [
-        line.strip() for line in text_report(found).splitlines() if line.endswith(")")
+        line.strip() for line in format_text(found).splitlines() if line.endswith(")")
     ]
 
 
@@ -73,9 +73,9 @@ def test_what_is_left_to_do_is_counted_by_catalog_with_the_largest_first():
     ]
 
     assert ["uk", "  notice message-untranslated (45)", "    d8 9, d7 8, d6 7, d5 6, d4 5, d3 4, and 3 more"] == (
-        text_report(found).splitlines()[:3]
+        format_text(found).splitlines()[:3]
     )
-    assert 45 == text_report(found, verbose=True).count("LC_MESSAGES/d")
+    assert 45 == format_text(found, verbose=True).count("LC_MESSAGES/d")
 
 
 def test_many_checks_fit_two_screens():
@@ -86,25 +86,25 @@ def test_many_checks_fit_two_screens():
         for line in range(50)
     ]
 
-    assert 120 > len(text_report(found).splitlines())
+    assert 120 > len(format_text(found).splitlines())
 
 
 def test_nothing_found_is_nothing_said():
-    assert ("", "") == (text_report([]), github_report([]))
+    assert ("", "") == (format_text([]), format_github([]))
 
 
 def test_annotations_are_escaped_and_placed():
     assert (
         "::error title=code-different (uk),file=locales/uk/LC_MESSAGES/storage.po,line=1::"
         "`size` is missing%0AРозмір ⟦size⟧: 25%25."
-    ) == github_report([finding()]).split("\n")[0]
+    ) == format_github([finding()]).split("\n")[0]
 
 
 def test_at_most_ten_annotations_of_a_level_and_one_summary_a_locale():
     found = [finding(line=number) for number in range(1, 31)]
     found += [finding("message-untranslated", "notice", line=number) for number in range(40)]
 
-    lines = github_report(found).split("\n")
+    lines = format_github(found).split("\n")
 
     assert 10 == sum(line.startswith("::error ") for line in lines)
     assert ["::notice title=Translations::uk: 30 errors, 0 warnings, 40 notices"] == [
@@ -113,7 +113,7 @@ def test_at_most_ten_annotations_of_a_level_and_one_summary_a_locale():
 
 
 def test_json_has_every_finding_with_all_its_fields():
-    document = json.loads(json_report([finding(locale="uk"), finding(locale="ko")]))
+    document = json.loads(format_json([finding(locale="uk"), finding(locale="ko")]))
 
     assert 1 == document["schema_version"]
     assert {"ko": {"error": 1, "warning": 0, "notice": 0}, "uk": {"error": 1, "warning": 0, "notice": 0}} == document[
@@ -126,6 +126,6 @@ def test_json_has_every_finding_with_all_its_fields():
 def test_a_report_does_not_depend_on_the_order_of_findings():
     found = [finding(locale="uk"), finding("length-unusual", "warning", "ko"), finding(locale="uk", line=9)]
 
-    assert text_report(found) == text_report(found[::-1])
-    assert json_report(found) == json_report(found[::-1])
-    assert summary(found) == summary(found[::-1])
+    assert format_text(found) == format_text(found[::-1])
+    assert format_json(found) == format_json(found[::-1])
+    assert count_by_locale(found) == count_by_locale(found[::-1])

@@ -1,167 +1,143 @@
-"""What checks find, and which findings a project accepts.
+"""The input and the results of checks.
 
-The family modules (code.py, meaning.py, uk.py, ...) yield a `Hit` for each defect of one message; locale.py places the
-hits. The result is a `Finding`, which every report and the exit code read. A `Context` is what a family may know of a
-locale beside the message; an `Ignore` is a finding that apiglot.yml accepts.
+A check of one translation receives a `Context` and yields `Hit`s. Adding the file and line makes a hit a `Finding`.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Mapping
-from fnmatch import fnmatchcase
+from collections.abc import Callable, Mapping
 from functools import cached_property
 from typing import Any, NamedTuple, TypeVar, cast
 
 import msgspec
 
-from apiglot.config import Ignore, language_of
+from apiglot.config import language_of
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.checks.registry import CHECKS, SEVERITIES, Severity
+from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.glossary import Glossary
-from apiglot.i18n.po import MessageKey
 from apiglot.model.record import Record
+
+_EXCERPT_MARGIN = 28
+_Index = TypeVar("_Index")
 
 
 class Finding(Record, frozen=True, kw_only=True):
-    """One defect, with its place. `finding_of` makes it, so that there is none whose check is not registered."""
+    """One problem and its location. Use `create_finding`, which only accepts registered checks."""
 
     check: str
-    """The id of a check."""
+    """The stable id of the check."""
+    name: str = ""
+    """The display name of the check, which is usually its id."""
     severity: Severity
     locale: str = ""
-    """Empty for a pot and for apiglot.yml."""
+    """Empty for a file that belongs to no locale."""
     file: str
     """Relative to the project."""
     line: int = 0
-    """Of the msgid, counted from 1; 0 when the whole file is meant."""
+    """Counted from 1; 0 for the whole file."""
     path: str = ""
-    """Where in the API the text stands: `io.k8s.api.storage.v1.CSIDriverSpec/attachRequired:2`."""
+    """The path of the message: `io.k8s.api.storage.v1.CSIDriverSpec/attachRequired:2`."""
     msgid: str = ""
     text: str = ""
-    """A piece of the msgstr, the defect between ⟦ and ⟧; empty when there is nothing to show."""
+    """An excerpt of the translation, with the problem between ⟦ and ⟧."""
     advice: str
-    """What is wrong and what to do."""
+    """The problem and its fix."""
     detail: tuple[str, ...] = ()
-    """Lines that show it: a short unified diff."""
+    """Additional lines, such as a short diff."""
+    term: str = ""
+    """The glossary term or phrase that the finding is about. Reports group findings by it."""
 
 
-def finding_of(check: str, file: str, advice: str = "", **place: Any) -> Finding:
-    """A defect of a file; `advice` where the sentence of the check has placeholders, `place` as a Finding names it."""
-    known = CHECKS[check]
-    return Finding(check=check, severity=known.severity, file=file, advice=advice or known.message, **place)
+def create_finding(check: str, file: str, advice: str = "", **fields: Any) -> Finding:
+    """Create a finding. Its advice and severity default to those in the registry."""
+    definition = CHECKS[check]
+    fields.setdefault("severity", definition.severity)
+    return Finding(check=check, name=definition.name or check, file=file, advice=advice or definition.message, **fields)
 
 
-class Hit(NamedTuple):
-    """One defect of one message, before it is placed."""
-
-    check: str
-    """The id of a check."""
-    advice: str
-    start: int
-    end: int
-    """The piece of the msgstr that is meant; both 0 when it is the whole."""
-
-
-def hit(check: str, start: int = 0, end: int = 0, **values: object) -> Hit:
-    """A defect, its place in the msgstr, and the values of its sentence."""
-    return Hit(check, CHECKS[check].message.format(**values), start, end)
-
-
-def finding_order(finding: Finding) -> tuple[str, int, str, str, int, str, str]:
-    """The order in which findings are reported: by locale, then the gravest first, by check, file and line."""
+def finding_sort_key(finding: Finding) -> tuple[str, int, str, str, int, str, str]:
+    """Order findings by locale, severity, check and location."""
     rank = SEVERITIES.index(finding.severity)
     return (finding.locale, rank, finding.check, finding.file, finding.line, finding.msgid, finding.advice)
 
 
-_AROUND = 28
+class Hit(NamedTuple):
+    """One problem in a translation. `start` and `end` are positions in the msgstr, or both 0 for all of it."""
+
+    check: str
+    severity: Severity
+    advice: str
+    start: int
+    end: int
+    term: str = ""
+
+    def as_warning(self) -> Hit:
+        """Return a copy that does not fail the run."""
+        return self._replace(severity="warning") if self.severity == "error" else self
 
 
-def snippet(text: str, start: int, end: int) -> str:
-    """A piece of a text on one line, with the defect marked; the opening of the text when no piece is meant."""
+def hit(check: str, start: int = 0, end: int = 0, **values: object) -> Hit:
+    """Create a hit, filling the check's message with `values`."""
+    return Hit(check, CHECKS[check].severity, CHECKS[check].message.format(**values), start, end)
+
+
+def format_excerpt(text: str, start: int, end: int) -> str:
+    """Return one line that marks a span of a text, or the start of the text if the span is empty."""
     if end <= start:
-        opening = " ".join(text.split())
-        return opening if len(opening) <= 3 * _AROUND else opening[: 3 * _AROUND].rstrip() + "…"
-    before, after = text[max(0, start - _AROUND) : start], text[end : end + _AROUND]
-    left = "…" if start > _AROUND else ""
-    right = "…" if end + _AROUND < len(text) else ""
+        line = " ".join(text.split())
+        return line if len(line) <= 3 * _EXCERPT_MARGIN else line[: 3 * _EXCERPT_MARGIN].rstrip() + "…"
+    before, after = text[max(0, start - _EXCERPT_MARGIN) : start], text[end : end + _EXCERPT_MARGIN]
+    left = "…" if start > _EXCERPT_MARGIN else ""
+    right = "…" if end + _EXCERPT_MARGIN < len(text) else ""
     return f"{left}{before}⟦{text[start:end]}⟧{after}{right}".replace("\n", " ")
 
 
-Made = TypeVar("Made")
-"""What a family of checks makes of a glossary."""
-
-
 class Context(Record, frozen=True, kw_only=True, dict=True):
-    """What the checks know of a locale beside its catalogs."""
+    """The project data that checks need for one locale."""
 
     locale: str
     names: Names = Names()
     glossary: Glossary = Glossary()
     others: tuple[tuple[str, Glossary], ...] = ()
-    """The glossaries of the project's other locales, by locale."""
+    """(locale, glossary) for the project's other locales."""
     paths: Mapping[MessageKey, tuple[str, ...]] = msgspec.field(default_factory=dict)
-    """Every path of a message, the defining one first, as the pot lists them."""
+    """Every path of each message, the defining one first."""
     fillers: tuple[str, ...] = ()
-    """Names that fill placeholders: the kinds of the API."""
+    """The kinds of the API, which fill placeholders."""
     house_style: bool = False
     """Whether the built-in glossary and the stylistic checks apply."""
     publish_drafts: bool = False
 
     @cached_property
     def language(self) -> str:
-        """`uk` of `uk-UA`."""
+        """The locale without its region: `uk` for `uk-UA`."""
         return language_of(self.locale)
 
-    def index(self, make: Callable[[Glossary], Made]) -> Made:
-        """What a family of checks makes of the glossary, made once: `context.index(TermIndex)`."""
-        if make not in self._indexes:
-            self._indexes[make] = make(self.glossary)
-        return cast("Made", self._indexes[make])
+    def is_enabled(self, check: str) -> bool:
+        """Return whether a check applies to this project."""
+        return self.house_style or not CHECKS[check].house_style
+
+    def index(self, build: Callable[[Glossary], _Index]) -> _Index:
+        """Return `build(glossary)`, computed once."""
+        if build not in self._indexes:
+            self._indexes[build] = build(self.glossary)
+        return cast("_Index", self._indexes[build])
 
     @cached_property
     def _indexes(self) -> dict[object, object]:
         return {}
 
     def path(self, key: MessageKey) -> str:
-        """The defining path of a message; empty when it is not known."""
+        """Return the defining path of a message, or an empty string."""
         return next(iter(self.paths.get(key, ())), "")
 
 
-_SETTINGS = "apiglot.yml"
+finding_of = create_finding  # TEMP-ALIAS
 
 
-def kept(
-    findings: Iterable[Finding],
-    ignores: tuple[Ignore, ...],
-    paths: Mapping[str, tuple[str, ...]],
-    ids: Collection[str],
-) -> tuple[Finding, ...]:
-    """The findings that no ignore accepts, and a finding for each ignore of no use, in the order of reports.
+def kept(*arguments: Any) -> tuple[Finding, ...]:
+    """Forward to `apply_ignores`."""
+    from apiglot.i18n.checks.suppression import apply_ignores  # noqa: PLC0415
 
-    `paths` has every path of a msgid, since an ignore may name any of them; ignores of checks that are not in `ids` are
-    none of these findings' business.
-    """
-    valid = [ignore for ignore in ignores if ignore.id in ids and ignore.reason.strip()]
-    used: set[Ignore] = set()
-    stay = []
-    for finding in findings:
-        accepted = [ignore for ignore in valid if _accepts(ignore, finding, paths.get(finding.msgid, ()))]
-        used.update(accepted)
-        if not accepted:
-            stay.append(finding)
-    for ignore in ignores:
-        if ignore.id not in CHECKS:
-            what = f"the ignore of {ignore.path} names a check {ignore.id!r}, which there is not; correct it"
-            stay.append(finding_of("ignore-wrong", _SETTINGS, what))
-        elif ignore.id in ids and not ignore.reason.strip():
-            what = f"the ignore of {ignore.id} at {ignore.path} gives no reason; say why, or take it out"
-            stay.append(finding_of("ignore-wrong", _SETTINGS, what))
-        elif ignore.id in ids and ignore not in used:
-            advice = CHECKS["ignore-unused"].message.format(path=ignore.path, check=ignore.id)
-            stay.append(finding_of("ignore-unused", _SETTINGS, advice))
-    return tuple(sorted(stay, key=finding_order))
-
-
-def _accepts(ignore: Ignore, finding: Finding, paths: tuple[str, ...]) -> bool:
-    places = (finding.file, finding.path, *paths)
-    return ignore.id == finding.check and any(fnmatchcase(place, ignore.path) for place in places if place)
+    return apply_ignores(*arguments)

@@ -1,8 +1,4 @@
-"""Korean particles: no double forms, no space before one, the form that the reading of the word before it asks for.
-
-In: a message and the glossary. Out: hits. Only words whose reading is known are judged: nouns of the glossary, frequent
-technical nouns, Latin names that the glossary reads, a few abbreviations, numbers.
-"""
+"""Check Korean particles. Agreement is checked only after words whose pronunciation is known."""
 
 from __future__ import annotations
 
@@ -27,8 +23,8 @@ _LATIN_PARTICLE = re.compile(
 )
 
 
-def particle_hits(pair: Pair, context: Context) -> Iterator[Hit]:
-    """Double forms, detached particles, wrong particles."""
+def check_particles(pair: Pair, context: Context) -> Iterator[Hit]:
+    """Report double forms, detached particles and particles that do not agree with their word."""
     prose, raw = pair.translation.prose, pair.entry.msgstr
     if "(" in prose or "/" in prose:
         for match in _DOUBLE.finditer(prose):
@@ -36,43 +32,43 @@ def particle_hits(pair: Pair, context: Context) -> Iterator[Hit]:
     for match in _DETACHED.finditer(prose):
         if _is_detached(match, prose, raw):
             yield hit("particle-detached", match.start(1), match.end(1), particle=match[1])
-    yield from _wrong_particles(prose, raw, context)
+    yield from _check_agreement(prose, raw, context)
 
 
 def _is_detached(match: re.Match[str], prose: str, raw: str) -> bool:
     before = match.start() - 1
     if before < 0 or not _BEFORE_PARTICLE.match(prose[before]):
         return False
-    # After an address a space has to stand, or the particle would be read as a part of it.
+    # A URL needs the space, or the particle would become part of it.
     after_address = prose[before] == MASK and raw[before] not in "`}"
     return not after_address and not (match[1] == "가" and prose[before].isdigit())
 
 
-def _wrong_particles(prose: str, raw: str, context: Context) -> Iterator[Hit]:
+def _check_agreement(prose: str, raw: str, context: Context) -> Iterator[Hit]:
     readings = context.index(Readings)
     for match in _HANGUL.finditer(prose):
         word = match[0]
         particle = "으로" if word.endswith("으로") else word[-1]
         bare = word[: -len(particle)]
-        if bare and not _fits(bare, particle) and readings.is_noun(bare):
-            yield _wrong(match, bare, bare, particle)
+        if bare and not _agrees(bare, particle) and readings.is_noun(bare):
+            yield _report_particle(match, bare, bare, particle)
     if "(" in prose:
         for match in _GLOSSED.finditer(prose):
-            if not _fits(match[1], match[2]) and readings.is_noun(match[1]):
-                yield _wrong(match, match[1], match[1], match[2])
+            if not _agrees(match[1], match[2]) and readings.is_noun(match[1]):
+                yield _report_particle(match, match[1], match[1], match[2])
     for match in _LATIN_PARTICLE.finditer(raw):
         read = readings.reading(match[1])
-        if read and not _fits(read, match[3]):
-            yield _wrong(match, match[1], read, match[3])
+        if read and not _agrees(read, match[3]):
+            yield _report_particle(match, match[1], read, match[3])
 
 
-def _wrong(match: re.Match[str], word: str, read: str, particle: str) -> Hit:
-    better = grammar.particle(read, grammar.PAIR_OF[particle])
+def _report_particle(match: re.Match[str], word: str, read: str, particle: str) -> Hit:
+    better = grammar.choose_particle(read, grammar.PAIR_BY_PARTICLE[particle])
     return hit("particle-wrong", *match.span(), word=word, reading=read, better=better)
 
 
-def _fits(read: str, particle: str) -> bool:
-    return particle == grammar.particle(read, grammar.PAIR_OF[particle])
+def _agrees(read: str, particle: str) -> bool:
+    return particle == grammar.choose_particle(read, grammar.PAIR_BY_PARTICLE[particle])
 
 
 _NOUNS = frozenset(
@@ -84,7 +80,7 @@ _NOUNS = frozenset(
     "클러스터 키 타입 토큰 파드 파일 포트 프로세스 플러그인 필드 항목 헤더 형식 호스트 호출 "
     "환경".split()
 )
-_READ = {
+_ACRONYM_ENDINGS = {
     "API": "이", "APIs": "즈", "CSI": "이", "URL": "엘", "URI": "이", "TLS": "스", "TCP": "피", "UDP": "피",
     "HTTP": "피", "HTTPS": "스", "IP": "피", "UID": "디", "ID": "디", "DNS": "스", "CPU": "유", "NFS": "스",
     "SSD": "디", "CRD": "디", "CNI": "이", "CRI": "이", "SSH": "치", "PVC": "시", "PV": "이", "CA": "이",
@@ -94,7 +90,7 @@ _HANGUL_WORD = re.compile(r"[가-힣]+")
 
 
 class Readings:
-    """How Korean words and Latin names are read, as far as a glossary and the tables below know."""
+    """The known Korean nouns and the pronunciation of Latin names."""
 
     def __init__(self, glossary: Glossary) -> None:
         rows = [row for row in glossary.terms if row.pos in {"", "noun", "kind"}]
@@ -103,17 +99,17 @@ class Readings:
         self._glossary = glossary
 
     def is_noun(self, word: str) -> bool:
-        """Whether a known noun of two syllables ends the word, or one of one syllable is the word."""
+        """Return whether a word is a known noun, or ends with one of at least two syllables."""
         return word in self.nouns or any(word[start:] in self.nouns for start in range(len(word) - 1))
 
     def reading(self, name: str) -> str:
-        """How a Latin name or a number is read; empty when that is not known."""
+        """Return the reading of a Latin name or number, or an empty string if it is unknown."""
         row = self._glossary.by_name.get(name)
         if row is not None and row.reading:
             return row.reading
-        if name in _READ:
-            return _READ[name]
+        if name in _ACRONYM_ENDINGS:
+            return _ACRONYM_ENDINGS[name]
         # 0 is read 영 or 제로, and an abbreviation letter by letter or as a word.
         if name == "0" or name.isupper():
             return ""
-        return grammar.reading(name, self._glossary)
+        return grammar.find_reading(name, self._glossary)

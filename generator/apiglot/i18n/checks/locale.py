@@ -1,161 +1,187 @@
-"""Everything that is found in one locale: in its catalogs, its committed pages, and pages that people wrote by hand.
-
-In: catalogs and pages, and a Context. Out: findings as they come, which `kept` of finding.py puts in order. Fuzzy and
-untranslated messages are counted as such and not judged: nobody sees them. Of a page that somebody wrote, each
-paragraph is judged by itself: its spelling and phrases as they stand, its terms and labels by what the whole English
-page of the same name says, since a guide need not follow its English sentence by sentence.
-"""
+"""Run the checks on one locale: a single translation, all catalogs, or its pages."""
 
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from difflib import get_close_matches
-from itertools import chain
+from functools import lru_cache
+
+from msgspec.structs import replace
 
 from apiglot.errors import CatalogError
-from apiglot.i18n.catalogs import plural_counts, plural_forms
-from apiglot.i18n.checks.code import identifier_hits, markup_hits, number_hits, placeholder_hits, reading_hits
-from apiglot.i18n.checks.finding import Context, Finding, Hit, finding_of, hit, snippet
-from apiglot.i18n.checks.ko import particle_hits
-from apiglot.i18n.checks.meaning import meaning_hits
+from apiglot.i18n.checks.code import check_code, check_identifiers, check_markup
+from apiglot.i18n.checks.consistency import check_consistency
+from apiglot.i18n.checks.finding import Context, Finding, Hit, create_finding, format_excerpt, hit
+from apiglot.i18n.checks.formatting import check_formatting
+from apiglot.i18n.checks.ko import check_particles
+from apiglot.i18n.checks.length import LengthLimits
+from apiglot.i18n.checks.meaning import check_meaning
+from apiglot.i18n.checks.numbers import check_numbers
 from apiglot.i18n.checks.pair import Pair
-from apiglot.i18n.checks.shape import shape_hits
-from apiglot.i18n.checks.terms import consistency_hits, forbidden_hits, term_hits, unlisted_hits
-from apiglot.i18n.checks.uk import orthography_hits
+from apiglot.i18n.checks.placeholders import check_glossary_grammar, check_placeholders
+from apiglot.i18n.checks.suppression import check_dismissals, remove_dismissed
+from apiglot.i18n.checks.terms import check_forbidden_terms, check_terms, check_unlisted_terms
+from apiglot.i18n.checks.uk import check_spelling
+from apiglot.i18n.entries import Catalog, Entry, Header
 from apiglot.i18n.grammar import MODIFIERS
-from apiglot.i18n.po import Catalog, Entry, language_code
+from apiglot.i18n.headers import header_problems
+from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.model.record import Record
 
-_Family = Callable[[Pair, Context], Iterator[Hit]]
-_FAMILIES: tuple[_Family, ...] = (
-    placeholder_hits,
-    markup_hits,
-    identifier_hits,
-    number_hits,
-    meaning_hits,
-    term_hits,
-    shape_hits,
+_PairCheck = Callable[[Pair, Context], Iterator[Hit]]
+_COMMON_CHECKS: tuple[_PairCheck, ...] = (
+    check_placeholders,
+    check_meaning,
+    check_numbers,
+    check_code,
+    check_markup,
+    check_identifiers,
+    check_terms,
+    check_formatting,
 )
-_SPELLING: dict[str, _Family] = {"uk": orthography_hits, "ko": particle_hits}
-"""What judges the spelling of a language whatever the English says."""
+_LANGUAGE_CHECKS: dict[str, tuple[_PairCheck, ...]] = {"uk": (check_spelling,), "ko": (check_particles,)}
+_DEFAULT_LIMITS = LengthLimits()
+_PENDING = {
+    "untranslated": "not translated yet",
+    "draft": "unreviewed draft; review it and remove the fuzzy flag",
+    "outdated": "the English has changed; update the translation and remove the fuzzy flag",
+    "doubtful": "imported with a doubt (see its comment); correct it and remove the fuzzy flag",
+    "unverified": "imported without its English source; compare it with the msgid and remove the fuzzy flag",
+}
 
 
-def catalog_findings(catalogs: Iterable[Catalog], context: Context) -> Iterator[Finding]:
-    """Every defect of one locale's catalogs; archives and obsolete messages are left alone."""
-    live = [catalog for catalog in catalogs if catalog.domain != ARCHIVE]
-    entries = [(catalog, entry) for catalog in live for entry in catalog.entries if not entry.obsolete]
-    for catalog in live:
-        yield from (_finding(found, catalog.where, None, context) for found in _header_hits(catalog))
+def check_translation(entry: Entry, context: Context, limits: LengthLimits = _DEFAULT_LIMITS) -> list[Finding]:
+    """Check every plural form of one translation, fuzzy or not. The findings have no file."""
+    pairs = _split_forms(entry, Catalog(domain="", locale=context.locale))
+    return [
+        finding for pair in pairs for finding in _locate(_check_pair(pair, context, limits), "", pair.entry, context)
+    ]
+
+
+def check_locale_catalogs(catalogs: Iterable[Catalog], context: Context) -> Iterator[Finding]:
+    """Check the headers, translations and drafts of one locale. Archived and obsolete entries are skipped."""
+    active = [catalog for catalog in catalogs if catalog.domain != ARCHIVE]
+    entries = [(catalog, entry) for catalog in active for entry in catalog.entries if not entry.obsolete]
+    for catalog in active:
+        hits = (
+            hit("header-wrong", name=name, found=found, wanted=wanted)
+            for name, found, wanted in header_problems(catalog)
+        )
+        yield from _locate(hits, catalog.where, None, context)
+    pairs: list[tuple[str, Pair]] = []
     for catalog, entry in entries:
-        if not entry.translated:
-            what = "the English has changed; correct the translation and take fuzzy off"
-            found = hit("message-untranslated", what=what if entry.msgstr else "not translated yet")
-            yield _finding(found, catalog.where, entry, context)
-    pairs = [(catalog.where, Pair(entry, ui=catalog.domain == UI)) for catalog, entry in entries if entry.translated]
-    if context.paths:
-        yield from _unknown(pairs, {entry.key for _, entry in entries}, context)
-    for where, pair in pairs:
-        yield from _pair_findings(pair, where, context)
-    for where, pair, found in consistency_hits(pairs):
-        yield _finding(found, where, pair.entry, context)
+        state = entry.state
+        if state in _PENDING:
+            yield from _locate([hit("message-untranslated", what=_PENDING[state])], catalog.where, entry, context)
+        if state in {"translated", "draft"}:
+            pairs += [(catalog.where, pair) for pair in _split_forms(entry, catalog)]
+        if entry.notes:
+            yield from _locate(check_dismissals(entry), catalog.where, entry, context)
+    yield from _check_msgids(entries, context)
+    yield from _check_pairs(pairs, context)
+    glossary_file = context.glossary.where or f"{context.locale}/glossary.csv"
     signs = MODIFIERS.get(context.language, {})
-    has_modifiers = any(pair.has_placeholders and sign in pair.entry.msgstr for _, pair in pairs for sign in signs)
-    of_glossary = chain(
-        reading_hits(context) if has_modifiers else (), unlisted_hits((entry.msgid for _, entry in entries), context)
-    )
-    for found in of_glossary:
-        yield _finding(found, context.glossary.where or f"{context.locale}/glossary.csv", None, context)
+    if any(pair.has_placeholders and sign in pair.entry.msgstr for _, pair in pairs for sign in signs):
+        yield from _locate(check_glossary_grammar(context), glossary_file, None, context)
+    if context.is_enabled("term-unlisted"):
+        unlisted = check_unlisted_terms((entry.msgid for _, entry in entries), context)
+        yield from _locate(unlisted, glossary_file, None, context)
 
 
-def check_translation(entry: Entry, context: Context) -> list[Finding]:
-    """Every defect of one translation that is in no catalog yet."""
-    return list(_pair_findings(Pair(entry), "", context))
+def _check_pairs(pairs: list[tuple[str, Pair]], context: Context) -> Iterator[Finding]:
+    limits = LengthLimits(pair for _, pair in pairs)
+    for file, pair in pairs:
+        hits = _check_pair(pair, context, limits)
+        is_published = context.publish_drafts or not pair.entry.fuzzy
+        yield from _locate(hits if is_published else map(Hit.as_warning, hits), file, pair.entry, context)
+    for file, pair, found in check_consistency(each for each in pairs if not each[1].entry.msgid_plural):
+        yield from _locate([found], file, pair.entry, context)
 
 
-def _pair_findings(pair: Pair, where: str, context: Context) -> Iterator[Finding]:
-    own = _SPELLING.get(context.language)
-    for family in (*_FAMILIES, own) if own else _FAMILIES:
-        for found in family(pair, context):
-            yield _finding(found, where, pair.entry, context)
+def _check_pair(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
+    for check in (*_COMMON_CHECKS, *_LANGUAGE_CHECKS.get(context.language, ())):
+        yield from check(pair, context)
+    yield from limits.check(pair)
 
 
-def _finding(found: Hit, where: str, entry: Entry | None, context: Context) -> Finding:
-    if entry is None:
-        return finding_of(found.check, where, found.advice, locale=context.locale)
-    return finding_of(
-        found.check,
-        where,
-        found.advice,
-        locale=context.locale,
-        line=entry.lineno,
-        path=context.path(entry.key) or entry.comment.partition("\n")[0],
-        msgid=entry.msgid,
-        text=snippet(entry.msgstr, found.start, found.end),
-    )
+def _split_forms(entry: Entry, catalog: Catalog) -> Iterator[Pair]:
+    """Pair each plural form with the English that it translates."""
+    if not entry.msgid_plural:
+        yield Pair(entry, ui=catalog.domain == UI)
+        return
+    exact = _find_exact_forms(catalog.locale, catalog.header)
+    for index, form in enumerate(entry.forms):
+        # The first Ukrainian form is also used for 21, so it needs the count even if the English says "One change".
+        msgid = entry.msgid if exact.get(index) == 1 else entry.msgid_plural
+        yield Pair(replace(entry, msgid=msgid, msgstr=form, plurals=()), ui=True, implies_count=index in exact)
 
 
-def broken(error: CatalogError, locale: str = "") -> Finding:
-    """The finding that stands for a catalog that cannot be parsed."""
+@lru_cache(maxsize=64)
+def _find_exact_forms(locale: str, header: Header) -> dict[int, int]:
+    """Map each plural form that is used for at most one positive number to that number, or to 0."""
+    rule = plural_rule(locale, header)
+    uses = Counter(map(rule.select, range(1, 200)))
+    return {rule.select(count): count for count in range(200) if uses[rule.select(count)] <= 1}
+
+
+def _locate(hits: Iterable[Hit], file: str, entry: Entry | None, context: Context) -> Iterator[Finding]:
+    """Turn the hits that are enabled and not dismissed into findings."""
+    entry = entry or Entry(msgid="")
+    for found in remove_dismissed(hits, entry):
+        if context.is_enabled(found.check):
+            yield create_finding(
+                found.check,
+                file,
+                found.advice,
+                severity=found.severity,
+                term=found.term,
+                locale=context.locale,
+                line=entry.lineno,
+                path=context.path(entry.key) or entry.comment.partition("\n")[0],
+                msgid=entry.msgid,
+                text=format_excerpt(entry.msgstr, found.start, found.end),
+            )
+
+
+def report_catalog_error(error: CatalogError, locale: str = "") -> Finding:
+    """Return the finding for a file that cannot be parsed."""
     file = error.where.removesuffix(f":{error.lineno}") if error.lineno else error.where
-    return finding_of("catalog-broken", file, error.message, locale=locale, line=error.lineno)
+    return create_finding("catalog-broken", file, error.message, locale=locale, line=error.lineno)
 
 
-_PLURALS = re.compile(r"\s*nplurals\s*=\s*(\d{1,2})\s*;")
+def _check_msgids(entries: list[tuple[Catalog, Entry]], context: Context) -> Iterator[Finding]:
+    present = {entry.key for _, entry in entries}
+    absent = [key[1] for key in context.paths if key not in present]
+    for catalog, entry in entries if context.paths else ():
+        if entry.translated and entry.key not in context.paths:
+            similar = get_close_matches(entry.msgid, absent, n=1)
+            better = f", but “{similar[0]}” is" if similar else ""
+            yield from _locate([hit("msgid-unknown", better=better)], catalog.where, entry, context)
 
 
-def _header_hits(catalog: Catalog) -> Iterator[Hit]:
-    """Header fields that are wrong for the locale. A missing one is a matter of the canonical form."""
-    wanted = {"Language": language_code(catalog.locale), "Content-Type": "text/plain; charset=UTF-8"}
-    header = dict(catalog.header)
-    for name, value in wanted.items():
-        if _bare(header.get(name, value)) != _bare(value):
-            yield hit("header-wrong", name=name, found=header[name], wanted=value)
-    plural = header.get("Plural-Forms")
-    # No message has plurals: what the forms are for is the editor's own matter.
-    number = _PLURALS.match(plural) if plural else None
-    if plural and not (number and int(number[1]) in plural_counts(catalog.locale)):
-        yield hit("header-wrong", name="Plural-Forms", found=plural, wanted=plural_forms(catalog.locale))
+def check_published_fuzzy(catalogs: Iterable[Catalog], pages: Iterable[str], context: Context) -> Iterator[Finding]:
+    """Report fuzzy translations that are a whole line or cell of a committed page.
 
-
-def _bare(value: str) -> str:
-    return re.sub(r"[\s;()]", "", value).lower()
-
-
-def _unknown(pairs: Iterable[tuple[str, Pair]], own: set[tuple[str, str]], context: Context) -> Iterator[Finding]:
-    """Translations of what no text of the project says, each with the text that was perhaps meant."""
-    free = [msgid for context_, msgid in context.paths if (context_, msgid) not in own]
-    for where, pair in pairs:
-        if pair.entry.key not in context.paths:
-            meant = get_close_matches(pair.entry.msgid, free, n=1)
-            better = f", but one says “{meant[0]}”" if meant else ""
-            yield _finding(hit("msgid-unknown", better=better), where, pair.entry, context)
-
-
-_LETTERS = re.compile(r"[\W_]+")
-
-
-def published_findings(catalogs: Iterable[Catalog], pages: Iterable[str], context: Context) -> Iterator[Finding]:
-    """Fuzzy translations that stand in the locale's committed pages as a line or cell of their own.
-
-    A text that a confirmed message has too may stand there, and so may the English.
+    A text is allowed if it is also an English text or a published translation.
     """
     entries = [(catalog, entry) for catalog in catalogs for entry in catalog.by_key.values()]
     fuzzy = {_letters(entry.msgstr): (catalog, entry) for catalog, entry in reversed(entries) if entry.fuzzy}
     if not fuzzy:
         return
-    confirmed = {_letters(entry.msgid) for _, entry in entries}
-    confirmed |= {_letters(entry.msgstr) for _, entry in entries if entry.translated}
-    wanted = fuzzy.keys() - confirmed - {""}
+    published = {"translated", "draft"} if context.publish_drafts else {"translated"}
+    allowed = {"", *(_letters(entry.msgid) for _, entry in entries)}
+    allowed |= {_letters(entry.msgstr) for _, entry in entries if entry.state in published}
     shown = {_letters(cell) for page in pages for line in page.split("\n") for cell in (line, *line.split("|"))}
-    for text in sorted(wanted & shown):
+    for text in sorted((fuzzy.keys() - allowed) & shown):
         catalog, entry = fuzzy[text]
-        yield _finding(hit("fuzzy-published"), catalog.where, entry, context)
+        yield from _locate([hit("fuzzy-published")], catalog.where, entry, context)
 
 
 def _letters(text: str) -> str:
-    return _LETTERS.sub("", text).casefold()
+    return re.sub(r"[\W_]+", "", text).casefold()
 
 
 _NOT_PROSE = re.compile(
@@ -167,47 +193,44 @@ _LABEL = re.compile(r'"([A-Z][^"{}\n]*)"|\*\*([A-Z][^*{}\n]*)\*\*')
 
 
 class WrittenPage(Record, frozen=True, kw_only=True):
-    """A page of one locale that somebody wrote."""
+    """A translated page that is not generated."""
 
     where: str
-    """Relative to the project."""
     text: str
     english: str = ""
-    """The English page of the same name; empty where there is none."""
+    """The English page of the same name, if there is one."""
 
 
-def written_findings(page: WrittenPage, context: Context, word: Callable[[str], str]) -> Iterator[Finding]:
-    """Every defect of a page that somebody wrote by hand; `word` gives a label of the reference in its language."""
+def check_written_page(page: WrittenPage, context: Context, translate: Callable[[str], str]) -> Iterator[Finding]:
+    """Check the spelling, forbidden terms and UI labels of a page; `translate` looks up a UI string.
+
+    Each paragraph is compared with the whole English page, because a guide need not follow it sentence by sentence.
+    """
     prose, source = _NOT_PROSE.sub(_blank, page.text), _NOT_PROSE.sub(_blank, page.english)
+    hits: list[tuple[int, Hit]] = []
     for paragraph in _PARAGRAPH.finditer(prose):
         pair = Pair(Entry(msgid=source, msgstr=paragraph[0]))
-        for family in filter(None, (_SPELLING.get(context.language), forbidden_hits)):
-            for found in family(pair, context):
-                yield _page_finding(found, page.where, prose, paragraph.start(), context)
-    # Where a line ends means nothing.
+        for check in (*_LANGUAGE_CHECKS.get(context.language, ()), check_forbidden_terms):
+            hits += [(paragraph.start(), found) for found in check(pair, context)]
     unwrapped = " ".join(prose.split())
     for label in dict.fromkeys(quoted or bold for quoted, bold in _LABEL.findall(" ".join(source.split()))):
-        # "Appears in" stands on the pages with a colon.
-        shown = next((shown for each in (label, f"{label}:") if (shown := word(each)) != each), label).rstrip(":")
+        # Some UI strings end with a colon, which guides leave out.
+        shown = next((text for each in (label, f"{label}:") if (text := translate(each)) != each), label).rstrip(":")
         if shown != label and shown not in unwrapped:
-            place = max(prose.find(label), 0)
-            yield _page_finding(hit("label-different", label=label, shown=shown), page.where, prose, place, context)
-
-
-def _page_finding(found: Hit, where: str, prose: str, place: int, context: Context) -> Finding:
-    start, end = place + found.start, place + found.end
-    return finding_of(
-        found.check,
-        where,
-        found.advice,
-        locale=context.locale,
-        line=prose.count("\n", 0, start) + 1,
-        text=snippet(prose, start, end) if end > start else "",
-    )
+            hits.append((max(prose.find(label), 0), hit("label-different", label=label, shown=shown)))
+    for offset, found in hits:
+        start, end = offset + found.start, offset + found.end
+        for finding in _locate([found], page.where, None, context):
+            excerpt = format_excerpt(prose, start, end) if end > start else ""
+            yield replace(finding, line=prose.count("\n", 0, start) + 1, text=excerpt)
 
 
 def _blank(match: re.Match[str]) -> str:
     return re.sub(r"[^\n]", " ", match[0])
 
 
+broken = report_catalog_error  # TEMP-ALIAS
+catalog_findings = check_locale_catalogs  # TEMP-ALIAS
 message_findings = check_translation  # TEMP-ALIAS
+published_findings = check_published_fuzzy  # TEMP-ALIAS
+written_findings = check_written_page  # TEMP-ALIAS

@@ -1,12 +1,7 @@
-"""A message and its translation, taken apart once for all checks.
+"""Prepare a message and its translation once for all checks, and find API names in them.
 
-In: an Entry; the names of an Api. Out: both texts with their prose, code, addresses and tags, and the names in them.
-Prose is the text with code, addresses and placeholders masked by as many U+FFFC, so that a position in the prose is a
-position in the text.
-
-A name of the API, an identifier, has a capital after a lower-case letter, or is a kind or field with an inner capital,
-a dotted name, or a feature gate. Words all in capitals (API, IPs, MUST) are none, and one-word names (`spec`, `Pod`)
-count inside backticks only: a third of all field names are plain English words.
+An identifier is a CamelCase word, a dotted name or a feature gate. Acronyms (API, IPs) are not identifiers, and
+neither are one-word names (`spec`, `Pod`), because many of them are ordinary English words.
 """
 
 from __future__ import annotations
@@ -23,14 +18,14 @@ from apiglot.model.record import Record
 from apiglot.model.text_inline import leaves
 
 MASK = "\ufffc"
-"""Stands in the prose for each character of code, of an address, of a placeholder."""
+"""Replaces each character of code, URLs and placeholders, so positions in the prose match the original text."""
 
 _CODE = re.compile(r"(?<!`)(`+)(?!`)(.+?)(?<!`)\1(?!`)", re.DOTALL)
-_ADDRESS = re.compile(r"https?://[^\s<>\"`]*[^\s<>\"`.,;:!?)\]}]")
+_URL = re.compile(r"https?://[^\s<>\"`\u3000-\uffef]*[^\s<>\"`.,;:!?)\]}\u3000-\uffef]")
 _TAG = re.compile(r"</?[A-Za-z][^<>\n]*/?>")
 _SENTENCE_END = re.compile(r"(?<=[.!?])\s+(?=\S)")
-_PLACEHOLDER = re.compile(r"\{[a-z_][a-z0-9_]*(?:[:|][^{}\s]*)?\}")
-_MARKS = ".,;:!?()[]{}\"'“”‘’«»…*"
+_PLACEHOLDER = re.compile(r"\{[a-z_][a-z0-9_]*(?:[:|][^{}\s]*)?\}|%\(\w+\)[sd]")
+_PUNCTUATION = ".,;:!?()[]{}\"'“”‘’«»…*"
 _NONE: frozenset[str] = frozenset()
 
 
@@ -41,27 +36,27 @@ class MaskedText:
 
     raw: str
     prose: str
-    """The text with code, addresses and placeholders masked."""
+    """The text with code, URLs and placeholders masked."""
     lower: str
     """The prose in lower case, as long as the prose."""
     codes: frozenset[str]
-    """What stands in backticks."""
-    addresses: frozenset[str]
-    """Addresses, and what links lead to."""
+    """The content of code spans."""
+    urls: frozenset[str]
+    """Bare URLs and link targets."""
     tags: frozenset[str]
     """`<placeholders>` outside code."""
 
     def __init__(self, raw: str) -> None:
         self.raw = prose = raw
-        self.codes = self.addresses = self.tags = _NONE
+        self.codes = self.urls = self.tags = _NONE
         if "`" in raw:
             self.codes = frozenset(match[2].strip() for match in _CODE.finditer(raw))
-            prose = _CODE.sub(_masked, prose)
+            prose = _CODE.sub(_mask, prose)
         if "://" in raw:
-            self.addresses = frozenset(span.href for span in leaves(raw) if span.kind == "link")
-            prose = _ADDRESS.sub(_masked, prose)
-        if "{" in raw:
-            prose = _PLACEHOLDER.sub(_masked, prose)
+            self.urls = frozenset(span.href for span in leaves(raw) if span.kind == "link")
+            prose = _URL.sub(_mask, prose)
+        if "{" in raw or "%(" in raw:
+            prose = _PLACEHOLDER.sub(_mask, prose)
         if "<" in prose:
             self.tags = frozenset(_TAG.findall(prose))
         self.prose = prose
@@ -70,7 +65,7 @@ class MaskedText:
 
     @property
     def length(self) -> int:
-        """How many characters the prose has, without what is masked."""
+        """The number of unmasked characters."""
         return len(self.prose) - self.prose.count(MASK)
 
     @property
@@ -80,47 +75,49 @@ class MaskedText:
 
 
 class EnglishWords(NamedTuple):
-    """The words of an English text, without the marks around them; a name such as `spec.name` is one word."""
+    """The words of an English text without surrounding punctuation; `spec.name` is one word."""
 
     words: tuple[str, ...]
     """In lower case."""
     written: tuple[str, ...]
-    """As they stand."""
+    """In their original case."""
 
 
 @lru_cache(maxsize=65536)
-def english_words(msgid: str) -> EnglishWords:
-    """The words of the English of a message, split once for all locales."""
-    text = english(msgid)
-    words = tuple([word.strip(_MARKS) for word in text.lower.split()])
-    return EnglishWords(words, tuple([word.strip(_MARKS) for word in text.prose.split()]))
+def split_english_words(msgid: str) -> EnglishWords:
+    """Split a msgid into words. The result is shared by all locales."""
+    text = mask_english(msgid)
+    words = tuple([word.strip(_PUNCTUATION) for word in text.lower.split()])
+    return EnglishWords(words, tuple([word.strip(_PUNCTUATION) for word in text.prose.split()]))
 
 
 @lru_cache(maxsize=65536)
-def english(msgid: str) -> MaskedText:
-    """The English of a message, taken apart once for all locales."""
+def mask_english(msgid: str) -> MaskedText:
+    """Mask a msgid. The result is shared by all locales."""
     return MaskedText(msgid)
 
 
 class Pair:
     """One translated message."""
 
-    __slots__ = ("english", "entry", "has_placeholders", "translation", "ui")
+    __slots__ = ("english", "entry", "has_placeholders", "implies_count", "translation", "ui")
 
-    def __init__(self, entry: Entry, *, ui: bool = False) -> None:
+    def __init__(self, entry: Entry, *, ui: bool = False, implies_count: bool = False) -> None:
         self.entry = entry
-        self.english = english(entry.msgid)
+        self.english = mask_english(entry.msgid)
         self.translation = MaskedText(entry.msgstr)
         self.ui = ui
-        self.has_placeholders = ui or FLAG in entry.flags
+        self.implies_count = implies_count
+        """Whether this plural form is used for a single number, and so need not show it."""
+        self.has_placeholders = ui or FLAG in entry.flags or "python-format" in entry.flags
         """Whether braces are placeholders; elsewhere they are text."""
 
 
-def edited(text: str, edits: Iterable[tuple[re.Match[str], str]]) -> str:
-    """A text with other words in the place of matches in its prose, which do not overlap."""
+def apply_edits(text: str, edits: Iterable[tuple[re.Match[str], str]]) -> str:
+    """Replace non-overlapping matches, which were found in the masked prose, in the original text."""
     parts, end = [], 0
-    for match, better in sorted(edits, key=lambda edit: edit[0].start()):
-        parts += [text[end : match.start()], better]
+    for match, replacement in sorted(edits, key=lambda edit: edit[0].start()):
+        parts += [text[end : match.start()], replacement]
         end = match.end()
     return "".join((*parts, text[end:]))
 
@@ -130,7 +127,7 @@ def _lower(letter: str) -> str:
     return lower if len(lower) == 1 else letter
 
 
-def _masked(match: re.Match[str]) -> str:
+def _mask(match: re.Match[str]) -> str:
     return MASK * (match.end() - match.start())
 
 
@@ -171,35 +168,31 @@ class Names(Record, frozen=True, kw_only=True, dict=True):
     def _english(self) -> dict[str, frozenset[str]]:
         return {}
 
-    def of_english(self, msgid: str) -> frozenset[str]:
-        """The identifiers of an English text, found once for all locales."""
+    def find_in_english(self, msgid: str) -> frozenset[str]:
+        """Return the identifiers in a msgid. The result is shared by all locales."""
         found = self._english.get(msgid)
         if found is None:
-            found = self._english[msgid] = frozenset(self._found(" ".join(self._candidates(msgid))))
+            found = self._english[msgid] = frozenset(self._find_identifiers(" ".join(self._candidates(msgid))))
         return found
 
-    def of(self, text: MaskedText) -> frozenset[str]:
-        """The identifiers of a prose; a plural is given as its kind."""
+    def find_in_prose(self, text: MaskedText) -> frozenset[str]:
+        """Return the identifiers outside code spans, with plurals reduced to the singular."""
         if not self._plain_gates and not _HINT.search(text.prose):
             return _NOTHING
-        return frozenset(self._found(text.prose))
-
-    def of_code(self, text: MaskedText) -> frozenset[str]:
-        """What stands in backticks, and the identifiers in it."""
-        return frozenset(name for code in text.codes for name in (code, *self._found(code)))
+        return frozenset(self._find_identifiers(text.prose))
 
     def _candidates(self, msgid: str) -> list[str]:
-        """The words that may hold an identifier: most have no capital after their first letter and no dot inside."""
-        words, written = english_words(msgid)
+        """Return the words with an inner capital or a dot, which saves scanning the others."""
+        words, written = split_english_words(msgid)
         if self._plain_gates:
             return list(written)
         return [word for word, lower in zip(written, words, strict=True) if word[1:] != lower[1:] or "." in word]
 
-    def _found(self, prose: str) -> Iterator[str]:
+    def _find_identifiers(self, prose: str) -> Iterator[str]:
         for token in _TOKEN.findall(prose):
-            yield from self._of_token(token)
+            yield from self._split_token(token)
 
-    def _of_token(self, token: str) -> Iterator[str]:
+    def _split_token(self, token: str) -> Iterator[str]:
         if token in self.identifiers or ("." in token and not _ABBREVIATION.match(token) and not _JOINED.match(token)):
             yield token
         else:
@@ -213,16 +206,16 @@ class Names(Record, frozen=True, kw_only=True, dict=True):
         return bool(_CAMEL.match(word)) or self._singular(word) in self.identifiers
 
     def _singular(self, word: str) -> str:
-        """The kind of which a word is the plural, or the word."""
+        """Return the identifier that a word is the plural of, or the word itself."""
         if word.endswith("s") and word not in self.identifiers:
-            for single in singulars(word):
+            for single in singular_candidates(word):
                 if single in self.identifiers:
                     return single
         return word
 
 
-def singulars(word: str) -> Iterator[str]:
-    """Words of which a word ending in s may be the plural."""
+def singular_candidates(word: str) -> Iterator[str]:
+    """Yield the possible singulars of a word that ends in s."""
     yield word[:-1]
     if word.endswith("ies"):
         yield f"{word[:-3]}y"
@@ -230,20 +223,23 @@ def singulars(word: str) -> Iterator[str]:
         yield word[:-2]
 
 
-def api_names(api: Api, gates: Iterable[str] = ()) -> Names:
-    """The names of an API; feature gates are those given and those that its descriptions call so."""
+def collect_api_names(api: Api, gates: Iterable[str] = ()) -> Names:
+    """Collect the kinds, fields and feature gates of an API; `gates` adds to those in its descriptions."""
     kinds = {resource.kind for resource in api.resources}
     fields = {parameter.name for parameter in api.parameters}
     found = set(gates)
     for definition in api.definitions():
         kinds.add(definition.name.rpartition(".")[2])
         kinds.update(kind.kind for kind in definition.kinds)
-        found.update(_gates(definition.description))
+        found.update(_find_gates(definition.description))
         for field in definition.fields:
             fields.add(field.name)
-            found.update(_gates(field.description))
+            found.update(_find_gates(field.description))
     return Names(kinds=frozenset(kinds), fields=frozenset(fields), gates=frozenset(found))
 
 
-def _gates(description: str) -> list[str]:
+def _find_gates(description: str) -> list[str]:
     return _GATE.findall(description) if "ate" in description else []
+
+
+api_names = collect_api_names  # TEMP-ALIAS

@@ -31,9 +31,19 @@ Model:
     fix: Correct or remove the entry in apiglot.yml.
   example-invalid:
     severity: error
-    trigger: An example in an overlay has an unknown field, lacks a required field, or has a value that the schema
-      or a validation rule rejects.
-    fix: Correct the example.
+    trigger: The API server would reject an example from an overlay or from the `examples` setting, or its file
+      cannot be parsed. Pages do not show an invalid manifest.
+    fix: Correct the reported field.
+  example-unchecked:
+    severity: notice
+    trigger: Apiglot cannot evaluate a CEL rule, pattern or format that applies to an example. The example is
+      still shown.
+    fix: Test the example with `kubectl apply --dry-run=server`.
+  example-unused:
+    severity: warning
+    trigger: An example is not shown, because an `examples` entry matches no kind or version in the model, or
+      because the schema rejects an example imported from a source.
+    fix: Correct the path, the apiVersion, or the example in its source.
 Catalogs:
   catalog-broken:
     severity: error
@@ -273,7 +283,7 @@ Placeholders:
 Terminology:
   term-missing:
     severity: warning
-    message: the glossary translates “{term}” as {recommended}; use that, or put your own stems in {glossary}
+    message: the glossary translates “{term}” as {recommended}; use that, or put your own stems in glossary.csv
     trigger: The English has a glossary term, but the translation has none of its stems.
     fix: Use the recommended translation, or add or edit the row in your glossary.
   term-forbidden:

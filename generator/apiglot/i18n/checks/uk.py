@@ -1,7 +1,4 @@
-"""Ukrainian spelling that a machine can judge: apostrophes, letters of another alphabet, quotes, Russian words.
-
-In: a message. Out: hits, outside code and addresses, words split at hyphens. What is certain can be mended.
-"""
+"""Check Ukrainian spelling outside code and URLs: apostrophes, mixed scripts, quotes and Russian words."""
 
 from __future__ import annotations
 
@@ -9,7 +6,7 @@ import re
 from collections.abc import Iterator, Mapping
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
-from apiglot.i18n.checks.pair import MaskedText, Pair, edited
+from apiglot.i18n.checks.pair import MaskedText, Pair, apply_edits
 
 _CYRILLIC = "А-Яа-яҐґЄєІіЇїЁёЪъЫыЭэ"
 _APOSTROPHE = re.compile(rf"(?<=[{_CYRILLIC}])['’‘`´ʹ′＇ʻ](?=[{_CYRILLIC}])")
@@ -17,7 +14,7 @@ _STRESS = re.compile(rf"(?<=[{_CYRILLIC}])\u0301")
 _LATIN_ALIKE = dict(zip("aceiopxyABCEHIKMOPTX", "асеіорхуАВСЕНІКМОРТХ", strict=True))
 _CYRILLIC_ALIKE = {cyrillic: latin for latin, cyrillic in _LATIN_ALIKE.items()}
 _RAW_BACKTICK = re.compile(rf"(?<=[{_CYRILLIC}])`(?=[{_CYRILLIC}])")
-# Each of these begins where a word does: from within a long word it would be read again for every letter.
+# These patterns are anchored at the start of a word to avoid quadratic matching.
 _MIXED = re.compile(
     rf"(?<![A-Za-z{_CYRILLIC}ʼ])[A-Za-z{_CYRILLIC}ʼ]*(?:[A-Za-z][{_CYRILLIC}]|[{_CYRILLIC}][A-Za-z])[A-Za-z{_CYRILLIC}ʼ]*"
 )
@@ -37,18 +34,18 @@ _LETTER = re.compile(rf"[{_CYRILLIC}]")
 _GENDERED = re.compile(r"\A(\{[a-z_]+\}):? (?:\w+ )?(?:є|вважається|стає|стал[аои]|став) (\w+(?:им|ою|ий))\b")
 
 
-def orthography_hits(pair: Pair, _context: Context) -> Iterator[Hit]:
-    """Spelling that is wrong whatever the English says."""
-    prose = _unticked(pair.translation)
+def check_spelling(pair: Pair, _context: Context) -> Iterator[Hit]:
+    """Report spelling mistakes, which do not depend on the English."""
+    prose = _mask_prose(pair.translation)
     for match in _APOSTROPHE.finditer(prose):
-        start, end = _around(prose, match)
+        start, end = _expand_to_word(prose, match)
         yield hit("apostrophe-wrong", start, end, word=prose[start:end])
-    yield from _mixed(prose, pair.english.prose)
+    yield from _check_scripts(prose, pair.english.prose)
     for match in _RUSSIAN.finditer(prose):
         yield hit("letter-russian", *match.span(), word=match[0], letter=match[1])
     for match in _STRESSED.finditer(prose):
         yield hit("stress-marked", *match.span(), word=match[0])
-    yield from _quotes(prose)
+    yield from _check_quotes(prose)
     if pair.has_placeholders and (gendered := _GENDERED.search(pair.entry.msgstr)):
         yield hit("gender-guessed", *gendered.span(2), word=gendered[2], placeholder=gendered[1])
     lower = pair.translation.lower
@@ -57,27 +54,27 @@ def orthography_hits(pair: Pair, _context: Context) -> Iterator[Hit]:
         yield hit("word-russian", start, start + len(word), word=word, better=_RUSSIAN_WORDS[word])
 
 
-def mended(msgstr: str, msgid: str) -> str:
-    """The translation with what is certain mended: apostrophes, letters of another alphabet, stress marks."""
-    msgstr = edited(msgstr, ((match, "ʼ") for match in _APOSTROPHE.finditer(_unticked(MaskedText(msgstr)))))
-    msgstr = edited(msgstr, _mixed_words(MaskedText(msgstr).prose, msgid))
-    return edited(msgstr, ((match, "") for match in _STRESS.finditer(MaskedText(msgstr).prose)))
+def fix_spelling(msgstr: str, msgid: str) -> str:
+    """Fix apostrophes, stress marks and unambiguous look-alike letters."""
+    msgstr = apply_edits(msgstr, ((match, "ʼ") for match in _APOSTROPHE.finditer(_mask_prose(MaskedText(msgstr)))))
+    msgstr = apply_edits(msgstr, _find_mixed_words(MaskedText(msgstr).prose, msgid))
+    return apply_edits(msgstr, ((match, "") for match in _STRESS.finditer(MaskedText(msgstr).prose)))
 
 
-def _unticked(text: MaskedText) -> str:
-    """The prose; a backtick inside a Cyrillic word is an apostrophe there and opens no code: об`єкт."""
+def _mask_prose(text: MaskedText) -> str:
+    """Return the prose, treating a backtick inside a Cyrillic word (об`єкт) as an apostrophe."""
     if "`" not in text.raw or not _RAW_BACKTICK.search(text.raw):
         return text.prose
     return MaskedText(_RAW_BACKTICK.sub("'", text.raw)).prose
 
 
-def _certain_script(word: str) -> str:
-    """The word in one alphabet, where it is beyond doubt which; else the word as it is."""
+def _unify_script(word: str) -> str:
+    """Return a word in a single script, or unchanged if the intended script is ambiguous."""
     latin = [letter for letter in word if letter.isascii() and letter.isalpha()]
     cyrillic = [letter for letter in word if _LETTER.match(letter)]
     if all(letter in _LATIN_ALIKE for letter in latin) and not all(letter in _CYRILLIC_ALIKE for letter in cyrillic):
         return "".join(_LATIN_ALIKE.get(letter, letter) for letter in word)
-    # `Podа`: an ending that was put on a Latin name is no slip of the keyboard.
+    # `Podа`: a Ukrainian ending on a Latin name is not a typo.
     ending = word.rstrip("".join(_CYRILLIC_ALIKE))
     is_ending = ending.isascii() and len(cyrillic) == len(word) - len(ending)
     if all(letter in _CYRILLIC_ALIKE for letter in cyrillic) and not is_ending:
@@ -85,11 +82,11 @@ def _certain_script(word: str) -> str:
     return word
 
 
-def _mixed_words(prose: str, source: str) -> Iterator[tuple[re.Match[str], str]]:
-    """Words in two alphabets by letters that look alike, and how to write them: the same where that is not certain."""
+def _find_mixed_words(prose: str, source: str) -> Iterator[tuple[re.Match[str], str]]:
+    """Yield each word that mixes look-alike letters, with its correction (itself, if there is no safe one)."""
     for match in _MIXED.finditer(prose):
         word = match[0]
-        better = _certain_script(word)
+        better = _unify_script(word)
         if better != word or set(re.sub(r"[A-Za-z]", "", word)) <= _CYRILLIC_ALIKE.keys():
             yield match, better
     for match in _LONE.finditer(prose):
@@ -97,19 +94,19 @@ def _mixed_words(prose: str, source: str) -> Iterator[tuple[re.Match[str], str]]
             yield match, _LATIN_ALIKE[match[0]]
 
 
-def _mixed(prose: str, source: str) -> Iterator[Hit]:
-    for match, better in _mixed_words(prose, source):
+def _check_scripts(prose: str, source: str) -> Iterator[Hit]:
+    for match, better in _find_mixed_words(prose, source):
         odd = [letter for letter, other in zip(match[0], better, strict=True) if letter != other]
         odd = odd or [letter for letter in match[0] if _LETTER.match(letter)]
         letters = ", ".join(f"{each} (U+{ord(each):04X})" for each in dict.fromkeys(odd))
         yield hit("script-mixed", *match.span(), word=match[0], letters=letters)
 
 
-def _quotes(prose: str) -> Iterator[Hit]:
+def _check_quotes(prose: str) -> Iterator[Hit]:
     forms = []
     rest = prose
     for form, pattern in _QUOTED:
-        # A quotation inside «» has „“ by rule, so it goes with its outer one.
+        # Nested quotations correctly use „“ inside «», so they are removed with the outer one.
         if any(_LETTER.search(match[0]) for match in pattern.finditer(rest)):
             forms.append(form)
         rest = pattern.sub(" ", rest)
@@ -117,7 +114,7 @@ def _quotes(prose: str) -> Iterator[Hit]:
         yield hit("quotes-mixed", forms=" and ".join(forms))
 
 
-def _around(prose: str, match: re.Match[str]) -> tuple[int, int]:
+def _expand_to_word(prose: str, match: re.Match[str]) -> tuple[int, int]:
     start, end = match.span()
     while start and (_LETTER.match(prose[start - 1]) or prose[start - 1] == "ʼ"):
         start -= 1

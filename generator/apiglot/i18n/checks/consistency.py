@@ -1,0 +1,75 @@
+"""Compare translations with each other. The later of two conflicting messages gets the hit."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from functools import lru_cache
+
+from apiglot.i18n.checks.finding import Hit, hit
+from apiglot.i18n.checks.pair import Pair
+
+_NEGATION = re.compile(
+    r"\b(?:not|no|never|cannot|without|unless|neither|nor|none)\b|\w+n['’]t\b|\bnon-?\w+|\b(?:un(?!i)|dis|in(?=valid|active))\w+",
+    re.IGNORECASE,
+)
+_TOKEN = re.compile(r"\w+")
+_MIN_WORDS = 4
+_MIN_SIMILARITY = 0.5
+_MAX_QUOTED = 60
+
+
+def check_consistency(pairs: Iterable[tuple[str, Pair]]) -> Iterator[tuple[str, Pair, Hit]]:
+    """Yield (file, pair, hit) for equal texts with different translations, and for the reverse."""
+    by_english: dict[tuple[str, str, bool], tuple[str, Pair]] = {}
+    by_translation: dict[str, tuple[str, Pair]] = {}
+    for file, pair in pairs:
+        entry = pair.entry
+        translated = _normalize(entry.msgstr)
+        first = by_english.setdefault((_normalize_english(entry.msgid), entry.msgctxt, pair.ui), (file, pair))
+        if first[1] is not pair and _normalize(first[1].entry.msgstr) != translated:
+            other = _truncate(first[1].entry.msgstr)
+            yield file, pair, hit("translation-inconsistent", other=other, place=_format_location(*first))
+        same = by_translation.setdefault(translated, (file, pair))
+        if same[1] is not pair:
+            yield from _check_shared_translation(file, pair, *same)
+
+
+def _check_shared_translation(file: str, pair: Pair, other_file: str, other: Pair) -> Iterator[tuple[str, Pair, Hit]]:
+    msgid, other_msgid = pair.entry.msgid, other.entry.msgid
+    if _normalize_english(msgid) == _normalize_english(other_msgid):
+        return
+    shown, place = _truncate(other_msgid), _format_location(other_file, other)
+    if (
+        bool(_NEGATION.search(msgid)) != bool(_NEGATION.search(other_msgid))
+        and _similarity(msgid, other_msgid) >= _MIN_SIMILARITY
+    ):
+        yield file, pair, hit("translation-ambiguous", other=shown, place=place)
+    elif (
+        min(len(msgid.split()), len(other_msgid.split())) >= _MIN_WORDS
+        and _similarity(msgid, other_msgid) < _MIN_SIMILARITY
+    ):
+        yield file, pair, hit("translation-repeated", other=shown, place=place)
+
+
+def _similarity(one: str, other: str) -> float:
+    """Return the Jaccard similarity of the words of two texts."""
+    words, others = set(_TOKEN.findall(one.lower())), set(_TOKEN.findall(other.lower()))
+    return len(words & others) / max(len(words | others), 1)
+
+
+def _normalize(text: str) -> str:
+    return " ".join(text.replace("`", "").split()).strip(" .:;,!?…").casefold()
+
+
+@lru_cache(maxsize=65536)
+def _normalize_english(msgid: str) -> str:
+    return _normalize(msgid)
+
+
+def _format_location(file: str, pair: Pair) -> str:
+    return f"{file}:{pair.entry.lineno}"
+
+
+def _truncate(text: str) -> str:
+    return text if len(text) <= _MAX_QUOTED else f"{text[:_MAX_QUOTED].rstrip()}…"

@@ -1,0 +1,158 @@
+"""Check for untranslated text, punctuation and whitespace, and apply safe fixes. Code and URLs are never changed."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from http import HTTPStatus
+from typing import Literal
+
+import msgspec
+
+from apiglot.config import language_of
+from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.pair import MASK, MaskedText, Pair, apply_edits, split_english_words
+from apiglot.i18n.checks.uk import fix_spelling
+from apiglot.i18n.po import Entry
+from apiglot.model.text_inline import NEVER_FINAL, SELDOM_FINAL
+
+_RUN = re.compile(r"(?<![\w.-])[A-Za-z'’]++(?<=[a-z'’])(?:,? [A-Za-z'’]++(?<=[a-z'’]))+(?![\w-])")
+_COMMON = frozenset(
+    "a an and are as at be by can for from has have if in is it its may must not of "  # noqa: SIM905 - words in a row
+    "on or that the this to use used was when which will with".split()
+)
+_LONGEST_RUN = 4
+_BRACKETED = re.compile(r"\([^()]*\)|\"[^\"]*\"|“[^“”]*”|«[^«»]*»|'[^']*'")
+_PLAIN = re.compile(r"(?<![\w.-])[A-Z]?[a-z]{2,}(?![\w.-])")
+_PRODUCTS = frozenset(
+    "Kubernetes Markdown Apiglot Linux Windows Docker Git Python kubectl kubelet etcd "  # noqa: SIM905 - words in a row
+    "curl Ctrl Cmd Esc Enter Shift".split()
+)
+_HTTP_REASONS = frozenset(status.phrase for status in HTTPStatus)
+"""Reason phrases such as "Unauthorized" may stay in English."""
+_LATIN_SCRIPT_LANGUAGES = frozenset(
+    "en de fr es it pt nl pl cs sv da no nb nn fi tr id vi ro hu sk sl hr et lv lt ca "  # noqa: SIM905 - words in a row
+    "eu gl".split()
+)
+_MIN_WORDS = 3
+
+_CLOSERS = " \t\n\u00a0)]}\"'”’»`*_"
+_ENDINGS = {".": "a full stop", "…": "a full stop", "!": "a full stop", "。": "a full stop"}
+_ENDINGS |= {":": "a colon", "：": "a colon", "?": "a question mark", "？": "a question mark"}
+_ENDINGS |= {",": "a comma", ";": "a comma", "、": "a comma"}
+_ENDINGS |= {"।": "a full stop", "۔": "a full stop", "！": "a full stop", "؟": "a question mark", "；": "a comma"}
+_NO_PUNCTUATION = "no punctuation"
+
+_INVISIBLE = re.compile("[\u200b\u2060\ufeff\u00ad]")
+_DOUBLED = re.compile(r"(?<=\S)[ \u00a0]{2,}(?=\S)")
+
+
+def check_formatting(pair: Pair, context: Context) -> Iterator[Hit]:
+    """Report untranslated text, different final punctuation and stray whitespace."""
+    yield from _check_untranslated(pair, context)
+    wanted, found = _describe_ending(pair.entry.msgid), _describe_ending(pair.entry.msgstr)
+    if wanted != found and (wanted, found) != (_NO_PUNCTUATION, _ENDINGS["."]):
+        yield hit("punctuation-different", wanted=wanted, found=found)
+    msgstr = pair.entry.msgstr
+    for edge in _find_uneven_newlines(pair.entry.msgid, msgstr):
+        yield hit("newline-different", edge=edge)
+    if "  " in msgstr or msgstr != msgstr.strip() or not msgstr.isprintable():
+        yield from _check_spaces(pair)
+
+
+def _find_uneven_newlines(msgid: str, msgstr: str) -> Iterator[Literal["begin", "end"]]:
+    """Yield the ends at which only one of the texts has a newline."""
+    if msgid.startswith("\n") != msgstr.startswith("\n"):
+        yield "begin"
+    if msgid.endswith("\n") != msgstr.endswith("\n"):
+        yield "end"
+
+
+def _describe_ending(text: str) -> str:
+    """Name the final punctuation of a text, skipping closing brackets and quotes."""
+    bare = text.rstrip(_CLOSERS)
+    return _ENDINGS.get(bare[-1:], _NO_PUNCTUATION)
+
+
+def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
+    if pair.entry.msgstr.strip() == pair.entry.msgid.strip():
+        if pair.entry.msgid in _HTTP_REASONS:
+            return
+        prose = (
+            _BRACKETED.sub(" ", pair.english.prose)
+            if len(split_english_words(pair.entry.msgid).words) > _MIN_WORDS
+            else pair.english.prose
+        )
+        words = [word for word in _PLAIN.findall(prose) if word not in context.names.kinds and word not in _PRODUCTS]
+        if len(words) >= (_MIN_WORDS if context.language in _LATIN_SCRIPT_LANGUAGES else 1):
+            yield hit("english-left", words=" ".join(words[:_LONGEST_RUN]))
+        return
+    if context.language in _LATIN_SCRIPT_LANGUAGES:
+        return
+    prose = _BRACKETED.sub(lambda match: MASK * len(match[0]), pair.translation.prose)
+    for match in _RUN.finditer(prose):
+        words = match[0].replace(",", "").split()
+        known = match[0].lower() in pair.entry.msgid.lower()
+        common = _COMMON.intersection(map(str.lower, words))
+        # A comma-separated run is usually a list of values.
+        is_prose = (common or len(words) >= _LONGEST_RUN) and 2 * match[0].count(",") < len(words)
+        if known and len(words) >= _MIN_WORDS and is_prose:
+            yield hit("english-left", *match.span(), words=match[0])
+
+
+def _check_spaces(pair: Pair) -> Iterator[Hit]:
+    msgid, msgstr = pair.entry.msgid, pair.entry.msgstr
+    if msgstr.strip() != msgstr.strip("\n") and msgid.strip() == msgid:
+        yield hit("space-stray", what="leading or trailing whitespace")
+    doubled = _DOUBLED.search(pair.translation.prose)
+    if doubled and not _DOUBLED.search(msgid):
+        yield hit("space-stray", *doubled.span(), what="a doubled space")
+    invisible = _INVISIBLE.search(msgstr)
+    if invisible and not _INVISIBLE.search(msgid):
+        yield hit("space-stray", *invisible.span(), what=f"an invisible character (U+{ord(invisible[0]):04X})")
+
+
+_LAST = re.compile(rf"[\w)\]»”`{MASK}]\Z")
+_CJK = re.compile("[\u3040-\u30ff\u3400-\u9fff]")
+_ABBREVIATIONS = tuple(f"{word}." for word in NEVER_FINAL | SELDOM_FINAL)
+
+
+def apply_safe_fixes(entry: Entry, locale: str) -> Entry:
+    """Return an entry with the fixes of `apiglot update --fix`. A fuzzy entry stays fuzzy.
+
+    The fixes repeat until nothing changes, because one fix can reveal the need for another.
+    """
+    if entry.plurals:
+        forms = (apply_safe_fixes(Entry(msgid=entry.msgid_plural, msgstr=form), locale) for form in entry.plurals)
+        entry = msgspec.structs.replace(entry, plurals=tuple(form.msgstr for form in forms))
+    while entry.msgstr:
+        msgstr = _fix_whitespace(entry.msgstr, entry.msgid)
+        if language_of(locale) == "uk":
+            msgstr = fix_spelling(msgstr, entry.msgid)
+        msgstr = _add_full_stop(msgstr, entry.msgid)
+        if msgstr == entry.msgstr:
+            break
+        entry = msgspec.structs.replace(entry, msgstr=msgstr)
+    return entry
+
+
+def _fix_whitespace(msgstr: str, msgid: str) -> str:
+    if msgid == msgid.strip():
+        msgstr = msgstr.strip()
+    for edge in _find_uneven_newlines(msgid, msgstr):
+        if edge == "begin":
+            msgstr = f"\n{msgstr}" if msgid.startswith("\n") else msgstr.lstrip("\n")
+        else:
+            msgstr = f"{msgstr}\n" if msgid.endswith("\n") else msgstr.rstrip("\n")
+    for pattern, better in ((_INVISIBLE, ""), (_DOUBLED, " ")):
+        if not pattern.search(msgid):
+            msgstr = apply_edits(msgstr, ((match, better) for match in pattern.finditer(MaskedText(msgstr).prose)))
+    return msgstr
+
+
+def _add_full_stop(msgstr: str, msgid: str) -> str:
+    """Add a full stop if the English has one and the translation ends with a word."""
+    ends_plainly = msgid.endswith(".") and not msgid.endswith("..") and not msgid.lower().endswith(_ABBREVIATIONS)
+    if ends_plainly and _describe_ending(msgstr) == _NO_PUNCTUATION and _LAST.search(MaskedText(msgstr).prose):
+        return msgstr + ("。" if _CJK.search(msgstr) else ".")
+    return msgstr

@@ -1,0 +1,67 @@
+"""Detect truncated and padded translations by comparing their length with the rest of the catalog."""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Iterable, Iterator
+from statistics import median
+
+from apiglot.i18n.checks.finding import Hit, hit
+from apiglot.i18n.checks.pair import MASK, Pair
+
+_SCRIPT_WEIGHTS = (
+    (re.compile("[\u3400-\u9fff]+"), 3.2),
+    (re.compile("[\u3040-\u30ff]+"), 1.6),
+    (re.compile("[가-힣]+"), 2.4),
+)
+"""Roughly how many English characters one Han, kana or Hangul character replaces."""
+_BANDS = (250, 120, 60)
+"""The minimum English length of each band. Long texts vary less than short ones, so each band has its own limits."""
+_MIN_SAMPLES = 30
+_DEFAULT_FACTOR, _MIN_FACTOR = 1.9, 1.3
+_MAX_DEVIATIONS = 6
+"""Median absolute deviations, which is about four standard deviations."""
+
+
+def weighted_length(text: str) -> float:
+    """Return a length that is comparable between scripts. Masked code and URLs do not count."""
+    extra = sum((weight - 1) * len(run) for script, weight in _SCRIPT_WEIGHTS for run in script.findall(text))
+    return len(text) - text.count(MASK) + extra
+
+
+class LengthLimits:
+    """The usual ratio of translated to English length in one locale, and the accepted spread around it."""
+
+    def __init__(self, pairs: Iterable[Pair] = ()) -> None:
+        """Learn from translations. Medians keep the faulty ones from widening the limits."""
+        samples: dict[int, list[float]] = {}
+        for pair in pairs:
+            if band := _find_band(pair):
+                samples.setdefault(band, []).append(_log_ratio(pair))
+        self._limits: dict[int, tuple[float, float]] = {}
+        for band, ratios in samples.items():
+            if len(ratios) >= _MIN_SAMPLES:
+                center = median(ratios)
+                spread = _MAX_DEVIATIONS * median(abs(ratio - center) for ratio in ratios)
+                self._limits[band] = center, max(spread, math.log(_MIN_FACTOR))
+        pooled = [ratio for ratios in samples.values() for ratio in ratios]
+        self._default = median(pooled) if len(pooled) >= _MIN_SAMPLES else 0.0, math.log(_DEFAULT_FACTOR)
+
+    def check(self, pair: Pair) -> Iterator[Hit]:
+        """Report a translation that is outside the limits."""
+        if band := _find_band(pair):
+            center, spread = self._limits.get(band, self._default)
+            deviation = _log_ratio(pair) - center
+            if abs(deviation) > spread:
+                yield hit("length-unusual", percent=round(100 * math.exp(deviation)))
+
+
+def _find_band(pair: Pair) -> int:
+    return next((band for band in _BANDS if pair.english.length >= band), 0)
+
+
+def _log_ratio(pair: Pair) -> float:
+    # Code that has backticks in only one of the texts must count on both sides.
+    uneven = sum(map(len, pair.translation.codes - pair.english.codes))
+    return math.log(max(weighted_length(pair.translation.prose) + uneven, 1) / weighted_length(pair.english.prose))

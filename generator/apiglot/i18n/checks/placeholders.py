@@ -1,0 +1,58 @@
+"""Check `{name}` and `%(name)s` placeholders. In API descriptions, braces and percent signs are plain text."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+
+from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.grammar import MODIFIERS, PAIR_BY_PARTICLE, PLACEHOLDER, find_missing_forms
+from apiglot.output import listed
+
+_DOUBLED = re.compile(r"\{\{[^{}]*\}\}?|\{[^{}]*\}\}")
+_PERCENT = re.compile(r"%\((\w+)\)[sd]")
+_PARTICLE = re.compile(r"(으로|로|을|를|은|는|이|가|과|와)(?![가-힣(])")
+_COUNT_NAMES = frozenset({"count", "num", "n"})
+_MAX_NAMES = 8
+
+
+def check_placeholders(pair: Pair, context: Context) -> Iterator[Hit]:
+    """Report missing and unknown placeholders, and wrong modifiers."""
+    if not pair.has_placeholders:
+        return
+    msgid, msgstr = pair.entry.msgid, pair.entry.msgstr
+    required, used = _find_placeholders(msgid), _find_placeholders(msgstr)
+    for placeholder in sorted(used.keys() - required.keys() - _find_placeholders(pair.entry.msgid_plural).keys()):
+        yield hit("placeholder-unknown", *used[placeholder][1], name=placeholder)
+    for placeholder in sorted(required.keys() - used.keys()):
+        if not (pair.implies_count and required[placeholder][0] in _COUNT_NAMES):
+            yield hit("placeholder-missing", name=placeholder)
+    if (doubled := _DOUBLED.search(msgstr)) and not _DOUBLED.search(msgid):
+        # Only the inner pair of braces would be replaced.
+        yield hit("placeholder-unknown", *doubled.span(), name=doubled[0])
+    for match in PLACEHOLDER.finditer(msgstr):
+        yield from _check_modifier(match, context)
+
+
+def _find_placeholders(text: str) -> dict[str, tuple[str, tuple[int, int]]]:
+    """Map each placeholder, without its modifier, to its name and position."""
+    braces = {f"{{{match[2]}}}": (match[2], match.span()) for match in PLACEHOLDER.finditer(text)}
+    return braces | {match[0]: (match[1], match.span()) for match in _PERCENT.finditer(text)}
+
+
+def _check_modifier(match: re.Match[str], context: Context) -> Iterator[Hit]:
+    name, sign, modifier = match.group(2, 3, 4)
+    modifiers = MODIFIERS.get(context.language, {})
+    if sign and modifier not in modifiers.get(sign, ()):
+        known = ", ".join(prefix + each for prefix, group in modifiers.items() for each in sorted(group)) or "none"
+        yield hit("modifier-unknown", *match.span(), name=match[0].strip("`"), locale=context.locale, known=known)
+    elif context.language == "ko" and not sign and (particle := _PARTICLE.match(match.string, match.end())):
+        better = f"{{{name}|{PAIR_BY_PARTICLE[particle[1]]}}}"
+        yield hit("modifier-missing", match.start(), particle.end(), name=f"{{{name}}}", better=better)
+
+
+def check_glossary_grammar(context: Context) -> Iterator[Hit]:
+    """Report, in one hit, the kinds whose reading or declension is not in the glossary."""
+    if names := find_missing_forms(context.locale, context.glossary, context.fillers):
+        yield hit("reading-missing", names=listed(names, _MAX_NAMES))

@@ -1,0 +1,85 @@
+"""Suppress findings, through `checks.ignore` in apiglot.yml or through a comment or flag in a PO entry."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from difflib import get_close_matches
+from fnmatch import fnmatchcase
+
+from apiglot.compat.check_ids import MERGED_CHECKS
+from apiglot.config import FILE_NAME, Ignore
+from apiglot.i18n.checks.finding import Finding, Hit, create_finding, finding_sort_key, hit
+from apiglot.i18n.checks.registry import CHECKS, IDS_BY_NAME
+from apiglot.i18n.entries import Entry
+
+_COMMENT = re.compile(r"^[ \t]*apiglot-ignore:?[ \t]*([\w-]+(?:[ \t]*,[ \t]*[\w-]+)*)", re.MULTILINE | re.IGNORECASE)
+
+
+def remove_dismissed(hits: Iterable[Hit], entry: Entry) -> Iterator[Hit]:
+    """Drop the hits that an entry dismisses with `# apiglot-ignore: ID` or the flag `ignore-ID`."""
+    flags = [flag.removeprefix("ignore-") for flag in entry.flags if flag.startswith("ignore-")]
+    dismissed = {id_ for name in flags + _read_comments(entry) for id_ in IDS_BY_NAME.get(name, ())}
+    return (each for each in hits if each.check not in dismissed)
+
+
+def check_dismissals(entry: Entry) -> Iterator[Hit]:
+    """Report unknown ids in comments. Unknown flags are left alone: Weblate has its own `ignore-` flags."""
+    for name in _read_comments(entry):
+        if name not in IDS_BY_NAME:
+            yield hit("ignore-wrong", what=_describe_unknown(name, "apiglot-ignore")).as_warning()
+
+
+def _read_comments(entry: Entry) -> list[str]:
+    return [name.strip().lower() for names in _COMMENT.findall(entry.notes) for name in names.split(",")]
+
+
+def _describe_unknown(name: str, place: str) -> str:
+    similar = get_close_matches(name, IDS_BY_NAME, n=1)
+    return f"unknown check {name!r} in {place}; " + (f"did you mean {similar[0]!r}?" if similar else "correct the id")
+
+
+def apply_ignores(
+    findings: Iterable[Finding],
+    ignores: tuple[Ignore, ...],
+    paths: Mapping[str, tuple[str, ...]],
+    ids: Collection[str],
+) -> tuple[Finding, ...]:
+    """Return the findings that are not ignored, plus one for each invalid or unused ignore, in report order.
+
+    Args:
+        findings: The findings of a run.
+        ignores: The entries of `checks.ignore`.
+        paths: Every path of each msgid; an ignore may match any of them.
+        ids: The checks that ran. Only their ignores can be reported as unused.
+    """
+    valid = [ignore for ignore in ignores if ignore.reason.strip()]
+    used: set[Ignore] = set()
+    remaining = []
+    for finding in findings:
+        matching = [ignore for ignore in valid if _matches(ignore, finding, paths.get(finding.msgid, ()))]
+        used.update(matching)
+        if not matching:
+            remaining.append(finding)
+    for ignore in ignores:
+        has_run = any(id_ in ids for id_ in IDS_BY_NAME.get(ignore.id, ()))
+        if ignore.id not in IDS_BY_NAME:
+            remaining.append(create_finding("ignore-wrong", FILE_NAME, _describe_unknown(ignore.id, "checks.ignore")))
+        elif has_run and ignore not in valid:
+            message = f"the entry for {ignore.id} at {ignore.path} has no reason; add one, or remove the entry"
+            remaining.append(create_finding("ignore-wrong", FILE_NAME, message))
+        elif has_run and ignore not in used:
+            message = CHECKS["ignore-unused"].message.format(path=ignore.path, check=ignore.id)
+            remaining.append(create_finding("ignore-unused", FILE_NAME, message))
+    return tuple(sorted(remaining, key=finding_sort_key))
+
+
+def _matches(ignore: Ignore, finding: Finding, paths: tuple[str, ...]) -> bool:
+    if finding.check not in IDS_BY_NAME.get(ignore.id, ()):
+        return False
+    merged = MERGED_CHECKS.get(ignore.id)
+    if merged and not (
+        finding.file.endswith(merged.file_suffixes) and re.search(merged.message_pattern, finding.advice)
+    ):
+        return False
+    return any(fnmatchcase(path, ignore.path) for path in (finding.file, finding.path, *paths) if path)
