@@ -132,3 +132,4 @@ def find_missing_forms(locale: str, glossary: Glossary, names: tuple[str, ...]) 
 
 
 filled = fill_placeholders  # TEMP-ALIAS
+PAIRS = PARTICLE_PAIRS  # TEMP-ALIAS

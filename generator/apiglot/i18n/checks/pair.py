@@ -32,7 +32,7 @@ _NONE: frozenset[str] = frozenset()
 class MaskedText:
     """One text, English or translated."""
 
-    __slots__ = ("addresses", "codes", "lower", "prose", "raw", "tags")
+    __slots__ = ("codes", "lower", "prose", "raw", "tags", "urls")
 
     raw: str
     prose: str
