@@ -17,6 +17,7 @@ if TYPE_CHECKING:
     from apiglot.changes.report import Report
     from apiglot.checks.runner import CheckPart
     from apiglot.i18n.checks.finding import Finding
+    from apiglot.pipeline.edit_guard import EditPolicy
     from apiglot.pipeline.importing import Import
     from apiglot.pipeline.updating import Update
     from apiglot.site.records import BuildReport
@@ -84,6 +85,7 @@ class Project(ProjectState):
         only: Sequence[str | Selector] = (),
         name: str = "",
         strict: bool = False,
+        edits: EditPolicy = "stop",
         dry_run: bool = False,
     ) -> Import:
         """Import OpenAPI documents or CRDs into the model, like `apiglot import`.
@@ -93,6 +95,7 @@ class Project(ProjectState):
             only: Import only these `GROUP[/VERSION[/KIND]]` selectors.
             name: The source's name in the model. Default: the file or directory name.
             strict: Fail on input that would otherwise be skipped with a notice.
+            edits: If the import would drop manual edits: "stop", "keep" them as overlays, or "discard" them.
             dry_run: Compute the result without writing it.
 
         Returns:
@@ -110,6 +113,7 @@ class Project(ProjectState):
             only=selectors,
             source=name,
             strict=strict,
+            edits=edits,
         )
         with nullcontext() if dry_run else self.lock():
             result = planned_import(self, request)
