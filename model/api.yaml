@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=.schema/api.json
-format: 1
+format: 2
 title: Kubernetes
 sources:
 - name: kubernetes

@@ -102,18 +102,18 @@ def test_what_no_overlay_names_is_the_same_record():
         (
             CSI_DRIVER,
             "texts:\n  CSIDriverSpec.atachRequired: x",
-            "csi-driver-v1.yaml:2#/texts/CSIDriverSpec.atachRequired: storage/csi-driver-v1 has nothing with",
+            "csi-driver-v1.yaml:2#/texts/CSIDriverSpec.atachRequired: storage/csi-driver-v1 has nothing named",
         ),
         (CSI_DRIVER, "texts: {CSIDriverSpec.atachRequired: x}", "; did you mean CSIDriverSpec.attachRequired?"),
-        (CSI_DRIVER, "examples: {readStorageV1CSIDriver: 1}", "nothing with the address 'readStorageV1CSIDriver'"),
+        (CSI_DRIVER, "examples: {readStorageV1CSIDriver: 1}", "nothing named 'readStorageV1CSIDriver'"),
         ("overlay/parameters.yaml", "texts: {'b:c': x}", "no parameter 'b:c'; did you mean b: c?"),
-        ("overlay/parameters.yaml", "example: x", "has no place here; only `texts` can be laid over this file"),
+        ("overlay/parameters.yaml", "example: x", "not allowed here; this overlay takes `texts`"),
         ("overlay/definitions/quantity.yaml", "example: x", "only a kind has a manifest"),
         (CSI_DRIVER, "links: [{text: x, url: 'http://x'}]", "'http://x' must begin with https://"),
         (CSI_DRIVER, "example: 'kind: Pod'", "must have apiVersion: storage.k8s.io/v1, kind: CSIDriver"),
         (CSI_DRIVER, "example: '['", "/example: the manifest is not YAML"),
         (CSI_DRIVER, "text: {}", "unknown key 'text'; did you mean texts?"),
-        ("overlay/a.yml", "{}", "model/overlay/a.yml: is no overlay"),
+        ("overlay/a.txt", "{}", "model/overlay/a.txt: not an overlay"),
     ],
 )
 def test_an_overlay_that_meets_nothing_is_refused(path: str, text: str, message: str):
@@ -139,5 +139,5 @@ def test_an_address_that_two_types_share_needs_the_full_name():
     )
     api = Api(resources=(csi_driver(definitions=twins, operations=()),), common=(quantity(),))
 
-    assert "'Spec.x' means several; write a full name" in refusal(CSI_DRIVER, "texts: {Spec.x: t}", api)
+    assert "'Spec.x' is ambiguous; use the full name" in refusal(CSI_DRIVER, "texts: {Spec.x: t}", api)
     assert "t" == laid(CSI_DRIVER, "texts: {b.Spec.x: t}", api).resources[0].definitions[1].fields[0].description

@@ -80,7 +80,7 @@ def bomb(levels: int) -> str:
 
 
 def test_aliases_that_multiply_are_refused():
-    with pytest.raises(SourceError, match="expands to more than 5,000,000 values"):
+    with pytest.raises(SourceError, match="expands to more than 200,000 values"):
         read(bomb(30))
 
 

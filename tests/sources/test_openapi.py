@@ -121,10 +121,10 @@ def test_a_parameter_keeps_its_facts():
 
 
 def test_a_parameter_without_a_place_is_left_out_and_reported():
-    raw = {"in": "formData", "name": "file", "type": "file"}
+    raw = {"in": "matrix", "name": "file", "type": "file"}
     found = result(v2({}, {"/x": {"post": {"parameters": [raw]}}}))
 
-    assert [("parameter-location", "formData file")] == [(item.reason, item.what) for item in found.left_out]
+    assert [("parameter-location", "matrix file")] == [(item.reason, item.what) for item in found.left_out]
 
 
 def test_a_keyword_of_an_operation_without_a_place_is_reported():
@@ -133,11 +133,11 @@ def test_a_keyword_of_an_operation_without_a_place_is_reported():
     assert ["callbacks", "x-go"] == [item.what for item in found.left_out]
 
 
-def test_a_fact_of_a_whole_message_is_reported():
+def test_a_fact_of_a_whole_message_is_kept():
     response = {"description": "OK", "schema": {"type": "array", "items": {"type": "string"}, "maxItems": 3}}
     found = result(v2({}, {"/x": {"get": {"responses": {"200": response}}}}))
 
-    assert [("message-fact", "max_items")] == [(item.reason, item.what) for item in found.left_out]
+    assert (3, ()) == (found.api.discovery[0].responses[0].facts.max_items, found.left_out)
 
 
 def test_summary_and_description_are_both_kept():

@@ -10,6 +10,7 @@ import click
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import print_plan, summarize_plan
+from apiglot.output import harmless_line
 
 if TYPE_CHECKING:
     from apiglot.sources import Selector
@@ -17,25 +18,25 @@ if TYPE_CHECKING:
 
 @click.command(name="import")
 @click.argument("sources", metavar="[SOURCE]...", nargs=-1)
-@click.option("--only", multiple=True, metavar="GROUP[/VERSION[/KIND]]", help="Only these pages; may be repeated.")
+@click.option("--only", multiple=True, metavar="GROUP[/VERSION[/KIND]]", help="Import only these kinds. Repeatable.")
 @click.option(
     "--source",
     default="",
     metavar="NAME",
-    help="The name of a source that apiglot.yml does not name, under which its next version replaces it; "
-    "default: the name of the file or folder.",
+    help="Name the source. A later import under the same name replaces it. Default: the file or directory name.",
 )
 @click.option(
     "--strict",
     is_flag=True,
-    help="Refuse what is otherwise left out and named: references that lead nowhere, fields without a type, files of a "
-    "folder that cannot be read.",
+    help="Fail on unresolved references, fields without a type and unreadable files, instead of skipping them.",
 )
-@click.option("--check", is_flag=True, help="Write nothing; exit 1 when model/ would change.")
+@click.option("--keep-edits", is_flag=True, help="Move manual edits of the model to overlays.")
+@click.option("--discard-edits", is_flag=True, help="Overwrite manual edits of the model.")
+@click.option("--check", is_flag=True, help="Write nothing, and exit with 1 if the model would change.")
 @click.option(
     "--if-present",
     is_flag=True,
-    help="Import nothing, and succeed, where apiglot.yml names no sources or not all are there; for hooks and CI.",
+    help="Do nothing if apiglot.yml lists no sources or one of them is missing. Meant for hooks and CI.",
 )
 @click.pass_obj
 def import_(
@@ -47,26 +48,43 @@ def import_(
     check: bool,
     strict: bool,
     if_present: bool,
+    keep_edits: bool,
+    discard_edits: bool,
 ) -> None:
-    """Read OpenAPI documents or CRDs (a file, a folder, a glob, or - for stdin) into model/.
+    """Import OpenAPI documents or CRDs into the model.
 
-    A folder is one source: what leaves it leaves the model. Without SOURCE, the sources that apiglot.yml names are
-    imported again.
+    SOURCE is a file, a directory, a glob, or - for stdin. The default is the `sources` setting. If you delete a file
+    from a source directory, the next import removes its kinds. An import stops if it would drop a manual edit.
 
     \b
     Example:
       apiglot import kubernetes/api/openapi-spec/swagger.json --only storage.k8s.io/v1
       kubectl get crd widgets.example.com -o yaml | apiglot import -
     """
-    from apiglot.pipeline.importing import counts_line, sources_present
+    from apiglot.pipeline.edit_guard import EditedModelError
+    from apiglot.pipeline.import_summary import counts_line
+    from apiglot.pipeline.source_files import sources_present
 
+    if keep_edits and discard_edits:
+        raise click.UsageError("Use either --keep-edits or --discard-edits.")
     project = run.project()
     if if_present and not sources and not sources_present(project):
         run.info("nothing imported: apiglot.yml names no sources, or not all of them are here")
         return
-    found = project.import_sources(
-        *sources, only=tuple(map(_parse_selector, only)), name=source, strict=strict, dry_run=check
-    )
+    try:
+        found = project.import_sources(
+            *sources,
+            only=tuple(map(_parse_selector, only)),
+            name=source,
+            strict=strict,
+            edits="keep" if keep_edits else "discard" if discard_edits else "stop",
+            dry_run=check,
+        )
+    except EditedModelError as error:
+        if not check:
+            raise
+        click.echo(harmless_line(str(error)))
+        sys.exit(FINDINGS)
     for line in (counts_line(found.result.api), summarize_plan(found.plan), *found.notices):
         run.info(line)
     if check and found.plan:

@@ -217,6 +217,8 @@ class Operation(Record, frozen=True, kw_only=True):
     produces: tuple[str, ...] = ()
     badges: BadgeOverrides | None = None
     """Corrections to the badges, usually from an overlay."""
+    source: str = ""
+    """For an operation without a kind, the source that it was imported from."""
     tag: str = ""
     """Of an operation that belongs to no kind, what it is about: those of one tag share a page. Empty for all others,
     and for what each API server offers."""

@@ -1,16 +1,13 @@
-"""The model as YAML texts, one file a page, and back.
+"""Convert between an Api and the YAML files of a model folder.
 
-In: an Api, or the texts of a model folder by their path. Out: the other one. Paths are POSIX and relative to the model
-folder: `storage/csi-driver-v1.yaml`, `definitions/meta-object-meta-v1.yaml`, `parameters.yaml`, `discovery.yaml`,
-`api.yaml`. Overlays are read by model/overlay.py.
-
-Operations that belong to no kind share `discovery.yaml`. Each says there by its `tag` what it is about, so that this
-can be edited: those of one tag have a page. What each API server offers has none, and a page of its own.
+Paths are POSIX and relative to that folder. Each page has a file (`storage/csi-driver-v1.yaml`,
+`definitions/meta-object-meta-v1.yaml`); `api.yaml`, `parameters.yaml`, `discovery.yaml` and `changes.yaml` are shared.
+A path without its extension, which can be `.yaml` or `.yml`, is a stem.
 """
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from itertools import filterfalse
 from typing import TypeVar
 
@@ -37,15 +34,16 @@ from apiglot.model.types import version_priority
 from apiglot.model.yamlread import located, nearest, plain_data, record
 from apiglot.model.yamlwrite import dumped
 
-FORMAT = 1
-"""The form of the files; a model with a higher number was written by a newer version."""
+FORMAT = 2
+"""The version of the file format. Format 2 only adds keys and files, so format 1 loads unchanged, and the next command
+that writes the model raises the number."""
 
 
 class ApiFile(Record, frozen=True, kw_only=True):
     """api.yaml: what the model as a whole is."""
 
     format: int
-    """The form of the model's files: 1."""
+    """The version of the file format: 2."""
     title: str = ""
     sources: tuple[Source, ...] = ()
     """The documents that the model was imported from."""
@@ -84,43 +82,35 @@ SCHEMAS: Mapping[type[Record], str] = {
 }
 """The name of the published JSON Schema of each kind of file."""
 
-_SHARED = ("api.yaml", "changes.yaml", "discovery.yaml", "parameters.yaml")
-"""The files that are no page's."""
+_SHARED = ("api", "changes", "discovery", "parameters")
 _File = TypeVar("_File", bound=Record)
 
 
-def files(api: Api) -> tuple[tuple[str, str], ...]:
-    """(path, text) of every file of the model, sorted by path.
-
-    Raises:
-        ModelError: a text cannot stand in a YAML file.
-    """
+def split_into_files(api: Api) -> dict[str, Record]:
+    """Return the record of each file of a model, by stem."""
     header = ApiFile(format=FORMAT, title=api.title, sources=api.sources, groups=api.groups, former=api.former)
-    found: dict[str, Record] = {"api.yaml": header}
+    found: dict[str, Record] = {"api": header}
     if api.parameters:
-        found["parameters.yaml"] = ParametersFile(parameters=api.parameters)
+        found["parameters"] = ParametersFile(parameters=api.parameters)
     if api.discovery:
-        found["discovery.yaml"] = DiscoveryFile(operations=api.discovery)
+        found["discovery"] = DiscoveryFile(operations=api.discovery)
     if api.releases:
-        found["changes.yaml"] = ChangesFile(releases=api.releases)
-    found |= {f"{stem}.yaml": page for stem, page in Stems(api).pages(api)}
-    return tuple((path, _text(file, path)) for path, file in sorted(found.items()))
+        found["changes"] = ChangesFile(releases=api.releases)
+    return found | dict(Stems(api).pages(api))
 
 
-def load(texts: Mapping[str, str], *, folder: str = "model") -> Api:
-    """The Api that the texts of a model folder hold, without its overlays; an empty one where there is no text.
+def files(api: Api) -> tuple[tuple[str, str], ...]:
+    """Return the path and canonical text of every file of a model, sorted by path."""
+    records = {f"{stem}.yaml": file for stem, file in split_into_files(api).items()}
+    return tuple((path, format_file(file, path)) for path, file in sorted(records.items()))
 
-    `texts` is path -> text; what stands under `overlay/` or does not end in `.yaml` is passed over. `folder` is what
-    an error puts before the path.
+
+def format_file(file: Record, path: str) -> str:
+    """Return the canonical text of one model file.
 
     Raises:
-        ModelError: a file does not fit the model; file, line and pointer are in the error.
+        ModelError: A value cannot be written as YAML.
     """
-    model = {path: text for path, text in sorted(texts.items()) if not path.startswith(("overlay/", "."))}
-    return _Loading(model, folder).api() if model else Api()
-
-
-def _text(file: Record, path: str) -> str:
     schema = f"{'../' * path.count('/')}.schema/{SCHEMAS[type(file)]}.json"
     try:
         return dumped(file, schema=schema)
@@ -128,11 +118,48 @@ def _text(file: Record, path: str) -> str:
         raise ModelError(error.message, where=path) from None
 
 
+def index_files(paths: Iterable[str], folder: str = "model") -> dict[str, str]:
+    """Map the stem of each model file to its path. Overlays and hidden files are skipped.
+
+    Raises:
+        ModelError: A stem has both a .yaml and a .yml file.
+    """
+    found: dict[str, str] = {}
+    for path in sorted(paths):
+        if not path.startswith(("overlay/", ".")):
+            other = found.setdefault(path.removesuffix(".yaml").removesuffix(".yml"), path)
+            if other != path:
+                raise ModelError(f"{folder}/{other} exists too; merge the two files", where=f"{folder}/{path}")
+    return found
+
+
+def read_format(text: str, where: str) -> int | None:
+    """Return the format number in the text of api.yaml, whatever else that file contains."""
+    data = plain_data(text, where=where)
+    number = data.get("format") if isinstance(data, dict) else None
+    return number if isinstance(number, int) else None
+
+
+def load(texts: Mapping[str, str], *, folder: str = "model") -> Api:
+    """Parse a model folder, without its overlays. A folder without model files gives an empty Api.
+
+    Args:
+        texts: The text of each YAML file, by path.
+        folder: The prefix of paths in error messages.
+
+    Raises:
+        ModelError: A file is invalid. The error has its path, line and JSON Pointer.
+    """
+    paths = index_files(texts, folder)
+    return _Loading(texts, paths, folder).api() if paths else Api()
+
+
 class _Loading:
     """The texts of one model folder, and where each thing was found in them."""
 
-    def __init__(self, texts: Mapping[str, str], folder: str) -> None:
-        self._texts = texts
+    def __init__(self, texts: Mapping[str, str], paths: Mapping[str, str], folder: str) -> None:
+        self._paths = paths
+        self._texts = {stem: texts[path] for stem, path in paths.items()}
         self._folder = folder
         self._definitions: dict[str, str] = {}
         self._kinds: dict[object, str] = {}
@@ -141,23 +168,23 @@ class _Loading:
     def api(self) -> Api:
         """The records of all files, sorted, with every check that goes beyond one file."""
         header = self._header()
-        parameters = self._shared("parameters.yaml", ParametersFile(parameters=())).parameters
-        discovery = self._shared("discovery.yaml", DiscoveryFile(operations=())).operations
-        releases = self._shared("changes.yaml", ChangesFile(releases=())).releases
+        parameters = self._shared("parameters", ParametersFile(parameters=())).parameters
+        discovery = self._shared("discovery", DiscoveryFile(operations=())).operations
+        releases = self._shared("changes", ChangesFile(releases=())).releases
         self._parameters = {parameter.key for parameter in parameters}
-        self._check_distinct("parameters.yaml", "/parameters", [parameter.key for parameter in parameters])
-        self._check_operations("discovery.yaml", discovery)
+        self._check_distinct("parameters", "/parameters", [parameter.key for parameter in parameters])
+        self._check_operations("discovery", discovery)
         pages: dict[str, Page] = {}
-        for path in filterfalse(_SHARED.__contains__, self._texts):
-            match path.split("/"):
-                case ["definitions", name] if name.endswith(".yaml"):
-                    pages[path] = self._common(path)
-                case [_, name] if name.endswith(".yaml"):
-                    pages[path] = self._resource(path)
+        for stem in filterfalse(_SHARED.__contains__, self._texts):
+            match stem.split("/"):
+                case ["definitions", _] if stem != self._paths[stem]:
+                    pages[stem] = self._common(stem)
+                case [_, _] if stem != self._paths[stem]:
+                    pages[stem] = self._resource(stem)
                 case _:
                     raise ModelError(
                         "has no place in a model; name it <group>/<kind>-<version>.yaml or move it away",
-                        where=self._where(path),
+                        where=self._where(stem),
                     )
         api = sorted_api(
             Api(
@@ -175,89 +202,90 @@ class _Loading:
         self._check_names(api, pages)
         return api
 
-    def _where(self, path: str) -> str:
+    def _where(self, stem: str) -> str:
+        path = self._paths.get(stem, f"{stem}.yaml")
         return f"{self._folder}/{path}" if self._folder else path
 
-    def _file(self, path: str, type_: type[_File]) -> _File:
-        return record(self._texts[path], type_, where=self._where(path))
+    def _file(self, stem: str, type_: type[_File]) -> _File:
+        return record(self._texts[stem], type_, where=self._where(stem))
 
-    def _shared(self, path: str, empty: _File) -> _File:
+    def _shared(self, stem: str, empty: _File) -> _File:
         """What a file holds that the model may lack."""
-        return self._file(path, type(empty)) if path in self._texts else empty
+        return self._file(stem, type(empty)) if stem in self._texts else empty
 
-    def _located(self, message: str, path: str, pointer: str) -> ModelError:
-        return located(message, self._texts[path], pointer, where=self._where(path), error=ModelError)
+    def _located(self, message: str, stem: str, pointer: str) -> ModelError:
+        return located(message, self._texts[stem], pointer, where=self._where(stem), error=ModelError)
 
     def _header(self) -> ApiFile:
-        if "api.yaml" not in self._texts:
-            raise ModelError("there is no api.yaml; run `apiglot import`", where=self._folder)
-        data = plain_data(self._texts["api.yaml"], where=self._where("api.yaml"))
-        number = data.get("format") if isinstance(data, dict) else None
-        if isinstance(number, int) and number > FORMAT:
+        if "api" not in self._paths:
+            message = f"there is no api.yaml; create it with the line `format: {FORMAT}`"
+            raise ModelError(message, where=self._folder)
+        number = read_format(self._texts["api"], self._where("api"))
+        if number and number > FORMAT:
             raise self._located(
                 f"the model has format {number} and this version of apiglot reads {FORMAT}; upgrade apiglot",
-                "api.yaml",
+                "api",
                 "/format",
             )
-        return self._file("api.yaml", ApiFile)
+        return self._file("api", ApiFile)
 
-    def _resource(self, path: str) -> Resource:
-        resource = self._file(path, Resource)
-        other = self._kinds.setdefault(resource.gvk, path)
-        if other != path:
-            raise self._located(f"{resource.gvk} has a file already, {self._where(other)}; keep one", path, "/kind")
-        definitions = self._own_definitions(path, resource.definitions)
-        self._check_operations(path, resource.operations)
+    def _resource(self, stem: str) -> Resource:
+        resource = self._file(stem, Resource)
+        other = self._kinds.setdefault(resource.gvk, stem)
+        if other != stem:
+            raise self._located(f"{resource.gvk} has a file already, {self._where(other)}; keep one", stem, "/kind")
+        definitions = self._own_definitions(stem, resource.definitions)
+        self._check_operations(stem, resource.operations)
         return msgspec.structs.replace(
             resource, definitions=definitions, operations=_sorted_operations(resource.operations)
         )
 
-    def _common(self, path: str) -> CommonDefinition:
-        common = self._file(path, CommonDefinition)
-        return msgspec.structs.replace(common, definitions=self._own_definitions(path, common.definitions))
+    def _common(self, stem: str) -> CommonDefinition:
+        common = self._file(stem, CommonDefinition)
+        return msgspec.structs.replace(common, definitions=self._own_definitions(stem, common.definitions))
 
-    def _own_definitions(self, path: str, definitions: tuple[Definition, ...]) -> tuple[Definition, ...]:
+    def _own_definitions(self, stem: str, definitions: tuple[Definition, ...]) -> tuple[Definition, ...]:
         """The definitions of one file in the order of the page, with their fields sorted."""
         if not definitions:
-            raise self._located("holds no definition; the first names the page", path, "/definitions")
+            raise self._located("holds no definition; the first names the page", stem, "/definitions")
         for index, definition in enumerate(definitions):
-            other = self._definitions.setdefault(definition.name, path)
-            if other != path or any(definition.name == earlier.name for earlier in definitions[:index]):
+            other = self._definitions.setdefault(definition.name, stem)
+            if other != stem or any(definition.name == earlier.name for earlier in definitions[:index]):
                 raise self._located(
                     f"{definition.name} is in {self._where(other)} already; keep one",
-                    path,
+                    stem,
                     f"/definitions/{index}/name",
                 )
-            self._check_distinct(path, f"/definitions/{index}/fields", [field.name for field in definition.fields])
+            self._check_distinct(stem, f"/definitions/{index}/fields", [field.name for field in definition.fields])
         return in_reading_order(
             msgspec.structs.replace(each, fields=tuple(sorted(each.fields, key=lambda field: field.name)))
             for each in definitions
         )
 
-    def _check_operations(self, path: str, operations: tuple[Operation, ...]) -> None:
+    def _check_operations(self, stem: str, operations: tuple[Operation, ...]) -> None:
         """Refuses what would stand twice under one anchor of a page, and parameters that are not there."""
-        self._check_distinct(path, "/operations", [each.request for each in operations])
+        self._check_distinct(stem, "/operations", [each.request for each in operations])
         for index, operation in enumerate(operations):
             codes = [response.code for response in operation.responses]
-            self._check_distinct(path, f"/operations/{index}/responses", codes)
-            self._check_distinct(path, f"/operations/{index}/parameters", list(operation.parameters))
+            self._check_distinct(stem, f"/operations/{index}/responses", codes)
+            self._check_distinct(stem, f"/operations/{index}/parameters", list(operation.parameters))
             for place, key in enumerate(operation.parameters):
                 if key not in self._parameters:
                     message = f"parameters.yaml has no parameter {key!r}{nearest(key, self._parameters)}"
-                    raise self._located(message, path, f"/operations/{index}/parameters/{place}")
+                    raise self._located(message, stem, f"/operations/{index}/parameters/{place}")
 
-    def _check_distinct(self, path: str, pointer: str, names: list[str]) -> None:
+    def _check_distinct(self, stem: str, pointer: str, names: list[str]) -> None:
         if len(set(names)) < len(names):
             place = next(index for index, name in enumerate(names) if name in names[:index])
-            raise self._located(f"{names[place]!r} stands twice; keep one", path, f"{pointer}/{place}")
+            raise self._located(f"{names[place]!r} stands twice; keep one", stem, f"{pointer}/{place}")
 
     def _check_names(self, api: Api, pages: Mapping[str, Page]) -> None:
-        right = {id(page): f"{stem}.yaml" for stem, page in Stems(api).pages(api)}
-        for path, page in pages.items():
-            if right[id(page)] != path:
+        right = {id(page): stem for stem, page in Stems(api).pages(api)}
+        for stem, page in pages.items():
+            if right[id(page)] != stem:
                 raise ModelError(
                     f"its name does not fit what it holds; rename it to {self._where(right[id(page)])}",
-                    where=self._where(path),
+                    where=self._where(stem),
                 )
 
 

@@ -1,13 +1,14 @@
-"""JSON Schemas of the files, for editors: completion, hints and errors while a person types.
+"""JSON Schemas of Apiglot's own files, for completion and validation in editors.
 
-In: a record that a kind of file holds. Out: the text of its schema, with the records' own docstrings as hints. The
-schemas of the model are written to `model/.schema/`, so that an editor finds them by a relative path and offline.
+The schemas are written to `model/.schema/`, so that editors find them offline. They are committed and compared by
+`apiglot check`. That is why this module builds them itself: the output of `msgspec.json.schema` varies by version.
 """
 
 from __future__ import annotations
 
 import ast
 import inspect
+import json
 import sys
 from collections.abc import Iterator, Mapping
 from functools import cache
@@ -15,6 +16,7 @@ from itertools import pairwise
 from typing import Any
 
 import msgspec
+from msgspec import inspect as info
 
 from apiglot.model.files import SCHEMAS
 from apiglot.model.overlay import OverlayFile
@@ -24,6 +26,14 @@ from apiglot.model.types import Type
 FOLDER = ".schema"
 """Where the schemas stand in the model folder."""
 
+_SCALARS: dict[type, str] = {
+    info.StrType: "string",
+    info.IntType: "integer",
+    info.FloatType: "number",
+    info.BoolType: "boolean",
+    info.NoneType: "null",
+}
+_BOUNDS = {"ge": "minimum", "gt": "exclusiveMinimum", "le": "maximum", "lt": "exclusiveMaximum", "pattern": "pattern"}
 _ANY = {"description": "Any JSON value."}
 _TYPE = {
     "type": "string",
@@ -40,42 +50,62 @@ def schemas() -> tuple[tuple[str, str], ...]:
 @cache
 def schema(type_: type[Record]) -> str:
     """The JSON Schema (draft 7, which editors know best) of the files that hold one such record."""
-    _, parts = msgspec.json.schema_components((type_,), schema_hook=_hook, ref_template="#/$defs/{name}")
-    for found in _record_types(type_):
-        _describe(parts[found.__name__], found)
-    document = {"$schema": "http://json-schema.org/draft-07/schema#", **parts.pop(type_.__name__)}
-    if parts:
-        document["$defs"] = dict(sorted(parts.items()))
-    return msgspec.json.format(msgspec.json.encode(_draft_7(document)).decode(), indent=2) + "\n"
+    records: dict[str, Any] = {}
+    _convert(info.type_info(type_), records)
+    document = {"$schema": "http://json-schema.org/draft-07/schema#", **records.pop(type_.__name__)}
+    if records:
+        document["$defs"] = dict(sorted(records.items()))
+    return json.dumps(document, indent=2, ensure_ascii=False) + "\n"
 
 
-def _record_types(type_: type[Record]) -> tuple[type[Record], ...]:
-    """Every record class that a record can hold, itself included."""
-    found: dict[Any, None] = {}
-    waiting = [msgspec.inspect.type_info(type_)]
-    while waiting:
-        match waiting.pop():
-            case msgspec.inspect.StructType(cls=cls, fields=fields) if cls not in found:
-                found[cls] = None
-                waiting += [field.type for field in fields]
-            case msgspec.inspect.UnionType(types=parts) | msgspec.inspect.TupleType(item_types=parts):
-                waiting += parts
-            case msgspec.inspect.VarTupleType(item_type=item) | msgspec.inspect.DictType(value_type=item):
-                waiting.append(item)
-    return tuple(found)
+def _convert(type_: info.Type, records: dict[str, Any]) -> dict[str, Any]:
+    """Return the schema of a type, and add the records that it contains to `records`."""
+    found: dict[str, Any]
+    match type_:
+        case info.StructType(cls=cls):
+            _add_record(type_, records)
+            found = {"$ref": f"#/$defs/{cls.__name__}"}
+        case info.UnionType(types=options):
+            converted = (_convert(option, records) for option in options)
+            found = {"anyOf": sorted(converted, key=lambda each: (each.get("type") == "null", json.dumps(each)))}
+        case info.LiteralType(values=values):
+            found = {"enum": sorted(values, key=str)}
+        case info.CollectionType(item_type=item):
+            found = {"type": "array", "items": _convert(item, records)}
+        case info.TupleType(item_types=items):
+            listed = [_convert(item, records) for item in items]
+            found = {"type": "array", "minItems": len(items), "items": listed, "additionalItems": False}
+        case info.DictType(value_type=value):
+            found = {"type": "object", "additionalProperties": _convert(value, records)}
+        case info.CustomType() | info.AnyType():
+            found = _TYPE if getattr(type_, "cls", None) is Type else _ANY
+        case _:
+            found = {"type": _SCALARS[type(type_)]}
+    return found | {key: bound for name, key in _BOUNDS.items() if (bound := getattr(type_, name, None)) is not None}
 
 
-def _hook(type_: type) -> dict[str, Any]:
-    return _TYPE if type_ is Type else _ANY
-
-
-def _describe(component: dict[str, Any], type_: type[Record]) -> None:
-    """Add the docstrings of a record's attributes."""
-    names = dict(zip(type_.__struct_encode_fields__, type_.__struct_fields__, strict=True))
-    hints = _hints(type_)
-    for key, attribute in names.items():
-        if hint := hints.get(attribute):
-            component["properties"][key]["description"] = hint
+def _add_record(type_: info.StructType, records: dict[str, Any]) -> None:
+    name = type_.cls.__name__
+    if name in records:
+        return
+    properties: dict[str, Any] = {}
+    records[name] = {
+        "title": name,
+        "description": inspect.cleandoc(type_.cls.__doc__ or ""),
+        "type": "object",
+        "properties": properties,
+        "required": [field.encode_name for field in type_.fields if field.required],
+        "additionalProperties": False,
+    }
+    hints = _hints(type_.cls)
+    for field in type_.fields:
+        properties[field.encode_name] = found = _convert(field.type, records)
+        if field.default is not msgspec.NODEFAULT and field.default is not msgspec.UNSET:
+            found["default"] = msgspec.to_builtins(field.default)
+        elif field.default_factory is dict:
+            found["default"] = {}
+        if hint := hints.get(field.name):
+            found["description"] = hint
 
 
 def _hints(type_: type) -> Mapping[str, str]:
@@ -101,15 +131,3 @@ def _class_hints(node: ast.ClassDef) -> Iterator[tuple[str, str]]:
             case ast.AnnAssign(target=ast.Name(id=name)), _:
                 # What is declared anew without a docstring does not mean what the base says.
                 yield name, ""
-
-
-def _draft_7(value: Any) -> Any:
-    """The same schema with tuples as draft 7 writes them."""
-    if isinstance(value, list):
-        return [_draft_7(item) for item in value]
-    if not isinstance(value, dict):
-        return value
-    schema = {key: _draft_7(item) for key, item in value.items()}
-    if "prefixItems" in schema:
-        schema |= {"items": schema.pop("prefixItems"), "additionalItems": False}
-    return schema

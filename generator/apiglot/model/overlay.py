@@ -24,17 +24,26 @@ from apiglot.model.api import (
     Page,
     Parameter,
     Resource,
+    Source,
 )
 from apiglot.model.files import DiscoveryFile, ParametersFile
+from apiglot.model.order import in_reading_order
 from apiglot.model.patches import apply_patch
 from apiglot.model.paths import Stems
 from apiglot.model.record import Record
 from apiglot.model.types import Json, refs
-from apiglot.model.yamlread import ConversionError, escaped, located, nearest, plain_data, record
+from apiglot.model.yamlread import ConversionError, convert_data, escaped, located, nearest, plain_data
 
 FOLDER = "overlay/"
 
-Content = Page | DiscoveryFile | ParametersFile
+
+class SourceList(Record, frozen=True, kw_only=True):
+    """The part of api.yaml that an import replaces."""
+
+    sources: tuple[Source, ...] = ()
+
+
+Content = Page | DiscoveryFile | ParametersFile | SourceList
 """A model file that can have an overlay."""
 Target = Definition | Field | Operation | Parameter
 """A record that an overlay can name."""
@@ -68,7 +77,7 @@ class Overlay(Record, frozen=True, kw_only=True):
     """An overlay file and the page that it applies to."""
 
     page: str
-    """The stem of the page (`storage/csi-driver-v1`), or `parameters` or `discovery`."""
+    """The stem of the page (`storage/csi-driver-v1`), or `api`, `parameters` or `discovery`."""
     file: OverlayFile
     where: str
     """The path of the file, relative to the project."""
@@ -96,16 +105,26 @@ def load_overlays(texts: Mapping[str, str], *, folder: str = "model") -> tuple[O
             raise ModelError("not an overlay; name it like its model file, <kind>-<version>.yaml", where=where)
         if page in overlays:
             raise ModelError(f"{overlays[page].where} exists too; merge the two files", where=where)
-        file = OverlayFile() if plain_data(text, where=where) is None else record(text, OverlayFile, where=where)
+        try:
+            file = convert_data(read_sections(text, where), OverlayFile)
+        except ConversionError as error:
+            raise located(error.message, text, error.pointer, where=where, error=ModelError) from None
         overlays[page] = Overlay(page=page, file=file, where=where, text=text)
         _check_links(overlays[page], file.links, "/links")
     return tuple(overlays.values())
+
+
+def read_sections(text: str, where: str) -> Any:
+    """Return an overlay as plain data, without the sections whose last entry was deleted."""
+    data = plain_data(text, where=where) or {}
+    return {key: value for key, value in data.items() if value is not None} if isinstance(data, dict) else data
 
 
 def split_model(api: Api) -> dict[str, Content]:
     """Return the content of each model file that can have an overlay, by stem."""
     return {
         **dict(Stems(api).pages(api)),
+        "api": SourceList(sources=api.sources),
         "discovery": DiscoveryFile(operations=api.discovery),
         "parameters": ParametersFile(parameters=api.parameters),
     }
@@ -145,6 +164,7 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
         api,
         resources=tuple(file for file in files if isinstance(file, Resource)),
         common=tuple(file for file in files if isinstance(file, CommonDefinition)),
+        sources=next(file.sources for file in files if isinstance(file, SourceList)),
         discovery=next(file.operations for file in files if isinstance(file, DiscoveryFile)),
         parameters=next(file.parameters for file in files if isinstance(file, ParametersFile)),
     )
@@ -175,6 +195,8 @@ Location = tuple[str, ...]
 
 def index_targets(content: Content) -> dict[str, dict[Location, Target]]:
     """Map each overlay key of a model file to the records that it can mean. A usable key means exactly one."""
+    if isinstance(content, SourceList):
+        return {}
     if isinstance(content, ParametersFile):
         return {each.key: {("parameters", each.key): each} for each in content.parameters}
     definitions = () if isinstance(content, DiscoveryFile) else content.definitions
@@ -197,6 +219,8 @@ def _patch(overlay: Overlay, content: Content) -> Content:
     except ConversionError as error:
         raise overlay.error(error.message, f"/patch{error.pointer}") from None
     _check_links(overlay, getattr(content, "links", ()), "/patch/links")
+    if isinstance(content, Page):
+        return replace(content, definitions=in_reading_order(content.definitions))
     return content
 
 
@@ -231,6 +255,8 @@ def _change_entries(content: Content, changes: Mapping[Location, dict[str, Any]]
 
     if isinstance(content, ParametersFile):
         return replace(content, parameters=tuple(change(each, "parameters", each.key) for each in content.parameters))
+    if isinstance(content, SourceList):
+        return content
     lists: dict[str, Any] = {}
     if not isinstance(content, DiscoveryFile):
         lists["definitions"] = tuple(map(change_type, content.definitions))

@@ -17,9 +17,15 @@ from apiglot.model.yamlread import ConversionError, convert_data, escaped, neare
 
 _Record = TypeVar("_Record", bound=Record)
 
-IDENTITY = {"definitions": ("name",), "fields": ("name",), "operations": ("method", "path"), "parameters": ("key",)}
+IDENTITY = {
+    "definitions": ("name",),
+    "fields": ("name",),
+    "operations": ("method", "path"),
+    "parameters": ("key",),
+    "sources": ("name",),
+}
 """For each list of named entries, the keys whose values make up the name of an entry."""
-CHILDREN = {"": ("definitions", "operations", "parameters"), "definitions": ("fields",)}
+CHILDREN = {"": ("definitions", "operations", "parameters", "sources"), "definitions": ("fields",)}
 """The lists of named entries at the top of a file, and inside an entry of another list."""
 
 

@@ -206,6 +206,8 @@ def _word(text: str, start: int) -> tuple[Type, int]:
     if _PLAIN_NAME.match(whole):
         return Ref(whole), end
     msg = f"{text!r} is not a type; write string, integer(int32), []string, map[string]any or a definition's full name"
+    if whole[:1].isupper():
+        msg += f', such as com.example.v1.{whole}, or ref("{whole}") for a name without dots'
     raise ValueError(msg)
 
 

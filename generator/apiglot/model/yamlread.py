@@ -31,7 +31,7 @@ from apiglot.model.types import Json, Type, parse_type
 MAX_DEPTH = 100
 """How deep a file of a project may nest; more is an attack, not an API."""
 
-_Loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+Loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _UNREADABLE = re.compile(
     "[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd\U00010000-\U0010ffff]",
 )
@@ -72,8 +72,15 @@ class Limits(Record, frozen=True, kw_only=True):
     """Levels of mappings and lists inside one another in YAML; JSON ends where Python's own reader does, near 1,000."""
     nodes: int = 5_000_000
     """Values of a YAML file after its aliases are expanded."""
+    aliases: int = 200_000
+    """Values that aliases may add to one YAML file. A long string counts once per 200 characters."""
     schema_depth: int = 48
     """Levels of schemas inside one schema; 60 at the most, for the model holds no deeper types."""
+
+
+def suggest_limit(name: str) -> str:
+    """Return the end of an error message that names the setting for a limit."""
+    return f", or raise `limits.{name}` in apiglot.yml"
 
 
 def core_scalar(text: str) -> Any:
@@ -154,7 +161,10 @@ def _documents(text: str, where: str, rules: _Rules) -> Iterator[tuple[Any, int]
     except yaml.MarkedYAMLError as problem:
         mark = problem.problem_mark or problem.context_mark
         place = f"{where}:{mark.line + 1}" if mark else where
-        message = f"not YAML: {problem.problem or problem.context}; correct this line or one above it"
+        if problem.context_mark and "quoted scalar" in (problem.context or "") and "unexpected" in str(problem.problem):
+            message = "not YAML: the quote on this line is never closed; add the closing quote"
+            raise rules.error(message, where=f"{where}:{problem.context_mark.line + 1}") from None
+        message = f"not YAML: {problem.problem or problem.context}; {_suggest_fix(text, mark.line if mark else 0)}"
         raise rules.error(message, where=place) from None
     except (yaml.reader.ReaderError, UnicodeError):
         bad = _UNREADABLE.search(text)
@@ -163,10 +173,19 @@ def _documents(text: str, where: str, rules: _Rules) -> Iterator[tuple[Any, int]
         raise rules.error(f"holds a character that YAML forbids, {name}; take it out", where=place) from None
 
 
+def _suggest_fix(text: str, line: int) -> str:
+    """Name an invisible character near a syntax error, if there is one."""
+    for nearby in text.split("\n")[max(0, line - 1) : line + 1]:
+        if found := re.search("^ *[\t\xa0]|[:-]\xa0", nearby):
+            name = "tab" if found[0].endswith("\t") else "no-break space (U+00A0)"
+            return f"replace the {name} with ordinary spaces"
+    return "correct this line or one above it"
+
+
 def line_numbers(text: str) -> dict[str, int]:
     """JSON Pointer -> the line on which its key or item begins, counted from 1, in a YAML text that can be read."""
     lines: dict[str, int] = {}
-    waiting = [("", yaml.compose(text, Loader=_Loader))]
+    waiting = [("", yaml.compose(text, Loader=Loader))]
     while waiting:
         pointer, node = waiting.pop()
         steps: list[tuple[object, Any, Any]] = []
@@ -190,9 +209,10 @@ class _Reader:
     """One pass over the parser's events."""
 
     def __init__(self, text: str, where: str, rules: _Rules) -> None:
-        self._events: Iterator[Any] = yaml.parse(text, Loader=_Loader)
+        self._events: Iterator[Any] = yaml.parse(text, Loader=Loader)
         self._where = where
         self._rules = rules
+        self._aliased = 0
         self._steps: list[Any] = []
         """Of each mapping and sequence that is open, the key or index that is being read."""
         self._anchors: dict[str, tuple[Any, int]] = {}
@@ -217,9 +237,11 @@ class _Reader:
         size = 1
         if kind is yaml.ScalarEvent:
             value = self._scalar(event)
+            size += len(event.value) // 200
         else:
             if len(self._steps) >= self._rules.limits.depth:
-                raise self._error(f"nested more than {self._rules.limits.depth} deep; write it flatter", event)
+                message = f"nested more than {self._rules.limits.depth} deep; write it flatter"
+                raise self._error(message + self._suggest_limit("depth"), event)
             value = {} if kind is yaml.MappingStartEvent else []
             if event.anchor:
                 self._anchors[event.anchor] = (value, 0)
@@ -290,12 +312,20 @@ class _Reader:
         value, size = self._anchors[event.anchor]
         if not size:
             raise self._error(f"alias *{event.anchor} holds itself; write the value out", event)
+        self._aliased += size
+        if self._aliased > (limit := self._rules.limits.aliases):
+            message = f"expands to more than {limit:,} values; use fewer aliases{suggest_limit('aliases')}"
+            raise self._error(message, event)
         return value, size
 
     def _allowed(self, size: int, event: Any) -> int:
         if size > self._rules.limits.nodes:
-            raise self._error(f"expands to more than {self._rules.limits.nodes:,} values; use fewer aliases", event)
+            message = f"expands to more than {self._rules.limits.nodes:,} values; split the file"
+            raise self._error(message + self._suggest_limit("nodes"), event)
         return size
+
+    def _suggest_limit(self, name: str) -> str:
+        return suggest_limit(name) if self._rules.extras else ""
 
     def _check_properties(self, event: Any) -> None:
         """Refuses an anchor or a tag that may not stand here."""

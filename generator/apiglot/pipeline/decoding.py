@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from apiglot.errors import ModelError
+from apiglot.model.encoding import decode_unicode
 
 
 def decoded(files: Mapping[str, bytes], folder: str) -> dict[str, str]:
@@ -14,7 +15,9 @@ def decoded(files: Mapping[str, bytes], folder: str) -> dict[str, str]:
         ModelError: a file is not UTF-8.
     """
     return {
-        path: decoded_text(data, f"{folder}/{path}") for path, data in files.items() if path.endswith((".yaml", ".yml"))
+        path: decode_unicode(data, where=f"{folder}/{path}", error=ModelError)
+        for path, data in files.items()
+        if path.endswith((".yaml", ".yml"))
     }
 
 

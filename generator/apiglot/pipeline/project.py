@@ -13,13 +13,11 @@ from apiglot.config import hidden, load_config
 from apiglot.model.api import Api
 from apiglot.model.files import load
 from apiglot.model.hiding import Visible, visible, without_internal_texts, without_requests
-from apiglot.model.overlay import Overlay, applied, load_overlays
+from apiglot.model.overlay import Overlay, applied, follow_renames, load_overlays
 from apiglot.pages.build import outline
 from apiglot.pages.outline import Outline
 from apiglot.pipeline.decoding import decoded
 from apiglot.pipeline.languages import Languages
-from apiglot.pipeline.languages import shipped_catalogs  # TEMP-ALIAS
-from apiglot.pipeline.decoding import decoded_text  # TEMP-ALIAS
 from apiglot.tree import read_tree
 
 
@@ -41,7 +39,7 @@ class Project:
     @cached_property
     def model_files(self) -> Mapping[str, bytes]:
         """The files of the model folder, by path relative to it; overlays and schemas included."""
-        return read_tree(self.root / self.config.paths.model, suffixes=(".yaml", ".json"))
+        return read_tree(self.root / self.config.paths.model, suffixes=(".yaml", ".yml", ".json"))
 
     @cached_property
     def model_texts(self) -> Mapping[str, str]:
@@ -51,7 +49,7 @@ class Project:
     @cached_property
     def overlays(self) -> tuple[Overlay, ...]:
         """What people add over the model."""
-        return load_overlays(self.model_texts, folder=self.config.paths.model)
+        return follow_renames(self.imported, load_overlays(self.model_texts, folder=self.config.paths.model))
 
     @cached_property
     def imported(self) -> Api:
@@ -107,3 +105,7 @@ def below_repository(folder: Path) -> str:
     folder = folder.resolve()
     top = next((each for each in (folder, *folder.parents) if (each / ".git").exists()), folder)
     return "".join(f"{part}/" for part in folder.relative_to(top).parts)
+
+
+from apiglot.pipeline.languages import shipped_catalogs  # TEMP-ALIAS
+from apiglot.pipeline.decoding import decoded_text  # TEMP-ALIAS

@@ -19,7 +19,7 @@ import msgspec
 from apiglot.errors import SourceError, UnresolvedRefError
 from apiglot.model.api import Definition, Field, PrinterColumn, Resource, ScaleSubresource
 from apiglot.model.types import Array, GroupVersionKind, Ref, Scalar
-from apiglot.model.yamlread import Limits, escaped
+from apiglot.model.yamlread import Limits, escaped, suggest_limit
 from apiglot.sources.crd_operations import crd_operations
 from apiglot.sources.documents import Recognised
 from apiglot.sources.keywords import description
@@ -319,7 +319,9 @@ def check_structural(schema: dict[str, Any], where: str, pointer: str, limits: L
         raise SourceError("not structural: the root must have type: object", where=where, pointer=pointer)
     for value, _, at, depth in _levels(schema, "", pointer):
         if depth > limits.schema_depth:
-            message = f"schemas nested more than {limits.schema_depth} deep; that is beyond what can be shown"
+            message = (
+                f"schemas nested more than {limits.schema_depth} deep; flatten them{suggest_limit('schema_depth')}"
+            )
             raise SourceError(message, where=where, pointer=shortened(at))
         _check(value, where, at)
 

@@ -11,11 +11,13 @@ import json
 import math
 import re
 from collections.abc import Iterator
+from pathlib import Path
 from typing import Any, Literal, NamedTuple, NoReturn
 
 from apiglot.errors import SourceError
+from apiglot.model.encoding import decode_unicode
 from apiglot.model.record import Record
-from apiglot.model.yamlread import Limits, source_documents
+from apiglot.model.yamlread import Limits, source_documents, suggest_limit
 from apiglot.sources.olm import find_alm_examples
 from apiglot.sources.report import Notes
 
@@ -46,6 +48,8 @@ class Document(Record, frozen=True, kw_only=True):
     source: str
     """The name of the source to which it belongs."""
     data: bytes
+    path: Path | None = None
+    """The absolute path, if the document is a file."""
     found: bool = False
     """It stands in a folder that the user named: it is left out where it describes no API."""
 
@@ -118,15 +122,11 @@ def _values(document: Document, limits: Limits) -> Iterator[tuple[Any, int]]:
     """Each value of a file, and the line where it begins."""
     where = document.name
     if len(document.data) > limits.size:
-        raise SourceError(f"larger than {limits.size:,} bytes; split it", where=where)
+        raise SourceError(f"larger than {limits.size:,} bytes; split it{suggest_limit('size')}", where=where)
     for beginning, problem in _BEGINNINGS.items():
         if document.data.startswith(beginning):
             raise SourceError(problem, where=where)
-    try:
-        text = document.data.decode("utf-8-sig")
-    except UnicodeDecodeError as error:
-        line = document.data.count(b"\n", 0, error.start) + 1
-        raise SourceError("not UTF-8; save the file in that encoding", where=f"{where}:{line}") from None
+    text = decode_unicode(document.data, where=where, error=SourceError)
     try:
         yield from _parsed(text, where, limits)
     except SourceError:

@@ -35,6 +35,8 @@ class ImportResult(Record, frozen=True, kw_only=True):
     api: Api
     left_out: tuple[LeftOut, ...] = ()
     """Sorted by reason, thing and place."""
+    documents: int = 0
+    """The number of documents that were read."""
     unplaced: tuple[str, ...] = ()
     """Kinds that no path serves, where the documents serve none at all; sorted."""
     unmatched: tuple[str, ...] = ()
@@ -72,6 +74,7 @@ def import_documents(
     kinds = (page.definitions[0] for page in whole.common if is_kind(page.definitions[0]))
     return ImportResult(
         api=api,
+        documents=len(found),
         left_out=tuple(
             sorted((*notes.left_out(), *_not_selected(whole, api)), key=lambda item: (item.reason, item.what))
         ),

@@ -16,7 +16,7 @@ from apiglot.model.api import OBJECT_FACTS, Definition, Facts, Field, Parameter,
 from apiglot.model.record import Record
 from apiglot.model.text_lines import without_internal
 from apiglot.model.types import SCALARS, AnyType, Array, IntOrString, Json, Map, Object, OneOf, Ref, Scalar, Type
-from apiglot.model.yamlread import Limits, escaped
+from apiglot.model.yamlread import Limits, escaped, suggest_limit
 from apiglot.sources import combinations, keywords
 from apiglot.sources.report import Notes
 from apiglot.sources.zero_values import ZeroPolicy, is_custom_resource
@@ -145,7 +145,9 @@ class SchemaReader:
         schema = self._mapping(schema, place.pointer)
         if place.depth > self._limits.schema_depth:
             limit = self._limits.schema_depth
-            message = f"schemas nested more than {limit} deep; give the inner ones a name"
+            message = (
+                f"schemas nested more than {limit} deep; give the inner ones a name{suggest_limit('schema_depth')}"
+            )
             raise self._error(message, shortened(place.pointer))
         return self._value(self._combined(schema, place), place)
 

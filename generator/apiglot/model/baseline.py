@@ -1,0 +1,115 @@
+"""The baseline: a digest of every value that an import wrote, stored in `model/.imported.json`.
+
+A value that no longer matches its digest was edited by hand. Digests cover data, not text, so reformatting a file is
+not an edit. They are kept per attribute, so an edit can be named even if the source changed the same field.
+"""
+
+from __future__ import annotations
+
+import zlib
+from collections.abc import Iterator, Mapping
+from typing import Any, NamedTuple
+
+import msgspec
+
+from apiglot.errors import ModelError
+from apiglot.model.api import Api, Page
+from apiglot.model.overlay import Location, split_model
+from apiglot.model.patches import CHILDREN, IDENTITY, entry_name, to_data
+from apiglot.model.record import Record
+
+FILE = ".imported.json"
+_ABOUT = "Written by `apiglot import` to detect manual edits of the model. Commit this file, but do not edit it."
+
+
+class ModelEntry(NamedTuple):
+    """The attributes of one page, type, field, operation, parameter or source, without its nested entries."""
+
+    stem: str
+    """The file that contains it, without the extension."""
+    page: Location
+    """The location of its page; empty in the shared files."""
+    source: str
+    attributes: dict[str, Any]
+
+
+Entries = Mapping[Location, ModelEntry]
+
+
+class Baseline(Record, frozen=True, kw_only=True):
+    """What earlier imports wrote. A format 1 model has an empty baseline."""
+
+    sources: frozenset[str] = frozenset()
+    """The sources whose entries are all recorded."""
+    digests: Mapping[Location, Mapping[str, str]] = {}
+    """The digest of each attribute of each entry."""
+
+
+class _BaselineFile(Record, frozen=True, kw_only=True):
+    about: str
+    sources: list[str]
+    entries: dict[str, dict[str, str]]
+    fields: dict[str, dict[str, str]]
+
+
+def flatten_model(api: Api) -> dict[Location, ModelEntry]:
+    """Return every entry of a model, parents first. A page is located at `("pages", name of its first type)`."""
+    entries: dict[Location, ModelEntry] = {}
+    for stem, content in split_model(api).items():
+        data = to_data(content)
+        source = data.pop("source", "")
+        page = ("pages", content.definitions[0].name) if isinstance(content, Page) else ()
+        if page:
+            entries[page] = ModelEntry(stem, page, source, data)
+        for location, attributes in _pop_children(data, "", ()):
+            entries[location] = ModelEntry(stem, page, attributes.pop("source", source), attributes)
+    return entries
+
+
+def _pop_children(data: dict[str, Any], section: str, parent: Location) -> Iterator[tuple[Location, dict[str, Any]]]:
+    for key in CHILDREN.get(section, ()):
+        for child in data.pop(key, ()):
+            location = (*parent, key, entry_name(key, child))
+            for attribute in ("since", *IDENTITY[key]):  # An import keeps `since`.
+                child.pop(attribute, None)
+            yield location, child
+            yield from _pop_children(child, key, location)
+
+
+def digest_attributes(entry: ModelEntry) -> dict[str, str]:
+    """Return a short checksum for each attribute. It detects changes and is no security measure."""
+    return {
+        key: f"{zlib.crc32(msgspec.json.encode(value, order='sorted')):08x}" for key, value in entry.attributes.items()
+    }
+
+
+def parse_baseline(data: bytes | None, *, where: str) -> Baseline:
+    """Parse the baseline file; None stands for a missing file.
+
+    Raises:
+        ModelError: The file is damaged.
+    """
+    if data is None:
+        return Baseline()
+    try:
+        file = msgspec.json.decode(data, type=_BaselineFile)
+    except (msgspec.DecodeError, UnicodeError):
+        message = "is damaged, perhaps by a merge conflict; restore it from git, or delete it and import again"
+        raise ModelError(message, where=where) from None
+    groups: dict[Location, dict[str, str]] = {(section,): lines for section, lines in file.entries.items()}
+    groups |= {("definitions", name, "fields"): lines for name, lines in file.fields.items()}
+    digests = {
+        (*parent, name): dict(pair.partition("=")[::2] for pair in line.split())
+        for parent, lines in groups.items()
+        for name, line in lines.items()
+    }
+    return Baseline(sources=frozenset(file.sources), digests=digests)
+
+
+def format_baseline(baseline: Baseline) -> str:
+    """Return the text of the baseline file: one line per entry, so that git merges it like the model."""
+    file = _BaselineFile(about=_ABOUT, sources=sorted(baseline.sources), entries={}, fields={})
+    for (section, name, *field), digests in sorted(baseline.digests.items()):
+        lines = file.fields.setdefault(name, {}) if field else file.entries.setdefault(section, {})
+        lines[field[-1] if field else name] = " ".join(map("=".join, sorted(digests.items())))
+    return msgspec.json.format(msgspec.json.encode(file), indent=1).decode() + "\n"

@@ -1,0 +1,107 @@
+"""Carry the comments of a YAML file over to a rewritten version of that file.
+
+A comment belongs to the entry on its own line, or else to the next entry. List items are identified by name, so a
+comment follows its field when fields are sorted, added or removed. A round-trip YAML library would not help here: the
+new file is written from records, not by editing the old one.
+"""
+
+from __future__ import annotations
+
+import re
+from bisect import bisect_left, bisect_right
+from collections import defaultdict
+from typing import Any, NamedTuple
+
+import yaml
+
+from apiglot.model.yamlread import Loader
+
+_LINE_BREAK = re.compile("\r\n|[\n\r\x85\u2028\u2029]")
+_HASH = re.compile(r"#(?<!\S#)(?! yaml-language-server: \$schema=[./]*\.schema/(?!overlay))")
+"""Where a comment can start. The schema line that Apiglot writes is not a user's comment."""
+_NAME_KEYS = ("key", "name", "method", "path", "code", "stem")
+
+_Path = tuple[str, ...]
+
+
+class Comment(NamedTuple):
+    """One comment in a YAML file."""
+
+    line: int
+    """Counted from 0."""
+    text: str
+    inline: bool
+    """Whether data precedes it on its line."""
+
+
+def find_comments(text: str) -> list[Comment]:
+    """Return the comments of a valid YAML text. A `#` inside a scalar is not a comment."""
+    if not _HASH.search(text):
+        return []
+    scalars = [((-1, 0), (-1, 0))]
+    for token in yaml.scan(text, Loader=Loader):
+        if isinstance(token, yaml.ScalarToken):
+            start, end = token.start_mark, token.end_mark
+            # The header of a block scalar can have a comment.
+            first = (start.line + 1, 0) if token.style in ("|", ">") else (start.line, start.column)
+            scalars.append((first, (end.line, end.column)))
+    comments = []
+    for number, line in enumerate(_LINE_BREAK.split(text)):
+        for match in _HASH.finditer(line):
+            column = match.start()
+            _, scalar_end = scalars[bisect_right(scalars, (number, column), key=lambda span: span[0]) - 1]
+            if (number, column) >= scalar_end:
+                comments.append(Comment(number, line[column:].rstrip(), inline=bool(line[:column].strip())))
+                break
+    return comments
+
+
+def copy_comments(old: str, new: str) -> str:
+    """Return `new` with every comment of `old`. The comment of a removed entry moves to the enclosing entry."""
+    comments = find_comments(old)
+    if not comments:
+        return new
+    outermost = {line: path for path, line in reversed(_index_lines(old).items())}
+    starts, targets, lines = sorted(outermost), _index_lines(new), new.split("\n")
+    above: defaultdict[int, list[str]] = defaultdict(list)
+    for comment in comments:
+        following = bisect_left(starts, comment.line)
+        if following == len(starts):
+            above[len(lines) - 1].append(comment.text)
+            continue
+        path = outermost[starts[following]]
+        if comment.inline and path in targets:
+            lines[targets[path]] += f"  {comment.text}"
+            continue
+        while path not in targets:
+            path = path[:-1]
+        above[targets[path]].append(comment.text)
+    for number, texts in above.items():
+        indent = " " * (len(lines[number]) - len(lines[number].lstrip(" ")))
+        lines[number] = "".join(f"{indent}{text}\n" for text in texts) + lines[number]
+    return "\n".join(lines)
+
+
+def _index_lines(text: str) -> dict[_Path, int]:
+    """Map the path of each entry to its first line, parents before children."""
+    lines: dict[_Path, int] = {}
+
+    def visit(node: Any, path: _Path, line: int) -> None:
+        lines[path] = line
+        if isinstance(node, yaml.MappingNode):
+            for key, value in node.value:
+                visit(value, (*path, key.value), key.start_mark.line)
+        elif isinstance(node, yaml.SequenceNode):
+            for index, item in enumerate(node.value):
+                visit(item, (*path, _name_item(item) or str(index)), item.start_mark.line)
+
+    if root := yaml.compose(text, Loader=Loader):
+        visit(root, (), root.start_mark.line)
+    return lines
+
+
+def _name_item(node: Any) -> str:
+    if not isinstance(node, yaml.MappingNode):
+        return node.value if isinstance(node, yaml.ScalarNode) else ""
+    values = {key.value: value.value for key, value in node.value if isinstance(value, yaml.ScalarNode)}
+    return " ".join(values[key] for key in _NAME_KEYS if key in values)

@@ -1,0 +1,119 @@
+"""The two changes that an import makes to overlays: it moves manual edits there, and flags outdated texts."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
+from functools import cache
+from typing import Any
+
+from apiglot.errors import ModelError
+from apiglot.model.api import Api
+from apiglot.model.baseline import Entries
+from apiglot.model.comments import copy_comments
+from apiglot.model.edits import Edit
+from apiglot.model.overlay import FOLDER, Location, Overlay, follow_renames, index_targets, read_sections, split_model
+from apiglot.model.yamlread import plain_data
+from apiglot.model.yamlwrite import dump_data
+
+
+class OverlayEditor:
+    """Collects additions to the overlays of a model. Existing entries and comments are never changed."""
+
+    def __init__(self, api: Api, overlays: Iterable[Overlay], folder: str) -> None:
+        """Take the model as it will be after the import, its overlays, and the name of the model folder."""
+        contents = split_model(api)
+        self._targets = cache(lambda stem: index_targets(contents[stem]) if stem in contents else {})
+        self._overlays = {each.where.removeprefix(f"{folder}/"): each for each in follow_renames(api, overlays)}
+        self._stems = {path: overlay.page for path, overlay in self._overlays.items()}
+        self._data: defaultdict[str, dict[str, Any]] = defaultdict(dict)
+        self._data.update((path, read_sections(each.text, each.where)) for path, each in self._overlays.items())
+        self._changed: set[str] = set()
+
+    def keep(self, edit: Edit, current: Entries, result: Entries) -> str:
+        """Express an edit in an overlay, and return the overlay's path.
+
+        Returns "" if that is impossible: the source removed the edited entry, or an overlay sets the value already.
+        """
+        stem = self._find_stem(edit, current, result)
+        if not stem:
+            return ""
+        steps = ("patch", *(() if edit.location[0] == "pages" else edit.location))
+        if edit.action == "removed":
+            return self._add(stem, steps, None)
+        attributes = current[edit.location].attributes
+        if edit.action == "added":
+            return self._add(stem, steps, dict(attributes))
+        value = attributes.get(edit.attribute)
+        section = {"description": "texts", "example": "examples"}.get(edit.attribute)
+        if section and value is not None and (section == "texts" or edit.location[0] == "definitions"):
+            keys = [key for key, found in self._targets(stem).items() if list(found) == [edit.location]]
+            taken = self._data[self._find_path(stem)].get(section, ())
+            # `texts` names an operation by its id, which another edit may change.
+            if keys and attributes.get("id") == result[edit.location].attributes.get("id"):
+                return self._add(stem, (section, next((key for key in keys if key in taken), keys[0])), value)
+        # In a patch, null removes a key, so it cannot set a default of null.
+        expressible = value is not None or edit.attribute not in attributes
+        expressible &= steps != ("patch",) or edit.attribute not in ("group", "version", "kind")
+        return self._add(stem, (*steps, edit.attribute), value) if expressible else ""
+
+    def flag_outdated(self, previous_text: Callable[[Location], str | None]) -> Iterator[tuple[str, str]]:
+        """Add `based_on` to each text whose source description changes, and yield its path and key.
+
+        Args:
+            previous_text: Returns the old description of an entry, or None if the import does not change it.
+        """
+        for path, stem in self._stems.items():
+            for key, text in self._data[path].get("texts", {}).items():
+                for location, target in self._targets(stem).get(key, {}).items():
+                    if text != target.description and (previous := previous_text(location)) is not None:
+                        self._data[path].setdefault("based_on", {}).setdefault(key, previous)
+                        self._changed.add(path)
+                        yield path, key
+
+    def render(self) -> dict[str, str]:
+        """Return the text of each changed overlay, by path in the model folder."""
+        return {path: self._render(path) for path in sorted(self._changed)}
+
+    def _render(self, path: str) -> str:
+        schema = f"# yaml-language-server: $schema={'../' * path.count('/')}.schema/overlay.json\n"
+        old = self._overlays[path].text if path in self._overlays else schema
+        before, rewritten = plain_data(old, where=path) or {}, dump_data(self._data[path])
+        added = {key: value for key, value in self._data[path].items() if key not in before}
+        # Appending keeps the author's layout, but only works for new sections of a block mapping.
+        appended = old.removesuffix("\n") + "\n" + dump_data(added) if added else old
+        with suppress(ModelError):
+            if plain_data(appended, where=path) == plain_data(rewritten, where=path):
+                return appended
+        return copy_comments(old, rewritten)
+
+    def _find_stem(self, edit: Edit, current: Entries, result: Entries) -> str:
+        """Return the file that the edited entry belongs to after the import, or ""."""
+        owner = edit.location[:2] if edit.action == "added" else edit.location
+        if owner in result:
+            return result[owner].stem
+        if edit.action != "added":
+            return ""
+        page = current[edit.location].page
+        if not page:
+            return edit.stem
+        stem = result[page].stem if page in result else ""
+        added_types = self._data[self._find_path(stem)].get("patch", {}).get("definitions", ())
+        return stem if owner == edit.location or owner[1] in added_types else ""
+
+    def _find_path(self, stem: str) -> str:
+        return next((path for path, page in self._stems.items() if page == stem), f"{FOLDER}{stem}.yaml")
+
+    def _add(self, stem: str, steps: tuple[str, ...], value: Any) -> str:
+        path = self._find_path(stem)
+        holder: Any = self._data[path]
+        for step in steps[:-1]:
+            holder = holder.setdefault(step, {})
+            if not isinstance(holder, dict):
+                return ""
+        if holder.setdefault(steps[-1], value) != value:
+            return ""
+        self._stems[path] = stem
+        self._changed.add(path)
+        return path

@@ -1,0 +1,127 @@
+"""Summarize an import for the user."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator
+
+from apiglot.config import ConfigFile
+from apiglot.model.api import Api, Facts, Resource
+from apiglot.output import counted, listed
+from apiglot.pipeline.project import Project
+from apiglot.sources import ImportResult, left_out_lines
+
+_NAMED_SOURCES = 3
+_NAMED_KINDS = 5
+
+
+def describe_import(project: Project, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
+    """Yield one line for each thing that an import of `sources` leaves out, removes, replaces or keeps."""
+    if not result.api.resources:
+        yield _without_kinds(result)
+    yield from (f"left out: {line}" for line in left_out_lines(result.left_out))
+    yield from _removed_lines(project.imported, api)
+    yield from (f"replaced: {line}" for line in describe_takeovers(project.imported, result.api, sources))
+    yield from _kept_lines(project.imported, api, sources, project.config)
+
+
+def describe_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> Iterator[str]:
+    """Yield one line for each other source whose kinds, or differing types and operations, an import overwrites."""
+    kinds = {page.gvk for page in imported.resources}
+    types = {each.name: each for each in imported.definitions()}
+    requests = {each.request for each in imported.operations()}
+    taken: dict[str, list[str]] = {}
+    for page in current.pages():
+        if isinstance(page, Resource) and page.gvk in kinds:
+            names = [str(page.gvk)]
+        else:
+            names = [each.short_name for each in page.definitions if types.get(each.name, each).fields != each.fields]
+        taken.setdefault(page.source, []).extend(names)
+    for operation in current.discovery:
+        if operation.request in requests and operation.tag:
+            taken.setdefault(operation.source, []).append(operation.request)
+    for source, names in sorted(taken.items()):
+        if names and source and source not in sources:
+            yield f"{listed(names, _NAMED_KINDS)} of the source {source}"
+
+
+def counts_line(api: Api) -> str:
+    """`1 group, 3 kinds, 17 types, 63 fields, 32 operations, 98 texts`."""
+    definitions = tuple(api.definitions())
+    counts = (
+        (len({resource.group for resource in api.resources}), "group"),
+        (len(api.resources), "kind"),
+        (len(definitions), "type"),
+        (sum(len(definition.fields) for definition in definitions), "field"),
+        (sum(1 for _ in api.operations()), "operation"),
+        (len(set(_texts(api)) - {""}), "text"),
+    )
+    return ", ".join(counted(number, word) for number, word in counts)
+
+
+def _texts(api: Api) -> Iterator[str]:
+    """What is said of operations and responses, of types, fields and parameters, and of the items of each."""
+    for operation in api.operations():
+        yield from (operation.description, *(response.description for response in operation.responses))
+    for parameter in api.parameters:
+        yield from _said(parameter)
+    for definition in api.definitions():
+        for facts in (definition, *definition.fields):
+            yield from _said(facts)
+
+
+def _said(facts: Facts) -> Iterator[str]:
+    yield facts.description
+    if facts.items:
+        yield from _said(facts.items)
+
+
+def _without_kinds(result: ImportResult) -> str:
+    """What a person finds, and can do, where an import gives no page of a kind."""
+    if not result.unplaced:
+        operations = (
+            "operations have a page for each tag or first segment of the path, " if result.api.discovery else ""
+        )
+        return f"no kinds: {operations}types have a page of their own"
+    return (
+        f"no kinds: no path serves {listed(result.unplaced, _NAMED_KINDS)}, which stand under common definitions; "
+        "import their CRDs for groups, columns and operations"
+    )
+
+
+def _removed_lines(current: Api, api: Api) -> Iterator[str]:
+    """The kinds that left their documents; and what to do where the documents are others that have the same name."""
+    staying = {page.gvk for page in api.resources}
+    removed = {page.gvk: page.source for page in current.resources if page.gvk not in staying}
+    if not removed:
+        return
+    names = listed([*map(str, sorted(removed))], _NAMED_KINDS)
+    # Of these sources nothing is left that the model had of them.
+    others = sorted({*removed.values()} - {page.source for page in current.resources if page.gvk in staying})
+    advice = f"; if this is not the next version of {', '.join(others)}, import both with --source and a name"
+    yield f"removed: {counted(len(removed), 'kind')} that the source no longer has: {names}{advice if others else ''}"
+
+
+def _kept_lines(current: Api, api: Api, brought: frozenset[str], config: ConfigFile) -> Iterator[str]:
+    """What a person should know who meant to import the next version of a document under another file name."""
+    # What has a name in apiglot.yml, or had its pages before, is itself and no other's next version.
+    new = brought - {source.name for source in current.sources} - config.sources.keys()
+    formats = {source.name: source.format.partition("-")[0] for source in api.sources}
+    meant = {formats[name] for name in new if name in formats}
+    names = [name for name, form in formats.items() if form in meant and name not in brought]
+    if not names:
+        return
+    sources = [page.source for page in api.resources] + [page.source for page in api.common]
+    pages = counted(sum(map(sources.count, names)), "page")
+    document = "this document" if len(new) == 1 else "one of these documents"
+    again = "it" if len(new) == 1 else "that one"
+    if len(names) == 1:
+        yield (
+            f"kept: {pages} of the source {names[0]}; "
+            f"if {document} replaces it, import {again} with --source {shlex.quote(names[0])}"
+        )
+        return
+    yield (
+        f"kept: {pages} of the sources {listed(names, _NAMED_SOURCES)}; "
+        f"if {document} replaces one of them, import {again} with --source and its name"
+    )

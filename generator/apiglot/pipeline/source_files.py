@@ -1,0 +1,120 @@
+"""Find and read the files that make up a source."""
+
+from __future__ import annotations
+
+import glob
+import os
+import re
+import shlex
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+from apiglot.config import ConfigFile
+from apiglot.errors import ConfigError, SourceError
+from apiglot.pipeline.project import Project
+from apiglot.sources import Document
+
+SUFFIXES = (".json", ".yaml", ".yml")
+STDIN = "-"
+
+
+def sources_present(project: Project) -> bool:
+    """Whether apiglot.yml names sources and all of them are there to be read; some projects keep theirs elsewhere."""
+    paths = [str(project.root / path) for path in project.config.sources.values()]
+    return bool(paths) and all(glob.glob(path, recursive=True) for path in paths)  # noqa: PTH207
+
+
+def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "") -> Iterator[Document]:
+    """The files that a path, folder or glob names as documents, each under the name of its source.
+
+    A folder is one source, so that what leaves the folder leaves the model.
+
+    Raises:
+        SourceError: it names nothing, or a file cannot be read.
+    """
+    folder = Path(pattern).is_dir()
+    if folder and not source:
+        source = _folder_name(Path(pattern).resolve(), root.resolve())
+    for path in source_files(pattern):
+        name = _shown(path, root)
+        try:
+            # One byte more than allowed is enough to know that a document is too large.
+            with path.open("rb") as file:
+                data = file.read(config.limits.size + 1)
+        except OSError as error:
+            raise SourceError(f"cannot be read: {error.strerror}; check the path", where=name) from None
+        named = _source_name(path, config, root) or source or path.name
+        yield Document(
+            name=name, source=named, data=data, path=path.resolve(), found=folder or not Path(pattern).exists()
+        )
+
+
+def _folder_name(folder: Path, root: Path) -> str:
+    """`config/crd`; `operator/config/crd` in another repository, for many have such a folder."""
+    if folder != root and folder.is_relative_to(root):
+        return folder.relative_to(root).as_posix()
+    repository = next((each for each in (folder, *folder.parents) if (each / ".git").exists()), folder.parent)
+    return folder.relative_to(repository.parent).as_posix()
+
+
+def source_files(pattern: str) -> tuple[Path, ...]:
+    """The files that a path, folder or glob names, sorted; a folder stands for its documents, however deep.
+
+    Raises:
+        SourceError: it names nothing.
+    """
+    if re.match(r"https?://", pattern):
+        message = f"an address; fetch it first: `curl -fLO {shlex.quote(pattern)}`, then import the file"
+        raise SourceError(message, where=pattern)
+    path = Path(pattern)
+    if path.is_dir():
+        found = sorted(each for each in path.rglob("*") if each.suffix in SUFFIXES and each.is_file())
+        if not found:
+            raise SourceError("holds no .json, .yaml or .yml file; name the documents", where=pattern)
+        return tuple(found)
+    if path.exists():
+        return (path,)
+    found = sorted(Path(each) for each in glob.glob(pattern, recursive=True) if Path(each).is_file())  # noqa: PTH207
+    if not found:
+        raise SourceError("there is no such file or folder; check the path", where=pattern)
+    return tuple(found)
+
+
+def read_sources(project: Project, patterns: tuple[str, ...], source: str) -> Iterator[Document]:
+    """Read the files, folders or globs that a user named (`-` is stdin), or else the `sources` of apiglot.yml.
+
+    Raises:
+        ConfigError: No source is named anywhere.
+        SourceError: A file is missing or unreadable.
+    """
+    config = project.config
+    if not patterns:
+        if not config.sources:
+            raise ConfigError(
+                "names no sources; give `apiglot import` a document, or add `sources: {NAME: PATH}`",
+                where="apiglot.yml",
+            )
+        for _, path in sorted(config.sources.items()):
+            yield from read_documents(str(project.root / path), config, project.root)
+        return
+    for pattern in patterns:
+        if pattern == STDIN:
+            data = sys.stdin.buffer.read(config.limits.size + 1)
+            yield Document(name="<stdin>", source=source or "stdin", data=data)
+        else:
+            yield from read_documents(pattern, config, project.root, source)
+
+
+def _source_name(path: Path, config: ConfigFile, root: Path) -> str:
+    """The name of the source in apiglot.yml whose path holds the file."""
+    return next((name for name, named in sorted(config.sources.items()) if _holds(named, path.resolve(), root)), "")
+
+
+def _holds(named: str, path: Path, root: Path) -> bool:
+    return path.is_relative_to((root / named).resolve()) or path.match(str(root.resolve() / named))
+
+
+def _shown(path: Path, root: Path) -> str:
+    """The path from the project, as apiglot.yml has it: `../config/crd/roses.yaml`; or as given, if that is shorter."""
+    return min(Path(os.path.relpath(path.resolve(), root.resolve())).as_posix(), str(path), key=len)
