@@ -16,7 +16,7 @@ PLACES = SiteMap(
         resource("Pod", definition("a.v1.Pod"), group=""),
         resource("Soil", definition("a.v1.Soil"), definition("a.v1.Soil.deep", heading="Soil.deep"), group=""),
     ),
-    outside={"b.v1.Outer": "https://example.org/outer"},
+    external_urls={"b.v1.Outer": "https://example.org/outer"},
 )
 
 

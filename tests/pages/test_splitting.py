@@ -105,7 +105,7 @@ def test_fields_that_read_alike_have_addresses_of_their_own():
 
 
 def test_links_follow_and_the_old_anchor_links_on():
-    found = pages(api(tree()), heaviest=LIGHT)
+    found = pages(api(tree()), max_page_size=LIGHT)
     page, part = found["reference/g/tree-v1/index.md"], found["reference/g/tree-v1/branches.md"]
 
     assert isinstance(page, ResourcePage)
@@ -120,7 +120,7 @@ def test_links_follow_and_the_old_anchor_links_on():
 
 def test_a_part_that_is_whole_again_or_shares_a_page_leads_to_where_its_types_are():
     """Pages were split by the fields of the spec alone, each of which had an address."""
-    found = build_outline(api(tree()), heaviest=LIGHT)
+    found = build_outline(api(tree()), max_page_size=LIGHT)
 
     assert {"reference/g/tree-v1/roots/": "reference/g/tree-v1/index.md"}.items() <= {
         redirect.uri: redirect.target for redirect in found.redirects
@@ -136,7 +136,7 @@ def test_a_short_name_that_stands_twice_keeps_its_anchor_wherever_it_moves():
         definition("b.v1.Leaf", description=LONG),
     )
 
-    found = pages(api(kinds), heaviest=0)
+    found = pages(api(kinds), max_page_size=0)
 
     part = found["reference/g/tree-v1/b.md"]
     assert isinstance(part, SplitPage)
@@ -144,7 +144,7 @@ def test_a_short_name_that_stands_twice_keeps_its_anchor_wherever_it_moves():
 
 
 def test_a_part_says_where_it_belongs():
-    text = rendered(build_outline(api(tree(), common=(common(definition("m.Other")),)), heaviest=LIGHT))
+    text = rendered(build_outline(api(tree(), common=(common(definition("m.Other")),)), max_page_size=LIGHT))
 
     assert "The types that `spec.branches` of `Tree` leads to.\n{ .summary }" in text["reference/g/tree-v1/branches.md"]
     assert "This page belongs to [`Tree`](index.md)." in text["reference/g/tree-v1/branches.md"]
@@ -152,7 +152,7 @@ def test_a_part_says_where_it_belongs():
 
 
 def test_a_page_is_split_only_where_it_weighs_too_much():
-    light, heavy = build_outline(api(tree())), build_outline(api(tree()), heaviest=LIGHT)
+    light, heavy = build_outline(api(tree())), build_outline(api(tree()), max_page_size=LIGHT)
 
     assert estimate_page_size(tree()) < MAX_PAGE_SIZE
     assert not any(isinstance(page, SplitPage) for page in light.pages)
@@ -163,7 +163,7 @@ def test_plain_markdown_leads_to_the_parts():
     english = Translations("en")
     files = export_files(
         "markdown",
-        localize(build_outline(api(tree()), heaviest=LIGHT), Locale(english, "en")),
+        localize(build_outline(api(tree()), max_page_size=LIGHT), Locale(english, "en")),
         "kind",
         create_environment((TEMPLATES,), english),
     )

@@ -1,6 +1,6 @@
-"""The facts of a schema in words.
+"""Describe the keywords of a schema as constraints and rules.
 
-In: Facts of a field, parameter or definition. Out: Phrases, rules and enum values, in the order of the page.
+To show a new keyword in every output format, yield a phrase for it here.
 """
 
 from __future__ import annotations
@@ -34,29 +34,46 @@ def list_constraints(of: Facts, marks: Marks, *, listed: bool = True) -> tuple[P
     `listed`: its enum in a line, which it needs where the prose has no table of the values.
     """
     enum = (phrases.VALID_VALUES.filled(values=tuple(map(format_value, of.enum))),) if of.enum and listed else ()
-    others = chain.from_iterable(map(_in_words, of.other_rules))
-    return (*enum, *_values(of), *_bounds(of), *_sizes(of), *_merging(of), *_objects(of), *others, *_gate(marks))
+    others = chain.from_iterable(map(_describe_fragment, of.other_rules))
+    return (
+        *enum,
+        *_describe_values(of),
+        *_describe_bounds(of),
+        *_describe_sizes(of),
+        *_describe_merging(of),
+        *_describe_object(of),
+        *others,
+        *_gate(marks),
+    )
 
 
 def list_rules(of: Facts, *, marked: bool) -> tuple[Rule, ...]:
-    """Validation rules, the message first, then JSON Schema that has no words of its own.
+    """Return the CEL rules, then the JSON Schema fragments that no constraint expresses.
 
-    `marked`: a mark says that the value is immutable, so that a rule that says nothing else is left out.
+    With `marked`, a rule that only repeats the immutable badge is left out.
     """
     if not (of.validations or of.other_rules):
         return ()
-    cel = (_rule(rule, parse(rule.message).blocks) for rule in of.validations if not (marked and _says_immutable(rule)))
-    return (*cel, *(Rule(code=str(rule), language="json") for rule in of.other_rules if not _in_words(rule)))
+    cel = (
+        _build_rule(rule, parse(rule.message).blocks)
+        for rule in of.validations
+        if not (marked and _is_plain_immutability_rule(rule))
+    )
+    return (*cel, *(Rule(code=str(rule), language="json") for rule in of.other_rules if not _describe_fragment(rule)))
 
 
-def _in_words(rule: Json) -> tuple[Phrase, ...]:
-    """JSON Schema without an attribute of its own in words; nothing where there are none for it."""
-    stated = rule.value
-    return tuple(_keyword(*next(iter(stated.items())))) if isinstance(stated, dict) and len(stated) == 1 else ()
+def _describe_fragment(rule: Json) -> tuple[Phrase, ...]:
+    """Return the constraints of a JSON Schema fragment, or nothing if it has to be shown as code."""
+    content = rule.value
+    return (
+        tuple(_describe_keyword(*next(iter(content.items()))))
+        if isinstance(content, dict) and len(content) == 1
+        else ()
+    )
 
 
-def _keyword(keyword: str, stated: Any) -> Iterator[Phrase]:
-    match keyword, stated:
+def _describe_keyword(keyword: str, content: Any) -> Iterator[Phrase]:
+    match keyword, content:
         case "required", [*names]:
             yield phrases.ALSO_REQUIRED.filled(fields=tuple(map(str, names)))
         case "additionalProperties", False:
@@ -64,13 +81,13 @@ def _keyword(keyword: str, stated: Any) -> Iterator[Phrase]:
         case "writeOnly", True:
             yield phrases.WRITE_ONLY
         case "discriminator", str():
-            yield phrases.DISCRIMINATOR.filled(field=stated)
+            yield phrases.DISCRIMINATOR.filled(field=content)
         case "discriminator", {"propertyName": str(), **others} if others.keys() <= {"mapping"}:
-            yield phrases.DISCRIMINATOR.filled(field=stated["propertyName"])
-            yield from _meanings(stated.get("mapping") or {})
-        case "examples", {} if stated and all("value" in each for each in stated.values()):
-            yield phrases.EXAMPLE.filled(value=tuple(format_value(Json(each["value"])) for each in stated.values()))
-        case "oneOf", [{"properties": dict(first)}, {"properties": dict(second)}] if phrase := _address_by(
+            yield phrases.DISCRIMINATOR.filled(field=content["propertyName"])
+            yield from _describe_mapping(content.get("mapping") or {})
+        case "examples", {} if content and all("value" in each for each in content.values()):
+            yield phrases.EXAMPLE.filled(value=tuple(format_value(Json(each["value"])) for each in content.values()))
+        case "oneOf", [{"properties": dict(first)}, {"properties": dict(second)}] if phrase := _describe_conditional_ip(
             first, second
         ):
             yield phrase
@@ -79,24 +96,23 @@ def _keyword(keyword: str, stated: Any) -> Iterator[Phrase]:
             yield phrases.IP_ADDRESS if formats == ("ipv4", "ipv6") else phrases.FORMATS.filled(formats=formats)
 
 
-def _address_by(first: dict[str, Any], second: dict[str, Any]) -> Phrase | None:
-    """That a field holds an IP address where another one has some value, as the addresses of a Gateway do."""
+def _describe_conditional_ip(first: dict[str, Any], second: dict[str, Any]) -> Phrase | None:
+    """Recognize "is an IP address if another field has this value", as in a Gateway's addresses."""
     addresses = {"anyOf": [{"format": "ipv4"}, {"format": "ipv6"}]}
-    chosen = {name: stated["enum"] for name, stated in first.items() if stated.keys() == {"enum"}}
-    others = [name for name, stated in first.items() if stated == addresses]
+    chosen = {name: content["enum"] for name, content in first.items() if content.keys() == {"enum"}}
+    others = [name for name, content in first.items() if content == addresses]
     if len(chosen) != 1 or len(others) != 1 or second != {name: {"not": first[name]} for name in chosen}:
         return None
     ((field, values),) = chosen.items()
     return phrases.IP_ADDRESS_IF.filled(field=field, value=tuple(map(str, values)), other=others[0])
 
 
-def _meanings(mapping: dict[str, str]) -> Iterator[Phrase]:
-    """Which type each value of a discriminator means."""
+def _describe_mapping(mapping: dict[str, str]) -> Iterator[Phrase]:
     for value, target in mapping.items():
         yield phrases.DISCRIMINATOR_VALUE.filled(value=value, type=target.rpartition("/")[2].rpartition(".")[2])
 
 
-def _rule(of: Validation, message: tuple[Block, ...]) -> Rule:
+def _build_rule(of: Validation, message: tuple[Block, ...]) -> Rule:
     return Rule(
         message=message,
         code=of.rule,
@@ -109,8 +125,7 @@ def _rule(of: Validation, message: tuple[Block, ...]) -> Rule:
     )
 
 
-def _says_immutable(of: Validation) -> bool:
-    """Whether the mark says all of a rule: a message of its own is shown."""
+def _is_plain_immutability_rule(of: Validation) -> bool:
     return of.rule.strip() in IMMUTABLE_RULES and not of.message and not of.message_expression
 
 
@@ -120,9 +135,9 @@ def is_immutable(of: Facts, marks: Marks) -> bool:
 
 
 def split_values(blocks: tuple[Block, ...], of: Facts) -> tuple[tuple[Block, ...], EnumTable | None]:
-    """The prose without its enum table, and the table with every value of the schema in it.
+    """Separate a description from its table of values, and add the enum values that the table lacks.
 
-    A schema with an enum and prose without a table gives no table: its values stand in one line (`facts`).
+    If the description has no such table, the result has none: the enum is shown as a constraint.
     """
     prose = tuple(block for block in blocks if not isinstance(block, EnumTable))
     tables = [block for block in blocks if isinstance(block, EnumTable)]
@@ -137,32 +152,32 @@ def split_values(blocks: tuple[Block, ...], of: Facts) -> tuple[tuple[Block, ...
 
 
 def _enum(of: Facts) -> tuple[Json, ...]:
-    """The enum of the value itself, or of the items of a list: prose speaks of either in the same words."""
+    """Return the enum of a value or of its items, which descriptions do not distinguish."""
     return of.enum or (of.items.enum if of.items else ())
 
 
 def fixed_values(of: Definition) -> dict[str, str]:
-    """What `apiVersion` and `kind` are in a type that is one kind; DeleteOptions and WatchEvent have many."""
+    """Return the values of `apiVersion` and `kind`, unless the type has several kinds, as DeleteOptions has."""
     if len(of.kinds) != 1:
         return {}
     return {"apiVersion": of.kinds[0].api_version, "kind": of.kinds[0].kind}
 
 
 def format_value(value: Json) -> str:
-    """A value as a manifest would hold it: text as it is, everything else as JSON, and so text whose spaces matter."""
+    """Format a string as it is, unless its whitespace matters, and any other value as JSON."""
     plain = value.value
     if isinstance(plain, str) and plain and plain == " ".join(plain.split()):
         return plain
-    # A line of a page has no two spaces in a row.
+    # HTML collapses consecutive spaces.
     return str(value).replace("  ", " \\u0020") if isinstance(plain, str) else str(value)
 
 
 def value_phrase(phrase: Phrase, value: Json) -> Phrase:
-    """A phrase about one JSON value."""
+    """Fill a phrase with one JSON value."""
     return phrase.filled(value=format_value(value))
 
 
-def _values(of: Facts) -> Iterator[Phrase]:
+def _describe_values(of: Facts) -> Iterator[Phrase]:
     if of.default is not UNSET:
         yield value_phrase(phrases.DEFAULT, of.default)
     if of.example is not UNSET:
@@ -171,20 +186,20 @@ def _values(of: Facts) -> Iterator[Phrase]:
         yield phrases.NULLABLE
 
 
-def _bounds(of: Facts) -> Iterator[Phrase]:
+def _describe_bounds(of: Facts) -> Iterator[Phrase]:
     if of.minimum is not None:
-        yield (phrases.ABOVE if of.exclusive_minimum else phrases.MINIMUM).filled(value=_number(of.minimum))
+        yield (phrases.ABOVE if of.exclusive_minimum else phrases.MINIMUM).filled(value=_format_number(of.minimum))
     if of.maximum is not None:
-        yield (phrases.BELOW if of.exclusive_maximum else phrases.MAXIMUM).filled(value=_number(of.maximum))
+        yield (phrases.BELOW if of.exclusive_maximum else phrases.MAXIMUM).filled(value=_format_number(of.maximum))
     if of.multiple_of is not None:
-        yield phrases.MULTIPLE_OF.filled(value=_number(of.multiple_of))
+        yield phrases.MULTIPLE_OF.filled(value=_format_number(of.multiple_of))
 
 
-def _number(value: Number) -> str:
+def _format_number(value: Number) -> str:
     return str(int(value)) if isinstance(value, float) and value.is_integer() else str(value)
 
 
-def _sizes(of: Facts) -> Iterator[Phrase]:
+def _describe_sizes(of: Facts) -> Iterator[Phrase]:
     sizes = (
         (phrases.MIN_LENGTH, of.min_length),
         (phrases.MAX_LENGTH, of.max_length),
@@ -202,7 +217,7 @@ def _sizes(of: Facts) -> Iterator[Phrase]:
         yield phrases.PATTERN.filled(value=format_value(Json(of.pattern)))
 
 
-def _merging(of: Facts) -> Iterator[Phrase]:
+def _describe_merging(of: Facts) -> Iterator[Phrase]:
     if of.list_type == "map":
         keys = phrases.LIST_MAP.filled(type="map", keys=of.list_map_keys)
         yield keys if of.list_map_keys else phrases.LIST_MAP_KEYLESS.filled(type="map")
@@ -210,10 +225,10 @@ def _merging(of: Facts) -> Iterator[Phrase]:
         yield (phrases.LIST_SET if of.list_type == "set" else phrases.LIST_ATOMIC).filled(type=of.list_type)
     if of.map_type:
         yield (phrases.MAP_ATOMIC if of.map_type == "atomic" else phrases.MAP_GRANULAR).filled(type=of.map_type)
-    yield from _patching(of)
+    yield from _describe_patching(of)
 
 
-def _patching(of: Facts) -> Iterator[Phrase]:
+def _describe_patching(of: Facts) -> Iterator[Phrase]:
     """How a strategic merge patch treats the value."""
     if not (of.patch_strategy or of.patch_merge_key):
         return
@@ -231,23 +246,23 @@ def _patching(of: Facts) -> Iterator[Phrase]:
         yield phrases.PATCH_MERGE_KEY.filled(key=of.patch_merge_key)
 
 
-def _objects(of: Facts) -> Iterator[Phrase]:
+def _describe_object(of: Facts) -> Iterator[Phrase]:
     if of.preserve_unknown_fields:
         yield phrases.PRESERVE_UNKNOWN
     if of.embedded_resource:
         yield phrases.EMBEDDED_RESOURCE
-    yield from map(_union, of.unions)
-    yield from map(_required_set, of.required_sets)
+    yield from map(_describe_union, of.unions)
+    yield from map(_describe_required_set, of.required_sets)
 
 
-def _union(union: Union) -> Phrase:
+def _describe_union(union: Union) -> Phrase:
     fields = tuple(name for name, _ in union.fields)
     if union.discriminator:
         return phrases.UNION_BY.filled(fields=fields, discriminator=union.discriminator)
     return phrases.UNION.filled(fields=fields)
 
 
-def _required_set(of: RequiredSet) -> Phrase:
+def _describe_required_set(of: RequiredSet) -> Phrase:
     return _SETS[of.rule].filled(fields=tuple(" + ".join(member) for member in of.members))
 
 

@@ -1,7 +1,8 @@
-"""The outline of the reference: what stands on each page, in which order, under which anchor.
+"""The nodes of the reference: pages, sections, fields and operations.
 
-In: nothing (records only; build.py fills them from an Api). Out: frozen values without a language: texts are blocks
-of English, words are Phrases, and the renderer looks both up in a locale.
+An outline contains them with English descriptions, and a Document with translated ones. UI strings are a `Phrase` in
+both. Templates read these attributes, so they are a stable interface: if you rename one, keep the old name in
+`compat/template_nodes.py`.
 """
 
 from __future__ import annotations
@@ -22,14 +23,14 @@ Shape = Literal["", "list", "map"]
 
 
 class Link(Record, frozen=True, kw_only=True):
-    """Where a name leads: a page and an anchor of this site, or another site."""
+    """A name with an optional target on this site or another."""
 
     text: str
     src_uri: str = ""
-    """The target page, relative to docs_dir; empty for an external or a dead end."""
+    """The target page, relative to the locale's folder. Empty if the target is external or missing."""
     anchor: str = ""
     url: str = ""
-    """An address outside the site."""
+    """An external URL."""
 
 
 class Phrase(Record, frozen=True, kw_only=True, cache_hash=True):
@@ -102,7 +103,7 @@ class Notice(Record, frozen=True, kw_only=True):
 
 
 class TypeText(Record, frozen=True, kw_only=True):
-    """A type as a reader sees it: one or more parts, each possibly linked."""
+    """A type as displayed, in parts that can each be a link."""
 
     parts: tuple[Link, ...]
 
@@ -111,13 +112,13 @@ class TypeText(Record, frozen=True, kw_only=True):
 
 
 class Rule(Record, frozen=True, kw_only=True):
-    """A validation rule, or JSON Schema without words of its own."""
+    """A CEL validation rule, or a JSON Schema fragment that no constraint expresses."""
 
     message: tuple[Block, ...] = ()
     code: str
     language: str = "text"
     computed: str = ""
-    """The expression that gives the message."""
+    """The `messageExpression`."""
     facts: tuple[Phrase, ...] = ()
 
 
@@ -148,7 +149,7 @@ class Details(Record, frozen=True, kw_only=True):
 
 
 class WholeText(Record, frozen=True, kw_only=True):
-    """The place on a page that has the whole of a text which several operations have."""
+    """The operation that shows the full description of a parameter repeated on a page."""
 
     operation: Phrase
     """The title of the operation."""
@@ -158,7 +159,7 @@ class WholeText(Record, frozen=True, kw_only=True):
 
 @with_released_attributes
 class Entry(Record, frozen=True, kw_only=True):
-    """A field, parameter or body: one term of a definition list and what stands below it."""
+    """A field, parameter or request body."""
 
     anchor: str
     name: str
@@ -169,15 +170,15 @@ class Entry(Record, frozen=True, kw_only=True):
     required: Phrase | None = None
     details: Details = Details()
     body_text: Phrase | None = None
-    """What a body is for; a Phrase, since no document describes it."""
+    """The purpose of a request body that has no description."""
     partial: str = ""
-    """The name of the shared partial that holds the text; empty when the text stands here."""
+    """The name of the partial that contains the description, if it is shared. See `Document.details`."""
     whole: WholeText | None = None
-    """Where the whole text stands, of which only the first sentence stands here; None for a text that stands whole."""
+    """Where the full description is, if only its first sentence is shown here."""
 
 
 class FieldPaths(Record, frozen=True, kw_only=True):
-    """Where in a kind a type stands."""
+    """The paths at which a kind contains a type."""
 
     kind: str
     paths: tuple[Link, ...]
@@ -187,12 +188,12 @@ class FieldPaths(Record, frozen=True, kw_only=True):
 
 
 class Uses(Record, frozen=True, kw_only=True):
-    """Where a type is used, as one line."""
+    """A labelled list of the places that use a type."""
 
     label: Phrase
     links: tuple[Link, ...]
     fold: Phrase | None = None
-    """The title under which a long list is folded."""
+    """The title of the collapsible section, if the list is long."""
 
 
 LONG_TYPE = 12
@@ -211,19 +212,19 @@ class Section(Record, frozen=True, kw_only=True):
     paths: FieldPaths | None = None
     """None for a type that no single kind owns, and for a kind."""
     under: str = ""
-    """The anchor of the section under which the contents list it: of the Spec that leads to it."""
+    """The anchor of its parent in the table of contents."""
     uses: tuple[Uses, ...] = ()
     type: TypeText | None = None
-    """What the type is, where it has no fields."""
+    """The underlying type, if it is not an object."""
     target: str = ""
     """The full name of the definition that the type refers to, if any."""
     fields: tuple[Entry, ...] = ()
     is_list: bool = False
-    """Whether it is the list of the page's kind, which is folded."""
+    """Whether it is the List type of the page's kind, which is collapsed."""
 
     @property
     def is_long(self) -> bool:
-        """Whether it has so many fields that a reader wants their names first."""
+        """Whether it has enough fields to need a list of their names."""
         return len(self.fields) > LONG_TYPE
 
 
@@ -235,12 +236,12 @@ class ResponseRow(Record, frozen=True, kw_only=True):
     reason: str = ""
     """HTTP's own phrase, such as Created: code, never translated."""
     blocks: tuple[Block, ...] = ()
-    """The description where it is another text."""
+    """The description, unless it is the standard reason phrase."""
     type: TypeText | None = None
 
 
 class ParameterGroup(Record, frozen=True, kw_only=True):
-    """Parameters that stand in one place of a request, under a label."""
+    """The parameters in one location of a request, such as the query."""
 
     label: Phrase
     entries: tuple[Entry, ...]
@@ -252,14 +253,14 @@ class OperationSection(Record, frozen=True, kw_only=True):
     anchor: str
     title: Phrase
     rbac_verb: str = ""
-    """The verb that RBAC checks; empty when the document does not tell."""
+    """The verb that RBAC checks, if it is known."""
     method: str
     path: str
     blocks: tuple[Block, ...] = ()
     deprecated: bool = False
     badges: tuple[Badge, ...] = ()
     groups: tuple[ParameterGroup, ...] = ()
-    """What a request carries, in the order of the page: parameters by their place, the body last; no empty group."""
+    """The parameters by location, then the body. No group is empty."""
     responses: tuple[ResponseRow, ...] = ()
     commands: tuple[str, ...] = ()
     """The request as shell commands: kubectl, where it can make it, and curl."""
@@ -277,7 +278,7 @@ class VersionLink(Record, frozen=True, kw_only=True):
 
 
 class Page(Record, frozen=True, kw_only=True):
-    """What every page has."""
+    """The attributes common to all pages."""
 
     src_uri: str
     """Relative to docs_dir: `reference/storage/csi-driver-v1.md`."""
@@ -309,7 +310,7 @@ class KindRow(Record, frozen=True, kw_only=True):
 
 @with_released_attributes
 class MovedTypes(Record, frozen=True, kw_only=True):
-    """What a page that would be too heavy gave to another one; each type leaves its anchor behind."""
+    """Types that an oversized page moved to a subpage. Their anchors stay on the page as links."""
 
     page: Link
     count: Phrase
@@ -336,7 +337,7 @@ class Example(Record, frozen=True, kw_only=True):
     manifest: str
     """YAML; empty where none is known that the schema accepts."""
     placeholders: bool = False
-    """Whether values in angle brackets stand in it."""
+    """Whether it contains placeholders in angle brackets."""
     skeleton: str = ""
     """The fields that a manifest can have, as YAML with their types as comments; empty for a kind without any."""
 
@@ -364,14 +365,14 @@ class ResourcePage(Page, frozen=True, kw_only=True):
     storage_version: str = ""
     """The version in which objects of the kind are stored, where a source says so."""
     conversion: Phrase | None = None
-    """What converts objects between versions that differ in more than their name."""
+    """The conversion strategy, if it is a webhook."""
     unserved_versions: tuple[str, ...] = ()
     subresources: tuple[str, ...] = ()
     deprecated: bool = False
     deprecation_warning: tuple[Block, ...] = ()
     columns: tuple[Column, ...] = ()
     column_names: tuple[str, ...] = ()
-    """The columns of a kind of Kubernetes' own, of which no document says more."""
+    """The kubectl columns of a built-in kind, of which only the names are known."""
     selectable_fields: tuple[str, ...] = ()
     versions: tuple[VersionLink, ...] = ()
     """Every served version, the preferred one first; empty when there is only one."""
@@ -380,10 +381,9 @@ class ResourcePage(Page, frozen=True, kw_only=True):
     further: tuple[WebLink, ...] = ()
     """Further reading."""
     changes: tuple[tuple[Phrase, Link], ...] = ()
-    """How much the newest releases changed of the kind, and where that is told."""
+    """The number of changes in each recent release, with a link to them."""
     sections: tuple[Section, ...] = ()
     moved: tuple[MovedTypes, ...] = ()
-    """The types that stand on pages of their own because this one would be too heavy."""
     example: Example | None = None
     operations: tuple[OperationSection, ...] = ()
 
@@ -396,12 +396,12 @@ class ResourcePage(Page, frozen=True, kw_only=True):
 
     @property
     def has_notice(self) -> bool:
-        """Whether another version of the kind is the better one, or none is good."""
+        """Whether the page has a notice."""
         return bool(self.notices)
 
 
 class SplitPage(Page, frozen=True, kw_only=True):
-    """Types of a kind whose own page would be too heavy: those that some of its fields lead to."""
+    """A subpage with the types below some fields of a very large kind."""
 
     kind: Link
     """The page of the kind."""
@@ -437,41 +437,41 @@ class DefinitionsPage(Page, frozen=True, kw_only=True):
 
 
 class DiscoveryPage(Page, frozen=True, kw_only=True):
-    """Operations that belong to no kind: those of one tag, or what each API server offers."""
+    """Operations that belong to no kind: those of one tag, or the server's discovery endpoints."""
 
     operations: tuple[OperationSection, ...] = ()
 
 
 class ChangeRow(Record, frozen=True, kw_only=True):
-    """One difference that a release brought."""
+    """One change in a release."""
 
     sentence: Phrase
     level: Phrase | None = None
-    """What it does to a client, where a reader must not overlook it."""
+    """The severity, if the change can break clients."""
     link: Link | None = None
-    """What changed; its text stands in the sentence, or before it. None where the heading above says it."""
+    """The changed element; None if the heading already names it."""
     users: Phrase | None = None
 
 
 class ChangeGroup(Record, frozen=True, kw_only=True):
-    """What changed on one page, texts apart."""
+    """The changes to one page, except for those to descriptions."""
 
     anchor: str
     title: Link | None = None
     """The kind or type, without a target where it is gone; None for operations that several kinds share."""
     rows: tuple[ChangeRow, ...] = ()
-    """The gravest first."""
+    """The most severe first."""
 
 
 class TextPart(Record, frozen=True, kw_only=True):
-    """Some words of a text that changed."""
+    """A run of unchanged, removed or added words."""
 
     text: str
     state: Literal["", "removed", "added"] = ""
 
 
 class TextChange(Record, frozen=True, kw_only=True):
-    """One text that changed: the sentences that differ, the words of both."""
+    """The word diff of one description."""
 
     link: Link
     parts: tuple[TextPart, ...]
@@ -486,20 +486,20 @@ class TextGroup(Record, frozen=True, kw_only=True):
 
 
 class ReleaseSection(Record, frozen=True, kw_only=True):
-    """What one release changed."""
+    """The changes in one release."""
 
     anchor: str
     name: str
     base: str = ""
     counts: tuple[Phrase, ...] = ()
-    """How many changes of each weight there are, the gravest first."""
+    """The number of changes in each category, the most severe first."""
     groups: tuple[ChangeGroup, ...] = ()
     """Pages with changes that break clients, then new kinds, new fields, the rest."""
     texts: tuple[TextGroup, ...] = ()
 
 
 class ChangesPage(Page, frozen=True, kw_only=True):
-    """What the recorded releases changed, the newest first."""
+    """The recorded releases, newest first."""
 
     releases: tuple[ReleaseSection, ...] = ()
 
@@ -540,7 +540,7 @@ class Partial(Record, frozen=True, kw_only=True):
 
 
 class Redirect(Record, frozen=True, kw_only=True):
-    """An address without a version, or an old one, and where it leads."""
+    """A redirect from an unversioned or previous URL."""
 
     uri: str
     """A folder relative to a locale's root, with a final slash: `reference/storage/csi-driver/`."""
@@ -556,15 +556,15 @@ class KindWord(Record, frozen=True, kw_only=True):
     link: Link
     """Its page."""
     own: tuple[str, ...]
-    """src_uris of the pages of all its versions, where the word is no news."""
+    """The `src_uri` of each version's page, where the word is not linked."""
 
 
 class Outline(Record, frozen=True, kw_only=True):
-    """The whole reference."""
+    """The whole reference, before translation."""
 
     pages: tuple[Page, ...]
     """Sorted by src_uri."""
     partials: tuple[Partial, ...] = ()
     kinds: tuple[KindWord, ...] = ()
-    """The words of prose that lead to a kind, sorted."""
+    """The kind names to link in descriptions, sorted."""
     redirects: tuple[Redirect, ...] = ()

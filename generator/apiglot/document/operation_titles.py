@@ -1,8 +1,4 @@
-"""The titles of operations, their order on a page and their anchors.
-
-In: the operations of a resource, or those that belong to no kind. Out: titles as Phrases, in the order of
-the published reference.
-"""
+"""The titles, order and anchors of operations, which follow the Kubernetes API reference."""
 
 from __future__ import annotations
 
@@ -63,11 +59,8 @@ def _segments(path: str) -> list[str]:
     return segments
 
 
-def _title(operation: Operation, resource: Resource) -> tuple[Phrase, tuple[object, ...]]:
-    """The title of a kind's operation, such as `Read Log`, and its place in the order of the published reference.
-
-    That order is the one of the tables above.
-    """
+def _title_and_rank(operation: Operation, resource: Resource) -> tuple[Phrase, tuple[object, ...]]:
+    """Return an operation's title, such as `Read Log`, and a sort key that follows the tables above."""
     action, method, segments = operation.action, operation.method, subresource_path(operation, resource)
     # `Proxy Path` for ("proxy", "{path}").
     part = " ".join(segment.strip("{}").capitalize() for segment in segments)
@@ -85,7 +78,7 @@ def _title(operation: Operation, resource: Resource) -> tuple[Phrase, tuple[obje
 
 
 def path_title(operation: Operation) -> Phrase:
-    """The title of an operation that no word names."""
+    """Return the method and path as the title of an operation without a known action."""
     return phrases.OTHER_OPERATION.filled(method=operation.method, path=operation.path)
 
 
@@ -110,25 +103,25 @@ def rbac_verb(operation: Operation) -> str:
     return _RBAC_VERBS.get(word, "")
 
 
-def _anchor(phrase: Phrase) -> str:
+def _title_anchor(phrase: Phrase) -> str:
     """The English title in lower case with hyphens: `list-all-namespaces`, `get-connect-exec`."""
     return anchor_id("-".join(str(phrase).lower().split()))
 
 
 def title_operations(resource: Resource) -> Iterator[tuple[Operation, Phrase, str]]:
-    """The operations of a kind in the order of its page, each with its title and its anchor."""
-    ordered = [(operation, *_title(operation, resource)) for operation in resource.operations]
+    """Yield a kind's operations in page order, each with its title and anchor."""
+    ordered = [(operation, *_title_and_rank(operation, resource)) for operation in resource.operations]
     seen: set[str] = set()
     for operation, phrase, _ in sorted(ordered, key=lambda title_operations: title_operations[2]):
         # Where one kind is served by two paths, the path tells the second from the first.
-        unique = path_title(operation) if _anchor(phrase) in seen else phrase
-        anchor = _anchor(unique)
+        unique = path_title(operation) if _title_anchor(phrase) in seen else phrase
+        anchor = _title_anchor(unique)
         seen.add(anchor)
         yield operation, unique, anchor
 
 
 def title_operations_by_path(operations: Iterable[Operation]) -> Iterator[tuple[Operation, Phrase, str]]:
-    """Operations without a kind by path and method, each with its title and its anchor: `get-apis-apps-v1`."""
+    """Yield operations sorted by path and method, each with its title and an anchor like `get-apis-apps-v1`."""
     seen: set[str] = set()
     for operation in sorted(operations, key=lambda operation: (operation.path, operation.method)):
         segments = (segment.strip("{}") for segment in operation.path.split("/"))
@@ -141,17 +134,17 @@ def title_operations_by_path(operations: Iterable[Operation]) -> Iterator[tuple[
 
 
 def parameter_anchor(anchor: str, parameter: Parameter) -> str:
-    """The anchor of a parameter of the operation that has the first one."""
+    """Return the anchor of a parameter, given that of its operation."""
     return f"{anchor}-{parameter.location}-{anchor_id(parameter.name)}"
 
 
 def response_anchor(anchor: str, response: Response) -> str:
-    """The anchor of what that operation answers."""
+    """Return the anchor of a response, given that of its operation."""
     return f"{anchor}-response-{anchor_id(response.code)}"
 
 
 def operation_anchors(resource: Resource, parameters: Mapping[str, Parameter]) -> Iterator[str]:
-    """Every anchor that the operations of a kind take on its page: types have the others, known before any link."""
+    """Yield every anchor that a kind's operations use, so that types can avoid them."""
     for operation, _, anchor in title_operations(resource):
         yield anchor
         yield f"{anchor}-body"

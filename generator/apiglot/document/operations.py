@@ -1,8 +1,7 @@
-"""The operations of a page: what stands in each section.
+"""Build the sections of operations.
 
-In: the operations of a resource (or of discovery) and the parameters by key. Out: OperationSections in the order of the
-page. A text that operations share stands whole under Create or List, where people look for it; the others have its
-first sentence and a link. Both are files under `_partials/`, so that a changed text changes one file a locale, or two.
+A parameter that several operations share is described in full under Create or List. The others show its first sentence
+and a link. Both forms are partials, so a changed description changes at most two files per locale.
 """
 
 from __future__ import annotations
@@ -57,57 +56,54 @@ _BODIES = {
 
 
 class OperationSections:
-    """Builds the sections of operations: what they need beside the operation itself."""
+    """Builds the operations of one API."""
 
-    def __init__(self, api: Api, places: SiteMap) -> None:
+    def __init__(self, api: Api, sitemap: SiteMap) -> None:
         self._parameters = {parameter.key: parameter for parameter in api.parameters}
-        self._places = places
-        self._names = command_names(places.families)
+        self._sitemap = sitemap
+        self._names = command_names(sitemap.families)
         shared = {each.key: each for each in api.parameters if not is_inline(each)}
         self._partials = {key: partial_name(parameter) for key, parameter in shared.items()}
         self._shared = {self._partials[key]: build_details(parameter) for key, parameter in shared.items()}
 
     def of(self, resource: Resource) -> tuple[OperationSection, ...]:
-        """The operations of a kind, in the order of its page."""
+        """Return a kind's operations in page order."""
         name = self._names[resource.gvk]
-        return self._repeating(
-            self._section(*each, commands(each[0], resource, name)) for each in title_operations(resource)
+        return self._shorten_repeats(
+            self._build_section(*each, commands(each[0], resource, name)) for each in title_operations(resource)
         )
 
     def discovery(self, operations: Iterable[Operation]) -> tuple[OperationSection, ...]:
-        """Operations without a kind, by path and method."""
-        return self._repeating(
-            self._section(*each, raw_commands(each[0])) for each in title_operations_by_path(operations)
+        """Return operations that belong to no kind, sorted by path and method."""
+        return self._shorten_repeats(
+            self._build_section(*each, raw_commands(each[0])) for each in title_operations_by_path(operations)
         )
 
-    def _repeating(self, sections: Iterable[OperationSection]) -> tuple[OperationSection, ...]:
-        """The operations of one page, those to avoid last.
-
-        What several say stands whole where people look for it; elsewhere a link there is enough, if it is shorter.
-        """
+    def _shorten_repeats(self, sections: Iterable[OperationSection]) -> tuple[OperationSection, ...]:
+        """Put deprecated operations last, and replace repeated descriptions with links where that is shorter."""
         ordered = sorted(sections, key=lambda section: section.deprecated)
-        places: dict[tuple[object, ...], WholeText] = {}
-        for section in sorted(ordered, key=_looked_for):
+        full_texts: dict[tuple[object, ...], WholeText] = {}
+        for section in sorted(ordered, key=_rank_for_full_text):
             for of in chain.from_iterable(group.entries for group in section.groups):
-                places.setdefault(self._text(of), WholeText(operation=section.title, anchor=of.anchor))
-        return tuple(self._linked(section, places) for section in ordered)
+                full_texts.setdefault(self._description_key(of), WholeText(operation=section.title, anchor=of.anchor))
+        return tuple(self._link_repeats(section, full_texts) for section in ordered)
 
-    def _text(self, of: Entry) -> tuple[object, ...]:
-        """What tells the text of a parameter from others."""
+    def _description_key(self, of: Entry) -> tuple[object, ...]:
         details = self._shared.get(of.partial, of.details)
         return replace(details, badges=()), of.body_text or of.name
 
-    def _linked(self, section: OperationSection, places: Mapping[tuple[object, ...], WholeText]) -> OperationSection:
+    def _link_repeats(
+        self, section: OperationSection, full_texts: Mapping[tuple[object, ...], WholeText]
+    ) -> OperationSection:
         def entry(of: Entry) -> Entry:
-            whole = places[self._text(of)]
+            whole = full_texts[self._description_key(of)]
             details = self._shared.get(of.partial, of.details)
-            return replace(of, whole=whole) if whole.anchor != of.anchor and _is_shorter(whole, details) else of
+            return replace(of, whole=whole) if whole.anchor != of.anchor and _link_saves_space(whole, details) else of
 
         groups = (replace(group, entries=tuple(map(entry, group.entries))) for group in section.groups)
         return replace(section, groups=tuple(groups))
 
-    def _groups(self, operation: Operation, anchor: str) -> Iterator[ParameterGroup]:
-        """What a request carries, by its place in it."""
+    def _build_groups(self, operation: Operation, anchor: str) -> Iterator[ParameterGroup]:
         parameters = [self._parameters[key] for key in operation.parameters]
         for location, label in _GROUPS.items():
             rows = [row for row in parameters if row.location == location]
@@ -117,10 +113,10 @@ class OperationSections:
                 )
                 yield ParameterGroup(label=label, entries=tuple(entries))
         if operation.body:
-            body = self._body(operation.body, operation, f"{anchor}-body")
+            body = self._build_body(operation.body, operation, f"{anchor}-body")
             yield ParameterGroup(label=phrases.BODY_PARAMETERS, entries=(body,))
 
-    def _section(
+    def _build_section(
         self, operation: Operation, phrase: Phrase, anchor: str, commands: tuple[str, ...]
     ) -> OperationSection:
         description = parse(own_operation_description(operation))
@@ -135,55 +131,55 @@ class OperationSections:
             badges=(Badge(id="deprecated", label=phrases.DEPRECATED_OPERATION, warning=True),)
             if operation.deprecated or description.marks.deprecated
             else (),
-            groups=tuple(self._groups(operation, anchor)),
-            responses=tuple(self._response(row, anchor) for row in operation.responses),
+            groups=tuple(self._build_groups(operation, anchor)),
+            responses=tuple(self._build_response(row, anchor) for row in operation.responses),
             commands=commands,
         )
 
     def entry(self, parameter: Parameter, *, anchor: str = "", shared: bool = False) -> Entry:
-        """One parameter; a shared one has the name of its partial in place of its text."""
+        """Return a parameter's entry. A shared one names its partial in place of the description."""
         partial = self._partials[parameter.key] if shared else ""
         details = self._shared[partial] if shared else build_details(parameter)
         return Entry(
             anchor=anchor,
             name=parameter.name,
-            type=self._places.type_text(parameter.type),
+            type=self._sitemap.type_text(parameter.type),
             required=phrases.REQUIRED_PARAMETER if parameter.required else None,
             details=Details(badges=details.badges) if shared else details,
             partial=partial,
         )
 
-    def _body(self, body: Body, operation: Operation, anchor: str) -> Entry:
+    def _build_body(self, body: Body, operation: Operation, anchor: str) -> Entry:
         blocks = parse(body.description).blocks
         types = tuple(each for each in operation.consumes if each != "*/*")
         return Entry(
             anchor=anchor,
             name="body",
-            type=self._places.type_text(body.type),
+            type=self._sitemap.type_text(body.type),
             required=phrases.REQUIRED_PARAMETER if body.required else None,
             details=Details(blocks=blocks, constraints=(phrases.CONTENT_TYPES.filled(types=types),) if types else ()),
             body_text=None if blocks else _BODIES.get(operation.action, phrases.BODY_OTHER),
         )
 
-    def _response(self, response: Response, anchor: str) -> ResponseRow:
+    def _build_response(self, response: Response, anchor: str) -> ResponseRow:
         reason = response.description if response.is_reason else ""
         return ResponseRow(
             anchor=response_anchor(anchor, response),
             code=response.code,
             reason=reason,
             blocks=() if reason else parse(response.description).blocks,
-            type=self._places.type_text(response.type) if response.type else None,
+            type=self._sitemap.type_text(response.type) if response.type else None,
         )
 
 
-def _looked_for(section: OperationSection) -> int:
-    """Where people look for what several operations say: under Create; what is said of lists, under List."""
+def _rank_for_full_text(section: OperationSection) -> int:
+    """Prefer Create, then List, where readers look first."""
     return next((rank for rank, title in enumerate((phrases.CREATE, phrases.LIST)) if section.title == title), 2)
 
 
 @lru_cache(maxsize=4_096)
-def _is_shorter(whole: WholeText, details: Details) -> bool:
-    """Whether a link to a text takes less HTML than what the text has beyond its first sentence, both in English."""
+def _link_saves_space(whole: WholeText, details: Details) -> bool:
+    """Return whether a link needs less HTML than the rest of the description, measured in English."""
     blocks = (
         *split_first_sentence(details.blocks)[1],
         *details.item_blocks,
@@ -196,10 +192,10 @@ def _is_shorter(whole: WholeText, details: Details) -> bool:
 
 
 def is_inline(parameter: Parameter) -> bool:
-    """Whether a parameter's text stands on the page: texts that differ in a kind's name alone share no partial."""
+    """Return whether a parameter has no partial, because its description names a particular kind."""
     return parameter.location == "path" and parameter.key.startswith(f"{parameter.name}.")
 
 
 def partial_name(parameter: Parameter) -> str:
-    """The file name of a parameter's partial, without suffix; safe on every file system."""
+    """Return the file name of a parameter's partial, without a suffix."""
     return safe_name(anchor_id(parameter.key))

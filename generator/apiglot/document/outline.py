@@ -1,9 +1,4 @@
-"""From an Api to the outline of its reference: the pages, what stands on each, and which redirects there are.
-
-In: an Api, and what the project's settings say of its pages. Out: an Outline; no language, no file system. The page of
-a kind that would be too heavy keeps the kind, its spec, status and list; its other types move to parts, one a field of
-the spec, each with the types that the field leads to. Texts that `split` in apiglot.yml sets apart carry their msgctxt.
-"""
+"""Build the outline: the pages of the reference and their content, before translation."""
 
 from __future__ import annotations
 
@@ -77,24 +72,27 @@ _WELL_KNOWN = {
 """What Kubernetes' documentation calls groups whose own names are no words."""
 
 
-def build_outline(api: Api, settings: ConfigFile | None = None, *, heaviest: int = MAX_PAGE_SIZE) -> Outline:
-    """The outline of the whole reference, as the settings of a project want it.
+def build_outline(api: Api, settings: ConfigFile | None = None, *, max_page_size: int = MAX_PAGE_SIZE) -> Outline:
+    """Return the outline of the whole reference.
 
-    `heaviest` is how many bytes of HTML a page may have, as `weight` estimates them.
+    Args:
+        api: The model, without the elements that the project hides.
+        settings: The project's settings.
+        max_page_size: The estimated bytes of HTML above which a kind is split into subpages.
     """
-    return _Builder(api, settings or ConfigFile(), heaviest).build()
+    return _OutlineBuilder(api, settings or ConfigFile(), max_page_size).build()
 
 
-class _Builder:
-    def __init__(self, api: Api, settings: ConfigFile, heaviest: int) -> None:
+class _OutlineBuilder:
+    def __init__(self, api: Api, settings: ConfigFile, max_page_size: int) -> None:
         self._api = api
         self._contexts = split_texts(api, settings.splits)
         self._groups = {group.name: group for group in settings.groups}
-        self._places = SiteMap(api, heaviest=heaviest, outside=settings.definition_links)
-        self._naming = Naming(api, self._places, settings.names)
-        self._releases = Releases(api, self._places)
-        self._types = TypeSections(api, self._places, self._naming, self._contexts)
-        self._operations = OperationSections(api, self._places)
+        self._sitemap = SiteMap(api, max_page_size=max_page_size, external_urls=settings.definition_links)
+        self._naming = Naming(api, self._sitemap, settings.names)
+        self._releases = Releases(api, self._sitemap)
+        self._types = TypeSections(api, self._sitemap, self._naming, self._contexts)
+        self._operations = OperationSections(api, self._sitemap)
         self._definitions = {definition.name: definition for definition in api.definitions()}
 
     def build(self) -> Outline:
@@ -104,16 +102,16 @@ class _Builder:
             *self._definition_pages(),
             *self._discovery_pages(),
             *self._releases.pages(),
-            *self._indexes(),
+            *self._index_pages(),
         )
         return Outline(
             pages=tuple(sorted(map(add_header, pages), key=lambda page: page.src_uri)),
-            partials=tuple(sorted(self._partials(pages), key=lambda partial: partial.name)),
+            partials=tuple(sorted(self._build_partials(pages), key=lambda partial: partial.name)),
             kinds=tuple(self._naming.words()),
-            redirects=build_redirects(self._api, self._places, (page.src_uri for page in pages)),
+            redirects=build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)),
         )
 
-    def _partials(self, pages: Iterable[Page]) -> Iterator[Partial]:
+    def _build_partials(self, pages: Iterable[Page]) -> Iterator[Partial]:
         """The shared parameters, and whether some page shows the first sentence alone."""
         operations = chain.from_iterable(getattr(page, "operations", ()) for page in pages)
         entries = (entry for operation in operations for group in operation.groups for entry in group.entries)
@@ -125,18 +123,18 @@ class _Builder:
                 yield Partial(name=name, entry=replace(entry, details=details), repeated=name in repeated)
 
     def _resource_pages(self) -> Iterator[Page]:
-        for family in self._places.families:
+        for family in self._sitemap.families:
             for resource in family:
                 yield self._resource_page(resource, family)
                 yield from self._split_pages(resource)
 
     def _resource_page(self, resource: Resource, family: Family) -> ResourcePage:
-        versions = self._versions(family)
-        spread = self._places.splits[resource.gvk]
+        versions = self._link_versions(family)
+        layout = self._sitemap.splits[resource.gvk]
         known = known_kind(resource)
-        sections = self._types.of(spread.kept, self._places.taken[resource.gvk])
+        sections = self._types.of(layout.kept, self._sitemap.taken[resource.gvk])
         return ResourcePage(
-            src_uri=self._places.page(resource),
+            src_uri=self._sitemap.page(resource),
             template="resource.md.j2",
             title=resource.kind,
             badges=_resource_badges(resource),
@@ -153,7 +151,7 @@ class _Builder:
             subresources=_subresources(resource),
             deprecated=resource.deprecated,
             deprecation_warning=parse(resource.deprecation_warning).blocks,
-            columns=tuple(map(self._column, resource.printer_columns)),
+            columns=tuple(map(self._build_column, resource.printer_columns)),
             column_names=() if resource.printer_columns else known.columns,
             selectable_fields=resource.selectable_fields,
             versions=versions if len(versions) > 1 else (),
@@ -161,39 +159,39 @@ class _Builder:
             further=resource.links,
             changes=self._releases.of_kind(resource.definitions[0].name),
             sections=sections,
-            moved=tuple(self._moved(resource, part) for part in spread.parts),
-            example=self._example(resource),
+            moved=tuple(self._link_moved_types(resource, part) for part in layout.parts),
+            example=self._build_example(resource),
             operations=self._operations.of(resource),
         )
 
-    def _moved(self, resource: Resource, part: Part) -> MovedTypes:
-        links = (self._places.link(definition.name) for definition in part.definitions)
+    def _link_moved_types(self, resource: Resource, part: Part) -> MovedTypes:
+        links = (self._sitemap.link(definition.name) for definition in part.definitions)
         above = f"{resource.kind}.{part.paths[0]}."
         return MovedTypes(
-            page=Link(text=part.title, src_uri=self._places.part(resource, part.slug)),
+            page=Link(text=part.title, src_uri=self._sitemap.part(resource, part.slug)),
             count=phrases.MOVED_TYPES.filled(count=str(len(part.definitions))),
             types=tuple(replace(link, text=link.text.removeprefix(above)) for link in links),
         )
 
     def _split_pages(self, resource: Resource) -> Iterator[SplitPage]:
-        parts = self._places.splits[resource.gvk].parts
+        parts = self._sitemap.splits[resource.gvk].parts
         for part in parts:
             yield SplitPage(
-                src_uri=self._places.part(resource, part.slug),
+                src_uri=self._sitemap.part(resource, part.slug),
                 template="split.md.j2",
                 title=f"{resource.kind} {part.title}",
-                kind=Link(text=resource.kind, src_uri=self._places.page(resource)),
+                kind=Link(text=resource.kind, src_uri=self._sitemap.page(resource)),
                 summary=phrases.SPLIT_SUMMARY.filled(field=part.title, kind=resource.kind),
                 back=phrases.SPLIT_BACK,
                 sections=self._types.of(part.definitions),
-                moved=tuple(self._moved(resource, inner) for inner in parts if inner.is_below(part)),
+                moved=tuple(self._link_moved_types(resource, inner) for inner in parts if inner.is_below(part)),
             )
 
-    def _example(self, resource: Resource) -> Example | None:
-        page = self._places.page(resource).removeprefix(f"{ROOT}/").removesuffix(".md")
+    def _build_example(self, resource: Resource) -> Example | None:
+        page = self._sitemap.page(resource).removeprefix(f"{ROOT}/").removesuffix(".md")
         own = resource.example or known_example(resource, page, self._definitions)
         manifest = own or example(resource, self._definitions)
-        fields = skeleton(resource, self._definitions, lambda type_: str(self._places.type_text(type_)))
+        fields = skeleton(resource, self._definitions, lambda type_: str(self._sitemap.type_text(type_)))
         if not (manifest or fields):
             return None
         return Example(
@@ -205,7 +203,7 @@ class _Builder:
             skeleton=fields,
         )
 
-    def _column(self, column: PrinterColumn) -> Column:
+    def _build_column(self, column: PrinterColumn) -> Column:
         return Column(
             name=column.name,
             type=f"{column.type} ({column.format})" if column.format else column.type,
@@ -218,7 +216,7 @@ class _Builder:
         for common in self._api.common:
             sections = self._types.of(common.definitions)
             yield DefinitionPage(
-                src_uri=self._places.page(common),
+                src_uri=self._sitemap.page(common),
                 template="definition.md.j2",
                 title=sections[0].title,
                 blocks=sections[0].details.blocks,
@@ -241,7 +239,7 @@ class _Builder:
                 operations=self._operations.discovery(operations),
             )
 
-    def _indexes(self) -> Iterator[Page]:
+    def _index_pages(self) -> Iterator[Page]:
         """Every index page."""
         groups = tuple(self._group_pages())
         yield from groups
@@ -262,17 +260,17 @@ class _Builder:
         )
 
     def _rank(self, page: GroupPage) -> tuple[int, str, str]:
-        titled = self._groups.get(page.group)
-        return (titled.order if titled else 0, page.title.casefold(), page.group)
+        settings = self._groups.get(page.group)
+        return (settings.order if settings else 0, page.title.casefold(), page.group)
 
     def _group_pages(self) -> Iterator[GroupPage]:
-        for group, kinds in groupby(self._places.families, key=lambda family: family[0].group):
-            folder = self._places.folder(group)
-            titled = self._groups.get(group)
+        for group, kinds in groupby(self._sitemap.families, key=lambda family: family[0].group):
+            folder = self._sitemap.folder(group)
+            settings = self._groups.get(group)
             yield GroupPage(
                 src_uri=f"{ROOT}/{folder}/index.md",
                 template="group.md.j2",
-                title=(titled.title if titled else "") or _WELL_KNOWN.get(group) or _title(folder),
+                title=(settings.title if settings else "") or _WELL_KNOWN.get(group) or _title(folder),
                 group=group,
                 kinds=tuple(map(self._kind_row, kinds)),
             )
@@ -283,8 +281,8 @@ class _Builder:
             anchor=anchor_id(newest.kind),
             title=newest.kind,
             badges=_resource_badges(newest),
-            src_uri=self._places.page(newest),
-            versions=self._versions(family),
+            src_uri=self._sitemap.page(newest),
+            versions=self._link_versions(family),
             blocks=parse(newest.definitions[0].description).blocks,
         )
 
@@ -304,16 +302,16 @@ class _Builder:
         return KindRow(
             anchor=anchor_id(first.name),
             title=first.short_name,
-            src_uri=self._places.page(common),
+            src_uri=self._sitemap.page(common),
             blocks=parse(first.description).blocks,
         )
 
-    def _versions(self, family: Family) -> tuple[VersionLink, ...]:
+    def _link_versions(self, family: Family) -> tuple[VersionLink, ...]:
         """The served versions of a kind."""
         return tuple(
             VersionLink(
                 version=resource.version,
-                src_uri=self._places.page(resource),
+                src_uri=self._sitemap.page(resource),
                 badges=_resource_badges(resource),
                 marks=(
                     *([_STAGES[stability(resource.version)]] if has_stage(resource.version) else ()),
@@ -329,13 +327,13 @@ def _resource_badges(resource: Resource) -> tuple[Badge, ...]:
 
 
 def _storage_version(family: Family) -> str:
-    """The version in which objects are stored, where that is a question."""
+    """Return the storage version, if the kind has more than one version."""
     several = len(family) > 1 or bool(family[0].unserved_versions)
     return next((resource.version for resource in family if resource.storage), "") if several else ""
 
 
 def _subresources(resource: Resource) -> tuple[str, ...]:
-    """What a CRD states; of built-in kinds the operations show which there are."""
+    """Return the subresources that a CRD declares. For built-in kinds, the operations show them."""
     if resource.storage is None:
         return ()
     status = ("status",) if resource.status_subresource else ()

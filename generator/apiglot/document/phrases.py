@@ -1,7 +1,7 @@
-"""The words that the outline puts on a page, as messages of the `ui` catalogs.
+"""The UI strings of the Document.
 
-In: nothing. Out: Phrases, each a message with its values. Babel reads this file: N_ marks a message, NP_ one with a
-context. Words that stand in a template alone are marked there.
+They are extracted into the `ui` catalog: `N_` marks a string, `NP_` one with a context, `NN_` one with plural forms.
+Strings that only a template uses are marked there.
 """
 
 from __future__ import annotations
@@ -12,12 +12,12 @@ from apiglot.document.nodes import Link, Phrase
 
 
 def N_(msgid: str) -> Phrase:  # noqa: N802 - gettext's own name for a marked message
-    """A message without context."""
+    """Mark a UI string for extraction."""
     return Phrase(msgid=msgid)
 
 
 def NP_(context: str, msgid: str) -> Phrase:  # noqa: N802 - gettext's own name for a marked message
-    """A message with a context (msgctxt)."""
+    """Mark a UI string that has a context (msgctxt)."""
     return Phrase(msgid=msgid, context=context)
 
 

@@ -34,18 +34,18 @@ Contexts = Mapping[tuple[str, str], Mapping[str, str]]
 class TypeSections:
     """Builds the type sections of a page; `contexts` are those of texts that are translated in several ways."""
 
-    def __init__(self, api: Api, places: SiteMap, naming: Naming, contexts: Contexts) -> None:
-        self._places = places
+    def __init__(self, api: Api, sitemap: SiteMap, naming: Naming, contexts: Contexts) -> None:
+        self._sitemap = sitemap
         self._naming = naming
         self._contexts = contexts
-        self._paths = field_paths(api.resources, places)
-        self._uses = uses(api, places, naming, self._paths)
+        self._paths = field_paths(api.resources, sitemap)
+        self._uses = uses(api, sitemap, naming, self._paths)
         self._touched, self._removed = find_changed_fields(api), find_removed_fields(api)
 
     def of(self, definitions: Iterable[Definition], taken: Iterable[str] = ()) -> tuple[Section, ...]:
         """The sections of one page, in the order of the definitions; `taken` anchors are in use elsewhere on it."""
         definitions = tuple(definitions)
-        anchors = {definition.name: self._places.link(definition.name).anchor for definition in definitions}
+        anchors = {definition.name: self._sitemap.link(definition.name).anchor for definition in definitions}
         used = {*taken, *anchors.values()}
         under = {name: anchors[head] for head, reached in branches(definitions).items() for name in reached}
         return tuple(
@@ -58,7 +58,7 @@ class TypeSections:
                 paths=self._paths.get(each.name),
                 under=under.get(each.name, ""),
                 uses=self._uses[each.name],
-                type=None if isinstance(each.type, Object) else self._places.type_text(each.type),
+                type=None if isinstance(each.type, Object) else self._sitemap.type_text(each.type),
                 fields=tuple(
                     self._field(field, each, claim_anchor(used, f"{anchors[each.name]}-{anchor_id(field.name)}"))
                     for field in each.fields
@@ -84,7 +84,7 @@ class TypeSections:
             name=field.name,
             target=next(refs(field.type), ""),
             shape=_SHAPES.get(type(field.type), ""),
-            type=TypeText(parts=(Link(text=fixed),)) if fixed else self._places.type_text(field.type),
+            type=TypeText(parts=(Link(text=fixed),)) if fixed else self._sitemap.type_text(field.type),
             required=phrases.REQUIRED_FIELD if field.required else None,
             details=apply_contexts(details, self._contexts.get((owner.name, field.name), {})),
         )

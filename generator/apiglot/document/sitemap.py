@@ -1,8 +1,4 @@
-"""Where things stand: the address of each page, the anchor of each type, what leads there.
-
-In: an Api. Out: src_uris, the versions of one kind, redirects from addresses without a version or with an old name;
-anchors that stand once on a page and are the same in every locale; types as a reader sees them, linked (TypeText).
-"""
+"""The path of each page and the anchor of each type, which are the same in every locale."""
 
 from __future__ import annotations
 
@@ -43,13 +39,13 @@ OPERATIONS_ANCHOR = "Operations"
 _OPERATIONS = f"{ROOT}/operations"
 EXAMPLE_ANCHOR = "example"
 MORE_ANCHOR = "more-types"
-# Their names say nothing of what they hold, and their schemas little.
+# Neither the names nor the schemas of these types explain which values they accept.
 _GLOSSES = {
     "io.k8s.apimachinery.pkg.util.intstr.IntOrString": "integer or string",
     "io.k8s.apimachinery.pkg.runtime.RawExtension": "any JSON",
     "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON": "any JSON",
 }
-_NAMES: dict[type[Type], str] = {
+_TYPE_NAMES: dict[type[Type], str] = {
     IntOrString: "IntOrString (integer or string)",
     Object: "object",
     AnyType: "any JSON",
@@ -57,7 +53,7 @@ _NAMES: dict[type[Type], str] = {
 
 
 def group_versions(api: Api) -> tuple[Family, ...]:
-    """The kinds of an API by group and name, in byte order."""
+    """Group an API's resources by kind, sorted by group and name."""
     ordered = sorted(api.resources, key=_group_kind)
     return tuple(
         tuple(sorted(versions, key=lambda resource: version_priority(resource.version), reverse=True))
@@ -70,27 +66,35 @@ def _group_kind(resource: Resource) -> tuple[str, str]:
 
 
 class SiteMap:
-    """Where the pages and the types of an API stand, and how a reader sees a type."""
+    """Assigns pages and anchors to the types of an API, and creates links to them."""
 
-    def __init__(self, api: Api, *, heaviest: int = MAX_PAGE_SIZE, outside: Mapping[str, str] | None = None) -> None:
-        """Take how many bytes a page may have, and the addresses of definitions that stand elsewhere, by full name."""
+    def __init__(
+        self, api: Api, *, max_page_size: int = MAX_PAGE_SIZE, external_urls: Mapping[str, str] | None = None
+    ) -> None:
+        """Lay out an API.
+
+        Args:
+            api: The visible model.
+            max_page_size: The estimated bytes of HTML above which a kind is split into subpages.
+            external_urls: The URLs of types that are documented elsewhere, by full name.
+        """
         self.families = group_versions(api)
-        self.splits = {resource.gvk: split_resource(resource, heaviest) for resource in api.resources}
+        self.splits = {resource.gvk: split_resource(resource, max_page_size) for resource in api.resources}
         parameters = {parameter.key: parameter for parameter in api.parameters}
         self.taken = {resource.gvk: tuple(operation_anchors(resource, parameters)) for resource in api.resources}
         """The anchors that the operations of each kind have on its page."""
         self._stems = Stems(api)
-        self._outside = outside or {}
+        self._external_urls = external_urls or {}
         self._links: dict[str, Link] = {}
         for resource in api.resources:
             parts = self.splits[resource.gvk].parts
             moved = {each.name: self.part(resource, part.slug) for part in parts for each in part.definitions}
-            self._place(resource, moved, self.taken[resource.gvk])
+            self._assign_anchors(resource, moved, self.taken[resource.gvk])
         for common in api.common:
-            self._place(common, {}, ())
+            self._assign_anchors(common, {}, ())
 
-    def _place(self, page: Page, moved: Mapping[str, str], taken: Iterable[str]) -> None:
-        """The types of a page, each under its short name, or under the full one where that is taken."""
+    def _assign_anchors(self, page: Page, moved: Mapping[str, str], taken: Iterable[str]) -> None:
+        """Give each type its short name as an anchor, or its full name if that is taken."""
         anchors = {OPERATIONS_ANCHOR, EXAMPLE_ANCHOR, MORE_ANCHOR, *taken}
         for each in page.definitions:
             src_uri = moved.get(each.name) or self.page(page)
@@ -98,39 +102,41 @@ class SiteMap:
             self._links[each.name] = Link(text=each.short_name or each.name, src_uri=src_uri, anchor=anchor)
 
     def page(self, page: Page) -> str:
-        """`reference/storage/csi-driver-v1.md`, `reference/definitions/quantity.md`; a kind in parts is their index."""
+        """Return a page's path, such as `reference/storage/csi-driver-v1.md`. A split kind gets an `index.md`."""
         in_parts = isinstance(page, Resource) and self.splits[page.gvk].parts
         return f"{ROOT}/{self._stems.of(page)}{'/index' if in_parts else ''}.md"
 
     def part(self, resource: Resource, slug: str) -> str:
-        """`reference/core/pod-v1/containers.md`: types that a field of a kind leads to."""
+        """Return a subpage's path, such as `reference/core/pod-v1/containers.md`."""
         return f"{ROOT}/{self._stems.of(resource)}/{slug}.md"
 
     def folder(self, group: str) -> str:
-        """The folder of a group: `storage`."""
+        """Return the folder of a group, such as `storage`."""
         return self._stems.group(group)
 
     def link(self, name: str) -> Link:
-        """A link to a definition, by its full name; without a target when the model does not hold it."""
-        return self._links.get(name) or Link(text=name.rpartition(".")[2] or name, url=self._outside.get(name, ""))
+        """Return a link to a type by its full name. An unknown type gets no target."""
+        return self._links.get(name) or Link(
+            text=name.rpartition(".")[2] or name, url=self._external_urls.get(name, "")
+        )
 
     def field_link(self, name: str, field: str, text: str) -> Link:
-        """A link to a field of a definition that the model holds."""
+        """Return a link to a field of a type in the model."""
         place = self.link(name)
         return Link(text=text, src_uri=place.src_uri, anchor=f"{place.anchor}-{anchor_id(field)}")
 
     def type_text(self, type_: Type) -> TypeText:
-        """A type in words: `TokenRequest array`, `integer (int32)`, `map[string]Quantity`."""
+        """Return a type as displayed: `TokenRequest array`, `integer (int32)`, `map[string]Quantity`."""
         if isinstance(type_, OneOf):
             parts: list[Link] = []
             for option in type_.options:
                 parts += [*([Link(text=" | ")] if parts else []), *self.type_text(option).parts]
             return TypeText(parts=tuple(parts))
         target = next(refs(type_), "")
-        text = self._text(type_)
+        text = self._format_type(type_)
         return TypeText(parts=(msgspec.structs.replace(self.link(target), text=text) if target else Link(text=text),))
 
-    def _text(self, type_: Type) -> str:
+    def _format_type(self, type_: Type) -> str:
         match type_:
             case Ref(name):
                 gloss = _GLOSSES.get(name)
@@ -139,26 +145,26 @@ class SiteMap:
             case Scalar(name, format_):
                 return f"{name} ({format_})" if format_ else name
             case Array(items):
-                return f"{self._text(items)} array"
+                return f"{self._format_type(items)} array"
             case Map(values):
                 # Brackets tell a map of arrays from an array of maps.
-                inner = self._text(values)
+                inner = self._format_type(values)
                 return f"map[string]({inner})" if isinstance(values, Array | OneOf) else f"map[string]{inner}"
             case OneOf(options):
-                return " | ".join(map(self._text, options))
+                return " | ".join(map(self._format_type, options))
             case _:
-                return _NAMES.get(type(type_), str(type_))
+                return _TYPE_NAMES.get(type(type_), str(type_))
 
 
 def folder_uri(src_uri: str) -> str:
-    """The address of a page relative to its locale: `reference/storage/csi-driver-v1/`; empty for the home page."""
+    """Return a page's URL relative to its locale, such as `reference/storage/csi-driver-v1/`."""
     folder, name = posixpath.split(src_uri.removesuffix(".md"))
     stem = folder if name in {"index", "README"} else posixpath.join(folder, name)
     return f"{stem}/" if stem else ""
 
 
 def group_operations_by_page(api: Api) -> dict[str, tuple[Operation, ...]]:
-    """src_uri -> the operations of no kind that stand there: a page a tag, and one for what each API server offers."""
+    """Group the operations that belong to no kind by `src_uri`: one page per tag, and one for discovery."""
 
     def page(operation: Operation) -> str:
         return f"{_OPERATIONS}/{safe_segment(kebab(operation.tag))}.md" if operation.tag else DISCOVERY

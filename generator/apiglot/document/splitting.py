@@ -1,7 +1,7 @@
-"""How the types of a kind are spread over pages, where one would be too heavy.
+"""Split a very large kind into a main page and subpages.
 
-In: a kind. Out: the types that stay on its page, and the parts: pages of what some fields lead to, however deep those
-stand. A page gives away its heaviest branches first and keeps the small ones; a part that is too heavy does the same.
+A subpage has the types below one or more fields. The largest branches move first, and a subpage that is still too large
+is split again.
 """
 
 from __future__ import annotations
@@ -16,22 +16,22 @@ from apiglot.model.record import Record
 from apiglot.model.types import refs
 
 MAX_PAGE_SIZE = 760_000
-"""Bytes of HTML, as `weight` estimates them; Kubernetes' Pod has 680,000, which are 75,000 compressed."""
-_ONCE_SPLIT = 640_000
-"""A kind above it may have had a page for each field of its spec, when pages were split by those alone."""
-_SMALL = 8
-"""A branch that is lighter than this part of a page shares its page with its neighbours."""
+"""In estimated bytes of HTML. Kubernetes' Pod fits on one page."""
+_PREVIOUS_MAX_PAGE_SIZE = 640_000
+"""A kind above this size may have been published with one subpage per spec field."""
+_SMALL_DIVISOR = 8
+"""A branch below this fraction of the maximum size shares a subpage with its neighbours."""
 _FRAME, _OPERATION, _TYPE, _FIELD, _LISTED = 40_000, 4_000, 700, 130, 70
 _RESERVED_SLUGS = frozenset({"index", "readme", "print"})
 
 
 class Part(Record, frozen=True, kw_only=True):
-    """The types that some fields lead to, on a page of their own."""
+    """A subpage."""
 
     paths: tuple[str, ...]
-    """Those fields, as `kubectl explain` names them: `spec.template.containers`."""
+    """The fields whose types it contains, such as `spec.template.containers`."""
     slug: str
-    """Its segment in the address; the path, without `spec`."""
+    """Its URL segment: the path without `spec`."""
     definitions: tuple[Definition, ...]
 
     @property
@@ -40,7 +40,7 @@ class Part(Record, frozen=True, kw_only=True):
         return " … ".join(dict.fromkeys((self.paths[0], self.paths[-1])))
 
     def is_below(self, other: Part) -> bool:
-        """Whether its fields stand in what another part begins with."""
+        """Return whether this subpage's fields are nested in those of another."""
         return any(self.paths[0].startswith(f"{path}.") for path in other.paths)
 
 
@@ -49,13 +49,13 @@ class Split(Record, frozen=True, kw_only=True):
 
     kept: tuple[Definition, ...]
     parts: tuple[Part, ...] = ()
-    """In the order in which the fields lead to them; empty when the page is light enough."""
+    """In field order. Empty if the kind fits on one page."""
     former: tuple[tuple[str, str], ...] = ()
-    """(segment of an address at which a part may have stood, full name of its first type)."""
+    """The slug and first type of each subpage that may have been published before."""
 
 
 class _Branch(Record, frozen=True, kw_only=True):
-    """What a field leads to and no field before it does."""
+    """The types that are first reached through one field."""
 
     path: str
     heads: tuple[str, ...]
@@ -64,27 +64,27 @@ class _Branch(Record, frozen=True, kw_only=True):
 
 
 def estimate_page_size(resource: Resource) -> int:
-    """About how many bytes of HTML the page of a kind takes in a language whose letters take two each."""
-    return _FRAME + _OPERATION * len(resource.operations) + sum(map(_weight, resource.definitions))
+    """Estimate the bytes of HTML of a kind's page, in a language with two-byte letters."""
+    return _FRAME + _OPERATION * len(resource.operations) + sum(map(_section_size, resource.definitions))
 
 
-def _weight(definition: Definition) -> int:
+def _section_size(definition: Definition) -> int:
     title = len(definition.short_name)
     fields = (
-        # The anchor stands in the term, in its link to itself, and in the list of names.
+        # The anchor appears in the term, in its link to itself, and in the list of names.
         3 * (title + len(field.name)) + 2 * (len(field.name) + len(field.description)) + _FIELD
         for field in definition.fields
     )
     return 8 * title + 2 * len(definition.description) + _TYPE + sum(fields)
 
 
-def _listed(definition: Definition) -> int:
-    """What the name of a type takes on the page that gave it away."""
+def _link_size(definition: Definition) -> int:
+    """Estimate the size of the link that a moved type leaves behind."""
     return 3 * len(definition.short_name) + _LISTED
 
 
-def split_resource(resource: Resource, heaviest: int = MAX_PAGE_SIZE) -> Split:
-    """The types of a kind, spread over pages where one would be too heavy."""
+def split_resource(resource: Resource, max_page_size: int = MAX_PAGE_SIZE) -> Split:
+    """Distribute a kind's types over as many pages as its size requires."""
     own = {definition.name: definition for definition in resource.definitions}
     kind = resource.definitions[0]
     heads = {kind.name: ""}
@@ -92,24 +92,24 @@ def split_resource(resource: Resource, heaviest: int = MAX_PAGE_SIZE) -> Split:
         if field.name in {"spec", "status"}:
             heads |= {name: field.name for name in refs(field.type) if name in own and name not in heads}
     heads |= {name: "" for name, definition in own.items() if is_list(definition, kind)}
-    whole = estimate_page_size(resource)
-    spreading = _Spreading(own, heaviest)
-    kept = spreading.kept(heads, own.keys(), whole) if whole > heaviest else own.keys()
-    slugs = _slugs(paths[0] for paths, _ in spreading.parts)
+    total_size = estimate_page_size(resource)
+    splitter = _Splitter(own, max_page_size)
+    kept = splitter.split(heads, own.keys(), total_size) if total_size > max_page_size else own.keys()
+    slugs = _make_slugs(paths[0] for paths, _ in splitter.parts)
     parts = tuple(
-        Part(paths=paths, slug=slug, definitions=spreading.ordered(names))
-        for (paths, names), slug in zip(spreading.parts, slugs, strict=True)
+        Part(paths=paths, slug=slug, definitions=splitter.ordered(names))
+        for (paths, names), slug in zip(splitter.parts, slugs, strict=True)
     )
-    former = tuple(_former(heads, own, slugs)) if whole > _ONCE_SPLIT or parts else ()
+    former = tuple(_list_previous_subpages(heads, own, slugs)) if total_size > _PREVIOUS_MAX_PAGE_SIZE or parts else ()
     return Split(kept=tuple(each for each in own.values() if each.name in kept), parts=parts, former=former)
 
 
-class _Spreading:
+class _Splitter:
     """Gathers the parts of one kind."""
 
-    def __init__(self, own: Mapping[str, Definition], heaviest: int) -> None:
+    def __init__(self, own: Mapping[str, Definition], max_page_size: int) -> None:
         self._own = own
-        self._heaviest = heaviest
+        self._max_page_size = max_page_size
         self.parts: list[tuple[tuple[str, ...], frozenset[str]]] = []
         """(paths, names of the types), a part before those that it gave away."""
 
@@ -118,62 +118,62 @@ class _Spreading:
         chosen = frozenset(names)
         return in_reading_order(definition for name, definition in self._own.items() if name in chosen)
 
-    def kept(self, heads: Mapping[str, str], names: Iterable[str], whole: int) -> frozenset[str]:
-        """The types that stay on a page of which the heads must; the others become parts. `whole`: its weight."""
-        branches = tuple(_branches(heads, {name: self._own[name] for name in names}))
-        gone = self._given_away(branches, whole)
-        for shared in self._shared(branch for branch in branches if branch in gone):
+    def split(self, heads: Mapping[str, str], names: Iterable[str], total_size: int) -> frozenset[str]:
+        """Move branches to subpages and return the types that stay, which always include `heads`."""
+        branches = tuple(_list_branches(heads, {name: self._own[name] for name in names}))
+        moved = self._choose_branches_to_move(branches, total_size)
+        for shared in self._group_by_page(branch for branch in branches if branch in moved):
             place = len(self.parts)
             inner = frozenset(name for branch in shared for name in branch.names)
-            weighs = self._weigh(inner)
-            if weighs > self._heaviest:
+            size = self._page_size(inner)
+            if size > self._max_page_size:
                 first = {name: branch.path for branch in shared for name in branch.heads}
-                inner = self.kept(first, inner, weighs)
+                inner = self.split(first, inner, size)
             self.parts.insert(place, (tuple(branch.path for branch in shared), inner))
-        return frozenset(names) - {name for branch in gone for name in branch.names}
+        return frozenset(names) - {name for branch in moved for name in branch.names}
 
-    def _weigh(self, names: Iterable[str]) -> int:
-        return _FRAME + sum(_weight(self._own[name]) for name in names)
+    def _page_size(self, names: Iterable[str]) -> int:
+        return _FRAME + sum(_section_size(self._own[name]) for name in names)
 
-    def _given_away(self, branches: tuple[_Branch, ...], whole: int) -> tuple[_Branch, ...]:
-        """The branches without which a page is light enough: the heaviest, then small ones from the end."""
-        small = self._heaviest // _SMALL
+    def _choose_branches_to_move(self, branches: tuple[_Branch, ...], total_size: int) -> tuple[_Branch, ...]:
+        """Choose branches until the page fits: the largest first, then small ones from the end."""
+        small = self._max_page_size // _SMALL_DIVISOR
         saved = {
-            branch.path: sum(_weight(self._own[name]) - _listed(self._own[name]) for name in branch.names)
+            branch.path: sum(_section_size(self._own[name]) - _link_size(self._own[name]) for name in branch.names)
             for branch in branches
         }
-        heavy = sorted(
+        large = sorted(
             (branch for branch in branches if saved[branch.path] >= small), key=lambda each: -saved[each.path]
         )
-        light = [branch for branch in reversed(branches) if branch not in heavy]
-        # A few small types are no page of their own: they stay, whatever else is heavy.
-        worth = sum(saved[branch.path] for branch in light) >= small
-        gone = []
-        for branch in (*heavy, *(light if worth else ())):
-            if whole <= self._heaviest:
+        minor = [branch for branch in reversed(branches) if branch not in large]
+        # A few small types are not worth a subpage, even if the page stays too large.
+        worth = sum(saved[branch.path] for branch in minor) >= small
+        moved = []
+        for branch in (*large, *(minor if worth else ())):
+            if total_size <= self._max_page_size:
                 break
-            whole -= saved[branch.path]
-            gone.append(branch)
-        return tuple(gone)
+            total_size -= saved[branch.path]
+            moved.append(branch)
+        return tuple(moved)
 
-    def _shared(self, branches: Iterable[_Branch]) -> Iterator[tuple[_Branch, ...]]:
+    def _group_by_page(self, branches: Iterable[_Branch]) -> Iterator[tuple[_Branch, ...]]:
         """The branches by page: small neighbours share one."""
         shared: tuple[_Branch, ...] = ()
         total = 0
         for branch in branches:
-            weighs = self._weigh(branch.names) - _FRAME
-            is_small = weighs < self._heaviest // _SMALL
-            if shared and not (is_small and total + weighs <= self._heaviest - _FRAME):
+            size = self._page_size(branch.names) - _FRAME
+            is_small = size < self._max_page_size // _SMALL_DIVISOR
+            if shared and not (is_small and total + size <= self._max_page_size - _FRAME):
                 yield shared
                 shared, total = (), 0
             shared += (branch,)
-            total = total + weighs if is_small else self._heaviest
+            total = total + size if is_small else self._max_page_size
         if shared:
             yield shared
 
 
-def _branches(heads: Mapping[str, str], own: Mapping[str, Definition]) -> Iterator[_Branch]:
-    """What the fields of some types lead to. `heads`: full name -> the path at which the type stands."""
+def _list_branches(heads: Mapping[str, str], own: Mapping[str, Definition]) -> Iterator[_Branch]:
+    """Yield a branch for each field of `heads`, which maps type names to their field paths."""
     taken = set(heads)
     for head, path in heads.items():
         for field in own[head].fields:
@@ -185,16 +185,18 @@ def _branches(heads: Mapping[str, str], own: Mapping[str, Definition]) -> Iterat
             yield _Branch(path=f"{path}.{field.name}".lstrip("."), heads=first, names=names)
 
 
-def _former(heads: Mapping[str, str], own: Mapping[str, Definition], slugs: Iterable[str]) -> Iterator[tuple[str, str]]:
-    """The parts that a page had when each field of the spec was one, without the addresses that are parts now."""
-    branches = [branch for branch in _branches(heads, own) if branch.path.startswith("spec.")]
-    for slug, branch in zip(_slugs(branch.path for branch in branches), branches, strict=True):
+def _list_previous_subpages(
+    heads: Mapping[str, str], own: Mapping[str, Definition], slugs: Iterable[str]
+) -> Iterator[tuple[str, str]]:
+    """Yield the subpages of the one-per-spec-field layout whose slugs are no longer in use."""
+    branches = [branch for branch in _list_branches(heads, own) if branch.path.startswith("spec.")]
+    for slug, branch in zip(_make_slugs(branch.path for branch in branches), branches, strict=True):
         if slug not in slugs:
             yield slug, branch.heads[0]
 
 
-def _slugs(paths: Iterable[str]) -> tuple[str, ...]:
-    """A segment for each path: safe in an address and unique without regard to letter case."""
+def _make_slugs(paths: Iterable[str]) -> tuple[str, ...]:
+    """Return a URL-safe segment for each path, unique even on case-insensitive file systems."""
     slugs = []
     seen: Counter[str] = Counter()
     for path in paths:

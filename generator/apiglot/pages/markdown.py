@@ -1,8 +1,6 @@
 """Moved."""  # TEMP-ALIAS
-from apiglot.writers.markdown import APART as APART  # TEMP-ALIAS
 from apiglot.writers.markdown import inline as inline  # TEMP-ALIAS
 from apiglot.writers.markdown import fallback as fallback  # TEMP-ALIAS
-from apiglot.writers.markdown import typed as typed  # TEMP-ALIAS
 from apiglot.writers.markdown import cell as cell  # TEMP-ALIAS
 from apiglot.writers.markdown import code_span as code_span  # TEMP-ALIAS
 from apiglot.writers.markdown import link as link  # TEMP-ALIAS
@@ -15,7 +13,3 @@ from apiglot.writers.markdown import attr as attr  # TEMP-ALIAS
 from apiglot.document.anchors import anchor_id as anchor_id  # TEMP-ALIAS
 from apiglot.writers.markdown import front_matter as front_matter  # TEMP-ALIAS
 from apiglot.writers.markdown import safe_uri as safe_uri  # TEMP-ALIAS
-from apiglot.writers.markdown import escaped as escaped  # TEMP-ALIAS
-from apiglot.writers.markdown import escaped_start as escaped_start  # TEMP-ALIAS
-from apiglot.writers.markdown import unmarked as unmarked  # TEMP-ALIAS
-from apiglot.writers.markdown import unincluded as unincluded  # TEMP-ALIAS

@@ -1,8 +1,6 @@
-"""What the templates of a format call, as `md`: texts, types and links in a form that every reader of Markdown takes.
+"""The `md` object of export templates, which writes Markdown that every engine reads alike.
 
-In: a page, its place among the files, a locale. Out: strings for one line, a cell of a table or a paragraph. They hold
-no syntax that only some engines know: marks are HTML, and each character that could act in any of them (Markdown, GFM,
-Hugo's shortcodes, MDX) is an entity. Only links differ between formats, since engines follow them in their own ways.
+Inline formatting is HTML. Every character that is syntax in CommonMark, GFM, MDX or Hugo becomes an entity.
 """
 
 from __future__ import annotations
@@ -35,7 +33,7 @@ _BLOCK_BEGINS, _BLOCK_ENDS = ("<ul", "<ol", "<pre", "<table"), ("</ul>", "</ol>"
 
 
 def escape_text(text: str) -> str:
-    """A text on one line, whose characters nothing takes for anything else."""
+    """Escape a text and put it on one line."""
     return _entities(" ".join(normalised(text).split()))
 
 
@@ -48,36 +46,36 @@ def _entity(match: re.Match[str]) -> str:
 
 
 class ExportLocation(Record, frozen=True, kw_only=True):
-    """Where a page stands."""
+    """The location of a page in an export."""
 
     file: str
     """POSIX, relative to the folder of a locale."""
     prefix: str = ""
-    """What stands before each of its anchors: `csi-driver-v1--`."""
+    """The prefix of its anchors if the file has several pages, such as `csi-driver-v1--`."""
 
 
 class CommonMarkPage(PageMarkdown):
-    """The helper `md` of one page."""
+    """Formats the nodes of one exported page."""
 
     is_brief = True
-    """Whether what operations share stands whole at the first only, bodies and long addresses are told in words."""
+    """Whether to shorten repeated parameter descriptions and long URLs."""
 
-    def __init__(self, page: Page, places: Mapping[str, ExportLocation], document: Document) -> None:
+    def __init__(self, page: Page, locations: Mapping[str, ExportLocation], document: Document) -> None:
         super().__init__(page.src_uri, document)
-        self._places = places
-        self._place = places[page.src_uri]
+        self._locations = locations
+        self._location = locations[page.src_uri]
 
     # Texts
 
     def html(self, text: str) -> str:
-        """One text in a line."""
+        """Format one text with its code, links and emphasis."""
         return "".join(map(self._span, spans(text))).strip()
 
     def _span(self, span: Span) -> str:
         if span.kind == "code":
             return self.code(span.text)
         if span.kind == "link":
-            return _away(span.text if self.is_brief else span.typed or span.text, span.href)
+            return _external_link(span.text if self.is_brief else span.typed or span.text, span.href)
         if span.kind in _TAGS:
             return f"<{_TAGS[span.kind]}>{escape_text(span.text)}</{_TAGS[span.kind]}>"
         before, after = (" " if text.isspace() else "" for text in (span.text[:1], span.text[-1:]))
@@ -85,21 +83,21 @@ class CommonMarkPage(PageMarkdown):
 
     @staticmethod
     def code(text: str) -> str:
-        """Code in a line."""
+        """Format inline code."""
         return f"<code>{escape_text(text)}</code>" if text.strip() else ""
 
     @staticmethod
     def name_cell(text: str) -> str:
-        """A name in a cell of a table."""
+        """Format a name for a table cell."""
         return escape_text(text)
 
     @staticmethod
     def pre(code: str) -> str:
-        """Lines of code, on one line of HTML: an empty one would end it, and Hugo reads fences for its shortcodes."""
+        """Format a code block as a single line of HTML, because a blank line would end the HTML block."""
         return f"<pre><code>{'&#10;'.join(map(_entities, code.rstrip().split(chr(10))))}</code></pre>"
 
     def cell(self, blocks: Iterable[Block]) -> str:
-        """A description on one line: for a cell of a table, or a paragraph."""
+        """Format a description on one line, for a table cell."""
         blocks = tuple(blocks)
         line = ""
         for part in filter(None, map(self._block, blocks)):
@@ -108,7 +106,7 @@ class CommonMarkPage(PageMarkdown):
         return line + self.draft_source(blocks)
 
     def paragraphs(self, blocks: Iterable[Block]) -> str:
-        """A description with each block by itself."""
+        """Format a description as separate blocks."""
         blocks = tuple(blocks)
         return "\n\n".join(filter(None, (*map(self._block, blocks), self.draft_source(blocks))))
 
@@ -118,7 +116,7 @@ class CommonMarkPage(PageMarkdown):
         if not sources:
             return ""
         body = f'<summary>{self.phrase(phrases.DRAFT_SOURCE)}</summary><span lang="en">{sources}</span>'
-        return _facts(f'<details class="draft"{" open" if expanded else ""}>{body}</details>')
+        return _wrap_facts(f'<details class="draft"{" open" if expanded else ""}>{body}</details>')
 
     @staticmethod
     def text(text: str) -> str:
@@ -171,21 +169,21 @@ class CommonMarkPage(PageMarkdown):
         return f"<li>{self.code(value.value or EMPTY_STRING)}{meaning}</li>"
 
     def sentence(self, blocks: tuple[Block, ...]) -> str:
-        """The first sentence of a description."""
+        """Format the first sentence of a description."""
         first = first_sentence(blocks)
         return self.html(first.text) + self._draft_badge(first)
 
     # Words and facts
 
     def facts_of(self, details: Details) -> str:
-        """Marks, valid values, facts and rules of a field or a type; the values with their meanings as a list."""
+        """Format everything but the description: valid values, title, badges, constraints and rules."""
         values = ""
         if details.values:
             label = phrases.KNOWN_VALUES if details.values.open else phrases.VALUES_LABEL
-            values = f"{_facts(self.phrase(label))}{self.cell((details.values,))}"
-        return f"{values}{_facts(_BREAK.join(filter(None, self._lines(details))))}"
+            values = f"{_wrap_facts(self.phrase(label))}{self.cell((details.values,))}"
+        return f"{values}{_wrap_facts(_BREAK.join(filter(None, self._list_facts(details))))}"
 
-    def _lines(self, details: Details) -> Iterator[str]:
+    def _list_facts(self, details: Details) -> Iterator[str]:
         if details.title:
             yield self._strong(self.cell(details.title))
         yield self.badges(details.badges)
@@ -202,7 +200,7 @@ class CommonMarkPage(PageMarkdown):
         return f"{message}: {self.code(rule.code)}{computed}{facts}"
 
     def entry_text(self, entry: Entry) -> str:
-        """What is said of a field, a parameter or a body; of what stands above, the first sentence and a link."""
+        """Format the description and facts of a field, parameter or body."""
         details = self._document.details(entry)
         if entry.whole and self.is_brief:
             more = phrases.MORE_OF.filled(operation=self.title(entry.whole.operation))
@@ -211,63 +209,59 @@ class CommonMarkPage(PageMarkdown):
         return f"{text}{self.facts_of(details)}"
 
     def code_block(self, code: str, language: str) -> str:
-        """Lines of code as a fence, which engines colour; as HTML where Hugo would find a shortcode in it."""
+        """Format a code fence, or HTML if the code could be read as a Hugo shortcode or a snippet."""
         return self.pre(code) if "{{" in code or "8<" in code else self.fence(code, language)
 
     # Pages and links
 
     @staticmethod
     def of(page: Page, name: str) -> Any:
-        """What a page has of a name; nothing where its sort of pages has none."""
+        """Return an attribute of a page, or an empty tuple if its type has no such attribute."""
         return getattr(page, name, ())
 
     @property
     def top(self) -> str:
         """The anchor of the page itself, where its file holds several."""
-        return _top(self._place)
+        return _page_anchor(self._location)
 
     def anchor(self, anchor: str) -> str:
-        """An anchor of this page, as its file has it."""
-        return f"{self._place.prefix}{anchor}"
+        """Return an anchor of this page with its prefix."""
+        return f"{self._location.prefix}{anchor}"
 
     def titled(self, level: int, title: str, anchor: str) -> str:
-        """A heading that links reach in every engine; a level deeper where the file holds several pages."""
-        return f'{"#" * (level + bool(self._place.prefix))} <a id="{self.anchor(anchor)}"></a>{title}'
+        """Format a heading with an anchor, one level deeper if the file has several pages."""
+        return f'{"#" * (level + bool(self._location.prefix))} <a id="{self.anchor(anchor)}"></a>{title}'
 
     def row_link(self, row: KindRow | GroupRow) -> str:
-        """A kind, type or group on an index, linked."""
+        """Format the link of an index row."""
         return self.link(Link(text=row.title, src_uri=row.src_uri))
 
     def target(self, link: Link) -> tuple[str, str] | None:
-        """(file, anchor) of a link within the reference; None for one that leads out of these files, or nowhere.
-
-        The file is relative to the folder of this page; empty within one file.
-        """
-        place = None if link.url else self._places.get(link.src_uri)
-        if place is None:
+        """Return the relative file and the anchor of a link, or None if its target is not in the export."""
+        location = None if link.url else self._locations.get(link.src_uri)
+        if location is None:
             return None
-        folder = posixpath.dirname(self._place.file) or "."
-        file = "" if place.file == self._place.file else posixpath.relpath(place.file, folder)
-        return file, f"{place.prefix}{link.anchor}" if link.anchor else _top(place)
+        folder = posixpath.dirname(self._location.file) or "."
+        file = "" if location.file == self._location.file else posixpath.relpath(location.file, folder)
+        return file, f"{location.prefix}{link.anchor}" if link.anchor else _page_anchor(location)
 
     def link(self, link: Link) -> str:
-        """A name, linked where it leads somewhere: `[text](file.md#anchor)`, which every engine follows."""
+        """Format a name, linked if it has a target."""
         target = self.target(link)
         if target is None:
-            return _away(link.text, link.url) if link.url else escape_text(link.text)
+            return _external_link(link.text, link.url) if link.url else escape_text(link.text)
         file, anchor = target
         return f"[{escape_text(link.text)}]({safe_uri(file)}{f'#{anchor}' if anchor else ''})"
 
 
-def _facts(text: str) -> str:
-    """What is said beside a description; `apiglot harvest` knows it by its class."""
+def _wrap_facts(text: str) -> str:
+    """Wrap markup in the element that `apiglot harvest` skips."""
     return f'<div class="facts">{text}</div>' if text else ""
 
 
-def _away(text: str, address: str) -> str:
-    """A link to another site."""
+def _external_link(text: str, address: str) -> str:
     return f'<a href="{html.escape(safe_uri(address))}">{escape_text(text)}</a>'
 
 
-def _top(place: ExportLocation) -> str:
-    return place.prefix.removesuffix("--")
+def _page_anchor(location: ExportLocation) -> str:
+    return location.prefix.removesuffix("--")

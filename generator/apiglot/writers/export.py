@@ -1,9 +1,4 @@
-"""From an outline and one locale's translations to the files of a format.
-
-In: an Outline, Translations, the template folders, and how much a file is to hold. Out: path relative to the locale's
-folder -> text. A format is a template below `formats/`, which a project may override, and a record: which file holds
-which pages, and who writes texts and links (writing.py).
-"""
+"""Export a Document for another docs site. Each format has a template below `formats/` and a file layout."""
 
 from __future__ import annotations
 
@@ -26,20 +21,22 @@ from apiglot.writers.templates import render_template
 _INDEXES = (ReferencePage, GroupPage, DefinitionsPage)
 
 
-def _plain_place(page: Page, by: By, _: Collection[str]) -> ExportLocation | None:
-    """A file a kind, a group, or one for all: `storage/csi-driver-v1.md`, `storage.md`, `reference.md`."""
+def _locate_markdown_page(page: Page, by: By, _: Collection[str]) -> ExportLocation | None:
+    """Use one file per kind, per group or for everything: `storage/csi-driver-v1.md`, `storage.md`, `reference.md`."""
     file = page.src_uri.removeprefix(f"{ROOT}/")
     if by == "kind":
         return ExportLocation(file=file)
     stem = file.removesuffix(".md").removesuffix("/index")
     group, _, rest = stem.partition("/")
     name = stem if by == "all" else rest or group
-    place = ExportLocation(file="reference.md" if by == "all" else f"{group}.md", prefix=f"{name.replace('/', '-')}--")
-    return None if isinstance(page, _INDEXES) else place
+    location = ExportLocation(
+        file="reference.md" if by == "all" else f"{group}.md", prefix=f"{name.replace('/', '-')}--"
+    )
+    return None if isinstance(page, _INDEXES) else location
 
 
-def _hugo_place(page: Page, _: By, taken: Collection[str]) -> ExportLocation:
-    """As kubernetes.io has it: `storage/csi-driver-v1.md`, `definitions/label-selector-v1-meta.md`, `_index.md`."""
+def _locate_hugo_page(page: Page, _: By, taken: Collection[str]) -> ExportLocation:
+    """Follow kubernetes.io: `storage/csi-driver-v1.md`, `definitions/label-selector-v1-meta.md`, `_index.md`."""
     file = page.src_uri.removeprefix(f"{ROOT}/")
     if isinstance(page, DefinitionPage):
         group = (page.group or "").partition(".")[0]
@@ -54,51 +51,50 @@ def _hugo_place(page: Page, _: By, taken: Collection[str]) -> ExportLocation:
 
 
 class Format(Record, frozen=True, kw_only=True):
-    """How pages are written for one sort of site."""
+    """An export format."""
 
     template: str
     page: type[CommonMarkPage]
-    place: Callable[[Page, By, Collection[str]], ExportLocation | None]
-    """Where a page stands beside the files that others have; None for one that is left out."""
+    locate: Callable[[Page, By, Collection[str]], ExportLocation | None]
+    """Chooses a page's file, given the files already in use. None leaves the page out."""
 
 
 FORMATS: dict[FormatName, Format] = {
-    "markdown": Format(template="formats/markdown.md.j2", page=CommonMarkPage, place=_plain_place),
-    "hugo": Format(template="formats/hugo.md.j2", page=HugoPage, place=_hugo_place),
+    "markdown": Format(template="formats/markdown.md.j2", page=CommonMarkPage, locate=_locate_markdown_page),
+    "hugo": Format(template="formats/hugo.md.j2", page=HugoPage, locate=_locate_hugo_page),
 }
 
 
 def export_files(name: FormatName, document: Document, by: By, jinja: Environment) -> dict[str, str]:
-    """Every file of a format in one locale.
+    """Return the content of every exported file, by path relative to the output folder.
 
     Raises:
         RenderError: a template fails.
     """
     format_ = FORMATS[name]
-    places: dict[str, ExportLocation] = {}
+    locations: dict[str, ExportLocation] = {}
     files: dict[str, list[Page]] = {}
     for page in document.pages:
-        place = format_.place(page, by, files)
-        if place:
-            places[page.src_uri] = place
-            files.setdefault(place.file, []).append(page)
+        location = format_.locate(page, by, files)
+        if location:
+            locations[page.src_uri] = location
+            files.setdefault(location.file, []).append(page)
     found = {}
-    standing: Counter[str] = Counter()
+    files_in_folder: Counter[str] = Counter()
     for file, pages in files.items():
         folder = file.rpartition("/")[0]
-        standing[folder] += 1
+        files_in_folder[folder] += 1
         context = {
-            "title": _title(pages, document.locale),
-            "parts": [(page, format_.page(page, places, document)) for page in pages],
+            "title": _file_title(pages, document.locale),
+            "parts": [(page, format_.page(page, locations, document)) for page in pages],
             "whole": len(pages) == 1,
-            "weight": 10 * standing[folder],
+            "weight": 10 * files_in_folder[folder],
         }
         found[file] = render_template(jinja, format_.template, file, **context)
     return found
 
 
-def _title(pages: list[Page], locale: Locale) -> str:
-    """The title of a page; of several, that of their group."""
+def _file_title(pages: list[Page], locale: Locale) -> str:
     if len(pages) == 1:
         return pages[0].title
     folders = {page.src_uri.split("/")[1] for page in pages}

@@ -1,4 +1,4 @@
-"""X."""
+"""The `md` object of Hugo templates, which follow the page layout of kubernetes.io."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from apiglot.writers.commonmark import CommonMarkPage, escape_text
 
 
 class HugoPage(CommonMarkPage):
-    """The same for Hugo, whose `ref` finds a page of the same language and ends the build where there is none."""
+    """Formats one Hugo page. Links use `ref`, which keeps the language and fails the build if a target is missing."""
 
     is_brief = False
 
@@ -29,7 +29,7 @@ class HugoPage(CommonMarkPage):
         return f"{'#' * level} {title} {self.attr(anchor)}"
 
     def metadata(self, page: Page, title: str, weight: int) -> str:
-        """The front matter of kubernetes.io's pages."""
+        """Format the front matter."""
         kind = {"apiVersion": self.api_version(page), "import": self.of(page, "go_import"), "kind": page.title}
         values = {
             "api_metadata": {key: value for key, value in kind.items() if value} if self.of(page, "sections") else None,
@@ -50,11 +50,11 @@ class HugoPage(CommonMarkPage):
 
     @staticmethod
     def slug(phrase: Phrase) -> str:
-        """A label of ours as an id, the same in every locale."""
+        """Return an id for a UI string that is the same in every locale."""
         return phrase.msgid.lower().replace(" ", "-")
 
     def link(self, link: Link) -> str:
-        """A name in an `a` element, its address a shortcode."""
+        """Format a name, linked through the `ref` shortcode."""
         target = self.target(link)
         if target is None:
             return super().link(link)

@@ -251,27 +251,27 @@ class PageMarkdown(ReleasedHelpers):
 
     @staticmethod
     def code(text: str) -> str:
-        """A code span."""
+        """Format a code span."""
         return markdown.code_span(text)
 
     @staticmethod
     def codes(texts: Iterable[str]) -> str:
-        """Code spans, joined by a comma."""
+        """Format a comma-separated list of code spans."""
         return ", ".join(map(markdown.code_span, texts))
 
     @staticmethod
     def name_cell(text: str) -> str:
-        """A name in a cell of a table."""
+        """Format a name for a table cell."""
         return markdown.cell(text)
 
     @staticmethod
     def attr(anchor: str = "", *classes: str) -> str:
-        """An attribute list."""
+        """Format an attribute list."""
         return markdown.attr(id=anchor, classes=classes)
 
     @staticmethod
     def heading(text: str, level: int, anchor: str = "", under: str = "") -> str:
-        """A heading with its anchor, and the anchor of the one under which the contents list it."""
+        """Format a heading. `under` is the anchor of its parent in the table of contents."""
         return markdown.heading(unescaped(text), level, anchor, under)
 
     # Links and rows
@@ -328,19 +328,19 @@ class PageMarkdown(ReleasedHelpers):
         return SEPARATOR.join(self._answer(tuple(rows)) for _, rows in same)
 
     def links(self, links: Iterable[Link]) -> str:
-        """Several names, joined by a comma."""
+        """Format a comma-separated list of links."""
         return ", ".join(map(self.link, links))
 
     def type(self, type_text: TypeText | None) -> str:
-        """A type as code, linked to its section; nothing where there is none."""
+        """Format a type as code, linked to its section."""
         return "".join(map(self.link, type_text.parts)) if type_text else ""
 
     def partial(self, name: str) -> str:
-        """The address of a partial in an include line."""
+        """Return the path of a partial for an include line."""
         return f"{self._locale.folder}/_partials/{name}.md"
 
     def page_front_matter(self, page: ResourcePage) -> str:
-        """The front matter of a kind; a version that is not the preferred one names the address to index instead."""
+        """Format a kind's front matter, with a canonical URL if another version is preferred."""
         api_version = page.gvk.api_version
         if not page.canonical:
             return self.front_matter(page.title, page.blocks, api_version=api_version)
@@ -348,22 +348,22 @@ class PageMarkdown(ReleasedHelpers):
         return self.front_matter(title, page.blocks, api_version=api_version, canonical=folder_uri(page.canonical))
 
     def column_text(self, column: Column) -> str:
-        """What a column of kubectl's table holds, in a cell."""
+        """Format the description of a kubectl column for a table cell."""
         option = f"({self.phrase(phrases.WIDE_COLUMN.filled(option='-o wide'))})" if column.wide else ""
         return " ".join(filter(None, (self.cell(column.blocks), option)))
 
     def paths(self, paths: FieldPaths) -> str:
-        """Where in a kind a type stands."""
+        """Format the paths at which a kind contains a type."""
         phrase = phrases.IN_KIND_MORE if paths.more else phrases.IN_KIND
         kind, links = self.text(paths.kind), self.links(paths.paths)
         return self.filled(phrase, kind=kind, paths=links, count=str(paths.more))
 
     def field_names(self, section: Section) -> str:
-        """The names of a type's fields, each a link to its field."""
+        """Format links to all fields of a type."""
         return " ".join(markdown.code_span(field.name, f"#{field.anchor}") for field in section.fields)
 
     def term(self, entry: Entry, *classes: str) -> str:
-        """Name, type and marks of a field or parameter, with its anchor."""
+        """Format the name, type, badges and anchor of a field or parameter."""
         parts = (
             markdown.code_span(entry.name, f"#{entry.anchor}"),
             self.type(entry.type),
@@ -374,7 +374,7 @@ class PageMarkdown(ReleasedHelpers):
         return " ".join(filter(None, parts))
 
     def change(self, row: ChangeRow) -> str:
-        """One difference of a release, linked to what changed."""
+        """Format one change of a release, linked to the changed element."""
         sentence = self.phrase(row.sentence)
         if row.link:
             code, linked = self.code(row.link.text), self.link(row.link)
@@ -384,14 +384,14 @@ class PageMarkdown(ReleasedHelpers):
         return f"{level}{sentence}{users}"
 
     def plain_facts(self, counts: Iterable[Phrase]) -> str:
-        """Facts in one line, their values as plain text: numbers are no code."""
+        """Format UI strings on one line, with their values as plain text."""
         return SEPARATOR.join(map(self._plain, counts))
 
     def _plain(self, phrase: Phrase) -> str:
         return self.filled(phrase, **{name: self.text(", ".join(values)) for name, values in phrase.values})
 
     def kind_name(self, title: Link) -> str:
-        """A kind with its group and version, or a type with its package, as a heading says it."""
+        """Format a kind or type with its API version, for a heading."""
         version, _, name = title.text.rpartition(" ")
         shown = self.text(name)
         if title.src_uri:
@@ -399,18 +399,18 @@ class PageMarkdown(ReleasedHelpers):
         return f"{shown} *{self.text(version)}*" if version else shown
 
     def word_diff(self, parts: Iterable[TextPart]) -> str:
-        """An English text with the words that went and those that came, as HTML marks them."""
+        """Format a changed English description with `del` and `ins` elements."""
         tags = {"removed": "del", "added": "ins"}
         shown = ((self.text(part.text), tags.get(part.state)) for part in parts)
         text = " ".join(f"<{tag}>{text}</{tag}>" if tag else text for text, tag in shown)
         return text if self._locale.translations.locale == "en" else f'<span lang="en">{text}</span>'
 
     def moved(self, moved: MovedTypes) -> str:
-        """Links to types that have moved to another page, each under the anchor that the type had on this one."""
+        """Format links to the types on a subpage, each with the anchor that the type would have here."""
         return " ".join(f"{self.link(link)}{self.attr(link.anchor)}" for link in moved.types)
 
     def group_term(self, row: GroupRow) -> str:
-        """A group on the index of the reference."""
+        """Format a group on the index of the reference."""
         name = markdown.link(row.title, self.uri(row.src_uri))
         return " ".join(filter(None, (name, self.code(row.group) if row.group else "", self.attr(row.anchor))))
 
@@ -424,22 +424,21 @@ class PageMarkdown(ReleasedHelpers):
         return self.text(self.title(phrases.RBAC.filled(verb=operation.rbac_verb))) if operation.rbac_verb else ""
 
     def operation_link(self, operation: OperationSection) -> str:
-        """The title of an operation, linked to its section; to its row where the project has no more."""
+        """Format a link to an operation. If the operation has no section, the link carries its anchor."""
         link = markdown.link(self.title(operation.title), f"#{operation.anchor}")
         return link if operation.responses else f"{link}{{#{operation.anchor}}}"
 
     def deprecated_operations(self, operations: Iterable[OperationSection]) -> str:
-        """The quoted title of the fold that holds operations to avoid."""
+        """Format the quoted title of the collapsible section for deprecated operations."""
         titles = ", ".join(self.title(operation.title) for operation in operations)
         return self.quoted(phrases.DEPRECATED_OPERATIONS.filled(operations=titles))
 
     def _answer(self, rows: tuple[ResponseRow, ...]) -> str:
-        """Status codes, each with its anchor, and what comes with them."""
         codes = ", ".join(f"{markdown.link(row.code, f'#{row.anchor}')}{self.attr(row.anchor)}" for row in rows)
         details = " ".join(filter(None, (self.type(rows[0].type), self.inline(rows[0].blocks))))
         return f"{codes}: {details}" if details else codes
 
     def more_link(self, whole: WholeText) -> str:
-        """The link from a first sentence to the place that has the whole text."""
+        """Format the link from a parameter's first sentence to its full description."""
         phrase = phrases.MORE_OF.filled(operation=self.title(whole.operation))
         return f"{markdown.link(self.title(phrase), f'#{whole.anchor}')}{self.attr('', 'again')}"

@@ -1,8 +1,4 @@
-"""From an outline and one locale's translations to Markdown.
-
-In: an Outline, Translations, the template folders. Out: (path relative to docs_dir, text) for each page and partial.
-Templates see records and strings that markdown.py made; no text of an API is ever a template.
-"""
+"""The Jinja environment of page templates. Text from an API is only ever data, never a template."""
 
 from __future__ import annotations
 
@@ -18,28 +14,27 @@ from apiglot.i18n.translations import Translations
 from apiglot.writers.template_i18n import gettext_functions
 
 
-class _Compiled(BytecodeCache):
-    """Templates as they were compiled before: for another locale, or when another file was saved."""
+class _MemoryBytecodeCache(BytecodeCache):
+    """Shares compiled templates between locales and between rebuilds of the preview."""
 
     def __init__(self) -> None:
-        self._found: dict[str, bytes] = {}
+        self._bytecode: dict[str, bytes] = {}
 
     def load_bytecode(self, bucket: Bucket) -> None:
-        """Gives what is known of a template; Jinja sees to it that its source is the same."""
-        if bucket.key in self._found:
-            bucket.bytecode_from_string(self._found[bucket.key])
+        """Load a cached template. Jinja discards it if the source has changed."""
+        if bucket.key in self._bytecode:
+            bucket.bytecode_from_string(self._bytecode[bucket.key])
 
     def dump_bytecode(self, bucket: Bucket) -> None:
-        """Keeps a template."""
-        self._found[bucket.key] = bucket.bytecode_to_string()
+        """Store a compiled template."""
+        self._bytecode[bucket.key] = bucket.bytecode_to_string()
 
 
-COMPILED = _Compiled()
-"""Those of this process."""
+COMPILED = _MemoryBytecodeCache()
 
 
 def create_environment(folders: tuple[Path, ...], translations: Translations) -> Environment:
-    """The Jinja environment of one locale; a template in an earlier folder stands for the same one in a later."""
+    """Create the Jinja environment of one locale. Templates in earlier folders override those in later ones."""
     jinja = Environment(
         loader=FileSystemLoader([str(folder) for folder in folders]),
         extensions=["jinja2.ext.i18n"],
@@ -58,36 +53,36 @@ def create_environment(folders: tuple[Path, ...], translations: Translations) ->
 
 
 def as_definition(body: str) -> str:
-    """Markdown blocks as the definition of a term: `:   ` before the first line, four spaces before the others."""
+    """Indent Markdown blocks as the definition of the preceding term."""
     lines = _BLANKS.sub("\n\n", body.strip("\n")).split("\n")
     return ":   " + ("\n".join(f"    {line}" if line else "" for line in lines).lstrip() or NOTHING) + "\n"
 
 
 NOTHING = "<!-- -->"
-"""The definition of a term of which nothing is said: Markdown wants some text there, a reader none."""
+"""An invisible definition, because Markdown does not allow an empty one."""
 _BLANKS = re.compile(r"\n{3,}")
 
 
 def render_template(jinja: Environment, template: str, page: str, /, **context: object) -> str:
-    """What a template makes of a page.
+    """Render a template for the page at the given path.
 
     Raises:
-        RenderError: the template fails; it names the template, its line and the page.
+        RenderError: The template fails. The message names the template, the line and the page.
     """
     try:
         text = jinja.get_template(template).render(**context)
     except TemplateSyntaxError as error:
         where = f"templates/{error.name}:{error.lineno}"
-        raise RenderError(f"{error.message}; mend the template", where=where) from error
+        raise RenderError(f"{error.message}; fix the template", where=where) from error
     except Exception as error:
-        where, line = _template_line(error, template, jinja)
-        message = f"{str(error).rstrip('.')} while rendering {page}; mend the template"
+        where, line = _locate_error(error, template, jinja)
+        message = f"{str(error).rstrip('.')} while rendering {page}; fix the template"
         raise RenderError(message, where=f"{where}:{line}") from error
     return text.strip("\n") + "\n"
 
 
-def _template_line(error: Exception, template: str, jinja: Environment) -> tuple[str, int]:
-    """The innermost template line that an error passed through."""
+def _locate_error(error: Exception, template: str, jinja: Environment) -> tuple[str, int]:
+    """Return the innermost template file and line in an error's traceback."""
     folders = [Path(folder) for folder in getattr(jinja.loader, "searchpath", ())]
     where, line = f"templates/{template}", 0
     trace = error.__traceback__
