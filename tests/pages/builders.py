@@ -7,10 +7,12 @@ from pathlib import Path
 from typing import Any
 
 from apiglot.config import ConfigFile
+from apiglot.document.details import build_details
 from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import Entry, OperationSection, Outline, Page, Phrase, ResourcePage, Section
 from apiglot.document.outline import build_outline
 from apiglot.i18n.translations import Translations
+from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation, Parameter, Resource, Response
 from apiglot.model.types import parse_type
 from apiglot.sources import Document, import_documents
@@ -107,3 +109,12 @@ def rendered(
     """Path -> Markdown of every page and partial."""
     shared = Locale(translations or Translations(locale), locale, **more)
     return dict(MkDocsWriter(localize(of, shared), create_environment(folders, shared.translations)).render_all())
+
+
+def details_of(subject):
+    badges = BadgeResolver(Api())
+    if isinstance(subject, Definition):
+        return build_details(subject, badges.for_definition(subject))
+    if isinstance(subject, Parameter):
+        return build_details(subject, badges.for_parameter(subject))
+    return build_details(subject, badges.for_field(subject, definition("g.v1.Owner", subject)))

@@ -5,24 +5,25 @@ from __future__ import annotations
 from typing import Any
 
 import pytest
-from apiglot.document.constraints import is_immutable, list_constraints, list_rules, split_values
+from apiglot.document.constraints import list_constraints, list_rules, split_values
 from apiglot.document.nodes import Phrase
-from apiglot.model.api import Facts, RequiredSet, Union, Validation
+from apiglot.model.api import BadgeOverrides, Facts, RequiredSet, Union, Validation
 from apiglot.model.text_blocks import EnumTable, EnumValue, Paragraph
-from apiglot.model.text_marks import Marks
 from apiglot.model.types import Json
 
-NO_MARKS = Marks()
+from tests.pages.builders import details_of, field
 
 
-def said(marks: Marks = NO_MARKS, **stated: Any) -> list[str]:
-    return list(map(str, list_constraints(Facts(**stated), marks)))
+def said(badges: BadgeOverrides | None = None, **stated: Any) -> list[str]:
+    return list(map(str, details_of(field("a", badges=badges, **stated)).constraints))
 
 
 @pytest.mark.parametrize(
     ("expected", "stated"),
     [
         ("Default: false", {"default": Json(False)}),
+        *((f'Default: "{text}"', {"default": Json(text)}) for text in ("True", "1", "*", "n", "1e3", "a: b", "a #b")),
+        ("Default: 25%", {"default": Json("25%")}),
         ("Default: 0", {"default": Json(0)}),
         ('Default: ""', {"default": Json("")}),
         ("Default: []", {"default": Json([])}),
@@ -123,23 +124,25 @@ def test_nothing_is_said_of_a_schema_that_states_nothing():
 def test_facts_stand_in_one_order():
     expected = ["Default: 1", "Minimum: 0", "List type: set, no value twice", "Feature gate: Grow (alpha)"]
 
-    assert expected == said(Marks(feature_gate="Grow", stage="alpha"), list_type="set", minimum=0, default=Json(1))
+    assert expected == said(
+        BadgeOverrides(feature_gate="Grow", stage="alpha"), list_type="set", minimum=0, default=Json(1)
+    )
 
 
 @pytest.mark.parametrize(
     ("expected", "marks"),
     [
-        ("Feature gate: Grow", Marks(feature_gate="Grow")),
-        ("Feature gate: Grow (alpha)", Marks(feature_gate="Grow", stage="alpha")),
-        ("Feature gate: Grow (beta)", Marks(feature_gate="Grow", stage="beta")),
+        ("Feature gate: Grow", BadgeOverrides(feature_gate="Grow")),
+        ("Feature gate: Grow (alpha)", BadgeOverrides(feature_gate="Grow", stage="alpha")),
+        ("Feature gate: Grow (beta)", BadgeOverrides(feature_gate="Grow", stage="beta")),
     ],
 )
-def test_a_feature_gate_names_its_stage(expected: str, marks: Marks):
+def test_a_feature_gate_names_its_stage(expected: str, marks: BadgeOverrides):
     assert [expected] == said(marks)
 
 
 def test_values_of_an_enum_stay_what_they_are():
-    [phrase] = list_constraints(Facts(enum=(Json("!="), Json("="), Json(301), Json(True), Json(""))), NO_MARKS)
+    [phrase] = list_constraints(Facts(enum=(Json("!="), Json("="), Json(301), Json(True), Json(""))))
 
     assert 'Valid values: !=, =, 301, true, ""' == str(phrase)
 
@@ -176,7 +179,7 @@ def test_a_rule_that_the_mark_immutable_says_is_not_repeated():
     rule = Validation(rule="self == oldSelf")
 
     assert [] == rules_of(validations=(rule,))
-    assert is_immutable(Facts(validations=(rule,)), NO_MARKS)
+    assert ["immutable"] == [badge.id for badge in details_of(field("a", validations=(rule,))).badges]
 
 
 def test_the_message_of_a_rule_is_shown_whatever_the_mark_says():

@@ -4,16 +4,15 @@ from __future__ import annotations
 
 from apiglot.document import phrases
 from apiglot.document.anchors import claim_anchor
-from apiglot.document.details import build_details
 from apiglot.model.api import Facts, Validation
 from apiglot.model.text_blocks import Paragraph
 from apiglot.model.types import GroupVersionKind, Json, parse_type
 
-from tests.pages.builders import definition, field, kind_page, operation, parameter, resource, section_of
+from tests.pages.builders import definition, details_of, field, kind_page, operation, parameter, resource, section_of
 
 
 def test_marks_stand_beside_the_name():
-    says = build_details(field("a", description="This field is immutable.", since="1.36"))
+    says = details_of(field("a", description="This field is immutable.", since="1.36"))
 
     assert (phrases.IMMUTABLE, phrases.SINCE.filled(release="1.36")) == says.marks
     assert says.has_marks
@@ -23,45 +22,45 @@ def test_the_default_of_the_text_stands_beside_the_name_where_the_schema_has_ano
     text = "Is a. Defaults to `b`."
     stated = (field("a", description=text), *(field("a", description=text, default=Json(each)) for each in "cb"))
 
-    assert ["default b", "default b", "None"] == [str(build_details(each).default) for each in stated]
+    assert ["default b", "default b", "None"] == [str(details_of(each).default) for each in stated]
 
 
 def test_the_default_of_an_integer_has_no_unit():
     text = "Is a. Defaults to 600s."
     stated = field("a", "integer(int32)", description=text), field("a", description=text)
 
-    assert ["default 600", "default 600s"] == [str(build_details(each).default) for each in stated]
+    assert ["default 600", "default 600s"] == [str(details_of(each).default) for each in stated]
 
 
 def test_what_the_schema_says_of_a_field_is_marked():
-    says = build_details(field("a", read_only=True, deprecated=True))
+    says = details_of(field("a", read_only=True, deprecated=True))
 
     assert (["read-only"], ["deprecated"]) == (list(map(str, says.marks)), list(map(str, says.warnings)))
 
 
 def test_warnings_are_deprecation_and_stage():
-    says = build_details(field("a", description="Deprecated: use b. (Alpha) needs the Grow feature gate."))
+    says = details_of(field("a", description="Deprecated: use b. (Alpha) needs the Grow feature gate."))
 
     assert phrases.DEPRECATED_FIELD in says.warnings
 
 
 def test_a_deprecated_parameter_agrees_in_gender():
-    assert (phrases.DEPRECATED_PARAMETER,) == build_details(parameter("a", description="Deprecated: use b.")).warnings
+    assert (phrases.DEPRECATED_PARAMETER,) == details_of(parameter("a", description="Deprecated: use b.")).warnings
 
 
 def test_a_beta_field_is_marked_as_such():
-    assert (phrases.BETA,) == build_details(field("a", description="This field is beta-level.")).warnings
+    assert (phrases.BETA,) == details_of(field("a", description="This field is beta-level.")).warnings
 
 
 def test_an_enum_without_meanings_is_one_line():
-    says = build_details(field("a", enum=(Json("A"), Json("B"))))
+    says = details_of(field("a", enum=(Json("A"), Json("B"))))
 
     assert says.values is None
     assert (phrases.VALID_VALUES.filled(values=("A", "B")),) == says.facts
 
 
 def test_an_enum_with_meanings_is_a_list_and_no_line():
-    says = build_details(field("a", description='Possible enum values:\n - `"A"` first', enum=(Json("A"),)))
+    says = details_of(field("a", description='Possible enum values:\n - `"A"` first', enum=(Json("A"),)))
 
     assert says.values is not None
     assert () == says.facts
@@ -69,7 +68,7 @@ def test_an_enum_with_meanings_is_a_list_and_no_line():
 
 
 def test_what_is_said_of_each_item_stands_apart():
-    says = build_details(field("a", "[]string", items=Facts(min_length=1, description="One name.")))
+    says = details_of(field("a", "[]string", items=Facts(min_length=1, description="One name.")))
 
     assert phrases.ITEMS_LABEL == says.item_label
     assert (Paragraph(text="One name."),) == says.item_blocks
@@ -78,14 +77,13 @@ def test_what_is_said_of_each_item_stands_apart():
 
 def test_a_map_has_values_and_no_items():
     assert (
-        phrases.VALUES_OF_MAP_LABEL
-        == build_details(field("a", "map[string]string", items=Facts(min_length=1))).item_label
+        phrases.VALUES_OF_MAP_LABEL == details_of(field("a", "map[string]string", items=Facts(min_length=1))).item_label
     )
 
 
 def test_facts_of_items_of_items_are_said_too():
     inner = Facts(max_length=9, title="Name", validations=(Validation(rule="self != ''"),))
-    says = build_details(field("a", "[][]string", items=Facts(items=inner)))
+    says = details_of(field("a", "[][]string", items=Facts(items=inner)))
 
     assert (phrases.MAX_LENGTH.filled(value="9"),) == says.item_facts
     assert (Paragraph(text="Name"),) == says.item_blocks
@@ -93,11 +91,11 @@ def test_facts_of_items_of_items_are_said_too():
 
 
 def test_the_title_of_a_schema_is_a_text_of_its_own():
-    assert (Paragraph(text="Tall tree"),) == build_details(definition("g.v1.Tree", title="Tall tree")).title
+    assert (Paragraph(text="Tall tree"),) == details_of(definition("g.v1.Tree", title="Tall tree")).title
 
 
 def test_a_field_of_which_nothing_is_said_has_nothing():
-    says = build_details(field("a"))
+    says = details_of(field("a"))
 
     assert not says.has_more
     assert not says.has_marks

@@ -21,6 +21,7 @@ _ATTRIBUTES: dict[str, dict[str, Callable[[Any], Any]]] = {
         "has_marks": lambda node: bool(node.badges),
     },
     "Entry": {"says": lambda node: node.details},
+    "OperationSection": {"rbac_verb": lambda node: next(iter(node.rbac_verbs), "")},
     "KindRow": {"target": lambda _: ""},
     # The first release listed moved types as index rows.
     "MovedTypes": {

@@ -217,9 +217,10 @@ class _BriefBuilder:
         return (_code(text) if value.style == "code" else text) + (f" ({notes})" if notes else "")
 
     def _format_uses(self, uses: Uses) -> str:
+        note = f". {self._format(uses.note)}" if uses.note else ""
         if uses.fold:
-            return self._format(uses.fold)
-        return f"{self._format(uses.label)} {', '.join(_code(link.text) for link in uses.links)}"
+            return self._format(uses.fold) + note
+        return f"{self._format(uses.label)} {', '.join(_code(link.text) for link in uses.links)}{note}"
 
     def _format_rule(self, rule: Rule) -> Item:
         first, *others = rule.message or (Paragraph(text=self._format(phrases.VALIDATION_RULE)),)

@@ -5,21 +5,25 @@ To show a new keyword in every output format, yield a phrase for it here.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
+from functools import lru_cache
 from itertools import chain
 from typing import Any
 
+import yaml
 from msgspec import UNSET
 
 from apiglot.document import phrases
 from apiglot.document.nodes import Phrase, Rule
-from apiglot.model.api import Definition, Facts, Number, RequiredSet, Union, Validation
+from apiglot.model.api import Definition, Facts, Number, Parameter, RequiredSet, Union, Validation
 from apiglot.model.text import parse
 from apiglot.model.text_blocks import Block, EnumTable, EnumValue
-from apiglot.model.text_marks import Marks
 from apiglot.model.types import Json
 
 IMMUTABLE_RULES = frozenset({"self == oldSelf", "oldSelf == self"})
+_OTHER_SCALAR = re.compile(r"[yYnN]|[-+]?(?:0o[0-7]+|(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?)")
+"""Scalars that kubectl reads as booleans or numbers, even where PyYAML reads a string."""
 _SETS = {
     "exactly-one": phrases.EXACTLY_ONE,
     "at-least-one": phrases.AT_LEAST_ONE,
@@ -28,11 +32,8 @@ _SETS = {
 }
 
 
-def list_constraints(of: Facts, marks: Marks, *, listed: bool = True) -> tuple[Phrase, ...]:
-    """What a schema states beside type and description, in the order of the page.
-
-    `listed`: its enum in a line, which it needs where the prose has no table of the values.
-    """
+def list_constraints(of: Facts, *, listed: bool = True) -> tuple[Phrase, ...]:
+    """Return the constraints of a schema in page order. `listed` includes its enum."""
     enum = (phrases.VALID_VALUES.filled(values=tuple(map(format_value, of.enum))),) if of.enum and listed else ()
     others = chain.from_iterable(map(_describe_fragment, of.other_rules))
     return (
@@ -43,7 +44,6 @@ def list_constraints(of: Facts, marks: Marks, *, listed: bool = True) -> tuple[P
         *_describe_merging(of),
         *_describe_object(of),
         *others,
-        *_gate(marks),
     )
 
 
@@ -129,11 +129,6 @@ def _is_plain_immutability_rule(of: Validation) -> bool:
     return of.rule.strip() in IMMUTABLE_RULES and not of.message and not of.message_expression
 
 
-def is_immutable(of: Facts, marks: Marks) -> bool:
-    """Whether a rule or the description says that a value cannot change."""
-    return marks.immutable or any(rule.rule.strip() in IMMUTABLE_RULES for rule in of.validations)
-
-
 def split_values(blocks: tuple[Block, ...], of: Facts) -> tuple[tuple[Block, ...], EnumTable | None]:
     """Separate a description from its table of values, and add the enum values that the table lacks.
 
@@ -172,6 +167,20 @@ def format_value(value: Json) -> str:
     return str(value).replace("  ", " \\u0020") if isinstance(plain, str) else str(value)
 
 
+@lru_cache(maxsize=4096)
+def format_default(value: Json) -> str:
+    """Format a value so that it can be pasted into a manifest: a string that YAML would misread gets quotes."""
+    text = format_value(value)
+    if text != value.value:
+        return text
+    if text[0] in "[{!&*" or _OTHER_SCALAR.fullmatch(text):
+        return str(value)
+    try:
+        return text if yaml.safe_load(f"key: {text}") == {"key": text} else str(value)
+    except (yaml.YAMLError, ValueError):
+        return str(value)
+
+
 def value_phrase(phrase: Phrase, value: Json) -> Phrase:
     """Fill a phrase with one JSON value."""
     return phrase.filled(value=format_value(value))
@@ -179,7 +188,8 @@ def value_phrase(phrase: Phrase, value: Json) -> Phrase:
 
 def _describe_values(of: Facts) -> Iterator[Phrase]:
     if of.default is not UNSET:
-        yield value_phrase(phrases.DEFAULT, of.default)
+        formatter = format_value if isinstance(of, Parameter) else format_default
+        yield phrases.DEFAULT.filled(value=formatter(of.default))
     if of.example is not UNSET:
         yield value_phrase(phrases.EXAMPLE, of.example)
     if of.nullable:
@@ -264,9 +274,3 @@ def _describe_union(union: Union) -> Phrase:
 
 def _describe_required_set(of: RequiredSet) -> Phrase:
     return _SETS[of.rule].filled(fields=tuple(" + ".join(member) for member in of.members))
-
-
-def _gate(marks: Marks) -> Iterator[Phrase]:
-    if marks.feature_gate:
-        by_stage = {"alpha": phrases.FEATURE_GATE_ALPHA, "beta": phrases.FEATURE_GATE_BETA}
-        yield by_stage.get(marks.stage, phrases.FEATURE_GATE).filled(gate=marks.feature_gate)

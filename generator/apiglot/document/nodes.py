@@ -194,6 +194,8 @@ class Uses(Record, frozen=True, kw_only=True):
     links: tuple[Link, ...]
     fold: Phrase | None = None
     """The title of the collapsible section, if the list is long."""
+    note: Phrase | None = None
+    """A caveat that follows the list."""
 
 
 LONG_TYPE = 12
@@ -247,13 +249,25 @@ class ParameterGroup(Record, frozen=True, kw_only=True):
     entries: tuple[Entry, ...]
 
 
+class Setup(Record, frozen=True, kw_only=True):
+    """The preparation that the commands of operations need. A page shows it once."""
+
+    title: Phrase
+    text: Phrase
+    script: str
+
+
+@with_released_attributes
 class OperationSection(Record, frozen=True, kw_only=True):
     """One operation."""
 
     anchor: str
     title: Phrase
-    rbac_verb: str = ""
-    """The verb that RBAC checks, if it is known."""
+    rbac_verbs: tuple[str, ...] = ()
+    rbac: Phrase | None = None
+    """The verbs and resource of the RBAC rule that allows the operation."""
+    rbac_groups: str = ""
+    """The `apiGroups` line of that rule."""
     method: str
     path: str
     blocks: tuple[Block, ...] = ()
@@ -264,6 +278,9 @@ class OperationSection(Record, frozen=True, kw_only=True):
     responses: tuple[ResponseRow, ...] = ()
     commands: tuple[str, ...] = ()
     """The request as shell commands: kubectl, where it can make it, and curl."""
+    notes: tuple[Phrase, ...] = ()
+    """Cautions about the commands."""
+    setup: Setup | None = None
 
 
 class VersionLink(Record, frozen=True, kw_only=True):

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.nodes import Phrase
+from apiglot.kubernetes.commands import subresource_path
 from apiglot.model.api import Operation, Parameter, Resource, Response
 
 _PLAIN = {
@@ -40,25 +41,6 @@ _CONNECT = {
 }
 
 
-def subresource_path(operation: Operation, resource: Resource) -> tuple[str, ...]:
-    """The segments behind an object's name: ("log",), ("proxy", "{path}"), or none."""
-    segments = _segments(operation.path)
-    if resource.plural not in segments:
-        return ()
-    # `namespaces` is a plural of its own, and a prefix of everything that is namespaced.
-    start = len(segments) - 1 - segments[::-1].index(resource.plural)
-    return tuple(segments[start + 2 :])
-
-
-def _segments(path: str) -> list[str]:
-    segments = path.strip("/").split("/")
-    if "namespaces" in segments:
-        at = segments.index("namespaces")
-        if segments[at + 1 : at + 2] == ["{namespace}"]:
-            del segments[at : at + 2]
-    return segments
-
-
 def _title_and_rank(operation: Operation, resource: Resource) -> tuple[Phrase, tuple[object, ...]]:
     """Return an operation's title, such as `Read Log`, and a sort key that follows the tables above."""
     action, method, segments = operation.action, operation.method, subresource_path(operation, resource)
@@ -80,27 +62,6 @@ def _title_and_rank(operation: Operation, resource: Resource) -> tuple[Phrase, t
 def path_title(operation: Operation) -> Phrase:
     """Return the method and path as the title of an operation without a known action."""
     return phrases.OTHER_OPERATION.filled(method=operation.method, path=operation.path)
-
-
-_RBAC_VERBS = {
-    "post": "create",
-    "put": "update",
-    "patch": "patch",
-    "delete": "delete",
-    "deletecollection": "deletecollection",
-    "get": "get",
-    "head": "get",
-    "list": "list",
-    "watch": "watch",
-    "watchlist": "watch",
-}
-
-
-def rbac_verb(operation: Operation) -> str:
-    """The verb that RBAC checks for an operation; empty where the document names no action."""
-    # A connect operation is authorized by its HTTP method.
-    word = operation.method.lower() if operation.action == "connect" else operation.action
-    return _RBAC_VERBS.get(word, "")
 
 
 def _title_anchor(phrase: Phrase) -> str:

@@ -14,31 +14,33 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
+from apiglot.document.badges import OPERATION_LABELS, label_badges
 from apiglot.document.details import build_details
 from apiglot.document.nodes import (
-    Badge,
     Details,
     Entry,
     OperationSection,
     ParameterGroup,
     Phrase,
     ResponseRow,
+    Setup,
     WholeText,
 )
 from apiglot.document.operation_titles import (
     parameter_anchor,
-    rbac_verb,
     response_anchor,
     title_operations,
     title_operations_by_path,
 )
 from apiglot.document.sitemap import SiteMap
+from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, raw_commands, replaces_lists, resource_commands
+from apiglot.kubernetes.rbac import RbacRule, rbac_rule
 from apiglot.model.api import Api, Body, Operation, Parameter, Resource, Response
 from apiglot.model.hiding import own_operation_description
 from apiglot.model.paths import safe_name
 from apiglot.model.text import parse
 from apiglot.model.text_blocks import split_first_sentence, texts
-from apiglot.pages.commands import command_names, commands, raw_commands
 
 _GROUPS = {
     "path": phrases.PATH_PARAMETERS,
@@ -53,24 +55,30 @@ _BODIES = {
     "delete": phrases.BODY_DELETE,
     "deletecollection": phrases.BODY_DELETE,
 }
+_SETUP = Setup(title=phrases.SETUP_TITLE, text=phrases.SETUP_TEXT, script=CONNECTION_SETUP)
 
 
 class OperationSections:
     """Builds the operations of one API."""
 
-    def __init__(self, api: Api, sitemap: SiteMap) -> None:
+    def __init__(self, api: Api, sitemap: SiteMap, badges: BadgeResolver) -> None:
+        self._badges = badges
         self._parameters = {parameter.key: parameter for parameter in api.parameters}
         self._sitemap = sitemap
-        self._names = command_names(sitemap.families)
+        self._names = kubectl_names(sitemap.families)
         shared = {each.key: each for each in api.parameters if not is_inline(each)}
         self._partials = {key: partial_name(parameter) for key, parameter in shared.items()}
-        self._shared = {self._partials[key]: build_details(parameter) for key, parameter in shared.items()}
+        self._shared = {
+            self._partials[key]: build_details(parameter, self._badges.for_parameter(parameter))
+            for key, parameter in shared.items()
+        }
 
     def of(self, resource: Resource) -> tuple[OperationSection, ...]:
         """Return a kind's operations in page order."""
         name = self._names[resource.gvk]
         return self._shorten_repeats(
-            self._build_section(*each, commands(each[0], resource, name)) for each in title_operations(resource)
+            self._build_section(*each, resource_commands(each[0], resource, name), rbac_rule(each[0], resource))
+            for each in title_operations(resource)
         )
 
     def discovery(self, operations: Iterable[Operation]) -> tuple[OperationSection, ...]:
@@ -117,29 +125,32 @@ class OperationSections:
             yield ParameterGroup(label=phrases.BODY_PARAMETERS, entries=(body,))
 
     def _build_section(
-        self, operation: Operation, phrase: Phrase, anchor: str, commands: tuple[str, ...]
+        self, operation: Operation, phrase: Phrase, anchor: str, commands: tuple[str, ...], rule: RbacRule | None = None
     ) -> OperationSection:
         description = parse(own_operation_description(operation))
+        badges = label_badges(self._badges.for_operation(operation), OPERATION_LABELS)
         return OperationSection(
             anchor=anchor,
             title=phrase,
-            rbac_verb=rbac_verb(operation),
+            rbac_verbs=rule.verbs if rule else (),
+            rbac=_describe_rbac(rule) if rule else None,
+            rbac_groups=rule.api_groups_yaml if rule else "",
             method=operation.method,
             path=operation.path,
             blocks=description.blocks,
-            deprecated=operation.deprecated or description.marks.deprecated,
-            badges=(Badge(id="deprecated", label=phrases.DEPRECATED_OPERATION, warning=True),)
-            if operation.deprecated or description.marks.deprecated
-            else (),
+            deprecated=any(badge.id == "deprecated" for badge in badges),
+            badges=badges,
             groups=tuple(self._build_groups(operation, anchor)),
             responses=tuple(self._build_response(row, anchor) for row in operation.responses),
             commands=commands,
+            notes=(phrases.REPLACES_LISTS,) if operation.responses and replaces_lists(operation) else (),
+            setup=_SETUP if operation.responses and any("$CACERT" in each for each in commands) else None,
         )
 
     def entry(self, parameter: Parameter, *, anchor: str = "", shared: bool = False) -> Entry:
         """Return a parameter's entry. A shared one names its partial in place of the description."""
         partial = self._partials[parameter.key] if shared else ""
-        details = self._shared[partial] if shared else build_details(parameter)
+        details = self._shared[partial] if shared else build_details(parameter, self._badges.for_parameter(parameter))
         return Entry(
             anchor=anchor,
             name=parameter.name,
@@ -170,6 +181,11 @@ class OperationSections:
             blocks=() if reason else parse(response.description).blocks,
             type=self._sitemap.type_text(response.type) if response.type else None,
         )
+
+
+def _describe_rbac(rule: RbacRule) -> Phrase:
+    phrase = phrases.RBAC_RULE_WATCHABLE if rule.watchable else phrases.RBAC_RULE
+    return phrase.filled(verbs=rule.verbs, resource=rule.resource)
 
 
 def _rank_for_full_text(section: OperationSection) -> int:

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from apiglot.config import ConfigFile
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
+from apiglot.document.badges import VERSION_LABELS, label_badges
 from apiglot.document.details import apply_contexts
 from apiglot.document.header import add_header
 from apiglot.document.nodes import (
@@ -48,12 +49,14 @@ from apiglot.document.sitemap import (
 )
 from apiglot.document.splitting import MAX_PAGE_SIZE, Part
 from apiglot.i18n.messages import split_texts
+from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.kubernetes.examples import choose_example
+from apiglot.kubernetes.kinds import known_kind
+from apiglot.kubernetes.skeleton import build_skeleton
 from apiglot.model.api import Api, CommonDefinition, PrinterColumn, Resource
 from apiglot.model.paths import RESERVED
 from apiglot.model.text import parse
 from apiglot.model.types import has_stage, stability
-from apiglot.pages.example import PLACEHOLDER, example, skeleton
-from apiglot.pages.kubernetes import known_example, known_kind
 from apiglot.pages.uses import Naming
 from apiglot.sources.assembly import go_import
 
@@ -91,8 +94,9 @@ class _OutlineBuilder:
         self._sitemap = SiteMap(api, max_page_size=max_page_size, external_urls=settings.definition_links)
         self._naming = Naming(api, self._sitemap, settings.names)
         self._releases = Releases(api, self._sitemap)
-        self._types = TypeSections(api, self._sitemap, self._naming, self._contexts)
-        self._operations = OperationSections(api, self._sitemap)
+        self._badges = BadgeResolver(api, infer=settings.texts.infer_badges)
+        self._types = TypeSections(api, self._sitemap, self._naming, self._contexts, self._badges)
+        self._operations = OperationSections(api, self._sitemap, self._badges)
         self._definitions = {definition.name: definition for definition in api.definitions()}
 
     def build(self) -> Outline:
@@ -137,7 +141,7 @@ class _OutlineBuilder:
             src_uri=self._sitemap.page(resource),
             template="resource.md.j2",
             title=resource.kind,
-            badges=_resource_badges(resource),
+            badges=self._resource_badges(resource),
             blocks=sections[0].details.blocks,
             gvk=resource.gvk,
             plural=resource.plural,
@@ -149,7 +153,7 @@ class _OutlineBuilder:
             conversion=phrases.BY_WEBHOOK if resource.conversion else None,
             unserved_versions=resource.unserved_versions,
             subresources=_subresources(resource),
-            deprecated=resource.deprecated,
+            deprecated=self._is_deprecated(resource),
             deprecation_warning=parse(resource.deprecation_warning).blocks,
             columns=tuple(map(self._build_column, resource.printer_columns)),
             column_names=() if resource.printer_columns else known.columns,
@@ -160,6 +164,7 @@ class _OutlineBuilder:
             changes=self._releases.of_kind(resource.definitions[0].name),
             sections=sections,
             moved=tuple(self._link_moved_types(resource, part) for part in layout.parts),
+            path_facts=tuple(self._types.path_facts(resource)),
             example=self._build_example(resource),
             operations=self._operations.of(resource),
         )
@@ -187,20 +192,35 @@ class _OutlineBuilder:
                 moved=tuple(self._link_moved_types(resource, inner) for inner in parts if inner.is_below(part)),
             )
 
+    def _resource_badges(self, resource: Resource) -> tuple[Badge, ...]:
+        return label_badges(self._badges.for_resource(resource), VERSION_LABELS)
+
+    def _common_badges(self, common: CommonDefinition) -> tuple[Badge, ...]:
+        return tuple(each for each in label_badges(self._badges.for_definition(common.definitions[0])) if each.warning)
+
+    def _is_deprecated(self, resource: Resource) -> bool:
+        return any(badge.id == "deprecated" for badge in self._resource_badges(resource))
+
     def _build_example(self, resource: Resource) -> Example | None:
-        page = self._sitemap.page(resource).removeprefix(f"{ROOT}/").removesuffix(".md")
-        own = resource.example or known_example(resource, page, self._definitions)
-        manifest = own or example(resource, self._definitions)
-        fields = skeleton(resource, self._definitions, lambda type_: str(self._sitemap.type_text(type_)))
-        if not (manifest or fields):
-            return None
+        skeleton = build_skeleton(resource, self._definitions, lambda type_: str(self._sitemap.type_text(type_)))
+        manifest = choose_example(resource, self._definitions)
+        if manifest is None:
+            title, note = phrases.SKELETON_TITLE, phrases.NO_EXAMPLE
+            return (
+                Example(anchor=EXAMPLE_ANCHOR, title=title, notes=(note,), manifest="", skeleton=skeleton)
+                if skeleton
+                else None
+            )
         return Example(
             anchor=EXAMPLE_ANCHOR,
-            title=phrases.EXAMPLE_TITLE if manifest else phrases.SKELETON_TITLE,
-            notes=(phrases.REPLACE_PLACEHOLDERS,) if not own and PLACEHOLDER in manifest else (),
-            manifest=manifest,
-            placeholders=not own and PLACEHOLDER in manifest,
-            skeleton=fields,
+            title=phrases.EXAMPLE_TITLE,
+            notes=(
+                *([phrases.GENERATED_EXAMPLE] if manifest.origin == "generated" else ()),
+                *([phrases.REPLACE_PLACEHOLDERS] if manifest.has_placeholders else ()),
+            ),
+            manifest=manifest.text,
+            placeholders=manifest.has_placeholders,
+            skeleton=skeleton,
         )
 
     def _build_column(self, column: PrinterColumn) -> Column:
@@ -219,6 +239,7 @@ class _OutlineBuilder:
                 src_uri=self._sitemap.page(common),
                 template="definition.md.j2",
                 title=sections[0].title,
+                badges=self._common_badges(common),
                 blocks=sections[0].details.blocks,
                 group=common.group,
                 version=common.version,
@@ -280,7 +301,7 @@ class _OutlineBuilder:
         return KindRow(
             anchor=anchor_id(newest.kind),
             title=newest.kind,
-            badges=_resource_badges(newest),
+            badges=self._resource_badges(newest),
             src_uri=self._sitemap.page(newest),
             versions=self._link_versions(family),
             blocks=parse(newest.definitions[0].description).blocks,
@@ -302,6 +323,7 @@ class _OutlineBuilder:
         return KindRow(
             anchor=anchor_id(first.name),
             title=first.short_name,
+            badges=self._common_badges(common),
             src_uri=self._sitemap.page(common),
             blocks=parse(first.description).blocks,
         )
@@ -312,18 +334,14 @@ class _OutlineBuilder:
             VersionLink(
                 version=resource.version,
                 src_uri=self._sitemap.page(resource),
-                badges=_resource_badges(resource),
+                badges=self._resource_badges(resource),
                 marks=(
                     *([_STAGES[stability(resource.version)]] if has_stage(resource.version) else ()),
-                    *([phrases.DEPRECATED_VERSION] if resource.deprecated else ()),
+                    *([phrases.DEPRECATED_VERSION] if self._is_deprecated(resource) else ()),
                 ),
             )
             for resource in family
         )
-
-
-def _resource_badges(resource: Resource) -> tuple[Badge, ...]:
-    return (Badge(id="deprecated", label=phrases.DEPRECATED_VERSION, warning=True),) if resource.deprecated else ()
 
 
 def _storage_version(family: Family) -> str:

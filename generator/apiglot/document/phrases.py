@@ -138,16 +138,16 @@ IN_KIND_MORE = N_("In {kind}: {paths} and {count} more")
 NAMES_A = N_("Names a {kind}")
 NAMES_AN = N_("Names an {kind}")
 # Translators: what follows is a list of fields that hold the name of such an object
-NAMED_BY = N_("Named by:")
+NAMED_BY = N_("Referenced by:")
 # Translators: {names} is a list of fields, {count} a number
-NAMED_BY_MORE = N_("Named by {names} and {count} more")
+NAMED_BY_MORE = N_("Referenced by {names} and {count} more")
 # Translators: a column that kubectl prints with the option {option} alone
 WIDE_COLUMN = N_("only with {option}")
 
 # Translators: the summary of a page that holds a part of a kind's types, for instance those of {field} spec.containers
 SPLIT_SUMMARY = N_("The types that {field} of {kind} leads to.")
 # Translators: {count} is how many types stand on another page
-MOVED_TYPES = N_("Types: {count}")
+MOVED_TYPES = NN_("{count} type", "{count} types")
 # Translators: {kind} is a link to the page of the kind
 SPLIT_BACK = N_("This page belongs to {kind}.")
 
@@ -157,8 +157,8 @@ CHANGED_IN = N_("changed in {release}")
 REMOVED_IN = N_("Removed in {release}: {fields}")
 # Translators: {count} is a number of kinds or operations
 USED_BY = N_("used by: {count}")
-# Translators: how many changes of a kind a release has, such as "In 1.36: 3"; a link to them
-CHANGES_IN = N_("In {release}: {count}")
+# Translators: a link to the changes that a release, such as 1.36, made to a kind
+CHANGES_IN = NN_("{count} change in {release}", "{count} changes in {release}")
 COUNT_BREAKING = N_("Breaking: {count}")
 COUNT_MAY_BREAK = N_("May break: {count}")
 COUNT_NEW_KINDS = N_("New kinds: {count}")
@@ -168,6 +168,26 @@ COUNT_OTHERS = N_("Other changes: {count}")
 COUNT_TEXTS = N_("Changed texts: {count}")
 CHANGE_BREAKS = NP_("change", "breaking")
 CHANGE_MAY_BREAK = NP_("change", "may break")
+
+# Translators: a badge that holds in one kind only, such as Pod
+DEFAULT_IN = N_("default {value} in {kind}")
+IMMUTABLE_IN = N_("immutable in {kind}")
+READ_ONLY_IN = N_("read-only in {kind}")
+# Translators: a badge that does not hold inside a template, such as the pod template of a Deployment
+IMMUTABLE_OUTSIDE = N_("immutable outside templates")
+READ_ONLY_OUTSIDE = N_("read-only outside templates")
+# Translators: a permission, such as "get on pods/log"
+RBAC_RULE = N_("{verbs} on {resource}")
+RBAC_RULE_WATCHABLE = N_("{verbs} on {resource}; `watch` with `?watch=true`")
+REPLACES_LISTS = N_("This merge patch replaces each list that it contains. Include the items that you want to keep.")
+SETUP_TITLE = N_("Before you run the commands")
+SETUP_TEXT = N_(
+    "Replace the words in capitals. curl needs the URL of the API server, its CA certificate, and the token of a "
+    "service account that has the RBAC permissions for the operation:"
+)
+GENERATED_EXAMPLE = N_("Generated from the schema. A controller may require more fields.")
+NO_EXAMPLE = N_("No example is available. This skeleton lists the fields and their types; it is not a valid manifest.")
+INCOMPLETE = N_("This list may be incomplete.")
 
 SCOPE = N_("Scope")
 GROUP = N_("Group")
@@ -193,7 +213,9 @@ MORE_TYPES = N_("More types")
 OPERATIONS = N_("Operations")
 DEPRECATED_OPERATION = NP_("operation", "deprecated")
 EXAMPLE_TITLE = N_("Example")
-SKELETON_TITLE = N_("Fields of a manifest")
+SKELETON_TITLE = N_("Manifest skeleton")
+# Translators: used by template overrides that were written for version 0.1.0
+RELEASED_SKELETON_TITLE = N_("Fields of a manifest")
 ALL_FIELDS = N_("All fields, two levels deep")
 REPLACE_PLACEHOLDERS = N_("Put your own values in place of those in angle brackets.")
 NO_CHANGES = N_("Nothing in the API changed.")

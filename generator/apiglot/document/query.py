@@ -13,11 +13,11 @@ from apiglot.document.briefs import Brief, TypeBrief
 from apiglot.document.sitemap import group_versions
 from apiglot.errors import QueryError
 from apiglot.i18n.translations import Translations
+from apiglot.kubernetes.kinds import known_kind
 from apiglot.model.api import Api, Resource
 from apiglot.model.record import Record
 from apiglot.model.types import GroupVersionKind
 from apiglot.output import listed
-from apiglot.pages.kubernetes import known_kind
 
 _INDEX = re.compile(r"\[[^\]]*\]")
 """`containers[0].image`, `containers[*].image`, `containers[].image`."""

@@ -1,12 +1,8 @@
-"""Type sections: a definition as a heading, its text, its facts and its fields.
-
-In: the definitions of one page. Out: Sections, whose anchors stand once on the page, and the Statement of each type,
-field and parameter: what its description and its schema say together.
-"""
+"""Build the section of each type: its details, where it is used, and its fields."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
@@ -16,10 +12,12 @@ from apiglot.document.constraints import (
     fixed_values,
 )
 from apiglot.document.details import apply_contexts, build_details
-from apiglot.document.nodes import Badge, Details, Entry, Link, Section, Shape, TypeText
+from apiglot.document.nodes import Badge, Details, Entry, Link, PathFacts, Section, Shape, TypeText, Uses
 from apiglot.document.releases import find_changed_fields, find_removed_fields
 from apiglot.document.sitemap import SiteMap
-from apiglot.model.api import Api, Definition, Field
+from apiglot.kubernetes.badges import Badge as ResolvedBadge
+from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.model.api import Api, Definition, Field, Resource
 from apiglot.model.hiding import own_description
 from apiglot.model.order import branches, is_list
 from apiglot.model.types import Array, Map, Object, Scalar, Type, refs
@@ -28,22 +26,24 @@ from apiglot.pages.uses import Naming, field_paths, uses
 _SHAPES: dict[type[Type], Shape] = {Array: "list", Map: "map"}
 
 Contexts = Mapping[tuple[str, str], Mapping[str, str]]
-"""(full name of a type, its field) or (`parameters/<key>`, ``) -> text -> context."""
+"""The msgctxt of each text that has one, by (type, field) or (`parameters/<key>`, "")."""
 
 
 class TypeSections:
-    """Builds the type sections of a page; `contexts` are those of texts that are translated in several ways."""
+    """Builds the type sections of one API."""
 
-    def __init__(self, api: Api, sitemap: SiteMap, naming: Naming, contexts: Contexts) -> None:
+    def __init__(self, api: Api, sitemap: SiteMap, naming: Naming, contexts: Contexts, badges: BadgeResolver) -> None:
+        self._badges = badges
+        self._definitions = {each.name: each for each in api.definitions()}
         self._sitemap = sitemap
         self._naming = naming
         self._contexts = contexts
         self._paths = field_paths(api.resources, sitemap)
         self._uses = uses(api, sitemap, naming, self._paths)
-        self._touched, self._removed = find_changed_fields(api), find_removed_fields(api)
+        self._changed, self._removed = find_changed_fields(api), find_removed_fields(api)
 
     def of(self, definitions: Iterable[Definition], taken: Iterable[str] = ()) -> tuple[Section, ...]:
-        """The sections of one page, in the order of the definitions; `taken` anchors are in use elsewhere on it."""
+        """Return the sections of one page, avoiding the anchors in `taken`."""
         definitions = tuple(definitions)
         anchors = {definition.name: self._sitemap.link(definition.name).anchor for definition in definitions}
         used = {*taken, *anchors.values()}
@@ -54,13 +54,13 @@ class TypeSections:
                 title=each.short_name,
                 definition=each.name,
                 target=next(refs(each.type), ""),
-                details=self._statement(each),
+                details=self._type_details(each),
                 paths=self._paths.get(each.name),
                 under=under.get(each.name, ""),
-                uses=self._uses[each.name],
+                uses=tuple(map(_add_caveat, self._uses[each.name])),
                 type=None if isinstance(each.type, Object) else self._sitemap.type_text(each.type),
                 fields=tuple(
-                    self._field(field, each, claim_anchor(used, f"{anchors[each.name]}-{anchor_id(field.name)}"))
+                    self._build_entry(field, each, claim_anchor(used, f"{anchors[each.name]}-{anchor_id(field.name)}"))
                     for field in each.fields
                 ),
                 is_list=is_list(each, definitions[0]),
@@ -68,16 +68,41 @@ class TypeSections:
             for each in definitions
         )
 
-    def _statement(self, of: Definition) -> Details:
-        details = build_details(of)
+    def path_facts(self, resource: Resource) -> Iterator[PathFacts]:
+        """Yield the facts of a kind's fields that depend on their path."""
+        for path, badges in self._badges.path_overrides(resource).items():
+            field, owner = next(self._find_fields([resource.definitions[0].name], path))
+            details = self._field_details(field, owner, badges)
+            yield PathFacts(
+                path=path,
+                definition=owner.name,
+                badges=details.badges,
+                constraints=details.constraints,
+                default_json=details.default_json,
+            )
+
+    def _find_fields(self, names: list[str], path: tuple[str, ...]) -> Iterator[tuple[Field, Definition]]:
+        """Yield each field at a path below the named types, with its owner. Aliases are followed."""
+        for owner in filter(None, map(self._definitions.get, names)):
+            names.extend(name for name in refs(owner.type) if name not in names)
+            for field in owner.fields:
+                if field.name == path[0]:
+                    yield from self._find_fields(list(refs(field.type)), path[1:]) if path[1:] else [(field, owner)]
+
+    def _type_details(self, of: Definition) -> Details:
+        details = build_details(of, self._badges.for_definition(of))
         return replace(details, constraints=(*details.constraints, *self._removed.get(of.name, ())))
 
-    def _field(self, field: Field, owner: Definition, anchor: str) -> Entry:
-        details = build_details(replace(field, description=own_description(field, owner)))
-        for label in self._touched.get((owner.name, field.name), ()):
+    def _field_details(self, field: Field, owner: Definition, badges: tuple[ResolvedBadge, ...]) -> Details:
+        details = build_details(replace(field, description=own_description(field, owner)), badges)
+        for label in self._changed.get((owner.name, field.name), ()):
             details = replace(details, badges=(*details.badges, Badge(id="changed", label=label)))
         if kind := self._naming.kind(owner, field):
             details = replace(details, constraints=(phrases.names_kind(kind), *details.constraints))
+        return details
+
+    def _build_entry(self, field: Field, owner: Definition, anchor: str) -> Entry:
+        details = self._field_details(field, owner, self._badges.for_field(field, owner))
         fixed = fixed_values(owner).get(field.name, "") if field.type == Scalar("string") else ""
         return Entry(
             anchor=anchor,
@@ -88,3 +113,8 @@ class TypeSections:
             required=phrases.REQUIRED_FIELD if field.required else None,
             details=apply_contexts(details, self._contexts.get((owner.name, field.name), {})),
         )
+
+
+def _add_caveat(line: Uses) -> Uses:
+    """No schema declares references by name, so a list of them is never known to be complete."""
+    return replace(line, note=phrases.INCOMPLETE) if line.label == phrases.NAMED_BY else line

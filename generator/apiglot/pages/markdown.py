@@ -13,3 +13,4 @@ from apiglot.writers.markdown import attr as attr  # TEMP-ALIAS
 from apiglot.document.anchors import anchor_id as anchor_id  # TEMP-ALIAS
 from apiglot.writers.markdown import front_matter as front_matter  # TEMP-ALIAS
 from apiglot.writers.markdown import safe_uri as safe_uri  # TEMP-ALIAS
+from apiglot.writers.markdown import APART as APART  # TEMP-ALIAS

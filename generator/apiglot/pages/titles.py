@@ -1,7 +1,6 @@
 """Moved."""  # TEMP-ALIAS
-from apiglot.document.operation_titles import subresource_path as subresource_path  # TEMP-ALIAS
+from apiglot.kubernetes.commands import subresource_path as subresource_path  # TEMP-ALIAS
 from apiglot.document.operation_titles import path_title as by_path  # TEMP-ALIAS
-from apiglot.document.operation_titles import rbac_verb as rbac_verb  # TEMP-ALIAS
 from apiglot.document.operation_titles import title_operations as titled  # TEMP-ALIAS
 from apiglot.document.operation_titles import title_operations_by_path as path_titled  # TEMP-ALIAS
 from apiglot.document.operation_titles import parameter_anchor as parameter_anchor  # TEMP-ALIAS

@@ -123,6 +123,9 @@ class CommonMarkPage(PageMarkdown):
         """Format a name as plain text."""
         return escape_text(text)
 
+    def _escape_phrase(self, text: str) -> str:
+        return self.html(text)
+
     def aside(self, markup: str) -> str:
         """Format a paragraph that is not part of a description."""
         return markup

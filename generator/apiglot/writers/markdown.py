@@ -37,7 +37,7 @@ _PLAIN_YAML = re.compile(r"[A-Za-z][A-Za-z0-9_ .-]*(?<! )")
 _RESERVED_YAML = frozenset({"y", "n", "yes", "no", "on", "off", "true", "false", "null"})
 _UNPRINTABLE = re.compile(r"[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd\U00010000-\U0010ffff]")
 
-BLOCK_SEPARATOR = "<!-- -->"
+APART = "<!-- -->"
 """Keeps two lists from merging, and lets a leading code fence start on its own line."""
 _MANY_ESCAPES, _MOST_ESCAPES = 4_000, 30_000
 """Markdown copies the whole text for each: so many in a text that is a quarter signs, so many in any."""
@@ -52,7 +52,7 @@ _ACTIVE = re.compile(
 _SPECIAL = re.compile(r"[\\`*_\[\]!<&]")
 _MANY_BRACKETS = 40
 """Above this many opening brackets, all are escaped: Python-Markdown scans the rest of the text from each one."""
-_BRACKETS = re.compile(rf"(?P<escaped>\[)|{_ACTIVE.pattern.replace('escape_text', 'escaped_too')}")
+_BRACKETS = re.compile(rf"(?P<escaped>\[)|{_ACTIVE.pattern.replace('escaped', 'escaped_too')}")
 _FIRST_ACTIVE = re.compile(
     r"(?P<escaped>[#>]|[-+](?=\s|$)|-(?=[- ]*-[- ]*$)|!(?=!!)|\[(?=[^\]]*\]:))"
     r"|(?P<number>\d+)\.(?=\s|$)"
@@ -300,9 +300,9 @@ def _write_blocks(of: tuple[Block, ...], prose: Prose) -> list[str]:
         if lines:
             lines.append("")
             if {_list_marker(before), _list_marker(block)} in _MERGED:
-                lines += [BLOCK_SEPARATOR, ""]
+                lines += [APART, ""]
         elif isinstance(block, CodeBlock):
-            lines += [BLOCK_SEPARATOR, ""]
+            lines += [APART, ""]
         lines += shown
         before = block
     return lines

@@ -150,7 +150,7 @@ class _Copy(PageMarkdown):
         if section.type:
             yield f"{self.phrase(phrases.TYPE_LABEL)} {self.type(section.type)}"
         for uses in section.uses:
-            yield f"{self.phrase(uses.label)} {self.links(uses.links)}"
+            yield f"{self.phrase(uses.label)} {self.uses(uses)}"
         yield from map(self._write_entry, section.fields)
 
     def _write_entry(self, entry: Entry) -> str:
@@ -188,16 +188,20 @@ class _Copy(PageMarkdown):
 
     def _write_operations(self, page: ResourcePage | DiscoveryPage) -> Iterator[str]:
         yield self._heading(phrases.OPERATIONS, 2)
+        for setup in self.setups(page.operations):
+            yield from (self._strong(self.phrase(setup.title)), self.phrase(setup.text), _fence(setup.script, "sh"))
         for operation in page.operations:
             yield f"### {self.link_to(self.title(operation.title), f'#{operation.anchor}')}"
-            yield f"{self.request(operation)} {self.badges(operation.badges)}".rstrip()
+            yield f"{self.code(operation.method)} {self.code(operation.path)} {self.badges(operation.badges)}".rstrip()
+            yield self.rbac(operation)
             yield self.all(operation.blocks)
             for group in operation.groups:
                 yield self.phrase(group.label)
                 yield self.parameters(group, lambda _, each: _join(map(self._write_entry, each.entries)))
             if operation.responses:
                 yield f"{self.phrase(phrases.RESPONSE_LABEL)} {self.answers(operation)}"
-            yield from (_fence(command, "sh") for command in operation.commands)
+                yield from map(self.phrase, operation.notes)
+                yield from (_fence(command, "sh") for command in operation.commands)
 
     def _write_release(self, release: ReleaseSection) -> Iterator[str]:
         yield self._heading(release.name, 2)

@@ -19,6 +19,7 @@ from apiglot.document.nodes import (
     Badge,
     ChangeRow,
     Column,
+    DefinitionPage,
     Details,
     Entry,
     FieldPaths,
@@ -34,9 +35,11 @@ from apiglot.document.nodes import (
     ResponseRow,
     Rule,
     Section,
+    Setup,
     Text,
     TextPart,
     TypeText,
+    Uses,
     Value,
     VersionLink,
     WholeText,
@@ -198,7 +201,7 @@ class PageMarkdown(ReleasedHelpers):
         """Format a UI string with values that are already markup."""
         markers = {name: chr(_FIRST_MARKER + index) for index, name in enumerate(values)}
         # UI strings also appear in terms and cells, where bars and braces are syntax.
-        text = self.name_cell(self._locale.fill(phrase, markers))
+        text = self._escape_phrase(self._locale.fill(phrase, markers))
         return text.translate({ord(marker): values[name] for name, marker in markers.items()}) if values else text
 
     def title(self, phrase: Phrase | str) -> str:
@@ -235,6 +238,9 @@ class PageMarkdown(ReleasedHelpers):
     @staticmethod
     def _strong(markup: str) -> str:
         return f"**{markup}**"
+
+    def _escape_phrase(self, text: str) -> str:
+        return markdown.cell(text)
 
     def _names_kind(self, kind: Link) -> str:
         return self.phrase(phrases.names_kind(kind))
@@ -415,13 +421,34 @@ class PageMarkdown(ReleasedHelpers):
         return " ".join(filter(None, (name, self.code(row.group) if row.group else "", self.attr(row.anchor))))
 
     def request(self, operation: OperationSection) -> str:
-        """Format an operation's method, path and RBAC rule."""
-        rbac = f" *{self.rbac(operation)}*" if operation.rbac_verb else ""
+        """Format an operation's method, path and RBAC verbs."""
+        rbac = f" *{self.text(self.title(phrases.RBAC.filled(verb=operation.rbac_verbs)))}*" if operation.rbac else ""
         return f"{self.code(operation.method)} {self.code(operation.path)}{rbac}"
 
     def rbac(self, operation: OperationSection) -> str:
-        """Format the permission that an operation needs, with a label."""
-        return self.text(self.title(phrases.RBAC.filled(verb=operation.rbac_verb))) if operation.rbac_verb else ""
+        """Format the whole RBAC rule of an operation, with a label."""
+        if operation.rbac is None:
+            return ""
+        return self.filled(phrases.RBAC, verb=f"{self.phrase(operation.rbac)} ({self.code(operation.rbac_groups)})")
+
+    @staticmethod
+    def setups(operations: Iterable[OperationSection]) -> tuple[Setup, ...]:
+        """Return the preparations that the commands of some operations need, each once."""
+        return tuple(dict.fromkeys(each.setup for each in operations if each.setup))
+
+    def uses(self, uses: Uses) -> str:
+        """Format the links to the places that use a type, followed by their caveat."""
+        return self.links(uses.links) + (f". {self.phrase(uses.note)}" if uses.note else "")
+
+    def title_badges(self, page: ResourcePage | DefinitionPage) -> str:
+        """Format the badges that follow a page's title and version, with a leading space."""
+        if not page.badges:
+            return ""
+        # MkDocs derives a heading's id from its text. Keep the id that the title has without badges.
+        version = page.gvk.version if isinstance(page, ResourcePage) else page.version
+        slug = re.sub(r"[-\s]+", "-", re.sub(r"[^a-z0-9_\s-]", "", f"{page.title} {version}".lower()).strip())
+        taken = not slug or any(section.anchor == slug for section in page.sections)
+        return f" {self.badges(page.badges)} {self.attr(f'{slug}_1' if taken else slug)}"
 
     def operation_link(self, operation: OperationSection) -> str:
         """Format a link to an operation. If the operation has no section, the link carries its anchor."""

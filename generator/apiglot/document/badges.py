@@ -1,0 +1,65 @@
+"""Give display labels to the badges that `kubernetes.badges` decides on."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+
+from apiglot.document import phrases
+from apiglot.document.constraints import format_default, format_value
+from apiglot.document.nodes import Badge, Phrase
+from apiglot.kubernetes.badges import Badge as ResolvedBadge
+
+FIELD_LABELS = {
+    "default": phrases.DEFAULT_IN_TEXT,
+    "immutable": phrases.IMMUTABLE,
+    "read-only": phrases.READ_ONLY,
+    "deprecated": phrases.DEPRECATED_FIELD,
+    "alpha": phrases.ALPHA,
+    "beta": phrases.BETA,
+}
+# Many languages inflect "deprecated" to agree with its subject.
+PARAMETER_LABELS = FIELD_LABELS | {"deprecated": phrases.DEPRECATED_PARAMETER}
+OPERATION_LABELS = FIELD_LABELS | {"deprecated": phrases.DEPRECATED_OPERATION}
+VERSION_LABELS = FIELD_LABELS | {"deprecated": phrases.DEPRECATED_VERSION}
+
+_IN_KIND = {"default": phrases.DEFAULT_IN, "immutable": phrases.IMMUTABLE_IN, "read-only": phrases.READ_ONLY_IN}
+_OUTSIDE_TEMPLATES = {"immutable": phrases.IMMUTABLE_OUTSIDE, "read-only": phrases.READ_ONLY_OUTSIDE}
+_WARNINGS = frozenset({"deprecated", "alpha", "beta"})
+_GATES = {"alpha": phrases.FEATURE_GATE_ALPHA, "beta": phrases.FEATURE_GATE_BETA}
+
+
+def label_badges(resolved: Iterable[ResolvedBadge], labels: Mapping[str, Phrase] = FIELD_LABELS) -> tuple[Badge, ...]:
+    """Return the badges to show beside a name. Feature gates and schema defaults are shown as constraints instead."""
+    return tuple(
+        Badge(
+            id=each.name,
+            label=_label(each, labels),
+            warning=each.name in _WARNINGS,
+            origin=each.origin,
+            note=phrases.STATED_IN_TEXT if (each.name, each.origin) == ("default", "inferred") else None,
+        )
+        for each in resolved
+        if each.name != "feature-gate" and not is_schema_default(each)
+    )
+
+
+def is_schema_default(badge: ResolvedBadge) -> bool:
+    """Return whether a badge is the schema's own default, which can be too long to show beside a name."""
+    return badge.name == "default" and badge.origin == "schema" and not badge.only_in
+
+
+def describe_feature_gate(resolved: tuple[ResolvedBadge, ...]) -> Iterator[Phrase]:
+    """Yield the constraint that names the feature gates among some badges, with their stage."""
+    for badge in resolved:
+        if badge.name == "feature-gate" and badge.value:
+            phrase = next((_GATES[each.name] for each in resolved if each.name in _GATES), phrases.FEATURE_GATE)
+            yield phrase.filled(gate=tuple(badge.value.value.split(", ")))
+
+
+def _label(badge: ResolvedBadge, labels: Mapping[str, Phrase]) -> Phrase:
+    # A parameter goes into a URL, where quotes would be wrong.
+    formatter = format_value if labels is PARAMETER_LABELS else format_default
+    values = {"value": formatter(badge.value)} if badge.value else {}
+    if badge.only_in:
+        return _IN_KIND[badge.name].filled(kind=badge.only_in, **values)
+    return (_OUTSIDE_TEMPLATES if badge.outside_templates else labels)[badge.name].filled(**values)
