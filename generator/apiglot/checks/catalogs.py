@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from apiglot.checks.drift import report_drift
+from apiglot.checks.locale_folders import check_locale_folders
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
 from apiglot.i18n.checks.finding import Context, Finding, finding_of
 from apiglot.i18n.checks.locale import WrittenPage, broken, catalog_findings, published_findings, written_findings
+from apiglot.i18n.entries import Entry
 from apiglot.i18n.messages import unused_splits
 from apiglot.pipeline.project import Project
 from apiglot.pipeline.updating import contexts, planned_update
@@ -18,6 +20,7 @@ def check_catalogs(project: Project) -> Iterator[Finding]:
     """Report unreadable or stale catalogs, and problems in translations."""
     errors = project.languages.catalogs.errors
     yield from map(broken, errors)
+    yield from check_locale_folders(project)
     if not errors:
         yield from report_drift(planned_update(project).plan, project, "", "catalog")
     for context in contexts(project):
@@ -28,9 +31,26 @@ def check_catalogs(project: Project) -> Iterator[Finding]:
 
 def _check_locale(project: Project, context: Context) -> Iterator[Finding]:
     catalogs = project.languages.catalogs.of(context.locale)
-    yield from catalog_findings(catalogs, context)
+    built_in = project.languages.built_in(context.locale)
+    covered = {
+        (catalog.where, entry.lineno)
+        for catalog in catalogs
+        for entry in catalog.entries
+        if entry.key in built_in and not entry.has_text
+    }
+    for finding in catalog_findings(catalogs, context):
+        if finding.check != "message-untranslated" or (finding.file, finding.line) not in covered:
+            yield finding
     pages = read_tree(project.root, f"{project.config.paths.docs}/{context.locale}", suffixes=(".md",))
-    yield from published_findings(catalogs, (text.decode(errors="replace") for text in pages.values()), context)
+    # Pages may rightly show the text of a fuzzy entry: as a published draft, or as an equal built-in translation.
+    publishes_drafts, built_in_texts = project.config.translations.publish_drafts, set(built_in.values())
+
+    def as_published(entry: Entry) -> Entry:
+        allowed = entry.msgstr in built_in_texts or (publishes_drafts and entry.state == "draft")
+        return entry.as_reviewed() if allowed else entry
+
+    published = [catalog.mapped(as_published) for catalog in catalogs]
+    yield from published_findings(published, (text.decode(errors="replace") for text in pages.values()), context)
     if not project.languages.catalogs.errors:
         yield from _check_user_pages(project, context, pages)
 

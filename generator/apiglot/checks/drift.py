@@ -7,7 +7,6 @@ import re
 from collections.abc import Iterator
 
 from apiglot.i18n.checks.finding import Finding, finding_of
-from apiglot.i18n.po import same_messages
 from apiglot.output import counted
 from apiglot.pipeline.project import Project
 from apiglot.tree import Plan, read_tree
@@ -22,11 +21,6 @@ def report_drift(plan: Plan, project: Project, folder: str, noun: str) -> Iterat
     for file in plan.changed:
         place = _relative_path(folder, file.path)
         before = (project.root / place).read_bytes()
-        if noun == "catalog" and _differs_in_header_alone(before, file.content):
-            continue
-        if place.endswith(".po") and same_messages(before, file.content):
-            yield finding_of("catalog-stale", place, "only its form differs; run `apiglot update`")
-            continue
         line, detail = _first_difference(before, file.content)
         yield finding_of(f"{noun}-stale", place, line=line, detail=detail)
     for path in plan.removed:
@@ -41,13 +35,6 @@ def check_line_endings(project: Project) -> Iterator[Finding]:
         advice = "write `* text=auto eol=lf` into .gitattributes, then run `git add --renormalize .`"
         what = f"line ends are CRLF in {counted(len(found), 'file')}; {advice}"
         yield finding_of("lines-windows", found[0], what)
-
-
-def _differs_in_header_alone(before: bytes, after: bytes) -> bool:
-    """Whether a catalog is as it should be but for what an editor, such as Weblate, writes into each header."""
-    (old, _, old_rest), (new, _, new_rest) = before.partition(b"\n\n"), after.partition(b"\n\n")
-    missing = set(new.splitlines()) - set(old.splitlines())
-    return old_rest == new_rest and all(line.startswith(b'"Plural-Forms:') for line in missing)
 
 
 def _relative_path(folder: str, path: str) -> str:

@@ -10,24 +10,32 @@ from apiglot.output import harmless_json, harmless_line
 
 @click.command()
 @click.option("--format", "form", type=click.Choice(("text", "json")), default="text", show_default=True)
-@click.option(
-    "-v", "--verbose", is_flag=True, help="Every domain and kind, not those with most left to do; json has them all."
-)
+@click.option("--locale", "locales", multiple=True, metavar="CODE", help="Report only this locale. Repeatable.")
+@click.option("--next", "limit", type=click.IntRange(1), metavar="N", help="List the N messages to translate first.")
+@click.option("-v", "--verbose", is_flag=True, help="Show every domain and kind. JSON always has them all.")
 @click.pass_obj
-def stats(run: Run, form: str, *, verbose: bool) -> None:
-    """Say how much is translated: by locale, domain and kind, in messages and words.
+def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, verbose: bool) -> None:
+    """Show translation coverage and what to translate first.
 
     \b
     Example:
       apiglot stats
+      apiglot stats --locale uk --next 20
       apiglot stats --format json
     """
-    from apiglot.pipeline.coverage import coverage_json, coverage_lines, covered
+    from apiglot.i18n.coverage import measure_locales
+    from apiglot.i18n.stats_report import format_next, format_stats, format_stats_json
+    from apiglot.pipeline.prioritizing import plan_translation_work
 
     project = run.project()
-    found = covered(project)
+    languages = project.languages
+    for locale in locales:
+        languages.require_target(locale)
+    selected = locales or languages.targets
+    coverage = measure_locales(project.visible.api, languages.messages, map(languages.translations, selected))
+    steps = plan_translation_work(project, selected)
     if form == "json":
-        click.echo(harmless_json(coverage_json(found)))
+        click.echo(harmless_json(format_stats_json(coverage, steps, limit or 0)))
         return
-    for line in coverage_lines(found, verbose=verbose):
+    for line in format_next(steps, limit) if limit else format_stats(coverage, steps, verbose=verbose):
         click.echo(harmless_line(line))

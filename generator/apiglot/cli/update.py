@@ -2,31 +2,35 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 import click
 
 from apiglot.cli.context import Run
-from apiglot.cli.printing import summarize_plan
+from apiglot.cli.printing import print_plan, summarize_plan
 
 
 @click.command()
-@click.option("--fix", is_flag=True, help="Mend what is certain in translations.")
+@click.option("--fix", is_flag=True, help="Apply safe automatic fixes to translations.")
 @click.option(
     "--proposals",
     is_flag=False,
     flag_value="",
     default=None,
     metavar="[PROJECT]",
-    help="Take translations of the same texts from another project, as fuzzy proposals; default: those that ship.",
+    help="Copy another project's translations into empty entries, for review. Default: those of Apiglot's sample.",
 )
 @click.option(
     "--accept",
     multiple=True,
-    metavar="FILE|DOMAIN",
-    help="Confirm the proposals of a PO file, of a domain, or from a page, where their English has not changed.",
+    metavar="PATTERN",
+    help="Mark the drafts of a locale, domain, PO file or harvested page as reviewed. Wildcards work.",
 )
+@click.option("--unverified", is_flag=True, help="With --accept: include proposals whose English original is unknown.")
+@click.option("--export-glossary", is_flag=True, help="Also write each glossary as glossary.tbx, for Weblate.")
 @click.pass_obj
-def update(run: Run, proposals: str | None, accept: tuple[str, ...], *, fix: bool) -> None:
-    """Bring pots and PO files up to date with the model, in canonical form; model files too.
+def update(run: Run, *, export_glossary: bool, **options: Any) -> None:
+    """Update the POT and PO files from the model.
 
     \b
     Example:
@@ -34,10 +38,18 @@ def update(run: Run, proposals: str | None, accept: tuple[str, ...], *, fix: boo
       apiglot update --fix
       apiglot update --accept locales/uk/LC_MESSAGES/storage.po
     """
-    from apiglot.pipeline.updating import update_lines
+    from apiglot.pipeline.updating import plan_glossary_export, update_lines
+    from apiglot.tree import apply
 
+    if options["unverified"] and not options["accept"]:
+        raise click.UsageError("--unverified needs --accept.")
     project = run.project()
-    found = project.update_catalogs(fix=fix, proposals=proposals, accept=accept)
-    for line in update_lines(found):
+    result = project.update_catalogs(**options)
+    for line in update_lines(result):
         run.info(line)
-    run.info(summarize_plan(found.plan))
+    run.info(summarize_plan(result.plan))
+    if export_glossary:
+        with project.lock():
+            glossaries = plan_glossary_export(project)
+            apply(glossaries, project.root)
+        print_plan(glossaries, "")

@@ -1,13 +1,8 @@
-"""Translations as data: messages, catalogs, merge, lookup, and the grammar of two languages.
+"""Messages, catalogs and translations.
 
-In: an Api, PO files, glossaries. Out: what pages and reports say in a locale, and the catalogs as they should be:
-
-    texts.py            every text of an API, with its place (Path) and its domain
-    messages.py         what translators get: one message for each text
-    po.py               a PO file <-> a Catalog; catalogs.py: those of a project; glossary.py: its terms
-    merge.py            the catalogs after the English changed
-    proposals.py        translations from elsewhere, for a translator to confirm
-    translations.py     one locale, looked up by English text; grammar.py fills the placeholders
-    coverage.py         how far each locale is
-    checks/             what is checked in a project, a module a subject
+Extraction: texts.py, messages.py, group_titles.py.
+PO files: entries.py (records and states), po.py, po_syntax.py, po_update.py, headers.py, plurals.py, catalogs.py.
+Updating: merge.py, predecessors.py, cosmetic.py, proposals.py, drafts.py, machine/.
+Lookup: translations.py, built_in.py, grammar.py, glossary.py, links.py.
+Reports: coverage.py, priorities.py, stats_report.py, checks/.
 """

@@ -108,8 +108,6 @@ def _read_glossary(file: FilePath, where: str, errors: list[CatalogError]) -> It
         errors.append(CatalogError(f"cannot be read: {error.strerror}; fix that and run again", where=where))
 
 
-
-
 class Layout(Record, frozen=True, kw_only=True):
     """The paths and headers of a project's catalogs."""
 
@@ -139,8 +137,8 @@ class Layout(Record, frozen=True, kw_only=True):
                 msgid=message.msgid,
                 msgctxt=message.msgctxt,
                 msgid_plural=message.msgid_plural,
-plurals=("",) if message.msgid_plural else (),
-flags=message_flags(message),
+                plurals=("",) if message.msgid_plural else (),
+                flags=message_flags(message),
                 comment=message.comment,
                 references=message.references,
             )

@@ -1,11 +1,11 @@
-"""How far each locale is: messages and words, by locale, domain and kind.
+"""Measure translation coverage by locale, domain and kind.
 
-In: an API, its messages and the translations. Out: Coverage records for `apiglot stats` and the coverage page. Shares
-count words, since a paragraph is more work than a label.
+Percentages count words, since a paragraph is more work than a label.
 """
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable
 
 from apiglot.i18n.messages import Message
@@ -15,7 +15,7 @@ from apiglot.model.record import Record
 
 
 class Coverage(Record, frozen=True, kw_only=True):
-    """How much of some texts is translated."""
+    """The translation status of a set of messages."""
 
     messages: int = 0
     translated: int = 0
@@ -32,7 +32,7 @@ class Coverage(Record, frozen=True, kw_only=True):
 
     @property
     def percent(self) -> int:
-        """Translated words of all words, rounded down, for 100 means that nothing is left; 0 that nothing is done."""
+        """The percentage of translated words: 100 only if nothing is left, and 0 only if nothing is done."""
         return max(self.translated_words * 100 // self.words, min(self.translated_words, 1)) if self.words else 100
 
 
@@ -45,7 +45,7 @@ class Part(Record, frozen=True, kw_only=True):
 
 
 class LocaleStats(Record, frozen=True, kw_only=True):
-    """How far one locale is."""
+    """The coverage of one locale."""
 
     locale: str
     total: Coverage
@@ -55,17 +55,17 @@ class LocaleStats(Record, frozen=True, kw_only=True):
     """In the order of the API; a text that two kinds share counts for each."""
 
 
-def stats(api: Api, members: Iterable[Message], locales: Iterable[Translations]) -> tuple[LocaleStats, ...]:
-    """The coverage of each locale; `members` are all messages of the project, as `all_messages` gives them."""
-    everything = tuple(members)
-    kinds = kind_messages(api, everything)
-    return tuple(_locale(found, everything, kinds) for found in locales)
+def measure_locales(api: Api, messages: Iterable[Message], locales: Iterable[Translations]) -> tuple[LocaleStats, ...]:
+    """Return the coverage of each locale, given all messages of the project."""
+    messages = tuple(messages)
+    kinds = kind_messages(api, messages)
+    return tuple(_measure_locale(translations, messages, kinds) for translations in locales)
 
 
-def kind_messages(api: Api, everything: Iterable[Message]) -> dict[str, list[Message]]:
-    """The messages of each kind's types and operations, by the kind's name: its page, shared parameters apart."""
+def kind_messages(api: Api, messages: Iterable[Message]) -> dict[str, list[Message]]:
+    """Map each kind to the messages of its own types and operations, without the shared parameters."""
     by_owner: dict[str, dict[int, Message]] = {}
-    for message in everything:
+    for message in messages:
         for path in message.paths:
             by_owner.setdefault(path.owner, {})[id(message)] = message
     found: dict[str, list[Message]] = {}
@@ -79,30 +79,40 @@ def kind_messages(api: Api, everything: Iterable[Message]) -> dict[str, list[Mes
     return found
 
 
-def _locale(found: Translations, members: tuple[Message, ...], kinds: dict[str, list[Message]]) -> LocaleStats:
+def _measure_locale(
+    translations: Translations, messages: Iterable[Message], kinds: dict[str, list[Message]]
+) -> LocaleStats:
+    messages = [message for message in messages if message.concerns(translations.locale)]
     domains: dict[str, list[Message]] = {}
-    everything = tuple(message for message in members if message.concerns(found.locale))
-    for message in everything:
+    for message in messages:
         domains.setdefault(message.domain, []).append(message)
     return LocaleStats(
-        locale=found.locale,
-        total=coverage(everything, found),
-        domains=tuple(Part(name=name, coverage=coverage(domains[name], found)) for name in sorted(domains)),
-        kinds=tuple(Part(name=name, coverage=coverage(members, found)) for name, members in kinds.items()),
+        locale=translations.locale,
+        total=_measure(messages, translations),
+        domains=tuple(Part(name=name, coverage=_measure(domains[name], translations)) for name in sorted(domains)),
+        kinds=tuple(Part(name=name, coverage=_measure(members, translations)) for name, members in kinds.items()),
     )
 
 
-def coverage(members: Iterable[Message], found: Translations) -> Coverage:
-    """How much of the messages is translated."""
-    count = translated = fuzzy = words = translated_words = 0
-    for message in members:
-        entry = found.entry(message.msgid, message.msgctxt)
-        length = len(message.msgid.split())
-        count += 1
-        words += length
-        if entry is not None and entry.translated:
-            translated += 1
-            translated_words += length
-        elif entry is not None and entry.msgstr:
-            fuzzy += 1
-    return Coverage(messages=count, translated=translated, fuzzy=fuzzy, words=words, translated_words=translated_words)
+def _measure(messages: Iterable[Message], translations: Translations) -> Coverage:
+    counts: Counter[str] = Counter()
+    for message in messages:
+        words = len(message.msgid.split())
+        counts["messages"] += 1
+        counts["words"] += words
+        if origin := translations.origin(message.key):
+            counts["translated"] += 1
+            counts["translated_words"] += words
+        if origin == "built-in":
+            counts["built_in"] += 1
+            counts["built_in_words"] += words
+        entry = translations.entry(message.msgid, message.msgctxt)
+        if entry is not None and entry.has_text and entry.fuzzy:
+            counts["fuzzy"] += 1
+            if entry.state == "draft":
+                counts["drafts"] += 1
+                counts["draft_words"] += words
+    return Coverage(**counts)
+
+
+stats = measure_locales  # TEMP-ALIAS

@@ -107,6 +107,14 @@ def format_catalogs(result: Merged) -> dict[str, str]:
     return dict(sorted((catalog.where, format_po(catalog)) for catalog in (*result.pots, *result.catalogs)))
 
 
+def add_to_archive(archive: Catalog, outdated: Iterable[Entry]) -> Catalog:
+    """Return the archive with outdated translations added, each under the English that it was made for."""
+    entries = {entry.key: entry for entry in archive.entries}
+    for original in map(_restore_original, outdated):
+        entries[original.key] = _choose(original, entries.get(original.key, original))
+    return replace(archive, entries=tuple(sorted(entries.values(), key=lambda entry: (entry.msgid, entry.msgctxt))))
+
+
 def _group_by_domain(messages: Iterable[Message]) -> list[tuple[str, list[Message]]]:
     groups: dict[str, list[Message]] = {}
     for message in messages:
@@ -263,7 +271,7 @@ def _restore_original(entry: Entry) -> Entry:
     if not entry.fuzzy or entry.previous in {"", entry.msgid}:
         return bare
     original = replace(bare, msgid=entry.previous)
-    return original.without_notes(OUTDATED) if entry.has_note(DRAFT) else original.as_reviewed()
+    return original.without_notes(OUTDATED) if entry.has_note(DRAFT) or is_proposal(entry) else original.as_reviewed()
 
 
 def _fit_plural_forms(catalog: Catalog) -> Catalog:

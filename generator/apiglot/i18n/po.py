@@ -47,13 +47,6 @@ def read_po(data: bytes, where: str, domain: str, locale: str = "") -> Catalog:
     return Catalog(domain=domain, locale=locale, where=where, header=header, notes=head.notes, entries=messages)
 
 
-def same_messages(one: bytes, other: bytes) -> bool:
-    """Return whether two PO files hold the same translations, ignoring order, wrapping, comments and header."""
-    files = (read_po(data, "", "") for data in (one, other))
-    first, second = ({(each.key, each.forms, each.fuzzy) for each in file.entries if each.has_text} for file in files)
-    return first == second
-
-
 def _parse_header(text: str) -> Header:
     fields = (line.partition(":") for line in text.split("\n"))
     return tuple({name.strip(): value.strip() for name, colon, value in fields if colon}.items())

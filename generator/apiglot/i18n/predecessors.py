@@ -48,11 +48,11 @@ def find_predecessors(old: Iterable[Entry], messages: Iterable[Message]) -> dict
     return {key: tuple(candidates.values()) for key, candidates in found.items()}
 
 
-def _pair_blocks(before: Mapping[int, MessageKey], now: Mapping[int, MessageKey]) -> Iterator[tuple[MessageKey, MessageKey]]:
+def _pair_blocks(
+    before: Mapping[int, MessageKey], now: Mapping[int, MessageKey]
+) -> Iterator[tuple[MessageKey, MessageKey]]:
     """Pair old and new blocks that lie between unchanged ones, if their numbers are equal."""
     old, new = ([key for _, key in sorted(each.items())] for each in (before, now))
     for tag, i1, i2, j1, j2 in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
         if tag == "replace" and i2 - i1 == j2 - j1:
             yield from zip(old[i1:i2], new[j1:j2], strict=True)
-
-

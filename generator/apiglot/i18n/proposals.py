@@ -55,7 +55,10 @@ def with_proposals(
     """
     ours = [entry for pot in pots for entry in pot.entries]
     references = {entry.key: entry.references for entry in ours}
-    here, there = index_blocks(ours), index_blocks(entry for pot in other_pots if pot.domain != UI for entry in pot.entries)
+    here, there = (
+        index_blocks(ours),
+        index_blocks(entry for pot in other_pots if pot.domain != UI for entry in pot.entries),
+    )
     theirs: dict[str, dict[MessageKey, Entry]] = {}
     for catalog in other:
         if catalog.domain not in {ARCHIVE, UI}:

@@ -17,7 +17,6 @@ from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.po import Catalog, Entry, MessageKey
 from apiglot.model.record import Record
 
-
 TextState = Literal["translated", "draft", "fallback"]
 Origin = Literal["project", "built-in", ""]
 
@@ -118,6 +117,11 @@ class Translations:
         if entry is not None and key in self._drafts and entry.state == "draft":
             return entry.msgstr, "draft", "project"
         return None
+
+    def origin(self, key: MessageKey) -> Origin:
+        """Return where a message's translation comes from; empty if it has none, or only a draft."""
+        published = self._published(key)
+        return published[2] if published and published[1] == "translated" else ""
 
     def _fill(self, text: str, values: Mapping[str, object]) -> str:
         return filled(text, values, self.locale, self.glossary)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from difflib import get_close_matches
 from fnmatch import fnmatchcase
 from functools import partial
@@ -16,11 +16,11 @@ from apiglot.bundled import bundled_path
 from apiglot.errors import ConfigError
 from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.checks.pair import api_names
 from apiglot.i18n.checks.shape import fixed
 from apiglot.i18n.drafts import Skipped, accept_drafts, selector_names
+from apiglot.i18n.glossary_export import export_tbx
 from apiglot.i18n.merge import LocaleReport, Merged, MergeReport, merge_catalogs
-from apiglot.i18n.po import Catalog, format_po
+from apiglot.i18n.po import Catalog, MessageKey, format_po
 from apiglot.i18n.po_update import update_po
 from apiglot.i18n.proposals import with_proposals
 from apiglot.model.record import Record
@@ -29,6 +29,7 @@ from apiglot.pipeline.project import Project
 from apiglot.tree import Plan, plan, read_tree
 
 _FILES_SHOWN = 3
+_BUILT_IN_COMMENT = "Has a built-in translation. Fill this in only to override it."
 
 
 class UpdateOptions(Record, frozen=True, kw_only=True):
@@ -53,6 +54,8 @@ class Update(Record, frozen=True, kw_only=True):
     report: MergeReport
     offered: tuple[tuple[str, int], ...] = ()
     """(locale, number of untranslated messages for which Apiglot has a proposal)."""
+    built_in: tuple[tuple[str, int], ...] = ()
+    """(locale, number of messages that have a built-in translation)."""
     skipped: tuple[Skipped, ...] = ()
     """The fuzzy entries that `accept` selected but did not accept."""
 
@@ -81,7 +84,10 @@ def planned_update(project: Project, options: UpdateOptions | None = None) -> Up
     if options.fix:
         catalogs = tuple(catalog.mapped(partial(fixed, locale=catalog.locale)) for catalog in result.catalogs)
         result = replace(result, catalogs=catalogs)
-    return Update(plan=catalogs_plan(project, result), report=result.report, offered=offered, skipped=skipped)
+    built_in = tuple((locale, len(project.languages.built_in(locale))) for locale in project.languages.targets)
+    return Update(
+        plan=catalogs_plan(project, result), report=result.report, offered=offered, built_in=built_in, skipped=skipped
+    )
 
 
 def merge_project(project: Project) -> Merged:
@@ -98,8 +104,29 @@ def catalogs_plan(project: Project, result: Merged) -> Plan:
     files = read_tree(project.root, project.config.paths.locales, suffixes=(".pot", ".po"))
     existing = {path: data for path, data in files.items() if path in read}
     desired = {pot.where: format_po(pot).encode() for pot in result.pots}
-    desired |= {catalog.where: update_po(existing.get(catalog.where), catalog) for catalog in result.catalogs}
+    for catalog in result.catalogs:
+        annotated = _annotate_built_in(catalog, project.languages.built_in(catalog.locale))
+        desired[catalog.where] = update_po(existing.get(catalog.where), annotated)
     return plan(desired, existing, lambda *_: True)
+
+
+def _annotate_built_in(catalog: Catalog, built_in: Container[MessageKey]) -> Catalog:
+    """Tell translators, whose editors show these entries as untranslated, that they can skip them."""
+    return catalog.mapped(
+        lambda entry: (
+            replace(entry, comment=f"{entry.comment}\n{_BUILT_IN_COMMENT}") if entry.key in built_in else entry
+        )
+    )
+
+
+def plan_glossary_export(project: Project) -> Plan:
+    """Plan writing each locale's glossary, with the built-in rows, to glossary.tbx in the locale's folder."""
+    languages, folder = project.languages, project.config.paths.locales
+    desired = {
+        f"{folder}/{code}/glossary.tbx": export_tbx(languages.glossary(code), code) for code in languages.targets
+    }
+    existing = read_tree(project.root, folder, suffixes=(".tbx",))
+    return plan(desired, existing, lambda path, content: path in desired and b"Exported by Apiglot" in content)
 
 
 def _add_proposals(result: Merged, project: Project, folder: str) -> Merged:
@@ -149,6 +176,8 @@ def update_lines(update: Update) -> Iterator[str]:
     report = update.report
     yield f"{counted(len(report.added), 'new message')}, {len(report.removed)} removed"
     yield from map(_summarize_locale, report.locales)
+    if report.added and (counts := ", ".join(f"{locale}: {count}" for locale, count in update.built_in if count)):
+        yield f"built-in translations cover some messages ({counts}); `apiglot stats` shows what is left"
     groups: dict[tuple[str, str], Counter[str]] = {}
     for entry in update.skipped:
         groups.setdefault((entry.locale, entry.reason), Counter())[entry.file.rpartition("/")[2]] += 1
@@ -179,13 +208,5 @@ def _summarize_locale(report: LocaleReport) -> str:
 
 
 def contexts(project: Project) -> Iterator[Context]:
-    """What the checks of translations know beside the catalogs, of each locale."""
-    api = project.api
-    known = api_names(api)
-    # The defining path of a message is the first.
-    paths = {message.key: tuple(map(str, message.paths)) for message in project.languages.messages}
-    kinds = tuple(sorted({resource.kind for resource in api.resources}))
-    glossaries = {locale: project.languages.glossary(locale) for locale in project.languages.targets}
-    for locale, glossary in glossaries.items():
-        others = tuple((other, each) for other, each in glossaries.items() if other != locale)
-        yield Context(locale=locale, names=known, glossary=glossary, others=others, paths=paths, fillers=kinds)
+    """Return the context of the translation checks for each locale."""
+    return map(project.languages.check_context, project.languages.targets)

@@ -1,0 +1,93 @@
+"""The `apiglot translate` command."""
+
+from __future__ import annotations
+
+import os
+from collections import Counter
+from itertools import count
+from typing import TYPE_CHECKING, Any
+
+import click
+
+from apiglot.cli.context import Run
+from apiglot.cli.printing import progress_bars
+from apiglot.output import counted, harmless_line
+
+if TYPE_CHECKING:
+    from apiglot.pipeline.translating import Task, TranslationReport
+
+
+@click.command(context_settings={"show_default": True})
+@click.option("--locale", required=True, metavar="CODE", help="The language to translate into.")
+@click.option("--base-url", metavar="URL", help="An OpenAI-compatible endpoint. Required unless --dry-run is given.")
+@click.option("--model", metavar="NAME", help="The model to use. Required unless --dry-run is given.")
+@click.option("--domain", "domains", multiple=True, metavar="NAME", help="Translate only this catalog. Repeatable.")
+@click.option("--kind", "kinds", multiple=True, metavar="KIND", help="Translate only this kind's page. Repeatable.")
+@click.option("--dry-run", is_flag=True, help="Count the messages and words; send and write nothing.")
+@click.option("--api-key-env", default="APIGLOT_API_KEY", metavar="NAME", help="The environment variable with the key.")
+@click.option("--concurrency", type=click.IntRange(1, 64), default=4, help="The maximum number of parallel requests.")
+@click.option("--timeout", type=click.FloatRange(0, min_open=True), default=120, help="Seconds to wait for a reply.")
+@click.option("--retries", type=click.IntRange(0), default=4, help="Retries after a rate limit or a failed request.")
+@click.option("--max-tokens", type=click.IntRange(1), help="The maximum length of a reply. Default: the server's.")
+@click.pass_obj
+def translate(
+    run: Run, locale: str, domains: tuple[str, ...], kinds: tuple[str, ...], *, dry_run: bool, **options: Any
+) -> None:
+    """Draft missing translations with a language model.
+
+    Every answer is checked and stored as a draft that needs review. Run the command again to resume or to retry
+    failed messages. Exits with 1 if some messages got no draft.
+
+    \b
+    Example:
+      apiglot translate --locale uk --dry-run
+      apiglot translate --locale uk --base-url http://localhost:8000/v1 --model NAME
+    """
+    from apiglot.i18n.machine.client import Endpoint
+    from apiglot.pipeline.translating import TranslationRun, select_tasks
+
+    if not dry_run and not (options["base_url"] and options["model"]):
+        raise click.UsageError("--base-url and --model are required; there is no default endpoint.")
+    project = run.project()
+    tasks = select_tasks(project, locale, domains, kinds)
+    if dry_run:
+        _print_counts(locale, tasks)
+        return
+    api_key = os.environ.get(options.pop("api_key_env"), "").strip()
+    endpoint = Endpoint(api_key=api_key, **options)
+    if not tasks:
+        run.info(f"{locale}: nothing to translate")
+        return
+    translation, done = TranslationRun(project, locale, endpoint), count(1)
+    try:
+        with progress_bars(quiet=run.quiet) as show:
+            if show:
+                show(locale, 0, len(tasks))
+            translation.translate(tasks, lambda: show(locale, next(done), len(tasks)) if show else None)
+    finally:
+        run.info(f"{locale}: {_summarize(translation.report, len(tasks))}")
+    for (catalog, entry), reason in translation.report.failures:
+        click.echo(harmless_line(f"{catalog.where}: no draft for {entry.msgid[:60]!r}: {reason}"))
+    if translation.report.failures:
+        click.get_current_context().exit(1)
+
+
+def _print_counts(locale: str, tasks: list[Task]) -> None:
+    messages: Counter[str] = Counter()
+    words: Counter[str] = Counter()
+    for catalog, entry in tasks:
+        messages[catalog.domain] += 1
+        words[catalog.domain] += len(entry.msgid.split())
+    click.echo(f"{locale}: would send {counted(len(tasks), 'message')}, {counted(words.total(), 'word')}")
+    for domain, total in words.most_common():
+        click.echo(harmless_line(f"  {domain}: {counted(messages[domain], 'message')}, {counted(total, 'word')}"))
+
+
+def _summarize(report: TranslationReport, total: int) -> str:
+    left = total - report.saved - report.edited - len(report.failures)
+    others = (
+        (report.edited, "discarded because the entry was edited meanwhile"),
+        (len(report.failures), "failed"),
+        (left, "left; run the command again to resume"),
+    )
+    return ", ".join([f"{counted(report.saved, 'draft')} saved", *(f"{n} {label}" for n, label in others if n)])

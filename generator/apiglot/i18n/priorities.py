@@ -1,0 +1,96 @@
+"""Order the untranslated messages of a locale by how soon a reader sees them."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping
+
+from apiglot.config import SOURCE_LANGUAGE
+from apiglot.i18n.catalogs import Layout
+from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.messages import Message
+from apiglot.i18n.texts import UI
+from apiglot.i18n.translations import Translations
+from apiglot.model.api import Api
+from apiglot.model.order import used_types
+from apiglot.model.record import Record
+
+STEP_TITLES = {
+    "labels": "Headings and labels on your pages",
+    "summaries": "Kinds and their top-level fields",
+    "fields": "Nested fields and shared types",
+    "theme": "Navigation, search and notices",
+    "operations": "Operations and parameters (collapsed)",
+    "unused": "Labels that your pages do not use",
+}
+"""The steps, in order."""
+_THEME_SOURCES = ("/theme/", "/root/", "/scaffold/", "/site/", "/indexes/")
+
+
+class Pending(Record, frozen=True, kw_only=True):
+    """A message without a reviewed or built-in translation."""
+
+    msgid: str
+    msgctxt: str
+    file: str
+    line: int
+    """0 until `update` has added the message to the file."""
+
+
+class Step(Record, frozen=True, kw_only=True):
+    """A group of equally visible messages, the most used first."""
+
+    name: str
+    """A key of STEP_TITLES."""
+    messages: tuple[Pending, ...]
+
+    @property
+    def words(self) -> int:
+        """The number of English words."""
+        return sum(len(message.msgid.split()) for message in self.messages)
+
+
+class LabelCounter(Translations):
+    """English "translations" that count the UI strings looked up while pages are rendered."""
+
+    def __init__(self) -> None:
+        super().__init__(SOURCE_LANGUAGE)
+        self.uses: Counter[MessageKey] = Counter()
+
+    def gettext(self, msgid: str, context: str = "") -> str:
+        """Count a UI string and return it."""
+        self.uses[context, msgid] += 1
+        return msgid
+
+    def ngettext(self, singular: str, plural: str, count: int, context: str = "") -> str:
+        """Count a plural UI string and return its English form."""
+        self.uses[context, singular] += 1
+        return super().ngettext(singular, plural, count, context)
+
+
+def group_into_steps(
+    messages: Iterable[Message], api: Api, labels: Mapping[MessageKey, int], translations: Translations, layout: Layout
+) -> tuple[Step, ...]:
+    """Sort untranslated messages into steps. `labels` counts the uses of each UI string on the project's pages."""
+    top = set()
+    for resource in api.resources:
+        kind = resource.definitions[0]
+        top |= {kind.name} | ({definition.name for definition in resource.definitions} & set(used_types(kind)))
+    groups: dict[str, list[Pending]] = {name: [] for name in STEP_TITLES}
+    for message in sorted(messages, key=lambda each: -labels.get(each.key, len(each.paths))):
+        location = translations.location(message.msgid, message.msgctxt)
+        file = location.where if location else layout.po_path(translations.locale, message.domain)
+        pending = Pending(
+            msgid=message.msgid, msgctxt=message.msgctxt, file=file, line=location.lineno if location else 0
+        )
+        groups["labels" if message.key in labels else _choose_step(message, top)].append(pending)
+    return tuple(Step(name=name, messages=tuple(members)) for name, members in groups.items() if members)
+
+
+def _choose_step(message: Message, top_types: set[str]) -> str:
+    owners = {path.owner for path in message.paths}
+    if message.domain == UI:
+        return "theme" if any(folder in owner for owner in owners for folder in _THEME_SOURCES) else "unused"
+    if owners & top_types:
+        return "summaries"
+    return "operations" if all(owner.startswith(("operations/", "parameters/")) for owner in owners) else "fields"
