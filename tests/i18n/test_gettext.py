@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 from apiglot.i18n.catalogs import read_catalogs
 from apiglot.i18n.merge import files, merged
+from apiglot.i18n.po_update import update_po
 
 from tests.i18n.builders import LAYOUT, message, started, texts, translated
 
@@ -54,6 +55,11 @@ def normalised(project: Path) -> dict[str, str]:
     return texts(merged(read.pots, read.catalogs, MESSAGES, LAYOUT))
 
 
+def updated_file(project: Path) -> bytes:
+    read = read_catalogs(project, LAYOUT).readable()
+    return update_po((project / PO).read_bytes(), merged(read.pots, read.catalogs, MESSAGES, LAYOUT).catalogs[0])
+
+
 def committed(project: Path) -> dict[str, str]:
     return {str(file.relative_to(project)): file.read_text(encoding="utf-8") for file in sorted(project.rglob("*.po*"))}
 
@@ -82,7 +88,7 @@ def test_msgfmt_accepts_every_file(project: Path):
     run(project, "msgfmt", "--check-format", "--check-domain", "-o", "/dev/null", PO)
 
 
-def test_a_save_by_poedit_changes_only_the_message_that_was_touched(project: Path):
+def test_a_save_by_poedit_is_left_as_it_is(project: Path):
     """Poedit rewrites the header, wraps lines, and puts its own name in."""
     before = committed(project)
     run(project, "msgcat", "--width=79", "-o", PO, PO)
@@ -97,17 +103,16 @@ def test_a_save_by_poedit_changes_only_the_message_that_was_touched(project: Pat
 
     after = normalised(project)
 
-    changed = [(a, b) for a, b in zip(before[PO].split("\n"), after[PO].split("\n"), strict=True) if a != b]
-    assert [('msgstr ""', 'msgstr "Перекладено."')] == changed
+    assert 'msgstr "Перекладено."' in after[PO]
+    assert (project / PO).read_bytes() == updated_file(project)
     assert before["locales/storage.pot"] == after["locales/storage.pot"]
 
 
 def test_a_save_by_weblate_changes_nothing(project: Path):
     """Weblate adds headers, wraps at 77, sorts flags its own way, and keeps the translator's names above the header."""
-    before = committed(project)
     run(project, "msgcat", "--width=77", "-o", PO, PO)
     text = (project / PO).read_text(encoding="utf-8")
     text = re.sub(r'("Language: uk\\n"\n)', r'\1"X-Generator: Weblate 5.9\\n"\n"Report-Msgid-Bugs-To: \\n"\n', text)
     (project / PO).write_text(text.replace("#, fuzzy", "#, no-wrap, fuzzy"), encoding="utf-8")
 
-    assert before == normalised(project)
+    assert (project / PO).read_bytes() == updated_file(project)

@@ -24,7 +24,10 @@ _TOKEN = re.compile(
     )""",
     re.VERBOSE,
 )
-_ESCAPE = re.compile(r"((?:\\[0-7]{1,3}|\\x[0-9a-fA-F]+)+)|\\([\s\S])")
+_ESCAPE = re.compile(r"\\(?:([0-7]{1,3})|x([0-9a-fA-F]+)|([\s\S]))")
+# Bytes wait as lone surrogates, which decoded text never contains, until their run is complete.
+_BYTE_BASE = 0xDC00
+_BYTES = re.compile(r"[\udc00-\udcff]+")
 ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "f": "\f", "v": "\v", "\\": "\\", '"': '"'}
 # Weblate's flags have quoted arguments, which may contain commas and spaces.
 _FLAG = re.compile(r'(?:"(?:[^"\\]|\\.)*+"|:\s*|[^,\s])+')
@@ -36,8 +39,8 @@ _SYNTAX_ERROR = "not a PO file: its syntax breaks here or just above; look for a
 class _PendingEntry:
     """The tokens of the entry being read."""
 
-    strings: dict[str, list[str]] = field(default_factory=dict)
-    previous: dict[str, list[str]] = field(default_factory=dict)
+    strings: dict[str, str] = field(default_factory=dict)
+    previous: dict[str, str] = field(default_factory=dict)
     comments: list[str] = field(default_factory=list)
     last_keyword: str = ""
     obsolete: bool = False
@@ -48,6 +51,11 @@ class _PendingEntry:
             return self.last_keyword in _FOLLOWS[keyword]
         index = int(keyword[len("msgstr[") : -1])
         return self.last_keyword == (f"msgstr[{index - 1}]" if index else "msgid_plural")
+
+    def add(self, keyword: str, text: str, lineno: int, *, obsolete: bool) -> None:
+        self.strings[keyword], self.last_keyword = text, keyword
+        if keyword in {"msgctxt", "msgid"}:
+            self.obsolete, self.lineno = obsolete, lineno
 
     def build(self) -> Entry:
         notes, extracted, references, flags = [], [], [], []
@@ -61,15 +69,15 @@ class _PendingEntry:
                     flags += _FLAG.findall(comment[1:])
                 case _:
                     notes.append(comment.removeprefix(" "))
-        forms = ["".join(parts) for keyword, parts in self.strings.items() if keyword.startswith("msgstr")]
+        forms = [text for keyword, text in self.strings.items() if keyword.startswith("msgstr")]
         return Entry(
-            msgid="".join(self.strings["msgid"]),
-            msgctxt="".join(self.strings.get("msgctxt", ())),
-            msgid_plural="".join(self.strings.get("msgid_plural", ())),
+            msgid=self.strings["msgid"],
+            msgctxt=self.strings.get("msgctxt", ""),
+            msgid_plural=self.strings.get("msgid_plural", ""),
             msgstr=forms[0],
             plurals=tuple(forms[1:]),
             flags=tuple(dict.fromkeys(flags)),
-            previous="".join(self.previous.get("msgid", ())),
+            previous=self.previous.get("msgid", ""),
             comment="\n".join(extracted),
             notes="\n".join(notes),
             references=tuple(references),
@@ -91,20 +99,18 @@ def parse_entries(text: str, where: str, encoding: str = "utf-8") -> list[Entry]
     """
     entries: list[_PendingEntry] = []
     pending = _PendingEntry()
-    for keyword, values, prefix, lineno in _read_statements(text, where, encoding):
+    for keyword, values, prefix, lineno in _read_statements(text, where):
         if pending.last_keyword.startswith("msgstr") and not keyword.startswith("msgstr"):
             entries.append(pending)
             pending = _PendingEntry()
         if keyword == "#":
             pending.comments += values
         elif prefix.endswith("|"):
-            pending.previous[keyword] = values
+            pending.previous[keyword] = _join_strings(values, encoding, where, lineno)
         elif keyword != "domain":
             if not values or not pending.accepts(keyword):
                 raise CatalogError(_SYNTAX_ERROR, where=where, lineno=lineno)
-            pending.strings[keyword], pending.last_keyword = values, keyword
-            if keyword in {"msgctxt", "msgid"}:
-                pending.obsolete, pending.lineno = bool(prefix), lineno
+            pending.add(keyword, _join_strings(values, encoding, where, lineno), lineno, obsolete=bool(prefix))
     if pending.last_keyword.startswith("msgstr"):
         entries.append(pending)
     elif pending.last_keyword:
@@ -115,7 +121,7 @@ def parse_entries(text: str, where: str, encoding: str = "utf-8") -> list[Entry]
     return [entry.build() for entry in entries]
 
 
-def _read_statements(text: str, where: str, encoding: str) -> list[tuple[str, list[str], str, int]]:
+def _read_statements(text: str, where: str) -> list[tuple[str, list[str], str, int]]:
     """Return (keyword, strings, line prefix, line number) of each statement. A comment has the keyword `#`."""
     statements: list[tuple[str, list[str], str, int]] = []
     strings: list[str] | None = None
@@ -129,11 +135,7 @@ def _read_statements(text: str, where: str, encoding: str) -> list[tuple[str, li
             strings, keyword_prefix = [], prefix
             statements.append(("".join(value.split()), strings, prefix, lineno))
         elif kind == "string" and strings is not None and prefix == keyword_prefix:
-            try:
-                strings.append(_unescape(value, encoding) if "\\" in value else value)
-            except UnicodeDecodeError:
-                message = f"a numeric escape is not valid {encoding}; type the character itself"
-                raise CatalogError(message, where=where, lineno=lineno) from None
+            strings.append(value)
             lineno += value.count("\n")
         elif kind == "comment":
             statements.append(("#", [value.rstrip()], "", lineno))
@@ -148,11 +150,22 @@ def _read_statements(text: str, where: str, encoding: str) -> list[tuple[str, li
     return statements
 
 
-def _unescape(text: str, encoding: str) -> str:
-    def decode(escape: re.Match[str]) -> str:
-        if not escape[1]:
-            return "" if escape[2] == "\n" else ESCAPES.get(escape[2], escape[2])
-        numbers = (int(code[1:], 16) if code[0] == "x" else int(code, 8) for code in escape[1].split("\\")[1:])
-        return bytes(number & 0xFF for number in numbers).decode(encoding)
+def _join_strings(strings: list[str], encoding: str, where: str, lineno: int) -> str:
+    """Unescape and concatenate adjacent strings."""
+    text = "".join(strings)
+    if "\\" not in text:
+        return text
+    # A numeric escape is a byte, and the bytes of one character may be in different strings.
+    text = "".join(_ESCAPE.sub(_unescape, string) for string in strings)
+    try:
+        return _BYTES.sub(lambda run: bytes(ord(byte) - _BYTE_BASE for byte in run[0]).decode(encoding), text)
+    except UnicodeDecodeError:
+        message = f"a numeric escape is not valid {encoding}; type the character itself"
+        raise CatalogError(message, where=where, lineno=lineno) from None
 
-    return _ESCAPE.sub(decode, text)
+
+def _unescape(escape: re.Match[str]) -> str:
+    octal, hexadecimal, character = escape.groups()
+    if character:
+        return "" if character == "\n" else ESCAPES.get(character, character)
+    return chr(_BYTE_BASE + (int(octal, 8) if octal else int(hexadecimal, 16)) % 256)

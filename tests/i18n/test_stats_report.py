@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from apiglot.i18n.coverage import Coverage, LocaleStats, Part
-from apiglot.pipeline.coverage import coverage_lines
+from apiglot.i18n.stats_report import format_stats
 
 
 def part(name: str, words: int, translated: int) -> Part:
@@ -22,12 +22,12 @@ def names(lines: list[str]) -> list[str]:
 def test_what_has_most_words_left_comes_first():
     found = stats(part("done", 900, 900), part("half", 100, 50), part("none", 60, 0), part("also-done", 1, 1))
 
-    assert ["none", "half", "done", "also-done", "g/v1 Kind"] == names(list(coverage_lines(found)))
+    assert ["none", "half", "done", "also-done", "g/v1 Kind"] == names(list(format_stats(found)))
 
 
 def test_the_rest_is_counted_and_shown_on_demand():
     found = stats(*(part(f"d{number:02}", number, 0) for number in range(30)))
-    short, whole = (list(coverage_lines(found, verbose=verbose)) for verbose in (False, True))
+    short, whole = (list(format_stats(found, verbose=verbose)) for verbose in (False, True))
 
     assert ["d29", "d28", "d27"] == names(short)[:3]
     assert "  ... and 22 more domains; --verbose shows all" in short
@@ -39,7 +39,7 @@ def test_the_rest_is_counted_and_shown_on_demand():
 def test_a_kind_is_named_by_its_group_without_the_domain():
     kind = part("flowcontrol.apiserver.k8s.io/v1 PriorityLevelConfiguration", 100, 0)
     total = Coverage(messages=1, words=11107, translated_words=0)
-    lines = list(coverage_lines((LocaleStats(locale="uk", total=total, domains=(), kinds=(kind,)),)))
+    lines = list(format_stats((LocaleStats(locale="uk", total=total, domains=(), kinds=(kind,)),)))
 
     assert "flowcontrol/v1 PriorityLevelConfiguration" in names(lines)
     assert max(map(len, lines)) <= 80

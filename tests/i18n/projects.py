@@ -1,0 +1,82 @@
+"""A small project with one CRD, and the steps that a translator takes in it."""
+
+import json
+
+import yaml
+from apiglot.cli import main
+from apiglot.i18n.po import format_po, read_po
+from click.testing import CliRunner
+from msgspec.structs import replace
+
+DESCRIPTIONS = {
+    "colour": "The colour of the bulb.",
+    "delay": "The node waits 30 seconds.",
+    "watts": "The power of the bulb.",
+}
+
+
+def invoke(*words, code=0):
+    result = CliRunner().invoke(main, list(map(str, words)), catch_exceptions=False)
+    assert result.exit_code == code, result.output
+    return result.output
+
+
+def run(project, *words, code=0):
+    return invoke("--project", project, *words, code=code)
+
+
+def write_crd(project, descriptions):
+    fields = {name: {"type": "string", "description": text} for name, text in descriptions.items()}
+    schema = {"type": "object", "properties": {"spec": {"type": "object", "properties": fields}}}
+    crd = {
+        "apiVersion": "apiextensions.k8s.io/v1",
+        "kind": "CustomResourceDefinition",
+        "metadata": {"name": "lamps.light.example.com"},
+        "spec": {
+            "group": "light.example.com",
+            "names": {"kind": "Lamp", "plural": "lamps"},
+            "scope": "Namespaced",
+            "versions": [{"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": schema}}],
+        },
+    }
+    (project / "lamp.yaml").write_text(yaml.safe_dump(crd))
+    return project / "lamp.yaml"
+
+
+def make_project(folder, locales, descriptions=DESCRIPTIONS):
+    project = folder / "project"
+    invoke("init", project, "--locales", locales)
+    run(project, "import", write_crd(project, descriptions))
+    run(project, "update")
+    return project
+
+
+def configure(project, **settings):
+    file = project / "apiglot.yml"
+    file.write_text(yaml.safe_dump(yaml.safe_load(file.read_bytes()) | settings))
+
+
+def po_file(project, locale, domain="light"):
+    return project / "locales" / locale / "LC_MESSAGES" / f"{domain}.po"
+
+
+def read_entries(project, locale, domain="light"):
+    catalog = read_po(po_file(project, locale, domain).read_bytes(), "", domain)
+    return {entry.msgid: entry for entry in catalog.entries}
+
+
+def edit_entry(project, locale, msgid, domain="light", **changes):
+    file = po_file(project, locale, domain)
+    catalog = read_po(file.read_bytes(), "", domain)
+    assert ("", msgid) in catalog.by_key
+    edited = catalog.mapped(lambda entry: replace(entry, **changes) if entry.msgid == msgid else entry)
+    file.write_bytes(format_po(edited).encode())
+
+
+def render_page(project, locale):
+    run(project, "generate", "--locale", locale)
+    return (project / "docs" / locale / "reference/light/lamp-v1.md").read_text(encoding="utf-8")
+
+
+def read_stats(project, locale, *options):
+    return json.loads(run(project, "stats", "--locale", locale, "--format", "json", *options))["locales"][0]

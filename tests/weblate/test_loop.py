@@ -1,0 +1,136 @@
+"""Weblate and the CI workflow take turns writing the same PO files."""
+
+import secrets
+from urllib.parse import urlsplit
+
+import pytest
+import yaml
+from apiglot.i18n.links import translation_url
+from apiglot.i18n.translations import Location
+
+from tests.i18n.projects import DESCRIPTIONS, edit_entry, make_project, read_entries, run, write_crd
+from tests.pipeline.conftest import git
+
+pytestmark = pytest.mark.slow
+
+SLUG = f"lamps-{secrets.token_hex(3)}"
+COMPONENT = f"components/{SLUG}/light/"
+TEXTS = {**DESCRIPTIONS, "shade": 'The "shade" (a:b) isn\'t C:\\new, AND costs 5% & more.'}
+
+
+@pytest.fixture(scope="module")
+def project(weblate, remote, tmp_path_factory):
+    project = make_project(tmp_path_factory.mktemp("loop"), "en,uk,pt-br,zh-cn", TEXTS)
+    edit_entry(project, "uk", TEXTS["shade"], msgstr="Чернетка.", flags=("fuzzy",))
+    run(project, "update", "--export-glossary")
+    git(project, "init", "-q", "-b", "main")
+    git(project, "remote", "add", "origin", remote)
+    run_workflow(project)
+    weblate("POST", "projects/", name=SLUG, slug=SLUG, web="")
+    component = weblate(
+        "POST",
+        f"projects/{SLUG}/components/",
+        name="light",
+        slug="light",
+        repo=remote,
+        push=remote,
+        branch="main",
+        file_format="po",
+        filemask="locales/*/LC_MESSAGES/light.po",
+        new_base="locales/light.pot",
+        push_on_commit=False,
+    )
+    assert component["merge_style"] == "rebase"
+    return project
+
+
+def run_workflow(project):
+    run(project, "update")
+    run(project, "generate")
+    git(project, "add", "--all")
+    git(project, "commit", "-q", "--allow-empty", "-m", "Update the reference")
+    git(project, "push", "-q", "-u", "origin", "main")
+
+
+def find_unit(weblate, language, source):
+    units = weblate("GET", f"translations/{SLUG}/light/{language}/units/")["results"]
+    return next(unit for unit in units if unit["source"] == [source])
+
+
+def translate(weblate, language, source, target):
+    weblate("PATCH", f"units/{find_unit(weblate, language, source)['id']}/", target=[target], state=20)
+
+
+def synchronize(weblate, project):
+    for operation in ("commit", "pull", "push"):
+        assert weblate("POST", f"{COMPONENT}repository/", operation=operation)["result"], operation
+    assert not weblate("GET", f"{COMPONENT}lock/")["locked"]
+    git(project, "pull", "-q", "--ff-only")
+
+
+def test_a_draft_needs_editing(weblate, project):
+    assert find_unit(weblate, "uk", TEXTS["shade"])["fuzzy"]
+
+
+@pytest.mark.parametrize(
+    ("target", "fails"), [("Список {вид}.", True), ("Список {kind|이가}.", False), ("Список {kind:gen_pl}.", False)]
+)
+def test_weblate_checks_placeholders(weblate, project, target, fails):
+    translate(weblate, "uk", "A list of {kind} objects.", target)
+
+    assert weblate("GET", f"translations/{SLUG}/light/uk/units/?q=check:placeholders")["count"] == fails
+
+
+@pytest.mark.parametrize("query", ["source:={text}", "source:{text}", "source:=%22{text}%22"])
+def test_a_translate_link_finds_its_message(weblate, project, query):
+    pattern = "/translate/lamps/{domain}/{locale}/?q=" + query
+    for msgid in read_entries(project, "uk"):
+        url = translation_url(pattern, Location(where="light.po", lineno=1), "uk", msgid)
+
+        found = weblate("GET", f"translations/{SLUG}/light/uk/units/?{urlsplit(url).query}")["results"]
+
+        assert [unit["source"] for unit in found] == [[msgid]]
+
+
+def test_the_loop_ends_without_a_conflict(weblate, project):
+    long = "Потужність лампочки, яку вкручено в цю лампу, щоб вона освітлювала всю кімнату ввечері та вночі."
+    for language, text in (("uk", long), ("pt_BR", "A potência da lâmpada."), ("zh_Hans", "灯泡的功率。")):
+        translate(weblate, language, TEXTS["watts"], text)
+    synchronize(weblate, project)
+
+    translate(weblate, "uk", TEXTS["colour"], "Колір лампочки.")
+    run_workflow(project)
+    assert ".po" not in git(project, "show", "--stat")
+    synchronize(weblate, project)
+
+    # The API changes while Weblate has an edit of a wrapped entry in the same file.
+    translate(weblate, "uk", TEXTS["watts"], long.replace("всю", "цілу"))
+    run(project, "import", write_crd(project, {**TEXTS, "colour": "The tint of the glass.", "plug": "The plug."}))
+    run_workflow(project)
+    synchronize(weblate, project)
+
+    assert "цілу" in read_entries(project, "uk")[TEXTS["watts"]].msgstr
+    assert find_unit(weblate, "uk", "The tint of the glass.")["previous_source"] == TEXTS["colour"]
+    translate(weblate, "uk", "The tint of the glass.", "Відтінок скла.")
+    synchronize(weblate, project)
+    run_workflow(project)
+    assert ".po" not in git(project, "show", "--stat")
+    run(project, "check")
+
+
+def test_the_exported_glossary_has_usable_entries(weblate, project):
+    weblate(
+        "POST",
+        f"projects/{SLUG}/components/",
+        name="terms",
+        slug="terms",
+        repo=f"weblate://{SLUG}/light",
+        file_format="tbx",
+        filemask="locales/*/glossary.tbx",
+        is_glossary=True,
+        new_lang="none",
+    )
+
+    units = weblate("GET", f"translations/{SLUG}/terms/uk/units/?q=source:=node")["results"]
+
+    assert ["вузол"] in [unit["target"] for unit in units]
