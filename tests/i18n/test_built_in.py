@@ -58,7 +58,9 @@ def test_storage_flow_control_common_types_and_parameters_have_no_english_left(k
     pages = tuple(document.page(page.src_uri) for page in document.outline.pages if page.src_uri.startswith(folders))
 
     assert len(pages) > 25
-    assert {text.text for text in document.iter_texts((pages, document.partials)) if text.state != "translated"} == set()
+    assert {
+        text.text for text in document.iter_texts((pages, document.partials)) if text.state != "translated"
+    } == set()
     assert {title.key for title in kubernetes.languages.group_titles} <= kubernetes.languages.built_in(locale).keys()
 
 

@@ -6,8 +6,9 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import CatalogError
-from apiglot.i18n.catalogs import Catalogs, Layout, plural_forms, read_catalogs
+from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.merge import files, merged
+from apiglot.i18n.plurals import plural_forms
 from apiglot.i18n.translations import Translations
 
 from tests.i18n.builders import LAYOUT, message, started, translated

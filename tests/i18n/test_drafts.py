@@ -3,7 +3,16 @@
 import pytest
 from apiglot.i18n.proposals import PROPOSED
 
-from tests.i18n.projects import DESCRIPTIONS, configure, edit_entry, read_entries, read_stats, render_page, run, write_crd
+from tests.i18n.projects import (
+    DESCRIPTIONS,
+    configure,
+    edit_entry,
+    read_entries,
+    read_stats,
+    render_page,
+    run,
+    write_crd,
+)
 
 COLOUR, DELAY, WATTS = DESCRIPTIONS.values()
 CHANGED = "The tint of the glass."
@@ -38,7 +47,12 @@ def test_only_current_drafts_without_errors_are_published(drafted):
 
     page = render_page(drafted, "uk")
 
-    assert [text in page for text in ("Потужність лампочки.", WATTS, "60 секунд", "Колір")] == [True, True, False, False]
+    assert [text in page for text in ("Потужність лампочки.", WATTS, "60 секунд", "Колір")] == [
+        True,
+        True,
+        False,
+        False,
+    ]
     run(drafted, "check", "--only", "catalogs")
 
 

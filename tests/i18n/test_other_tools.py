@@ -15,7 +15,10 @@ from tests.i18n.projects import DESCRIPTIONS, po_file, read_entries, render_page
 
 HEADER = 'msgid ""\nmsgstr "Content-Type: text/plain; charset=UTF-8\\n"\n\n'
 SPELLINGS = [
-    *(f'{comment}\nmsgid "A"\nmsgstr "Я"' for comment in ("#перевірити", "##", "#-x", "#\tx", '  #"', "#~", "#|", "#!x")),
+    *(
+        f'{comment}\nmsgid "A"\nmsgstr "Я"'
+        for comment in ("#перевірити", "##", "#-x", "#\tx", '  #"', "#~", "#|", "#!x")
+    ),
     'msgid "A" msgstr "Я" # note',
     'msgid"A"\n\n\tmsgstr\n""  "Я"\n#end',
     r'msgid "\101" msgstr "\320\257"',

@@ -59,10 +59,14 @@ def test_an_invalid_rule_is_rejected(rule):
 @pytest.mark.parametrize("locale", ["fr", "es", "it", "pt-BR", "tr", "he", "id"])
 @pytest.mark.parametrize("rule", ["1; plural=0", "2; plural=(n > 1)", "3; plural=n < 2 ? 0 : n % 1000000 ? 2 : 1"])
 def test_the_rules_of_any_babel_release_are_accepted(locale, rule):
-    assert not list(header_problems(Catalog(domain="a", locale=locale, header=(("Plural-Forms", f"nplurals={rule};"),))))
+    assert not list(
+        header_problems(Catalog(domain="a", locale=locale, header=(("Plural-Forms", f"nplurals={rule};"),)))
+    )
 
 
-@pytest.mark.parametrize("language", ["ar", "cs", "cy", "de", "fa", "fr", "ga", "gd", "is", "ko", "lt", "pl", "ro", "sl", "uk"])
+@pytest.mark.parametrize(
+    "language", ["ar", "cs", "cy", "de", "fa", "fr", "ga", "gd", "is", "ko", "lt", "pl", "ro", "sl", "uk"]
+)
 def test_a_default_rule_groups_counts_as_cldr_does(language):
     rule, cldr = plural_rule(language), Locale(language).plural_form
 

@@ -10,7 +10,17 @@ from itertools import count
 import pytest
 
 from tests.i18n.chat_server import ChatServer, completion
-from tests.i18n.projects import DESCRIPTIONS, configure, edit_entry, invoke, po_file, read_entries, read_stats, run, write_crd
+from tests.i18n.projects import (
+    DESCRIPTIONS,
+    configure,
+    edit_entry,
+    invoke,
+    po_file,
+    read_entries,
+    read_stats,
+    run,
+    write_crd,
+)
 
 COLOUR, DELAY, WATTS = DESCRIPTIONS.values()
 
@@ -85,7 +95,9 @@ def test_a_persons_work_is_kept_even_if_saved_during_the_run(lamps, server):
 
 
 def test_a_wrong_answer_is_retried_with_the_findings(lamps, server):
-    answer_delay_with(server, completion("Вузол чекає 60 секунд."), completion('<think>x</think>"Вузол чекає 30 секунд."'))
+    answer_delay_with(
+        server, completion("Вузол чекає 60 секунд."), completion('<think>x</think>"Вузол чекає 30 секунд."')
+    )
 
     translate(lamps, server)
 

@@ -4,14 +4,13 @@ import secrets
 from urllib.parse import urlsplit
 
 import pytest
-import yaml
 from apiglot.i18n.links import translation_url
 from apiglot.i18n.translations import Location
 
 from tests.i18n.projects import DESCRIPTIONS, edit_entry, make_project, read_entries, run, write_crd
 from tests.pipeline.conftest import git
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("project")]
 
 SLUG = f"lamps-{secrets.token_hex(3)}"
 COMPONENT = f"components/{SLUG}/light/"
@@ -68,14 +67,14 @@ def synchronize(weblate, project):
     git(project, "pull", "-q", "--ff-only")
 
 
-def test_a_draft_needs_editing(weblate, project):
+def test_a_draft_needs_editing(weblate):
     assert find_unit(weblate, "uk", TEXTS["shade"])["fuzzy"]
 
 
 @pytest.mark.parametrize(
     ("target", "fails"), [("Список {вид}.", True), ("Список {kind|이가}.", False), ("Список {kind:gen_pl}.", False)]
 )
-def test_weblate_checks_placeholders(weblate, project, target, fails):
+def test_weblate_checks_placeholders(weblate, target, fails):
     translate(weblate, "uk", "A list of {kind} objects.", target)
 
     assert weblate("GET", f"translations/{SLUG}/light/uk/units/?q=check:placeholders")["count"] == fails
@@ -118,7 +117,7 @@ def test_the_loop_ends_without_a_conflict(weblate, project):
     run(project, "check")
 
 
-def test_the_exported_glossary_has_usable_entries(weblate, project):
+def test_the_exported_glossary_has_usable_entries(weblate):
     weblate(
         "POST",
         f"projects/{SLUG}/components/",

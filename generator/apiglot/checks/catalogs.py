@@ -9,7 +9,6 @@ from apiglot.checks.locale_folders import check_locale_folders
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
 from apiglot.i18n.checks.finding import Context, Finding, finding_of
 from apiglot.i18n.checks.locale import WrittenPage, broken, catalog_findings, published_findings, written_findings
-from apiglot.i18n.entries import Entry
 from apiglot.i18n.messages import unused_splits
 from apiglot.pipeline.project import Project
 from apiglot.pipeline.updating import contexts, planned_update
@@ -42,14 +41,11 @@ def _check_locale(project: Project, context: Context) -> Iterator[Finding]:
         if finding.check != "message-untranslated" or (finding.file, finding.line) not in covered:
             yield finding
     pages = read_tree(project.root, f"{project.config.paths.docs}/{context.locale}", suffixes=(".md",))
-    # Pages may rightly show the text of a fuzzy entry: as a published draft, or as an equal built-in translation.
-    publishes_drafts, built_in_texts = project.config.translations.publish_drafts, set(built_in.values())
-
-    def as_published(entry: Entry) -> Entry:
-        allowed = entry.msgstr in built_in_texts or (publishes_drafts and entry.state == "draft")
-        return entry.as_reviewed() if allowed else entry
-
-    published = [catalog.mapped(as_published) for catalog in catalogs]
+    # A page rightly shows the text of a fuzzy entry if the built-in translation is the same.
+    texts = set(built_in.values())
+    published = [
+        each.mapped(lambda entry: entry.as_reviewed() if entry.msgstr in texts else entry) for each in catalogs
+    ]
     yield from published_findings(published, (text.decode(errors="replace") for text in pages.values()), context)
     if not project.languages.catalogs.errors:
         yield from _check_user_pages(project, context, pages)

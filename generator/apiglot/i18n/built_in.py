@@ -18,7 +18,7 @@ from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
 from apiglot.i18n.predecessors import index_blocks
-from apiglot.i18n.texts import ARCHIVE, UI
+from apiglot.i18n.texts import UI
 from apiglot.model.record import Record
 
 
@@ -58,7 +58,8 @@ def _load(language: str) -> tuple[dict[str, str], dict[str, list[tuple[str, tupl
     for pattern, versions in file.descriptions.items():
         for digest, texts in versions.items():
             by_digest.setdefault(digest, []).append((pattern, texts))
-    # An imported CRD gets its parameters and list types in the wording of the sample model.
+    # An imported CRD gets its parameters and list types in the wording of the sample model. The archive has the
+    # wordings that earlier releases imported.
     sample = read_catalogs(bundled_path(), Layout(locales=(language,))).catalogs
-    entries = (entry for catalog in sample if catalog.domain not in {ARCHIVE, UI} for entry in catalog.by_key.values())
+    entries = (entry for catalog in sample if catalog.domain != UI for entry in catalog.by_key.values())
     return {entry.msgid: entry.msgstr for entry in entries if entry.translated} | file.titles, by_digest

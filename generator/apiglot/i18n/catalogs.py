@@ -9,10 +9,9 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path as FilePath
 
 from apiglot.errors import CatalogError
-from apiglot.i18n.glossary import Glossary, glossary
+from apiglot.i18n.glossary import Glossary, parse_glossary
 from apiglot.i18n.headers import make_header, merge_header
 from apiglot.i18n.messages import FLAG, FORMAT_HEADER, Message
-from apiglot.i18n.plurals import plural_forms as plural_forms  # TEMP-ALIAS
 from apiglot.i18n.po import Catalog, Entry, read_po
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.model.record import Record
@@ -99,11 +98,9 @@ def _read_glossary(file: FilePath, where: str, errors: list[CatalogError]) -> It
     if not file.is_file():
         return
     try:
-        yield glossary(file.read_text(encoding="utf-8"), where)
+        yield parse_glossary(file.read_bytes(), where)
     except CatalogError as error:
         errors.append(error)
-    except UnicodeDecodeError:
-        errors.append(CatalogError("not UTF-8; save the file as UTF-8", where=where))
     except OSError as error:
         errors.append(CatalogError(f"cannot be read: {error.strerror}; fix that and run again", where=where))
 
@@ -160,8 +157,3 @@ class Layout(Record, frozen=True, kw_only=True):
 
 
 header = make_header  # TEMP-ALIAS
-
-
-def plural_counts(locale: str) -> frozenset[int]:
-    """Return the numbers of plural forms that a header may declare."""
-    return frozenset(range(1 if plural_forms(locale) < "nplurals=3" else 3, 7))

@@ -7,7 +7,7 @@ from fnmatch import fnmatchcase
 from functools import partial
 
 from apiglot.i18n.checks.finding import Context, Finding
-from apiglot.i18n.checks.locale import message_findings
+from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.proposals import proposal_origin
 from apiglot.i18n.texts import ARCHIVE
@@ -32,7 +32,7 @@ class Skipped(Record, frozen=True, kw_only=True):
 
 def find_errors(entry: Entry, context: Context) -> list[Finding]:
     """Return the errors that `check` would report if an entry were accepted."""
-    return [finding for finding in message_findings(entry.as_reviewed(), context) if finding.severity == "error"]
+    return [finding for finding in check_translation(entry.as_reviewed(), context) if finding.severity == "error"]
 
 
 def publishable_drafts(catalogs: Iterable[Catalog], context: Context) -> Iterator[MessageKey]:

@@ -123,6 +123,7 @@ class Languages:
             paths={message.key: message.references for message in self.messages},
             fillers=tuple(sorted({resource.kind for resource in api.resources})),
             house_style=self._project.config.checks.house_style,
+            publish_drafts=self._project.config.translations.publish_drafts,
         )
 
     def glossary(self, locale: str) -> Glossary:
