@@ -53,7 +53,7 @@ def test_only_current_drafts_without_errors_are_published(drafted):
         False,
         False,
     ]
-    run(drafted, "check", "--only", "catalogs")
+    assert "fuzzy-published" not in run(drafted, "check", "--only", "catalogs", "--format", "json", code=1)
 
 
 @pytest.mark.parametrize("selector", ["light", "uk", "*", "locales/uk/LC_MESSAGES/light.po"])
