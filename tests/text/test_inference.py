@@ -3,7 +3,9 @@ from __future__ import annotations
 import pytest
 from apiglot.text.blocks import Block, Paragraph
 from apiglot.text.description import parse_description
-from apiglot.text.inference import Marks
+from apiglot.text.inference import Status, infer_status
+from apiglot.text.defaults import find_stated_default
+from tests.text.builders import infer
 
 
 def blocks(description: str) -> tuple[Block, ...]:
@@ -41,6 +43,7 @@ def paragraph(text: str) -> Paragraph:
         "(DEPRECATED) Use other.",
         "**Deprecated**: use other.",
         "DEPRECATED - use other",
+        "Lamp gives light. Lamp is deprecated; use Bulb.",
         "deprecated",
         "The `interval` property has been deprecated, and should now be configured in `timing`.",
         "This flag is deprecated and has no effect.",
@@ -57,7 +60,7 @@ def paragraph(text: str) -> Paragraph:
     ],
 )
 def test_prose_that_deprecates_the_field_marks_it(description: str):
-    assert Marks(deprecated=True) == parse_description(description).marks
+    assert Status(deprecated=True) == infer_status(description)
 
 
 @pytest.mark.parametrize(
@@ -79,7 +82,7 @@ def test_prose_that_deprecates_the_field_marks_it(description: str):
     ],
 )
 def test_a_mention_of_something_deprecated_marks_nothing(description: str):
-    assert Marks() == parse_description(description).marks
+    assert Status() == infer_status(description)
 
 
 @pytest.mark.parametrize(
@@ -92,6 +95,10 @@ def test_a_mention_of_something_deprecated_marks_nothing(description: str):
         ("This is an optional, beta field that requires the Foo feature gate being enabled.", "beta", "Foo"),
         ("This is an alpha-level field and requires that the Foo feature gate is enabled.", "alpha", "Foo"),
         ("This field is beta-level and is only honored by servers that enabled the Foo feature.", "beta", "Foo"),
+        ("Requires the `Foo` feature gate (alpha).", "alpha", "Foo"),
+        ("Requires the beta Foo feature gate.", "beta", "Foo"),
+        ("A lamp. Note: This API is currently in alpha.", "alpha", ""),
+        ("[Alpha] A lamp.", "alpha", ""),
         ("Alpha, gated by the Foo feature gate.", "alpha", "Foo"),
         ("This field is in beta stage and is enabled by default.", "beta", ""),
         ("This field is available only when the Foo feature gate is enabled.", "", "Foo"),
@@ -101,7 +108,7 @@ def test_a_mention_of_something_deprecated_marks_nothing(description: str):
     ],
 )
 def test_prose_that_stages_the_field_marks_it(description: str, stage: str, gate: str):
-    marks = parse_description(description).marks
+    marks = infer_status(description)
 
     assert (stage, gate) == (marks.stage, marks.feature_gate)
 
@@ -118,7 +125,7 @@ def test_prose_that_stages_the_field_marks_it(description: str, stage: str, gate
     ],
 )
 def test_a_mention_of_a_stage_marks_nothing(description: str):
-    assert Marks() == parse_description(description).marks
+    assert Status() == infer_status(description)
 
 
 @pytest.mark.parametrize(
@@ -139,7 +146,7 @@ def test_a_mention_of_a_stage_marks_nothing(description: str):
     ],
 )
 def test_prose_that_says_immutable_marks_the_field(description: str):
-    assert Marks(immutable=True) == parse_description(description).marks
+    assert Status(immutable=True) == infer_status(description)
 
 
 @pytest.mark.parametrize(
@@ -148,6 +155,7 @@ def test_prose_that_says_immutable_marks_the_field(description: str):
         "This field was immutable in Kubernetes < 1.29 and now is mutable.",
         "Immutable, if set to true, ensures that data cannot be updated.",
         "Once populated, this field is immutable.",
+        "This field is immutable, except for its size.",
         "An immutable snapshot of state data.",
         "This field may not be changed unless the type is changed, too.",
         "The field cannot be modified while the job runs.",
@@ -156,7 +164,7 @@ def test_prose_that_says_immutable_marks_the_field(description: str):
     ],
 )
 def test_a_mention_of_immutable_marks_nothing(description: str):
-    assert Marks() == parse_description(description).marks
+    assert Status() == infer_status(description)
 
 
 @pytest.mark.parametrize(
@@ -170,7 +178,7 @@ def test_a_mention_of_immutable_marks_nothing(description: str):
         ("It defaults to 1 if not specified.", "1"),
         ('If unspecified, the default value "/v1/auth/aws" will be used.', "/v1/auth/aws"),
         ("The interval. [Default: 90s]", "90s"),
-        ("Optional: Default to True.", "true"),
+        ("Optional: Default to True.", "True"),
         ('The medium. Defaults to "" (the node\'s).', ""),
         ("Default to 10 seconds.", "10"),
         ("The prefix. [Default: cali]", "cali"),
@@ -180,7 +188,7 @@ def test_a_mention_of_immutable_marks_nothing(description: str):
     ],
 )
 def test_prose_that_states_a_default_gives_it(description: str, default: str):
-    assert default == parse_description(description).marks.default
+    assert default == find_stated_default(description).text
 
 
 @pytest.mark.parametrize(
@@ -202,30 +210,8 @@ def test_prose_that_states_a_default_gives_it(description: str, default: str):
     ],
 )
 def test_a_default_that_depends_on_something_is_none(description: str):
-    assert parse_description(description).marks.default is None
-
-
-@pytest.mark.parametrize(
-    ("description", "rest"),
-    [
-        ("The name. This field is immutable.", "The name."),
-        ("The name. Cannot be updated. More info: https://a.b", "The name. More info: https://a.b"),
-        ("Is set. (Alpha) Using this field requires the Foo feature gate to be enabled.", "Is set."),
-        ("Is set. This is an alpha field and requires enabling the Foo feature gate.", "Is set."),
-        ("The state. Read-only.", "The state."),
-        ("Old one. Deprecated.", "Old one."),
-        ("The level. If unset, defaults to 3.", "The level."),
-        ('The effect. Valid effects are A and B.\n\nPossible enum values:\n - `"A"`\n - `"B"`', "The effect."),
-        ("The policy, `A` or `B` Default to `A`.", "The policy, `A` or `B`"),
-        ('One of "A", "B". A is fast.\n\nPossible enum values:\n - `"A"`\n - `"B"`', "A is fast."),
-    ],
-)
-def test_a_sentence_that_is_a_mark_and_nothing_else_is_not_said_again(description: str, rest: str):
-    first = blocks(description)[0]
-
-    assert paragraph(rest) == first
-    assert parse_description(description).said
-    assert blocks(description) != parse_description(description, whole=True).blocks
+    assert infer({"type": "string"}, description) is None
+    assert infer({"type": "integer"}, description) is None
 
 
 @pytest.mark.parametrize(

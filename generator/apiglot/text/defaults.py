@@ -44,9 +44,14 @@ _CONDITIONAL_LEAD = re.compile(
     rf"{_CONDITION_WORDS}|\bdefault|(?:^|[,;:] )(?:for|on|in|with|without|under|before|after|from|as of|while|where)\b",
     re.IGNORECASE,
 )
-_CONDITIONAL_REMARK = re.compile(rf"{_CONDITION_WORDS}|\b(?:for(?! \d)|on|in|or|with|linux|windows)\b", re.IGNORECASE)
+# A condition or a unit: `(2 on Windows)`, `(MiB)`.
+_CONDITIONAL_REMARK = re.compile(
+    rf"{_CONDITION_WORDS}|\b(?:for(?! \d)|on|in|or|with|linux|windows)\b|^(?:[kmgt]i?b?|[mn]?s|h|(?:min|sec|week)s?|%)$",
+    re.IGNORECASE,
+)
 _OTHER_DEFAULT = re.compile(
-    r"(?<!are )\bdefault(?:s|ed)?(?: value)?(?: (?:to|is|becomes|will be|changes|depends|varies|differs|for|on)\b|:)",
+    r"(?<!are )\bdefault(?:s|ed)?(?: value)?(?: (?:to|is|becomes|will be|changes|depends|varies|differs|for|on)\b|:)"
+    r"|[0-9\"`] by default",
     re.IGNORECASE,
 )
 
@@ -67,11 +72,12 @@ def find_stated_default(description: str) -> StatedDefault | None:
     if "default" not in description.lower():
         return None
     found: dict[tuple[str, str], StatedDefault] = {}
+    previous = ""
     for noun, block in iter_translatable(parse_description(description).blocks):
         for sentence in split_sentences(block.text):
-            parts = _MISSING_STOP.split(sentence)
-            for index, part in enumerate(parts):
-                is_qualified = noun != "paragraph" or (index > 0 and _CONDITIONAL_LEAD.match(parts[0]))
+            for part in _MISSING_STOP.split(sentence):
+                is_qualified = noun != "paragraph" or (not previous.endswith(".") and _CONDITIONAL_LEAD.match(previous))
+                previous = part
                 stated = None if is_qualified else _parse_statement(part)
                 if stated:
                     found.setdefault((stated.text, stated.unit), stated)

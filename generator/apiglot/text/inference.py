@@ -58,7 +58,7 @@ _STAGE = re.compile(
 _STAGE_TAG = re.compile(rf"\((alpha|beta)\)(?= (?:needs|requires|(?:using )?{_THIS})\b)", re.IGNORECASE)
 # `(Alpha) ...` or `Beta: ...` at the very start.
 _STAGE_FIRST = re.compile(
-    r"[(\[](alpha|beta)[)\]]|(alpha|beta)[:.]|\w+ is an? (alpha|beta) (?:api|feature|field|resource|type)\b",
+    r"[(\[](alpha|beta)[)\]]|(alpha|beta)[:.]|\w+ is an? (alpha|beta) (?:api|field|resource|type)\b",
     re.IGNORECASE,
 )
 # `This field requires the Foo feature gate`, `only honored by ...`.

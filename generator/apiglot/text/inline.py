@@ -215,6 +215,8 @@ def split_sentence(text: str) -> tuple[str, str]:
 def split_sentences(text: str) -> list[str]:
     """Split a text at each full stop that is outside code spans and is not part of an abbreviation."""
     masked = _CODE.sub(lambda match: "x" * len(match[0]), text)
+    # `_is_final` overlooks the stop in `Defaults to "TCP". Next`. It must stay as it is, because msgids depend on it.
+    masked = re.sub(r"[\"'/](?=\. )", "x", masked)
     ends = [match.end() for match in _STOP.finditer(masked) if _is_final(masked, match)]
     return [sentence for start, end in pairwise([0, *ends, len(text)]) if (sentence := text[start:end].strip())]
 

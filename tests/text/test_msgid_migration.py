@@ -1,0 +1,200 @@
+"""The translations of earlier releases stay published."""
+
+import pytest
+
+from apiglot.compat.msgids import ENGLISH_NOTE, migrate_catalogs
+from apiglot.compat.ui_strings import Rewording, load_rewordings, migrate_ui_strings
+from apiglot.i18n.catalogs import Catalogs, Layout
+from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.grammar import PLACEHOLDER
+from apiglot.i18n.merge import merged
+from apiglot.i18n.messages import messages
+from apiglot.i18n.translations import Translations
+from apiglot.pipeline.project import Project
+from apiglot.text.blocks import iter_texts
+from apiglot.text.description import parse_description
+from tests.sources.build import KIND, crd, result, v2
+
+
+def api_with(description):
+    return result(crd({"a": {"type": "string", "description": description}})).api
+
+
+def po(pairs, locale="de", domain="example", **attributes):
+    entries = tuple(Entry(msgid=msgid, msgstr=msgstr, **attributes) for msgid, msgstr in pairs.items())
+    return Catalog(domain=domain, locale=locale, entries=entries)
+
+
+def published(description, *files, pots=(), api=None):
+    """Return what a page shows of a description. It must be the same before an update and after one or two."""
+    api, locale = api or api_with(description), files[0].locale
+    results = []
+    for _ in range(3):
+        files = migrate_catalogs(Catalogs(pots=pots, catalogs=files), lambda: api, {}).catalogs
+        translations = Translations(locale, files)
+        results.append([translations.text(text)[0] for text in iter_texts(parse_description(description).blocks)])
+        updated = merged(pots, files, messages(api), Layout(locales=(locale,)))
+        pots, files = updated.pots, updated.catalogs
+    assert results[0] == results[1] == results[2]
+    return results[0]
+
+
+@pytest.mark.parametrize(
+    ("description", "rest"),
+    [
+        ("The name. This field is immutable.", "The name."),
+        ("The name. Cannot be updated. More info: https://a.b", "The name. More info: https://a.b"),
+        ("Is set. (Alpha) Using this field requires the Foo feature gate to be enabled.", "Is set."),
+        ("Is set. This is an alpha field and requires enabling the Foo feature gate.", "Is set."),
+        ("The state. Read-only.", "The state."),
+        ("Old one. Deprecated.", "Old one."),
+        ("The level. If unset, defaults to 3.", "The level."),
+        ('The effect. Valid effects are A and B.\n\nPossible enum values:\n - `"A"`\n - `"B"`', "The effect."),
+        ("The policy, `A` or `B` Default to `A`.", "The policy, `A` or `B`"),
+        ('One of "A", "B". A is fast.\n\nPossible enum values:\n - `"A"`\n - `"B"`', "A is fast."),
+    ],
+)
+def test_the_translation_of_a_shortened_msgid_is_followed_by_the_sentence_that_was_cut(description, rest):
+    paragraph = description.partition("\n")[0]
+
+    (text,) = published(description, po({rest: "Übersetzt."}))
+
+    assert paragraph in {message.msgid for message in messages(api_with(description))}
+    assert text.startswith("Übersetzt. ")
+    assert set(paragraph.split()) - set(rest.split()) <= set(text.split())
+
+
+@pytest.mark.parametrize(
+    ("locale", "cut", "added"),
+    [
+        ("uk", "Defaults to True.", "Стандартне значення: True."),
+        ("uk", "Read-only. Cannot be updated.", "Лише для читання. Це поле незмінне."),
+        ("ko", "This is an alpha field and requires the Foo feature gate.", "Foo 기능 게이트(알파)가 필요하다."),
+        ("de", "If unset, defaults to `{a}`.", "Vorgabe: `{a}`."),
+        ("de", "Read-only.", "Read-only."),
+        ("uk", "Optional: Defaults to true.", "Optional: Defaults to true."),
+        ("uk", "When empty, the default Room is used.", "When empty, the default Room is used."),
+        ("uk", "The value cannot be updated or removed.", "The value cannot be updated or removed."),
+    ],
+)
+def test_the_sentence_has_stock_wording_only_where_that_is_exact(locale, cut, added):
+    files = po({"A lamp.": "X."}, locale), po({"Default: {value}": "Vorgabe: {value}"}, locale, "ui")
+
+    assert published(f"A lamp. {cut}", *files) == [f"X. {added}"]
+    assert published(f"A lamp.\n\n{cut}", *files) == ["X.", added]
+
+
+def test_the_translator_is_told_about_added_english_and_keeps_comments():
+    stored = Catalogs(catalogs=(po({"A lamp.": "X."}, notes="Mine"),))
+
+    (file,) = migrate_catalogs(stored, lambda: api_with("A lamp. Read-only."), {}).catalogs
+
+    assert file.by_key["", "A lamp. Read-only."].notes == f"Mine\n{ENGLISH_NOTE}Read-only."
+
+
+def test_a_shortened_msgid_with_a_placeholder_is_filled():
+    file = po({"The name of the {kind}.": "Name von {kind}."})
+
+    assert published("The name of the Lamp. Read-only.", file) == ["Name von Lamp. Read-only."]
+
+
+def test_a_fuzzy_translation_stays_unpublished():
+    assert published("A lamp. Read-only.", po({"A lamp.": "X."}, flags=("fuzzy",))) == ["A lamp. Read-only."]
+
+
+def test_a_translation_of_the_whole_text_wins():
+    assert published("A lamp. Read-only.", po({"A lamp.": "X.", "A lamp. Read-only.": "Y."})) == ["Y."]
+
+
+def test_a_translation_that_the_previous_upgrade_made_fuzzy_is_published_again():
+    file = po({"A lamp.": "Ganz."}, flags=("fuzzy",), previous="A lamp. Read-only.")
+
+    assert published("A lamp. Read-only.", file) == ["Ganz."]
+
+
+def test_a_changed_description_is_not_mistaken_for_an_upgrade():
+    file = po({"A lamp.": "X."})
+    current = Layout(locales=("de",)).pot("example", messages(api_with("A lamp.")))
+
+    assert published("A lamp. It is hot.", file) == ["A lamp. It is hot."]
+    assert published("A lamp. Read-only.", file, pots=(current,)) == ["A lamp. Read-only."]
+
+
+def test_a_po_file_that_arrives_after_the_upgrade_is_migrated():
+    current = Layout(locales=("de",)).pot("example", messages(api_with("A lamp. Read-only.")))
+
+    assert published("A lamp. Read-only.", po({"A lamp.": "X."}), pots=(current,)) == ["X. Read-only."]
+
+
+def test_a_split_message_keeps_its_context():
+    stored = Catalogs(catalogs=(po({"A lamp.": "X."}, msgctxt="own"),))
+    splits = {"org.example.v1.Widget.spec/a": "own"}
+
+    (file,) = migrate_catalogs(stored, lambda: api_with("A lamp. Read-only."), splits).catalogs
+
+    assert file.by_key["own", "A lamp. Read-only."].msgstr == "X. Read-only."
+
+
+@pytest.mark.parametrize(
+    ("description", "translation", "blocks"),
+    [
+        ("It glows\nNote: It is hot.", "Sie glüht Achtung: Sie ist heiß.", ["Sie glüht", "Achtung: Sie ist heiß."]),
+        ("On - it glows\nOff - it is dark", "On - glüht Off - dunkel", ["On - glüht", "Off - dunkel"]),
+        ("On - it glows.\nOff - it is dark.", "An - glüht. Aus - dunkel.", ["An - glüht.", "Aus - dunkel."]),
+        ("It glows.<br />It is hot.", "Glüht.<br />Heiß.", ["Glüht.", "Heiß."]),
+        ("It glows\nNote: It is hot.", "Sie glüht heiß.", ["Sie glüht heiß.", "Note: It is hot."]),
+        ("See [lamps].\n\n[lamps]: https://a.example/", "Siehe [Lampen].", ["Siehe [Lampen](https://a.example/)."]),
+    ],
+)
+def test_the_translation_of_a_paragraph_follows_its_new_blocks(description, translation, blocks):
+    old = description.partition("\n\n")[0].replace("\n", " ")
+
+    assert published(description, po({old: translation})) == blocks
+
+
+def test_a_translation_survives_the_removal_of_boilerplate():
+    metadata = "Standard object's metadata. The name is the zone."
+    note = "deprecated: use the 'watch' parameter with a list operation instead."
+    watch = {
+        "operationId": "watchWidgets",
+        "description": f"watch individual changes to a list of Widget. {note}",
+        "x-kubernetes-action": "watchlist",
+        "x-kubernetes-group-version-kind": KIND,
+        "responses": {},
+    }
+    widget = {"x-kubernetes-group-version-kind": [KIND], "properties": {"metadata": {"description": metadata}}}
+    api = result(v2({"org.example.v1.Widget": widget}, {"/apis/example.org/v1/watch/widgets": {"get": watch}})).api
+    file = po({metadata: "X.", f"watch individual changes to a list of {{kind}}. {note}": "{kind} sehen. Veraltet."})
+
+    assert published("The name is the zone.", file, api=api) == ["X."]
+    assert published(note, file, api=api) == ["Veraltet."]
+
+
+def test_reworded_ui_strings_are_followed_through_renamed_placeholders_and_plurals():
+    rewordings = [
+        Rewording(old="Types: {count}", new="{count} type", plural="{count} types"),
+        Rewording(old="Sorts: {n}", new="Types: {count}", placeholders={"n": "count"}),
+        Rewording(old="{count} more", new="{count} more", plural="{count} more"),
+        Rewording(old="Mark", new="Badge"),
+    ]
+    file = po({"Sorts: {n}": "Typy: {n}", "{count} more": "+{count}", "Mark": "Stary", "Badge": "Nowy"}, "pl", "ui")
+
+    migrated = migrate_ui_strings(file, rewordings)
+
+    translations = Translations("pl", [migrated])
+    for count in (1, 2, 5):
+        assert translations.ui_plural("{count} type", "{count} types", count) == f"Typy: {count}"
+        assert translations.ui_plural("{count} more", "{count} more", count) == f"+{count}"
+    assert (translations.ui("Mark"), translations.ui("Badge")) == ("Stary", "Nowy")
+    assert migrate_ui_strings(migrated, rewordings) == migrated
+
+
+@pytest.mark.slow
+def test_every_rewording_leads_to_a_ui_string_with_the_same_placeholders(root):
+    current = {message.key: message.msgid_plural for message in Project(root).languages.messages}
+    reworded = {(each.old_context, each.old) for each in load_rewordings()}
+    for each in load_rewordings():
+        key = (each.new_context, each.new)
+        assert current[key] == each.plural if key in current else key in reworded, each
+        old = {each.placeholders.get(match[2], match[2]) for match in PLACEHOLDER.finditer(each.old)}
+        assert old == {match[2] for match in PLACEHOLDER.finditer(each.new + each.plural)}, each
