@@ -16,7 +16,7 @@ PIP = -m pip --disable-pip-version-check --quiet
 PYTEST = $(BIN)/python -m pytest --numprocesses $(WORKERS) --dist loadfile --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
-.PHONY: help setup site serve test test-extended test-all test-quick fuzz check docs golden bench canary wheel lock audit clean
+.PHONY: help setup site serve test test-extended test-all test-weblate test-quick fuzz check docs golden bench canary wheel lock audit clean
 .DELETE_ON_ERROR:
 
 help: ## print this list
@@ -47,6 +47,9 @@ test-extended: setup ## run the rest: browser, API server, real documents and lo
 
 test-all: setup ## run every test
 	@$(PYTEST) $(ARGS)
+
+test-weblate: setup build/weblate/.ready ## run the translation loop against a real Weblate; needs PostgreSQL
+	@APIGLOT_WEBLATE=build/weblate $(BIN)/python -m pytest tests/weblate $(ARGS)
 
 test-quick: test ## an alias of make test
 
@@ -101,6 +104,13 @@ $(VENV)/.locked: requirements.lock
 	@$(BIN)/python -c 'import pip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || "$(PYTHON)" -m venv --clear $(VENV)
 	@echo "Installing what requirements.lock names into $(VENV) (the first time takes a minute) ..."
 	@$(BIN)/python $(PIP) install --require-hashes --requirement requirements.lock
+	@touch $@
+
+# borgbackup is only for backups, and needs C headers to build.
+build/weblate/.ready: $(TOOLS)/.ready
+	@$(TOOLS)/bin/uv venv --quiet --allow-existing --python 3.12 $(@D)
+	@echo 'borgbackup; sys_platform == "never"' > $(@D)/overrides.txt
+	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --override $(@D)/overrides.txt 'weblate[postgres]'
 	@touch $@
 
 $(TOOLS)/.ready:

@@ -24,6 +24,7 @@ from apiglot.cli import (
     serve,
     stats,
     templates,
+    translate,
     update,
 )
 from apiglot.cli.context import Run
@@ -70,6 +71,7 @@ for command in (
     serve.serve,
     stats.stats,
     templates.templates,
+    translate.translate,
     update.update,
 ):
     main.add_command(command)
