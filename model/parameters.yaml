@@ -226,11 +226,11 @@ parameters:
   in: query
   type: string
   description: |-
-    Restricts the list to the objects that a CEL-based shard selector expression selects. The expression uses the function `shardRange()`, combined with `||` (logical OR), to specify one or more hash ranges:
+    Restricts the list to one shard of the objects, described by a CEL expression. Each call of `shardRange()` selects a range of hashes. To select several ranges, join the calls with `||` (logical OR):
 
     ```
-    shardRange(object.metadata.uid, '0x0', '0x8000000000000000')
-    shardRange(object.metadata.uid, '0x0', '0x8000000000000000') || shardRange(object.metadata.uid, '0x8000000000000000', '0x10000000000000000')
+    shardRange(object.metadata.uid, '0x0', '0x2000000000000000')
+    shardRange(object.metadata.uid, '0x0', '0x2000000000000000') || shardRange(object.metadata.uid, '0xe000000000000000', '0x10000000000000000')
     ```
 
     Field paths use CEL syntax and are rooted at the object (for example, `object.metadata.uid`). They do NOT use the format of `fieldSelector` (`metadata.uid`). These paths are supported at present:
@@ -243,17 +243,17 @@ parameters:
     Example of a split into 2 shards:
 
     ```
-    shard 0: shardRange(object.metadata.uid, '0x0000000000000000', '0x8000000000000000')
-    shard 1: shardRange(object.metadata.uid, '0x8000000000000000', '0x10000000000000000')
+    replica A: shardRange(object.metadata.uid, '0x0000000000000000', '0x8000000000000000')
+    replica B: shardRange(object.metadata.uid, '0x8000000000000000', '0x10000000000000000')
     ```
 
     Example of a split into 4 shards:
 
     ```
-    shard 0: shardRange(object.metadata.uid, '0x0000000000000000', '0x4000000000000000')
-    shard 1: shardRange(object.metadata.uid, '0x4000000000000000', '0x8000000000000000')
-    shard 2: shardRange(object.metadata.uid, '0x8000000000000000', '0xc000000000000000')
-    shard 3: shardRange(object.metadata.uid, '0xc000000000000000', '0x10000000000000000')
+    replica A: shardRange(object.metadata.uid, '0x0000000000000000', '0x4000000000000000')
+    replica B: shardRange(object.metadata.uid, '0x4000000000000000', '0x8000000000000000')
+    replica C: shardRange(object.metadata.uid, '0x8000000000000000', '0xc000000000000000')
+    replica D: shardRange(object.metadata.uid, '0xc000000000000000', '0x10000000000000000')
     ```
 
     Requires the `ShardedListAndWatch` feature gate (alpha).
