@@ -295,10 +295,10 @@ def load_config(project: Path) -> ConfigFile:
         raise ConfigError(f"cannot be read: {error}; save it as UTF-8", where=FILE_NAME) from None
     except OSError as error:
         raise ConfigError(f"cannot be read: {error.strerror}; mend that and run again", where=FILE_NAME) from None
-    return parsed_config(text)
+    return parse_config(text)
 
 
-def parsed_config(text: str, *, where: str = FILE_NAME) -> ConfigFile:
+def parse_config(text: str, *, where: str = FILE_NAME) -> ConfigFile:
     """Parse and validate the text of an apiglot.yml, which may be empty.
 
     Raises:
@@ -306,12 +306,12 @@ def parsed_config(text: str, *, where: str = FILE_NAME) -> ConfigFile:
     """
     stated = text if plain_data(text, where=where, error=ConfigError) is not None else "{}"
     config = record(stated, ConfigFile, where=where, error=ConfigError)
-    for pointer, message in _faults(config):
+    for pointer, message in _validate_config(config):
         raise located(message, text, pointer, where=where, error=ConfigError)
     return merge_renamed_settings(config)
 
 
-def hidden(patterns: tuple[str, ...]) -> Callable[[str], bool]:
+def compile_globs(patterns: tuple[str, ...]) -> Callable[[str], bool]:
     """Return a predicate that matches full names against case-sensitive globs."""
     if not patterns:
         return lambda _: False
@@ -319,14 +319,14 @@ def hidden(patterns: tuple[str, ...]) -> Callable[[str], bool]:
     return lambda name: matches(name) is not None
 
 
-def _faults(config: ConfigFile) -> Iterator[tuple[str, str]]:
+def _validate_config(config: ConfigFile) -> Iterator[tuple[str, str]]:
     """Yield (JSON pointer, message) for each problem that the types do not catch."""
-    yield from _locale_faults(config.locale_codes)
-    yield from _path_faults(config.paths)
+    yield from _validate_locales(config.locale_codes)
+    yield from _validate_paths(config.paths)
     for name, path in sorted(config.sources.items()):
         if not path:
             yield f"/sources/{escaped(name)}", "the path of the source is empty"
-    yield from _address_faults(config)
+    yield from _validate_urls(config)
     for name in Limits.__struct_fields__:
         if getattr(config.limits, name) < 1:
             yield f"/limits/{name}", "must be 1 or more"
@@ -338,12 +338,12 @@ def _faults(config: ConfigFile) -> Iterator[tuple[str, str]]:
     for index, output in enumerate(config.outputs):
         if "{locale}" not in output.folder and len(config.locales) > 1:
             yield f"/outputs/{index}/folder", "has no {locale}; each language needs a folder of its own"
-    yield from _split_faults("split", config.split)
-    yield from _split_faults("message_contexts", config.message_contexts)
+    yield from _validate_splits("split", config.split)
+    yield from _validate_splits("message_contexts", config.message_contexts)
     yield from find_conflicting_names(config)
 
 
-def _split_faults(key: str, splits: tuple[Split, ...]) -> Iterator[tuple[str, str]]:
+def _validate_splits(key: str, splits: tuple[Split, ...]) -> Iterator[tuple[str, str]]:
     for index, split in enumerate(splits):
         if "/" not in split.path:
             yield f"/{key}/{index}/path", "is no field or parameter; write one such as org.example.Kind/field"
@@ -353,7 +353,7 @@ def _split_faults(key: str, splits: tuple[Split, ...]) -> Iterator[tuple[str, st
             yield f"/{key}/{index}/path", f"{split.path!r} stands twice; keep one"
 
 
-def _address_faults(config: ConfigFile) -> Iterator[tuple[str, str]]:
+def _validate_urls(config: ConfigFile) -> Iterator[tuple[str, str]]:
     addresses = [(f"/links/{escaped(target)}", url) for target, url in sorted(config.links.items())]
     addresses += [(f"/{key}", getattr(config, key)) for key in ("repo_url", "edit_uri", "translate_uri")]
     for pointer, url in addresses:
@@ -365,19 +365,19 @@ def _address_faults(config: ConfigFile) -> Iterator[tuple[str, str]]:
         yield "/translate_uri", "has neither {path} nor {domain} nor {text}; write one where the place belongs"
 
 
-def _locale_faults(codes: tuple[str, ...]) -> Iterator[tuple[str, str]]:
+def _validate_locales(codes: tuple[str, ...]) -> Iterator[tuple[str, str]]:
     if not codes or codes[0] != SOURCE_LANGUAGE:
         yield "/locales", f"the first locale must be {SOURCE_LANGUAGE}, the language of the source texts"
     for index, code in enumerate(codes):
         if not _LOCALE.match(code):
             yield f"/locales/{index}", f"{code!r} is no code of a language; write one such as uk or pt-BR"
-        elif fault := _language_fault(code):
+        elif fault := _validate_language(code):
             yield f"/locales/{index}", fault
         if code.lower() in {earlier.lower() for earlier in codes[:index]}:
             yield f"/locales/{index}", f"the locale {code!r} stands twice; keep one"
 
 
-def _language_fault(locale: str) -> str:
+def _validate_language(locale: str) -> str:
     """Return why a language code is wrong, or an empty string.
 
     A three-letter code is rejected only if it is an alias of a shorter one: Babel does not know them all.
@@ -406,7 +406,7 @@ def language_of(locale: str) -> str:
     return re.split("[-_]", locale)[0]
 
 
-def _path_faults(paths: Paths) -> Iterator[tuple[str, str]]:
+def _validate_paths(paths: Paths) -> Iterator[tuple[str, str]]:
     folders = {name: PurePosixPath(getattr(paths, name)) for name in Paths.__struct_fields__}
     for name, folder in folders.items():
         pointer = f"/paths/{name}"
@@ -420,3 +420,7 @@ def _path_faults(paths: Paths) -> Iterator[tuple[str, str]]:
         for other, place in folders.items():
             if other != name and folder.is_relative_to(place):
                 yield f"/paths/{name}", f"the folder is, or lies in, the one of {other!r}; give each its own"
+
+
+parsed_config = parse_config  # TEMP-ALIAS
+hidden = compile_globs  # TEMP-ALIAS

@@ -1,29 +1,15 @@
-"""The errors that end a run, drawn as a tree.
-
-In: what went wrong and where. Out: one line that says where, what, and what to do. Everything survivable is a value
-(Change, Finding), never an exception.
-
-    ApiglotError              .where (file or file:line), .pointer (JSON Pointer)
-      ConfigError             unknown key, bad value
-      SourceError             not OpenAPI or CRD, unreadable, too large
-        UnresolvedRefError    .ref
-      ModelError              YAML that does not fit the model
-      CatalogError            .lineno
-      RenderError             template and line, page uri
-      QueryError              a name or path that the model does not have
-      OutputError             unwritable folder, disk full, another run holds the lock
-"""
+"""Errors that stop a command. Problems that do not, such as findings and changes, are returned as values."""
 
 from __future__ import annotations
 
 
 class ApiglotError(Exception):
-    """A run that cannot go on; its text is one line: where, what, and what to do."""
+    """The base class. Its text is one line with the location, the cause and the fix."""
 
     def __init__(self, message: str, *, where: str = "", pointer: str = "") -> None:
         self.message = message
         self.where = where
-        """File, or file:line, relative to the project where it lies inside it."""
+        """File, or file:line, relative to the project if the file is inside it."""
         self.pointer = pointer
         """JSON Pointer into the file, without the '#'."""
         super().__init__(message)
@@ -35,7 +21,7 @@ class ApiglotError(Exception):
 
 
 class ConfigError(ApiglotError):
-    """apiglot.yml, or an argument that stands for it, has an unknown key or a bad value."""
+    """A setting or an argument is invalid."""
 
 
 class SourceError(ApiglotError):
@@ -43,7 +29,7 @@ class SourceError(ApiglotError):
 
 
 class UnresolvedRefError(SourceError):
-    """A `$ref` leads to nothing that this import brings."""
+    """A `$ref` has no target in the imported documents."""
 
     def __init__(self, ref: str, *, where: str = "", pointer: str = "") -> None:
         self.ref = ref
@@ -55,7 +41,7 @@ class UnresolvedRefError(SourceError):
 
 
 class ModelError(ApiglotError):
-    """A file under model/ does not fit the model."""
+    """A model file or an overlay is invalid."""
 
 
 class CatalogError(ApiglotError):
@@ -72,7 +58,7 @@ class RenderError(ApiglotError):
 
 
 class QueryError(ApiglotError):
-    """What was asked for is not in the model, or several things are; the text says what there is."""
+    """A requested kind or field is unknown or ambiguous."""
 
 
 class OutputError(ApiglotError):

@@ -1,9 +1,7 @@
-"""What the program prints: texts of others made harmless, and counts in words.
+"""Format and escape untrusted text for reports.
 
-In: any string of a document, a catalog or an error. Out: a string that shows what it holds and does nothing, whether a
-terminal, a runner of GitHub, or a reader of Markdown or HTML gets it. A document is written by somebody else: a name in
-it may hold the escape codes of a terminal, a command of a workflow, or the end of a code span. Both reports, of `check`
-and of `diff`, write their annotations for GitHub here: one line that GitHub shows beside a line of a file.
+A name in a document can contain terminal control codes, a GitHub workflow command or Markdown syntax. These functions
+keep such text readable and prevent it from being interpreted.
 """
 
 from __future__ import annotations
@@ -22,14 +20,11 @@ _HIDING = re.compile("[\u061c\u200b\u200e\u200f\u2028\u2029\u202a-\u202e\u2060-\
 # What GitHub's runner takes for a command: `::` at the start of a line, `##[` anywhere.
 _COMMAND = re.compile(r"^\s*:(?=:)|(?<=#)#(?=\[)", re.MULTILINE)
 _BACKTICKS = re.compile(r"`+")
-_CUT = 240
+_MAX_LENGTH = 240
 
 
-def escape_unspeakable(*streams: object) -> None:
-    """Lets streams write what their encoding lacks as JSON escapes it, where Python would end the run.
-
-    On Windows a pipe has the encoding of the country: cp1251, cp949.
-    """
+def escape_unencodable_output(*streams: object) -> None:
+    """Make streams write JSON escapes for characters that their encoding lacks, as in a cp1251 pipe on Windows."""
     codecs.register_error("apiglot", _as_escapes)
     for stream in streams:
         if isinstance(stream, io.TextIOWrapper):
@@ -42,61 +37,61 @@ def _as_escapes(error: UnicodeError) -> tuple[str, int]:
     return json.dumps(error.object[error.start : error.end])[1:-1], error.end
 
 
-def counted(number: int, word: str) -> str:
-    """`1 error`, `2 errors`."""
+def format_count(number: int, word: str) -> str:
+    """Return "1 error" or "2 errors"."""
     return f"{number} {word}" if number == 1 else f"{number} {word}s"
 
 
-def listed(names: Collection[str], most: int) -> str:
-    """`a, b and 3 more`."""
+def format_list(names: Collection[str], most: int) -> str:
+    """Join up to `most` names: "a, b and 3 more"."""
     more = f" and {len(names) - most} more" if len(names) > most else ""
     return ", ".join([*names][:most]) + more
 
 
-def visible(text: str) -> str:
-    """Lines in which a terminal finds nothing to act on."""
+def escape_control_codes(text: str) -> str:
+    """Escape unprintable characters other than newlines and tabs."""
     return "".join(letter if letter.isprintable() or letter in "\n\t" else f"\\x{ord(letter):02x}" for letter in text)
 
 
-def harmless(text: str) -> str:
-    """Lines in which neither a terminal nor a runner of GitHub finds anything to act on."""
-    return _without_commands(visible(text))
+def sanitize_text(text: str) -> str:
+    """Escape terminal control codes and GitHub workflow commands."""
+    return _escape_workflow_commands(escape_control_codes(text))
 
 
-def _without_commands(text: str) -> str:
+def _escape_workflow_commands(text: str) -> str:
     return _COMMAND.sub(lambda match: f"{match[0][:-1]}\\x{ord(match[0][-1]):02x}", text)
 
 
-def harmless_line(text: str) -> str:
-    """One such line, whatever names with line ends are in it."""
-    return harmless(" ".join(text.splitlines()))
+def sanitize_line(text: str) -> str:
+    """Sanitize text and join it into one line."""
+    return sanitize_text(" ".join(text.splitlines()))
 
 
-def harmless_json(text: str) -> str:
-    """JSON that says the same and in which nobody finds anything to act on."""
+def sanitize_json(text: str) -> str:
+    """Sanitize JSON text without changing its value."""
     ascii_only = "".join(
         letter if letter.isprintable() or letter == "\n" else json.dumps(letter)[1:-1] for letter in text
     )
     return ascii_only.replace("##[", "#\\u0023[")
 
 
-def one_line(text: str) -> str:
-    """A value of an API on one line, letters of every script as they are, what acts or hides as an escape."""
+def sanitize_value(text: str) -> str:
+    """Collapse whitespace, and escape control codes, invisible characters and workflow commands."""
     line = " ".join(text.split())
     if not (line.isascii() and line.isprintable()):
-        line = "".join(map(_escaped, line))
-    return _without_commands(line)
+        line = "".join(map(_escape_character, line))
+    return _escape_workflow_commands(line)
 
 
-def _escaped(letter: str) -> str:
+def _escape_character(letter: str) -> str:
     if unicodedata.category(letter) in {"Cc", "Cs"} or _HIDING.match(letter):
         code = ord(letter)
         return f"\\x{code:02x}" if code <= 0xFF else f"\\u{{{code:x}}}"  # noqa: PLR2004 - the last byte
     return letter
 
 
-def cut(text: str, length: int = _CUT) -> str:
-    """The text, its middle left out where it is longer than so many characters."""
+def truncate_middle(text: str, length: int = _MAX_LENGTH) -> str:
+    """Shorten text to `length` characters by replacing its middle with an ellipsis."""
     if len(text) <= length:
         return text
     head = length * 2 // 3
@@ -104,8 +99,8 @@ def cut(text: str, length: int = _CUT) -> str:
 
 
 def code_span(text: str) -> str:
-    """A Markdown code span that holds exactly this text on one line, whatever backticks it has; not for tables."""
-    line = one_line(text)
+    """Return text as a Markdown code span. In tables, use `html_code`."""
+    line = sanitize_value(text)
     if not line:
         return "` `"
     fence = "`" * (max(map(len, _BACKTICKS.findall(line)), default=0) + 1)
@@ -114,27 +109,40 @@ def code_span(text: str) -> str:
 
 
 def html_code(text: str) -> str:
-    """An HTML code element that holds this text on one line; for table cells and summaries too."""
+    """Return text as an HTML code element that is safe inside Markdown tables."""
     # A pipe would end a table cell, a backtick, a star or an underscore begin Markdown inside one.
-    line = html.escape(one_line(text))
+    line = html.escape(sanitize_value(text))
     return "<code>" + re.sub(r"[|`*_~\\\[\]@#:]", lambda match: f"&#{ord(match[0])};", line) + "</code>"
 
 
 AnnotationLevel = Literal["error", "warning", "notice"]
-MOST = 10
+MAX_ANNOTATIONS = 10
 """Annotations of one level that GitHub shows of a step; it drops the rest, so callers cut and say how many."""
 
 
-def annotation(level: AnnotationLevel, text: str, *, file: str = "", line: int = 0, title: str = "") -> str:
+def format_annotation(level: AnnotationLevel, text: str, *, file: str = "", line: int = 0, title: str = "") -> str:
     """`::error title=T,file=F,line=N::text`, escaped by GitHub's rules, without a line end."""
     properties = {"title": title, "file": file, "line": str(line) if line and file else ""}
-    stated = ",".join(f"{name}={_property(value)}" for name, value in properties.items() if value)
-    return f"::{level}{' ' if stated else ''}{stated}::{_data(text)}"
+    stated = ",".join(f"{name}={_escape_property(value)}" for name, value in properties.items() if value)
+    return f"::{level}{' ' if stated else ''}{stated}::{_escape_data(text)}"
 
 
-def _data(text: str) -> str:
+def _escape_data(text: str) -> str:
     return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A")
 
 
-def _property(text: str) -> str:
-    return _data(text).replace(":", "%3A").replace(",", "%2C")
+def _escape_property(text: str) -> str:
+    return _escape_data(text).replace(":", "%3A").replace(",", "%2C")
+
+
+escape_unspeakable = escape_unencodable_output  # TEMP-ALIAS
+counted = format_count  # TEMP-ALIAS
+listed = format_list  # TEMP-ALIAS
+visible = escape_control_codes  # TEMP-ALIAS
+harmless = sanitize_text  # TEMP-ALIAS
+harmless_line = sanitize_line  # TEMP-ALIAS
+harmless_json = sanitize_json  # TEMP-ALIAS
+one_line = sanitize_value  # TEMP-ALIAS
+cut = truncate_middle  # TEMP-ALIAS
+annotation = format_annotation  # TEMP-ALIAS
+MOST = MAX_ANNOTATIONS  # TEMP-ALIAS
