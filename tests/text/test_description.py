@@ -338,7 +338,7 @@ FRAGMENTS = (
 @settings(max_examples=300, deadline=None)
 @given(st.lists(st.sampled_from(FRAGMENTS), max_size=30).map("".join))
 def test_blocks_hold_every_character_but_the_marks_taken(description: str):
-    parsed = parse_description(description, whole=True)
+    parsed = parse_description(description)
     written = Counter({key: count for key, count in visible(description).items() if key.isprintable()})
 
     assert written == visible("".join((*characters(parsed.blocks), *parsed.taken)))
@@ -346,7 +346,7 @@ def test_blocks_hold_every_character_but_the_marks_taken(description: str):
 
 def test_blocks_hold_every_character_of_the_real_descriptions(data: Path):
     for description in descriptions(data):
-        parsed = parse_description(description, whole=True)
+        parsed = parse_description(description)
 
         assert visible(description) == visible("".join((*characters(parsed.blocks), *parsed.taken))), description
 

@@ -1,10 +1,8 @@
-"""What translators get: one message for each text, wherever and however often it stands.
+"""Extract messages from the API, the templates and the Python modules.
 
-In: an Api; templates and Python modules with our own words (`_("...")`, `N_("...")`). Out: Messages, which the pots
-hold: those of the API in model order, each with every path that has its text. Texts that differ in a name only share
-one message with a placeholder (PATTERNS, a table whose rows are msgids; `a {kind}` stands for `an {kind}` too). A place
-that `split` in apiglot.yml names has a message of its own, by its msgctxt. Placeholders are filled by
-grammar.py, never by gettext's own formatting, which reads a % in any text as a format.
+Identical texts share one message, unless the `split` setting gives a path its own msgctxt. Texts that differ only in a
+name share a message with a placeholder (PATTERNS; `a {kind}` also matches `an {kind}`). grammar.py fills placeholders,
+because gettext's formatting would read any % in a description as a directive.
 """
 
 from __future__ import annotations
@@ -21,7 +19,7 @@ from jinja2 import TemplateError, TemplateSyntaxError
 from apiglot.errors import RenderError
 from apiglot.i18n.grammar import PLACEHOLDER
 from apiglot.i18n.po import MessageKey
-from apiglot.i18n.texts import UI, Described, Path, TextPlace, descriptions
+from apiglot.i18n.texts import UI, Described, Path, TextPlace, iter_descriptions
 from apiglot.model.api import Api
 from apiglot.model.record import Record
 from apiglot.text.blocks import iter_translatable
@@ -45,96 +43,96 @@ class Message(Record, frozen=True, kw_only=True):
     """The model file that defines it, or the template: POSIX, relative to the project."""
     flags: tuple[str, ...] = ()
     locales: tuple[str, ...] | None = None
-    """The locales that have it to translate; None: every one."""
+    """The locales that need to translate it; None for all."""
 
     @property
     def key(self) -> MessageKey:
-        """What makes the message unique over all domains."""
+        """The identity of the message across all domains."""
         return (self.msgctxt, self.msgid)
 
     @property
     def references(self) -> tuple[str, ...]:
-        """Its paths as a pot lists them."""
+        """The paths, as POT references."""
         return tuple(map(str, self.paths))
 
     def concerns(self, locale: str) -> bool:
-        """Whether the catalogs of a locale hold it."""
+        """Return whether the message belongs in the catalogs of a locale."""
         return self.locales is None or locale in self.locales
 
 
-def messages(api: Api, splits: Splits = MappingProxyType({})) -> tuple[Message, ...]:
-    """Every text of the API once, in the order of the pages; parameters come after the types, operations last."""
+def extract_api_messages(api: Api, splits: Splits = MappingProxyType({})) -> tuple[Message, ...]:
+    """Return each distinct text of the API in page order: types, then parameters, then operations."""
     found: dict[MessageKey, list[Described]] = {}
-    for described in descriptions(api):
-        for text in _texts(described):
-            match = matched(text.text)
+    for described in iter_descriptions(api):
+        for text in _iter_blocks(described):
+            match = match_pattern(text.text)
             found.setdefault((find_context(splits, text.path), match[0] if match else text.text), []).append(text)
-    return tuple(_message(key, texts) for key, texts in found.items())
+    return tuple(_make_api_message(key, texts) for key, texts in found.items())
 
 
-def _message(key: MessageKey, texts: list[Described]) -> Message:
+def _make_api_message(key: MessageKey, texts: list[Described]) -> Message:
     context, msgid = key
     first = texts[0]
-    is_pattern = matched(first.text) is not None
+    is_pattern = match_pattern(first.text) is not None
     return Message(
         msgid=msgid,
         msgctxt=context,
         domain=TextPlace.shared_domain({text.place for text in texts}),
-        comment=explanation(msgid) if is_pattern else first.label,
+        comment=explain_placeholders(msgid) if is_pattern else first.label,
         paths=tuple(dict.fromkeys(text.path for text in texts)),
         file=first.place.file,
         flags=(FLAG,) if is_pattern else (),
     )
 
 
-def _texts(described: Described) -> Iterator[Described]:
-    """The blocks of a text, each as a text of its own."""
-    labelled = _labelled(described.text)
+def _iter_blocks(described: Described) -> Iterator[Described]:
+    """Yield each block of a description with its own path and label."""
+    labelled = _label_blocks(described.text)
     for number, (name, text) in enumerate(labelled, 1):
         label = f"{described.label}, {name}" if len(labelled) > 1 else described.label
         yield described._replace(text=text, path=described.path.at(number), label=label)
 
 
 @lru_cache(maxsize=65536)
-def _labelled(description: str) -> tuple[tuple[str, str], ...]:
+def _label_blocks(description: str) -> tuple[tuple[str, str], ...]:
     counts: dict[str, int] = {}
     found = []
-    for noun, said in iter_translatable(parse_description(description).blocks):
+    for noun, node in iter_translatable(parse_description(description).blocks):
         counts[noun] = counts.get(noun, 0) + 1
-        found.append((noun if noun.startswith("value ") else f"{noun} {counts[noun]}", said.text))
+        found.append((noun if noun.startswith("value ") else f"{noun} {counts[noun]}", node.text))
     return tuple(found)
 
 
 Splits = Mapping[str, str]
-"""What apiglot.yml says under `split`: the msgctxt of a block, or of a whole description, by its path."""
+"""The `split` setting: the msgctxt of a block, or of a whole description, by its path."""
 
 
 def find_context(splits: Splits, path: Path) -> str:
-    """The msgctxt of a block; the rule of the block comes before the one of the whole description."""
+    """Return the msgctxt of a block. A rule for the block overrides one for the whole description."""
     reference = str(path) if splits else ""
     return splits.get(reference) or splits.get(reference.rpartition(":")[0], "")
 
 
-def _separable(api: Api) -> Iterator[Described]:
-    """The texts that can have a message of their own: descriptions of fields and parameters."""
-    for described in descriptions(api):
+def _iter_splittable_blocks(api: Api) -> Iterator[Described]:
+    """Yield the blocks that `split` can address: those of fields and parameters."""
+    for described in iter_descriptions(api):
         where = described.path
         if not where.part and (where.field or where.owner.startswith("parameters/")):
-            yield from _texts(described)
+            yield from _iter_blocks(described)
 
 
 def split_texts(api: Api, splits: Splits) -> Mapping[tuple[str, str], Splits]:
-    """Text -> msgctxt of what has one, by (definition, field), or (`parameters/<key>`, nothing)."""
+    """Map (definition, field) or (`parameters/<key>`, "") to the msgctxt of each text that has one."""
     found: dict[tuple[str, str], dict[str, str]] = {}
-    for text in _separable(api) if splits else ():
+    for text in _iter_splittable_blocks(api) if splits else ():
         if context := find_context(splits, text.path):
             found.setdefault((text.path.owner, text.path.field), {})[text.text] = context
     return found
 
 
 def unused_splits(api: Api, splits: Splits) -> tuple[str, ...]:
-    """Paths at which the API has no text, sorted."""
-    blocks = {str(text.path) for text in _separable(api)} if splits else set()
+    """Return the sorted paths in `split` that match no text."""
+    blocks = {str(text.path) for text in _iter_splittable_blocks(api)} if splits else set()
     return tuple(sorted(splits.keys() - blocks - {block.rpartition(":")[0] for block in blocks}))
 
 
@@ -241,42 +239,42 @@ _SUFFIXES = ("List", "Spec", "Status", "Condition")
 _PLACEHOLDER = re.compile(r"\\\{([a-z]+)\\\}")
 
 
-def _regex(msgid: str) -> str:
+def _pattern_to_regex(msgid: str) -> str:
     escaped = re.escape(msgid).replace(r"\ ", " ")
     escaped = re.sub(r"(?<![A-Za-z])([aA]) (?=\\\{)", r"\1n? ", escaped)
     return _PLACEHOLDER.sub(lambda match: _NAMES[match[1]], escaped)
 
 
 @cache
-def _patterns() -> tuple[tuple[str, re.Pattern[str]], ...]:
-    """Each row with its pattern, made when a text is first looked up: most commands look up none."""
-    return tuple((row, re.compile(_regex(row))) for row in PATTERNS)
+def _compile_patterns() -> tuple[tuple[str, re.Pattern[str]], ...]:
+    """Compile PATTERNS on first use; most commands never need them."""
+    return tuple((row, re.compile(_pattern_to_regex(row))) for row in PATTERNS)
 
 
 @lru_cache(maxsize=65536)
-def matched(text: str) -> tuple[str, Mapping[str, str]] | None:
-    """The shared msgid of a text and the values of its placeholders; None for a text of its own."""
-    for row, pattern in _patterns():
+def match_pattern(text: str) -> tuple[str, Mapping[str, str]] | None:
+    """Return the shared msgid of a text and its placeholder values; None if no pattern matches."""
+    for row, pattern in _compile_patterns():
         match = pattern.fullmatch(text)
-        if match and _fits(match.groupdict()):
+        if match and _names_agree(match.groupdict()):
             return row, match.groupdict()
     return None
 
 
-def _fits(values: Mapping[str, str]) -> bool:
-    """Whether the two names belong together: `PodList` and `Pod`, not `ClusterList` and `Clusterclasse`."""
+def _names_agree(values: Mapping[str, str]) -> bool:
+    """Return whether the names belong together: `PodList` and `Pod`, but not `ClusterList` and `Clusterclasse`."""
     item = values.get("item")
     return item is None or any(values["kind"] == item + suffix for suffix in _SUFFIXES)
 
 
-def msgid(text: str) -> str:
-    """The msgid under which a text is translated."""
-    match = matched(text)
+def find_msgid(text: str) -> str:
+    """Return the msgid under which a text is translated."""
+    match = match_pattern(text)
     return match[0] if match else text
 
 
-def explanation(msgid: str) -> str:
-    """What the placeholders of a msgid stand for: one line for the translator."""
+def explain_placeholders(msgid: str) -> str:
+    """Return a comment that tells the translator what the placeholders mean."""
     names = dict.fromkeys(re.findall(r"\{([a-z]+)\}", msgid))
     return ", ".join(f"{{{name}}} is {_EXPLAINED[name]}" for name in names)
 
@@ -287,36 +285,36 @@ NamedText = tuple[str, str]
 _FORMATS = {FLAG: PLACEHOLDER, "python-format": re.compile(r"%\(\w+\)s")}
 """The flag for each placeholder syntax; `{% trans %}` blocks yield the second."""
 _TAGS = ("Translators:",)
-_TEMPLATE_WORDS: dict[str, Any] = {
+_TEMPLATE_KEYWORDS: dict[str, Any] = {
     "_": None,
     "gettext": None,
     "pgettext": ((1, "c"), 2),
     "ngettext": (1, 2),
     "npgettext": ((1, "c"), 2, 3),
 }
-_PYTHON_WORDS: dict[str, Any] = {"N_": None, "NP_": ((1, "c"), 2), "NN_": (1, 2)}
+_PYTHON_KEYWORDS: dict[str, Any] = {"N_": None, "NP_": ((1, "c"), 2), "NN_": (1, 2)}
 
 
-def ui_messages(templates: Iterable[NamedText], modules: Iterable[NamedText] = ()) -> tuple[Message, ...]:
-    """Every word once, in the order of the files' names and then as it stands in them.
+def extract_ui_messages(templates: Iterable[NamedText], modules: Iterable[NamedText] = ()) -> tuple[Message, ...]:
+    """Return each distinct UI string, ordered by file name and position.
 
     Raises:
-        RenderError: a template has a syntax error, so that its words cannot be known.
+        RenderError: A template has a syntax error.
     """
     found: dict[MessageKey, tuple[list[str], list[str]]] = {}
     plurals: dict[MessageKey, str] = {}
-    sources = [*((name, _template_words(name, text)) for name, text in templates)]
-    sources += [(name, _module_words(text)) for name, text in modules]
+    sources = [*((name, _extract_from_template(name, text)) for name, text in templates)]
+    sources += [(name, _extract_from_module(text)) for name, text in modules]
     for name, words in sorted(sources, key=lambda source: source[0]):
         for key, plural, comment in words:
             plurals[key] = plural or plurals.get(key, "")
             files, comments = found.setdefault(key, ([], []))
             files += [name] if name not in files else []
             comments += [comment] if comment and comment not in comments else []
-    return tuple(_word_message(key, plurals[key], files, comments) for key, (files, comments) in found.items())
+    return tuple(_make_ui_message(key, plurals[key], files, comments) for key, (files, comments) in found.items())
 
 
-def _word_message(key: MessageKey, plural: str, files: list[str], comments: list[str]) -> Message:
+def _make_ui_message(key: MessageKey, plural: str, files: list[str], comments: list[str]) -> Message:
     context, msgid = key
     return Message(
         msgid=msgid,
@@ -332,27 +330,27 @@ def _word_message(key: MessageKey, plural: str, files: list[str], comments: list
 
 # A live preview asks for the same templates after each change of a catalog.
 @lru_cache(maxsize=512)
-def _template_words(name: str, text: str) -> tuple[tuple[MessageKey, str, str], ...]:
+def _extract_from_template(name: str, text: str) -> tuple[tuple[MessageKey, str, str], ...]:
     from jinja2.ext import babel_extract  # noqa: PLC0415 - most runs have no templates to look at
 
     # Babel leaves out a template with a syntax error unless told otherwise.
     options = {"silent": "false", "trimmed": "true"}
     try:
-        return tuple(_words(babel_extract, text, _TEMPLATE_WORDS, options))
+        return tuple(_run_babel_extractor(babel_extract, text, _TEMPLATE_KEYWORDS, options))
     except TemplateSyntaxError as error:
-        raise RenderError(f"{error.message}; mend the template", where=f"{name}:{error.lineno}") from None
+        raise RenderError(f"{error.message}; fix the template", where=f"{name}:{error.lineno}") from None
     except TemplateError as error:
-        raise RenderError(f"{error}; mend the template", where=name) from None
+        raise RenderError(f"{error}; fix the template", where=name) from None
 
 
 @lru_cache(maxsize=64)
-def _module_words(text: str) -> tuple[tuple[MessageKey, str, str], ...]:
+def _extract_from_module(text: str) -> tuple[tuple[MessageKey, str, str], ...]:
     from babel.messages.extract import extract_python  # noqa: PLC0415 - see above
 
-    return tuple(_words(extract_python, text, _PYTHON_WORDS, {}))
+    return tuple(_run_babel_extractor(extract_python, text, _PYTHON_KEYWORDS, {}))
 
 
-def _words(
+def _run_babel_extractor(
     method: Any, text: str, keywords: dict[str, Any], options: dict[str, str]
 ) -> Iterator[tuple[MessageKey, str, str]]:
     from babel.messages.extract import extract  # noqa: PLC0415 - see above
@@ -374,13 +372,13 @@ def extract_group_titles(titles: Iterable[str]) -> tuple[Message, ...]:
     )
 
 
-def all_messages(
+def combine_messages(
     api: Iterable[Message], words: Iterable[Message], package: Iterable[Message] = ()
 ) -> tuple[Message, ...]:
-    """What a project's catalogs hold: the words of its templates, then those of the package, then the texts of its API.
+    """Return a project's own UI strings, then the built-in ones, then the texts of its API.
 
-    Words that the package brings concern the locales for which it brings no translation. A text of the API that is a
-    word as well, such as `Accepted`, is translated once: as the word.
+    Built-in strings concern only the locales that have no built-in translation. An API text that is also a UI string,
+    such as `Accepted`, is translated once, as the UI string.
     """
     own, shipped = tuple(words), tuple(package)
     brought = {message.key for message in shipped}
@@ -390,3 +388,11 @@ def all_messages(
         *(message for message in shipped if message.locales != ()),
         *(message for message in api if message.key not in taken),
     )
+
+
+messages = extract_api_messages  # TEMP-ALIAS
+matched = match_pattern  # TEMP-ALIAS
+msgid = find_msgid  # TEMP-ALIAS
+explanation = explain_placeholders  # TEMP-ALIAS
+ui_messages = extract_ui_messages  # TEMP-ALIAS
+all_messages = combine_messages  # TEMP-ALIAS

@@ -1,10 +1,8 @@
-"""Every text of an API that a reader sees, with its place: what messages.py splits into blocks.
+"""Enumerate the translatable texts of an API, each with its path and its catalog domain.
 
-In: an Api. Out: each text with its label for the translator, its Path and its domain. A Path says where in the API the
-text stands; as a string it is the reference that a pot lists, which holds no white space and reads as file:line, so
-that gettext's own tools keep it. Domains: one a group (`storage`), one a page in the core group (`core-pod`), `core`
-for texts that several core pages share, `common` for shared parameters, meta/v1, discovery and whatever two groups use.
-`ui` holds our own words, `archive` what is out of use.
+There is one domain for each group (`storage`) and for each page of the core group (`core-pod`). `core` has the texts
+that core pages share. `common` has shared parameters, meta/v1, discovery and texts that several groups use. `ui` has
+the UI strings, and `archive` the translations that are no longer used.
 """
 
 from __future__ import annotations
@@ -23,7 +21,7 @@ from apiglot.model.types import Array, Map, Object, Ref, Type
 
 
 class Described(NamedTuple):
-    """One text as it stands in the model, or a block of it."""
+    """One occurrence of a description, or of one of its blocks."""
 
     text: str
     path: Path
@@ -32,13 +30,13 @@ class Described(NamedTuple):
     """What it describes, for the translator: `storage/v1 CSIDriverSpec.attachRequired (boolean)`."""
 
 
-def descriptions(api: Api) -> Iterator[Described]:
-    """Every text of the API, the same one as often as it stands there, empty ones left out."""
-    return (described for described in _all(api) if described.text)
+def iter_descriptions(api: Api) -> Iterator[Described]:
+    """Yield every occurrence of a non-empty text, in page order."""
+    return (described for described in _iter_api_texts(api) if described.text)
 
 
 def find_untrimmed_descriptions(api: Api) -> dict[Path, str]:
-    """Return the full text of each description that `descriptions` yields without its boilerplate."""
+    """Return the full text of each description that `iter_descriptions` yields without its boilerplate."""
     fields = {
         Path(owner=owner.name, field=field.name): field.description
         for owner in api.definitions()
@@ -52,37 +50,37 @@ def find_untrimmed_descriptions(api: Api) -> dict[Path, str]:
     }
 
 
-def _all(api: Api) -> Iterator[Described]:
-    book = TextPlaces(api)
+def _iter_api_texts(api: Api) -> Iterator[Described]:
+    places = TextPlaces(api)
     for page in api.pages():
-        place = book.of(page)
+        place = places.of(page)
         prefix = "/".join(filter(None, ((page.group or "").partition(".")[0], page.version)))
         for definition in page.definitions:
-            yield from _definition(definition, place, prefix)
+            yield from _iter_definition_texts(definition, place, prefix)
         if isinstance(page, Resource):
-            yield from _resource(page, place, f"{prefix} {page.kind}")
+            yield from _iter_resource_texts(page, place, f"{prefix} {page.kind}")
     for parameter in api.parameters:
-        yield from _parameter(parameter, book.parameters)
+        yield from _iter_parameter_texts(parameter, places.parameters)
     for resource in api.resources:
-        place = book.of(resource)
+        place = places.of(resource)
         for operation in resource.operations:
-            yield from _operation(operation, place)
+            yield from _iter_operation_texts(operation, place)
     for operation in api.discovery:
-        yield from _operation(operation, book.discovery)
+        yield from _iter_operation_texts(operation, places.discovery)
 
 
-def _definition(definition: Definition, place: TextPlace, prefix: str) -> Iterator[Described]:
+def _iter_definition_texts(definition: Definition, place: TextPlace, prefix: str) -> Iterator[Described]:
     label = f"{prefix} {definition.short_name}".strip()
     yield Described(definition.description, Path(owner=definition.name), place, label)
-    yield from _facts(definition, Path(owner=definition.name), place, label)
+    yield from _iter_schema_texts(definition, Path(owner=definition.name), place, label)
     for field in definition.fields:
         where = Path(owner=definition.name, field=field.name)
         name = f"{label}.{field.name} ({_type_label(field.type)})"
         yield Described(own_description(field, definition), where, place, name)
-        yield from _facts(field, where, place, name)
+        yield from _iter_schema_texts(field, where, place, name)
 
 
-def _resource(resource: Resource, place: TextPlace, label: str) -> Iterator[Described]:
+def _iter_resource_texts(resource: Resource, place: TextPlace, label: str) -> Iterator[Described]:
     owner = resource.definitions[0].name
     warning = Path(owner=owner, part="warning")
     yield Described(resource.deprecation_warning, warning, place, f"{label}, deprecation warning")
@@ -91,30 +89,30 @@ def _resource(resource: Resource, place: TextPlace, label: str) -> Iterator[Desc
         yield Described(column.description, where, place, f"{label}, column {column.name} of kubectl get")
 
 
-def _facts(facts: Facts, where: Path, place: TextPlace, label: str) -> Iterator[Described]:
-    """Texts beside the description: the title, messages of validation rules, and what is said of each item."""
-    yield Described(facts.title, _part(where, "title"), place, f"{label}, title")
+def _iter_schema_texts(facts: Facts, where: Path, place: TextPlace, label: str) -> Iterator[Described]:
+    """Yield the title, the messages of validation rules and the descriptions of items."""
+    yield Described(facts.title, _append_part(where, "title"), place, f"{label}, title")
     for number, validation in enumerate(facts.validations, 1):
-        part = _part(where, f"validation.{number}")
+        part = _append_part(where, f"validation.{number}")
         yield Described(validation.message, part, place, f"{label}, message of validation rule {number}")
     if facts.items is not None:
-        part = _part(where, "items")
+        part = _append_part(where, "items")
         yield Described(facts.items.description, part, place, f"{label}, each item")
-        yield from _facts(facts.items, part, place, f"{label}, each item")
+        yield from _iter_schema_texts(facts.items, part, place, f"{label}, each item")
 
 
-def _part(where: Path, part: str) -> Path:
+def _append_part(where: Path, part: str) -> Path:
     return Path(owner=where.owner, field=where.field, part=f"{where.part}.{part}" if where.part else part)
 
 
-def _parameter(parameter: Parameter, place: TextPlace) -> Iterator[Described]:
+def _iter_parameter_texts(parameter: Parameter, place: TextPlace) -> Iterator[Described]:
     where = Path(owner=f"parameters/{parameter.key}")
     label = f"{parameter.location} parameter {parameter.name} ({_type_label(parameter.type)})"
     yield Described(parameter.description, where, place, label)
-    yield from _facts(parameter, where, place, label)
+    yield from _iter_schema_texts(parameter, where, place, label)
 
 
-def _operation(operation: Operation, place: TextPlace) -> Iterator[Described]:
+def _iter_operation_texts(operation: Operation, place: TextPlace) -> Iterator[Described]:
     owner = f"operations/{operation.id}"
     label = operation.request
     yield Described(own_operation_description(operation), Path(owner=owner), place, label)
@@ -162,7 +160,7 @@ class TextPlace(Record, frozen=True, kw_only=True):
 
     @staticmethod
     def shared_domain(places: AbstractSet[TextPlace]) -> str:
-        """The domain of a text that stands in all of the places."""
+        """Return the domain of a text that occurs in all of these places."""
         domains = {place.domain for place in places}
         if len(domains) == 1:
             return domains.pop()
@@ -179,7 +177,7 @@ class TextPlaces:
         self.discovery = TextPlace(domain=COMMON, file=f"{_MODEL}/discovery.yaml")
 
     def of(self, page: Page) -> TextPlace:
-        """The place of what a page says: of a kind, or of a type that no single kind owns."""
+        """Return the place of the texts on a page."""
         file = f"{_MODEL}/{self._stems.of(page)}.yaml"
         name = page.definitions[0].name
         shared = isinstance(page, CommonDefinition) and name.startswith(_APIMACHINERY)
@@ -198,16 +196,16 @@ _UNSAFE = re.compile(r"[\s/:%\x00-\x1f\x7f\u2066-\u2069]")
 
 
 class Path(Record, frozen=True, kw_only=True, order=True, gc=False):
-    """Where in the API a text stands. `str()` is the reference that a pot lists; gettext reads it as file:line."""
+    """The location of a text in the API. `str()` gives the POT reference, which gettext tools read as file:line."""
 
     owner: str
-    """A definition's full name, `parameters/<key>`, `operations/<id>`; for a word of the UI its template."""
+    """A definition's full name, `parameters/<key>`, `operations/<id>`; for a UI string its template."""
     field: str = ""
     """The field's name; empty for the owner's own text."""
     part: str = ""
     """`title`, `items`, `validation.1`, `column.Age`, `response.200`, `body`, `warning`; empty for the description."""
     block: int = 0
-    """The position among the texts of the part, counted from 1; 0 for a word of the UI, which stands in a file."""
+    """The position among the texts of the part, counted from 1; 0 for a UI string."""
 
     @property
     def stands_alone(self) -> bool:
@@ -215,20 +213,20 @@ class Path(Record, frozen=True, kw_only=True, order=True, gc=False):
         return bool(self.part) or self.owner.startswith("operations/")
 
     def at(self, block: int) -> Path:
-        """The path of one of the blocks of this text."""
+        """Return the path of one block of this text."""
         return Path(owner=self.owner, field=self.field, part=self.part, block=block)
 
     def __str__(self) -> str:
         if not self.block:
             return self.owner
         folder, slash, rest = self.owner.partition("/")
-        owner = f"{folder}/{_quoted(rest)}" if slash and folder in _FOLDERS else _quoted(self.owner)
-        place = "/".join((owner, _quoted(self.field), _quoted(self.part))).rstrip("/")
+        owner = f"{folder}/{_quote_segment(rest)}" if slash and folder in _FOLDERS else _quote_segment(self.owner)
+        place = "/".join((owner, _quote_segment(self.field), _quote_segment(self.part))).rstrip("/")
         return f"{place}:{self.block}"
 
 
-def path(reference: str) -> Path:
-    """The path that a reference of a pot states: the reverse of `str`."""
+def parse_reference(reference: str) -> Path:
+    """Parse a POT reference; the inverse of `str(path)`."""
     place, colon, block = reference.rpartition(":")
     if not colon or not block.isdecimal():
         return Path(owner=reference)
@@ -239,5 +237,9 @@ def path(reference: str) -> Path:
     return Path(owner=owner, field=field, part=part, block=int(block))
 
 
-def _quoted(name: str) -> str:
+def _quote_segment(name: str) -> str:
     return _UNSAFE.sub(lambda match: "".join(f"%{byte:02X}" for byte in match[0].encode()), name)
+
+
+descriptions = iter_descriptions  # TEMP-ALIAS
+path = parse_reference  # TEMP-ALIAS

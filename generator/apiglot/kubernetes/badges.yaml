@@ -6,6 +6,7 @@
 fields:
   core.v1.ContainerStatus.name: mutable  # through the status subresource
   core.v1.PodSpec.preemptionPolicy: no_default  # comes from the PriorityClass
+  core.v1.ResourceFieldSelector.divisor: no_default  # the server stores "0"
   core.v1.ServiceSpec.allocateLoadBalancerNodePorts: no_default  # refused unless the type is LoadBalancer
   core.v1.ServiceSpec.healthCheckNodePort: mutable  # set and cleared when the type changes
   core.v1.ServiceSpec.loadBalancerClass: mutable  # likewise

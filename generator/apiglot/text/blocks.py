@@ -1,7 +1,4 @@
-"""What a description consists of once its comment text is read: paragraphs, lists, tables, code and enum tables.
-
-In: records made by the parser. Out: their texts in reading order, the same blocks with other texts.
-"""
+"""The blocks of a parsed description, and functions that visit or replace their texts."""
 
 from __future__ import annotations
 
@@ -25,7 +22,7 @@ class Paragraph(Record, frozen=True, kw_only=True, tag=True):
     lang: str = ""
     """"" for the language of the page, "en" for English shown in its place."""
     context: str = ""
-    """msgctxt, where a translator has this place apart from the same text elsewhere."""
+    """The msgctxt, if this occurrence is translated separately."""
     msgid: str = ""
     """The English source of a localized text."""
     state: TextState = ""
@@ -33,20 +30,20 @@ class Paragraph(Record, frozen=True, kw_only=True, tag=True):
 
 
 class Item(Record, frozen=True, kw_only=True):
-    """An entry of a list."""
+    """A list item."""
 
     text: str
-    """As a paragraph's; empty only where the entry begins with code."""
+    """Empty only if the item starts with code."""
     lang: str = ""
     context: str = ""
     msgid: str = ""
     state: TextState = ""
     blocks: tuple[Block, ...] = ()
-    """What belongs to the entry beyond its first text, nested lists among it."""
+    """The rest of the item, including nested lists."""
 
 
 class ListBlock(Record, frozen=True, kw_only=True, tag=True):
-    """A list; what its source used as bullets is not kept."""
+    """A bulleted or numbered list."""
 
     ordered: bool = False
     start: int = 1
@@ -57,18 +54,18 @@ class ListBlock(Record, frozen=True, kw_only=True, tag=True):
 
 
 class Table(Record, frozen=True, kw_only=True, tag=True):
-    """Rows of cells, as many in each; the first row names the columns."""
+    """A table whose rows have equal length; the first row is the header."""
 
     rows: tuple[tuple[Paragraph, ...], ...]
 
     @property
     def cells(self) -> tuple[Paragraph, ...]:
-        """The cells that say something in words, in reading order: numbers and code are the same in every language."""
+        """The cells that contain words, in reading order. Numbers and code are not translated."""
         return tuple(cell for row in self.rows for cell in row if has_words(cell.text))
 
 
 class CodeBlock(Record, frozen=True, kw_only=True, tag=True):
-    """Preformatted text; no message, never translated."""
+    """Preformatted text, which is never translated."""
 
     text: str
     """Lines without common indentation, tabs as four spaces, no line end after the last."""
@@ -106,9 +103,9 @@ def has_words(text: str) -> bool:
 
 
 def iter_translatable(blocks: tuple[Block, ...]) -> Iterator[tuple[str, Paragraph | Item | EnumValue]]:
-    """Yield whatever has a text to translate, in reading order, and before it what it is.
+    """Yield (label, node) for each translatable text in reading order.
 
-    That is `paragraph`, `list item`, `cell` or `value Retain`. The position is the block's index in message paths.
+    The label is `paragraph`, `list item`, `cell` or `value Retain`. The position is the block number in message paths.
     """
     for block in blocks:
         match block:
@@ -131,27 +128,27 @@ def iter_texts(blocks: tuple[Block, ...]) -> Iterator[str]:
 
 
 def with_contexts(blocks: tuple[Block, ...], contexts: Mapping[str, str]) -> tuple[Block, ...]:
-    """Return the blocks with the context of each text that has one."""
+    """Return the blocks with a msgctxt on each text that `contexts` lists."""
     return map_texts(blocks, lambda each: replace(each, context=contexts.get(each.text, "")))
 
 
-Translated = Callable[..., tuple[str, str]]
-"""Text and lang for a text, and for its context where it has one."""
+Translate = Callable[..., tuple[str, str]]
+"""Takes a text, and its context if it has one; returns the translation and its language."""
 
 
-def translate_blocks(blocks: tuple[Block, ...], translated: Translated) -> tuple[Block, ...]:
-    """Return the blocks with every text, in the order of `texts`, replaced by the text and lang of `translated`."""
+def translate_blocks(blocks: tuple[Block, ...], translate: Translate) -> tuple[Block, ...]:
+    """Return the blocks with each text and its language replaced by the result of the callback."""
 
-    def looked_up(each: Any) -> Any:
+    def translate_node(each: Any) -> Any:
         known = (each.text, each.context) if each.context else (each.text,)
-        text, lang = translated(*known) if each.text else ("", "")
+        text, lang = translate(*known) if each.text else ("", "")
         return replace(each, text=text, lang=lang, context="")
 
-    return map_texts(blocks, looked_up)
+    return map_texts(blocks, translate_node)
 
 
 def map_texts(blocks: tuple[Block, ...], change: Callable[[Any], Any]) -> tuple[Block, ...]:
-    """Return the blocks with each paragraph, entry, cell and value that has words as `change` gives it back."""
+    """Return the blocks with `change` applied to each paragraph, item, enum value and cell that contains words."""
     return tuple(_map_block(block, change) for block in blocks)
 
 
@@ -171,7 +168,7 @@ def _map_block(block: Block, change: Callable[[Any], Any]) -> Block:
 
 
 def split_first_sentence(blocks: tuple[Block, ...]) -> tuple[Paragraph | None, tuple[Block, ...]]:
-    """Return the first sentence of blocks, in whatever language they are, and the blocks without it."""
+    """Return the first sentence, in any language, and the remaining blocks."""
     if not blocks or not isinstance(blocks[0], Paragraph):
         return None, blocks
     first = blocks[0]

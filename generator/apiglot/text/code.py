@@ -1,7 +1,7 @@
-"""Code in a description: fenced, JSON or YAML without a fence, drawings, and lines that are indented.
+"""Recognize code in a description: fenced or indented blocks, unfenced JSON and YAML, and ASCII diagrams.
 
-In: the lines of a description and where one stands. Out: the code that begins there, or None. Indented sentences are
-none: many writers of comments indent what belongs together.
+Each `find_` function returns the code that starts at a given line, or None. Indented sentences are not code, because
+many authors indent related prose.
 """
 
 from __future__ import annotations
@@ -34,20 +34,20 @@ _SENTENCE = re.compile(r"^[^\"'#{\[|>]*(?:[A-Za-z]+,? ){3,}[A-Za-z]+")
 _BEGINNING = re.compile(r"[\"'`(*]*[A-Z][\w'\u2019-]*[\"'`),.:*]*")
 _WORD = re.compile(r"[\"'(]?(?:[A-Za-z]?[a-z'\u2019-]+|[AI]|[0-9]+)[\"')]?[.,;:!?]?\)?")
 
-_FEWEST_WORDS, _MOSTLY = 5, 0.7
+_MIN_WORDS, _MIN_WORD_RATIO = 5, 0.7
 _INDENTATION = 4
 """Spaces that make a line code wherever a paragraph could begin."""
-_LED_INDENTATION = 2
-"""Spaces that are enough behind a colon."""
-_FARTHEST = 1_000
+_INDENTATION_AFTER_COLON = 2
+"""Spaces that are enough after a colon."""
+_MAX_LINES = 1_000
 """How many lines an opening bracket may be away from its closing one."""
 
 
 class Code(Record, frozen=True, kw_only=True):
-    """Lines of code that were found."""
+    """A run of code lines."""
 
     end: int
-    """The index of the first line behind it."""
+    """The index of the first line after it."""
     lines: tuple[str, ...]
     language: str = ""
     before: str = ""
@@ -58,15 +58,15 @@ class Code(Record, frozen=True, kw_only=True):
     """Its fences."""
 
 
-def fenced(lines: Sequence[str], index: int) -> Code | None:
-    """Return a fenced block; its first line may stand beside the fence, the closing fence beside the last one."""
+def find_fenced_code(lines: Sequence[str], index: int) -> Code | None:
+    """Find a fenced block. Code may share a line with either fence."""
     match = FENCE.match(lines[index])
     if match is None:
         return None
     mark, info = match[1], match[2].strip()
     close = next((i for i in range(index + 1, len(lines)) if lines[i].rstrip().endswith(mark)), None)
     if close is None:
-        return _unclosed(lines, index, match)
+        return _find_unclosed_fence(lines, index, match)
     language = info if _LANGUAGE.fullmatch(info) else ""
     closing = lines[close].rstrip()
     last = closing.rstrip(mark[0])
@@ -78,24 +78,24 @@ def fenced(lines: Sequence[str], index: int) -> Code | None:
     )
 
 
-def _unclosed(lines: Sequence[str], index: int, fence: re.Match[str]) -> Code | None:
-    """Return a block whose closing fence is missing: it ends before the next paragraph of sentences."""
+def _find_unclosed_fence(lines: Sequence[str], index: int, fence: re.Match[str]) -> Code | None:
+    """Find a block without a closing fence, which ends before the next paragraph of prose."""
     mark, info = fence[1], fence[2]
     if info and not _LANGUAGE.fullmatch(info):
         return None
-    ends = (i for i in range(index + 1, len(lines)) if not lines[i - 1].strip() and is_prose(paragraph(lines, i)))
+    ends = (i for i in range(index + 1, len(lines)) if not lines[i - 1].strip() and is_prose(take_paragraph(lines, i)))
     end = next(ends, len(lines))
     return Code(end=end, lines=tuple(lines[index + 1 : end]), language=info, taken=(mark, info))
 
 
-def bracketed(lines: Sequence[str], index: int) -> Code | None:
-    """Return JSON without a fence: it begins at the end of a line, and ends where its brackets are closed."""
+def find_json(lines: Sequence[str], index: int) -> Code | None:
+    """Find unfenced JSON, from an opening bracket at the end of a line to its closing bracket."""
     body = lines[index].strip()
     match = _OPEN.search(body)
     if match is None or body[max(0, match.start() - 2) : match.start()] not in _BEFORE_OPEN:
         return None
     depth = 1
-    for end in range(index + 1, min(index + _FARTHEST, len(lines))):
+    for end in range(index + 1, min(index + _MAX_LINES, len(lines))):
         line = lines[end]
         for bracket in _BRACKET.finditer(_STRING.sub(lambda string: "x" * len(string[0]), line)):
             depth += 1 if bracket[0] in "{[" else -1
@@ -109,18 +109,18 @@ def bracketed(lines: Sequence[str], index: int) -> Code | None:
     return None
 
 
-def drawn(lines: Sequence[str], index: int) -> Code | None:
-    """Return a drawing made of bars, preformatted up to the next blank line."""
+def find_diagram(lines: Sequence[str], index: int) -> Code | None:
+    """Find an ASCII diagram, which runs to the next blank line."""
     following = lines[index + 1] if index + 1 < len(lines) else ""
     if not following.lstrip().startswith("|") or not _BARS.fullmatch(lines[index]):
         return None
-    shown = paragraph(lines, index)
+    shown = take_paragraph(lines, index)
     return Code(end=index + len(shown), lines=tuple(shown))
 
 
-def indented(lines: Sequence[str], index: int, *, led: bool) -> Code | None:
-    """Return indented lines; `led` if the text before them announces something with a colon."""
-    least = " " * (_LED_INDENTATION if led else _INDENTATION)
+def find_indented_code(lines: Sequence[str], index: int, *, after_colon: bool) -> Code | None:
+    """Find indented lines. Less indentation is enough after a colon."""
+    least = " " * (_INDENTATION_AFTER_COLON if after_colon else _INDENTATION)
     if not lines[index].startswith(least):
         return None
     end = index
@@ -132,13 +132,13 @@ def indented(lines: Sequence[str], index: int, *, led: bool) -> Code | None:
     return Code(end=end, lines=tuple(lines[index:end]))
 
 
-def manifest(lines: Sequence[str], index: int) -> Code | None:
-    """Return YAML without a fence: keys below a key, or `apiVersion` and `kind`; blank lines may part its keys."""
+def find_yaml(lines: Sequence[str], index: int) -> Code | None:
+    """Find unfenced YAML: nested keys or an `apiVersion`. Blank lines may separate its keys."""
     first = _KEY.match(lines[index])
     if first is None or _SENTENCE.search(first["value"]):
         return None
     margin, end, nested = len(first["space"]), index, False
-    for i in range(index, min(index + _FARTHEST, len(lines))):
+    for i in range(index, min(index + _MAX_LINES, len(lines))):
         line = lines[i]
         if not line.strip():
             continue
@@ -153,25 +153,25 @@ def manifest(lines: Sequence[str], index: int) -> Code | None:
 
 
 def is_prose(lines: Sequence[str]) -> bool:
-    """Return whether lines are sentences: they begin like one, and most of what they hold are words."""
+    """Return whether the lines start like a sentence and consist mostly of words."""
     found = " ".join(lines).split()
-    if len(found) < _FEWEST_WORDS or not _BEGINNING.match(found[0]):
+    if len(found) < _MIN_WORDS or not _BEGINNING.match(found[0]):
         return False
-    return sum(map(bool, map(_WORD.fullmatch, found))) >= len(found) * _MOSTLY
+    return sum(map(bool, map(_WORD.fullmatch, found))) >= len(found) * _MIN_WORD_RATIO
 
 
-def paragraph(lines: Sequence[str], index: int) -> Sequence[str]:
+def take_paragraph(lines: Sequence[str], index: int) -> Sequence[str]:
     """Return the lines up to the next blank one."""
     end = next((i for i in range(index, len(lines)) if not lines[i].strip()), len(lines))
     return lines[index:end]
 
 
-def dedented(lines: Sequence[str]) -> str:
-    """Return lines without the indentation that all of them have, and without blank ones at both ends."""
-    return "\n".join(line.rstrip() for line in without_margin(lines)).strip("\n")
+def join_code_lines(lines: Sequence[str]) -> str:
+    """Join lines, dropping their common indentation and leading and trailing blank lines."""
+    return "\n".join(line.rstrip() for line in dedent_lines(lines)).strip("\n")
 
 
-def without_margin(lines: Sequence[str]) -> list[str]:
-    """Return lines without the indentation that all of them have."""
+def dedent_lines(lines: Sequence[str]) -> list[str]:
+    """Remove the common indentation."""
     margin = min((len(line) - len(line.lstrip(" ")) for line in lines if line.strip()), default=0)
     return [line[margin:] for line in lines]

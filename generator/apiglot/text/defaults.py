@@ -46,7 +46,8 @@ _CONDITIONAL_LEAD = re.compile(
 )
 # A condition or a unit: `(2 on Windows)`, `(MiB)`.
 _CONDITIONAL_REMARK = re.compile(
-    rf"{_CONDITION_WORDS}|\b(?:for(?! \d)|on|in|or|with|linux|windows)\b|^(?:[kmgt]i?b?|[mn]?s|h|(?:min|sec|week)s?|%)$",
+    rf"{_CONDITION_WORDS}|\b(?:for(?! \d)|on|in|or|with|linux|windows)\b"
+    r"|^(?:[kmgt]i?b?|[mn]?s|h|(?:min|sec|week)s?|%)$",
     re.IGNORECASE,
 )
 _OTHER_DEFAULT = re.compile(

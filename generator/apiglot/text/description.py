@@ -8,10 +8,10 @@ from functools import lru_cache
 from apiglot.model.record import Record
 from apiglot.text.blocks import Block, EnumTable, Paragraph
 from apiglot.text.lines import Markup, convert_markup, normalize_text, split_internal_lines, split_joined_lists
-from apiglot.text.parser import Parser, joined
+from apiglot.text.parser import Parser, join_lines
 
 _COMPLEX = ("\n", "- ", "* ", "• ", "1. ", "1) ", "0. ", "0) ", "```", "~~~")
-"""What every description holds that is more than a paragraph."""
+"""A description without any of these is a single paragraph."""
 # A line `---`, `+kubebuilder:validation:Required` or `TODO: rename`.
 _INTERNAL = re.compile(r"^[ \t]*(?:---|\+[a-z]|TODO\b)", re.MULTILINE)
 # `Custom values may be allowed`, but not `no other values are allowed`.
@@ -38,7 +38,7 @@ class Description(Record, frozen=True, kw_only=True):
 
 
 def strip_internal_notes(description: str) -> str:
-    """Return a description without what it says to the API's own developers: what follows `---`, and TODO lines."""
+    """Remove notes for the API's own developers: text after `---`, generator markers and TODO lines."""
     text = normalize_text(description).strip(" \n")
     return "\n".join(split_internal_lines(text.split("\n"))[0]) if _INTERNAL.search(text) else description
 
@@ -49,16 +49,16 @@ def parse_description(description: str, *, whole: bool = False) -> Description:
     text = normalize_text(description).strip(" \n")
     if not text:
         return Description()
-    blocks, taken = _read(convert_markup(text)) or _read(Markup(text)) or ((), ())
+    blocks, taken = _parse_blocks(convert_markup(text)) or _parse_blocks(Markup(text)) or ((), ())
     return Description(blocks=blocks, taken=taken, source=description)
 
 
-def _read(markup: Markup) -> tuple[tuple[Block, ...], tuple[str, ...]] | None:
-    """Return the blocks of a text and what they do not hold; None if a mark that stands for a tag would be text."""
+def _parse_blocks(markup: Markup) -> tuple[tuple[Block, ...], tuple[str, ...]] | None:
+    """Return the blocks and the consumed syntax; None if a list marker that replaced a tag would be shown as text."""
     if not any(mark in markup.text for mark in _COMPLEX):
-        return (Paragraph(text=joined([markup.text])),), markup.taken
+        return (Paragraph(text=join_lines([markup.text])),), markup.taken
     taken: list[str] = []
-    blocks = _opened(Parser(list(split_joined_lists(markup.text.split("\n"))), taken).parsed())
+    blocks = _mark_open_enums(Parser(list(split_joined_lists(markup.text.split("\n"))), taken).parse())
     for mark in markup.given:
         if mark not in taken:
             return None
@@ -66,8 +66,8 @@ def _read(markup: Markup) -> tuple[tuple[Block, ...], tuple[str, ...]] | None:
     return blocks, (*markup.taken, *taken)
 
 
-def _opened(blocks: tuple[Block, ...]) -> tuple[Block, ...]:
-    """Return the blocks; an enum table is open if a paragraph allows other values."""
+def _mark_open_enums(blocks: tuple[Block, ...]) -> tuple[Block, ...]:
+    """Mark enum tables as open if a paragraph allows other values."""
     if not any(isinstance(block, Paragraph) and _OPEN.search(block.text) for block in blocks):
         return blocks
     return tuple(

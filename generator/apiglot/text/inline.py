@@ -1,9 +1,7 @@
-"""The inline structure of one text: code, links, bold and emphasised words, and where its first sentence ends.
+"""Parse the inline markup of a text in any language, and find its sentence boundaries.
 
-In: a paragraph's text in any language. Out: spans that together hold each of its characters but the marks, all else
-being literal; or the first sentence and the rest, so that a page can show the one without the other. Descriptions are
-seldom written as Markdown, so only what can be nothing else is a mark: `a_b_c`, `2*3*4` and `*.example.com` are text.
-Marks stay in the msgid, so that a translator places them.
+Descriptions are seldom written as Markdown, so only unambiguous markup counts: `a_b_c`, `2*3*4` and `*.example.com` are
+plain text. Markup stays in the msgid, so that translators can place it.
 """
 
 from __future__ import annotations
@@ -16,18 +14,18 @@ from typing import Literal
 
 from apiglot.model.record import Record
 
-_ADDRESS = r"https?://[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?(?::[0-9]+)?(?:[/?#][A-Za-z0-9\-._~:/?#@!$&()*+,;=%]*)?"
+_URL = r"https?://[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?(?::[0-9]+)?(?:[/?#][A-Za-z0-9\-._~:/?#@!$&()*+,;=%]*)?"
 _TARGET = r"https?://[^\s()<>\"`\\]+(?:\([^\s()<>\"`\\]*\)[^\s()<>\"`\\]*)*"
 _OUTSIDE = r"(?<![A-Za-z0-9_*/\\.'\"$%{-])"
 """Before the first mark of emphasis: neither a word nor a path, a quote or a variable."""
-_MARKED = re.compile(
+_MARKUP = re.compile(
     r"(?=[`\[hl<*_])(?:"
     # `` `code` ``, `[text](https://host/x)`, `https://host/a_(b)`; `[a](javascript:x)` is none.
     r"(?<!`)(?P<fence>`+)(?!`)(?P<code>.{1,1000}?)(?<!`)(?P=fence)(?!`)"
     rf"|\[(?P<label>[^\[\]]*[^\[\]\s][^\[\]]*)\]\((?P<target>{_TARGET})\)"
-    rf"|(?<![A-Za-z0-9])(?P<address>{_ADDRESS})"
+    rf"|(?<![A-Za-z0-9])(?P<address>{_URL})"
     # `<https://host/x>`, and AsciiDoc's `link:https://host/x[text]`.
-    rf"|<(?P<automatic>{_ADDRESS})>"
+    rf"|<(?P<automatic>{_URL})>"
     r"|\blink:(?P<goal>https?://[^\s\[\]<>\"`\\]+)\[(?P<name>[^\[\]]*[^\[\]\s][^\[\]]*)\]"
     # Protocol Buffers' `[Role][google.iam.v1.Role]`.
     r"|\[(?P<type>[^\[\]\s][^\[\]]*)\]\[(?:[\w-]+\.)+[\w-]+\]"
@@ -53,20 +51,20 @@ _HEADING = re.compile(r"#{1,6} +(?![a-z])(?=[^\W_])((?:(?!\. ).){1,120}?)(?<![.;
 # `\*` and its like, which Markdown shows without the backslash; a text with a regular expression has others, too.
 _ESCAPED = re.compile(r"\\([*_<>#|`\[\]~])")
 _EXPRESSION = re.compile(r"\\[^*_<>#|`\[\]~]|\\$|[$^]|\[[^\]]*\w-\w|[.)\]][*+?]")
-# `More info: `, `Докладніше: `, `see `: before an address that is further reading, and no value.
-_FURTHER = re.compile(
+# `More info: `, `Докладніше: `, `see `: these introduce further reading, not a value.
+_FURTHER_READING = re.compile(
     r"\b(?:see|see also|visit|read|див\.|more info(?:rmation)?:) $"
     r"|(?:^|[.!?)] )(?!.*(?:ur[il]|point|address|host|server|default|example|value))[^.:!?]+: $",
     re.IGNORECASE,
 )
-_LONG = 40
-"""Characters from which an address is better told in words."""
+_MAX_URL_LENGTH = 40
+"""A longer URL for further reading is shown as a title."""
 _NAMELESS = frozenset({"", "README.md", "index.html"})
-_SHORT = re.compile(r"\b(?:api|crd|dns|tls|rbac|csi|json|http|rfc\d+)\b")
+_ACRONYM = re.compile(r"\b(?:api|crd|dns|tls|rbac|csi|json|http|rfc\d+)\b")
 _WORDS = re.compile(r"(?=.*[A-Za-z]{3})[\w .:()+-]{3,70}")
 _FINAL = frozenset(".,;:!?*_~(")
 _PLACEHOLDER = frozenset("<{$*`")
-"""What follows an address that is a pattern for addresses: `https://host/<id>` leads nowhere."""
+"""Characters that show a URL to be a template: `https://host/<id>` leads nowhere."""
 
 
 class Span(Record, frozen=True, kw_only=True):
@@ -74,11 +72,11 @@ class Span(Record, frozen=True, kw_only=True):
 
     kind: Literal["text", "code", "link", "strong", "emphasis"]
     text: str
-    """Without its marks; that of a link, of bold and of emphasised words may hold marks of its own."""
+    """The content. In links, bold and emphasis it may contain further markup."""
     href: str = ""
-    """An http or https address; of links only."""
+    """The http or https URL of a link."""
     typed: str = ""
-    """The text with its marks, of bold and emphasised words; the address, where it stands alone."""
+    """The source text of bold, emphasis or a bare URL."""
 
 
 @lru_cache(maxsize=16_384)
@@ -91,21 +89,21 @@ def parse_spans(text: str) -> tuple[Span, ...]:
     is_escaped = "\\" in text and not _EXPRESSION.search(text)
     found: list[Span] = []
     end = 0
-    for match in _MARKED.finditer(text):
-        span, stop = _marked(match, text)
+    for match in _MARKUP.finditer(text):
+        span, stop = _make_markup_span(match, text)
         if span is None:
             continue
         if match.start() > end:
-            found.append(_literal(text[end : match.start()], is_escaped=is_escaped))
+            found.append(_make_text_span(text[end : match.start()], is_escaped=is_escaped))
         found.append(span)
         end = stop
     if end < len(text):
-        found.append(_literal(text[end:], is_escaped=is_escaped))
+        found.append(_make_text_span(text[end:], is_escaped=is_escaped))
     return tuple(found)
 
 
 def plain_text(text: str) -> str:
-    """Return the characters that a reader sees: without marks and without the targets of links."""
+    """Return the visible characters, without markup and link targets."""
     if not _HINTS.search(text):
         return text
     return "".join(
@@ -123,12 +121,12 @@ def iter_leaf_spans(text: str) -> Iterator[Span]:
             yield span
 
 
-def _literal(text: str, *, is_escaped: bool) -> Span:
+def _make_text_span(text: str, *, is_escaped: bool) -> Span:
     return Span(kind="text", text=_ESCAPED.sub(r"\1", text) if is_escaped else text)
 
 
-def _marked(match: re.Match[str], text: str) -> tuple[Span | None, int]:
-    """Return the span that a match stands for, None if it is literal after all, and where it ends."""
+def _make_markup_span(match: re.Match[str], text: str) -> tuple[Span | None, int]:
+    """Return the span for a match, or None if it is plain text after all, and its end offset."""
     last = match.lastgroup or ""
     found = match[last]
     span: Span | None = None
@@ -137,11 +135,11 @@ def _marked(match: re.Match[str], text: str) -> tuple[Span | None, int]:
             span = Span(kind="code", text=found.strip()) if found.strip() else None
         case "address":
             if text[match.end() : match.end() + 1] not in _PLACEHOLDER:
-                address = _without_final_stop(found)
-                is_further = len(address) > _LONG and _FURTHER.search(
-                    text, max(0, match.start() - _LONG), match.start()
+                address = _strip_url_punctuation(found)
+                is_further = len(address) > _MAX_URL_LENGTH and _FURTHER_READING.search(
+                    text, max(0, match.start() - _MAX_URL_LENGTH), match.start()
                 )
-                shown = _title(address) if is_further else address
+                shown = _make_link_title(address) if is_further else address
                 return Span(kind="link", text=shown, href=address, typed=address), match.start() + len(address)
         case "automatic":
             span = Span(kind="link", text=found, href=found)
@@ -162,8 +160,8 @@ def _marked(match: re.Match[str], text: str) -> tuple[Span | None, int]:
     return span, match.end()
 
 
-def _title(address: str) -> str:
-    """Return the words of which an address is made: `API conventions: resources`; the address where it has none."""
+def _make_link_title(address: str) -> str:
+    """Derive a title such as `API conventions: resources` from a URL; return the URL if it has no words."""
     path, _, section = address.partition("://")[2].partition("#")
     names = [part for part in path.partition("?")[0].split("/")[1:] if part not in _NAMELESS]
     if not names:
@@ -174,12 +172,12 @@ def _title(address: str) -> str:
     section = re.sub(r"-\d$", "", section)
     shown = page if section in {"", page} else f"{page}: {section}"
     shown = re.sub(r"(?<=\w)[-_]+(?=\w)", " ", shown)
-    shown = _SHORT.sub(lambda match: match[0].upper(), shown)
+    shown = _ACRONYM.sub(lambda match: match[0].upper(), shown)
     return shown if _WORDS.fullmatch(shown) else address
 
 
-def _without_final_stop(address: str) -> str:
-    """Return an address without the punctuation of its sentence; brackets stay if they are balanced."""
+def _strip_url_punctuation(address: str) -> str:
+    """Remove the sentence's punctuation from the end of a URL. Balanced parentheses stay."""
     end = len(address)
     unopened = address.count(")") - address.count("(")
     while address[end - 1] in _FINAL or (address[end - 1] == ")" and unopened > 0):
@@ -208,21 +206,21 @@ def split_sentence(text: str) -> tuple[str, str]:
     """Return the first full sentence of a text and what follows it; the whole text if it has no full stop."""
     if "." not in text and not _STOP.search(text):
         return text, ""
-    end = _end(text, nested=False) or _end(text, nested=True) or len(text)
+    end = _find_sentence_end(text, nested=False) or _find_sentence_end(text, nested=True) or len(text)
     return text[:end], text[end:].lstrip()
 
 
 def split_sentences(text: str) -> list[str]:
     """Split a text at each full stop that is outside code spans and is not part of an abbreviation."""
     masked = _CODE.sub(lambda match: "x" * len(match[0]), text)
-    # `_is_final` overlooks the stop in `Defaults to "TCP". Next`. It must stay as it is, because msgids depend on it.
+    # `_ends_sentence` overlooks the stop in `Defaults to "TCP". Next`. It cannot change, because msgids depend on it.
     masked = re.sub(r"[\"'/](?=\. )", "x", masked)
-    ends = [match.end() for match in _STOP.finditer(masked) if _is_final(masked, match)]
+    ends = [match.end() for match in _STOP.finditer(masked) if _ends_sentence(masked, match)]
     return [sentence for start, end in pairwise([0, *ends, len(text)]) if (sentence := text[start:end].strip())]
 
 
-def _end(text: str, *, nested: bool) -> int:
-    """Return where the first sentence ends, 0 if it doesn't; stops within brackets count only if `nested`."""
+def _find_sentence_end(text: str, *, nested: bool) -> int:
+    """Return where the first sentence ends, or 0. Full stops in brackets count only if `nested`."""
     masked = _CODE.sub(lambda match: "x" * len(match[0]), text) if "`" in text or "**" in text else text
     depth = start = 0
     for match in _STOP.finditer(masked):
@@ -230,12 +228,12 @@ def _end(text: str, *, nested: bool) -> int:
             before = masked[start : match.end()]
             depth += sum(map(before.count, _OPEN)) - sum(map(before.count, _CLOSED))
             start = match.end()
-        if depth <= 0 and _is_final(masked, match):
+        if depth <= 0 and _ends_sentence(masked, match):
             return match.end()
     return 0
 
 
-def _is_final(text: str, match: re.Match[str]) -> bool:
+def _ends_sentence(text: str, match: re.Match[str]) -> bool:
     following = text[match.end() : match.end() + 40].lstrip()
     if not following or not match[0].startswith((".", "…")):
         return True

@@ -1,8 +1,7 @@
-"""A description as lines that the parser can read: normalised, with plain marks, and one entry of a list a line.
+"""Prepare a description for the parser.
 
-In: the string of a document. Out: lines without tabs and control characters. Markup that spans lines is as the marks
-that the parser knows: `- a` for `<li>a</li>`, a blank line for `<br>`, `[x](https://host/)` for `[x]` where a line says
-`[x]: https://host/`; and a list whose entries were pasted into one line (` - a - b`) has one line an entry again.
+Tabs and control characters are normalized. HTML lists, line breaks and reference links become Markdown. A list that
+the OpenAPI generator joined into one line (` - a - b`) gets one item per line again.
 """
 
 from __future__ import annotations
@@ -14,14 +13,14 @@ from typing import NamedTuple
 from apiglot.text.inline import split_sentence
 
 MARKER = re.compile(r"( *)([-*+•]|[0-9]{1,2}[.)]|[a-z]\)) +(?=\S)(?![-*•| ]+$)")
-"""An entry of a list: indentation, mark. A line of marks only is a drawing."""
+"""A list marker and its indentation. A line of nothing but markers is a diagram."""
 FENCE = re.compile(r" *(`{3,}|~{3,})(?!.*\1.*\S)(.*)$")
 
 # CRLF, and Unicode's other line ends.
 _LINE_END = re.compile(r"\r\n?|[\v\f\x85\u2028\u2029]")
 # `\x00`, half of a surrogate pair.
 _CONTROL = re.compile(r"[\x00-\x08\x0e-\x1f\x7f-\x84\x86-\x9f\ud800-\udfff\ufffe\uffff]")
-# What makes a description need the two above, or holds a tab.
+# A quick test for tabs and for the two patterns above.
 _IRREGULAR = re.compile(r"[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufffd\U00010000-\U0010ffff]")
 # `+optional`, `+kubebuilder:default=1`, `TODO(somebody): rename`.
 _INTERNAL = re.compile(r"\+[a-z][\w.:-]*(?:=.*)?$|TODO\b")
@@ -44,9 +43,9 @@ _INTRODUCED = re.compile(r"\b(?:to|are|is|be|of)$")
 _SUM = re.compile(r"[\w)\]]+\)$|\d+$")
 # `... - b If both are set, a wins`: the text after the last entry.
 _RESUMED = re.compile(r"""(?<=[\w)\]"'`]) (?=(?:If|When|This|The|These|Note|Apart) )""")
-_WORDS = 3
-_FAR = 400
-"""Words that an entry has at least where nothing but a capital tells that the next one begins."""
+_MIN_ITEM_WORDS = 3
+"""The minimum length of an item when only a capital letter signals the next one."""
+_WORD_COUNT_WINDOW = 400
 
 # Code and tables keep their markup.
 _KEPT = r"(?P<code>(?:^|(?<=\n)) *(?:```|~~~).*?(?:\n *(?:```|~~~)|$(?!\n))|`[^`\n]+`|(?:^|(?<=\n)) *\|[^\n]*)"
@@ -74,7 +73,7 @@ def split_internal_lines(lines: Iterable[str]) -> tuple[list[str], list[str]]:
     kept: list[str] = []
     dropped: list[str] = []
     ended = False
-    for line, fenced in _with_fences(lines):
+    for line, fenced in _mark_fenced_lines(lines):
         ended = ended or (line.rstrip() == "---" and not fenced)
         internal = ended or (not fenced and _INTERNAL.match(line.strip()))
         (dropped if internal else kept).append(line)
@@ -82,21 +81,21 @@ def split_internal_lines(lines: Iterable[str]) -> tuple[list[str], list[str]]:
 
 
 class Markup(NamedTuple):
-    """A description, and what came of its markup."""
+    """A description after `convert_markup`."""
 
     text: str
     taken: tuple[str, ...] = ()
-    """Tags and definitions that are gone."""
+    """The removed tags and link definitions."""
     given: tuple[str, ...] = ()
-    """Marks of lists that stand in their place."""
+    """The list markers that replace them."""
 
 
 def convert_markup(text: str) -> Markup:
-    """Return a description with plain marks in place of tags and of links whose target stands apart."""
+    """Replace HTML block tags and reference links with the Markdown that the parser reads."""
     taken: list[str] = []
     given: list[str] = []
     if "]: " in text and _DEFINITION.search(text):
-        text = _linked(text, taken)
+        text = _inline_reference_links(text, taken)
     if not _TAG_HINT.search(text):
         return Markup(text, tuple(taken))
     numbered: list[bool] = []
@@ -125,42 +124,44 @@ def convert_markup(text: str) -> Markup:
     return Markup("".join(parts), tuple(taken), tuple(given))
 
 
-def _linked(text: str, taken: list[str]) -> str:
-    """Return a text with its targets where they are named; one that nothing names is a link of its own."""
-    targets = {_name(match[1]): match[2] for match in _DEFINITION.finditer(text)}
+def _inline_reference_links(text: str, taken: list[str]) -> str:
+    """Turn reference links into inline links. An unused definition becomes a link of its own."""
+    targets = {_normalize_label(match[1]): match[2] for match in _DEFINITION.finditer(text)}
     used: set[str] = set()
 
-    def link(match: re.Match[str]) -> str:
-        name = _name(match["name"] or match["text"] or "")
+    def replace_reference(match: re.Match[str]) -> str:
+        name = _normalize_label(match["name"] or match["text"] or "")
         if match["code"] or name not in targets:
             return match[0]
         used.add(name)
         return f"[{match['text']}]({targets[name]})"
 
-    def left(match: re.Match[str]) -> str:
-        name = _name(match[1])
+    def replace_definition(match: re.Match[str]) -> str:
+        name = _normalize_label(match[1])
         taken.append(f"[{match[1]}]:" if name in used else "")
         return "" if name in used else f"[{match[1]}]({match[2]})\n"
 
-    prose = _REFERENCE.sub(link, text)
-    return _DEFINITION.sub(left, prose)
+    prose = _REFERENCE.sub(replace_reference, text)
+    return _DEFINITION.sub(replace_definition, prose)
 
 
-def _name(text: str) -> str:
+def _normalize_label(text: str) -> str:
     return " ".join(text.split()).casefold()
 
 
 def split_joined_lists(lines: Sequence[str]) -> Iterator[str]:
-    """Yield lines with one entry of a list each."""
-    for index, (line, fenced) in enumerate(_with_fences(lines)):
+    """Yield the lines, with one list item on each."""
+    for index, (line, fenced) in enumerate(_mark_fenced_lines(lines)):
         if fenced or not _HINT.search(line) or (line.startswith("    ") and not MARKER.match(line)):
             yield line
         else:
             following = lines[index + 1] if index + 1 < len(lines) else ""
-            yield from _entries(line, following) or _numbered(line, following) or _TERM_BEGINS.split(line)
+            yield from (
+                _split_bullets(line, following) or _split_numbered_items(line, following) or _TERM_BEGINS.split(line)
+            )
 
 
-def _with_fences(lines: Iterable[str]) -> Iterator[tuple[str, bool]]:
+def _mark_fenced_lines(lines: Iterable[str]) -> Iterator[tuple[str, bool]]:
     """Yield lines, each with whether it is part of a fenced block."""
     fence = ""
     for line in lines:
@@ -173,35 +174,38 @@ def _with_fences(lines: Iterable[str]) -> Iterator[tuple[str, bool]]:
             yield line, bool(fence)
 
 
-def _entries(line: str, following: str) -> list[str]:
-    """Return the lines that a line with pasted bullets stands for; none if it has none."""
+def _split_bullets(line: str, following: str) -> list[str]:
+    """Split a line of joined bullets; return no lines if it has none."""
     marked = MARKER.match(line)
     if marked and marked[2] not in "-*•":
         return []
-    masked = _masked(line)
+    masked = _mask_code_and_parentheses(line)
     for mark in (marked[2],) if marked else ("-", "*"):
         places = [match.start() for match in re.finditer(rf" [{mark}] (?=\S)", masked)]
         if not places:
             continue
-        begin = marked.end() - 3 if marked else _first(masked, places, following)
+        begin = marked.end() - 3 if marked else _find_list_start(masked, places, following)
         if begin is None:
             continue
-        splits = [begin, *_splits(masked, [place for place in places if place > begin], begin, loose=not marked)]
+        splits = [
+            begin,
+            *_find_item_starts(masked, [place for place in places if place > begin], begin, loose=not marked),
+        ]
         if marked and len(splits) == 1:
             return []
         lead = "" if marked else line[:begin].rstrip()
-        return _cut(line, splits, (lead, f"{_indentation(line)}{mark} "), following)
+        return _split_at_items(line, splits, (lead, f"{_indentation(line)}{mark} "), following)
     return []
 
 
-def _masked(line: str) -> str:
-    """Return a line with code and brackets blanked out, as long as before."""
+def _mask_code_and_parentheses(line: str) -> str:
+    """Blank out code spans and parentheses, keeping all offsets."""
     masked = _CODE.sub(lambda match: f"`{'x' * (len(match[0]) - 2)}`", line)
     return _BRACKETED.sub(lambda match: f"({'x' * (len(match[0]) - 2)})", masked)
 
 
-def _first(masked: str, places: list[int], following: str) -> int | None:
-    """Return where a pasted list begins: after a colon, or after a full stop where more entries follow."""
+def _find_list_start(masked: str, places: list[int], following: str) -> int | None:
+    """Return where a joined list starts: after a colon, or after a full stop if more items follow."""
     after_colon = next((place for place in places if masked[place - 1] == ":"), None)
     if after_colon is not None:
         return after_colon
@@ -212,8 +216,8 @@ def _first(masked: str, places: list[int], following: str) -> int | None:
     return strong[0] if len(strong) > 1 or (strong and continued) else None
 
 
-def _splits(masked: str, places: list[int], begin: int, *, loose: bool) -> list[int]:
-    """Return at which places another entry begins, judged by how the first one looks."""
+def _find_item_starts(masked: str, places: list[int], begin: int, *, loose: bool) -> list[int]:
+    """Return the offsets of further items, judged by the form of the first."""
     first = masked[begin + 3 :]
     for shape in (_QUOTED, _LABEL):
         if shape.match(first):
@@ -222,39 +226,41 @@ def _splits(masked: str, places: list[int], begin: int, *, loose: bool) -> list[
                 return alike
     any_final = any(masked[place - 1] in ".;," for place in places)
     if loose and not any_final:
-        return [place for place in places if not _is_sum(masked, place)]
+        return [place for place in places if not _is_subtraction(masked, place)]
     found: list[int] = []
     for place in places:
         start = (found or [begin])[-1] + 3
-        # So far is enough to count a few words; to the place itself, many entries would be read over and over.
-        words = masked[start : min(place, start + _FAR)].split()
+        # Counting all words up to each candidate would take quadratic time.
+        words = masked[start : min(place, start + _WORD_COUNT_WINDOW)].split()
         capital = masked[place + 3].isupper() or masked[place + 3].isdigit()
-        if masked[place - 1] in ".;," or ((len(words) >= _WORDS or place > start + _FAR) and capital):
+        if masked[place - 1] in ".;," or (
+            (len(words) >= _MIN_ITEM_WORDS or place > start + _WORD_COUNT_WINDOW) and capital
+        ):
             found.append(place)
     return found
 
 
-def _is_sum(masked: str, place: int) -> bool:
+def _is_subtraction(masked: str, place: int) -> bool:
     before = masked[max(0, place - 40) : place].rsplit(" ", 1)[-1]
     after = masked[place + 3 : place + 43].split(" ", 1)[0].rstrip(".,;")
     return bool(_SUM.search(before) and _SUM.search(after)) or (len(before) == 1 and len(after) == 1)
 
 
-def _cut(line: str, splits: list[int], before: tuple[str, str], following: str) -> list[str]:
-    """Return the lead of a line, its entries with their mark, and after a blank line what follows the last entry."""
+def _split_at_items(line: str, splits: list[int], before: tuple[str, str], following: str) -> list[str]:
+    """Return the introduction, the items, and after a blank line any text that follows the list."""
     lead, mark = before
     ends = [*splits[1:], len(line)]
     items = [line[place + 3 : end].strip() for place, end in zip(splits, ends, strict=True)]
     rest = ""
     if len(items) > 1 and not following.strip() and not _LABEL.match(items[0]) and not _QUOTED.match(items[0]):
-        items[-1], rest = _last(items)
-    lines = (_entries(lead, "") or [lead]) if lead else []
+        items[-1], rest = _split_last_item(items)
+    lines = (_split_bullets(lead, "") or [lead]) if lead else []
     lines += [mark + item for item in items]
     return [*lines, "", _indentation(line) + rest] if rest else lines
 
 
-def _last(items: list[str]) -> tuple[str, str]:
-    """Return the last entry and the text after it: entries of one sentence are followed by no second one."""
+def _split_last_item(items: list[str]) -> tuple[str, str]:
+    """Separate the last item from the text after it, if every other item is a single sentence."""
     if any(split_sentence(item)[1] for item in items[:-1]):
         return items[-1], ""
     item, rest = split_sentence(items[-1])
@@ -263,8 +269,8 @@ def _last(items: list[str]) -> tuple[str, str]:
     return item, rest
 
 
-def _numbered(line: str, following: str) -> list[str]:
-    """Return the lines that a line with pasted numbers stands for; none if it has none."""
+def _split_numbered_items(line: str, following: str) -> list[str]:
+    """Split a line of joined numbered items; return no lines if it has none."""
     marked = MARKER.match(line)
     starts: list[int] = []
     if marked and not marked[2][0].isdigit():
@@ -288,7 +294,7 @@ def _numbered(line: str, following: str) -> list[str]:
     entries = [_indentation(line) + line[start:stop].strip() for start, stop in zip(starts, ends, strict=True)]
     rest = ""
     if len(entries) > 1 and not following.strip():
-        entries[-1], rest = _last(entries)
+        entries[-1], rest = _split_last_item(entries)
     lines = [lead, *entries] if lead else entries
     return [*lines, "", _indentation(line) + rest] if rest else lines
 

@@ -1,8 +1,4 @@
-"""Lines to blocks: paragraphs, lists, tables, code, enum tables.
-
-In: the lines of a description, one list entry a line. Out: its blocks, and the marks that are in none of them. What is
-code, text_code.py says.
-"""
+"""Parse normalized lines into paragraphs, lists, tables, code and enum tables."""
 
 from __future__ import annotations
 
@@ -12,15 +8,15 @@ from collections.abc import Sequence
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
 from apiglot.text.code import (
     Code,
-    bracketed,
-    dedented,
-    drawn,
-    fenced,
-    indented,
+    dedent_lines,
+    find_diagram,
+    find_fenced_code,
+    find_indented_code,
+    find_json,
+    find_yaml,
     is_prose,
-    manifest,
-    paragraph,
-    without_margin,
+    join_code_lines,
+    take_paragraph,
 )
 from apiglot.text.lines import MARKER
 
@@ -42,26 +38,26 @@ _RULER = re.compile(r" *\|?(?: *:?-+:? *\|)+(?: *:?-+:? *)?$")
 # A bar between two cells; `\|` is a character.
 _BAR = re.compile(r"(?<!\\)\|")
 # `## Heading`, `---`, `+kubebuilder:...`, `TODO: x`, `> quote`.
-_ALONE = re.compile(r"#{1,6} |-{3,}$|={3,}$|\+[a-z][\w.:-]*(?:=|$)|TODO\b|>")
-# What begins a sentence, though the line above lacks its stop.
-_APART = re.compile(r"D(?:eprecated|EPRECATED)\b|(?:Note|NOTE|Warning|WARNING|Important|IMPORTANT): ")
+_STANDALONE = re.compile(r"#{1,6} |-{3,}$|={3,}$|\+[a-z][\w.:-]*(?:=|$)|TODO\b|>")
+# These start a paragraph if the line above lacks a full stop.
+_NOTE_LABEL = re.compile(r"D(?:eprecated|EPRECATED)\b|(?:Note|NOTE|Warning|WARNING|Important|IMPORTANT): ")
 # White space that a browser would show as one space.
 _SPACE = re.compile(r"[ \n]{2,}|\n")
 
-_DEEPEST = 8
+_MAX_DEPTH = 8
 """Lists are nested no deeper than this; more is text."""
-_ATTEMPTS = 50
-"""How often code without an end is looked for."""
-_NEAR = 20
-"""Within how many lines a mark that is seldom one has its next."""
-_NEARBY = 1_000
-"""How many lines behind a line may tell what it belongs to."""
-_LONG = 60
-"""A line at least as long was wrapped by its writer: the next one goes on with the sentence."""
+_MAX_UNCLOSED = 50
+"""Each search for the end of unclosed code scans ahead, so their number is limited."""
+_SIBLING_LOOKAHEAD = 20
+"""An ambiguous list marker needs a second one within this many lines."""
+_CONTINUATION_LOOKAHEAD = 1_000
+"""The number of lines searched for the next item of a list."""
+_WRAPPED_LENGTH = 60
+"""A line of this length was probably wrapped, so the next one continues its sentence."""
 
 
 class Parser:
-    """The state of reading one description: where it stands, and what it took."""
+    """A line-based parser. Each `read_` method consumes one block and returns False if none starts here."""
 
     def __init__(self, lines: Sequence[str], taken: list[str], depth: int = 0) -> None:
         self.lines = lines
@@ -72,9 +68,9 @@ class Parser:
         self.pending: list[str] = []
         self.blank = True
         self.number = 1
-        self.attempts = _ATTEMPTS
+        self.attempts = _MAX_UNCLOSED
 
-    def parsed(self) -> tuple[Block, ...]:
+    def parse(self) -> tuple[Block, ...]:
         """Return the blocks of all lines."""
         while self.index < len(self.lines):
             line = self.lines[self.index]
@@ -87,10 +83,10 @@ class Parser:
             if not (
                 self.read_table(line)
                 or self.read_code(line, body)
-                or self.read_entries(line, body)
-                or self.read_alone(body)
+                or self.read_list(line, body)
+                or self.read_standalone_line(body)
             ):
-                if _APART.match(body) and not self.is_apart():
+                if _NOTE_LABEL.match(body) and not self.at_sentence_start():
                     self.end_paragraph()
                 self.pending.append(body)
                 self.index += 1
@@ -101,11 +97,11 @@ class Parser:
     def end_paragraph(self) -> None:
         """Add the paragraph that is being read."""
         if self.pending:
-            self.blocks.append(Paragraph(text=joined(self.pending)))
+            self.blocks.append(Paragraph(text=join_lines(self.pending)))
             self.pending = []
 
-    def lead(self) -> str:
-        """Return the text that stands before the current line."""
+    def preceding_text(self) -> str:
+        """Return the text before the current line."""
         if self.pending:
             return self.pending[-1]
         last = self.blocks[-1] if self.blocks else None
@@ -113,7 +109,7 @@ class Parser:
 
     def read_code(self, line: str, body: str) -> bool:
         """Read code; False if none begins here."""
-        code = self.code(line, body)
+        code = self.find_code(line, body)
         if code is None:
             return False
         if code.before:
@@ -122,49 +118,49 @@ class Parser:
         self.taken += code.taken
         entries = [] if code.taken or line[0] != " " or line.startswith("    ") else [*map(str.strip, code.lines)]
         if entries and any(all(map(shape.match, entries)) for shape in (_DEFINED, _MEANING)):
-            self.blocks.append(ListBlock(items=tuple(Item(text=joined([entry])) for entry in entries)))
+            self.blocks.append(ListBlock(items=tuple(Item(text=join_lines([entry])) for entry in entries)))
         elif not code.taken and line[0] == " " and is_prose(code.lines):
-            self.blocks += Parser(without_margin(code.lines), self.taken, self.depth + 1).parsed()
-        elif text := dedented(code.lines):
+            self.blocks += Parser(dedent_lines(code.lines), self.taken, self.depth + 1).parse()
+        elif text := join_code_lines(code.lines):
             self.blocks.append(CodeBlock(text=text, language=code.language))
         if code.after:
             self.pending.append(code.after)
         self.index = code.end
         return True
 
-    def code(self, line: str, body: str) -> Code | None:
+    def find_code(self, line: str, body: str) -> Code | None:
         """Return the code that begins here, if any."""
         found = None
         if line[0] == " ":
-            led = not self.depth and self.lead().endswith(":") and not MARKER.match(line)
-            if led or self.blank:
-                found = indented(self.lines, self.index, led=led)
+            after_colon = not self.depth and self.preceding_text().endswith(":") and not MARKER.match(line)
+            if after_colon or self.blank:
+                found = find_indented_code(self.lines, self.index, after_colon=after_colon)
         elif body[0] in "|*":
-            found = drawn(self.lines, self.index)
+            found = find_diagram(self.lines, self.index)
         # The first line of an entry is its label, however much it looks like a key.
-        if found is None and self.is_apart() and not (self.depth and self.index == 0):
-            found = manifest(self.lines, self.index)
+        if found is None and self.at_sentence_start() and not (self.depth and self.index == 0):
+            found = find_yaml(self.lines, self.index)
         if found is None and self.attempts and (body[0] in "`~" or body[-1] in "{["):
-            found = fenced(self.lines, self.index) or bracketed(self.lines, self.index)
+            found = find_fenced_code(self.lines, self.index) or find_json(self.lines, self.index)
             self.attempts -= found is None
         return found
 
-    def read_entries(self, line: str, body: str) -> bool:
-        """Read a list or a table; False if none begins here."""
+    def read_list(self, line: str, body: str) -> bool:
+        """Read a list or an enum table."""
         marker = MARKER.match(line)
-        if marker and self.begins(marker):
+        if marker and self.starts_list(marker):
             self.end_paragraph()
-            self.blocks.append(self.list_block(marker))
+            self.blocks.append(self.parse_list(marker))
             return True
         if body == ENUM_TITLE:
             return self.read_enum()
-        if body[0] in "`'\"" and self.lead().endswith(":") and self.read_terms(body):
+        if body[0] in "`'\"" and self.preceding_text().endswith(":") and self.read_terms(body):
             return True
         return self.read_meanings(body)
 
-    def read_alone(self, body: str) -> bool:
-        """Read a line that is a paragraph of its own: a heading, a marker of a tool, the beginning of a quote."""
-        if not _ALONE.match(body):
+    def read_standalone_line(self, body: str) -> bool:
+        """Read a line that starts its own paragraph: a heading, a generator marker or a quotation."""
+        if not _STANDALONE.match(body):
             return False
         self.end_paragraph()
         self.pending.append(body)
@@ -174,7 +170,7 @@ class Parser:
         return True
 
     def read_enum(self) -> bool:
-        """Read the table that upstream's tool puts after a description; its comments may fill several lines."""
+        """Read the enum table that kube-openapi appends to a description. A meaning may span several lines."""
         values: list[tuple[str, list[str]]] = []
         index = self.index + 1
         while index < len(self.lines):
@@ -189,15 +185,15 @@ class Parser:
         if not values:
             return False
         self.end_paragraph()
-        table = tuple(EnumValue(value=value, text=joined(lines).strip()) for value, lines in values)
+        table = tuple(EnumValue(value=value, text=join_lines(lines).strip()) for value, lines in values)
         self.blocks.append(EnumTable(values=table))
         self.taken += [ENUM_TITLE, *['-`""`'] * len(values)]
         self.index = index
         return True
 
     def read_terms(self, body: str) -> bool:
-        """Read entries without marks, each of which begins with a quoted term: `"A": meaning`."""
-        lines = paragraph(self.lines, self.index)
+        """Read unmarked list items that start with a quoted term: `"A": meaning`."""
+        lines = take_paragraph(self.lines, self.index)
         starts = [i for i, line in enumerate(lines) if _TERM.match(line.strip())]
         if starts[:1] != [0] or len(starts) == 1:
             return False
@@ -205,94 +201,94 @@ class Parser:
             end = next((i for i, line in enumerate(lines) if not _BARE_TERM.match(line.strip())), len(lines))
             starts = list(range(end))
         else:
-            end = next((i for i in range(1, len(lines)) if is_aside(lines[i - 1], lines[i])), len(lines))
+            end = next((i for i in range(1, len(lines)) if ends_unmarked_list(lines[i - 1], lines[i])), len(lines))
             starts = [start for start in starts if start < end]
-        return self.add_entries(lines, starts, end)
+        return self.add_list(lines, starts, end)
 
     def read_meanings(self, body: str) -> bool:
-        """Read two or more lines without marks, each of which begins with a name and what it means: `A - meaning`."""
+        """Read two or more unmarked list items of the form `A - meaning`."""
         shape = next((each for each in (_DEFINED, _ALIGNED, _MEANING) if each.match(body)), None)
-        if shape is None or not (self.lead().endswith(":") or self.is_apart()):
+        if shape is None or not (self.preceding_text().endswith(":") or self.at_sentence_start()):
             return False
-        lines = [line.strip() for line in paragraph(self.lines, self.index)]
+        lines = [line.strip() for line in take_paragraph(self.lines, self.index)]
         starts = [i for i, line in enumerate(lines) if shape.match(line)]
         # Without a colon before them, sentences such as `Format: a duration` have to be three in a row.
-        is_announced = shape is not _MEANING or self.lead().endswith(":")
+        is_announced = shape is not _MEANING or self.preceding_text().endswith(":")
         if len(starts) == 1 or not (is_announced or starts[:3] == [0, 1, 2]):
             return False
         asides = [i for i in range(1, len(lines)) if i not in starts and is_next_sentence(lines[i - 1], lines[i])]
-        # A sentence below the last entry is none of it, unless other entries have several, too.
+        # A sentence after the last item is not part of it, unless other items have several sentences too.
         end = asides[0] if asides and asides[0] > starts[-1] else len(lines)
-        return self.add_entries(lines, starts, end)
+        return self.add_list(lines, starts, end)
 
-    def add_entries(self, lines: Sequence[str], starts: Sequence[int], end: int) -> bool:
-        """Add a list whose entries begin at some of the lines, and go on behind it."""
+    def add_list(self, lines: Sequence[str], starts: Sequence[int], end: int) -> bool:
+        """Add a list whose items start at the given lines, and move past it."""
         self.end_paragraph()
         entries = (lines[start:stop] for start, stop in zip(starts, [*starts[1:], end], strict=True))
-        items = tuple(Item(text=joined([line.strip() for line in entry])) for entry in entries)
+        items = tuple(Item(text=join_lines([line.strip() for line in entry])) for entry in entries)
         self.blocks.append(ListBlock(items=items))
         self.index += end
         return True
 
-    def is_apart(self) -> bool:
-        """Return whether the current line goes on with no sentence."""
+    def at_sentence_start(self) -> bool:
+        """Return whether the current line starts a new sentence."""
         return not self.pending or self.pending[-1][-1] in ".:;"
 
     def read_table(self, line: str) -> bool:
-        """Read a table of Markdown: a line of names, a ruler with as many cells, and the rows below it."""
+        """Read a Markdown table: a header, a delimiter row of the same width, and the body."""
         ruler = self.lines[self.index + 1] if "|" in line and self.index + 1 < len(self.lines) else ""
-        if not _RULER.match(ruler) or len(cells(line)) != len(cells(ruler)):
+        if not _RULER.match(ruler) or len(split_cells(line)) != len(split_cells(ruler)):
             return False
-        width = len(cells(ruler))
+        width = len(split_cells(ruler))
         rows = [line]
-        for below in paragraph(self.lines, self.index)[2:]:
-            if "|" not in below or len(cells(below)) > width:
+        for below in take_paragraph(self.lines, self.index)[2:]:
+            if "|" not in below or len(split_cells(below)) > width:
                 break
             rows.append(below)
         self.end_paragraph()
-        shown = tuple(tuple(Paragraph(text=text) for text in cells(row)) for row in rows)
+        shown = tuple(tuple(Paragraph(text=text) for text in split_cells(row)) for row in rows)
         self.blocks.append(Table(rows=tuple((*row, *[Paragraph(text="")] * (width - len(row))) for row in shown)))
         self.taken += [
             ruler,
             *(
                 "|" * (row.count("|") - text.count("|")) + "\\" * text.count("|")
-                for row, text in ((row, "".join(cells(row))) for row in rows)
+                for row, text in ((row, "".join(split_cells(row))) for row in rows)
             ),
         ]
         self.index += len(rows) + 1
         return True
 
-    def begins(self, marker: re.Match[str]) -> bool:
-        """Return whether a mark begins a list: a number does where counting starts or goes on, `+` with another one."""
-        if self.depth >= _DEEPEST:
+    def starts_list(self, marker: re.Match[str]) -> bool:
+        """Return whether a marker starts a list. A number must start or continue a count; `+` needs a second item."""
+        if self.depth >= _MAX_DEPTH:
             return False
         mark = marker[2]
         if mark == "+" or mark[0].isalpha():
-            return mark in {"+", "a)"} and self.is_followed(marker)
+            return mark in {"+", "a)"} and self.has_second_item(marker)
         if not mark[0].isdigit():
             return True
         if self.pending and self.pending[-1][-1] not in ".:;,)":
-            return mark[:-1] == "1" and self.is_followed(marker)
+            return mark[:-1] == "1" and self.has_second_item(marker)
         return int(mark[:-1]) in {0, 1, self.number}
 
-    def is_followed(self, marker: re.Match[str]) -> bool:
-        """Return whether a second entry comes soon."""
-        following = map(MARKER.match, self.lines[self.index + 1 : self.index + _NEAR])
+    def has_second_item(self, marker: re.Match[str]) -> bool:
+        """Return whether a second item follows within a few lines."""
+        following = map(MARKER.match, self.lines[self.index + 1 : self.index + _SIBLING_LOOKAHEAD])
         return any(found and is_sibling(marker, found, 2) for found in following)
 
-    def list_block(self, first: re.Match[str]) -> ListBlock:
-        """Read a list up to a line that belongs to none of its entries."""
-        start = number_of(first[2])
+    def parse_list(self, first: re.Match[str]) -> ListBlock:
+        """Parse a list up to the first line that belongs to none of its items."""
+        start = parse_item_number(first[2])
         items: list[Item] = []
         marker: re.Match[str] | None = first
         while marker is not None:
             self.taken.append(marker[2])
-            blocks = Parser(self.item_lines(marker), self.taken, self.depth + 1).parsed()
+            blocks = Parser(self.take_item_lines(marker), self.taken, self.depth + 1).parse()
             if blocks and isinstance(blocks[0], Paragraph):
                 items.append(Item(text=blocks[0].text, blocks=blocks[1:]))
             else:
                 items.append(Item(text="", blocks=blocks))
-            marker = self.sibling(first, (start or 0) + len(items))
+            marker = self.advance_to_sibling(first, (start or 0) + len(items))
         if start is None:
             return ListBlock(items=tuple(items))
         letters = first[2][0].isalpha()
@@ -300,24 +296,24 @@ class Parser:
             self.number = start + len(items)
         return ListBlock(ordered=True, start=start, letters=letters, items=tuple(items))
 
-    def sibling(self, first: re.Match[str], number: int) -> re.Match[str] | None:
-        """Return the mark of the next entry of the list, behind blank lines; None if the list ends."""
-        index = self.visible()
+    def advance_to_sibling(self, first: re.Match[str], number: int) -> re.Match[str] | None:
+        """Skip blank lines to the next item and return its marker; None at the end of the list."""
+        index = self.find_nonblank_line()
         marker = MARKER.match(self.lines[index]) if index < len(self.lines) else None
         if marker is None or not is_sibling(first, marker, number):
             return None
         self.index = index
         return marker
 
-    def visible(self) -> int:
+    def find_nonblank_line(self) -> int:
         """Return the index of the next line that is not blank."""
         index = self.index
         while index < len(self.lines) and not self.lines[index].strip():
             index += 1
         return index
 
-    def item_lines(self, marker: re.Match[str]) -> list[str]:
-        """Return the lines of an entry, without mark and indentation."""
+    def take_item_lines(self, marker: re.Match[str]) -> list[str]:
+        """Consume the lines of an item and return them without marker and indentation."""
         lines = [self.lines[self.index][marker.end() :]]
         margin, content = len(marker[1]), marker.end()
         self.index += 1
@@ -325,7 +321,7 @@ class Parser:
             line = self.lines[self.index]
             indent = len(line) - len(line.lstrip(" "))
             if not line.strip():
-                following = self.visible()
+                following = self.find_nonblank_line()
                 if following == len(self.lines) or not self.lines[following].startswith(" " * (margin + 2)):
                     break
                 lines += [""] * (following - self.index)
@@ -333,7 +329,7 @@ class Parser:
                 continue
             if MARKER.match(line) and indent < margin + 2:
                 break
-            if indent <= margin and not (lines[-1] and self.lazy(lines[-1], margin, marker[2])):
+            if indent <= margin and not (lines[-1] and self.is_lazy_continuation(lines[-1], margin, marker[2])):
                 break
             if len(lines) == 1 and lines[0].isalnum() and line.strip().startswith(f"{lines[0]} "):
                 lines.append("")  # a name, and below it a sentence that begins with the name
@@ -341,57 +337,57 @@ class Parser:
             self.index += 1
         return lines
 
-    def lazy(self, last: str, margin: int, mark: str) -> bool:
-        """Return whether a line without indentation goes on with the entry above it."""
+    def is_lazy_continuation(self, last: str, margin: int, mark: str) -> bool:
+        """Return whether an unindented line continues the item above it."""
         if self.lines[self.index].strip()[0].islower():
             return True
         if margin:
             return False
-        for index in range(self.index + 1, min(self.index + _NEARBY, len(self.lines))):
+        for index in range(self.index + 1, min(self.index + _CONTINUATION_LOOKAHEAD, len(self.lines))):
             if not self.lines[index].strip():
                 break
             found = MARKER.match(self.lines[index])
             if found and not found[1] and found[2][-1] == mark[-1]:
                 return True
-        return last.rstrip()[-1] not in ".:;!?)" and len(last.rstrip()) >= _LONG
+        return last.rstrip()[-1] not in ".:;!?)" and len(last.rstrip()) >= _WRAPPED_LENGTH
 
 
-def is_aside(before: str, line: str) -> bool:
-    """Return whether a line between entries without marks is none of theirs: only entries have indented lines."""
+def ends_unmarked_list(before: str, line: str) -> bool:
+    """Return whether a line follows an unmarked list, whose continuation lines are indented."""
     return before.startswith(" ") and not line.startswith(" ") and line[0].isupper()
 
 
 def is_next_sentence(before: str, line: str) -> bool:
-    """Return whether a line begins a sentence, rather than going on with the one above it."""
-    return line[0].isupper() and (before[-1] in ".!?:" or len(before) < _LONG)
+    """Return whether a line starts a sentence instead of continuing the previous line."""
+    return line[0].isupper() and (before[-1] in ".!?:" or len(before) < _WRAPPED_LENGTH)
 
 
 def is_sibling(first: re.Match[str], marker: re.Match[str], number: int) -> bool:
-    """Return whether a mark continues the list that begins with `first`, as its entry with this number."""
+    """Return whether a marker is item `number` of the list that starts with `first`."""
     if abs(len(first[1]) - len(marker[1])) > 1:
         return False
-    start, found = number_of(first[2]), number_of(marker[2])
+    start, found = parse_item_number(first[2]), parse_item_number(marker[2])
     if start is None or found is None:
         return first[2] == marker[2]
     alike = first[2][-1] == marker[2][-1] and first[2][0].isdigit() == marker[2][0].isdigit()
     return alike and found in {number, start}
 
 
-def number_of(mark: str) -> int | None:
-    """Return what a mark counts: 3 for `3.` and `c)`, None for a bullet."""
+def parse_item_number(mark: str) -> int | None:
+    """Return 3 for `3.` and `c)`, and None for a bullet."""
     if mark[0].isdigit():
         return int(mark[:-1])
     return ord(mark[0]) - ord("a") + 1 if mark[0].isalpha() else None
 
 
-def cells(line: str) -> list[str]:
+def split_cells(line: str) -> list[str]:
     """Return the texts of a table's row."""
     row = line.strip().removeprefix("|")
     row = row[:-1] if row.endswith("|") and not row.endswith("\\|") else row
-    return [joined([cell.strip().replace("\\|", "|")]) for cell in _BAR.split(row)]
+    return [join_lines([cell.strip().replace("\\|", "|")]) for cell in _BAR.split(row)]
 
 
-def joined(lines: Sequence[str]) -> str:
+def join_lines(lines: Sequence[str]) -> str:
     """Return wrapped lines as one, with single spaces."""
     text = " ".join(lines)
     return _SPACE.sub(" ", text) if "  " in text else text
