@@ -1,6 +1,7 @@
 """Small APIs for the tests of badges."""
 
 from apiglot.kubernetes.badges import BadgeResolver
+
 from tests.sources.build import crd, result
 
 

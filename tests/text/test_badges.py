@@ -1,7 +1,7 @@
 import pytest
-
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.model.overlay import applied, load_overlays
+
 from tests.sources.build import crd, crd_data, document, result
 from tests.sources.real import imported
 from tests.text.builders import badges_at, label
@@ -23,7 +23,9 @@ POD_SPEC = obj(
     hostname=text("Deprecated.", default="a", **FROZEN),
 )
 SPEC = {
-    "zone": text('This field is immutable. Defaults to "a". This is an alpha field and requires the Zones feature gate.'),
+    "zone": text(
+        'This field is immutable. Defaults to "a". This is an alpha field and requires the Zones feature gate.'
+    ),
     "template": obj(metadata=obj(uid=text("Read-only.")), spec=POD_SPEC),
     "worker": POD_SPEC,
     "sidecars": CONTAINERS,
@@ -126,7 +128,9 @@ class TestKubernetes:
 
     def test_a_shared_type_says_where_its_badges_are_true(self, api):
         resolver = BadgeResolver(api)
-        fields = {f"{owner.short_name}.{each.name}": (each, owner) for owner in api.definitions() for each in owner.fields}
+        fields = {
+            f"{owner.short_name}.{each.name}": (each, owner) for owner in api.definitions() for each in owner.fields
+        }
 
         assert label(resolver.for_field(*fields["Container.env"])) == ["immutable in Pod"]
         assert label(resolver.for_field(*fields["ObjectMeta.uid"])) == ["read-only outside templates"]

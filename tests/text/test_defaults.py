@@ -1,7 +1,7 @@
 import pytest
+from apiglot.model.types import Json
 from msgspec.structs import replace
 
-from apiglot.model.types import Json
 from tests.sources.build import crd, result
 from tests.sources.real import imported
 from tests.text.builders import badges_at, infer, label

@@ -2,9 +2,10 @@ from __future__ import annotations
 
 import pytest
 from apiglot.text.blocks import Block, Paragraph
+from apiglot.text.defaults import find_stated_default
 from apiglot.text.description import parse_description
 from apiglot.text.inference import Status, infer_status
-from apiglot.text.defaults import find_stated_default
+
 from tests.text.builders import infer
 
 

@@ -1,7 +1,6 @@
 """The translations of earlier releases stay published."""
 
 import pytest
-
 from apiglot.compat.msgids import ENGLISH_NOTE, migrate_catalogs
 from apiglot.compat.ui_strings import Rewording, load_rewordings, migrate_ui_strings
 from apiglot.i18n.catalogs import Catalogs, Layout
@@ -13,6 +12,7 @@ from apiglot.i18n.translations import Translations
 from apiglot.pipeline.project import Project
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
+
 from tests.sources.build import KIND, crd, result, v2
 
 

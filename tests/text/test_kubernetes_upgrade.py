@@ -1,0 +1,58 @@
+"""Kubernetes 1.36, fully translated with an earlier release, keeps its translations. This also pins the msgids."""
+
+import os
+import re
+import subprocess
+import sys
+
+import polib
+import pytest
+
+from apiglot import Project
+from apiglot.i18n.texts import parse_reference
+
+pytestmark = pytest.mark.slow
+
+
+def translate_with_release(root, commit, module, document, folder):
+    """Create a project with a release from the git history, and return its POT entries by a unique marker."""
+    archive = subprocess.run(["git", "archive", commit], cwd=root, capture_output=True, check=False)
+    if archive.returncode:
+        pytest.skip(f"the git history lacks {commit}")
+    release = folder.with_name("release")
+    release.mkdir()
+    folder.mkdir()
+    subprocess.run(["tar", "-x"], cwd=release, input=archive.stdout, check=True)
+    env = os.environ | {"PYTHONPATH": str(release if module == "generator" else release / "generator")}
+    for command in (["init", ".", "--locales", "en,de"], ["import", str(document)], ["update"]):
+        subprocess.run([sys.executable, "-m", module, *command], cwd=folder, env=env, check=True)
+    marked = {}
+    for pot in folder.glob("locales/*.pot"):
+        po = polib.pofile(folder / f"locales/de/LC_MESSAGES/{pot.stem}.po")
+        for source, entry in zip(polib.pofile(pot), po, strict=True):
+            marker = "Ü" if pot.stem == "ui" else f"Ü{len(marked)}ü"
+            entry.msgstr, marked[marker] = f"{entry.msgid} {marker}", source
+        po.save()
+    del marked["Ü"]
+    return marked
+
+
+@pytest.mark.parametrize(("commit", "module", "boilerplate"), [("0e8087c", "generator", 41), ("9a36c76", "apiglot", 0)])
+def test_every_translation_stays_on_the_pages(root, data, tmp_path, commit, module, boilerplate):
+    folder = tmp_path / "project"
+    marked = translate_with_release(root, commit, module, data / "openapi/kubernetes-1.36-swagger.json", folder)
+
+    Project.load(folder).generate(locales=["de"])
+
+    pages = "".join(file.read_text(encoding="utf-8") for file in folder.glob("docs/de/**/*.md"))
+    assert "lang=en" not in pages
+    # 0e8087c also showed "create a Pod" and "Standard object's metadata.", which no language has shown since.
+    hidden = [marked[marker] for marker in marked.keys() - set(re.findall(r"Ü\d+ü", pages))]
+    paths = [parse_reference(":".join(place)) for entry in hidden for place in entry.occurrences]
+    assert [path for path in paths if path.field != "metadata" and not path.owner.startswith("operations/")] == []
+    assert len(hidden) == boilerplate
+
+    Project.load(folder).update_catalogs()
+
+    for file in folder.glob("locales/de/LC_MESSAGES/*.po"):
+        assert file.stem == "ui" or all(entry.translated() for entry in polib.pofile(file)), file.name
