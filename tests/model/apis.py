@@ -19,7 +19,7 @@ from apiglot.model.api import (
     Union,
     Validation,
 )
-from apiglot.model.order import in_reading_order
+from apiglot.model.order import sort_for_reading
 from apiglot.model.types import GroupVersionKind, Json, parse_type
 from hypothesis import settings
 from hypothesis import strategies as st
@@ -131,7 +131,7 @@ def apis(draw: st.DrawFn) -> Api:
             kind=texts,
             plural=texts,
             scope=st.sampled_from(["Cluster", "Namespaced"]),
-            definitions=st.just(in_reading_order(owned[1:])),
+            definitions=st.just(sort_for_reading(owned[1:])),
             operations=_sorted_by(operations, route),
         )
     )

@@ -5,7 +5,7 @@ import random
 import pytest
 import yaml
 from apiglot.model.comments import copy_comments, find_comments
-from apiglot.model.files import files
+from apiglot.model.files import dump_model
 
 from tests.model.apis import small_api
 
@@ -27,7 +27,7 @@ def test_a_comment_follows_its_entry_or_moves_to_the_parent():
 @pytest.mark.parametrize("seed", range(10))
 def test_every_comment_survives_wherever_it_is(seed):
     chance = random.Random(seed)  # noqa: S311
-    texts = [text for _, text in files(small_api())]
+    texts = [text for _, text in dump_model(small_api())]
     lines = chance.choice(texts).splitlines()[1:]
     old = "".join(f"{line} # c{index}.\n" if chance.random() < 0.4 else f"{line}\n" for index, line in enumerate(lines))
     for new in texts:

@@ -11,7 +11,7 @@ import msgspec
 import pytest
 from apiglot.errors import ModelError
 from apiglot.model.api import Api, Definition, Field, Operation
-from apiglot.model.files import FORMAT, files, load
+from apiglot.model.files import FORMAT, dump_model, load_model
 from apiglot.model.types import parse_type
 from hypothesis import given
 
@@ -22,19 +22,19 @@ CSI_DRIVER = "storage/csi-driver-v1.yaml"
 
 def texts_of(**changes: Any) -> dict[str, str]:
     """The files of the small Api."""
-    return dict(files(msgspec.structs.replace(small_api(), **changes)))
+    return dict(dump_model(msgspec.structs.replace(small_api(), **changes)))
 
 
 def refusal(texts: dict[str, str]) -> str:
     with pytest.raises(ModelError) as refused:
-        load(texts)
+        load_model(texts)
     return str(refused.value)
 
 
 @few
 @given(apis())
 def test_an_api_survives_its_files(api: Api):
-    assert api == load(dict(files(api)))
+    assert api == load_model(dict(dump_model(api)))
 
 
 def test_every_page_has_one_file():
@@ -46,7 +46,7 @@ def test_every_page_has_one_file():
         "storage/csi-driver-v1.yaml",
     ]
 
-    assert expected == [path for path, _ in files(small_api())]
+    assert expected == [path for path, _ in dump_model(small_api())]
 
 
 def test_a_file_names_its_schema_first_and_then_only_what_is_stated():
@@ -75,15 +75,15 @@ def test_a_file_names_its_schema_first_and_then_only_what_is_stated():
 
 
 def test_no_files_are_an_empty_api():
-    assert Api() == load({})
+    assert Api() == load_model({})
 
 
 def test_an_empty_api_has_its_header_only():
-    assert ["api.yaml"] == [path for path, _ in files(Api())]
+    assert ["api.yaml"] == [path for path, _ in dump_model(Api())]
 
 
 def test_overlays_and_schemas_are_no_pages():
-    assert small_api() == load(texts_of() | {"overlay/x/y.yaml": "nonsense", ".schema/api.json": "{}"})
+    assert small_api() == load_model(texts_of() | {"overlay/x/y.yaml": "nonsense", ".schema/api.json": "{}"})
 
 
 def test_what_a_person_adds_in_any_order_is_sorted():
@@ -93,7 +93,7 @@ def test_what_a_person_adds_in_any_order_is_sorted():
     beta = csi_driver(version="v1beta1", definitions=(Definition(name="b.CSIDriver"),), operations=())
     page = csi_driver(definitions=(spec,), operations=operations)
 
-    api = load(texts_of(resources=(beta, page)))
+    api = load_model(texts_of(resources=(beta, page)))
 
     assert ["v1", "v1beta1"] == [resource.version for resource in api.resources]
     assert ["B", "a", "b"] == [field.name for field in api.resources[0].definitions[0].fields]
@@ -125,7 +125,9 @@ def test_a_newer_format_asks_for_a_newer_program():
 
 
 def test_a_model_without_header_is_refused():
-    assert "model: there is no api.yaml; create it with the line `format: 2`" == refusal({"parameters.yaml": "parameters: []"})
+    assert "model: there is no api.yaml; create it with the line `format: 2`" == refusal(
+        {"parameters.yaml": "parameters: []"}
+    )
 
 
 def test_a_second_file_of_a_kind_is_refused():
@@ -194,4 +196,4 @@ def test_a_text_that_no_file_can_hold_names_its_file():
     page = quantity(definitions=(Definition(name="a.B", description="\ud83d"),))
 
     with pytest.raises(ModelError, match=r"^definitions/b\.yaml: the text .* half of a surrogate pair"):
-        files(Api(common=(page,)))
+        dump_model(Api(common=(page,)))

@@ -18,7 +18,8 @@ from apiglot.model.api import (
     Union,
     Validation,
 )
-from apiglot.model.hiding import Visible, names, visible, without_internal_texts
+from apiglot.model.boilerplate import strip_internal_texts
+from apiglot.model.hiding import Visible, apply_hide_rules, iter_hideable_names
 from apiglot.model.types import parse_type
 from msgspec.structs import replace
 
@@ -39,7 +40,7 @@ API = Api(resources=(TREE,), common=(LEAF,))
 
 
 def without(*patterns: str) -> Visible:
-    return visible(API, lambda name: any(fnmatchcase(name, pattern) for pattern in patterns))
+    return apply_hide_rules(API, lambda name: any(fnmatchcase(name, pattern) for pattern in patterns))
 
 
 def test_nothing_is_hidden_by_rules_that_fit_nothing():
@@ -68,7 +69,7 @@ def test_a_rule_that_names_a_hidden_field_is_left_out():
     )
     api = Api(common=(CommonDefinition(definitions=(rules,)),))
 
-    (shown,) = visible(api, lambda name: name == "g.v1.Rules.a").api.common[0].definitions
+    (shown,) = apply_hide_rules(api, lambda name: name == "g.v1.Rules.a").api.common[0].definitions
 
     assert rules.unions[1:] == shown.unions
     assert rules.required_sets[1:] == shown.required_sets
@@ -112,10 +113,10 @@ def test_what_releases_changed_on_hidden_things_is_left_out_though_they_are_gone
     shown = change("g.v1.TreeSpec", "age")
     api = Api(resources=(TREE,), releases=(Release(name="2", changes=(*hidden, shown)),))
 
-    found = visible(api, lambda name: name in {"g.v1.TreeSpec.nest", "g.v1.Bush"})
+    found = apply_hide_rules(api, lambda name: name in {"g.v1.TreeSpec.nest", "g.v1.Bush"})
 
     assert (shown,) == found.api.releases[0].changes
-    assert {"g.v1.TreeSpec.nest", "g.v1.Bush"} <= set(names(api))
+    assert {"g.v1.TreeSpec.nest", "g.v1.Bush"} <= set(iter_hideable_names(api))
 
 
 def test_what_texts_say_to_developers_is_left_out_wherever_it_stands():
@@ -129,7 +130,7 @@ def test_what_texts_say_to_developers_is_left_out_wherever_it_stands():
         parameters=(Parameter(key="a", name="a", location="query", type=parse_type("string"), description=note),),
     )
 
-    shown = repr(without_internal_texts(written))
+    shown = repr(strip_internal_texts(written))
 
     assert 8 == shown.count("It grows.")
     assert 1 == shown.count("TODO")  # the title of the API is no text of a page

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from apiglot.model.api import Definition, Field
-from apiglot.model.hiding import own_description
+from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.types import GroupVersionKind, Scalar
 
 MORE = "More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata"
@@ -12,7 +12,7 @@ KIND = Definition(name="a.v1.Tree", kinds=(GroupVersionKind(group="a", version="
 
 
 def said(description: str, name: str = "metadata", owner: Definition = KIND) -> str:
-    return own_description(Field(name=name, type=Scalar("string"), description=description), owner)
+    return trim_field_description(Field(name=name, type=Scalar("string"), description=description), owner)
 
 
 @pytest.mark.parametrize(

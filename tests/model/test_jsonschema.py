@@ -6,12 +6,12 @@ import json
 import re
 from pathlib import PurePosixPath
 
-from apiglot.model.files import files
-from apiglot.model.jsonschema import schemas
+from apiglot.model.files import dump_model
+from apiglot.model.jsonschema import build_model_schemas
 
 from tests.model.apis import small_api
 
-SCHEMAS = {path: json.loads(text) for path, text in schemas()}
+SCHEMAS = {path: json.loads(text) for path, text in build_model_schemas()}
 
 
 def test_every_kind_of_file_has_a_schema():
@@ -21,7 +21,7 @@ def test_every_kind_of_file_has_a_schema():
 
 
 def test_every_file_leads_to_a_schema_that_is_written():
-    for path, text in files(small_api()):
+    for path, text in dump_model(small_api()):
         address = re.match(r"# yaml-language-server: \$schema=(\S+)\n", text)
         assert address
         place = PurePosixPath(path).parent

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from apiglot.model.api import Definition, Field
-from apiglot.model.order import branches, in_reading_order
+from apiglot.model.order import group_by_branch, sort_for_reading
 from apiglot.model.types import Array, GroupVersionKind, Ref
 
 
@@ -18,7 +18,7 @@ def types(**leads_to: str) -> list[Definition]:
 
 
 def order(*definitions: Definition) -> str:
-    return " ".join(each.name for each in in_reading_order(definitions))
+    return " ".join(each.name for each in sort_for_reading(definitions))
 
 
 def test_after_spec_and_status_come_the_types_of_the_spec_breadth_first_then_those_of_the_status():
@@ -62,9 +62,9 @@ def test_the_contents_know_which_field_of_the_kind_leads_to_a_type():
         Pod="Spec Status", Spec="Container", Status="Condition Container", Container="Port", Port="", Condition=""
     )
 
-    assert {"Spec": ("Container", "Port"), "Status": ("Condition",)} == branches(found)
+    assert {"Spec": ("Container", "Port"), "Status": ("Condition",)} == group_by_branch(found)
 
 
 def test_no_definitions_have_no_order():
-    assert () == in_reading_order([])
-    assert {} == branches([])
+    assert () == sort_for_reading([])
+    assert {} == group_by_branch([])

@@ -6,7 +6,7 @@ import re
 
 import pytest
 from apiglot.model.api import Api, CommonDefinition, Definition
-from apiglot.model.paths import RESERVED, Stems, group_slugs, kebab, safe_segment
+from apiglot.model.paths import RESERVED, Stems, group_slugs, safe_segment, to_kebab_case
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -31,7 +31,7 @@ names = (
     ],
 )
 def test_kinds_are_written_in_kebab_case(kind: str, expected: str):
-    assert expected == kebab(kind)
+    assert expected == to_kebab_case(kind)
 
 
 @pytest.mark.parametrize(

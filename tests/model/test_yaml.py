@@ -10,8 +10,9 @@ import yaml
 from apiglot.errors import ModelError
 from apiglot.model.api import Definition, Facts, Field
 from apiglot.model.types import GroupVersionKind, Json, parse_type
-from apiglot.model.yamlread import line_numbers, plain_data, record
-from apiglot.model.yamlwrite import dumped
+from apiglot.model.yaml_reader import index_lines, parse_yaml
+from apiglot.model.yaml_records import parse_record
+from apiglot.model.yaml_writer import dump_record
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -21,24 +22,24 @@ from tests.model.apis import definitions, few, texts, unhurried
 def refusal(text: str) -> str:
     """The line with which a definition is refused."""
     with pytest.raises(ModelError) as refused:
-        record(text, Definition, where="model/a.yaml")
+        parse_record(text, Definition, where="model/a.yaml")
     return str(refused.value)
 
 
 @few
 @given(definitions)
 def test_a_record_survives_its_yaml(definition: Definition):
-    assert definition == record(dumped(definition), Definition, where="")
+    assert definition == parse_record(dump_record(definition), Definition, where="")
 
 
 @few
 @given(definitions)
 def test_pyyaml_reads_what_we_read(definition: Definition):
     """Both the C and the pure loader of PyYAML, with YAML 1.1 scalars, give the data that our core schema gives."""
-    text = dumped(definition, schema="x.json")
+    text = dump_record(definition, schema="x.json")
 
-    assert plain_data(text, where="") == yaml.load(text, Loader=yaml.CSafeLoader)
-    assert plain_data(text, where="") == yaml.safe_load(text)
+    assert parse_yaml(text, where="") == yaml.load(text, Loader=yaml.CSafeLoader)
+    assert parse_yaml(text, where="") == yaml.safe_load(text)
 
 
 @unhurried
@@ -46,13 +47,13 @@ def test_pyyaml_reads_what_we_read(definition: Definition):
 def test_any_text_survives_as_a_key_and_as_a_value(text: str):
     field = Field(name=text, type=parse_type("any"), default=Json({text[:60]: text}), list_map_keys=(text, "b"))
 
-    assert field == record(dumped(field), Field, where="")
+    assert field == parse_record(dump_record(field), Field, where="")
 
 
 @unhurried
 @given(st.floats())
 def test_any_float_survives(number: float):
-    found = record(dumped(Facts(default=Json(number))), Facts, where="").default
+    found = parse_record(dump_record(Facts(default=Json(number))), Facts, where="").default
 
     assert Json(number) == found
 
@@ -76,7 +77,7 @@ def test_a_dump_is_made_to_be_read():
         ),
     )
 
-    assert dumped(definition, schema="../.schema/definition.json") == (
+    assert dump_record(definition, schema="../.schema/definition.json") == (
         "# yaml-language-server: $schema=../.schema/definition.json\n"
         "name: io.k8s.api.storage.v1.CSIDriver\n"
         "kinds:\n"
@@ -101,12 +102,12 @@ def test_a_dump_is_made_to_be_read():
 
 def test_half_a_surrogate_pair_is_refused_when_written():
     with pytest.raises(ModelError, match="surrogate"):
-        dumped(Definition(name="a", description="\ud83d"))
+        dump_record(Definition(name="a", description="\ud83d"))
 
 
 @pytest.mark.parametrize("key", ["k" * 2000, "two\nlines", "- key: [", "#", "<<", "=", "1"])
 def test_any_key_survives(key: str):
-    assert Facts(default=Json({key: 1})) == record(dumped(Facts(default=Json({key: 1}))), Facts, where="")
+    assert Facts(default=Json({key: 1})) == parse_record(dump_record(Facts(default=Json({key: 1}))), Facts, where="")
 
 
 @pytest.mark.parametrize(
@@ -130,18 +131,18 @@ def test_any_key_survives(key: str):
     ],
 )
 def test_scalars_follow_the_core_schema_of_yaml_1_2(text: str, value: Any):
-    found = plain_data(f"a: {text}", where="")
+    found = parse_yaml(f"a: {text}", where="")
 
     assert {"a": value} == found
     assert type(value) is type(found["a"])
 
 
 def test_keys_are_text_whatever_they_look_like():
-    assert {"on": 1, "1": 2, "null": 3} == plain_data("on: 1\n1: 2\nnull: 3", where="")
+    assert {"on": 1, "1": 2, "null": 3} == parse_yaml("on: 1\n1: 2\nnull: 3", where="")
 
 
 def test_every_value_has_the_line_on_which_it_begins():
-    assert {"/a": 1, "/a/0": 2, "/a/1": 3, "/a/1/b~1c": 3} == line_numbers("a:\n- 1\n- b/c: 2\n")
+    assert {"/a": 1, "/a/0": 2, "/a/1": 3, "/a/1/b~1c": 3} == index_lines("a:\n- 1\n- b/c: 2\n")
 
 
 @pytest.mark.parametrize(

@@ -6,11 +6,12 @@ from typing import Any
 
 import pytest
 from apiglot.errors import SourceError
-from apiglot.model.yamlread import Limits, source_documents
+from apiglot.model.limits import Limits
+from apiglot.model.yaml_reader import parse_source_yaml
 
 
 def read(text: str, limits: Limits | None = None) -> Any:
-    ((value, _),) = source_documents(text, "a.yaml", limits or Limits())
+    ((value, _),) = parse_source_yaml(text, "a.yaml", limits or Limits())
     return value
 
 
@@ -50,7 +51,7 @@ def test_a_scalar_is_what_json_would_hold(expected: object, text: str):
 
 
 def test_documents_say_on_which_line_they_begin():
-    assert [({"a": 1}, 1), ({"b": 2}, 2)] == list(source_documents("a: 1\n---\nb: 2\n", "a.yaml", Limits()))
+    assert [({"a": 1}, 1), ({"b": 2}, 2)] == list(parse_source_yaml("a: 1\n---\nb: 2\n", "a.yaml", Limits()))
 
 
 def test_aliases_stand_for_their_anchor():
@@ -70,7 +71,7 @@ def test_a_quoted_merge_key_is_a_key():
 
 def test_an_anchor_ends_with_its_document():
     with pytest.raises(SourceError, match=r"a\.yaml:3: alias \*m has no anchor"):
-        list(source_documents("a: &m 1\n---\nb: *m\n", "a.yaml", Limits()))
+        list(parse_source_yaml("a: &m 1\n---\nb: *m\n", "a.yaml", Limits()))
 
 
 def bomb(levels: int) -> str:

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.model.api import Api
-from apiglot.model.files import load
+from apiglot.model.files import load_model
 from apiglot.sources import import_documents
 
 from tests.sources.build import spec
@@ -17,7 +17,7 @@ MODEL = Path(__file__).parent.parent.parent / "model"
 @pytest.fixture(scope="module")
 def shipped() -> Api:
     """The model that ships."""
-    return load({path.relative_to(MODEL).as_posix(): path.read_text("utf-8") for path in MODEL.rglob("*.yaml")})
+    return load_model({path.relative_to(MODEL).as_posix(): path.read_text("utf-8") for path in MODEL.rglob("*.yaml")})
 
 
 @pytest.fixture(scope="module")

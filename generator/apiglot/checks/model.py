@@ -12,8 +12,9 @@ from apiglot.model.baseline import FILE
 from apiglot.model.files import index_files
 from apiglot.model.order import used_types
 from apiglot.model.overlay import FOLDER, Content, index_targets, split_model
-from apiglot.model.types import refs
-from apiglot.model.yamlread import escaped, line_numbers, nearest
+from apiglot.model.suggestions import suggest_name
+from apiglot.model.types import iter_references
+from apiglot.model.yaml_reader import escape_pointer, index_lines
 from apiglot.pipeline.edit_guard import ADVICE, BACKUP_FOLDER, EditedModelError
 from apiglot.pipeline.importing import ImportRequest, plan_import
 from apiglot.pipeline.model_writing import plan_model
@@ -69,7 +70,7 @@ def _referenced_types(content: Content) -> Iterator[str]:
     for operation in getattr(content, "operations", ()):
         yield from operation.used_types()
     for parameter in getattr(content, "parameters", ()):
-        yield from refs(parameter.type)
+        yield from iter_references(parameter.type)
 
 
 def _is_external(name: str, project: Project, defined: set[str]) -> bool:
@@ -83,13 +84,13 @@ def _suggest_type(name: str, defined: set[str]) -> str:
     """Suggest a type with a similar last segment, because full names all look alike."""
     short_names = get_close_matches(name.rpartition(".")[2], {each.rpartition(".")[2] for each in defined}, 1, 0.7)
     candidates = [each for each in defined if each.rpartition(".")[2] in short_names]
-    return nearest(name, candidates) or (f"; did you mean {min(candidates)}?" if candidates else "")
+    return suggest_name(name, candidates) or (f"; did you mean {min(candidates)}?" if candidates else "")
 
 
 def _check_overlays(project: Project) -> Iterator[Finding]:
     contents = split_model(project.imported)
     for overlay in (each for each in project.overlays if each.file.based_on):
-        targets, lines = index_targets(contents[overlay.page]), line_numbers(overlay.text)
+        targets, lines = index_targets(contents[overlay.page]), index_lines(overlay.text)
         for key, previous in overlay.file.based_on.items():
             for target in targets.get(key, {}).values():
                 if key in overlay.file.texts and target.description.split() != previous.split():
@@ -97,6 +98,6 @@ def _check_overlays(project: Project) -> Iterator[Finding]:
                         "overlay-outdated",
                         overlay.where,
                         f"the source description of {key} changed; review your text, then delete its `based_on` entry",
-                        line=lines[f"/texts/{escaped(key)}"],
+                        line=lines[f"/texts/{escape_pointer(key)}"],
                         detail=(f"- {' '.join(previous.split())}", f"+ {' '.join(target.description.split())}"),
                     )

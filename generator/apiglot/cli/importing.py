@@ -62,7 +62,7 @@ def import_(
       kubectl get crd widgets.example.com -o yaml | apiglot import -
     """
     from apiglot.pipeline.edit_guard import EditedModelError
-    from apiglot.pipeline.import_summary import counts_line
+    from apiglot.pipeline.import_summary import format_counts
     from apiglot.pipeline.source_files import sources_present
 
     if keep_edits and discard_edits:
@@ -85,7 +85,7 @@ def import_(
             raise
         click.echo(harmless_line(str(error)))
         sys.exit(FINDINGS)
-    for line in (counts_line(found.result.api), summarize_plan(found.plan), *found.notices):
+    for line in (format_counts(found.result.api), summarize_plan(found.plan), *found.notices):
         run.info(line)
     if check and found.plan:
         print_plan(found.plan, project.config.paths.model)

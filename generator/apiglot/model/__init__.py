@@ -1,12 +1,12 @@
-"""The model: frozen records, their texts, their YAML.
+"""The model: frozen records that describe an API, and their YAML files.
 
-In: the texts of model/, or what sources/ read. Out: an Api, which everything else works with:
-
-    api.py              the records; types.py: types, values, group, version and kind
-    text.py             a description as blocks (text_blocks.py) of spans (text_inline.py); text_*.py: how it is read
-    order.py            in which order the types of a page stand
-    files.py            an Api <-> the texts of model/, by yamlread.py and yamlwrite.py; paths.py: which file has what
-    overlay.py          what a person adds over the imported model
-    hiding.py           an Api without what a project hides; descriptions without what goes without saying
-    jsonschema.py       the schemas of our own files, for editors
+api, types, record          the records and their value objects
+files, paths, order         the model folder, the names of its files, and the order of types on a page
+overlay, patches            a project's changes on top of the imported model
+merging                     combines an import with the current model
+baseline, edits             detect manual edits; overlay_editor moves them to overlays
+hiding, boilerplate         remove content that pages do not show
+yaml_reader, yaml_records   parse YAML, with the help of encoding, limits and suggestions
+yaml_writer, comments       write YAML and keep its comments
+jsonschema                  JSON Schemas of these files, for editors
 """

@@ -1,7 +1,6 @@
-"""The API as records: resources, definitions, fields, operations, parameters.
+"""The records of the model: resources, definitions, fields, operations and parameters.
 
-In: what sources/ or model/files.py built. Out: frozen values that the outline, the messages and the diff read. Names
-are Kubernetes' and OpenAPI's own; JSON Schema keywords are written in snake_case.
+Names follow Kubernetes and OpenAPI, in snake case. Editors show these docstrings to users who edit model files.
 """
 
 from __future__ import annotations
@@ -14,7 +13,7 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from apiglot.model.record import Record
-from apiglot.model.types import GroupVersionKind, Json, Object, Type, refs
+from apiglot.model.types import GroupVersionKind, Json, Object, Type, iter_references
 
 Number = int | float
 ListType = Literal["atomic", "set", "map"]
@@ -66,20 +65,20 @@ class BadgeOverrides(Record, frozen=True, kw_only=True):
 
 
 class Facts(Record, frozen=True, kw_only=True):
-    """What a schema states of a value beside its type and description; `None`, `()` or False: it states nothing."""
+    """The constraints and annotations of a value. An attribute at its default is not specified."""
 
     title: str = ""
     description: str = ""
-    """What is said of each item, or of each value; a field, definition or parameter says it of itself."""
+    """Under `items`, the description of each item or map value."""
     default: Json | UnsetType = UNSET
     example: Json | UnsetType = UNSET
     enum: tuple[Json, ...] = ()
     """In the document's order."""
     nullable: bool = False
     read_only: bool = False
-    """Set by the server; what a client sends is ignored."""
+    """The server sets the value and ignores one sent by a client."""
     deprecated: bool = False
-    """As the schema states it; a description may say so, too."""
+    """The schema's own flag. A description can also state a deprecation."""
     minimum: Number | None = None
     exclusive_minimum: bool = False
     maximum: Number | None = None
@@ -112,14 +111,14 @@ class Facts(Record, frozen=True, kw_only=True):
     badges: BadgeOverrides | None = None
     """Corrections to the badges, usually from an overlay."""
     items: Facts | None = None
-    """The facts of each item of a list, or of each value of a map, when it states any."""
+    """The constraints on each item of a list or each value of a map."""
 
 
 OBJECT_FACTS = (
     "validations", "unions", "required_sets", "other_rules", "min_properties", "max_properties",
     "preserve_unknown_fields", "embedded_resource",
 )  # fmt: skip
-"""Facts that speak of an object's own fields: they stand in its section, not with the field that holds it."""
+"""Constraints on the fields of an inline object. They belong to its definition, not to the containing field."""
 
 
 class Field(Facts, frozen=True, kw_only=True):
@@ -167,7 +166,7 @@ class Parameter(Facts, frozen=True, kw_only=True):
 
 
 class Body(Record, frozen=True, kw_only=True):
-    """What a request carries."""
+    """The body of a request."""
 
     type: Type
     required: bool = False
@@ -177,7 +176,7 @@ class Body(Record, frozen=True, kw_only=True):
 
 
 class Response(Record, frozen=True, kw_only=True):
-    """What a server answers with one status code."""
+    """The response for one status code."""
 
     code: str
     """`200`, or `default`."""
@@ -204,7 +203,7 @@ class Operation(Record, frozen=True, kw_only=True):
     """`GET`, in capitals."""
     path: str
     kind: GroupVersionKind | None = None
-    """What the operation takes or gives: of a subresource, not the kind whose page it stands on."""
+    """The kind that is sent or returned. For a subresource it can differ from the kind of the page."""
     description: str = ""
     deprecated: bool = False
     parameters: tuple[str, ...] = ()
@@ -220,19 +219,18 @@ class Operation(Record, frozen=True, kw_only=True):
     source: str = ""
     """For an operation without a kind, the source that it was imported from."""
     tag: str = ""
-    """Of an operation that belongs to no kind, what it is about: those of one tag share a page. Empty for all others,
-    and for what each API server offers."""
+    """Operations without a kind share one page per tag. Empty for an API server's discovery endpoints."""
 
     @property
     def request(self) -> str:
-        """`GET /api/v1/pods`, by which two models are compared: an id may change."""
+        """The identity of the operation, such as `GET /api/v1/pods`. An id can change between releases."""
         return f"{self.method} {self.path}"
 
     def used_types(self) -> Iterator[str]:
-        """The full names of the definitions that it takes or gives."""
+        """Yield the full names of the types in its request and responses."""
         for part in (self.body, *self.responses):
             if part and part.type:
-                yield from refs(part.type)
+                yield from iter_references(part.type)
 
 
 class PrinterColumn(Record, frozen=True, kw_only=True):
@@ -263,7 +261,7 @@ class Link(Record, frozen=True, kw_only=True):
 
 
 class Resource(Record, frozen=True, kw_only=True):
-    """One version of a kind that a path of its own serves: one model file, one page."""
+    """One served version of a kind. It has one model file and one page."""
 
     group: str = ""
     version: str
@@ -272,7 +270,7 @@ class Resource(Record, frozen=True, kw_only=True):
     """The segment of its path: `csidrivers`."""
     scope: Literal["Namespaced", "Cluster"]
     source: str = ""
-    """The name of the source that brought the page; an import replaces or removes only its own."""
+    """The source that the page was imported from. Leave it out in a hand-written file."""
     go_import: str = ""
     """`k8s.io/api/storage/v1`; empty when it is not known."""
     short_names: tuple[str, ...] = ()
@@ -280,7 +278,7 @@ class Resource(Record, frozen=True, kw_only=True):
     storage: bool | None = None
     """Whether objects are stored in this version; None when the source does not say."""
     conversion: Literal["", "Webhook"] = ""
-    """What converts objects between the versions of a custom resource; empty where nothing but apiVersion differs."""
+    """The conversion strategy of a custom resource. Empty means that only apiVersion is rewritten."""
     deprecated: bool = False
     deprecation_warning: str = ""
     printer_columns: tuple[PrinterColumn, ...] = ()
@@ -288,10 +286,10 @@ class Resource(Record, frozen=True, kw_only=True):
     status_subresource: bool = False
     scale_subresource: ScaleSubresource | None = None
     unserved_versions: tuple[str, ...] = ()
-    """Versions of the kind that the source names and no server answers to; they have no page."""
+    """Versions that the CRD defines but does not serve. They have no page."""
     since: str = ""
     example: str = ""
-    """A manifest, as YAML text, that stands on the page instead of the one made from the fields."""
+    """A manifest, as YAML text, to show instead of the generated one."""
     path_badges: tuple[tuple[str, BadgeOverrides], ...] = ()
     """Corrections to badges that apply at one field path only, such as `spec.template.spec.restartPolicy`."""
     samples: tuple[str, ...] = ()
@@ -310,10 +308,10 @@ class Resource(Record, frozen=True, kw_only=True):
 
 
 class CommonDefinition(Record, frozen=True, kw_only=True):
-    """A type that no single kind owns, with the types that only it leads to: one file, one page."""
+    """A type that no single kind owns, with its inline types. It has one model file and one page."""
 
     group: str | None = None
-    """None when nothing says to which group it belongs (Quantity)."""
+    """Null if the group is unknown, as for Quantity."""
     version: str = ""
     source: str = ""
     links: tuple[Link, ...] = ()
@@ -328,11 +326,11 @@ class CommonDefinition(Record, frozen=True, kw_only=True):
 
 
 Page = Resource | CommonDefinition
-"""What has a model file and a page of its own."""
+"""A record with its own model file and page."""
 
 
 class ReleaseChange(Record, frozen=True, kw_only=True):
-    """One difference that a release brought, as the comparison of two models named it."""
+    """One change in a release, as `apiglot diff` classified it."""
 
     rule: str
     """The id of a rule of `apiglot diff`: `field-added`."""
@@ -342,26 +340,26 @@ class ReleaseChange(Record, frozen=True, kw_only=True):
     """The full name of the definition; empty for an operation or a parameter."""
     field: str = ""
     label: str = ""
-    """The place as a reader calls it: `PodSpec.workloadRef`."""
+    """The location shown to readers: `PodSpec.workloadRef`."""
     page: str = ""
     """The full name of the first definition of its page; empty where it is on no page of its own."""
     kind: str = ""
     """The kind of that page, which may be gone by now: `storage.k8s.io/v1 CSIDriver`; empty for a common type."""
     base: str = ""
-    """What was stated: a type, a value; of a text the sentences that differ."""
+    """The previous type or value; for a description, the sentences that differ."""
     revision: str = ""
-    """What is stated since."""
+    """The new type, value or sentences."""
     used_by: int = 0
-    """On how many kinds, or operations, it shows."""
+    """The number of affected kinds or operations."""
 
 
 class Release(Record, frozen=True, kw_only=True):
-    """What one release changed; a fact that is recorded once and kept."""
+    """The recorded changes of one release."""
 
     name: str
     """`1.36`."""
     base: str = ""
-    """What it was compared with: `1.35`."""
+    """The release that it was compared with: `1.35`."""
     changes: tuple[ReleaseChange, ...] = ()
     """In the order of the report."""
 
@@ -387,7 +385,7 @@ class Source(Record, frozen=True, kw_only=True):
 
 
 class GroupFolder(Record, frozen=True, kw_only=True):
-    """Where the pages of a group stand, recorded so that they stay there when another group would like the folder."""
+    """The folder of a group, recorded so that a new group with a similar name cannot displace it."""
 
     name: str
     """`storage.k8s.io`."""
@@ -396,7 +394,7 @@ class GroupFolder(Record, frozen=True, kw_only=True):
 
 
 class FormerPage(Record, frozen=True, kw_only=True):
-    """A page that was published and is gone: a version that is no longer served, or another name."""
+    """A published page that was removed or renamed."""
 
     stem: str
     """`flowcontrol/flow-schema-v1beta3`."""

@@ -27,12 +27,14 @@ from apiglot.model.api import (
     Resource,
     Source,
 )
-from apiglot.model.order import in_reading_order
+from apiglot.model.order import sort_for_reading
 from apiglot.model.paths import Stems
 from apiglot.model.record import Record
+from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import version_priority
-from apiglot.model.yamlread import located, nearest, plain_data, record
-from apiglot.model.yamlwrite import dumped
+from apiglot.model.yaml_reader import parse_yaml
+from apiglot.model.yaml_records import locate_error, parse_record
+from apiglot.model.yaml_writer import dump_record
 
 FORMAT = 2
 """The version of the file format. Format 2 only adds keys and files, so format 1 loads unchanged, and the next command
@@ -40,7 +42,7 @@ that writes the model raises the number."""
 
 
 class ApiFile(Record, frozen=True, kw_only=True):
-    """api.yaml: what the model as a whole is."""
+    """api.yaml: information about the model as a whole."""
 
     format: int
     """The version of the file format: 2."""
@@ -48,9 +50,9 @@ class ApiFile(Record, frozen=True, kw_only=True):
     sources: tuple[Source, ...] = ()
     """The documents that the model was imported from."""
     groups: tuple[GroupFolder, ...] = ()
-    """The folder of each group, under model/ and in addresses; what was published keeps its address."""
+    """The folder of each group, in model/ and in URLs. It is recorded so that published URLs stay the same."""
     former: tuple[FormerPage, ...] = ()
-    """Pages that are gone, whose addresses lead to their successors."""
+    """Removed pages, whose URLs redirect to their successors."""
 
 
 class ParametersFile(Record, frozen=True, kw_only=True):
@@ -99,7 +101,7 @@ def split_into_files(api: Api) -> dict[str, Record]:
     return found | dict(Stems(api).pages(api))
 
 
-def files(api: Api) -> tuple[tuple[str, str], ...]:
+def dump_model(api: Api) -> tuple[tuple[str, str], ...]:
     """Return the path and canonical text of every file of a model, sorted by path."""
     records = {f"{stem}.yaml": file for stem, file in split_into_files(api).items()}
     return tuple((path, format_file(file, path)) for path, file in sorted(records.items()))
@@ -113,7 +115,7 @@ def format_file(file: Record, path: str) -> str:
     """
     schema = f"{'../' * path.count('/')}.schema/{SCHEMAS[type(file)]}.json"
     try:
-        return dumped(file, schema=schema)
+        return dump_record(file, schema=schema)
     except ModelError as error:
         raise ModelError(error.message, where=path) from None
 
@@ -135,12 +137,12 @@ def index_files(paths: Iterable[str], folder: str = "model") -> dict[str, str]:
 
 def read_format(text: str, where: str) -> int | None:
     """Return the format number in the text of api.yaml, whatever else that file contains."""
-    data = plain_data(text, where=where)
+    data = parse_yaml(text, where=where)
     number = data.get("format") if isinstance(data, dict) else None
     return number if isinstance(number, int) else None
 
 
-def load(texts: Mapping[str, str], *, folder: str = "model") -> Api:
+def load_model(texts: Mapping[str, str], *, folder: str = "model") -> Api:
     """Parse a model folder, without its overlays. A folder without model files gives an empty Api.
 
     Args:
@@ -151,11 +153,11 @@ def load(texts: Mapping[str, str], *, folder: str = "model") -> Api:
         ModelError: A file is invalid. The error has its path, line and JSON Pointer.
     """
     paths = index_files(texts, folder)
-    return _Loading(texts, paths, folder).api() if paths else Api()
+    return _ModelLoader(texts, paths, folder).load() if paths else Api()
 
 
-class _Loading:
-    """The texts of one model folder, and where each thing was found in them."""
+class _ModelLoader:
+    """Parses the files of one model folder and checks them against each other."""
 
     def __init__(self, texts: Mapping[str, str], paths: Mapping[str, str], folder: str) -> None:
         self._paths = paths
@@ -165,12 +167,12 @@ class _Loading:
         self._kinds: dict[object, str] = {}
         self._parameters: set[str] = set()
 
-    def api(self) -> Api:
-        """The records of all files, sorted, with every check that goes beyond one file."""
-        header = self._header()
-        parameters = self._shared("parameters", ParametersFile(parameters=())).parameters
-        discovery = self._shared("discovery", DiscoveryFile(operations=())).operations
-        releases = self._shared("changes", ChangesFile(releases=())).releases
+    def load(self) -> Api:
+        """Return the sorted model."""
+        header = self._read_header()
+        parameters = self._parse_optional("parameters", ParametersFile(parameters=())).parameters
+        discovery = self._parse_optional("discovery", DiscoveryFile(operations=())).operations
+        releases = self._parse_optional("changes", ChangesFile(releases=())).releases
         self._parameters = {parameter.key for parameter in parameters}
         self._check_distinct("parameters", "/parameters", [parameter.key for parameter in parameters])
         self._check_operations("discovery", discovery)
@@ -178,15 +180,15 @@ class _Loading:
         for stem in filterfalse(_SHARED.__contains__, self._texts):
             match stem.split("/"):
                 case ["definitions", _] if stem != self._paths[stem]:
-                    pages[stem] = self._common(stem)
+                    pages[stem] = self._read_common(stem)
                 case [_, _] if stem != self._paths[stem]:
-                    pages[stem] = self._resource(stem)
+                    pages[stem] = self._read_resource(stem)
                 case _:
                     raise ModelError(
                         "has no place in a model; name it <group>/<kind>-<version>.yaml or move it away",
                         where=self._where(stem),
                     )
-        api = sorted_api(
+        api = sort_model(
             Api(
                 title=header.title,
                 sources=header.sources,
@@ -206,64 +208,64 @@ class _Loading:
         path = self._paths.get(stem, f"{stem}.yaml")
         return f"{self._folder}/{path}" if self._folder else path
 
-    def _file(self, stem: str, type_: type[_File]) -> _File:
-        return record(self._texts[stem], type_, where=self._where(stem))
+    def _parse(self, stem: str, type_: type[_File]) -> _File:
+        return parse_record(self._texts[stem], type_, where=self._where(stem))
 
-    def _shared(self, stem: str, empty: _File) -> _File:
-        """What a file holds that the model may lack."""
-        return self._file(stem, type(empty)) if stem in self._texts else empty
+    def _parse_optional(self, stem: str, empty: _File) -> _File:
+        """Parse a shared file, or return `empty` if it is missing."""
+        return self._parse(stem, type(empty)) if stem in self._texts else empty
 
-    def _located(self, message: str, stem: str, pointer: str) -> ModelError:
-        return located(message, self._texts[stem], pointer, where=self._where(stem), error=ModelError)
+    def _error(self, message: str, stem: str, pointer: str) -> ModelError:
+        return locate_error(message, self._texts[stem], pointer, where=self._where(stem), error=ModelError)
 
-    def _header(self) -> ApiFile:
+    def _read_header(self) -> ApiFile:
         if "api" not in self._paths:
             message = f"there is no api.yaml; create it with the line `format: {FORMAT}`"
             raise ModelError(message, where=self._folder)
         number = read_format(self._texts["api"], self._where("api"))
         if number and number > FORMAT:
-            raise self._located(
+            raise self._error(
                 f"the model has format {number} and this version of apiglot reads {FORMAT}; upgrade apiglot",
                 "api",
                 "/format",
             )
-        return self._file("api", ApiFile)
+        return self._parse("api", ApiFile)
 
-    def _resource(self, stem: str) -> Resource:
-        resource = self._file(stem, Resource)
+    def _read_resource(self, stem: str) -> Resource:
+        resource = self._parse(stem, Resource)
         other = self._kinds.setdefault(resource.gvk, stem)
         if other != stem:
-            raise self._located(f"{resource.gvk} has a file already, {self._where(other)}; keep one", stem, "/kind")
-        definitions = self._own_definitions(stem, resource.definitions)
+            raise self._error(f"{resource.gvk} has a file already, {self._where(other)}; keep one", stem, "/kind")
+        definitions = self._register_definitions(stem, resource.definitions)
         self._check_operations(stem, resource.operations)
         return msgspec.structs.replace(
             resource, definitions=definitions, operations=_sorted_operations(resource.operations)
         )
 
-    def _common(self, stem: str) -> CommonDefinition:
-        common = self._file(stem, CommonDefinition)
-        return msgspec.structs.replace(common, definitions=self._own_definitions(stem, common.definitions))
+    def _read_common(self, stem: str) -> CommonDefinition:
+        common = self._parse(stem, CommonDefinition)
+        return msgspec.structs.replace(common, definitions=self._register_definitions(stem, common.definitions))
 
-    def _own_definitions(self, stem: str, definitions: tuple[Definition, ...]) -> tuple[Definition, ...]:
-        """The definitions of one file in the order of the page, with their fields sorted."""
+    def _register_definitions(self, stem: str, definitions: tuple[Definition, ...]) -> tuple[Definition, ...]:
+        """Reject duplicate types and fields, and return the definitions of one file in page order."""
         if not definitions:
-            raise self._located("holds no definition; the first names the page", stem, "/definitions")
+            raise self._error("holds no definition; the first names the page", stem, "/definitions")
         for index, definition in enumerate(definitions):
             other = self._definitions.setdefault(definition.name, stem)
             if other != stem or any(definition.name == earlier.name for earlier in definitions[:index]):
-                raise self._located(
+                raise self._error(
                     f"{definition.name} is in {self._where(other)} already; keep one",
                     stem,
                     f"/definitions/{index}/name",
                 )
             self._check_distinct(stem, f"/definitions/{index}/fields", [field.name for field in definition.fields])
-        return in_reading_order(
+        return sort_for_reading(
             msgspec.structs.replace(each, fields=tuple(sorted(each.fields, key=lambda field: field.name)))
             for each in definitions
         )
 
     def _check_operations(self, stem: str, operations: tuple[Operation, ...]) -> None:
-        """Refuses what would stand twice under one anchor of a page, and parameters that are not there."""
+        """Reject duplicates, which would share an anchor, and undefined parameters."""
         self._check_distinct(stem, "/operations", [each.request for each in operations])
         for index, operation in enumerate(operations):
             codes = [response.code for response in operation.responses]
@@ -271,13 +273,13 @@ class _Loading:
             self._check_distinct(stem, f"/operations/{index}/parameters", list(operation.parameters))
             for place, key in enumerate(operation.parameters):
                 if key not in self._parameters:
-                    message = f"parameters.yaml has no parameter {key!r}{nearest(key, self._parameters)}"
-                    raise self._located(message, stem, f"/operations/{index}/parameters/{place}")
+                    message = f"parameters.yaml has no parameter {key!r}{suggest_name(key, self._parameters)}"
+                    raise self._error(message, stem, f"/operations/{index}/parameters/{place}")
 
     def _check_distinct(self, stem: str, pointer: str, names: list[str]) -> None:
         if len(set(names)) < len(names):
             place = next(index for index, name in enumerate(names) if name in names[:index])
-            raise self._located(f"{names[place]!r} stands twice; keep one", stem, f"{pointer}/{place}")
+            raise self._error(f"{names[place]!r} stands twice; keep one", stem, f"{pointer}/{place}")
 
     def _check_names(self, api: Api, pages: Mapping[str, Page]) -> None:
         right = {id(page): stem for stem, page in Stems(api).pages(api)}
@@ -289,8 +291,8 @@ class _Loading:
                 )
 
 
-def sorted_api(api: Api) -> Api:
-    """The same Api with everything in the order that its attributes state."""
+def sort_model(api: Api) -> Api:
+    """Return the model with each list in its documented order."""
     resources = sorted(api.resources, key=lambda item: version_priority(item.version), reverse=True)
     resources.sort(key=lambda item: (item.group, item.kind))
     return msgspec.structs.replace(
@@ -307,3 +309,8 @@ def sorted_api(api: Api) -> Api:
 
 def _sorted_operations(operations: tuple[Operation, ...]) -> tuple[Operation, ...]:
     return tuple(sorted(operations, key=lambda operation: (operation.path, operation.method)))
+
+
+files = dump_model  # TEMP-ALIAS
+load = load_model  # TEMP-ALIAS
+sorted_api = sort_model  # TEMP-ALIAS

@@ -1,56 +1,30 @@
-"""An API without what no page shows: what a project's settings leave out, and what every kind says of itself.
-
-In: an Api and what says of a full name whether it is hidden: `io.k8s.api.core.v1.PodSpec`, or a field of it,
-`io.k8s.api.core.v1.PodSpec.serviceAccount`. Out: the rest, and the names of what is left out. The requests of kinds
-are left out together, and so is what texts say to the API's own developers, by a setting each.
-
-Descriptions are shown, and translated, without what goes without saying. In a kind `apiVersion` and `kind` are one
-value each; that `metadata` is the standard metadata of an object is what its type says; that an operation creates a
-Deployment is what its title says.
-"""
+"""Apply the `hide` and `operations` settings to a model."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator
 from itertools import accumulate, chain
-from typing import Any, TypeVar
+from typing import TypeVar
 
 import msgspec
 
-from apiglot.model.api import Api, CommonDefinition, Definition, Field, Operation, ReleaseChange, Resource
+from apiglot.model.api import Api, CommonDefinition, Definition, Operation, ReleaseChange, Resource
 from apiglot.model.record import Record
-from apiglot.model.text import for_readers
 
 _Page = TypeVar("_Page", Resource, CommonDefinition)
 
-_TEXTS = frozenset({"title", "description", "message", "deprecation_warning"})
-"""Attributes of records whose texts a page shows."""
-_FIXED = frozenset({"apiVersion", "kind"})
-_METADATA = re.compile(
-    r"(?:`?metadata`? (?:is|contains) )?(?:the )?"
-    r"(?:(?:standard )?(?:object|list)(?:'s)? metadata|standard metadata of the (?:object|list))"
-    r"(?:[.;]|(?= More info:)|$)",
-    re.IGNORECASE,
-)
-_CONVENTIONS = re.compile(r"More info: <?https?://\S+/api-conventions\.md#(?:metadata|types-kinds)>?\.?", re.IGNORECASE)
-_TITLE = re.compile(
-    r"(?:create|read|replace|delete|list|watch|partially update|update parts of|connect [A-Z]+ requests to)\b"
-    r"[^.]*(?:\.\s*|$)",
-    re.IGNORECASE,
-)
-
 
 class Visible(Record, frozen=True, kw_only=True):
-    """What is left to show."""
+    """The part of a model that pages show."""
 
     api: Api
     hidden: tuple[str, ...] = ()
     """Full names of the definitions and fields that are left out, sorted."""
 
 
-def names(api: Api) -> Iterator[str]:
-    """Every full name that a rule may mean: of definitions and of their fields, also of those that a release took."""
+def iter_hideable_names(api: Api) -> Iterator[str]:
+    """Yield the full name of every type and field, including those that a recorded release removed."""
     for definition in api.definitions():
         yield definition.name
         yield from (f"{definition.name}.{field.name}" for field in definition.fields)
@@ -58,17 +32,18 @@ def names(api: Api) -> Iterator[str]:
         yield from chain.from_iterable(map(_changed_names, release.changes))
 
 
-def visible(api: Api, is_hidden: Callable[[str], bool]) -> Visible:
-    """The API without hidden definitions and fields; a page whose own definition is hidden goes as a whole.
+def apply_hide_rules(api: Api, is_hidden: Callable[[str], bool]) -> Visible:
+    """Remove hidden types and fields, and their recorded changes.
 
-    What releases changed on them goes along, whether they are still there or not.
+    `is_hidden` receives full names such as `io.k8s.api.core.v1.PodSpec.serviceAccount`. Hiding the first type of a
+    page hides the whole page.
     """
     hidden: list[str] = []
-    resources = tuple(_pages(api.resources, is_hidden, hidden))
-    common = tuple(_pages(api.common, is_hidden, hidden))
+    resources = tuple(_filter_pages(api.resources, is_hidden, hidden))
+    common = tuple(_filter_pages(api.common, is_hidden, hidden))
     releases = tuple(
         msgspec.structs.replace(
-            release, changes=tuple(each for each in release.changes if not _left_out(each, is_hidden))
+            release, changes=tuple(each for each in release.changes if not _is_hidden_change(each, is_hidden))
         )
         for release in api.releases
     )
@@ -80,44 +55,27 @@ def visible(api: Api, is_hidden: Callable[[str], bool]) -> Visible:
     )
 
 
-def without_requests(api: Api) -> Api:
-    """The API with no more of a kind's operations than a table of them says: what each is called, method and path.
+def strip_request_details(api: Api) -> Api:
+    """Reduce the operations of kinds to their name, method and path, and drop unused parameters.
 
-    Parameters that no other operation takes go too. What releases changed on them stays: it may break a client.
+    Recorded changes to operations stay, because they may break clients.
     """
     kept = {key for operation in api.discovery for key in operation.parameters}
     return msgspec.structs.replace(
         api,
         resources=tuple(
-            msgspec.structs.replace(resource, operations=tuple(map(_listed, resource.operations)))
+            msgspec.structs.replace(resource, operations=tuple(map(_strip_details, resource.operations)))
             for resource in api.resources
         ),
         parameters=tuple(parameter for parameter in api.parameters if parameter.key in kept),
     )
 
 
-def _listed(operation: Operation) -> Operation:
+def _strip_details(operation: Operation) -> Operation:
     return msgspec.structs.replace(operation, description="", parameters=(), body=None, responses=(), consumes=())
 
 
-def without_internal_texts(api: Api) -> Api:
-    """The API with what its texts say to readers, and nothing of what they say to its own developers."""
-    parts = ("resources", "common", "discovery", "parameters")
-    return msgspec.structs.replace(api, **{part: _readable(getattr(api, part)) for part in parts})
-
-
-def _readable(value: Any) -> Any:
-    """A record, or several, with each text in it as readers need it."""
-    if isinstance(value, tuple):
-        return tuple(map(_readable, value))
-    if not isinstance(value, Record):
-        return value
-    stated = {name: getattr(value, name) for name in value.__struct_fields__}
-    read = {name: for_readers(each) if name in _TEXTS else _readable(each) for name, each in stated.items()}
-    return msgspec.structs.replace(value, **read)
-
-
-def _left_out(change: ReleaseChange, is_hidden: Callable[[str], bool]) -> bool:
+def _is_hidden_change(change: ReleaseChange, is_hidden: Callable[[str], bool]) -> bool:
     # What is nested in a hidden type or field is hidden with it.
     return any(
         is_hidden(name) for full in _changed_names(change) for name in accumulate(full.split("."), "{}.{}".format)
@@ -125,7 +83,7 @@ def _left_out(change: ReleaseChange, is_hidden: Callable[[str], bool]) -> bool:
 
 
 def _changed_names(change: ReleaseChange) -> Iterator[str]:
-    """The full names that a change is about; a choice between fields names each of them."""
+    """Yield the full names that a change concerns, including each field of a one-of rule."""
     yield from filter(None, (change.page, change.type))
     if change.type and change.field:
         yield f"{change.type}.{change.field}"
@@ -133,15 +91,15 @@ def _changed_names(change: ReleaseChange) -> Iterator[str]:
         yield from (f"{change.type}.{name}" for name in re.findall(r"[\w$-]+", f"{change.base} {change.revision}"))
 
 
-def _pages(pages: tuple[_Page, ...], is_hidden: Callable[[str], bool], hidden: list[str]) -> Iterable[_Page]:
+def _filter_pages(pages: tuple[_Page, ...], is_hidden: Callable[[str], bool], hidden: list[str]) -> Iterable[_Page]:
     for page in pages:
         if is_hidden(page.definitions[0].name):
             hidden += (definition.name for definition in page.definitions)
             continue
-        yield msgspec.structs.replace(page, definitions=tuple(_definitions(page.definitions, is_hidden, hidden)))
+        yield msgspec.structs.replace(page, definitions=tuple(_filter_definitions(page.definitions, is_hidden, hidden)))
 
 
-def _definitions(
+def _filter_definitions(
     definitions: tuple[Definition, ...], is_hidden: Callable[[str], bool], hidden: list[str]
 ) -> Iterable[Definition]:
     gone = tuple(f"{definition.name}." for definition in definitions if is_hidden(definition.name))
@@ -152,11 +110,11 @@ def _definitions(
             continue
         left_out = frozenset(field.name for field in definition.fields if is_hidden(f"{definition.name}.{field.name}"))
         hidden += (f"{definition.name}.{name}" for name in left_out)
-        yield _without(definition, left_out) if left_out else definition
+        yield _remove_fields(definition, left_out) if left_out else definition
 
 
-def _without(definition: Definition, left_out: frozenset[str]) -> Definition:
-    """A definition without some of its fields, and without the rules that name them."""
+def _remove_fields(definition: Definition, left_out: frozenset[str]) -> Definition:
+    """Return a definition without some fields and without the rules that mention them."""
     return msgspec.structs.replace(
         definition,
         fields=tuple(field for field in definition.fields if field.name not in left_out),
@@ -165,19 +123,9 @@ def _without(definition: Definition, left_out: frozenset[str]) -> Definition:
     )
 
 
-def own_description(field: Field, owner: Definition) -> str:
-    """The description of a field, without what is said of it in every kind."""
-    if len(owner.kinds) != 1:
-        return field.description
-    if field.name in _FIXED:
-        return ""
-    if field.name != "metadata":
-        return field.description
-    rest = _METADATA.sub("", field.description, count=1)
-    return _CONVENTIONS.sub("", rest).strip()
-
-
-def own_operation_description(operation: Operation) -> str:
-    """The description of an operation, without the sentence that says again what a Kubernetes operation is called."""
-    said = _TITLE.match(operation.description) if operation.action else None
-    return operation.description[said.end() :] if said else operation.description
+from apiglot.model.boilerplate import strip_internal_texts as without_internal_texts  # TEMP-ALIAS
+from apiglot.model.boilerplate import trim_field_description as own_description  # TEMP-ALIAS
+from apiglot.model.boilerplate import trim_operation_description as own_operation_description  # TEMP-ALIAS
+names = iter_hideable_names  # TEMP-ALIAS
+visible = apply_hide_rules  # TEMP-ALIAS
+without_requests = strip_request_details  # TEMP-ALIAS

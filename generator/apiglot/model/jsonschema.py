@@ -24,7 +24,7 @@ from apiglot.model.record import Record
 from apiglot.model.types import Type
 
 FOLDER = ".schema"
-"""Where the schemas stand in the model folder."""
+"""The location of the schemas in the model folder."""
 
 _SCALARS: dict[type, str] = {
     info.StrType: "string",
@@ -41,15 +41,15 @@ _TYPE = {
 }
 
 
-def schemas() -> tuple[tuple[str, str], ...]:
-    """(path in the model folder, text) of the schema of every kind of model file, sorted by path."""
+def build_model_schemas() -> tuple[tuple[str, str], ...]:
+    """Return the path and text of the schema for each kind of model file, sorted by path."""
     names: dict[type[Record], str] = {OverlayFile: "overlay", **SCHEMAS}
-    return tuple(sorted((f"{FOLDER}/{name}.json", schema(type_)) for type_, name in names.items()))
+    return tuple(sorted((f"{FOLDER}/{name}.json", build_schema(type_)) for type_, name in names.items()))
 
 
 @cache
-def schema(type_: type[Record]) -> str:
-    """The JSON Schema (draft 7, which editors know best) of the files that hold one such record."""
+def build_schema(type_: type[Record]) -> str:
+    """Return the JSON Schema of a record, in draft 7, which editors support best."""
     records: dict[str, Any] = {}
     _convert(info.type_info(type_), records)
     document = {"$schema": "http://json-schema.org/draft-07/schema#", **records.pop(type_.__name__)}
@@ -97,7 +97,7 @@ def _add_record(type_: info.StructType, records: dict[str, Any]) -> None:
         "required": [field.encode_name for field in type_.fields if field.required],
         "additionalProperties": False,
     }
-    hints = _hints(type_.cls)
+    hints = _read_docstrings(type_.cls)
     for field in type_.fields:
         properties[field.encode_name] = found = _convert(field.type, records)
         if field.default is not msgspec.NODEFAULT and field.default is not msgspec.UNSET:
@@ -108,8 +108,8 @@ def _add_record(type_: info.StructType, records: dict[str, Any]) -> None:
             found["description"] = hint
 
 
-def _hints(type_: type) -> Mapping[str, str]:
-    """Attribute -> its docstring, the record's own before those of its bases."""
+def _read_docstrings(type_: type) -> Mapping[str, str]:
+    """Return the docstring of each attribute of a record, including inherited ones."""
     found: dict[str, str] = {}
     for base in reversed(type_.__mro__):
         if issubclass(base, Record):
@@ -131,3 +131,7 @@ def _class_hints(node: ast.ClassDef) -> Iterator[tuple[str, str]]:
             case ast.AnnAssign(target=ast.Name(id=name)), _:
                 # What is declared anew without a docstring does not mean what the base says.
                 yield name, ""
+
+
+schemas = build_model_schemas  # TEMP-ALIAS
+schema = build_schema  # TEMP-ALIAS

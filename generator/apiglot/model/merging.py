@@ -9,9 +9,9 @@ from typing import NamedTuple, TypeVar
 from msgspec.structs import replace
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource
-from apiglot.model.files import sorted_api
+from apiglot.model.files import sort_model
 from apiglot.model.overlay import Location
-from apiglot.model.paths import Stems, recorded
+from apiglot.model.paths import Stems, record_urls
 
 _Page = TypeVar("_Page", Resource, CommonDefinition)
 
@@ -66,7 +66,7 @@ def merge_import(
         parameters=tuple(parameters.values()),
         releases=current.releases,
     )
-    return MergedModel(recorded(sorted_api(merged), current), imported, replaced_sources)
+    return MergedModel(record_urls(sort_model(merged), current), imported, replaced_sources)
 
 
 def _keep_pages(pages: Iterable[_Page], replaced_sources: frozenset[str], imported: set[str]) -> Iterator[_Page]:

@@ -1,9 +1,8 @@
-"""In which order the types of a page stand: as the tree of fields meets them, not by the alphabet.
+"""Order the types of a page the way a reader meets them.
 
-In: the definitions of one page, the one that names it first. Out: the same definitions: it, the types of its own fields
-(Spec, Status), then what each of these leads to, breadth first; last what no field leads to, and the kind's list. All
-of the Spec comes before what the Status leads to: who reads Container wants its ports next, not the types of the Status
-on the same level.
+The kind comes first, then the types of its fields (Spec, Status), then the types below each of those, breadth first.
+Unreferenced types and the kind's list come last. Everything below Spec precedes everything below Status: after
+Container, a reader wants its ports.
 """
 
 from __future__ import annotations
@@ -11,42 +10,42 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 
 from apiglot.model.api import Definition
-from apiglot.model.types import Array, Ref, refs
+from apiglot.model.types import Array, Ref, iter_references
 
 
 def used_types(definition: Definition) -> tuple[str, ...]:
-    """The full names of the definitions that a definition names, in the order of its fields, each once."""
+    """Return the full names of the types that a definition references, in field order, without duplicates."""
     types = (definition.type, *(field.type for field in definition.fields))
-    return tuple(dict.fromkeys(name for type_ in types for name in refs(type_)))
+    return tuple(dict.fromkeys(name for type_ in types for name in iter_references(type_)))
 
 
-def listed_type(definition: Definition) -> str:
-    """The full name of the type of which a definition has several in its field `items`; empty where it is no list."""
+def find_item_type(definition: Definition) -> str:
+    """Return the full name of the type in a definition's `items` list, or "" if it has none."""
     types = (field.type for field in definition.fields if field.name == "items")
     return next((each.items.name for each in types if isinstance(each, Array) and isinstance(each.items, Ref)), "")
 
 
 def is_list(definition: Definition, kind: Definition) -> bool:
-    """Whether a definition is the list of a kind, whatever it is called: a CRD may choose its listKind."""
-    return bool(definition.kinds) and listed_type(definition) == kind.name
+    """Return whether a definition is the list of a kind. Its name is no guide, because a CRD can set `listKind`."""
+    return bool(definition.kinds) and find_item_type(definition) == kind.name
 
 
-def branches(definitions: Iterable[Definition]) -> Mapping[str, tuple[str, ...]]:
-    """For each type that the first definition names, the types that it leads to and none before it does."""
+def group_by_branch(definitions: Iterable[Definition]) -> Mapping[str, tuple[str, ...]]:
+    """Map each type that the first definition references to the types first reached through it."""
     own = {definition.name: definition for definition in definitions}
     first = next(iter(own), "")
     heads = [name for name in used_types(own[first]) if name in own and name != first] if own else []
     taken = {first, *heads}
-    return {head: reached([head], own, taken) for head in heads}
+    return {head: claim_reachable([head], own, taken) for head in heads}
 
 
-def in_reading_order(definitions: Iterable[Definition]) -> tuple[Definition, ...]:
-    """The definitions of a page, in the order of the page."""
+def sort_for_reading(definitions: Iterable[Definition]) -> tuple[Definition, ...]:
+    """Return the definitions of a page in page order. The first one stays first."""
     own = {definition.name: definition for definition in definitions}
     if not own:
         return ()
     first = next(iter(own.values()))
-    branched = branches(own.values())
+    branched = group_by_branch(own.values())
     names = [first.name, *branched, *(name for reached in branched.values() for name in reached)]
     rest = sorted(own.keys() - set(names), key=lambda name: (own[name].short_name.encode(), name))
     lists = [name for name in rest if is_list(own[name], first)]
@@ -54,15 +53,21 @@ def in_reading_order(definitions: Iterable[Definition]) -> tuple[Definition, ...
     for name in rest:
         if name not in taken:
             taken.add(name)
-            names += (name, *reached([name], own, taken))
+            names += (name, *claim_reachable([name], own, taken))
     return tuple(own[name] for name in (*names, *lists))
 
 
-def reached(starts: Collection[str], own: Mapping[str, Definition], taken: set[str]) -> tuple[str, ...]:
-    """What some types lead to at any depth and is not taken yet, breadth first; it is taken then."""
+def claim_reachable(starts: Collection[str], own: Mapping[str, Definition], taken: set[str]) -> tuple[str, ...]:
+    """Return the types reachable from `starts` that are not in `taken`, breadth first, and add them to `taken`."""
     found = [*starts]
     for name in found:
         following = [inner for inner in used_types(own[name]) if inner in own and inner not in taken]
         taken.update(following)
         found += following
     return tuple(found[len(starts) :])
+
+
+listed_type = find_item_type  # TEMP-ALIAS
+branches = group_by_branch  # TEMP-ALIAS
+in_reading_order = sort_for_reading  # TEMP-ALIAS
+reached = claim_reachable  # TEMP-ALIAS

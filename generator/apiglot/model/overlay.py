@@ -27,12 +27,14 @@ from apiglot.model.api import (
     Source,
 )
 from apiglot.model.files import DiscoveryFile, ParametersFile
-from apiglot.model.order import in_reading_order
+from apiglot.model.order import sort_for_reading
 from apiglot.model.patches import apply_patch
 from apiglot.model.paths import Stems
 from apiglot.model.record import Record
-from apiglot.model.types import Json, refs
-from apiglot.model.yamlread import ConversionError, convert_data, escaped, located, nearest, plain_data
+from apiglot.model.suggestions import suggest_name
+from apiglot.model.types import Json, iter_references
+from apiglot.model.yaml_reader import escape_pointer, parse_yaml
+from apiglot.model.yaml_records import ConversionError, convert_data, locate_error
 
 FOLDER = "overlay/"
 
@@ -86,7 +88,7 @@ class Overlay(Record, frozen=True, kw_only=True):
 
     def error(self, message: str, pointer: str) -> ModelError:
         """Return an error located at a JSON Pointer into the file."""
-        return located(message, self.text, pointer, where=self.where, error=ModelError)
+        return locate_error(message, self.text, pointer, where=self.where, error=ModelError)
 
 
 def load_overlays(texts: Mapping[str, str], *, folder: str = "model") -> tuple[Overlay, ...]:
@@ -108,7 +110,7 @@ def load_overlays(texts: Mapping[str, str], *, folder: str = "model") -> tuple[O
         try:
             file = convert_data(read_sections(text, where), OverlayFile)
         except ConversionError as error:
-            raise located(error.message, text, error.pointer, where=where, error=ModelError) from None
+            raise locate_error(error.message, text, error.pointer, where=where, error=ModelError) from None
         overlays[page] = Overlay(page=page, file=file, where=where, text=text)
         _check_links(overlays[page], file.links, "/links")
     return tuple(overlays.values())
@@ -116,7 +118,7 @@ def load_overlays(texts: Mapping[str, str], *, folder: str = "model") -> tuple[O
 
 def read_sections(text: str, where: str) -> Any:
     """Return an overlay as plain data, without the sections whose last entry was deleted."""
-    data = plain_data(text, where=where) or {}
+    data = parse_yaml(text, where=where) or {}
     return {key: value for key, value in data.items() if value is not None} if isinstance(data, dict) else data
 
 
@@ -157,7 +159,7 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
     contents = split_model(api)
     for overlay in overlays:
         if overlay.page not in contents:
-            raise overlay.error(f"the model has no page {overlay.page}{nearest(overlay.page, contents)}", "")
+            raise overlay.error(f"the model has no page {overlay.page}{suggest_name(overlay.page, contents)}", "")
         contents[overlay.page] = _apply(overlay, _patch(overlay, contents[overlay.page]), api)
     files = contents.values()
     result = replace(
@@ -220,7 +222,7 @@ def _patch(overlay: Overlay, content: Content) -> Content:
         raise overlay.error(error.message, f"/patch{error.pointer}") from None
     _check_links(overlay, getattr(content, "links", ()), "/patch/links")
     if isinstance(content, Page):
-        return replace(content, definitions=in_reading_order(content.definitions))
+        return replace(content, definitions=sort_for_reading(content.definitions))
     return content
 
 
@@ -276,7 +278,7 @@ def _is_path(key: str, content: Content, api: Api) -> bool:
         fields = [field for owner in owners for field in owner.fields if field.name == step]
         if not fields:
             return False
-        owners = [definitions[name] for field in fields for name in refs(field.type) if name in definitions]
+        owners = [definitions[name] for field in fields for name in iter_references(field.type) if name in definitions]
     return True
 
 
@@ -287,10 +289,10 @@ def _locate(overlay: Overlay, section: str, key: str, targets: Mapping[str, Mapp
     if found:
         message = f"{key!r} is ambiguous; use the full name of the type"
     elif overlay.page == "parameters":
-        message = f"parameters.yaml has no parameter {key!r}{nearest(key, targets)}"
+        message = f"parameters.yaml has no parameter {key!r}{suggest_name(key, targets)}"
     else:
         message = f"{overlay.page} has nothing named {key!r}{_suggest_key(key, targets.keys() - {key})}"
-    raise overlay.error(message, f"/{section}/{escaped(key)}")
+    raise overlay.error(message, f"/{section}/{escape_pointer(key)}")
 
 
 def _suggest_key(key: str, known: Iterable[str]) -> str:
@@ -300,9 +302,9 @@ def _suggest_key(key: str, known: Iterable[str]) -> str:
     """
     parent, _, name = key.rpartition(".")
     parts = [each.rpartition(".") for each in known]
-    if sibling := nearest(name, {other for owner, _, other in parts if owner == parent}):
+    if sibling := suggest_name(name, {other for owner, _, other in parts if owner == parent}):
         return sibling.replace("did you mean ", f"did you mean {parent}." if parent else "did you mean ")
-    return nearest(key, {f"{owner}.{name}" for owner, _, other in parts if owner and other == name})
+    return suggest_name(key, {f"{owner}.{name}" for owner, _, other in parts if owner and other == name})
 
 
 def _check_sections(overlay: Overlay, content: Content) -> None:
@@ -333,7 +335,7 @@ def _check_parameter_keys(api: Api, contents: Mapping[str, Content], patches: It
 
 def _check_manifest(page: Resource, overlay: Overlay) -> None:
     try:
-        manifest = plain_data(overlay.file.example, where="example")
+        manifest = parse_yaml(overlay.file.example, where="example")
     except ModelError as error:
         raise overlay.error(f"the manifest is not YAML: {error}", "/example") from None
     expected = {"apiVersion": page.gvk.api_version, "kind": page.kind}

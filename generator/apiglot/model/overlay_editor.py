@@ -14,8 +14,8 @@ from apiglot.model.baseline import Entries
 from apiglot.model.comments import copy_comments
 from apiglot.model.edits import Edit
 from apiglot.model.overlay import FOLDER, Location, Overlay, follow_renames, index_targets, read_sections, split_model
-from apiglot.model.yamlread import plain_data
-from apiglot.model.yamlwrite import dump_data
+from apiglot.model.yaml_reader import parse_yaml
+from apiglot.model.yaml_writer import dump_data
 
 
 class OverlayEditor:
@@ -79,12 +79,12 @@ class OverlayEditor:
     def _render(self, path: str) -> str:
         schema = f"# yaml-language-server: $schema={'../' * path.count('/')}.schema/overlay.json\n"
         old = self._overlays[path].text if path in self._overlays else schema
-        before, rewritten = plain_data(old, where=path) or {}, dump_data(self._data[path])
+        before, rewritten = parse_yaml(old, where=path) or {}, dump_data(self._data[path])
         added = {key: value for key, value in self._data[path].items() if key not in before}
         # Appending keeps the author's layout, but only works for new sections of a block mapping.
         appended = old.removesuffix("\n") + "\n" + dump_data(added) if added else old
         with suppress(ModelError):
-            if plain_data(appended, where=path) == plain_data(rewritten, where=path):
+            if parse_yaml(appended, where=path) == parse_yaml(rewritten, where=path):
                 return appended
         return copy_comments(old, rewritten)
 

@@ -12,8 +12,10 @@ from typing import Any, TypeVar
 import msgspec
 
 from apiglot.model.record import Record
+from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Json
-from apiglot.model.yamlread import ConversionError, convert_data, escaped, nearest
+from apiglot.model.yaml_reader import escape_pointer
+from apiglot.model.yaml_records import ConversionError, convert_data
 
 _Record = TypeVar("_Record", bound=Record)
 
@@ -73,14 +75,14 @@ def _merge(data: dict[str, Any], patch: Any, section: str, pointer: str) -> dict
 def _merge_entries(entries: Any, patch: Any, section: str, pointer: str) -> list[dict[str, Any]]:
     by_name = {entry_name(section, entry): entry for entry in entries}
     for name, changes in _require_mapping(patch, pointer).items():
-        below = f"{pointer}/{escaped(name)}"
+        below = f"{pointer}/{escape_pointer(name)}"
         if changes is None:
             by_name.pop(name, None)
             continue
         if name not in by_name:
             needed = "id" if section == "operations" else "type"
             if needed not in _require_mapping(changes, below):
-                advice = nearest(name, by_name) or f"; remove it, or give it the key {needed!r} to add it"
+                advice = suggest_name(name, by_name) or f"; remove it, or give it the key {needed!r} to add it"
                 raise ConversionError(f"{name!r} is not among the {section}{advice}", below)
             keys = IDENTITY[section]
             by_name[name] = dict.fromkeys(keys, "") | dict(zip(keys, name.split(" ", len(keys) - 1), strict=False))
@@ -104,5 +106,5 @@ def _name_steps(pointer: str, data: Any) -> str:
             break
         section = steps[index - 1]
         data = data[section][int(steps[index])]
-        steps[index] = escaped(entry_name(section, data))
+        steps[index] = escape_pointer(entry_name(section, data))
     return "/".join(steps)

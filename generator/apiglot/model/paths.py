@@ -1,7 +1,6 @@
-"""Where a page and its model file stand: stems such as `storage/csi-driver-v1`.
+"""Choose the stem (`storage/csi-driver-v1`) that a page and its model file share.
 
-In: groups, kinds, versions and full names, whatever a document calls them. Out: POSIX stems that are safe as file names
-and in URLs on every system, unique without regard to letter case, and independent of the order of their input.
+Stems are safe in URLs and on every file system, unique regardless of letter case, and independent of input order.
 """
 
 from __future__ import annotations
@@ -17,7 +16,7 @@ import msgspec
 from apiglot.model.api import Api, FormerPage, GroupFolder, Page, Resource
 
 RESERVED = frozenset({"changes", "core", "definitions", "discovery", "operations", "overlay", "print"})
-"""First segments that a group cannot have: they mean something else under reference/ or model/."""
+"""Folder names that have another use in reference/ or model/."""
 
 _Key = TypeVar("_Key", bound=Hashable)
 _LONGEST = 100
@@ -27,15 +26,15 @@ _UNSAFE = re.compile(r"[^a-z0-9._-]|\A[.-]|\.\Z")
 _TAKEN = re.compile(r"(?:con|prn|aux|nul|com[0-9]|lpt[0-9])(?=\.|\Z)|(?:index|readme|print)\Z")
 
 
-def kebab(name: str) -> str:
-    """A kind in kebab case: `CSIDriver` -> `csi-driver`, `HTTPRoute` -> `http-route`."""
+def to_kebab_case(name: str) -> str:
+    """Convert a name: `CSIDriver` becomes `csi-driver`."""
     return _HYPHENS.sub("-", name).lower()
 
 
 def safe_segment(text: str) -> str:
-    """One segment of a path that every file system takes: `..` -> `~2e~2e`, `con` -> `con~`, a long one is cut.
+    """Escape and shorten a path segment: `..` becomes `~2e~2e`, and `con` becomes `con~`.
 
-    Every character other than lower-case letters, digits, `.`, `_` and `-` becomes `~` and its code point in hex.
+    Any character but lowercase letters, digits, `.`, `_` and `-` becomes `~` and its code point in hex.
     """
     segment = _UNSAFE.sub(lambda match: f"~{ord(match[0]):x}", text)
     if taken := _TAKEN.match(segment):
@@ -46,23 +45,23 @@ def safe_segment(text: str) -> str:
 
 
 def safe_name(name: str) -> str:
-    """A name of safe characters that every file system takes, letter case kept: `CON` -> `CON~`; a long one is cut."""
+    """Make a name of safe characters usable as a file name, keeping its case: `CON` becomes `CON~`."""
     if taken := _TAKEN.match(name.lower()):
         name = f"{name[: taken.end()]}~{name[taken.end() :]}"
     return f"{name[: _LONGEST - 9]}~{_digest(name)}" if len(name) > _LONGEST else name
 
 
 def group_slugs(groups: Iterable[str], given: Mapping[str, str] | None = None) -> Mapping[str, str]:
-    """Group -> its folder: the one that it was given, else the first segment, else the full name where that is taken.
+    """Map each group to its recorded folder, else its first label, else its full name.
 
-    The empty group is always there, as `core`.
+    The empty group is always present, as `core`.
     """
     names = sorted({name for name in groups if name})
     kept = {name: folder for name, folder in (given or {}).items() if name in names}
     taken = RESERVED.union(kept.values())
     first = {name: name.partition(".")[0].lower() for name in names if name not in kept}
     uses = Counter(first.values())
-    slugs = distinct(
+    slugs = disambiguate(
         {
             name: safe_segment(word if uses[word] == 1 and word not in taken else name.lower())
             for name, word in first.items()
@@ -78,14 +77,14 @@ class Stems:
     def __init__(self, api: Api) -> None:
         groups = {page.group for page in api.pages() if page.group is not None}
         self._groups = group_slugs(groups, {each.name: each.folder for each in api.groups})
-        self._stems = distinct({_identity(page): self._wanted(page) for page in api.pages()})
+        self._stems = disambiguate({_identity(page): self._preferred_stem(page) for page in api.pages()})
 
     def groups(self) -> tuple[GroupFolder, ...]:
         """The folder of each group, for the model to record."""
         return tuple(GroupFolder(name=name, folder=folder) for name, folder in sorted(self._groups.items()) if name)
 
     def pages(self, api: Api) -> Iterator[tuple[str, Page]]:
-        """(stem, page) of each page."""
+        """Yield each page with its stem."""
         return ((self.of(page), page) for page in api.pages())
 
     def group(self, group: str) -> str:
@@ -93,15 +92,15 @@ class Stems:
         return self._groups[group]
 
     def of(self, page: Page) -> str:
-        """`storage/csi-driver-v1`, `definitions/meta-object-meta-v1`, `definitions/quantity` of no group."""
+        """Return the stem of a page, such as `storage/csi-driver-v1` or `definitions/quantity`."""
         return self._stems[_identity(page)]
 
-    def _wanted(self, page: Page) -> str:
-        """The stem of a page, if no other one has it."""
+    def _preferred_stem(self, page: Page) -> str:
+        """Return the stem that a page gets unless it collides with another."""
         if isinstance(page, Resource):
-            return f"{self._groups[page.group]}/{safe_segment(f'{kebab(page.kind)}-{page.version.lower()}')}"
+            return f"{self._groups[page.group]}/{safe_segment(f'{to_kebab_case(page.kind)}-{page.version.lower()}')}"
         group = "" if page.group is None else self._groups[page.group]
-        words = (group, kebab(page.definitions[0].name.rpartition(".")[2]), page.version.lower())
+        words = (group, to_kebab_case(page.definitions[0].name.rpartition(".")[2]), page.version.lower())
         return f"definitions/{safe_segment('-'.join(filter(None, words)))}"
 
 
@@ -109,8 +108,8 @@ def _identity(page: Page) -> Hashable:
     return (page.group, page.kind, page.version) if isinstance(page, Resource) else page.definitions[0].name
 
 
-def recorded(api: Api, before: Api) -> Api:
-    """The model with what it and its former state gave to pages: the folders of groups, and addresses that are gone."""
+def record_urls(api: Api, before: Api) -> Api:
+    """Return the model with its group folders recorded, and with the pages of `before` that need a redirect."""
     stems, known = Stems(api), {each.stem: each for each in before.former}
     known |= {stem: FormerPage(stem=stem, type=page.definitions[0].name) for stem, page in Stems(before).pages(before)}
     now = {stem for stem, _ in stems.pages(api)}
@@ -118,11 +117,16 @@ def recorded(api: Api, before: Api) -> Api:
     return msgspec.structs.replace(api, groups=stems.groups(), former=former)
 
 
-def distinct(stems: dict[_Key, str]) -> Mapping[_Key, str]:
-    """The same stems, each that several keys share marked with a digest of its key."""
+def disambiguate(stems: dict[_Key, str]) -> Mapping[_Key, str]:
+    """Append a digest of the key to each stem that several keys share."""
     uses = Counter(stems.values())
     return {key: stem if uses[stem] == 1 else f"{stem}~{_digest(repr(key))}" for key, stem in stems.items()}
 
 
 def _digest(text: str) -> str:
     return hashlib.sha256(text.encode("utf-8", "surrogatepass")).hexdigest()[:8]
+
+
+kebab = to_kebab_case  # TEMP-ALIAS
+recorded = record_urls  # TEMP-ALIAS
+distinct = disambiguate  # TEMP-ALIAS

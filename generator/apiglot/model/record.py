@@ -1,7 +1,4 @@
-"""The base of every record: frozen, keyword-only, strict about unknown fields.
-
-In: attributes. Out: a value that compares by content, hashes, and converts to and from plain data with msgspec.
-"""
+"""The base class of records: frozen, keyword-only, hashable, and strict about unknown keys."""
 
 from __future__ import annotations
 

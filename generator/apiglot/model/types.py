@@ -1,10 +1,7 @@
-"""Types of fields and the values that they have, and how a kind is named.
+"""The value objects of the model: types, JSON values, and group, version and kind.
 
-In: expressions such as `[]io.k8s.api.core.v1.Pod` or `map[string]integer(int64)`, by which a type stands in YAML; plain
-data; group, version and kind as an API server names them. Out: Type values that compare by expression and can be
-matched by class (facts such as enums and bounds are not part of a type); JsonValue, a default or an example that
-compares and prints as canonical JSON, so that `False`, `0` and `"0"` stay what they are and no dict travels through the
-records; GroupVersionKind, with the order of versions that Kubernetes has.
+A Type compares by its expression (`[]io.k8s.api.core.v1.Pod`) and can be matched by class. Constraints are not part
+of a type. A Json compares as canonical JSON, so `false`, `0` and `"0"` stay distinct and records stay hashable.
 """
 
 from __future__ import annotations
@@ -113,7 +110,7 @@ class AnyType(Type):
 
 
 class Object(Type):
-    """An object of which no properties are stated; in a definition, one whose fields are listed there."""
+    """An object without listed properties. As the type of a definition: an object with that definition's fields."""
 
     __slots__ = ()
 
@@ -137,43 +134,43 @@ _WORDS = {"int-or-string": IntOrString, "any": AnyType, "object": Object}
 
 @lru_cache(maxsize=65536)
 def parse_type(expression: str) -> Type:
-    """The type that an expression states.
+    """Parse a type expression.
 
     Raises:
-        ValueError: it is not a type expression; the text says what is wrong.
+        ValueError: The expression is invalid. The message explains why.
     """
-    type_, rest = _parsed(expression, 0)
+    type_, rest = _parse_at(expression, 0)
     if rest != len(expression):
         msg = f"{expression!r} is not a type: nothing may follow {expression[:rest]!r}"
         raise ValueError(msg)
     return type_
 
 
-def _parsed(text: str, start: int, depth: int = 0) -> tuple[Type, int]:
+def _parse_at(text: str, start: int, depth: int = 0) -> tuple[Type, int]:
     if depth > 64:  # noqa: PLR2004 - deeper nesting is an attack, not an API
         msg = f"{text[:40]!r}... nests types more than 64 deep"
         raise ValueError(msg)
     if text.startswith("[]", start):
-        items, end = _parsed(text, start + 2, depth + 1)
+        items, end = _parse_at(text, start + 2, depth + 1)
         return Array(items), end
     if text.startswith("map[string]", start):
-        values, end = _parsed(text, start + 11, depth + 1)
+        values, end = _parse_at(text, start + 11, depth + 1)
         return Map(values), end
     if text.startswith("oneOf(", start):
-        return _one_of(text, start + 6, depth)
+        return _parse_one_of(text, start + 6, depth)
     if text.startswith('ref("', start):
         name, end = json.JSONDecoder().raw_decode(text, start + 4)
         if text[end : end + 1] != ")":
             msg = f"{text!r} is not a type: ref(...) is not closed"
             raise ValueError(msg)
         return Ref(name), end + 1
-    return _word(text, start)
+    return _parse_name(text, start)
 
 
-def _one_of(text: str, start: int, depth: int) -> tuple[Type, int]:
+def _parse_one_of(text: str, start: int, depth: int) -> tuple[Type, int]:
     options: list[Type] = []
     while True:
-        option, start = _parsed(text, start, depth + 1)
+        option, start = _parse_at(text, start, depth + 1)
         options.append(option)
         if text.startswith(", ", start):
             start += 2
@@ -184,7 +181,7 @@ def _one_of(text: str, start: int, depth: int) -> tuple[Type, int]:
             raise ValueError(msg)
 
 
-def _word(text: str, start: int) -> tuple[Type, int]:
+def _parse_name(text: str, start: int) -> tuple[Type, int]:
     end = start
     while end < len(text) and text[end] not in "(), ":
         end += 1
@@ -211,16 +208,16 @@ def _word(text: str, start: int) -> tuple[Type, int]:
     raise ValueError(msg)
 
 
-def refs(type_: Type) -> Iterator[str]:
-    """The full names of the definitions that a type leads to directly, in order."""
+def iter_references(type_: Type) -> Iterator[str]:
+    """Yield the full names of the definitions that a type references directly."""
     match type_:
         case Ref(name):
             yield name
         case Array(inner) | Map(inner):
-            yield from refs(inner)
+            yield from iter_references(inner)
         case OneOf(options):
             for option in options:
-                yield from refs(option)
+                yield from iter_references(option)
         case _:
             return
 
@@ -256,7 +253,7 @@ _STAGES = {"": 2, "beta": 1, "alpha": 0}
 
 
 class GroupVersionKind(Record, frozen=True, kw_only=True, order=True):
-    """What an API server calls one kind in one version of one group."""
+    """The identity of a Kubernetes kind in one version of one group."""
 
     group: str = ""
     """`storage.k8s.io`; the core group is empty."""
@@ -290,17 +287,21 @@ def version_priority(version: str) -> tuple[int, int, int, str]:
     return (_STAGES[stage or ""], int(major), int(minor or 0), "")
 
 
-def versionless(name: str) -> str:
-    """The full name of a definition without its version: what v1 and v1beta1 of a kind have in common."""
+def strip_version(name: str) -> str:
+    """Return a full name without its version, so that v1 and v1beta1 of a type compare equal."""
     return ".".join(word for word in name.split(".") if not _VERSION.match(word))
 
 
 def has_stage(version: str) -> bool:
-    """Whether a version's name is of the Kubernetes form and says how stable it is: `v2` does, `v2025preview` not."""
+    """Return whether a version follows the Kubernetes naming scheme: `v2` does, `v2025preview` does not."""
     return _VERSION.match(version) is not None
 
 
 def stability(version: str) -> str:
-    """The stage that a version's name states: "alpha", "beta" or "" (stable, or not of the Kubernetes form)."""
+    """Return "alpha" or "beta" for such a version, and "" for any other."""
     match = _VERSION.match(version)
     return (match[2] or "") if match else ""
+
+
+refs = iter_references  # TEMP-ALIAS
+versionless = strip_version  # TEMP-ALIAS

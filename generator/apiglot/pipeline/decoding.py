@@ -8,11 +8,11 @@ from apiglot.errors import ModelError
 from apiglot.model.encoding import decode_unicode
 
 
-def decoded(files: Mapping[str, bytes], folder: str) -> dict[str, str]:
-    """The YAML files among some files as text, by path.
+def decode_yaml_files(files: Mapping[str, bytes], folder: str) -> dict[str, str]:
+    """Return the text of each YAML file among `files`, by path.
 
     Raises:
-        ModelError: a file is not UTF-8.
+        ModelError: A file is not in a Unicode encoding.
     """
     return {
         path: decode_unicode(data, where=f"{folder}/{path}", error=ModelError)
@@ -21,13 +21,17 @@ def decoded(files: Mapping[str, bytes], folder: str) -> dict[str, str]:
     }
 
 
-def decoded_text(data: bytes, where: str) -> str:
-    """The text of a file.
+def decode_utf8(data: bytes, where: str) -> str:
+    """Return the text of a file.
 
     Raises:
-        ModelError: it is not UTF-8.
+        ModelError: The file is not UTF-8.
     """
     try:
         return data.decode()
     except UnicodeDecodeError as error:
         raise ModelError(f"byte {error.start} is not UTF-8; save the file as UTF-8", where=where) from None
+
+
+decoded = decode_yaml_files  # TEMP-ALIAS
+decoded_text = decode_utf8  # TEMP-ALIAS

@@ -11,8 +11,8 @@ from pathlib import Path
 from apiglot.errors import ModelError
 from apiglot.model.baseline import Entries, flatten_model
 from apiglot.model.edits import Edit
-from apiglot.model.files import load
-from apiglot.pipeline.decoding import decoded
+from apiglot.model.files import load_model
+from apiglot.pipeline.decoding import decode_yaml_files
 
 
 def confirm_edits(edits: Iterable[Edit], result: Entries, model: Path, source_files: Sequence[Path]) -> Iterator[Edit]:
@@ -43,4 +43,6 @@ def _read_model_at_last_change(model: Path, sources: list[str]) -> Entries:
     git("diff", "--quiet", "HEAD", "--", *sources)
     commit = git("rev-list", "-1", "HEAD", "--", *sources).decode().strip()
     with zipfile.ZipFile(io.BytesIO(git("archive", "--format=zip", "-0", commit))) as archive:
-        return flatten_model(load(decoded({name: archive.read(name) for name in archive.namelist()}, model.name)))
+        return flatten_model(
+            load_model(decode_yaml_files({name: archive.read(name) for name in archive.namelist()}, model.name))
+        )

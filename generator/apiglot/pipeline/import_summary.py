@@ -18,11 +18,11 @@ _NAMED_KINDS = 5
 def describe_import(project: Project, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
     """Yield one line for each thing that an import of `sources` leaves out, removes, replaces or keeps."""
     if not result.api.resources:
-        yield _without_kinds(result)
+        yield _explain_missing_kinds(result)
     yield from (f"left out: {line}" for line in left_out_lines(result.left_out))
-    yield from _removed_lines(project.imported, api)
+    yield from _describe_removed_kinds(project.imported, api)
     yield from (f"replaced: {line}" for line in describe_takeovers(project.imported, result.api, sources))
-    yield from _kept_lines(project.imported, api, sources, project.config)
+    yield from _describe_kept_sources(project.imported, api, sources, project.config)
 
 
 def describe_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> Iterator[str]:
@@ -45,8 +45,8 @@ def describe_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> 
             yield f"{listed(names, _NAMED_KINDS)} of the source {source}"
 
 
-def counts_line(api: Api) -> str:
-    """`1 group, 3 kinds, 17 types, 63 fields, 32 operations, 98 texts`."""
+def format_counts(api: Api) -> str:
+    """Return a line such as `1 group, 3 kinds, 17 types, 63 fields, 32 operations, 98 texts`."""
     definitions = tuple(api.definitions())
     counts = (
         (len({resource.group for resource in api.resources}), "group"),
@@ -54,30 +54,30 @@ def counts_line(api: Api) -> str:
         (len(definitions), "type"),
         (sum(len(definition.fields) for definition in definitions), "field"),
         (sum(1 for _ in api.operations()), "operation"),
-        (len(set(_texts(api)) - {""}), "text"),
+        (len(set(_iter_descriptions(api)) - {""}), "text"),
     )
     return ", ".join(counted(number, word) for number, word in counts)
 
 
-def _texts(api: Api) -> Iterator[str]:
-    """What is said of operations and responses, of types, fields and parameters, and of the items of each."""
+def _iter_descriptions(api: Api) -> Iterator[str]:
+    """Yield the descriptions of operations, responses, parameters, types and fields."""
     for operation in api.operations():
         yield from (operation.description, *(response.description for response in operation.responses))
     for parameter in api.parameters:
-        yield from _said(parameter)
+        yield from _iter_nested_descriptions(parameter)
     for definition in api.definitions():
         for facts in (definition, *definition.fields):
-            yield from _said(facts)
+            yield from _iter_nested_descriptions(facts)
 
 
-def _said(facts: Facts) -> Iterator[str]:
+def _iter_nested_descriptions(facts: Facts) -> Iterator[str]:
     yield facts.description
     if facts.items:
-        yield from _said(facts.items)
+        yield from _iter_nested_descriptions(facts.items)
 
 
-def _without_kinds(result: ImportResult) -> str:
-    """What a person finds, and can do, where an import gives no page of a kind."""
+def _explain_missing_kinds(result: ImportResult) -> str:
+    """Explain which pages an import without Kubernetes kinds creates."""
     if not result.unplaced:
         operations = (
             "operations have a page for each tag or first segment of the path, " if result.api.discovery else ""
@@ -89,8 +89,8 @@ def _without_kinds(result: ImportResult) -> str:
     )
 
 
-def _removed_lines(current: Api, api: Api) -> Iterator[str]:
-    """The kinds that left their documents; and what to do where the documents are others that have the same name."""
+def _describe_removed_kinds(current: Api, api: Api) -> Iterator[str]:
+    """List removed kinds, with advice if an unrelated document seems to share the source's name."""
     staying = {page.gvk for page in api.resources}
     removed = {page.gvk: page.source for page in current.resources if page.gvk not in staying}
     if not removed:
@@ -102,8 +102,8 @@ def _removed_lines(current: Api, api: Api) -> Iterator[str]:
     yield f"removed: {counted(len(removed), 'kind')} that the source no longer has: {names}{advice if others else ''}"
 
 
-def _kept_lines(current: Api, api: Api, brought: frozenset[str], config: ConfigFile) -> Iterator[str]:
-    """What a person should know who meant to import the next version of a document under another file name."""
+def _describe_kept_sources(current: Api, api: Api, brought: frozenset[str], config: ConfigFile) -> Iterator[str]:
+    """Warn a user who may have meant to replace a source, but imported it under a new file name."""
     # What has a name in apiglot.yml, or had its pages before, is itself and no other's next version.
     new = brought - {source.name for source in current.sources} - config.sources.keys()
     formats = {source.name: source.format.partition("-")[0] for source in api.sources}
@@ -125,3 +125,6 @@ def _kept_lines(current: Api, api: Api, brought: frozenset[str], config: ConfigF
         f"kept: {pages} of the sources {listed(names, _NAMED_SOURCES)}; "
         f"if {document} replaces one of them, import {again} with --source and its name"
     )
+
+
+counts_line = format_counts  # TEMP-ALIAS

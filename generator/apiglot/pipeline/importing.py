@@ -83,6 +83,6 @@ from apiglot.model.merging import set_since as dated  # TEMP-ALIAS
 from apiglot.pipeline.model_writing import plan_model as model_plan  # TEMP-ALIAS
 from apiglot.pipeline.model_writing import SETTINGS_SCHEMA  # TEMP-ALIAS
 from apiglot.pipeline.source_files import read_documents  # TEMP-ALIAS
-from apiglot.pipeline.source_files import source_files  # TEMP-ALIAS
+from apiglot.pipeline.source_files import find_source_files as source_files  # TEMP-ALIAS
 from apiglot.pipeline.source_files import sources_present  # TEMP-ALIAS
-from apiglot.pipeline.import_summary import counts_line  # TEMP-ALIAS
+from apiglot.pipeline.import_summary import format_counts as counts_line  # TEMP-ALIAS

@@ -8,7 +8,7 @@ from apiglot.config import ConfigFile
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.comments import copy_comments, find_comments
 from apiglot.model.files import FORMAT, format_file, index_files, read_format, split_into_files
-from apiglot.model.jsonschema import FOLDER, schema, schemas
+from apiglot.model.jsonschema import FOLDER, build_model_schemas, build_schema
 from apiglot.model.record import Record
 from apiglot.pipeline.project import Project
 from apiglot.tree import Plan, plan
@@ -31,7 +31,11 @@ def plan_model(project: Project, api: Api, extra: Mapping[str, str | bytes] | No
     paths = index_files(project.model_texts)
     before, after = split_into_files(project.imported), split_into_files(api)
     predecessors = match_files(before, after)
-    desired: dict[str, str | bytes] = {**dict(schemas()), SETTINGS_SCHEMA: schema(ConfigFile), **(extra or {})}
+    desired: dict[str, str | bytes] = {
+        **dict(build_model_schemas()),
+        SETTINGS_SCHEMA: build_schema(ConfigFile),
+        **(extra or {}),
+    }
     for stem, content in after.items():
         path = paths.get(stem, f"{stem}.yaml")
         old = project.model_texts.get(paths.get(predecessors.get(stem, stem), ""), "")

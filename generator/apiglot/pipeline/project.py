@@ -11,18 +11,19 @@ import msgspec
 from apiglot.bundled import bundled_path
 from apiglot.config import hidden, load_config
 from apiglot.model.api import Api
-from apiglot.model.files import load
-from apiglot.model.hiding import Visible, visible, without_internal_texts, without_requests
+from apiglot.model.boilerplate import strip_internal_texts
+from apiglot.model.files import load_model
+from apiglot.model.hiding import Visible, apply_hide_rules, strip_request_details
 from apiglot.model.overlay import Overlay, applied, follow_renames, load_overlays
 from apiglot.pages.build import outline
 from apiglot.pages.outline import Outline
-from apiglot.pipeline.decoding import decoded
+from apiglot.pipeline.decoding import decode_yaml_files
 from apiglot.pipeline.languages import Languages
 from apiglot.tree import read_tree
 
 
 class Project:
-    """One project, as it stands on disk when a run begins."""
+    """The state of a project on disk."""
 
     def __init__(self, root: Path) -> None:
         self.root = root
@@ -44,45 +45,45 @@ class Project:
     @cached_property
     def model_texts(self) -> Mapping[str, str]:
         """The YAML files among them as text."""
-        return decoded(self.model_files, self.config.paths.model)
+        return decode_yaml_files(self.model_files, self.config.paths.model)
 
     @cached_property
     def overlays(self) -> tuple[Overlay, ...]:
-        """What people add over the model."""
+        """The overlays, each pointing at the current name of its page."""
         return follow_renames(self.imported, load_overlays(self.model_texts, folder=self.config.paths.model))
 
     @cached_property
     def imported(self) -> Api:
-        """The model without its overlays: what an import replaces.
+        """The model without its overlays.
 
         Raises:
-            ModelError: a file does not fit the model.
+            ModelError: A model file is invalid.
         """
-        return load(self.model_texts, folder=self.config.paths.model)
+        return load_model(self.model_texts, folder=self.config.paths.model)
 
     @cached_property
     def api(self) -> Api:
-        """The model with its overlays.
+        """The model with its overlays applied.
 
         Raises:
-            ModelError: a file does not fit the model, or an overlay meets nothing.
+            ModelError: A file is invalid, or an overlay entry matches nothing.
         """
         return applied(self.imported, self.overlays)
 
     @cached_property
     def visible(self) -> Visible:
-        """The model without what `hide` and `operations` leave out, and the names of what `hide` does."""
+        """The part of the model that pages show."""
         return self.visible_of(self.api)
 
     def readable(self, api: Api) -> Api:
-        """A state of the model with what its texts say to readers."""
-        return without_internal_texts(api) if self.config.texts.drop_internal else api
+        """Apply the `texts.drop_internal` setting to a model."""
+        return strip_internal_texts(api) if self.config.texts.drop_internal else api
 
     def visible_of(self, api: Api) -> Visible:
-        """The same of another state of the model."""
+        """Apply the `texts`, `hide` and `operations` settings to a model."""
         api = self.readable(api)
-        shown = visible(api, hidden(self.config.hide)) if self.config.hide else Visible(api=api)
-        return shown if self.config.operations else msgspec.structs.replace(shown, api=without_requests(shown.api))
+        shown = apply_hide_rules(api, hidden(self.config.hide)) if self.config.hide else Visible(api=api)
+        return shown if self.config.operations else msgspec.structs.replace(shown, api=strip_request_details(shown.api))
 
     @cached_property
     def outline(self) -> Outline:
@@ -91,21 +92,22 @@ class Project:
 
     @property
     def ships(self) -> bool:
-        """Whether this is the project whose templates and catalogs ship with Apiglot."""
+        """Whether this project is the source of the built-in templates and catalogs."""
         return bundled_path("templates").resolve() == (self.root / "templates").resolve()
 
     @property
     def template_folders(self) -> tuple[Path, ...]:
-        """Where templates are looked for: the project's own folder first, then the ones that ship."""
+        """The template search path: the project's folder, then the built-in one."""
         return (self.root / self.config.paths.templates, bundled_path("templates"))
 
 
-def below_repository(folder: Path) -> str:
-    """Where a folder is in its git repository: `website/api/`; empty at the top, and outside of one."""
+def path_in_repository(folder: Path) -> str:
+    """Return the path of a folder in its git repository (`website/api/`), or "" at the top or outside git."""
     folder = folder.resolve()
     top = next((each for each in (folder, *folder.parents) if (each / ".git").exists()), folder)
     return "".join(f"{part}/" for part in folder.relative_to(top).parts)
 
 
 from apiglot.pipeline.languages import shipped_catalogs  # TEMP-ALIAS
-from apiglot.pipeline.decoding import decoded_text  # TEMP-ALIAS
+from apiglot.pipeline.decoding import decode_utf8 as decoded_text  # TEMP-ALIAS
+below_repository = path_in_repository  # TEMP-ALIAS

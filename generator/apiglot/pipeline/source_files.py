@@ -20,49 +20,49 @@ STDIN = "-"
 
 
 def sources_present(project: Project) -> bool:
-    """Whether apiglot.yml names sources and all of them are there to be read; some projects keep theirs elsewhere."""
+    """Return whether apiglot.yml lists sources and all of them exist. Some projects keep theirs elsewhere."""
     paths = [str(project.root / path) for path in project.config.sources.values()]
     return bool(paths) and all(glob.glob(path, recursive=True) for path in paths)  # noqa: PTH207
 
 
 def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "") -> Iterator[Document]:
-    """The files that a path, folder or glob names as documents, each under the name of its source.
+    """Read the files that match a path, folder or glob.
 
-    A folder is one source, so that what leaves the folder leaves the model.
+    A folder is one source, so deleting a file from it removes that file's kinds from the model.
 
     Raises:
-        SourceError: it names nothing, or a file cannot be read.
+        SourceError: Nothing matches, or a file is unreadable.
     """
     folder = Path(pattern).is_dir()
     if folder and not source:
-        source = _folder_name(Path(pattern).resolve(), root.resolve())
-    for path in source_files(pattern):
-        name = _shown(path, root)
+        source = _name_folder_source(Path(pattern).resolve(), root.resolve())
+    for path in find_source_files(pattern):
+        name = _display_path(path, root)
         try:
             # One byte more than allowed is enough to know that a document is too large.
             with path.open("rb") as file:
                 data = file.read(config.limits.size + 1)
         except OSError as error:
             raise SourceError(f"cannot be read: {error.strerror}; check the path", where=name) from None
-        named = _source_name(path, config, root) or source or path.name
+        named = _find_configured_source(path, config, root) or source or path.name
         yield Document(
             name=name, source=named, data=data, path=path.resolve(), found=folder or not Path(pattern).exists()
         )
 
 
-def _folder_name(folder: Path, root: Path) -> str:
-    """`config/crd`; `operator/config/crd` in another repository, for many have such a folder."""
+def _name_folder_source(folder: Path, root: Path) -> str:
+    """Return `config/crd`, or `operator/config/crd` for another repository, because many have that folder."""
     if folder != root and folder.is_relative_to(root):
         return folder.relative_to(root).as_posix()
     repository = next((each for each in (folder, *folder.parents) if (each / ".git").exists()), folder.parent)
     return folder.relative_to(repository.parent).as_posix()
 
 
-def source_files(pattern: str) -> tuple[Path, ...]:
-    """The files that a path, folder or glob names, sorted; a folder stands for its documents, however deep.
+def find_source_files(pattern: str) -> tuple[Path, ...]:
+    """Return the sorted files that match a path, folder or glob. Folders are searched recursively.
 
     Raises:
-        SourceError: it names nothing.
+        SourceError: Nothing matches.
     """
     if re.match(r"https?://", pattern):
         message = f"an address; fetch it first: `curl -fLO {shlex.quote(pattern)}`, then import the file"
@@ -106,15 +106,18 @@ def read_sources(project: Project, patterns: tuple[str, ...], source: str) -> It
             yield from read_documents(pattern, config, project.root, source)
 
 
-def _source_name(path: Path, config: ConfigFile, root: Path) -> str:
-    """The name of the source in apiglot.yml whose path holds the file."""
-    return next((name for name, named in sorted(config.sources.items()) if _holds(named, path.resolve(), root)), "")
+def _find_configured_source(path: Path, config: ConfigFile, root: Path) -> str:
+    """Return the name of the source in apiglot.yml that includes a file, or ""."""
+    return next((name for name, named in sorted(config.sources.items()) if _includes(named, path.resolve(), root)), "")
 
 
-def _holds(named: str, path: Path, root: Path) -> bool:
+def _includes(named: str, path: Path, root: Path) -> bool:
     return path.is_relative_to((root / named).resolve()) or path.match(str(root.resolve() / named))
 
 
-def _shown(path: Path, root: Path) -> str:
-    """The path from the project, as apiglot.yml has it: `../config/crd/roses.yaml`; or as given, if that is shorter."""
+def _display_path(path: Path, root: Path) -> str:
+    """Return a path relative to the project, or as given if that is shorter."""
     return min(Path(os.path.relpath(path.resolve(), root.resolve())).as_posix(), str(path), key=len)
+
+
+source_files = find_source_files  # TEMP-ALIAS

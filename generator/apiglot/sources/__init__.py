@@ -9,7 +9,7 @@ In: files as bytes. Out: an Api and a report. Pure: no file system, no print. In
     importing.py        all of it: the function that the pipeline calls; report.py: what was left out
 """
 
-from apiglot.model.yamlread import Limits
+from apiglot.model.limits import Limits
 from apiglot.sources.documents import Document
 from apiglot.sources.importing import ImportResult, Selector, import_documents, parse_selector
 from apiglot.sources.report import LeftOut, left_out_lines

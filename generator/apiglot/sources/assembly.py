@@ -16,7 +16,7 @@ import msgspec
 
 from apiglot.errors import SourceError
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource, Source
-from apiglot.model.files import sorted_api
+from apiglot.model.files import sort_model
 from apiglot.model.types import GroupVersionKind
 from apiglot.sources.crd import CustomResource
 from apiglot.sources.documents import Recognised
@@ -137,7 +137,7 @@ def assembled(parts: Parts, held: Iterable[Parameter] = ()) -> Api:
     ]
     pages, others = _pages(operations, parts)
     owners = ownership(parts.definitions, [page.definition for page in pages], parts.roots)
-    return sorted_api(
+    return sort_model(
         Api(
             title=next((source.title for source in parts.sources.values() if source.title), ""),
             sources=tuple(parts.sources.values()),

@@ -18,8 +18,9 @@ import msgspec
 
 from apiglot.errors import SourceError, UnresolvedRefError
 from apiglot.model.api import Definition, Field, PrinterColumn, Resource, ScaleSubresource
+from apiglot.model.limits import Limits, suggest_limit
 from apiglot.model.types import Array, GroupVersionKind, Ref, Scalar
-from apiglot.model.yamlread import Limits, escaped, suggest_limit
+from apiglot.model.yaml_reader import escape_pointer
 from apiglot.sources.crd_operations import crd_operations
 from apiglot.sources.documents import Recognised
 from apiglot.sources.keywords import description
@@ -296,7 +297,7 @@ def _levels(schema: Any, kind: str, pointer: str) -> Iterator[tuple[Any, str, st
         properties = value.get("properties") or {} if isinstance(value, dict) else None
         if isinstance(properties, dict):
             waiting += [
-                (inner, f"{path}.{name}", f"{at}/properties/{escaped(name)}", depth + 1)
+                (inner, f"{path}.{name}", f"{at}/properties/{escape_pointer(name)}", depth + 1)
                 for name, inner in properties.items()
             ]
             waiting += [

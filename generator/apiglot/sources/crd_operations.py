@@ -15,7 +15,7 @@ from apiglot.bundled import bundled_path
 from apiglot.model.api import Body, Operation, Parameter, Resource, Response
 from apiglot.model.files import ParametersFile
 from apiglot.model.types import GroupVersionKind, Ref, Scalar
-from apiglot.model.yamlread import record
+from apiglot.model.yaml_records import parse_record
 from apiglot.sources.openapi import Found
 
 _META = "io.k8s.apimachinery.pkg.apis.meta.v1"
@@ -129,7 +129,7 @@ def _parameter(key: str) -> Parameter:
 def _shared_parameters() -> Mapping[str, Parameter]:
     """Key -> parameter of the model that ships: what all kinds share is written, and translated, once."""
     path = bundled_path("model", "parameters.yaml")
-    file = record(path.read_text(encoding="utf-8"), ParametersFile, where=str(path))
+    file = parse_record(path.read_text(encoding="utf-8"), ParametersFile, where=str(path))
     return {parameter.key: parameter for parameter in file.parameters}
 
 

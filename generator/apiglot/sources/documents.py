@@ -16,8 +16,9 @@ from typing import Any, Literal, NamedTuple, NoReturn
 
 from apiglot.errors import SourceError
 from apiglot.model.encoding import decode_unicode
+from apiglot.model.limits import Limits, suggest_limit
 from apiglot.model.record import Record
-from apiglot.model.yamlread import Limits, source_documents, suggest_limit
+from apiglot.model.yaml_reader import parse_source_yaml
 from apiglot.sources.olm import find_alm_examples
 from apiglot.sources.report import Notes
 
@@ -148,7 +149,7 @@ def _parsed(text: str, where: str, limits: Limits) -> Iterator[tuple[Any, int]]:
         else:
             yield value, 1
             return
-    for value, line in source_documents(text, where, limits):
+    for value, line in parse_source_yaml(text, where, limits):
         if value is not None:
             yield value, line
 

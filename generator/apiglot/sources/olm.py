@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from apiglot.model.types import GroupVersionKind
-from apiglot.model.yamlwrite import dump_data
+from apiglot.model.yaml_writer import dump_data
 from apiglot.sources.report import Notes
 
 

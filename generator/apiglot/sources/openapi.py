@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from apiglot.errors import SourceError
 from apiglot.model.api import Body, Definition, Facts, Operation, Parameter, Response
 from apiglot.model.types import AnyType, OneOf, Type
-from apiglot.model.yamlread import escaped
+from apiglot.model.yaml_reader import escape_pointer
 from apiglot.sources import keywords
 from apiglot.sources.documents import Recognised
 from apiglot.sources.schema import Place, ReadOptions, SchemaReader, converted, unescaped
@@ -92,7 +92,9 @@ class OpenApiReader:
         base = self._document.pointer + ("/definitions" if self._v2 else "/components/schemas")
         schemas = raw_schemas(self._document)
         definitions = [
-            self._schemas.definitions(schemas[name], Place(name, name.rpartition(".")[2], f"{base}/{escaped(name)}"))
+            self._schemas.definitions(
+                schemas[name], Place(name, name.rpartition(".")[2], f"{base}/{escape_pointer(name)}")
+            )
             for name in sorted(schemas)
             if name not in skip
         ]
@@ -133,7 +135,7 @@ class OpenApiReader:
         for path in sorted(paths):
             if path.startswith("x-"):
                 continue
-            pointer = f"/paths/{escaped(path)}"
+            pointer = f"/paths/{escape_pointer(path)}"
             item = self._local(paths[path], pointer)
             shared = self._inputs(item.get("parameters"), path, f"{pointer}/parameters")
             for method in METHODS:
@@ -295,13 +297,13 @@ class OpenApiReader:
         for media in sorted(content):
             stated = _mapping(self._document, content[media], f"{pointer}/content")
             for other in sorted(stated.keys() - {"schema"}):
-                self._left_out(other, f"{pointer}/content/{escaped(media)}")
+                self._left_out(other, f"{pointer}/content/{escape_pointer(media)}")
             schema = stated.get("schema")
             if schema is None or schema in seen:
                 continue
             seen.append(schema)
             name = label if len(seen) == 1 else f"{label}.{len(seen)}"
-            types.setdefault(*self._message_type(schema, name, f"{pointer}/content/{escaped(media)}/schema"))
+            types.setdefault(*self._message_type(schema, name, f"{pointer}/content/{escape_pointer(media)}/schema"))
         if not types:
             return None, None, tuple(sorted(content))
         type_, facts = next(iter(types.items())) if len(types) == 1 else (OneOf(tuple(types)), None)

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 
 from apiglot.model.api import Definition
-from apiglot.model.order import in_reading_order, listed_type, used_types
+from apiglot.model.order import find_item_type, sort_for_reading, used_types
 from apiglot.model.types import Ref
 
 _COMMON_PACKAGES = ("io.k8s.apimachinery.", "k8s.io.apimachinery.")
@@ -80,7 +80,7 @@ def _lists(definitions: Mapping[str, Definition], kinds: frozenset[str]) -> dict
     """List -> the kind that it lists, whatever it is called: a CRD may choose its listKind."""
     found = {}
     for name in definitions.keys() - kinds:
-        listed = definitions.get(listed_type(definitions[name]))
+        listed = definitions.get(find_item_type(definitions[name]))
         metadata = [str(field.type) for field in definitions[name].fields if field.name == "metadata"]
         if listed and is_kind(listed) and all(each.endswith(".ListMeta") for each in metadata):
             found[name] = listed.name
@@ -119,4 +119,4 @@ def _nearest_owner(name: str, users: Mapping[str, set[str]], owners: frozenset[s
 
 def _in_order(owner: str, members: Iterable[str], definitions: Mapping[str, Definition]) -> tuple[str, ...]:
     others = (definitions[name] for name in members if name != owner)
-    return tuple(definition.name for definition in in_reading_order((definitions[owner], *others)))
+    return tuple(definition.name for definition in sort_for_reading((definitions[owner], *others)))

@@ -18,7 +18,7 @@ from typing import NamedTuple
 import msgspec
 
 from apiglot.model.api import Definition, Operation
-from apiglot.model.order import listed_type
+from apiglot.model.order import find_item_type
 from apiglot.model.types import GroupVersionKind, Ref
 from apiglot.sources.openapi import Found
 from apiglot.sources.ownership import is_object
@@ -139,7 +139,7 @@ def _lists(name: str, uses: Uses, definitions: Mapping[str, Definition]) -> Iter
     """What the paths of a resource answer that holds several of its objects."""
     for _, operation in uses:
         for given in operation.used_types():
-            if given in definitions and listed_type(definitions[given]) == name:
+            if given in definitions and find_item_type(definitions[given]) == name:
                 yield given
 
 

@@ -13,10 +13,11 @@ from urllib.parse import unquote
 
 from apiglot.errors import SourceError, UnresolvedRefError
 from apiglot.model.api import OBJECT_FACTS, Definition, Facts, Field, Parameter, RequiredSet
+from apiglot.model.limits import Limits, suggest_limit
 from apiglot.model.record import Record
 from apiglot.model.text_lines import without_internal
 from apiglot.model.types import SCALARS, AnyType, Array, IntOrString, Json, Map, Object, OneOf, Ref, Scalar, Type
-from apiglot.model.yamlread import Limits, escaped, suggest_limit
+from apiglot.model.yaml_reader import escape_pointer
 from apiglot.sources import combinations, keywords
 from apiglot.sources.report import Notes
 from apiglot.sources.zero_values import ZeroPolicy, is_custom_resource
@@ -50,7 +51,7 @@ class Place(NamedTuple):
     def property(self, name: str) -> Place:
         r"""The place of a property; a dot in its name is written `\.`, so that no two paths are the same."""
         segment = name.replace("\\", "\\\\").replace(".", "\\.") if "." in name or "\\" in name else name
-        pointer = f"{self.pointer}/properties/{escaped(name)}"
+        pointer = f"{self.pointer}/properties/{escape_pointer(name)}"
         return Place(f"{self.name}.{segment}", f"{self.heading}.{segment}", pointer, self.depth + 1)
 
     def inner(self, keyword: str) -> Place:
@@ -360,7 +361,7 @@ def converted(convert: Callable[[Any], Any], value: dict[str, Any], key: str, wh
     try:
         return convert(value[key])
     except ValueError as error:
-        raise SourceError(f"{key} {error}", where=where, pointer=f"{pointer}/{escaped(key)}") from None
+        raise SourceError(f"{key} {error}", where=where, pointer=f"{pointer}/{escape_pointer(key)}") from None
 
 
 def object_meta(schema: dict[str, Any]) -> dict[str, Any]:

@@ -1,0 +1,315 @@
+"""Parse YAML into plain data, with the line of any error.
+
+Project files follow the YAML 1.2 core schema, as editors do, without anchors, aliases or tags. Sources may use
+aliases up to a limit, and follow YAML 1.1 like an API server unless they are OpenAPI 3.
+
+This module consumes the events of PyYAML's C parser, because its safe loader turns dates into objects and keys such
+as `on` into booleans, rejects `- =`, accepts duplicate keys, and expands aliases without a limit. It also builds a
+node tree several times the size of the data before anything can be counted.
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Callable, Iterator
+from functools import lru_cache
+from typing import Any, NamedTuple
+
+import yaml
+
+from apiglot.errors import ApiglotError, ModelError, SourceError
+from apiglot.model.limits import Limits, suggest_limit
+
+MAX_DEPTH = 100
+"""The nesting limit for project files."""
+
+Loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+_UNREADABLE = re.compile(
+    "[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd\U00010000-\U0010ffff]",
+)
+"""A character that YAML only allows as an escape sequence."""
+
+_TAG = "tag:yaml.org,2002:"
+_PLAIN_TAGS = tuple(f"{_TAG}{word}" for word in ("null", "bool", "int", "float"))
+_SCALAR_TAGS = ("!", *_PLAIN_TAGS, *(f"{_TAG}{word}" for word in ("str", "value", "timestamp", "binary")))
+_CONTAINER_TAGS = ("!", f"{_TAG}map", f"{_TAG}seq")
+_MERGE = object()
+"""The key `<<`."""
+
+
+def _spellings(words: dict[str, Any]) -> dict[str, Any]:
+    """`true`, `True` and `TRUE` for each word."""
+    return {spelling: value for word, value in words.items() for spelling in (word, word.capitalize(), word.upper())}
+
+
+_CORE_WORDS = {"": None, "~": None} | _spellings({"null": None, "true": True, "false": False})
+_CORE_INTEGER = re.compile(r"[-+]?[0-9]+\Z")  # -7
+_CORE_BASED = re.compile(r"0(?:o[0-7]+|x[0-9a-fA-F]+)\Z")  # 0o17, 0xff
+_CORE_FLOAT = re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?\Z")  # .5, 1e3
+_CORE_SPECIAL = re.compile(r"(?:([-+]?)\.(?:inf|Inf|INF)|\.(?:nan|NaN|NAN))\Z")  # -.inf
+_MAYBE_NUMBER = frozenset("+-.0123456789")
+
+_WORDS = _CORE_WORDS | _spellings({"yes": True, "on": True, "no": False, "off": False})
+_INTEGER = re.compile(r"[-+]?(?:0b[01_]+|0x[0-9a-fA-F_]+|0o?[0-7_]*|[1-9][0-9_]*)\Z")  # 0b11, 017, 1_000
+_FLOAT = re.compile(r"[-+]?(?:[0-9][0-9_]*\.?[0-9_]*|\.[0-9][0-9_]*)(?:[eE][-+]?[0-9]+)?\Z")  # 1_0.5e3
+_LONGEST_NUMBER = 1000
+
+
+def parse_scalar_1_2(text: str) -> Any:
+    """Return the value of a plain scalar under the YAML 1.2 core schema.
+
+    Raises:
+        ValueError: A number has more digits than Python accepts.
+    """
+    if text[:1] not in _MAYBE_NUMBER:
+        return _CORE_WORDS.get(text, text)
+    if _CORE_INTEGER.match(text):
+        return int(text)
+    if _CORE_BASED.match(text):
+        return int(text, 0)
+    if _CORE_FLOAT.match(text):
+        return float(text)
+    if special := _CORE_SPECIAL.match(text):
+        return float("nan") if special[1] is None else float(f"{special[1]}inf")
+    return text
+
+
+@lru_cache(maxsize=4096)
+def parse_scalar_1_1(text: str) -> Any:
+    """Return the value of a plain scalar under YAML 1.1, as an API server reads it.
+
+    Base 60 numbers, dates and infinity stay strings, because JSON has none of them.
+    """
+    if text in _WORDS:
+        return _WORDS[text]
+    if _INTEGER.match(text) and len(text) < _LONGEST_NUMBER:
+        digits = text.replace("_", "")
+        if re.match(r"[-+]?0[0-7]", digits):  # YAML 1.1 writes octal numbers as C does
+            return int(digits, 8)
+        return int(digits, 0)
+    if _FLOAT.match(text):
+        number = float(text.replace("_", ""))
+        return text if math.isinf(number) else number
+    return text
+
+
+class _Dialect(NamedTuple):
+    """The YAML features that a kind of file may use, and the error that rejects others."""
+
+    error: type[ApiglotError]
+    scalar: Callable[[str], Any]
+    limits: Limits
+    extras: bool
+    """Whether it may have anchors, aliases, merge keys, and tags that JSON has types for."""
+
+
+def parse_yaml(text: str, *, where: str, error: type[ApiglotError] = ModelError) -> Any:
+    """Parse a project file with one document. An empty file gives None.
+
+    Raises:
+        ApiglotError: Of the class `error`, with the line.
+    """
+    rules = _Dialect(error, parse_scalar_1_2, Limits(depth=MAX_DEPTH), extras=False)
+    result, line = None, 0
+    for value, begin in _parse_documents(text, where, rules):
+        if line:
+            raise error("holds a second document; split the file at the ---", where=f"{where}:{begin}")
+        result, line = value, begin
+    return result
+
+
+def parse_source_yaml(text: str, where: str, limits: Limits) -> Iterator[tuple[Any, int]]:
+    """Yield each document of a source file with its first line, counted from 1.
+
+    Raises:
+        SourceError: The text is invalid, has no JSON equivalent, or exceeds a limit.
+    """
+    return _parse_documents(text, where, _Dialect(SourceError, parse_scalar_1_1, limits, extras=True))
+
+
+def _parse_documents(text: str, where: str, rules: _Dialect) -> Iterator[tuple[Any, int]]:
+    try:
+        yield from _Reader(text, where, rules).documents()
+    except yaml.MarkedYAMLError as problem:
+        mark = problem.problem_mark or problem.context_mark
+        place = f"{where}:{mark.line + 1}" if mark else where
+        if problem.context_mark and "quoted scalar" in (problem.context or "") and "unexpected" in str(problem.problem):
+            message = "not YAML: the quote on this line is never closed; add the closing quote"
+            raise rules.error(message, where=f"{where}:{problem.context_mark.line + 1}") from None
+        message = f"not YAML: {problem.problem or problem.context}; {_suggest_fix(text, mark.line if mark else 0)}"
+        raise rules.error(message, where=place) from None
+    except (yaml.reader.ReaderError, UnicodeError):
+        bad = _UNREADABLE.search(text)
+        position, name = (bad.start(), f"U+{ord(bad[0]):04X}") if bad else (0, "of an unknown kind")
+        place = f"{where}:{text.count(chr(10), 0, position) + 1}"
+        raise rules.error(f"holds a character that YAML forbids, {name}; take it out", where=place) from None
+
+
+def _suggest_fix(text: str, line: int) -> str:
+    """Name an invisible character near a syntax error, if there is one."""
+    for nearby in text.split("\n")[max(0, line - 1) : line + 1]:
+        if found := re.search("^ *[\t\xa0]|[:-]\xa0", nearby):
+            name = "tab" if found[0].endswith("\t") else "no-break space (U+00A0)"
+            return f"replace the {name} with ordinary spaces"
+    return "correct this line or one above it"
+
+
+def index_lines(text: str) -> dict[str, int]:
+    """Map each JSON Pointer of a valid YAML text to the line of its key or item, counted from 1."""
+    lines: dict[str, int] = {}
+    waiting = [("", yaml.compose(text, Loader=Loader))]
+    while waiting:
+        pointer, node = waiting.pop()
+        steps: list[tuple[object, Any, Any]] = []
+        if isinstance(node, yaml.MappingNode):
+            steps = [(key.value, key, value) for key, value in node.value]
+        elif isinstance(node, yaml.SequenceNode):
+            steps = [(index, item, item) for index, item in enumerate(node.value)]
+        for step, start, value in steps:
+            below = f"{pointer}/{escape_pointer(step)}"
+            lines[below] = start.start_mark.line + 1
+            waiting.append((below, value))
+    return lines
+
+
+def escape_pointer(key: object) -> str:
+    """Escape a key for use in a JSON Pointer."""
+    return str(key).replace("~", "~0").replace("/", "~1")
+
+
+class _Reader:
+    """One pass over the parser's events."""
+
+    def __init__(self, text: str, where: str, rules: _Dialect) -> None:
+        self._events: Iterator[Any] = yaml.parse(text, Loader=Loader)
+        self._where = where
+        self._rules = rules
+        self._aliased = 0
+        self._steps: list[Any] = []
+        """Of each mapping and sequence that is open, the key or index that is being read."""
+        self._anchors: dict[str, tuple[Any, int]] = {}
+        """Anchor -> its value and size; the size is 0 while it is open."""
+
+    def documents(self) -> Iterator[tuple[Any, int]]:
+        """Each document, and the line where it begins."""
+        for event in self._events:
+            line = event.start_mark.line + 1
+            if event.__class__ is yaml.DocumentStartEvent:
+                self._anchors = {}
+                yield self._read_value(next(self._events))[0], line
+
+    def _read_value(self, event: Any) -> tuple[Any, int]:
+        """Read the value that starts with an event. Return it with its node count, aliases expanded."""
+        kind = event.__class__
+        if kind is yaml.AliasEvent:
+            return self._resolve_alias(event)
+        if event.tag is not None or event.anchor is not None:
+            self._check_properties(event)
+        value: Any = None
+        size = 1
+        if kind is yaml.ScalarEvent:
+            value = self._read_scalar(event)
+            size += len(event.value) // 200
+        else:
+            if len(self._steps) >= self._rules.limits.depth:
+                message = f"nested more than {self._rules.limits.depth} deep; write it flatter"
+                raise self._error(message + self._suggest_limit("depth"), event)
+            value = {} if kind is yaml.MappingStartEvent else []
+            if event.anchor:
+                self._anchors[event.anchor] = (value, 0)
+            self._steps.append(None)
+            size = self._read_pairs(value) if kind is yaml.MappingStartEvent else self._read_items(value)
+            self._steps.pop()
+        if event.anchor:
+            self._anchors[event.anchor] = (value, size)
+        return value, size
+
+    def _read_scalar(self, event: Any) -> Any:
+        if event.implicit[0] if event.tag is None else event.tag in _PLAIN_TAGS:
+            try:
+                return self._rules.scalar(event.value)
+            except ValueError:
+                raise self._error("a number with too many digits; put it in quotes", event) from None
+        return event.value
+
+    def _read_items(self, items: list[Any]) -> int:
+        """Fill a list and return its node count."""
+        size = 1
+        while (event := next(self._events)).__class__ is not yaml.SequenceEndEvent:
+            self._steps[-1] = len(items)
+            value, more = self._read_value(event)
+            items.append(value)
+            size = self._check_size(size + more, event)
+        return size
+
+    def _read_pairs(self, pairs: dict[str, Any]) -> int:
+        """Fill a mapping and return its node count."""
+        size = 1
+        merged: list[dict[str, Any]] = []
+        while (event := next(self._events)).__class__ is not yaml.MappingEndEvent:
+            key = self._read_key(event)
+            if key in pairs:
+                raise self._error(f"the key {key!r} stands twice; keep one of them", event)
+            self._steps[-1] = key
+            event = next(self._events)
+            value, more = self._read_value(event)
+            size = self._check_size(size + more, event)
+            if key is _MERGE:
+                merged += value if isinstance(value, list) else [value]
+                if not all(isinstance(each, dict) for each in merged):
+                    raise self._error("<< must name a mapping or a list of mappings", event)
+            else:
+                pairs[key] = value
+            self._steps[-1] = None
+        for each in merged:
+            for key, value in each.items():
+                pairs.setdefault(key, value)
+        return size
+
+    def _read_key(self, event: Any) -> Any:
+        if event.__class__ is yaml.AliasEvent:
+            return str(self._resolve_alias(event)[0])
+        if event.tag is not None or event.anchor is not None:
+            self._check_properties(event)
+        if event.__class__ is not yaml.ScalarEvent:
+            raise self._error("a key must be text; put it in quotes", event)
+        return _MERGE if self._rules.extras and event.value == "<<" and event.implicit[0] else event.value
+
+    def _resolve_alias(self, event: Any) -> tuple[Any, int]:
+        """Return the value of an alias and its node count."""
+        if not self._rules.extras:
+            raise self._error(f"refers to another place (*{event.anchor}); write the value out", event)
+        if event.anchor not in self._anchors:
+            raise self._error(f"alias *{event.anchor} has no anchor; define &{event.anchor} before it", event)
+        value, size = self._anchors[event.anchor]
+        if not size:
+            raise self._error(f"alias *{event.anchor} holds itself; write the value out", event)
+        self._aliased += size
+        if self._aliased > (limit := self._rules.limits.aliases):
+            message = f"expands to more than {limit:,} values; use fewer aliases{suggest_limit('aliases')}"
+            raise self._error(message, event)
+        return value, size
+
+    def _check_size(self, size: int, event: Any) -> int:
+        if size > self._rules.limits.nodes:
+            message = f"expands to more than {self._rules.limits.nodes:,} values; split the file"
+            raise self._error(message + self._suggest_limit("nodes"), event)
+        return size
+
+    def _suggest_limit(self, name: str) -> str:
+        return suggest_limit(name) if self._rules.extras else ""
+
+    def _check_properties(self, event: Any) -> None:
+        """Reject an anchor or tag that the dialect does not allow."""
+        if not self._rules.extras:
+            found = f"&{event.anchor}" if event.anchor is not None else event.tag
+            raise self._error(f"has the mark {found}; anchors and tags have no use here, take it away", event)
+        tags = _SCALAR_TAGS if event.__class__ is yaml.ScalarEvent else _CONTAINER_TAGS
+        if event.tag is not None and event.tag not in tags:
+            raise self._error(f"tag {event.tag!r} is not plain data; write the value without it", event)
+
+    def _error(self, message: str, event: Any) -> ApiglotError:
+        steps = () if self._rules.extras else (step for step in self._steps if step is not None)
+        pointer = "".join(f"/{escape_pointer(step)}" for step in steps)
+        return self._rules.error(message, where=f"{self._where}:{event.start_mark.line + 1}", pointer=pointer)

@@ -1,0 +1,137 @@
+"""Convert YAML to records, with the file, line and JSON Pointer of any error."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from itertools import takewhile
+from typing import Any, TypeVar
+
+import msgspec
+
+from apiglot.errors import ApiglotError, ModelError
+from apiglot.model.record import Record
+from apiglot.model.suggestions import suggest_name
+from apiglot.model.types import Json, Type, parse_type
+from apiglot.model.yaml_reader import escape_pointer, index_lines, parse_yaml
+
+_Record = TypeVar("_Record", bound=Record)
+_Error = TypeVar("_Error", bound=ApiglotError)
+
+_PLACE = re.compile(r" - at `(?:key in )?\$(.*)`\Z", re.DOTALL)
+_STEP = re.compile(r"\[(\d+|\.\.\.)\]|\.([^.\[]+)")
+_UNKNOWN = re.compile(r"Object contains unknown field `(.*)`\Z", re.DOTALL)
+_MISSING = re.compile(r"Object missing required field `(.*)`\Z", re.DOTALL)
+_NOT_ONE_OF = re.compile(r"Invalid enum value (.*)\Z", re.DOTALL)
+_EXPECTED = re.compile(r"Expected `(.*)`, got `(.*)`\Z")
+_JSON_NAMES = {"str": "text", "int": "a whole number", "float": "a number", "bool": "true or false", "null": "nothing"}
+_JSON_NAMES |= {"array": "a list", "object": "a mapping"}
+
+_QUOTABLE = {"a whole number", "a number", "true or false"}
+
+
+def parse_record(text: str, type_: type[_Record], *, where: str, error: type[ApiglotError] = ModelError) -> _Record:
+    """Parse a YAML text into a record.
+
+    Raises:
+        ApiglotError: Of the class `error`, with the file, line and pointer.
+    """
+    try:
+        return convert_data(parse_yaml(text, where=where, error=error), type_)
+    except ConversionError as problem:
+        raise locate_error(problem.message, text, problem.pointer, where=where, error=error) from None
+
+
+class ConversionError(ValueError):
+    """Plain data does not match a record."""
+
+    def __init__(self, message: str, pointer: str) -> None:
+        super().__init__(message, pointer)
+        self.message = message
+        self.pointer = pointer
+
+
+def convert_data(data: Any, type_: type[_Record]) -> _Record:
+    """Convert plain data to a record.
+
+    Raises:
+        ConversionError: The data does not match the record.
+    """
+    try:
+        return msgspec.convert(data, type_, dec_hook=_decode_custom_type)
+    except msgspec.ValidationError as problem:
+        pointer, message = _explain_error(str(problem), type_)
+    except RecursionError:
+        pointer, message = "", "nests too deep; write it flatter"
+    raise ConversionError(message, pointer) from None
+
+
+def locate_error(message: str, text: str, pointer: str, *, where: str, error: type[_Error]) -> _Error:
+    """Return an error at the line of a JSON Pointer, or of its closest existing ancestor."""
+    lines = index_lines(text)
+    known = pointer
+    while known and known not in lines:
+        known = known.rpartition("/")[0]
+    return error(message, where=f"{where}:{lines.get(known, 1)}", pointer=pointer)
+
+
+def _decode_custom_type(type_: type, value: Any) -> Any:
+    """Build the types that msgspec does not know."""
+    if type_ is Json:
+        return Json(value)
+    if type_ is Type and isinstance(value, str):
+        return parse_type(value)
+    raise ValueError(f"{value!r} is not a type; write string, integer(int32), []string or a definition's full name")
+
+
+def _explain_error(message: str, type_: type[Record]) -> tuple[str, str]:
+    """Translate a msgspec error into a pointer and a message for users."""
+    place = _PLACE.search(message)
+    steps = [index or name for index, name in _STEP.findall(place[1])] if place else []
+    message = message[: place.start()] if place else message
+    # msgspec does not say which key of a mapping it means.
+    pointer = "".join(f"/{escape_pointer(step)}" for step in takewhile(lambda step: step != "...", steps))
+    if unknown := _UNKNOWN.match(message):
+        key = unknown[1]
+        keys = sorted(_keys_at(type_, steps))
+        advice = suggest_name(key, keys) or f"; take it out, or write one of {', '.join(keys)}"
+        return f"{pointer}/{escape_pointer(key)}", f"unknown key {key!r}{advice}"
+    if missing := _MISSING.match(message):
+        return pointer, f"the key {missing[1]!r} is missing; add it"
+    if wrong := _NOT_ONE_OF.match(message):
+        return pointer, f"{wrong[1]} is not one of {', '.join(_literals_at(type_, steps))}"
+    if expected := _EXPECTED.match(message):
+        wanted, found = (_describe_types(part) for part in expected.groups())
+        quotes = "; put it in quotes" if wanted.startswith("text") and found in _QUOTABLE else ""
+        return pointer, f"expected {wanted}, found {found}{quotes}"
+    return pointer, message
+
+
+def _describe_types(types: str) -> str:
+    return " or ".join(_JSON_NAMES.get(part, part) for part in types.split(" | "))
+
+
+def _keys_at(type_: type[Record], steps: Iterable[str]) -> list[str]:
+    """Return the keys that are allowed at a path in a record."""
+    return [field.encode_name for part in _types_at(type_, steps) for field in getattr(part, "fields", ())]
+
+
+def _literals_at(type_: type[Record], steps: Iterable[str]) -> list[str]:
+    """Return the values that are allowed at a path in a record."""
+    return sorted(str(word) for part in _types_at(type_, steps) for word in getattr(part, "values", ()))
+
+
+def _types_at(type_: type[Record], steps: Iterable[str]) -> list[msgspec.inspect.Type]:
+    found = [msgspec.inspect.type_info(type_)]
+    for step in steps:
+        below: list[msgspec.inspect.Type] = []
+        for part in found:
+            match part:
+                case msgspec.inspect.StructType(fields=fields):
+                    below += [field.type for field in fields if field.encode_name == step]
+                case msgspec.inspect.VarTupleType(item_type=item) | msgspec.inspect.DictType(value_type=item):
+                    below.append(item)
+                case msgspec.inspect.TupleType(item_types=items):
+                    below.append(items[int(step)])
+        found = [option for part in below for option in getattr(part, "types", (part,))]
+    return found

@@ -1,0 +1,150 @@
+"""Write records as canonical YAML that is easy to read and edit.
+
+Any YAML 1.1 or 1.2 parser reads the output as the same data. Attributes at their default are left out, and lines are
+not wrapped. PyYAML emits the text; this module chooses block, flow and quoting styles.
+"""
+
+from __future__ import annotations
+
+import re
+from functools import cache, lru_cache
+from typing import Any
+
+import msgspec
+import yaml
+from msgspec import NODEFAULT
+
+from apiglot.errors import ModelError
+from apiglot.model.record import Record
+from apiglot.model.types import GroupVersionKind, Json, Type
+from apiglot.model.yaml_reader import MAX_DEPTH, parse_scalar_1_2
+
+WIDTH = 100
+"""A longer string becomes a block scalar, and a longer list gets one line per item."""
+_NEVER = 1 << 30
+"""A width at which nothing is wrapped."""
+
+_LAST = ("items", "printer_columns", "fields", "definitions", "operations", "parameters", "responses")
+"""Attributes that take many lines, and so come last."""
+_DEEPEST = MAX_DEPTH - 3
+"""The reader would reject deeper nesting."""
+_UNPRINTABLE = re.compile("[^\t\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd\U00010000-\U0010ffff]")
+"""Characters that YAML must escape or treats as line breaks."""
+_LETTERS_OF_1_1 = frozenset("yYnN")
+"""Booleans of YAML 1.1 that PyYAML does not know, and other parsers do."""
+_TEXT, _LIST, _MAP = (f"tag:yaml.org,2002:{kind}" for kind in ("str", "seq", "map"))
+
+
+class _FlowMapping(dict[str, Any]):
+    """A mapping that is written as `{group: storage.k8s.io, version: v1, kind: CSIDriver}`."""
+
+
+class _FlowList(list[Any]):
+    """A list that is written as `[a, b]`."""
+
+
+class _Dumper(getattr(yaml, "CSafeDumper", yaml.SafeDumper)):  # type: ignore[misc]
+    """PyYAML's emitter with our choice of styles."""
+
+    def ignore_aliases(self, _: Any) -> bool:
+        """Write repeated values in full."""
+        return True
+
+
+def dump_record(record: Record, *, schema: str = "") -> str:
+    """Return a record as YAML. `schema` is the relative path of its JSON Schema, for editors.
+
+    Raises:
+        ModelError: A string contains a lone surrogate, or a value is nested too deeply.
+    """
+    head = f"# yaml-language-server: $schema={schema}\n" if schema else ""
+    return head + _emit(_to_plain_data(record, 0))
+
+
+def dump_data(data: Any) -> str:
+    """Return plain data as YAML in the style of model files, with keys in their given order."""
+    return _emit(_to_plain_data(data, 0))
+
+
+@lru_cache(maxsize=65536)
+def format_scalar(text: str) -> str:
+    """Return a string as a one-line scalar, quoted only if a parser could misread it."""
+    return _emit(_FlowMapping(a=text))[len("{a: ") : -len("}\n")]
+
+
+def _emit(data: Any) -> str:
+    try:
+        written: str = yaml.dump(data, Dumper=_Dumper, sort_keys=False, width=_NEVER, allow_unicode=True)
+    except UnicodeEncodeError as error:
+        text = error.object[max(0, error.start - 20) : error.end + 20]
+        raise ModelError(f"the text {text!r} holds half of a surrogate pair; take it out of the source") from None
+    return written
+
+
+def _to_plain_data(value: Any, depth: int) -> Any:
+    """Convert a value to mappings, lists and scalars, leaving out attributes at their default."""
+    if depth > _DEEPEST:
+        raise ModelError(
+            f"a value nests about {MAX_DEPTH} deep, which no file of the model may; flatten it in the source"
+        )
+    if isinstance(value, Json):
+        value = value.value
+    if isinstance(value, Record):
+        made = _FlowMapping if isinstance(value, GroupVersionKind) else dict
+        return made(
+            (key, _to_plain_data(item, depth + 1))
+            for name, key, default in _list_attributes(value.__class__)
+            if (item := getattr(value, name)) is not default and item != default
+        )
+    if isinstance(value, dict):
+        return {key: _to_plain_data(item, depth + 1) for key, item in value.items()}
+    if isinstance(value, tuple | list):
+        items = [_to_plain_data(item, depth + 1) for item in value]
+        return _FlowList(items) if _is_short(items, WIDTH - 2 * depth) else items
+    return value.expression if isinstance(value, Type) else value
+
+
+def _is_short(items: list[Any], width: int) -> bool:
+    """Return whether a list has only scalars and fits on one line."""
+    words = [str(item) for item in items if not isinstance(item, dict | list)]
+    short = len(words) == len(items) and not any("\n" in word for word in words)
+    return short and len(", ".join(words)) <= width
+
+
+def _represent_string(dumper: Any, text: str) -> yaml.ScalarNode:
+    style = None
+    if text[:1].isspace() or _UNPRINTABLE.search(text):
+        style = '"'
+    elif "\n" in text or (len(text) > WIDTH and " " in text):
+        style = "|"
+    elif text in _LETTERS_OF_1_1 or not isinstance(parse_scalar_1_2(text), str):
+        style = "'"
+    node: yaml.ScalarNode = dumper.represent_scalar(_TEXT, text, style)
+    return node
+
+
+_Dumper.add_representer(str, _represent_string)
+_Dumper.add_representer(_FlowList, lambda dumper, items: dumper.represent_sequence(_LIST, items, flow_style=True))
+_Dumper.add_representer(list, lambda dumper, items: dumper.represent_sequence(_LIST, items, flow_style=False))
+_Dumper.add_representer(_FlowMapping, lambda dumper, pairs: dumper.represent_mapping(_MAP, pairs, flow_style=True))
+_Dumper.add_representer(dict, lambda dumper, pairs: dumper.represent_mapping(_MAP, pairs, flow_style=False))
+
+
+@cache
+def _list_attributes(type_: type[Record]) -> tuple[tuple[str, str, Any], ...]:
+    """Return the name, key and default of each attribute of a record, in file order."""
+    fields = {field.name: field for field in msgspec.structs.fields(type_)}
+    order = sorted(_own_first(type_), key=lambda name: _LAST.index(name) if name in _LAST else -1)
+    return tuple((name, fields[name].encode_name, _default(fields[name])) for name in order)
+
+
+def _default(field: msgspec.structs.FieldInfo) -> Any:
+    return field.default if field.default_factory is NODEFAULT else field.default_factory()
+
+
+def _own_first(type_: type[Record]) -> list[str]:
+    """Return attribute names, a record's own before inherited ones."""
+    base = type_.__mro__[1]
+    inherited = _own_first(base) if issubclass(base, Record) else []
+    own = [name for name in type_.__annotations__ if name in type_.__struct_fields__]
+    return own + [name for name in inherited if name not in own]
