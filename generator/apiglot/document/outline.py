@@ -48,6 +48,7 @@ from apiglot.document.sitemap import (
     group_operations_by_page,
 )
 from apiglot.document.splitting import MAX_PAGE_SIZE, Part
+from apiglot.i18n.group_titles import group_title
 from apiglot.i18n.messages import split_texts
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.examples import choose_example
@@ -61,18 +62,6 @@ from apiglot.pages.uses import Naming
 from apiglot.sources.assembly import go_import
 
 _STAGES = {"": phrases.STABLE_VERSION, "alpha": phrases.ALPHA_VERSION, "beta": phrases.BETA_VERSION}
-_WELL_KNOWN = {
-    "admissionregistration.k8s.io": "Admission registration",
-    "apiextensions.k8s.io": "API extensions",
-    "apiregistration.k8s.io": "API registration",
-    "discovery.k8s.io": "Service discovery",
-    "flowcontrol.apiserver.k8s.io": "Flow control",
-    "internal.apiserver.k8s.io": "API server internals",
-    "rbac.authorization.k8s.io": "RBAC",
-    "resource.k8s.io": "Dynamic resource allocation",
-    "storagemigration.k8s.io": "Storage migration",
-}
-"""What Kubernetes' documentation calls groups whose own names are no words."""
 
 
 def build_outline(api: Api, settings: ConfigFile | None = None, *, max_page_size: int = MAX_PAGE_SIZE) -> Outline:
@@ -90,6 +79,7 @@ class _OutlineBuilder:
     def __init__(self, api: Api, settings: ConfigFile, max_page_size: int) -> None:
         self._api = api
         self._contexts = split_texts(api, settings.splits)
+        self._settings = settings
         self._groups = {group.name: group for group in settings.groups}
         self._sitemap = SiteMap(api, max_page_size=max_page_size, external_urls=settings.definition_links)
         self._naming = Naming(api, self._sitemap, settings.names)
@@ -287,11 +277,10 @@ class _OutlineBuilder:
     def _group_pages(self) -> Iterator[GroupPage]:
         for group, kinds in groupby(self._sitemap.families, key=lambda family: family[0].group):
             folder = self._sitemap.folder(group)
-            settings = self._groups.get(group)
             yield GroupPage(
                 src_uri=f"{ROOT}/{folder}/index.md",
                 template="group.md.j2",
-                title=(settings.title if settings else "") or _WELL_KNOWN.get(group) or _title(folder),
+                title=group_title(group, folder, self._settings),
                 group=group,
                 kinds=tuple(map(self._kind_row, kinds)),
             )
@@ -360,11 +349,6 @@ def _subresources(resource: Resource) -> tuple[str, ...]:
         return status
     paths = (scale.spec_replicas_path, scale.status_replicas_path, scale.label_selector_path)
     return (*status, f"scale ({', '.join(filter(None, paths))})")
-
-
-def _title(folder: str) -> str:
-    """What a group is called: `Storage`; a name that is no plain word stays as it is: `discovery.k8s.io`."""
-    return folder[:1].upper() + folder[1:] if folder.isalnum() else folder
 
 
 def _group_row(page: GroupPage) -> GroupRow:
