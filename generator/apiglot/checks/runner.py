@@ -16,8 +16,9 @@ from apiglot.checks.model import check_model, check_sources
 from apiglot.checks.settings import find_unused_settings
 from apiglot.checks.templates import check_templates
 from apiglot.config import FILE_NAME
-from apiglot.i18n.checks.finding import Finding, finding_of, kept
+from apiglot.i18n.checks.finding import Finding, finding_of
 from apiglot.i18n.checks.registry import CHECKS
+from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.pipeline.generating import output_plans, pages_plan
 from apiglot.pipeline.project import Project
 from apiglot.processes import Processes, result
@@ -57,7 +58,9 @@ def run_checks(
     ignores = project.config.checks.ignore
     paths = {message.msgid: tuple(map(str, message.paths)) for message in project.languages.messages} if ignores else {}
     # An ignore is unused only where everything was looked at.
-    return kept(found, ignores, paths, CHECKS if set(parts) == set(PARTS) else {finding.check for finding in found})
+    return apply_ignores(
+        found, ignores, paths, CHECKS if set(parts) == set(PARTS) else {finding.check for finding in found}
+    )
 
 
 def _check_inputs(project: Project, parts: tuple[CheckPart, ...]) -> Iterator[Finding]:

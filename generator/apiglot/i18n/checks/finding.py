@@ -134,10 +134,3 @@ class Context(Record, frozen=True, kw_only=True, dict=True):
 
 
 finding_of = create_finding  # TEMP-ALIAS
-
-
-def kept(*arguments: Any) -> tuple[Finding, ...]:
-    """Forward to `apply_ignores`."""
-    from apiglot.i18n.checks.suppression import apply_ignores  # noqa: PLC0415
-
-    return apply_ignores(*arguments)

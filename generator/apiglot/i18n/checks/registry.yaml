@@ -21,6 +21,18 @@ Model:
     message: is no longer part of the model; run `apiglot update` and commit the result
     trigger: A file under `model/` is not needed by any page.
     fix: Run `apiglot update` to remove it.
+  model-edited:
+    severity: error
+    trigger: A model file has a manual edit that the next import of the `sources` would drop.
+    fix: Run `apiglot import --keep-edits` to move it to an overlay, or `apiglot import --discard-edits`.
+  type-undefined:
+    severity: warning
+    trigger: A model file or overlay refers to a type that the model does not define, so it is shown without a link.
+    fix: Correct the name, define or import the type, or give it a URL under `links` in apiglot.yml.
+  overlay-outdated:
+    severity: warning
+    trigger: An import changed a source description that an overlay overrides.
+    fix: Review the text in the overlay, then remove its entry under `based_on`.
   hide-unused:
     severity: error
     trigger: A `hide` pattern in apiglot.yml matches nothing, so the content that it should hide may be published.
