@@ -171,7 +171,7 @@ def test_globs_hide_definitions_and_fields():
 def test_the_schema_takes_a_locale_as_a_code_or_a_mapping():
     found = json.loads(schema(ConfigFile))
 
-    assert [{"type": "string"}, {"$ref": "#/$defs/Locale"}] == found["properties"]["locales"]["items"]["anyOf"]
+    assert [{"$ref": "#/$defs/Locale"}, {"type": "string"}] == found["properties"]["locales"]["items"]["anyOf"]
     assert "Maps a name to a file" in found["properties"]["sources"]["description"]
 
 
