@@ -163,10 +163,10 @@ def test_further_reading_stands_on_the_page_in_its_order():
 
 
 def test_an_example_by_hand_takes_the_place_of_the_made_one():
-    page = kind_page(resource("Tree", example="kind: Tree\nname: oak\n"))
+    page = kind_page(resource("Tree", example="apiVersion: g.example.org/v1\nkind: Tree\nmetadata: {name: oak}"))
 
     assert page.example is not None
-    assert "kind: Tree\nname: oak\n" == page.example.manifest
+    assert "apiVersion: g.example.org/v1\nkind: Tree\nmetadata: {name: oak}" == page.example.manifest
     assert not page.example.placeholders
 
 

@@ -129,7 +129,7 @@ def test_the_head_of_a_kind_leads_to_its_changes():
     (lamp,) = (page for page in pages if isinstance(page, ResourcePage))
     (changes,) = (page for page in pages if isinstance(page, ChangesPage))
 
-    assert [("In 2.0: 1", changes.releases[0].groups[0].anchor)] == [
+    assert [("1 change in 2.0", changes.releases[0].groups[0].anchor)] == [
         (str(text), to.anchor) for text, to in lamp.changes
     ]
 

@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import pytest
 import yaml
+from apiglot.document.anchors import anchor_id
 from apiglot.writers import markdown
 from hypothesis import given
 from hypothesis import strategies as st
@@ -41,17 +42,17 @@ def test_attribute_lists(written: str, expected: str):
     ],
 )
 def test_a_name_is_an_id_of_safe_characters(name: str, anchor: str):
-    assert anchor == markdown.anchor_id(name)
+    assert anchor == anchor_id(name)
 
 
 @given(st.text(), st.text())
 def test_different_names_have_different_ids(name: str, other: str):
-    assert (name == other) == (markdown.anchor_id(name) == markdown.anchor_id(other))
+    assert (name == other) == (anchor_id(name) == anchor_id(other))
 
 
 @given(st.text(max_size=20))
 def test_an_attribute_list_keeps_an_id_as_it_is(name: str):
-    anchor = markdown.anchor_id(f"x{name}")
+    anchor = anchor_id(f"x{name}")
 
     assert markdown.attr(anchor) == f"{{#{anchor}}}"
 
@@ -60,7 +61,7 @@ def test_an_attribute_list_keeps_an_id_as_it_is(name: str):
     "name", ["$ref", "items", "enum", "x-y", "a.b", "*", "a b", "a=b", "a}b", "x onclick=y", "`", "|"]
 )
 def test_a_field_of_any_name_has_an_anchor_that_works_and_no_other_attribute(name: str):
-    anchor = markdown.anchor_id(f"Kind-{name}")
+    anchor = anchor_id(f"Kind-{name}")
     read = Reader(f"{markdown.code_span(name, f'#{anchor}')} `string` {markdown.attr(anchor, ('param',))}\n:   x\n")
 
     assert [{"id": anchor, "class": "param"}] == read.attributes("dt")

@@ -69,7 +69,7 @@ def test_a_project_adds_and_takes_out():
 def test_a_kind_says_which_fields_name_it_by_their_shortest_path():
     (line,) = pages(claim(field("storageClassName")))["StorageClass"].sections[0].uses
 
-    assert ("Named by:", ["Claim spec.storageClassName"]) == (str(line.label), [link.text for link in line.links])
+    assert ("Referenced by:", ["Claim spec.storageClassName"]) == (str(line.label), [link.text for link in line.links])
     assert "ClaimSpec-storageClassName" == line.links[0].anchor
 
 

@@ -197,7 +197,7 @@ def test_operations_stand_in_a_table_and_those_to_avoid_in_a_fold():
     watch = operation("watch", "GET", f"{path}/watch", description="watch changes. deprecated: use list instead.")
     shown = page(tree(operations=(watch, operation("list", "GET", path, description="list objects of kind Tree"))))
 
-    assert f"| [List](#list) | `GET` `{path}` | `list` |\n\n" in shown
+    assert f"| [List](#list) | `GET` `{path}` | `list` on `trees`; `watch` with `?watch=true` |\n\n" in shown
     assert "list objects" not in shown
     assert '??? more avoided "Deprecated: Watch"\n\n    ### Watch {#watch}' in shown
 

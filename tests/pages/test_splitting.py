@@ -168,4 +168,4 @@ def test_plain_markdown_leads_to_the_parts():
         create_environment((TEMPLATES,), english),
     )
 
-    assert files["g/tree-v1/index.md"].endswith("\n- [spec.branches](branches.md): Types: <code>2</code>\n")
+    assert files["g/tree-v1/index.md"].endswith("\n- [spec.branches](branches.md): <code>2</code> types\n")

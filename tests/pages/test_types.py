@@ -18,16 +18,16 @@ def test_marks_stand_beside_the_name():
     assert says.has_marks
 
 
-def test_the_default_of_the_text_stands_beside_the_name_where_the_schema_has_another():
+def test_a_default_is_inferred_only_if_the_schema_has_none():
     text = "Is a. Defaults to `b`."
     stated = (field("a", description=text), *(field("a", description=text, default=Json(each)) for each in "cb"))
 
-    assert ["default b", "default b", "None"] == [str(details_of(each).default) for each in stated]
+    assert ["default b", "None", "None"] == [str(details_of(each).default) for each in stated]
 
 
 def test_the_default_of_an_integer_has_no_unit():
     text = "Is a. Defaults to 600s."
-    stated = field("a", "integer(int32)", description=text), field("a", description=text)
+    stated = field("waitSeconds", "integer(int32)", description=text), field("a", description=text)
 
     assert ["default 600", "default 600s"] == [str(details_of(each).default) for each in stated]
 

@@ -422,8 +422,12 @@ class PageMarkdown(ReleasedHelpers):
 
     def request(self, operation: OperationSection) -> str:
         """Format an operation's method, path and RBAC verbs."""
-        rbac = f" *{self.text(self.title(phrases.RBAC.filled(verb=operation.rbac_verbs)))}*" if operation.rbac else ""
-        return f"{self.code(operation.method)} {self.code(operation.path)}{rbac}"
+        line = f"{self.code(operation.method)} {self.code(operation.path)}"
+        if operation.rbac is None:
+            return line
+        # The table of operations has the resource, but it omits deprecated operations.
+        verbs = self.title(operation.rbac) if operation.deprecated else operation.rbac_verbs
+        return f"{line} *{self._plain(phrases.RBAC.filled(verb=verbs))}*"
 
     def rbac(self, operation: OperationSection) -> str:
         """Format the whole RBAC rule of an operation, with a label."""

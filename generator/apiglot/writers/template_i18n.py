@@ -19,15 +19,17 @@ _PLACEHOLDER = re.compile(r"%\((\w+)\)[sd]")
 class EscapedText(str):
     """A translated UI string, escaped for a line, term or table cell."""
 
-    __slots__ = ("plain",)
+    __slots__ = ("pattern", "plain")
     plain: str
     """The text before escaping."""
+    pattern: str
+    """The text before `%(num)s` was filled, because a `trans` block can give `num` another value."""
 
     def __mod__(self, values: object) -> str:
         """Fill placeholders. `{% trans %}` compiles to this operator."""
         if not isinstance(values, Mapping):
             return str(self) % values
-        return _escape("%".join(_fill(part, values) for part in self.plain.split("%%")))
+        return _escape("%".join(_fill(part, values) for part in self.pattern.split("%%")))
 
 
 def unescaped(text: object) -> str:
@@ -43,7 +45,7 @@ def gettext_functions(translations: Translations) -> dict[str, Callable[..., str
 
     def npgettext(context: str, singular: str, plural: str, number: int, /, **values: object) -> str:
         text = translations.ui_plural(singular, plural, number, context, **values)
-        return _escape(_fill(text, {"num": number, **values}))
+        return _escape(_fill(text, {"num": number, **values}), text)
 
     return {
         "_": gettext,
@@ -59,7 +61,7 @@ def _fill(text: str, values: Mapping[str, object]) -> str:
 
 
 @lru_cache(maxsize=4096)
-def _escape(text: str) -> EscapedText:
+def _escape(text: str, pattern: str = "") -> EscapedText:
     escaped = EscapedText(markdown.cell(text))
-    escaped.plain = text
+    escaped.plain, escaped.pattern = text, pattern or text
     return escaped

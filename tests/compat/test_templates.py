@@ -1,0 +1,79 @@
+"""The page templates of each release still work as overrides, alone or all together."""
+
+from __future__ import annotations
+
+import re
+import shutil
+from pathlib import Path
+
+import pytest
+from apiglot.document.nodes import Entry, OperationSection, ResponseRow, Section
+
+from tests.pages.builders import TEMPLATES
+from tests.writers.fixture import document_of, outline, render, to_html, walk
+
+RELEASED = Path(__file__).parent / "released_templates"
+RELEASES = sorted(path.name for path in RELEASED.iterdir())
+FILES = [
+    (release, path.relative_to(RELEASED / release).as_posix())
+    for release in RELEASES
+    for path in sorted((RELEASED / release).rglob("*.j2"))
+]
+
+
+def assert_complete(folder, form):
+    """Check that pages rendered with the overrides in a folder keep their descriptions and anchors."""
+    document = document_of(outline(split=True))
+    pages = render(document, form, folder)
+    for page in document.pages:
+        html = to_html(pages[page.src_uri], form)
+        text = html.text_content()
+        sections = getattr(page, "sections", ())
+        assert all(part in text for each in document.iter_texts(sections) for part in each.text.split(". "))
+        if form == "site":
+            anchors = {
+                each.anchor for each in walk(page) if isinstance(each, Section | Entry | OperationSection | ResponseRow)
+            }
+            anchors |= {link.anchor for moved in getattr(page, "moved", ()) for link in moved.types}
+            assert anchors <= set(html.xpath("//@id")), page.src_uri
+            assert "{ ." not in text
+
+
+@pytest.mark.parametrize(("release", "name"), FILES)
+def test_a_released_template_works_alone(tmp_path, release, name):
+    (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+    shutil.copy(RELEASED / release / name, tmp_path / name)
+
+    assert_complete(tmp_path, name.split("/")[1].partition(".")[0] if name.startswith("formats/") else "site")
+
+
+@pytest.mark.parametrize("form", ["site", "markdown", "hugo"])
+@pytest.mark.parametrize("release", RELEASES)
+def test_all_templates_of_a_release_work_together(release, form):
+    assert_complete(RELEASED / release, form)
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_released_attributes_and_helpers_still_give_their_facts(release):
+    pages = render(document_of(outline()), "site", RELEASED / release)
+    text = " ".join(to_html(page, "site").text_content() for page in pages.values())
+
+    for fact in (
+        "default 37",
+        "Maximum length: 61",
+        "Each item: Maximum number of keys: 23",
+        "v2 (stable)",
+        "Descaling guide",
+        "Appears in: Kettle",
+        "RBAC: create",
+        "It is on.",
+    ):
+        assert fact in text
+
+
+@pytest.mark.parametrize(("release", "name"), FILES)
+def test_an_override_can_still_import_every_released_macro(release, name):
+    def macros(path):
+        return set(re.findall(r"\{% macro (\w+)", path.read_text(encoding="utf-8")))
+
+    assert macros(RELEASED / release / name) <= macros(TEMPLATES / name)

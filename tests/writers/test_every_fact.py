@@ -1,0 +1,227 @@
+"""Every fact in the model reaches the Document, and every fact in the Document reaches every output.
+
+The tests find facts by reflection. A new attribute of the model or of a node fails here until the fixture has a value
+for it and each writer shows that value, or until it is listed below with the reason why it is not shown.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+
+import pytest
+from apiglot.changes.report_text import plain
+from apiglot.document import nodes
+from apiglot.document.briefs import build_briefs
+from apiglot.document.nodes import Badge, Details, Phrase, Property, Value
+from apiglot.document.query import build_reference, resolve_query
+from apiglot.model.api import Facts
+from apiglot.model.record import Record
+from apiglot.pages.schemas import Schemas
+from apiglot.text.blocks import EnumValue, Item, Paragraph
+from apiglot.writers.explain import format_json, format_markdown
+from apiglot.writers.terminal import format_answer
+from msgspec.structs import asdict, replace
+
+from tests.pages.builders import details_of
+from tests.writers.fixture import API, FORMATS, KETTLE, PAGE, SPEC, document_of, outline, render, to_html, walk
+
+LAYOUT = [
+    "anchor",
+    "src_uri",
+    "url",
+    "template",
+    "definition",
+    "target",
+    "shape",
+    "under",
+    "partial",
+    "whole",
+    "repeated",
+    "is_list",
+    "fold",
+    "more",
+    "id",
+    "style",
+    "separator",
+    "warning",
+    "origin",
+    "language",
+    "state",
+    "canonical",
+    "Badge.note",
+    "ReferencePage.definitions",
+    "ReferencePage.discovery",
+    "ReferencePage.changes",
+    "ReferencePage.tags",
+]
+"""Attributes that control links and presentation."""
+RESTATED = [
+    "default_json",
+    "rbac_verbs",
+    "placeholders",
+    "reason",
+    "column_names",
+    "plural",
+    "path_facts",
+    "gvk",
+    "further",
+    "KindRow.blocks",
+    "KindRow.versions",
+    "GroupRow.group",
+    "back",
+    "moved",
+    "TextGroup.title",
+    "ChangeGroup.title",
+    "Value.link",
+]
+"""Attributes that repeat another attribute or page in a different form. `path_facts` has its own test."""
+
+
+def content_attributes(node):
+    skipped = {*LAYOUT, *RESTATED}
+    return {
+        name: value for name, value in asdict(node).items() if not {name, f"{type(node).__name__}.{name}"} & skipped
+    }
+
+
+def facts(node):
+    """Yield every piece of text in a node that a reader must be able to find."""
+    if isinstance(node, str | Phrase):
+        yield str(node)
+    elif isinstance(node, Paragraph | Item | EnumValue):
+        # The first sentence of a paragraph can be shown apart from the others.
+        yield from (*node.text.split(". "), getattr(node, "value", ""), *facts(getattr(node, "blocks", ())))
+    elif isinstance(node, Record):
+        yield from facts(tuple(content_attributes(node).values()))
+    elif isinstance(node, tuple):
+        for child in node:
+            yield from facts(child)
+
+
+def missing(node, output):
+    letters = re.sub(r"\W", "", output)
+    return [fact for fact in facts(node) if re.sub(r"\W", "", fact) not in letters]
+
+
+def add_unknown_facts(node, numbers):
+    """Add a badge, a constraint and a property of kinds that no writer knows, each with a unique text."""
+    if isinstance(node, tuple):
+        return tuple(add_unknown_facts(child, numbers) for child in node)
+    if type(node).__module__ != nodes.__name__ or getattr(node, "partial", "") or isinstance(node, nodes.Partial):
+        return node
+    values = {name: add_unknown_facts(value, numbers) for name, value in asdict(node).items()}
+    if isinstance(node, Details | nodes.OperationSection | nodes.ResourcePage | nodes.DefinitionPage):
+        values["badges"] += (Badge(id=f"new-{next(numbers)}", label=Phrase(msgid=f"badge {next(numbers)}")),)
+    if isinstance(node, Details):
+        values["constraints"] += (Phrase(msgid="Limit: {value}").filled(value=str(next(numbers))),)
+    if isinstance(node, nodes.ResourcePage | nodes.DefinitionPage):
+        values["properties"] += (Property(id="new", label="Origin", values=(Value(text=f"v{next(numbers)}"),)),)
+    return replace(node, **values)
+
+
+@pytest.fixture(scope="module")
+def document():
+    return document_of(add_unknown_facts(outline(), iter(range(1000, 9999))))
+
+
+def explain(document, query, form):
+    reference = build_reference(API, build_briefs(document), document.locale.translations)
+    answer = resolve_query(reference, query)
+    if form == "terminal":
+        return "\n".join(map(plain, format_answer(reference, answer)))
+    if form == "markdown":
+        return to_html(format_markdown(reference, answer), form).text_content()
+    data = json.loads(format_json(reference, answer))
+    return f"{data} Valid values: {[each['value'] for each in data['values']]}".replace("\\n", " ")
+
+
+@pytest.mark.parametrize("attribute", Facts.__struct_fields__)
+def test_every_schema_keyword_reaches_the_document(attribute):
+    unset = getattr(Facts(), attribute)
+    subjects = [each for each in (SPEC, *SPEC.fields) if getattr(each, attribute) != unset]
+
+    assert subjects, f"give a field of the fixture a value for {attribute}"
+    assert all(details_of(each) != details_of(replace(each, **{attribute: unset})) for each in subjects)
+
+
+def test_the_fixture_has_a_value_for_every_attribute_of_every_node():
+    found = [node for node in walk((outline(), outline(split=True))) if type(node).__module__ == nodes.__name__]
+    attributes = [
+        ("Page" if isinstance(node, nodes.Page) else type(node).__name__, name, value)
+        for node in found
+        for name, value in content_attributes(node).items()
+    ]
+
+    assert set() == {each[:2] for each in attributes} - {each[:2] for each in attributes if each[2]}
+
+
+@pytest.mark.parametrize("split", [False, True])
+@pytest.mark.parametrize("form", FORMATS)
+def test_every_fact_is_on_its_page(document, form, split):
+    document = document_of(outline(split=True)) if split else document
+    pages = render(document, form)
+
+    for page in document.pages:
+        # A Hugo theme lists the pages of a section itself.
+        if form == "hugo" and isinstance(page, nodes.GroupPage | nodes.DefinitionsPage | nodes.ReferencePage):
+            continue
+        shared = tuple(document.details(node) for node in walk(page) if getattr(node, "partial", ""))
+        # Exports mark a required field with an asterisk, as kubernetes.io does.
+        text = to_html(pages[page.src_uri], form).text_content().replace("*", "required")
+        assert [] == missing((page, shared), text), page.src_uri
+
+
+@pytest.mark.parametrize("form", ["terminal", "markdown", "json"])
+def test_explain_shows_every_fact_of_a_kind_and_its_fields(document, form):
+    page = document.page(PAGE)
+    kind, spec, _ = page.sections
+
+    header = (page.badges, page.notices, page.gvk.api_version, page.properties[1:], page.columns, kind.details)
+    assert [] == missing(header, explain(document, "kettle.v1", form))
+    assert [] == missing(replace(spec.details, badges=()), explain(document, "kettle.v1.spec", form))
+    for entry in spec.fields:
+        assert [] == missing(entry, explain(document, f"kettle.v1.spec.{entry.name}", form)), entry.name
+
+
+def test_editor_schemas_show_every_fact_of_a_field(document):
+    def strings(value):
+        if isinstance(value, dict):
+            yield f"Valid values: {value.get('enum')}"
+            value = list(value.values())
+        if isinstance(value, list):
+            yield from (text for child in value for text in strings(child))
+        else:
+            yield str(value)
+
+    text = " ".join(strings(Schemas(API, build_briefs(document)).of(KETTLE)))
+
+    assert [] == missing(tuple(entry.details for entry in document.page(PAGE).sections[1].fields), text)
+
+
+@pytest.mark.parametrize("form", ["terminal", "markdown", "json"])
+@pytest.mark.parametrize("ending", ["base", "base.cord"])
+def test_explain_shows_the_badges_that_hold_at_the_path(form, ending):
+    document = document_of(outline())
+    in_kettle, in_tank, in_type = (
+        explain(document, start + ending, form) for start in ("kettle.v1.spec.", "watertank.", "")
+    )
+
+    assert [] == missing("default coiled, immutable", in_kettle)
+    assert "immutable in" not in in_kettle
+    assert ["coiled", "immutable"] == missing(("coiled", "immutable"), in_tank)
+    assert "immutable in Kettle" in in_type
+
+
+@pytest.mark.parametrize("form", ["site", "copy", "markdown"])
+@pytest.mark.parametrize("page", ["reference/index.md", "reference/g/index.md", "reference/g/water-tank-v1.md"])
+def test_a_deprecation_in_the_description_shows_beside_the_name(form, page):
+    text = to_html(render(document_of(outline()), form)[page], form).text_content()
+
+    assert re.search(r"WaterTank( v1)?\s+deprecated", text)
+
+
+def test_a_badge_does_not_change_the_anchor_of_the_title():
+    title = to_html(render(document_of(outline()), "site")[PAGE], "site").find(".//h1")
+
+    assert ("kettle-v1", "Kettle v1 deprecated") == (title.get("id"), title.text_content())

@@ -1,0 +1,109 @@
+"""The template context matches its guide, and templates can use gettext."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from apiglot.document import nodes
+from apiglot.i18n.messages import ui_messages
+from apiglot.i18n.po import read_po
+from apiglot.i18n.translations import Translations
+from apiglot.writers.hugo import HugoPage
+from apiglot.writers.template_context import PageMarkdown
+from apiglot.writers.templates import create_environment
+
+from tests.conftest import ROOT
+from tests.writers.fixture import PAGE, document_of, outline, render, to_html
+
+GUIDE = (ROOT / "docs/en/guides/templates.md").read_text(encoding="utf-8")
+OVERRIDE, STRINGS = re.findall(r"```jinja.*?\n(.*?)```", GUIDE, re.DOTALL)
+CATALOG = r"""
+msgid ""
+msgstr ""
+"Content-Type: text/plain; charset=UTF-8\n"
+"Plural-Forms: nplurals=3; plural=n%10==1 && n%100!=11 ? 0 : n%10>=2 && n%10<=4 && (n%100<12 || n%100>14) ? 1 : 2;\n"
+
+msgid "{count} field"
+msgid_plural "{count} fields"
+msgstr[0] "{count} поле"
+msgstr[1] "{count} поля"
+msgstr[2] "{count} полів"
+
+msgid "%(num)s field"
+msgid_plural "%(num)s fields"
+msgstr[0] "%(num)s поле"
+msgstr[1] "%(num)s поля"
+msgstr[2] "%(num)s полів"
+
+msgctxt "verb"
+msgid "List"
+msgstr "Перелічити"
+
+msgid "Broken %(x)s"
+msgstr "Зламано %(y)s % d"
+"""
+
+
+def evaluate(source, **context):
+    translations = Translations("uk", [read_po(CATALOG.encode(), "ui.po", "ui", "uk")])
+    return create_environment((), translations).from_string(source).render(**context)
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "{{ ngettext('{count} field', '{count} fields', n) }}",
+        "{{ ngettext('%(num)s field', '%(num)s fields', n) }}",
+        "{% trans num=n %}\n  {{ num }}\n  field\n{% pluralize %}\n  {{ num }} fields\n{% endtrans %}",
+    ],
+)
+def test_plurals_follow_the_catalog_and_are_extracted_under_the_same_msgid(source):
+    (message,) = ui_messages([("t.md.j2", source)])
+
+    assert ["1 поле", "3 поля", "11 полів", "21 поле"] == [evaluate(source, n=n) for n in (1, 3, 11, 21)]
+    assert f'msgid "{message.msgid}"\nmsgid_plural "{message.msgid_plural}"' in CATALOG
+
+
+@pytest.mark.parametrize(
+    ("source", "expected"),
+    [
+        ("{{ _('25% done') }}", "25% done"),
+        ("{% trans %}25% done{% endtrans %}", "25% done"),
+        ("{% trans x=5 %}{{ x }}% done{% endtrans %}", "5% done"),
+        ("{% trans a_b='<script>' %}Hi {{ a_b }}{% endtrans %}", "Hi &lt;script>"),
+        ("{% trans 'verb' %}List{% endtrans %}", "Перелічити"),
+        ("{% trans x=1 %}Broken {{ x }}{% endtrans %}", "Зламано %(y)s % d"),
+        ("{% trans num=9, n=1 %}{{ num }} cup{% pluralize n %}{{ num }} cups{% endtrans %}", "9 cup"),
+        ("{{ npgettext('tea', '{count} cup', '{count} cups', 2) }}", "2 cups"),
+    ],
+)
+def test_ui_strings_are_filled_and_escaped(source, expected):
+    assert expected == evaluate(source)
+
+
+def test_the_guide_lists_exactly_the_helpers_that_exist():
+    site, exports = (set(re.findall(r"`(\w+)\(", part)) for part in GUIDE.split("{#exports}"))
+
+    assert {name for name in vars(PageMarkdown) if not name.startswith("_")} == site
+    assert exports <= set(dir(HugoPage))
+
+
+def test_every_documented_attribute_exists():
+    rows = re.findall(r"^\| (\w+) \|(.*`.*)", GUIDE.split("{#nodes}")[1].split("{#helpers}")[0], re.MULTILINE)
+
+    assert rows
+    for name, row in rows:
+        assert set(re.findall(r"`(\w+)`", row)) <= set(dir(getattr(nodes, name))), name
+
+
+def test_the_examples_in_the_guide_work(tmp_path):
+    (tmp_path / "parts").mkdir()
+    (tmp_path / "parts/entry.md.j2").write_text(OVERRIDE, encoding="utf-8")
+    document = document_of(outline())
+    field = to_html(render(document, "site", tmp_path)[PAGE], "site").get_element_by_id("KettleSpec-retries")
+
+    assert ("p", ["retries", "integer", "default", "37"]) == (field.tag, field.text_content().split())
+    assert "Ask the owners of Kettle.\n3 operations\nThis page has 3 types." == evaluate(
+        STRINGS, page=document.page(PAGE)
+    )

@@ -1,0 +1,77 @@
+"""Texts carry their message key and state, and no output shows a draft as if it were reviewed."""
+
+from __future__ import annotations
+
+import pytest
+from apiglot.document.briefs import build_briefs
+from apiglot.document.localize import message_id
+from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.translations import PseudoTranslations, Translations
+from apiglot.text.blocks import EnumValue, Item, Paragraph, iter_texts
+from apiglot.writers.mkdocs import MkDocsWriter
+from apiglot.writers.templates import create_environment
+
+from tests.pages.builders import TEMPLATES
+from tests.writers.fixture import FORMATS, PAGE, document_of, outline, render, to_html, walk
+
+
+def with_drafts(*, publish=True):
+    """Return a Document in which every description has a draft."""
+    english = document_of(outline())
+    msgids = dict.fromkeys(text.text for text in english.iter_texts(english.pages))
+    entries = tuple(
+        Entry(msgid=msgid, msgstr=f"Переклад {number}.", flags=("fuzzy",)) for number, msgid in enumerate(msgids)
+    )
+    catalog = Catalog(domain="g", locale="uk", entries=entries)
+    return document_of(outline(), Translations("uk", [catalog], drafts=catalog.by_key if publish else ()))
+
+
+def test_every_text_is_translated_and_keeps_its_key():
+    document = document_of(outline(), PseudoTranslations())
+    sources, results = (
+        [node for node in walk((each.pages, each.partials)) if isinstance(node, Paragraph | Item | EnumValue)]
+        for each in (outline(), document)
+    )
+
+    assert [(each.text, "translated") for each in sources] == [(each.msgid, each.state) for each in results]
+
+
+def test_a_page_rendered_alone_is_the_same_as_in_a_full_run():
+    def writer():
+        document = with_drafts()
+        return MkDocsWriter(document, create_environment((TEMPLATES,), document.locale.translations))
+
+    assert dict(writer().render_all())[PAGE] == writer().render_page(PAGE)
+
+
+def test_every_fallback_names_its_message():
+    document = with_drafts(publish=False)
+    html = to_html(render(document, "site")[PAGE], "site")
+
+    expected = {message_id(text.msgid, text.context) for text in document.iter_texts(document.page(PAGE))}
+    assert expected == set(html.xpath("//*[@lang='en']/@data-message"))
+    assert "Переклад" not in html.text_content()
+
+
+@pytest.mark.parametrize("form", FORMATS)
+def test_every_draft_is_followed_by_a_label_and_the_english(form):
+    document = with_drafts()
+    shown = to_html(render(document, form)[PAGE], form).text_content()
+
+    for text in document.iter_texts(document.page(PAGE)):
+        between, english, _ = shown.partition(text.text)[2].partition(text.msgid)
+        assert english, text.msgid
+        assert "draft" in between.lower(), text.msgid
+
+
+def test_the_english_of_a_draft_is_at_most_one_click_away():
+    html = to_html(render(with_drafts(), "site")[PAGE], "site")
+
+    assert 1 == max(len(each.xpath("ancestor::details[not(@open)]")) for each in html.xpath("//*[@lang='en']"))
+
+
+def test_explain_and_editors_label_a_draft():
+    base = build_briefs(with_drafts())["g.v1.KettleSpec"].fields[0]
+
+    assert ("required", "draft") == base.marks
+    assert "Where it sits." in iter_texts(base.more)
