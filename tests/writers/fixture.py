@@ -136,7 +136,7 @@ KETTLE = resource(
     ),
 )
 API = api(
-    resource("Kettle", version="v2"),
+    resource("Kettle", definition("g.v2.Kettle", field("waterTankName")), version="v2"),
     KETTLE,
     resource(
         "WaterTank",
@@ -144,7 +144,9 @@ API = api(
     ),
     common=(
         common(
-            definition("shared.v1.Base", field("cord"), description="A heated plate."), group="shared", version="v1"
+            definition("shared.v1.Base", field("cord", max_length=8), description="A heated plate."),
+            group="shared",
+            version="v1",
         ),
         common(definition("shared.v1.Volts", type=parse_type("integer"), description="A voltage.", deprecated=True)),
     ),

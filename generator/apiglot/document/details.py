@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from functools import lru_cache
 
 from msgspec import UNSET
 from msgspec.structs import replace
@@ -28,6 +29,8 @@ from apiglot.model.text_blocks import with_contexts
 from apiglot.model.types import Map
 
 
+# CRDs repeat the same fields in each version and in each embedded type.
+@lru_cache(maxsize=16_384)
 def build_details(of: Field | Definition | Parameter, resolved: tuple[ResolvedBadge, ...]) -> Details:
     """Return the details of a model element, given the badges that hold for it."""
     if of.default is not UNSET and not any(map(is_schema_default, resolved)):

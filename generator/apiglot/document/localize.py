@@ -20,6 +20,7 @@ from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.i18n.translations import Translations
 from apiglot.model.text_blocks import map_texts, translatable
 from apiglot.model.text_inline import leaves
+from apiglot.text.blocks import Block
 
 _T = TypeVar("_T")
 
@@ -83,6 +84,7 @@ class Document:
         self._sources = {page.src_uri: page for page in outline.pages}
         self._kinds = {kind.word: kind for kind in outline.kinds}
         self._pages: dict[str, Page] = {}
+        self._blocks: dict[tuple[Block, ...], tuple[Block, ...]] = {}
         self._is_source = locale.translations.locale == SOURCE_LANGUAGE and not locale.url_map
 
     @property
@@ -145,7 +147,9 @@ class Document:
     def _localize(self, node: Any) -> Any:
         if isinstance(node, tuple):
             if isinstance(node[0], BLOCK_TYPES):
-                return map_texts(node, self.locale.translate)
+                if (blocks := self._blocks.get(node)) is None:
+                    blocks = self._blocks[node] = map_texts(node, self.locale.translate)
+                return blocks
             return tuple(map(self._localize, node))
         if isinstance(node, Entry) and node.partial:
             return node

@@ -4,12 +4,18 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Mapping
+from functools import lru_cache
 
 from apiglot.document.nodes import KindWord, Link
 
 # A placeholder in braces is matched so that the words in it are skipped.
 _NAME = re.compile(r"\{[^}]{0,1000}\}|(?<![\w./@:-])[A-Z][A-Za-z0-9]+(?![A-Za-z0-9_/@-]|\.[A-Za-z])")
 _CAPITALIZED = re.compile(r"[A-Z][A-Za-z0-9]+")
+
+
+@lru_cache(maxsize=32_768)
+def _capitalized_words(text: str) -> frozenset[str]:
+    return frozenset(_CAPITALIZED.findall(text))
 
 
 class Mentions:
@@ -22,7 +28,7 @@ class Mentions:
 
     def may_occur(self, text: str) -> bool:
         """Return whether a text is worth searching. Most are not."""
-        return any(map(self._lookup, _CAPITALIZED.findall(text)))
+        return any(map(self._lookup, _capitalized_words(text)))
 
     def find(self, prose: str) -> Iterator[tuple[int, int, Link]]:
         """Yield the start, end and target of each word to link in a run of text without code or links."""

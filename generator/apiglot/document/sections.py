@@ -36,6 +36,7 @@ class TypeSections:
         self._badges = badges
         self._definitions = {each.name: each for each in api.definitions()}
         self._sitemap = sitemap
+        self._path_details: dict[tuple[str, str, tuple[ResolvedBadge, ...]], Details] = {}
         self._naming = naming
         self._contexts = contexts
         self._paths = field_paths(api.resources, sitemap)
@@ -72,7 +73,9 @@ class TypeSections:
         """Yield the facts of a kind's fields that depend on their path."""
         for path, badges in self._badges.path_overrides(resource).items():
             field, owner = next(self._find_fields([resource.definitions[0].name], path))
-            details = self._field_details(field, owner, badges)
+            key = (owner.name, field.name, badges)
+            if (details := self._path_details.get(key)) is None:
+                details = self._path_details[key] = self._field_details(field, owner, badges)
             yield PathFacts(
                 path=path,
                 definition=owner.name,

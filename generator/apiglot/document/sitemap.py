@@ -85,6 +85,7 @@ class SiteMap:
         """The anchors that the operations of each kind have on its page."""
         self._stems = Stems(api)
         self._external_urls = external_urls or {}
+        self._type_texts: dict[Type, TypeText] = {}
         self._links: dict[str, Link] = {}
         for resource in api.resources:
             parts = self.splits[resource.gvk].parts
@@ -127,6 +128,11 @@ class SiteMap:
 
     def type_text(self, type_: Type) -> TypeText:
         """Return a type as displayed: `TokenRequest array`, `integer (int32)`, `map[string]Quantity`."""
+        if (text := self._type_texts.get(type_)) is None:
+            text = self._type_texts[type_] = self._link_type(type_)
+        return text
+
+    def _link_type(self, type_: Type) -> TypeText:
         if isinstance(type_, OneOf):
             parts: list[Link] = []
             for option in type_.options:

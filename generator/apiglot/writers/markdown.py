@@ -115,6 +115,7 @@ def fallback(text: str, lang: str) -> str:
     return _wrap_inline(text, lang and attr(lang=lang), _IN_TEXT) if lang else inline(text)
 
 
+@lru_cache(maxsize=8192)
 def cell(text: str, lang: str = "") -> str:
     """Return a text for a cell of a table, which ends at a bar and takes an attribute list at its end."""
     return _wrap_inline(text, lang and attr(lang=lang), _IN_CELL)
@@ -138,6 +139,7 @@ def code_span(text: str, href: str = "") -> str:
     return f"[{code}]({safe_uri(href)})" if href else code
 
 
+@lru_cache(maxsize=8192)
 def link(text: str, uri: str) -> str:
     """Return a link to a relative, http, https or mailto URL. For any other scheme, return only the text."""
     scheme = _SCHEME.match(uri)
@@ -153,6 +155,7 @@ UNDER = "data-under"
 """The attribute that names a heading's parent in the table of contents."""
 
 
+@lru_cache(maxsize=8192)
 def heading(text: str, level: int, anchor: str = "", under: str = "") -> str:
     """Return a heading with its anchor and the anchor of its parent in the table of contents."""
     content = _one_line(text)
@@ -160,11 +163,13 @@ def heading(text: str, level: int, anchor: str = "", under: str = "") -> str:
     return f"{'#' * level} {title}" + (f" {attr(anchor, **{UNDER: under})}" if anchor else "")
 
 
+@lru_cache(maxsize=8192)
 def details_title(text: str, lang: str = "") -> str:
     """Return the quoted title of `??? more "title"`."""
     return f'"{fallback(text, lang)}"'
 
 
+@lru_cache(maxsize=8192)
 def fence(code: str, language: str = "", *, snippets: bool = True) -> str:
     """Return a block of code."""
     return "\n".join(_write_fence(CodeBlock(text=normalised(code).strip("\n"), language=language), snippets=snippets))
@@ -177,6 +182,8 @@ def blocks(of: Iterable[Block], prose: Prose = _PROSE) -> str:
 
 def attr(id: str = "", classes: Iterable[str] = (), **values: str) -> str:  # noqa: A002 - HTML's own word
     """Return an attribute list such as `{#id .class lang=en}`; empty values are left out."""
+    if id and not classes and not values:
+        return f"{{#{escape_id(id)}}}"
     words = [f"#{escape_id(id)}"] if id else []
     words += [f".{escape_id(name)}" for name in classes]
     words += [f"{key}={_attr_value(value)}" for key, value in values.items() if value]

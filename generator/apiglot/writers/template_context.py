@@ -61,7 +61,7 @@ _STYLED_BADGES = frozenset({"since", "deprecated", "draft"})
 _RELATIVE_LINK = re.compile(r"\]\((?!#|https?:)")
 _relative_path = lru_cache(maxsize=65_536)(posixpath.relpath)
 
-RenderCache = dict[ParameterGroup | Phrase, str]
+RenderCache = dict[ParameterGroup | Phrase | Badge, str]
 """Markup that is the same on every page of one locale and format."""
 
 
@@ -232,8 +232,11 @@ class PageMarkdown(ReleasedHelpers):
         return f"{shown} ({', '.join(map(self.phrase, value.notes))})" if value.notes else shown
 
     def _badge(self, badge: Badge) -> str:
-        classes = [*(["warn"] if badge.warning else []), *_STYLED_BADGES & {badge.id}]
-        return f"*{self.phrase(badge.label)}*{markdown.attr(classes=classes, title=self.title(badge.note or ''))}"
+        if (text := self._cache.get(badge)) is None:
+            classes = [*(["warn"] if badge.warning else []), *_STYLED_BADGES & {badge.id}]
+            attributes = markdown.attr(classes=classes, title=self.title(badge.note or ""))
+            text = self._cache[badge] = f"*{self.phrase(badge.label)}*{attributes}"
+        return text
 
     @staticmethod
     def _strong(markup: str) -> str:
