@@ -1,8 +1,6 @@
-"""Worker processes for `build`, `serve` and `check`: a pool of concurrent.futures that no run leaves behind.
+"""Worker processes for `build`, `serve` and `check`.
 
-In: functions of a module, with arguments that pickle can carry. Out: their results or errors, and how far they are. The
-workers end when they are closed, and when the process that started them is gone, however it ended: each of them waits
-for the other end of a pipe to close.
+Each worker watches a pipe to its parent and exits when that closes, so none outlives a run, however the run ends.
 """
 
 from __future__ import annotations
@@ -14,40 +12,43 @@ import os
 import signal
 import sys
 import threading
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from concurrent.futures import Future, ProcessPoolExecutor
 from concurrent.futures.process import BrokenProcessPool
 from importlib import import_module
 from multiprocessing.connection import Connection
 from multiprocessing.queues import SimpleQueue
+from types import ModuleType
 from typing import Any, Self, TypeVar
 
 from apiglot.errors import OutputError
 
 Step = tuple[str, int, int]
-"""A locale, the number of its pages that are written, and the number of all of them."""
+"""A locale, its number of finished pages and its total."""
 _Result = TypeVar("_Result")
 _steps: SimpleQueue[Step]
-"""In a process that builds: where it says how far it is."""
+"""In a worker: the queue for progress reports."""
 
 
 class Processes:
-    """Some processes, started and getting ready at once."""
+    """A pool whose workers all start at once."""
 
     def __init__(self, count: int, module: str) -> None:
-        """Start them; each imports the module that it will work with while it has nothing to do yet."""
+        """Start the workers. Each imports `module` while it waits for work."""
         context = multiprocessing.get_context("spawn")
         theirs, self._ours = context.Pipe(duplex=False)
         self._steps: SimpleQueue[Step] = context.SimpleQueue()
-        self._executor = ProcessPoolExecutor(count, context, _begin, (theirs, self._steps, module))
-        self.submit = self._executor.submit
-        """Runs a function in the next process that is free."""
-        with _interrupts_deferred():
-            for _ in range(count):
-                self.submit(os.getpid)
+        self._executor = ProcessPoolExecutor(count, context, _initialize_worker, (theirs, self._steps, module))
+        for _ in range(count):
+            self.submit(os.getpid)
+
+    def submit(self, function: Callable[..., _Result], *args: Any, **kwargs: Any) -> Future[_Result]:
+        """Run a function of an importable module in the next free worker, which the pool may have to start."""
+        with _interrupts_deferred(), _main_module_hidden():
+            return self._executor.submit(function, *args, **kwargs)
 
     def steps(self) -> Iterator[Step]:
-        """How far builds are, as they said since they were asked last."""
+        """Yield the progress reports that arrived since the last call."""
         while not self._steps.empty():
             yield self._steps.get()
 
@@ -60,11 +61,11 @@ class Processes:
 
 
 def result(future: Future[_Result]) -> _Result:
-    """What a process answered.
+    """Return a worker's result.
 
     Raises:
-        OutputError: the process is no longer there.
-        ApiglotError: what it raised itself.
+        OutputError: The worker died.
+        ApiglotError: The function raised it.
     """
     try:
         return future.result()
@@ -73,13 +74,13 @@ def result(future: Future[_Result]) -> _Result:
 
 
 def report_step(*step: Any) -> None:
-    """Says, in a process that builds, how far it is."""
+    """Report progress from a worker."""
     _steps.put(step)
 
 
 @contextlib.contextmanager
 def _interrupts_deferred() -> Iterator[None]:
-    """Holds Ctrl+C back, also in the processes that the block starts, which it would end with a traceback."""
+    """Block Ctrl+C, which would end a worker that is still starting with a traceback."""
     with contextlib.ExitStack() as stack:
         if sys.platform != "win32":
             former = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT})
@@ -87,12 +88,23 @@ def _interrupts_deferred() -> Iterator[None]:
         yield
 
 
-def _begin(closing: Connection, steps: SimpleQueue[Step], module: str) -> None:
+@contextlib.contextmanager
+def _main_module_hidden() -> Iterator[None]:
+    """Keep new workers from importing the caller's script, which would run it again if it has no `__main__` guard."""
+    main = sys.modules["__main__"]
+    sys.modules["__main__"] = ModuleType("__main__")
+    try:
+        yield
+    finally:
+        sys.modules["__main__"] = main
+
+
+def _initialize_worker(closing: Connection, steps: SimpleQueue[Step], module: str) -> None:
     global _steps  # noqa: PLW0603 - a process has one
-    # An interrupt reaches every process of a terminal; the one that was started by a person ends the others.
+    # Ctrl+C reaches every process of the terminal. Only the parent handles it.
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     threading.Thread(target=lambda: (closing.poll(None), os._exit(1)), daemon=True).start()
     _steps = steps
-    # As in run.py: most of what a worker makes is there until it is done.
+    # Most objects live until the worker exits, so frequent collections would find little.
     gc.set_threshold(200_000)
     import_module(module)

@@ -9,7 +9,7 @@ from pathlib import Path
 from threading import Thread
 
 import pytest
-from apiglot.site.root import POLICY_FILE
+from apiglot.site.csp import POLICY_FILE
 from playwright.sync_api import Browser, Page
 
 from tests.browser.chromium import Tab

@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
+from apiglot.indexes.search_files import FIRST_QUERY
 from apiglot.site.build import build_site
-from apiglot.site.search import FIRST_QUERY
 from playwright.sync_api import Browser, Locator, Page, Route, expect
 
 from tests.browser.chromium import SUB_PATH, Tab, serving

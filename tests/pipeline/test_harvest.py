@@ -7,7 +7,9 @@ from pathlib import Path
 
 import polib
 import pytest
-from apiglot.pipeline.coverage import progress_plan
+from apiglot.indexes.records import encode_indexes
+from apiglot.pipeline.building import create_indexer
+from apiglot.pipeline.documents import build_document
 from apiglot.pipeline.project import Project
 from apiglot.tree import read_tree
 
@@ -87,9 +89,10 @@ def test_proposals_are_counted_as_fuzzy_and_shown_on_no_page(lanterns: Path, api
 @pytest.mark.parametrize("proposals", [True, False])
 def test_only_a_live_preview_is_told_of_proposals(lanterns: Path, apiglot: Apiglot, proposals: bool):  # noqa: FBT001
     apiglot("--project", lanterns, "harvest", "--locale", "uk", lanterns.parent / "pages")
-    written = progress_plan(Project(lanterns), proposals=proposals).added
+    project = Project(lanterns)
+    indexes = create_indexer(project, build_document(project, "uk"), suggestions=proposals).index_all()
 
-    assert proposals == any("Keeper наповнює ліхтар.".encode() in file.content for file in written)
+    assert proposals == ("Keeper наповнює ліхтар.".encode() in encode_indexes(indexes))
 
 
 def test_harvesting_twice_changes_nothing(lanterns: Path, apiglot: Apiglot):

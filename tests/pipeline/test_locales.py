@@ -9,7 +9,7 @@ from pathlib import Path
 import polib
 import pytest
 from apiglot.bundled import bundled_path
-from apiglot.site.words import locale_glossary, ui_words
+from apiglot.site.words import load_glossary, load_ui_translations
 
 from tests.pipeline.conftest import Apiglot, translate_everything
 
@@ -219,7 +219,7 @@ def test_words_of_the_pages_stay_translated_and_show(imported: Path, apiglot: Ap
     assert not list(imported.rglob("archive.po"))
     pages = [path.read_text(encoding="utf-8") for path in (imported / "docs/de/reference").rglob("lantern*.md")]
     assert any("Geltung" in page for page in pages)
-    assert "Startseite" == ui_words("de", imported)("Home")
+    assert "Startseite" == load_ui_translations("de", imported).ui("Home")
 
 
 def test_words_of_the_pages_are_counted_where_they_are_to_be_translated(imported: Path, apiglot: Apiglot):
@@ -273,8 +273,8 @@ def test_the_theme_reads_words_and_glossary_in_the_folder_that_the_settings_name
         "en,pos,term,stems,forbidden,unless,note\nvolume,noun,Datenträger,,,,\n", encoding="utf-8"
     )
 
-    assert "Startseite" == ui_words("de", imported)("Home")
-    assert [("Datenträger",)] == [term.terms for term in locale_glossary("de", imported).terms]
+    assert "Startseite" == load_ui_translations("de", imported).ui("Home")
+    assert [("Datenträger",)] == [term.terms for term in load_glossary("de", imported).terms]
 
 
 @pytest.mark.slow

@@ -10,8 +10,8 @@ from pathlib import Path
 import polib
 import pytest
 from apiglot.errors import CatalogError, RenderError
-from apiglot.pipeline.building import Regeneration
 from apiglot.pipeline.generating import pages_plan
+from apiglot.pipeline.previewing import Regeneration
 from apiglot.pipeline.project import Project
 
 CATALOGS = "locales/uk/LC_MESSAGES"
@@ -111,15 +111,21 @@ def test_shares_are_written_when_nobody_waits(imported: Path, regeneration: Rege
     assert before != {path: path.read_bytes() for path in (imported / ".apiglot" / "progress").glob("*.json")}
 
 
-def test_locale_whose_catalogs_stand_is_not_rendered_again(bundled: Path):
+def test_only_pages_that_show_a_changed_message_are_rendered_and_the_open_one_first(bundled: Path):
     running = Regeneration(Project(bundled), ("uk", "ko"))
     running()
-    before = {locale: pages for locale, (_, pages) in running.rendered.items()}
+    before = {(locale, uri): index for locale in ("uk", "ko") for uri, index in running.get_indexes(locale).items()}
     change(bundled / CATALOGS / "storage.po", "A CSIDriver describes", "Драйвер.")
-    written = running()
 
-    assert {"uk"} == {locale for locale, (_, pages) in running.rendered.items() if pages is not before[locale]}
-    assert 0 < len(written) < len(before["uk"]) / 4
+    first = uris(bundled, running.update_open_pages({"uk": "reference/storage/csi-driver-v1/", "ko": "guides/"}))
+    rest = uris(bundled, running())
+
+    assert (["uk/reference/storage/csi-driver-v1.md"], ["uk/reference/storage/index.md"]) == (first, rest)
+    assert {*first, *rest} == {
+        f"{locale}/{uri}"
+        for (locale, uri), index in before.items()
+        if running.get_indexes(locale)[uri].search is not index.search
+    }
 
 
 def test_failing_template_is_said_and_its_mending_seen(imported: Path, regeneration: Regeneration):

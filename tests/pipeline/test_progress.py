@@ -5,8 +5,9 @@ from __future__ import annotations
 import pytest
 from apiglot.config import parsed_config
 from apiglot.errors import ConfigError
+from apiglot.i18n.links import translation_url
 from apiglot.i18n.translations import Location
-from apiglot.pipeline.coverage import address, address_pattern
+from apiglot.pipeline.coverage import translation_url_pattern
 
 PO = Location(where="locales/uk/LC_MESSAGES/storage.po", lineno=42)
 WEBLATE = "https://weblate.example.org/translate/api/{domain}/{locale}/?q=source:={text}"
@@ -31,18 +32,18 @@ WEBLATE = "https://weblate.example.org/translate/api/{domain}/{locale}/?q=source
         ),
         (
             f"edit_uri: 'https://git.example.org/edit/{{path}}'\ntranslate_uri: '{WEBLATE}'",
-            "https://weblate.example.org/translate/api/storage/uk/?q=source:=A%20%60disk%60%20%26%20more.",
+            "https://weblate.example.org/translate/api/storage/uk/?q=source:=%22A%20%60disk%60%20%26%20more.%22",
         ),
     ],
 )
 def test_address_of_a_text_follows_the_settings(settings: str, expected: str):
-    pattern = address_pattern(parsed_config(settings))
+    pattern = translation_url_pattern(parsed_config(settings))
 
-    assert expected == (pattern and address(pattern, PO, "uk", "A `disk` & more."))
+    assert expected == (pattern and translation_url(pattern, PO, "uk", "A `disk` & more."))
 
 
 def test_braces_that_are_no_placeholder_stay():
-    assert "https://e.org/{x}/42" == address("https://e.org/{x}/{line}", PO, "uk", "{path}")
+    assert "https://e.org/{x}/42" == translation_url("https://e.org/{x}/{line}", PO, "uk", "{path}")
 
 
 @pytest.mark.parametrize("uri", ["ftp://e.org/{path}", "https://e.org/{line}"])

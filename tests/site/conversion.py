@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from apiglot.site.conversion.page import FastPage, PageConverter, supports_config
-from apiglot.site.worker import locale_config
+from apiglot.site.runner import load_locale_config
 from lxml import html
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import Files, get_files, set_exclusions
@@ -29,7 +29,7 @@ def inside(folder: Path) -> Iterator[None]:
 
 def configured(project: Path, locale: str) -> MkDocsConfig:
     """The configuration of a locale without plugins that want a whole build."""
-    config = locale_config(project, locale, project / "site" / locale)
+    config = load_locale_config(project, locale, project / "site" / locale)
     config.plugins.events["page_read_source"] = []
     return config
 

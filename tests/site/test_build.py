@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import ConfigError, OutputError, RenderError
-from apiglot.site.build import build_site, merged
-from apiglot.site.records import BuildReport, Finding, Site
+from apiglot.site.build import build_site, merge_warnings
+from apiglot.site.records import BuildReport, BuildWarning, Site
 
 from tests.site.projects import contents, new_project, with_address, write_files
 
@@ -196,6 +196,9 @@ def test_what_is_wrong_in_a_configuration_is_said(tmp_path: Path):
 
 
 def test_same_finding_of_two_locales_is_one():
-    findings = (Finding(message="m", page="p", locales=("en",)), Finding(message="m", page="p", locales=("uk",)))
+    findings = (
+        BuildWarning(message="m", page="p", locales=("en",)),
+        BuildWarning(message="m", page="p", locales=("uk",)),
+    )
 
-    assert (Finding(message="m", page="p", locales=("en", "uk")),) == merged(findings)
+    assert (BuildWarning(message="m", page="p", locales=("en", "uk")),) == merge_warnings(findings)

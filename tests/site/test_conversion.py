@@ -11,7 +11,7 @@ from apiglot.cli import main
 from apiglot.site.conversion.attributes import UnsupportedSyntaxError
 from apiglot.site.conversion.blocks import convert_blocks
 from apiglot.site.conversion.page import supports_config
-from apiglot.site.worker import built_locale
+from apiglot.site.worker import build_locale
 from click.testing import CliRunner
 
 from tests.site.conversion import assert_routes_agree, configured, dom, inside
@@ -259,7 +259,7 @@ def test_nav_setting_names_a_generated_page_and_broken_links_are_reported(tmp_pa
         settings.write("nav: [{API: [{Renamed: reference/a.md}]}]\n")
 
     with inside(tmp_path):
-        built = built_locale(tmp_path, "en", tmp_path / "site")
+        built = build_locale(tmp_path, "en", tmp_path / "site")
 
     assert "Renamed" in {page.title for page in built.pages}
     assert pages.keys() <= {finding.page for finding in built.findings}

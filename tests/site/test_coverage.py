@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 from apiglot.i18n.coverage import Coverage, LocaleStats, Part
 from apiglot.site.build import build_site
-from apiglot.site.coverage import Progress, coverage_markdown, encoded, progress_path, read_progress
-from apiglot.site.worker import LiveLocale
+from apiglot.site.coverage import Progress, encode_progress, progress_path, read_progress, render_coverage_page
+from apiglot.site.live import LiveLocale
 
 from tests.site.projects import new_project
 
@@ -24,7 +24,7 @@ def progress(locale: str = "uk") -> Progress:
     storage = tuple(Part(name="storage", coverage=share(translated)) for translated in (1, 0))
     return Progress(
         locale=locale,
-        shares=(
+        stats=(
             LocaleStats(locale="uk", total=share(), domains=storage[:1], kinds=kinds),
             LocaleStats(locale="ko", total=share(2), domains=storage[1:], kinds=kinds),
         ),
@@ -33,7 +33,7 @@ def progress(locale: str = "uk") -> Progress:
 
 
 def rows(locale: str = "uk") -> list[str]:
-    shown = coverage_markdown(progress(locale), lambda msgid, **values: msgid.format_map(values)).replace(
+    shown = render_coverage_page(progress(locale), lambda msgid, **values: msgid.format_map(values)).replace(
         "\N{NO-BREAK SPACE}", " "
     )
     return [line for line in shown.splitlines() if line.startswith("|")]
@@ -54,7 +54,7 @@ def test_kind_leads_to_its_page_and_is_not_rounded_up():
 
 
 def test_nothing_to_translate_into_makes_no_page():
-    assert "" == coverage_markdown(Progress(locale="en"), lambda msgid: msgid)
+    assert "" == render_coverage_page(Progress(locale="en"), lambda msgid: msgid)
 
 
 def test_share_of_nothing_is_the_whole():
@@ -68,7 +68,7 @@ def test_a_page_with_one_translated_sentence_does_not_pass_for_untranslated():
 def test_progress_survives_the_disk(tmp_path: Path):
     path = tmp_path / progress_path("uk")
     path.parent.mkdir(parents=True)
-    path.write_bytes(encoded(progress()))
+    path.write_bytes(encode_progress(progress()))
 
     assert progress() == read_progress(tmp_path, "uk")
 
@@ -88,7 +88,7 @@ def test_page_stands_in_each_locale_and_the_switcher_keeps_it(tmp_path: Path):
     for locale in site.locales:
         path = site.project / progress_path(locale)
         path.parent.mkdir(parents=True, exist_ok=True)
-        path.write_bytes(encoded(progress(locale)))
+        path.write_bytes(encode_progress(progress(locale)))
 
     assert () == build_site(site, strict=True).warnings
 
@@ -103,16 +103,16 @@ def test_live_preview_follows_the_numbers(tmp_path: Path, monkeypatch: pytest.Mo
     site = new_project(tmp_path / "project", locales=("en", "uk"))
     path = site.project / progress_path("uk")
     path.parent.mkdir(parents=True)
-    path.write_bytes(encoded(progress()))
+    path.write_bytes(encode_progress(progress()))
     monkeypatch.chdir(site.project)
     live = LiveLocale(site.project, "uk", "http://127.0.0.1:8000/uk/")
-    live.whole(tmp_path / "built")
+    live.build_all(tmp_path / "built")
     before = (tmp_path / "built/coverage/index.html").read_text(encoding="utf-8")
-    path.write_bytes(encoded(Progress(locale="uk", shares=progress().shares[:1])))
+    path.write_bytes(encode_progress(Progress(locale="uk", stats=progress().stats[:1])))
 
-    assert ("guides/start/",) == live.touched(("uk/guides/start.md",)).urls
+    assert ("guides/start/",) == live.build_changed(("uk/guides/start.md",)).urls
 
-    assert ("coverage/",) == live.touched(coverage=True).urls
+    assert ("coverage/",) == live.build_changed(coverage=True).urls
     assert "한국어" in before
     assert "한국어" not in (tmp_path / "built/coverage/index.html").read_text(encoding="utf-8")
 
@@ -122,7 +122,7 @@ def test_page_that_the_project_wrote_itself_stays(tmp_path: Path):
     site = new_project(tmp_path / "project", {"coverage.md": "# Ours\n", "index.md": "# Home\n"}, ("en",))
     path = site.project / progress_path("en")
     path.parent.mkdir(parents=True)
-    path.write_bytes(encoded(progress("en")))
+    path.write_bytes(encode_progress(progress("en")))
 
     build_site(site)
 

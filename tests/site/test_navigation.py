@@ -1,14 +1,16 @@
-"""The navigation stands in the order in which readers look."""
+"""The navigation of users' pages, and the table of contents. test_indexes.py covers generated pages."""
 
 from __future__ import annotations
 
 from pathlib import Path
 
-from apiglot.site.navigation import arrange
+from apiglot.site.navigation import arrange_navigation, nest_contents
+from markdown import Markdown
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.nav import Navigation, Section, get_navigation
 from mkdocs.structure.pages import Page
+from mkdocs.structure.toc import get_toc
 
 
 def navigation(folder: Path, *pages: tuple[str, str]) -> Navigation:
@@ -22,7 +24,8 @@ def navigation(folder: Path, *pages: tuple[str, str]) -> Navigation:
         page = files.src_uris[uri].page
         assert page
         page.markdown, page.meta = "", {"title": title}
-    return arrange(nav, lambda word: {"Home": "Головна", "Guides": "Посібники"}.get(word, word))
+    arrange_navigation(nav, {}, lambda word: {"Home": "Головна", "Guides": "Посібники"}.get(word, word))
+    return nav
 
 
 def titles(items: list[object]) -> list[object]:
@@ -36,62 +39,10 @@ def titles(items: list[object]) -> list[object]:
     return found
 
 
-def test_groups_come_by_title_then_definitions_discovery_changes_and_guides(tmp_path: Path):
-    nav = navigation(
-        tmp_path,
-        ("guides/start.md", "Start"),
-        ("index.md", "Reference of things"),
-        ("reference/changes.md", "A change"),
-        ("reference/definitions/index.md", "Common definitions"),
-        ("reference/discovery.md", "Discovery"),
-        ("reference/index.md", "Reference"),
-        ("reference/storage/index.md", "Storage"),
-        ("reference/apps/index.md", "Apps"),
-        ("reference/zeta/index.md", "Alpha"),
-        ("reference/discovery.k8s.io/index.md", "discovery.k8s.io"),
-    )
+def test_home_and_reference_come_before_other_pages(tmp_path: Path):
+    nav = navigation(tmp_path, ("guides/a.md", "Start"), ("index.md", "Things"), ("reference/index.md", "Reference"))
 
-    assert [
-        "Головна",
-        "Reference",
-        "Alpha",
-        ["Alpha"],
-        "Apps",
-        ["Apps"],
-        "discovery.k8s.io",
-        ["discovery.k8s.io"],
-        "Storage",
-        ["Storage"],
-        "Common definitions",
-        ["Common definitions"],
-        "Discovery",
-        "A change",
-        "Посібники",
-        ["Start"],
-    ] == titles(nav.items)
-
-
-def test_kinds_come_in_byte_order_and_the_newest_version_first(tmp_path: Path):
-    nav = navigation(
-        tmp_path,
-        ("reference/storage/index.md", "Storage"),
-        ("reference/storage/driver-v1.md", "Driver"),
-        ("reference/storage/driver-v1beta1.md", "Driver v1beta1"),
-        ("reference/storage/driver-v2.md", "Driver v2"),
-        ("reference/storage/csi-node-v1.md", "CSINode"),
-    )
-
-    assert ["Storage", ["Storage", "CSINode", "Driver v2", "Driver", "Driver v1beta1"]] == titles(nav.items)
-
-
-def test_versions_with_one_title_are_told_apart(tmp_path: Path):
-    nav = navigation(
-        tmp_path,
-        ("reference/storage/driver-v1.md", "Driver"),
-        ("reference/storage/driver-v1beta1.md", "Driver"),
-    )
-
-    assert ["Storage", ["Driver", "Driver v1beta1"]] == titles(nav.items)
+    assert ["Головна", "Reference", "Посібники", ["Start"]] == titles(nav.items)
 
 
 def test_group_without_its_own_page_keeps_the_folder_name(tmp_path: Path):
@@ -113,16 +64,13 @@ def test_breadcrumbs_of_a_kind_are_its_group(tmp_path: Path):
     assert ["Storage"] == [item.title for item in nav.pages[1].ancestors]
 
 
-def test_a_kind_of_several_pages_is_one_entry_with_its_parts_by_their_path(tmp_path: Path):
-    nav = navigation(
-        tmp_path,
-        ("reference/storage/index.md", "Storage"),
-        ("reference/storage/driver-v1/index.md", "Driver"),
-        ("reference/storage/driver-v1/status.b.md", "Driver status.b"),
-        ("reference/storage/driver-v1/a.md", "Driver spec.a"),
-        ("reference/storage/driver-v1beta1.md", "Driver"),
-        ("reference/storage/apple-v1.md", "Apple"),
-    )
+def test_contents_list_a_type_under_the_one_that_leads_to_it():
+    converter = Markdown(extensions=["toc"])
+    converter.convert("# pod\n## spec\n## status\n## spec.port\n## condition\n## stray")
+    toc = get_toc(converter.toc_tokens)
 
-    parts = ["Driver", "spec.a", "status.b"]
-    assert ["Storage", ["Storage", "Apple", "Driver", parts, "Driver v1beta1"]] == titles(nav.items)
+    nest_contents(toc, {"specport": "spec", "condition": "status", "stray": "gone"})
+
+    assert [("spec", ["port"]), ("status", ["condition"]), ("stray", [])] == [
+        (entry.title, [child.title for child in entry.children]) for entry in toc.items[0].children
+    ]

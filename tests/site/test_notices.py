@@ -1,144 +1,99 @@
-"""A page says how much of it is translated, and leads to what is not."""
-
-from __future__ import annotations
+"""A page states its translation coverage and links to the messages that need a translator."""
 
 import re
 
 import pytest
-from apiglot.site.coverage import Notices, PageShare, Progress, Untranslated, plain_letters
+from apiglot.indexes.records import MessageLink, PageCoverage
+from apiglot.site.notices import Notices, mark_untranslated
 
-URI = "reference/x.md"
-HEAD = '<article class="md-content__inner"><h1 id="x">X</h1>'
+TITLE = '<h1 id="x">X</h1>'
 SUMMARY = '<p class="summary">What it is.</p>'
+LINKS = {number: MessageLink(url=f"https://e.org/{number}") for number in "12"}
+LINK = '<a lang="uk" href="https://e.org/1">TRANSLATE</a>'
+NOTICES = Notices("uk", lambda msgid, **values: msgid.format(**values).upper())
 
 
-def word(msgid: str, **values: object) -> str:
-    return msgid.format(**values).upper()
+def annotate(html, **coverage):
+    defaults = {"percent": 50, "url": "https://e.org/rest", "links": LINKS}
+    return NOTICES.annotate(TITLE + html, PageCoverage(**defaults | coverage)).removeprefix(TITLE)
 
 
-def placed(article: str, *, percent: int = 50, address: str = "https://e.org/rest", texts: tuple[str, ...] = ()) -> str:
-    """The article as the page shows it, its untranslated texts at https://e.org/1, /2 and so on."""
-    progress = Progress(
-        locale="uk",
-        pages=(PageShare(src_uri=URI, percent=percent, address=address),),
-        texts=tuple(
-            Untranslated(letters=plain_letters(text), address=f"https://e.org/{number}")
-            for number, text in enumerate(texts, 1)
-        ),
-    )
-    return Notices(progress, word).placed(f"{HEAD}{article}</article>", URI).removeprefix(HEAD)
+def links(html):
+    return re.findall(r'href="https://e\.org/(\d)"', html)
 
 
-def links(html: str) -> list[str]:
-    return re.findall(r'href="(https://e\.org/\d)"', html)
-
-
-def test_share_stands_under_the_summary_with_a_link_to_the_rest():
+def test_coverage_follows_the_summary_with_a_link_to_the_rest():
     assert (
         f'{SUMMARY}\n<p class="notice">TRANSLATED: 50% OF THIS PAGE. THE REST IS SHOWN IN ENGLISH, WITH A MARK. '
-        '<a href="https://e.org/rest">TRANSLATE THE REST</a></p><h2>X</h2></article>'
-    ) == placed(f"{SUMMARY}<h2>X</h2>")
+        '<a href="https://e.org/rest">TRANSLATE THE REST</a></p><h2>X</h2>'
+    ) == annotate(f"{SUMMARY}<h2>X</h2>")
 
 
-def test_share_stands_under_the_heading_where_no_summary_follows():
-    assert placed("<p>Text.</p>").startswith('\n<p class="notice">TRANSLATED: 50%')
+def test_coverage_follows_the_title_if_there_is_no_summary():
+    assert annotate("<p>Text.</p>").startswith('\n<p class="notice">TRANSLATED: 50%')
 
 
-def test_nothing_is_offered_without_an_address():
-    assert "<a" not in placed(f"{SUMMARY}<p lang='en'>Text.</p>", address="")
+def test_nothing_is_linked_without_a_url_and_message_ids_are_removed():
+    html = annotate('<p data-message="1" lang="en">Text data-message="1".</p>', url="", links={})
+
+    assert "<a" not in html
+    assert '<p lang="en">Text data-message="1".</p>' in html
 
 
-def test_page_without_a_translation_says_so():
-    shown = placed(SUMMARY, percent=0)
+def test_untranslated_page_says_so():
+    html = annotate(SUMMARY, percent=0)
 
-    assert "THIS PAGE IS NOT TRANSLATED YET" in shown
-    assert ">TRANSLATE THIS PAGE<" in shown
-
-
-def test_page_without_a_translation_is_told_from_others():
-    notices = Notices(Progress(locale="uk", pages=(PageShare(src_uri="a.md", percent=0),)), word)
-    shown = notices.placed('<article class="md-typeset"><h1>A</h1></article>', "a.md")
-
-    assert shown.startswith('<article class="untranslated md-typeset">')
+    assert "THIS PAGE IS NOT TRANSLATED YET" in html
+    assert ">TRANSLATE THIS PAGE<" in html
+    assert '<article class="untranslated a">' == mark_untranslated('<article class="a">', PageCoverage(percent=0))
 
 
-def test_translated_page_has_one_link_at_its_end():
+def test_drafts_count_neither_as_translated_nor_as_english():
+    assert "TRANSLATED: 0% OF THIS PAGE. UNREVIEWED DRAFTS: 80%." in annotate(SUMMARY, percent=0, draft_percent=80)
+    assert "untranslated" not in mark_untranslated('<article class="a">', PageCoverage(percent=0, draft_percent=80))
+
+
+def test_translated_page_has_at_most_a_link_at_its_end():
     link = '<a href="https://e.org/rest">IMPROVE THE TRANSLATION OF THIS PAGE</a>'
 
-    assert f'{SUMMARY}<p class="notice">{link}</p>\n</article>' == placed(SUMMARY, percent=100)
-
-
-def test_translated_page_without_an_address_stays_as_it_is():
-    assert f"{SUMMARY}</article>" == placed(SUMMARY, percent=100, address="")
-
-
-def test_page_that_nobody_knows_stays_as_it_is():
-    html = f'{HEAD}<p lang="en">Text.</p></article>'
-
-    assert html == Notices(Progress(locale="uk"), word).placed(html, "guides/start.md")
+    assert f'{SUMMARY}<p class="notice">{link}</p>\n' == annotate(SUMMARY, percent=100)
+    assert annotate(SUMMARY, percent=100, url="") == SUMMARY
+    assert NOTICES.annotate(SUMMARY, None) == SUMMARY
 
 
 @pytest.mark.parametrize(
-    ("html", "text"),
+    "html",
     [
-        ('<p lang="en">Set <code>a &lt; b</code> to\n  true. HERE</p>', "Set a < b to true."),
-        ('<p class="summary" lang="en">One. HERE</p>', "One."),
-        ('<ul><li lang="en">One HERE</li><li>Zwei</li></ul>', "One"),
-        ('<li lang="en">One: HERE\n<ul><li>zwei</li></ul></li>', "One:"),
-        ('<dd lang="en">One. HERE</dd>', "One."),
-        ('<td><em lang="en">One. HERE</em></td>', "One."),
-        ('<dd><em lang="en">One. HERE</em></dd>', "One."),
+        "<p ID>Set <code>a &lt; b</code> to\n  true. HERE</p>",
+        '<p class="summary" ID>One. HERE</p>',
+        "<ul><li ID>One HERE</li><li>Zwei</li></ul>",
+        "<li ID>One: HERE<ul><li>zwei</li></ul></li>",
+        "<dd ID>One. HERE</dd>",
+        "<td><em ID>One. HERE</em></td>",
     ],
 )
-def test_untranslated_block_ends_with_its_link(html: str, text: str):
-    link = '<a lang="uk" href="https://e.org/1">TRANSLATE</a>'
+def test_untranslated_text_ends_with_its_link(html):
+    source = html.replace(" HERE", "").replace("ID", 'data-message="1"')
 
-    assert html.replace("HERE", link) in placed(html.replace(" HERE", ""), texts=(text,))
-
-
-def test_each_untranslated_block_has_its_own_link():
-    shown = placed('<p lang="en">One.</p><p>Zwei.</p><p lang="en">Three.</p>', texts=("One.", "Three."))
-
-    assert ["https://e.org/1", "https://e.org/2"] == links(shown)
+    assert html.replace("HERE", LINK).replace(" ID", "") in annotate(source)
 
 
-def test_text_in_another_language_has_no_link():
-    assert [] == links(placed('<p lang="ko">One.</p><p>One.</p>', texts=("One.",)))
+def test_link_depends_on_the_message_and_not_on_the_text():
+    html = '<p data-message="1">One.</p><p lang="en" class="repeated">One.</p><p data-message="2">One.</p>'
+
+    assert ["1", "2"] == links(annotate(html))
 
 
-def test_link_of_a_folded_sentence_stands_in_the_fold():
-    shown = placed('<details><summary><em lang="en">One.</em></summary><p>Zwei.</p></details>', texts=("One.",))
+def test_link_for_the_title_of_a_collapsible_section_is_inside_it_once():
+    html = '<details><summary><em data-message="1">One.</em></summary><p{}>Two.</p></details>'
 
-    assert '</summary>\n<p class="notice"><a lang="uk" href="https://e.org/1">TRANSLATE</a></p><p>Zwei.</p>' in shown
-
-
-def test_sentence_and_rest_of_one_message_have_one_link():
-    progress = Progress(
-        locale="uk",
-        pages=(PageShare(src_uri=URI, percent=0),),
-        texts=tuple(Untranslated(letters=letters, address="https://e.org/1") for letters in ("One.", "Two.")),
-    )
-    html = '<details><summary><em lang="en">One.</em></summary><p lang="en">Two.</p></details>'
-
-    assert ["https://e.org/1"] == links(Notices(progress, word).placed(f"{HEAD}{html}</article>", URI))
+    assert f'</summary><p class="notice">{LINK}</p><p>Two.</p>' in annotate(html.format(""))
+    assert ["1"] == links(annotate(html.format(' data-message="1"')))
 
 
-@pytest.mark.parametrize(("live", "shown"), [(True, True), (False, False)])
-def test_what_waits_to_be_confirmed_is_shown_to_translators_only(live: bool, shown: bool):  # noqa: FBT001
-    texts = (Untranslated(letters="One.", proposal="Одне `a` <b>."),)
-    progress = Progress(locale="uk", pages=(PageShare(src_uri=URI, percent=0),), texts=texts)
-    page = Notices(progress, word, live=live).placed(f'{HEAD}<p lang="en">One.</p></article>', URI)
+def test_suggestion_and_url_are_escaped():
+    suggestions = {"1": MessageLink(suggestion="Одне `a` <b>.")}
+    html = annotate('<p data-message="1">One.</p>', links=suggestions, url='https://e.org/?a=1&b="')
 
-    proposal = '<span class="proposal" lang="uk"><b>TO CONFIRM</b> Одне <code>a</code> &lt;b&gt;.</span>'
-    assert shown == (f'<p lang="en">One. {proposal}</p>' in page)
-    assert shown == ("Одне" in page)
-
-
-def test_address_is_escaped():
-    assert 'href="https://e.org/?a=1&amp;b=&quot;"' in placed(SUMMARY, address='https://e.org/?a=1&b="')
-
-
-def test_sentence_that_stands_above_as_well_is_not_offered_again():
-    article = '<dd><em class="repeated" lang="en">What it is.</em> <a class="again" href="#x">More: Create</a></dd>'
-
-    assert [] == links(placed(article, texts=("What it is.",)))
+    assert '<p>One. <span class="proposal" lang="uk"><b>TO CONFIRM</b> Одне <code>a</code> &lt;b&gt;.</span>' in html
+    assert 'href="https://e.org/?a=1&amp;b=&quot;"' in html

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.site.plain_copies import plain_copy
+from apiglot.site.plain_copies import to_plain_markdown
 
 URI = "reference/app/pod-v1.md"
 
 
 def plain(markdown: str, src_uri: str = URI, **files: str) -> str:
-    return plain_copy(markdown, src_uri, lambda name: files[name.removesuffix(".md")])
+    return to_plain_markdown(markdown, src_uri, lambda name: files[name.removesuffix(".md")])
 
 
 def test_field_is_an_item_of_a_list():
@@ -97,4 +97,4 @@ def test_links_of_the_home_page_lead_below_it():
 
 def test_missing_file_is_an_error():
     with pytest.raises(FileNotFoundError):
-        plain_copy('--8<-- "gone.md"\n', URI, lambda name: (_ for _ in ()).throw(FileNotFoundError(name)))
+        to_plain_markdown('--8<-- "gone.md"\n', URI, lambda name: (_ for _ in ()).throw(FileNotFoundError(name)))

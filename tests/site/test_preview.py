@@ -13,8 +13,8 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import OutputError
+from apiglot.site.csp import hash_scripts
 from apiglot.site.preview import EVENTS, Preview
-from apiglot.site.root import script_hashes
 
 from tests.site.projects import write_files
 
@@ -120,7 +120,7 @@ def test_listener_hears_which_pages_changed(preview: Preview):
     connection = http.client.HTTPConnection("127.0.0.1", preview.port, timeout=10)
     connection.request("GET", EVENTS)
     response = connection.getresponse()
-    preview.tell(pages=("/uk/a/",))
+    preview.notify(pages=("/uk/a/",))
 
     assert {"pages": ["/uk/a/"], "error": ""} == json.loads(response.readline().removeprefix(b"data: "))
     connection.close()
@@ -136,14 +136,14 @@ def test_until_the_first_build_is_done_every_page_says_so(unbuilt: Preview, path
 
     assert (503, "1") == (response.status, response.getheader("Retry-After"))
     assert "<h1>Building" in body
-    (script,) = script_hashes(body)
+    (script,) = hash_scripts(body)
     assert f"'{script}'" in (response.getheader("Content-Security-Policy") or "")
 
 
 def test_page_that_waits_is_reloaded_by_the_event_of_the_first_build(unbuilt: Preview):
     with stream(unbuilt, events_of(unbuilt, "/")) as response:
         unbuilt.folders[""] = Path()
-        unbuilt.tell()
+        unbuilt.notify()
 
         assert {"pages": None, "error": ""} == json.loads(response.readline().removeprefix(b"data: "))
 
@@ -151,22 +151,22 @@ def test_page_that_waits_is_reloaded_by_the_event_of_the_first_build(unbuilt: Pr
 def test_page_that_waits_for_what_is_built_already_is_told_at_once(unbuilt: Preview):
     address = events_of(unbuilt, "/")
     unbuilt.folders[""] = Path()
-    unbuilt.tell()
+    unbuilt.notify()
     with stream(unbuilt, address) as response:
         assert {"pages": None, "error": ""} == json.loads(response.readline().removeprefix(b"data: "))
 
 
 def test_page_that_is_built_is_not_told_until_something_changes(preview: Preview):
-    preview.tell()
+    preview.notify()
     with stream(preview, events_of(preview, "/uk/")) as response:
-        preview.tell(pages=("/uk/a/",))
+        preview.notify(pages=("/uk/a/",))
 
         assert {"pages": ["/uk/a/"], "error": ""} == json.loads(response.readline().removeprefix(b"data: "))
 
 
 def test_page_hears_what_changed_before_it_listens(preview: Preview):
     address = events_of(preview, "/uk/")
-    preview.tell(pages=("/uk/",))
+    preview.notify(pages=("/uk/",))
     with stream(preview, address) as response:
         assert {"pages": ["/uk/"], "error": ""} == json.loads(response.readline().removeprefix(b"data: "))
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import re
 
-from apiglot.site.printable import Article, PrintView, group_of, print_views, relative
+from apiglot.indexes.urls import relative_url
+from apiglot.site.printable import Article, PrintView, build_print_views, find_group
 
 INDEX = Article(url="reference/app/", html='<h1 id="app">App<a class="headerlink" href="#app">&para;</a></h1>\n')
 
@@ -14,7 +15,7 @@ def page(url: str, html: str = "", title: str = "Pod <em>v1</em>") -> Article:
 
 
 def only_view(*pages: Article) -> PrintView:
-    (view,) = print_views((INDEX, *pages))
+    (view,) = build_print_views((INDEX, *pages))
     return view
 
 
@@ -87,7 +88,7 @@ def test_folds_are_open_and_headings_a_level_lower():
     html = '<h2 id="a">A</h2><h3>B</h3><details class="more"><summary>s</summary></details>'
     view = only_view(page("reference/app/pod-v1/", html))
 
-    assert '<h3 id="pod-v1--a">A</h3><h4>B</h4><details open class="more">' in view.html
+    assert '<h3 id="pod-v1--a">A</h3><h4>B</h4><details class="more" open="open">' in view.html
 
 
 def test_text_that_looks_like_a_tag_is_left_alone():
@@ -106,7 +107,7 @@ def test_heavy_group_keeps_the_contents_and_gives_each_kind_a_page():
         page("reference/app/pod-v1/spec/"),
         page("reference/app/node-v1/"),
     )
-    contents, pod, node = print_views((INDEX, *pages), limit=10)
+    contents, pod, node = build_print_views((INDEX, *pages), limit=10)
 
     assert ("reference/app/print/", "") == (contents.url, contents.html)
     assert ["pod-v1/#pod-v1", "pod-v1/#pod-v1-spec", "node-v1/#node-v1"] == [each.href for each in contents.contents]
@@ -120,17 +121,17 @@ def test_heavy_group_keeps_the_contents_and_gives_each_kind_a_page():
 def test_only_groups_with_pages_have_a_view():
     lonely = (page("reference/"), page("reference/discovery/"), page(""), page("guides/reading/"))
 
-    assert () == tuple(print_views((*lonely, INDEX)))
+    assert () == tuple(build_print_views((*lonely, INDEX)))
 
 
 def test_group_is_the_folder_below_the_reference():
-    assert "reference/app/" == group_of("reference/app/pod-v1/")
-    assert "reference/app/" == group_of("reference/app/")
-    assert "" == group_of("reference/")
-    assert "" == group_of("guides/app/start/")
+    assert "reference/app/" == find_group("reference/app/pod-v1/")
+    assert "reference/app/" == find_group("reference/app/")
+    assert "" == find_group("reference/")
+    assert "" == find_group("guides/app/start/")
 
 
 def test_way_between_two_addresses_keeps_the_slash():
-    assert "../pod-v1/" == relative("reference/app/pod-v1/", "reference/app/print/")
-    assert "../../../" == relative("", "reference/app/print/")
-    assert "print/" == relative("reference/app/print/", "reference/app/")
+    assert "../pod-v1/" == relative_url("reference/app/pod-v1/", "reference/app/print/")
+    assert "../../../" == relative_url("", "reference/app/print/")
+    assert "print/" == relative_url("reference/app/print/", "reference/app/")

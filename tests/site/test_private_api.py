@@ -1,10 +1,16 @@
-"""What the live preview takes from the inside of MkDocs is there."""
+"""The undocumented parts of MkDocs and Material that site/private_api.py uses still exist."""
 
 from __future__ import annotations
 
 import inspect
+from pathlib import Path
 
+from apiglot.site.private_api import disable_theme_indexing, replace_search_worker
+from apiglot.site.runner import load_locale_config
 from mkdocs.commands.build import _build_page, _populate_page
+from mkdocs.utils import get_theme_dir
+
+from tests.site.projects import new_project
 
 
 def test_private_names_of_mkdocs_take_what_the_preview_hands_them():
@@ -12,4 +18,18 @@ def test_private_names_of_mkdocs_take_what_the_preview_hands_them():
     assert ["page", "config", "files", "dirty"] == list(inspect.signature(_populate_page).parameters)
     assert ["page", "config", "doc_files", "nav", "env", "dirty", "excluded"] == list(
         inspect.signature(_build_page).parameters
+    )
+
+
+def test_theme_search_stops_indexing_and_names_its_worker_where_expected(tmp_path):
+    new_project(tmp_path)
+    config = load_locale_config(tmp_path, "en", tmp_path / "site")
+    search = config.plugins["material/search"]
+    assert search.on_page_context in config.plugins.events["page_context"]
+
+    assert disable_theme_indexing(config.plugins)
+    assert search.on_page_context not in config.plugins.events["page_context"]
+    assert search.on_post_build not in config.plugins.events["post_build"]
+    assert "ours.js" in replace_search_worker(
+        Path(get_theme_dir("material"), "base.html").read_text("utf-8"), "ours.js"
     )

@@ -9,10 +9,10 @@ from pathlib import Path
 import msgspec
 import pytest
 from apiglot.processes import Processes
-from apiglot.site.build import build_site, builders
-from apiglot.site.records import BuiltLocale, Site, last_build
+from apiglot.site.build import build_site, start_workers
+from apiglot.site.records import BuiltLocale, Site, read_build_record
 from apiglot.site.reuse import fingerprint_outputs, reuse_previous_build
-from apiglot.site.worker import built_locale
+from apiglot.site.worker import build_locale
 
 from tests.site.conversion import inside
 from tests.site.projects import contents, new_project, with_address, write_files
@@ -38,7 +38,7 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Site:
 @pytest.fixture(scope="module")
 def workers(site: Site) -> Iterator[Processes]:
     """For one build after the other: to start them takes longer than to build so small a site."""
-    with builders(site.locales) as started:
+    with start_workers(site.locales) as started:
         yield started
 
 
@@ -107,7 +107,7 @@ def test_damaged_record_is_none(site: Site, workers: Processes):
     path = site.project / ".apiglot/built/uk"
     path.write_bytes(path.read_bytes()[:-1])
 
-    assert last_build(site.project, "uk") is None
+    assert read_build_record(site.project, "uk") is None
     assert {"uk"} == built(site, workers)
 
 
@@ -166,5 +166,5 @@ def test_build_during_which_a_page_was_saved_is_not_taken_over(tmp_path: Path):
     site = new_project(tmp_path / "project")
     page = site.project / "docs/en/reference/app/index.md"
     with inside(site.project):
-        assert built_locale(site.project, "en", tmp_path / "whole").inputs
-        assert not built_locale(site.project, "en", tmp_path / "en", lambda *_: page.touch()).inputs
+        assert build_locale(site.project, "en", tmp_path / "whole").inputs
+        assert not build_locale(site.project, "en", tmp_path / "en", lambda *_: page.touch()).inputs

@@ -5,8 +5,10 @@ from __future__ import annotations
 import xml.etree.ElementTree as ET
 from pathlib import Path
 
-from apiglot.site.records import BuiltLocale, PageAddress, Site
-from apiglot.site.root import redirect_page, root_url, write_root
+from apiglot.site.records import BuiltLocale, BuiltPage, Site
+from apiglot.site.redirects import render_redirect
+from apiglot.site.root import write_root
+from apiglot.site.sitemaps import root_url
 
 NS = {"s": "http://www.sitemaps.org/schemas/sitemap/0.9", "x": "http://www.w3.org/1999/xhtml"}
 ROOT = "https://example.org/docs/api/"
@@ -14,7 +16,7 @@ Sitemap = dict[str, dict[str, str]]
 
 
 def locale(code: str, *urls: str, root: str = ROOT, hidden: tuple[str, ...] = ()) -> BuiltLocale:
-    pages = tuple(PageAddress(url=url, indexed=url not in hidden) for url in urls)
+    pages = tuple(BuiltPage(url=url, indexed=url not in hidden) for url in urls)
     return BuiltLocale(
         locale=code,
         language=code,
@@ -114,7 +116,7 @@ def test_title_is_escaped(tmp_path: Path):
 
 
 def test_redirect_is_relative_and_not_indexed():
-    page = redirect_page("reference/storage/node/", "reference/storage/node-v1/", locale("uk", root=""))
+    page = render_redirect("reference/storage/node/", "reference/storage/node-v1/", locale("uk", root=""))
 
     assert '<meta http-equiv="refresh" content="0; url=../node-v1/">' in page
     assert '<link rel="canonical" href="../node-v1/">' in page
@@ -123,11 +125,11 @@ def test_redirect_is_relative_and_not_indexed():
 
 
 def test_redirect_to_an_anchor_keeps_it():
-    assert 'url=../../b/#T-f"' in redirect_page("a/c/", "b/#T-f", locale("en"))
+    assert 'url=../../b/#T-f"' in render_redirect("a/c/", "b/#T-f", locale("en"))
 
 
 def test_redirect_has_the_title_of_the_page_it_leads_to(tmp_path: Path):
-    pages = (PageAddress(url="b/", title="B & co"),)
+    pages = (BuiltPage(url="b/", title="B & co"),)
     built = BuiltLocale(locale="uk", language="uk", site_name="Довідник", pages=pages)
     site = Site(project=tmp_path, locales=("uk",), site_dir=tmp_path, redirects=(("a/", "b/#T-f"),))
     write_root(tmp_path, (built,), site)

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from apiglot.site.scaffold import NewProject, plain, project_files, theme_language
+from apiglot.site.scaffold import NewProject, project_files, theme_language, yaml_scalar
 
 OWN = NewProject(
     locales=("en", "uk", "ko"),
@@ -64,4 +64,4 @@ def test_theme_speaks_the_nearest_language(locale: str, language: str):
 
 
 def test_plain_text_stays_bare():
-    assert "Довідник API" == plain("Довідник API")
+    assert "Довідник API" == yaml_scalar("Довідник API")

@@ -9,21 +9,19 @@ from typing import Any
 import pytest
 from apiglot.bundled import bundled_path
 from apiglot.i18n.glossary import glossary
-from apiglot.site.build import build_site
-from apiglot.site.search import (
+from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
+from apiglot.indexes.search_files import (
     FIRST_QUERY,
     INDEX,
     SCRIPTS,
     TEXTS,
     THEME_INDEX,
     WORKER,
-    Mark,
-    Place,
-    SearchPage,
-    encoded,
-    search_files,
-    terms,
+    build_search_files,
+    encode_glossary,
+    encode_pages,
 )
+from apiglot.site.build import build_site
 
 from bench.sizes import sizes
 from tests.site.projects import new_project, write_files
@@ -35,34 +33,34 @@ URL = "reference/storage/driver-v1/"
 NODE = "reference/storage/node-v1/"
 
 
-def field(owner: str, name: str, text: str = "") -> Place:
-    return Place(kind="field", name=name, anchor=f"{owner}-{name}", text=text)
+def field(owner: str, name: str, text: str = "") -> SearchEntry:
+    return SearchEntry(kind="field", name=name, anchor=f"{owner}-{name}", text=text)
 
 
-def section(name: str, *fields: Place, text: str = "") -> Place:
-    return Place(kind="type", name=name, anchor=name, text=text, inner=fields)
+def section(name: str, *fields: SearchEntry, text: str = "") -> SearchEntry:
+    return SearchEntry(kind="type", name=name, anchor=name, text=text, children=fields)
 
 
 def index(*pages: SearchPage) -> dict[str, Any]:
-    return encoded(pages)[0]
+    return encode_pages(pages)[0]
 
 
 def test_anchors_that_follow_from_names_are_left_out():
-    page = SearchPage(url=URL, name="Driver", places=(section("Driver", field("Driver", "spec")),))
+    page = SearchPage(url=URL, name="Driver", entries=(section("Driver", field("Driver", "spec")),))
 
     assert [[URL, "Driver", "", [], (), 0, [[1, "Driver", 0, ["spec"]]]]] == index(page)["pages"]
 
 
 def test_anchor_that_does_not_follow_from_its_name_is_told():
-    odd = Place(kind="field", name="a b", anchor="Driver-a~20b")
-    page = SearchPage(url=URL, name="Driver", places=(section("Driver", odd),))
+    odd = SearchEntry(kind="field", name="a b", anchor="Driver-a~20b")
+    page = SearchPage(url=URL, name="Driver", entries=(section("Driver", odd),))
 
     assert [["a b", "Driver-a~20b"]] == index(page)["pages"][0][6][0][3]
 
 
 def test_text_stands_once_and_is_numbered_when_it_comes_again():
     page = SearchPage(
-        url=URL, name="Driver", text="One.", places=(section("Driver", field("Driver", "a", "Two."), text="One."),)
+        url=URL, name="Driver", text="One.", entries=(section("Driver", field("Driver", "a", "Two."), text="One."),)
     )
 
     assert {"texts": ["One.", "Two."], "says": [0, 1, 0]} == {name: index(page)[name] for name in ("texts", "says")}
@@ -70,29 +68,29 @@ def test_text_stands_once_and_is_numbered_when_it_comes_again():
 
 def test_rest_of_the_texts_is_a_file_of_its_own():
     node = SearchPage(url=NODE, name="Node", text="First.", rest="Second.")
-    files = search_files([node], glossary(COLUMNS))
+    files = build_search_files([node], glossary(COLUMNS))
 
     assert "Second." not in files[INDEX].decode()
     assert {"texts": ["Second."], "says": [0]} == json.loads(files[TEXTS])
 
 
 def test_field_knows_the_entry_of_its_type_and_its_shape():
-    specs = Place(kind="field", name="specs", anchor="Driver-specs", type=f"{URL}#DriverSpec", shape="[]")
-    page = SearchPage(url=URL, name="Driver", places=(section("Driver", specs), section("DriverSpec")))
+    specs = SearchEntry(kind="field", name="specs", anchor="Driver-specs", type=f"{URL}#DriverSpec", shape="[]")
+    page = SearchPage(src_uri=URL, name="Driver", entries=(section("Driver", specs), section("DriverSpec")))
 
     assert [3 * 3 + 1] == index(page)["pages"][0][6][0][4]
 
 
 def test_mark_names_the_entries_that_have_it():
-    marked = Place(kind="field", name="a", anchor="Driver-a", marks=(Mark(name="alpha", loud=True),))
-    page = SearchPage(url=URL, name="Driver", places=(section("Driver", field("Driver", "b"), marked),))
+    marked = SearchEntry(kind="field", name="a", anchor="Driver-a", badges=(SearchBadge(name="alpha", warning=True),))
+    page = SearchPage(url=URL, name="Driver", entries=(section("Driver", field("Driver", "b"), marked),))
 
     assert [["alpha", 1, 3]] == index(page)["marks"]
 
 
 def test_newest_version_of_a_kind_comes_before_the_older_ones():
     older = SearchPage(url="reference/a/node-v1beta1/", name="Node", older=True)
-    files = search_files([older, SearchPage(url=NODE, name="Node")], glossary(COLUMNS))
+    files = build_search_files([older, SearchPage(url=NODE, name="Node")], glossary(COLUMNS))
 
     assert [NODE, older.url] == [page[0] for page in json.loads(files[INDEX])["pages"]]
 
@@ -100,20 +98,22 @@ def test_newest_version_of_a_kind_comes_before_the_older_ones():
 def test_glossary_gives_the_browser_words_and_forms():
     rows = "pod,noun,под,,,,nom=под;gen=пода,\ndeprecated,adj,застаріле (поле),,,,,\n"
 
-    assert [["pod", "под", "", "пода"], ["deprecated", "застаріле", ""]] == terms(glossary(COLUMNS + rows))
+    assert [["pod", "под", "", "пода"], ["deprecated", "застаріле", ""]] == encode_glossary(glossary(COLUMNS + rows))
 
 
 def test_reading_of_a_latin_name_is_its_word():
     columns = COLUMNS.replace("forms", "reading")
 
-    assert [["Pod", "파드", ""]] == terms(glossary(f"{columns}Pod,kind,,,,,파드,\n"))
+    assert [["Pod", "파드", ""]] == encode_glossary(glossary(f"{columns}Pod,kind,,,,,파드,\n"))
 
 
 def test_browser_knows_what_else_people_say_and_how_words_begin():
     columns = COLUMNS.replace("note", "note,said")
     rows = "object,noun,обʼєкт,обʼєкт,об['’]єкт;річ\\b,,,,предмет\n"
 
-    assert [["object", "обʼєкт", "обєкт|обєкт|річ$"], ["object", "предмет", ""]] == terms(glossary(columns + rows))
+    assert [["object", "обʼєкт", "обєкт|обєкт|річ$"], ["object", "предмет", ""]] == encode_glossary(
+        glossary(columns + rows)
+    )
 
 
 def test_scripts_run_under_a_strict_content_policy():

@@ -15,7 +15,8 @@ from urllib.parse import urlsplit
 import pytest
 from apiglot.errors import ModelError
 from apiglot.i18n.coverage import Coverage, LocaleStats
-from apiglot.site.coverage import Progress, encoded, progress_path
+from apiglot.site.build import build_site
+from apiglot.site.coverage import Progress, encode_progress, progress_path
 from apiglot.site.preview import EVENTS
 from apiglot.site.records import Site
 from apiglot.site.serve import Settings, serve_site
@@ -204,7 +205,7 @@ def test_mistake_is_said_and_mended(watched: Watched):
     write_files(watched.site.project, {"model/page.md": "# Driver\n\nMENDED\n"})
     watched.told()
     assert "MENDED" in watched.page("/uk/reference/storage/driver-v1/")
-    assert ["model/page.md: a mistake", "mended: model/page.md"] == watched.heard("mended: model/page.md")
+    assert ["model/page.md: a mistake", "fixed: model/page.md"] == watched.heard("fixed: model/page.md")
 
 
 def test_mistake_that_is_taken_back_is_mended(watched: Watched):
@@ -216,7 +217,7 @@ def test_mistake_that_is_taken_back_is_mended(watched: Watched):
 
     write_files(watched.site.project, {"model/page.md": before})
     assert {"pages": [], "error": ""} == watched.told()
-    assert ["model/page.md: a mistake", "mended: model/page.md"] == watched.heard("mended: model/page.md")
+    assert ["model/page.md: a mistake", "fixed: model/page.md"] == watched.heard("fixed: model/page.md")
 
 
 def test_broken_page_is_said_and_mended(watched: Watched):
@@ -278,8 +279,8 @@ class Counting:
             return False
         total = Coverage(messages=900 + self.count, translated=0, words=9, translated_words=0)
         for locale in self.site.locales:
-            progress = Progress(locale=locale, shares=(LocaleStats(locale="uk", total=total),))
-            write_files(self.site.project, {progress_path(locale): encoded(progress).decode()})
+            progress = Progress(locale=locale, stats=(LocaleStats(locale="uk", total=total),))
+            write_files(self.site.project, {progress_path(locale): encode_progress(progress).decode()})
         self.settled = self.count
         self.quiet.release()
         return True
@@ -300,3 +301,31 @@ def test_numbers_of_the_coverage_follow_when_it_is_quiet_and_nothing_is_wrong(tm
         assert {"pages": [], "error": ""} == watched.told()
         assert {"pages": ["/en/coverage/", "/uk/coverage/"], "error": ""} == watched.told()
         assert "903" in watched.page("/uk/coverage/")
+
+
+LIFECYCLE_HOOK = """
+def log(line):
+    with open("events.txt", "a") as file:
+        print(line, file=file)
+def on_startup(command, dirty):
+    log(command)
+def on_post_build(config):
+    log("built")
+def on_shutdown():
+    log("shutdown")
+"""
+
+
+def test_build_and_preview_send_startup_and_shutdown_once(tmp_path):
+    site = new_project(tmp_path, locales=("en",))
+    write_files(tmp_path, {"hook.py": LIFECYCLE_HOOK})
+    with (tmp_path / "mkdocs.yml").open("a") as settings:
+        settings.write("hooks: [hook.py]\n")
+
+    build_site(site)
+    with contextlib.closing(Watched(site, tuple)) as watched:
+        write_files(tmp_path, {"docs/en/new.md": "# New\n"})
+        watched.told()
+
+    events = (tmp_path / "events.txt").read_text().split()
+    assert ["build", "built", "shutdown", "serve", "built", "built", "shutdown"] == events

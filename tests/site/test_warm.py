@@ -12,9 +12,9 @@ from pathlib import Path
 import msgspec
 import pytest
 from apiglot.i18n.coverage import Coverage, LocaleStats
-from apiglot.site.coverage import PageShare, Progress, progress_path
-from apiglot.site.records import record_build
-from apiglot.site.worker import built_locale
+from apiglot.site.coverage import Progress, progress_path
+from apiglot.site.records import write_build_record
+from apiglot.site.worker import build_locale
 
 from tests.site.conversion import inside
 from tests.site.projects import contents, new_project, write_files
@@ -72,8 +72,7 @@ def translated(share: int) -> Change:
     total = Coverage(messages=1, translated=0, words=100, translated_words=share)
     progress = Progress(
         locale="uk",
-        pages=(PageShare(src_uri="reference/storage/driver-v1.md", percent=share),),
-        shares=(LocaleStats(locale="uk", total=total),),
+        stats=(LocaleStats(locale="uk", total=total),),
     )
     return lambda project: write_files(project, {progress_path("uk"): msgspec.json.encode(progress).decode()})
 
@@ -135,24 +134,24 @@ def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
-def built(project: Path, folder: Path, standing: Path | None = None) -> dict[str, bytes]:
+def built(project: Path, folder: Path, published: Path | None = None) -> dict[str, bytes]:
     with inside(project):
-        found = built_locale(project, "uk", folder, standing=standing)
-    if standing:
-        record_build(project, found)
-        shutil.rmtree(standing, ignore_errors=True)
-        shutil.copytree(folder, standing)
+        found = build_locale(project, "uk", folder, published=published)
+    if published:
+        write_build_record(project, found)
+        shutil.rmtree(published, ignore_errors=True)
+        shutil.copytree(folder, published)
     # What is written once all locales are built is no part of what a build may take over.
     return {path: data for path, data in contents(folder).items() if not path.startswith("sitemap.xml")}
 
 
 @pytest.mark.parametrize("name", CHANGES)
 def test_changed_input_is_seen(project: Path, tmp_path: Path, name: str):
-    standing = project.parent / "standing"
-    if not standing.exists():
-        built(project, tmp_path / "first", standing)
+    published = project.parent / "published"
+    if not published.exists():
+        built(project, tmp_path / "first", published)
     CHANGES[name](project)
 
-    warm = built(project, tmp_path / "warm", standing)
+    warm = built(project, tmp_path / "warm", published)
 
     assert built(project, tmp_path / "cold") == warm

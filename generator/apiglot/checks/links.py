@@ -10,7 +10,6 @@ from itertools import count
 
 from apiglot.i18n.checks.finding import Finding, finding_of
 from apiglot.pipeline.project import Project
-from apiglot.site.article import codes as code_spans
 from apiglot.tree import generated, read_tree
 
 _LINK = re.compile(r"\](?<!\\\])\((?!<)([^()\s]+)\)")
@@ -67,6 +66,7 @@ class _LocalePages:
 def _report_broken_links(path: str, text: str, pages: _LocalePages, docs: str) -> Iterator[Finding]:
     """Report the broken links of a page, skipping code that only looks like a link."""
     # Loaded where a link is in doubt: most runs of `check` need no Markdown.
+    from lxml.html import fragment_fromstring  # noqa: PLC0415
     from markdown import Markdown  # noqa: PLC0415
 
     md = Markdown(extensions=_EXTENSIONS)
@@ -79,6 +79,7 @@ def _report_broken_links(path: str, text: str, pages: _LocalePages, docs: str) -
             line = text.count("\n", 0, match.start()) + 1
             # In a generated page no code span goes beyond its line. So the line alone tells that a pattern such as
             # `[a-z]([a-z]*)` is code, where the whole page of a large kind would take seconds.
-            spans = code_spans(converted(lines[line - 1].strip())) if is_generated else ()
+            alone = fragment_fromstring(converted(lines[line - 1].strip()) if is_generated else "", create_parent="div")
+            spans = (code.text or "" for code in alone.iter("code"))
             if f"](link-{number})" not in "".join(spans) and f'href="link-{number}"' in converted(numbered):
                 yield finding_of("link-broken", f"{docs}/{path}", f"{match[1]} {fault}; correct the link", line=line)

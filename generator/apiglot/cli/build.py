@@ -15,16 +15,20 @@ from apiglot.output import counted, harmless_line
 
 
 @click.command()
-@click.option("--locale", "locales", multiple=True, metavar="L", help="Only this locale; the others stay as built.")
-@click.option("--site", "site_dir", type=click.Path(path_type=Path, file_okay=False), help="Default: site/.")
+@click.option("--locale", "locales", multiple=True, metavar="L", help="Build only this locale and keep the others.")
+@click.option(
+    "--site", "site_dir", type=click.Path(path_type=Path, file_okay=False), help="The output directory. Default: site/."
+)
 @click.option(
     "--strict",
     is_flag=True,
-    help="A warning of MkDocs ends the build with 1 and leaves the former site; `apiglot check` judges translations.",
+    help="On any warning, keep the previous site and exit with 1. Translations are checked by `apiglot check`.",
 )
 @click.pass_obj
 def build(run: Run, locales: tuple[str, ...], site_dir: Path | None, *, strict: bool) -> None:
-    """Generate the pages, then build the site: one MkDocs build a locale, side by side.
+    """Generate the pages and build the site.
+
+    Each locale is a separate MkDocs build, and they run in parallel.
 
     \b
     Example:
@@ -46,7 +50,7 @@ def build(run: Run, locales: tuple[str, ...], site_dir: Path | None, *, strict: 
     for notice in report.notices:
         run.info(f"notice: {notice}")
     if not report.published:
-        run.info("the former site stays: mend the warnings, or build without --strict")
+        run.info("The previous site was kept. Fix the warnings, or build without --strict.")
         sys.exit(FINDINGS)
     folder = site_dir or project.root / project.config.paths.site
     server = f"python -m http.server --bind 127.0.0.1 -d {shlex.quote(str(folder))}"

@@ -1,20 +1,32 @@
-"""From Markdown to a site: MkDocs builds side by side, what readers see beside the pages, the live preview.
+"""Build and preview the site with MkDocs.
 
-In: docs/ and the settings of MkDocs. Out: site/. In the order in which one reads it:
+In the main process, which does not import MkDocs' build machinery:
 
-    records.py          what a build is asked for and what it reports
-    build.py            all locales, each in a process; worker.py is what such a process does
-    unchanged.py        a locale for which nothing changed is taken from the site as it stands
-    plugin.py           the MkDocs plugin: calls most of what follows
-    quick_markdown.py   shortcuts in the conversion of Markdown
-    navigation.py       the order of pages, and of what is on one
-    article.py          what a finished page holds, for those who read it again
-    fields.py           the tree of fields
-    search.py           the search and its index
-    coverage.py         the state of translation
-    extras.py           files beside the pages: printable.py, plain_copies.py, llms.txt
-    root.py             what stands above the locales: the page that sends visitors on, 404, sitemaps
-    words.py            the words of the theme in a locale
-    serve.py            the live preview; preview.py is its web server
-    scaffold.py         the files of a new project
+    records.py        the request for a build, and its report
+    build.py          builds the locales in parallel; staging.py replaces the site atomically
+    root.py           the files above the locales, with sitemaps.py, redirects.py and csp.py
+    serve.py          the live preview; preview.py is its web server
+    scaffold.py       the files of a new project
+
+In the process of one locale:
+
+    worker.py         one build; reuse.py skips it if no input changed; live.py rebuilds single pages
+    runner.py         loads the MkDocs configuration and collects warnings
+    plugin.py         the MkDocs plugin, which calls the modules below
+    settings.py       completes the MkDocs configuration
+    conversion/       fast Markdown conversion for generated pages
+    navigation.py     the sidebar and the table of contents
+    fields.py         the field tree
+    search.py         the search index; html_index.py indexes pages that users write
+    coverage.py       the coverage page; notices.py adds coverage notices and "Translate" links
+    extras.py         llms.txt, print views (printable.py) and Markdown copies (plain_copies.py for users' pages)
+    words.py          the UI strings of the theme
+    private_api.py    every use of an undocumented part of MkDocs or Material
 """
+
+import sys
+
+from apiglot.compat.python_api import CallableSitePackage
+
+# `apiglot.site` was also released as a function.
+sys.modules[__name__].__class__ = CallableSitePackage

@@ -1,13 +1,9 @@
-"""What a build writes beside its pages: printable views, plain Markdown copies, llms.txt.
-
-In: each page as it is built. Out: files in the site that are no pages of MkDocs (no search, no sitemap), and for the
-theme the links to them.
-"""
+"""Write the files beside the pages: Markdown copies, print views and llms.txt. Search and sitemaps omit them."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import cache
+from dataclasses import dataclass
 from html import unescape
 from pathlib import Path
 from typing import Any
@@ -22,24 +18,26 @@ from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
 from mkdocs.utils import get_relative_url
 
-from apiglot.model.record import Record
-from apiglot.pages import markdown
+from apiglot.compat.theme import ReleasedPageLinks
+from apiglot.indexes.records import PageIndex
+from apiglot.indexes.urls import relative_url
 from apiglot.site import words
-from apiglot.site.article import said
-from apiglot.site.coverage import SRC_URI as COVERAGE_PAGE
-from apiglot.site.navigation import pages_below
-from apiglot.site.plain_copies import plain_copy
-from apiglot.site.printable import Article, PrintView, group_of, print_views, relative
+from apiglot.site.coverage import COVERAGE_PAGE
+from apiglot.site.files import write_file
+from apiglot.site.navigation import iter_pages
+from apiglot.site.plain_copies import to_plain_markdown
+from apiglot.site.printable import Article, PrintView, build_print_views, find_group
 from apiglot.site.records import SCHEMAS
-from apiglot.site.root import write_file
-from apiglot.site.words import Words, language_tag
+from apiglot.site.words import Translator, language_tag
+from apiglot.writers import markdown
 
 COPY = "index.md"
 LLMS = "llms.txt"
 
 
-class PageLinks(Record, frozen=True, kw_only=True):
-    """The files that belong to a page; addresses relative to it, empty where there is none."""
+@dataclass(frozen=True)
+class PageLinks(ReleasedPageLinks):
+    """The theme variable `page_links`: URLs relative to the page, each empty if there is no such file."""
 
     markdown: str = ""
     printable: str = ""
@@ -47,116 +45,115 @@ class PageLinks(Record, frozen=True, kw_only=True):
 
 
 class Extras:
-    """The files beside the pages of one build."""
+    """Collects and writes the extra files of one locale."""
 
-    def __init__(self, config: MkDocsConfig, locale: str, word: Words) -> None:
-        self.locale = locale
-        self.word = word
-        self.docs = Path(config.docs_dir).parent
-        # Without folders, a file beside a page would belong to all of its neighbours.
-        self.wanted = config.use_directory_urls
-        self.articles: dict[str, Article] = {}
-        self.site = Path(config.site_dir)
-        self.copied: set[str] = set()
-        self.groups: frozenset[str] = frozenset()
-        self._include = cache(lambda name: (self.docs / name).read_text(encoding="utf-8"))
+    def __init__(self, config: MkDocsConfig, locale: str, translate: Translator) -> None:
+        self._locale = locale
+        self._translate = translate
+        self._docs = Path(config.docs_dir).parent
+        self._site = Path(config.site_dir)
+        # Without directory URLs, pages share a directory and their index.md files would collide.
+        self._enabled = config.use_directory_urls
+        self._articles: dict[str, Article] = {}
 
-    def begin(self, env: jinja2.Environment, nav: Navigation, files: Files) -> None:
-        """Learns which pages there are, once all are read."""
-        self.env, self.nav, self.files = env, nav, files
-        urls = [file.url for file in files.documentation_pages()]
-        self.groups = frozenset(group_of(url) for url in urls if group_of(url) not in {"", url}) & frozenset(urls)
+    def start(self, env: jinja2.Environment, nav: Navigation, files: Files) -> None:
+        """Take the state of the build, once all pages have been read."""
+        self._env, self._nav, self._files = env, nav, files
+        self._urls = {file.url for file in files.documentation_pages()}
+        self._groups = {find_group(url) for url in self._urls if find_group(url) not in {"", url}} & self._urls
 
-    def links(self, page: Page) -> PageLinks:
-        """What the page can lead to."""
-        if not self.wanted:
+    def find_links(self, page: Page) -> PageLinks:
+        """Return the links for a page's footer."""
+        if not self._enabled:
             return PageLinks()
-        group = group_of(page.url)
-        coverage = self.files.get_file_from_path(COVERAGE_PAGE)
+        group = find_group(page.url)
+        coverage = self._files.get_file_from_path(COVERAGE_PAGE)
         return PageLinks(
             markdown=COPY,
-            printable=relative(f"{group}print/", page.url) if group in self.groups else "",
-            coverage=relative(coverage.url, page.url) if coverage and coverage is not page.file else "",
+            printable=relative_url(f"{group}print/", page.url) if group in self._groups else "",
+            coverage=relative_url(coverage.url, page.url) if coverage and coverage is not page.file else "",
         )
 
-    def take(self, output: str, page: Page) -> None:
-        """Writes the plain copy of a finished page, and takes what the page says.
+    def add_page(self, page: Page, index: PageIndex | None, attribution: str) -> None:
+        """Write a page's Markdown copy, also at its former URLs, and keep its content for the print view.
 
         Raises:
-            PluginError: a file that the page includes cannot be read.
+            PluginError: A file that the page includes cannot be read.
         """
-        if not self.wanted:
+        if not self._enabled:
             return
-        try:
-            text = plain_copy(page.markdown or "", page.file.src_uri, self._include)
-        except (OSError, UnicodeDecodeError) as error:
-            raise PluginError(f"{page.file.src_uri}: {error}") from error
-        write_file(self.site / page.url / COPY, text)
-        self.copied.add(page.url)
-        if group_of(page.url) in self.groups:
-            self.articles[page.url] = Article(url=page.url, html=said(output))
+        text = index.markdown + (attribution and f"\n{attribution}\n") if index else self._copy_source(page)
+        former_urls = tuple(url for url in index.former_urls if url not in self._urls) if index else ()
+        for url in (page.url, *former_urls):
+            write_file(self._site / url / COPY, text)
+        if find_group(page.url) in self._groups:
+            html = page.content or ""
+            titled = html if "<h1" in html else f"<h1>{page.title}</h1>{html}"
+            self._articles[page.url] = Article(url=page.url, html=titled, former_urls=former_urls)
 
     def write(self, config: MkDocsConfig) -> None:
-        """Writes what is made of all pages."""
-        if not self.wanted:
+        """Write llms.txt and the print views."""
+        if not self._enabled:
             return
-        lines = [*_llms(config, self.nav, self.copied), *self._schemas(config)]
-        write_file(self.site / LLMS, "\n".join(lines) + "\n")
-        place = {page.url: number for number, page in enumerate(self.nav.pages)}
-        ordered = sorted(self.articles.values(), key=lambda each: (place.get(each.url, len(place)), each.url))
-        for view in print_views(ordered):
-            write_file(self.site / view.url / "index.html", self._rendered(view, config))
+        write_file(self._site / LLMS, "\n".join([*_list_pages(config, self._nav), *self._list_schemas(config), ""]))
+        positions = {page.url: number for number, page in enumerate(self._nav.pages)}
+        articles = sorted(self._articles.values(), key=lambda each: (positions.get(each.url, len(positions)), each.url))
+        for view in build_print_views(articles):
+            write_file(self._site / view.url / "index.html", self._render_print_view(view, config))
 
-    def _schemas(self, config: MkDocsConfig) -> Iterator[str]:
-        """The lines of llms.txt that lead to the schemas, which answer for one field or kind at a time."""
+    def _copy_source(self, page: Page) -> str:
+        try:
+            return to_plain_markdown(
+                page.markdown or "", page.file.src_uri, lambda name: (self._docs / name).read_text("utf-8")
+            )
+        except (OSError, UnicodeDecodeError) as error:
+            raise PluginError(f"{page.file.src_uri}: {error}") from error
+
+    def _list_schemas(self, config: MkDocsConfig) -> Iterator[str]:
         if config.extra.get(SCHEMAS):
-            title = self.word(words.SCHEMAS)
             link = markdown.link(f"{SCHEMAS}/all.json", urljoin(config.site_url or "", f"{SCHEMAS}/all.json"))
-            about = self.word(words.SCHEMAS_ABOUT, path=f"`{SCHEMAS}/apps/deployment_v1.json`")
-            yield from ("", markdown.heading(title, 2), "", f"- {link}: {markdown.inline(about)}")
+            about = self._translate(words.SCHEMAS_ABOUT, path=f"`{SCHEMAS}/apps/deployment_v1.json`")
+            yield from (
+                "",
+                markdown.heading(self._translate(words.SCHEMAS), 2),
+                "",
+                f"- {link}: {markdown.inline(about)}",
+            )
 
-    def _rendered(self, view: PrintView, config: MkDocsConfig) -> str:
-        context: dict[str, Any] = dict(
-            get_context(self.nav, self.files, config, base_url=get_relative_url(".", view.url))
-        )
-        context |= {
+    def _render_print_view(self, view: PrintView, config: MkDocsConfig) -> str:
+        context: dict[str, Any] = {
+            **get_context(self._nav, self._files, config, base_url=get_relative_url(".", view.url)),
             "view": view,
-            "home": relative("", view.url),
-            "back": relative(view.back, view.url),
-            "language": language_tag(self.locale),
-            "languages": tuple(self._languages(view, config)),
+            "home": relative_url("", view.url),
+            "back": relative_url(view.back, view.url),
+            "language": language_tag(self._locale),
+            "languages": tuple(self._link_other_languages(view, config)),
         }
-        return self.env.get_template("print.html").render(context)
+        return self._env.get_template("print.html").render(context)
 
-    def _languages(self, view: PrintView, config: MkDocsConfig) -> Iterator[dict[str, str]]:
-        """The group's view in the locales that have the group; a kind's own view need not be there."""
-        group = group_of(view.url)
+    def _link_other_languages(self, view: PrintView, config: MkDocsConfig) -> Iterator[dict[str, str]]:
+        """Link to the group's view in each locale. Whether a kind has a view of its own depends on the locale."""
+        group = find_group(view.url)
         for each in config.extra.get("alternate", ()):
             locale = str(each["link"]).strip("/")
-            if (self.docs / locale / group / "index.md").is_file():
-                href = relative(f"{locale}/{group}print/", f"{self.locale}/{view.url}")
+            if (self._docs / locale / group / "index.md").is_file():
+                href = relative_url(f"{locale}/{group}print/", f"{self._locale}/{view.url}")
                 yield {"href": href, "tag": each["lang"], "name": each["name"]}
 
 
-def _llms(config: MkDocsConfig, nav: Navigation, urls: set[str]) -> Iterator[str]:
-    """The lines of llms.txt (llmstxt.org): the site's name, then every page's copy under its section."""
+def _list_pages(config: MkDocsConfig, nav: Navigation) -> Iterator[str]:
+    """Yield the lines of llms.txt (llmstxt.org): the site's name, then each page's Markdown copy by section."""
     yield markdown.heading(unescape(config.site_name), 1)
-    home = nav.homepage
-    summary = (home.meta.get("description") if home else "") or config.site_description
-    if summary:
+    if summary := (nav.homepage.meta.get("description") if nav.homepage else "") or config.site_description:
         yield from ("", f"> {markdown.inline(summary)}")
-    pages = [item for item in nav.items if isinstance(item, Page)]
-    for title, items in (
-        (config.site_name, pages),
-        *((str(item.title), list(pages_below([item]))) for item in nav.items if isinstance(item, Section)),
-    ):
-        lines = [_line(page, config) for page in items if page.url in urls]
-        if lines:
+    sections = [(config.site_name, [item for item in nav.items if isinstance(item, Page)])]
+    sections += [(str(item.title), list(iter_pages([item]))) for item in nav.items if isinstance(item, Section)]
+    for title, pages in sections:
+        if lines := [_format_page(page, config) for page in pages if page.content is not None]:
             yield from ("", markdown.heading(unescape(title), 2), "", *lines)
 
 
-def _line(page: Page, config: MkDocsConfig) -> str:
+def _format_page(page: Page, config: MkDocsConfig) -> str:
+    link = markdown.link(unescape(str(page.title)), urljoin(config.site_url or "", f"{page.url}{COPY}"))
     description = page.meta.get("description")
-    href = urljoin(config.site_url or "", f"{page.url}{COPY}")
-    named = markdown.link(unescape(str(page.title)), href)
-    return f"- {named}" + (f": {markdown.inline(str(description))}" if description else "")
+    return f"- {link}: {markdown.inline(str(description))}" if description else f"- {link}"

@@ -1,7 +1,7 @@
-"""The plain Markdown copy of a page, for programs and for those who read plain text.
+"""Make the Markdown copy of a page that a user wrote. Copies of generated pages come from the Document.
 
-In: a page's Markdown as MkDocs reads it. Out: the same text as any Markdown reader takes it: shared texts pasted, folds
-open, definition lists as lists, no attribute lists, links to the addresses of the site.
+The text stays as written, except for MkDocs syntax: snippets are expanded, collapsible sections opened, definition
+lists turned into lists, attribute lists removed, and links pointed to the site's URLs.
 """
 
 from __future__ import annotations
@@ -10,14 +10,14 @@ import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator
 
-from apiglot.pages.places import folder_uri
-from apiglot.site.printable import relative
+from apiglot.document.sitemap import folder_uri
+from apiglot.indexes.urls import relative_url
 
 Include = Callable[[str], str]
-"""The text of a file that a snippet line names: `uk/_partials/limit.md`."""
+"""Returns the text of a snippet, given its path below docs/."""
 _FENCE = re.compile(r"(`{3,}|~{3,})")
 _SNIPPET = re.compile(r'(\s*)-{1,}8<-{1,} "([^":]+)(?::(\d*))?(?::(\d*))?"\s*$')
-"""A line that includes a file, or its lines from one to another one."""
+"""A line that includes a file, or a range of its lines."""
 # In code, a semicolon keeps a line from being a snippet; the extension takes it off.
 _NO_SNIPPET = re.compile(r"^(\s*);(?=;*-+8<-)")
 _FOLD = re.compile(r'(?:\?\?\?\+?|!!!) [\w -]*?(?:"(.*)")?$')
@@ -37,18 +37,18 @@ _MARKED = re.compile(_SPANS.replace("{0}", _LIST).replace("{1}", rf"[ ]?{_LIST}"
 _ALONE = re.compile(rf"\s*{_LIST}\s*")
 
 
-def plain_copy(markdown: str, src_uri: str, include: Include) -> str:
-    """The Markdown of the page that src_uri holds, readable without MkDocs.
+def to_plain_markdown(markdown: str, src_uri: str, include: Include) -> str:
+    """Return a page's Markdown without MkDocs syntax.
 
     Raises:
-        OSError: a file that the page includes cannot be read.
+        OSError: A file that the page includes cannot be read.
     """
-    lines = _squeezed(_plain(markdown.splitlines(), _Links(src_uri), include))
+    lines = _collapse_blank_lines(_convert_lines(markdown.splitlines(), _LinkRewriter(src_uri), include))
     return "\n".join(lines).strip("\n") + "\n"
 
 
-class _Links:
-    """Links between sources, as links between the addresses of their pages."""
+class _LinkRewriter:
+    """Turns a link to a Markdown file into a link to its page."""
 
     def __init__(self, src_uri: str) -> None:
         self.folder = posixpath.dirname(src_uri)
@@ -58,60 +58,62 @@ class _Links:
         path, hash_, anchor = target.partition("#")
         if not path.endswith(".md") or ":" in path:
             return target
-        address = folder_uri(posixpath.normpath(posixpath.join(self.folder, path)))
-        return f"{relative(address, self.url)}{hash_}{anchor}"
+        url = folder_uri(posixpath.normpath(posixpath.join(self.folder, path)))
+        return f"{relative_url(url, self.url)}{hash_}{anchor}"
 
 
-def _plain(lines: list[str], links: _Links, include: Include) -> Iterator[str]:
-    """Lines at one level of indentation."""
+def _convert_lines(lines: list[str], links: _LinkRewriter, include: Include) -> Iterator[str]:
+    """Convert the lines at one level of indentation."""
     waiting = list(reversed(lines))
     term: str | None = None
     while waiting:
         line = waiting.pop()
-        if snippet := _snippet(line):
+        if snippet := _match_snippet(line):
             indent, name, first, last = snippet.groups()
             included = include(name).splitlines()[int(first or 1) - 1 : int(last) if last else None]
             waiting.extend(f"{indent}{each}" if each else "" for each in reversed(included))
             continue
         if line.startswith(_DEFINITION):
-            body = [line[len(_DEFINITION) :], *_indented(waiting)]
-            yield from _item(term or "", list(_squeezed(_plain(body, links, include))), links)
+            body = [line[len(_DEFINITION) :], *_take_indented(waiting)]
+            yield from _convert_definition(
+                term or "", list(_collapse_blank_lines(_convert_lines(body, links, include))), links
+            )
             term = None
             continue
         if term is not None:
-            yield _inline(term, links, term=True)
+            yield _convert_inline(term, links, term=True)
             term = None
-        fence, fold = _fence(line), _FOLD.match(line) if line.startswith(("?", "!")) else None
+        fence, fold = _match_fence(line), _FOLD.match(line) if line.startswith(("?", "!")) else None
         if fence:
             yield line
-            yield from _until(waiting, fence)
+            yield from _take_code(waiting, fence)
         elif fold:
             if fold[1]:
-                yield from (_inline(fold[1], links), "")
-            yield from _plain(_indented(waiting), links, include)
+                yield from (_convert_inline(fold[1], links), "")
+            yield from _convert_lines(_take_indented(waiting), links, include)
             yield ""
-        elif waiting and (waiting[-1].startswith(_DEFINITION) or _snippet(waiting[-1])) and line.strip():
+        elif waiting and (waiting[-1].startswith(_DEFINITION) or _match_snippet(waiting[-1])) and line.strip():
             term = line
         else:
-            yield _inline(line, links)
+            yield _convert_inline(line, links)
     if term is not None:
-        yield _inline(term, links, term=True)
+        yield _convert_inline(term, links, term=True)
 
 
-def _snippet(line: str) -> re.Match[str] | None:
+def _match_snippet(line: str) -> re.Match[str] | None:
     return _SNIPPET.match(line) if "8<-" in line else None
 
 
-def _fence(line: str) -> str:
-    """The marks that a line opens or closes code with; empty for any other line."""
+def _match_fence(line: str) -> str:
+    """Return the fence that a line starts with, if any."""
     text = line.lstrip()
     found = _FENCE.match(text) if text.startswith(("`", "~")) else None
     return found[1] if found else ""
 
 
-def _item(term: str, body: list[str], links: _Links) -> Iterator[str]:
-    """A term and its definition as an item of a list; one without an anchor says something of the page in a line."""
-    head = _inline(term, links, term=True)
+def _convert_definition(term: str, body: list[str], links: _LinkRewriter) -> Iterator[str]:
+    """Turn a term and its definition into a list item, on one line if it is short and has no anchor."""
+    head = _convert_inline(term, links, term=True)
     if "{#" not in term and len(body) == 1:
         yield f"- {head}: {body[0]}"
         return
@@ -121,8 +123,8 @@ def _item(term: str, body: list[str], links: _Links) -> Iterator[str]:
     yield ""
 
 
-def _indented(waiting: list[str]) -> list[str]:
-    """Takes the lines that belong to what stands above them, without their indentation."""
+def _take_indented(waiting: list[str]) -> list[str]:
+    """Remove and return the next indented lines, dedented."""
     taken: list[str] = []
     while waiting and (not waiting[-1].strip() or waiting[-1].startswith("    ")):
         taken.append(waiting.pop()[4:])
@@ -131,7 +133,7 @@ def _indented(waiting: list[str]) -> list[str]:
     return taken
 
 
-def _until(waiting: list[str], fence: str) -> Iterator[str]:
+def _take_code(waiting: list[str], fence: str) -> Iterator[str]:
     while waiting:
         line = waiting.pop()
         yield _NO_SNIPPET.sub(r"\1", line)
@@ -139,8 +141,8 @@ def _until(waiting: list[str], fence: str) -> Iterator[str]:
             return
 
 
-def _inline(line: str, links: Callable[[str], str], *, term: bool = False) -> str:
-    """A line without attribute lists, its links turned; code in it stays as it is."""
+def _convert_inline(line: str, links: Callable[[str], str], *, term: bool = False) -> str:
+    """Remove attribute lists and rewrite links, except in code spans."""
 
     def changed(match: re.Match[str]) -> str:
         if match["code"]:
@@ -156,11 +158,11 @@ def _inline(line: str, links: Callable[[str], str], *, term: bool = False) -> st
     return (_MARKED if marked else _PROSE).sub(changed, line).rstrip()
 
 
-def _squeezed(lines: Iterable[str]) -> Iterator[str]:
-    """The lines with one blank line where several stand, outside of code."""
+def _collapse_blank_lines(lines: Iterable[str]) -> Iterator[str]:
+    """Collapse runs of blank lines outside code blocks."""
     blank, fence = False, ""
     for line in lines:
-        marks = _fence(line)
+        marks = _match_fence(line)
         if marks and not fence:
             fence = marks
         elif fence and line.strip() == fence:

@@ -1,10 +1,5 @@
-# ruff: noqa: ARG002 - MkDocs hands each hook its arguments by name
-"""The MkDocs plugin `apiglot`: what a plain build cannot do, added to a build that works without it.
-
-In: MkDocs' own files, navigation and templates. Out: the theme that ships, navigation in reading order with
-translated titles, translated words in the theme, language links that lead only to pages that exist, the search, the
-state of translation.
-"""
+# ruff: noqa: ARG002 - MkDocs passes each hook its arguments by name
+"""The `apiglot` MkDocs plugin: theme, navigation, field tree, search and translation notices for one locale."""
 
 from __future__ import annotations
 
@@ -16,217 +11,185 @@ from typing import Any, cast
 from urllib.parse import urlsplit
 
 import jinja2
-from markupsafe import Markup
+import msgspec
 from mkdocs.config.base import Config
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.plugins import BasePlugin
+from mkdocs.exceptions import PluginError
+from mkdocs.plugins import BasePlugin, get_plugin_logger
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 from mkdocs.utils.templates import TemplateContext
 
-from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
-from apiglot.pages.render import COMPILED
+from apiglot.errors import ApiglotError
+from apiglot.indexes.records import Indexes
 from apiglot.site.conversion.page import PageConverter, install_fast_pages
-from apiglot.site.coverage import SRC_URI, Notices, Progress, coverage_markdown, drafts, read_progress
+from apiglot.site.coverage import COVERAGE_PAGE, read_progress, render_coverage_page
 from apiglot.site.extras import Extras
-from apiglot.site.fields import with_fields
-from apiglot.site.navigation import arrange, arrange_contents
-from apiglot.site.search import SearchEngine
-from apiglot.site.words import Words, language_name, language_tag, ui_words
+from apiglot.site.fields import FIELDS, insert_field_tree
+from apiglot.site.files import write_file
+from apiglot.site.navigation import arrange_navigation, nest_contents
+from apiglot.site.notices import Notices, mark_untranslated
+from apiglot.site.search import SiteSearch
+from apiglot.site.settings import add_page_requirements, configure_theme
+from apiglot.site.theme import configure_environment, escaping
+from apiglot.site.words import language_tag, load_attributions, load_glossary, load_ui_translations
 
-_EXTENSIONS: dict[str, dict[str, Any]] = {
-    "admonition": {},
-    "attr_list": {},
-    "def_list": {},
-    "tables": {},
-    "toc": {"permalink": True, "toc_depth": 3},
-    "pymdownx.details": {},
-    "pymdownx.highlight": {"anchor_linenums": False},
-    "pymdownx.snippets": {"check_paths": True, "restrict_base_path": True},
-    "pymdownx.superfences": {},
-}
-"""What the generated pages are written in; settings of MkDocs that one had before Apiglot may lack some."""
-_STYLES, _SCRIPT = "assets/reference.css", "assets/reference.js"
 _HTML_LANG = re.compile(r'<html lang="[^"]*"')
+_LISTED_ANCHORS = 3
+_log = get_plugin_logger("apiglot")
 
 
 class NoSettings(Config):
-    """The settings of our plugins in mkdocs.yml; there are none."""
+    """The plugin has no settings in mkdocs.yml."""
+
+
+def load_indexes(project: Path, locale: str) -> Indexes:
+    """Derive a locale's indexes from the project on disk, for builds that are not given them, such as `mkdocs build`.
+
+    Raises:
+        ApiglotError: The settings, the model or a catalog cannot be read.
+    """
+    if not (project / FILE_NAME).is_file():
+        return {}
+    config = load_config(project)
+    if locale not in config.locale_codes or not any((project / config.paths.model).glob("**/*.y*ml")):
+        return {}
+    # MkDocs is the entry point here, so this one call goes up to the pipeline.
+    from apiglot.pipeline.building import index_project  # noqa: PLC0415
+
+    return index_project(project, locale)
 
 
 class ApiglotPlugin(BasePlugin[NoSettings]):
-    """Hooks of one build; the locale is the name of docs_dir."""
+    """The hooks of one build. The locale is the name of `docs_dir`."""
 
-    locale: str
-    word: Words
-    search: SearchEngine
-    env: jinja2.Environment
-    extras: Extras
-    converter: PageConverter
-    progress: Progress
-    notices: Notices
+    supplied_indexes: Indexes | None = None
+    """Set before the build by a caller that already has the Document."""
 
     def on_config(self, config: MkDocsConfig, /) -> MkDocsConfig:
-        """Adds the theme that ships behind the project's own, and reads the words."""
-        project = Path(config.config_file_path).parent if config.config_file_path else Path()
+        """Load the locale's data and complete the configuration."""
+        self.project = Path(config.config_file_path or "").parent
         self.locale = Path(config.docs_dir).name
-        # The theme puts the name on each page as it is.
-        config.site_name = Markup(escape(unescape(config.site_name)))  # noqa: S704 - it is escaped right here
-        self.word = ui_words(self.locale, project)
-        shipped = str(bundled_path("templates", "theme").resolve())
-        own = (str(Path(path).resolve()) for path in config.theme.dirs)
-        if shipped not in own:
-            config.theme.dirs.insert(1 if config.theme.custom_dir else 0, shipped)
-        _complete(config, project, self.word)
-        self.search = SearchEngine(config, self.locale, self.word)
-        self.extras = Extras(config, self.locale, self.word)
-        self.read_progress(config)
+        try:
+            supplied = self.supplied_indexes
+            self.indexes = load_indexes(self.project, self.locale) if supplied is None else supplied
+            self.translations = load_ui_translations(self.locale, self.project)
+            self.attributions = load_attributions(self.locale, self.project)
+        except ApiglotError as error:
+            if self.supplied_indexes is not None:
+                raise
+            raise PluginError(str(error)) from error
+        add_page_requirements(config)
+        configure_theme(config, self.project, self.locale, self.translations.ui)
+        self.search = SiteSearch(config)
+        self.extras = Extras(config, self.locale, self.translations.ui)
+        self.notices = Notices(self.locale, self.translations.ui)
         return config
 
-    def refresh(self, config: MkDocsConfig) -> None:
-        """Takes what may have changed since the last page of a live preview."""
-        self.converter.clear_snippets()
-        self.read_progress(config)
-
-    def read_progress(self, config: MkDocsConfig) -> None:
-        """Reads how far the translation is."""
-        self.progress = read_progress(Path(config.config_file_path or "").parent, self.locale)
-        self.notices = Notices(self.progress, self.word, live=bool(config.extra.get("live")))
-
     def on_files(self, files: Files, /, *, config: MkDocsConfig) -> Files:
-        """Adds the page on the state of translation, and a quicker conversion of all pages."""
+        """Drop the partials, add the coverage page unless the project has its own, and enable the fast conversion."""
         for file in [file for file in files if "_partials/" in file.src_uri]:
             files.remove(file)
-        # A project may have a page of its own there, or nothing to translate into.
-        if self.progress.shares and files.get_file_from_path(SRC_URI) is None:
-            files.append(File.generated(config, SRC_URI, content=""))
-        # Whatever else extends Markdown has done so by now.
+        if read_progress(self.project, self.locale).stats and files.get_file_from_path(COVERAGE_PAGE) is None:
+            files.append(File.generated(config, COVERAGE_PAGE, content=""))
+        # Other plugins have added their Markdown extensions by now.
         self.converter = PageConverter(config)
         install_fast_pages(files, config, self.converter)
         return files
 
     def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> Navigation:
-        """Keeps the navigation until the titles of its pages are known."""
+        """Keep the navigation until the titles of its pages are known."""
         self.nav = nav
-        self.automatic = config.nav is None
         return nav
 
-    def on_env(self, env: jinja2.Environment, /, *, config: MkDocsConfig, files: Files) -> jinja2.Environment:
-        """Arranges the navigation, now that every page has its title, and gives the templates their words."""
-        if self.automatic:
-            arranged = arrange(self.nav, self._escaped_word)
-            self.nav.items, self.nav.pages = arranged.items, arranged.pages
-        env.globals["_"] = env.globals["gettext"] = self._escaped_word
-        titles = Counter(page.meta.get("title") for page in self.nav.pages if "api_version" in page.meta)
-        env.globals["titles_of_several"] = frozenset(title for title, count in titles.items() if count > 1)
-        self.env = env
-        self.extras.begin(env, self.nav, files)
-        # The theme's templates are indented as if nobody had to load the pages.
-        env.trim_blocks = env.lstrip_blocks = True
-        env.bytecode_cache = COMPILED
-        # Each page holds words of the theme as JSON, in which a Cyrillic letter would take six characters.
-        env.policies["json.dumps_kwargs"] = {"ensure_ascii": False, "sort_keys": True}
-        return env
-
     def on_page_read_source(self, /, *, page: Page, config: MkDocsConfig) -> str | None:
-        """Writes the page on the state of translation; every other page is read from its file."""
-        written = page.file.src_uri == SRC_URI and page.file.generated_by
-        return coverage_markdown(self.progress, self.word) if written else None
+        """Supply the Markdown of the coverage page."""
+        if page.file.src_uri == COVERAGE_PAGE and page.file.generated_by:
+            return render_coverage_page(read_progress(self.project, self.locale), self.translations.ui)
+        return None
 
     def on_page_markdown(self, markdown: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> None:
-        """Writes the title as the theme wants it, as HTML: it puts it on the page as it is."""
+        """Escape the title, which the theme prints as HTML."""
         title = page.meta.get("title")
         if title is not None:
-            plain = str(title) if "generated_by" in page.meta else unescape(str(title))
-            page.meta["title"] = escape(plain, quote=True)
+            page.meta["title"] = escape(str(title) if "generated_by" in page.meta else unescape(str(title)))
 
-    def _escaped_word(self, msgid: str, /, **values: object) -> Markup:
-        """A word as HTML, which needs no further escape."""
-        return Markup(escape(self.word(msgid, **values)))  # noqa: S704 - it is escaped right here
+    def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> None:
+        """Warn if a generated page lacks an anchor that search results or the field tree link to."""
+        index, present = self.indexes.get(page.file.src_uri), page.present_anchor_ids or ()
+        if index and (missing := [f"#{anchor}" for anchor in index.anchors if anchor not in present]):
+            more = len(missing) - _LISTED_ANCHORS
+            _log.warning(
+                "Doc file '%s' lacks anchors that search and the field tree link to: %s. "
+                "Keep them in your template override, or run `apiglot generate` if the page is out of date.",
+                page.file.src_uri,
+                ", ".join(missing[:_LISTED_ANCHORS]) + (f" and {more} more" if more > 0 else ""),
+            )
 
-    def on_page_context(
-        self, context: TemplateContext, /, *, page: Page, config: MkDocsConfig, nav: Navigation
-    ) -> TemplateContext:
-        """Arranges the contents of the page, names the locales that lack it for the switcher, lets it be found."""
-        arrange_contents(page.toc, page.content or "")
-        self.search.add(page)
-        cast("dict[str, Any]", context)["locales_without"] = _locales_without(page, config)
-        cast("dict[str, Any]", context)["page_links"] = self.extras.links(page)
-        return context
-
-    def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
-        """Names the page's language where the theme speaks another one, what is not translated, and our search."""
-        spoken = _in_language(output, language_tag(self.locale))
-        placed = self.notices.placed(spoken, page.file.src_uri)
-        self.extras.take(placed, page)
-        return self.search.with_worker(with_fields(placed, page, self.env, config))
-
-    def on_post_template(self, output_content: str, /, *, template_name: str, config: MkDocsConfig) -> str:
-        """Gives the 404 page the search of the others."""
-        return self.search.with_worker(output_content) if template_name == "404.html" else output_content
-
-    def on_post_build(self, *, config: MkDocsConfig) -> None:
-        """Writes the search index and what stands beside the pages."""
-        self.search.write(Path(config.site_dir))
-        self.extras.write(config)
+    def on_env(self, env: jinja2.Environment, /, *, config: MkDocsConfig, files: Files) -> jinja2.Environment:
+        """Arrange the navigation, now that every page has its title, and set up the theme's templates."""
+        if config.nav is None:
+            arrange_navigation(self.nav, self.indexes, escaping(self.translations.ui))
+        configure_environment(env, self.translations)
+        titles = Counter(page.meta.get("title") for page in self.nav.pages if "api_version" in page.meta)
+        env.globals["titles_of_several"] = frozenset(title for title, count in titles.items() if count > 1)
+        self.credits = env.get_template("partials/attribution.html").render(attributions=self.attributions).strip()
+        self.env = env
+        self.extras.start(env, self.nav, files)
+        return env
 
     def on_template_context(
         self, context: TemplateContext, /, *, template_name: str, config: MkDocsConfig
     ) -> TemplateContext:
-        """Lets the 404 page find its style sheets and the search from any depth."""
+        """Give the 404 page absolute URLs, since a server shows it at any depth."""
         if template_name == "404.html":
             context["base_url"] = f"{urlsplit(config.site_url or '').path.rstrip('/') or f'/{self.locale}'}/"
         return context
 
+    def on_post_template(self, output_content: str, /, *, template_name: str, config: MkDocsConfig) -> str:
+        """Give the 404 page the same search as the others."""
+        return self.search.install_worker(output_content) if template_name == "404.html" else output_content
 
-def _complete(config: MkDocsConfig, project: Path, word: Words) -> None:
-    """Adds what the pages need and the settings of a site that was there before Apiglot lack.
+    def on_page_context(
+        self, context: TemplateContext, /, *, page: Page, config: MkDocsConfig, nav: Navigation
+    ) -> TemplateContext:
+        """Index the page, then add its notices and the theme's variables."""
+        index = self.indexes.get(page.file.src_uri)
+        self.search.add_page(page, index)
+        if index:
+            nest_contents(page.toc, index.toc_parents)
+            # As part of the content, the credits also reach print views and sites that override main.html.
+            page.content = self.notices.annotate(page.content or "", index.coverage) + self.credits
+        self.extras.add_page(page, index, self.credits)
+        variables = cast("dict[str, Any]", context)
+        variables["locales_without"] = _find_locales_without(page, config)
+        variables["page_links"] = self.extras.find_links(page)
+        return context
 
-    What the settings say in English is said in the locale's language where its catalog has it.
-    """
-    for name, options in _EXTENSIONS.items():
-        if name not in config.markdown_extensions:
-            config.markdown_extensions.append(name)
-            config.mdx_configs.setdefault(name, {**options})
-    config.mdx_configs["pymdownx.snippets"].setdefault("base_path", [str(Path(config.docs_dir).parent)])
-    if _STYLES not in config.extra_css:
-        config.extra_css.append(_STYLES)
-    if _SCRIPT not in map(str, config.extra_javascript):
-        config.extra_javascript.append(_SCRIPT)
-    hidden = {f"/{locale}/" for locale in drafts(project) if locale != Path(config.docs_dir).name}
-    languages = switcher(project, config.extra.get("alternate"))
-    config.extra["alternate"] = [each for each in languages if each.get("link") not in hidden]
-    for palette in config.theme["palette"] if isinstance(config.theme["palette"], list) else ():
-        if toggle := palette.get("toggle"):
-            toggle["name"] = word(toggle["name"])
-    anchors = config.mdx_configs["toc"]
-    anchors["permalink_title"] = word(anchors.get("permalink_title", "Link to this section"))
+    def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
+        """Add the field tree and our search, and set `lang`, which is wrong for a language that the theme lacks."""
+        output = _HTML_LANG.sub(f'<html lang="{language_tag(self.locale)}"', output, count=1)
+        if index := self.indexes.get(page.file.src_uri):
+            output = mark_untranslated(output, index.coverage)
+            if config.use_directory_urls:
+                # Written even if empty: the browser cannot know that a type has no fields.
+                write_file(Path(config.site_dir, page.url, FIELDS), msgspec.json.encode(index.fields))
+                output = insert_field_tree(output, index.tree, page, self.env, config) if index.tree else output
+        return self.search.install_worker(output)
 
-
-def switcher(project: Path, stated: list[dict[str, str]] | None) -> list[dict[str, str]]:
-    """The languages as the theme lists them for its readers: those that mkdocs.yml states, else all of the project.
-
-    A name that apiglot.yml gives a language wins.
-    """
-    languages = load_config(project).languages if (project / FILE_NAME).is_file() else ()
-    if stated is None:
-        stated = [
-            {"name": language_name(each.code), "link": f"/{each.code}/", "lang": language_tag(each.code)}
-            for each in languages
-        ]
-    names = {f"/{each.code}/": {"name": each.name} for each in languages if each.name}
-    return [each | names.get(each.get("link", ""), {}) for each in stated]
+    def on_post_build(self, *, config: MkDocsConfig) -> None:
+        """Write the files that depend on all pages."""
+        if self.search.enabled:
+            self.search.write(Path(config.site_dir), load_glossary(self.locale, self.project))
+        self.extras.write(config)
 
 
-def _in_language(html: str, language: str) -> str:
-    return _HTML_LANG.sub(f'<html lang="{language}"', html, count=1)
-
-
-def _locales_without(page: Page, config: MkDocsConfig) -> frozenset[str]:
+def _find_locales_without(page: Page, config: MkDocsConfig) -> frozenset[str]:
+    """Return the locales that lack a page. The language switcher links to their home page instead."""
     if page.file.generated_by:
         return frozenset()
     docs = Path(config.docs_dir).parent
-    named = [str(each["link"]).strip("/") for each in config.extra.get("alternate", ())]
-    return frozenset(locale for locale in named if not (docs / locale / page.file.src_uri).is_file())
+    locales = [str(each["link"]).strip("/") for each in config.extra.get("alternate", ())]
+    return frozenset(locale for locale in locales if not (docs / locale / page.file.src_uri).is_file())

@@ -1,8 +1,7 @@
 """The web server of the live preview.
 
-In: a folder for each locale, and events to pass on. Out: their pages over HTTP, each with a few lines of script that
-reload it when it was rebuilt and say so when something is wrong. Until the first build is done, a page that says so and
-reloads itself then. Events are kept in one list; each page asks for those that came after it was served.
+It appends a script to each page that reloads it after a rebuild and shows errors. All events are kept in one list, and
+a page subscribes to those that came after it was served, so none is missed.
 """
 
 from __future__ import annotations
@@ -21,13 +20,13 @@ from pathlib import Path
 from urllib.parse import unquote, urlsplit
 
 from apiglot.errors import OutputError
-from apiglot.site.root import policy, script_hashes
+from apiglot.site.csp import format_policy, hash_scripts
 
 EVENTS = "/.apiglot/events"
-"""Address of the stream of events; its query is the number of events that a page has already."""
+"""The URL of the event stream. Its query is the number of events that the page has already seen."""
 _LOOPBACK = frozenset({"127.0.0.1", "localhost", "::1"})
-_PULSE = 15.0
-"""Seconds between two signs of life, by which a closed page is noticed."""
+_KEEP_ALIVE = 15.0
+"""Seconds between keep-alive messages, by which a closed page is noticed."""
 _SCRIPT = """<script>
 (() => {
   let lost = false;
@@ -35,16 +34,16 @@ _SCRIPT = """<script>
   events.onopen = () => { if (lost) location.reload(); };
   events.onerror = () => { lost = true; };
   events.onmessage = (event) => {
-    const said = JSON.parse(event.data);
+    const message = JSON.parse(event.data);
     document.getElementById("__preview")?.remove();
-    if (said.error) {
+    if (message.error) {
       const box = document.createElement("pre");
       box.id = "__preview";
       box.role = "alert";
-      box.textContent = said.error;
+      box.textContent = message.error;
       box.style.cssText = "position:fixed;z-index:9;inset:auto 0 0 0;margin:0;padding:1rem;background:#7a1f12;color:#fff;white-space:pre-wrap;font:14px/1.5 monospace";
       document.body.append(box);
-    } else if (!said.pages || said.pages.includes(decodeURI(location.pathname))) location.reload();
+    } else if (!message.pages || message.pages.includes(decodeURI(location.pathname))) location.reload();
   };
 })();
 </script>
@@ -57,41 +56,40 @@ _UNBUILT = f"""<!doctype html>
 <style>:root{{color-scheme:light dark;font:16px/1.5 sans-serif}}
 body{{margin:3rem auto;max-width:32rem;padding:0 1rem}}</style>
 <h1>Building …</h1>
-<p>The pages are being built for the first time. This one reloads itself when they are there.</p>
+<p>The pages are being built for the first time. This page reloads when they are ready.</p>
 {_SCRIPT % f"{EVENTS}?0"}"""
 _NO_SUCH_HOST = frozenset({errno.EADDRNOTAVAIL, errno.EAFNOSUPPORT})
 
 
 class Preview(ThreadingHTTPServer):
-    """The pages of a live preview, and what the browsers that look at them are told."""
+    """Serves the built pages and notifies the browsers that show them."""
 
     daemon_threads = True
 
     def __init__(self, host: str, port: int) -> None:
-        """Open the port; 0 takes a free one.
+        """Start listening; port 0 selects a free port.
 
         Raises:
-            OutputError: the port or the host cannot be had.
+            OutputError: The host or port is unavailable.
         """
         self.folders: dict[str, Path] = {}
-        """First segment of an address (a locale) -> the folder with its pages; '' -> the root page and 404."""
+        """The folder of each locale, and under "" the folder with the root pages."""
         self.opened: dict[str, str] = {}
-        """Of each locale, the page that was asked for last, relative to the locale: `guides/start/`."""
+        """The page that was requested last in each locale, relative to the locale."""
         self.events: list[str] = []
-        self.told = threading.Condition()
-        """Notified of each new event."""
+        self.new_event = threading.Condition()
         self.address_family = socket.AF_INET6 if ":" in host else socket.AF_INET
         try:
             super().__init__((host, port), _Handler)
         except (OSError, OverflowError, UnicodeError) as error:
-            raise OutputError(_refusal(host, port, error), where="serve") from error
+            raise OutputError(_explain_bind_error(host, port, error), where="serve") from error
         self.host, self.port = host, self.server_port
-        # It ends within so many seconds, and no later than somebody who pressed Ctrl+C expects.
+        # The short poll interval lets Ctrl+C take effect at once.
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True, name="preview").start()
 
     @property
     def address(self) -> str:
-        """Where to look."""
+        """The URL of the preview."""
         host = f"[{self.host}]" if ":" in self.host else self.host
         return f"http://{host}:{self.port}/"
 
@@ -100,19 +98,19 @@ class Preview(ThreadingHTTPServer):
         """Whether the first build is done."""
         return "" in self.folders
 
-    def tell(self, *, pages: tuple[str, ...] | None = None, error: str = "") -> None:
-        """Reloads the pages with the given paths in the browser, or all of them; or shows an error."""
-        with self.told:
+    def notify(self, *, pages: tuple[str, ...] | None = None, error: str = "") -> None:
+        """Reload the pages with the given paths (default: all), or show an error."""
+        with self.new_event:
             self.events.append(json.dumps({"pages": pages, "error": error}, ensure_ascii=False))
-            self.told.notify_all()
+            self.new_event.notify_all()
 
     def close(self) -> None:
-        """Ends the server."""
+        """Stop the server."""
         self.shutdown()
         self.server_close()
 
-    def file(self, path: str) -> Path | None:
-        """The file behind an address's path, or None; never one outside the folders."""
+    def find_file(self, path: str) -> Path | None:
+        """Return the file for a URL's path, or None if there is none inside the served folders."""
         first, *parts = [unquote(part) for part in path.split("/")]
         folder = self.folders.get(parts[0]) if parts else None
         base = folder or self.folders.get("")
@@ -129,23 +127,22 @@ class Preview(ThreadingHTTPServer):
             return None
 
     def trusts(self, host: str) -> bool:
-        """Whether a request names this machine; another site must not read the preview through a name of its own."""
+        """Return whether a Host header is acceptable. This protects a loopback preview from DNS rebinding."""
         name = host.rpartition(":")[0].strip("[]") if not host.endswith("]") and ":" in host else host.strip("[]")
         return self.host not in _LOOPBACK or name in _LOOPBACK
 
     def handle_error(self, request: object, client_address: object) -> None:
-        """Says nothing of a browser that went away."""
+        """Ignore browsers that disconnect."""
         if not isinstance(sys.exception(), ConnectionError):
             super().handle_error(request, client_address)  # type: ignore[arg-type]
 
 
-def _refusal(host: str, port: int, error: Exception) -> str:
-    """Which of the two cannot be had, and what to do."""
+def _explain_bind_error(host: str, port: int, error: Exception) -> str:
     if isinstance(error, (socket.gaierror, UnicodeError)) or getattr(error, "errno", None) in _NO_SUCH_HOST:
         return (
             f"{host} is no address of this machine ({error}); choose one that it has with --host, or leave --host out"
         )
-    return f"port {port} of {host} cannot be had ({error}); choose another with --port"
+    return f"Cannot listen on {host}:{port}: {error}. Use --port to choose another port."
 
 
 class _Handler(BaseHTTPRequestHandler):
@@ -162,22 +159,22 @@ class _Handler(BaseHTTPRequestHandler):
             if not preview.trusts(self.headers.get("Host", "")):
                 self.send_error(HTTPStatus.MISDIRECTED_REQUEST)
             elif target.path == EVENTS:
-                self._stream(int(target.query[:9]) if target.query.isdecimal() else len(preview.events))
+                self._stream_events(int(target.query[:9]) if target.query.isdecimal() else len(preview.events))
             elif not preview.built:
-                policies = {"Content-Security-Policy": policy(script_hashes(_UNBUILT)), "Retry-After": "1"}
+                policies = {"Content-Security-Policy": format_policy(hash_scripts(_UNBUILT)), "Retry-After": "1"}
                 self._send(HTTPStatus.SERVICE_UNAVAILABLE, _UNBUILT.encode(), "text/html; charset=utf-8", policies)
             else:
-                self._page(target.path)
+                self._send_page(target.path)
 
     do_HEAD = do_GET  # noqa: N815 - the base class looks for this name
 
     def log_message(self, format: str, *args: object) -> None:  # noqa: A002 - the base class names it so
-        """Says nothing: requests are not worth a line."""
+        """Do not log requests."""
 
-    def _page(self, path: str) -> None:
-        # What is told from here on may concern the page that is read next.
+    def _send_page(self, path: str) -> None:
+        # Counted before the file is read, so that no later rebuild is missed.
         events = len(self.server.events)
-        source, status = self.server.file(path), HTTPStatus.OK
+        source, status = self.server.find_file(path), HTTPStatus.OK
         if source and source.name == "index.html" and not path.endswith(("/", "/index.html")):
             self._send(HTTPStatus.MOVED_PERMANENTLY, b"", "text/html", {"Location": f"{path}/"})
             return
@@ -185,9 +182,9 @@ class _Handler(BaseHTTPRequestHandler):
             locale, _, url = path[1:].partition("/")
             self.server.opened[locale] = url
         if source is None:
-            # The page of the locale that the address names, else the root's.
+            # Prefer the 404 page of the requested locale.
             missing = "/".join([*path.split("/")[:2], "404.html"])
-            source, status = self.server.file(missing) or self.server.file("/404.html"), HTTPStatus.NOT_FOUND
+            source, status = self.server.find_file(missing) or self.server.find_file("/404.html"), HTTPStatus.NOT_FOUND
         try:
             body = source.read_bytes() if source else b""
         except OSError:
@@ -208,18 +205,18 @@ class _Handler(BaseHTTPRequestHandler):
         if self.command != "HEAD":
             self.wfile.write(body)
 
-    def _stream(self, seen: int) -> None:
-        """The events after so many, as they come, until the browser goes away."""
+    def _stream_events(self, seen: int) -> None:
+        """Send the events after the first `seen` until the browser disconnects."""
         self.send_response(HTTPStatus.OK)
         for name, value in {"Content-Type": "text/event-stream", "Cache-Control": "no-store"}.items():
             self.send_header(name, value)
         self.send_header("Connection", "close")
         self.end_headers()
-        told, events = self.server.told, self.server.events
+        new_event, events = self.server.new_event, self.server.events
         while self.command != "HEAD":
-            with told:
+            with new_event:
                 if len(events) <= seen:
-                    told.wait(_PULSE)
+                    new_event.wait(_KEEP_ALIVE)
                 fresh = events[seen:]
             seen += len(fresh)
             self.wfile.write(("".join(f"data: {event}\n\n" for event in fresh) or ":\n\n").encode())

@@ -1,49 +1,48 @@
-"""The printable view of a group: all of its pages on one, or, where that would be too heavy, a page a kind.
+"""Join the pages of a group into a print view: numbered, expanded, and with links that stay inside the view.
 
-In: finished articles with their addresses. Out: the articles on paper's terms: numbered, unfolded, their anchors apart
-from each other, links between them inside the page. What stands around them is the theme's (print.html).
+The view is made from the pages' HTML, so it includes template overrides and users' pages. The theme's print.html
+supplies the frame.
 """
 
 from __future__ import annotations
 
 import posixpath
-import re
-from collections.abc import Callable, Iterable, Iterator
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from functools import cache
+from html import escape
+from typing import Any
 
+from lxml import etree
+from msgspec.structs import replace
+
+from apiglot.indexes.urls import REFERENCE, relative_url
 from apiglot.model.record import Record
-from apiglot.site.article import without_permalinks
 
-REFERENCE = "reference/"
-LIMIT = 5_000_000
-"""Bytes of a view above which it holds the contents only, and each kind stands on a page of its own."""
-_TITLE = re.compile(r'<h1(?: id="([^"]*)")?[^>]*>(.*?)</h1>', re.DOTALL)
-_SECTION = re.compile(r'<h2 id="([^"]*)"[^>]*>(.*?)</h2>', re.DOTALL)
-# In text, the bracket that comes next opens a tag; so what a closing bracket follows is an attribute.
-_CHANGED = re.compile(
-    r'<a class="headerlink"[^>]*>.*?</a>|(?<=<)(?P<end>/?)h(?P<level>[2-5])(?=[ >])|(?<=<)details(?: open="open")?|'
-    r' (?P<name>id|href)="(?P<value>[^"]*)"(?=[^<>]*>(?P<text>[^<]*))',
-    re.DOTALL,
-)
+MAX_BYTES = 5_000_000
+"""Above this size, a group's view has only the table of contents, and each kind gets a view of its own."""
 
 
 class Article(Record, frozen=True, kw_only=True):
-    """What a page says, without the theme around it."""
+    """The content of a page, without the theme."""
 
     url: str
     """Relative to the locale: `reference/storage/csi-driver-v1/`."""
     html: str
+    former_urls: tuple[str, ...] = ()
+    """The view keeps the anchors that the page had under these URLs."""
 
 
 class Heading(Record, frozen=True, kw_only=True):
-    """A line of the contents."""
+    """An entry in the table of contents."""
 
     number: str
-    """`1`; `1.1` for a page that stands below a kind's."""
+    """`1`, or `1.1` for a page below a kind's."""
     href: str
     title: str
-    """HTML, without a link in it."""
+    """HTML."""
     sections: tuple[tuple[str, str], ...]
-    """(href, title as HTML) of the article's types and of its operations."""
+    """The link and HTML title of each section of the article."""
 
 
 class PrintView(Record, frozen=True, kw_only=True):
@@ -52,151 +51,146 @@ class PrintView(Record, frozen=True, kw_only=True):
     url: str
     """Relative to the locale: `reference/storage/print/`."""
     back: str
-    """Address of the page that it is the printable form of."""
+    """The URL of the group or kind."""
     title: str
-    """HTML; the name of the group or of the kind."""
+    """HTML."""
     contents: tuple[Heading, ...]
     html: str
-    """The articles; empty where the view holds the contents only."""
+    """The articles; empty if the view has only the table of contents."""
 
 
-def group_of(url: str) -> str:
-    """The folder of the group that a page belongs to (`reference/storage/`); empty for pages outside of groups."""
-    parts = url.split("/")
-    return f"{REFERENCE}{parts[1]}/" if url.startswith(REFERENCE) and len(parts) > 2 else ""  # noqa: PLR2004 - its shape
+def find_group(url: str) -> str:
+    """Return the URL of a page's group, such as `reference/storage/`, or "" if the page is in none."""
+    name, slash, _ = url.removeprefix(REFERENCE).partition("/")
+    return f"{REFERENCE}{name}/" if url.startswith(REFERENCE) and slash else ""
 
 
-def print_views(articles: Iterable[Article], limit: int = LIMIT) -> Iterator[PrintView]:
-    """The printable views of every group that has an index page and others; the articles come in reading order."""
-    groups: dict[str, dict[str, Article]] = {}
+def build_print_views(articles: Iterable[Article], limit: int = MAX_BYTES) -> Iterator[PrintView]:
+    """Yield the views of each group that has an index and other pages. The articles must be in reading order."""
+    groups: dict[str, dict[str, Article]] = defaultdict(dict)
     for article in articles:
-        groups.setdefault(group_of(article.url), {})[article.url] = article
-    groups.pop("", None)
-    for folder, pages in sorted(groups.items()):
-        index = pages.pop(folder, None)
-        if index and pages:
-            yield from _group_views(index, tuple(pages.values()), limit)
+        groups[find_group(article.url)][article.url] = article
+    for group, pages in sorted(groups.items()):
+        index = pages.pop(group, None)
+        if group and index and pages:
+            yield from _build_group_views(index, _number_by_kind(pages), limit)
 
 
-def _group_views(index: Article, pages: tuple[Article, ...], limit: int) -> Iterator[PrintView]:
-    folder, title = index.url, _title(index)
-    numbered = tuple(_numbered(folder, pages))
-    whole = _view(f"{folder}print/", folder, title, numbered)
+def _build_group_views(index: Article, kinds: list[dict[str, Article]], limit: int) -> Iterator[PrintView]:
+    everything = {number: article for kind in kinds for number, article in kind.items()}
+    whole = _build_view(f"{index.url}print/", index, everything)
     if len(whole.html.encode()) <= limit:
         yield whole
         return
-    apart = tuple(
-        _view(
-            f"{folder}print/{_name(folder, page.url)}/",
-            page.url,
-            _title(page),
-            tuple((number, each) for number, each in numbered if number.partition(".")[0] == kind),
-        )
-        for kind, page in numbered
-        if "." not in kind
+    views = []
+    for kind in kinds:
+        first = next(iter(kind.values()))
+        views.append(_build_view(f"{whole.url}{_anchor_prefix(first.url)}/", first, kind))
+    contents = [_link_to_view(each, relative_url(view.url, whole.url)) for view in views for each in view.contents]
+    yield replace(whole, contents=tuple(contents), html="")
+    yield from views
+
+
+def _number_by_kind(pages: dict[str, Article]) -> list[dict[str, Article]]:
+    """Return, for each kind, its page and the pages below it by their numbers."""
+    nested = {url: page for url, page in pages.items() if f"{posixpath.dirname(url.rstrip('/'))}/" in pages}
+    kinds = []
+    for number, url in enumerate((url for url in pages if url not in nested), 1):
+        parts = [page for page in nested.values() if page.url.startswith(url)]
+        kinds.append({str(number): pages[url]} | {f"{number}.{part}": page for part, page in enumerate(parts, 1)})
+    return kinds
+
+
+def _link_to_view(heading: Heading, url: str) -> Heading:
+    return replace(
+        heading, href=url + heading.href, sections=tuple((url + href, title) for href, title in heading.sections)
     )
-    yield PrintView(
-        url=whole.url,
-        back=folder,
-        title=title,
-        contents=tuple(_elsewhere(heading, view.url, whole.url) for view in apart for heading in view.contents),
-        html="",
-    )
-    yield from apart
 
 
-def _numbered(folder: str, pages: Iterable[Article]) -> Iterator[tuple[str, Article]]:
-    """The pages of a group with their numbers; a page below another one's address counts within it."""
-    pages = tuple(pages)
-    urls = {page.url for page in pages}
-    below = [page for page in pages if f"{posixpath.dirname(page.url.rstrip('/'))}/" in urls]
-    for number, page in enumerate((page for page in pages if page not in below), 1):
-        yield str(number), page
-        inner = (each for each in below if each.url.startswith(page.url) and group_of(each.url) == folder)
-        for place, each in enumerate(inner, 1):
-            yield f"{number}.{place}", each
-
-
-def _view(url: str, back: str, title: str, numbered: tuple[tuple[str, Article], ...]) -> PrintView:
-    folder = group_of(url)
-    names = {article.url: _name(folder, article.url) for _, article in numbered}
+def _build_view(url: str, subject: Article, articles: dict[str, Article]) -> PrintView:
+    prefixes = {article.url: _anchor_prefix(article.url) for article in articles.values()}
+    printed = [_print_article(number, article, url, prefixes) for number, article in articles.items()]
     return PrintView(
         url=url,
-        back=back,
-        title=title,
-        contents=tuple(_heading(number, article, names[article.url]) for number, article in numbered),
-        html="".join(_printed(number, article, url, names) for number, article in numbered),
+        back=subject.url,
+        title=_inner_html(_parse(subject).find(".//h1")),
+        contents=tuple(heading for heading, _ in printed),
+        html="".join(html for _, html in printed),
     )
 
 
-def _heading(number: str, article: Article, name: str) -> Heading:
-    sections = ((f"#{name}--{anchor}", without_permalinks(title)) for anchor, title in _SECTION.findall(article.html))
-    return Heading(number=number, href=f"#{name}", title=_title(article), sections=tuple(sections))
-
-
-def _elsewhere(heading: Heading, url: str, where: str) -> Heading:
-    """A line of the contents that leads to another page."""
-    page = relative(url, where)
-    sections = tuple((f"{page}{href}", title) for href, title in heading.sections)
-    return Heading(number=heading.number, href=f"{page}{heading.href}", title=heading.title, sections=sections)
-
-
-def _printed(number: str, article: Article, where: str, names: dict[str, str]) -> str:
-    name = names[article.url]
-    found = _TITLE.search(article.html)
-    anchor = found.group(1) if found else ""
-    rest = article.html[found.end() :] if found else article.html
-    heading = f'<h2 id="{name}--{anchor}">' if anchor else "<h2>"
-    return (
-        f'<section class="printed" id="{name}">\n{heading}{number} - {_title(article)}</h2>\n'
-        f'<p class="source"><a href="{relative(article.url, where)}">{article.url}</a></p>'
-        f"{_CHANGED.sub(_change(article.url, where, names), rest)}</section>\n"
+def _print_article(number: str, article: Article, view_url: str, prefixes: dict[str, str]) -> tuple[Heading, str]:
+    prefix, body = prefixes[article.url], _parse(article)
+    anchored = body.xpath(".//*[@id]")
+    suffixes = ["", *(f"--{element.get('id')}" for element in anchored)]
+    aliases = "".join(
+        f'<span id="{escape(_anchor_prefix(url) + each)}"></span>' for url in article.former_urls for each in suffixes
     )
+    for element, suffix in zip(anchored, suffixes[1:], strict=True):
+        element.set("id", prefix + suffix)
+    rebase = cache(lambda href: _rebase_link(href, article.url, view_url, prefixes))
+    for link in body.xpath(".//a[@href]"):
+        href = link.get("href")
+        link.set("href", rebase(href))
+        # The style sheet prints a link's URL after it, unless the link's text is that URL.
+        if link.text == href:
+            link.set("class", "bare")
+    for image in body.xpath(".//img[@src]"):
+        image.set("src", rebase(image.get("src")))
+    for details in body.iter("details"):
+        details.set("open", "open")
+    sections = tuple((escape(f"#{each.get('id')}"), _inner_html(each)) for each in body.xpath(".//h2[@id]"))
+    for element in list(body.iter("h2", "h3", "h4", "h5")):
+        element.tag = f"h{int(element.tag[1]) + 1}"
+    h1 = body.find(".//h1")
+    title, anchor = _inner_html(h1), ""
+    if h1 is not None:
+        anchor = f' id="{escape(h1.get("id"))}"' if h1.get("id") else ""
+        _remove(h1)
+    html = (
+        f'<section class="printed" id="{prefix}">\n<h2{anchor}>{number} - {title}{aliases}</h2>\n'
+        f'<p class="source"><a href="{relative_url(article.url, view_url)}">{article.url}</a></p>'
+        f"{_inner_html(body)}</section>\n"
+    )
+    return Heading(number=number, href=f"#{prefix}", title=title, sections=sections), html
 
 
-def _change(url: str, where: str, names: dict[str, str]) -> Callable[[re.Match[str]], str]:
-    """How each match of _CHANGED reads on paper."""
-    own = names[url]
-    known: dict[str, str] = {}
-
-    def changed(match: re.Match[str]) -> str:
-        value = match["value"]
-        if match["name"] == "id":
-            return f' id="{own}--{value}"'
-        if match["name"]:
-            if value not in known:
-                known[value] = _href(value, url, where, names)
-            # On paper a link is followed by its address, unless it is its address.
-            bare = ' class="bare"' if match["text"] == value else ""
-            return f' href="{known[value]}"{bare}'
-        if match["level"]:
-            return f"{match['end']}h{int(match['level']) + 1}"
-        return "details open" if match[0].startswith("details") else ""
-
-    return changed
-
-
-def _href(href: str, url: str, where: str, names: dict[str, str]) -> str:
-    """A link of a page as it reads in a view: into the view where its target stands there, too."""
-    path, hash_, anchor = href.partition("#")
+def _rebase_link(href: str, page_url: str, view_url: str, prefixes: dict[str, str]) -> str:
+    """Return a page's link as the view needs it: an anchor if the target is in the view too."""
+    path, separator, anchor = href.partition("#")
     if ":" in path or path.startswith("/"):
         return href
-    target = posixpath.normpath(posixpath.join(url, path)) + ("/" if path.endswith("/") or not path else "")
-    if target in names:
-        return f"#{names[target]}--{anchor}" if anchor else f"#{names[target]}"
-    return f"{relative(target, where)}{hash_}{anchor}"
+    target = (
+        posixpath.normpath(posixpath.join(page_url, path)) + ("/" if path.endswith("/") else "") if path else page_url
+    )
+    if target in prefixes:
+        return f"#{prefixes[target]}--{anchor}" if anchor else f"#{prefixes[target]}"
+    return f"{relative_url(target, view_url)}{separator}{anchor}"
 
 
-def relative(target: str, where: str) -> str:
-    """The way from one address of a locale to another one; a folder keeps its slash."""
-    return posixpath.relpath(target or ".", where or ".") + ("/" if target.endswith("/") or not target else "")
+def _anchor_prefix(url: str) -> str:
+    """Return the text that makes a page's anchors unique within a view: `csi-driver-v1`."""
+    return url.removeprefix(find_group(url)).strip("/").replace("/", "-")
 
 
-def _name(folder: str, url: str) -> str:
-    """What stands before the anchors of a page in a view: `csi-driver-v1`."""
-    return url.removeprefix(folder).strip("/").replace("/", "-")
+def _parse(article: Article) -> Any:
+    """Return an article's `body` element, without the permalinks of its headings."""
+    # The plain element class: lxml.html looks up a Python class for every element that is touched.
+    parser = etree.HTMLParser(encoding="utf-8")
+    body: Any = etree.fromstring(f"<body>{article.html}".encode(errors="replace"), parser).find("body")
+    for link in body.xpath('.//a[@class="headerlink"]'):
+        _remove(link)
+    return body
 
 
-def _title(article: Article) -> str:
-    found = _TITLE.search(article.html)
-    return without_permalinks(found.group(2)).strip() if found else ""
+def _remove(element: Any) -> None:
+    """Remove an element but keep the text that follows it."""
+    element.tag = "removed"
+    etree.strip_elements(element.getparent(), "removed", with_tail=False)
+
+
+def _inner_html(element: Any) -> str:
+    if element is None:
+        return ""
+    html = etree.tostring(element, encoding="unicode", method="html", with_tail=False)
+    return html[html.index(">") + 1 : html.rindex("<")].strip()

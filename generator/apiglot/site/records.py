@@ -1,8 +1,4 @@
-"""What a build is asked for and what it reports.
-
-In: nothing. Out: the records that the modules of this package hand to each other and to the caller. What is known of a
-locale that stands in the site is kept in `.apiglot/built/`, for builds that leave the locale as it is.
-"""
+"""The request for a build and its results."""
 
 from __future__ import annotations
 
@@ -17,120 +13,119 @@ from apiglot.model.record import Record
 from apiglot.tree import File, Plan, apply
 
 STATE_DIR = ".apiglot"
-"""Folder of a project that holds what can be thrown away; git ignores it."""
-_BUILT = f"{STATE_DIR}/built"
-Progress = Callable[[str, int, int], None]
-"""Called with a locale, the number of its pages that are written, and the number of all of them."""
-
-
+"""A project's folder for disposable files, which git ignores."""
 SCHEMAS = "schemas"
-"""The folder of a locale's JSON Schemas, beside its pages; in MkDocs' `extra`, whether a build writes them."""
+"""The folder of a locale's JSON Schemas, and the key in MkDocs' `extra` that says whether the build writes them."""
+_RECORDS = f"{STATE_DIR}/built"
+
+ProgressCallback = Callable[[str, int, int], None]
+"""Called with a locale, its number of finished pages and its total."""
 
 
 class Site(Record, frozen=True, kw_only=True):
-    """A site to build: one MkDocs configuration and one folder a locale."""
+    """A site to build, with one MkDocs configuration and one folder per locale."""
 
     project: Path
-    """The project's folder; each build runs in it, with its `mkdocs.<locale>.yml`."""
+    """The directory that contains each `mkdocs.<locale>.yml`."""
     locales: tuple[str, ...]
-    """Every locale of the site; the first one is for visitors whose language is none of them."""
+    """The first is the default for visitors with another language."""
     site_dir: Path
     docs: str = "docs"
-    """The folder with one folder a locale, relative to the project."""
+    """Relative to the project."""
     sources: tuple[str, ...] = ("apiglot.yml", "locales", "model", "templates")
-    """What docs/ is generated from, relative to the project; the live preview watches it."""
+    """The inputs of docs/, relative to the project. The live preview watches them."""
     redirects: tuple[tuple[str, str], ...] = ()
-    """(from, to), both relative to a locale: `reference/storage/csi-driver/`, `reference/storage/csi-driver-v1/`."""
+    """Pairs of source and target URL, relative to a locale."""
     schemas: Callable[[str], Iterable[tuple[str, bytes]]] | None = None
-    """(path, content) of the files that stand beside the pages of a locale, under `schemas/`; None for none."""
+    """Yields the path and content of each file in a locale's `schemas/`."""
+    indexes: Callable[[str], bytes] | None = None
+    """Returns a locale's encoded indexes. Without it, each build derives them from the project on disk."""
     untranslated: frozenset[tuple[str, str]] = frozenset()
-    """(locale, page address) of pages whose main text is not translated at all: no alternate leads to them."""
+    """The locale and URL of each wholly untranslated page. Sitemaps do not list these as alternates."""
 
 
-class PageAddress(Record, frozen=True, kw_only=True):
+class BuiltPage(Record, frozen=True, kw_only=True):
     """One page of a built locale."""
 
     url: str
-    """Relative to the locale: `reference/storage/csi-driver-v1/`; empty for the home page."""
+    """Relative to the locale; empty for the home page."""
     title: str = ""
-    """As the navigation has it."""
     indexed: bool = True
-    """False where another page is the canonical one, or the page asks not to be indexed."""
+    """False if another page is canonical, or the page has `robots: noindex`."""
 
 
-class Finding(Record, frozen=True, kw_only=True):
-    """Something that a build had to say about a page."""
+class BuildWarning(Record, frozen=True, kw_only=True):
+    """A warning from MkDocs or a plugin."""
 
     message: str
     page: str = ""
-    """Relative to the locale's docs folder; empty where the page is not known."""
+    """Relative to the locale's docs folder; empty if unknown."""
     locales: tuple[str, ...] = ()
 
     def __str__(self) -> str:
-        place = f"{self.page}: " if self.page else ""
-        return f"{place}{self.message} ({', '.join(self.locales)})"
+        location = f"{self.page}: " if self.page else ""
+        return f"{location}{self.message} ({', '.join(self.locales)})"
 
 
 class BuiltLocale(Record, frozen=True, kw_only=True):
-    """What is known of a locale after its build, and kept for a build that leaves it out."""
+    """The result of building one locale. It is stored for later builds that skip or reuse the locale."""
 
     locale: str
     language: str
-    """As HTML's `lang` has it."""
     site_name: str
     site_url: str = ""
-    """Absolute address of the locale's home page, with a slash at its end; empty when the project has none."""
-    pages: tuple[PageAddress, ...] = ()
-    """Sorted by address."""
+    """The absolute URL of the locale's home page, if the project sets one."""
+    pages: tuple[BuiltPage, ...] = ()
+    """Sorted by URL."""
     scripts: tuple[str, ...] = ()
-    """Hashes of the scripts that stand in its pages, sorted."""
-    findings: tuple[Finding, ...] = ()
+    """The hashes of the theme's inline scripts."""
+    findings: tuple[BuildWarning, ...] = ()
     inputs: dict[str, str] = msgspec.field(default_factory=dict)
-    """Each file and folder that the build read, with a digest; empty where it may have looked at something else."""
+    """The digest of each input file; empty if the build must not be reused."""
     settings: str = ""
-    """A digest of the rest that it looked at."""
+    """A digest of all other inputs."""
     files: dict[str, str] = msgspec.field(default_factory=dict)
-    """What it wrote, relative to the locale's folder, each with its digest."""
+    """The digest of each output file, by its path in the locale's folder."""
 
 
 class Rebuilt(Record, frozen=True, kw_only=True):
-    """What the live preview built anew of one locale."""
+    """The result of one step of the live preview in one locale."""
 
     urls: tuple[str, ...] = ()
-    """Relative to the locale; the pages that are new, when not all are."""
+    """The pages that a partial build wrote, relative to the locale."""
     waiting: tuple[str, ...] = ()
-    """Relative to docs/; the pages that are still to be built, because the open one went first."""
+    """The pages that were postponed in favour of the open one, relative to docs/."""
     stale: bool = False
-    """The change is more than pages of their own (a new page, a new title): all of them are to be built."""
+    """Whether a full build is needed, for example because a page was added or renamed."""
     warnings: tuple[str, ...] = ()
     site_name: str = ""
 
 
 class BuildReport(Record, frozen=True, kw_only=True):
-    """What a build did."""
+    """The result of building a site."""
 
     published: bool
-    """Whether the site was replaced; a strict build with warnings leaves the previous one."""
+    """Whether the site was replaced. A strict build with warnings keeps the previous site."""
     pages: int
-    warnings: tuple[Finding, ...] = ()
-    """Each once, with the locales that it concerns; sorted by page and message."""
+    warnings: tuple[BuildWarning, ...] = ()
+    """Sorted by page and message. A warning that several locales share is listed once."""
     notices: tuple[str, ...] = ()
 
 
 def config_path(project: Path, locale: str) -> Path:
-    """The MkDocs configuration of a locale."""
+    """Return the path of a locale's MkDocs configuration."""
     return project / f"mkdocs.{locale}.yml"
 
 
-def last_build(project: Path, locale: str) -> BuiltLocale | None:
-    """What is known of the build whose files stand in the site; None where nothing is."""
+def read_build_record(project: Path, locale: str) -> BuiltLocale | None:
+    """Return the record of a locale's last published build, or None if it is missing or damaged."""
     try:
-        return msgspec.json.decode((project / _BUILT / locale).read_bytes(), type=BuiltLocale)
+        return msgspec.json.decode((project / _RECORDS / locale).read_bytes(), type=BuiltLocale)
     except (OSError, msgspec.MsgspecError):
         return None
 
 
-def record_build(project: Path, built: BuiltLocale) -> None:
-    """Keeps what is known of a locale that stands in the site now; where that cannot be done, it is built again."""
+def write_build_record(project: Path, built: BuiltLocale) -> None:
+    """Store the record of a published build. A failure only means that the locale is not reused."""
     with contextlib.suppress(OutputError):
-        apply(Plan(added=(File(path=built.locale, content=msgspec.json.encode(built)),)), project / _BUILT)
+        apply(Plan(added=(File(path=built.locale, content=msgspec.json.encode(built)),)), project / _RECORDS)

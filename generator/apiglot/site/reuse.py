@@ -70,7 +70,7 @@ def fingerprint_inputs(project: Path, locale: str, config: MkDocsConfig) -> dict
     for theme in filter(None, (config.theme.custom_dir, bundled_path("templates", "theme"))):
         paths += _walk(Path(theme))
     for locales in (project / load_config(project).paths.locales, bundled_path("locales")):
-        paths += (locales / locale / "glossary.csv", locales / locale / "LC_MESSAGES" / "ui.po")
+        paths += (locales / locale / name for name in ("glossary.csv", "attribution.yaml", "LC_MESSAGES/ui.po"))
     return {str(path): _digest(path) for path in paths}
 
 

@@ -1,7 +1,7 @@
-"""The live preview: a saved file shows in the browser by itself.
+"""The live preview: watch the project, rebuild what changed, and reload the browser.
 
-In: a site, and the function that regenerates docs/. Out: pages on loopback, rebuilt one by one as files change. Each
-locale has a process that keeps MkDocs' state (worker.py); this one watches files and tells the browsers (preview.py).
+Each locale has a process that keeps its MkDocs build in memory (live.py). After a save, the page that is open in the
+browser is generated and built first, and the others follow.
 """
 
 from __future__ import annotations
@@ -11,8 +11,9 @@ import gc
 import os
 import shutil
 import threading
-from collections.abc import Callable, Iterable, Iterator
-from concurrent.futures import Future, wait
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from concurrent.futures import BrokenExecutor, Future, wait
+from operator import methodcaller
 from pathlib import Path
 from typing import Protocol, runtime_checkable
 
@@ -20,31 +21,42 @@ import watchfiles
 
 from apiglot.bundled import bundled_path
 from apiglot.errors import ApiglotError
+from apiglot.indexes.records import Indexes, encode_indexes
 from apiglot.model.record import Record
 from apiglot.output import counted
 from apiglot.processes import Processes, result
-from apiglot.site.build import WORKER
 from apiglot.site.preview import Preview
 from apiglot.site.records import STATE_DIR, BuiltLocale, Rebuilt, Site
 from apiglot.site.root import write_root
 
+LOOPBACK = "127.0.0.1"
+_QUIET_MS = 20
+"""How long no further change must arrive: editors save in several steps."""
+_DEBOUNCE_MS = 200
+_IDLE_MS = 200
+_SHUTDOWN_SECONDS = 5
+
 Regenerate = Callable[[], Iterable[Path]]
-"""Brings docs/ up to date and gives the files that it wrote or removed; raises ApiglotError when it cannot."""
+"""Updates docs/ and returns the files that it wrote or removed. It may raise ApiglotError."""
 
 
 @runtime_checkable
-class Settling(Protocol):
-    """A regeneration that leaves work for when nobody waits."""
+class UpdatesStatistics(Protocol):
+    """A `Regenerate` that updates the translation statistics when the preview is idle."""
 
     def settle(self) -> bool:
-        """Does that work; whether the shares of translation are others than before."""
+        """Update the statistics and return whether they changed."""
 
 
-LOOPBACK = "127.0.0.1"
-_QUIET_MS = 20
-"""A change is taken when nothing more came for so long: editors save in several steps."""
-_LONGEST_MS = 200
-_IDLE_MS = 200
+@runtime_checkable
+class Incremental(Protocol):
+    """A `Regenerate` that can update single pages, and that keeps their indexes."""
+
+    def update_open_pages(self, urls: Mapping[str, str]) -> Iterable[Path]:
+        """Update one page per locale, given by its URL, and return the files that were written."""
+
+    def get_indexes(self, locale: str) -> Indexes:
+        """Return the indexes of a locale's pages as they were last generated."""
 
 
 class Settings(Record, frozen=True, kw_only=True):
@@ -52,9 +64,9 @@ class Settings(Record, frozen=True, kw_only=True):
 
     host: str = LOOPBACK
     port: int = 8000
-    """0 takes a free one."""
+    """0 selects a free port."""
     locales: tuple[str, ...] = ()
-    """All of the site's when empty."""
+    """Empty for all locales."""
 
 
 def serve_site(
@@ -65,14 +77,20 @@ def serve_site(
     say: Callable[[str], None] = lambda _: None,
     stop: threading.Event | None = None,
 ) -> None:
-    """Shows the site until `stop` is set or the person interrupts; `say` is given each line worth reading.
+    """Serve a site with live reload until `stop` is set or the user interrupts.
+
+    Args:
+        site: The site to serve.
+        regenerate: Called at the start and whenever one of `site.sources` changes.
+        settings: The host, port and locales.
+        say: Called with each status line, warning and error.
+        stop: Ends the preview when it is set.
 
     Raises:
-        OutputError: the port cannot be had, or the preview's folder cannot be written.
-        ApiglotError: the first build fails; later ones are shown in the browser.
+        OutputError: The port is unavailable, or the preview's folder cannot be written.
+        ApiglotError: The first build fails. Later failures are shown in the browser.
     """
     settings = settings or Settings()
-    stop = stop or threading.Event()
     locales = tuple(locale for locale in site.locales if not settings.locales or locale in settings.locales)
     with contextlib.ExitStack() as stack:
         preview = Preview(settings.host, settings.port)
@@ -81,209 +99,231 @@ def serve_site(
         shutil.rmtree(session.folder, ignore_errors=True)
         session.folder.mkdir(parents=True)
         stack.callback(shutil.rmtree, session.folder, ignore_errors=True)
-        session.processes = {locale: stack.enter_context(Processes(1, WORKER)) for locale in locales}
-        changes = _changes(site, stop)
-        # From here on nothing is missed, not even what is saved during the first build.
-        next(changes, None)
+        session.workers = {locale: stack.enter_context(Processes(1, "apiglot.site.live")) for locale in locales}
+        stack.callback(session.close)
+        batches = _watch(site, stop or threading.Event())
+        # Start watching now, so that a save during the first build is not missed.
+        next(batches, None)
         say(f"building {counted(len(locales), 'locale')}: {', '.join(locales)} ...")
-        session.note(path.resolve() for path in regenerate())
-        session.settle()
-        session.rebuild_all()
-        preview.tell()
+        session.start()
         say(f"serving {preview.address}")
-        resting = False
-        for changed in changes:
-            if changed:
-                session.take(changed)
-                resting = False
-            elif not resting:
-                session.rest()
-                resting = True
+        was_idle = False
+        for changes in batches:
+            if changes:
+                session.handle(changes)
+            elif not was_idle:
+                session.run_idle_work()
+            was_idle = not changes
 
 
 class _Session:
-    """The processes that build, what they built, and what is wrong with it."""
+    """The state of a running preview."""
 
-    def __init__(self, site: Site, preview: Preview, regenerate: Regenerate, say: Callable[[str], None]) -> None:
-        self.site = site
-        self.project = site.project.resolve()
-        self.docs = self.project / site.docs
-        self.preview = preview
-        self.folder = self.project / STATE_DIR / f"preview-{preview.port}"
-        """Where the pages stand while the preview runs."""
-        self.processes: dict[str, Processes] = {}
-        """Of each locale, the one that keeps it built."""
-        self.regenerate = regenerate
-        self.say = say
-        self.generation = 0
-        self.seen: dict[Path, int] = {}
-        self.failing: frozenset[Path] = frozenset()
-        """Files that were saved when something turned out to be wrong, until one of them is saved and nothing is."""
-        self.numbers_are_old = False
-        """Whether the pages of coverage were built before the shares of translation changed."""
+    def __init__(self, site: Site, preview: Preview, regenerate: Regenerate, log: Callable[[str], None]) -> None:
+        self._site = site
+        self._project = site.project.resolve()
+        self._docs = self._project / site.docs
+        self._preview = preview
+        self._regenerate = regenerate
+        self._log = log
+        self.folder = self._project / STATE_DIR / f"preview-{preview.port}"
+        self.workers: dict[str, Processes] = {}
+        self._running: list[Future[Rebuilt]] = []
+        self._build_count = 0
+        self._modified: dict[Path, int] = {}
+        self._sent_indexes: dict[str, Indexes] = {}
+        self._pending: dict[str, set[str]] = {}
+        """By locale, the changed files of docs/ whose pages have not been built yet."""
+        self._failing: frozenset[Path] = frozenset()
+        """The files whose saving caused the error that is shown."""
+        self._coverage_is_stale = False
 
-    def take(self, changes: frozenset[Path]) -> None:
-        """Brings the preview up to date after files changed, and the browsers with it."""
+    def start(self) -> None:
+        """Generate and build everything."""
+        self._queue(self._regenerate())
+        self._update_statistics()
+        self._build_site()
+
+    def close(self) -> None:
+        """Let each locale's plugins shut down, unless the user has interrupted a build."""
+        if all(future.done() for future in self._running):
+            with contextlib.suppress(BrokenExecutor):
+                wait([self._submit(locale, "close") for locale in self.workers], _SHUTDOWN_SECONDS)
+
+    def handle(self, changes: frozenset[Path]) -> None:
+        """Update the preview after files changed. An error is shown in the browser until it is fixed."""
         try:
-            changed = {path for path in changes if path.is_relative_to(self.docs)}
-            if any(self._is_source(path) for path in changes):
-                changed.update(path.resolve() for path in self.regenerate())
-            if any(self._is_setting(path) for path in changes):
-                self.rebuild_all()
-                self.preview.tell()
-            elif fresh := tuple(path for path in sorted(changed) if self._is_news(path)):
-                self._rebuild(fresh)
-            elif changes & self.failing:
-                # The pages are what they were: only the error has to go.
-                self.preview.tell(pages=())
+            self._update(changes)
         except ApiglotError as error:
-            self.failing |= changes
-            self.say(str(error))
-            self.preview.tell(error=str(error))
-        else:
-            self._mended(changes)
+            self._failing |= changes
+            self._log(str(error))
+            self._preview.notify(error=str(error))
+            return
+        if fixed := sorted(changes & self._failing):
+            self._failing = frozenset()
+            self._log(f"fixed: {', '.join(os.path.relpath(path, self._project) for path in fixed)}")
 
-    def _mended(self, changes: frozenset[Path]) -> None:
-        """Says that what was wrong is right again, once."""
-        mended = sorted(changes & self.failing)
-        if mended:
-            self.failing = frozenset()
-            self.say(f"mended: {', '.join(os.path.relpath(path, self.project) for path in mended)}")
-
-    def settle(self) -> None:
-        """Brings the shares of translation up to date; what is wrong there does not end the preview."""
-        try:
-            if isinstance(self.regenerate, Settling):
-                self.numbers_are_old |= self.regenerate.settle()
-        except ApiglotError as error:
-            self.say(str(error))
-
-    def rest(self) -> None:
-        """Does what can wait until the browsers have their pages."""
-        self.settle()
-        # An error that is shown stays until it is mended.
-        if self.numbers_are_old and not self.failing:
-            self.numbers_are_old = False
+    def run_idle_work(self) -> None:
+        """Update the coverage pages, which nobody is waiting for."""
+        self._update_statistics()
+        # Reloading would remove the error from the browser.
+        if self._coverage_is_stale and not self._failing:
+            self._coverage_is_stale = False
             try:
-                self._touched(dict.fromkeys(self.processes, ()), coverage=True)
+                self._build_pages(dict.fromkeys(self.workers), coverage=True)
             except ApiglotError as error:
-                self.say(str(error))
-        # What lives as long as the preview is no garbage; looking through it would take longer than rendering a page.
+                self._log(str(error))
+        # Scanning long-lived objects for garbage would take longer than rendering a page.
         gc.collect()
         gc.freeze()
 
-    def note(self, paths: Iterable[Path]) -> None:
-        """Takes note of files that the next build reads anyway."""
-        for path in paths:
-            self._is_news(path)
+    def _update(self, changes: frozenset[Path]) -> None:
+        events = len(self._preview.events)
+        needs_everything = any(map(self._is_setting, changes))
+        self._queue(path for path in changes if path.is_relative_to(self._docs))
+        if any(map(self._is_source, changes)):
+            if isinstance(self._regenerate, Incremental) and not needs_everything:
+                self._queue(self._regenerate.update_open_pages(dict(self._preview.opened)))
+                self._build_open_pages()
+            self._queue(self._regenerate())
+        if needs_everything:
+            self._build_site()
+            return
+        self._build_open_pages()
+        stale = self._build_pages(dict.fromkeys(filter(self._is_outdated, self.workers)))
+        if stale:
+            self._build_locales(stale)
+            self._preview.notify()
+        elif changes & self._failing and events == len(self._preview.events):
+            # No page changed, but the error has to disappear.
+            self._preview.notify(pages=())
 
-    def rebuild_all(self) -> None:
-        """Builds every locale anew, side by side, and the pages at the root."""
-        self.numbers_are_old = False
-        rebuilt = self._whole(tuple(self.processes))
+    def _queue(self, paths: Iterable[Path]) -> None:
+        """Queue changed files of docs/. The watcher reports generated files again, so known versions are skipped."""
+        for path in (path.resolve() if not path.is_relative_to(self._docs) else path for path in paths):
+            try:
+                modified = path.stat().st_mtime_ns
+            except FileNotFoundError:
+                modified = 0
+            if self._modified.get(path) != modified and path.is_relative_to(self._docs):
+                self._modified[path] = modified
+                name = path.relative_to(self._docs).as_posix()
+                self._pending.setdefault(name.partition("/")[0], set()).add(name)
+
+    def _is_outdated(self, locale: str) -> bool:
+        return locale in self._pending or bool(self._find_changed_indexes(locale))
+
+    def _find_changed_indexes(self, locale: str) -> Indexes | None:
+        if not isinstance(self._regenerate, Incremental):
+            return None
+        sent = self._sent_indexes.get(locale, {})
+        return {uri: index for uri, index in self._regenerate.get_indexes(locale).items() if index != sent.get(uri)}
+
+    def _take_changed_indexes(self, locale: str) -> bytes | None:
+        changed = self._find_changed_indexes(locale)
+        if changed is None:
+            return None
+        self._sent_indexes.setdefault(locale, {}).update(changed)
+        return encode_indexes(changed)
+
+    def _build_open_pages(self) -> None:
+        opened = self._preview.opened
+        self._build_pages(
+            {locale: opened[locale] for locale in self.workers if locale in opened and self._is_outdated(locale)}
+        )
+
+    def _build_pages(self, opened: Mapping[str, str | None], *, coverage: bool = False) -> list[str]:
+        """Build the queued pages of some locales, or only the one at a URL. Return those that need a full build."""
+        futures = {}
+        for locale, url in opened.items():
+            paths, indexes = sorted(self._pending.pop(locale, ())), self._take_changed_indexes(locale)
+            futures[locale] = self._submit(locale, "build_changed", paths, indexes, coverage=coverage, opened=url)
+        self._wait(futures)
+        for locale, future in futures.items():
+            if opened[locale] is not None and not future.exception():
+                # Queued even if empty: the next call validates the links.
+                self._pending[locale] = set(future.result().waiting)
+        rebuilt = {locale: result(future) for locale, future in futures.items()}
+        if pages := tuple(f"/{locale}/{url}" for locale, each in rebuilt.items() for url in each.urls):
+            self._preview.notify(pages=pages)
+        return [locale for locale, each in rebuilt.items() if each.stale]
+
+    def _build_site(self) -> None:
+        self._coverage_is_stale = False
+        rebuilt = self._build_locales(self.workers)
         root = self.folder / "root"
-        root.mkdir(exist_ok=True)
-        shown = tuple(
-            BuiltLocale(locale=locale, language=locale, site_name=each.site_name) for locale, each in rebuilt.items()
+        locales = tuple(
+            BuiltLocale(locale=code, language=code, site_name=each.site_name) for code, each in rebuilt.items()
         )
-        write_root(root, shown, Site(project=self.project, locales=tuple(rebuilt), site_dir=root))
-        self.preview.folders[""] = root
+        write_root(root, locales, Site(project=self._project, locales=tuple(rebuilt), site_dir=root))
+        self._preview.folders[""] = root
+        self._preview.notify()
 
-    def _rebuild(self, paths: tuple[Path, ...]) -> None:
-        """Builds the pages that some files of docs/ concern, or, where that is not enough, whole locales."""
-        inside = {
-            locale: tuple(path.relative_to(self.docs).as_posix() for path in paths if path.is_relative_to(folder))
-            for locale in self.processes
-            for folder in [self.docs / locale]
-        }
-        self._touched({locale: names for locale, names in inside.items() if names})
-
-    def _touched(self, paths: dict[str, tuple[str, ...]], *, coverage: bool = False) -> None:
-        # With several locales no page goes first: an error in one would leave the waiting pages of another unbuilt.
-        opened = self.preview.opened if len(paths) == 1 else {}
-        rebuilt = self._results(
-            {
-                locale: self._ask(locale, _touched, names, coverage, opened.get(locale))
-                for locale, names in paths.items()
-            }
-        )
-        stale = tuple(locale for locale, each in rebuilt.items() if each.stale)
-        if stale and not coverage:
-            self._whole(stale)
-            self.preview.tell()
-        elif pages := tuple(f"/{locale}/{url}" for locale, each in rebuilt.items() for url in each.urls):
-            self.preview.tell(pages=pages)
-        if waiting := {locale: each.waiting for locale, each in rebuilt.items() if each.waiting}:
-            self._touched(waiting)
-
-    def _whole(self, locales: tuple[str, ...]) -> dict[str, Rebuilt]:
-        """Builds locales into new folders, so that a browser never meets a half-built one."""
-        self.generation += 1
-        folders = {locale: self.folder / f"{locale}.{self.generation}" for locale in locales}
-        rebuilt = self._results({locale: self._ask(locale, _whole, folders[locale]) for locale in locales})
-        for locale in locales:
-            previous = self.preview.folders.get(locale)
-            self.preview.folders[locale] = folders[locale]
+    def _build_locales(self, locales: Iterable[str]) -> dict[str, Rebuilt]:
+        """Build whole locales into new folders, so that a browser never sees a half-built one."""
+        self._build_count += 1
+        folders = {locale: self.folder / f"{locale}.{self._build_count}" for locale in locales}
+        futures = {}
+        for locale, folder in folders.items():
+            self._pending.pop(locale, None)
+            self._sent_indexes.pop(locale, None)
+            futures[locale] = self._submit(locale, "build_all", folder, self._take_changed_indexes(locale))
+        self._wait(futures)
+        for locale in (locale for locale, future in futures.items() if not future.exception()):
+            previous = self._preview.folders.get(locale)
+            self._preview.folders[locale] = folders[locale]
             if previous:
                 shutil.rmtree(previous, ignore_errors=True)
-        return rebuilt
-
-    def _ask(self, locale: str, function: Callable[..., Rebuilt], *arguments: object) -> Future[Rebuilt]:
-        address = f"{self.preview.address}{locale}/"
-        return self.processes[locale].submit(function, (self.project, locale, address), *arguments)
-
-    def _results(self, futures: dict[str, Future[Rebuilt]]) -> dict[str, Rebuilt]:
-        """What the processes answer, their warnings said; all of them are done before the first error counts."""
-        wait(futures.values())
-        done = [future.result() for future in futures.values() if not future.exception()]
-        for warning in sorted({warning for rebuilt in done for warning in rebuilt.warnings}):
-            self.say(f"warning: {warning}")
         return {locale: result(future) for locale, future in futures.items()}
 
+    def _submit(self, locale: str, method: str, *args: object, **options: object) -> Future[Rebuilt]:
+        """Call a method of the LiveLocale in a locale's process."""
+        url = f"{self._preview.address}{locale}/"
+        return self.workers[locale].submit(
+            _call_live_locale, self._project, locale, url, methodcaller(method, *args, **options)
+        )
+
+    def _wait(self, futures: dict[str, Future[Rebuilt]]) -> None:
+        """Wait for all builds, and log the warnings of those that succeeded."""
+        self._running = list(futures.values())
+        wait(self._running)
+        done = [future.result() for future in self._running if not future.exception()]
+        for warning in sorted({warning for rebuilt in done for warning in rebuilt.warnings}):
+            self._log(f"warning: {warning}")
+
+    def _update_statistics(self) -> None:
+        try:
+            if isinstance(self._regenerate, UpdatesStatistics):
+                self._coverage_is_stale |= self._regenerate.settle()
+        except ApiglotError as error:
+            self._log(str(error))
+
     def _is_source(self, path: Path) -> bool:
-        theme = self.project / "templates" / "theme"
-        named = any(path.is_relative_to(self.project / name) for name in self.site.sources)
-        return (named or path.is_relative_to(bundled_path("templates"))) and not path.is_relative_to(theme)
+        folders = (*(self._project / name for name in self._site.sources), bundled_path("templates"))
+        return any(map(path.is_relative_to, folders)) and not path.is_relative_to(self._project / "templates" / "theme")
 
     def _is_setting(self, path: Path) -> bool:
-        theme = (self.project / "templates" / "theme", bundled_path("templates", "theme"))
-        return path.name.startswith("mkdocs.") or any(path.is_relative_to(folder) for folder in theme)
-
-    def _is_news(self, path: Path) -> bool:
-        """Whether a file is other than when it was last built; what regenerate() wrote is seen twice."""
-        try:
-            now = path.stat().st_mtime_ns
-        except FileNotFoundError:
-            now = 0
-        before, self.seen[path] = self.seen.get(path), now
-        return before != now
+        themes = (self._project / "templates" / "theme", bundled_path("templates", "theme"))
+        return path.name.startswith(("mkdocs.", "attribution.")) or any(map(path.is_relative_to, themes))
 
 
-def _whole(live: tuple[Path, str, str], folder: Path) -> Rebuilt:
-    """What a process does: it builds all pages of its locale."""
-    from apiglot.site.worker import live_locale  # noqa: PLC0415 - the process that serves loads no MkDocs
+def _call_live_locale(project: Path, locale: str, url: str, call: Callable[[object], Rebuilt]) -> Rebuilt:
+    from apiglot.site.live import get_live_locale  # noqa: PLC0415 - only the workers import MkDocs
 
-    return live_locale(*live).whole(folder)
-
-
-def _touched(live: tuple[Path, str, str], paths: tuple[str, ...], coverage: bool, opened: str | None) -> Rebuilt:  # noqa: FBT001
-    """What a process does: it builds the pages of its locale that some files concern."""
-    from apiglot.site.worker import live_locale  # noqa: PLC0415 - as above
-
-    return live_locale(*live).touched(paths, coverage=coverage, opened=opened)
+    return call(get_live_locale(project, locale, url))
 
 
-def _changes(site: Site, stop: threading.Event) -> Iterator[frozenset[Path]]:
-    """The files that changed, again and again; nothing at all, at first and when it was quiet for a while."""
+def _watch(site: Site, stop: threading.Event) -> Iterator[frozenset[Path]]:
+    """Yield batches of changed files, and an empty batch whenever nothing has changed for a while."""
     project = site.project.resolve()
     names = [*site.sources, site.docs, *(path.name for path in project.glob("mkdocs*.yml"))]
     watched = {path for name in names if (path := project / name).exists()} | {bundled_path("templates").resolve()}
-    # The interrupt is caught here: watchfiles would say that it did.
+    # If watchfiles caught the interrupt itself, it would log a warning.
     with contextlib.suppress(KeyboardInterrupt):
         for changes in watchfiles.watch(
             *watched,
             step=_QUIET_MS,
-            debounce=_LONGEST_MS,
+            debounce=_DEBOUNCE_MS,
             stop_event=stop,
             rust_timeout=_IDLE_MS,
             yield_on_timeout=True,

@@ -1,8 +1,4 @@
-"""The words of the theme and of the pages at the site's root, in a locale.
-
-In: a locale and a project. Out: a function from an English word to the locale's, out of the `ui` catalogs; a word
-without a translation stays English.
-"""
+"""The UI strings of the theme and of the root pages, and the other per-locale data that the site shows."""
 
 from __future__ import annotations
 
@@ -12,23 +8,26 @@ from pathlib import Path
 import babel
 
 from apiglot.bundled import bundled_path
+from apiglot.compat.ui_strings import migrate_ui_strings
 from apiglot.config import PSEUDO_LOCALE, load_config
 from apiglot.errors import ConfigError
+from apiglot.i18n.attribution import Attribution, read_attributions
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import PseudoTranslations, Translations
 
-Words = Callable[..., str]
-"""`word(msgid, **values)`."""
+Translator = Callable[..., str]
+"""`translate(msgid, **values)`."""
 
 N_ = str
-"""Marks a message: Babel reads this file."""
+"""Marks a string for extraction."""
 
 HOME = N_("Home")
 GUIDES = N_("Guides")
 
-PAGE_SHARE = N_("Translated: {share}% of this page. The rest is shown in English, with a mark.")
+PAGE_COVERAGE = N_("Translated: {share}% of this page. The rest is shown in English, with a mark.")
+PAGE_DRAFTS = N_("Translated: {share}% of this page. Unreviewed drafts: {drafts}%.")
 PAGE_UNTRANSLATED = N_("This page is not translated yet; it is shown in English.")
 TRANSLATE_REST = N_("Translate the rest")
 TRANSLATE_PAGE = N_("Translate this page")
@@ -48,7 +47,9 @@ TRANSLATED = N_("Translated")
 # Translators: heading of a column: translated and all messages, 12 / 34
 MESSAGES = N_("Messages")
 # Translators: heading of a column: how many translations wait until somebody confirms them
-TO_CONFIRM = N_("To confirm")
+NEEDS_REVIEW = N_("To confirm")
+# Translators: heading of a column: how many of the unreviewed translations are drafts
+DRAFTS = N_("Of which drafts")
 CATALOG = N_("Catalog")
 KIND = N_("Kind")
 SCHEMAS = N_("JSON Schemas")
@@ -56,30 +57,30 @@ SCHEMAS = N_("JSON Schemas")
 SCHEMAS_ABOUT = N_("Types, texts and rules of every field. Each kind has a file by itself, such as {path}.")
 
 
-def ui_words(locale: str, project: Path) -> Words:
-    """The translations of UI words: the project's own first, then those that ship.
+def load_ui_translations(locale: str, project: Path) -> Translations:
+    """Return a locale's UI strings. The project's translations override the built-in ones.
 
     Raises:
-        CatalogError: a catalog cannot be read.
+        CatalogError: A catalog cannot be read.
     """
     if locale == PSEUDO_LOCALE:
-        return PseudoTranslations().ui
-    own, shipped = _own_and_shipped(locale, project)
-    return Translations(locale, (*own.catalogs, *shipped.catalogs)).ui
+        return PseudoTranslations()
+    own, built_in = _read_ui_catalogs(locale, project)
+    return Translations(locale, (*map(migrate_ui_strings, own.catalogs), *built_in.catalogs))
 
 
-def locale_glossary(locale: str, project: Path) -> Glossary:
-    """The rows of the project's own glossary, and those that ship.
+def load_glossary(locale: str, project: Path) -> Glossary:
+    """Return the project's glossary merged with the built-in one.
 
     Raises:
-        CatalogError: a glossary cannot be read.
+        CatalogError: A glossary cannot be read.
     """
-    own, shipped = _own_and_shipped(locale, project)
-    return own.glossary(locale).over(shipped.glossary(locale))
+    own, built_in = _read_ui_catalogs(locale, project)
+    return own.glossary(locale).over(built_in.glossary(locale))
 
 
 def language_name(locale: str) -> str:
-    """What a language calls itself, as a label: `Українська`; the locale itself where nobody knows."""
+    """Return a language's name in that language, such as `Українська`, or its code if it is unknown."""
     try:
         name = babel.Locale.parse(locale.replace("_", "-"), sep="-").get_display_name()
     except (ValueError, babel.UnknownLocaleError):
@@ -88,16 +89,28 @@ def language_name(locale: str) -> str:
 
 
 def language_tag(locale: str) -> str:
-    """The locale as HTML and sitemaps write it: `pt-BR`."""
+    """Return a locale as a BCP 47 tag: `pt-BR`."""
     return locale.replace("_", "-")
 
 
-def _own_and_shipped(locale: str, project: Path) -> tuple[Catalogs, Catalogs]:
-    """The UI words and the glossary of a locale: the project's own, and those that ship."""
-    shipped = Layout(locales=(locale,))
+def load_attributions(locale: str, project: Path) -> tuple[Attribution, ...]:
+    """Return the credits for a locale's imported translations.
+
+    Raises:
+        CatalogError: The attribution file is invalid.
+    """
+    return read_attributions(project, _find_locales_folder(project), locale)
+
+
+def _read_ui_catalogs(locale: str, project: Path) -> tuple[Catalogs, Catalogs]:
+    """Return the project's UI catalog and glossary, and the built-in ones."""
+    own = read_catalogs(project, Layout(locales=(locale,), folder=_find_locales_folder(project)), UI)
+    return own.readable(), read_catalogs(bundled_path(), Layout(locales=(locale,)), UI).readable()
+
+
+def _find_locales_folder(project: Path) -> str:
     try:
-        own = Layout(locales=(locale,), folder=load_config(project).paths.locales)
+        return load_config(project).paths.locales
     except ConfigError:
-        # A site may use the theme alone; settings that do not fit end every command before it builds a site.
-        own = shipped
-    return read_catalogs(project, own, UI).readable(), read_catalogs(bundled_path(), shipped, UI).readable()
+        # A site can use the theme without an apiglot.yml. An invalid one is reported before the build.
+        return "locales"

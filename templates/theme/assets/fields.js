@@ -7,6 +7,7 @@
   const blank = box.querySelector("template").content.querySelector("li");
   const [letters, sort, found] = box.querySelector("form").elements;
   const [shownPath, copyPath, copyLink] = box.querySelector(".fields-path").children;
+  const pathBadges = new Map(Object.entries(JSON.parse(box.dataset.pathBadges ?? "{}")));
   const ADDRESS = "#path=";
   const HALF_A_ROW = 13;
   const MOST_FOUND = 200;
@@ -52,6 +53,11 @@
     if (lang) text.lang = lang;
     item.ariaLevel = depth;
     item.dataset.path = above + name.querySelector("code").textContent;
+    const badges = pathBadges.get(plain(item.dataset.path));
+    if (badges !== undefined) {
+      for (const general of name.querySelectorAll(":scope > em:not(.draft)")) general.remove();
+      name.insertAdjacentHTML("beforeend", ` ${badges}`);
+    }
     return ready(item);
   };
   const ready = (item) => {

@@ -32,7 +32,8 @@ _LIST_ITEM = re.compile(r"\n(?=\S)")
 _NESTED_LIST = re.compile(rf"\n(?={_LIST_MARKER.pattern})")
 _NOT_INDENTED = re.compile(r"\n(?! {4}|\n)")
 _BLOCK_SYNTAX = re.compile(
-    r"[\s#>|:]|<(?!https?://|span |del>|ins>)|[-+*](?: |$)|\d+\.(?: |$)|[-*_= ]+$|```|~~~|!!!|\?\?\?|===|///|\*?\[[^\]]*\] ?:|\[TOC\]"
+    r"[\s#>|:]|<(?!https?://|span |del>|ins>)|[-+*](?: |$)|\d+\.(?: |$)|[-*_= ]+$"
+    r"|```|~~~|!!!|\?\?\?|===|///|\*?\[[^\]]*\] ?:|\[TOC\]"
 )
 """The start of a line that Python-Markdown or one of its extensions may read as more than text."""
 _CONTINUATION = re.compile(r"\[|\*?[^\W\d_]")

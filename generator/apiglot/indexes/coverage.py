@@ -1,0 +1,53 @@
+"""A page's translation coverage, and the links from its texts to their messages."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterator
+
+from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
+from apiglot.document.localize import Document, message_id
+from apiglot.document.nodes import Page, Text
+from apiglot.i18n.coverage import Coverage
+from apiglot.indexes.records import MessageLink, PageCoverage
+
+LinkFinder = Callable[[str, str], MessageLink]
+"""Returns the link for an English text and its context."""
+
+
+def _iter_own_texts(page: Page, document: Document) -> Iterator[Text]:
+    """Return the texts that a page's coverage counts.
+
+    On the page of a kind or type these are its descriptions. Operations, their parameters and the list type read alike
+    on every page, and would outweigh the descriptions of a small resource many times.
+    """
+    sections = tuple(section for section in getattr(page, "sections", ()) if not section.is_list)
+    own = (page.blocks, page.notices, sections, getattr(page, "columns", ())) if sections else page
+    return (text for text in document.iter_texts(own, shared=False) if text.msgid)
+
+
+def is_untranslated(page: Page, document: Document) -> bool:
+    """Return whether a page has descriptions of its own, and shows all of them in English."""
+    states = (text.state for text in _iter_own_texts(page, document)) if hasattr(page, "sections") else iter(())
+    return next(states, "") == "fallback" and all(state == "fallback" for state in states)
+
+
+def measure_page(page: Page, document: Document, find_link: LinkFinder) -> PageCoverage | None:
+    """Return the coverage of a page, or None if it has nothing to translate."""
+    if document.locale.translations.locale in {SOURCE_LANGUAGE, PSEUDO_LOCALE}:
+        return None
+    own = {(text.msgid, text.context): text.state for text in _iter_own_texts(page, document)}
+    states = own | {(text.msgid, text.context): text.state for text in document.iter_texts(page) if text.msgid}
+    if not states:
+        return None
+    words: Counter[str] = Counter()
+    for (msgid, _), state in (own or states).items():
+        words[state] += len(msgid.split())
+    links = {message_id(*key): find_link(*key) for key, state in states.items() if state != "translated"}
+    return PageCoverage(
+        percent=Coverage(words=words.total(), translated_words=words["translated"]).percent,
+        draft_percent=Coverage(words=words.total() or 1, translated_words=words["draft"]).percent,
+        has_fallback="fallback" in states.values(),
+        url=next((link.url for link in links.values() if link.url), "") or find_link(*next(iter(states))).url,
+        links={key: link for key, link in links.items() if link.url or link.suggestion},
+    )

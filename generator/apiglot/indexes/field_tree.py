@@ -1,0 +1,103 @@
+"""The rows of the field tree.
+
+A kind's page contains the first rows. The browser loads the others from a fields.json beside the page that defines
+their type, which is about a tenth of the size of that page.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from html import escape
+
+from apiglot.document import phrases
+from apiglot.document.localize import Locale
+from apiglot.document.nodes import Badge, Entry, Link, Page, Phrase, ResourcePage
+from apiglot.document.sitemap import folder_uri
+from apiglot.document.texts import first_sentence
+from apiglot.indexes.records import FieldRow, FieldTree, TreeRow
+from apiglot.indexes.urls import relative_url
+from apiglot.text.inline import plain_text
+
+_EXPANDED_FIELD = "spec"
+_FILTERED_BADGES = frozenset({"since", "deprecated"})
+"""Badges with a CSS class of their own, by which the tree filters."""
+_FIRST_MARKER = 0xE000
+"""Private-use characters hold the places of values while a UI string is escaped."""
+
+
+def build_field_rows(page: Page, locale: Locale) -> dict[str, list[FieldRow]]:
+    """Return the rows for the fields of each type on a page, by the anchor of the type."""
+    return {
+        section.anchor: [_build_row(field, field.details.badges, page, locale) for field in section.fields]
+        for section in getattr(page, "sections", ())
+        if section.fields
+    }
+
+
+def build_field_tree(page: Page, locale: Locale) -> FieldTree | None:
+    """Return the tree of a kind, with `spec` expanded; None for other pages and for a kind without fields."""
+    if not isinstance(page, ResourcePage) or not page.sections[0].fields:
+        return None
+    path_badges = {".".join(path): badges for path, badges in page.path_badges}
+    rows = []
+    for path, field, is_open in _iter_visible_fields(page):
+        dotted = ".".join(path)
+        _, term, summary, lang = _build_row(field, path_badges.get(dotted, field.details.badges), page, locale)
+        rows.append(TreeRow(path=dotted, level=len(path), term=term, says=summary, lang=lang, is_open=is_open))
+    return FieldTree(
+        anchor=page.sections[0].anchor,
+        rows=tuple(rows),
+        path_badges={path: _format_badges(badges, locale) for path, badges in path_badges.items()},
+    )
+
+
+def _iter_visible_fields(page: ResourcePage) -> Iterator[tuple[tuple[str, ...], Entry, bool]]:
+    """Yield the path of each initially visible field, the field, and whether it is expanded."""
+    types = {section.definition: section.fields for section in page.sections}
+    for field in page.sections[0].fields:
+        children = types.get(field.target, ()) if field.name == _EXPANDED_FIELD and not field.shape else ()
+        yield (field.name,), field, bool(children)
+        yield from (((field.name, child.name), child, False) for child in children)
+
+
+def _build_row(field: Entry, badges: Iterable[Badge], page: Page, locale: Locale) -> FieldRow:
+    summary = first_sentence(field.details.blocks or field.details.title)
+    parts = (
+        f'<a href="#{escape(field.anchor)}">{_format_code(field.name)}</a>',
+        "".join([_format_link(part, page) for part in field.type.parts]),
+        f"<strong>{_format_phrase(field.required, locale)}</strong>" if field.required else "",
+        _format_badges(badges, locale),
+        f'<em class="draft">{_format_phrase(phrases.DRAFT, locale)}</em>' if summary.state == "draft" else "",
+    )
+    return field.anchor, " ".join(filter(None, parts)), plain_text(summary.text), summary.lang
+
+
+def _format_link(link: Link, page: Page) -> str:
+    href = link.url
+    if link.src_uri and not href:
+        path = "" if link.src_uri == page.src_uri else relative_url(folder_uri(link.src_uri), folder_uri(page.src_uri))
+        href = f"{path}#{link.anchor}" if link.anchor else path
+    return f'<a href="{escape(href)}">{_format_code(link.text)}</a>' if href else _format_code(link.text)
+
+
+def _format_badges(badges: Iterable[Badge], locale: Locale) -> str:
+    html = []
+    for badge in badges:
+        classes = " ".join((*(["warn"] if badge.warning else []), *_FILTERED_BADGES & {badge.id}))
+        attributes = {"class": classes, "title": locale.phrase(badge.note or "")}
+        start = "".join(f' {name}="{escape(value)}"' for name, value in attributes.items() if value)
+        html.append(f"<em{start}>{_format_phrase(badge.label, locale)}</em>")
+    return " ".join(html)
+
+
+def _format_phrase(phrase: Phrase, locale: Locale) -> str:
+    """Return a UI string as HTML, with its values as code."""
+    if not phrase.values:
+        return escape(locale.phrase(phrase), quote=False)
+    numbered = list(enumerate(phrase.values, _FIRST_MARKER))
+    text = escape(locale.fill(phrase, {name: chr(marker) for marker, (name, _) in numbered}), quote=False)
+    return text.translate({marker: ", ".join(map(_format_code, values)) for marker, (_, values) in numbered})
+
+
+def _format_code(text: str) -> str:
+    return f"<code>{escape(text, quote=False)}</code>"

@@ -1,0 +1,49 @@
+"""The order of the reference's pages and their titles in the sidebar."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator
+
+from apiglot.document.nodes import DefinitionPage, GroupPage, Outline, Page, ReferencePage, SplitPage
+from apiglot.model.types import version_priority
+
+
+def build_navigation(outline: Outline) -> dict[str, str]:
+    """Return each page's `src_uri` in reading order, with its sidebar title if that differs from its own.
+
+    Groups and kinds are in the order of the index pages, which applies `groups[].order`.
+    """
+    pages = {page.src_uri: page for page in outline.pages}
+    root = next((page for page in outline.pages if isinstance(page, ReferencePage)), None)
+    listed = {uri: title for uri, title in _iter_entries(root, pages) if uri} if root else {}
+    return listed | {uri: "" for uri in pages if uri not in listed}
+
+
+def _iter_entries(root: ReferencePage, pages: dict[str, Page]) -> Iterator[tuple[str, str]]:
+    parts = defaultdict(list)
+    for page in sorted(pages.values(), key=lambda page: page.title):
+        if isinstance(page, SplitPage):
+            kind_title = pages[page.kind.src_uri].title
+            parts[page.kind.src_uri].append((page.src_uri, page.title.removeprefix(f"{kind_title} ")))
+    yield root.src_uri, ""
+    for group in (pages[row.src_uri] for row in root.groups):
+        yield group.src_uri, ""
+        for kind in group.kinds if isinstance(group, GroupPage) else ():
+            for uri in dict.fromkeys((kind.src_uri, *(version.src_uri for version in kind.versions))):
+                yield uri, ""
+                yield from parts[uri]
+    yield from ((tag.src_uri, "") for tag in root.tags)
+    yield root.definitions, ""
+    yield from _iter_definitions([page for page in pages.values() if isinstance(page, DefinitionPage)])
+    yield root.discovery, ""
+    yield root.changes, ""
+
+
+def _iter_definitions(pages: list[DefinitionPage]) -> Iterator[tuple[str, str]]:
+    """Yield definitions by name. Where names repeat, all but the newest show their version."""
+    newest_first = sorted(pages, key=lambda page: version_priority(page.version), reverse=True)
+    seen = set()
+    for page in sorted(newest_first, key=lambda page: page.title):
+        yield page.src_uri, f"{page.title} {page.version}".rstrip() if page.title in seen else ""
+        seen.add(page.title)

@@ -1,0 +1,142 @@
+"""The indexes of one locale, as plain data."""
+
+from __future__ import annotations
+
+from typing import Literal
+
+import msgspec
+
+from apiglot.model.record import Record
+
+FieldRow = tuple[str, str, str, str]
+"""A row of fields.json: anchor; name, type and badges as HTML; first sentence; its language if it is not the page's."""
+Shape = Literal["", "[]", "{}"]
+"""A single value, a list or a map."""
+
+
+class SearchBadge(Record, frozen=True, kw_only=True):
+    """A badge that search results show and queries can match."""
+
+    name: str
+    warning: bool = False
+
+
+class SearchEntry(Record, frozen=True, kw_only=True):
+    """A search result below the level of a page."""
+
+    kind: Literal["type", "field", "operation", "parameter", "heading"]
+    name: str
+    anchor: str
+    text: str = ""
+    """The first sentence, or the method and path of an operation."""
+    rest: str = ""
+    """The remaining searchable text, including enum values and feature gates."""
+    badges: tuple[SearchBadge, ...] = ()
+    type: str = ""
+    """The section of a field's type, as `src_uri#anchor`."""
+    shape: Shape = ""
+    children: tuple[SearchEntry, ...] = ()
+    """The fields of a type, or the parameters of an operation."""
+
+
+class SearchPage(Record, frozen=True, kw_only=True):
+    """A page with its search entries."""
+
+    name: str
+    src_uri: str = ""
+    url: str = ""
+    """Relative to the locale. The site fills it in, because it depends on the MkDocs settings."""
+    version: str = ""
+    text: str = ""
+    rest: str = ""
+    aliases: tuple[str, ...] = ()
+    """A kind's plural and short names."""
+    apis: tuple[str, ...] = ()
+    """The group, API version and Go package."""
+    older: bool = False
+    """Whether another version of the kind is preferred."""
+    entries: tuple[SearchEntry, ...] = ()
+
+
+class TreeRow(Record, frozen=True, kw_only=True):
+    """A row of the field tree that is part of the page's HTML. Theme overrides use these attribute names."""
+
+    path: str
+    level: int
+    """1 for a field of the kind itself."""
+    term: str
+    """Name, type and badges, as HTML."""
+    says: str
+    """The first sentence, as text."""
+    lang: str = ""
+    is_open: bool = False
+
+
+class FieldTree(Record, frozen=True, kw_only=True):
+    """The initial state of a kind's field tree."""
+
+    anchor: str
+    """The heading that the tree follows."""
+    rows: tuple[TreeRow, ...]
+    path_badges: dict[str, str]
+    """Badges as HTML, for the dotted paths at which they differ from those in fields.json."""
+
+
+class MessageLink(Record, frozen=True, kw_only=True):
+    """What a page offers for a text that needs a translator."""
+
+    url: str = ""
+    suggestion: str = ""
+    """A fuzzy translation. Only the live preview has these."""
+
+
+class PageCoverage(Record, frozen=True, kw_only=True):
+    """The translation coverage of a page's own descriptions, by English words."""
+
+    percent: int
+    draft_percent: int = 0
+    has_fallback: bool = False
+    """Whether any text on the page is in English, shared texts included."""
+    url: str = ""
+    """Where to edit the first text that needs a translator, or else the first text."""
+    links: dict[str, MessageLink] = msgspec.field(default_factory=dict)
+    """By message id."""
+
+
+class PageIndex(Record, frozen=True, kw_only=True):
+    """Everything that the site knows about one generated page."""
+
+    position: int
+    """In the navigation."""
+    nav_title: str
+    """Empty if the navigation shows the page's own title."""
+    toc_parents: dict[str, str]
+    """For a type's anchor, the anchor under which the table of contents lists it."""
+    fields: dict[str, list[FieldRow]]
+    """The content of fields.json, by the anchor of the type."""
+    tree: FieldTree | None
+    search: SearchPage
+    coverage: PageCoverage | None
+    markdown: str
+    """The page as CommonMark."""
+    former_urls: tuple[str, ...]
+    """The URLs that the page had before it was renamed."""
+
+    @property
+    def anchors(self) -> list[str]:
+        """The anchors that search results and the field tree link to."""
+        return [each.anchor for entry in self.search.entries for each in (entry, *entry.children)]
+
+
+Indexes = dict[str, PageIndex]
+"""By `src_uri`."""
+
+
+def encode_indexes(indexes: Indexes) -> bytes:
+    """Serialize indexes for another process. Equal indexes give equal bytes."""
+    return msgspec.msgpack.encode(indexes)
+
+
+def decode_indexes(data: bytes) -> Indexes:
+    """Read the result of `encode_indexes`."""
+    return msgspec.msgpack.decode(data, type=Indexes)

@@ -1,0 +1,184 @@
+"""The search entries of a generated page."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from functools import lru_cache
+
+from apiglot.document import phrases
+from apiglot.document.localize import Document
+from apiglot.document.nodes import (
+    ChangesPage,
+    DefinitionPage,
+    Details,
+    Entry,
+    GroupPage,
+    OperationSection,
+    Page,
+    ResourcePage,
+    Section,
+    SplitPage,
+)
+from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage, Shape
+from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph
+from apiglot.text.inline import plain_text, split_sentence
+
+_SHAPES: dict[str, Shape] = {"": "", "list": "[]", "map": "{}"}
+_MAX_SUMMARY = 80
+"""Characters. A longer first sentence is cut at a word, and repeated in full in the rest."""
+
+
+def build_search_page(page: Page, document: Document) -> SearchPage:
+    """Return everything that can be found on a page."""
+    version, intro = "", page.summary if isinstance(page, SplitPage) else page.intro
+    aliases: tuple[str, ...] = ()
+    apis: tuple[str, ...] = ()
+    texts = [split_sentence(text)[0] for text in _iter_plain(page.blocks[:1])][:1] or [
+        document.locale.phrase(intro or "")
+    ]
+    if isinstance(page, ResourcePage):
+        version, aliases, apis = (
+            page.gvk.version,
+            (page.plural, *page.short_names),
+            (page.gvk.api_version, page.go_import),
+        )
+    elif isinstance(page, DefinitionPage):
+        version, apis = page.version, (page.group_version, page.go_import)
+    elif isinstance(page, GroupPage):
+        apis, texts = (page.group,), [", ".join(kind.title for kind in page.kinds)]
+    text, rest = split_summary(texts)
+    return SearchPage(
+        name=page.title,
+        src_uri=page.src_uri,
+        version=version,
+        text=text,
+        rest=rest,
+        aliases=tuple(dict.fromkeys(filter(None, aliases))),
+        # A bare `v1` or `apps` would match too many queries.
+        apis=tuple(api for api in apis if "/" in api or "." in api),
+        older=isinstance(page, ResourcePage) and bool(page.canonical),
+        entries=(
+            *(_index_section(section, document) for section in getattr(page, "sections", ())),
+            *_index_operations(getattr(page, "operations", ()), document),
+            *(_index_releases(page, document) if isinstance(page, ChangesPage) else ()),
+        ),
+    )
+
+
+def split_summary(paragraphs: Iterable[str]) -> tuple[str, str]:
+    """Split plain text into the summary that a result shows and the rest, which the browser loads on demand."""
+    first, *others = [text for each in paragraphs if (text := " ".join(each.split()))] or [""]
+    sentence, rest = split_sentence(first)
+    if len(sentence) > _MAX_SUMMARY:
+        start = sentence[:_MAX_SUMMARY]
+        sentence, rest = (start.rpartition(" ")[0] or start).rstrip(",;:") + "…", first
+    return sentence, " ".join(filter(None, (rest, *others)))
+
+
+def _index_section(section: Section, document: Document) -> SearchEntry:
+    text, rest = _describe(section.details)
+    return SearchEntry(
+        kind="type",
+        name=section.title,
+        anchor=section.anchor,
+        text=text,
+        rest=rest,
+        badges=_badges(section.details, document),
+        children=tuple(_index_entry(field, document, is_field=True) for field in section.fields),
+    )
+
+
+def _index_entry(entry: Entry, document: Document, *, is_field: bool) -> SearchEntry:
+    details = document.details(entry)
+    text, rest = _describe(details)
+    target = next((part for part in entry.type.parts if part.src_uri), None)
+    return SearchEntry(
+        kind="field" if is_field else "parameter",
+        name=entry.name,
+        anchor=entry.anchor,
+        text=text or document.locale.phrase(entry.body_text or ""),
+        rest=rest,
+        badges=_badges(details, document),
+        type=f"{target.src_uri}#{target.anchor}" if target else "",
+        shape=_SHAPES[entry.shape] if target or entry.shape == "map" else "",
+    )
+
+
+def _index_operations(operations: Iterable[OperationSection], document: Document) -> Iterator[SearchEntry]:
+    """Index each parameter once per page: under the first GET operation that has it, or else the first operation."""
+    shown = sorted((each for each in operations if each.responses), key=lambda each: each.deprecated)
+    owners: dict[str, str] = {}
+    for operation in sorted(shown, key=lambda each: each.method != "GET"):
+        for entry in _iter_parameters(operation):
+            owners.setdefault(entry.name, operation.anchor)
+    for operation in shown:
+        request = f"{operation.method} {operation.path}"
+        own = (entry for entry in _iter_parameters(operation) if owners[entry.name] == operation.anchor)
+        yield SearchEntry(
+            kind="operation",
+            name=document.locale.phrase(operation.title),
+            anchor=operation.anchor,
+            text=request,
+            rest=" ".join(filter(None, (operation.rbac_verb, *_iter_plain(operation.blocks)))),
+            children=tuple(_index_entry(entry, document, is_field=False) for entry in own),
+        )
+
+
+def _iter_parameters(operation: OperationSection) -> Iterator[Entry]:
+    return (entry for group in operation.groups for entry in group.entries)
+
+
+def _index_releases(page: ChangesPage, document: Document) -> Iterator[SearchEntry]:
+    phrase = document.locale.phrase
+    for release in page.releases:
+        text, rest = split_summary([phrases.SEPARATOR.join(map(phrase, release.counts))])
+        yield SearchEntry(kind="heading", name=release.name, anchor=release.anchor, text=text, rest=rest)
+        for group in release.groups:
+            title = group.title.text if group.title else document.locale.translations.ui("Operations")
+            version, _, name = title.rpartition(" ")
+            names = (row.link.text for row in group.rows if row.link)
+            text, rest = split_summary([*(phrase(row.sentence) for row in group.rows), *names])
+            yield SearchEntry(
+                kind="heading", name=f"{name} {version}".strip(), anchor=group.anchor, text=text, rest=rest
+            )
+
+
+def _badges(details: Details, document: Document) -> tuple[SearchBadge, ...]:
+    labels = [(badge.label, badge.warning) for badge in details.badges]
+    if details.blocks and getattr(details.blocks[0], "state", "") == "draft":
+        labels.append((phrases.DRAFT, True))
+    return tuple([SearchBadge(name=document.locale.phrase(label), warning=warning) for label, warning in labels])
+
+
+@lru_cache(maxsize=4096)
+def _describe(details: Details) -> tuple[str, str]:
+    """Return the summary and the remaining searchable text of a type, field or parameter."""
+    blocks = [*details.blocks, *details.title, *filter(None, (details.values,)), *details.item_blocks]
+    for rule in details.rules:
+        blocks += (*rule.message, CodeBlock(text=rule.code))
+    text, rest = split_summary(_iter_plain(blocks))
+    values = (
+        each
+        for phrase in (*details.constraints, *details.item_constraints)
+        for _, some in phrase.values
+        for each in some
+    )
+    # Names such as feature gates have a capital letter; keywords such as `atomic` are on too many fields to help.
+    names = dict.fromkeys(value for value in values if value != value.lower())
+    return text, " ".join(filter(None, (rest, *names)))
+
+
+def _iter_plain(blocks: Iterable[Block]) -> Iterator[str]:
+    for block in blocks:
+        if isinstance(block, Paragraph):
+            yield plain_text(block.text)
+        elif isinstance(block, CodeBlock):
+            yield block.text
+        elif isinstance(block, EnumTable):
+            yield from (f"{value.value} {plain_text(value.text)}" for value in block.values)
+        elif isinstance(block, ListBlock):
+            for item in block.items:
+                yield plain_text(item.text)
+                yield from _iter_plain(item.blocks)
+        else:
+            yield from (plain_text(cell.text) for row in block.rows for cell in row)

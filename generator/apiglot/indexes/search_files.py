@@ -1,0 +1,119 @@
+"""Encode search entries in the format that templates/theme/assets/search/index.js reads."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+
+import msgspec
+
+from apiglot.i18n.glossary import Glossary
+from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
+from apiglot.indexes.urls import REFERENCE
+
+INDEX = "search/index.json"
+TEXTS = "search/texts.json"
+"""Loaded only when names and summaries give too few results."""
+THEME_INDEX = "search/search_index.json"
+FIRST_QUERY = "search/first-query.json"
+"""Lists the files that the first query downloads."""
+WORKER = "assets/search/worker.js"
+SCRIPTS = tuple(f"assets/search/{name}.js" for name in ("words", "index", "query", "results"))
+_APOSTROPHES = re.compile("\\[['\u2019\u02bc]+\\]|['\u2019\u02bc]")
+_KINDS = {"type": 1, "operation": 2, "heading": 3}
+_SHAPES = ("", "[]", "{}")
+
+
+def build_search_files(pages: Iterable[SearchPage], glossary: Glossary) -> dict[str, bytes]:
+    """Return the data files of one locale's search, by path."""
+    index, texts = encode_pages(
+        sorted(pages, key=lambda page: (page.older, not page.url.startswith(REFERENCE), page.url))
+    )
+    files = {
+        INDEX: index | {"glossary": encode_glossary(glossary)},
+        TEXTS: texts,
+        # The theme downloads this on every page, so it stays empty.
+        THEME_INDEX: {"config": {"lang": ["en"], "separator": "[\\s\\-]+"}, "docs": []},
+        FIRST_QUERY: [INDEX, WORKER, *SCRIPTS],
+    }
+    return {path: msgspec.json.encode(content) for path, content in files.items()}
+
+
+def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[str, object]]:
+    """Return the content of index.json and of texts.json.
+
+    Pages, sections and their children are numbered in file order. The keys are:
+
+    - `pages`: [url, name, version, aliases, apis, older, sections]. A section is [kind, name, anchor, child names,
+      child types]. An anchor that follows from the names is 0; a child whose anchor does not is [name, anchor]. A type
+      is three times the number of its section, plus 1 for a list or 2 for a map.
+    - `marks`: [badge, whether it is a warning, entry numbers...].
+    - `texts`: each distinct text once.
+    - `says`: per entry, 0 for the next unused text, the 1-based number of an earlier text, or -1 for none.
+    """
+    pages = tuple(pages)
+    entries = tuple(_iter_entries(pages))
+    numbers: dict[str, int] = {}
+    badges: dict[SearchBadge, list[int]] = {}
+    for number, (src_uri, entry) in enumerate(entries):
+        if isinstance(entry, SearchEntry):
+            numbers[f"{src_uri}#{entry.anchor}"] = number
+            for badge in entry.badges:
+                badges.setdefault(badge, []).append(number)
+    index = {
+        "pages": [_encode_page(page, numbers) for page in pages],
+        "marks": [[badge.name, int(badge.warning), *where] for badge, where in badges.items()],
+        **_encode_texts(entry.text for _, entry in entries),
+    }
+    return index, _encode_texts(entry.rest for _, entry in entries)
+
+
+def encode_glossary(glossary: Glossary) -> list[list[str]]:
+    """Return rows of [English term, local word, pattern of its stems, inflected forms...]."""
+    rows = []
+    for term in filter(lambda term: term.en, glossary.terms):
+        preferred = [term.reading] if term.reading else [word.partition(" (")[0] for word in term.terms[:1]]
+        forms = [form for _, form in term.forms if " " not in form]
+        stems = "|".join(filter(None, map(_encode_stems, (term.stems, *term.forbidden))))
+        for number, word in enumerate((*preferred, *term.search_synonyms)):
+            variants = (stems, *(form for form in forms if form != word)) if number == 0 else ("",)
+            rows.append([term.en, word, *dict.fromkeys(variants)])
+    return rows
+
+
+def _encode_stems(stems: str) -> str:
+    """Adapt a pattern to the browser, which matches single lowercase words without apostrophes."""
+    return "" if " " in stems else _APOSTROPHES.sub("", stems).replace(r"\b", "$").lower()
+
+
+def _iter_entries(pages: Iterable[SearchPage]) -> Iterator[tuple[str, SearchPage | SearchEntry]]:
+    for page in pages:
+        yield page.src_uri, page
+        for entry in page.entries:
+            yield from ((page.src_uri, each) for each in (entry, *entry.children))
+
+
+def _encode_texts(texts: Iterable[str]) -> dict[str, object]:
+    numbers = {"": -1}
+    references = []
+    for text in texts:
+        references.append(numbers.get(text, 0))
+        numbers.setdefault(text, len(numbers))
+    return {"texts": list(numbers)[1:], "says": references}
+
+
+def _encode_page(page: SearchPage, numbers: Mapping[str, int]) -> list[object]:
+    sections = [_encode_section(entry, numbers) for entry in page.entries]
+    return [page.url, page.name, page.version, list(page.aliases), page.apis, int(page.older), sections]
+
+
+def _encode_section(section: SearchEntry, numbers: Mapping[str, int]) -> list[object]:
+    usual_anchor, prefix = section.name, f"{section.anchor}-"
+    if section.kind == "operation":
+        usual_anchor, prefix = section.name.lower().replace(" ", "-"), f"{section.anchor}-query-"
+    row = [_KINDS[section.kind], section.name, 0 if section.anchor == usual_anchor else section.anchor]
+    names = [each.name if each.anchor == prefix + each.name else [each.name, each.anchor] for each in section.children]
+    types = [len(_SHAPES) * numbers.get(each.type, 0) + _SHAPES.index(each.shape) for each in section.children]
+    if any(types):
+        return [*row, names, types]
+    return [*row, names] if names else row

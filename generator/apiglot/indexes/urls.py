@@ -1,0 +1,20 @@
+"""URLs within one locale of a site."""
+
+from __future__ import annotations
+
+import posixpath
+from functools import lru_cache
+
+REFERENCE = "reference/"
+
+
+@lru_cache(maxsize=4096)
+def relative_url(target: str, base: str) -> str:
+    """Return the link from one directory URL to a target. A directory keeps its final slash."""
+    return posixpath.relpath(target or ".", base or ".") + ("/" if target.endswith("/") or not target else "")
+
+
+def is_rename(source: str, target: str) -> bool:
+    """Return whether a redirect leads from a page's former name, not from a kind's URL without a version."""
+    source, target = source.rstrip("/"), target.rstrip("/")
+    return posixpath.dirname(source) == posixpath.dirname(target) and source != target.rpartition("-")[0]

@@ -1,0 +1,68 @@
+"""The Content-Security-Policy of a site.
+
+It allows the site's own files and the inline scripts in the theme's templates. Any other inline script gets no hash,
+however it reached a page.
+"""
+
+from __future__ import annotations
+
+import glob
+import re
+from base64 import b64encode
+from collections.abc import Iterable, Iterator
+from hashlib import sha256
+from pathlib import Path
+
+POLICY_FILE = "content-security-policy.txt"
+"""The file at the site's root that contains the header's value."""
+# Scripts with attributes are files, or data that no browser runs.
+_SCRIPT = re.compile(rb"<script>(.*?)</script>", re.DOTALL)
+_FILLED = re.compile(rb"\{\{.*?\}\}")
+# The only variable in the theme's scripts: the relative URL of the locale.
+_BASE = re.compile(rb'(?<=new URL\(")[\w./~-]*(?=",location\))')
+_FIXED = (
+    "default-src 'none'",
+    "style-src 'self' 'unsafe-inline'",
+    "img-src 'self' data:",
+    "font-src 'self'",
+    "connect-src 'self'",
+    "worker-src 'self'",
+    "base-uri 'none'",
+    "form-action 'self'",
+    "frame-ancestors 'none'",
+)
+"""Print views set their running title in an inline style, and the theme's icons are data URLs."""
+
+
+def hash_scripts(*pages: str) -> tuple[str, ...]:
+    """Return the sorted hashes of all inline scripts in trusted pages."""
+    return _hashes(script for page in pages for script in _SCRIPT.findall(page.encode()))
+
+
+def hash_theme_scripts(site_dir: Path, theme: Iterable[str]) -> tuple[str, ...]:
+    """Return the hashes of the inline scripts in a built site that come from the theme's template folders."""
+    known = {_BASE.sub(b"", script) for folder in theme for script in _template_scripts(Path(folder))}
+    found = {script for page in _read_html_files(site_dir) for script in _SCRIPT.findall(page)}
+    return _hashes(script for script in found if _BASE.sub(b"", script) in known)
+
+
+def _template_scripts(folder: Path) -> Iterator[bytes]:
+    for template in _read_html_files(folder):
+        yield from _SCRIPT.findall(_FILLED.sub(b"", template))
+
+
+def _read_html_files(folder: Path) -> Iterator[bytes]:
+    # Unlike pathlib, glob skips hidden folders: the theme keeps thousands of icons in one.
+    paths = (folder / name for name in glob.iglob("**/*.html", root_dir=folder, recursive=True))  # noqa: PTH207
+    return (path.read_bytes() for path in paths if path.is_file())
+
+
+def _hashes(scripts: Iterable[bytes]) -> tuple[str, ...]:
+    return tuple(sorted({f"sha256-{b64encode(sha256(script).digest()).decode()}" for script in scripts}))
+
+
+def format_policy(hashes: Iterable[str]) -> str:
+    """Return the value of the header, allowing the inline scripts with the given hashes."""
+    default, *rest = _FIXED
+    scripts = " ".join(["script-src 'self'", *(f"'{each}'" for each in sorted(set(hashes)))])
+    return "; ".join((default, scripts, *rest))

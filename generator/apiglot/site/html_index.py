@@ -1,0 +1,81 @@
+"""Index HTML that does not come from the Document: users' pages, and sections that a template override adds."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any
+
+import lxml.html
+from msgspec.structs import replace
+
+from apiglot.indexes.records import SearchEntry, SearchPage
+from apiglot.indexes.search import split_summary
+
+_HEADINGS = frozenset({"h1", "h2", "h3", "h4", "h5", "h6"})
+_BLOCKS = _HEADINGS | {"p", "dd", "dt", "li", "summary", "td", "th", "div", "pre", "br", "blockquote", "section"}
+_SKIPPED = frozenset({"script", "style", "template", "svg"})
+
+
+@dataclass
+class _Section:
+    """A heading or an anchored term, with the text up to the next one."""
+
+    tag: str
+    anchor: str = ""
+    name: str = ""
+    paragraphs: list[str] = field(default_factory=lambda: [""])
+
+
+def index_html(html: str, title: str) -> SearchPage:
+    """Return a page's search entries: one per heading, with the anchored terms below it as its fields."""
+    sections = [_Section("h1")]
+    root = lxml.html.document_fromstring(
+        f"<body>{html}".encode(errors="replace"), lxml.html.HTMLParser(encoding="utf-8")
+    )
+    _collect(root, sections)
+    entries: list[SearchEntry] = []
+    for section in sections[1:]:
+        text, rest = split_summary(section.paragraphs)
+        entry = SearchEntry(kind="heading", name=section.name, anchor=section.anchor, text=text, rest=rest)
+        if section.tag == "dt" and entries:
+            entries[-1] = replace(
+                entries[-1], kind="type", children=(*entries[-1].children, replace(entry, kind="field"))
+            )
+        else:
+            entries.append(entry)
+    text, rest = split_summary(sections[0].paragraphs)
+    return SearchPage(name=sections[0].name or title, text=text, rest=rest, entries=tuple(entries))
+
+
+def _collect(element: Any, sections: list[_Section]) -> None:
+    """Append an element's text to the current section, starting a new one at each heading and anchored term."""
+    if not isinstance(element.tag, str) or element.tag in _SKIPPED or _is_excluded(element):
+        return
+    if element.tag == "h1" and len(sections) == 1 and not sections[0].name:
+        sections[0].name = _read_name(element)
+    elif element.get("id") and (element.tag in _HEADINGS or (element.tag == "dt" and len(sections) > 1)):
+        sections.append(_Section(element.tag, element.get("id"), _read_name(element)))
+    else:
+        boundary = [""] if element.tag in _BLOCKS else []
+        sections[-1].paragraphs += boundary
+        _collect_content(element, sections)
+        sections[-1].paragraphs += boundary
+
+
+def _collect_content(element: Any, sections: list[_Section]) -> None:
+    sections[-1].paragraphs[-1] += element.text or ""
+    for child in element:
+        _collect(child, sections)
+        sections[-1].paragraphs[-1] += child.tail or ""
+
+
+def _is_excluded(element: Any) -> bool:
+    return "headerlink" in element.classes or "data-search-exclude" in element.attrib
+
+
+def _read_name(element: Any) -> str:
+    """Return the text of a heading, or the first code span of a term."""
+    code = element.find(".//code") if element.tag == "dt" else None
+    scratch = _Section(element.tag)
+    _collect_content(element if code is None else code, [scratch])
+    return " ".join(" ".join(scratch.paragraphs).split())
