@@ -2,28 +2,28 @@
 # A project in a subfolder adds `args: [--project, website/api]`.
 - id: apiglot-import
   name: apiglot import
-  description: Takes in what the sources that apiglot.yml names say, where they are in the repository.
+  description: Import the sources listed in apiglot.yml, if they are present.
   entry: apiglot import --if-present
   language: python
   pass_filenames: false
   always_run: true
 - id: apiglot-update
   name: apiglot update
-  description: Brings catalogs and model files into step and canonical form.
+  description: Synchronize the catalogs with the model.
   entry: apiglot update
   language: python
   pass_filenames: false
   always_run: true
 - id: apiglot-generate
   name: apiglot generate
-  description: Writes the pages that follow from the model and the translations.
+  description: Regenerate the pages.
   entry: apiglot generate
   language: python
   pass_filenames: false
   always_run: true
 - id: apiglot-check
   name: apiglot check
-  description: What is committed must be what would be generated, and the catalogs sound.
+  description: Check for stale files, bad translations and broken links.
   entry: apiglot check
   language: python
   pass_filenames: false

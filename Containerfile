@@ -1,4 +1,4 @@
-# Apiglot and git in a container, for who has no Python:
+# Apiglot and git in a container, for machines without Python:
 #   docker build --file Containerfile --tag apiglot .
 #   docker run --rm --user "$(id -u)" --volume "$PWD:/project" apiglot build
 FROM python:3.13-slim AS wheel
@@ -7,7 +7,7 @@ COPY . .
 RUN pip wheel --no-cache-dir --no-deps --wheel-dir /wheels .
 
 FROM python:3.13-slim
-# The comparison with another revision reads it out of git. Debian keeps no older versions that one could name here.
+# `apiglot diff` needs git. Its version is not pinned, because Debian removes old versions.
 # hadolint ignore=DL3008
 RUN apt-get update \
     && apt-get install --yes --no-install-recommends git \

@@ -2,13 +2,25 @@ name: Apiglot
 description: Checks an Apiglot project and builds its site.
 inputs:
   project:
-    description: The folder that holds apiglot.yml.
+    description: The directory that contains apiglot.yml.
     default: .
   package:
-    description: What pip installs.
-    default: apiglot
+    description: A git URL or wheel to install. By default, the action installs its own copy of Apiglot.
+    default: ""
+  regenerate:
+    description: Regenerate catalogs and pages before the check. If false, stale committed files fail the run.
+    default: "true"
+  base:
+    description: A git revision to compare the API with. By default, nothing is compared.
+    default: ""
+  fail-on:
+    description: "The lowest level of API change that fails the run: error, warning, info or none."
+    default: error
+  ack:
+    description: A file of accepted API changes, relative to the project.
+    default: ""
   python:
-    description: The version of Python.
+    description: The Python version.
     default: "3.12"
   site:
     description: The folder for the built site, relative to the top of the repository.
@@ -22,13 +34,29 @@ runs:
     - name: Install Apiglot
       shell: bash
       env:
-        PACKAGE: ${{ inputs.package }}
+        PACKAGE: ${{ inputs.package || github.action_path }}
       run: pip install "$PACKAGE"
-    - name: Check what is committed
+    - name: Regenerate catalogs and pages
+      if: inputs.regenerate == 'true'
+      shell: bash
+      working-directory: ${{ inputs.project }}
+      run: |
+        apiglot update
+        apiglot generate
+    - name: Check
       shell: bash
       env:
         PROJECT: ${{ inputs.project }}
       run: apiglot check --format github --project "$PROJECT"
+    - name: Report API changes
+      if: inputs.base != ''
+      shell: bash
+      working-directory: ${{ inputs.project }}
+      env:
+        ACK: ${{ inputs.ack }}
+        BASE: ${{ inputs.base }}
+        FAIL_ON: ${{ inputs.fail-on }}
+      run: apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format github --fail-on "$FAIL_ON"
     - name: Build the site
       shell: bash
       env:

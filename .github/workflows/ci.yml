@@ -1,4 +1,4 @@
-# What a change of this repository must pass: the checks and the tests, on a clean checkout.
+# Runs this repository's checks and tests on a clean checkout.
 name: ci
 on:
   push:

@@ -1,38 +1,40 @@
-# A reusable workflow for projects that Apiglot builds: check, what the change means, and the built pages to look at.
+# A reusable workflow that checks an Apiglot project, reports its API changes and uploads the built site.
+# docs/en/guides/ci.md shows how to call it.
 #
-#   jobs:
-#     docs:
-#       permissions:
-#         contents: read
-#         pull-requests: write
-#       uses: OWNER/apiglot/.github/workflows/docs.yml@v0.1.0
-#
-# `pull-requests: write` is for the comment alone; without it, or for a pull request from a fork, there is none.
+# GitHub refuses to start a called workflow that requests more than its caller grants, even for a skipped job. So
+# neither the workflow nor its comment job declares permissions: the comment job inherits the caller's.
 name: docs
 on:
   workflow_call:
     inputs:
       project:
-        description: The folder that holds apiglot.yml.
+        description: The directory that contains apiglot.yml.
         type: string
         default: .
       package:
-        description: What pip installs.
+        description: Where pip gets Apiglot, which is not on PyPI. A git URL, or the path of a wheel in the project.
         type: string
-        default: apiglot
+        required: true
+      ack:
+        description: A file of accepted API changes, relative to the project.
+        type: string
+        default: ""
+      regenerate:
+        description: Regenerate catalogs and pages before the check. If false, stale committed files fail the run.
+        type: boolean
+        default: true
       python:
-        description: The version of Python.
+        description: The Python version.
         type: string
         default: "3.12"
       fail-on:
-        description: "The level of a change of the API that fails the run: error, warning, info or none."
+        description: "The lowest level of API change that fails the run: error, warning, info or none."
         type: string
         default: error
       comment:
         description: Whether a pull request gets a comment, which later runs update.
         type: boolean
         default: true
-permissions: {}
 jobs:
   check:
     runs-on: ubuntu-24.04
@@ -44,7 +46,8 @@ jobs:
         shell: bash
         working-directory: ${{ inputs.project }}
     env:
-      BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+      BASE: ${{ github.event.pull_request.base.sha || github.event.merge_group.base_sha || github.event.before }}
+      ACK: ${{ inputs.ack }}
       FAIL_ON: ${{ inputs.fail-on }}
       PACKAGE: ${{ inputs.package }}
     steps:
@@ -58,35 +61,36 @@ jobs:
           python-version: ${{ inputs.python }}
       - name: Install Apiglot
         run: pip install "$PACKAGE"
-      - name: Write what follows from translations, where nothing else has changed
+      - name: Regenerate catalogs and pages
+        if: inputs.regenerate
         run: |
-          changed=$(git diff --name-only "$BASE" HEAD || echo unknown)
-          if ! grep --quiet --invert-match --extended-regexp '\.po$|/glossary\.csv$' <<<"$changed"; then
-            apiglot update
-            apiglot generate
+          apiglot update
+          apiglot generate
+          if [ -n "$(git status --porcelain -- '*.pot')" ]; then
+            echo "::warning::Translators do not have the latest messages. Run apiglot update and commit the result."
           fi
-      - name: Check what is committed
+      - name: Check
         id: check
         if: ${{ !cancelled() }}
         run: apiglot check --format github
-      - name: Say what the change means
+      - name: Report API changes
         id: diff
-        if: ${{ !cancelled() }}
+        if: ${{ !cancelled() && env.BASE != '' }}
         run: |
           mkdir -p "$RUNNER_TEMP/apiglot"
-          apiglot diff "$BASE" --format markdown --fail-on none > "$RUNNER_TEMP/apiglot/comment.md"
-          apiglot diff "$BASE" --format github --fail-on "$FAIL_ON"
-      - name: Build the pages
+          apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format markdown --fail-on none > "$RUNNER_TEMP/apiglot/comment.md"
+          apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format github --fail-on "$FAIL_ON"
+      - name: Build the site
         if: ${{ !cancelled() }}
         run: apiglot build --strict --site "$RUNNER_TEMP/apiglot/site"
-      - name: Keep the comment
+      - name: Upload the comment
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@b4b15b8c7c6ac21ea08fcf65892d2ee8f75cf882 # v4.4.3
         with:
           name: apiglot-comment
           path: ${{ runner.temp }}/apiglot/comment.md
           if-no-files-found: ignore
-      - name: Keep the built pages
+      - name: Upload the site
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@b4b15b8c7c6ac21ea08fcf65892d2ee8f75cf882 # v4.4.3
         with:
@@ -96,14 +100,12 @@ jobs:
           if-no-files-found: ignore
   comment:
     needs: check
-    # A run for a fork has no right to comment; its report stands in the summary of the job.
+    # The token of a pull request from a fork is read-only. Its report is in the job summary.
     if: >-
       ${{ !cancelled() && inputs.comment && github.event_name == 'pull_request'
       && github.event.pull_request.head.repo.full_name == github.repository }}
     runs-on: ubuntu-24.04
     timeout-minutes: 5
-    permissions:
-      pull-requests: write
     env:
       GH_TOKEN: ${{ github.token }}
       NUMBER: ${{ github.event.pull_request.number }}
@@ -113,14 +115,18 @@ jobs:
         with:
           name: apiglot-comment
           path: comment
-      - name: Comment once, and update that comment
+      - name: Create or update the comment
         shell: bash
         run: |
+          skip() {
+            echo "::warning::Cannot comment. Grant pull-requests: write, or set comment: false. The report is in the job summary."
+            exit 0
+          }
           marker='<!-- apiglot diff -->'
           id=$(gh api --paginate "repos/$REPOSITORY/issues/$NUMBER/comments" \
-            --jq ".[] | select(.user.type == \"Bot\") | select(.body | startswith(\"$marker\")) | .id" | head -n 1)
+            --jq ".[] | select(.user.type == \"Bot\") | select(.body | startswith(\"$marker\")) | .id" | sed -n 1p) || skip
           if [ -n "$id" ]; then
-            gh api --silent --method PATCH "repos/$REPOSITORY/issues/comments/$id" --field body=@comment/comment.md
+            gh api --silent --method PATCH "repos/$REPOSITORY/issues/comments/$id" --field body=@comment/comment.md || skip
           else
-            gh api --silent --method POST "repos/$REPOSITORY/issues/$NUMBER/comments" --field body=@comment/comment.md
+            gh api --silent --method POST "repos/$REPOSITORY/issues/$NUMBER/comments" --field body=@comment/comment.md || skip
           fi

@@ -1,7 +1,4 @@
-"""A new project on disk, and the files that a new locale of a project needs.
-
-In: a folder and what the project is made of. Out: files that are not there yet; none that stands is overwritten.
-"""
+"""Create projects, the files of new locales, and template overrides. Existing files are never replaced."""
 
 from __future__ import annotations
 
@@ -16,6 +13,7 @@ from apiglot.bundled import bundled_path
 from apiglot.errors import ConfigError, OutputError
 from apiglot.model.yamlread import nearest
 from apiglot.pipeline.checks import has_home, shipped_templates
+from apiglot.pipeline.install_source import find_install_source
 from apiglot.pipeline.project import Project, below_repository
 from apiglot.site.scaffold import OF_THE_REPOSITORY, NewProject, project_files
 from apiglot.tree import File, Plan, apply, locked
@@ -24,25 +22,26 @@ _SETTINGS = "mkdocs.yml"
 _ALTERNATE = re.compile(r"^ *- \{name: .*, link: /([\w-]+)/, lang: .*\}\n", re.MULTILINE)
 
 
-def new_project(folder: Path, new: NewProject) -> tuple[str, ...]:
-    """Writes the files of a new project that are not there yet; their paths relative to it, sorted.
+def create_project(folder: Path, new: NewProject) -> tuple[str, ...]:
+    """Write the missing files of a new project and return their sorted paths, relative to `folder`.
 
-    What GitHub and pre-commit read at the top of a repository only is written there.
+    The workflow and the pre-commit hooks go to the top of the git repository, where those tools look for them.
 
     Raises:
-        OutputError: the folder holds a project already, or cannot be written.
+        OutputError: The directory already contains a project, or cannot be written.
     """
     if (folder / "apiglot.yml").exists():
-        raise OutputError("holds a project already; choose another folder", where=str(folder))
+        raise OutputError("Already contains a project. Choose another directory.", where=str(folder))
     try:
         folder.mkdir(parents=True, exist_ok=True)
     except OSError as error:
-        raise OutputError(f"cannot be made: {error.strerror}; choose another folder", where=str(folder)) from None
+        raise OutputError(f"Cannot create the directory: {error.strerror}. Choose another one.", where=str(folder)) from None
     below = below_repository(folder)
     up = "../" * below.count("/")
+    package = new.package or find_install_source(folder / up)
     written = []
     with locked(folder):
-        for path, text in project_files(msgspec.structs.replace(new, below=below)):
+        for path, text in project_files(msgspec.structs.replace(new, below=below, package=package)):
             place = f"{up}{path}" if path in OF_THE_REPOSITORY else path
             if not (folder / place).exists():
                 apply(Plan(added=(File(path=path, content=text.encode()),)), folder / up if place != path else folder)
@@ -50,17 +49,24 @@ def new_project(folder: Path, new: NewProject) -> tuple[str, ...]:
     return tuple(sorted(written))
 
 
-def unread_lines(folder: Path, written: tuple[str, ...]) -> Iterator[str]:
-    """What a person has to do where a repository had hooks or a workflow of its own."""
+def list_setup_steps(folder: Path, written: tuple[str, ...]) -> Iterator[str]:
+    """Yield the steps that the user has to take to finish the CI setup."""
     below = below_repository(folder)
     up, option = "../" * below.count("/"), f" --project {shlex.quote(below)}" if below else ""
     for path, what in zip(OF_THE_REPOSITORY, ("a step", "a local hook"), strict=True):
         if f"{up}{path}" not in written:
-            yield f"{up}{path} stands and was left alone: add {what} there that runs `apiglot check{option}`"
+            yield f"{up}{path} already exists and was not changed. Add {what} that runs `apiglot check{option}`"
+    workflow = f"{up}{OF_THE_REPOSITORY[0]}"
+    if workflow in written:
+        package = find_install_source(folder / up)
+        if not package:
+            yield f"Set APIGLOT_PACKAGE in {workflow} to a git URL or a committed wheel of Apiglot. It is not on PyPI."
+        elif package.startswith("./"):
+            yield f"Commit {package}: {workflow} installs Apiglot from it."
 
 
-def locale_plan(project: Project) -> Plan:
-    """What the locales of apiglot.yml still need: settings for MkDocs, a home page, a line in the language switcher."""
+def plan_locale_files(project: Project) -> Plan:
+    """Plan the missing MkDocs settings, glossary, home page and language switcher entry of each locale."""
     codes = project.config.locale_codes
     scaffold = dict(project_files(NewProject(locales=codes, title=project.config.title)))
     wanted = {}
@@ -74,37 +80,43 @@ def locale_plan(project: Project) -> Plan:
         if not has_home(project, code):
             wanted[f"{project.config.paths.docs}/{code}/index.md"] = scaffold[f"docs/{code}/index.md"]
     added = tuple(File(path=path, content=wanted[path].encode()) for path in sorted(wanted))
-    return Plan(added=added, changed=_switcher(project, scaffold[_SETTINGS]))
+    return Plan(added=added, changed=_update_language_switcher(project, scaffold[_SETTINGS]))
 
 
-def template_plan(project: Project, name: str) -> Plan:
-    """What puts a template that ships into the project's folder.
+def plan_template_override(project: Project, name: str) -> Plan:
+    """Plan a copy of a built-in template in the project.
 
     Raises:
-        ConfigError: no template has the name, or the project has it already.
+        ConfigError: The template does not exist, or the project already overrides it.
     """
     if name not in shipped_templates():
         advice = nearest(name, shipped_templates()) or "; `apiglot templates` lists them"
         raise ConfigError(f"no template is called {name!r}{advice}")
     place = f"{project.config.paths.templates}/{name}"
     if (project.root / place).exists():
-        raise ConfigError("stands already; delete it first to begin anew", where=place)
+        raise ConfigError("Already exists. To start again, delete it first.", where=place)
     return Plan(added=(File(path=place, content=bundled_path("templates", name).read_bytes()),))
 
 
-def _switcher(project: Project, scaffold: str) -> tuple[File, ...]:
-    """mkdocs.yml with the languages that its switcher lacks, where its switcher has the form that `init` writes."""
+def _update_language_switcher(project: Project, scaffold: str) -> tuple[File, ...]:
+    """Add missing languages to mkdocs.yml, if its switcher still has the form that `init` writes."""
     path = project.root / _SETTINGS
     if not path.is_file():
         return ()
     try:
         text = path.read_text(encoding="utf-8")
     except (OSError, UnicodeError) as error:
-        raise ConfigError(f"cannot be read: {error}; mend that and run again", where=_SETTINGS) from None
-    standing = list(_ALTERNATE.finditer(text))
-    listed = {match[1] for match in standing}
+        raise ConfigError(f"Cannot read the file: {error}. Fix it and run again.", where=_SETTINGS) from None
+    existing = list(_ALTERNATE.finditer(text))
+    listed = {match[1] for match in existing}
     missing = "".join(match[0] for match in _ALTERNATE.finditer(scaffold) if match[1] not in listed)
-    if not standing or not missing:
+    if not existing or not missing:
         return ()
-    end = standing[-1].end()
+    end = existing[-1].end()
     return (File(path=_SETTINGS, content=f"{text[:end]}{missing}{text[end:]}".encode()),)
+
+
+new_project = create_project  # TEMP-ALIAS
+unread_lines = list_setup_steps  # TEMP-ALIAS
+locale_plan = plan_locale_files  # TEMP-ALIAS
+template_plan = plan_template_override  # TEMP-ALIAS
