@@ -78,6 +78,11 @@ GIVEN: dict[str, Example] = {
     "kind-added": (api(OTHER), api(OTHER, V1)),
     "version-added": (api(V1), api(V1, V2)),
     "version-unserved": (api(V1, V2), api(resource(version="v2", unserved_versions=("v1",)))),
+    "unserved-version-added": of_kinds({}, {"unserved_versions": ("v2",)}),
+    "version-mismatch-added": tuple(
+        api(resource(definition(field()), storage=False, conversion=each), resource(version="v2", storage=True))
+        for each in ("Webhook", "")
+    ),
     "scope-changed": of_kinds({"scope": "Namespaced"}, {"scope": "Cluster"}),
     "plural-changed": of_kinds({}, {"plural": "widgetries"}),
     "conversion-changed": of_kinds({}, {"conversion": "Webhook"}),

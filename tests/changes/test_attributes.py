@@ -65,11 +65,11 @@ FACTS: dict[str, Any] = {
 EDGES = {"exclusive_minimum", "exclusive_maximum"}
 """They mean something only beside a bound, and have a test of their own."""
 NO_MEANING: dict[type[Record], set[str]] = {
-    Field: {"since"},
-    Definition: {"since", "heading"},
-    Parameter: set(),
-    Operation: {"tag"},
-    Resource: {"source", "go_import", "since", "example", "links", "unserved_versions"},
+    Field: {"since", "badges"},
+    Definition: {"since", "heading", "badges"},
+    Parameter: {"badges"},
+    Operation: {"tag", "badges"},
+    Resource: {"source", "go_import", "since", "example", "links", "samples", "path_badges", "unserved_versions"},
     Response: set(),
     Body: set(),
 }
@@ -113,8 +113,8 @@ SAMPLES: dict[type[Record], dict[str, Any]] = {
         "status_subresource": True,
         "scale_subresource": ScaleSubresource(spec_replicas_path=".a", status_replicas_path=".b"),
     },
-    Response: {"description": "D", "type": None},
-    Body: {"description": "D", "type": parse_type("number"), "required": True},
+    Response: {"description": "D", "type": None, "facts": Facts(max_items=1)},
+    Body: {"description": "D", "type": parse_type("number"), "required": True, "facts": Facts(max_items=1)},
 }
 
 
@@ -190,4 +190,4 @@ def test_an_excluded_edge_is_a_tighter_bound(edge: str):
 def test_an_excluded_edge_without_a_bound_is_still_reported():
     (change,) = find_changes(around(field()), around(field(exclusive_minimum=True)))
 
-    assert ("unclassified", "error", "false", "true") == (change.rule, change.level, change.base, change.revision)
+    assert ("unclassified", "note", "false", "true") == (change.rule, change.level, change.base, change.revision)

@@ -56,6 +56,7 @@ def test_a_change_names_type_field_path_operands_and_page():
         Change(
             rule="field-removed",
             level="error",
+            effect="breaking",
             type="com.example.v1.Widget",
             field="size",
             path="com.example.v1.Widget.size",

@@ -40,7 +40,8 @@ def test_the_example_of_a_rule_shows_it_and_nothing_else(rule_id: str):
 
     shown = {change.rule for change in find_changes(base, revision) if change.level != "hidden"}
 
-    assert {rule_id} == shown
+    # A mismatch between versions always comes with the change that caused it.
+    assert {rule_id} | ({"conversion-changed"} if "mismatch" in rule_id else set()) == shown
 
 
 @pytest.mark.parametrize("rule_id", IDS)
@@ -80,12 +81,14 @@ def test_the_docs_page_has_a_line_in_the_table_and_a_chapter_for_each_rule(rule:
 
     assert 1 == page.count(f"| [`{rule.id}`](#{rule.id}) |")
     assert 1 == page.count(f"### {rule.id} {{#{rule.id}}}")
-    assert rule.docs in page
-    assert all(f"*{variant.id}*: {variant.docs}" in page for variant in rule.variants)
+    assert rule.trigger in page
+    assert rule.fix in page
+    assert rule.levels[0] not in ("error", "warning") or "No action" not in rule.fix
+    assert all(f"*{variant.id}*: {variant.trigger}" in page for variant in rule.variants)
 
 
 def test_the_docs_page_links_only_to_rules():
-    assert set(IDS) == set(re.findall(r"\(#([^)]+)\)", render_rules_page()))
+    assert {*IDS, "adjustments"} == set(re.findall(r"\(#([^)]+)\)", render_rules_page()))
 
 
 @pytest.mark.parametrize(
@@ -94,7 +97,7 @@ def test_the_docs_page_links_only_to_rules():
         ("kind-removed", "", "error warning info"),
         ("kind-added", "", "info info info"),
         ("scope-changed", "", "error error warning"),
-        ("version-unserved", "", "warning warning info"),
+        ("version-unserved", "", "error warning info"),
         ("storage-version-changed", "", "warning warning info"),
         ("field-removed", "", "error warning info"),
         ("field-added", "", "info info info"),
@@ -141,7 +144,7 @@ def test_the_docs_page_links_only_to_rules():
     ],
 )
 def test_levels_are_those_of_the_design(rule_id: str, variant: str, expected: str):
-    assert expected == " ".join(get_rule(rule_id).level(stage, variant) for stage in (0, 1, 2))
+    assert expected == " ".join(get_rule(rule_id).get_case(variant).get_level(stage) for stage in (0, 1, 2))
 
 
 def test_an_example_is_no_change_against_itself():

@@ -177,7 +177,7 @@ def test_an_unset_variable_is_wrong_usage(repository: Path, apiglot: Apiglot, wo
     result = apiglot("--project", repository, "diff", *words)
 
     assert 2 == result.exit_code
-    assert "is empty; is the variable set" in result.stderr
+    assert "is empty. If it comes from a variable" in result.stderr
 
 
 def moved(repository: Path, folder: Path) -> Path:

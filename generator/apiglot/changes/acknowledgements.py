@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterable
 
 from apiglot.changes.change import Change
-from apiglot.changes.rules import RULES
+from apiglot.changes.rules import RULE_IDS
 from apiglot.errors import ConfigError
 from apiglot.model.record import Record
 from apiglot.model.yamlread import located, nearest, record
@@ -85,9 +85,6 @@ def parse_acks(text: str, *, where: str) -> tuple[Ack, ...]:
     return acks
 
 
-_IDS = frozenset(rule.id for rule in RULES)
-
-
 def _find_problem(ack: Ack, before: tuple[Ack, ...]) -> str:
     if not ack.reason.strip():
         return "the reason is empty; say why the change is accepted"
@@ -95,8 +92,8 @@ def _find_problem(ack: Ack, before: tuple[Ack, ...]) -> str:
         return "an entry needs either a fingerprint, or a rule and a path"
     if ack.fingerprint and not _FINGERPRINT.match(ack.fingerprint):
         return f"{ack.fingerprint!r} is not a fingerprint; copy the 12 lowercase hex digits from the report"
-    if ack.rule and ack.rule not in _IDS:
-        return f"there is no rule {ack.rule!r}{nearest(ack.rule, _IDS)}"
+    if ack.rule and ack.rule not in RULE_IDS:
+        return f"there is no rule {ack.rule!r}{nearest(ack.rule, RULE_IDS)}"
     if any((ack.fingerprint, ack.rule, ack.path) == (each.fingerprint, each.rule, each.path) for each in before):
         return "the change is acknowledged twice; keep one entry"
     return ""

@@ -1,83 +1,165 @@
-"""Two models that are being compared: look-ups into each, and what has to be known of both.
-
-In: two Apis. Out: a ModelPair, which every other module of the comparison is given: where a definition or an operation
-stands, who uses a type, and whether a type is another one under a new name (the same fields, types and facts, whatever
-the descriptions say).
-"""
+"""Lookup tables for the two models of a comparison."""
 
 from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple, TypeVar
+from collections.abc import Callable, Iterator, Mapping
+from functools import cached_property
+from typing import Any, NamedTuple
 
-import msgspec
-
-from apiglot.changes.change import Change
-from apiglot.changes.place import ApiPlace, unordered
-from apiglot.model.api import OBJECT_FACTS, Api, Definition, Facts, Field, Operation, Page, Resource
+from apiglot.changes.change import Change, Direction
+from apiglot.changes.effects import Context
+from apiglot.changes.empty_objects import define_empty_objects
+from apiglot.changes.location import WRITE_ONLY, Location
+from apiglot.changes.nodes import Node, iter_json_leaves
+from apiglot.kubernetes.metadata import is_custom_resource
+from apiglot.model.api import (
+    Api,
+    Body,
+    Definition,
+    Facts,
+    Field,
+    Operation,
+    Page,
+    Parameter,
+    Resource,
+    Response,
+)
 from apiglot.model.order import reached
-from apiglot.model.types import Array, GroupVersionKind, Map, OneOf, Ref, Type, refs, stability
+from apiglot.model.types import (
+    GroupVersionKind,
+    Ref,
+    Type,
+    refs,
+    stability,
+)
 
 _STAGES = {"": 0, "beta": 1, "alpha": 2}
 _VERSIONED_PATH = re.compile(r"/(?:api|apis/([^/]+))/(v[^/]+)(?:/|\Z)")
 
 
-def stage(version: str) -> int:
-    """How stable a version is by its name: 0 GA (or not of the Kubernetes form), 1 beta, 2 alpha."""
+def get_stage(version: str) -> int:
+    """Return 1 for a beta version, 2 for an alpha version and 0 for any other."""
     return _STAGES[stability(version)]
 
 
-def group_version(operation: Operation) -> tuple[str, str]:
-    """Of which group and version an operation is that belongs to no kind, by its path; ('', '') for none."""
+def parse_group_version(operation: Operation) -> tuple[str, str]:
+    """Return the group and version in an operation's path, or two empty strings."""
     match = _VERSIONED_PATH.match(operation.path)
     return (match[1] or "", match[2]) if match else ("", "")
 
 
-def place_of(page: Page, **more: Any) -> ApiPlace:
-    """A place on a page; keywords are attributes of ApiPlace."""
+def _locate_page(page: Page, **more: Any) -> Location:
+    """Return a location on a page. Keywords are attributes of `Location`."""
     gvk = page.gvk if isinstance(page, Resource) else None
-    return ApiPlace(gvk=gvk, page=page.definitions[0].name, stage=stage(page.version), **more)
+    return Location(gvk=gvk, page=page.definitions[0].name, stage=get_stage(page.version), **more)
+
+
+def locate_resource(resource: Resource) -> Location:
+    """Return the location of a kind as a whole."""
+    name = resource.definitions[0].name
+    return _locate_page(resource, type=name, path=str(resource.gvk), label=resource.kind, used_by=1)
 
 
 class Index:
-    """Look-ups into one model."""
+    """Lookup tables for one model."""
 
     def __init__(self, api: Api) -> None:
         self.resources = {resource.gvk: resource for resource in api.resources}
+        self.storage_versions = {
+            (gvk.group, gvk.kind): gvk for gvk in sorted(self.resources) if self.resources[gvk].storage
+        }
         self.definitions = {each.name: each for page in api.pages() for each in page.definitions}
         self.pages = {each.name: page for page in api.pages() for each in page.definitions}
-        """By the full name of a definition."""
         self.parameters = {parameter.key: parameter for parameter in api.parameters}
         self.discovery = api.discovery
-        self.operations: dict[str, tuple[Operation, ApiPlace]] = {}
-        """By request: `GET /api/v1/pods`."""
+        self.operations: dict[str, tuple[Operation, Location]] = {}
+        """By request: `GET /api/v1/pods`. The location has a direction only if it is not a Kubernetes operation."""
         for resource in api.resources:
-            self.operations |= {each.request: (each, place_of(resource)) for each in resource.operations}
+            location = _locate_page(resource)
+            self.operations |= {each.request: (each, location) for each in resource.operations}
         for operation in api.discovery:
-            self.operations[operation.request] = operation, ApiPlace(stage=stage(group_version(operation)[1]))
+            direction: Direction = "both" if operation.tag or not api.resources else ""
+            location = Location(stage=get_stage(parse_group_version(operation)[1]), direction=direction)
+            self.operations[operation.request] = operation, location
+        self._nodes: dict[str, Node] = {}
 
-    def enum_sources(self) -> frozenset[str]:
-        """The names of the sources that hold at least one enum."""
-        return frozenset(
+    def get_node(self, name: str) -> Node:
+        """Return the resolved schema of a definition."""
+        if name not in self._nodes:
+            self._nodes[name] = Node(Ref(name), None, self.definitions)
+        return self._nodes[name]
+
+    def get_root(self, gvk: GroupVersionKind) -> Node:
+        """Return the resolved schema of a kind."""
+        return self.get_node(self.resources[gvk].definitions[0].name)
+
+    @cached_property
+    def sources_without_enums(self) -> set[str]:
+        """The Kubernetes-style sources that contain no enum at all, as some releases of Kubernetes do."""
+        pages = self.pages.values()
+        return {page.source for page in pages if isinstance(page, Resource) or page.definitions[0].kinds} - {
             self.pages[name].source
             for name, definition in self.definitions.items()
-            if any(map(_states_enum, (definition, *definition.fields)))
-        )
+            if any(map(_has_enum, (definition, *definition.fields)))
+        }
+
+    @cached_property
+    def directions(self) -> dict[str, Direction]:
+        """The direction of each definition that a REST operation uses."""
+        sent: list[Parameter | Body | Response | None] = []
+        received: list[Parameter | Body | Response | None] = []
+        for operation, location in self.operations.values():
+            if location.direction:
+                sent += (operation.body, *(self.parameters[key] for key in operation.parameters))
+                received += operation.responses
+        requests = self._find_reachable(sent, skip=lambda field: field.read_only)
+        responses = self._find_reachable(received, skip=lambda field: WRITE_ONLY in field.other_rules)
+        return {
+            name: "response" if name not in requests else "both" if name in responses else "request"
+            for name in requests | responses
+        }
+
+    def _find_reachable(
+        self, parts: list[Parameter | Body | Response | None], skip: Callable[[Field], bool]
+    ) -> set[str]:
+        pending = [name for part in parts if part for name in _iter_references(part.type, get_facts(part))]
+        found: set[str] = set()
+        while pending:
+            if (definition := self.definitions.get(pending.pop())) and definition.name not in found:
+                found.add(definition.name)
+                pending += _iter_references(definition.type, definition)
+                pending += (
+                    name for each in definition.fields if not skip(each) for name in _iter_references(each.type, each)
+                )
+        return found
 
 
-def _states_enum(facts: Facts) -> bool:
-    return bool(facts.enum) or (facts.items is not None and _states_enum(facts.items))
+def get_facts(part: Parameter | Body | Response) -> Facts:
+    """Return the constraints of a parameter, body or response."""
+    return part if isinstance(part, Facts) else part.facts or Facts()
+
+
+def _iter_references(type_: Type | None, facts: Facts | None) -> Iterator[str]:
+    """Yield the definitions that a value refers to, also from inside raw JSON Schema."""
+    yield from refs(type_) if type_ else ()
+    while facts:
+        leaves = iter_json_leaves([rule.value for rule in facts.other_rules])
+        yield from (leaf.rpartition("/")[2] for leaf in leaves if isinstance(leaf, str) and "#/" in leaf)
+        facts = facts.items
+
+
+def _has_enum(facts: Facts) -> bool:
+    return bool(facts.enum) or (facts.items is not None and _has_enum(facts.items))
 
 
 class Side(NamedTuple):
-    """What only one of the two models has."""
+    """One model, seen from the things that the other one lacks."""
 
     verb: str
-    """`removed` or `added`: how the rules end that name it."""
+    """The end of the rule ids: `removed` or `added`."""
     model: Index
-    """The model that has it."""
     other: Index
 
 
@@ -89,47 +171,44 @@ class ModelPair:
         self.revision = Index(revision)
         self.sides = (Side("removed", self.base, self.revision), Side("added", self.revision, self.base))
         for _, index, other in self.sides:
-            define_objects(index, other)
-        self.shapes = Shapes(self.base, self.revision)
-        self._users = _users(self.base, self.revision)
+            for name, owner in define_empty_objects(index.definitions, other.definitions).items():
+                index.pages[name] = index.pages[owner]
+        self._users = _find_users(self.base, self.revision)
         self._served = {(gvk.group, gvk.version) for gvk in (*self.base.resources, *self.revision.resources)}
-        self._base_enums = self.base.enum_sources()
-        self._revision_enums = self.revision.enum_sources()
-        self._crds = frozenset(
-            source.name for api in (base, revision) for source in api.sources if source.format == "crd"
-        )
+        self._crd_sources = {each.name for api in (base, revision) for each in api.sources if each.format == "crd"}
 
-    def definition_place(self, name: str) -> ApiPlace:
-        """The place of a definition: on its page in the revision, or in the base when it is gone."""
-        old, new = self.base.pages.get(name), self.revision.pages.get(name)
-        index = self.revision if new else self.base
-        old_enums, new_enums = old and old.source in self._base_enums, new and new.source in self._revision_enums
-        # A custom resource is a source of its own; it states its enums or has none.
-        published = old and new and self._crds.isdisjoint((old.source, new.source))
-        return place_of(
-            index.pages[name],
+    def locate_definition(self, name: str) -> Location:
+        """Return the location of a definition: its page in the revision, or in the base if it was removed."""
+        indexes = [index for index in (self.base, self.revision) if name in index.pages]
+        pages = [index.pages[name] for index in indexes]
+        is_crd = any(
+            page.source in self._crd_sources or (isinstance(page, Resource) and is_custom_resource(page))
+            for page in pages
+        )
+        # Existing clients were written against the base, so its direction counts.
+        direction = "" if self._users[name] else indexes[0].directions.get(name, "")
+        lacks_enums = any(index.pages[name].source in index.sources_without_enums for index in indexes)
+        return _locate_page(
+            pages[-1],
             type=name,
             path=name,
-            label=index.definitions[name].short_name,
+            label=indexes[-1].definitions[name].short_name,
             used_by=len(self._users[name]),
-            first_enums=bool(published and new_enums and not old_enums),
-            last_enums=bool(published and old_enums and not new_enums),
-            same_type=self.shapes.same_type,
+            direction=direction,
+            enums_unpublished=lacks_enums and not is_crd and not direction,
+            context=Context(self.base.get_node(name), self.revision.get_node(name), is_crd),
         )
 
-    def gvk_changes(self, base: Definition, revision: Definition, place: ApiPlace) -> Iterator[Change]:
-        """The group versions in which a type is registered; one that neither model serves concerns nobody."""
+    def compare_registrations(self, base: Definition, revision: Definition, location: Location) -> Iterator[Change]:
+        """Compare the group versions that a type is registered in."""
         for gvk in sorted(set(base.kinds) ^ set(revision.kinds), key=str):
             variant = "" if (gvk.group, gvk.version) in self._served else "unserved"
             old, new = (gvk if gvk in each.kinds else None for each in (base, revision))
-            yield place.presence("gvk", old, new, variant=variant)
+            yield location.compare_optional("gvk", old, new, variant=variant)
 
 
-def _users(*indexes: Index) -> Mapping[str, set[GroupVersionKind]]:
-    """Definition -> the kinds that lead to it, through fields or operations, at whatever depth.
-
-    Those of base and revision together, so that their number is the same both ways.
-    """
+def _find_users(*indexes: Index) -> Mapping[str, set[GroupVersionKind]]:
+    """Map each definition to the kinds that use it in either model, directly or not."""
     users: defaultdict[str, set[GroupVersionKind]] = defaultdict(set)
     for index in indexes:
         for gvk, resource in index.resources.items():
@@ -138,122 +217,3 @@ def _users(*indexes: Index) -> Mapping[str, set[GroupVersionKind]]:
             for name in (*heads, *reached(heads, index.definitions, set(heads))):
                 users[name].add(gvk)
     return users
-
-
-_TEXTS = {"title", "description", "example", "items", "validations"}
-_FACTS = tuple(name for name in Facts.__struct_fields__ if name not in _TEXTS)
-
-
-class Shapes:
-    """Verdicts over one pair of models; each is found once."""
-
-    def __init__(self, base: Index, revision: Index) -> None:
-        self._base = base
-        self._revision = revision
-        self._verdicts: dict[tuple[str, str], bool] = {}
-
-    def same_type(self, base: Type, revision: Type) -> bool:
-        """Whether two type expressions have the same shape."""
-        if unordered(base) == unordered(revision) and not any(refs(base)):
-            return True
-        match base, revision:
-            case Ref(old), Ref(new):
-                return self.same(old, new)
-            case (Array(old_inner), Array(new_inner)) | (Map(old_inner), Map(new_inner)):
-                return self.same_type(old_inner, new_inner)
-            case OneOf(old_options), OneOf(new_options):
-                return len(old_options) == len(new_options) and all(map(self.same_type, old_options, new_options))
-            case _:
-                return base == revision
-
-    def same(self, base: str, revision: str) -> bool:
-        """Whether a definition of the base has the shape of a definition of the revision."""
-        pair = (base, revision)
-        if pair not in self._verdicts:
-            # Recursive types: a pair that is being compared is taken as equal until something differs.
-            self._verdicts[pair] = True
-            self._verdicts[pair] = self._compared(base, revision)
-        return self._verdicts[pair]
-
-    def _compared(self, base: str, revision: str) -> bool:
-        old, new = self._base.definitions.get(base), self._revision.definitions.get(revision)
-        if old is None or new is None:
-            return base == revision
-        names, new_names = ([(field.name, field.required) for field in each.fields] for each in (old, new))
-        return names == new_names and self._same_value(old, new) and all(map(self._same_value, old.fields, new.fields))
-
-    def _same_value(self, base: Definition | Field, revision: Definition | Field) -> bool:
-        return self.same_type(base.type, revision.type) and _same_facts(base, revision)
-
-
-def _same_facts(base: Facts | None, revision: Facts | None) -> bool:
-    """Whether two records state the same, whatever their texts say."""
-    if base is None or revision is None:
-        return base is revision
-    return (
-        all(getattr(base, name) == getattr(revision, name) for name in _FACTS)
-        and [each.rule for each in base.validations] == [each.rule for each in revision.validations]
-        and _same_facts(base.items, revision.items)
-    )
-
-
-_Holder = TypeVar("_Holder", Field, Definition)
-
-
-def define_objects(index: Index, other: Index) -> None:
-    """Gives each object that has a definition in the other model alone one here, too, without fields.
-
-    A model writes an object without fields as the type `object`, and what is stated of it beside the field that holds
-    it. With its first field it becomes a definition of its own, to which all of this moves: that alone is no difference
-    of the API.
-    """
-    for name in sorted(index.definitions.keys() & other.definitions.keys()):
-        own, theirs = index.definitions[name], other.definitions[name]
-        if own == theirs:
-            continue
-        types = {field.name: field.type for field in theirs.fields}
-        fields = tuple(_defined(field, types.get(field.name, field.type), name, index, other) for field in own.fields)
-        holder = _defined(own, theirs.type, name, index, other)
-        index.definitions[name] = msgspec.structs.replace(holder, fields=fields)
-
-
-def _defined(holder: _Holder, type_: Type, owner: str, index: Index, other: Index) -> _Holder:
-    """A field or definition; where the other's leads to an object written inside it, this one's does too."""
-    leaf, depth = type_, 0
-    while isinstance(leaf, Array | Map):
-        leaf, depth = leaf.items if isinstance(leaf, Array) else leaf.values, depth + 1
-    if not isinstance(leaf, Ref) or leaf.name in index.definitions or not leaf.name.startswith(f"{owner}."):
-        return holder
-    there = other.definitions.get(leaf.name)
-    if there is None or _with_leaf(type_, there.type) != holder.type:
-        return holder
-    rest, facts = _without_object(holder, depth)
-    index.definitions[there.name] = Definition(name=there.name, heading=there.heading, type=there.type, **facts)
-    index.pages[there.name] = index.pages[owner]
-    return msgspec.structs.replace(rest, type=type_)
-
-
-def _with_leaf(type_: Type, leaf: Type) -> Type:
-    match type_:
-        case Array(inner):
-            return Array(_with_leaf(inner, leaf))
-        case Map(inner):
-            return Map(_with_leaf(inner, leaf))
-        case _:
-            return leaf
-
-
-_Stated = TypeVar("_Stated", bound=Facts)
-
-
-def _without_object(stated: _Stated, depth: int) -> tuple[_Stated, dict[str, Any]]:
-    """The facts without those of the object, so many lists or maps further in, and these."""
-    if depth:
-        inner, facts = _without_object(stated.items or Facts(), depth - 1)
-        if depth == 1:
-            # The text about each item is the text of the item's own section.
-            facts["description"], inner = inner.description, msgspec.structs.replace(inner, description="")
-        return msgspec.structs.replace(stated, items=None if inner == Facts() else inner), facts
-    nothing = Facts()
-    facts = {name: getattr(stated, name) for name in OBJECT_FACTS}
-    return msgspec.structs.replace(stated, **{name: getattr(nothing, name) for name in OBJECT_FACTS}), facts

@@ -1,54 +1,65 @@
-"""Changes of operations: what can be called, with which parameters and bodies, and what is answered.
-
-In: the operations of base and revision. Out: changes, each cause once: what changes alike on many operations is one
-change that counts them.
-"""
+"""Compare operations with their parameters, bodies and responses."""
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator
 
-import msgspec
+from msgspec.structs import replace
 
-from apiglot.changes.change import LEVELS, Change
-from apiglot.changes.facts import TYPE, description_changes, fact_changes, type_changes
-from apiglot.changes.models import ModelPair
-from apiglot.changes.place import ApiPlace, Comparison, changed, compared, listed, switched
-from apiglot.model.api import Body, Operation, Parameter, Response
+from apiglot.changes.change import Change, severity_order
+from apiglot.changes.constraints import compare_descriptions
+from apiglot.changes.location import Location
+from apiglot.changes.models import Index, ModelPair, get_facts
+from apiglot.changes.nodes import Node
+from apiglot.changes.schemas import SchemaComparer
+from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
+from apiglot.model.api import (
+    Body,
+    Operation,
+    Parameter,
+    Response,
+)
+
+_PLACEHOLDER = re.compile(r"\{([^{}]*)\}")
+_Part = Parameter | Body | Response
 
 
-def operation_changes(models: ModelPair) -> Iterator[Change]:
-    """Every change of the operations: those that came, those that went, and what both models hold, grouped."""
-    for verb, index, other in models.sides:
-        for name in sorted(index.operations.keys() - other.operations.keys()):
-            place = msgspec.structs.replace(index.operations[name][1], path=name, label=name, used_by=1)
-            yield msgspec.structs.replace(place.change(f"operation-{verb}"), operations=(name,))
+def compare_operations(models: ModelPair) -> Iterator[Change]:
+    """Yield the changes to all operations. The same change to many operations is reported once."""
+    pairs = _match_operations(models)
+    for (verb, index, _), matched in zip(models.sides, (set(pairs), set(pairs.values())), strict=True):
+        for name in sorted(index.operations.keys() - matched):
+            location = replace(index.operations[name][1], path=name, label=name, used_by=1)
+            yield replace(location.create_change(f"operation-{verb}"), operations=(name,))
     groups: defaultdict[tuple[str, ...], list[tuple[str, Change]]] = defaultdict(list)
-    for name, change in _found(models):
-        groups[change.rule, change.path, change.base, change.revision, change.variant].append((name, change))
-    yield from map(_joined, groups.values())
+    for old_name, name in sorted(pairs.items()):
+        (old, _), (new, location) = models.base.operations[old_name], models.revision.operations[name]
+        for change in _compare_operation(old, new, location, models):
+            groups[change.rule, change.path, change.base, change.revision, change.variant].append((name, change))
+    yield from map(_merge_changes, groups.values())
 
 
-def _found(models: ModelPair) -> Iterator[tuple[str, Change]]:
-    """Each change on each operation, its path relative to the operation."""
-    for name in sorted(models.base.operations.keys() & models.revision.operations.keys()):
-        (old, _), (new, there) = models.base.operations[name], models.revision.operations[name]
-        place = msgspec.structs.replace(there, same_type=models.shapes.same_type)
-        for change in (*compared(old, new, place, OPERATION), *_parameter_changes(old, new, place, models)):
-            yield name, change
+def _match_operations(models: ModelPair) -> dict[str, str]:
+    """Map old requests to new ones. The names of path parameters are never sent, so they may differ."""
+    same = models.base.operations.keys() & models.revision.operations.keys()
+    old, new = (
+        {_PLACEHOLDER.sub("{}", name): name for name in sorted(index.operations.keys() - same)}
+        for index in (models.base, models.revision)
+    )
+    return {name: name for name in same} | {old[template]: new[template] for template in old.keys() & new.keys()}
 
 
-def _joined(members: list[tuple[str, Change]]) -> Change:
-    """One change for all operations on which the same thing changed in the same way."""
-    # The first level is the gravest one: the same difference weighs most on the most stable version.
-    gravest = min((change for _, change in members), key=lambda change: LEVELS.index(change.level))
+def _merge_changes(members: list[tuple[str, Change]]) -> Change:
+    """Merge the same change to several operations. It gets the most severe of their verdicts."""
+    worst = min((change for _, change in members), key=severity_order)
     names = sorted(name for name, _ in members)
     gvks, pages = {change.gvk for _, change in members}, {change.page for _, change in members}
-    part = gravest.path.strip()
+    part = worst.path.strip()
     where = f"{names[0]} {part}".strip() if len(names) == 1 else part or "operation"
-    return msgspec.structs.replace(
-        gravest,
+    return replace(
+        worst,
         path=where,
         label=where,
         gvk=gvks.pop() if len(gvks) == 1 else None,
@@ -58,69 +69,117 @@ def _joined(members: list[tuple[str, Change]]) -> Change:
     )
 
 
-def _parameter_changes(base: Operation, revision: Operation, place: ApiPlace, models: ModelPair) -> Iterator[Change]:
-    """The parameters of one operation, by location and name: their keys may differ between two imports."""
-    old, new = (
-        {f"{each.location} {each.name}": each for each in map(index.parameters.__getitem__, operation.parameters)}
-        for index, operation in ((models.base, base), (models.revision, revision))
-    )
-    for name in sorted(old.keys() | new.keys()):
-        before, after, there = old.get(name), new.get(name), place.inside(name)
-        if before and after:
-            yield from fact_changes(before, after, there, PARAMETER)
+def _compare_operation(base: Operation, revision: Operation, location: Location, models: ModelPair) -> Iterator[Change]:
+    """Yield the changes to one operation, with paths relative to it."""
+    if all(each.id == f"{each.method.lower()}{each.path}" for each in (base, revision)):
+        base = replace(base, id=revision.id)  # The importer derived both ids from the path.
+    yield from compare_records(base, revision, location, OPERATION)
+    request = response = location
+    if location.direction:
+        request, response = replace(location, direction="request"), replace(location, direction="response")
+    old, new = _index_parameters(base, models.base), _index_parameters(revision, models.revision)
+    for key, parameter in (old | new).items():
+        if old.get(key) != new.get(key):
+            inner = request.extend(f"{parameter.location} {parameter.name}")
+            if key in old and key in new:
+                yield from _compare_schemas(old[key], new[key], inner, models)
+            else:
+                yield _compare_presence("parameter", old.get(key), new.get(key), inner)
+    if base.body != revision.body:
+        yield from _compare_bodies(base.body, revision.body, request, models)
+    if base.responses != revision.responses:
+        yield from _compare_responses(base, revision, response, models)
+
+
+def _index_parameters(operation: Operation, index: Index) -> dict[tuple[str, str | int], Parameter]:
+    """Key parameters as the server identifies them: path parameters by position, headers regardless of case."""
+    placeholders = _PLACEHOLDER.findall(operation.path)
+    parameters: dict[tuple[str, str | int], Parameter] = {}
+    for each in (index.parameters[key] for key in operation.parameters):
+        if each.location == "path" and each.name in placeholders:
+            parameters["path", placeholders.index(each.name)] = each
         else:
-            yield _presence("parameter", before, after, there)
+            parameters[each.location, each.name.lower() if each.location == "header" else each.name] = each
+    return parameters
 
 
-def body_changes(base: Operation, revision: Operation, place: ApiPlace) -> Iterator[Change]:
-    """What a request carries."""
-    old, new = base.body, revision.body
-    if not (old and new):
-        yield _presence("body", old, new, place)
-        return
-    if old.required != new.required:
-        yield place.change("body-became-required" if new.required else "body-became-optional")
-    yield from _message_changes(old, new, place.inside(" body"))
-
-
-def _presence(rule: str, base: Parameter | Body | None, revision: Parameter | Body | None, place: ApiPlace) -> Change:
-    """The change of a parameter or body that only one model has; a new one may be required."""
+def _compare_presence(
+    subject: str, base: Parameter | Body | None, revision: Parameter | Body | None, location: Location
+) -> Change:
     variant = "required" if revision and revision.required else ""
-    return place.presence(rule, base and base.type, revision and revision.type, variant=variant)
+    return location.compare_optional(subject, base and base.type, revision and revision.type, variant=variant)
 
 
-def response_changes(base: Operation, revision: Operation, place: ApiPlace) -> Iterator[Change]:
-    """What is answered, by status code."""
+def _compare_bodies(
+    base: Body | None, revision: Body | None, location: Location, models: ModelPair
+) -> Iterator[Change]:
+    if not (base and revision):
+        yield _compare_presence("body", base, revision, location)
+        return
+    if base.required != revision.required:
+        yield location.create_change("body-became-required" if revision.required else "body-became-optional")
+    yield from _compare_schemas(base, revision, location.extend(" body"), models)
+
+
+def _compare_responses(base: Operation, revision: Operation, location: Location, models: ModelPair) -> Iterator[Change]:
     old, new = ({response.code: response for response in each.responses} for each in (base, revision))
-    yield from place.set_changes("response", old, new)
-    for code in sorted(old.keys() & new.keys()):
-        yield from _message_changes(old[code], new[code], place.inside(f" response {code}"))
+    for code in sorted(old.keys() | new.keys()):
+        if code not in old:
+            yield location.compare_optional("response", None, code)
+        elif code not in new:
+            is_success = location.direction and code.startswith("2") and "2XX" not in new
+            yield location.compare_optional("response", code, None, variant="success" if is_success else "")
+        else:
+            yield from _compare_schemas(old[code], new[code], location.extend(f" response {code}"), models)
 
 
-def _message_changes(base: Body | Response, revision: Body | Response, place: ApiPlace) -> Iterator[Change]:
-    if base.type != revision.type:
-        yield from type_changes(base, revision, place)
-    if base.description != revision.description:
-        yield from description_changes(base, revision, place)
+def _compare_schemas(base: _Part, revision: _Part, location: Location, models: ModelPair) -> Iterator[Change]:
+    old, new = get_facts(base), get_facts(revision)
+    if not isinstance(base, Parameter):
+        old, new = (replace(get_facts(each), description=each.description) for each in (base, revision))
+    if base.type and revision.type:
+        nodes = Node(base.type, old, models.base.definitions), Node(revision.type, new, models.revision.definitions)
+        yield from SchemaComparer().compare_values(old, new, location.with_schemas(*nodes), PARAMETER)
+        return
+    if base.type or revision.type:
+        yield location.create_change(
+            "type-changed", base.type or "", revision.type or "", variant="" if base.type else "compatible"
+        )
+    if old.description != new.description:
+        yield from compare_descriptions(old, new, location)
+
+
+def _media_type_row(attribute: str) -> Comparison:
+    def compare(base: Operation, revision: Operation, location: Location) -> Iterator[Change]:
+        old, new = getattr(base, attribute), getattr(revision, attribute)
+        inner, accepted = location.extend(f" {attribute}"), set(map(_normalize_media_type, new))
+        for name in sorted(set(old) - set(new)):
+            is_covered = accepted & {_normalize_media_type(name), f"{name.partition('/')[0]}/*", "*/*"}
+            adjustment = "implied" if is_covered else "undecided" if "*" in name or not new else ""
+            yield inner.compare_optional("media-type", name, None, adjustment=adjustment)
+        yield from inner.compare_sets("media-type", (), set(new) - set(old))
+
+    return (attribute,), compare
+
+
+def _normalize_media_type(name: str) -> str:
+    return name.lower().replace(" ", "").removesuffix(";charset=utf-8")
 
 
 PARAMETER: tuple[Comparison, ...] = (
-    TYPE,
-    switched("required", "parameter-became-required", "parameter-became-optional"),
-    (("key", "name", "location"), None),
+    flag_row("required", "parameter-became-required", "parameter-became-optional"),
+    (("key", "name", "location", "type"), None),
 )
-"""How each attribute of a parameter is compared that is no fact."""
+"""The attributes that a parameter adds to `Facts`."""
 
 OPERATION: tuple[Comparison, ...] = (
-    changed("id", "operation-id-changed"),
-    changed("action", "operation-action-changed"),
-    changed("kind", "operation-kind-changed"),
-    (("description",), description_changes),
-    switched("deprecated", "deprecation-added", "deprecation-removed"),
-    (("body",), body_changes),
-    (("responses",), response_changes),
-    listed("consumes", "media-type", " consumes"),
-    listed("produces", "media-type", " produces"),
-    (("method", "path", "parameters", "tag"), None),
+    value_row("id", "operation-id-changed"),
+    value_row("action", "operation-action-changed"),
+    value_row("kind", "operation-kind-changed"),
+    (("description",), compare_descriptions),
+    flag_row("deprecated", "deprecation-added", "deprecation-removed"),
+    _media_type_row("consumes"),
+    _media_type_row("produces"),
+    (("method", "path", "parameters", "body", "responses", "tag", "badges"), None),
 )
 """How each attribute of an operation is compared."""

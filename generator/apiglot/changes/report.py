@@ -1,9 +1,4 @@
-"""What a report says, whatever its format: entries, their sections, and the sentence of each.
-
-In: changes, acknowledgements, and what the changes cost each translation (i18n's merge knows; the pipeline asks it).
-Out: a Report, and entries that the formats lay out. Each cause is one entry: what changed alike in several places is
-told once and counted.
-"""
+"""The content that all report formats share: entries, sections, sentences and counts."""
 
 from __future__ import annotations
 
@@ -15,10 +10,10 @@ from typing import Literal, NamedTuple
 
 from apiglot.changes.acknowledgements import Ack, Acknowledged
 from apiglot.changes.change import LEVELS, Change, Level
-from apiglot.changes.rules import get_rule
+from apiglot.changes.rules import ADJUSTMENTS, get_rule
 from apiglot.model.record import Record
 from apiglot.model.types import version_priority
-from apiglot.output import counted
+from apiglot.output import counted, listed
 
 FailOn = Literal["error", "warning", "info", "none"]
 Locator = Callable[[Change], tuple[str, int] | None]
@@ -54,12 +49,12 @@ class MessageImpact(Record, frozen=True, kw_only=True):
 
 
 class TranslationImpact(Record, frozen=True, kw_only=True):
-    """What a change touches in one domain of one locale."""
+    """The affected messages in one domain of one locale."""
 
     locale: str
     domain: str
     fuzzy: Cost
-    """Translations that have to be looked at again."""
+    """Translations that need review."""
     new: Cost
     """Messages without a translation."""
     gone: Cost
@@ -67,14 +62,24 @@ class TranslationImpact(Record, frozen=True, kw_only=True):
     kept: Cost
     """Translations that a trivial change (letter case, white space, final punctuation) leaves as they are."""
     messages: tuple[MessageImpact, ...]
-    """The messages themselves, as many as a report should be able to name."""
+    """The first few fuzzy messages."""
+
+
+class NotCompared(Record, frozen=True, kw_only=True):
+    """Something that an import left out, so that a change to it would go unnoticed."""
+
+    reason: str
+    """A stable id, such as `dangling-ref`."""
+    what: str
+    explanation: str
+    side: Literal["base", "revision", "both"]
 
 
 class Report(Record, frozen=True, kw_only=True):
-    """Everything that `apiglot diff` has to say."""
+    """The result of `apiglot diff`."""
 
     base: str
-    """What the user calls the base: `v1.35.json`, `main`."""
+    """The base as the user named it: `v1.35.json`, `main`."""
     revision: str
     changes: tuple[Change, ...] = ()
     """Without the acknowledged ones, in `change_order`."""
@@ -82,10 +87,11 @@ class Report(Record, frozen=True, kw_only=True):
     unused: tuple[Ack, ...] = ()
     translations: tuple[TranslationImpact, ...] | None = None
     """Sorted by locale and domain; None when there is no project."""
+    not_compared: tuple[NotCompared, ...] = ()
 
 
 class ReportEntry(Record, frozen=True, kw_only=True):
-    """One cause, told once."""
+    """One line of a report."""
 
     change: Change
     """The first of the changes."""
@@ -105,16 +111,16 @@ class SentencePart(NamedTuple):
 
     text: str
     code: bool = False
-    """A value of the API; each format makes it harmless in its own way."""
+    """The text comes from the API, so each format must escape it."""
 
 
 def locate_nothing(_change: Change) -> None:
-    """No file and line: for documents that are no model."""
+    """The locator for source documents, which have no model files."""
     return
 
 
 def count_levels(changes: Iterable[Change]) -> dict[Level, int]:
-    """How many entries each level has, the gravest first; hidden changes are counted one by one."""
+    """Count the entries of each level, most severe first. Hidden changes are counted individually."""
     changes = tuple(changes)
     counts = Counter(entry.change.level for entry in group_entries(changes))
     counts["hidden"] = sum(change.level == "hidden" for change in changes)
@@ -122,25 +128,34 @@ def count_levels(changes: Iterable[Change]) -> dict[Level, int]:
 
 
 def reaches_threshold(report: Report, fail_on: FailOn) -> bool:
-    """Whether a change that is not acknowledged reaches the threshold; a note never does."""
+    """Return whether an unacknowledged change has at least the given level."""
     return fail_on != "none" and any(LEVELS.index(change.level) <= LEVELS.index(fail_on) for change in report.changes)
 
 
 def group_entries(changes: Iterable[Change]) -> tuple[ReportEntry, ...]:
-    """The changes that a person is shown, those alike as one entry, in the order of the first of each."""
+    """Group the visible changes, so that the same change in several places is one entry."""
     groups: defaultdict[tuple[str, ...], list[Change]] = defaultdict(list)
     for number, change in enumerate(changes):
         if change.level != "hidden":
-            groups[_alike(change, number)].append(change)
+            groups[_group_key(change, number)].append(change)
     return tuple(ReportEntry(change=first, also=tuple(others)) for first, *others in groups.values())
 
 
-def _alike(change: Change, number: int) -> tuple[str, ...]:
+def _group_key(change: Change, number: int) -> tuple[str, ...]:
     if not (change.type and (change.base or change.revision)) or change.rule.startswith(("gvk-", "version-")):
         return (str(number),)
-    # A text is one cause wherever it stands; a fact is one only where the field has the same name.
+    # Equal descriptions are grouped everywhere, equal constraints only for fields of the same name.
     name = "" if change.rule == "description-changed" else change.field
-    return (change.rule, change.level, name, change.base, change.revision)
+    return (
+        change.rule,
+        change.level,
+        change.adjustment,
+        change.variant,
+        change.detail,
+        name,
+        change.base,
+        change.revision,
+    )
 
 
 def group_sections(changes: Iterable[Change]) -> tuple[ReportSection, ...]:
@@ -149,7 +164,7 @@ def group_sections(changes: Iterable[Change]) -> tuple[ReportSection, ...]:
     for entry in group_entries(changes):
         found[_section_key(entry.change)].append(entry)
     return tuple(
-        ReportSection(heading=format_heading(found[key][0].change), entries=tuple(sorted(found[key], key=_gravity)))
+        ReportSection(heading=format_heading(found[key][0].change), entries=tuple(sorted(found[key], key=_entry_order)))
         for key in sorted(found)
     )
 
@@ -164,7 +179,7 @@ def _section_key(change: Change) -> tuple[object, ...]:
 
 
 def format_heading(change: Change) -> str:
-    """What a change is reported under: `storage.k8s.io/v1 CSIDriver`, a common type's full name, `Operations`."""
+    """Return a change's section heading: its kind, a common type's full name, or `Operations`."""
     if change.gvk:
         return str(change.gvk)
     if change.page:
@@ -172,48 +187,56 @@ def format_heading(change: Change) -> str:
     return "Operations" if change.operations else change.path
 
 
-def _gravity(entry: ReportEntry) -> tuple[int, str, str]:
+def _entry_order(entry: ReportEntry) -> tuple[int, str, str]:
     return (LEVELS.index(entry.change.level), entry.change.label, entry.change.rule)
 
 
 def describe_entry(entry: ReportEntry) -> Iterator[SentencePart]:
-    """The sentence of an entry, then what weighs beside it: graduation, users, other places."""
+    """Yield the sentence of an entry, with its effect, its reason and its other locations."""
     change = entry.change
+    yield SentencePart(_EFFECT_LABELS[change.effect])
     for text, name, _, _ in string.Formatter().parse(get_rule(change.rule).text(change.variant)):
         if text:
             yield SentencePart(text)
         if name is not None:
             value = str(getattr(change, name))
             yield SentencePart(value, code=True) if value else SentencePart("nothing")
+    if change.detail:
+        yield SentencePart(": ")
+        yield SentencePart(change.detail, code=True)
+    if change.adjustment:
+        yield SentencePart(f"; {ADJUSTMENTS[change.adjustment].trigger}")
     for word, version in (("to", change.graduated_to), ("from", change.graduated_from)):
         if version:
             yield SentencePart(f"; graduated {word} ")
             yield SentencePart(version, code=True)
     if change.used_by > 1:
         yield SentencePart(f"; used by {change.used_by} {'operations' if change.operations else 'kinds'}")
-    yield from _places(entry)
+    yield from _describe_other_locations(entry)
 
 
-_NAMED_PLACES = 3
+_MAX_LISTED_LOCATIONS = 3
+_MAX_LISTED_OMISSIONS = 8
+_EFFECT_LABELS = {"breaking": "Breaking: ", "may-break": "May break: ", "compatible": ""}
 
 
-def _places(entry: ReportEntry) -> Iterator[SentencePart]:
-    """Where else it is the same: the first few by name."""
+def _describe_other_locations(entry: ReportEntry) -> Iterator[SentencePart]:
+    """Name the first few other places with the same change."""
     if not entry.also:
         return
     yield SentencePart("; the same in ")
-    for number, change in enumerate(entry.also[:_NAMED_PLACES]):
+    for number, change in enumerate(entry.also[:_MAX_LISTED_LOCATIONS]):
         yield SentencePart(", " if number else "")
         yield SentencePart(change.label if change.page == entry.change.page else change.path, code=True)
-    if len(entry.also) > _NAMED_PLACES:
-        yield SentencePart(f" and {len(entry.also) - _NAMED_PLACES} more")
+    if len(entry.also) > _MAX_LISTED_LOCATIONS:
+        yield SentencePart(f" and {len(entry.also) - _MAX_LISTED_LOCATIONS} more")
 
 
 _SENTENCE = re.compile(r"(?<=[.!?])\s+|\n+")
 
 
 def extract_changed_sentences(change: Change) -> tuple[str, str]:
-    """From the first to the last sentence that differs, of base and revision; both empty for other changes."""
+    """Return the old and new sentences that differ, or two empty strings if the change is not to a text."""
     if change.rule not in {"description-changed", "deprecation-warning-changed"}:
         return "", ""
     old, new = _SENTENCE.split(change.base), _SENTENCE.split(change.revision)
@@ -228,9 +251,30 @@ def _common_length(base: list[str], revision: list[str]) -> int:
 
 
 def format_counts(counts: dict[Level, int]) -> str:
-    """`1 error, 2 notes`; `no changes` when nothing is to be shown."""
+    """Format counts as `1 error, 2 notes`, or as `no changes`."""
     shown = [counted(number, level) for level, number in counts.items() if number and level != "hidden"]
     return ", ".join(shown) or "no changes"
+
+
+def format_summary(report: Report) -> str:
+    """Return the counts, with anything that could make them look better than they are."""
+    text = format_counts(count_levels(report.changes))
+    changes = [entry.change for entry in group_entries(report.changes)]
+    if tolerated := sum(each.effect == "breaking" and each.level != "error" for each in changes):
+        text += f" ({counted(tolerated, 'breaking change')} below error level)"
+    if report.not_compared:
+        text += (
+            f"{'' if changes else ' in the compared parts'}; {counted(len(report.not_compared), 'item')} not compared"
+        )
+    return text
+
+
+def group_not_compared(report: Report) -> list[tuple[str, str]]:
+    """Return the names of the omitted items and their explanation, once per explanation."""
+    groups = defaultdict(list)
+    for item in report.not_compared:
+        groups[item.explanation + ("" if item.side == "both" else f" ({item.side} only)")].append(item.what)
+    return [(listed(names, _MAX_LISTED_OMISSIONS), explanation) for explanation, names in groups.items()]
 
 
 fails = reaches_threshold  # TEMP-ALIAS

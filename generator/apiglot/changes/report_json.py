@@ -1,8 +1,4 @@
-"""The report as JSON.
-
-In: a Report and where each change stands. Out: JSON text with everything, hidden changes included; every key is always
-there, save `translations` where there is no project.
-"""
+"""The machine-readable report. It includes hidden changes, and releases only ever add keys to it."""
 
 from __future__ import annotations
 
@@ -21,11 +17,7 @@ SCHEMA_VERSION = 1
 
 
 def render_json(report: Report, where: Locator = locate_nothing) -> str:
-    """The JSON text, indented by two spaces, with a line end.
-
-    `summary` counts the changes of each level, and as `entries` what the other formats show: what changed alike in
-    several places is one entry.
-    """
+    """Return the report as indented JSON. docs/en/guides/diff.md describes the keys."""
     levels, shown = Counter(change.level for change in report.changes), count_levels(report.changes)
     whole: dict[str, Any] = {
         "schema_version": SCHEMA_VERSION,
@@ -33,14 +25,16 @@ def render_json(report: Report, where: Locator = locate_nothing) -> str:
         "revision": report.revision,
         "summary": {
             **{level: levels[level] for level in LEVELS},
+            "breaking": sum(each.effect == "breaking" and not each.cause for each in report.changes),
             "acknowledged": len(report.acknowledged),
             "entries": {level: shown[level] for level in LEVELS if level != "hidden"},
         },
-        "changes": [_change(change, where) for change in report.changes],
+        "changes": [_convert_change(change, where) for change in report.changes],
         "acknowledged": [
-            {"change": _change(each.change, where), "reason": each.reason} for each in report.acknowledged
+            {"change": _convert_change(each.change, where), "reason": each.reason} for each in report.acknowledged
         ],
         "unused_acknowledgements": [asdict(ack) for ack in report.unused],
+        "not_compared": [asdict(item) for item in report.not_compared],
     }
     if report.translations is not None:
         whole["translations"] = msgspec.to_builtins(report.translations)
@@ -49,12 +43,15 @@ def render_json(report: Report, where: Locator = locate_nothing) -> str:
     return text.encode("utf-8", "replace").decode() + "\n"
 
 
-def _change(change: Change, where: Locator) -> dict[str, Any]:
-    """A change as change.py describes it, and where it stands: file, and line from 1; '' and 0 for none."""
-    stated = asdict(change)
-    del stated["page"]  # the file says it
+def _convert_change(change: Change, where: Locator) -> dict[str, Any]:
+    """Return a change as plain data, with its fingerprint, file and line."""
+    fields = asdict(change)
+    del fields["page"]  # `file` identifies the page
+    if example := change.counterexample:
+        manifests = {"manifest": example.manifest.value, "previous": example.previous and example.previous.value}
+        fields["counterexample"] = asdict(example) | manifests
     file, line = where(change) or ("", 0)
-    return stated | {"gvk": str(change.gvk or ""), "file": file, "line": line, "fingerprint": change.fingerprint}
+    return fields | {"gvk": str(change.gvk or ""), "file": file, "line": line, "fingerprint": change.fingerprint}
 
 
 json_report = render_json  # TEMP-ALIAS

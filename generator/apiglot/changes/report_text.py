@@ -1,8 +1,4 @@
-"""The report for a terminal or a pipe.
-
-In: a Report. Out: lines of texts with a style each; the CLI prints them, in colour or not. Nothing in an API's text can
-act on a terminal.
-"""
+"""The report for a terminal, as styled lines. Control codes in API text are escaped."""
 
 from __future__ import annotations
 
@@ -16,13 +12,14 @@ from apiglot.changes.report import (
     Report,
     ReportEntry,
     TranslationImpact,
-    count_levels,
     describe_entry,
     extract_changed_sentences,
-    format_counts,
+    format_summary,
+    group_not_compared,
     group_sections,
     locate_nothing,
 )
+from apiglot.changes.report_counterexample import format_counterexample
 from apiglot.output import cut, one_line
 
 
@@ -43,38 +40,45 @@ def strip_styles(line: Line) -> str:
 
 
 def render_text(report: Report, where: Locator = locate_nothing) -> Iterator[Line]:
-    """The lines of the report: sections, acknowledgements, translations, and the summary last."""
+    """Yield the lines of the report. The last one is the summary."""
     for section in group_sections(report.changes):
         yield (Styled(one_line(section.heading), "heading"),)
         for entry in section.entries:
-            yield from _entry(entry, where)
+            yield from _render_entry(entry, where)
         yield ()
-    yield from _acknowledgements(report)
-    yield from _translations(report.translations or ())
+    if report.not_compared:
+        yield (Styled("Not compared", "heading"),)
+        for items, explanation in group_not_compared(report):
+            yield (Styled(f"  {one_line(items)}", "code"), Styled(f": {one_line(explanation)}"))
+        yield ()
+    yield from _render_acknowledgements(report)
+    yield from _render_translations(report.translations or ())
     names = f"{one_line(report.base)} to {one_line(report.revision)}: "
-    yield (Styled(names), Styled(format_counts(count_levels(report.changes)), "heading"))
+    yield (Styled(names), Styled(format_summary(report), "heading"))
 
 
-def _entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:
+def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:
     change = entry.change
-    said = (
+    sentence = (
         Styled(cut(one_line(part.text)), "code") if part.code else Styled(part.text) for part in describe_entry(entry)
     )
-    rule = f"  [{change.rule} {change.fingerprint}]{_place(change, where)}"
-    yield (Styled(f"  {change.level:<8}", change.level), *said, Styled(rule, "faint"))
+    rule = f"  [{change.rule} {change.fingerprint}]{_format_position(change, where)}"
+    yield (Styled(f"  {change.level:<8}", change.level), *sentence, Styled(rule, "faint"))
     removed, added = extract_changed_sentences(change)
     if removed:
         yield (Styled(f"          - {cut(one_line(removed))}", "removed"),)
     if added:
         yield (Styled(f"          + {cut(one_line(added))}", "added"),)
+    for line in format_counterexample(change.counterexample) if change.counterexample else ():
+        yield (Styled(f"            {line}", "faint" if line.startswith("#") else "code"),)
 
 
-def _place(change: Change, where: Locator) -> str:
+def _format_position(change: Change, where: Locator) -> str:
     place = where(change)
     return f" {one_line(place[0])}:{place[1]}" if place else ""
 
 
-def _acknowledgements(report: Report) -> Iterator[Line]:
+def _render_acknowledgements(report: Report) -> Iterator[Line]:
     if report.acknowledged:
         yield (Styled("Acknowledged", "heading"),)
         for each in report.acknowledged:
@@ -82,7 +86,7 @@ def _acknowledgements(report: Report) -> Iterator[Line]:
             yield (Styled(what), Styled(f"  {one_line(each.reason)}", "faint"))
         yield ()
     if report.unused:
-        yield (Styled("Acknowledgements of no use", "heading"),)
+        yield (Styled("Unused acknowledgements", "heading"),)
         for ack in report.unused:
             yield (
                 Styled(f"  {one_line(ack.subject)}", "warning"),
@@ -91,7 +95,7 @@ def _acknowledgements(report: Report) -> Iterator[Line]:
         yield ()
 
 
-def _translations(impacts: tuple[TranslationImpact, ...]) -> Iterator[Line]:
+def _render_translations(impacts: tuple[TranslationImpact, ...]) -> Iterator[Line]:
     if impacts:
         yield (Styled("Translations: messages (words)", "heading"),)
         for impact in impacts:

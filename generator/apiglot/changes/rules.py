@@ -1,34 +1,19 @@
-"""What each sort of difference means: the one registry of rules, and the docs page that comes out of it.
-
-In: rules.yaml beside this module, audited by tests. Out: every rule by its id, in the order of the docs, and the text
-of their page. A rule gives a change a level that depends on how stable the version is, and the sentence that reports
-it.
-"""
+"""The diff rules of rules.yaml: their levels, their sentences and their documentation page."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator
 from pathlib import Path
+from typing import Literal
 
 import msgspec
+from msgspec.structs import asdict, replace
 
-from apiglot.changes.change import Level
+from apiglot.changes.change import Change, Direction, Effect, Level
 from apiglot.model.record import Record
 
 Levels = tuple[Level, ...]
-"""The level of a difference in a GA, a beta and an alpha version; what is left out is the one before it."""
-
-
-class Variant(Record, frozen=True, kw_only=True):
-    """A case of a rule that has levels of its own."""
-
-    id: str
-    levels: Levels
-    docs: str
-    """When it applies, as the rest of a sentence: `the field is required`."""
-    sentence: str = ""
-    """Empty: the rule's own."""
-
+"""The levels in a stable, a beta and an alpha version. The last one repeats."""
 
 _PAIRS = {
     "-added": "-removed",
@@ -39,99 +24,138 @@ _PAIRS = {
     "list-type-stated": "list-type-withdrawn",
 }
 _OPPOSITES = _PAIRS | {other: end for end, other in _PAIRS.items()}
-"""How the id of a rule ends, and how that of its mirror does."""
 
 
-class ChangeRule(Record, frozen=True, kw_only=True):
-    """One sort of difference."""
+class Verdict(Record, frozen=True, kw_only=True):
+    """The levels of a rule, a variant or an adjustment."""
 
     id: str
-    """Noun and verb: `field-removed`."""
     levels: Levels
-    sentence: str
-    """English with placeholders, a message of the `ui` domain: `{label} was removed (it was {base})`."""
-    docs: str
-    """What it means for a client or a reader; one or two sentences of Markdown."""
+    trigger: str
+    """When it applies. Reports print the trigger of an adjustment."""
+    sentence: str = ""
+    """A UI string whose placeholders are attributes of `Change`. A variant without one uses its rule's."""
+    may_break: bool = False
+    affects: Literal["both", "requests", "responses", "strict-readers"] = "both"
+    """The side of a REST API that the change can break. `strict-readers` are clients that validate responses."""
+
+    @property
+    def effect(self) -> Effect:
+        """The effect on clients."""
+        return "breaking" if self.levels[0] == "error" else "may-break" if self.may_break else "compatible"
+
+    def get_level(self, stage: int) -> Level:
+        """Return the level for stage 0 (stable), 1 (beta), or 2 and above (alpha)."""
+        return self.levels[min(stage, len(self.levels) - 1)]
+
+    def adjust_for(self, direction: Direction) -> str:
+        """Return the adjustment for a REST value that travels in the given direction, if there is one."""
+        if not direction or self.affects == "both":
+            return ""
+        if self.affects == "requests":
+            return "response-only" if direction == "response" else ""
+        if direction == "request":
+            return "request-only"
+        return "breaks-readers" if self.affects == "responses" else "surprises-readers"
+
+
+class ChangeRule(Verdict, frozen=True, kw_only=True):
+    """One kind of difference."""
+
+    fix: str = "No action is needed."
     of_text: bool = False
-    """It concerns readers only: the page "What changed" counts it apart from changes of the API."""
-    variants: tuple[Variant, ...] = ()
+    """It changes the documentation, not the API."""
+    variants: tuple[Verdict, ...] = ()
 
     @property
     def mirror(self) -> str:
-        """The rule that the same difference has when base and revision change places; often the rule itself."""
+        """The rule for the same difference with base and revision swapped."""
         ends = (self.id.removesuffix(end) + other for end, other in _OPPOSITES.items() if self.id.endswith(end))
         return next(ends, self.id)
 
-    def level(self, stage: int, variant: str = "") -> Level:
-        """The level at a stage (0 GA, 1 beta, 2 alpha and beyond), under a variant or ''."""
-        levels = next((each.levels for each in self.variants if each.id == variant), self.levels)
-        return levels[min(stage, len(levels) - 1)]
+    def get_case(self, variant: str) -> Verdict:
+        """Return a variant, or the rule itself if it has no such variant."""
+        return next((each for each in self.variants if each.id == variant), self)
 
     def text(self, variant: str = "") -> str:
-        """The sentence with its placeholders, under a variant or ''."""
-        return next((each.sentence for each in self.variants if each.id == variant), "") or self.sentence
+        """Return the sentence, with its placeholders unfilled."""
+        return self.get_case(variant).sentence or self.sentence
 
 
-_CHAPTERS = msgspec.yaml.decode(
-    Path(__file__).with_suffix(".yaml").read_bytes(), type=dict[str, tuple[ChangeRule, ...]]
-)
-RULES: tuple[ChangeRule, ...] = tuple(rule for rules in _CHAPTERS.values() for rule in rules)
+class _Registry(Record, frozen=True):
+    adjustments: tuple[Verdict, ...]
+    rules: dict[str, tuple[ChangeRule, ...]]
+
+
+_REGISTRY = msgspec.yaml.decode(Path(__file__).with_suffix(".yaml").read_bytes(), type=_Registry)
+ADJUSTMENTS = {each.id: each for each in _REGISTRY.adjustments}
+RULES = tuple(rule for rules in _REGISTRY.rules.values() for rule in rules)
 TEXT_RULES = frozenset(rule.id for rule in RULES if rule.of_text)
 _BY_ID = {rule.id: rule for rule in RULES}
+RULE_IDS = frozenset(_BY_ID)
 
 
 def get_rule(rule_id: str) -> ChangeRule:
-    """The rule that has an id.
-
-    Raises:
-        KeyError: no rule has it.
-    """
+    """Return a rule. Raises KeyError if the id is unknown."""
     return _BY_ID[rule_id]
 
 
+def classify(change: Change, adjustment: str) -> Change:
+    """Return a change with the level and effect of an adjustment, or of its own rule if `adjustment` is empty."""
+    verdict = ADJUSTMENTS[adjustment] if adjustment else get_rule(change.rule).get_case(change.variant)
+    return replace(change, adjustment=adjustment, level=verdict.get_level(change.stage), effect=verdict.effect)
+
+
+def format_change(change: Change) -> str:
+    """Return the sentence of a change as plain text."""
+    values = {name: value or "nothing" for name, value in asdict(change).items()}
+    return get_rule(change.rule).text(change.variant).format_map(values)
+
+
+_INTRODUCTION = """\
+# Diff rules
+
+`apiglot diff` gives every difference a rule. Its level depends on the version: `v1` is stable, `v1beta1` beta and
+`v1alpha1` alpha. The context of a change can replace these levels; see [Adjustments](#adjustments).
+[Detecting breaking changes](diff.md) explains how to override levels and acknowledge an intended change.
+"""
+_DIRECTIONS = {
+    "both": "",
+    "requests": " In a REST API, this is harmless in responses.",
+    "responses": " In a REST API, this is breaking in responses and harmless in requests.",
+    "strict-readers": " In a REST API, this may break clients in responses and is harmless in requests.",
+}
+
+
 def render_rules_page() -> str:
-    """The docs page of the rules, in Markdown: a table of levels, then a definition of each rule with its anchor."""
-    chapters = (line for title, rules in _CHAPTERS.items() for line in _chapter(title, rules))
-    return "\n".join([*_INTRODUCTION, *_table(), *chapters])
-
-
-_INTRODUCTION = (
-    "# Rules of the diff",
-    "",
-    "Each difference between two models has one rule, and each rule a level that depends on how stable the version is:",
-    "`v1` is GA, `v1beta1` beta, `v1alpha1` alpha. A field behind a feature gate counts one level lower. A *note*",
-    "never fails a run; what is *hidden* stands in the JSON report only. What another change brings with it (the types",
-    "and operations of a removed kind) is hidden too and names its cause.",
-    "",
-)
-
-
-def _table() -> list[str]:
-    rows = ["| rule | GA | beta | alpha |", "|---|---|---|---|"]
+    """Return the documentation page of the rules, in Markdown."""
+    lines = [_INTRODUCTION, "| Rule | Stable | Beta | Alpha |", "|---|---|---|---|"]
     for rule in RULES:
-        rows.append(f"| [`{rule.id}`](#{rule.id}) | {' | '.join(_of_stages(rule))} |")
-        rows += [f"| `{rule.id}`, {each.id} | {' | '.join(_of_stages(rule, each.id))} |" for each in rule.variants]
-    return [*rows, ""]
+        lines.append(f"| [`{rule.id}`](#{rule.id}) | {_format_levels(rule)} |")
+        lines += [f"| `{rule.id}`, {each.id} | {_format_levels(each)} |" for each in rule.variants]
+    lines += [
+        "",
+        "## Adjustments",
+        "",
+        "| Adjustment | Applies when | Stable | Beta | Alpha |",
+        "|---|---|---|---|---|",
+    ]
+    lines += [f"| `{each.id}` | {each.trigger} | {_format_levels(each)} |" for each in ADJUSTMENTS.values()]
+    for title, rules in _REGISTRY.rules.items():
+        lines += ["", f"## {title}", *(line for rule in rules for line in _describe_rule(rule))]
+    return "\n".join(lines) + "\n"
 
 
-def _chapter(title: str, rules: Sequence[ChangeRule]) -> list[str]:
-    lines = [f"## {title}", ""]
-    for rule in rules:
-        lines += [f"### {rule.id} {{#{rule.id}}}", "", rule.docs, ""]
-        lines += [f"- *{each.id}*: {each.docs}: {_in_words(rule, each.id)}." for each in rule.variants]
-        lines += [""] if rule.variants else []
-        mirrored = f"it is [`{rule.mirror}`](#{rule.mirror})"
-        round_ = "The same the other way round" if rule.mirror == rule.id else f"The other way round {mirrored}"
-        lines += [f"Level: {_in_words(rule)}. {round_}.", ""]
-    return lines
+def _describe_rule(rule: ChangeRule) -> Iterator[str]:
+    yield from ("", f"### {rule.id} {{#{rule.id}}}", "", rule.trigger + _DIRECTIONS[rule.affects], "")
+    if rule.variants:
+        yield from (f"- *{each.id}*: {each.trigger}.{_DIRECTIONS[each.affects]}" for each in rule.variants)
+        yield ""
+    yield f"**Fix:** {rule.fix}"
 
 
-def _of_stages(rule: ChangeRule, variant: str = "") -> tuple[Level, Level, Level]:
-    return rule.level(0, variant), rule.level(1, variant), rule.level(2, variant)
-
-
-def _in_words(rule: ChangeRule, variant: str = "") -> str:
-    return "{} (GA), {} (beta), {} (alpha)".format(*_of_stages(rule, variant))
+def _format_levels(verdict: Verdict) -> str:
+    return " | ".join(map(verdict.get_level, range(3)))
 
 
 rule_of = get_rule  # TEMP-ALIAS

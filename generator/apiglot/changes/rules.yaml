@@ -1,465 +1,670 @@
-# What each sort of difference means, in the order of the docs page; rules.py says what the keys are. The table that finds
-# a difference (facts.py, resources.py, operations.py) names its rule by the id.
-Kinds and types:
-- id: group-removed
-  levels: [error, warning, info]
-  sentence: The group {base} was removed with all its kinds
-  docs: Requests to any version of the group fail. The level follows its most stable version.
-- id: group-added
+# The diff rules, in the order of their documentation page. rules.py describes the keys.
+# Rule ids are stored in acknowledgement files and recorded releases, so they must not change.
+adjustments:
+- id: equivalent
+  levels: [note]
+  trigger: the same values are valid as before
+- id: implied
   levels: [info]
-  sentence: The group {revision} is new
-  docs: A group that the base does not have; its kinds are new too.
-- id: kind-removed
-  levels: [error, warning, info]
-  sentence: The kind was removed
-  docs: No version of the kind is left; manifests and clients that use it fail.
-- id: kind-added
+  trigger: everything that was valid still works
+- id: defaulted
   levels: [info]
-  sentence: The kind is new
-  docs: The base has no version of the kind.
-- id: version-removed
-  levels: [error, warning, info]
-  sentence: The version was removed; the kind still has {revision}
-  docs: 'Manifests and clients of this version fail. Where a newer version has the same shape, the report says to which
-    one the kind graduated: only `apiVersion` has to change.'
-- id: version-added
+  trigger: the server fills in the default
+- id: null-ignored
   levels: [info]
-  sentence: The version is new; the kind already had {base}
-  docs: Another version of a kind that the base has. Where an older version has the same shape, the report says from which
-    one it graduated.
-- id: version-unserved
+  trigger: the server treats null as an omitted value
+- id: still-stored
+  levels: [warning, info]
+  trigger: the object keeps unknown fields, so the value is still stored
+- id: was-unchecked
+  levels: [error, warning, info]
+  trigger: the object keeps unknown fields, so any value was accepted before
+- id: enforced
+  levels: [error, warning, info]
+  trigger: the server enforces this for custom resources
+- id: excludes
+  levels: [error, warning, info]
+  trigger: a combination of fields that was valid is now refused
+- id: undecided
   levels: [warning, warning, info]
-  sentence: The version is no longer served
-  docs: The source still names the version, but no server answers to it; stored objects stay readable through another
-    version.
-- id: version-served
-  levels: [info]
-  sentence: The version is served now
-  docs: A version that the base named without serving it.
-- id: scope-changed
-  levels: [error, error, warning]
-  sentence: The scope changed from {base} to {revision}
-  docs: A namespaced kind and a cluster-wide kind have different paths; every request has to change.
-- id: plural-changed
-  levels: [error, error, warning]
-  sentence: The plural changed from {base} to {revision}
-  docs: The plural is a part of every path of the kind and of every RBAC rule for it.
-- id: conversion-changed
-  levels: [info]
-  sentence: The conversion between versions of {label} changed from {base} to {revision}
-  docs: Without a webhook, the versions differ in nothing but `apiVersion`; with one, in whatever it converts.
-- id: storage-version-changed
-  levels: [warning, warning, info]
-  sentence: The storage version changed from {base} to {revision}
-  docs: Objects are written in another version; stored ones have to be migrated before the former version can go.
-  variants:
-  - id: first-stated
-    levels: [note]
-    docs: only one of the two sources says which version is stored
-- id: status-subresource-removed
-  levels: [error, error, warning]
-  sentence: The status subresource was removed
-  docs: Controllers that write `/status` fail, and the status becomes writable through the kind itself.
-- id: status-subresource-added
-  levels: [info]
-  sentence: The status subresource is new
-  docs: The status is written through `/status`.
-- id: scale-subresource-removed
-  levels: [error, error, warning]
-  sentence: The scale subresource was removed (it was {base})
-  docs: '`kubectl scale` and autoscalers no longer work on the kind.'
-- id: scale-subresource-added
-  levels: [info]
-  sentence: 'The scale subresource is new: {revision}'
-  docs: '`kubectl scale` and autoscalers work on the kind.'
-- id: scale-subresource-changed
-  levels: [error, error, warning]
-  sentence: The scale subresource changed from {base} to {revision}
-  docs: The numbers of the scale subresource come from other fields.
-- id: printer-column-removed
-  levels: [warning, info]
-  sentence: The column {base} of kubectl get was removed
-  docs: Scripts that read the table of `kubectl get` miss a column.
-- id: printer-column-added
-  levels: [info]
-  sentence: The column {revision} of kubectl get is new
-  docs: The table of `kubectl get` has one more column.
-- id: printer-column-changed
-  levels: [warning, info]
-  sentence: A column of kubectl get changed from {base} to {revision}
-  docs: A column of `kubectl get` shows another value, or shows it in another way.
-- id: short-name-removed
-  levels: [warning, info]
-  sentence: The short name {base} was removed
-  docs: Scripts that call the kind by this name fail.
-- id: short-name-added
-  levels: [info]
-  sentence: The short name {revision} is new
-  docs: One more name for `kubectl`.
-- id: category-removed
-  levels: [warning, info]
-  sentence: The kind left the category {base}
-  docs: '`kubectl get` of the category no longer lists the kind.'
-- id: category-added
-  levels: [info]
-  sentence: The kind joined the category {revision}
-  docs: '`kubectl get` of the category lists the kind too.'
-- id: selectable-field-removed
-  levels: [warning, info]
-  sentence: The field selector {base} was removed
-  docs: Requests with this field selector fail.
-- id: selectable-field-added
-  levels: [info]
-  sentence: The field selector {revision} is new
-  docs: One more field to select objects by.
-- id: deprecation-added
-  levels: [info]
-  sentence: '{label} is deprecated now'
-  docs: It still works; readers are told to move on.
-- id: deprecation-removed
-  levels: [info]
-  sentence: '{label} is no longer deprecated'
-  docs: The mark is gone.
-- id: definition-removed
-  levels: [info]
-  sentence: The type {type} was removed
-  docs: Nothing in the revision leads to the type. What that breaks stands at the fields and operations that led to it;
-    where one of them explains it, this entry is hidden.
-- id: definition-added
-  levels: [info]
-  sentence: The type {type} is new
-  docs: A type that the base does not have. Hidden where a new kind or field explains it.
-- id: gvk-removed
-  levels: [warning, info]
-  sentence: '{label} no longer stands for {base}'
-  docs: A type such as DeleteOptions is registered in many group versions; one of them is gone. Hidden where the group
-    version itself is gone.
-  variants:
-  - id: unserved
-    levels: [hidden]
-    docs: neither model has a kind of that group version
-- id: gvk-added
-  levels: [info]
-  sentence: '{label} stands for {revision} too'
-  docs: A type is registered in one more group version. Hidden where the group version itself is new.
-  variants:
-  - id: unserved
-    levels: [hidden]
-    docs: neither model has a kind of that group version
-Fields:
-- id: field-removed
+  may_break: true
+  trigger: the effect could not be determined
+- id: proven
   levels: [error, warning, info]
-  sentence: '{label} was removed (it was {base})'
-  docs: Manifests that set the field are refused or lose it; clients that read it find nothing.
-- id: field-added
+  trigger: a counterexample shows the effect
+- id: request-only
   levels: [info]
-  sentence: '{label} is new: {revision}'
-  docs: A field that the base does not have.
-  variants:
-  - id: required
+  trigger: it only affects requests, which stay valid
+- id: response-only
+  levels: [info]
+  trigger: it only affects responses, which stay readable
+- id: breaks-readers
+  levels: [error, warning, info]
+  trigger: responses no longer guarantee what clients rely on
+- id: surprises-readers
+  levels: [warning, warning, info]
+  may_break: true
+  trigger: responses may contain values that clients do not expect
+- id: under-overlay
+  levels: [note]
+  trigger: an overlay replaces this text and may need the same update
+rules:
+  Kinds and types:
+  - id: group-removed
+    levels: [error, warning, info]
+    sentence: The group {base} was removed with all its kinds
+    trigger: An API group is gone, so all requests to it fail. The level follows its most stable version.
+    fix: Keep serving the group until its deprecation period ends.
+  - id: group-added
+    levels: [info]
+    sentence: The group {revision} is new
+    trigger: The revision has a new API group.
+  - id: kind-removed
+    levels: [error, warning, info]
+    sentence: The kind was removed
+    trigger: No version of the kind is served any more, so its manifests and clients fail.
+    fix: Keep serving the kind until its deprecation period ends.
+  - id: kind-added
+    levels: [info]
+    sentence: The kind is new
+    trigger: The revision has a new kind.
+  - id: version-removed
+    levels: [error, warning, info]
+    sentence: The version was removed; the kind still has {revision}
+    trigger: A served version is gone. If a newer version has the same schema, the report names it, and users only
+      need to change `apiVersion`.
+    fix: Mark the version as deprecated and keep serving it until clients have moved.
+  - id: version-added
+    levels: [info]
+    sentence: The version is new; the kind already had {base}
+    trigger: An existing kind has a new version. If an older version has the same schema, the report names it.
+  - id: version-unserved
+    levels: [error, warning, info]
+    sentence: The version is no longer served
+    trigger: 'A version now has `served: false`, so requests to it fail. Stored objects stay readable through other
+      versions.'
+    fix: 'Keep `served: true` until clients have moved.'
+  - id: version-served
+    levels: [info]
+    sentence: The version is served now
+    trigger: 'A version changed from `served: false` to `served: true`.'
+  - id: unserved-version-removed
+    levels: [warning, warning, info]
+    may_break: true
+    sentence: The unserved version {base} was removed
+    trigger: A version that was already unserved was deleted. A cluster refuses the new CRD while the version is
+      in `status.storedVersions`.
+    fix: Migrate stored objects and remove the version from `status.storedVersions` before the upgrade.
+  - id: unserved-version-added
+    levels: [info]
+    sentence: The version {revision} is listed but not served
+    trigger: 'The CRD lists a new version with `served: false`.'
+  - id: version-mismatch-added
+    levels: [warning, warning, info]
+    may_break: true
+    sentence: The version differs from the storage version, without conversion, at {revision}
+    trigger: A served version newly differs from the storage version, and the CRD has no conversion webhook. Fields
+      that only one of them has are lost in a round trip.
+    fix: Add a conversion webhook, or give all versions the same schema.
+    variants:
+    - id: data-loss
+      levels: [error, warning, info]
+      trigger: a field that used to be stored is now dropped
+  - id: version-mismatch-removed
+    levels: [info]
+    sentence: The version no longer conflicts with the storage version at {base}
+    trigger: A difference from the storage version is gone, or a webhook now converts it.
+  - id: scope-changed
     levels: [error, error, warning]
-    docs: the field is required
-    sentence: '{label} is new and required: {revision}'
-- id: field-became-required
-  levels: [error, warning, info]
-  sentence: '{label} became required'
-  docs: Manifests without the field are refused.
-- id: field-became-optional
-  levels: [info]
-  sentence: '{label} became optional'
-  docs: Manifests may leave the field out; clients that read it must not rely on it.
-- id: type-changed
-  levels: [error, error, warning]
-  sentence: The type of {label} changed from {base} to {revision}
-  docs: 'Type, format or reference: values that were valid no longer are, or mean something else.'
-  variants:
-  - id: same-shape
+    sentence: The scope changed from {base} to {revision}
+    trigger: The kind moved between namespaced and cluster scope, which changes all its URLs.
+    fix: Keep the scope and add a new kind.
+  - id: plural-changed
+    levels: [error, error, warning]
+    sentence: The plural changed from {base} to {revision}
+    trigger: The plural name changed. It is part of every URL and RBAC rule for the kind.
+    fix: Restore the plural name.
+  - id: conversion-changed
     levels: [info]
-    docs: the other type has the same shape under a new name
-- id: nullable-removed
-  levels: [error, error, info]
-  sentence: '{label} may no longer be null'
-  docs: Manifests with `null` are refused.
-- id: nullable-added
-  levels: [warning, warning, info]
-  sentence: '{label} may be null now'
-  docs: Clients that read the field may find `null`.
-- id: read-only-added
-  levels: [error, warning, info]
-  sentence: '{label} is read-only now'
-  docs: What a manifest says of the field is ignored or refused.
-- id: read-only-removed
-  levels: [info]
-  sentence: '{label} is no longer read-only'
-  docs: Manifests may set the field.
-- id: preserve-unknown-fields-removed
-  levels: [error, warning, info]
-  sentence: '{label} no longer keeps unknown fields'
-  docs: Fields that the schema does not name are cut off.
-- id: preserve-unknown-fields-added
-  levels: [info]
-  sentence: '{label} keeps unknown fields now'
-  docs: Fields that the schema does not name are stored.
-- id: embedded-resource-added
-  levels: [error, warning, info]
-  sentence: '{label} has to be a whole object now, with apiVersion and kind'
-  docs: Values without `apiVersion`, `kind` and `metadata` are refused.
-- id: embedded-resource-removed
-  levels: [info]
-  sentence: '{label} need not be a whole object any more'
-  docs: Servers no longer ask for `apiVersion`, `kind` and `metadata`.
-- id: list-type-changed
-  levels: [error, warning, info]
-  sentence: The list type of {label} changed from {base} to {revision}
-  docs: Server-side apply merges the list in another way; managers may lose or overwrite items.
-- id: list-type-stated
-  levels: [note]
-  sentence: 'The list type of {label} is stated: {revision}'
-  docs: The base said nothing of how server-side apply merges the list.
-- id: list-type-withdrawn
-  levels: [error, warning, info]
-  sentence: The list type of {label} is no longer stated (it was {base})
-  docs: Without a list type, server-side apply takes the list as one value.
-- id: map-keys-changed
-  levels: [error, warning, info]
-  sentence: The keys by which items of {label} are told apart changed from {base} to {revision}
-  docs: Server-side apply takes other items for the same one.
-- id: map-type-changed
-  levels: [error, warning, info]
-  sentence: The map type of {label} changed from {base} to {revision}
-  docs: Server-side apply merges the object in another way.
-  variants:
-  - id: default
-    levels: [note]
-    docs: '`granular` is stated or withdrawn, which is the default anyway'
-- id: patch-strategy-changed
-  levels: [error, warning, info]
-  sentence: The patch strategy of {label} changed from {base} to {revision}
-  docs: A strategic merge patch of the same text has another result.
-- id: merge-key-changed
-  levels: [error, warning, info]
-  sentence: The merge key of {label} changed from {base} to {revision}
-  docs: A strategic merge patch takes other items for the same one.
-Values:
-- id: enum-value-removed
-  levels: [error, error, info]
-  sentence: '{label} no longer allows {base}'
-  docs: Manifests with this value are refused.
-- id: enum-value-added
-  levels: [warning, warning, info]
-  sentence: '{label} allows {revision} too'
-  docs: Clients that read the field may find a value that they do not know.
-  variants:
-  - id: open-set
-    levels: [info]
-    docs: the description says that values may be added
-- id: enum-added
-  levels: [error, error, info]
-  sentence: '{label} allows only {revision} now'
-  docs: The values were free; any other one is refused now.
-- id: enum-removed
-  levels: [warning, warning, info]
-  sentence: '{label} allows any value now (it allowed {base})'
-  docs: Clients that read the field may find values that they do not know.
-- id: enum-published
-  levels: [note]
-  sentence: 'The values of {label} are published: {revision}'
-  docs: 'The base document of this source holds no enums at all: the values were always checked, now they are written
-    down too.'
-- id: enum-withdrawn
-  levels: [note]
-  sentence: The values of {label} are no longer published (they were {base})
-  docs: The revision of this source holds no enums at all; nothing says that other values are allowed.
-- id: default-added
-  levels: [error, warning, info]
-  sentence: '{label} has the default {revision} now'
-  docs: A manifest without the field means something else than before.
-- id: default-removed
-  levels: [error, warning, info]
-  sentence: '{label} no longer has the default {base}'
-  docs: A manifest without the field means something else than before.
-- id: default-changed
-  levels: [error, warning, info]
-  sentence: The default of {label} changed from {base} to {revision}
-  docs: A manifest without the field means something else than before.
-- id: bound-tightened
-  levels: [error, warning, info]
-  sentence: '{label} allows less: {base} became {revision}'
-  docs: Values that were valid are refused.
-  variants:
-  - id: alone
+    sentence: The conversion between versions of {label} changed from {base} to {revision}
+    trigger: A conversion webhook was added or removed.
+    fix: Deploy a new webhook before the CRD that uses it.
+  - id: storage-version-changed
+    levels: [warning, warning, info]
+    sentence: The storage version changed from {base} to {revision}
+    trigger: New objects are stored in another version.
+    fix: Migrate stored objects before you remove the old version.
+    variants:
+    - id: first-stated
+      levels: [note]
+      trigger: only one of the two sources says which version is stored
+  - id: status-subresource-removed
+    levels: [error, error, warning]
+    sentence: The status subresource was removed
+    trigger: Requests to `/status` fail, and the main resource now accepts changes to the status.
+    fix: Restore `subresources.status`.
+  - id: status-subresource-added
     levels: [error, warning, info]
-    docs: the base states no such bound
-    sentence: '{label} allows less: {revision} is new'
-- id: bound-loosened
-  levels: [warning, info]
-  sentence: '{label} allows more: {base} became {revision}'
-  docs: Clients that read the field may find values beyond the former bound.
-  variants:
-  - id: alone
+    sentence: The status subresource is new
+    trigger: The server now drops `status` from ordinary create and update requests.
+    fix: Update controllers to write to `/status` in the same release.
+  - id: scale-subresource-removed
+    levels: [error, error, warning]
+    sentence: The scale subresource was removed (it was {base})
+    trigger: Requests to `/scale` fail, including those of `kubectl scale` and autoscalers.
+    fix: Restore `subresources.scale`.
+  - id: scale-subresource-added
+    levels: [info]
+    sentence: 'The scale subresource is new: {revision}'
+    trigger: The kind now supports `kubectl scale` and autoscalers.
+  - id: scale-subresource-changed
+    levels: [error, error, warning]
+    sentence: The scale subresource changed from {base} to {revision}
+    trigger: The scale subresource uses other fields.
+    fix: Restore the paths, or make the change in a new API version.
+  - id: printer-column-removed
     levels: [warning, info]
-    docs: the revision states no such bound
-    sentence: '{label} allows more: {base} was removed'
-- id: bound-changed
-  levels: [error, warning, info]
-  sentence: '{label} allows other values: {base} became {revision}'
-  docs: Neither of the two bounds holds the other; some values that were valid are refused.
-- id: pattern-added
-  levels: [warning, warning, info]
-  sentence: '{label} has to match {revision} now'
-  docs: Values that do not match are refused.
-- id: pattern-changed
-  levels: [warning, warning, info]
-  sentence: The pattern of {label} changed from {base} to {revision}
-  docs: Some values that were valid may be refused. Patterns are not compared by what they match.
-- id: pattern-removed
-  levels: [info]
-  sentence: '{label} need not match {base} any more'
-  docs: Any value of the type is valid.
-- id: validation-added
-  levels: [error, warning, info]
-  sentence: '{label} has one more validation rule: {revision}'
-  docs: Values that break the rule are refused.
-- id: validation-removed
-  levels: [info]
-  sentence: '{label} has one validation rule less: {base}'
-  docs: Values that broke the rule are valid.
-- id: validation-changed
-  levels: [warning, info]
-  sentence: A validation rule of {label} changed from {base} to {revision}
-  docs: Other values may be valid. CEL expressions are not compared by what they mean.
-- id: validation-message-changed
-  levels: [note]
-  sentence: The message of a validation rule of {label} changed from {base} to {revision}
-  docs: The same values are refused, in other words.
-- id: one-of-added
-  levels: [warning, warning, info]
-  sentence: '{label} has one more choice to make: {revision}'
-  docs: Objects that set several of the fields, or none, may be refused.
-- id: one-of-removed
-  levels: [error, warning, info]
-  sentence: '{label} has one choice less to make: {base}'
-  docs: Clients that take the fields as alternatives may find several of them.
-- id: one-of-member-added
-  levels: [warning, warning, info]
-  sentence: '{label} can be {revision} too'
-  docs: Clients that read the object may find an alternative that they do not know.
-- id: one-of-member-removed
-  levels: [error, warning, info]
-  sentence: '{label} can no longer be {base}'
-  docs: Objects that use this alternative are refused.
-- id: schema-rule-added
-  levels: [error, warning, info]
-  sentence: '{label} has to fit one more schema: {revision}'
-  docs: A part of JSON Schema that is shown as code; values that do not fit are refused.
-- id: schema-rule-removed
-  levels: [info]
-  sentence: '{label} need not fit {base} any more'
-  docs: A part of JSON Schema that is shown as code is gone.
-Operations and texts:
-- id: operation-removed
-  levels: [error, warning, info]
-  sentence: '{label} was removed'
-  docs: Requests to this method and path fail. Hidden where its kind is gone.
-- id: operation-added
-  levels: [info]
-  sentence: '{label} is new'
-  docs: One more method on a path. Hidden where its kind is new.
-- id: operation-id-changed
-  levels: [warning, info]
-  sentence: The operation id of {label} changed from {base} to {revision}
-  docs: Generated clients name their methods after the id.
-- id: operation-action-changed
-  levels: [info]
-  sentence: The action of {label} changed from {base} to {revision}
-  docs: '`x-kubernetes-action` names the verb for RBAC and audit.'
-- id: operation-kind-changed
-  levels: [warning, info]
-  sentence: '{label} is of {revision}, no longer of {base}'
-  docs: Another kind is taken or given on the same path.
-- id: parameter-removed
-  levels: [error, warning, info]
-  sentence: The parameter {label} was removed
-  docs: Servers ignore or refuse the parameter.
-- id: parameter-added
-  levels: [info]
-  sentence: The parameter {label} is new
-  docs: One entry, however many operations take it.
-  variants:
-  - id: required
+    sentence: The column {base} of kubectl get was removed
+    trigger: '`kubectl get` has lost a column, which affects scripts that parse its table.'
+    fix: Restore the column, or announce the change.
+  - id: printer-column-added
+    levels: [info]
+    sentence: The column {revision} of kubectl get is new
+    trigger: '`kubectl get` has a new column.'
+  - id: printer-column-changed
+    levels: [warning, info]
+    sentence: A column of kubectl get changed from {base} to {revision}
+    trigger: A column of `kubectl get` has another path, type, format or priority.
+    fix: Add a new column instead, or announce the change.
+  - id: short-name-removed
     levels: [error, warning, info]
-    docs: the parameter is required
-    sentence: The parameter {label} is new and required
-- id: parameter-became-required
-  levels: [error, warning, info]
-  sentence: The parameter {label} became required
-  docs: Requests without it fail.
-- id: parameter-became-optional
-  levels: [info]
-  sentence: The parameter {label} became optional
-  docs: Requests may leave it out.
-- id: body-removed
-  levels: [error, warning, info]
-  sentence: '{label} takes no body any more (it was {base})'
-  docs: What a client sends is ignored or refused.
-- id: body-added
-  levels: [info]
-  sentence: '{label} takes a body: {revision}'
-  docs: A request may carry a body.
-  variants:
-  - id: required
+    sentence: The short name {base} was removed
+    trigger: A short name is gone, so kubectl commands that use it fail.
+    fix: Keep the old name in `shortNames`.
+  - id: short-name-added
+    levels: [info]
+    sentence: The short name {revision} is new
+    trigger: The kind has a new short name.
+  - id: category-removed
+    levels: [warning, info]
+    sentence: The kind left the category {base}
+    trigger: '`kubectl get CATEGORY` no longer lists the kind.'
+    fix: Keep the category, or announce the change.
+  - id: category-added
+    levels: [info]
+    sentence: The kind joined the category {revision}
+    trigger: '`kubectl get CATEGORY` now lists the kind.'
+  - id: selectable-field-removed
     levels: [error, warning, info]
-    docs: the body is required
-    sentence: '{label} requires a body: {revision}'
-- id: body-became-required
-  levels: [error, warning, info]
-  sentence: The body of {label} became required
-  docs: Requests without a body fail.
-- id: body-became-optional
-  levels: [info]
-  sentence: The body of {label} became optional
-  docs: Requests may go without a body.
-- id: response-removed
-  levels: [warning, info]
-  sentence: The response {base} of {label} was removed
-  docs: A status code that the server no longer answers with.
-- id: response-added
-  levels: [info]
-  sentence: The response {revision} of {label} is new
-  docs: A status code for which a client may have to be prepared.
-- id: media-type-removed
-  levels: [warning, info]
-  sentence: '{label} no longer has the media type {base}'
-  docs: Requests that ask for it, or send it, fail.
-- id: media-type-added
-  levels: [info]
-  sentence: '{label} has the media type {revision} too'
-  docs: One more format.
-- id: description-changed
-  levels: [note]
-  sentence: The description of {label} changed
-  docs: Readers and translators see another text; clients are not concerned.
-  of_text: true
-  variants:
-  - id: restyled
-    levels: [hidden]
-    docs: the texts differ in letter case or white space only
-- id: title-changed
-  levels: [note]
-  sentence: The title of {label} changed from {base} to {revision}
-  docs: Readers see another title.
-  of_text: true
-- id: example-changed
-  levels: [note]
-  sentence: The example of {label} changed from {base} to {revision}
-  docs: Readers see another example.
-  of_text: true
-- id: deprecation-warning-changed
-  levels: [info]
-  sentence: The deprecation warning changed
-  docs: The text with which a server answers a request to a deprecated version.
-  of_text: true
-- id: unclassified
-  levels: [error]
-  sentence: '{label} changed from {base} to {revision}, and no rule says what that means'
-  docs: A difference that no other rule names. It counts as an error, so that nothing passes unseen; please report it.
+    sentence: The field selector {base} was removed
+    trigger: A field selector is gone, so requests that use it fail.
+    fix: Keep the field in `selectableFields`.
+  - id: selectable-field-added
+    levels: [info]
+    sentence: The field selector {revision} is new
+    trigger: Objects can be selected by another field.
+  - id: deprecation-added
+    levels: [info]
+    sentence: '{label} is deprecated now'
+    trigger: A version, field, parameter or operation is now deprecated. It still works.
+    fix: Name the replacement in the description.
+  - id: deprecation-removed
+    levels: [info]
+    sentence: '{label} is no longer deprecated'
+    trigger: A deprecation was withdrawn.
+  - id: definition-removed
+    levels: [info]
+    sentence: The type {type} was removed
+    trigger: A named type is gone. Any effect is reported on the fields and operations that used it.
+  - id: definition-added
+    levels: [info]
+    sentence: The type {type} is new
+    trigger: The revision has a new named type.
+  - id: gvk-removed
+    levels: [warning, info]
+    sentence: '{label} is no longer registered as {base}'
+    trigger: A shared type such as DeleteOptions is no longer registered in a group version.
+    fix: Restore the registration if clients send the type with that `apiVersion`.
+    variants:
+    - id: unserved
+      levels: [hidden]
+      trigger: neither model has a kind of that group version
+  - id: gvk-added
+    levels: [info]
+    sentence: '{label} is also registered as {revision}'
+    trigger: A shared type is registered in another group version.
+    variants:
+    - id: unserved
+      levels: [hidden]
+      trigger: neither model has a kind of that group version
+  Fields:
+  - id: field-removed
+    levels: [error, warning, info]
+    sentence: '{label} was removed (it was {base})'
+    trigger: A field is gone. The server refuses or drops it, and clients can no longer read it.
+    fix: Deprecate the field and remove it in a new API version.
+  - id: field-added
+    levels: [info]
+    sentence: '{label} is new: {revision}'
+    trigger: An object has a new field.
+    fix: Make the field optional. In a CRD, a default also works.
+    variants:
+    - id: required
+      levels: [error, error, warning]
+      affects: requests
+      sentence: '{label} is new and required: {revision}'
+      trigger: the field is required
+  - id: field-became-required
+    levels: [error, warning, info]
+    affects: requests
+    sentence: '{label} became required'
+    trigger: Objects without the field are now refused.
+    fix: Keep the field optional. In a CRD, a default also works.
+  - id: field-became-optional
+    levels: [info]
+    affects: responses
+    sentence: '{label} became optional'
+    trigger: The field may now be absent.
+    fix: If clients read the field, keep sending it.
+  - id: type-changed
+    levels: [error, error, warning]
+    sentence: The type of {label} changed from {base} to {revision}
+    trigger: The type or format of a value changed. Types are compared by structure, not by name.
+    fix: Add a field with the new type and deprecate the old one.
+    variants:
+    - id: same-shape
+      levels: [info]
+      trigger: the type was only renamed, inlined, extracted or spelled differently
+    - id: compatible
+      levels: [info]
+      trigger: the new type differs only in ways that break nothing
+    - id: widened
+      levels: [warning, info]
+      affects: responses
+      trigger: the new type allows every old value, as with `integer` to `number`
+    - id: narrowed
+      levels: [error, error, warning]
+      affects: requests
+      trigger: the new type allows only some of the old values
+  - id: nullable-removed
+    levels: [error, error, info]
+    affects: requests
+    sentence: '{label} may no longer be null'
+    trigger: '`null` is now refused. For a CRD this only applies to required fields and list items without a default.'
+    fix: 'Keep `nullable: true`.'
+  - id: nullable-added
+    levels: [warning, warning, info]
+    affects: responses
+    sentence: '{label} may be null now'
+    trigger: Clients may now read `null`.
+    fix: Check that clients handle `null`.
+  - id: read-only-added
+    levels: [error, warning, info]
+    affects: requests
+    sentence: '{label} is read-only now'
+    trigger: The server now ignores or refuses the field in requests.
+    fix: Keep the field writable, or make the change in a new API version.
+  - id: read-only-removed
+    levels: [info]
+    sentence: '{label} is no longer read-only'
+    trigger: Clients may now set the field.
+    fix: If the field is required, make it optional.
+    variants:
+    - id: required
+      levels: [error, warning, info]
+      affects: requests
+      trigger: the field is required, so REST clients now have to send it
+  - id: preserve-unknown-fields-removed
+    levels: [error, warning, info]
+    sentence: '{label} no longer keeps unknown fields'
+    trigger: The server now drops the fields that the schema does not list.
+    fix: Keep `x-kubernetes-preserve-unknown-fields`, or declare every field in use.
+  - id: preserve-unknown-fields-added
+    levels: [info]
+    sentence: '{label} keeps unknown fields now'
+    trigger: The server now stores fields that the schema does not list.
+  - id: embedded-resource-added
+    levels: [error, warning, info]
+    sentence: '{label} has to be a whole object now, with apiVersion and kind'
+    trigger: Values without `apiVersion` and `kind` are now refused.
+    fix: Remove `x-kubernetes-embedded-resource`, or make the change in a new API version.
+  - id: embedded-resource-removed
+    levels: [info]
+    sentence: '{label} need not be a whole object any more'
+    trigger: The value no longer needs `apiVersion` and `kind`.
+    fix: Declare `apiVersion`, `kind` and `metadata`, or preserve unknown fields, so that they are not dropped.
+  - id: list-type-changed
+    levels: [error, warning, info]
+    sentence: The list type of {label} changed from {base} to {revision}
+    trigger: The list type changed. `set` and `map` refuse duplicates. With `atomic`, server-side apply conflicts
+      with, or replaces, the items of other managers.
+    fix: Restore the list type, or make the change in a new API version.
+  - id: list-type-stated
+    levels: [note]
+    sentence: 'The list type of {label} is stated: {revision}'
+    trigger: A list has a list type for the first time. For a built-in kind this documents existing behavior. In
+      a CRD, `set` and `map` start to refuse duplicates.
+    fix: In a CRD, use `atomic`, or make the change in a new API version.
+  - id: list-type-withdrawn
+    levels: [error, warning, info]
+    sentence: The list type of {label} is no longer stated (it was {base})
+    trigger: The list type was removed, which makes the list atomic. Several managers can no longer share it.
+    fix: Restore the list type.
+  - id: map-keys-changed
+    levels: [error, warning, info]
+    sentence: The list keys of {label} changed from {base} to {revision}
+    trigger: Other keys identify the items of a list, which changes what counts as a duplicate and how items merge.
+    fix: Restore the keys, or make the change in a new API version.
+  - id: map-type-changed
+    levels: [error, warning, info]
+    sentence: The map type of {label} changed from {base} to {revision}
+    trigger: Server-side apply merges the object differently.
+    fix: Restore the map type, or make the change in a new API version.
+    variants:
+    - id: default
+      levels: [note]
+      trigger: '`granular` is stated or withdrawn, which is the default anyway'
+  - id: patch-strategy-changed
+    levels: [error, warning, info]
+    sentence: The patch strategy of {label} changed from {base} to {revision}
+    trigger: The same strategic merge patch now has another result.
+    fix: Restore the patch strategy.
+  - id: merge-key-changed
+    levels: [error, warning, info]
+    sentence: The merge key of {label} changed from {base} to {revision}
+    trigger: A strategic merge patch matches list items by another key.
+    fix: Restore the merge key.
+  Values:
+  - id: enum-value-removed
+    levels: [error, error, info]
+    affects: requests
+    sentence: '{label} no longer allows {base}'
+    trigger: An enum has lost a value, which is now refused.
+    fix: Keep the value and describe it as deprecated.
+  - id: enum-value-added
+    levels: [warning, warning, info]
+    affects: strict-readers
+    sentence: '{label} allows {revision} too'
+    trigger: An enum has a new value, which clients may not know.
+    fix: Check that clients handle unknown values, and say in the description that values may be added.
+    variants:
+    - id: open-set
+      levels: [info]
+      trigger: the description says that values may be added
+  - id: enum-added
+    levels: [error, error, info]
+    affects: requests
+    sentence: '{label} allows only {revision} now'
+    trigger: A value is now restricted to an enum.
+    fix: Remove the enum, or make the change in a new API version.
+  - id: enum-removed
+    levels: [warning, warning, info]
+    affects: strict-readers
+    sentence: '{label} allows any value now (it allowed {base})'
+    trigger: A value is no longer restricted to an enum.
+    fix: Check that clients handle unknown values.
+  - id: enum-published
+    levels: [note]
+    sentence: 'The values of {label} are published: {revision}'
+    trigger: The base is a Kubernetes document without any enums, and the revision lists them. The server already
+      enforced them.
+  - id: enum-withdrawn
+    levels: [note]
+    sentence: The values of {label} are no longer published (they were {base})
+    trigger: The revision is a Kubernetes document without any enums. This does not mean that other values are allowed.
+  - id: default-added
+    levels: [error, warning, info]
+    affects: requests
+    sentence: '{label} has the default {revision} now'
+    trigger: An omitted value now gets a default.
+    fix: Acknowledge the change if the default matches the previous behavior. Otherwise remove it.
+  - id: default-removed
+    levels: [error, warning, info]
+    affects: requests
+    sentence: '{label} no longer has the default {base}'
+    trigger: An omitted value no longer gets a default. If the field is required, the object is refused.
+    fix: Restore the default.
+  - id: default-changed
+    levels: [error, warning, info]
+    affects: requests
+    sentence: The default of {label} changed from {base} to {revision}
+    trigger: An omitted value gets another default.
+    fix: Restore the default, or make the change in a new API version.
+  - id: bound-tightened
+    levels: [error, warning, info]
+    affects: requests
+    sentence: '{label} allows less: {base} became {revision}'
+    trigger: A limit on a number, length or size now refuses values that were valid.
+    fix: Restore the limit, or make the change in a new API version.
+    variants:
+    - id: alone
+      levels: [error, warning, info]
+      affects: requests
+      sentence: '{label} allows less: {revision} is new'
+      trigger: the base states no such bound
+    - id: redundant
+      levels: [note]
+      sentence: A limit on {label} changed from {base} to {revision}
+      trigger: the limit follows from the rest of the schema, or is only spelled differently
+  - id: bound-loosened
+    levels: [warning, info]
+    affects: strict-readers
+    sentence: '{label} allows more: {base} became {revision}'
+    trigger: A limit on a number, length or size now allows more values.
+    fix: Check that clients handle values beyond the old limit.
+    variants:
+    - id: alone
+      levels: [warning, info]
+      affects: strict-readers
+      sentence: '{label} allows more: {base} was removed'
+      trigger: the revision states no such bound
+    - id: redundant
+      levels: [note]
+      sentence: A limit on {label} changed from {base} to {revision}
+      trigger: the limit follows from the rest of the schema, or is only spelled differently
+  - id: bound-changed
+    levels: [error, warning, info]
+    sentence: '{label} allows other values: {base} became {revision}'
+    trigger: '`multipleOf` changed so that some valid numbers are now refused.'
+    fix: Use a divisor of the old step.
+  - id: pattern-added
+    levels: [error, warning, info]
+    affects: requests
+    sentence: '{label} has to match {revision} now'
+    trigger: Strings that do not match the new pattern are refused.
+    fix: Remove the pattern, or make the change in a new API version.
+  - id: pattern-changed
+    levels: [warning, warning, info]
+    may_break: true
+    sentence: The pattern of {label} changed from {base} to {revision}
+    trigger: A pattern changed. It counts as breaking if a counterexample is found.
+    fix: Make sure that the new pattern matches everything that the old one did.
+  - id: pattern-removed
+    levels: [info]
+    affects: strict-readers
+    sentence: '{label} no longer has to match {base}'
+    trigger: A string no longer has to match a pattern.
+  - id: validation-added
+    levels: [error, warning, info]
+    affects: requests
+    sentence: '{label} has a new validation rule: {revision}'
+    trigger: A new CEL rule restricts existing fields.
+    fix: Limit the rule to new fields with `has()`, or make the change in a new API version.
+  - id: validation-removed
+    levels: [info]
+    sentence: 'A validation rule of {label} was removed: {base}'
+    trigger: A CEL rule is gone.
+  - id: validation-changed
+    levels: [warning, info]
+    may_break: true
+    sentence: A validation rule of {label} changed from {base} to {revision}
+    trigger: A CEL rule changed. It counts as breaking if a counterexample is found.
+    fix: Make sure that the new rule accepts everything that the old one did.
+  - id: validation-message-changed
+    levels: [note]
+    sentence: The message of a validation rule of {label} changed from {base} to {revision}
+    trigger: A CEL rule has another message, reason or field path.
+  - id: one-of-added
+    levels: [warning, warning, info]
+    may_break: true
+    affects: requests
+    sentence: '{label} has a new choice between fields: {revision}'
+    trigger: A union, or a `oneOf`, `anyOf` or `not` over fields, is new. It is breaking if it excludes a combination
+      that was valid.
+    fix: Keep allowing every combination of the existing fields.
+  - id: one-of-removed
+    levels: [warning, info]
+    affects: strict-readers
+    sentence: '{label} no longer has a choice between fields: {base}'
+    trigger: Fields are no longer alternatives, so clients may see several of them or none.
+    fix: Check that clients handle the new combinations.
+  - id: one-of-member-added
+    levels: [warning, warning, info]
+    sentence: '{label} can be {revision} too'
+    trigger: A choice between fields has a new member, which clients may not know.
+    fix: Add only new fields to a choice, and check that clients handle them.
+  - id: one-of-member-removed
+    levels: [error, warning, info]
+    affects: requests
+    sentence: '{label} can no longer be {base}'
+    trigger: A choice between fields has lost a member.
+    fix: Keep the member, or make the change in a new API version.
+  - id: schema-rule-added
+    levels: [error, warning, info]
+    affects: requests
+    sentence: '{label} must match an additional schema: {revision}'
+    trigger: A JSON Schema constraint that has no rule of its own, such as `not`, is new.
+    fix: Remove the constraint, or make the change in a new API version.
+  - id: schema-rule-removed
+    levels: [info]
+    affects: strict-readers
+    sentence: '{label} no longer has to match the schema {base}'
+    trigger: A JSON Schema constraint that has no rule of its own is gone.
+  Operations and texts:
+  - id: operation-removed
+    levels: [error, warning, info]
+    sentence: '{label} was removed'
+    trigger: Requests with this method and path fail. Renaming a path parameter does not count.
+    fix: Deprecate the operation and keep serving it until clients have moved.
+  - id: operation-added
+    levels: [info]
+    sentence: '{label} is new'
+    trigger: The revision has a new method or path.
+  - id: operation-id-changed
+    levels: [warning, info]
+    sentence: The operation id of {label} changed from {base} to {revision}
+    trigger: The `operationId` changed, which renames a method in generated clients.
+    fix: Restore the id, or announce the new name.
+  - id: operation-action-changed
+    levels: [info]
+    sentence: The action of {label} changed from {base} to {revision}
+    trigger: '`x-kubernetes-action` changed.'
+    fix: Check the RBAC and audit rules that name the verb.
+  - id: operation-kind-changed
+    levels: [warning, info]
+    sentence: The kind of {label} changed from {base} to {revision}
+    trigger: The operation accepts or returns another kind.
+    fix: Restore the kind, or use a new path.
+  - id: parameter-removed
+    levels: [error, warning, info]
+    sentence: The parameter {label} was removed
+    trigger: The server now ignores or refuses a parameter. Header names are compared regardless of case.
+    fix: Deprecate the parameter and keep accepting it.
+  - id: parameter-added
+    levels: [info]
+    sentence: The parameter {label} is new
+    trigger: An operation has a new parameter.
+    fix: Make the parameter optional.
+    variants:
+    - id: required
+      levels: [error, warning, info]
+      sentence: The parameter {label} is new and required
+      trigger: the parameter is required
+  - id: parameter-became-required
+    levels: [error, warning, info]
+    sentence: The parameter {label} became required
+    trigger: Requests without the parameter fail.
+    fix: Keep the parameter optional.
+  - id: parameter-became-optional
+    levels: [info]
+    sentence: The parameter {label} became optional
+    trigger: Requests may omit the parameter.
+  - id: body-removed
+    levels: [error, warning, info]
+    sentence: '{label} takes no body any more (it was {base})'
+    trigger: The server now ignores or refuses the request body.
+    fix: Keep accepting the body.
+  - id: body-added
+    levels: [info]
+    sentence: '{label} takes a body: {revision}'
+    trigger: An operation now accepts a request body.
+    fix: Make the body optional.
+    variants:
+    - id: required
+      levels: [error, warning, info]
+      sentence: '{label} requires a body: {revision}'
+      trigger: the body is required
+  - id: body-became-required
+    levels: [error, warning, info]
+    sentence: The body of {label} became required
+    trigger: Requests without a body fail.
+    fix: Keep the body optional.
+  - id: body-became-optional
+    levels: [info]
+    sentence: The body of {label} became optional
+    trigger: Requests may omit the body.
+  - id: response-removed
+    levels: [warning, info]
+    sentence: The response {base} of {label} was removed
+    trigger: An operation no longer returns a status code.
+    fix: Keep the status codes that clients test for.
+    variants:
+    - id: success
+      levels: [error, warning, info]
+      trigger: a REST operation has lost a 2xx status code
+  - id: response-added
+    levels: [info]
+    sentence: The response {revision} of {label} is new
+    trigger: An operation can return a new status code.
+    fix: Check that clients handle it.
+  - id: media-type-removed
+    levels: [error, warning, info]
+    sentence: '{label} no longer has the media type {base}'
+    trigger: Requests that send or ask for the media type fail.
+    fix: Keep supporting the media type.
+  - id: media-type-added
+    levels: [info]
+    sentence: '{label} has the media type {revision} too'
+    trigger: An operation supports a new media type.
+  - id: description-changed
+    levels: [note]
+    of_text: true
+    sentence: The description of {label} changed
+    trigger: A description changed.
+    fix: Run `apiglot update` and review the fuzzy translations. If an overlay replaces the text, check that it
+      is still true.
+    variants:
+    - id: restyled
+      levels: [hidden]
+      trigger: the texts differ in letter case or white space only
+  - id: title-changed
+    levels: [note]
+    of_text: true
+    sentence: The title of {label} changed from {base} to {revision}
+    trigger: A title changed.
+    fix: Run `apiglot update` and review the fuzzy translations.
+  - id: example-changed
+    levels: [note]
+    of_text: true
+    sentence: The example of {label} changed from {base} to {revision}
+    trigger: An example value changed.
+  - id: deprecation-warning-changed
+    levels: [info]
+    of_text: true
+    sentence: The deprecation warning changed
+    trigger: The warning that the server sends for a deprecated version changed.
+  - id: unclassified
+    levels: [error]
+    sentence: '{label} changed from {base} to {revision}, and no rule says what that means'
+    trigger: No other rule covers the difference. It is an error so that it cannot pass unnoticed.
+    fix: Review and acknowledge the change, and report the missing rule.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import sys
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Literal
 
 import click
 
@@ -28,10 +28,15 @@ if TYPE_CHECKING:
 @click.option(
     "--fail-on",
     type=click.Choice(("error", "warning", "info", "none")),
-    help="Exit 1 when a change of this level or a graver one is found; default: error, with --record none.",
+    help="Exit with 1 if a change has at least this level. Default: error, or none with --record.",
 )
-@click.option("--record", metavar="RELEASE", help="Keep the changes in the model, for the page that lists them.")
-@click.option("--ack", type=click.Path(path_type=Path, dir_okay=False), help="Changes that are known and accepted.")
+@click.option(
+    "--stability",
+    type=click.Choice(("by-version", "stable")),
+    help="With `stable`, judge alpha and beta versions like stable ones. Default: the diff.stability setting.",
+)
+@click.option("--record", metavar="RELEASE", help="Save the changes in the model, for the 'What changed' page.")
+@click.option("--ack", type=click.Path(path_type=Path, dir_okay=False), help="A file of accepted changes.")
 @click.pass_obj
 def diff(
     run: Run,
@@ -39,13 +44,14 @@ def diff(
     revision: str | None,
     form: str,
     fail_on: FailOn | None,
+    stability: Literal["by-version", "stable"] | None,
     record: str | None,
     ack: Path | None,
 ) -> None:
-    """Say what a change of the API means, and what it costs in translations.
+    """Report breaking changes and affected translations.
 
-    BASE and REVISION: a model folder, a project, a source document, or a git revision of this project. Without
-    REVISION, the model as it stands.
+    BASE and REVISION can be a git revision, a source document, a model directory or a project. REVISION defaults to
+    the project's current model.
 
     \b
     Example:
@@ -53,38 +59,43 @@ def diff(
       apiglot diff swagger-1.35.json swagger-1.36.json --format markdown
       apiglot diff v1.35 --record 1.36
     """
-    from apiglot.changes.report import fails
-    from apiglot.pipeline.comparing import acknowledgements, compared, lines, reported, sides
+    from apiglot.changes.report import reaches_threshold
+    from apiglot.pipeline.comparing.compare import compare_sides, read_acknowledgements
+    from apiglot.pipeline.comparing.loading import load_sides
+    from apiglot.pipeline.comparing.locations import create_locator
+    from apiglot.pipeline.comparing.output import render_report
     from apiglot.pipeline.project import below_repository
 
     for name, value in (("BASE", base), ("REVISION", revision), ("--record", record)):
         if value is not None and not value.strip():
-            # An unset variable of a script, which must not pass for "no changes".
-            raise click.UsageError(f"{name} is empty; is the variable set that should hold it?")
+            # An unset shell variable must not pass for "no changes".
+            raise click.UsageError(f"{name} is empty. If it comes from a variable, check that the variable is set.")
     project = run.project_if_any()
-    before, after = sides(project, base, revision)
+    before, after = load_sides(project, base, revision)
     for note in filter(None, (before.note, after.note)):
         run.info(note)
-    report = compared(before, after, project, acknowledgements(ack))
+    report = compare_sides(before, after, project, read_acknowledgements(ack), stability=stability)
     written = _record(project, revision, report, record) if record else ""
     below = below_repository(project.root) if project and form == "github" else ""
-    for line in reported(report, form, lines(project, after, before, below), colorize):
+    for line in render_report(report, form, create_locator(project, after, before, below), colorize):
         click.echo(harmless_json(line) if form == "json" else line)
     if written:
         run.info(written)
-    if fails(report, fail_on or ("none" if record else "error")):
+    if reaches_threshold(report, fail_on or ("none" if record else "error")):
         sys.exit(FINDINGS)
 
 
 def _record(project: Project | None, revision: str | None, report: Report, release: str) -> str:
-    """Keeps what a release changed in the project's model; says what was written and what comes next."""
+    """Save the release in the model, and return the message for the user."""
     if project is None or revision is not None:
-        raise click.UsageError("--record keeps changes of the project's own model: give BASE alone, in a project")
-    from apiglot.pipeline.comparing import base_name, recorded
+        raise click.UsageError("--record writes to the project's model. Run it in a project and give BASE alone.")
+    from apiglot.pipeline.comparing.releases import record_release, shorten_base_name
     from apiglot.pipeline.importing import model_plan
 
+    # Readers need to know about an acknowledged change as much as about any other.
+    found = (*report.changes, *(each.change for each in report.acknowledged))
     with project.lock():
-        api = recorded(project.imported, report.changes, release, base_name(report.base))
+        api = record_release(project.imported, found, release, shorten_base_name(report.base))
         apply(model_plan(project, api), project.root, project.config.paths.model)
     changes = counted(len(api.releases[0].changes), "change")
     return f"recorded {changes} as {release} in {project.config.paths.model}/changes.yaml; next: apiglot generate"

@@ -15,11 +15,11 @@ from apiglot.output import counted
 
 @click.command()
 @click.argument("folder", metavar="DIR", type=click.Path(path_type=Path, file_okay=False))
-@click.option("--locales", default="en,uk,ko", show_default=True, help="Codes, joined by commas; English is the first.")
+@click.option("--locales", default="en,uk,ko", show_default=True, help="Comma-separated locale codes, English first.")
 @click.option("--title", default="", help="The title of the site.")
 @click.pass_obj
 def init(run: Run, folder: Path, locales: str, title: str) -> None:
-    """Write a small project that builds as it is; no file is ever overwritten.
+    """Create a project. Existing files are never overwritten.
 
     \b
     Example:
@@ -27,18 +27,18 @@ def init(run: Run, folder: Path, locales: str, title: str) -> None:
     """
     codes = tuple(dict.fromkeys(code.strip() for code in locales.split(",") if code.strip()))
     _check_locales(codes)
-    from apiglot.pipeline.starting import new_project, unread_lines
+    from apiglot.pipeline.starting import create_project, list_setup_steps
     from apiglot.site.scaffold import NewProject
 
-    written = new_project(folder, NewProject(locales=codes, title=_decode_title(title)))
-    for line in (*(f"added {path}" for path in written), *unread_lines(folder, written)):
+    written = create_project(folder, NewProject(locales=codes, title=_decode_title(title)))
+    for line in (*(f"added {path}" for path in written), *list_setup_steps(folder, written)):
         run.info(line)
     option = f"--project {shlex.quote(str(folder))}"
     run.info(f"{counted(len(written), 'file')} in {folder}; next: apiglot {option} import DOCUMENT")
 
 
 def _decode_title(title: str) -> str:
-    """A title out of the command line, whose bytes Python keeps where the locale of the system cannot read them."""
+    """Decode a title as UTF-8 if the system's locale could not."""
     try:
         return title if title.isprintable() else os.fsencode(title).decode()
     except UnicodeError:

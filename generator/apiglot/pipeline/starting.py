@@ -35,7 +35,9 @@ def create_project(folder: Path, new: NewProject) -> tuple[str, ...]:
     try:
         folder.mkdir(parents=True, exist_ok=True)
     except OSError as error:
-        raise OutputError(f"Cannot create the directory: {error.strerror}. Choose another one.", where=str(folder)) from None
+        raise OutputError(
+            f"Cannot create the directory: {error.strerror}. Choose another one.", where=str(folder)
+        ) from None
     below = below_repository(folder)
     up = "../" * below.count("/")
     package = new.package or find_install_source(folder / up)

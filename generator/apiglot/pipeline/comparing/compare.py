@@ -2,27 +2,59 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
+from typing import Any, Literal
 
 from msgspec.structs import replace
 
 from apiglot.changes.acknowledgements import Ack, apply_acknowledgements, parse_acks
 from apiglot.changes.change import Change, change_order
 from apiglot.changes.diff import find_changes
+from apiglot.changes.policy import apply_policy
 from apiglot.changes.report import (
+    NotCompared,
     Report,
 )
 from apiglot.changes.rules import TEXT_RULES
-from apiglot.errors import ConfigError
+from apiglot.config import Diff
+from apiglot.errors import ApiglotError, ConfigError
+from apiglot.model.api import Api
+from apiglot.model.yamlread import plain_data
 from apiglot.pipeline.comparing.loading import Side
 from apiglot.pipeline.comparing.translations import find_side_impacts
 from apiglot.pipeline.project import Project
 
+_LOSSLESS = frozenset({"idle-keyword", "internal-text", "same-again", "no-type"})
+"""Import notes about things that cannot hide an API change."""
 
-def compare_sides(base: Side, revision: Side, project: Project | None, acks: tuple[Ack, ...] = ()) -> Report:
-    """Compare two sides."""
-    found = list(find_changes(base.api, revision.api))
+
+def compare_sides(
+    base: Side,
+    revision: Side,
+    project: Project | None,
+    acks: tuple[Ack, ...] = (),
+    *,
+    stability: Literal["by-version", "stable"] | None = None,
+) -> Report:
+    """Compare two sides and apply the project's policy.
+
+    Args:
+        base: The old side.
+        revision: The new side.
+        project: Supplies the policy, the examples and the catalogs, if there is one.
+        acks: The accepted changes.
+        stability: Overrides the `diff.stability` setting.
+
+    Raises:
+        ConfigError: The policy names an unknown rule.
+        CatalogError: A catalog cannot be read.
+    """
+    policy = project.config.diff if project else Diff()
+    found = list(find_changes(base.api, revision.api, examples=_iter_examples(base, revision, project)))
     found += _find_changes_under_overlays(base, revision, found)
+    found = apply_policy(found, replace(policy, stability=stability or policy.stability))
     result = apply_acknowledgements(sorted(found, key=change_order), acks)
     return Report(
         base=base.name,
@@ -31,6 +63,31 @@ def compare_sides(base: Side, revision: Side, project: Project | None, acks: tup
         acknowledged=result.acknowledged,
         unused=result.unused,
         translations=tuple(find_side_impacts(base, revision, project.languages)) if project else None,
+        not_compared=_list_not_compared(base.api, revision.api),
+    )
+
+
+def _iter_examples(base: Side, revision: Side, project: Project | None) -> Iterator[Any]:
+    """Yield the example manifests. Reporting the broken ones is left to `check`."""
+    for resource in (*base.api.resources, *revision.api.resources):
+        for text in filter(None, (resource.example, *resource.samples)):
+            with suppress(ApiglotError):
+                yield plain_data(text, where="example")
+
+
+def _list_not_compared(base: Api, revision: Api) -> tuple[NotCompared, ...]:
+    old, new = (
+        {each for source in api.sources for each in source.left_out if each.reason not in _LOSSLESS}
+        for api in (base, revision)
+    )
+    return tuple(
+        NotCompared(
+            reason=each.reason,
+            what=each.what,
+            explanation=each.explanation,
+            side="revision" if each not in old else "both" if each in new else "base",
+        )
+        for each in sorted(old | new, key=lambda each: (each.reason, each.what, each.explanation))
     )
 
 
@@ -41,7 +98,7 @@ def _find_changes_under_overlays(base: Side, revision: Side, visible: list[Chang
     known = {change.fingerprint for change in visible}
     return [
         replace(change, adjustment="under-overlay")
-        for change in find_changes(base.imported or base.api, revision.imported or revision.api)
+        for change in find_changes(base.imported or base.api, revision.imported or revision.api, search=False)
         if change.rule in TEXT_RULES and change.level != "hidden" and change.fingerprint not in known
     ]
 

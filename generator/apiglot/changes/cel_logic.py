@@ -1,0 +1,254 @@
+"""Prove that a CEL rule holds for every value that was valid before.
+
+Only the logical skeleton of a rule is parsed: `&&`, `||`, `!`, `?:`, `has`, `all`, `exists` and comparisons with a
+literal. Everything else is opaque text. The proof is therefore incomplete: "not proven" does not mean "breaks".
+"""
+
+from __future__ import annotations
+
+import json
+import math
+import re
+from typing import Any, NamedTuple
+
+from apiglot.changes.nodes import Node
+from apiglot.model.api import Facts, Validation
+from apiglot.model.types import Array, Json, Map
+
+_TOKEN = re.compile(
+    r"""//[^\n]*|("{3}.*?"{3}|'{3}.*?'{3}|[rR]"[^"]*"|[rR]'[^']*'|"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'"""
+    r"|\d+\.\d+|\w+|&&|\|\||[<>=!]=|\.\?|\S)",
+    re.DOTALL,
+)
+_PATH = r"\w+(?: \. \w+)*"
+_FLIPPED = {"<": ">", "<=": ">=", ">": "<", ">=": "<=", "==": "==", "!=": "!="}
+_ESCAPES = {"dash": "-", "dot": ".", "slash": "/", "underscores": "__"}
+_MAX_TOKENS = 2000
+
+
+class Expression(NamedTuple):
+    """A node of the skeleton."""
+
+    operator: str
+    """A CEL operator or macro, or "" for opaque text."""
+    operands: tuple[Expression, ...] = ()
+    text: str = ""
+    """The opaque text, the target of a macro, or the left side of a comparison. Tokens are joined by spaces."""
+    value: Any = None
+    """The variable of a macro, or the literal of a comparison."""
+
+
+def tokenize(rule: str) -> list[str]:
+    """Split a rule into tokens, without comments and with uniform quotes."""
+    return [re.sub(r"""\A'([^'"\\]*)'\Z""", r'"\1"', token) for token in _TOKEN.findall(rule) if token]
+
+
+def parse_literal(text: str) -> Any:
+    """Return the value of a literal, or None if the text is something else."""
+    try:
+        return json.loads(re.sub(r"\A- ", "-", text))
+    except ValueError:
+        return None
+
+
+def unescape_field(name: str) -> str:
+    """Return the field that a CEL identifier refers to: `max__dash__age` is `max-age`."""
+    return re.sub(r"__([a-z]+)__", lambda match: _ESCAPES.get(match[1], match[1]), name)
+
+
+def always_holds(rule: Validation, old: Node, new: Node) -> bool:
+    """Return whether the old schema and its rules guarantee that `rule` passes."""
+    tokens = tokenize(rule.rule)
+    if len(tokens) > _MAX_TOKENS:
+        return False
+    only_updates = "oldSelf" in tokens and not rule.optional_old_self
+    scope = _Scope(dict.fromkeys(("self", "oldSelf") if only_updates else ("self",), (old, new)), frozenset())
+    try:
+        premises = [
+            _parse(tokenize(each.rule))
+            for each in old.facts.validations
+            if "oldSelf" not in each.rule or ("oldSelf" in tokens and each.optional_old_self == rule.optional_old_self)
+        ]
+        goal = _parse(tokens)
+        return all(
+            scope.decide(part) or any(_implies(premise, part, scope) for premise in premises)
+            for part in (goal.operands if goal.operator == "&&" else (goal,))
+        )
+    except RecursionError:
+        return False
+
+
+def _list_top_level(tokens: list[str]) -> list[int]:
+    """Return the positions outside brackets. A bracketed group counts once, at its opening bracket."""
+    positions, depth = [], 0
+    for position, token in enumerate(tokens):
+        if depth == 0:
+            positions.append(position)
+        depth += (token in ("(", "[", "{")) - (token in (")", "]", "}"))
+    return positions
+
+
+def _parse(tokens: list[str]) -> Expression:
+    top = _list_top_level(tokens)
+
+    def find(*wanted: str) -> list[int]:
+        return [position for position in top if tokens[position] in wanted]
+
+    for operator, cuts in (("?", find("?")[:1] + find(":")[:1]), ("||", find("||")), ("&&", find("&&"))):
+        if cuts:
+            spans = zip([-1, *cuts], [*cuts, len(tokens)], strict=True)
+            return Expression(operator, tuple(_parse(tokens[start + 1 : end]) for start, end in spans))
+    if cuts := find(*_FLIPPED, "in"):
+        return _parse_comparison(" ".join(tokens[: cuts[-1]]), tokens[cuts[-1]], " ".join(tokens[cuts[-1] + 1 :]))
+    if tokens[:1] == ["!"]:
+        return Expression("!", (_parse(tokens[1:]),))
+    if top == [0] and tokens[0] == "(":
+        return _parse(tokens[1:-1])
+    head, arguments = (" ".join(tokens[: top[-1]]), tokens[top[-1] + 1 : -1]) if top else ("", [])
+    if (macro := re.fullmatch(rf"({_PATH}) \. (all|exists|filter)", head)) and arguments[1:2] == [","]:
+        return Expression(macro[2], (_parse(arguments[2:]),), macro[1], arguments[0])
+    return Expression("has", text=" ".join(arguments)) if head == "has" else Expression("", text=" ".join(tokens))
+
+
+def _parse_comparison(left: str, operator: str, right: str) -> Expression:
+    if operator in _FLIPPED and parse_literal(left) is not None:
+        left, operator, right = right, _FLIPPED[operator], left
+    left, value = re.sub(rf"\Asize \( ({_PATH}) \)\Z", r"\1 . size ( )", left), parse_literal(right)
+    if operator == "in" and isinstance(value, list):
+        return Expression("||", tuple(Expression("==", text=left, value=each) for each in value))
+    if operator == "in" or value is None:
+        sides = sorted((left, right)) if operator in ("==", "!=") else (left, right)
+        return Expression("", text=f" {operator} ".join(sides))
+    return Expression(operator, text=left, value=value)
+
+
+def _implies(premise: Expression, goal: Expression, scope: _Scope) -> bool:
+    if premise == goal:
+        return True
+    if goal.operator == "&&":
+        return all(_implies(premise, part, scope) for part in goal.operands)
+    if premise.operator in ("||", "&&"):
+        combine = all if premise.operator == "||" else any
+        whole = goal.operator == "||" and premise in goal.operands
+        return whole or combine(_implies(part, goal, scope) for part in premise.operands)
+    if goal.operator == "||":
+        return any(_implies(premise, part, scope) for part in goal.operands)
+    if goal.operator in ("all", "exists") and premise._replace(operands=goal.operands) == goal:
+        return _implies(premise.operands[0], goal.operands[0], scope)
+    return premise.text == goal.text and _is_within(scope.find_interval(premise), scope.find_interval(goal))
+
+
+def _is_within(inner: tuple[float, float] | None, outer: tuple[float, float] | None) -> bool:
+    return bool(inner and outer and outer[0] <= inner[0] and inner[1] <= outer[1])
+
+
+class _Scope(NamedTuple):
+    """Evaluates expressions over all old values at once. None means "it depends", or "it may be an error"."""
+
+    variables: dict[str, tuple[Node, Node]]
+    present: frozenset[str]
+    """The paths that an enclosing `has` guards."""
+
+    def decide(self, expression: Expression) -> bool | None:
+        result = None
+        match expression:
+            case Expression("&&" | "||"):
+                result = self._decide_junction(expression)
+            case Expression("!", (operand,)):
+                inner = self.decide(operand)
+                result = None if inner is None else not inner
+            case Expression("?", (condition, then, otherwise)):
+                if (known := self.decide(condition)) is not None:
+                    result = self.decide(then if known else otherwise)
+                elif self._is_guard(condition) and self._assume(condition).decide(then) and self.decide(otherwise):
+                    result = True
+            case Expression("has"):
+                result = self._decide_presence(expression.text)
+            case Expression("all" | "exists"):
+                when_empty = expression.operator == "all"
+                result = when_empty if self._decide_body(expression) is when_empty else None
+            case Expression(operator) if operator in _FLIPPED:
+                result = self._decide_comparison(expression)
+            case _:
+                result = {"true": True, "false": False}.get(expression.text)
+        return result
+
+    def _decide_junction(self, expression: Expression) -> bool | None:
+        decisive, scope, results = expression.operator == "||", self, []
+        for operand in expression.operands:
+            results.append(scope.decide(operand))
+            # What follows `has(x) &&` or `!has(x) ||` only matters when x is present.
+            guard = operand.operands[0] if operand.operator == "!" else operand
+            if (operand.operator == "!") == decisive and scope._is_guard(guard):
+                scope = scope._assume(guard)
+        return decisive if decisive in results else None if None in results else not decisive
+
+    def _is_guard(self, expression: Expression) -> bool:
+        return expression.operator == "has" and self._resolve(expression.text.rpartition(" . ")[0]) is not None
+
+    def _assume(self, guard: Expression) -> _Scope:
+        return self._replace(present=self.present | {guard.text})
+
+    def _decide_presence(self, path: str) -> bool | None:
+        parent, _, identifier = path.rpartition(" . ")
+        nodes, name = self._resolve(parent), unescape_field(identifier)
+        if nodes is None or name not in nodes[1].fields:
+            return None
+        old, new = nodes
+        if name not in old.fields:
+            return new.get_child(name).has_default if old.prunes else None
+        return path in self.present or (old.is_always_set(name) and not old.fields[name].nullable) or None
+
+    def _resolve(self, path: str) -> tuple[Node, Node] | None:
+        """Return the old and new schema of a path, if its value is certain to be present."""
+        parent, _, identifier = path.rpartition(" . ")
+        if not parent:
+            return self.variables.get(path)
+        if not self._decide_presence(path) or not (nodes := self._resolve(parent)):
+            return None
+        name = unescape_field(identifier)
+        new = nodes[1].get_child(name)
+        if name in nodes[0].fields:
+            return nodes[0].get_child(name), new
+        # In an old manifest, a new field can only have its default.
+        default = new.facts.default
+        return (Node(new.type, Facts(enum=(default,)), {}), new) if new.scalar and isinstance(default, Json) else None
+
+    def _decide_body(self, macro: Expression) -> bool | None:
+        nodes = self._resolve(macro.text)
+        if nodes is None or not isinstance(nodes[0].type, Array) or macro.value in self.variables:
+            return None
+        variables = self.variables | {macro.value: (nodes[0].item, nodes[1].item)}
+        return self._replace(variables=variables).decide(macro.operands[0])
+
+    def _decide_comparison(self, comparison: Expression) -> bool | None:
+        target = comparison.text.removesuffix(" . size ( )")
+        nodes, actual = self._resolve(target), None
+        if target != comparison.text:
+            inner = _parse(tokenize(target))
+            if inner.operator == "filter" and self._decide_body(inner) is False:
+                actual = (0.0, 0.0)
+            elif nodes and (nodes[0].scalar == "string" or isinstance(nodes[0].type, Array | Map)):
+                actual = nodes[0].size_range
+        elif nodes and comparison.operator in ("==", "!=") and (values := nodes[0].list_all_values()):
+            results = {(value == comparison.value) == (comparison.operator == "==") for value in values}
+            return results.pop() if len(results) == 1 else None
+        elif nodes and nodes[0].scalar in ("integer", "number"):
+            actual = nodes[0].value_range
+        return _is_within(actual, self.find_interval(comparison)) or None
+
+    def find_interval(self, comparison: Expression) -> tuple[float, float] | None:
+        """Return the inclusive range of numbers that satisfy a comparison."""
+        value = comparison.value
+        if not isinstance(value, int | float) or abs(value) > 2**64:
+            return None
+        nodes = self._resolve(comparison.text)
+        below, above = math.nextafter(value, -math.inf), math.nextafter(value, math.inf)
+        if isinstance(value, int) and (
+            comparison.text.endswith("size ( )") or (nodes and nodes[0].scalar == "integer")
+        ):
+            below, above = value - 1, value + 1
+        lows, highs = {">": above, ">=": value, "==": value}, {"<": below, "<=": value, "==": value}
+        if comparison.operator == "!=":
+            return None
+        return lows.get(comparison.operator, -math.inf), highs.get(comparison.operator, math.inf)

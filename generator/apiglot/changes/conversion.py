@@ -1,0 +1,81 @@
+"""Find CRD versions that differ from the storage version although no webhook converts between them.
+
+Without a webhook the server only rewrites `apiVersion`, then drops the fields that the target version lacks.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from apiglot.changes.change import Change
+from apiglot.changes.constraints import FACTS
+from apiglot.changes.effects import Context
+from apiglot.changes.location import Location
+from apiglot.changes.models import Index, ModelPair, locate_resource
+from apiglot.changes.nodes import Node, Route
+from apiglot.changes.tables import compare_records
+from apiglot.model.types import Array, GroupVersionKind, Map
+
+Mismatch = tuple[Route, bool]
+"""A value whose schema differs, and whether storing the object drops it."""
+_MAX_DEPTH = 64
+
+
+def compare_conversions(models: ModelPair) -> Iterator[Change]:
+    """Yield the mismatches that appeared or disappeared. Those that both models have are not changes."""
+    base, revision = models.base.resources, models.revision.resources
+    versions = sorted(base.keys() | revision.keys())
+    changed_kinds = {(gvk.group, gvk.kind) for gvk in versions if base.get(gvk) != revision.get(gvk)}
+    for gvk in (each for each in versions if (each.group, each.kind) in changed_kinds):
+        old, new = find_mismatches(models.base, gvk), find_mismatches(models.revision, gvk)
+        location = locate_resource(revision.get(gvk) or base[gvk])
+        if old - new:
+            yield location.compare_optional("version-mismatch", _format_mismatches(old - new), None)
+        if new - old:
+            variant = "data-loss" if list_lost_fields(models, gvk) else ""
+            yield location.compare_optional("version-mismatch", None, _format_mismatches(new - old), variant=variant)
+
+
+def list_lost_fields(models: ModelPair, gvk: GroupVersionKind) -> list[Route]:
+    """Return the fields of a version that were stored before and are dropped now."""
+    if gvk not in models.base.resources:
+        return []
+    root = models.base.get_root(gvk)
+    added = find_mismatches(models.revision, gvk) - find_mismatches(models.base, gvk)
+    return sorted((route for route, dropped in added if dropped and root.follow(route)), key=str)
+
+
+def find_mismatches(index: Index, gvk: GroupVersionKind) -> set[Mismatch]:
+    """Return the differences between a served version and the storage version."""
+    resource, stored = index.resources.get(gvk), index.storage_versions.get((gvk.group, gvk.kind))
+    if resource is None or resource.conversion or stored is None or stored == gvk:
+        return set()
+    return set(_walk(index.get_root(gvk), index.get_root(stored), ()))
+
+
+def _walk(served: Node, stored: Node, route: Route) -> Iterator[Mismatch]:
+    if len(route) > _MAX_DEPTH or (served.names and served.names == stored.names):
+        return
+    if (type(served.type), served.scalar) != (type(stored.type), stored.scalar):
+        yield route, False
+        return
+    for first, second in ((served, stored), (stored, served)):
+        location = Location(context=Context(first, second, is_crd=True))
+        differences = compare_records(first.facts, second.facts, location, ((("items",), None), *FACTS))
+        if any(each.effect != "compatible" for each in differences):
+            yield route, False
+    if isinstance(served.type, Array | Map):
+        yield from _walk(served.item, stored.item, (*route, None))
+    for name in served.fields.keys() | stored.fields.keys():
+        if name not in served.fields or name not in stored.fields:
+            if (stored if name in served.fields else served).prunes:
+                yield (*route, name), name in served.fields
+            continue
+        if served.is_always_set(name) != stored.is_always_set(name):
+            yield (*route, name), False
+        yield from _walk(served.get_child(name), stored.get_child(name), (*route, name))
+
+
+def _format_mismatches(mismatches: set[Mismatch]) -> str:
+    paths = ("".join("[]" if step is None else f".{step}" for step in route) or "." for route, _ in mismatches)
+    return ", ".join(sorted(paths))

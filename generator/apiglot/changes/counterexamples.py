@@ -1,0 +1,257 @@
+"""Search for a manifest that proves a CRD change to be breaking.
+
+Candidates come from `sampling`. One counts only if the validator fully accepts it with the base schema, and if it
+fails with the revision because of this change rather than another one.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from itertools import islice, permutations
+from typing import Any
+
+from msgspec import UNSET
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change, Counterexample, Outcome
+from apiglot.changes.conversion import list_lost_fields
+from apiglot.changes.models import ModelPair
+from apiglot.changes.nodes import Node, Route
+from apiglot.changes.rules import classify
+from apiglot.changes.sampling import BudgetError, Sampler, extract_hints
+from apiglot.kubernetes.metadata import is_custom_resource
+from apiglot.kubernetes.schema import Path
+from apiglot.kubernetes.validation import Problem, Result, Validator
+from apiglot.model.types import AnyType, Array, GroupVersionKind, Json, Map
+
+STEPS_PER_CHANGE = 2_000
+STEPS_PER_RUN = 100_000
+"""A step is roughly one validation of a small value."""
+
+_UNSERVED = ("kind-removed", "version-removed", "version-unserved")
+_DEFAULTS = ("default-added", "default-changed", "default-removed")
+_PRUNING = (
+    "field-removed", "field-added", "type-changed", "preserve-unknown-fields-removed", "embedded-resource-removed",
+    "status-subresource-added", "version-mismatch-added",
+)  # fmt: skip
+_KEYWORDS = {
+    "enum-": ("enum",),
+    "pattern-": ("pattern",),
+    "list-type-": ("x-kubernetes-list-type",),
+    "map-keys-": ("x-kubernetes-list-type",),
+    "one-of-": ("oneOf", "anyOf", "not"),
+    "type-": ("type", "format"),
+    "embedded-resource-added": ("required",),
+}
+"""The validator's keywords for the rules that start with each prefix."""
+_SEARCHED = (*_UNSERVED, *_DEFAULTS, *_PRUNING, *_KEYWORDS, "field-", "nullable-", "bound-", "validation-", "schema-")
+
+
+def attach_counterexamples(changes: Iterable[Change], models: ModelPair, examples: Iterable[Any]) -> list[Change]:
+    """Return the changes, with a counterexample wherever one is found. It turns "may break" into "breaking"."""
+    result = list(changes)
+    pending = [
+        (position, change, change.gvk)
+        for position, change in enumerate(result)
+        if change.effect != "compatible" and not change.cause and change.rule.startswith(_SEARCHED) and change.type
+        if change.gvk and change.gvk in models.base.resources and is_custom_resource(models.base.resources[change.gvk])
+    ]
+    by_kind = defaultdict(list)
+    for example in examples if pending else ():
+        if isinstance(example, dict):
+            by_kind[f"{example.get('apiVersion')} {example.get('kind')}"].append(example)
+    sampler, remaining = Sampler(), STEPS_PER_RUN
+    # Undecided changes go first, because their verdict depends on the search.
+    for position, change, gvk in sorted(pending, key=lambda each: each[1].effect == "breaking"):
+        for example in by_kind.pop(str(gvk), ()):
+            sampler.add_example(models.base.get_root(gvk), example)
+        sampler.budget = granted = min(STEPS_PER_CHANGE, remaining)
+        with suppress(BudgetError, RecursionError):
+            if found := _Search(change, gvk, models, sampler).run():
+                adjustment = "proven" if change.effect == "may-break" else change.adjustment
+                result[position] = classify(replace(change, counterexample=found), adjustment)
+        remaining -= granted - sampler.budget
+    return result
+
+
+class _Search:
+    """The search for one change."""
+
+    def __init__(self, change: Change, gvk: GroupVersionKind, models: ModelPair, sampler: Sampler) -> None:
+        self._change, self._sampler = change, sampler
+        self._root = models.base.get_root(gvk)
+        self._header = {"apiVersion": gvk.api_version, "kind": gvk.kind, "metadata": {"name": "example"}}
+        self._validators = Validator(models.base.definitions), Validator(models.revision.definitions)
+        self._route = _find_route(self._root, change)
+        self._old = models.base.resources[gvk]
+        self._new = models.revision.resources.get(gvk, self._old)
+        self._new_root = models.revision.get_node(self._new.definitions[0].name)
+        if change.rule == "version-mismatch-added":
+            self._route = next(iter(list_lost_fields(models, gvk)), ())
+        elif change.rule == "status-subresource-added":
+            self._route = ("status",)
+        self._subresource = ""
+        if self._route[:1] == ("status",) and self._old.status_subresource and self._new.status_subresource:
+            self._subresource = "status"
+            self._old, self._new = (replace(each, status_subresource=False) for each in (self._old, self._new))
+        self._is_about_absence = change.rule in (*_DEFAULTS, "field-became-required") or (
+            change.rule == "field-added" and change.adjustment != "was-unchecked"
+        )
+
+    def run(self) -> Counterexample | None:
+        for manifest, previous in self._iter_manifests():
+            if manifest is not UNSET and previous is not UNSET and (found := self._confirm(manifest, previous)):
+                return found if previous else self._minimize(found)
+        return None
+
+    def _iter_manifests(self) -> Iterator[tuple[Any, Any]]:
+        """Yield candidate manifests, each with the object that it updates or None."""
+        change, route, sampler = self._change, self._route, self._sampler
+        if change.rule.startswith("nullable-") or (change.rule in _DEFAULTS and route[-1:] == (None,)):
+            yield self._embed(None, route), None
+            return
+        if self._is_about_absence:
+            if route and (parent := self._root.follow(route[:-1])):
+                limit = parent.facts.max_properties if change.adjustment == "undecided" else 0
+                fixed = {name: sampler.find_simplest(parent.get_child(name)) for name in list(parent.fields)[:limit]}
+                yield self._embed(sampler.complete_object(parent, fixed, omit=(change.field,)), route[:-1]), None
+            return
+        old, new = self._root.follow(route) or Node(AnyType(), None, {}), self._new_root.follow(route)
+        hints = extract_hints(*(text.partition("; message")[0] for text in (change.revision, change.base)))
+        if change.rule.startswith("one-of-") and new:
+            hints = extract_hints(repr(old.facts.required_sets), repr(new.facts.required_sets))
+        if change.rule.startswith("validation-") and "oldSelf" in change.revision and new:
+            for first, second in permutations(islice(sampler.iter_valid(old, hints), 8), 2):
+                if sampler.validate(new, second, first).errors and not sampler.validate(new, second).errors:
+                    yield self._embed(second, route), self._embed(first, route)
+        for value in sampler.iter_valid(old, hints):
+            # Building the whole manifest is the expensive part, so test the value alone first.
+            if not new or change.rule in (*_PRUNING, *_UNSERVED) or sampler.validate(new, value).errors:
+                yield self._embed(value, route), None
+
+    def _embed(self, value: Any, route: Route) -> Any:
+        """Return a manifest that has a value at a route, or UNSET."""
+        for depth, step in reversed(list(enumerate(route))):
+            parent = self._root.follow(route[:depth])
+            if value is UNSET or parent is None:
+                return UNSET
+            if step is None:
+                value = self._sampler.wrap_item(parent, value)
+            else:
+                value = self._sampler.complete_object(parent, ({} if depth else self._header) | {step: value})
+        if not isinstance(value, dict):
+            return UNSET
+        return value | self._header | ({"metadata": value["metadata"]} if value.get("metadata") else {})
+
+    def _confirm(self, manifest: Any, previous: Any = None) -> Counterexample | None:
+        self._sampler.charge(manifest)
+        old, new = self._validators
+        before = old.validate(self._old, manifest, previous)
+        if not before.is_valid or before.pruned or (previous and not old.validate(self._old, previous).is_valid):
+            return None
+        if not (failure := self._find_failure(before, new.validate(self._new, manifest, previous))):
+            return None
+        outcome, path, message = failure
+        return Counterexample(
+            manifest=Json(manifest),
+            previous=Json(previous) if previous else None,
+            outcome=outcome,
+            path=path,
+            message=message,
+            subresource=self._subresource,
+        )
+
+    def _find_failure(self, before: Result, after: Result) -> tuple[Outcome, Path, str] | None:
+        rule = self._change.rule
+        if rule in _UNSERVED:
+            return "unserved", (), "the server answers 404 Not Found"
+        old, new = dict(_select(before.value, self._route)), dict(_select(after.value, self._route))
+        if rule == "enum-value-removed" and self._change.base not in (Json(each).text for each in old.values()):
+            return None
+        for problem in filter(self._is_caused_by_change, after.errors):
+            return "refused", problem.path, problem.message
+        if after.is_valid and rule in _DEFAULTS:
+            for path in (each for each in old | new if old.get(each) != new.get(each)):
+                was, now = (Json(values[path]) if path in values else "unset" for values in (old, new))
+                return "changed", path, f"was {was}, is now {now}"
+        if after.is_valid and rule in _PRUNING:
+            extra = 1 if rule.startswith(("preserve-", "embedded-")) else None
+            pruned = (path for path in after.pruned if _is_at(path, self._route, extra))
+            for path in filter(None, old if rule.startswith(("status-", "version-")) else pruned):
+                return "pruned", path, "the server does not store this value"
+        return None
+
+    def _is_caused_by_change(self, problem: Problem) -> bool:
+        change, route = self._change, self._route
+        if self._is_about_absence or change.rule.startswith("nullable-"):
+            is_missing = problem.keyword == "required" and problem.message.startswith(repr(change.field))
+            counts_fields = change.adjustment == "undecided" and problem.keyword.endswith(("Properties", "Of"))
+            is_null = change.rule.startswith("nullable-") and _is_at(problem.path, route, 0)
+            return is_null or ((is_missing or counts_fields) and _is_at(problem.path, route[:-1], 0))
+        if change.rule == "field-added":
+            return _is_at(problem.path, route, None)
+        if change.rule.startswith(("validation-", "schema-")):
+            rule = change.revision.partition("; message")[0].removesuffix(" (optionalOldSelf)")
+            return problem.rule == rule and _is_at(problem.path, route, None)
+        keywords = next((each for prefix, each in _KEYWORDS.items() if change.rule.startswith(prefix)), ())
+        if change.rule.startswith("bound-"):
+            keywords = (change.path.rpartition(" ")[2],)
+        extra = None if change.rule == "type-changed" else int(change.rule.startswith(("list-", "map-")))
+        return problem.keyword in keywords and _is_at(problem.path, route, extra)
+
+    def _minimize(self, found: Counterexample) -> Counterexample:
+        """Remove fields and items for as long as the manifest remains a counterexample."""
+        with suppress(BudgetError):
+            while smaller := next(filter(None, map(self._confirm, _iter_reductions(found.manifest.value))), None):
+                found = smaller
+        return found
+
+
+def _find_route(root: Node, change: Change) -> Route:
+    """Return the shortest route to the changed value."""
+    owner = f"{change.type}.{change.field}" if change.field else change.type
+    levels = change.path.removeprefix(owner).partition(" ")[0].count("[]")
+    queue: list[tuple[Route, Node]] = [((), root)]
+    seen: set[str] = set()
+    for route, node in queue:
+        if change.type in node.names:
+            return (*route, *filter(None, [change.field]), *[None] * levels)
+        if seen.isdisjoint(node.names):
+            seen.update(node.names)
+            queue += [((*route, name), node.get_child(name)) for name in node.fields]
+            queue += [((*route, None), node.item)] if isinstance(node.type, Array | Map) else []
+    return ()
+
+
+def _is_at(path: Path, route: Route, extra: int | None) -> bool:
+    """Return whether a path lies on a route and at most `extra` steps below it. None allows any depth."""
+    depth = len(path) - len(route)
+    is_on_route = all(step in (None, key) for step, key in zip(route, path, strict=False))
+    return is_on_route and depth >= 0 and (extra is None or depth <= extra)
+
+
+def _list_entries(value: Any) -> list[tuple[Any, Any]]:
+    return list(value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ())
+
+
+def _select(value: Any, route: Route, path: Path = ()) -> Iterator[tuple[Path, Any]]:
+    if not route:
+        yield path, value
+        return
+    for key, inner in _list_entries(value):
+        if route[0] in (None, key):
+            yield from _select(inner, route[1:], (*path, key))
+
+
+def _iter_reductions(value: Any) -> Iterator[Any]:
+    """Yield copies of a value that each lack one field or item."""
+    for key, inner in _list_entries(value)[:16]:
+        without = value.copy()
+        del without[key]
+        yield without
+        for reduced in _iter_reductions(inner):
+            copy = value.copy()
+            copy[key] = reduced
+            yield copy

@@ -1,0 +1,100 @@
+"""A location in the API, which creates the changes found there and gives them their verdict."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change, Direction
+from apiglot.changes.effects import Context, judge_change
+from apiglot.changes.nodes import Node
+from apiglot.changes.rules import classify, get_rule
+from apiglot.model.record import Record
+from apiglot.model.types import AnyType, GroupVersionKind, Json
+
+WRITE_ONLY = Json({"writeOnly": True})
+_UNKNOWN = Node(AnyType(), None, {})
+
+
+class Location(Record, frozen=True, kw_only=True):
+    """A location that exists in one or both models. Undocumented attributes are those of `Change`."""
+
+    type: str = ""
+    field: str = ""
+    path: str = ""
+    label: str = ""
+    gvk: GroupVersionKind | None = None
+    page: str = ""
+    stage: int = 0
+    used_by: int = 0
+    direction: Direction = ""
+    enums_unpublished: bool = False
+    """One side comes from a Kubernetes document without any enums, so a missing enum means nothing."""
+    context: Context = Context(_UNKNOWN, _UNKNOWN)
+
+    def create_change(
+        self, rule: str, base: object = "", revision: object = "", *, variant: str = "", adjustment: str = ""
+    ) -> Change:
+        """Create a change at this location, and judge it in context unless an adjustment is given."""
+        change = Change(
+            rule=rule,
+            level="error",
+            type=self.type,
+            field=self.field,
+            path=self.path,
+            label=self.label,
+            base=str(base),
+            revision=str(revision),
+            used_by=self.used_by,
+            gvk=self.gvk,
+            page=self.page,
+            variant=variant,
+            stage=self.stage,
+            direction=self.direction,
+        )
+        adjustment = adjustment or judge_change(change, self.context)
+        if adjustment not in ("equivalent", "implied"):
+            adjustment = get_rule(rule).get_case(variant).adjust_for(self.direction) or adjustment
+        return classify(change, adjustment)
+
+    def compare_optional(
+        self, subject: str, base: object | None, revision: object | None, *, variant: str = "", adjustment: str = ""
+    ) -> Change:
+        """Create `<subject>-added`, `-removed` or `-changed`, depending on which value is None."""
+        verb = "added" if base is None else "removed" if revision is None else "changed"
+        old, new = ("" if value is None else value for value in (base, revision))
+        return self.create_change(f"{subject}-{verb}", old, new, variant=variant, adjustment=adjustment)
+
+    def compare_sets(
+        self, subject: str, base: Iterable[object], revision: Iterable[object], *, variant: str = ""
+    ) -> Iterator[Change]:
+        """Yield `<subject>-removed` and `<subject>-added` for the values on one side only."""
+        old, new = set(base), set(revision)
+        for value in sorted(old - new, key=str):
+            yield self.compare_optional(subject, value, None)
+        for value in sorted(new - old, key=str):
+            yield self.compare_optional(subject, None, value, variant=variant)
+
+    def extend(self, suffix: str) -> Location:
+        """Return this location with a longer path and label."""
+        return replace(self, path=self.path + suffix, label=self.label + suffix)
+
+    def with_schemas(self, old: Node, new: Node) -> Location:
+        """Return this location with the schemas of its value."""
+        return replace(self, context=self.context._replace(old=old, new=new))
+
+    def enter_items(self) -> Location:
+        """Return the location of the list items or map values."""
+        parent = self.context
+        return replace(self.extend("[]"), context=Context(parent.old.item, parent.new.item, parent.is_crd, parent))
+
+    def enter_field(self, name: str, old: Node, new: Node) -> Location:
+        """Return the location of a field. A REST field travels in one direction if it is read-only or write-only."""
+        direction = self.direction
+        if direction and old.facts.read_only and new.facts.read_only:
+            direction = "response"
+        elif direction and WRITE_ONLY in old.facts.other_rules and WRITE_ONLY in new.facts.other_rules:
+            direction = "request"
+        context = Context(old, new, self.context.is_crd, self.context, name)
+        return replace(self.extend(f".{name}"), field=name, direction=direction, context=context)

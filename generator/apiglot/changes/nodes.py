@@ -1,0 +1,189 @@
+"""Schemas with their references resolved, so that inline, named and inherited types look the same."""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterator, Mapping
+from functools import cached_property
+from typing import Any
+
+from msgspec import UNSET
+from msgspec.structs import replace
+
+from apiglot.kubernetes.schema import NO_FACTS
+from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.types import AnyType, Array, Json, Map, Object, Ref, Scalar, Type
+
+Route = tuple[str | None, ...]
+"""The field names that lead to a value. None stands for any list item or map value."""
+
+INTEGER_LIMITS = {"int32": 2**31, "int64": 2**63}
+_TEXTS = ("title", "description", "example")
+_CUMULATIVE = ("validations", "unions", "required_sets", "other_rules")
+_MAX_LISTED_INTEGERS = 256
+
+
+class Node:
+    """The schema of one value.
+
+    Attributes:
+        declared_type: The type as written.
+        declared_facts: The constraints written beside it.
+        type: The type behind all references. It is a `Ref` only if the definition is missing.
+        facts: The declared constraints plus those of the referenced definitions.
+        fields: Own and inherited fields.
+        names: The referenced definitions.
+    """
+
+    def __init__(self, type_: Type, facts: Facts | None, definitions: Mapping[str, Definition]) -> None:
+        self.declared_type = self.type = type_
+        self.declared_facts = facts or NO_FACTS
+        self.definitions = definitions
+        self.fields: dict[str, Field] = {}
+        self.names: list[str] = []
+        self._children: dict[str, Node] = {}
+        self._layers = [self.declared_facts]
+        self._inherit(type_, self.declared_facts)
+
+    def _inherit(self, type_: Type, facts: Facts) -> None:
+        self.type = type_
+        parents = [type_.name] if isinstance(type_, Ref) else []
+        for name in (*map(_find_parent_name, facts.other_rules), *parents):
+            if name in self.definitions and name not in self.names:
+                definition = self.definitions[name]
+                self.names.append(name)
+                self._layers.append(definition)
+                self.fields = {field.name: field for field in definition.fields} | self.fields
+                self._inherit(definition.type, definition)
+        for name in (name for rule in facts.other_rules for name in self._list_required_fields(rule)):
+            self.fields[name] = replace(self.fields[name], required=True)
+
+    def _list_required_fields(self, rule: Json) -> list[str]:
+        """Return the inherited fields that a rule requires, if that is all it does."""
+        match rule.value:
+            case {"required": list(names), **rest} if not rest and all(str(name) in self.fields for name in names):
+                return list(map(str, names))
+        return []
+
+    @cached_property
+    def facts(self) -> Facts:
+        """The merged constraints. Texts are not inherited."""
+        merged: dict[str, Any] = {}
+        for layer in self._layers:
+            for name in Facts.__struct_fields__:
+                value = getattr(layer, name)
+                if name in _CUMULATIVE:
+                    merged[name] = merged.get(name, ()) + value
+                elif name in _TEXTS or value != getattr(NO_FACTS, name):
+                    merged.setdefault(name, value)
+        merged["other_rules"] = tuple(
+            rule
+            for rule in merged["other_rules"]
+            if _find_parent_name(rule) not in self.names and not self._list_required_fields(rule)
+        )
+        return Facts(**merged)
+
+    @cached_property
+    def item(self) -> Node:
+        """The schema of list items or map values."""
+        match self.type:
+            case Array(inner) | Map(inner):
+                return Node(inner, self.facts.items, self.definitions)
+        return Node(AnyType(), self.facts.items, self.definitions)
+
+    def get_child(self, name: str) -> Node:
+        """Return the schema of a field."""
+        if name not in self._children:
+            self._children[name] = Node(self.fields[name].type, self.fields[name], self.definitions)
+        return self._children[name]
+
+    def follow(self, route: Route) -> Node | None:
+        """Return the schema at a route, or None if a field on the way does not exist."""
+        node = self
+        for step in route:
+            if step is not None and step not in node.fields:
+                return None
+            node = node.item if step is None else node.get_child(step)
+        return node
+
+    def inline_facts(self, depth: int = 4) -> Facts:
+        """Return the constraints, with those of referenced item types inlined too."""
+        if depth and isinstance(self.type, Array | Map):
+            return replace(self.facts, items=self.item.inline_facts(depth - 1))
+        return self.facts
+
+    @property
+    def scalar(self) -> str:
+        """`boolean`, `integer`, `number` or `string`; empty for other types."""
+        return self.type.type if isinstance(self.type, Scalar) else ""
+
+    @property
+    def format(self) -> str:
+        """The format of a scalar."""
+        return self.type.format if isinstance(self.type, Scalar) else ""
+
+    @property
+    def has_default(self) -> bool:
+        """Whether the schema has a default."""
+        return self.facts.default is not UNSET
+
+    @property
+    def prunes(self) -> bool:
+        """Whether an API server drops this object's unknown fields."""
+        return isinstance(self.type, Object) and not self.facts.preserve_unknown_fields
+
+    def is_always_set(self, name: str) -> bool:
+        """Return whether every valid custom resource has the field after defaulting."""
+        return name in self.fields and (self.fields[name].required or self.get_child(name).has_default)
+
+    @property
+    def value_range(self) -> tuple[float, float]:
+        """The lowest and highest allowed number, both inclusive."""
+        facts, limit = self.facts, INTEGER_LIMITS.get(self.format, math.inf)
+        low = self._make_inclusive(None if facts.minimum is None else -facts.minimum, exclusive=facts.exclusive_minimum)
+        high = self._make_inclusive(facts.maximum, exclusive=facts.exclusive_maximum)
+        return max(-low, -limit), min(high, limit - 1)
+
+    def _make_inclusive(self, maximum: float | None, *, exclusive: bool) -> float:
+        if maximum is None or not math.isfinite(maximum):
+            return math.inf
+        if self.scalar == "integer":
+            return math.ceil(maximum) - 1 if exclusive else math.floor(maximum)
+        return math.nextafter(maximum, -math.inf) if exclusive else maximum
+
+    @property
+    def size_range(self) -> tuple[int, float]:
+        """The declared limits on the number of items, properties or characters."""
+        facts = self.facts
+        low, high = facts.min_length, facts.max_length
+        if isinstance(self.type, Array):
+            low, high = facts.min_items, facts.max_items
+        elif isinstance(self.type, Map | Object):
+            low, high = facts.min_properties, facts.max_properties
+        return low or 0, math.inf if high is None else high
+
+    def list_all_values(self) -> list[Any]:
+        """Return a short list that contains every valid value except null, or [] if there is no such list."""
+        if self.facts.enum:
+            return [each.value for each in self.facts.enum if each.value is not None]
+        low, high = self.value_range
+        if self.scalar == "integer" and high - low < _MAX_LISTED_INTEGERS:
+            return list(range(int(low), int(high) + 1))
+        return [False, True] if self.scalar == "boolean" else []
+
+
+def _find_parent_name(rule: Json) -> str:
+    """Return the type that a rule inherits from. The model keeps a second `allOf` reference as raw JSON Schema."""
+    match rule.value:
+        case {"allOf": [{"$ref": str(ref), **rest}]} if not rest:
+            return ref.rpartition("/")[2]
+    return ""
+
+
+def iter_json_leaves(value: Any) -> Iterator[Any]:
+    """Yield every scalar in a JSON value."""
+    if isinstance(value, dict | list):
+        for inner in value.values() if isinstance(value, dict) else value:
+            yield from iter_json_leaves(inner)
+    else:
+        yield value

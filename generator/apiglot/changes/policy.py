@@ -1,0 +1,36 @@
+"""Apply a project's stability setting and level overrides."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change
+from apiglot.changes.rules import RULE_IDS, classify
+from apiglot.config import FILE_NAME, Diff
+from apiglot.errors import ConfigError
+from apiglot.model.yamlread import nearest
+
+
+def apply_policy(changes: Iterable[Change], policy: Diff) -> list[Change]:
+    """Return the changes with the levels that the policy gives them. Their effects stay the same.
+
+    Raises:
+        ConfigError: The policy names an unknown rule.
+    """
+    for rule in policy.levels:
+        if rule not in RULE_IDS:
+            hint = nearest(rule, RULE_IDS) or "; reports show each rule id in brackets"
+            raise ConfigError(f"Unknown rule {rule!r} in diff.levels{hint}", where=FILE_NAME)
+    return [_apply(change, policy) for change in changes]
+
+
+def _apply(change: Change, policy: Diff) -> Change:
+    if change.level == "hidden":
+        return change
+    if policy.stability == "stable":
+        change = classify(replace(change, stage=0), change.adjustment)
+    has_no_effect = change.adjustment in ("equivalent", "implied") or change.variant == "same-shape"
+    level = policy.levels.get(change.rule, change.level)
+    return change if has_no_effect and level != "hidden" else replace(change, level=level)

@@ -1,0 +1,40 @@
+"""Format a counterexample as YAML that can be pasted into kubectl."""
+
+from __future__ import annotations
+
+import re
+
+import yaml
+
+from apiglot.changes.change import Counterexample
+from apiglot.output import cut, harmless, one_line
+
+_MAX_CHARACTERS = 6_000
+_OUTCOMES = {"refused": "refused", "pruned": "pruned", "changed": "stored differently", "unserved": "not served"}
+
+
+class _Dumper(yaml.SafeDumper):
+    """Quotes all but simple words. kubectl reads `y` and `1e3` as a boolean and a number, and PyYAML does not."""
+
+    def represent_text(self, text: str) -> yaml.ScalarNode:
+        is_simple = re.fullmatch(r"(?![yYnN]\Z)[A-Za-z][\w./-]*", text, re.ASCII)
+        return self.represent_scalar("tag:yaml.org,2002:str", text, style=None if is_simple else '"')
+
+
+_Dumper.add_representer(str, _Dumper.represent_text)
+
+
+def format_counterexample(example: Counterexample) -> list[str]:
+    """Return the lines of the manifest, under comments that say what happens to it."""
+    path = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in example.path).lstrip(".")
+    reason = cut(one_line(": ".join(filter(None, (path, example.message)))))
+    lines = [f"# Valid before, {_OUTCOMES[example.outcome]} now. {reason}"]
+    if example.subresource:
+        lines.append(f"# Send it to the {example.subresource} subresource.")
+    if example.previous:
+        lines.append("# The second manifest is an update of the first.")
+    documents = [each.value for each in (example.previous, example.manifest) if each]
+    text = yaml.dump_all(documents, Dumper=_Dumper, width=2 * _MAX_CHARACTERS)
+    if len(text) > _MAX_CHARACTERS:
+        return [*lines, "# The manifest is too long to show here. Use --format json."]
+    return [*lines, *harmless(text).splitlines()]

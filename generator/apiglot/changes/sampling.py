@@ -1,0 +1,244 @@
+"""Generate small valid values for a CRD schema, and values at its boundaries."""
+
+from __future__ import annotations
+
+import math
+import re
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from itertools import chain, islice, product
+from typing import Any, NamedTuple
+
+from msgspec import UNSET
+
+from apiglot.changes.cel_logic import parse_literal, tokenize, unescape_field
+from apiglot.changes.effects import iter_subsets
+from apiglot.changes.nodes import Node
+from apiglot.changes.strings import iter_strings
+from apiglot.kubernetes.validation import Result, Validator
+from apiglot.model.types import AnyType, Array, IntOrString, Json, Map, Object, Ref
+
+_MAX_ITEMS = 300
+_MAX_REPAIRS = 6
+_MAX_ALTERNATIVES = 12
+_EMBEDDED = {"apiVersion": "v1", "kind": "Example"}
+UNKNOWN_FIELD = "unlisted"
+
+
+class BudgetError(Exception):
+    """The search has used up its steps."""
+
+
+class Hints(NamedTuple):
+    """The literals and identifiers of some constraints. Values near them are the most likely to cross a boundary."""
+
+    numbers: tuple[float, ...] = ()
+    strings: tuple[str, ...] = ()
+    words: frozenset[str] = frozenset()
+
+    @property
+    def sizes(self) -> list[int]:
+        """The lengths next to each number."""
+        return sorted({int(number) + step for number in self.numbers for step in (-1, 0, 1) if number + step >= 0})
+
+
+NO_HINTS = Hints()
+
+
+def extract_hints(*texts: str) -> Hints:
+    """Collect hints from CEL rules, patterns, JSON or bounds."""
+    text = "\n".join(texts)
+    numbers = map(parse_literal, re.findall(r"-?\d{1,18}(?:\.\d+)?", text))
+    return Hints(
+        tuple(dict.fromkeys(each for each in numbers if each is not None)),
+        tuple(dict.fromkeys(each for each in map(parse_literal, tokenize(text)) if isinstance(each, str))),
+        frozenset(map(unescape_field, re.findall(r"\w+", text) + re.findall(r"[\w./-]+", text))),
+    )
+
+
+def _extract_own_hints(node: Node) -> Hints:
+    facts = node.facts
+    members = (name for choice in facts.required_sets for member in choice.members for name in member)
+    return extract_hints(*(each.rule for each in facts.validations), *map(str, facts.other_rules), *members)
+
+
+class Sampler:
+    """Generates values within a budget of steps, so that results do not depend on the speed of the machine."""
+
+    def __init__(self) -> None:
+        self.budget = 0
+        self._examples: defaultdict[Node, list[Any]] = defaultdict(list)
+        self._simplest: dict[Node, Any] = {}
+
+    def add_example(self, node: Node, value: Any) -> None:
+        """Use a value and all its parts as candidates."""
+        self._examples[node].append(value)
+        if isinstance(value, dict):
+            for key, inner in value.items():
+                self.add_example(node.get_child(key) if key in node.fields else node.item, inner)
+        elif isinstance(value, list):
+            for inner in value:
+                self.add_example(node.item, inner)
+
+    def charge(self, value: Any) -> None:
+        """Spend the steps for validating a value. Raises BudgetError when none are left."""
+        self.budget -= 1 + len(repr(value)) // 200
+        if self.budget < 0:
+            raise BudgetError
+
+    def validate(self, node: Node, value: Any, old: Any = UNSET) -> Result:
+        """Validate a value against one schema."""
+        self.charge(value)
+        return Validator(node.definitions).validate_value(node.declared_type, node.declared_facts, value, old)
+
+    def iter_valid(self, node: Node, hints: Hints = NO_HINTS) -> Iterator[Any]:
+        """Yield distinct valid values, simplest first."""
+        own = _extract_own_hints(node)
+        hints = Hints(hints.numbers + own.numbers, hints.strings + own.strings, hints.words)
+        declared = [each.value for each in (node.facts.example, node.facts.default) if isinstance(each, Json)]
+        generated = self._iter_candidates(node, hints)
+        seen = set()
+        for value in chain(islice(generated, 1), self._examples[node], declared, generated):
+            if value is not UNSET and value is not None and repr(value) not in seen:
+                seen.add(repr(value))
+                result = self.validate(node, value)
+                if result.is_valid and not result.pruned:
+                    yield value
+
+    def find_simplest(self, node: Node) -> Any:
+        """Return a valid value, or UNSET."""
+        if node not in self._simplest:
+            self._simplest[node] = next(self.iter_valid(node), UNSET)
+        return self._simplest[node]
+
+    def _iter_candidates(self, node: Node, hints: Hints) -> Iterator[Any]:
+        if node.facts.enum or node.scalar == "boolean":
+            yield from node.list_all_values()
+        elif isinstance(node.type, Array | Map):
+            yield from self._iter_collections(node, hints)
+        elif isinstance(node.type, Object):
+            yield from self._iter_objects(node, hints)
+        elif isinstance(node.type, Ref):  # ObjectMeta, which a CRD uses without defining it
+            yield from ({"name": name} for name in iter_strings(node, hints.strings, hints.sizes))
+        else:
+            if isinstance(node.type, AnyType):
+                yield from ("a", True, {UNKNOWN_FIELD: "a"}, ["a"])
+            if node.scalar != "string":
+                yield from _iter_numbers(node, hints)
+            if node.scalar == "string" or isinstance(node.type, AnyType | IntOrString):
+                yield from iter_strings(node, hints.strings, hints.sizes)
+
+    def _iter_collections(self, node: Node, hints: Hints) -> Iterator[Any]:
+        low, high = node.size_range
+        if not low:
+            yield _collect(node, [])
+        if (first := self.find_simplest(node.item)) is UNSET:
+            return
+        for size in sorted({low, 1, 2, *hints.sizes}):
+            if max(low, 1) <= size <= min(high, _MAX_ITEMS):
+                yield _collect(node, [first] * size)
+                yield _collect(node, list(islice(self._iter_distinct(node, first), size)))
+        if isinstance(node.type, Map):
+            yield from ({key: first} for key in (*hints.strings, "A b"))
+        for item in self.iter_valid(node.item, hints):
+            yield from (self.wrap_item(node, item), _collect(node, [item, item]), _collect(node, [first, item]))
+
+    def _iter_distinct(self, collection: Node, first: Any) -> Iterator[Any]:
+        """Yield `first`, then items that differ from it in their value or key."""
+        yield first
+        node = collection.item
+        if not isinstance(first, dict):
+            yield from self._iter_other_values(node, first)
+            return
+        for name in collection.facts.list_map_keys or (*first, *node.fields):
+            if name in node.fields:
+                yield from (
+                    first | {name: each} for each in self._iter_other_values(node.get_child(name), first.get(name))
+                )
+
+    def _iter_other_values(self, node: Node, first: Any) -> Iterator[Any]:
+        if isinstance(first, str | int) and not node.facts.enum and node.scalar != "boolean":
+            series = [f"{first}{step}" if isinstance(first, str) else first + step for step in range(1, _MAX_ITEMS)]
+            if self.validate(node, series[0]).is_valid:
+                return iter(series)
+        return (value for value in self.iter_valid(node) if value != first)
+
+    def wrap_item(self, node: Node, item: Any) -> Any:
+        """Return the smallest list or map that contains an item."""
+        size = min(max(node.size_range[0], 1), _MAX_ITEMS)
+        if node.facts.list_type in ("set", "map") or node.facts.validations:
+            return _collect(node, list(islice(self._iter_distinct(node, item), size)))
+        return _collect(node, [item] * size)
+
+    def _iter_objects(self, node: Node, hints: Hints) -> Iterator[Any]:
+        yield self.complete_object(node, {})
+        if not node.prunes:
+            yield self.complete_object(node, {UNKNOWN_FIELD: "a"})
+        named = sorted(hints.words & node.fields.keys())
+        everything = list(node.fields)
+        groups = chain(islice(iter_subsets(named), 1, 40), (everything[:size] for size in (1, *hints.sizes[:6])))
+        for group in groups:
+            yield self.complete_object(node, {name: self.find_simplest(node.get_child(name)) for name in group})
+        for name in named or everything[:1]:
+            for value in islice(self.iter_valid(node.get_child(name), hints), 3 * _MAX_ALTERNATIVES):
+                yield self.complete_object(node, {name: value})
+        options = [list(islice(self.iter_valid(node.get_child(name), hints), 6)) for name in named]
+        for values in product(*options):
+            yield self.complete_object(node, dict(zip(named, values, strict=True)))
+
+    def complete_object(self, node: Node, fixed: dict[str, Any], omit: Collection[str] = ()) -> Any:
+        """Return a valid object that has the `fixed` values and lacks the fields in `omit`, or UNSET."""
+        required = {
+            name: self.find_simplest(node.get_child(name))
+            for name, field in node.fields.items()
+            if field.required and field.default is UNSET and name not in fixed
+        }
+        required |= _EMBEDDED if node.facts.embedded_resource else {}
+        for start in (required, *(each for each in self._examples[node] if isinstance(each, dict))):
+            value = {name: each for name, each in (start | fixed).items() if name not in omit}
+            if UNSET not in value.values() and (value := self._repair(node, value, {*fixed, *omit})) is not UNSET:
+                return value
+        return UNSET
+
+    def _repair(self, node: Node, value: dict[str, Any], frozen: set[str]) -> Any:
+        """Greedily set other fields until the object satisfies its own rules."""
+
+        def count_errors(candidate: dict[str, Any]) -> int:
+            result = self.validate(node, candidate)
+            return len(result.errors) + max(0, node.size_range[0] - len(result.value))
+
+        errors = count_errors(value)
+        for _ in range(_MAX_REPAIRS):
+            if not errors:
+                return value
+            for edit in self._iter_edits(node, frozen):
+                if UNSET not in edit.values() and (remaining := count_errors(value | edit)) < errors:
+                    value, errors = value | edit, remaining
+                    break
+            else:
+                break
+        return UNSET
+
+    def _iter_edits(self, node: Node, frozen: set[str]) -> Iterator[dict[str, Any]]:
+        hints, free = _extract_own_hints(node), node.fields.keys() - frozen
+        names = sorted(free if node.facts.min_properties else free & hints.words)
+        members = (sorted(free & set(member)) for choice in node.facts.required_sets for member in choice.members)
+        for group in chain(members, ([name] for name in names)):
+            yield {name: self.find_simplest(node.get_child(name)) for name in group}
+        for name in sorted(names, key=lambda each: not node.get_child(each).scalar):
+            yield from (
+                {name: each} for each in islice(self.iter_valid(node.get_child(name), hints), _MAX_ALTERNATIVES)
+            )
+
+
+def _collect(node: Node, items: list[Any]) -> Any:
+    return items if isinstance(node.type, Array) else {f"key{index or ''}": item for index, item in enumerate(items)}
+
+
+def _iter_numbers(node: Node, hints: Hints) -> Iterator[float]:
+    step = node.facts.multiple_of or 1
+    limits = (each for each in (node.facts.minimum, node.facts.maximum) if each is not None and math.isfinite(each))
+    for edge in (1, *hints.numbers, *limits, 0, 2**31):
+        nearest = int(edge // step) * step
+        for value in (nearest, nearest + step, nearest - step, edge, edge + 0.5, edge - 0.5):
+            yield int(value) if value == int(value) else value

@@ -1,0 +1,60 @@
+"""Strings at the edges of a pattern, a format or a length limit."""
+
+from __future__ import annotations
+
+import math
+import re
+import warnings
+from collections.abc import Iterable, Iterator
+from re import _constants, _parser  # type: ignore[attr-defined] # Python has no public API for a pattern's syntax tree
+
+from apiglot.changes.nodes import Node
+from apiglot.kubernetes.formats import SAMPLES
+from apiglot.kubernetes.patterns import sample_string
+
+MAX_LENGTH = 10_000
+_CHARACTERS = "bzAZ019-._/: *@+%\u00e9\n"
+
+
+def measure_pattern(pattern: str) -> tuple[float, float]:
+    """Return limits on the length of the strings that match an RE2 pattern."""
+    if re.search(r"\[:|\(\?[^:]|\{,", pattern):  # Python reads these differently.
+        return 0, math.inf
+    try:
+        with warnings.catch_warnings(action="ignore"):
+            tree = _parser.parse(pattern)
+    except (re.error, OverflowError, RecursionError):
+        return 0, math.inf
+    low, high = tree.getwidth()
+    anchored = len(tree) and (tree[0][1] is _constants.AT_BEGINNING and tree[-1][1] is _constants.AT_END)
+    return low, high if anchored and high < MAX_LENGTH else math.inf
+
+
+def iter_strings(node: Node, literals: Iterable[str], lengths: Iterable[int]) -> Iterator[str]:
+    """Yield candidate strings, simplest first. Many of them are invalid."""
+    pattern = node.facts.pattern or ""
+    seed = SAMPLES.get(node.format) or sample_string(pattern) or "a"
+    words = re.findall(r"\w+", pattern)
+    literals = list(literals)
+    yield from (seed, "a", "b", *literals)
+    for length in sorted({node.size_range[0], *lengths}):
+        if 0 < length <= MAX_LENGTH:
+            yield from _stretch(seed, length)
+    # Sample each branch of an alternation by making it the last one in its group.
+    for branch in re.finditer(r"(?=((?<!\\)\|(?:[^()]|\([^()]*\))*))", pattern[:MAX_LENGTH]):
+        yield sample_string(pattern[: branch.start(1)] + pattern[branch.end(1) :])
+    for quantifier in re.finditer(r"(?<![(\\])[*?]", pattern):
+        yield sample_string(f"{pattern[: quantifier.start()]}+{pattern[quantifier.end() :]}")
+    yield from ("", *words, *(literal + seed for literal in literals))
+    padded = seed.ljust(min(node.size_range[0], MAX_LENGTH), seed[-1])
+    for character in dict.fromkeys(_CHARACTERS + pattern):
+        yield from (padded[:-1] + character, character + padded[1:], padded + character, padded + character + seed)
+    yield from SAMPLES.values()
+
+
+def _stretch(seed: str, length: int) -> Iterator[str]:
+    yield (seed * length)[:length]
+    if (missing := length - len(seed)) > 0:
+        yield seed + "a" * missing
+        for position, character in enumerate(seed[:8]):
+            yield seed[:position] + character * missing + seed[position:]

@@ -1,0 +1,149 @@
+"""Compare two records with a table that has a row for each attribute."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from typing import Any
+
+from msgspec import UNSET, to_builtins
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change
+from apiglot.changes.location import Location
+from apiglot.model.api import (
+    Facts,
+    RequiredSet,
+)
+from apiglot.model.types import (
+    Array,
+    Json,
+    Map,
+    OneOf,
+    Type,
+)
+
+Comparison = tuple[tuple[str, ...], Callable[[Any, Any, Location], Iterator[Change]] | None]
+"""A row: attribute names, and the function that compares them. None ignores the attributes."""
+
+
+def value_row(attribute: str, rule: str) -> Comparison:
+    """Return a row that reports any difference under one rule."""
+
+    def compare(base: Any, revision: Any, location: Location) -> Iterator[Change]:
+        yield location.create_change(rule, *(operand or "" for operand in _format_operands(attribute, base, revision)))
+
+    return (attribute,), compare
+
+
+def optional_row(attribute: str, rule: str) -> Comparison:
+    """Return a row with the rules `<rule>-added`, `-removed` and `-changed`."""
+
+    def compare(base: Any, revision: Any, location: Location) -> Iterator[Change]:
+        yield location.compare_optional(rule, *_format_operands(attribute, base, revision))
+
+    return (attribute,), compare
+
+
+def flag_row(attribute: str, on: str, off: str) -> Comparison:
+    """Return a row for a boolean, with one rule for each direction."""
+
+    def compare(_base: Any, revision: Any, location: Location) -> Iterator[Change]:
+        yield location.create_change(on if getattr(revision, attribute) else off)
+
+    return (attribute,), compare
+
+
+def set_row(attribute: str, rule: str, part: str = "") -> Comparison:
+    """Return a row that reports each added or removed value. `part` extends the path."""
+
+    def compare(base: Any, revision: Any, location: Location) -> Iterator[Change]:
+        yield from location.extend(part).compare_sets(rule, getattr(base, attribute), getattr(revision, attribute))
+
+    return (attribute,), compare
+
+
+def _format_operands(attribute: str, *records: Any) -> Iterator[str | None]:
+    """Yield each record's attribute as text, or None if it is unset."""
+    for record in records:
+        value = getattr(record, attribute)
+        yield None if value is None or value is UNSET else str(value)
+
+
+def compare_records(
+    base: Any, revision: Any, location: Location, comparisons: tuple[Comparison, ...]
+) -> Iterator[Change]:
+    """Yield the changes between two records of the same class.
+
+    A difference that no row reports becomes an `unclassified` error, so that a new attribute is never ignored.
+    """
+    if base == revision:
+        return
+    differing = {name for name in base.__struct_fields__ if getattr(base, name) != getattr(revision, name)}
+    for attributes, comparison in comparisons:
+        if differing.isdisjoint(attributes):
+            continue
+        changed = [
+            name for name in attributes if name in differing and _normalize(base, name) != _normalize(revision, name)
+        ]
+        if changed and comparison:
+            found = tuple(comparison(base, revision, location))
+            yield from found or _unclassified(base, revision, location, changed)
+        differing.difference_update(attributes)
+    yield from _unclassified(base, revision, location, sorted(differing))
+
+
+_UNORDERED = frozenset(
+    {
+        *("enum", "list_map_keys", "validations", "required_sets", "unions", "other_rules"),
+        *("short_names", "categories", "selectable_fields", "printer_columns", "kinds"),
+        *("consumes", "produces", "responses"),
+    }
+)
+"""Attributes that are compared as sets."""
+
+
+def _normalize(record: Any, attribute: str) -> Any:
+    """Return an attribute without insignificant order and duplicates."""
+    value = getattr(record, attribute)
+    if isinstance(value, Type):
+        return normalize_type(value)
+    if isinstance(value, Facts):
+        return [_normalize(value, name) for name in Facts.__struct_fields__]
+    return sorted(set(map(repr, map(_sort_members, value)))) if attribute in _UNORDERED else value
+
+
+def normalize_type(type_: Type) -> str:
+    """Return a type's expression with the options of each `oneOf` sorted."""
+    match type_:
+        case OneOf(options):
+            return f"oneOf({', '.join(sorted(map(normalize_type, options)))})"
+        case Array(inner):
+            return f"[]{normalize_type(inner)}"
+        case Map(inner):
+            return f"map[string]{normalize_type(inner)}"
+        case _:
+            return type_.expression
+
+
+def _sort_members(value: Any) -> Any:
+    """Sort the members of a `RequiredSet`. Other values stay as they are."""
+    if not isinstance(value, RequiredSet):
+        return value
+    return replace(value, members=tuple(sorted(tuple(sorted(member)) for member in value.members)))
+
+
+def _unclassified(base: Any, revision: Any, location: Location, attributes: list[str]) -> Iterator[Change]:
+    for name in attributes:
+        yield location.extend(f" {name}").create_change(
+            "unclassified", _format_value(getattr(base, name)), _format_value(getattr(revision, name))
+        )
+
+
+def _format_value(value: object) -> str:
+    """Format a value as JSON, or as an empty string if it is unset."""
+    if value is None or value is UNSET or value == ():
+        return ""
+    if isinstance(value, str):
+        return value
+    data = to_builtins(value, enc_hook=lambda each: each.value if isinstance(each, Json) else str(each))
+    return Json(data).text

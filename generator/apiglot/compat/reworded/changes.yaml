@@ -1,0 +1,22 @@
+- old: '{label} has one more validation rule: {revision}'
+  new: '{label} has a new validation rule: {revision}'
+- old: '{label} has one validation rule less: {base}'
+  new: 'A validation rule of {label} was removed: {base}'
+- old: '{label} has one more choice to make: {revision}'
+  new: '{label} has a new choice between fields: {revision}'
+- old: '{label} has one choice less to make: {base}'
+  new: '{label} no longer has a choice between fields: {base}'
+- old: '{label} has to fit one more schema: {revision}'
+  new: '{label} must match an additional schema: {revision}'
+- old: '{label} need not fit {base} any more'
+  new: '{label} no longer has to match the schema {base}'
+- old: '{label} need not match {base} any more'
+  new: '{label} no longer has to match {base}'
+- old: '{label} no longer stands for {base}'
+  new: '{label} is no longer registered as {base}'
+- old: '{label} stands for {revision} too'
+  new: '{label} is also registered as {revision}'
+- old: '{label} is of {revision}, no longer of {base}'
+  new: The kind of {label} changed from {base} to {revision}
+- old: The keys by which items of {label} are told apart changed from {base} to {revision}
+  new: The list keys of {label} changed from {base} to {revision}

@@ -1,0 +1,235 @@
+"""The verdict follows the effect of a change, not its spelling."""
+
+from pathlib import Path
+
+import pytest
+import yaml
+from apiglot.changes.change import EFFECTS, LEVELS
+from apiglot.changes.diff import find_changes
+
+from tests.sources.build import api, crd, text, v3
+
+PAIRS = Path(__file__).parent / "pairs"
+PAIR_LEVELS = {
+    "error": """crd-cel-replaced crd-list-atomic-to-set crd-list-set crd-new-version-no-webhook crd-oneof-added
+        crd-pattern-added crd-unserved crd-version-deleted rest-body-bound rest-first-enum rest-form-field
+        rest-response-optional""",
+    "warning": "crd-beta-field-removed crd-oneof-removed crd-unserved-then-deleted",
+    "info": """crd-int64-stated crd-required-with-default crd-rule-on-new-field rest-allof-extracted
+        rest-enum-moved-to-ref rest-read-only-required rest-response-required""",
+    "note": "crd-default-float crd-list-atomic-dropped crd-min-zero",
+    None: "rest-header-case rest-path-name",
+}
+HARMLESS_KINDS = "Added Addreqdefault Atomicgone Formatgone Minzero Nullgone Oneofgone Optional Reqdefault Reqinnew"
+
+
+def compare_pair(name):
+    return list(find_changes(*(api(text((PAIRS / f"{name}.{side}.yaml").read_bytes())) for side in "ab")))
+
+
+def compare_crds(old, new, **options):
+    return list(find_changes(api(crd({"x": old})), api(crd({"x": new})), **options))
+
+
+def worst_effect(changes):
+    return min((each.effect for each in changes), key=EFFECTS.index, default="compatible")
+
+
+def parse_table(table):
+    return [pytest.param(*line.split(" | "), id=line) for line in table.strip().splitlines()]
+
+
+def schema(*parts):
+    """Merge flow-style YAML fragments. `k-` abbreviates `x-kubernetes-`, STR and INT are schemas, and `-` is empty."""
+    source = ", ".join(part for part in parts if part != "-").replace("k-", "x-kubernetes-")
+    return yaml.safe_load("{" + source.replace("STR", "{type: string}").replace("INT", "{type: integer}") + "}")
+
+
+@pytest.mark.parametrize(
+    ("name", "level"), [(name, level) for level in PAIR_LEVELS for name in PAIR_LEVELS[level].split()]
+)
+def test_the_most_severe_level_of_a_pair(name, level):
+    changes = compare_pair(name)
+
+    assert level == min((each.level for each in changes), key=LEVELS.index, default=None)
+    if name.startswith("crd-"):
+        assert all(each.counterexample for each in changes if each.level == "error")
+
+
+def test_twenty_of_thirty_changes_are_errors_with_a_counterexample():
+    changes = compare_pair("thirty-kinds")
+    errors = [each for each in changes if each.level == "error"]
+
+    assert HARMLESS_KINDS.split() == sorted({each.gvk.kind for each in changes} - {each.gvk.kind for each in errors})
+    assert 20 == len(errors) == len({each.gvk for each in errors if each.counterexample})
+
+
+CRD_CHANGES = """
+type: integer | maximum: 9 | maximum: 10, exclusiveMaximum: true | compatible
+type: integer | minimum: 0, exclusiveMinimum: true | minimum: 1 | compatible
+type: number | minimum: 0, exclusiveMinimum: true | minimum: 1 | refused
+type: integer | - | multipleOf: 1 | compatible
+type: number | multipleOf: 0.3 | multipleOf: 0.1 | compatible
+type: integer, format: int32 | - | maximum: 2147483647 | compatible
+type: integer, minimum: 0, maximum: 999 | - | format: int32 | compatible
+type: integer | format: int32 | format: int64 | compatible
+type: integer, minimum: 1, maximum: 3 | - | enum: [1, 2, 3] | compatible
+type: integer | k-validations: [{rule: self < 6}] | maximum: 5 | compatible
+type: number | enum: [1, 2] | enum: [1.0, 2.0] | compatible
+type: string, enum: [ab, c] | - | maxLength: 2, pattern: '^[a-z]+$' | compatible
+type: string, enum: [ab, c] | - | maxLength: 1 | refused
+type: string, pattern: '^[a-z]{1,5}$' | - | minLength: 1, maxLength: 5 | compatible
+type: string, pattern: '^[a-z]{1,5}' | - | maxLength: 5 | refused
+type: string | - | pattern: '.*' | compatible
+type: string | - | pattern: '^.*$' | refused
+type: string | pattern: '^[a-z]+$' | pattern: '^[a-z0-9]+$' | may-break
+type: string | pattern: '^[0-9]+(ms|s|h)$' | pattern: '^[0-9]+(ms|h)$' | refused
+type: string | pattern: '^[a-z]{1,63}$' | pattern: '^[a-z]{1,40}$' | refused
+type: string | - | format: go-template | compatible
+type: string | default: a | default: b | changed
+type: string | not: {enum: [a, b]} | not: {enum: [a]} | compatible
+type: string | not: {enum: [a]} | not: {enum: [a, q]} | refused
+- | type: integer | type: number | compatible
+- | type: number | type: integer | refused
+- | type: string | k-int-or-string: true | compatible
+- | k-int-or-string: true | type: string | refused
+- | type: object, properties: {a: STR} | k-preserve-unknown-fields: true | compatible
+type: array | items: {type: string, nullable: true} | items: STR | refused
+type: object | properties: {a: STR} | additionalProperties: STR | compatible
+type: object | additionalProperties: STR | properties: {a: STR} | pruned
+type: object | additionalProperties: STR | k-preserve-unknown-fields: true | compatible
+type: object | k-preserve-unknown-fields: true | additionalProperties: STR | refused
+type: object, additionalProperties: STR | - | required: [a] | refused
+type: object, k-preserve-unknown-fields: true | properties: {a: STR, b: STR} | properties: {a: STR} | compatible
+type: object, k-preserve-unknown-fields: true | - | k-embedded-resource: true | refused
+type: object, properties: {a: STR} | k-embedded-resource: true | - | pruned
+type: object, required: [a] | properties: {a: STR} | properties: {a: {type: string, default: x}} | compatible
+type: object, required: [a] | properties: {a: {type: string, default: x}} | properties: {a: STR} | refused
+type: object, required: [a] | properties: {a: {type: string, nullable: true}} | properties: {a: STR} | refused
+type: object, properties: {a: STR, b: STR}, required: [a] | - | minProperties: 1, maxProperties: 2 | compatible
+type: object, properties: {a: STR, b: STR} | required: [a] | anyOf: [required: [a], required: [b]] | compatible
+type: object, properties: {a: STR, b: STR} | oneOf: [required: [a]] | oneOf: [required: [a], required: [b]] | refused
+type: object | properties: {a: STR} | properties: {a: STR, b: STR}, not: {required: [a, b]} | compatible
+type: object, maxProperties: 1 | properties: {a: STR} | properties: {a: STR, b: {type: string, default: x}} | refused
+"""
+
+
+def assert_verdict(expected, changes):
+    if expected in EFFECTS:
+        assert expected == worst_effect(changes)
+    else:
+        assert expected in [
+            each.counterexample.outcome for each in changes if each.counterexample and each.level == "error"
+        ]
+
+
+@pytest.mark.parametrize(("shared", "old", "new", "expected"), parse_table(CRD_CHANGES))
+def test_a_crd_change(shared, old, new, expected):
+    assert_verdict(expected, compare_crds(schema(shared, old), schema(shared, new)))
+
+
+CEL_CHANGES = """
+- | !(has(self.name) && has(self.fresh)) | compatible
+- | !has(self.fresh) || self.fresh.startsWith('x') | compatible
+- | has(self.fresh) ? has(self.name) : true | compatible
+- | has(self.fresh) | refused
+- | self.fresh != 'x' | refused
+- | self.preset == 'a' || has(self.name) | compatible
+- | !has(self.preset) || has(self.name) | refused
+- | !(self.mode == 'C' && !has(self.fresh)) | compatible
+- | (self.mode == 'C') == has(self.fresh) | compatible
+- | self.mode in ['A', 'B'] | compatible
+- | !has(self.rows) || self.rows.all(r, !has(r.fresh) || r.fresh != '') | compatible
+- | !has(self.rows) || self.rows.filter(r, has(r.fresh)).size() <= 1 | compatible
+- | self.rows.all(r, !has(r.fresh)) | refused
+- | !has(oldSelf.fresh) || has(self.fresh) | compatible
+- | self.mode == oldSelf.mode | refused
+- | self.count <= 1000 | compatible
+- | !has(self.name) || !self.name.startsWith('kube') | refused
+self.count <= 10 | self.count <= 100 | compatible
+self.count < 11 | (10>=self.count) | compatible
+self.count <= 100 | self.count < 100 | refused
+self.count > 0 && has(self.name) | has(self.name) | compatible
+has(self.name) | has(self.name) || has(self.rows) | compatible
+has(self.name) || has(self.rows) | has(self.name) | refused
+!has(self.name) || size(self.name) < 5 | !has(self.name) || self.name.size() < 9 | compatible
+self.count % 4 == 0 | self.count % 2 == 0 | may-break
+"""
+
+
+@pytest.mark.parametrize(("old_rule", "new_rule", "expected"), parse_table(CEL_CHANGES))
+def test_a_cel_change_beside_new_fields(old_rule, new_rule, expected):
+    old, new = (
+        schema(
+            "type: object, required: [count, mode], properties: {count: {type: integer, maximum: 1000}, name: STR",
+            "mode: {type: string, enum: [A, B]}, rows: {type: array, items: {type: object, properties: {id: STR}}}}",
+        )
+        | {"x-kubernetes-validations": [] if rule == "-" else [{"rule": rule}]}
+        for rule in (old_rule, new_rule)
+    )
+    new["properties"] |= schema("fresh: STR, preset: {type: string, default: a}")
+    new["properties"]["rows"]["items"]["properties"] |= schema("fresh: STR")
+    new["properties"]["mode"]["enum"].append("C")
+
+    assert_verdict(expected, compare_crds(old, new))
+
+
+def test_a_fruitless_search_does_not_lower_the_level():
+    (change,) = compare_crds(schema("type: string"), schema("type: string, maxLength: 999999999"))
+
+    assert ("error", None) == (change.level, change.counterexample)
+
+
+def test_a_counterexample_for_one_change_does_not_prove_another():
+    old, new = schema("type: string, pattern: '^a+$'"), schema("type: string, pattern: '^[ab]+$', minLength: 2")
+
+    effects = {each.rule: each.effect for each in compare_crds(old, new)}
+
+    assert {"bound-tightened": "breaking", "pattern-changed": "may-break"} == effects
+
+
+REST_CHANGES = """
+type: string | type: string, maxLength: 3 | breaking | compatible
+type: string, maxLength: 3 | type: string | compatible | may-break
+type: string | type: string, nullable: true | compatible | breaking
+type: string | type: string, pattern: ^a | breaking | compatible
+type: string, enum: [a] | type: string, enum: [a, b] | compatible | may-break
+type: string, enum: [a, b] | type: string, enum: [a] | breaking | compatible
+type: integer | type: number | compatible | breaking
+type: number | type: integer | breaking | compatible
+oneOf: [STR, {type: boolean}] | oneOf: [STR, INT, {type: boolean}] | compatible | breaking
+properties: {a: STR} | properties: {a: STR}, required: [a] | breaking | compatible
+properties: {a: STR, b: STR} | properties: {a: STR} | breaking | breaking
+properties: {a: STR} | properties: {a: STR}, discriminator: {propertyName: a} | compatible | compatible
+properties: {a: STR} | $ref: REF/A | compatible | compatible
+properties: {a: INT} | $ref: REF/A | breaking | breaking
+properties: {a: STR}, required: [a] | $ref: REF/A | compatible | breaking
+properties: {a: STR, b: INT} | allOf: [$ref: REF/A, $ref: REF/B] | compatible | compatible
+properties: {a: STR}, required: [a] | allOf: [$ref: REF/A, required: [a]] | compatible | compatible
+$ref: REF/A | allOf: [$ref: REF/A, required: [a]] | breaking | compatible
+items: {type: string, enum: [a]} | items: {$ref: REF/E} | compatible | compatible
+items: {type: string, enum: [a, b]} | items: {$ref: REF/E} | breaking | compatible
+"""
+
+
+def rest_api(source, direction, *, named):
+    for name in "ABE":
+        source = source.replace(f"REF/{name}", f"'#/components/schemas/{name}'")
+    types = schema("A: {properties: {a: STR}}, B: {properties: {b: INT}}, E: {type: string, enum: [a]}")
+    value = schema(source)
+    if named:
+        types["Message"], value = value, {"$ref": "#/components/schemas/Message"}
+    message = {"description": "OK", "content": {"application/json": {"schema": value}}}
+    operation = {"requestBody": message} if direction == "request" else {"responses": {"200": message}}
+    return api(v3(types, {"/lamps": {"post": operation}}))
+
+
+@pytest.mark.parametrize("named", [False, True], ids=["inline", "named"])
+@pytest.mark.parametrize(("old", "new", "in_request", "in_response"), parse_table(REST_CHANGES))
+def test_a_rest_change_in_each_direction(old, new, in_request, in_response, named):
+    effects = [
+        worst_effect(find_changes(*(rest_api(each, direction, named=named) for each in (old, new))))
+        for direction in ("request", "response")
+    ]
+
+    assert [in_request, in_response] == effects
