@@ -68,7 +68,7 @@ NO_MEANING: dict[type[Record], set[str]] = {
     Field: {"since", "badges"},
     Definition: {"since", "heading", "badges"},
     Parameter: {"badges"},
-    Operation: {"tag", "badges"},
+    Operation: {"tag", "badges", "source"},
     Resource: {"source", "go_import", "since", "example", "links", "samples", "path_badges", "unserved_versions"},
     Response: set(),
     Body: set(),

@@ -9,7 +9,9 @@ from typing import Any
 
 import pytest
 
+from tests.changes.test_verdicts import PAIRS, schema
 from tests.pipeline.conftest import Apiglot, edited, git, sentence
+from tests.sources.build import crd, v3
 
 
 def test_nothing_changed_against_the_last_commit(repository: Path, apiglot: Apiglot):
@@ -279,3 +281,93 @@ def test_a_source_directory_may_contain_a_file_called_api_yaml(tmp_path, spec, a
     monkeypatch.chdir(tmp_path)
 
     assert "no changes" in apiglot("diff", tmp_path, tmp_path).stdout
+
+
+@pytest.fixture
+def diff(project, apiglot):
+    """Compares a named pair or two documents in a project with the given settings."""
+
+    def run(pair, *options, settings=""):
+        (project / "apiglot.yml").write_text(f"locales: [en]\n{settings}\n")
+        if isinstance(pair, str):
+            paths = [PAIRS / f"{pair}.{side}.yaml" for side in "ab"]
+        else:
+            paths = [project / "a.json", project / "b.json"]
+            for path, document in zip(paths, pair, strict=True):
+                path.write_bytes(document.data)
+        return apiglot("--project", project, "diff", *paths, *options)
+
+    return run
+
+
+@pytest.mark.parametrize(
+    ("settings", "options", "exit_code"),
+    [
+        ("", (), 0),
+        ("", ("--stability", "stable"), 1),
+        ("diff: {stability: stable}", (), 1),
+        ("diff: {stability: stable}", ("--stability", "by-version"), 0),
+        ("diff: {levels: {field-removed: error}}", (), 1),
+        ("diff: {stability: stable, levels: {field-removed: info}}", (), 0),
+    ],
+)
+def test_the_policy_sets_the_level_but_not_the_label(diff, settings, options, exit_code):
+    pair = [crd(schema(fields), name="v1alpha1") for fields in ("a: STR, b: STR", "a: STR")]
+
+    result = diff(pair, *options, settings=settings)
+
+    assert exit_code == result.exit_code
+    assert "Breaking: Widget.spec.b was removed" in result.stdout
+    assert ("1 breaking change below error level" in result.stdout) == (exit_code == 0)
+
+
+def test_an_override_does_not_raise_a_change_without_effect(diff):
+    assert 0 == diff("crd-min-zero", settings="diff: {levels: {bound-tightened: error}}").exit_code
+
+
+def test_an_unknown_rule_in_the_policy_is_an_error(diff):
+    result = diff("crd-min-zero", settings="diff: {levels: {field-remove: info}}")
+
+    assert 3 == result.exit_code
+    assert "field-removed?" in result.stderr
+
+
+@pytest.mark.parametrize(("form", "shown"), [("text", "value: 11"), ("markdown", "value: 11"), ("json", '"value": 11')])
+def test_each_format_shows_the_counterexample(diff, form, shown):
+    assert shown in diff("crd-cel-replaced", "--format", form).stdout
+
+
+def test_a_project_example_proves_what_boundary_values_miss(diff, project):
+    pair = [crd(schema(f"a: STR, b: {{type: string, pattern: '{each}'}}")) for each in ("^.+$", r"^[^\x7e]+$")]
+    manifest = {"apiVersion": "example.org/v1", "kind": "Widget", "metadata": {"name": "example"}}
+    (project / "sample.json").write_text(json.dumps(manifest | {"spec": {"a": "x", "b": "~/bin"}}))
+
+    (change,) = json.loads(diff(pair, "--format", "json", settings="examples: [sample.json]").stdout)["changes"]
+
+    assert ("error", manifest | {"spec": {"b": "~/bin"}}) == (change["level"], change["counterexample"]["manifest"])
+    assert "May break: " in diff(pair).stdout
+
+
+@pytest.mark.parametrize("form", ["text", "markdown", "github", "json"])
+def test_an_unresolved_reference_is_listed_as_not_compared(diff, form):
+    document = v3({"Lamp": {"properties": {"bulb": {"$ref": "#/components/schemas/Bulb"}}}})
+
+    output = diff([document, document], "--format", form).stdout
+
+    assert "not compared" in output.lower().replace("_", " ")
+    assert "Bulb" in output
+
+
+def test_changed_authentication_is_no_all_clear(diff):
+    assert "security" in diff("rest-auth-added").stdout
+
+
+def test_a_recorded_release_includes_acknowledged_changes(repository, apiglot):
+    path, _ = sentence(repository)
+    path.write_text(path.read_text().replace("plural: lanterns", "plural: lamps"))
+    acks = repository / "acks.yml"
+    entry = "{rule: plural-changed, path: light.example.org/v1 Lantern, reason: Planned.}"
+    acks.write_text(f"acknowledgements: [{entry}]", encoding="utf-16")
+
+    assert "Planned." in apiglot("--project", repository, "diff", "HEAD", "--ack", acks, "--record", "2").stdout
+    assert "plural-changed" in (repository / "model/changes.yaml").read_text()

@@ -12,7 +12,6 @@ import threading
 from pathlib import Path
 
 import pytest
-import yaml
 from apiglot.tree import locked
 
 from tests.pipeline.conftest import Apiglot, copied, git
@@ -77,7 +76,7 @@ def test_a_new_project_keeps_its_line_ends_on_windows(new_project: Path, tmp_pat
 
 
 def test_a_command_waits_for_the_one_that_writes(imported: Path, apiglot: Apiglot, monkeypatch: pytest.MonkeyPatch):
-    monkeypatch.setattr("apiglot.cli.PATIENCE", 60.0)
+    monkeypatch.setattr("apiglot.project.LOCK_TIMEOUT", 60.0)
     begun, free = threading.Event(), threading.Event()
 
     def preview() -> None:
@@ -139,41 +138,10 @@ def monorepo(committed_project: Path, tmp_path: Path, apiglot: Apiglot) -> Path:
     return top
 
 
-def steps(top: Path) -> list[str]:
-    job = yaml.safe_load((top / ".github/workflows/apiglot.yml").read_text(encoding="utf-8"))["jobs"]["site"]
-    assert "web site/api/" == job["defaults"]["run"]["working-directory"]
-    return [step["run"] for step in job["steps"] if "run" in step and "pip install" not in step["run"]]
-
-
 def save_as_poedit_does(catalog: Path) -> None:
     """One sentence changed; the file in another form than ours: wrapped, with a header of the editor's."""
     text = catalog.read_text(encoding="utf-8").replace("Переклад The colour", "Колір скла, The colour", 1)
     catalog.write_text(text.replace('msgstr ""\n', 'msgstr ""\n"X-Generator: Poedit 3.4\\n"\n', 1), encoding="utf-8")
-
-
-@pytest.mark.slow
-def test_a_translators_file_alone_turns_green_and_its_pages_follow(monorepo: Path, tmp_path: Path):
-    git(tmp_path, "clone", "-q", str(tmp_path / "remote.git"), "translator")
-    translator = tmp_path / "translator"
-    save_as_poedit_does(translator / "web site/api/locales/uk/LC_MESSAGES/light.po")
-    git(translator, "commit", "-q", "-a", "-m", "Translate")
-    git(translator, "push", "-q")
-    git(tmp_path, "clone", "-q", str(tmp_path / "remote.git"), "runner")
-    folder = tmp_path / "runner/web site/api"
-    environment = os.environ | {
-        "PATH": f"{command(tmp_path)}:{os.environ['PATH']}",
-        "GITHUB_EVENT_NAME": "push",
-        "GITHUB_REF_TYPE": "branch",
-        "GITHUB_REF": "refs/heads/main",
-    }
-
-    for script in steps(monorepo):
-        bash = ["bash", "-e", "-o", "pipefail", "-c", script]
-        done = subprocess.run(bash, cwd=folder, env=environment, capture_output=True, text=True, check=False)
-        assert 0 == done.returncode, done.stdout + done.stderr
-
-    git(monorepo, "pull", "-q")
-    assert "Колір скла" in next(monorepo.rglob("docs/uk/reference/light/lantern-v1.md")).read_text(encoding="utf-8")
 
 
 @pytest.mark.slow
@@ -248,7 +216,7 @@ def test_a_template_that_ships_is_copied_to_be_changed(imported: Path, apiglot: 
     assert (ROOT / "templates" / name).read_bytes() == (imported / "templates" / name).read_bytes()
     assert 0 == apiglot("check", "--project", imported).exit_code
 
-    for wrong, said in ((name, "stands already"), ("parts/exampel.md.j2", "did you mean parts/example.md.j2?")):
+    for wrong, said in ((name, "Already exists"), ("parts/exampel.md.j2", "did you mean parts/example.md.j2?")):
         refused = apiglot("templates", "--copy", wrong, "--project", imported)
         assert (3, True) == (refused.exit_code, said in refused.stderr)
 

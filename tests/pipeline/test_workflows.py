@@ -8,14 +8,17 @@ import shutil
 import stat
 import subprocess
 import sys
+import tomllib
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
+from apiglot.pipeline.install_source import format_install_source
 from apiglot.site.scaffold import NewProject, project_files
 
 from tests.pipeline.conftest import edited, git
+from tests.pipeline.test_machines import save_as_poedit_does
 
 ROOT = Path(__file__).parents[2]
 WORKFLOWS = sorted((ROOT / ".github" / "workflows").glob("*.yml"))
@@ -34,8 +37,11 @@ def step(job: str, name: str) -> str:
 def test_a_workflow_has_no_permission_that_a_job_does_not_ask_for(path: Path):
     document = yaml.safe_load(path.read_text(encoding="utf-8"))
 
-    assert {} == document["permissions"]
-    assert all("permissions" in job for job in document["jobs"].values())
+    inheriting = [name for name, job in document["jobs"].items() if "permissions" not in job]
+
+    # A called workflow that requests more than its caller grants does not start, so the comment job requests nothing.
+    assert ((None, ["comment"]) if path.name == "docs.yml" else ({}, [])) == (document.get("permissions"), inheriting)
+    assert all(job.get("permissions") in (None, {"contents": "read"}) for job in document["jobs"].values())
 
 
 @pytest.mark.parametrize("path", [*WORKFLOWS, ROOT / "action.yml"], ids=lambda path: path.name)
@@ -105,79 +111,161 @@ def command(folder: Path) -> None:
     script.chmod(script.stat().st_mode | stat.S_IXUSR)
 
 
-@pytest.mark.slow
-def test_the_steps_of_the_check_run_in_a_repository(repository: Path):
-    command(repository)
-    base = git(repository, "rev-parse", "HEAD").strip()
-    edited(repository)
-
-    checked = run(step("check", "Check what is committed"), repository)
-    assert 1 == checked.returncode
-    assert checked.stdout.startswith("::error ")
-
-    follow = step("check", "Write what follows from translations, where nothing else has changed")
-    for revision in (base, "0" * 40, ""):
-        assert 0 == run(follow, repository, BASE=revision).returncode
-        assert 1 == run(step("check", "Check what is committed"), repository).returncode
-
-    for words in (["update"], ["generate"]):
-        subprocess.run([str(repository / "bin" / "apiglot"), *words], cwd=repository, check=True, capture_output=True)
-    assert 0 == run(step("check", "Check what is committed"), repository).returncode
-
-    summary = repository / "summary.md"
-    said = run(
-        step("check", "Say what the change means"),
-        repository,
-        BASE=base,
-        FAIL_ON="error",
-        GITHUB_STEP_SUMMARY=str(summary),
-    )
-    assert 0 == said.returncode, said.stderr
-    comment = (repository / "runner/apiglot/comment.md").read_text()
-    assert comment.startswith("<!-- apiglot diff -->")
-    assert "on every pier" in comment
-    assert summary.read_text()
+PROJECT = "web site/api"
+PACKAGE = "git+https://example.org/apiglot@1234"
+CI_FILES = ("scaffold", "reusable", "action")
 
 
-@pytest.mark.slow
-def test_pages_follow_a_pull_request_of_translations_alone(repository: Path):
-    command(repository)
-    git(repository, "config", "core.excludesFile", str(repository / "bin/ignored"))
-    (repository / "bin/ignored").write_text("/bin/\n/runner/\n")
-    base = git(repository, "rev-parse", "HEAD").strip()
-    catalog = repository / "locales/uk/LC_MESSAGES/light.po"
-    catalog.write_text(catalog.read_text(encoding="utf-8").replace("Переклад", "Новий переклад", 1), encoding="utf-8")
-    git(repository, "commit", "-q", "-a", "-m", "Translate")
-    assert 1 == run(step("check", "Check what is committed"), repository).returncode
-
-    follow = step("check", "Write what follows from translations, where nothing else has changed")
-    assert 0 == run(follow, repository, BASE=base).returncode
-    assert 0 == run(step("check", "Check what is committed"), repository).returncode
-
-
-@pytest.mark.slow
-def test_hooks_and_workflow_of_a_new_project_take_in_a_changed_definition(tmp_path: Path, root: Path):
-    """A developer who changes a CRD elsewhere in the repository commits it, and nothing else."""
+@pytest.fixture
+def checkout(committed_project, tmp_path):
+    """A runner's checkout with a project in a subdirectory. It has no remote, so any push would fail."""
+    top = tmp_path / "checkout"
+    shutil.copytree(committed_project, top / PROJECT, ignore=shutil.ignore_patterns(".git"))
+    git(top, "init", "-q")
+    git(top, "add", "-A")
+    git(top, "commit", "-qm", "Start")
     command(tmp_path)
-    git(tmp_path, "init", "-q")
-    assert 0 == run("apiglot init site/api --locales en", tmp_path).returncode
-    project = tmp_path / "site/api"
-    steps = yaml.safe_load((tmp_path / ".github/workflows/apiglot.yml").read_text(encoding="utf-8"))["jobs"]["site"]
-    follow = next(each["run"] for each in steps["steps"] if each.get("name", "").startswith("Write what follows"))
-    hooks = yaml.safe_load((tmp_path / ".pre-commit-config.yaml").read_text(encoding="utf-8"))["repos"][0]["hooks"]
-    of_a_commit = "\n".join(each["entry"] for each in hooks)
-    event = {"GITHUB_EVENT_NAME": "pull_request", "GITHUB_REF_TYPE": "branch"}
-    assert 0 == run(follow, project, **event).returncode, "a project without sources has nothing to import"
+    (tmp_path / "bin/pip").write_text(f'#!/bin/sh\necho "$@" > "{tmp_path}/pip-arguments"\n')
+    (tmp_path / "bin/pip").chmod(0o755)
+    return top
 
-    crd = tmp_path / "crd.yaml"
-    text = (root / "tests/specs/greenhouse.yaml").read_text(encoding="utf-8")
-    with (project / "apiglot.yml").open("a", encoding="utf-8") as settings:
-        settings.write("sources: {garden: ../../crd.yaml}\n")
-    for script, folder in ((follow, project), (of_a_commit, tmp_path)):
-        crd.write_text(text.replace("One bed with one kind", f"A bed of {folder.name} with one kind"), encoding="utf-8")
-        done = run(script, folder, **event)
-        assert 0 == done.returncode, done.stdout + done.stderr
-        assert 0 == run("apiglot check", project).returncode
+
+def run_job(name, top, *, only=(), ack="", package=PACKAGE):
+    """Run the shell steps of a CI file for a pull request, with their own variables and directories.
+
+    Returns the result of the first step that fails, or of the last one.
+    """
+    context = {
+        "github.action_path": str(ROOT),
+        "github.event.pull_request.base.sha": "HEAD~",
+        "inputs.base": "HEAD~",
+        "inputs.project": PROJECT,
+        "inputs.ack": ack,
+    }
+    variables = {"RUNNER_TEMP": str(top.parent), "GITHUB_STEP_SUMMARY": str(top.parent / "summary.md")}
+    variables["PATH"] = f"{top.parent / 'bin'}:{os.environ['PATH']}"
+    if name == "scaffold":
+        files = dict(project_files(NewProject(locales=("en",), below=f"{PROJECT}/", package=package)))
+        document = yaml.safe_load(files[".github/workflows/apiglot.yml"])
+        job, inputs = document["jobs"]["site"], {}
+        variables |= document["env"] | {"APIGLOT_ACK": ack}
+    elif name == "reusable":
+        document = workflow("docs.yml")
+        job, inputs = document["jobs"]["check"], document[True]["workflow_call"]["inputs"]
+        context["inputs.package"] = package
+    else:
+        document = yaml.safe_load((ROOT / "action.yml").read_text())
+        job, inputs = document["runs"], document["inputs"]
+    context = {f"inputs.{key}": value.get("default") for key, value in inputs.items()} | context
+
+    def expand(text):
+        return re.sub(
+            r"\${{ (.*?) }}", lambda match: next(filter(None, map(context.get, match[1].split(" || "))), ""), text
+        )
+
+    for each in (each for each in job["steps"] if "run" in each and (not only or each["name"] in only)):
+        folder = (job.get("defaults", {}).get("run", {}) | each).get("working-directory", ".")
+        own = {key: expand(value) for key, value in (job.get("env", {}) | each.get("env", {})).items()}
+        if (result := run(each["run"], top / expand(folder), **variables | own)).returncode:
+            break
+    return result
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", CI_FILES)
+def test_a_commit_of_one_po_file_is_checked_and_reaches_the_site(checkout, tmp_path, name):
+    save_as_poedit_does(checkout / PROJECT / "locales/uk/LC_MESSAGES/light.po")
+    git(checkout, "commit", "-qam", "Translate")
+
+    result = run_job(name, checkout)
+
+    assert 0 == result.returncode, result.stdout + result.stderr
+    assert f"install {ROOT if name == 'action' else PACKAGE}\n" == (tmp_path / "pip-arguments").read_text()
+    assert "Колір скла" in next(tmp_path.rglob("site/uk/reference/light/lantern-v1/index.html")).read_text("utf-8")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", CI_FILES)
+def test_a_breaking_change_fails_until_it_is_acknowledged(checkout, tmp_path, name):
+    model = next(checkout.rglob("lantern-v1.yaml"))
+    model.write_text(model.read_text().replace("plural: lanterns", "plural: lamps"))
+    entry = "{rule: plural-changed, path: light.example.org/v1 Lantern, reason: Planned.}"
+    (checkout / PROJECT / "known changes.yml").write_text(f"acknowledgements: [{entry}]")
+    git(checkout, "commit", "-qam", "Rename")
+
+    failed, passed = (
+        run_job(name, checkout, only=["Report API changes"], ack=ack) for ack in ("", "known changes.yml")
+    )
+
+    assert (1, 0) == (failed.returncode, passed.returncode)
+    assert f"::error title=plural-changed,file={PROJECT}/model/" in failed.stdout
+    assert "Planned." in (tmp_path / ("apiglot/comment.md" if name == "reusable" else "summary.md")).read_text()
+
+
+@pytest.mark.slow
+def test_stale_files_fail_the_check_unless_they_are_regenerated(checkout):
+    edited(checkout / PROJECT)
+
+    assert run_job("reusable", checkout, only=["Check"]).stdout.startswith("::error ")
+    assert "::warning::Translators" in run_job("reusable", checkout, only=["Regenerate catalogs and pages"]).stdout
+    assert 0 == run_job("reusable", checkout, only=["Check"]).returncode
+
+
+def test_without_a_source_the_workflow_says_what_to_fill_in(checkout, tmp_path, apiglot):
+    assert "APIGLOT_PACKAGE: Set it in" in run_job("scaffold", checkout, package="").stderr
+    assert not (tmp_path / "pip-arguments").exists()
+    assert "Set APIGLOT_PACKAGE in" in apiglot("init", tmp_path / "new", "--locales", "en").stderr
+
+
+@pytest.mark.parametrize(
+    ("origin", "expected"),
+    [
+        ({"url": "https://example.org/apiglot", "vcs_info": {"vcs": "git", "commit_id": "1234"}}, PACKAGE),
+        ({"url": "https://example.org/a.whl"}, "https://example.org/a.whl"),
+        ({"url": "https://example.org/a.whl?token=1"}, ""),
+        ({"url": "https://user:secret@example.org/a.whl"}, ""),
+        ({"url": "ssh://git@example.org/apiglot", "vcs_info": {"vcs": "git", "commit_id": "1234"}}, ""),
+        ({"url": "file:///repository/my%20tools/a.whl"}, "./my tools/a.whl"),
+        ({"url": "file:///downloads/a.whl"}, ""),
+    ],
+)
+def test_only_a_source_that_a_runner_can_use_is_recorded(origin, expected):
+    assert expected == format_install_source(origin, Path("/repository"))
+
+
+def test_nothing_installs_apiglot_by_name():
+    patterns = ("*.md", "*.yml", ".*.yaml", "docs/*/guides/*.md", "templates/scaffold/*", ".github/workflows/*")
+    by_name = re.compile(r"""(?:(?:pipx?|tool) install|pipx run|uvx|uv add|default:) ["']?apiglot(?![\w./-]| @)""")
+
+    assert [] == [path for each in patterns for path in ROOT.glob(each) if by_name.search(path.read_text("utf-8"))]
+
+
+def test_the_container_context_has_everything_that_the_wheel_needs():
+    settings = tomllib.loads((ROOT / "pyproject.toml").read_text())
+    wheel = settings["tool"]["hatch"]["build"]["targets"]["wheel"]
+    needed = [*wheel["force-include"], *wheel["sources"], settings["project"]["readme"], "pyproject.toml"]
+
+    assert {f"!{path.partition('/')[0]}" for path in needed} <= set((ROOT / ".dockerignore").read_text().split())
+
+
+@pytest.mark.slow
+def test_a_changed_source_fails_the_workflow_until_the_hooks_import_it(checkout, tmp_path, root):
+    shutil.copy(root / "tests/specs/greenhouse.yaml", checkout / "crd.yaml")
+    with (checkout / PROJECT / "apiglot.yml").open("a", encoding="utf-8") as settings:
+        settings.write("sources: {garden: ../../crd.yaml, lanterns: lanterns.json}\n")
+    files = dict(project_files(NewProject(locales=("en",), below=f"{PROJECT}/")))
+    hooks = "\n".join(each["entry"] for each in yaml.safe_load(files[".pre-commit-config.yaml"])["repos"][0]["hooks"])
+
+    assert 1 == run_job("scaffold", checkout, only=["Regenerate catalogs and pages", "Check"]).returncode
+    result = run(hooks, checkout, PATH=f"{tmp_path / 'bin'}:{os.environ['PATH']}")
+    assert 0 == result.returncode, result.stdout + result.stderr
+
+
+def test_a_missing_permission_to_comment_is_only_a_warning(tmp_path):
+    result = run("gh() { return 1; }\n" + step("comment", "Create or update the comment"), tmp_path)
+
+    assert 0 == result.returncode
+    assert "pull-requests: write" in result.stdout
 
 
 GH = """#!/bin/sh
@@ -197,7 +285,7 @@ def test_a_comment_is_written_once_and_then_updated(tmp_path: Path, standing: st
     calls = tmp_path / "calls"
 
     done = run(
-        step("comment", "Comment once, and update that comment"),
+        step("comment", "Create or update the comment"),
         tmp_path,
         CALLS=str(calls),
         STANDING=standing,
@@ -214,7 +302,7 @@ def test_a_comment_is_written_once_and_then_updated(tmp_path: Path, standing: st
 def test_the_marker_of_the_workflow_is_the_reports_own():
     from apiglot.changes.report_markdown import MARKER  # noqa: PLC0415
 
-    assert f"marker='{MARKER}'" in step("comment", "Comment once, and update that comment")
+    assert f"marker='{MARKER}'" in step("comment", "Create or update the comment")
 
 
 def test_the_hooks_name_commands_that_there_are():

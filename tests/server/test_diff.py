@@ -28,13 +28,15 @@ REAL = (
     "kueue_clusterqueues",
 )
 SYNTHETIC = """
-    name: {type: string, minLength: 1, maxLength: 63, pattern: '^[a-z][-a-z0-9]*$'}, note: {type: string, nullable: true},
+    name: {type: string, minLength: 1, maxLength: 63, pattern: '^[a-z][-a-z0-9]*$'},
+    note: {type: string, nullable: true},
     mode: {type: string, enum: [A, B, C], default: A}, at: {type: string, format: date-time}, count: INT,
     port: {type: integer, format: int32, minimum: 1, maximum: 65535}, ratio: {type: number, minimum: 0, maximum: 2},
     even: {type: integer, multipleOf: 2, k-validations: [{rule: self <= 100}]}, size: {k-int-or-string: true},
     tags: {type: array, maxItems: 8, items: {type: string, nullable: true}},
     labels: {type: object, maxProperties: 4, additionalProperties: STR},
-    rows: {type: array, minItems: 1, maxItems: 4, items: {type: object, required: [id], properties: {id: STR, rank: INT}}},
+    rows: {type: array, minItems: 1, maxItems: 4,
+        items: {type: object, required: [id], properties: {id: STR, rank: INT}}},
     open: {type: object, k-preserve-unknown-fields: true, properties: {known: STR, other: INT}},
     source: {type: object, properties: {git: STR, oci: STR, ref: STR}, oneOf: [required: [git], required: [oci]]}
 """

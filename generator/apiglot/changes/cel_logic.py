@@ -116,9 +116,10 @@ def _parse_comparison(left: str, operator: str, right: str) -> Expression:
     left, value = re.sub(rf"\Asize \( ({_PATH}) \)\Z", r"\1 . size ( )", left), parse_literal(right)
     if operator == "in" and isinstance(value, list):
         return Expression("||", tuple(Expression("==", text=left, value=each) for each in value))
+    if operator in ("==", "!=") and value is None:
+        return Expression(operator, tuple(_parse(tokenize(side)) for side in sorted((left, right))))
     if operator == "in" or value is None:
-        sides = sorted((left, right)) if operator in ("==", "!=") else (left, right)
-        return Expression("", text=f" {operator} ".join(sides))
+        return Expression("", text=f"{left} {operator} {right}")
     return Expression(operator, text=left, value=value)
 
 
@@ -181,6 +182,8 @@ class _Scope(NamedTuple):
             guard = operand.operands[0] if operand.operator == "!" else operand
             if (operand.operator == "!") == decisive and scope._is_guard(guard):
                 scope = scope._assume(guard)
+        if decisive and scope._covers_enum(expression.operands):
+            return True
         return decisive if decisive in results else None if None in results else not decisive
 
     def _is_guard(self, expression: Expression) -> bool:
@@ -221,7 +224,17 @@ class _Scope(NamedTuple):
         variables = self.variables | {macro.value: (nodes[0].item, nodes[1].item)}
         return self._replace(variables=variables).decide(macro.operands[0])
 
+    def _covers_enum(self, alternatives: tuple[Expression, ...]) -> bool:
+        """Return whether `x == a || x == b || ...` lists every value of x."""
+        path = alternatives[-1].text
+        listed = [each.value for each in alternatives if (each.operator, each.text) == ("==", path)]
+        values = nodes[0].list_all_values() if (nodes := self._resolve(path)) else []
+        return bool(values) and all(value in listed for value in values)
+
     def _decide_comparison(self, comparison: Expression) -> bool | None:
+        if comparison.operands:
+            left, right = map(self.decide, comparison.operands)
+            return None if None in (left, right) else (left == right) == (comparison.operator == "==")
         target = comparison.text.removesuffix(" . size ( )")
         nodes, actual = self._resolve(target), None
         if target != comparison.text:

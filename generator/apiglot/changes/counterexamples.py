@@ -36,6 +36,7 @@ _PRUNING = (
     "field-removed", "field-added", "type-changed", "preserve-unknown-fields-removed", "embedded-resource-removed",
     "status-subresource-added", "version-mismatch-added",
 )  # fmt: skip
+_NEED_MANIFEST = (*_PRUNING, *_UNSERVED, "embedded-resource-added")
 _KEYWORDS = {
     "enum-": ("enum",),
     "pattern-": ("pattern",),
@@ -119,7 +120,8 @@ class _Search:
                 yield self._embed(sampler.complete_object(parent, fixed, omit=(change.field,)), route[:-1]), None
             return
         old, new = self._root.follow(route) or Node(AnyType(), None, {}), self._new_root.follow(route)
-        hints = extract_hints(*(text.partition("; message")[0] for text in (change.revision, change.base)))
+        replaced = [each.rule for each in old.facts.validations if new and each not in new.facts.validations]
+        hints = extract_hints(*(text.partition("; message")[0] for text in (change.revision, change.base)), *replaced)
         if change.rule.startswith("one-of-") and new:
             hints = extract_hints(repr(old.facts.required_sets), repr(new.facts.required_sets))
         if change.rule.startswith("validation-") and "oldSelf" in change.revision and new:
@@ -128,7 +130,7 @@ class _Search:
                     yield self._embed(second, route), self._embed(first, route)
         for value in sampler.iter_valid(old, hints):
             # Building the whole manifest is the expensive part, so test the value alone first.
-            if not new or change.rule in (*_PRUNING, *_UNSERVED) or sampler.validate(new, value).errors:
+            if not new or change.rule in _NEED_MANIFEST or sampler.validate(new, value).errors:
                 yield self._embed(value, route), None
 
     def _embed(self, value: Any, route: Route) -> Any:
@@ -166,7 +168,7 @@ class _Search:
     def _find_failure(self, before: Result, after: Result) -> tuple[Outcome, Path, str] | None:
         rule = self._change.rule
         if rule in _UNSERVED:
-            return "unserved", (), "the server answers 404 Not Found"
+            return "unserved", (), "The server answers 404 Not Found"
         old, new = dict(_select(before.value, self._route)), dict(_select(after.value, self._route))
         if rule == "enum-value-removed" and self._change.base not in (Json(each).text for each in old.values()):
             return None

@@ -6,6 +6,7 @@ when the context calls for another verdict, and "" otherwise.
 
 from __future__ import annotations
 
+import json
 import math
 import re
 from collections.abc import Callable, Iterator
@@ -19,6 +20,7 @@ from apiglot.changes.change import Change
 from apiglot.changes.nodes import Node
 from apiglot.changes.strings import measure_pattern
 from apiglot.kubernetes.patterns import matches
+from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.validation import Validator
 from apiglot.model.api import Facts, RequiredSet, Validation
 from apiglot.model.types import AnyType, Array, Json, Map, Object
@@ -98,10 +100,12 @@ def _judge_required(_change: Change, context: Context) -> str:
     return "implied" if always_holds(Validation(rule=f"has(self.{context.name})"), parent.old, parent.new) else ""
 
 
-def _judge_default(_change: Change, context: Context) -> str:
+def _judge_default(change: Change, context: Context) -> str:
     old, new = context.old.facts.default, context.new.facts.default
     if isinstance(old, Json) and isinstance(new, Json) and normalize_json(old) == normalize_json(new):
         return "equivalent"
+    if is_built_in(change.type) and not any(each.value for each in (old, new) if isinstance(each, Json)):
+        return "equivalent"  # Only some Kubernetes documents state Go's zero values.
     was_required = getattr(context.old.declared_facts, "required", False)
     return "implied" if was_required and not (context.is_crd and context.old.has_default) else ""
 
@@ -250,15 +254,14 @@ def _is_satisfied(choice: RequiredSet, present: set[str]) -> bool:
 
 
 def _judge_schema_rule(change: Change, context: Context) -> str:
-    node = context.new if change.revision else context.old
-    rule = next((each.value for each in node.facts.other_rules if each.text == (change.revision or change.base)), {})
+    rule = json.loads(change.revision or change.base)
     if not isinstance(rule, dict):
         return ""
     if all(key in _ANNOTATIONS or value in _IMPLIED_KEYWORDS.get(key, ()) for key, value in rule.items()):
         return "equivalent"
     if not change.revision:
         return ""
-    removed = (each.value for each in set(context.old.facts.other_rules) - set(node.facts.other_rules))
+    removed = (each.value for each in set(context.old.facts.other_rules) - set(context.new.facts.other_rules))
     replaced = [each for each in removed if isinstance(each, dict) and each.keys() == rule.keys()]
     if any(_is_stricter(each, rule) for each in replaced):
         return "implied"

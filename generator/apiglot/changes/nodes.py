@@ -109,7 +109,8 @@ class Node:
     def inline_facts(self, depth: int = 4) -> Facts:
         """Return the constraints, with those of referenced item types inlined too."""
         if depth and isinstance(self.type, Array | Map):
-            return replace(self.facts, items=self.item.inline_facts(depth - 1))
+            items = self.item.inline_facts(depth - 1)
+            return replace(self.facts, items=None if items == NO_FACTS else items)
         return self.facts
 
     @property

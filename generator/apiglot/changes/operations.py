@@ -180,6 +180,6 @@ OPERATION: tuple[Comparison, ...] = (
     flag_row("deprecated", "deprecation-added", "deprecation-removed"),
     _media_type_row("consumes"),
     _media_type_row("produces"),
-    (("method", "path", "parameters", "body", "responses", "tag", "badges"), None),
+    (("method", "path", "parameters", "body", "responses", "tag", "badges", "source"), None),
 )
 """How each attribute of an operation is compared."""

@@ -173,7 +173,7 @@ class Sampler:
     def _iter_objects(self, node: Node, hints: Hints) -> Iterator[Any]:
         yield self.complete_object(node, {})
         if not node.prunes:
-            yield self.complete_object(node, {UNKNOWN_FIELD: "a"})
+            yield from (self.complete_object(node, {UNKNOWN_FIELD: value}) for value in ("a", 1))
         named = sorted(hints.words & node.fields.keys())
         everything = list(node.fields)
         groups = chain(islice(iter_subsets(named), 1, 40), (everything[:size] for size in (1, *hints.sizes[:6])))

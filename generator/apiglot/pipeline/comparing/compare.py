@@ -26,9 +26,6 @@ from apiglot.pipeline.comparing.loading import Side
 from apiglot.pipeline.comparing.translations import find_side_impacts
 from apiglot.pipeline.project import Project
 
-_LOSSLESS = frozenset({"idle-keyword", "internal-text", "same-again", "no-type"})
-"""Import notes about things that cannot hide an API change."""
-
 
 def compare_sides(
     base: Side,
@@ -52,8 +49,10 @@ def compare_sides(
         CatalogError: A catalog cannot be read.
     """
     policy = project.config.diff if project else Diff()
-    found = list(find_changes(base.api, revision.api, examples=_iter_examples(base, revision, project)))
-    found += _find_changes_under_overlays(base, revision, found)
+    examples = _iter_examples(base, revision, project)
+    found = list(find_changes(base.imported or base.api, revision.imported or revision.api, examples=examples))
+    if base.imported or revision.imported:
+        found = _add_overlay_changes(found, base, revision)
     found = apply_policy(found, replace(policy, stability=stability or policy.stability))
     result = apply_acknowledgements(sorted(found, key=change_order), acks)
     return Report(
@@ -76,10 +75,7 @@ def _iter_examples(base: Side, revision: Side, project: Project | None) -> Itera
 
 
 def _list_not_compared(base: Api, revision: Api) -> tuple[NotCompared, ...]:
-    old, new = (
-        {each for source in api.sources for each in source.left_out if each.reason not in _LOSSLESS}
-        for api in (base, revision)
-    )
+    old, new = ({each for source in api.sources for each in source.left_out} for api in (base, revision))
     return tuple(
         NotCompared(
             reason=each.reason,
@@ -91,16 +87,16 @@ def _list_not_compared(base: Api, revision: Api) -> tuple[NotCompared, ...]:
     )
 
 
-def _find_changes_under_overlays(base: Side, revision: Side, visible: list[Change]) -> list[Change]:
-    """Return the changes to source texts that an overlay replaces."""
-    if base.imported is None and revision.imported is None:
-        return []
-    known = {change.fingerprint for change in visible}
-    return [
-        replace(change, adjustment="under-overlay")
-        for change in find_changes(base.imported or base.api, revision.imported or revision.api, search=False)
-        if change.rule in TEXT_RULES and change.level != "hidden" and change.fingerprint not in known
-    ]
+def _add_overlay_changes(source_changes: list[Change], base: Side, revision: Side) -> list[Change]:
+    """Add the texts that changed through overlays, and mark the changed source texts that an overlay replaces."""
+    overlaid = find_changes(base.api, revision.api, search=False)
+    published = {change.fingerprint: change for change in overlaid if change.rule in TEXT_RULES}
+    others = (
+        replace(change, adjustment="under-overlay") if change.rule in TEXT_RULES else change
+        for change in source_changes
+        if change.fingerprint not in published
+    )
+    return [*published.values(), *others]
 
 
 def read_acknowledgements(path: Path | None) -> tuple[Ack, ...]:
