@@ -606,7 +606,7 @@ descriptions:
     - API 서버가 선호하는 버전이며, 스토리지 버전일 가능성이 높다.
   io.k8s.apimachinery.pkg.apis.meta.v1.APIGroup/serverAddressByClientCIDRs:
     b39f15d5b4270ee5:
-    - 클라이언트 CIDR을 이 그룹을 제공하는 서버 주소에 대응시키는 맵이다. 클라이언트가 네트워크 측면에서 가장 효율적으로 서버에 도달하도록 돕는다. 클라이언트는 자신과 일치하는 CIDR의 서버 주소를 사용할 수 있다. 여러 개가 일치하면 가장 길게 일치하는 CIDR을 사용해야 한다. 서버는 클라이언트와 일치할 수 있다고 판단한 CIDR만 반환한다. 예를 들어 마스터는 클라이언트가 내부 IP로 서버에 접근한 경우에만 내부 IP CIDR을 반환한다. 서버는 X-Forwarded-For 헤더, X-Real-Ip 헤더, `request.RemoteAddr` 순서로 클라이언트 IP를 확인한다.
+    - 클라이언트 CIDR를 이 그룹을 제공하는 서버 주소에 대응시키는 맵이다. 클라이언트가 네트워크 측면에서 가장 효율적으로 서버에 도달하도록 돕는다. 클라이언트는 자신과 일치하는 CIDR의 서버 주소를 사용할 수 있다. 여러 개가 일치하면 가장 길게 일치하는 CIDR를 사용해야 한다. 서버는 클라이언트와 일치할 수 있다고 판단한 CIDR만 반환한다. 예를 들어 마스터는 클라이언트가 내부 IP로 서버에 접근한 경우에만 내부 IP CIDR를 반환한다. 서버는 X-Forwarded-For 헤더, X-Real-Ip 헤더, `request.RemoteAddr` 순서로 클라이언트 IP를 확인한다.
   io.k8s.apimachinery.pkg.apis.meta.v1.APIGroup/versions:
     c20dc5127c8de306:
     - 이 그룹에서 지원되는 버전이다.
@@ -663,7 +663,7 @@ descriptions:
     - APIVersions는 클라이언트가 레거시 v1 API의 루트 경로인 /api에서 API를 탐색할 수 있도록 사용 가능한 버전을 나열한다.
   io.k8s.apimachinery.pkg.apis.meta.v1.APIVersions/serverAddressByClientCIDRs:
     b39f15d5b4270ee5:
-    - 클라이언트 CIDR을 이 그룹을 제공하는 서버 주소에 대응시키는 맵이다. 클라이언트가 네트워크 측면에서 가장 효율적으로 서버에 도달하도록 돕는다. 클라이언트는 자신과 일치하는 CIDR의 서버 주소를 사용할 수 있다. 여러 개가 일치하면 가장 길게 일치하는 CIDR을 사용해야 한다. 서버는 클라이언트와 일치할 수 있다고 판단한 CIDR만 반환한다. 예를 들어 마스터는 클라이언트가 내부 IP로 서버에 접근한 경우에만 내부 IP CIDR을 반환한다. 서버는 X-Forwarded-For 헤더, X-Real-Ip 헤더, `request.RemoteAddr` 순서로 클라이언트 IP를 확인한다.
+    - 클라이언트 CIDR를 이 그룹을 제공하는 서버 주소에 대응시키는 맵이다. 클라이언트가 네트워크 측면에서 가장 효율적으로 서버에 도달하도록 돕는다. 클라이언트는 자신과 일치하는 CIDR의 서버 주소를 사용할 수 있다. 여러 개가 일치하면 가장 길게 일치하는 CIDR를 사용해야 한다. 서버는 클라이언트와 일치할 수 있다고 판단한 CIDR만 반환한다. 예를 들어 마스터는 클라이언트가 내부 IP로 서버에 접근한 경우에만 내부 IP CIDR를 반환한다. 서버는 X-Forwarded-For 헤더, X-Real-Ip 헤더, `request.RemoteAddr` 순서로 클라이언트 IP를 확인한다.
   io.k8s.apimachinery.pkg.apis.meta.v1.APIVersions/versions:
     1958c65613dd1046:
     - 사용 가능한 API 버전이다.
@@ -860,13 +860,13 @@ descriptions:
     - 대상에 요구되는 UID이다.
   io.k8s.apimachinery.pkg.apis.meta.v1.ServerAddressByClientCIDR:
     bcbe47355406586c:
-    - ServerAddressByClientCIDR은 클라이언트가 자신과 일치하는 `clientCIDR`에 따라 사용할 서버 주소를 결정하도록 돕는다.
+    - ServerAddressByClientCIDR는 클라이언트가 자신과 일치하는 `clientCIDR`에 따라 사용할 서버 주소를 결정하도록 돕는다.
   io.k8s.apimachinery.pkg.apis.meta.v1.ServerAddressByClientCIDR/clientCIDR:
     acb8bc0363bb15d4:
     - 클라이언트가 사용할 서버 주소를 알아내기 위해 자신의 IP와 대조할 수 있는 CIDR이다.
   io.k8s.apimachinery.pkg.apis.meta.v1.ServerAddressByClientCIDR/serverAddress:
     5e0f225f95207def:
-    - 위의 CIDR과 일치하는 클라이언트에 적합한 이 서버의 주소이다. `hostname`, `hostname:port`, `IP`, `IP:port` 형식일 수 있다.
+    - 위의 CIDR와 일치하는 클라이언트에 적합한 이 서버의 주소이다. `hostname`, `hostname:port`, `IP`, `IP:port` 형식일 수 있다.
   io.k8s.apimachinery.pkg.apis.meta.v1.ShardInfo:
     5a4f223956f76da3:
     - ShardInfo는 목록 응답을 만드는 데 쓰인 샤드 셀렉터를 설명한다. 목록 응답에 ShardInfo가 있으면 그 목록은 필터링된 부분 집합이다.

@@ -7,7 +7,7 @@ from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 _CYRILLIC = str.maketrans("abcdefghijklmnopqrstuvwxyz", "абцдефгхіжклмнопщрстувшчиз")
-_PROSE = re.compile(r"`[^`]*`|<[^<>]*>|\"[^\" ]*\"|(?<![^\s(])([A-Z]?[a-z]+(?:'t)?)(?=[.,;:)]*(?:\s|$))")
+_PROSE = re.compile(r"`[^`]*`|<[^<>]*>|\"[^\" ]*\"|(?<![^\s(])(NOT|NEVER|[A-Z]?[a-z]+(?:'t)?)(?=[.,;:)]*(?:\s|$))")
 _NEGATION = re.compile(r"no|not|never|none|nothing|neither|nor|cannot|without|unless|\w+n't")
 
 
@@ -16,7 +16,7 @@ def transliterate(text):
 
     def convert(match):
         word = (match[1] or "").lower()
-        return "не" if _NEGATION.fullmatch(word) else word.translate(_CYRILLIC) or match[0]
+        return "не" if _NEGATION.fullmatch(word) else {"alpha": "альфа"}.get(word, word).translate(_CYRILLIC) or match[0]
 
     return _PROSE.sub(convert, text)
 
