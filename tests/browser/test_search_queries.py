@@ -1,19 +1,16 @@
-"""What people type finds what they mean: tables of queries, put to the search of whole sites.
+"""Each query in queries.tsv finds its expected result.
 
-The sites: all of Kubernetes, the API that ships, custom resources of several projects. A row has the site, the locale,
-the query, titles of which one is to stand among the first results, and how many those are. A result is a page with its
-places.
+The queries are model-written and model-labelled, and the ranking was tuned on them: this is a regression test, not a
+measure of quality. A row has the site (`bundled` sample, `whole` Kubernetes or `custom` resources), the locale, the
+query, the acceptable titles, and the number of results to look at.
 
-The queries are put to the worker behind the search box, as the theme does it: to type hundreds of them takes minutes.
-test_search.py types.
+Queries go straight to the worker, because typing them all would take minutes. test_search.py uses the search box.
 """
 
 from __future__ import annotations
 
 import csv
 from collections import defaultdict
-from collections.abc import Callable, Iterator
-from contextlib import ExitStack
 from pathlib import Path
 from typing import NamedTuple
 
@@ -82,29 +79,25 @@ def queries(table: Path) -> list[Query]:
         ]
 
 
-@pytest.fixture(scope="module")
-def sites(data: Path, once: Once, address: str) -> Iterator[Callable[[str], str]]:
-    """Where a site is served, by its name in the tables."""
-    addresses = {"bundled": address}
-    with ExitStack() as served:
-
-        def site(name: str) -> str:
-            if name not in addresses:
-                addresses[name] = served.enter_context(serving(built(once, data, name) / "site"))
-            return addresses[name]
-
-        yield site
+def test_queries_on_the_sample_project(browser: Browser, address: str):
+    check_queries(browser, "bundled", address)
 
 
-@pytest.mark.parametrize("table", ["search/queries.tsv", "queries.tsv"])
-def test_queries_find_what_they_mean(data: Path, browser: Browser, sites: Callable[[str], str], table: str):
-    path = data / table if "/" in table else Path(__file__).parent / table
+@pytest.mark.parametrize("site", ["whole", "custom"])
+def test_queries_on_real_documents(data: Path, once: Once, browser: Browser, site: str):
+    with serving(built(once, data, site) / "site") as address:
+        check_queries(browser, site, address)
+
+
+def check_queries(browser: Browser, site: str, address: str) -> None:
     asked = defaultdict(list)
-    for query in queries(path):
-        asked[query.site, query.locale].append(query)
+    for query in queries(Path(__file__).with_name("queries.tsv")):
+        if query.site == site:
+            asked[query.locale].append(query)
+    assert asked
     short: list[tuple[Query, list[list[str]]]] = []
-    for (site, locale), several in asked.items():
-        tab = Tab(browser.new_page(), sites(site))
+    for locale, several in asked.items():
+        tab = Tab(browser.new_page(), address)
         answers = tab.open(f"{locale}/").evaluate(_ANSWERS, [query.text for query in several])
         found = zip(several, answers, strict=True)
         short += [(query, titles[: query.first]) for query, titles in found if not query.answered(titles)]
