@@ -1,8 +1,4 @@
-"""Messages to change, as a translator would: each stands on one page, and they are spread over all catalogs.
-
-In: a project with its pages. Out: Edits, which write another translation into a catalog and take it back. Only the one
-line changes: a catalog that another tool had rewritten would take longer to read.
-"""
+"""Pick messages that appear on exactly one page, spread over all catalogs, and edit them as a translator would."""
 
 from __future__ import annotations
 
@@ -19,7 +15,6 @@ from bench.synthetic import api_catalogs
 LOCALE = "uk"
 _MESSAGE = re.compile(r'^msgid "([^"\\\n]{20,})"\nmsgstr "([^"\\\n]+)"$', re.MULTILINE)
 _PARTIALS = "/_partials/"
-"""What stands there, several pages show."""
 _MARKED_UP = frozenset("`{%<[*_&~#|")
 
 
@@ -28,13 +23,13 @@ class Edit(msgspec.Struct, frozen=True, kw_only=True):
 
     catalog: Path
     message: str
-    """As the catalog has it: msgid and msgstr."""
+    """The msgid and msgstr lines."""
     page: str
     """The page's path in the site: `/uk/reference/apps/deployment-v1/`."""
 
     @contextmanager
-    def made(self, msgstr: str) -> Iterator[None]:
-        """Gives the message another translation while the block runs."""
+    def apply(self, msgstr: str) -> Iterator[None]:
+        """Change the translation for the duration of the block, leaving the other lines as they are."""
         before = self.catalog.read_bytes()
         msgid, _, _ = self.message.partition("\n")
         after = before.replace(self.message.encode(), f'{msgid}\nmsgstr "{msgstr}"'.encode(), 1)
@@ -45,18 +40,18 @@ class Edit(msgspec.Struct, frozen=True, kw_only=True):
             self.catalog.write_bytes(before)
 
 
-def edits(project: Path, count: int) -> tuple[Edit, ...]:
-    """Some messages of the project, always the same ones.
+def find_edits(project: Path, count: int, only_page: str = "") -> tuple[Edit, ...]:
+    """Return a reproducible choice of messages, optionally from one page.
 
     Raises:
-        BenchError: there are not so many.
+        BenchError: The project has too few.
     """
-    pages = dict(_pages(project / "docs" / LOCALE))
+    pages = dict(_read_pages(project / "docs" / LOCALE))
     messages = [
         (path, match)
         for path in api_catalogs(project / "locales" / LOCALE / "LC_MESSAGES")
         for match in _MESSAGE.finditer(path.read_text(encoding="utf-8"))
-        if not _MARKED_UP & {*match[1], *match[2]}
+        if not _MARKED_UP & {*match[1], *match[2]} and (not only_page or match[2] in pages.get(only_page, ""))
     ]
     found: dict[str, Edit] = {}
     for number in range(count):
@@ -70,7 +65,7 @@ def edits(project: Path, count: int) -> tuple[Edit, ...]:
     return tuple(found.values())
 
 
-def _pages(docs: Path) -> Iterator[tuple[str, str]]:
+def _read_pages(docs: Path) -> Iterator[tuple[str, str]]:
     for path in sorted(docs.rglob("*.md")):
         name = path.relative_to(docs).as_posix().removesuffix(".md")
         folder = "" if name == "index" else f"{name.removesuffix('/index')}/"

@@ -1,101 +1,103 @@
-"""The project of a case on disk, ready to be measured: imported, translated whole, its pages written.
-
-In: a Case. Out: a folder. The bundled model is this repository's own project with its real translations; a document
-becomes a new project with this repository's glossaries and synthetic catalogs.
-"""
+"""The installations and projects that the benchmark measures. Each is created when a row first needs it."""
 
 from __future__ import annotations
 
+import re
 import shutil
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import cached_property
 from pathlib import Path
-
-import msgspec
+from tempfile import mkdtemp
 
 from bench.measure import Run, run
 from bench.synthetic import translate
 
-APIGLOT = (sys.executable, "-m", "apiglot")
+REPOSITORY = Path(__file__).parent.parent
+BASELINE = "9a36c76"
+PEER = "mkdocs-crd-viewer==0.2.2"
 LOCALES = ("en", "uk", "ko")
-_REPOSITORY = Path(__file__).parent.parent
-_BUNDLED = ("apiglot.yml", "docs", "locales", "mkdocs*.yml", "model", "templates")
-"""What makes the repository a project."""
+CURRENT = (sys.executable, "-m", "apiglot")
+_SAMPLE_PROJECT = ("apiglot.yml", "docs", "locales", "mkdocs*.yml", "model", "templates")
 
 
-class Case(msgspec.Struct, frozen=True, kw_only=True):
-    """One API to measure."""
+@dataclass(frozen=True)
+class BenchProject:
+    """A directory, and the program that runs in it."""
 
-    name: str
-    document: Path | None
-    """None: the model that this repository has."""
+    root: Path
+    program: tuple[str, ...]
+    log: Path
+
+    def run(self, *arguments: object) -> Run:
+        """Run the program and time it."""
+        return run((*self.program, *map(str, arguments)), self.root, self.log)
+
+    def remove_build(self) -> None:
+        """Delete the site and every cache."""
+        for name in ("site", ".apiglot"):
+            shutil.rmtree(self.root / name, ignore_errors=True)
+
+
+@dataclass
+class Workspace:
+    """The temporary directory of one benchmark run."""
+
     folder: Path
-    """Where its project and its log stand."""
+    data: Path
+    log: Path
+    baseline: Path | None = None
 
-    @property
-    def root(self) -> Path:
-        """The project."""
-        return self.folder / self.name
+    def new_project(self, program: tuple[str, ...]) -> BenchProject:
+        """Return an empty project."""
+        return BenchProject(Path(mkdtemp(dir=self.folder)), program, self.log)
 
-    @property
-    def log(self) -> Path:
-        """What all commands say."""
-        return self.folder / f"{self.name}.log"
+    @cached_property
+    def user_install(self) -> Path:
+        """The `bin` folder of an environment with Apiglot's wheel, the peer, and their newest dependencies."""
+        return self._install("user", (str(REPOSITORY), PEER, "mkdocs-macros-plugin"))
 
-    def command(self, *arguments: str) -> tuple[str, ...]:
-        """The command line of `apiglot` in the project."""
-        return (*APIGLOT, "--project", str(self.root), *arguments)
+    @cached_property
+    def whole_api(self) -> BenchProject:
+        """Kubernetes 1.36, fully translated, with the current code."""
+        return self._import_kubernetes(CURRENT)
 
-    def apiglot(self, *arguments: str) -> Run:
-        """Runs `apiglot` in the project."""
-        return run(self.command(*arguments), self.root, self.log)
+    @cached_property
+    def whole_api_baseline(self) -> BenchProject:
+        """The same with the baseline commit in its locked environment."""
+        return self._import_kubernetes((str((self.baseline or self._install_baseline()).absolute()),))
 
+    def _install_baseline(self) -> Path:
+        source = self.folder / "baseline-source"
+        run(("git", "archive", "--output", f"{source}.zip", BASELINE), REPOSITORY, self.log)
+        shutil.unpack_archive(f"{source}.zip", source)
+        pins = source / "constraints.txt"
+        pins.write_text("\n".join(re.findall(r"(?m)^\S+==[^\\\n]+", (source / "requirements.lock").read_text("utf-8"))))
+        return self._install("baseline", (str(source), "--constraint", str(pins))) / "apiglot"
 
-@contextmanager
-def prepared(case: Case) -> Iterator[None]:
-    """Makes the project for the block, unless a former run left it whole.
+    def _install(self, name: str, requirements: tuple[str, ...]) -> Path:
+        scripts = self.folder / name / "bin"
+        run((sys.executable, "-m", "venv", name), self.folder, self.log)
+        run((str(scripts / "pip"), "install", *requirements), self.folder, self.log)
+        return scripts
 
-    Steps remove the model and change translations, so a project in which a run broke off is made anew.
-
-    Raises:
-        BenchError: a command fails.
-    """
-    ready = case.folder / f"{case.name}.ready"
-    if ready.is_file():
-        ready.unlink()
-    else:
-        _make(case)
-    yield
-    ready.touch()
-
-
-def _make(case: Case) -> None:
-    shutil.rmtree(case.root, ignore_errors=True)
-    case.folder.mkdir(parents=True, exist_ok=True)
-    if case.document is None:
-        copy_repository(case.root)
-    else:
-        _new_project(case, case.document)
-    case.apiglot("update")
-    case.apiglot("generate")
+    def _import_kubernetes(self, program: tuple[str, ...]) -> BenchProject:
+        project = self.new_project(program)
+        project.run("init", ".", "--locales", ",".join(LOCALES), "--title", "Bench")
+        project.run("import", self.data / "openapi/kubernetes-1.36-swagger.json")
+        project.run("update")
+        for locale in LOCALES[1:]:
+            translate(project.root / "locales", locale)
+        project.run("update")
+        project.run("generate")
+        return project
 
 
 def copy_repository(root: Path) -> None:
-    """Copies what makes this repository a project into a new folder."""
+    """Copy this repository's sample project into a new folder."""
     root.mkdir()
-    for path in sorted(path for name in _BUNDLED for path in _REPOSITORY.glob(name)):
+    for path in sorted(path for name in _SAMPLE_PROJECT for path in REPOSITORY.glob(name)):
         if path.is_dir():
             shutil.copytree(path, root / path.name)
         else:
             shutil.copy(path, root)
-
-
-def _new_project(case: Case, document: Path) -> None:
-    new = (*APIGLOT, "init", str(case.root), "--locales", ",".join(LOCALES), "--title", "Bench")
-    run(new, case.folder, case.log)
-    case.apiglot("import", str(document))
-    case.apiglot("update")
-    for locale in LOCALES[1:]:
-        shutil.copy(_REPOSITORY / "locales" / locale / "glossary.csv", case.root / "locales" / locale)
-        translate(case.root / "locales", locale)

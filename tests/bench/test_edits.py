@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from bench.edits import edits
+from bench.edits import find_edits
 from bench.measure import BenchError
 from tests.site.projects import write_files
 
@@ -31,20 +31,20 @@ def project(tmp_path: Path) -> Path:
 
 
 def test_message_stands_on_one_page(project: Path):
-    (edit,) = edits(project, 1)
+    (edit,) = find_edits(project, 1)
 
     assert ONE.rstrip() == edit.message
     assert "/uk/reference/apps/one-v1/" == edit.page
 
 
 def test_only_the_translation_changes_and_comes_back(project: Path):
-    (edit,) = edits(project, 1)
+    (edit,) = find_edits(project, 1)
     before = edit.catalog.read_text(encoding="utf-8")
-    with edit.made("Новий текст."):
+    with edit.apply("Новий текст."):
         assert before.replace("Текст однієї сторінки.", "Новий текст.") == edit.catalog.read_text(encoding="utf-8")
     assert before == edit.catalog.read_text(encoding="utf-8")
 
 
 def test_too_few_messages_are_an_error(project: Path):
     with pytest.raises(BenchError, match=r"1 messages of .* not 2"):
-        edits(project, 2)
+        find_edits(project, 2)

@@ -23,7 +23,6 @@ from apiglot.indexes.search_files import (
 )
 from apiglot.site.build import build_site
 
-from bench.sizes import sizes
 from tests.site.projects import new_project, write_files
 
 pytestmark = pytest.mark.slow
@@ -146,7 +145,6 @@ def test_what_the_first_query_transfers_is_there(site: Path):
 
     assert [INDEX, WORKER, *SCRIPTS] == listed
     assert all((site / "uk" / name).is_file() for name in listed)
-    assert sum((site / "uk" / name).stat().st_size for name in listed) == sizes(site, ("uk",)).search
 
 
 def test_pages_name_our_worker_and_the_theme_has_nothing_to_load(site: Path):
