@@ -8,6 +8,8 @@ from pathlib import Path
 
 import pytest
 from apiglot.document.nodes import Entry, OperationSection, ResponseRow, Section
+from apiglot.i18n.messages import ui_messages
+from apiglot.i18n.po import read_po
 
 from tests.pages.builders import TEMPLATES
 from tests.writers.fixture import document_of, outline, render, to_html, walk
@@ -77,3 +79,11 @@ def test_an_override_can_still_import_every_released_macro(release, name):
         return set(re.findall(r"\{% macro (\w+)", path.read_text(encoding="utf-8")))
 
     assert macros(RELEASED / release / name) <= macros(TEMPLATES / name)
+
+
+@pytest.mark.parametrize("locale", ["uk", "ko"])
+def test_the_strings_of_released_templates_keep_their_built_in_translations(root, locale):
+    catalog = read_po((root / f"locales/{locale}/LC_MESSAGES/ui.po").read_bytes(), "ui.po", "ui", locale)
+    messages = ui_messages((name, (RELEASED / release / name).read_text(encoding="utf-8")) for release, name in FILES)
+
+    assert set() == {message.key for message in messages} - {entry.key for entry in catalog.entries if entry.translated}

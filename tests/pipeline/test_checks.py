@@ -1,4 +1,4 @@
-"""A template of the project that shapes no page is said, for whoever wrote it looks for its effect in vain."""
+"""`check` reports project templates that have no effect."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def test_a_misspelt_template_is_found_with_the_name_that_was_meant(imported: Pat
     found = checked(imported, apiglot)
 
     assert "warning template-unused (1)" in found
-    assert "templates/parts/exampel.md.j2: shapes no page" in found
+    assert "templates/parts/exampel.md.j2: has no effect" in found
     assert "did you mean parts/example.md.j2?" in found
 
 
@@ -41,7 +41,7 @@ def test_a_misspelt_template_is_found_with_the_name_that_was_meant(imported: Pat
 def test_a_file_that_takes_the_place_of_no_template_of_pages_is_found(imported: Path, apiglot: Apiglot, name: str):
     written(imported, name)
 
-    assert f"templates/{name}: shapes no page" in checked(imported, apiglot)
+    assert f"templates/{name}: has no effect" in checked(imported, apiglot)
 
 
 def test_a_template_that_takes_the_place_of_one_that_ships_is_in_use(imported: Path, apiglot: Apiglot, shipped: str):
@@ -70,7 +70,7 @@ def test_a_template_that_another_one_uses_is_in_use(imported: Path, apiglot: Api
 def test_a_template_that_uses_only_itself_is_found(imported: Path, apiglot: Apiglot):
     written(imported, "parts/own.md.j2", "{% include 'parts/own.md.j2' %}")
 
-    assert "templates/parts/own.md.j2: shapes no page" in checked(imported, apiglot)
+    assert "templates/parts/own.md.j2: has no effect" in checked(imported, apiglot)
 
 
 def test_files_of_the_theme_and_notes_are_left_alone(imported: Path, apiglot: Apiglot):

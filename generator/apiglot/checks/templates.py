@@ -16,7 +16,7 @@ from apiglot.pipeline.project import Project
 from apiglot.tree import read_tree
 
 _NOT_OF_PAGES = ("theme/", "root/", "scaffold/")
-"""Folders of templates that make something else than pages of the reference."""
+"""Template folders that are not for reference pages."""
 _CUSTOM_DIR = re.compile(r"""^\s+custom_dir:\s*["']?([^"'#\n]+)""", re.MULTILINE)
 
 
@@ -42,11 +42,11 @@ def check_templates(project: Project) -> Iterator[Finding]:
     used = _templates_in_use(own) if unused else frozenset()
     for name in unused:
         if used is not None and name not in used:
-            advice = nearest(name, replaceable) or "; correct its name, or take it out"
+            advice = nearest(name, replaceable) or "; rename or delete it"
             yield finding_of(
                 "template-unused",
                 f"{folder}/{name}",
-                f"shapes no page: no template that ships has this name, and none of the project uses it{advice}",
+                f"has no effect: it overrides no built-in template, and no other template uses it{advice}",
             )
 
 
@@ -67,7 +67,7 @@ def _find_references(text: str) -> set[str | None]:
 
 
 def _theme_folders(project: Project) -> tuple[str, ...]:
-    """Where MkDocs looks for files of the theme, below the project."""
+    """Return the theme override folders, relative to the project."""
     settings = chain(project.root.glob("mkdocs.yml"), project.root.glob("mkdocs.*.yml"))
     texts = (path.read_text(encoding="utf-8", errors="replace") for path in settings)
     named = {match[1].strip().removeprefix("./").rstrip("/") for text in texts for match in _CUSTOM_DIR.finditer(text)}

@@ -48,7 +48,7 @@ SINCE = N_("since {release}")
 DEFAULT = N_("Default: {value}")
 # Translators: beside a field's name: the value that it has where none is set
 DEFAULT_IN_TEXT = N_("default {value}")
-# Translators: shown under the pointer, of a default that no schema states
+# Translators: the tooltip of a default that was inferred from the description
 STATED_IN_TEXT = N_("Stated by the description")
 EXAMPLE = N_("Example: {value}")
 VALID_VALUES = N_("Valid values: {values}")
@@ -113,8 +113,8 @@ RULE_REASON = N_("Reason: {reason}")
 # Translators: a failed rule is reported at the field {path}
 RULE_FIELD = N_("Reported at: {path}")
 RULE_OLD_SELF = N_("Also checked when there is no earlier value")
-# Translators: a link after a parameter's first sentence, to the operation (Create, List) where the rest of it stands;
-# on a screen only what stands before the colon is shown, and the rest appears in its place
+# Translators: a link after a parameter's first sentence, to the operation (Create, List) that has the rest;
+# on a screen only the text before the colon is shown, and the rest appears in its place
 MORE_OF = N_("More: {operation}")
 # Translators: {operations} is a list of titles, such as Watch, Watch List
 DEPRECATED_OPERATIONS = N_("Deprecated: {operations}")
@@ -146,7 +146,7 @@ WIDE_COLUMN = N_("only with {option}")
 
 # Translators: the summary of a page that holds a part of a kind's types, for instance those of {field} spec.containers
 SPLIT_SUMMARY = N_("The types that {field} of {kind} leads to.")
-# Translators: {count} is how many types stand on another page
+# Translators: {count} is the number of types on a subpage
 MOVED_TYPES = NN_("{count} type", "{count} types")
 # Translators: {kind} is a link to the page of the kind
 SPLIT_BACK = N_("This page belongs to {kind}.")
@@ -239,29 +239,29 @@ DRAFT_SOURCE = N_("Draft translation, not reviewed. English original")
 CLUSTER = N_("Cluster")
 NAMESPACED = N_("Namespaced")
 
-# Translators: heads the operation that creates an object of the kind
+# Translators: the title of the operation that creates an object of the kind
 CREATE = N_("Create")
-# Translators: heads the operation that changes parts of an object
+# Translators: the title of the operation that changes parts of an object
 PATCH = N_("Patch")
-# Translators: heads the operation that stores an object anew, whole
+# Translators: the title of the operation that replaces a whole object
 REPLACE = N_("Replace")
-# Translators: heads the operation that deletes an object
+# Translators: the title of the operation that deletes an object
 DELETE = N_("Delete")
-# Translators: heads the operation that deletes many objects of the kind at once
+# Translators: the title of the operation that deletes many objects of the kind at once
 DELETE_COLLECTION = N_("Delete Collection")
-# Translators: heads the operation that gives one object
+# Translators: the title of the operation that returns one object
 READ = N_("Read")
-# Translators: heads the operation that lists the objects of the kind in one namespace, or in the cluster
+# Translators: the title of the operation that lists the objects of the kind in one namespace, or in the cluster
 LIST = N_("List")
-# Translators: heads the operation that lists the objects of the kind across all namespaces; it lists no namespaces
+# Translators: the title of the operation that lists objects across all namespaces, not the namespaces
 LIST_ALL = N_("List All Namespaces")
-# Translators: heads the operation that reports each change of one object
+# Translators: the title of the operation that reports each change of one object
 WATCH = N_("Watch")
-# Translators: heads the operation that reports each change of the objects of a list
+# Translators: the title of the operation that reports each change of the objects of a list
 WATCH_LIST = N_("Watch List")
-# Translators: heads the operation that reports each change of the kind's objects across all namespaces
+# Translators: the title of the operation that reports each change of the kind's objects across all namespaces
 WATCH_LIST_ALL = N_("Watch List All Namespaces")
-# Translators: heads an operation on a part of an object; {subresource} is its name, such as Eviction
+# Translators: the title of an operation on a part of an object; {subresource} is its name, such as Eviction
 CREATE_SUB = N_("Create {subresource}")
 # Translators: {subresource} is the name of a part of an object, such as Scale
 PATCH_SUB = N_("Patch {subresource}")
@@ -271,11 +271,11 @@ READ_SUB = N_("Read {subresource}")
 REPLACE_SUB = N_("Replace {subresource}")
 # Translators: {subresource} is the name of a part of an object, such as Scale
 DELETE_SUB = N_("Delete {subresource}")
-# Translators: heads the operation that changes parts of an object's status
+# Translators: the title of the operation that changes parts of an object's status
 PATCH_STATUS = N_("Patch Status")
-# Translators: heads the operation that gives an object with its status
+# Translators: the title of the operation that returns an object with its status
 READ_STATUS = N_("Read Status")
-# Translators: heads the operation that stores an object's status anew, whole
+# Translators: the title of the operation that replaces an object's whole status
 REPLACE_STATUS = N_("Replace Status")
 # Translators: opens a connection to {subresource}, such as Exec, by the HTTP method GET; it gets none
 GET_CONNECT = N_("Get Connect {subresource}")

@@ -25,8 +25,9 @@ from apiglot.writers.markdown import safe_uri
 from apiglot.writers.plain_text import EMPTY_STRING
 from apiglot.writers.template_context import PageMarkdown
 
-# Marks of Markdown and its dialects, of shortcodes, mathematics and emoji; addresses that GFM links by itself.
+# Syntax of Markdown dialects, shortcodes, mathematics and emoji, and URLs that GFM would link automatically.
 _ACTIVE = re.compile(r"[\\`*_{}\[\]#|~$]|^[-+=](?=\s|$)|(?<=^\d)[.)]|(?<=:)//|(?<=www)\.|(?<=\w)@(?=\w)|:(?=[\w+-]+:)")
+_TEMPLATE_SYNTAX = re.compile(r"\{[{%#]|8<")
 _TAGS = {"strong": "strong", "emphasis": "em"}
 _BREAK = "<br/>"
 _BLOCK_BEGINS, _BLOCK_ENDS = ("<ul", "<ol", "<pre", "<table"), ("</ul>", "</ol>", "</pre>", "</table>")
@@ -212,8 +213,8 @@ class CommonMarkPage(PageMarkdown):
         return f"{text}{self.facts_of(details)}"
 
     def code_block(self, code: str, language: str) -> str:
-        """Format a code fence, or HTML if the code could be read as a Hugo shortcode or a snippet."""
-        return self.pre(code) if "{{" in code or "8<" in code else self.fence(code, language)
+        """Format a code fence, or HTML if the code could be read as a Hugo shortcode, a macro or a snippet."""
+        return self.pre(code) if _TEMPLATE_SYNTAX.search(code) else self.fence(code, language)
 
     # Pages and links
 

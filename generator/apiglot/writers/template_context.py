@@ -87,15 +87,23 @@ class PageMarkdown(ReleasedHelpers):
         return self._schema_title(details) + self.all(details.blocks)
 
     def rest(self, details: Details, *, expanded: bool = False) -> str:
-        """Format the same as `body`, without the first sentence. `expanded` is passed to `draft_source`."""
-        rest = markdown.blocks(split_first_sentence(details.blocks)[1], self._prose())
-        return self._schema_title(details) + (rest + self.draft_source(details.blocks, expanded=expanded)).lstrip("\n")
+        """Format the same as `body`, without the first sentence.
+
+        Pass `expanded` inside a collapsible section whose title is that sentence. The English of drafts is then open,
+        and includes the title.
+        """
+        rest = split_first_sentence(details.blocks)[1]
+        source = self.draft_source(details.blocks if expanded else rest, expanded=expanded)
+        return self._schema_title(details) + (markdown.blocks(rest, self._prose()) + source).lstrip("\n")
 
     def summary(self, blocks: tuple[Block, ...]) -> str:
         """Format the first sentence as the paragraph below a page's title."""
         first = first_sentence(blocks)
         text = markdown.linked(first.text, self._prose())
-        return f"{text}{self._draft_badge(first)}\n{markdown.text_attr(first, 'summary')}\n" if text else ""
+        if first.state == "draft":
+            source = source_of(first) if first is blocks[0] else first_sentence((source_of(first),))
+            text += f"{self._draft_badge(first)} ({markdown.embedded(source)})"
+        return f"{text}\n{markdown.text_attr(first, 'summary')}\n" if text else ""
 
     def summary_inline(self, blocks: tuple[Block, ...]) -> str:
         """Format the first sentence for use inside a line."""
@@ -159,7 +167,8 @@ class PageMarkdown(ReleasedHelpers):
 
     def first_line(self, entry: Entry) -> str:
         """Format a parameter's description that has only one sentence."""
-        return self.summary_inline(entry.details.blocks) or (self.phrase(entry.body_text) if entry.body_text else "")
+        text = self._with_source(first_sentence(entry.details.blocks))
+        return text or (self.phrase(entry.body_text) if entry.body_text else "")
 
     def rule_title(self, rule: Rule, otherwise: str) -> str:
         """Format the first paragraph of a rule's message, or else `otherwise`, as a quoted title."""
