@@ -182,7 +182,7 @@ class _Scope(NamedTuple):
             guard = operand.operands[0] if operand.operator == "!" else operand
             if (operand.operator == "!") == decisive and scope._is_guard(guard):
                 scope = scope._assume(guard)
-        if decisive and scope._covers_enum(expression.operands):
+        if decisive and scope.covers_enum(expression.operands):
             return True
         return decisive if decisive in results else None if None in results else not decisive
 
@@ -224,7 +224,7 @@ class _Scope(NamedTuple):
         variables = self.variables | {macro.value: (nodes[0].item, nodes[1].item)}
         return self._replace(variables=variables).decide(macro.operands[0])
 
-    def _covers_enum(self, alternatives: tuple[Expression, ...]) -> bool:
+    def covers_enum(self, alternatives: tuple[Expression, ...]) -> bool:
         """Return whether `x == a || x == b || ...` lists every value of x."""
         path = alternatives[-1].text
         listed = [each.value for each in alternatives if (each.operator, each.text) == ("==", path)]

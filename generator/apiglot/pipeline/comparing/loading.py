@@ -10,16 +10,18 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
+from apiglot.compat.msgids import migrate_catalogs
 from apiglot.config import FILE_NAME, ConfigFile, Paths, parsed_config
 from apiglot.errors import CatalogError, ConfigError
 from apiglot.i18n.catalogs import Catalogs, read_catalogs
 from apiglot.model.api import Api
-from apiglot.model.files import load
-from apiglot.model.overlay import applied, load_overlays
+from apiglot.model.files import load_model
+from apiglot.model.overlay import apply_overlays, follow_renames, load_overlays
 from apiglot.model.record import Record
 from apiglot.pipeline.comparing.git import GitRevision
+from apiglot.pipeline.decoding import decode_yaml_files
 from apiglot.pipeline.importing import read_documents
-from apiglot.pipeline.project import Project, decoded
+from apiglot.pipeline.project import Project
 from apiglot.sources import ImportOptions, import_documents
 from apiglot.tree import read_tree
 
@@ -92,10 +94,10 @@ def _load_project(name: str, project: Project) -> Side:
 
 
 def _load_model(name: str, folder: Path, config: ConfigFile) -> Side:
-    texts = decoded(read_tree(folder, suffixes=(".yaml", ".yml")), name)
-    imported = load(texts, folder=name)
-    overlays = load_overlays(texts, folder=config.paths.model)
-    return Side(name=name, api=applied(imported, overlays), texts=texts, imported=imported if overlays else None)
+    texts = decode_yaml_files(read_tree(folder, suffixes=(".yaml", ".yml")), name)
+    imported = load_model(texts, folder=name)
+    overlays = follow_renames(imported, load_overlays(texts, folder=config.paths.model))
+    return Side(name=name, api=apply_overlays(imported, overlays), texts=texts, imported=imported if overlays else None)
 
 
 def _load_git_revision(name: str, project: Project) -> Side:
@@ -113,6 +115,7 @@ def _load_git_revision(name: str, project: Project) -> Side:
         catalogs = read_catalogs(root, replace(project.languages.layout, folder=paths.locales))
     if not side.texts:
         return Side(name=name, api=Api(), note=f"{name} has no model of this project yet and counts as empty")
+    catalogs = migrate_catalogs(catalogs, lambda: project.visible_of(side.api).api, project.config.splits)
     # Name the revision, because the same catalog may be valid in the working tree.
     errors = tuple(CatalogError(error.message, where=f"{name}:{error.where}") for error in catalogs.errors)
     return replace(side, name=name, catalogs=replace(catalogs, errors=errors))
