@@ -16,7 +16,9 @@ def transliterate(text):
 
     def convert(match):
         word = (match[1] or "").lower()
-        return "не" if _NEGATION.fullmatch(word) else {"alpha": "альфа"}.get(word, word).translate(_CYRILLIC) or match[0]
+        return (
+            "не" if _NEGATION.fullmatch(word) else {"alpha": "альфа"}.get(word, word).translate(_CYRILLIC) or match[0]
+        )
 
     return _PROSE.sub(convert, text)
 

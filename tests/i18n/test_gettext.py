@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import difflib
 import re
 import shutil
 import subprocess
 from pathlib import Path
 
 import pytest
-from apiglot.i18n.catalogs import read_catalogs
+from apiglot.i18n.catalogs import PLACEHOLDER_FLAG, read_catalogs
 from apiglot.i18n.merge import files, merged
 from apiglot.i18n.po_update import update_po
 
@@ -55,9 +56,15 @@ def normalised(project: Path) -> dict[str, str]:
     return texts(merged(read.pots, read.catalogs, MESSAGES, LAYOUT))
 
 
-def updated_file(project: Path) -> bytes:
+def changes_by_update(project: Path) -> list[str]:
     read = read_catalogs(project, LAYOUT).readable()
-    return update_po((project / PO).read_bytes(), merged(read.pots, read.catalogs, MESSAGES, LAYOUT).catalogs[0])
+    before = (project / PO).read_bytes()
+    after = update_po(before, merged(read.pots, read.catalogs, MESSAGES, LAYOUT).catalogs[0])
+    return [line for line in difflib.ndiff(before.decode().splitlines(), after.decode().splitlines()) if line[0] != " "]
+
+
+# msgcat drops the flags that it does not know.
+RESTORED_FLAGS = [f"+ #, apiglot-format, {PLACEHOLDER_FLAG}"]
 
 
 def committed(project: Path) -> dict[str, str]:
@@ -88,7 +95,7 @@ def test_msgfmt_accepts_every_file(project: Path):
     run(project, "msgfmt", "--check-format", "--check-domain", "-o", "/dev/null", PO)
 
 
-def test_a_save_by_poedit_is_left_as_it_is(project: Path):
+def test_a_save_by_poedit_keeps_its_header_and_wrapping(project: Path):
     """Poedit rewrites the header, wraps lines, and puts its own name in."""
     before = committed(project)
     run(project, "msgcat", "--width=79", "-o", PO, PO)
@@ -104,15 +111,15 @@ def test_a_save_by_poedit_is_left_as_it_is(project: Path):
     after = normalised(project)
 
     assert 'msgstr "Перекладено."' in after[PO]
-    assert (project / PO).read_bytes() == updated_file(project)
+    assert changes_by_update(project) == RESTORED_FLAGS
     assert before["locales/storage.pot"] == after["locales/storage.pot"]
 
 
-def test_a_save_by_weblate_changes_nothing(project: Path):
+def test_a_save_by_weblate_keeps_its_header_and_flags(project: Path):
     """Weblate adds headers, wraps at 77, sorts flags its own way, and keeps the translator's names above the header."""
     run(project, "msgcat", "--width=77", "-o", PO, PO)
     text = (project / PO).read_text(encoding="utf-8")
     text = re.sub(r'("Language: uk\\n"\n)', r'\1"X-Generator: Weblate 5.9\\n"\n"Report-Msgid-Bugs-To: \\n"\n', text)
     (project / PO).write_text(text.replace("#, fuzzy", "#, no-wrap, fuzzy"), encoding="utf-8")
 
-    assert (project / PO).read_bytes() == updated_file(project)
+    assert changes_by_update(project) == RESTORED_FLAGS

@@ -81,6 +81,18 @@ def test_a_file_whose_messages_did_not_change_passes_and_is_not_rewritten(lamps,
     assert file.read_bytes() == saved
 
 
+def test_missing_hints_pass_the_check_and_update_restores_them(lamps):
+    file = po_file(lamps, "uk")
+    original = file.read_bytes()
+    replace_in(file, r', placeholders:r"\{[a-z_]+"', "")
+    replace_in(file, "#: model/light/lamp-v1.yaml\n", "")
+
+    run(lamps, "check", "--only", "catalogs")
+    run(lamps, "update")
+
+    assert file.read_bytes() == original
+
+
 def test_a_new_message_only_adds_lines(lamps):
     file = po_file(lamps, "uk")
     replace_in(file, "Plural-Forms: ", 'X-Generator: Weblate\\n"\n"Plural-Forms: "\n"')

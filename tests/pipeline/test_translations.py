@@ -168,6 +168,7 @@ def half(root: Path, apiglot: Apiglot, tmp_path_factory: pytest.TempPathFactory)
         shutil.copytree(root / folder, copy / folder)
     (copy / "apiglot.yml").write_text(
         "locales: [en, uk]\ntranslate_uri: https://example.org/edit/{path}?{domain},{locale}#L{line}\n"
+        "translations: {built_in: false}\n"
     )
     for path in sorted((copy / "locales/uk/LC_MESSAGES").glob("*.po")):
         if path.stem not in {"ui", "flowcontrol"}:

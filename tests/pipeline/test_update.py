@@ -9,6 +9,7 @@ import polib
 import pytest
 from apiglot.tree import read_tree
 
+from tests.i18n.projects import configure
 from tests.pipeline.conftest import Apiglot, edited
 
 
@@ -35,13 +36,16 @@ def test_updating_twice_changes_nothing(imported: Path, apiglot: Apiglot):
 
 def test_translations_that_ship_are_pointed_out_until_they_are_entered(project: Path, root: Path, apiglot: Apiglot):
     apiglot("--project", project, "import", root / "tests/specs/greenhouse.yaml")
+    configure(project, translations={"built_in": False})
 
     plain, entering, after = (
         apiglot("--project", project, "update", *words).stderr for words in ((), ("--proposals",), ())
     )
 
-    count = int(re.search(r"^translations that ship fit messages without one \(uk: (\d+)\); ", plain, re.MULTILINE)[1])
-    assert f"{count} proposed by another project" in entering
+    count = int(
+        re.search(r"^Apiglot can propose translations for more messages \(uk: (\d+)\); ", plain, re.MULTILINE)[1]
+    )
+    assert f"{count} proposed for review" in entering
     assert "apiglot update --proposals" in plain
     assert "--proposals" not in entering
     assert "--proposals" not in after
@@ -63,22 +67,20 @@ def test_one_message_is_no_messages(imported: Path, apiglot: Apiglot):
 
     said = apiglot("--project", imported, "update").stderr
 
-    assert said.startswith("1 new message, 1 gone\n")
+    assert said.startswith("1 new message, 1 removed\n")
 
 
-def test_a_save_in_an_editor_leaves_the_touched_message_only(imported: Path, apiglot: Apiglot):
-    before = catalog(imported).read_text().splitlines()
+def test_a_save_in_an_editor_is_not_rewritten(imported: Path, apiglot: Apiglot):
     po = polib.pofile(str(catalog(imported)), wrapwidth=60)
     po.metadata["X-Generator"] = "An editor 1.0"
     po.metadata["PO-Revision-Date"] = "2026-11-29 12:00+0200"
     po[0].msgstr = "Перекладено."
     po.save(newline="\r\n")
+    saved = catalog(imported).read_bytes()
 
     assert 0 == apiglot("--project", imported, "update").exit_code
 
-    after = catalog(imported).read_text().splitlines()
-    assert ['msgstr "Перекладено."'] == [line for line in after if line not in before]
-    assert len(before) == len(after)
+    assert catalog(imported).read_bytes() == saved
 
 
 @pytest.mark.parametrize(
@@ -108,6 +110,7 @@ def test_a_broken_catalog_stops_the_run_before_anything_is_written(
 def test_check_reports_a_broken_catalog_and_still_looks_at_the_others(imported: Path, apiglot: Apiglot):
     catalog(imported).write_text('msgid "a"\nmsgstr "b\n')
     set_translation(catalog(imported, "common"), "Об'єкт — це x.")
+    configure(imported, checks={"house_style": True})
 
     result = apiglot("--project", imported, "check", "--only", "catalogs")
 

@@ -87,12 +87,17 @@ def serve_postgres(folder, port):
 
 
 @pytest.fixture(scope="session")
-def weblate():
+def port():
+    return free_port()
+
+
+@pytest.fixture(scope="session")
+def weblate(port):
     """Calls Weblate's REST API: `weblate("POST", "projects/", name=...)`."""
     if "APIGLOT_WEBLATE" not in os.environ:
         pytest.skip("run `make test-weblate`")
     programs = Path(os.environ["APIGLOT_WEBLATE"]).absolute() / "bin"
-    port, database_port, token = free_port(), free_port(), secrets.token_hex(16)
+    database_port, token = free_port(), secrets.token_hex(16)
 
     def call(method, path, **body):
         headers = {"Authorization": f"Token {token}", "Content-Type": "application/json"}

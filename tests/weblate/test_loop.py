@@ -1,6 +1,8 @@
 """Weblate and the CI workflow take turns writing the same PO files."""
 
 import secrets
+from contextlib import closing
+from http.client import HTTPConnection
 from urllib.parse import urlsplit
 
 import pytest
@@ -89,6 +91,14 @@ def test_a_translate_link_finds_its_message(weblate, project, query):
         found = weblate("GET", f"translations/{SLUG}/light/uk/units/?{urlsplit(url).query}")["results"]
 
         assert [unit["source"] for unit in found] == [[msgid]]
+
+
+@pytest.mark.parametrize(("locale", "language"), [("pt-br", "pt_BR"), ("zh-cn", "zh_Hans")])
+def test_a_translate_link_is_redirected_to_weblates_language_code(port, locale, language):
+    with closing(HTTPConnection("127.0.0.1", port)) as connection:
+        connection.request("GET", f"/translate/{SLUG}/light/{locale}/?q=bulb")
+
+        assert connection.getresponse().getheader("Location") == f"/translate/{SLUG}/light/{language}/?q=bulb"
 
 
 def test_the_loop_ends_without_a_conflict(weblate, project):

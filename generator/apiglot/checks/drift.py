@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterator
 
 from apiglot.i18n.checks.finding import Finding, finding_of
+from apiglot.i18n.po_update import differ_only_in_hints
 from apiglot.output import counted
 from apiglot.pipeline.project import Project
 from apiglot.tree import Plan, read_tree
@@ -21,6 +22,8 @@ def report_drift(plan: Plan, project: Project, folder: str, noun: str) -> Iterat
     for file in plan.changed:
         place = _relative_path(folder, file.path)
         before = (project.root / place).read_bytes()
+        if place.endswith(".po") and differ_only_in_hints(before, file.content):
+            continue
         line, detail = _first_difference(before, file.content)
         yield finding_of(f"{noun}-stale", place, line=line, detail=detail)
     for path in plan.removed:

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from apiglot.errors import CatalogError
+from apiglot.i18n.catalogs import PLACEHOLDER_FLAG
 from apiglot.i18n.entries import Catalog, Entry
 from apiglot.i18n.headers import header_problems
 from apiglot.i18n.po import format_entry, format_po, header_entry, read_po
@@ -29,6 +32,17 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     texts = _split_entries(existing.decode("utf-8-sig").replace("\r\n", "\n"))
     entries = (header_entry(catalog), *catalog.entries)
     return "\n".join(texts.get(_content(entry)) or format_entry(entry) for entry in entries).encode()
+
+
+def differ_only_in_hints(before: bytes, after: bytes) -> bool:
+    """Return whether two versions of a PO file differ only in the header and in hints for editors."""
+
+    def strip_hints(entry: Entry) -> tuple[object, ...]:
+        flags = tuple(flag for flag in entry.flags if flag != PLACEHOLDER_FLAG)
+        return _content(replace(entry, flags=flags, comment="", references=()))
+
+    old, new = (set(map(strip_hints, read_po(data, "", "").entries)) for data in (before, after))
+    return old == new
 
 
 def _needs_new_header(catalog: Catalog) -> bool:

@@ -188,7 +188,7 @@ def update_lines(update: Update) -> Iterator[str]:
     if update.offered:
         counts = ", ".join(f"{locale}: {count}" for locale, count in update.offered)
         advice = "`apiglot update --proposals` enters them for review"
-        yield f"Apiglot has translations of other wordings of some descriptions ({counts}); {advice}"
+        yield f"Apiglot can propose translations for more messages ({counts}); {advice}"
 
 
 def _summarize_locale(report: LocaleReport) -> str:
