@@ -58,7 +58,9 @@ def test_messages_in_the_guide_are_valid(guide: str):
     assert ["", "This field is mutable.", ""] == [found.entries[0].previous for found in shown]
 
 
-def test_columns_of_the_glossary_are_all_told(guide: str):
+def test_the_glossary_guide_describes_every_column(root: Path):
+    guide = text(root, "en", "glossary")
+
     assert {*COLUMNS, "forms", "reading"} <= set(re.findall(r"`([a-z]+)`", guide))
 
 
