@@ -42,7 +42,7 @@ definitions:
   - name: finalizers
     type: '[]string'
     description: |-
-      The finalizers of this object. The list must be empty before the object is deleted from the registry. Each entry identifies the component that is responsible for removing this entry. If `deletionTimestamp` is set, entries cannot be added to the list; they can only be removed.
+      Cleanup tasks that hold back the deletion of this object: the server keeps it in storage until this list is empty. Each entry names a component, which removes the entry when its work is done. Once `deletionTimestamp` is set, entries can be removed but not added.
 
       Finalizers can be processed and removed in any order. The order is NOT enforced, because enforcing it would introduce a significant risk that finalizers get stuck. The field is shared: any actor with permission can change the order. If the list were processed in order, the component for the first finalizer might wait for a signal (a field value, an external system or another signal) that the component for a later finalizer produces. The result would be a deadlock. If the order is not enforced, finalizers can agree on an order among themselves, and changes of the order in the list do not harm them.
     list_type: set

@@ -61,7 +61,7 @@ definitions:
     type: io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationReference
     required: true
     description: |-
-      A reference to a PriorityLevelConfiguration, which should exist in the cluster. If the reference cannot be resolved, the FlowSchema is ignored and its status marks it as invalid.
+      The PriorityLevelConfiguration that handles matching requests. If it does not exist, the server ignores this FlowSchema and reports it as invalid in its status.
   - name: rules
     type: '[]io.k8s.api.flowcontrol.v1.PolicyRulesWithSubjects'
     description: |-

@@ -47,7 +47,7 @@ definitions:
   - name: attachRequired
     type: boolean
     description: |-
-      Whether this CSI volume driver requires an attach operation, because it implements the CSI method `ControllerPublishVolume()`. If an attach operation is required, the attach-detach controller of Kubernetes should call the attach volume interface. This interface checks the status of the VolumeAttachment and waits until the volume is attached; mounting follows only then. The CSI external-attacher coordinates with the CSI volume driver. When the attach operation is complete, it updates the status of the VolumeAttachment.
+      Whether volumes need an attach operation before they are mounted, as they do with a driver that implements the CSI method `ControllerPublishVolume()`. If so, the attach-detach controller of Kubernetes requests the operation, and mounting waits until the VolumeAttachment reports the volume as attached. The CSI external-attacher carries out the operation with the driver and then records the result in the status of the VolumeAttachment.
 
       If the value is `false`, the attach operation is skipped. Otherwise the attach operation is called.
 
@@ -195,7 +195,7 @@ definitions:
     description: |-
       How long the token in TokenRequestSpec is valid, in seconds.
 
-      Defaults to the value of `expirationSeconds` in TokenRequestSpec.
+      It has the same default as `expirationSeconds` in TokenRequestSpec.
 - name: io.k8s.api.storage.v1.CSIDriverList
   kinds:
   - {group: storage.k8s.io, version: v1, kind: CSIDriverList}

@@ -71,7 +71,7 @@ definitions:
     type: string
     required: true
     description: |-
-      The ID of the node from the point of view of the driver. With this field, Kubernetes can communicate with storage systems that use a different nomenclature for nodes. For example, Kubernetes may call a node `node1`, while the storage system calls the same node `nodeA`. When Kubernetes tells the storage system to attach a volume to a specific node, it can use the ID in this field, which the storage system understands: in this example, `nodeA` instead of `node1`.
+      The driver's own ID for this node. A storage system may name nodes differently from Kubernetes, so Kubernetes can use this ID in its requests. For example, if the storage system knows `node1` as `nodeA`, a request to attach a volume there names `nodeA`.
   - name: topologyKeys
     type: '[]string'
     description: |-
@@ -83,7 +83,7 @@ definitions:
   - name: count
     type: integer(int32)
     description: |-
-      The maximum number of unique volumes of the CSI driver that can be used on a node. If a volume is both attached to a node and mounted there, this counts as one use and not as two. The same rule applies if several pods on the same node share a unique volume. If the field is not specified, the number of volumes that are supported on this node is unbounded.
+      How many distinct volumes of this CSI driver the node can use at most. Each volume counts once, even if it is both attached and mounted, or shared by several pods on the node. If the field is not set, there is no limit.
 - name: io.k8s.api.storage.v1.CSINodeList
   kinds:
   - {group: storage.k8s.io, version: v1, kind: CSINodeList}

@@ -64,9 +64,8 @@ definitions:
 
       Possible enum values:
        - `"Delete"` When the volume is released from its claim, it is deleted from Kubernetes. The volume plugin must support deletion.
-       - `"Recycle"` When the volume is released from its claim, it is recycled back into the pool of unbound PersistentVolumes. The volume plugin must support recycling.
        - `"Retain"` The volume stays in its current phase (`Released`) so that the administrator can reclaim it manually. This is the default policy of a PersistentVolume that is created manually.
-    enum: [Delete, Recycle, Retain]
+    enum: [Delete, Retain]
   - name: volumeBindingMode
     type: string
     description: |-

@@ -51,7 +51,8 @@ definitions:
   - name: attacher
     type: string
     required: true
-    description: The name of the volume driver that MUST handle this request, as `GetPluginName()` returns it.
+    description: |-
+      Which volume driver MUST carry out this request. Use the name that its `GetPluginName()` call reports.
   - name: nodeName
     type: string
     required: true

@@ -62,7 +62,7 @@ def test_values_have_their_translated_meanings(server: tuple[str, LanguageServer
 
     meanings = dict(re.findall(r"^\* `(\w+)`: (.+)$", editor.hover("class.yaml", 5, 3), re.MULTILINE))
 
-    assert {"Delete", "Recycle", "Retain"} == set(meanings)
+    assert {"Delete", "Retain"} == set(meanings)
     assert not any(meaning.isascii() for meaning in meanings.values())
 
 
@@ -71,7 +71,7 @@ def test_a_wrong_type_and_an_unknown_value_are_reported(server: tuple[str, Langu
 
     assert [
         'Incorrect type. Expected "string".',
-        'Value is not accepted. Valid values: "Delete", "Recycle", "Retain".',
+        'Value is not accepted. Valid values: "Delete", "Retain".',
     ] == server[1].problems("wrong.yaml", wrong)
 
 
@@ -88,7 +88,7 @@ def test_a_misspelled_field_is_reported_where_the_editor_is_told_to(built: Path)
         ("apiVersion: ", {"storage.k8s.io/v1"}),
         ("apiVersion: storage.k8s.io/v1\nkind: ", {"StorageClass", "CSIDriver"}),
         ("apiVersion: storage.k8s.io/v1\nkind: StorageClass\n", {"provisioner", "parameters"}),
-        ("apiVersion: storage.k8s.io/v1\nkind: StorageClass\nreclaimPolicy: ", {"Delete", "Recycle", "Retain"}),
+        ("apiVersion: storage.k8s.io/v1\nkind: StorageClass\nreclaimPolicy: ", {"Delete", "Retain"}),
     ],
     ids=["kinds", "apiVersion", "kind", "fields", "values"],
 )

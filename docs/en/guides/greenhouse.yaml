@@ -49,7 +49,7 @@ spec:
               required: [beds, climate, site]
               x-kubernetes-validations:
                 - rule: "!has(self.robots) || self.robots <= self.beds.size()"
-                  messageExpression: "'at most ' + string(self.beds.size()) + ' robots find a bed to water'"
+                  messageExpression: "'at most %d robots find a bed to water'.format([self.beds.size()])"
                   reason: FieldValueInvalid
                   fieldPath: .robots
               oneOf:
