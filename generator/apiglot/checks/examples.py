@@ -1,66 +1,114 @@
-"""Validate examples against their schemas."""
+"""Validate the author's examples as an API server would."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
+from apiglot.errors import SourceError
 from apiglot.i18n.checks.finding import Finding, finding_of
+from apiglot.kubernetes.examples import source_examples
+from apiglot.kubernetes.manifest_yaml import parse_manifest
+from apiglot.kubernetes.validation import Problem, Validator
 from apiglot.model.api import Page, Resource
 from apiglot.model.overlay import Overlay, meant
 from apiglot.model.paths import Stems
-from apiglot.model.yamlread import escaped, line_numbers, plain_data
-from apiglot.pages.schemas import Schemas, Step, faults
+from apiglot.model.yamlread import escaped, line_numbers, nearest
 from apiglot.pipeline.project import Project
+from apiglot.pipeline.samples import read_samples
 
-_LONGEST = 200
-"""Characters of a message."""
+_MAX_MESSAGE_LENGTH = 200
 
 
 def check_examples(project: Project) -> Iterator[Finding]:
-    """Report examples that their schemas reject."""
-    given = [each for each in project.overlays if each.file.example or each.file.examples]
-    if not given:
-        return
+    """Report the examples of overlays, sample files and sources that are invalid, unchecked or unused."""
     api = project.visible.api
+    validator = Validator({definition.name: definition for definition in api.definitions()})
+    # Hidden kinds have no page, so their examples are never shown.
     pages = dict(Stems(project.api).pages(api))
-    schemas = Schemas(api, strict=True)
-    for overlay in given:
-        # What is hidden has no page, and its example no reader.
-        if page := pages.get(overlay.page):
-            yield from _faults(overlay, page, schemas)
+    for overlay in project.overlays:
+        if (overlay.file.example or overlay.file.examples) and overlay.page in pages:
+            yield from _check_overlay(overlay, pages[overlay.page], validator)
+    yield from _check_sample_files(project, validator)
+    for stem, page in pages.items():
+        if isinstance(page, Resource) and not page.example:
+            yield from _check_imported(page, f"{project.config.paths.model}/{stem}.yaml", validator)
 
 
-def _faults(overlay: Overlay, page: Page, schemas: Schemas) -> Iterator[Finding]:
+def _check_overlay(overlay: Overlay, page: Page, validator: Validator) -> Iterator[Finding]:
     lines = line_numbers(overlay.text)
     if overlay.file.example and isinstance(page, Resource):
-        within = line_numbers(overlay.file.example)
-        for path, message in faults(schemas.of(page), plain_data(overlay.file.example, where=overlay.where)):
-            # The text of a block begins below its key.
-            line = lines["/example"] + next((within[each] for each in _upwards(path) if each in within), 1)
-            yield _refused(overlay, line, ("example", *path), message)
-    places = meant(page.definitions)
-    types = {definition.name: definition for definition in page.definitions}
+        for problem in _find_problems(overlay.file.example, page, validator):
+            # A block scalar starts on the line below its key.
+            line = lines["/example"] + _line_of(problem, overlay.file.example)
+            yield _finding(problem, "example", overlay.where, line)
+    targets = meant(page.definitions)
+    definitions = {definition.name: definition for definition in page.definitions}
     for address, example in overlay.file.examples.items():
-        # What is hidden has no place.
-        for name, field in places.get(address, ()):
-            whole = schemas.of_type(types[name])
-            schema = {**whole["properties"][field], "definitions": whole["definitions"]} if field else whole
-            for path, message in faults(schema, example.value):
-                yield _refused(overlay, lines[f"/examples/{escaped(address)}"], (address, *path), message)
+        for name, field_name in targets.get(address, ()):
+            owner = definitions[name]
+            target = next((field for field in owner.fields if field.name == field_name), owner)
+            result = validator.validate_value(target.type, target, example.value)
+            for problem in (*result.strict_errors, *result.unchecked):
+                yield _finding(problem, address, overlay.where, lines[f"/examples/{escaped(address)}"])
 
 
-def _upwards(path: tuple[Step, ...]) -> Iterator[str]:
-    """The JSON pointer of a path, then those of what holds it."""
-    for length in range(len(path), 0, -1):
-        yield "".join(f"/{escaped(step)}" for step in path[:length])
+def _check_sample_files(project: Project, validator: Validator) -> Iterator[Finding]:
+    files = read_samples(project.root, project.config.examples)
+    for name, error in files.errors.items():
+        line = error.where.removeprefix(f"{name}:")
+        message = error.message if line.isdigit() or line == name else str(error)
+        yield finding_of("example-invalid", name, message, line=int(line) if line.isdigit() else 1)
+    known = {(each.gvk.api_version, each.kind) for each in project.api.resources}
+    for entry, samples in files.by_entry.items():
+        if not files.errors and known.isdisjoint((sample.api_version, sample.kind) for sample in samples):
+            yield finding_of("example-unused", "apiglot.yml", f"examples: {entry} has no manifest of this API", line=1)
+    visible = {(each.gvk.api_version, each.kind): each for each in project.visible.api.resources}
+    for sample in files.samples:
+        key = (sample.api_version, sample.kind)
+        if key in visible:
+            for problem in _find_problems(sample.text, visible[key], validator):
+                offset = _line_of(problem, sample.text) - 1 if sample.verbatim else 0
+                yield _finding(problem, sample.kind, sample.file, sample.line + offset)
+        elif key not in known:
+            # Sample directories also hold kinds of other APIs, so only a near miss is worth a warning.
+            similar = [" ".join(each) for each in known if _group_and_kind(*each) == _group_and_kind(*key)]
+            if similar:
+                message = f"the model has no {' '.join(key)}{nearest(' '.join(key), similar)}"
+                yield finding_of("example-unused", sample.file, message, line=sample.line)
 
 
-def _refused(overlay: Overlay, line: int, place: tuple[Step, ...], message: str) -> Finding:
-    what, *path = map(str, place)
-    advice = ": ".join(filter(None, (what, ".".join(path), _cut(message))))
-    return finding_of("example-invalid", overlay.where, advice, line=line)
+def _group_and_kind(api_version: str, kind: str) -> tuple[str, str]:
+    return api_version.rpartition("/")[0], kind.lower()
 
 
-def _cut(message: str) -> str:
-    """A message without most of a value that it repeats."""
-    return message if len(message) <= _LONGEST else f"{message[: _LONGEST // 2]} … {message[-_LONGEST // 2 :]}"
+def _check_imported(resource: Resource, file: str, validator: Validator) -> Iterator[Finding]:
+    """An invalid example in a source is only a warning, since the source may belong to someone else."""
+    for _, text in source_examples(resource):
+        for problem in _find_problems(text, resource, validator):
+            yield _finding(problem, "imported example", file, 1, check="example-unused")
+
+
+def _find_problems(text: str, resource: Resource, validator: Validator) -> tuple[Problem, ...]:
+    try:
+        result = validator.validate(resource, parse_manifest(text))
+    except SourceError as error:
+        return (Problem(keyword="syntax", message=error.message),)
+    return (*result.strict_errors, *result.unchecked)
+
+
+def _line_of(problem: Problem, text: str) -> int:
+    """Return the line of a problem's field, or of its nearest parent that the manifest contains."""
+    lines = line_numbers(text) if problem.path else {}
+    pointer, line = "", 1
+    for step in problem.path:
+        pointer += f"/{escaped(step)}"
+        line = lines.get(pointer, line)
+    return line
+
+
+def _finding(problem: Problem, subject: str, file: str, line: int, check: str = "example-invalid") -> Finding:
+    message, half = problem.message, _MAX_MESSAGE_LENGTH // 2
+    if len(message) > _MAX_MESSAGE_LENGTH:
+        message = f"{message[:half]} … {message[-half:]}"
+    advice = ": ".join(filter(None, (subject, ".".join(map(str, problem.path)), message)))
+    return finding_of("example-unchecked" if problem.unchecked else check, file, advice, line=line)

@@ -57,13 +57,18 @@ def choose_example(resource: Resource, definitions: Mapping[str, Definition]) ->
 def _written_examples(resource: Resource) -> Iterator[tuple[Origin, str]]:
     if resource.example:
         yield "overlay", resource.example
+    yield from source_examples(resource)
+    if text := built_in_examples().get((resource.gvk.api_version, resource.kind)):
+        yield "built-in", text
+
+
+def source_examples(resource: Resource) -> Iterator[tuple[Origin, str]]:
+    """Yield a kind's samples, then the `example` at the root of its schema, as YAML."""
     for sample in resource.samples:
         yield "sample", sample
     stated = resource.definitions[0].example
     if stated is not UNSET and isinstance(stated.value, dict):
         yield "schema", format_manifest(manifest_header(resource) | stated.value)
-    if text := built_in_examples().get((resource.gvk.api_version, resource.kind)):
-        yield "built-in", text
 
 
 @cache

@@ -1,0 +1,57 @@
+"""The shortest paths from a kind to each of its types, such as `spec.template.spec.containers[].ports`."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Iterable, Iterator
+
+from apiglot.document.nodes import FieldPaths, Link
+from apiglot.document.sitemap import SiteMap
+from apiglot.model.api import Definition, Field, Resource
+from apiglot.model.types import Array, Map, Type, refs
+
+_PATHS_SHOWN = 3
+_MAX_PATHS = 100
+"""How many paths to one type are followed further. Types that contain each other have exponentially many."""
+
+
+def find_field_paths(resources: Iterable[Resource], sitemap: SiteMap) -> dict[str, FieldPaths]:
+    """Return the paths to each type that a kind owns, by the type's full name. Recursion adds no paths."""
+    return {
+        name: FieldPaths(kind=resource.kind, paths=tuple(links[:_PATHS_SHOWN]), more=max(0, len(links) - _PATHS_SHOWN))
+        for resource in resources
+        for name, links in _paths_in_kind(resource, sitemap).items()
+    }
+
+
+def _paths_in_kind(resource: Resource, sitemap: SiteMap) -> dict[str, list[Link]]:
+    own = {definition.name: definition for definition in resource.definitions}
+    kind = resource.definitions[0]
+    found: dict[str, list[Link]] = {}
+    queue = deque([(kind, "", frozenset({kind.name}))])
+    while queue:
+        owner, above, within = queue.popleft()
+        for field, name in referenced_types(owner):
+            if name not in own or name in within:
+                continue
+            links = found.setdefault(name, [])
+            links.append(sitemap.field_link(owner.name, field.name, f"{above}{field.name}"))
+            if len(links) <= _MAX_PATHS:
+                queue.append((own[name], f"{above}{field.name}{path_suffix(field.type)}.", within | {name}))
+    return found
+
+
+def path_suffix(type_: Type) -> str:
+    """Return what follows a field's name in a path: `[]` for each list and `{}` for each map."""
+    match type_:
+        case Array(items):
+            return f"[]{path_suffix(items)}"
+        case Map(values):
+            return f"{{}}{path_suffix(values)}"
+        case _:
+            return ""
+
+
+def referenced_types(definition: Definition) -> Iterator[tuple[Field, str]]:
+    """Yield each field of a definition with the full name of each type that it refers to."""
+    yield from ((field, name) for field in definition.fields for name in refs(field.type))

@@ -1,0 +1,98 @@
+"""Links between a kind and the fields and words that refer to its objects."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from fnmatch import fnmatchcase
+from heapq import heappop, heappush
+from itertools import count
+from typing import NamedTuple
+
+from apiglot.document.field_paths import path_suffix
+from apiglot.document.nodes import KindWord, Link
+from apiglot.document.sitemap import Family, SiteMap
+from apiglot.kubernetes.references import core_kind_selected_by, kind_named_by
+from apiglot.model.api import Api, Definition, Field
+from apiglot.model.types import refs
+
+_CAMEL_CASE = re.compile(r"(?:[A-Z]+[a-z0-9]+){2,}")
+"""A name that cannot be an ordinary English word: `StorageClass`, but not `Service`."""
+
+
+class ObjectReferences:
+    """Finds the fields that refer to a kind, such as `storageClassName` and `secretKeyRef`."""
+
+    def __init__(self, api: Api, sitemap: SiteMap, rules: Mapping[str, str]) -> None:
+        """`rules` are the project's additions and removals: a word, or a pattern of full field names, to a kind."""
+        self._sitemap = sitemap
+        self._rules = rules
+        self._definitions = {definition.name: definition for definition in api.definitions()}
+        by_name: dict[str, list[Family]] = {}
+        for family in sitemap.families:
+            by_name.setdefault(family[0].kind, []).append(family)
+        # A name that several groups use is ambiguous.
+        self._kinds = {kind: found[0] for kind, found in by_name.items() if len(found) == 1}
+        self._kind_of_type = {each.definitions[0].name: kind for kind, family in self._kinds.items() for each in family}
+        self._referrers: dict[str, dict[str, Link]] = {}
+        routes = _find_routes(self._definitions, sitemap.families)
+        # A long list shows only its first entries, so the everyday uses come first.
+        for name, route in sorted(routes.items(), key=lambda item: (item[1].deprecated, item[1].kind != "Pod")):
+            for field in self._definitions[name].fields:
+                if kind := self._referenced_kind(self._definitions[name], field):
+                    text = f"{route.kind} {route.prefix}{field.name}"
+                    self._referrers.setdefault(kind, {}).setdefault(text, sitemap.field_link(name, field.name, text))
+
+    def kind(self, definition: Definition, field: Field) -> Link | None:
+        """Return a link to the kind that a field refers to."""
+        kind = self._referenced_kind(definition, field)
+        return self._sitemap.link(self._kinds[kind][0].definitions[0].name) if kind else None
+
+    def referrers(self, name: str) -> tuple[Link, ...]:
+        """Return links to the fields that refer to a kind, given the full name of its type."""
+        return tuple(self._referrers.get(self._kind_of_type.get(name, ""), {}).values())
+
+    def words(self) -> Iterator[KindWord]:
+        """Yield the words that link to a kind when a description contains them, sorted."""
+        kinds = {kind: kind for kind in self._kinds if _CAMEL_CASE.fullmatch(kind)}
+        kinds |= {word: kind for word, kind in self._rules.items() if "." not in word}
+        for word, kind in sorted(kinds.items()):
+            if kind in self._kinds:
+                links = [self._sitemap.link(resource.definitions[0].name) for resource in self._kinds[kind]]
+                yield KindWord(word=word, link=links[0], own=tuple(link.src_uri for link in links))
+
+    def _referenced_kind(self, definition: Definition, field: Field) -> str:
+        for pattern, kind in self._rules.items():
+            if "." in pattern and fnmatchcase(f"{definition.name}.{field.name}", pattern):
+                return kind if kind in self._kinds else ""
+        kind = core_kind_selected_by(field, self._definitions)
+        return kind if kind in self._kinds and not self._kinds[kind][0].group else kind_named_by(field, self._kinds)
+
+
+class _Route(NamedTuple):
+    """A path from a kind to a type. The best route sorts first."""
+
+    deprecated: bool
+    depth: int
+    order: int
+    target: str
+    kind: str
+    prefix: str
+
+
+def _find_routes(definitions: Mapping[str, Definition], families: Iterable[Family]) -> dict[str, _Route]:
+    """Return the shortest route to each type from a preferred version, avoiding deprecated fields where possible."""
+    order = count()
+    queue = [_Route(False, 0, next(order), each.definitions[0].name, each.kind, "") for each, *_ in families]
+    routes: dict[str, _Route] = {}
+    while queue:
+        route = heappop(queue)
+        if route.target in routes or route.target not in definitions:
+            continue
+        routes[route.target] = route
+        for field in definitions[route.target].fields:
+            for target in refs(field.type):
+                deprecated = route.deprecated or field.deprecated or "deprecated:" in field.description.lower()
+                prefix = f"{route.prefix}{field.name}{path_suffix(field.type)}."
+                heappush(queue, _Route(deprecated, route.depth + 1, next(order), target, route.kind, prefix))
+    return routes

@@ -1,0 +1,48 @@
+"""Recognize the fields that refer to another object by name. No schema states this, so some are missed."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Mapping
+
+from apiglot.model.api import Definition, Field
+from apiglot.model.types import Array, Scalar, refs
+
+_STRINGS = frozenset({Scalar("string"), Array(Scalar("string"))})
+_NAME_FIELD = re.compile(r"(?:(.*)N|n)ames?")
+# "the name of the ServiceAccount to use", "a reference to the PersistentVolume backing this claim"
+_KIND_IN_DESCRIPTION = re.compile(
+    r"\b(?:[Nn]ames? of|[Rr]eference to) (?:the |an? |this |existing |referenced )*`?([A-Z]\w+)`?(?=[.,;:)]|$"
+    r"| (?:that|to|in|which|for|objects?|resource|required|from|where|used|containing|associated|backing)\b)"
+    r"|\b[Rr]eferences an? `?([A-Z]\w+)`? name\b"
+)
+_SELECTOR_FIELD = re.compile(r"(ConfigMap|Secret)(?:Key)?(?:Ref)?s?$")
+_SELECTOR_KEYS = frozenset({"name", "namespace", "key", "optional", "items", "defaultMode"})
+_OBJECT_REFERENCE = "io.k8s.api.core.v1.ObjectReference"
+
+
+def kind_named_by(field: Field, kinds: Collection[str]) -> str:
+    """Return which of `kinds` a string field such as `storageClassName` names, or an empty string."""
+    match = _NAME_FIELD.fullmatch(field.name)
+    if match is None or field.type not in _STRINGS:
+        return ""
+    mentioned = (first or second for first, second in _KIND_IN_DESCRIPTION.findall(field.description))
+    suffixes = filter(_capitalize(match[1] or "").endswith, kinds)
+    return next((kind for kind in mentioned if kind in kinds), "") or max(suffixes, key=len, default="")
+
+
+def core_kind_selected_by(field: Field, definitions: Mapping[str, Definition]) -> str:
+    """Return ConfigMap or Secret for a field such as `configMapKeyRef` or `imagePullSecrets`, or an empty string.
+
+    Both the field's name and the shape of its type must fit, since an object called `secret` may hold the secret itself.
+    """
+    match = _SELECTOR_FIELD.search(_capitalize(field.name))
+    target = definitions.get(next(refs(field.type), "")) if match else None
+    if match is None or target is None:
+        return ""
+    keys = {each.name for each in target.fields}
+    return match[1] if target.name == _OBJECT_REFERENCE or ("name" in keys and keys <= _SELECTOR_KEYS) else ""
+
+
+def _capitalize(name: str) -> str:
+    return name[:1].upper() + name[1:]

@@ -1,0 +1,80 @@
+"""Read the sample manifests that the `examples` setting points at."""
+
+from __future__ import annotations
+
+import codecs
+import glob
+import os
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from apiglot.errors import ConfigError, SourceError
+from apiglot.kubernetes.samples import Sample, parse_samples
+
+_SUFFIXES = frozenset({".yaml", ".yml", ".json"})
+_MAX_MEBIBYTES = 16
+
+
+@dataclass
+class SampleFiles:
+    """The contents of the sample files."""
+
+    by_entry: dict[str, list[Sample]] = field(default_factory=dict)
+    """The manifests of each entry of the setting, in the order of their file names."""
+    errors: dict[str, SourceError] = field(default_factory=dict)
+    """The files that could not be read. `check` reports them; they do not stop a build."""
+
+    @property
+    def samples(self) -> tuple[Sample, ...]:
+        """All manifests in order of preference, each once."""
+        return tuple(dict.fromkeys(sample for samples in self.by_entry.values() for sample in samples))
+
+
+def read_samples(root: Path, entries: Iterable[str]) -> SampleFiles:
+    """Read the files, directories and globs in `entries`, which are relative to `root`.
+
+    Raises:
+        ConfigError: An entry matches no file.
+    """
+    result = SampleFiles()
+    for entry in entries:
+        paths = find_sample_files(root, entry)
+        if not paths:
+            message = f"examples: no YAML or JSON file at {entry!r}; give a path relative to the project"
+            raise ConfigError(message, where="apiglot.yml")
+        samples = result.by_entry[entry] = []
+        for path in paths:
+            name = Path(os.path.relpath(path, root)).as_posix()
+            try:
+                samples += parse_samples(_read_text(path, name), name)
+            except SourceError as error:
+                result.errors[name] = error
+    return result
+
+
+def find_sample_files(root: Path, entry: str) -> list[Path]:
+    """Return the files of one entry, sorted. Hidden files and symbolic links inside a directory are skipped."""
+    if (root / entry).is_file():
+        return [root / entry]
+    # Path.glob refuses absolute patterns.
+    matches = [entry] if (root / entry).is_dir() else glob.glob(entry, root_dir=root, recursive=True)  # noqa: PTH207
+    paths = {root / match for match in matches}
+    for match in matches:
+        for folder, subfolders, names in os.walk(root / match):
+            subfolders[:] = [name for name in subfolders if not name.startswith(".")]
+            paths.update(Path(folder, name) for name in names if not name.startswith("."))
+    files = (path for path in paths if path.suffix.lower() in _SUFFIXES and path.is_file() and not path.is_symlink())
+    return sorted(files, key=Path.as_posix)
+
+
+def _read_text(path: Path, name: str) -> str:
+    try:
+        if path.stat().st_size > _MAX_MEBIBYTES * 2**20:
+            raise SourceError(f"larger than {_MAX_MEBIBYTES} MiB; leave it out of the examples setting", where=name)
+        data = path.read_bytes()
+        return data.decode("utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig")
+    except OSError as error:
+        raise SourceError(f"cannot be read: {error.strerror}", where=name) from None
+    except UnicodeDecodeError as error:
+        raise SourceError(f"byte {error.start} is not UTF-8; save the file as UTF-8", where=name) from None

@@ -1,0 +1,261 @@
+"""Write each kind as a JSON Schema (draft 7) for editors and validators.
+
+The model supplies the structure. Descriptions, badges and defaults come from the Document, through its briefs.
+Each schema is self-contained, as kubeconform and anyone who copies one file need.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from itertools import chain, count
+from typing import Any
+from urllib.parse import quote
+
+from msgspec import UNSET
+
+from apiglot.document.briefs import Brief, TypeBrief
+from apiglot.document.constraints import fixed_values, format_value
+from apiglot.document.phrases import SEPARATOR
+from apiglot.kubernetes.schema import NO_FACTS, QUANTITY, is_built_in
+from apiglot.model.api import Api, Definition, Facts, Field, Resource
+from apiglot.model.types import Array, GroupVersionKind, IntOrString, Map, Object, OneOf, Ref, Scalar, Type, refs
+from apiglot.text.blocks import EnumTable
+from apiglot.writers import markdown
+from apiglot.writers.json_schema_keywords import (
+    NOT_NULL,
+    JsonSchema,
+    constraint_keywords,
+    defaulted_fields,
+    is_portable_format,
+)
+from apiglot.writers.plain_text import as_typed, plain_lines
+
+DRAFT = "http://json-schema.org/draft-07/schema#"
+# Python-Markdown needs this separator before a code block in a list. An editor would display it.
+_BLOCK_SEPARATOR = re.compile(rf"^ *{markdown.APART}\n\n(?= *```)", re.MULTILINE)
+
+_Overrides = tuple[tuple[tuple[str, ...], Brief], ...]
+"""Field paths below a type, each with the brief that applies there instead of the field's usual one."""
+
+
+class JsonSchemaWriter:
+    """Writes the schemas of one API in one locale."""
+
+    def __init__(self, api: Api, briefs: Mapping[str, TypeBrief] | None = None, *, strict: bool = False) -> None:
+        """Without `briefs` the schemas have no descriptions. With `strict` they refuse unknown fields."""
+        self._definitions = {definition.name: definition for definition in api.definitions()}
+        self._briefs = briefs or {}
+        self._open_types = frozenset(_find_open_types(api))
+        self._strict = strict
+        self._cache: dict[str, JsonSchema] = {}
+
+    def of(self, resource: Resource) -> JsonSchema:
+        """Return the schema for the manifests of a kind."""
+        name = resource.definitions[0].name
+        variants = _Variants()
+        root = self._variant(name, self._briefs[name].at_paths if self._briefs else (), variants)
+        definitions = {}
+        for key, inner, overrides in variants.queue:
+            definitions[key] = self._variant(inner, overrides, variants)
+        identity = (field for field in ("apiVersion", "kind") if field in root.get("properties", ()))
+        if required := sorted({*root.get("required", ()), *identity}):
+            root = root | {"required": required}
+        return {"$schema": DRAFT, **root, "type": "object", "definitions": dict(sorted(definitions.items()))}
+
+    def _variant(self, name: str, overrides: _Overrides, variants: _Variants) -> JsonSchema:
+        """Return a type's schema with path-dependent facts applied, and queue the types that it refers to."""
+        definition = self._definitions[name]
+
+        def link(schema: JsonSchema, type_: Type, below: _Overrides) -> JsonSchema:
+            for target in refs(type_):
+                if target in self._definitions and (key := variants.add(target, below)) != target:
+                    schema = _replace_reference(schema, _pointer(target), _pointer(key))
+            return schema
+
+        shared = self._definition(definition)
+        properties = {}
+        for field in definition.fields:
+            below = {path[1:]: brief for path, brief in overrides if path[0] == field.name} if overrides else {}
+            brief = below.pop((), None)
+            schema = self._field(definition, field, brief) if brief else shared["properties"][field.name]
+            properties[field.name] = link(schema, field.type, tuple(below.items()))
+        return link(shared, definition.type, ()) | ({"properties": properties} if properties else {})
+
+    def _definition(self, definition: Definition) -> JsonSchema:
+        """Return the schema of a type. It allows null, so that an optional field can be a plain reference."""
+        if definition.name not in self._cache:
+            brief = self._briefs.get(definition.name)
+            schema = self._value(definition.type, definition, brief.itself if brief else None, nullable=True)
+            if definition.name == QUANTITY:
+                schema["type"] = ["string", "number", "null"]
+            if definition.fields:
+                briefs = {each.name: each for each in brief.fields} if brief else {}
+                schema["properties"] = {
+                    field.name: self._field(definition, field, briefs.get(field.name)) for field in definition.fields
+                }
+                if definition.name not in self._open_types:
+                    schema.pop("additionalProperties", None)
+                    schema |= {"additionalProperties": False} if self._strict else {}
+            self._cache[definition.name] = schema
+        return self._cache[definition.name]
+
+    def _field(self, owner: Definition, field: Field, brief: Brief | None) -> JsonSchema:
+        constant = fixed_values(owner).get(field.name)
+        has_default = field.default is not UNSET and field.name in defaulted_fields(owner)
+        # Go writes null for an empty list or an unset time, even in a required field.
+        is_go_nil = is_built_in(owner.name) and not isinstance(field.type, Scalar)
+        nullable = not constant and (not field.required or has_default or is_go_nil)
+        schema = self._value(field.type, field, brief, nullable=nullable)
+        if has_default and not brief and field.default is not UNSET:
+            schema["default"] = field.default.value
+        return schema | {"const": constant} if constant else schema
+
+    def _value(self, type_: Type, facts: Facts, brief: Brief | None, *, nullable: bool) -> JsonSchema:
+        schema = self._constrained(type_, facts, brief.values if brief else None, nullable=nullable)
+        return _annotate(schema, brief) if brief else schema
+
+    def _constrained(self, type_: Type, facts: Facts, meanings: EnumTable | None, *, nullable: bool) -> JsonSchema:
+        schema = self._type(type_, facts, meanings) | constraint_keywords(facts) | _enum(facts, meanings)
+        if nullable or facts.nullable:
+            _allow_null(schema)
+        elif isinstance(type_, Ref) and "$ref" in schema and self._refuses_null(type_.name):
+            schema |= NOT_NULL
+        if "$ref" in schema and len(schema) > 1:
+            # Draft 7 ignores the siblings of a reference.
+            schema["allOf"] = [{"$ref": schema.pop("$ref")}]
+        return schema
+
+    def _refuses_null(self, name: str) -> bool:
+        return not is_built_in(name) and not self._definitions[name].nullable
+
+    def _type(self, type_: Type, facts: Facts = NO_FACTS, meanings: EnumTable | None = None) -> JsonSchema:
+        schema: JsonSchema = {}
+        inner_facts = facts.items or NO_FACTS
+        default = {} if inner_facts.default is UNSET else {"default": inner_facts.default.value}
+        match type_:
+            case Ref(name) if name in self._definitions:
+                schema["$ref"] = _pointer(name)
+            case Array(inner):
+                items = self._constrained(inner, inner_facts, meanings, nullable=bool(default))
+                schema = {"type": "array", "items": items | default}
+            case Map(inner):
+                values = self._constrained(inner, inner_facts, meanings, nullable=True)
+                schema = {"type": "object", "additionalProperties": values | default}
+            case Scalar(name, format_):
+                schema = {"type": name} | ({"format": format_} if format_ and is_portable_format(format_) else {})
+            case IntOrString():
+                schema["type"] = ["integer", "string"]
+            case OneOf(options):
+                schema["anyOf"] = list(map(self._type, options))
+            case Object():
+                # Explicit, for editors that are configured to refuse unlisted properties.
+                schema = {"type": "object", "additionalProperties": True}
+        return schema
+
+
+class _Variants:
+    """Names the definitions of one schema. A type whose facts differ by path gets further entries: `Name-2`."""
+
+    def __init__(self) -> None:
+        self.queue: list[tuple[str, str, _Overrides]] = []
+        self._keys: dict[tuple[str, _Overrides], str] = {}
+        self._taken: set[str] = set()
+
+    def add(self, name: str, overrides: _Overrides) -> str:
+        if (name, overrides) not in self._keys:
+            key = next(each for each in chain([name], (f"{name}-{n}" for n in count(2))) if each not in self._taken)
+            self._taken.add(key)
+            self._keys[name, overrides] = key
+            self.queue.append((key, name, overrides))
+        return self._keys[name, overrides]
+
+
+def _pointer(name: str) -> str:
+    return f"#/definitions/{quote(name.replace('~', '~0').replace('/', '~1'))}"
+
+
+def _replace_reference(schema: Any, old: str, new: str) -> Any:
+    if isinstance(schema, dict):
+        return {key: _replace_reference(value, old, new) for key, value in schema.items()}
+    if isinstance(schema, list):
+        return [_replace_reference(each, old, new) for each in schema]
+    return new if schema == old else schema
+
+
+def _allow_null(schema: JsonSchema) -> None:
+    if type_ := schema.get("type"):
+        schema["type"] = [type_, "null"] if isinstance(type_, str) else [*type_, "null"]
+    if "anyOf" in schema:
+        schema["anyOf"].append({"type": "null"})
+    if "enum" in schema and None not in schema["enum"]:
+        schema["enum"].append(None)
+
+
+def _annotate(schema: JsonSchema, brief: Brief) -> JsonSchema:
+    """Add the hover text, the default and the deprecation flag."""
+    heading = SEPARATOR.join(filter(None, (f"`{brief.type}`" if brief.type else "", *brief.marks)))
+    # Editors list the values of an enum themselves.
+    blocks = (*(brief.text if "enum" in schema else brief.described), *brief.more)
+    link = markdown.link(f"{brief.name} ↗", brief.address) if "://" in brief.address else ""
+    texts: JsonSchema = {}
+    if description := "\n".join(plain_lines(brief.described)):
+        texts["description"] = description
+    if hover := "\n\n".join(filter(None, (heading, _BLOCK_SEPARATOR.sub("", markdown.blocks(blocks)), link))):
+        texts["markdownDescription"] = hover
+    # Of several schemas for one value, an editor shows the text of the innermost.
+    for part in (*schema.get("allOf", ()), *schema.get("anyOf", ())):
+        if "$ref" in part:
+            part.update(texts)
+    if default := brief.default:
+        schema["default"] = default.value
+    return texts | schema | ({"deprecated": True} if brief.deprecated else {})
+
+
+def _enum(facts: Facts, meanings: EnumTable | None) -> JsonSchema:
+    if not facts.enum:
+        return {}
+    schema: JsonSchema = {"enum": [value.value for value in facts.enum]}
+    by_value = {value.value: value.text for value in meanings.values} if meanings else {}
+    texts = [by_value.get(format_value(value), "") for value in facts.enum]
+    if any(texts):
+        schema["enumDescriptions"] = list(map(as_typed, texts))
+        schema["markdownEnumDescriptions"] = list(map(markdown.inline, texts))
+    return schema
+
+
+def _find_open_types(api: Api) -> Iterator[str]:
+    """Yield the types whose values may have fields that the type does not list."""
+    for definition in api.definitions():
+        if definition.preserve_unknown_fields or definition.embedded_resource:
+            yield definition.name
+        if definition.fields and isinstance(definition.type, Ref):
+            yield from (definition.name, definition.type.name)
+        for field in definition.fields:
+            if field.preserve_unknown_fields or field.embedded_resource:
+                yield from refs(field.type)
+
+
+def dispatch_schema(paths: Mapping[GroupVersionKind, str]) -> JsonSchema:
+    """Return a schema that selects a kind's schema file by apiVersion and kind, and accepts all other kinds.
+
+    It also makes an editor offer the kinds in an empty manifest.
+    """
+    snippets = [
+        {"label": gvk.kind, "body": {"apiVersion": gvk.api_version, "kind": gvk.kind, "metadata": {"name": "$1"}}}
+        for gvk in paths
+    ]
+    versions = dict.fromkeys(gvk.api_version for gvk in paths)
+    return {
+        "$schema": DRAFT,
+        "properties": {"apiVersion": {"defaultSnippets": [{"label": each, "body": each} for each in versions]}},
+        "allOf": [
+            {"if": {"not": {"required": ["apiVersion"]}}, "then": {"defaultSnippets": snippets}},
+            *({"if": _matches_kind(gvk), "then": {"$ref": quote(path)}} for gvk, path in paths.items()),
+        ],
+    }
+
+
+def _matches_kind(gvk: GroupVersionKind) -> JsonSchema:
+    constants = {"apiVersion": {"const": gvk.api_version}, "kind": {"const": gvk.kind}}
+    return {"properties": constants, "required": ["apiVersion", "kind"]}

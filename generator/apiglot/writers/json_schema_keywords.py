@@ -1,0 +1,119 @@
+"""The JSON Schema keywords that constrain a value.
+
+An editor validates a manifest as written, while the server first drops nulls and applies defaults. The keywords are
+relaxed accordingly, so that an editor accepts what the server accepts.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from itertools import combinations
+from typing import Any
+
+from msgspec import UNSET
+
+from apiglot.kubernetes import rules
+from apiglot.kubernetes.raw_schemas import is_draft_7
+from apiglot.kubernetes.schema import is_built_in
+from apiglot.model.api import Definition, Facts, Field
+from apiglot.writers.json_schema_patterns import translate_pattern
+
+JsonSchema = dict[str, Any]
+
+NOT_NULL: JsonSchema = {"not": {"type": "null"}}
+_STRICTER_FORMATS = re.compile(r"duration|time|regex|url|uuid|(?:uri|iri|idn|color)(?:-.*)?|.*json-pointer")
+_KEYWORDS = {
+    "multiple_of": "multipleOf",
+    "min_length": "minLength",
+    "max_length": "maxLength",
+    "min_items": "minItems",
+    "max_items": "maxItems",
+    "min_properties": "minProperties",
+    "max_properties": "maxProperties",
+}
+
+
+def is_portable_format(name: str) -> bool:
+    """Return whether validators accept what the server accepts for a format. Their `duration` is `PT1H`, not `1h`."""
+    return not _STRICTER_FORMATS.fullmatch(name)
+
+
+def defaulted_fields(owner: Definition) -> set[str]:
+    """Return the fields that the server fills in before it validates. Go zero values do not count."""
+    stated = ((field.name, field.default.value) for field in owner.fields if field.default is not UNSET)
+    return {name for name, value in stated if value or (value is not None and not is_built_in(owner.name))}
+
+
+def constraint_keywords(facts: Facts) -> JsonSchema:
+    """Return the keywords for everything but a value's type, enum and default."""
+    schema = dict(_simple_keywords(facts))
+    fields, defaulted = {}, set()
+    if isinstance(facts, Definition):
+        fields, defaulted = {field.name: field for field in facts.fields}, defaulted_fields(facts)
+        if required := [name for name, field in fields.items() if field.required and name not in defaulted]:
+            schema["required"] = required
+        if facts.min_properties:
+            schema["minProperties"] = max(facts.min_properties - len(defaulted), 0)
+    if facts.required_sets or facts.other_rules:
+        raw = (rule.value for rule in facts.other_rules if is_draft_7(rule) and _is_portable(rule.value))
+        if combined := [_relax_required(rule, fields, defaulted) for rule in (*_required_sets(facts), *raw)]:
+            schema |= {"if": NOT_NULL, "then": {"allOf": combined}}
+    return schema
+
+
+def _simple_keywords(facts: Facts) -> Iterator[tuple[str, Any]]:
+    if facts.minimum is not None:
+        yield ("exclusiveMinimum" if facts.exclusive_minimum else "minimum"), facts.minimum
+    if facts.maximum is not None:
+        yield ("exclusiveMaximum" if facts.exclusive_maximum else "maximum"), facts.maximum
+    for name, keyword in _KEYWORDS.items():
+        if (value := getattr(facts, name)) is not None:
+            yield keyword, value
+    if facts.unique_items:
+        yield "uniqueItems", True
+    if facts.pattern and (pattern := translate_pattern(facts.pattern)):
+        yield "pattern", pattern
+    if facts.validations:
+        yield rules.KEYWORD, [{"rule": each.rule, "message": each.message} for each in facts.validations]
+
+
+def _required_sets(facts: Facts) -> Iterator[JsonSchema]:
+    for choice in facts.required_sets:
+        sets = [{"required": list(member)} for member in choice.members]
+        pairs = [{"required": sorted({*one, *other})} for one, other in combinations(choice.members, 2)]
+        if choice.rule == "exactly-one":
+            yield {"oneOf": sets}
+        elif choice.rule == "at-least-one":
+            yield {"anyOf": sets}
+        elif forbidden := sets if choice.rule == "none" else pairs:
+            yield {"not": {"anyOf": forbidden}}
+
+
+def _relax_required(rule: Any, fields: Mapping[str, Field], defaulted: set[str]) -> Any:
+    """Rewrite `required` in a rule so that a field with a default counts as set, and a null one as unset."""
+    if isinstance(rule, list):
+        return [_relax_required(each, fields, defaulted) for each in rule]
+    if not isinstance(rule, dict):
+        return rule
+    branches = [key for key in ("allOf", "anyOf", "oneOf", "not") if key in rule]
+    rule = rule | {key: _relax_required(rule[key], fields, defaulted) for key in branches}
+    if "required" in rule:
+        rule["required"] = [name for name in rule["required"] if name not in defaulted]
+        dropped_if_null = {name: NOT_NULL for name in rule["required"] if name in fields and not fields[name].nullable}
+        rule["properties"] = dropped_if_null | rule.get("properties", {})
+    return rule
+
+
+def _is_portable(value: Any, key: str = "") -> bool:
+    """Return whether the patterns and formats in a verbatim schema fragment mean the same to an editor."""
+    match key, value:
+        case _, dict():
+            return all(_is_portable(inner, name) for name, inner in value.items())
+        case _, list():
+            return all(map(_is_portable, value))
+        case "pattern", str():
+            return translate_pattern(value) == value
+        case "format", str():
+            return is_portable_format(value)
+    return True
