@@ -12,11 +12,17 @@ from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.model.api import Api, Definition, RequiredSet, Validation
 from apiglot.model.types import Json
 from apiglot.model.yamlread import plain_data
-from apiglot.pages.brief import type_briefs
+from apiglot.document.briefs import build_briefs
+from apiglot.document.localize import localize
 from apiglot.pages.build import outline
 from apiglot.pages.helper import PageLocale
 from apiglot.pages.outline import Outline, ResourcePage
-from apiglot.pages.schemas import Schemas, portable
+import json
+import subprocess
+import sys
+from apiglot.writers.json_schema import JsonSchemaWriter
+from apiglot.writers.json_schema_patterns import translate_pattern
+from tests.kubernetes.cases import CASES, cases_api, widget
 from jsonschema import Draft7Validator
 
 from tests.pages.builders import api, definition, field, imported, resource
@@ -34,8 +40,8 @@ def schema_of(*definitions: Definition, translations: Translations = ENGLISH) ->
     return schemas(given, outline(given), translations).of(thing)
 
 
-def schemas(of: Api, laid_out: Outline, translations: Translations = ENGLISH) -> Schemas:
-    return Schemas(of, type_briefs(of, laid_out, PageLocale(translations, "en"), SITE.__add__))
+def schemas(of: Api, laid_out: Outline, translations: Translations = ENGLISH) -> JsonSchemaWriter:
+    return JsonSchemaWriter(of, build_briefs(localize(laid_out, PageLocale(translations, "en")), SITE.__add__))
 
 
 def errors(schema: dict[str, Any], **manifest: Any) -> list[str]:
@@ -54,7 +60,7 @@ def faults(of: Api) -> Iterator[str]:
     for each in of.resources:
         schema = made.of(each)
         for name, found in {each.definitions[0].name: schema, **schema["definitions"]}.items():
-            fields = {field.name for field in definitions[name].fields}
+            fields = {field.name for field in definitions[name if name in definitions else name.rpartition("-")[0]].fields}
             yield from (f"{each.gvk}: {name}.{field}" for field in fields ^ set(found.get("properties", ())))
         if (example := examples[each.gvk]) and example.manifest:
             yield from (f"{each.gvk}: {error}" for error in errors(schema, **yaml.safe_load(example.manifest)))
@@ -98,7 +104,7 @@ def test_a_reference_keeps_its_text_beside_what_it_states():
     schema = schema_of(definition("g.v1.Thing", part), definition("g.v1.Part", field("size", "integer")))
 
     assert [] == errors(schema, part=None)
-    assert ["part: anyOf"] == errors(schema, part={"size": "x"})
+    assert ["part.size: type"] == errors(schema, part={"size": "x"})
     assert "A part." == schema["properties"]["part"]["description"]
 
 
@@ -129,20 +135,20 @@ def test_values_have_their_meanings():
     policy = field("policy", enum=(Json("Drop"), Json("Keep")), description=text)
     shown = schema_of(definition("g.v1.Thing", policy))["properties"]["policy"]
 
-    assert ["Drop", "Keep"] == shown["enum"]
+    assert ["Drop", "Keep", None] == shown["enum"]
     assert ["it goes.", "it stays."] == shown["enumDescriptions"]
 
 
 @pytest.mark.parametrize("pattern", [r"^[a-z]+$", r"a\\Ab", r"(?:x|y)", r"(?=x)", r"^\d{1,3}\.\w$"])
 def test_a_pattern_that_ecma_262_reads_is_kept(pattern: str):
-    assert portable(pattern)
+    assert pattern == translate_pattern(pattern)
 
 
 @pytest.mark.parametrize(
-    "pattern", [r"\Ax\z", r"(?i)x", r"(?P<a>x)", r"\pL", r"[[:alpha:]]+", r"\x{10FFFF}", r"\Qa.b\E"]
+    "pattern", [r"(?i)x", r"\pL", r"[[:alpha:]]+", r"\x{10FFFF}", r"\Qa.b\E"]
 )
 def test_a_pattern_that_only_go_reads_is_left_out(pattern: str):
-    assert not portable(pattern)
+    assert translate_pattern(pattern) is None
 
 
 @pytest.mark.parametrize("name", ["orchard.yaml", "greenhouse.yaml", "crd-versions.yaml"])
@@ -162,7 +168,7 @@ def test_those_of_custom_resources_do(data: Path):
 DEPLOYMENT = """
 apiVersion: apps/v1
 kind: Deployment
-metadata: {name: web, creationTimestamp: null, labels: {app: web}}
+metadata: {name: web, creationTimestamp: null, labels: {app: web}, annotations: null}
 spec:
   replicas: 2
   selector: {matchLabels: {app: web}}
@@ -173,6 +179,7 @@ spec:
       containers:
       - name: web
         image: nginx
+        env:
         ports: [{containerPort: 80}]
         resources: {limits: {cpu: 2, memory: 128Mi}}
         livenessProbe: {httpGet: {path: /, port: http}}
@@ -196,8 +203,59 @@ spec:
 def test_manifests_as_people_write_them_are_valid(data: Path, strict: bool):  # noqa: FBT001 - a case
     of = imported_real("openapi/kubernetes-1.36-swagger.json").api
     by_kind = {each.kind: each for each in of.resources}
-    made = Schemas(of, strict=strict)
+    made = JsonSchemaWriter(of, strict=strict)
     texts = (path.read_text(encoding="utf-8") for path in sorted(data.glob("crds/*.yaml")))
     definitions = (plain_data(document, where="crds") for text in texts for document in text.split("\n---\n"))
     for manifest in (yaml.safe_load(DEPLOYMENT), yaml.safe_load(CRON_JOB), *filter(None, definitions)):
         assert [] == errors(made.of(by_kind[manifest["kind"]]), **manifest)
+
+
+@pytest.mark.parametrize(
+    ("pattern", "expected"),
+    [
+        (r"\Ax\z", "^x$"),
+        (r"(?P<a>x)", "(x)"),
+        (r"[\w-.]", r"[\w\-.]"),
+        (r"\<[a-z\_]\:\-", "<[a-z_]:-"),
+        (r"{a{1,2}}[^]-]", r"\{a{1,2}\}[^\]-]"),
+    ],
+)
+def test_lenient_re2_syntax_is_translated(pattern, expected):
+    assert expected == translate_pattern(pattern)
+
+
+@pytest.mark.slow
+def test_check_jsonschema_accepts_what_the_server_accepts(tmp_path):
+    schema = JsonSchemaWriter(cases_api(), strict=True).of(cases_api().resources[0])
+    files = {f"{name}-{i}.json": widget({name: v}) for name, case in CASES.items() for i, v in enumerate(case.valid)}
+    for name, content in (files | {"schema.json": schema}).items():
+        (tmp_path / name).write_text(json.dumps(content))
+
+    command = [sys.executable, "-m", "check_jsonschema", "--schemafile", "schema.json", *files]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=False)
+
+    assert 0 == done.returncode, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("name", ["required", "null-item", "one-of", "one-of-default", "enum", "map"])
+def test_allowing_null_does_not_let_invalid_values_pass(name):
+    validator = Draft7Validator(JsonSchemaWriter(cases_api()).of(cases_api().resources[0]))
+
+    assert not any(validator.is_valid(widget({name: value})) for value in CASES[name].invalid)
+
+
+def test_hover_facts_depend_on_the_path(release: Release):
+    writer = schemas(release.api, release.outline)
+
+    def at(kind, path):
+        root = node = writer.of(next(each for each in release.api.resources if each.kind == kind))
+        for name in path.split("."):
+            if reference := node.get("items", node).get("$ref"):
+                node = root["definitions"][reference.rpartition("/")[2]]
+            node = node["properties"][name]
+        return node["markdownDescription"].partition("\n")[0], node.get("default")
+
+    assert "immutable" in at("Pod", "spec.containers.env")[0]
+    assert "immutable" not in at("Deployment", "spec.template.spec.containers.env")[0]
+    assert "Always" == at("Pod", "spec.restartPolicy")[1]
+    assert at("Job", "spec.template.spec.restartPolicy")[1] is None

@@ -28,7 +28,7 @@ _MAX_ATTEMPTS = 5_000
 _ZERO_VALUES = frozenset({'""', "0", "{}", "[]"})
 _WELL_KNOWN_STRINGS = {"Quantity": "1", "Time": "2026-01-31T12:00:00Z", "MicroTime": "2026-01-31T12:00:00.000000Z"}
 _COMMON_STRINGS = (
-    *("example", "Example", "EXAMPLE", "example.com", "example.com/example", "/example", "https://example.com/"),
+    *("example", "Example", "EXAMPLE", "example.com", "example.com/example", "https://example.com/", "/example"),
     *("192.0.2.1", "192.0.2.0/24", "1h", "1", "1Gi", "100m", "0.5", "v1", "user@example.com", "2026-01-31"),
 )
 """Tried against a pattern or rule. A string derived from the pattern itself would match, but mean nothing."""

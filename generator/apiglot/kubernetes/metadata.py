@@ -8,9 +8,25 @@ from typing import Any
 
 from apiglot.kubernetes.formats import matches_format
 from apiglot.kubernetes.problem import Problem
-from apiglot.model.api import Resource
+from apiglot.model.api import Definition, Field, Resource
+from apiglot.model.types import parse_type
 
 _LABEL_VALUE = r"(?:[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?"
+_FIELDS_BY_TYPE = {
+    "string": "name generateName namespace resourceVersion selfLink uid",
+    "string(date-time)": "creationTimestamp deletionTimestamp",
+    "integer": "deletionGracePeriodSeconds generation",
+    "map[string]string": "annotations labels",
+    "[]string": "finalizers",
+    "[]object": "managedFields ownerReferences",
+}
+OBJECT_META = Definition(
+    name="io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta",
+    fields=tuple(
+        Field(name=name, type=parse_type(type_)) for type_, names in _FIELDS_BY_TYPE.items() for name in names.split()
+    ),
+)
+"""The structure of metadata, for models made from CRDs, which refer to it without defining it."""
 
 
 def is_custom_resource(resource: Resource) -> bool:

@@ -34,7 +34,7 @@ def kind_named_by(field: Field, kinds: Collection[str]) -> str:
 def core_kind_selected_by(field: Field, definitions: Mapping[str, Definition]) -> str:
     """Return ConfigMap or Secret for a field such as `configMapKeyRef` or `imagePullSecrets`, or an empty string.
 
-    Both the field's name and the shape of its type must fit, since an object called `secret` may hold the secret itself.
+    Both the field's name and the shape of its type must fit: an object called `secret` may hold the secret itself.
     """
     match = _SELECTOR_FIELD.search(_capitalize(field.name))
     target = definitions.get(next(refs(field.type), "")) if match else None

@@ -15,7 +15,7 @@ from msgspec.structs import replace
 from apiglot.kubernetes import rules
 from apiglot.kubernetes.constraints import check_constraints, check_type, same_value
 from apiglot.kubernetes.defaulting import Normalizer
-from apiglot.kubernetes.metadata import check_metadata, is_custom_resource
+from apiglot.kubernetes.metadata import OBJECT_META, check_metadata, is_custom_resource
 from apiglot.kubernetes.problem import Problem
 from apiglot.kubernetes.schema import Path, Schema
 from apiglot.model.api import Definition, Facts, Resource
@@ -61,7 +61,7 @@ class Validator:
 
     def __init__(self, definitions: Mapping[str, Definition]) -> None:
         """Take the definitions of the API by full name. A reference to any other type accepts every value."""
-        self._definitions = definitions
+        self._definitions = {OBJECT_META.name: OBJECT_META, **definitions}
         self._roots: dict[str, Schema] = {}
 
     def validate(self, resource: Resource, manifest: Any, old: Any = None) -> Result:

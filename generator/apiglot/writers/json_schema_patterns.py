@@ -59,7 +59,7 @@ def _translate_class(token: str) -> str:
 def _class_character(token: str) -> str:
     if token.startswith("\\"):
         return _translate_escape(token, _SYNTAX + "-")
-    return f"\\{token}" if token in "[]-" else token
+    return f"\\{token}" if token in set("[]-") else token
 
 
 def _translate_escape(token: str, special: str) -> str:

@@ -5,9 +5,10 @@ from __future__ import annotations
 import pytest
 import yaml
 from apiglot.pages.build import outline
-from apiglot.pages.kubernetes import known_example, known_kind
+from apiglot.kubernetes.kinds import known_kind
+from apiglot.kubernetes.examples import choose_example
 from apiglot.pages.outline import ResourcePage
-from apiglot.pages.schemas import Schemas, faults
+from tests.kubernetes.cases import validate
 
 from tests.pages.builders import definition, field, resource
 from tests.sources.real import imported
@@ -18,13 +19,12 @@ from tests.sources.real import imported
 def test_manifests_that_ship_are_accepted_to_the_last_field(release: str):
     of = imported(f"openapi/kubernetes-{release}-swagger.json").api
     laid_out = outline(of)
-    schemas = Schemas(of, strict=True)
     pages = {page.gvk: page for page in laid_out.pages if isinstance(page, ResourcePage)}
     refused = {
         str(each.gvk): found
         for each in of.resources
         if (shown := pages[each.gvk].example) and shown.manifest
-        if (found := list(faults(schemas.of(each), yaml.safe_load(shown.manifest), strict=True)))
+        if (found := validate(of, yaml.safe_load(shown.manifest)).strict_errors)
     }
 
     assert {} == refused
@@ -39,11 +39,11 @@ def test_a_kind_of_the_same_name_in_another_group_is_another_kind():
 
 
 def test_a_manifest_with_a_field_that_the_model_does_not_have_is_not_shown():
-    whole = definition("k.v1.PriorityClass", *map(field, ("apiVersion", "kind", "metadata", "value", "description")))
-    less = definition("k.v1.PriorityClass", *map(field, ("apiVersion", "kind", "metadata", "value")))
+    whole = definition("k.v1.PriorityClass", field("value", "integer"), field("description"))
+    less = definition("k.v1.PriorityClass", field("value", "integer"))
 
     shown = [
-        bool(known_example(resource("PriorityClass", each, group="scheduling.k8s.io"), "", {each.name: each}))
+        bool(choose_example(resource("PriorityClass", each, group="scheduling.k8s.io"), {each.name: each}))
         for each in (whole, less)
     ]
     assert [True, False] == shown

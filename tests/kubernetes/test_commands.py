@@ -9,9 +9,10 @@ from typing import Any
 
 import msgspec
 import pytest
+from apiglot.kubernetes.rbac import rbac_rule
 from apiglot.model.api import Body, Operation, Resource
 from apiglot.model.types import parse_type
-from apiglot.pages.commands import command_names, commands, raw_commands
+from apiglot.kubernetes.commands import kubectl_names, resource_commands, raw_commands
 from apiglot.pages.places import families
 
 from tests.pages.builders import api, definition, operation, resource
@@ -23,11 +24,11 @@ CSR = resource("Request", definition("v1.Request"), plural="certificatesigningre
 
 
 def kubectl(given: Operation, of: Resource = POD) -> str:
-    return next((line for line in commands(given, of, of.plural) if line.startswith("kubectl ")), "")
+    return next((line for line in resource_commands(given, of, of.plural) if line.startswith("kubectl ")), "")
 
 
 def curl(given: Operation, of: Resource = POD) -> str:
-    return next((line for line in commands(given, of, of.plural) if line.startswith("curl ")), "")
+    return next((line for line in resource_commands(given, of, of.plural) if line.startswith("curl ")), "")
 
 
 def with_body(action: str, method: str, path: str, **stated: Any) -> Operation:
@@ -126,7 +127,7 @@ def test_a_shell_reads_every_command():
         with_body("post", "POST", SPACE),
         operation("list", "GET", "/api/v1/pods"),
     )
-    text = "\n".join(line for each in given for line in commands(each, POD, "pods"))
+    text = "\n".join(line for each in given for line in resource_commands(each, POD, "pods"))
 
     assert 0 == subprocess.run(["bash", "-n"], input=text, text=True, check=False).returncode
 
@@ -134,7 +135,7 @@ def test_a_shell_reads_every_command():
 def test_a_plural_of_two_groups_names_its_group():
     core = resource("Event", definition("v1.Event"), group="")
     other = resource("Event", definition("e.v1.Event"), group="events.k8s.io")
-    names = command_names(families(api(core, other)))
+    names = kubectl_names(families(api(core, other)))
 
     assert "events" == names[core.gvk]
     assert "events.events.k8s.io" == names[other.gvk]
@@ -142,7 +143,33 @@ def test_a_plural_of_two_groups_names_its_group():
 
 def test_a_version_that_is_not_preferred_is_named():
     old, new = resource("Tree", version="v1beta1"), resource("Tree", version="v1")
-    names = command_names(families(api(old, new)))
+    names = kubectl_names(families(api(old, new)))
 
     assert "trees" == names[new.gvk]
     assert "trees.v1beta1.g.example.org" == names[old.gvk]
+
+
+@pytest.mark.parametrize(
+    ("offered", "option"),
+    [(("json", "merge", "strategic-merge"), ""), (("json", "merge"), " --type=merge"), (("json",), " --type=json")],
+)
+def test_both_tools_use_the_safest_patch_type_on_offer(offered, option):
+    patch = with_body("patch", "PATCH", ONE, consumes=tuple(f"application/{each}-patch+json" for each in offered))
+
+    assert f"kubectl patch pods NAME -n NAMESPACE{option} --patch-file=patch.yaml" == kubectl(patch)
+    assert patch.consumes[-1] in curl(patch)
+
+
+@pytest.mark.parametrize(
+    ("given", "expected"),
+    [
+        (("list", "GET", SPACE), ("pods", ("list",), True)),
+        (("get", "GET", f"{ONE}/log"), ("pods/log", ("get",), False)),
+        (("connect", "GET", f"{ONE}/exec"), ("pods/exec", ("get", "create"), False)),
+        (("connect", "PUT", f"{ONE}/proxy/{{path}}"), ("pods/proxy", ("update",), False)),
+    ],
+)
+def test_an_rbac_rule_names_the_subresource_and_all_verbs(given, expected):
+    rule = rbac_rule(operation(*given), msgspec.structs.replace(POD, operations=(operation("put", "PUT", ONE),)))
+
+    assert expected == (rule.resource, rule.verbs, rule.watchable)

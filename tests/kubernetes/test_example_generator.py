@@ -8,7 +8,9 @@ import pytest
 import yaml
 from apiglot.model.api import Definition, Facts, RequiredSet, Resource, Union, Validation
 from apiglot.model.types import Json, parse_type
-from apiglot.pages.example import example, skeleton, spelled
+from apiglot.kubernetes.example_generator import generate_example
+from apiglot.kubernetes.patterns import matches, sample_string
+from apiglot.kubernetes.skeleton import build_skeleton
 
 from tests.pages.builders import definition, field, operation, resource
 
@@ -16,7 +18,7 @@ FREE = "<string>"
 
 
 def made(of: Resource, *others: Definition) -> str:
-    return example(of, {each.name: each for each in (*of.definitions, *others)})
+    return generate_example(of, {each.name: each for each in (*of.definitions, *others)})
 
 
 def parsed(*definitions: Definition) -> Any:
@@ -104,9 +106,9 @@ def test_a_value_has_the_type_of_its_field(expected: Any, type_: str):
         (12, "integer", {"minimum": 10, "multiple_of": 4}),
         (0.5, "number", {"minimum": 0, "exclusive_minimum": True, "maximum": 1, "exclusive_maximum": True}),
         ("example", "string", {"pattern": "^[a-z]+$"}),
-        ("AAA-0000", "string", {"pattern": r"^[A-Z]{3}-\d{4}\z"}),
-        ("a", "string", {"max_length": 3, "pattern": "^[a-z]*$"}),
-        ("example" + "e" * 33, "string", {"min_length": 40}),
+        ("no example", "string", {"pattern": r"^[A-Z]{3}-\d{4}\z"}),
+        ("no example", "string", {"max_length": 3, "pattern": "^[a-z]*$"}),
+        ("no example", "string", {"min_length": 40}),
         ([FREE] * 3, "[]string", {"min_items": 3}),
         ({"example": FREE}, "map[string]string", {"min_properties": 1}),
         ("example", "string", {"validations": (Validation(rule="self.startsWith('e')"),)}),
@@ -114,7 +116,14 @@ def test_a_value_has_the_type_of_its_field(expected: Any, type_: str):
         (1, "integer", {"validations": (Validation(rule="self == oldSelf"),)}),
         (["Red"], "[]string", {"items": Facts(enum=(Json("Red"),))}),
         ("no example", "string", {"pattern": "^(?!a)"}),
-        ("no example", "string", {"validations": (Validation(rule="isURL(self)"),)}),
+        ("https://example.com/", "string", {"validations": (Validation(rule="isURL(self)"),)}),
+        ("no example", "string", {"validations": (Validation(rule="isSemver(self)"),)}),
+        ("no example", "[]string", {"min_items": 2, "list_type": "set"}),
+        ("no example", "[]string", {"min_items": 10**9}),
+        ("no example", "string", {"pattern": r"^\S+( \S+){4}$"}),
+        ("0 6 * * *", "string", {"pattern": r"^\S+( \S+){4}$", "example": Json("0 6 * * *")}),
+        (5, "integer", {"example": Json(5), "default": Json(2)}),
+        (2, "integer", {"example": Json("five"), "default": Json(2)}),
         ("no example", "integer", {"minimum": 3, "maximum": 2}),
     ],
 )
@@ -190,7 +199,7 @@ def test_names_that_yaml_would_misread_are_quoted(name: str):
 
 @pytest.mark.parametrize("pattern", ["(a+)+$!", "a{1000000000}", "(a{1000}){1000}", "(", "[^\\x00-\\x{10FFFF}]"])
 def test_a_hostile_pattern_ends_soon(pattern: str):
-    assert len(spelled(pattern)) <= 1000
+    assert len(sample_string(pattern)) <= 1000
     assert "no example" == value(pattern=pattern, validations=(Validation(rule="false"),))
 
 
@@ -208,4 +217,17 @@ spec:  # g.v1.TreeSpec
   top:  # g.v1.Leaf
     area:  # g.v1.Area
     veins:  # integer"""
-    assert expected == skeleton(kind, {each.name: each for each in (*kind.definitions, leaf, area)}, str)
+    assert expected == build_skeleton(kind, {each.name: each for each in (*kind.definitions, leaf, area)}, str)
+
+
+def test_optional_fields_with_an_example_are_included():
+    leaf = definition("g.v1.Leaf", field("veins", "integer", example=Json(7)), field("colour"))
+
+    assert {"leaves": [{"veins": 7}]} == parsed(*spec(field("a"), field("leaves", "[]g.v1.Leaf")), leaf)["spec"]
+
+
+def test_a_sample_string_matches_its_pattern():
+    pattern = r"^[A-Z]{3}-\d{4}\z"
+
+    assert "AAA-0000" == sample_string(pattern)
+    assert matches(pattern, "AAA-0000")

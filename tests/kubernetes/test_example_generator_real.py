@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-import cel
+from apiglot.kubernetes import cel
 import pytest
 import yaml
 from apiglot.model.api import Resource
-from apiglot.pages.example import example
+from apiglot.kubernetes.example_generator import generate_example
 from jsonschema import Draft4Validator
 
 from tests.sources.real import DATA, document, imported
@@ -23,7 +23,7 @@ def examples(relative: str) -> Iterator[tuple[Resource, Any]]:
     api = imported(relative).api
     definitions = {definition.name: definition for definition in api.definitions()}
     for resource in api.resources:
-        if text := example(resource, definitions):
+        if text := generate_example(resource, definitions):
             yield resource, yaml.safe_load(text)
 
 

@@ -1,0 +1,141 @@
+"""Schemas with valid and invalid values. The validator, the editor schemas and a real server all run these."""
+
+from functools import cache
+from typing import Any, NamedTuple
+
+from apiglot.kubernetes.formats import SAMPLES
+from apiglot.kubernetes.validation import Validator
+from apiglot.model.yamlread import Limits, source_documents
+
+from tests.sources import build
+
+
+class Case(NamedTuple):
+    schema: dict
+    valid: list
+    invalid: list
+    old: Any = None
+    """If set, the values are sent as updates of this one."""
+
+
+def string(**keywords):
+    return {"type": "string", "maxLength": 64, **keywords}
+
+
+def array(items, list_type="atomic", *keys):
+    listed = {"x-kubernetes-list-type": list_type} | ({"x-kubernetes-list-map-keys": list(keys)} if keys else {})
+    return {"type": "array", "maxItems": 4, "items": items, **listed}
+
+
+def obj(**properties):
+    return {"type": "object", "properties": properties}
+
+
+def rule(schema, expression, **options):
+    return schema | {"x-kubernetes-validations": [{"rule": expression, **options}]}
+
+
+INT = {"type": "integer"}
+ONE = INT | {"default": 1}
+OPEN = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
+A_OR_B = {"oneOf": [{"required": ["a"]}, {"required": ["b"]}]}
+FORMATS = {
+    "byte": (["YQ=="], ["YQ", "a b", "", "-_-_"]),
+    "cidr": (["10.0.0.1/8", "::/0", "010.0.0.0/8"], ["10.0.0.0", "10.0.0.0/33"]),
+    "date": (["2024-02-29"], ["2026-02-29", "20260101"]),
+    "date-time": (["2026-01-31t12:00:00.5+02:00"], ["2026-01-31", "2026-01-31T12:00:00", "2026-01-31T24:00:00Z"]),
+    "duration": (["1h30m", "0", "2d", "3 weeks", "1.5s"], ["90", "soon", ""]),
+    "email": (["a+b@example"], ["example.com"]),
+    "hostname": (["a", "a-b.example.com"], ["a_b", "-a", "a b", ""]),
+    "ipv4": (["0.0.0.10"], ["1.2.3", "::1", "1.2.3.256"]),
+    "ipv6": (["::"], ["1.2.3.4", "fe80::1%eth0"]),
+    "mac": (["00-00-5E-00-53-01"], ["00:00"]),
+    "uri": (["/path", "urn:a:b", "https://u:p@example.com:8443/a%20b?c#d"], ["example.com", ""]),
+    "uuid": (["0" * 32], ["0" * 31]),
+    "url": (["the server ignores this format"], []),
+}
+CASES = {
+    **{f"format-{name}": Case(string(format=name), [SAMPLES[name], *ok], bad) for name, (ok, bad) in FORMATS.items()},
+    "short-name": Case(string(format="k8s-short-name"), ["a-b"], ["a.b", "A"]),
+    "integer": Case(INT, [1, 2.0, None], [1.5, True, "1", 2**64]),
+    "int32": Case(INT | {"format": "int32"}, [2**31 - 1], [2**31]),
+    "bounds": Case({"type": "number", "minimum": 0, "exclusiveMinimum": True, "multipleOf": 0.5}, [1.5], [0.0, 0.7]),
+    "enum": Case(string(enum=["A"]), ["A", None], ["a", ""]),
+    "int-or-string": Case({"x-kubernetes-int-or-string": True, "pattern": "%$"}, [1, "1%"], ["1", 1.5, {}]),
+    "length": Case(string(maxLength=2), ["їж", "😀😀"], ["їжа"]),
+    "end-of-text": Case(string(pattern="^a$"), ["a"], ["a\n", "a\0b"]),
+    "unicode-class": Case(string(pattern=r"\A\pL+\z"), ["їжа"], ["1"]),
+    "loose-syntax": Case(string(pattern=r"^\<[\w-.]+\_{x}]$"), ["<a-._{x}]"], ["<ї_{x}]"]),
+    "required": Case(obj(a=INT, b=ONE) | {"required": ["a", "b"]}, [{"a": 1}, {"a": 1, "b": None}], [{"a": None}]),
+    "zero-default": Case(obj(a=INT | {"default": 0}) | {"required": ["a"]}, [{}], []),
+    "nested-default": Case(rule(obj(a=obj(b=ONE) | {"default": {}}), "self.a.b == 1"), [{}], [{"a": {"b": 2}}]),
+    "nullable": Case(rule(obj(a=ONE | {"nullable": True}), "!has(self.a)"), [{"a": None}], [{}]),
+    "null-item": Case(array(obj(a=INT)), [[{}]], [[None]]),
+    "default-item": Case(array(ONE), [[None]], []),
+    "map": Case({"type": "object", "additionalProperties": INT}, [{"a": None, "b": 1}], [{"a": "1"}]),
+    "min-properties": Case(obj(a=ONE, b=INT) | {"minProperties": 2}, [{"b": 1}], [{"b": None}]),
+    "unknown-field": Case(obj(a={"type": "object"}), [{"a": {}}], [{"b": 1}, {"a": {"b": 1}}]),
+    "open": Case(obj(a=obj(b=INT)) | OPEN, [{"c": {"d": None}}], [{"a": {"c": 1}}]),
+    "embedded": Case(OPEN | {"x-kubernetes-embedded-resource": True}, [{"apiVersion": "v1", "kind": "A"}], [{}]),
+    "one-of": Case(obj(a=INT, b=INT) | A_OR_B, [None, {"a": 1, "b": None}], [{}, {"a": 1, "b": 1}]),
+    "one-of-default": Case(obj(a=ONE, b=INT) | A_OR_B, [{}], [{"b": 1}]),
+    "any-format": Case(string(anyOf=[{"format": "ipv4"}, {"pattern": "^(?i)a"}]), ["1.2.3.4", "A"], ["b"]),
+    "set": Case(array(INT, "set"), [[1, 2]], [[1, 1]]),
+    "list-keys": Case(array(obj(a=ONE, b=INT), "map", "a"), [[{}, {"a": 2}]], [[{"b": 1}, {"a": 1}]]),
+    "escapes": Case(
+        rule(obj(**{"a.b/c__d": ONE, "if": ONE}), "self.a__dot__b__slash__c__underscores__d == self.__if__"),
+        [{}],
+        [{"if": 2}],
+    ),
+    "map-keys": Case(rule({"type": "object", "additionalProperties": INT}, "'a-b' in self"), [{"a-b": 1}], [{}]),
+    "missing-key": Case(rule(obj(a=INT), "self.a > 0"), [{"a": 1}], [{}]),
+    "double": Case(rule({"type": "number"}, "self / 2.0 > 1.0"), [3], [2]),
+    "timestamp": Case(rule(string(format="date"), "self.getFullYear() == 2026"), ["2026-01-31"], ["2025-01-31"]),
+    "bytes": Case(rule(string(format="byte"), "size(self) == 1"), ["YQ==", "AA=="], ["YWI="]),
+    "quantity": Case(rule(string(), "quantity(self).isLessThan(quantity('1Gi'))"), ["1G", "1e3"], ["1024Mi", "1GB"]),
+    "same-quantity": Case(rule(string(), "quantity(self) == quantity('1')"), ["1000m"], ["2"]),
+    "is-ip": Case(rule(string(), "isIP(self)"), ["::1"], ["01.2.3.4", "::ffff:1.2.3.4"]),
+    "is-cidr": Case(rule(string(), "isCIDR(self)"), ["10.0.0.0/8", "10.0.0.1/8"], ["10.0.0.0", "10.0.0.0/08"]),
+    "lists": Case(rule(array(INT), "self.isSorted() && self.sum() < 5 && self.min() > 0"), [[1, 2]], [[2, 1], [5]]),
+    "sets": Case(rule(array(INT), "sets.contains([1, 2], self)"), [[2]], [[3]]),
+    "quoted-old-self": Case(rule(string(), "self != 'oldSelf'"), ["a"], ["oldSelf"]),
+    "transition": Case(rule(INT, "self > oldSelf"), [3, None], [1, 2], old=2),
+    "reordered-set": Case(rule(array(INT, "set"), "self == oldSelf"), [[2, 1]], [[1]], old=[1, 2]),
+    "keyed-transition": Case(
+        array(obj(a=ONE, b=rule(INT, "self == oldSelf")), "map", "a"),
+        [[{"a": 2, "b": 9}, {"b": 5}]],
+        [[{"b": 6}]],
+        old=[{"b": 5}],
+    ),
+    "optional-old-self": Case(rule(INT, "self >= oldSelf.orValue(5)", optionalOldSelf=True), [5], [4]),
+    "optional-update": Case(rule(INT, "self >= oldSelf.orValue(5)", optionalOldSelf=True), [7], [6], old=7),
+}
+CRD = build.crd_data(obj(spec=obj(**{name: case.schema for name, case in CASES.items()})))
+CRD["spec"]["group"] = "cases.example.org"
+CRD["metadata"]["name"] = "widgets.cases.example.org"
+
+
+@cache
+def cases_api():
+    return build.api(build.document(CRD))
+
+
+def widget(spec, **metadata):
+    return {"apiVersion": "cases.example.org/v1", "kind": "Widget", "metadata": {"name": "a", **metadata}, "spec": spec}
+
+
+def definitions_of(api):
+    return {definition.name: definition for definition in api.definitions()}
+
+
+def resource_of(api, manifest):
+    key = (manifest["apiVersion"], manifest["kind"])
+    return next(each for each in api.resources if (each.gvk.api_version, each.kind) == key)
+
+
+def validate(api, manifest, old=None):
+    return Validator(definitions_of(api)).validate(resource_of(api, manifest), manifest, old)
+
+
+def read_documents(path):
+    return [value for value, _ in source_documents(path.read_text(encoding="utf-8"), path.name, Limits()) if value]

@@ -1,0 +1,93 @@
+"""Validation without a server. tests/server/test_validation.py confirms the shared cases."""
+
+import subprocess
+import sys
+
+import pytest
+from apiglot.kubernetes.validation import Validator
+from apiglot.model.api import Facts
+from apiglot.model.types import Json, Ref, parse_type
+
+from tests.kubernetes.cases import CASES, INT, array, cases_api, obj, rule, string, validate, widget
+from tests.pages.builders import definition, field
+from tests.sources import build
+
+
+def check(schema, value):
+    return validate(build.api(build.crd({"a": schema})), widget({"a": value}) | {"apiVersion": "example.org/v1"})
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_valid_values_pass_and_invalid_ones_fail(name):
+    case = CASES[name]
+    old = widget({name: case.old}) if case.old else None
+    for value in case.valid:
+        result = validate(cases_api(), widget({name: value}), old)
+        assert () == result.strict_errors + result.unchecked, value
+    for value in case.invalid:
+        assert validate(cases_api(), widget({name: value}), old).strict_errors, value
+
+
+@pytest.mark.parametrize(
+    ("schema", "value"),
+    [
+        (rule(string(), "semver(self).major() == 1"), "1.0.0"),
+        (rule(string(), "self +"), "a"),
+        (rule(string(), "self + 1 == 2"), "a"),
+        (rule(string(), "self"), "a"),
+        (rule(string(format="duration"), "self > duration('1h')"), "2d"),
+        (rule(array(INT, "set"), "self == [2, 1]"), [1, 2]),
+        (rule({"type": "array", "items": INT}, "self.all(a, self.all(b, self.all(c, true)))"), list(range(999))),
+        (string(pattern="(?!a)"), "a"),
+        (string(format="isbn"), "a"),
+        (string(**{"not": {"pattern": "(?!a)"}}), "a"),
+    ],
+)
+def test_a_constraint_that_cannot_be_evaluated_is_unchecked(schema, value):
+    result = check(schema, value)
+
+    assert () == result.errors
+    assert [("spec", "a")] == [problem.path for problem in result.unchecked]
+
+
+def test_a_failed_rule_reports_its_computed_message():
+    result = check(rule(INT, "self < 2", messageExpression="'%d is too many'.format([self])"), 3)
+
+    assert ["3 is too many"] == [problem.message for problem in result.errors]
+
+
+def test_unknown_fields_are_pruned_from_a_copy():
+    value = {"size": 1, "sise": 2}
+    result = check(obj(size=INT), value)
+
+    assert ({"a": {"size": 1}}, (("spec", "a", "sise"),)) == (result.value["spec"], result.pruned)
+    assert "sise" in value
+
+
+def test_an_update_tolerates_an_invalid_value_only_if_it_is_unchanged():
+    old = widget({"enum": "B"})
+
+    assert validate(cases_api(), widget({"enum": "B", "integer": 1}), old).is_valid
+    assert validate(cases_api(), widget({"enum": "C"}), old).errors
+
+
+def test_go_zero_values_do_not_fill_required_fields():
+    port = definition("io.k8s.api.core.v1.Port", field("name", required=True, default=Json("")))
+
+    assert Validator({port.name: port}).validate_value(Ref(port.name), Facts(), {}).errors
+
+
+def test_recursive_defaults_and_types_end():
+    node = definition("g.Node", field("next", "g.Node", default=Json({})))
+    loop = definition("g.Loop", type=parse_type("oneOf(g.Loop, string)"))
+    validator = Validator({node.name: node, loop.name: loop})
+
+    assert {"next": {}} == validator.validate_value(Ref(node.name), Facts(), {}).value
+    assert validator.validate_value(Ref(loop.name), Facts(), "a").is_valid
+    assert validator.validate_value(Ref(loop.name), Facts(), 1).errors
+
+
+def test_heavy_libraries_load_only_on_demand():
+    script = "import sys, apiglot.kubernetes.examples; assert not {'jsonschema', 'cel_expr_python'} & {*sys.modules}"
+
+    assert 0 == subprocess.run([sys.executable, "-c", script], check=False).returncode

@@ -1,0 +1,85 @@
+"""The server accepts every example as printed. All of them are sent as dry runs."""
+
+import pytest
+from apiglot.kubernetes.examples import built_in_examples, choose_example
+from apiglot.kubernetes.manifest_yaml import parse_manifest
+from apiglot.model.types import stability
+from apiglot.pipeline.project import Project
+
+from tests.kubernetes.cases import definitions_of, read_documents
+from tests.sources import build, real
+
+UNVERIFIED = {
+    ("admissionregistration.k8s.io/v1", "MutatingAdmissionPolicy"),
+    ("admissionregistration.k8s.io/v1", "MutatingAdmissionPolicyBinding"),
+    ("resource.k8s.io/v1beta2", "DeviceTaintRule"),
+    ("storagemigration.k8s.io/v1beta1", "StorageVersionMigration"),
+}
+"""Kubernetes 1.34 does not serve these. docs/en/guides/examples.md lists them too."""
+
+
+def examples_of(api):
+    definitions = definitions_of(api)
+    return {each.gvk: found.text for each in api.resources if (found := choose_example(each, definitions))}
+
+
+def refusals(cluster, texts):
+    messages = []
+    for text in texts:
+        manifest = parse_manifest(text)
+        key = (manifest["apiVersion"], manifest["kind"])
+        if key not in UNVERIFIED or cluster.serves(*key):
+            cluster.create_namespace(manifest.get("metadata", {}).get("namespace", "default"))
+            path = f"{cluster.collection_path(manifest)}?dryRun=All&fieldValidation=Strict"
+            messages.append(cluster.request("POST", path, text).message)
+    assert messages
+    return list(filter(None, messages))
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _pod_for_the_binding(cluster):
+    response = cluster.create(parse_manifest(built_in_examples()["v1", "Pod"]))
+    assert response.ok or response.status == 409
+
+
+def test_built_in_examples_are_accepted(cluster):
+    assert [] == refusals(cluster, built_in_examples().values())
+
+
+@pytest.mark.usefixtures("data")
+def test_every_stable_kind_that_can_be_created_shows_a_tested_example():
+    api = real.imported("openapi/kubernetes-1.36-swagger.json").api
+    examples = examples_of(api)
+    missing = [each.kind for each in api.resources if each.gvk not in examples and not stability(each.version)]
+
+    assert ["ComponentStatus"] == missing
+    assert set(map(str.rstrip, built_in_examples().values())) == set(examples.values())
+
+
+def test_examples_of_real_crds_are_accepted(cluster, data):
+    texts = []
+    for path in sorted(data.glob("crds/*.yaml")):
+        if examples := examples_of(real.imported(f"crds/{path.name}").api):
+            kinds = {gvk.kind for gvk in examples}
+            cluster.install_crds(*(crd for crd in read_documents(path) if crd["spec"]["names"]["kind"] in kinds))
+            texts += examples.values()
+
+    assert len(texts) >= 15
+    assert [] == refusals(cluster, texts)
+
+
+@pytest.mark.parametrize("file", ["docs/en/guides/greenhouse.yaml", "tests/specs/validation/rules-crds.yaml"])
+def test_our_own_crds_and_their_examples_are_accepted(cluster, root, file):
+    cluster.install_crds(*read_documents(root / file))
+
+    assert [] == refusals(cluster, examples_of(build.api(build.text((root / file).read_bytes()))).values())
+
+
+def test_the_sample_project_has_valid_examples_and_reclaim_policies(cluster, root):
+    api = Project(root).api
+    fields = definitions_of(api)["io.k8s.api.storage.v1.StorageClass"].fields
+    policies = next(field.enum for field in fields if field.name == "reclaimPolicy")
+    head = "apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: a}\nprovisioner: example.com/a"
+
+    assert [] == refusals(cluster, [each.example for each in api.resources])
+    assert [] == refusals(cluster, [f"{head}\nreclaimPolicy: {policy}" for policy in policies])
