@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import pytest
 import yaml
-from apiglot.pages.build import outline
-from apiglot.kubernetes.kinds import known_kind
 from apiglot.kubernetes.examples import choose_example
+from apiglot.kubernetes.kinds import known_kind
+from apiglot.pages.build import outline
 from apiglot.pages.outline import ResourcePage
-from tests.kubernetes.cases import validate
 
+from tests.kubernetes.cases import validate
 from tests.pages.builders import definition, field, resource
 from tests.sources.real import imported
 

@@ -9,10 +9,10 @@ from typing import Any
 
 import msgspec
 import pytest
+from apiglot.kubernetes.commands import kubectl_names, raw_commands, resource_commands
 from apiglot.kubernetes.rbac import rbac_rule
 from apiglot.model.api import Body, Operation, Resource
 from apiglot.model.types import parse_type
-from apiglot.kubernetes.commands import kubectl_names, resource_commands, raw_commands
 from apiglot.pages.places import families
 
 from tests.pages.builders import api, definition, operation, resource

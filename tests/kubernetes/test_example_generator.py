@@ -6,11 +6,11 @@ from typing import Any
 
 import pytest
 import yaml
-from apiglot.model.api import Definition, Facts, RequiredSet, Resource, Union, Validation
-from apiglot.model.types import Json, parse_type
 from apiglot.kubernetes.example_generator import generate_example
 from apiglot.kubernetes.patterns import matches, sample_string
 from apiglot.kubernetes.skeleton import build_skeleton
+from apiglot.model.api import Definition, Facts, RequiredSet, Resource, Union, Validation
+from apiglot.model.types import Json, parse_type
 
 from tests.pages.builders import definition, field, operation, resource
 
@@ -54,7 +54,7 @@ def test_a_review_that_is_only_created_has_no_name():
 
 
 def test_only_what_has_to_be_there_is_there():
-    assert ["z"] == list(parsed(*spec(field("a", default=Json(1)), field("z", required=True)))["spec"])
+    assert ["z"] == list(parsed(*spec(field("a", "integer", default=Json(1)), field("z", required=True)))["spec"])
 
 
 @pytest.mark.parametrize("kind", [(definition("g.v1.Tree"),), spec(field("a")), spec()])

@@ -6,11 +6,11 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
-from apiglot.kubernetes import cel
 import pytest
 import yaml
-from apiglot.model.api import Resource
+from apiglot.kubernetes import cel
 from apiglot.kubernetes.example_generator import generate_example
+from apiglot.model.api import Resource
 from jsonschema import Draft4Validator
 
 from tests.sources.real import DATA, document, imported

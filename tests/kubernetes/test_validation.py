@@ -40,6 +40,8 @@ def test_valid_values_pass_and_invalid_ones_fail(name):
         (rule({"type": "array", "items": INT}, "self.all(a, self.all(b, self.all(c, true)))"), list(range(999))),
         (string(pattern="(?!a)"), "a"),
         (string(format="isbn"), "a"),
+        (string(format="k8s-short-name"), "A"),
+        (INT | {"format": "int32"}, 2**31),
         (string(**{"not": {"pattern": "(?!a)"}}), "a"),
     ],
 )

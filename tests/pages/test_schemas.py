@@ -2,29 +2,29 @@
 
 from __future__ import annotations
 
+import json
+import subprocess
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
+from apiglot.document.briefs import build_briefs
+from apiglot.document.localize import localize
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.model.api import Api, Definition, RequiredSet, Validation
 from apiglot.model.types import Json
 from apiglot.model.yamlread import plain_data
-from apiglot.document.briefs import build_briefs
-from apiglot.document.localize import localize
 from apiglot.pages.build import outline
 from apiglot.pages.helper import PageLocale
 from apiglot.pages.outline import Outline, ResourcePage
-import json
-import subprocess
-import sys
 from apiglot.writers.json_schema import JsonSchemaWriter
 from apiglot.writers.json_schema_patterns import translate_pattern
-from tests.kubernetes.cases import CASES, cases_api, widget
 from jsonschema import Draft7Validator
 
+from tests.kubernetes.cases import CASES, cases_api, widget
 from tests.pages.builders import api, definition, field, imported, resource
 from tests.pages.conftest import Release
 from tests.sources.real import imported as imported_real
@@ -60,7 +60,9 @@ def faults(of: Api) -> Iterator[str]:
     for each in of.resources:
         schema = made.of(each)
         for name, found in {each.definitions[0].name: schema, **schema["definitions"]}.items():
-            fields = {field.name for field in definitions[name if name in definitions else name.rpartition("-")[0]].fields}
+            fields = {
+                field.name for field in definitions[name if name in definitions else name.rpartition("-")[0]].fields
+            }
             yield from (f"{each.gvk}: {name}.{field}" for field in fields ^ set(found.get("properties", ())))
         if (example := examples[each.gvk]) and example.manifest:
             yield from (f"{each.gvk}: {error}" for error in errors(schema, **yaml.safe_load(example.manifest)))
@@ -144,9 +146,7 @@ def test_a_pattern_that_ecma_262_reads_is_kept(pattern: str):
     assert pattern == translate_pattern(pattern)
 
 
-@pytest.mark.parametrize(
-    "pattern", [r"(?i)x", r"\pL", r"[[:alpha:]]+", r"\x{10FFFF}", r"\Qa.b\E"]
-)
+@pytest.mark.parametrize("pattern", [r"(?i)x", r"\pL", r"[[:alpha:]]+", r"\x{10FFFF}", r"\Qa.b\E"])
 def test_a_pattern_that_only_go_reads_is_left_out(pattern: str):
     assert translate_pattern(pattern) is None
 
@@ -244,11 +244,13 @@ def test_allowing_null_does_not_let_invalid_values_pass(name):
     assert not any(validator.is_valid(widget({name: value})) for value in CASES[name].invalid)
 
 
-def test_hover_facts_depend_on_the_path(release: Release):
-    writer = schemas(release.api, release.outline)
+@pytest.mark.usefixtures("data")
+def test_hover_facts_depend_on_the_path():
+    whole = imported_real("openapi/kubernetes-1.36-swagger.json").api
+    writer = schemas(whole, outline(whole))
 
     def at(kind, path):
-        root = node = writer.of(next(each for each in release.api.resources if each.kind == kind))
+        root = node = writer.of(next(each for each in whole.resources if each.kind == kind))
         for name in path.split("."):
             if reference := node.get("items", node).get("$ref"):
                 node = root["definitions"][reference.rpartition("/")[2]]

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.pipeline.conftest import Apiglot
 from tests.kubernetes.cases import INT, obj, rule, string
+from tests.pipeline.conftest import Apiglot
 from tests.sources.build import SPECS, crd_data
 
 SOUND = """\
@@ -61,7 +61,7 @@ def test_a_sound_example_passes(garden: Path, apiglot: Apiglot):
         ("6: example: spec: 'site' is a required property", "    site: orchard/south\n", ""),
         ("13: example: spec.beds.0.name: 'By the door' does not match", "by-the-door", "By the door"),
         ("16: Greenhouse.spec.robots: 'two' is not of type 'integer'", "robots: 1", "robots: two"),
-        ("6: example: spec: breaks the rule !has(self.robots)", "    site:", "    robots: 2\n    site:"),
+        ("6: example: spec: at most 1 robots find a bed to water", "    site:", "    robots: 2\n    site:"),
     ],
 )
 def test_what_the_schema_refuses_is_named_with_its_line(
@@ -90,7 +90,9 @@ def sample(name, spec="{size: 1}"):
 def olm_bundle(name, size=1):
     manifest = {"apiVersion": "example.org/v1", "kind": "Widget", "metadata": {"name": name}, "spec": {"size": size}}
     metadata = {"name": "operator", "annotations": {"alm-examples": json.dumps([manifest])}}
-    return json.dumps({"apiVersion": "operators.coreos.com/v1alpha1", "kind": "ClusterServiceVersion", "metadata": metadata})
+    return json.dumps(
+        {"apiVersion": "operators.coreos.com/v1alpha1", "kind": "ClusterServiceVersion", "metadata": metadata}
+    )
 
 
 def point_at(project, *entries):
@@ -121,11 +123,13 @@ def publish(project, apiglot):
 @pytest.mark.parametrize(("invalid", "shown"), list(enumerate(["overlay", "file", "olm", "schema"])))
 def test_the_page_shows_the_first_valid_example(publish, invalid, shown):
     overlay, file, olm = ["big"] * invalid + [1] * (3 - invalid)
-    page, checked = publish({
-        "model/overlay/example/widget-v1.yaml": json.dumps({"example": sample("from-overlay", {"size": overlay})}),
-        "samples/a.yaml": sample("from-file", {"size": file}),
-        "bundle/csv.json": olm_bundle("from-olm", olm),
-    })
+    page, checked = publish(
+        {
+            "model/overlay/example/widget-v1.yaml": json.dumps({"example": sample("from-overlay", {"size": overlay})}),
+            "samples/a.yaml": sample("from-file", {"size": file}),
+            "bundle/csv.json": olm_bundle("from-olm", olm),
+        }
+    )
 
     assert f"from-{shown}" in page
     assert bool(invalid) == ("example-invalid" in checked.stdout)
@@ -155,7 +159,11 @@ def test_samples_are_found_in_any_common_file_layout(publish, content):
 @pytest.mark.parametrize(
     ("content", "check", "text"),
     [
-        (f"a: b\n---\n# On\n{sample('a', '{mode: on}')}", "invalid", "samples/a.yaml:8: Widget: spec.mode: True is not"),
+        (
+            f"a: b\n---\n# On\n{sample('a', '{mode: on}')}",
+            "invalid",
+            "samples/a.yaml:8: Widget: spec.mode: True is not",
+        ),
         ("a: b\n c: d\n", "invalid", "samples/a.yaml:2: "),
         (b"\xff", "invalid", "save the file as UTF-8"),
         (sample("a").replace("v1", "v2"), "unused", "the model has no example.org/v2 Widget"),

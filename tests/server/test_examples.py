@@ -38,7 +38,7 @@ def refusals(cluster, texts):
 
 @pytest.fixture(scope="module", autouse=True)
 def _pod_for_the_binding(cluster):
-    response = cluster.create(parse_manifest(built_in_examples()["v1", "Pod"]))
+    response = cluster.create(parse_manifest(built_in_examples()["v1", "Pod"]) | {"metadata": {"name": "shop-0"}})
     assert response.ok or response.status == 409
 
 

@@ -74,8 +74,8 @@ def _needs_literal(value: Any) -> bool:
         return any(map(_needs_literal, value.values()))
     if isinstance(value, list):
         return any(map(_needs_literal, value))
-    # The library cuts a Python string off at the first NUL.
-    return isinstance(value, Call) or (isinstance(value, str) and "\0" in value)
+    # The library cuts Python strings and bytes off at the first NUL.
+    return isinstance(value, Call | bytes) or (isinstance(value, str) and "\0" in value)
 
 
 def _literal(value: Any) -> str:

@@ -122,7 +122,9 @@ def _is_kubernetes(operation: Operation) -> bool:
 
 def _kubectl(operation: Operation, resource: Resource, name: str, segments: tuple[str, ...]) -> Iterator[str]:
     sub = segments[0] if len(segments) == 1 else ""
-    if sub in _SUBRESOURCES:
+    if (sub, operation.method) == ("scale", "PUT"):
+        template = ""  # `kubectl replace -f` cannot map a Scale to its resource, so it needs --raw.
+    elif sub in _SUBRESOURCES:
         template = _SUBRESOURCE_COMMANDS.get(operation.action, "")
     elif segments:
         template = _DEDICATED_COMMANDS.get((resource.plural, sub, operation.method), "")
@@ -133,7 +135,7 @@ def _kubectl(operation: Operation, resource: Resource, name: str, segments: tupl
         yield from _kubectl_raw(operation)
         return
     # Names come from the source document and must not reach the shell unquoted.
-    words = {"name": name, "sub": sub, "file": "scale" if sub == "scale" else kebab(resource.kind)}
+    words = {"name": name, "sub": sub, "file": kebab(resource.kind)}
     quoted = {key: shlex.quote(word) if word else "" for key, word in words.items()}
     yield "kubectl " + template.format(
         patch_type=patch_type, namespace=_namespace_option(operation, resource), **quoted

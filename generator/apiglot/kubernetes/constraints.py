@@ -18,6 +18,8 @@ from apiglot.kubernetes.schema import QUANTITY, Schema
 from apiglot.model.api import Facts, RequiredSet
 from apiglot.model.types import Array, IntOrString, Json, Map, Object, Scalar
 
+_OPTIONAL_FORMATS = frozenset({"int32", "k8s-long-name", "k8s-short-name"})
+"""Kubernetes 1.34 does not enforce these in custom resources. Later versions may."""
 _JSON_TYPES = {bool: "boolean", int: "integer", float: "number", str: "string", list: "array", dict: "object"}
 
 
@@ -89,7 +91,10 @@ def _check_format(schema: Schema, value: Any) -> Iterator[Problem]:
         name = name or "int64"
         limit = 2**31 if name == "int32" else 2**63
         valid = -limit <= value < limit
-    if not valid:
+    if not valid and name in _OPTIONAL_FORMATS and not schema.built_in:
+        message = f"{value!r} is not a valid {name}, but not every Kubernetes version enforces this format"
+        yield Problem(keyword="format", rule=name, message=message, unchecked=True)
+    elif not valid:
         message = f"the format {name} was not checked" if valid is None else f"{value!r} is not a valid {name}"
         yield Problem(keyword="format", rule=name, message=message, unchecked=valid is None)
 

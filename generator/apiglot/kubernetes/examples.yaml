@@ -4,7 +4,7 @@
 apiVersion: v1
 kind: Binding
 metadata:
-  name: shop
+  name: shop-0  # an existing pod that has no node yet
 target:
   apiVersion: v1
   kind: Node
