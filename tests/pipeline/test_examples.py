@@ -6,6 +6,7 @@ import json
 from pathlib import Path
 
 import pytest
+from apiglot.pipeline.samples import sample_watch_paths
 
 from tests.kubernetes.cases import INT, obj, rule, string
 from tests.pipeline.conftest import Apiglot
@@ -167,6 +168,7 @@ def test_samples_are_found_in_any_common_file_layout(publish, content):
         ("a: b\n c: d\n", "invalid", "samples/a.yaml:2: "),
         (b"\xff", "invalid", "save the file as UTF-8"),
         (sample("a").replace("v1", "v2"), "unused", "the model has no example.org/v2 Widget"),
+        (sample("a").replace("Widget", "widgets"), "unused", "did you mean example.org/v1 Widget?"),
         ("apiVersion: v1\nkind: Secret\n", "unused", "samples has no manifest of this API"),
     ],
 )
@@ -205,3 +207,9 @@ def test_check_passes_the_gateway_routes_and_the_good_objects(project, apiglot, 
 
     assert 0 == checked.exit_code, checked.stdout
     assert "example-" not in checked.stdout
+
+
+def test_the_preview_watches_directories_and_the_matches_of_globs():
+    folder = SPECS.resolve() / "validation"
+
+    assert [str(folder), str(folder / "rules-good.yaml")] == sample_watch_paths(folder, ["../validation", "*-good.*"])

@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from difflib import get_close_matches
 
 from apiglot.errors import SourceError
 from apiglot.i18n.checks.finding import Finding, finding_of
 from apiglot.kubernetes.examples import source_examples
 from apiglot.kubernetes.manifest_yaml import parse_manifest
+from apiglot.kubernetes.samples import Sample
 from apiglot.kubernetes.validation import Problem, Validator
-from apiglot.model.api import Page, Resource
+from apiglot.model.api import Api, Page, Resource
 from apiglot.model.overlay import Overlay, meant
 from apiglot.model.paths import Stems
-from apiglot.model.yamlread import escaped, line_numbers, nearest
+from apiglot.model.yamlread import escaped, line_numbers
 from apiglot.pipeline.project import Project
 from apiglot.pipeline.samples import read_samples
 
@@ -69,16 +71,16 @@ def _check_sample_files(project: Project, validator: Validator) -> Iterator[Find
             for problem in _find_problems(sample.text, visible[key], validator):
                 offset = _line_of(problem, sample.text) - 1 if sample.verbatim else 0
                 yield _finding(problem, sample.kind, sample.file, sample.line + offset)
-        elif key not in known:
-            # Sample directories also hold kinds of other APIs, so only a near miss is worth a warning.
-            similar = [" ".join(each) for each in known if _group_and_kind(*each) == _group_and_kind(*key)]
-            if similar:
-                message = f"the model has no {' '.join(key)}{nearest(' '.join(key), similar)}"
-                yield finding_of("example-unused", sample.file, message, line=sample.line)
+        elif key not in known and (similar := _find_similar_kind(sample, project.api)):
+            message = f"the model has no {' '.join(key)}; did you mean {similar.gvk}?"
+            yield finding_of("example-unused", sample.file, message, line=sample.line)
 
 
-def _group_and_kind(api_version: str, kind: str) -> tuple[str, str]:
-    return api_version.rpartition("/")[0], kind.lower()
+def _find_similar_kind(sample: Sample, api: Api) -> Resource | None:
+    """Sample directories also hold kinds of other APIs, so only a typo or another version is worth a warning."""
+    group = sample.api_version.rpartition("/")[0]
+    kinds = {each.kind.lower(): each for each in reversed(api.resources) if each.group == group}
+    return next((kinds[name] for name in get_close_matches(sample.kind.lower(), kinds, cutoff=0.9)), None)
 
 
 def _check_imported(resource: Resource, file: str, validator: Validator) -> Iterator[Finding]:

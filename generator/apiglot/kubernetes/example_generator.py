@@ -188,7 +188,7 @@ def _field_sets(owner: Definition) -> Iterator[tuple[str, ...]]:
 
 
 def _is_discouraged(field: Field) -> bool:
-    """This only orders the search, so a mere mention in the description is enough."""
+    """The result only orders the search, so a mere mention in the description is enough."""
     description = field.description.lower()
     return field.deprecated or "deprecated" in description or " alpha" in description
 

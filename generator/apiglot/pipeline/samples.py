@@ -68,6 +68,12 @@ def find_sample_files(root: Path, entry: str) -> list[Path]:
     return sorted(files, key=Path.as_posix)
 
 
+def sample_watch_paths(root: Path, entries: Iterable[str]) -> list[str]:
+    """Return the absolute paths for a preview to watch: each file or directory, and the current matches of a glob."""
+    groups = ([root / entry] if (root / entry).exists() else find_sample_files(root, entry) for entry in entries)
+    return [str(path.resolve()) for paths in groups for path in paths]
+
+
 def _read_text(path: Path, name: str) -> str:
     try:
         if path.stat().st_size > _MAX_MEBIBYTES * 2**20:
