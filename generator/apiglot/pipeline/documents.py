@@ -2,8 +2,13 @@
 
 from __future__ import annotations
 
+from weakref import WeakKeyDictionary
+
 from apiglot.document.localize import Document, Locale, localize
 from apiglot.pipeline.project import Project
+
+_documents: WeakKeyDictionary[Project, dict[str, Document]] = WeakKeyDictionary()
+"""The pages, indexes and schemas of a build share one Document per locale."""
 
 
 def build_document(project: Project, locale: str) -> Document:
@@ -12,7 +17,11 @@ def build_document(project: Project, locale: str) -> Document:
     Raises:
         CatalogError: A catalog cannot be read.
     """
-    return localize(project.outline, create_locale(project, locale))
+    current, documents = create_locale(project, locale), _documents.setdefault(project, {})
+    known = documents.get(locale)
+    if not (known and known.outline is project.outline and known.locale.translations.same_as(current.translations)):
+        documents[locale] = localize(project.outline, current)
+    return documents[locale]
 
 
 def create_locale(project: Project, locale: str) -> Locale:
