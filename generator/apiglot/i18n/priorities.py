@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 
 from apiglot.config import SOURCE_LANGUAGE
 from apiglot.i18n.catalogs import Layout
@@ -38,7 +37,7 @@ class Pending(Record, frozen=True, kw_only=True):
 
 
 class Step(Record, frozen=True, kw_only=True):
-    """A group of equally visible messages, the most used first."""
+    """A group of equally visible messages: labels in reading order, other texts by their number of uses."""
 
     name: str
     """A key of STEP_TITLES."""
@@ -50,40 +49,42 @@ class Step(Record, frozen=True, kw_only=True):
         return sum(len(message.msgid.split()) for message in self.messages)
 
 
-class LabelCounter(Translations):
-    """English "translations" that count the UI strings looked up while pages are rendered."""
+class LabelRecorder(Translations):
+    """English "translations" that record the UI strings looked up while pages are rendered."""
 
     def __init__(self) -> None:
         super().__init__(SOURCE_LANGUAGE)
-        self.uses: Counter[MessageKey] = Counter()
+        self.keys: dict[MessageKey, None] = {}
+        """In the order of first use."""
 
     def gettext(self, msgid: str, context: str = "") -> str:
-        """Count a UI string and return it."""
-        self.uses[context, msgid] += 1
+        """Record a UI string and return it."""
+        self.keys[context, msgid] = None
         return msgid
 
     def ngettext(self, singular: str, plural: str, count: int, context: str = "") -> str:
-        """Count a plural UI string and return its English form."""
-        self.uses[context, singular] += 1
+        """Record a plural UI string and return its English form."""
+        self.keys[context, singular] = None
         return super().ngettext(singular, plural, count, context)
 
 
 def group_into_steps(
-    messages: Iterable[Message], api: Api, labels: Mapping[MessageKey, int], translations: Translations, layout: Layout
+    messages: Iterable[Message], api: Api, labels: Iterable[MessageKey], translations: Translations, layout: Layout
 ) -> tuple[Step, ...]:
-    """Sort untranslated messages into steps. `labels` counts the uses of each UI string on the project's pages."""
+    """Sort untranslated messages into steps. `labels` are the UI strings on the project's pages, in reading order."""
+    positions = {key: position for position, key in enumerate(labels)}
     top = set()
     for resource in api.resources:
         kind = resource.definitions[0]
         top |= {kind.name} | ({definition.name for definition in resource.definitions} & set(used_types(kind)))
     groups: dict[str, list[Pending]] = {name: [] for name in STEP_TITLES}
-    for message in sorted(messages, key=lambda each: -labels.get(each.key, len(each.paths))):
+    for message in sorted(messages, key=lambda each: positions.get(each.key, -len(each.paths))):
         location = translations.location(message.msgid, message.msgctxt)
         file = location.where if location else layout.po_path(translations.locale, message.domain)
         pending = Pending(
             msgid=message.msgid, msgctxt=message.msgctxt, file=file, line=location.lineno if location else 0
         )
-        groups["labels" if message.key in labels else _choose_step(message, top)].append(pending)
+        groups["labels" if message.key in positions else _choose_step(message, top)].append(pending)
     return tuple(Step(name=name, messages=tuple(members)) for name, members in groups.items() if members)
 
 
