@@ -107,7 +107,7 @@ def test_the_header_that_weblate_writes_makes_no_catalog_stale(imported: Path, a
     result = apiglot("--project", imported, "check", "--only", "catalogs")
     assert 0 == result.exit_code, result.stdout
 
-    catalog.write_text(catalog.read_text().replace('"MIME-Version: 1.0\\n"\n', ""))
+    catalog.write_text(catalog.read_text().rpartition("\n\n")[0])
     assert "catalog-stale" in apiglot("--project", imported, "check", "--only", "catalogs").stdout
 
 
@@ -179,8 +179,8 @@ def test_a_locale_whose_words_do_not_ship_gets_them_all_and_the_projects_own(imp
     assert 0 == apiglot("--project", imported, "update").exit_code
 
     german = {(entry.msgctxt or "", entry.msgid) for entry in polib.pofile(str(words(imported, "de")))}
-    assert {("", "Light it."), *shipped_words()} == german
-    assert ["Light it."] == [entry.msgid for entry in polib.pofile(str(words(imported, "uk")))]
+    assert {("", "Light it."), ("", "Light"), *shipped_words()} == german
+    assert ["Light it.", "Light"] == [entry.msgid for entry in polib.pofile(str(words(imported, "uk")))]
     listed = {(entry.msgctxt or "", entry.msgid) for entry in polib.pofile(str(imported / "locales/ui.pot"))}
     assert german == listed
 
@@ -191,16 +191,16 @@ def test_a_sentence_of_ones_own_is_to_be_translated_though_an_api_that_ships_say
 
     apiglot("--project", imported, "update")
 
-    assert [said] == [entry.msgid for entry in polib.pofile(str(words(imported, "uk")))]
+    assert [said, "Light"] == [entry.msgid for entry in polib.pofile(str(words(imported, "uk")))]
 
 
-def test_a_locale_whose_words_ship_has_no_catalog_of_them(imported: Path, apiglot: Apiglot):
+def test_a_locale_whose_words_ship_translates_only_group_titles(imported: Path, apiglot: Apiglot):
     with_german(imported)
 
     apiglot("--project", imported, "update")
 
     assert words(imported, "de").is_file()
-    assert not words(imported, "uk").exists()
+    assert ["Light"] == [entry.msgid for entry in polib.pofile(str(words(imported, "uk")))]
 
 
 def test_words_of_the_pages_stay_translated_and_show(imported: Path, apiglot: Apiglot):
@@ -230,8 +230,8 @@ def test_words_of_the_pages_are_counted_where_they_are_to_be_translated(imported
     counted = json.loads(apiglot("--project", imported, "stats", "--format", "json").stdout)["locales"]
 
     domains = {locale["locale"]: locale["domains"] for locale in counted}
-    assert (len(shipped_words()), 1) == tuple(domains["de"]["ui"][name] for name in ("messages", "translated"))
-    assert "ui" not in domains["uk"]
+    assert (len(shipped_words()) + 1, 1) == tuple(domains["de"]["ui"][name] for name in ("messages", "translated"))
+    assert domains["uk"]["ui"]["messages"] == 1
     set_word(words(imported, "de"), "Scope", "Geltung `spec`")
     assert "code-different" in apiglot("--project", imported, "check", "--only", "catalogs").stdout
 
@@ -245,7 +245,7 @@ def test_words_of_a_locale_that_is_taken_out_leave_the_list_of_english_texts(imp
 
     apiglot("--project", imported, "update")
 
-    assert not (imported / "locales/ui.pot").exists()
+    assert ["Light"] == [entry.msgid for entry in polib.pofile(str(imported / "locales/ui.pot"))]
     assert words(imported, "de").is_file()
 
 
