@@ -14,6 +14,7 @@ from apiglot.indexes.records import Indexes, encode_indexes
 from apiglot.pipeline.coverage import create_link_finder
 from apiglot.pipeline.documents import build_document
 from apiglot.pipeline.project import Project
+from apiglot.pipeline.samples import sample_watch_paths
 from apiglot.pipeline.schema_files import schema_files
 from apiglot.site.records import Site
 from apiglot.writers.markdown_copy import render_markdown_copy
@@ -36,7 +37,13 @@ def describe_site(project: Project, site_dir: Path | None = None) -> Site:
         locales=project.config.locale_codes,
         site_dir=site_dir or project.root / paths.site,
         docs=paths.docs,
-        sources=(FILE_NAME, paths.locales, paths.model, paths.templates),
+        sources=(
+            FILE_NAME,
+            paths.locales,
+            paths.model,
+            paths.templates,
+            *sample_watch_paths(project.root, project.config.examples),
+        ),
         redirects=tuple((each.uri, folder_uri(each.target)) for each in project.outline.redirects),
         schemas=partial(schema_files, project) if project.config.schemas else None,
         indexes=lambda locale: encode_indexes(create_indexer(project, document(locale)).index_all()),
