@@ -88,7 +88,7 @@ def test_folds_are_open_and_headings_a_level_lower():
     html = '<h2 id="a">A</h2><h3>B</h3><details class="more"><summary>s</summary></details>'
     view = only_view(page("reference/app/pod-v1/", html))
 
-    assert '<h3 id="pod-v1--a">A</h3><h4>B</h4><details class="more" open="open">' in view.html
+    assert '<h3 id="pod-v1--a">A</h3><h4>B</h4><details open class="more">' in view.html
 
 
 def test_text_that_looks_like_a_tag_is_left_alone():
@@ -135,3 +135,12 @@ def test_way_between_two_addresses_keeps_the_slash():
     assert "../pod-v1/" == relative_url("reference/app/pod-v1/", "reference/app/print/")
     assert "../../../" == relative_url("", "reference/app/print/")
     assert "print/" == relative_url("reference/app/print/", "reference/app/")
+
+
+def test_renamed_page_keeps_its_former_anchors():
+    index = Article(url="reference/app/", html="<h1>App</h1>")
+    page = Article(url="reference/app/new/", html='<h1>A</h1><p id="a">', former_urls=("reference/app/old/",))
+
+    (printed,) = build_print_views([index, page])
+
+    assert all(f' id="{anchor}"' in printed.html for anchor in ("old", "old--a", "new", "new--a"))

@@ -7,10 +7,12 @@ from pathlib import Path
 
 from apiglot.site.private_api import disable_theme_indexing, replace_search_worker
 from apiglot.site.runner import load_locale_config
+from apiglot.site.worker import build_locale
 from mkdocs.commands.build import _build_page, _populate_page
 from mkdocs.utils import get_theme_dir
 
-from tests.site.projects import new_project
+from tests.site.conversion import inside
+from tests.site.projects import PAGES, contents, new_project, write_files
 
 
 def test_private_names_of_mkdocs_take_what_the_preview_hands_them():
@@ -33,3 +35,16 @@ def test_theme_search_stops_indexing_and_names_its_worker_where_expected(tmp_pat
     assert "ours.js" in replace_search_worker(
         Path(get_theme_dir("material"), "base.html").read_text("utf-8"), "ours.js"
     )
+
+
+def test_cached_sidebar_is_the_one_that_the_theme_renders(tmp_path):
+    new_project(tmp_path, PAGES | {"reference/app/a-v1.md": "# A", "reference/app/b-v1/spec.md": "# B"}, ("en",))
+    settings = tmp_path / "mkdocs.yml"
+    with inside(tmp_path):
+        build_locale(tmp_path, "en", tmp_path / "cached")
+        # Any override of the navigation turns the cache off.
+        write_files(tmp_path, {"theme/partials/nav-unused.html": ""})
+        settings.write_text(settings.read_text("utf-8").replace("# custom_dir", "custom_dir"), "utf-8")
+        build_locale(tmp_path, "en", tmp_path / "plain")
+
+    assert contents(tmp_path / "plain/reference") == contents(tmp_path / "cached/reference")

@@ -31,6 +31,7 @@ from apiglot.site.fields import FIELDS, insert_field_tree
 from apiglot.site.files import write_file
 from apiglot.site.navigation import arrange_navigation, nest_contents
 from apiglot.site.notices import Notices, mark_untranslated
+from apiglot.site.private_api import cache_sidebar
 from apiglot.site.search import SiteSearch
 from apiglot.site.settings import add_page_requirements, configure_theme
 from apiglot.site.theme import configure_environment, escaping
@@ -133,6 +134,7 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
         if config.nav is None:
             arrange_navigation(self.nav, self.indexes, escaping(self.translations.ui))
         configure_environment(env, self.translations)
+        cache_sidebar(env, config)
         titles = Counter(page.meta.get("title") for page in self.nav.pages if "api_version" in page.meta)
         env.globals["titles_of_several"] = frozenset(title for title, count in titles.items() if count > 1)
         self.credits = env.get_template("partials/attribution.html").render(attributions=self.attributions).strip()

@@ -1,19 +1,16 @@
 """Join the pages of a group into a print view: numbered, expanded, and with links that stay inside the view.
 
 The view is made from the pages' HTML, so it includes template overrides and users' pages. The theme's print.html
-supplies the frame.
+supplies the frame. Tags are rewritten in place: parsing and serializing each page made a build a fifth slower.
 """
 
 from __future__ import annotations
 
 import posixpath
+import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
-from functools import cache
-from html import escape
-from typing import Any
+from collections.abc import Callable, Iterable, Iterator
 
-from lxml import etree
 from msgspec.structs import replace
 
 from apiglot.indexes.urls import REFERENCE, relative_url
@@ -21,6 +18,13 @@ from apiglot.model.record import Record
 
 MAX_BYTES = 5_000_000
 """Above this size, a group's view has only the table of contents, and each kind gets a view of its own."""
+# Markdown escapes `<` and `>` in text, so whatever is followed by `>` before any `<` is inside a tag.
+_ID, _HREF, _SRC = (re.compile(rf' {name}="([^"<>]*)"(?=[^<>]*>)') for name in ("id", "href", "src"))
+_BARE_LINK = re.compile(r' href="(http[^"<>]*)"(?=>\1<)')
+_DETAILS = re.compile(r"<details(?![^<>]* open\b)")
+_PERMALINK = re.compile(r'<a class="headerlink"[^<>]*>[^<]*</a>')
+_TITLE = re.compile(r"<h1([^<>]*)>(.*?)</h1>", re.DOTALL)
+_SECTION = re.compile(r'<h2 id="([^"]*)"[^<>]*>(.*?)</h2>', re.DOTALL)
 
 
 class Article(Record, frozen=True, kw_only=True):
@@ -113,46 +117,43 @@ def _build_view(url: str, subject: Article, articles: dict[str, Article]) -> Pri
     return PrintView(
         url=url,
         back=subject.url,
-        title=_inner_html(_parse(subject).find(".//h1")),
+        title=_find_title(subject.html),
         contents=tuple(heading for heading, _ in printed),
         html="".join(html for _, html in printed),
     )
 
 
 def _print_article(number: str, article: Article, view_url: str, prefixes: dict[str, str]) -> tuple[Heading, str]:
-    prefix, body = prefixes[article.url], _parse(article)
-    anchored = body.xpath(".//*[@id]")
-    suffixes = ["", *(f"--{element.get('id')}" for element in anchored)]
+    prefix, html = prefixes[article.url], _PERMALINK.sub("", article.html)
     aliases = "".join(
-        f'<span id="{escape(_anchor_prefix(url) + each)}"></span>' for url in article.former_urls for each in suffixes
+        f'<span id="{_anchor_prefix(url)}{anchor and "--"}{anchor}"></span>'
+        for url in article.former_urls
+        for anchor in ("", *_ID.findall(html))
     )
-    for element, suffix in zip(anchored, suffixes[1:], strict=True):
-        element.set("id", prefix + suffix)
-    rebase = cache(lambda href: _rebase_link(href, article.url, view_url, prefixes))
-    for link in body.xpath(".//a[@href]"):
-        href = link.get("href")
-        link.set("href", rebase(href))
-        # The style sheet prints a link's URL after it, unless the link's text is that URL.
-        if link.text == href:
-            link.set("class", "bare")
-    for image in body.xpath(".//img[@src]"):
-        image.set("src", rebase(image.get("src")))
-    for details in body.iter("details"):
-        details.set("open", "open")
-    sections = tuple((escape(f"#{each.get('id')}"), _inner_html(each)) for each in body.xpath(".//h2[@id]"))
-    for element in list(body.iter("h2", "h3", "h4", "h5")):
-        element.tag = f"h{int(element.tag[1]) + 1}"
-    h1 = body.find(".//h1")
-    title, anchor = _inner_html(h1), ""
-    if h1 is not None:
-        anchor = f' id="{escape(h1.get("id"))}"' if h1.get("id") else ""
-        _remove(h1)
-    html = (
-        f'<section class="printed" id="{prefix}">\n<h2{anchor}>{number} - {title}{aliases}</h2>\n'
-        f'<p class="source"><a href="{relative_url(article.url, view_url)}">{article.url}</a></p>'
-        f"{_inner_html(body)}</section>\n"
+    html = _rewrite_values(html, _ID, lambda anchor: f' id="{prefix}--{anchor}"')
+    html = _rewrite_values(html, _HREF, lambda url: f' href="{_rebase_link(url, article.url, view_url, prefixes)}"')
+    html = _rewrite_values(html, _SRC, lambda url: f' src="{_rebase_link(url, article.url, view_url, prefixes)}"')
+    # The style sheet prints a link's URL after it, unless the link's text is that URL.
+    html = _BARE_LINK.sub(r' href="\1" class="bare"', html)
+    html = _DETAILS.sub("<details open", html)
+    sections = tuple((f"#{anchor}", title) for anchor, title in _SECTION.findall(html))
+    for level in (5, 4, 3, 2):
+        html = html.replace(f"<h{level}", f"<h{level + 1}").replace(f"</h{level}", f"</h{level + 1}")
+    title, found = _find_title(html), _TITLE.search(html)
+    attributes, body = (found[1], html[: found.start()] + html[found.end() :]) if found else ("", html)
+    printed = (
+        f'<section class="printed" id="{prefix}">\n<h2{attributes}>{number} - {title}{aliases}</h2>\n'
+        f'<p class="source"><a href="{relative_url(article.url, view_url)}">{article.url}</a></p>{body}</section>\n'
     )
-    return Heading(number=number, href=f"#{prefix}", title=title, sections=sections), html
+    return Heading(number=number, href=f"#{prefix}", title=title, sections=sections), printed
+
+
+def _rewrite_values(html: str, attribute: re.Pattern[str], rewrite: Callable[[str], str]) -> str:
+    """Replace each occurrence of an attribute, calling `rewrite` once per distinct value."""
+    pieces = attribute.split(html)
+    rewritten = {value: rewrite(value) for value in set(pieces[1::2])}
+    pieces[1::2] = [rewritten[value] for value in pieces[1::2]]
+    return "".join(pieces)
 
 
 def _rebase_link(href: str, page_url: str, view_url: str, prefixes: dict[str, str]) -> str:
@@ -173,24 +174,6 @@ def _anchor_prefix(url: str) -> str:
     return url.removeprefix(find_group(url)).strip("/").replace("/", "-")
 
 
-def _parse(article: Article) -> Any:
-    """Return an article's `body` element, without the permalinks of its headings."""
-    # The plain element class: lxml.html looks up a Python class for every element that is touched.
-    parser = etree.HTMLParser(encoding="utf-8")
-    body: Any = etree.fromstring(f"<body>{article.html}".encode(errors="replace"), parser).find("body")
-    for link in body.xpath('.//a[@class="headerlink"]'):
-        _remove(link)
-    return body
-
-
-def _remove(element: Any) -> None:
-    """Remove an element but keep the text that follows it."""
-    element.tag = "removed"
-    etree.strip_elements(element.getparent(), "removed", with_tail=False)
-
-
-def _inner_html(element: Any) -> str:
-    if element is None:
-        return ""
-    html = etree.tostring(element, encoding="unicode", method="html", with_tail=False)
-    return html[html.index(">") + 1 : html.rindex("<")].strip()
+def _find_title(html: str) -> str:
+    found = _TITLE.search(html)
+    return _PERMALINK.sub("", found[2]).strip() if found else ""

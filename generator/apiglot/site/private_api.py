@@ -8,16 +8,24 @@ see templates/theme/assets/search/worker.js, which tests/browser/test_search.py 
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
+from pathlib import Path
 
 import jinja2
 from mkdocs.commands import build
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.plugins import PluginCollection
+from mkdocs.structure import StructureItem
 from mkdocs.structure.files import Files
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 
+from apiglot.indexes.urls import REFERENCE
+
 _THEME_WORKER = re.compile(r"assets/javascripts/workers/search\.\w+\.min\.js")
+_NAV_ITEM = "partials/nav-item.html"
+_CACHED_NAV_ITEM = """{% import "uncached/partials/nav-item.html" as item with context %}
+{% set render = cache_nav_item(item.render, page) %}"""
 
 
 def read_page(page: Page, config: MkDocsConfig, files: Files) -> None:
@@ -61,3 +69,34 @@ def replace_search_worker(html: str, worker: str) -> str | None:
         return html
     settings, count = _THEME_WORKER.subn(worker, settings, count=1)
     return before + marker + settings if count else None
+
+
+def cache_sidebar(env: jinja2.Environment, config: MkDocsConfig) -> None:
+    """Render each collapsed group of the sidebar once per depth of page, not once per page (Material 9).
+
+    With many groups the sidebar is most of the theme's time, and it grows with groups times pages. This wraps the macro
+    `render(nav_item, ...)`, and only if the navigation and its templates are the usual ones.
+    """
+    is_overridden = config.theme.custom_dir and any(Path(config.theme.custom_dir).glob("partials/nav*.html"))
+    if config.theme.name != "material" or config.nav or is_overridden or env.loader is None:
+        return
+    rendered: dict[tuple[object, ...], str] = {}
+
+    def cache_nav_item(render: Callable[..., str], page: Page | None) -> Callable[..., str]:
+        if not page or not page.url.startswith(REFERENCE) or page.parent is None:
+            return render
+
+        def render_once(item: StructureItem, *arguments: object) -> str:
+            if getattr(item, "active", True):
+                return render(item, *arguments)
+            # An inactive item is outside the page's group, so its relative links depend only on the page's depth.
+            key = (id(item), page.url.count("/"))
+            if key not in rendered:
+                rendered[key] = render(item, *arguments)
+            return rendered[key]
+
+        return render_once
+
+    env.globals["cache_nav_item"] = cache_nav_item
+    wrapper, original = jinja2.DictLoader({_NAV_ITEM: _CACHED_NAV_ITEM}), jinja2.PrefixLoader({"uncached": env.loader})
+    env.loader = jinja2.ChoiceLoader([wrapper, original, env.loader])
