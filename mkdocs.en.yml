@@ -1,6 +1,6 @@
 INHERIT: mkdocs.yml
 site_name: Kubernetes API reference
-# site_url: https://example.org/en/  # where the site will stand, with the locale at its end
+# site_url: https://example.org/en/  # the public URL, ending with the locale
 docs_dir: docs/en
 site_dir: site/en
 theme:

@@ -1,6 +1,6 @@
 INHERIT: mkdocs.yml
 site_name: 쿠버네티스 API 레퍼런스
-# site_url: https://example.org/ko/  # where the site will stand, with the locale at its end
+# site_url: https://example.org/ko/  # the public URL, ending with the locale
 docs_dir: docs/ko
 site_dir: site/ko
 theme:

@@ -1,6 +1,6 @@
 INHERIT: mkdocs.yml
 site_name: Довідник API Kubernetes
-# site_url: https://example.org/uk/  # where the site will stand, with the locale at its end
+# site_url: https://example.org/uk/  # the public URL, ending with the locale
 docs_dir: docs/uk
 site_dir: site/uk
 theme:

@@ -1,4 +1,4 @@
-# What the sites of all locales share; mkdocs.<locale>.yml adds the language, the folders and a few words.
+# Settings for all locales. Each mkdocs.<locale>.yml adds its language, folders and labels.
 # Every build runs in this folder: `apiglot build`, or `mkdocs build -f mkdocs.en.yml --strict` for one locale.
 use_directory_urls: true
 exclude_docs: |
@@ -28,8 +28,8 @@ extra:
     - {name: 한국어, link: /ko/, lang: ko}
 plugins:
   search:
-    # The box is the theme's, the index Apiglot's, for every language; this is for a build without the plugin below.
-    # English for every locale: the theme has no Ukrainian and would take Russian for it, whose stop words drop words.
+    # Apiglot supplies the index behind the theme's search box. These options apply only without its plugin.
+    # Keep English: for Ukrainian the theme would use Russian stop words, which drop real terms.
     lang: [en]
     separator: '[\s\-_,.:;!?=()\[\]{}<>/@#|\\"“”„«»`…·—–]+|[ʼ’'']|(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])|(?<=[!-~])(?=[가-힣])|(?<=[가-힣])(?=[!-~])'
   apiglot: {}

@@ -1,8 +1,4 @@
-"""The plain build to compare with: MkDocs and Material as they come, over the same Markdown, locale after locale.
-
-In: a project with its pages. Out: configurations beside the project's own. They keep the Markdown extensions, without
-which the pages would read differently, and leave out the plugin, the pruned navigation and the theme's overrides.
-"""
+"""MkDocs configurations without Apiglot's plugin and theme overrides, which the canary compares with Zensical."""
 
 from __future__ import annotations
 

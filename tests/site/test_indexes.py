@@ -10,6 +10,7 @@ import polib
 import pytest
 import yaml
 from apiglot import Project
+from apiglot.checks.mkdocs_config import check_mkdocs_config
 from apiglot.cli import main
 from apiglot.document.nodes import (
     DefinitionPage,
@@ -296,3 +297,12 @@ def test_plain_mkdocs_build_gives_the_same_indexes_as_a_script_without_a_main_gu
 
     for name in ("search/index.json", f"{URL}/fields.json", f"{URL}/index.md", f"{URL}/index.html"):
         assert (project / "site/en" / name).read_bytes() == (project / "out" / name).read_bytes()
+
+
+def test_language_switcher_is_checked_as_yaml(project):
+    settings = "# link: /fr/\na: !!python/name:os.none\nextra: {alternate: [{link: '/en/'}]}\n"
+    write_files(project, {"mkdocs.yml": settings})
+
+    (finding,) = check_mkdocs_config(Project.load(project))
+
+    assert "has no /de/" in finding.message

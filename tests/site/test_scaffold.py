@@ -65,3 +65,7 @@ def test_theme_speaks_the_nearest_language(locale: str, language: str):
 
 def test_plain_text_stays_bare():
     assert "Довідник API" == yaml_scalar("Довідник API")
+
+
+def test_theme_language_ignores_the_case_of_the_region():
+    assert "pt-BR" == theme_language("pt-br")

@@ -6,6 +6,8 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
+import yaml
+
 from apiglot.i18n.checks.finding import Finding, finding_of
 from apiglot.pipeline.project import Project
 
@@ -13,12 +15,12 @@ from apiglot.pipeline.project import Project
 def check_mkdocs_config(project: Project) -> Iterator[Finding]:
     """Report locales on which apiglot.yml and the MkDocs configuration disagree."""
     codes = set(project.config.locale_codes)
-    standing = {path.name.split(".")[1] for path in project.root.glob("mkdocs.*.yml")}
-    for code in sorted(codes - standing):
+    configured = {path.name.split(".")[1] for path in project.root.glob("mkdocs.*.yml")}
+    for code in sorted(codes - configured):
         yield finding_of(
             "settings-apart", f"mkdocs.{code}.yml", "is missing, but apiglot.yml has the locale; run `apiglot update`"
         )
-    for code in sorted(standing - codes):
+    for code in sorted(configured - codes):
         yield finding_of(
             "settings-apart",
             f"mkdocs.{code}.yml",
@@ -41,9 +43,9 @@ def _check_language_switcher(path: Path, codes: set[str]) -> Iterator[Finding]:
     if not path.is_file():
         yield finding_of("settings-apart", path.name, "is missing; `apiglot init` in another folder writes one to copy")
         return
-    text = path.read_text(encoding="utf-8", errors="replace")
-    # Where nothing is said of languages, the plugin says it.
-    listed = set(re.findall(r"link: /([\w-]+)/", text)) if "alternate:" in text else codes
+    listed = _read_switcher_locales(path)
+    if listed is None:
+        return
     for code in sorted(codes - listed):
         yield finding_of(
             "settings-apart",
@@ -56,3 +58,13 @@ def _check_language_switcher(path: Path, codes: set[str]) -> Iterator[Finding]:
             path.name,
             f"its `alternate` has /{code}/, but apiglot.yml does not; add it there, or take it out here",
         )
+
+
+def _read_switcher_locales(path: Path) -> set[str] | None:
+    """Return the locales in `extra.alternate`, or None if the plugin fills it or the build will reject the file."""
+    try:
+        # Unlike MkDocs' loader, this one ignores tags such as `!!python/name`, so `check` runs no code.
+        entries = yaml.load(path.read_bytes(), yaml.BaseLoader)["extra"]["alternate"]  # noqa: S506
+        return {found[1] for entry in entries if (found := re.fullmatch(r"/([\w-]+)/", entry["link"]))}
+    except (yaml.YAMLError, LookupError, TypeError, RecursionError):
+        return None
