@@ -87,3 +87,12 @@ def test_the_strings_of_released_templates_keep_their_built_in_translations(root
     messages = ui_messages((name, (RELEASED / release / name).read_text(encoding="utf-8")) for release, name in FILES)
 
     assert set() == {message.key for message in messages} - {entry.key for entry in catalog.entries if entry.translated}
+
+
+def test_an_operation_has_the_attributes_of_the_first_release():
+    create = document_of(outline()).page(PAGE).operations[0]
+
+    assert ["dryRun"] == [each.name for each in create.query_parameters]
+    assert () == create.path_parameters + create.header_parameters + create.cookie_parameters
+    assert create.query_parameters == create.parameters
+    assert ("body", "POST-/apis/g.example.org/v1/kettles") == (create.body.name, create.id)

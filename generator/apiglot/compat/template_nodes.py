@@ -21,7 +21,15 @@ _ATTRIBUTES: dict[str, dict[str, Callable[[Any], Any]]] = {
         "has_marks": lambda node: bool(node.badges),
     },
     "Entry": {"says": lambda node: node.details},
-    "OperationSection": {"rbac_verb": lambda node: next(iter(node.rbac_verbs), "")},
+    "OperationSection": {
+        "rbac_verb": lambda node: next(iter(node.rbac_verbs), ""),
+        "path_parameters": lambda node: _entries(node, "path"),
+        "query_parameters": lambda node: _entries(node, "query"),
+        "header_parameters": lambda node: _entries(node, "header"),
+        "cookie_parameters": lambda node: _entries(node, "cookie"),
+        "parameters": lambda node: _entries(node, "path", "query", "header", "cookie"),
+        "body": lambda node: next(iter(_entries(node, "body")), None),
+    },
     "KindRow": {"target": lambda _: ""},
     # The first release listed moved types as index rows.
     "MovedTypes": {
@@ -42,6 +50,12 @@ _ATTRIBUTES: dict[str, dict[str, Callable[[Any], Any]]] = {
 
 def _containing_types(section: Any) -> list[Any]:
     return [uses for uses in section.uses if uses.label.msgid == "Appears in:"]
+
+
+def _entries(operation: Any, *locations: str) -> tuple[Any, ...]:
+    """Select parameters by their anchors, which start with the operation's anchor and their location."""
+    prefixes = tuple(f"{operation.anchor}-{location}" for location in locations)
+    return tuple(entry for group in operation.groups for entry in group.entries if entry.anchor.startswith(prefixes))
 
 
 def with_released_attributes(cls: _Class) -> _Class:

@@ -12,13 +12,12 @@ from collections.abc import Callable, Iterable, Iterator
 from msgspec.structs import replace
 
 from apiglot.document import phrases
-from apiglot.document.localize import Document, Locale, localize
+from apiglot.document.localize import Document
 from apiglot.document.nodes import (
     Column,
     DefinitionPage,
     Details,
     Entry,
-    Outline,
     Page,
     Phrase,
     ResourcePage,
@@ -30,7 +29,6 @@ from apiglot.document.nodes import (
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import draft_sources
-from apiglot.model.api import Api
 from apiglot.model.record import Record
 from apiglot.model.types import Json
 from apiglot.text.blocks import (
@@ -95,12 +93,6 @@ class TypeBrief(Record, frozen=True, kw_only=True):
     """The properties and kubectl columns of that page."""
     at_paths: tuple[tuple[tuple[str, ...], Brief], ...] = ()
     """For a kind: the field paths at which a field's facts differ from those in its type."""
-
-
-def type_briefs(api: Api, outline: Outline, locale: Locale, address: Address | None = None) -> dict[str, TypeBrief]:
-    """Return `build_briefs` of an outline."""
-    del api
-    return build_briefs(localize(outline, locale), address)
 
 
 def build_briefs(document: Document, address: Address | None = None) -> dict[str, TypeBrief]:

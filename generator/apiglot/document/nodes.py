@@ -261,6 +261,8 @@ class Setup(Record, frozen=True, kw_only=True):
 class OperationSection(Record, frozen=True, kw_only=True):
     """One operation."""
 
+    id: str = ""
+    """The operationId."""
     anchor: str
     title: Phrase
     rbac_verbs: tuple[str, ...] = ()

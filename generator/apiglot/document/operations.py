@@ -130,6 +130,7 @@ class OperationSections:
         description = parse(own_operation_description(operation))
         badges = label_badges(self._badges.for_operation(operation), OPERATION_LABELS)
         return OperationSection(
+            id=operation.id,
             anchor=anchor,
             title=phrase,
             rbac_verbs=rule.verbs if rule else (),
