@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+from apiglot.document.field_paths import path_suffix
 from apiglot.document.nodes import FieldPaths, ResourcePage
 from apiglot.model.api import Definition
 from apiglot.model.types import Array, Map, Scalar
-from apiglot.pages.uses import steps_into
 
 from tests.pages.builders import api, definition, field, pages, resource
 
@@ -47,5 +47,5 @@ def test_types_that_hold_each_other_have_an_end():
 
 
 def test_lists_and_maps_are_steps_of_a_path():
-    assert "" == steps_into(Scalar("string"))
-    assert "[]{}" == steps_into(Array(Map(Scalar("string"))))
+    assert "" == path_suffix(Scalar("string"))
+    assert "[]{}" == path_suffix(Array(Map(Scalar("string"))))

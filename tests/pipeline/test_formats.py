@@ -13,7 +13,7 @@ from typing import Any
 import lxml.html
 import pytest
 import yaml
-from apiglot.pages.outline import DefinitionPage, ResourcePage
+from apiglot.document.nodes import DefinitionPage, ResourcePage
 from apiglot.pipeline.project import Project
 from markdown_it import MarkdownIt
 from mkdocs.commands.build import build

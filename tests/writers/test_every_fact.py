@@ -17,9 +17,9 @@ from apiglot.document.nodes import Badge, Details, Phrase, Property, Value
 from apiglot.document.query import build_reference, resolve_query
 from apiglot.model.api import Facts
 from apiglot.model.record import Record
-from apiglot.pages.schemas import Schemas
 from apiglot.text.blocks import EnumValue, Item, Paragraph
 from apiglot.writers.explain import format_json, format_markdown
+from apiglot.writers.json_schema import JsonSchemaWriter
 from apiglot.writers.terminal import format_answer
 from msgspec.structs import asdict, replace
 
@@ -194,7 +194,7 @@ def test_editor_schemas_show_every_fact_of_a_field(document):
         else:
             yield str(value)
 
-    text = " ".join(strings(Schemas(API, build_briefs(document)).of(KETTLE)))
+    text = " ".join(strings(JsonSchemaWriter(API, build_briefs(document)).of(KETTLE)))
 
     assert [] == missing(tuple(entry.details for entry in document.page(PAGE).sections[1].fields), text)
 

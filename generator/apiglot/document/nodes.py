@@ -123,7 +123,7 @@ class Rule(Record, frozen=True, kw_only=True):
 
 
 @with_released_attributes
-class Details(Record, frozen=True, kw_only=True):
+class Details(Record, frozen=True, kw_only=True, cache_hash=True):
     """The description, badges and constraints of a type, field or parameter."""
 
     title: tuple[Block, ...] = ()
@@ -242,7 +242,7 @@ class ResponseRow(Record, frozen=True, kw_only=True):
     type: TypeText | None = None
 
 
-class ParameterGroup(Record, frozen=True, kw_only=True):
+class ParameterGroup(Record, frozen=True, kw_only=True, cache_hash=True):
     """The parameters in one location of a request, such as the query."""
 
     label: Phrase

@@ -33,6 +33,7 @@ from apiglot.document.nodes import (
     SplitPage,
     VersionLink,
 )
+from apiglot.document.object_references import ObjectReferences
 from apiglot.document.operations import OperationSections, is_inline, partial_name
 from apiglot.document.redirects import build_redirects
 from apiglot.document.releases import CHANGES, Releases
@@ -58,7 +59,6 @@ from apiglot.model.api import Api, CommonDefinition, PrinterColumn, Resource
 from apiglot.model.paths import RESERVED
 from apiglot.model.text import parse
 from apiglot.model.types import has_stage, stability
-from apiglot.pages.uses import Naming
 from apiglot.sources.assembly import go_import
 
 _STAGES = {"": phrases.STABLE_VERSION, "alpha": phrases.ALPHA_VERSION, "beta": phrases.BETA_VERSION}
@@ -82,10 +82,10 @@ class _OutlineBuilder:
         self._settings = settings
         self._groups = {group.name: group for group in settings.groups}
         self._sitemap = SiteMap(api, max_page_size=max_page_size, external_urls=settings.definition_links)
-        self._naming = Naming(api, self._sitemap, settings.names)
+        self._references = ObjectReferences(api, self._sitemap, settings.names)
         self._releases = Releases(api, self._sitemap)
         self._badges = BadgeResolver(api, infer=settings.texts.infer_badges)
-        self._types = TypeSections(api, self._sitemap, self._naming, self._contexts, self._badges)
+        self._types = TypeSections(api, self._sitemap, self._references, self._contexts, self._badges)
         self._operations = OperationSections(api, self._sitemap, self._badges)
         self._definitions = {definition.name: definition for definition in api.definitions()}
 
@@ -101,7 +101,7 @@ class _OutlineBuilder:
         return Outline(
             pages=tuple(sorted(map(add_header, pages), key=lambda page: page.src_uri)),
             partials=tuple(sorted(self._build_partials(pages), key=lambda partial: partial.name)),
-            kinds=tuple(self._naming.words()),
+            kinds=tuple(self._references.words()),
             redirects=build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)),
         )
 

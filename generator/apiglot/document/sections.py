@@ -8,11 +8,14 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
+from apiglot.document.back_references import find_back_references
 from apiglot.document.constraints import (
     fixed_values,
 )
 from apiglot.document.details import apply_contexts, build_details
+from apiglot.document.field_paths import find_field_paths
 from apiglot.document.nodes import Badge, Details, Entry, Link, PathFacts, Section, Shape, TypeText, Uses
+from apiglot.document.object_references import ObjectReferences
 from apiglot.document.releases import find_changed_fields, find_removed_fields
 from apiglot.document.sitemap import SiteMap
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
@@ -21,7 +24,6 @@ from apiglot.model.api import Api, Definition, Field, Resource
 from apiglot.model.hiding import own_description
 from apiglot.model.order import branches, is_list
 from apiglot.model.types import Array, Map, Object, Scalar, Type, refs
-from apiglot.pages.uses import Naming, field_paths, uses
 
 _SHAPES: dict[type[Type], Shape] = {Array: "list", Map: "map"}
 
@@ -32,15 +34,17 @@ Contexts = Mapping[tuple[str, str], Mapping[str, str]]
 class TypeSections:
     """Builds the type sections of one API."""
 
-    def __init__(self, api: Api, sitemap: SiteMap, naming: Naming, contexts: Contexts, badges: BadgeResolver) -> None:
+    def __init__(
+        self, api: Api, sitemap: SiteMap, references: ObjectReferences, contexts: Contexts, badges: BadgeResolver
+    ) -> None:
         self._badges = badges
         self._definitions = {each.name: each for each in api.definitions()}
         self._sitemap = sitemap
         self._path_details: dict[tuple[str, str, tuple[ResolvedBadge, ...]], Details] = {}
-        self._naming = naming
+        self._references = references
         self._contexts = contexts
-        self._paths = field_paths(api.resources, sitemap)
-        self._uses = uses(api, sitemap, naming, self._paths)
+        self._paths = find_field_paths(api.resources, sitemap)
+        self._uses = find_back_references(api, sitemap, references, self._paths)
         self._changed, self._removed = find_changed_fields(api), find_removed_fields(api)
 
     def of(self, definitions: Iterable[Definition], taken: Iterable[str] = ()) -> tuple[Section, ...]:
@@ -100,7 +104,7 @@ class TypeSections:
         details = build_details(replace(field, description=own_description(field, owner)), badges)
         for label in self._changed.get((owner.name, field.name), ()):
             details = replace(details, badges=(*details.badges, Badge(id="changed", label=label)))
-        if kind := self._naming.kind(owner, field):
+        if kind := self._references.kind(owner, field):
             details = replace(details, constraints=(phrases.names_kind(kind), *details.constraints))
         return details
 

@@ -5,7 +5,11 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
+from apiglot.config import SOURCE_LANGUAGE
 from apiglot.document.briefs import TypeBrief, build_briefs
+from apiglot.document.localize import Locale, localize
+from apiglot.document.outline import build_outline
+from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, CommonDefinition
 from apiglot.model.order import reached, used_types
 from apiglot.pipeline.documents import build_document
@@ -31,9 +35,11 @@ def collect_briefs(project: Project, locale: str) -> tuple[Api, dict[str, TypeBr
     kinds = [resource.definitions[0].name for resource in api.resources]
     names = sorted(set(reached(kinds, known, set())) - briefs.keys())
     links = project.config.definition_links
-    built_in_briefs = build_briefs(build_document(built_in, locale))
-    more = {name: _link_externally(built_in_briefs[name], links.get(name, "")) for name in names}
     common = tuple(CommonDefinition(definitions=(known[name],)) for name in names)
+    translations = Translations(locale) if locale == SOURCE_LANGUAGE else built_in.languages.translations(locale)
+    outline = build_outline(Api(common=common), replace(built_in.config, texts=project.config.texts))
+    built_in_briefs = build_briefs(localize(outline, Locale(translations, locale)))
+    more = {name: _link_externally(built_in_briefs[name], links.get(name, "")) for name in names}
     return replace(api, common=(*api.common, *common)), briefs | more
 
 

@@ -13,10 +13,10 @@ import msgspec
 
 from apiglot.model.paths import distinct, safe_segment
 from apiglot.model.types import GroupVersionKind
-from apiglot.pages.schemas import Schemas, any_kind
 from apiglot.pipeline.briefs import collect_briefs
 from apiglot.pipeline.project import Project
 from apiglot.tree import Plan, plan, read_tree
+from apiglot.writers.json_schema import JsonSchemaWriter, dispatch_schema
 
 _GENERATED_PREFIX = b'{"$schema":"http://json-schema.org/draft-07/schema#"'
 
@@ -41,10 +41,13 @@ def schema_files(project: Project, locale: str) -> Iterator[tuple[str, bytes]]:
     """
     api, briefs = collect_briefs(project, locale)
     stems = distinct({resource.gvk: _file_stem(resource.gvk) for resource in api.resources})
-    for end, schemas in ((".json", Schemas(api, briefs)), ("-strict.json", Schemas(api, strict=True))):
+    for end, schemas in (
+        (".json", JsonSchemaWriter(api, briefs)),
+        ("-strict.json", JsonSchemaWriter(api, strict=True)),
+    ):
         for resource in api.resources:
             yield f"{stems[resource.gvk]}{end}", msgspec.json.encode(schemas.of(resource))
-        yield f"all{end}", msgspec.json.encode(any_kind({gvk: f"{stem}{end}" for gvk, stem in stems.items()}))
+        yield f"all{end}", msgspec.json.encode(dispatch_schema({gvk: f"{stem}{end}" for gvk, stem in stems.items()}))
 
 
 def _file_stem(gvk: GroupVersionKind) -> str:

@@ -74,6 +74,7 @@ class PageMarkdown(ReleasedHelpers):
         self._document = document
         self._locale = document.locale
         self._cache = {} if cache is None else cache
+        self._reused: dict[tuple[object, ...], str] = {}
 
     # Descriptions
 
@@ -319,6 +320,13 @@ class PageMarkdown(ReleasedHelpers):
             # Links to other pages are relative, and an inline description may mention a kind.
             if all(entry.partial for entry in group.entries) and not _RELATIVE_LINK.search(text):
                 self._cache[group] = text
+        return text
+
+    def reuse(self, write: Callable[[PageMarkdown, Entry], str], entry: Entry) -> str:
+        """Call a macro once per page for all entries with the same name and details. It must not print anchors."""
+        key = (write, entry.name, entry.details, entry.body_text)
+        if (text := self._reused.get(key)) is None:
+            text = self._reused[key] = write(self, entry)
         return text
 
     def row_term(self, row: KindRow | MovedTypes) -> str:
