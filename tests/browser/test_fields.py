@@ -5,9 +5,11 @@ from __future__ import annotations
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
+from tests.browser.chromium import Tab, serving
 from tests.browser.conftest import Opener
 from tests.browser.page_types import RESOURCE
 from tests.browser.test_accessibility import barriers
+from tests.sites import built
 
 AUDIENCE = "spec.tokenRequests[].audience"
 OWNER = "metadata.ownerReferences[].controller"
@@ -213,3 +215,17 @@ def test_without_script_and_on_paper_the_paths_stand_under_the_titles(opened: Op
     expect(line).to_have_text("In CSIDriver: spec.tokenRequests")
     line.locator("a").click()
     assert shown.url.endswith("#CSIDriverSpec-tokenRequests")
+
+
+def test_badges_are_those_of_the_path(data, once, browser):
+    with serving(built(once, data, "whole") / "site") as address:
+        tab = Tab(browser.new_page(), address)
+
+        def badges(url, path):
+            shown = tab.open(f"en/reference/{url}/#path={path}")
+            return arrived(shown, path).locator(".term > em").all_inner_texts()
+
+        assert ["immutable"] == badges("core/pod-v1", "spec.containers[].env")
+        assert [] == badges("apps/deployment-v1", "spec.template.spec.containers[].env")
+        assert ["immutable"] == badges("apps/deployment-v1", "spec.selector")
+        tab.page.close()
