@@ -117,6 +117,8 @@ class PageIndex(Record, frozen=True, kw_only=True):
     tree: FieldTree | None
     search: SearchPage
     coverage: PageCoverage | None
+    draft_label: str
+    """Appended to the page's description if that is a draft translation."""
     markdown: str
     """The page as CommonMark."""
     former_urls: tuple[str, ...]

@@ -19,6 +19,7 @@ from apiglot.document.nodes import (
     Section,
     SplitPage,
 )
+from apiglot.document.texts import draft_sources, first_sentence
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage, Shape
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph
 from apiglot.text.inline import plain_text, split_sentence
@@ -51,7 +52,7 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
         name=page.title,
         src_uri=page.src_uri,
         version=version,
-        text=text,
+        text=text + format_draft_label(page, document),
         rest=rest,
         aliases=tuple(dict.fromkeys(filter(None, aliases))),
         # A bare `v1` or `apps` would match too many queries.
@@ -63,6 +64,11 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
             *(_index_releases(page, document) if isinstance(page, ChangesPage) else ()),
         ),
     )
+
+
+def format_draft_label(page: Page, document: Document) -> str:
+    """Return the text that follows a page's summary, where no badge fits, if the summary is a draft."""
+    return f" ({document.locale.phrase(phrases.DRAFT)})" if first_sentence(page.blocks).state == "draft" else ""
 
 
 def split_summary(paragraphs: Iterable[str]) -> tuple[str, str]:
@@ -119,6 +125,7 @@ def _index_operations(operations: Iterable[OperationSection], document: Document
             name=document.locale.phrase(operation.title),
             anchor=operation.anchor,
             text=request,
+            badges=_badges(Details(blocks=operation.blocks), document),
             rest=" ".join(filter(None, (operation.rbac_verb, *_iter_plain(operation.blocks)))),
             children=tuple(_index_entry(entry, document, is_field=False) for entry in own),
         )
@@ -145,7 +152,7 @@ def _index_releases(page: ChangesPage, document: Document) -> Iterator[SearchEnt
 
 def _badges(details: Details, document: Document) -> tuple[SearchBadge, ...]:
     labels = [(badge.label, badge.warning) for badge in details.badges]
-    if details.blocks and getattr(details.blocks[0], "state", "") == "draft":
+    if draft_sources(details.blocks):
         labels.append((phrases.DRAFT, True))
     return tuple([SearchBadge(name=document.locale.phrase(label), warning=warning) for label, warning in labels])
 
