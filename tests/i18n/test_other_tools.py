@@ -153,3 +153,16 @@ def test_the_exported_glossary_includes_the_built_in_terms(lamps):
 )
 def test_only_a_weblate_query_quotes_the_text(pattern, url):
     assert translation_url(pattern, Location(where="uk/a.po", lineno=7), "uk", 'A "b') == url
+
+
+def test_an_older_catalog_with_an_unspaced_comment_passes_and_keeps_the_comment(lamps, root):
+    shutil.copy(root / "tests/i18n/files/lamp.yaml", lamps)
+    run(lamps, "import", lamps / "lamp.yaml")
+    run(lamps, "update")
+    shutil.copy(root / "tests/i18n/files/light-comment.po", po_file(lamps, "uk"))
+
+    run(lamps, "check", "--only", "catalogs")
+    run(lamps, "update")
+
+    assert "#перевірити\n" in po_file(lamps, "uk").read_text(encoding="utf-8")
+    assert "Лампа освітлює кімнату." in render_page(lamps, "uk")

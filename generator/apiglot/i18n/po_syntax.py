@@ -126,7 +126,7 @@ def _read_statements(text: str, where: str) -> list[tuple[str, list[str], str, i
     statements: list[tuple[str, list[str], str, int]] = []
     strings: list[str] | None = None
     prefix, keyword_prefix, lineno = "", "", 1
-    for token in _TOKEN.finditer(text):
+    for token in _TOKEN.finditer(text.rstrip(" \t\f\v")):
         kind = token.lastgroup or ""
         value = token[kind]
         if kind == "newline":

@@ -60,7 +60,7 @@ def _check_reply(reply: Reply, entry: Entry, context: Context) -> Entry:
     forms = _parse_forms(reply.text, entry)
     if any(_CONTROL.search(form) or form.count("\n") > entry.msgid.count("\n") for form in forms):
         raise RejectedError("the translation must be one line of text")
-    if entry.msgid in forms and _SENTENCE.search(_CODE.sub("", entry.msgid)):
+    if context.language != "en" and entry.msgid in forms and _SENTENCE.search(_CODE.sub("", entry.msgid)):
         raise RejectedError("the text is still English")
     answer = replace(entry.as_reviewed(), msgstr=forms[0], plurals=tuple(forms[1:]))
     # A translator's dismissals were for another text, so they must not excuse this one.
