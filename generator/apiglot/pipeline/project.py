@@ -10,6 +10,7 @@ import msgspec
 
 from apiglot.bundled import bundled_path
 from apiglot.config import hidden, load_config
+from apiglot.kubernetes.samples import add_samples
 from apiglot.model.api import Api
 from apiglot.model.boilerplate import strip_internal_texts
 from apiglot.model.files import load_model
@@ -19,6 +20,7 @@ from apiglot.pages.build import outline
 from apiglot.pages.outline import Outline
 from apiglot.pipeline.decoding import decode_yaml_files
 from apiglot.pipeline.languages import Languages
+from apiglot.pipeline.samples import read_samples
 from apiglot.tree import read_tree
 
 
@@ -88,7 +90,8 @@ class Project:
     @cached_property
     def outline(self) -> Outline:
         """The outline of the whole reference."""
-        return outline(self.visible.api, self.config)
+        samples = read_samples(self.root, self.config.examples).samples
+        return outline(add_samples(self.visible.api, samples), self.config)
 
     @property
     def ships(self) -> bool:
