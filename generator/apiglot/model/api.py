@@ -5,6 +5,7 @@ Names follow Kubernetes and OpenAPI, in snake case. Editors show these docstring
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from http import HTTPStatus
 from typing import Literal
@@ -19,6 +20,7 @@ Number = int | float
 ListType = Literal["atomic", "set", "map"]
 MapType = Literal["atomic", "granular"]
 
+_GROUP_PATH = re.compile(r"/apis/[^/{}]+/v\d")
 _REASONS = {str(status.value): status.phrase for status in HTTPStatus}
 
 
@@ -64,6 +66,17 @@ class BadgeOverrides(Record, frozen=True, kw_only=True):
     """The feature gates that the field needs, separated by `, `; an empty string means none."""
 
 
+class Example(Record, frozen=True, kw_only=True):
+    """An example of a value, a request or a response."""
+
+    name: str = ""
+    media_type: str = ""
+    description: str = ""
+    value: Json | UnsetType = UNSET
+    url: str = ""
+    """The location of an example that is not part of the document."""
+
+
 class Facts(Record, frozen=True, kw_only=True):
     """The constraints and annotations of a value. An attribute at its default is not specified."""
 
@@ -72,6 +85,7 @@ class Facts(Record, frozen=True, kw_only=True):
     """Under `items`, the description of each item or map value."""
     default: Json | UnsetType = UNSET
     example: Json | UnsetType = UNSET
+    examples: tuple[Example, ...] = ()
     enum: tuple[Json, ...] = ()
     """In the document's order."""
     nullable: bool = False
@@ -142,6 +156,8 @@ class Definition(Facts, frozen=True, kw_only=True):
     kinds: tuple[GroupVersionKind, ...] = ()
     """x-kubernetes-group-version-kind, sorted. DeleteOptions and WatchEvent have dozens."""
     type: Type = msgspec.field(default_factory=Object)
+    bases: tuple[str, ...] = ()
+    """Types that it extends with `allOf`, besides `type`. `fields` includes the inherited fields."""
     description: str = ""
     fields: tuple[Field, ...] = ()
     """Sorted by name, in byte order."""
@@ -163,6 +179,16 @@ class Parameter(Facts, frozen=True, kw_only=True):
     type: Type
     required: bool = False
     description: str = ""
+    style: str = ""
+    """The serialization: an OpenAPI style such as `deepObject`, or a media type. Empty for the location's default."""
+    explode: bool | None = None
+    """Whether each item of a list or object is a parameter of its own. Null for the style's default."""
+
+    @property
+    def serialization(self) -> tuple[str, bool]:
+        """The style and the explode flag, with the defaults of OpenAPI filled in."""
+        style = self.style or ("form" if self.location in ("query", "cookie") else "simple")
+        return style, style in ("form", "deepObject") if self.explode is None else self.explode
 
 
 class Body(Record, frozen=True, kw_only=True):
@@ -173,6 +199,7 @@ class Body(Record, frozen=True, kw_only=True):
     description: str = ""
     facts: Facts | None = None
     """Constraints on the whole body, such as `max_items` of an array."""
+    examples: tuple[Example, ...] = ()
 
 
 class Response(Record, frozen=True, kw_only=True):
@@ -185,11 +212,21 @@ class Response(Record, frozen=True, kw_only=True):
     """None when the response has no schema (401)."""
     facts: Facts | None = None
     """Constraints on the whole response body."""
+    headers: tuple[Field, ...] = ()
+    examples: tuple[Example, ...] = ()
 
     @property
     def is_reason(self) -> bool:
         """Whether the description is HTTP's own phrase for the code, which is the same in every language."""
         return _REASONS.get(self.code) == self.description
+
+
+class Credential(Record, frozen=True, kw_only=True):
+    """A security scheme that a request must satisfy."""
+
+    scheme: str
+    """The name of an entry in the source's `security_schemes`."""
+    scopes: tuple[str, ...] = ()
 
 
 class Operation(Record, frozen=True, kw_only=True):
@@ -204,8 +241,16 @@ class Operation(Record, frozen=True, kw_only=True):
     path: str
     kind: GroupVersionKind | None = None
     """The kind that is sent or returned. For a subresource it can differ from the kind of the page."""
+    webhook: bool = False
+    """Whether the API sends this request to its users. `path` is then the name of the webhook."""
+    summary: str = ""
+    """The heading of a REST operation."""
     description: str = ""
     deprecated: bool = False
+    servers: tuple[str, ...] = ()
+    """The base URLs of a REST operation. The source's `servers` describe them."""
+    security: tuple[tuple[Credential, ...], ...] = ()
+    """The alternative ways to authenticate. Each needs all of its credentials; an empty one is anonymous access."""
     parameters: tuple[str, ...] = ()
     """Keys into model/parameters.yaml, in the order of the page: path parameters (name, namespace, others), then
     query parameters, those of the path before those of the operation, each in the document's order."""
@@ -226,9 +271,14 @@ class Operation(Record, frozen=True, kw_only=True):
         """The identity of the operation, such as `GET /api/v1/pods`. An id can change between releases."""
         return f"{self.method} {self.path}"
 
+    @property
+    def is_rest(self) -> bool:
+        """Whether it belongs to an ordinary HTTP API, and not to a Kubernetes API server."""
+        return bool(self.tag) and not _GROUP_PATH.match(self.path)
+
     def used_types(self) -> Iterator[str]:
         """Yield the full names of the types in its request and responses."""
-        for part in (self.body, *self.responses):
+        for part in (self.body, *self.responses, *(header for each in self.responses for header in each.headers)):
             if part and part.type:
                 yield from iter_references(part.type)
 
@@ -313,6 +363,10 @@ class CommonDefinition(Record, frozen=True, kw_only=True):
     group: str | None = None
     """Null if the group is unknown, as for Quantity."""
     version: str = ""
+    package: str = ""
+    """For a type without a group, the heading that the index lists it under: `config.v1`."""
+    slug: str = ""
+    """The name of its file and page, if that is not derived from the name of the type."""
     source: str = ""
     links: tuple[Link, ...] = ()
     """Further reading, in the order of the page."""
@@ -373,6 +427,60 @@ class Omission(Record, frozen=True, kw_only=True):
     explanation: str
 
 
+class NamedText(Record, frozen=True, kw_only=True):
+    """A tag or an OAuth scope."""
+
+    name: str
+    description: str = ""
+
+
+class ServerVariable(Record, frozen=True, kw_only=True):
+    """A placeholder in the URL of a server."""
+
+    name: str
+    default: str = ""
+    enum: tuple[str, ...] = ()
+    description: str = ""
+
+
+class Server(Record, frozen=True, kw_only=True):
+    """A base URL of a REST API."""
+
+    url: str
+    description: str = ""
+    variables: tuple[ServerVariable, ...] = ()
+
+
+class OAuthFlow(Record, frozen=True, kw_only=True):
+    """One way to obtain an OAuth 2.0 token."""
+
+    name: str
+    """`authorizationCode`, `clientCredentials`, `implicit` or `password`."""
+    authorization_url: str = ""
+    token_url: str = ""
+    refresh_url: str = ""
+    scopes: tuple[NamedText, ...] = ()
+
+
+class SecurityScheme(Record, frozen=True, kw_only=True):
+    """One way to authenticate to a REST API."""
+
+    name: str
+    type: str
+    """`apiKey`, `http`, `oauth2`, `openIdConnect` or `mutualTLS`."""
+    description: str = ""
+    location: str = msgspec.field(name="in", default="")
+    """Where an API key is sent: `header`, `query` or `cookie`."""
+    parameter: str = ""
+    """The name of that header, query parameter or cookie."""
+    scheme: str = ""
+    """The HTTP authentication scheme, in lowercase: `basic`, `bearer`."""
+    bearer_format: str = ""
+    discovery_url: str = ""
+    """The OpenID Connect discovery document."""
+    flows: tuple[OAuthFlow, ...] = ()
+
+
 class Source(Record, frozen=True, kw_only=True):
     """One source document that the model was imported from."""
 
@@ -380,6 +488,15 @@ class Source(Record, frozen=True, kw_only=True):
     format: Literal["openapi-v2", "openapi-v3", "crd"]
     title: str = ""
     version: str = ""
+    description: str = ""
+    license: tuple[str, ...] = ()
+    """Its name and URL."""
+    contact: tuple[str, ...] = ()
+    """A name, an email address and a URL."""
+    terms_of_service: str = ""
+    servers: tuple[Server, ...] = ()
+    security_schemes: tuple[SecurityScheme, ...] = ()
+    tags: tuple[NamedText, ...] = ()
     left_out: tuple[Omission, ...] = ()
     """The parts of the API that the last import left out."""
 
@@ -399,7 +516,7 @@ class FormerPage(Record, frozen=True, kw_only=True):
     stem: str
     """`flowcontrol/flow-schema-v1beta3`."""
     type: str
-    """The full name of its first type, by which its successor is found."""
+    """The full name of its first type, or its first request (`GET /version`), which identifies its successor."""
 
 
 class Api(Record, frozen=True, kw_only=True):

@@ -28,6 +28,10 @@ class ImportRequest(Record, frozen=True, kw_only=True):
     """The source name for documents that apiglot.yml does not list. Default: the name of their file or folder."""
     strict: bool = False
     """Fail on input that would otherwise be skipped with a notice, like `strict` in apiglot.yml."""
+    cluster: bool = False
+    """Read a live cluster through kubectl, instead of the `sources` of apiglot.yml."""
+    context: str = ""
+    """The kubeconfig context of that cluster. Default: the current one."""
     edits: EditPolicy = "stop"
     """What to do with manual edits that the import would drop: fail, move them to overlays, or drop them."""
 

@@ -317,7 +317,7 @@ def _identity(parameter: Parameter) -> bytes:
     return msgspec.json.encode(_hashed_attributes(parameter), enc_hook=str)
 
 
-_SINCE_FORMAT_2 = frozenset({"badges"})
+_SINCE_FORMAT_2 = frozenset({"badges", "examples", "style", "explode"})
 """Attributes that count toward a hash only when set. Hashes are part of keys, which overlays and partials use."""
 
 
