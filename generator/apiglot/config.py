@@ -194,6 +194,8 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     `{domain}` and `{text}` for Weblate."""
     schemas: bool = False
     """Publish JSON Schemas with each locale, for editors and manifest validation."""
+    source_root: str = ""
+    """The directory that a `$ref` to another file must stay inside. Default: the directory of the source."""
     strict: bool = False
     """Fail an import on input that would otherwise be skipped with a notice."""
     limits: Limits = Limits()

@@ -85,6 +85,8 @@ class Project(ProjectState):
         only: Sequence[str | Selector] = (),
         name: str = "",
         strict: bool = False,
+        cluster: bool = False,
+        context: str = "",
         edits: EditPolicy = "stop",
         dry_run: bool = False,
     ) -> Import:
@@ -95,6 +97,8 @@ class Project(ProjectState):
             only: Import only these `GROUP[/VERSION[/KIND]]` selectors.
             name: The source's name in the model. Default: the file or directory name.
             strict: Fail on input that would otherwise be skipped with a notice.
+            cluster: Read a live cluster through kubectl.
+            context: The kubeconfig context of that cluster. Default: the current one.
             edits: If the import would drop manual edits: "stop", "keep" them as overlays, or "discard" them.
             dry_run: Compute the result without writing it.
 
@@ -113,6 +117,8 @@ class Project(ProjectState):
             only=selectors,
             source=name,
             strict=strict,
+            cluster=cluster,
+            context=context,
             edits=edits,
         )
         with nullcontext() if dry_run else self.lock():
