@@ -18,6 +18,7 @@ outputs: [{format: markdown, folder: "../website/{locale}/api", by: group}]
 paths: {site: ../public}
 repo_url: https://github.com/example/lamps
 schemas: true
+source_root: ..
 sources: {lamps: ../config/crd}
 strict: true
 texts: {drop_internal: true}
