@@ -257,9 +257,9 @@ def test_published_drafts_are_counted_apart_and_labelled_in_tree_and_search(proj
 
     assert (0, 100) == (index.coverage.percent, index.coverage.draft_percent)
     assert 'class="draft"' in next(row.term for row in index.tree.rows if row.path == "spec")
-    assert ["draft"] == [badge.name for badge in index.search.entries[0].badges]
-    assert "Also A bird. (draft)" == index.search.text
+    assert "draft" == index.search.draft_label == index.search.entries[0].draft_label
     build(project, "de")
+    assert json.loads((project / "out/search/index.json").read_bytes())["drafts"]["draft"]
     assert "Also A bird. (draft)" in (project / "out/llms.txt").read_text("utf-8")
 
 

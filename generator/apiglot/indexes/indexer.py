@@ -11,7 +11,7 @@ from apiglot.indexes.coverage import LinkFinder, measure_page
 from apiglot.indexes.field_tree import build_field_rows, build_field_tree
 from apiglot.indexes.navigation import build_navigation
 from apiglot.indexes.records import Indexes, PageCoverage, PageIndex
-from apiglot.indexes.search import build_search_page, format_draft_label
+from apiglot.indexes.search import build_search_page
 from apiglot.indexes.urls import is_rename
 
 
@@ -45,7 +45,6 @@ class Indexer:
             tree=build_field_tree(page, locale),
             search=build_search_page(page, self._document),
             coverage=self.measure_page(src_uri),
-            draft_label=format_draft_label(page, self._document),
             markdown=self._render_copy(src_uri),
             former_urls=tuple(self._former_urls[src_uri]),
         )

@@ -31,6 +31,8 @@ class SearchEntry(Record, frozen=True, kw_only=True):
     """The first sentence, or the method and path of an operation."""
     rest: str = ""
     """The remaining searchable text, including enum values and feature gates."""
+    draft_label: str = ""
+    """The word "draft" in the page's language, if the text contains an unreviewed translation."""
     badges: tuple[SearchBadge, ...] = ()
     type: str = ""
     """The section of a field's type, as `src_uri#anchor`."""
@@ -49,6 +51,8 @@ class SearchPage(Record, frozen=True, kw_only=True):
     version: str = ""
     text: str = ""
     rest: str = ""
+    draft_label: str = ""
+    """The word "draft" in the page's language, if the text contains an unreviewed translation."""
     aliases: tuple[str, ...] = ()
     """A kind's plural and short names."""
     apis: tuple[str, ...] = ()
@@ -117,8 +121,6 @@ class PageIndex(Record, frozen=True, kw_only=True):
     tree: FieldTree | None
     search: SearchPage
     coverage: PageCoverage | None
-    draft_label: str
-    """Appended to the page's description if that is a draft translation."""
     markdown: str
     """The page as CommonMark."""
     former_urls: tuple[str, ...]

@@ -19,7 +19,7 @@ from apiglot.document.nodes import (
     Section,
     SplitPage,
 )
-from apiglot.document.texts import draft_sources, first_sentence
+from apiglot.document.texts import draft_sources
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage, Shape
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph
 from apiglot.text.inline import plain_text, split_sentence
@@ -52,7 +52,8 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
         name=page.title,
         src_uri=page.src_uri,
         version=version,
-        text=text + format_draft_label(page, document),
+        text=text,
+        draft_label=_label_drafts(page.blocks[:1], document),
         rest=rest,
         aliases=tuple(dict.fromkeys(filter(None, aliases))),
         # A bare `v1` or `apps` would match too many queries.
@@ -66,9 +67,8 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
     )
 
 
-def format_draft_label(page: Page, document: Document) -> str:
-    """Return the text that follows a page's summary, where no badge fits, if the summary is a draft."""
-    return f" ({document.locale.phrase(phrases.DRAFT)})" if first_sentence(page.blocks).state == "draft" else ""
+def _label_drafts(blocks: tuple[Block, ...], document: Document) -> str:
+    return document.locale.phrase(phrases.DRAFT) if draft_sources(blocks) else ""
 
 
 def split_summary(paragraphs: Iterable[str]) -> tuple[str, str]:
@@ -90,6 +90,7 @@ def _index_section(section: Section, document: Document) -> SearchEntry:
         text=text,
         rest=rest,
         badges=_badges(section.details, document),
+        draft_label=_label_drafts(_searchable_blocks(section.details), document),
         children=tuple(_index_entry(field, document, is_field=True) for field in section.fields),
     )
 
@@ -105,6 +106,7 @@ def _index_entry(entry: Entry, document: Document, *, is_field: bool) -> SearchE
         text=text or document.locale.phrase(entry.body_text or ""),
         rest=rest,
         badges=_badges(details, document),
+        draft_label=_label_drafts(_searchable_blocks(details), document),
         type=f"{target.src_uri}#{target.anchor}" if target else "",
         shape=_SHAPES[entry.shape] if target or entry.shape == "map" else "",
     )
@@ -125,7 +127,7 @@ def _index_operations(operations: Iterable[OperationSection], document: Document
             name=document.locale.phrase(operation.title),
             anchor=operation.anchor,
             text=request,
-            badges=_badges(Details(blocks=operation.blocks), document),
+            draft_label=_label_drafts(operation.blocks, document),
             rest=" ".join(filter(None, (operation.rbac_verb, *_iter_plain(operation.blocks)))),
             children=tuple(_index_entry(entry, document, is_field=False) for entry in own),
         )
@@ -151,19 +153,14 @@ def _index_releases(page: ChangesPage, document: Document) -> Iterator[SearchEnt
 
 
 def _badges(details: Details, document: Document) -> tuple[SearchBadge, ...]:
-    labels = [(badge.label, badge.warning) for badge in details.badges]
-    if draft_sources(details.blocks):
-        labels.append((phrases.DRAFT, True))
-    return tuple([SearchBadge(name=document.locale.phrase(label), warning=warning) for label, warning in labels])
+    phrase = document.locale.phrase
+    return tuple([SearchBadge(name=phrase(badge.label), warning=badge.warning) for badge in details.badges])
 
 
 @lru_cache(maxsize=4096)
 def _describe(details: Details) -> tuple[str, str]:
     """Return the summary and the remaining searchable text of a type, field or parameter."""
-    blocks = [*details.blocks, *details.title, *filter(None, (details.values,)), *details.item_blocks]
-    for rule in details.rules:
-        blocks += (*rule.message, CodeBlock(text=rule.code))
-    text, rest = split_summary(_iter_plain(blocks))
+    text, rest = split_summary(_iter_plain(_searchable_blocks(details)))
     values = (
         each
         for phrase in (*details.constraints, *details.item_constraints)
@@ -173,6 +170,13 @@ def _describe(details: Details) -> tuple[str, str]:
     # Names such as feature gates have a capital letter; keywords such as `atomic` are on too many fields to help.
     names = dict.fromkeys(value for value in values if value != value.lower())
     return text, " ".join(filter(None, (rest, *names)))
+
+
+def _searchable_blocks(details: Details) -> tuple[Block, ...]:
+    blocks = [*details.blocks, *details.title, *filter(None, (details.values,)), *details.item_blocks]
+    for rule in details.rules:
+        blocks += (*rule.message, CodeBlock(text=rule.code))
+    return tuple(blocks)
 
 
 def _iter_plain(blocks: Iterable[Block]) -> Iterator[str]:

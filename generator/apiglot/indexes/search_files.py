@@ -48,6 +48,7 @@ def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[s
       child types]. An anchor that follows from the names is 0; a child whose anchor does not is [name, anchor]. A type
       is three times the number of its section, plus 1 for a list or 2 for a map.
     - `marks`: [badge, whether it is a warning, entry numbers...].
+    - `drafts`: the numbers of the entries with a draft translation, under the label to show.
     - `texts`: each distinct text once.
     - `says`: per entry, 0 for the next unused text, the 1-based number of an earlier text, or -1 for none.
     """
@@ -55,7 +56,10 @@ def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[s
     entries = tuple(_iter_entries(pages))
     numbers: dict[str, int] = {}
     badges: dict[SearchBadge, list[int]] = {}
+    drafts: dict[str, list[int]] = {}
     for number, (src_uri, entry) in enumerate(entries):
+        if entry.draft_label:
+            drafts.setdefault(entry.draft_label, []).append(number)
         if isinstance(entry, SearchEntry):
             numbers[f"{src_uri}#{entry.anchor}"] = number
             for badge in entry.badges:
@@ -63,6 +67,7 @@ def encode_pages(pages: Iterable[SearchPage]) -> tuple[dict[str, object], dict[s
     index = {
         "pages": [_encode_page(page, numbers) for page in pages],
         "marks": [[badge.name, int(badge.warning), *where] for badge, where in badges.items()],
+        "drafts": drafts,
         **_encode_texts(entry.text for _, entry in entries),
     }
     return index, _encode_texts(entry.rest for _, entry in entries)

@@ -113,8 +113,9 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
 
     def on_page_markdown(self, markdown: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> None:
         """Escape the title, which the theme prints as HTML, and label a draft description for llms.txt and crawlers."""
-        if (index := self.indexes.get(page.file.src_uri)) and page.meta.get("description"):
-            page.meta["description"] = f"{page.meta['description']}{index.draft_label}"
+        index = self.indexes.get(page.file.src_uri)
+        if index and index.search.draft_label and page.meta.get("description"):
+            page.meta["description"] = f"{page.meta['description']} ({index.search.draft_label})"
         title = page.meta.get("title")
         if title is not None:
             page.meta["title"] = escape(str(title) if "generated_by" in page.meta else unescape(str(title)))

@@ -16,7 +16,7 @@ const SHORTEST_MISTYPED = 4;
 const MOST_ANSWERED = 50;
 
 class SearchIndex {
-  constructor({ pages, marks, texts, says, glossary }) {
+  constructor({ pages, marks, drafts = {}, texts, says, glossary }) {
     this.language = new Language(glossary);
     this.tokens = new Map();
     this.stems = [];
@@ -32,6 +32,9 @@ class SearchIndex {
         this.entries[number].marks.push(this.#string(mark));
         if (loud) this.entries[number].loud = true;
       }
+    }
+    for (const [label, entries] of Object.entries(drafts)) {
+      for (const number of entries) this.entries[number].draft = label;
     }
     this.#connect();
   }

@@ -75,10 +75,10 @@ class Results {
   }
 
   // The first sentence, or the words of the rest that answer the query.
-  #text({ text, rest }) {
+  #text({ text, rest, draft }) {
     const { strings } = this.index;
     const later = rest !== undefined && !this.#holds(strings[text].text) && this.#holds(strings[rest].text);
-    return this.#marked(this.#excerpt(strings[later ? rest : text].text));
+    return this.#marked(this.#excerpt(strings[later ? rest : text].text)) + (draft ? ` <em class="draft">${escaped(draft)}</em>` : "");
   }
 
   #holds(text) {
