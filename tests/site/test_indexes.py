@@ -26,6 +26,7 @@ from apiglot.document.nodes import (
 )
 from apiglot.indexes.navigation import build_navigation
 from apiglot.pipeline.building import index_project
+from apiglot.pipeline.previewing import Regeneration
 from apiglot.site.worker import build_locale
 from click.testing import CliRunner
 
@@ -308,4 +309,16 @@ def test_language_switcher_is_checked_as_yaml(project):
 
     (finding,) = check_mkdocs_config(Project.load(project))
 
-    assert "has no /de/" in finding.message
+    assert "has no /de/" in repr(finding)
+
+
+def test_preview_follows_a_sample_manifest(project):
+    manifest = "apiVersion: zeta.example.com/v1\nkind: Goose\nmetadata:\n  name: {}\nspec:\n  nests: []\n"
+    write_files(project, {"samples/goose.yaml": manifest.format("first")})
+    configure(project, examples=["samples"])
+    regenerate = Regeneration(Project.load(project), ("en",))
+    regenerate()
+    write_files(project, {"samples/goose.yaml": manifest.format("second")})
+
+    assert project / "docs/en" / PAGE in regenerate()
+    assert "name: second" in regenerate.get_indexes("en")[PAGE].markdown

@@ -49,7 +49,9 @@ def test_untranslated_page_says_so():
 
 
 def test_drafts_count_neither_as_translated_nor_as_english():
-    assert "TRANSLATED: 0% OF THIS PAGE. UNREVIEWED DRAFTS: 80%." in annotate(SUMMARY, percent=0, draft_percent=80)
+    assert "REVIEWED TRANSLATIONS: 0% OF THIS PAGE. UNREVIEWED DRAFTS: 80%." in annotate(
+        SUMMARY, percent=0, draft_percent=80
+    )
     assert "untranslated" not in mark_untranslated('<article class="a">', PageCoverage(percent=0, draft_percent=80))
 
 

@@ -17,6 +17,7 @@ from apiglot.pipeline.documents import build_document
 from apiglot.pipeline.generating import create_writer, docs_plan
 from apiglot.pipeline.languages import Languages, shipped_catalogs
 from apiglot.pipeline.project import Project
+from apiglot.pipeline.samples import read_samples
 from apiglot.tree import File, Plan, apply, locked, read_tree
 
 
@@ -72,6 +73,7 @@ class Regeneration:
 
     def __init__(self, project: Project, locales: tuple[str, ...]) -> None:
         self._project = project
+        self._outline_inputs = _read_outline_inputs(project)
         self._locales = locales
         self._templates: tuple[Mapping[str, bytes], ...] = ()
         self._pages: dict[str, _LocalePages] = {}
@@ -139,11 +141,16 @@ class Regeneration:
     def _reload(self) -> None:
         """Read the project again, keeping everything that was derived from unchanged files."""
         current = Project(self._project.root)
-        if (current.config, current.model_files) != (self._project.config, self._project.model_files):
-            self._project, self._templates = current, ()
+        inputs = _read_outline_inputs(current)
+        if inputs != self._outline_inputs:
+            self._project, self._outline_inputs, self._templates = current, inputs, ()
         templates = tuple(map(read_tree, self._project.template_folders))
         if templates != self._templates:
             self._templates = templates
             self._pages = {locale: _LocalePages(self._project, locale) for locale in self._locales}
             self._project.languages = Languages(self._project)
         self._project.languages.reload_catalogs()
+
+
+def _read_outline_inputs(project: Project) -> object:
+    return project.config, project.model_files, read_samples(project.root, project.config.examples).samples

@@ -27,7 +27,7 @@ HOME = N_("Home")
 GUIDES = N_("Guides")
 
 PAGE_COVERAGE = N_("Translated: {share}% of this page. The rest is shown in English, with a mark.")
-PAGE_DRAFTS = N_("Translated: {share}% of this page. Unreviewed drafts: {drafts}%.")
+PAGE_DRAFTS = N_("Reviewed translations: {share}% of this page. Unreviewed drafts: {drafts}%.")
 PAGE_UNTRANSLATED = N_("This page is not translated yet; it is shown in English.")
 TRANSLATE_REST = N_("Translate the rest")
 TRANSLATE_PAGE = N_("Translate this page")
