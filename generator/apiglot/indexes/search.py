@@ -128,7 +128,7 @@ def _index_operations(operations: Iterable[OperationSection], document: Document
             anchor=operation.anchor,
             text=request,
             draft_label=_label_drafts(operation.blocks, document),
-            rest=" ".join(filter(None, (operation.rbac_verb, *_iter_plain(operation.blocks)))),
+            rest=" ".join((*operation.rbac_verbs, *_iter_plain(operation.blocks))),
             children=tuple(_index_entry(entry, document, is_field=False) for entry in own),
         )
 

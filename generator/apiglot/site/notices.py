@@ -72,7 +72,7 @@ class Notices:
                 # The title of a collapsible section is a button, so the link goes below it.
                 summary.addnext(lxml.html.fragment_fromstring(f'<p class="notice">{offer}</p>'))
             elif offer:
-                _append_to_text(element, lxml.html.fragments_fromstring(offer))
+                _append_to_text(element, list(lxml.html.fragments_fromstring(offer)))
         return str(lxml.html.tostring(root, encoding="unicode")).removeprefix("<body>").removesuffix("</body>")
 
     def _format_offer(self, link: MessageLink, *, with_suggestion: bool) -> str:

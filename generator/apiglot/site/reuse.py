@@ -67,7 +67,7 @@ def fingerprint_inputs(project: Path, locale: str, config: MkDocsConfig) -> dict
     if snippets is None:
         return {}
     paths = [project / FILE_NAME, project / progress_path(locale), *pages, *snippets]
-    for theme in filter(None, (config.theme.custom_dir, bundled_path("templates", "theme"))):
+    for theme in filter(None, (config.theme.custom_dir, str(bundled_path("templates", "theme")))):
         paths += _walk(Path(theme))
     for locales in (project / load_config(project).paths.locales, bundled_path("locales")):
         paths += (locales / locale / name for name in ("glossary.csv", "attribution.yaml", "LC_MESSAGES/ui.po"))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-_WORD = r"(?:[A-Za-z0-9.$~:/-]++|(?<=[A-Za-z0-9])_++(?=[A-Za-z0-9]))++"
+_WORD = r"(?>(?:[A-Za-z0-9.$~:/-]++|(?<=[A-Za-z0-9])_++(?=[A-Za-z0-9]))+)"
 # Python-Markdown converts inline markup first, so a value that contains any is left to it.
 _ATTRIBUTE = rf'(?:[#.]{_WORD}|[a-z][a-z-]*=(?:{_WORD}|"[^"\n{{}}\\`*_\[\]<>&]*"))'
 ATTRIBUTE_LIST = rf"\{{ ?{_ATTRIBUTE}(?: {_ATTRIBUTE})* ?\}}"

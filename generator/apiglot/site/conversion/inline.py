@@ -29,10 +29,10 @@ _TEXT = (
 )
 _NO_LIST = r"(?!\{)"
 _OPTIONAL_LIST = rf"(?:{ATTRIBUTE_LIST}(?![^`*\[]*\}})|{_NO_LIST})"
-_LINK = rf"\[(?:{_CODE}{_NO_LIST}|{_TEXT})++\]\({_URL}\){_OPTIONAL_LIST}|<https?://{_URL}>{_NO_LIST}"
-_SPAN = rf"{_TEXT}|{_CODE}{_NO_LIST}|{_LINK}|\[(?:{_TEXT})*+\](?!\()"
+_LINK = rf"\[(?>(?:{_CODE}{_NO_LIST}|{_TEXT})+)\]\({_URL}\){_OPTIONAL_LIST}|<https?://{_URL}>{_NO_LIST}"
+_SPAN = rf"{_TEXT}|{_CODE}{_NO_LIST}|{_LINK}|\[(?>(?:{_TEXT})*)\](?!\()"
 _EMPHASIS = "|".join(
-    rf"(?<![^ (]){mark}(?!\s)(?:{_SPAN})++(?<![\s*]){mark}(?![^ \n{{.,:;)]){_OPTIONAL_LIST}"
+    rf"(?<![^ (]){mark}(?!\s)(?>(?:{_SPAN})+)(?<![\s*]){mark}(?![^ \n{{.,:;)]){_OPTIONAL_LIST}"
     for mark in (r"\*", r"\*\*")
 )
 _PORTABLE = re.compile(rf"{_SPAN}|{_EMPHASIS}")

@@ -95,7 +95,7 @@ class PageConverter:
         }
         pieces[1::2] = [hrefs[href] for href in pieces[1::2]]
         page.content = "".join(pieces)
-        page.toc = get_toc(nest_toc_tokens(headings))  # type: ignore[arg-type]
+        page.toc = get_toc(nest_toc_tokens(headings))
         page.present_anchor_ids = anchors
         page.links_to_anchors = links
 
