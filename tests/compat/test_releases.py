@@ -17,6 +17,11 @@ from click.testing import CliRunner
 from tests.compat.freeze import HERE, list_anchors, list_json_keys, read_page
 from tests.compat.surface import describe_api, list_flags
 
+BOILERPLATE = re.compile(
+    r"Ü (?:Standard metadata of the|The version of the schema|The REST resource|More info: \S+/api-conventions\.md#)"
+)
+"""0e8087c described apiVersion, kind and metadata in every kind. No language has shown these texts since."""
+
 
 @pytest.fixture(scope="module", params=sorted(path.name for path in (HERE / "releases").iterdir()))
 def release(request):
@@ -44,8 +49,29 @@ def follow_redirect(path):
     page = read_page(path)
     for content in page.xpath("//meta[@http-equiv='refresh']/@content"):
         target = path.parent / re.search(r"url=([^#]*)", content)[1]
-        return read_page(target / "index.html" if target.is_dir() else target)
+        return follow_redirect(target / "index.html" if target.is_dir() else target)
     return page
+
+
+def commit_sources_then_edit(project):
+    """Give a frozen project its history. Format 1 has no other record of which text is the user's own."""
+    git = ["git", "-C", project, "-c", "user.name=Test", "-c", "user.email=test@example.com"]
+    file = project / "model/stock/bulb-v1.yaml"
+    edited = file.read_text(encoding="utf-8")
+    source = json.loads((project / "api.json").read_bytes())["definitions"]["com.example.stock.v1.Bulb"]
+    file.write_text(edited.replace("An edit of the model.", source["description"]), encoding="utf-8")
+    for command in ("init -q", "add -A", "commit -qm Import"):
+        subprocess.run([*git, *command.split()], check=True)
+    file.write_text(edited, encoding="utf-8")
+    subprocess.run([*git, "commit", "-qam", "Edit"], check=True)
+
+
+def test_without_history_an_import_names_a_replaced_edit_and_keeps_a_backup(project):
+    with chdir(project):
+        result = CliRunner().invoke(main, ["import", "crd.yaml", "api.json"], catch_exceptions=False)
+
+    assert "description of Bulb" in result.output
+    assert "An edit of the model." in (project / "model/.backup/stock/bulb-v1.yaml").read_text(encoding="utf-8")
 
 
 def test_commands_flags_and_choices_are_kept(interface):
@@ -102,6 +128,8 @@ def test_acknowledgements_still_match(project):
 @pytest.mark.slow
 @pytest.mark.parametrize("steps", [(), ("update",), ("update", "import crd.yaml api.json", "update")], ids=len)
 def test_the_site_keeps_its_urls_translations_and_customizations(interface, project, steps):
+    if len(steps) > 1:
+        commit_sources_then_edit(project)
     for command in (*steps, "build --strict"):
         run(project, command)
     site = project / "site"
@@ -109,10 +137,20 @@ def test_the_site_keeps_its_urls_translations_and_customizations(interface, proj
     for url, anchors in interface["urls"].items():
         assert (site / url).is_file(), url
         if anchors:
-            assert set(anchors.split()) - set(list_anchors(follow_redirect(site / url))) == set(), url
+            missing = set(anchors.split()) - set(list_anchors(follow_redirect(site / url)))
+            # This URL was only a redirect, whose heading nobody could link to.
+            assert missing <= ({"objectmeta"} if url.endswith("/object-meta/index.html") else set()), url
+    stored = "".join(path.read_text(encoding="utf-8") for path in project.glob("locales/de/LC_MESSAGES/*.po"))
     for url, translations in interface["translations"].items():
-        content = follow_redirect(site / url).text_content()
-        assert [text for text in translations if text not in content] == [], url
+        page = follow_redirect(site / url)
+        content = page.text_content()
+        # 0e8087c printed long URLs in full; they now have a title.
+        for link in page.xpath("//a[starts-with(@href, 'https://')]"):
+            link.text = link.get("href")
+        content += page.text_content()
+        hidden = {text for text in translations if text not in content}
+        assert [text for text in hidden if not BOILERPLATE.match(text) or text not in stored] == [], url
+        assert not hidden or interface["package"] == "generator", url
     everything = "".join(read_page(path).text_content() for path in site.glob("de/**/index.html"))
     for text in ("Ü An edit of the model", "Ü Our own words", "Ü Our sample", "spec.oil"):
         assert text in everything

@@ -48,11 +48,16 @@ def test_every_translation_stays_on_the_pages(root, data, tmp_path, commit, modu
     assert "lang=en" not in pages
     # 0e8087c also showed "create a Pod" and "Standard object's metadata.", which no language has shown since.
     hidden = [marked[marker] for marker in marked.keys() - set(re.findall(r"Ü\d+ü", pages))]
+    if commit == "9a36c76":
+        # One paragraph was cut in v1 but not in v1beta1. Both pages now show the translation of the whole paragraph.
+        assert hidden.pop().msgid.startswith("matchPolicy ")
     paths = [parse_reference(":".join(place)) for entry in hidden for place in entry.occurrences]
     assert [path for path in paths if path.field != "metadata" and not path.owner.startswith("operations/")] == []
     assert len(hidden) == boilerplate
 
     Project.load(folder).update_catalogs()
 
+    stored = "".join(file.read_text(encoding="utf-8") for file in folder.glob("locales/de/LC_MESSAGES/*.po"))
+    assert marked.keys() == set(re.findall(r"Ü\d+ü", stored))
     for file in folder.glob("locales/de/LC_MESSAGES/*.po"):
         assert file.stem == "ui" or all(entry.translated() for entry in polib.pofile(file)), file.name

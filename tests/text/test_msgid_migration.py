@@ -106,6 +106,14 @@ def test_a_translation_of_the_whole_text_wins():
     assert published("A lamp. Read-only.", po({"A lamp.": "X.", "A lamp. Read-only.": "Y."})) == ["Y."]
 
 
+def test_a_translators_words_win_over_stock_wording():
+    text = "Must be A or B. Defaults to B."
+    table = '\n\nPossible enum values:\n - `"A"`\n - `"B"`'
+    api = result(crd({"a": {"description": text + table}, "b": {"description": text}})).api
+
+    assert published(text, po({"Must be A or B.": "X."}, "ko"), api=api) == ["X. 기본값: B."]
+
+
 def test_a_translation_that_the_previous_upgrade_made_fuzzy_is_published_again():
     file = po({"A lamp.": "Ganz."}, flags=("fuzzy",), previous="A lamp. Read-only.")
 
@@ -126,11 +134,12 @@ def test_a_po_file_that_arrives_after_the_upgrade_is_migrated():
     assert published("A lamp. Read-only.", po({"A lamp.": "X."}), pots=(current,)) == ["X. Read-only."]
 
 
-def test_a_split_message_keeps_its_context():
+@pytest.mark.parametrize(("before", "block"), [("", ""), ("", ":1"), ("Immutable.\n\n", ":2")])
+def test_a_split_message_keeps_its_context(before, block):
     stored = Catalogs(catalogs=(po({"A lamp.": "X."}, msgctxt="own"),))
-    splits = {"org.example.v1.Widget.spec/a": "own"}
+    splits = {f"org.example.v1.Widget.spec/a{block}": "own"}
 
-    (file,) = migrate_catalogs(stored, lambda: api_with("A lamp. Read-only."), splits).catalogs
+    (file,) = migrate_catalogs(stored, lambda: api_with(f"{before}A lamp. Read-only."), splits).catalogs
 
     assert file.by_key["own", "A lamp. Read-only."].msgstr == "X. Read-only."
 

@@ -79,6 +79,9 @@ def _find_cuts(described: Described, keys: Sequence[MessageKey], splits: Splits)
         if text:
             siblings.append(old)
         if old != key:
+            if key[0] and key[0] != old[0]:
+                # The user has already renumbered the rule.
+                changes.append(MsgidChange((key[0], text), (key,), described.place.domain, removed))
             changes.append(MsgidChange(old, (key,), described.place.domain, removed))
     yield from (change._replace(siblings=tuple(siblings)) for change in changes)
 

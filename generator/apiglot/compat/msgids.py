@@ -42,7 +42,8 @@ def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Sp
     @cache
     def find_changes() -> list[MsgidChange]:
         known = {text for each in catalogs.catalogs for entry in each.entries for text in (entry.msgid, entry.previous)}
-        return list(find_msgid_changes(load_api(), splits, known))
+        # One paragraph may have been cut differently in two places. The translation that covers the most goes first.
+        return sorted(find_msgid_changes(load_api(), splits, known), key=lambda change: len(change.cut))
 
     migrated: list[Catalog] = []
     for locale in dict.fromkeys(catalog.locale for catalog in catalogs.catalogs):
