@@ -132,7 +132,10 @@ def _validate_stems(stems: str, where: str, lineno: int) -> None:
         message = f"{stems!r} repeats a group, which can make matching very slow; list the forms with | instead"
         raise CatalogError(message, where=where, lineno=lineno)
     try:
-        compile_stems(stems)
+        # Not `compile_stems`: its character ranges take milliseconds per row, and every command reads the glossaries.
+        for word in stems.split():
+            if not word.replace("|", "").isalnum():
+                re.compile(f"(?:{word})")
     except re.error as error:
         message = f"{stems!r} is not a valid regular expression: {error.msg}"
         raise CatalogError(message, where=where, lineno=lineno) from None
@@ -154,7 +157,7 @@ def compile_stems(stems: str) -> re.Pattern[str]:
     """
     # Atomic groups prevent backtracking into a word that was already matched.
     words = (rf"(?>(?:{word})\w*)" for word in stems.split())
-    return re.compile(WORD_START + r"\s+".join(words), re.IGNORECASE)
+    return re.compile(WORD_START + "(?i:" + r"\s+".join(words) + ")")
 
 
 glossary = parse_glossary  # TEMP-ALIAS
