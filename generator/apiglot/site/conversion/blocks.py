@@ -91,7 +91,8 @@ def _convert_block(block: str) -> tuple[str, str]:
 def _convert_line(tag: str, line: str) -> str:
     text, attributes = split_attributes(line, " ")
     html = convert_inline(text)
-    if text != text.strip() or (attributes and " {" in html.rpartition(">")[2]):
+    # Python-Markdown may take other braces, before the first element or after the last, for the attribute list.
+    if text != text.strip() or (" {" in text and " {" in html.partition("<")[0] + html.rpartition(">")[2]):
         raise UnsupportedSyntaxError(line)
     return f"<{tag}{attributes}>{html}</{tag}>"
 
