@@ -189,9 +189,7 @@ def test_what_is_wrong_in_a_configuration_is_said(tmp_path: Path):
     shared = tmp_path / "mkdocs.yml"
     shared.write_text(shared.read_text(encoding="utf-8").replace("name: material", "name: nowhere"), encoding="utf-8")
 
-    with pytest.raises(
-        ConfigError, match=r"Unrecognised theme name: 'nowhere'.*; correct it there, or in mkdocs\.yml$"
-    ):
+    with pytest.raises(ConfigError, match=r"Unrecognised theme name: 'nowhere'.*; fix it there or in mkdocs\.yml$"):
         build_site(site)
 
 
