@@ -226,5 +226,5 @@ def test_host_that_this_machine_has_not_is_the_fault():
 
 
 def test_port_in_use_is_named(preview: Preview):
-    with pytest.raises(OutputError, match=f"port {preview.port}"):
+    with pytest.raises(OutputError, match=f":{preview.port}.*--port"):
         Preview("127.0.0.1", preview.port)
