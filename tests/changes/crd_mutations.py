@@ -120,13 +120,18 @@ def _for_object(node, random):
     }
 
 
-def guess_value(node):
-    """Return a value that is probably valid. The server decides."""
+def guess_value(node, member=""):
+    """Return a value that is probably valid. `member` is the preferred member of a union."""
     if "enum" in node:
         return node["enum"][0]
     if node.get("type") == "object":
         names = [*node.get("required", ()), *node.get("oneOf", [{}])[0].get("required", ())]
-        return {name: guess_value(node["properties"][name]) for name in names}
+        fields = node.get("properties", {})
+        # Gateway API has unions whose `type` names a field, and its references need a port.
+        types = {each.lower(): each for each in fields.get("type", {}).get("enum", ())}
+        chosen = [name for name in (member, *fields) if name.lower() in types][:1]
+        value = {name: guess_value(fields[name]) for name in (*names, *chosen, "port", "service") if name in fields}
+        return value | {"type": types[chosen[0].lower()]} if chosen else value
     if node.get("type") == "array":
         return [guess_value(node["items"])]
     if node.get("type") == "string":
@@ -167,4 +172,5 @@ def embed(schema, path, value):
     inner = embed(child, path[1:], value)
     if step == 0:
         return [] if inner is ABSENT else [inner]
-    return {key: each for key, each in (guess_value(schema) | {step: inner}).items() if each is not ABSENT}
+    result = guess_value(schema, member=step) | {step: inner}
+    return {key: each for key, each in result.items() if each is not ABSENT}

@@ -5,7 +5,17 @@ from __future__ import annotations
 from typing import Any
 
 from apiglot.changes.rules import RULES
-from apiglot.model.api import Api, Facts, Field, PrinterColumn, RequiredSet, ScaleSubresource, Union, Validation
+from apiglot.model.api import (
+    Api,
+    Credential,
+    Facts,
+    Field,
+    PrinterColumn,
+    RequiredSet,
+    ScaleSubresource,
+    Union,
+    Validation,
+)
 from apiglot.model.types import GroupVersionKind, Json, parse_type
 
 from tests.changes.builders import (
@@ -149,6 +159,10 @@ GIVEN: dict[str, Example] = {
     "operation-kind-changed": of_operations({}, {"kind": GroupVersionKind(version="v1", kind="Scale")}),
     "parameter-added": (with_parameters(), with_parameters(parameter())),
     "parameter-became-required": (with_parameters(parameter()), with_parameters(parameter(required=True))),
+    "security-tightened": of_operations({}, {"security": ((Credential(scheme="key"),),)}),
+    "security-changed": of_operations(*({"security": ((Credential(scheme=name),),)} for name in ("key", "token"))),
+    "server-added": of_operations({}, {"servers": ("https://example.com",)}),
+    "serialization-changed": (with_parameters(parameter()), with_parameters(parameter(style="pipeDelimited"))),
     "body-added": of_operations({}, {"body": body()}),
     "body-became-required": of_operations({"body": body()}, {"body": body(required=True)}),
     "response-added": of_operations({}, {"responses": (response(),)}),

@@ -10,7 +10,9 @@ from apiglot.changes.diff import find_changes
 from apiglot.model.api import (
     Api,
     Body,
+    Credential,
     Definition,
+    Example,
     Facts,
     Field,
     Operation,
@@ -33,6 +35,7 @@ FACTS: dict[str, Any] = {
     "description": "D",
     "default": Json(None),
     "example": Json(0),
+    "examples": (Example(value=Json(0)),),
     "enum": (Json("A"),),
     "nullable": True,
     "read_only": True,
@@ -66,7 +69,7 @@ EDGES = {"exclusive_minimum", "exclusive_maximum"}
 """They mean something only beside a bound, and have a test of their own."""
 NO_MEANING: dict[type[Record], set[str]] = {
     Field: {"since", "badges"},
-    Definition: {"since", "heading", "badges"},
+    Definition: {"since", "heading", "bases", "badges"},
     Parameter: {"badges"},
     Operation: {"tag", "badges", "source"},
     Resource: {"source", "go_import", "since", "example", "links", "samples", "path_badges", "unserved_versions"},
@@ -78,7 +81,7 @@ IDENTITY: dict[type[Record], set[str]] = {
     Field: {"name"},
     Definition: {"name", "fields"},
     Parameter: {"key", "name", "location"},
-    Operation: {"method", "path", "parameters"},
+    Operation: {"method", "path", "webhook", "parameters"},
     Resource: {"group", "version", "kind", "definitions", "operations"},
     Response: {"code"},
     Body: set(),
@@ -87,8 +90,11 @@ IDENTITY: dict[type[Record], set[str]] = {
 SAMPLES: dict[type[Record], dict[str, Any]] = {
     Field: {**FACTS, "required": True},
     Definition: {**FACTS, "kinds": (GroupVersionKind(version="v1", kind="Widget"),)},
-    Parameter: {**FACTS, "required": True},
+    Parameter: {**FACTS, "style": "label", "explode": False, "required": True},
     Operation: {
+        "summary": "S",
+        "servers": ("/",),
+        "security": ((Credential(scheme="key"),),),
         "id": "other",
         "action": "get",
         "kind": GroupVersionKind(version="v1", kind="Scale"),
@@ -113,8 +119,20 @@ SAMPLES: dict[type[Record], dict[str, Any]] = {
         "status_subresource": True,
         "scale_subresource": ScaleSubresource(spec_replicas_path=".a", status_replicas_path=".b"),
     },
-    Response: {"description": "D", "type": None, "facts": Facts(max_items=1)},
-    Body: {"description": "D", "type": parse_type("number"), "required": True, "facts": Facts(max_items=1)},
+    Response: {
+        "description": "D",
+        "type": None,
+        "headers": (field(),),
+        "facts": Facts(max_items=1),
+        "examples": FACTS["examples"],
+    },
+    Body: {
+        "description": "D",
+        "type": parse_type("number"),
+        "required": True,
+        "facts": Facts(max_items=1),
+        "examples": FACTS["examples"],
+    },
 }
 
 

@@ -9,12 +9,14 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+import yaml
 from apiglot.changes.change import Change
 from apiglot.changes.diff import find_changes
 from apiglot.changes.report import group_entries
 from apiglot.model.api import Api
 from apiglot.sources import Document, import_documents
 
+from tests.changes.crd_mutations import walk
 from tests.changes.mutations import mutate
 from tests.changes.rawcompare import raw_differences, told_differences
 from tests.sources import real
@@ -160,3 +162,17 @@ def test_rules_of_one_list_that_look_alike_are_paired_by_their_messages(routes: 
 
     assert 2 == len({change.base[:30] for change in changed})
     assert all(change.base[:30] == change.revision[:30] for change in changed)
+
+
+def test_rules_about_new_mirror_fields_are_no_errors(data):
+    """Gateway API 1.3 added `percent` and `fraction`, and a rule that they exclude each other."""
+    revision = (data / "crds/gateway-api_grpcroutes_standard.yaml").read_bytes()
+    base = yaml.load(revision, yaml.CSafeLoader)
+    for path, node in walk(base["spec"]["versions"][0]["schema"]["openAPIV3Schema"]):
+        if path[-1:] == ("requestMirror",):
+            del node["properties"]["percent"], node["properties"]["fraction"], node["x-kubernetes-validations"]
+
+    found = list(find_changes(imported("gateway", json.dumps(base).encode()), imported("gateway", revision)))
+
+    assert ["implied", "implied"] == [change.adjustment for change in of_rule(found, "validation-added")]
+    assert {"compatible"} == {change.effect for change in found}

@@ -73,6 +73,7 @@ type: number | multipleOf: 0.3 | multipleOf: 0.1 | compatible
 type: integer, format: int32 | - | maximum: 2147483647 | compatible
 type: integer, minimum: 0, maximum: 999 | - | format: int32 | compatible
 type: integer | format: int32 | format: int64 | compatible
+type: integer | format: int64 | format: int32 | may-break
 type: integer, minimum: 1, maximum: 3 | - | enum: [1, 2, 3] | compatible
 type: integer | k-validations: [{rule: self < 6}] | maximum: 5 | compatible
 type: number | enum: [1, 2] | enum: [1.0, 2.0] | compatible

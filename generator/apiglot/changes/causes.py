@@ -10,10 +10,7 @@ from apiglot.changes.change import Change, change_order
 from apiglot.changes.models import Index, ModelPair, Side, parse_group_version
 from apiglot.changes.resources import hide_as_implied
 from apiglot.model.order import reached
-from apiglot.model.types import (
-    parse_type,
-    refs,
-)
+from apiglot.model.types import parse_type, refs
 
 _KIND_RULES = {
     "removed": ("kind-removed", "version-removed", "version-unserved"),

@@ -12,14 +12,9 @@ from msgspec.structs import replace
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.pairing import compare_choices, compare_validations
-from apiglot.changes.tables import Comparison, compare_records, flag_row, optional_row, set_row, value_row
-from apiglot.model.api import (
-    Facts,
-    Number,
-)
-from apiglot.model.types import (
-    Json,
-)
+from apiglot.changes.tables import Comparison, compare_records, flag_row, format_value, optional_row, set_row, value_row
+from apiglot.model.api import Facts, Number
+from apiglot.model.types import Json
 from apiglot.text.blocks import EnumTable
 from apiglot.text.description import parse_description
 
@@ -118,6 +113,10 @@ def _compare_read_only(_base: Facts, revision: Facts, location: Location) -> Ite
         yield location.create_change("read-only-removed", variant="required" if is_required else "")
 
 
+def _compare_examples(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+    yield location.create_change("example-changed", format_value(base.examples), format_value(revision.examples))
+
+
 def _compare_items(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
     """Compare the constraints on list items or map values."""
     yield from compare_records(base.items or Facts(), revision.items or Facts(), location.enter_items(), FACTS)
@@ -178,6 +177,7 @@ FACTS: tuple[Comparison, ...] = (
     value_row("title", "title-changed"),
     (("description",), compare_descriptions),
     value_row("example", "example-changed"),
+    (("examples",), _compare_examples),
     optional_row("default", "default"),
     (("enum",), _compare_enums),
     (("read_only",), _compare_read_only),

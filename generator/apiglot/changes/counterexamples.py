@@ -187,6 +187,8 @@ class _Search:
 
     def _is_caused_by_change(self, problem: Problem) -> bool:
         change, route = self._change, self._route
+        if problem.keyword == "format" and problem.rule == "int32":
+            return False  # The server does not enforce it.
         if self._is_about_absence or change.rule.startswith("nullable-"):
             is_missing = problem.keyword == "required" and problem.message.startswith(repr(change.field))
             counts_fields = change.adjustment == "undecided" and problem.keyword.endswith(("Properties", "Of"))

@@ -7,15 +7,15 @@ from typing import Any
 
 from apiglot.changes.causes import hide_implied_changes
 from apiglot.changes.change import Change, change_order
+from apiglot.changes.constraints import compare_descriptions
 from apiglot.changes.conversion import compare_conversions
 from apiglot.changes.counterexamples import attach_counterexamples
+from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
 from apiglot.changes.operations import compare_operations
 from apiglot.changes.resources import compare_resources
 from apiglot.changes.schemas import compare_definitions
-from apiglot.model.api import (
-    Api,
-)
+from apiglot.model.api import Api
 
 
 def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), search: bool = True) -> Iterator[Change]:
@@ -30,9 +30,27 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     if base == revision:
         return
     models = ModelPair(base, revision)
-    steps = (compare_resources, compare_conversions, _compare_all_definitions, compare_operations)
+    steps = (
+        compare_resources,
+        compare_conversions,
+        _compare_all_definitions,
+        compare_operations,
+        _compare_introductions,
+    )
     found = hide_implied_changes((change for step in steps for change in step(models)), models)
     yield from sorted(attach_counterexamples(found, models, examples) if search else found, key=change_order)
+
+
+def _compare_introductions(models: ModelPair) -> Iterator[Change]:
+    """Compare the descriptions of REST documents and their tags."""
+    old, new = (
+        {f"API {source.title}": source for source in index.sources.values()}
+        | {f"tag {tag.name}": tag for source in index.sources.values() for tag in source.tags}
+        for index in (models.base, models.revision)
+    )
+    for name in old.keys() & new.keys():
+        if old[name].description != new[name].description:
+            yield from compare_descriptions(old[name], new[name], Location(path=name, label=name))
 
 
 def _compare_all_definitions(models: ModelPair) -> Iterator[Change]:

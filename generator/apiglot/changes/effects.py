@@ -195,6 +195,12 @@ def _judge_embedding(_change: Change, context: Context) -> str:
     return "enforced" if context.is_crd and context.new.prunes and not declared else ""
 
 
+def _judge_type(change: Change, context: Context) -> str:
+    """kube-apiserver 1.34 does not enforce the range of a numeric format, but a typed client may fail to decode it."""
+    is_format_only = context.old.scalar == context.new.scalar in ("integer", "number")
+    return "undecided" if context.is_crd and change.variant == "narrowed" and is_format_only else ""
+
+
 def _judge_status(_change: Change, context: Context) -> str:
     return "implied" if "status" not in context.old.fields and context.old.prunes else ""
 
@@ -298,6 +304,7 @@ def _is_stricter_keyword(key: str, first: Any, second: Any) -> bool:
 
 _JUDGES: dict[str, Callable[[Change, Context], str]] = {
     "status-subresource-added": _judge_status,
+    "type-changed": _judge_type,
     "field-added": _judge_added_field,
     "field-removed": _judge_removed_field,
     "field-became-required": _judge_required,

@@ -11,18 +11,8 @@ from typing import Any, TypeVar
 
 from msgspec.structs import replace
 
-from apiglot.model.api import (
-    OBJECT_FACTS,
-    Definition,
-    Facts,
-    Field,
-)
-from apiglot.model.types import (
-    Array,
-    Map,
-    Ref,
-    Type,
-)
+from apiglot.model.api import OBJECT_FACTS, Definition, Facts, Field
+from apiglot.model.types import Array, Map, Ref, Type
 
 _Holder = TypeVar("_Holder", Field, Definition)
 

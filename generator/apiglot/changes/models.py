@@ -14,26 +14,12 @@ from apiglot.changes.empty_objects import define_empty_objects
 from apiglot.changes.location import WRITE_ONLY, Location
 from apiglot.changes.nodes import Node, iter_json_leaves
 from apiglot.kubernetes.metadata import is_custom_resource
-from apiglot.model.api import (
-    Api,
-    Body,
-    Definition,
-    Facts,
-    Field,
-    Operation,
-    Page,
-    Parameter,
-    Resource,
-    Response,
-)
+from apiglot.model.api import Api, Body, Definition, Facts, Field, Operation, Page, Parameter, Resource, Response
 from apiglot.model.order import reached
-from apiglot.model.types import (
-    GroupVersionKind,
-    Ref,
-    Type,
-    refs,
-    stability,
-)
+from apiglot.model.types import GroupVersionKind, Ref, Type, refs, stability
+
+Part = Parameter | Body | Response | Field
+"""A part of a request or a response. A `Field` is a response header."""
 
 _STAGES = {"": 0, "beta": 1, "alpha": 2}
 _VERSIONED_PATH = re.compile(r"/(?:api|apis/([^/]+))/(v[^/]+)(?:/|\Z)")
@@ -73,6 +59,7 @@ class Index:
         self.definitions = {each.name: each for page in api.pages() for each in page.definitions}
         self.pages = {each.name: page for page in api.pages() for each in page.definitions}
         self.parameters = {parameter.key: parameter for parameter in api.parameters}
+        self.sources = {source.name: source for source in api.sources}
         self.discovery = api.discovery
         self.operations: dict[str, tuple[Operation, Location]] = {}
         """By request: `GET /api/v1/pods`. The location has a direction only if it is not a Kubernetes operation."""
@@ -108,12 +95,13 @@ class Index:
     @cached_property
     def directions(self) -> dict[str, Direction]:
         """The direction of each definition that a REST operation uses."""
-        sent: list[Parameter | Body | Response | None] = []
-        received: list[Parameter | Body | Response | None] = []
+        sent: list[Part | None] = []
+        received: list[Part | None] = []
         for operation, location in self.operations.values():
             if location.direction:
-                sent += (operation.body, *(self.parameters[key] for key in operation.parameters))
-                received += operation.responses
+                inputs, outputs = (received, sent) if operation.webhook else (sent, received)
+                inputs += (operation.body, *(self.parameters[key] for key in operation.parameters))
+                outputs += (part for each in operation.responses for part in (each, *each.headers))
         requests = self._find_reachable(sent, skip=lambda field: field.read_only)
         responses = self._find_reachable(received, skip=lambda field: WRITE_ONLY in field.other_rules)
         return {
@@ -121,9 +109,7 @@ class Index:
             for name in requests | responses
         }
 
-    def _find_reachable(
-        self, parts: list[Parameter | Body | Response | None], skip: Callable[[Field], bool]
-    ) -> set[str]:
+    def _find_reachable(self, parts: list[Part | None], skip: Callable[[Field], bool]) -> set[str]:
         pending = [name for part in parts if part for name in _iter_references(part.type, get_facts(part))]
         found: set[str] = set()
         while pending:
@@ -136,7 +122,7 @@ class Index:
         return found
 
 
-def get_facts(part: Parameter | Body | Response) -> Facts:
+def get_facts(part: Part) -> Facts:
     """Return the constraints of a parameter, body or response."""
     return part if isinstance(part, Facts) else part.facts or Facts()
 

@@ -8,22 +8,19 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from apiglot.changes.access import compare_access
 from apiglot.changes.change import Change, severity_order
 from apiglot.changes.constraints import compare_descriptions
 from apiglot.changes.location import Location
-from apiglot.changes.models import Index, ModelPair, get_facts
+from apiglot.changes.models import Index, ModelPair, Part, get_facts
 from apiglot.changes.nodes import Node
-from apiglot.changes.schemas import SchemaComparer
+from apiglot.changes.schemas import FIELD, SchemaComparer
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
-from apiglot.model.api import (
-    Body,
-    Operation,
-    Parameter,
-    Response,
-)
+from apiglot.model.api import Body, Field, Operation, Parameter, Response
+from apiglot.model.types import Array, Map, Object
 
 _PLACEHOLDER = re.compile(r"\{([^{}]*)\}")
-_Part = Parameter | Body | Response
+_Input = Parameter | Body | Field
 
 
 def compare_operations(models: ModelPair) -> Iterator[Change]:
@@ -73,10 +70,15 @@ def _compare_operation(base: Operation, revision: Operation, location: Location,
     """Yield the changes to one operation, with paths relative to it."""
     if all(each.id == f"{each.method.lower()}{each.path}" for each in (base, revision)):
         base = replace(base, id=revision.id)  # The importer derived both ids from the path.
-    yield from compare_records(base, revision, location, OPERATION)
+    if bool(base.source) != bool(revision.source):
+        base, revision = _strip_to_format_1(base), _strip_to_format_1(revision)
+    yield from compare_records(_join_texts(base), _join_texts(revision), location, OPERATION)
     request = response = location
     if location.direction:
         request, response = replace(location, direction="request"), replace(location, direction="response")
+    if base.webhook:
+        request, response = response, request
+    yield from compare_access(base, revision, request, models)
     old, new = _index_parameters(base, models.base), _index_parameters(revision, models.revision)
     for key, parameter in (old | new).items():
         if old.get(key) != new.get(key):
@@ -91,6 +93,18 @@ def _compare_operation(base: Operation, revision: Operation, location: Location,
         yield from _compare_responses(base, revision, response, models)
 
 
+def _strip_to_format_1(operation: Operation) -> Operation:
+    """Remove the attributes that model format 1 did not store, because there they are unknown rather than absent."""
+    body = operation.body and replace(operation.body, facts=None, examples=())
+    responses = tuple(replace(each, facts=None, headers=(), examples=()) for each in operation.responses)
+    return replace(operation, servers=(), security=(), body=body, responses=responses)
+
+
+def _join_texts(operation: Operation) -> Operation:
+    texts = dict.fromkeys(filter(None, (operation.summary, operation.description)))
+    return replace(operation, summary="", description="\n\n".join(texts))
+
+
 def _index_parameters(operation: Operation, index: Index) -> dict[tuple[str, str | int], Parameter]:
     """Key parameters as the server identifies them: path parameters by position, headers regardless of case."""
     placeholders = _PLACEHOLDER.findall(operation.path)
@@ -103,9 +117,7 @@ def _index_parameters(operation: Operation, index: Index) -> dict[tuple[str, str
     return parameters
 
 
-def _compare_presence(
-    subject: str, base: Parameter | Body | None, revision: Parameter | Body | None, location: Location
-) -> Change:
+def _compare_presence(subject: str, base: _Input | None, revision: _Input | None, location: Location) -> Change:
     variant = "required" if revision and revision.required else ""
     return location.compare_optional(subject, base and base.type, revision and revision.type, variant=variant)
 
@@ -131,15 +143,30 @@ def _compare_responses(base: Operation, revision: Operation, location: Location,
             yield location.compare_optional("response", code, None, variant="success" if is_success else "")
         else:
             yield from _compare_schemas(old[code], new[code], location.extend(f" response {code}"), models)
+            yield from _compare_headers(old[code], new[code], location.extend(f" response {code} header "), models)
 
 
-def _compare_schemas(base: _Part, revision: _Part, location: Location, models: ModelPair) -> Iterator[Change]:
+def _compare_headers(base: Response, revision: Response, location: Location, models: ModelPair) -> Iterator[Change]:
+    old, new = ({header.name.lower(): header for header in each.headers} for each in (base, revision))
+    for name in sorted(old.keys() | new.keys()):
+        if name in old and name in new:
+            yield from _compare_schemas(old[name], new[name], location.extend(name), models)
+        else:
+            yield _compare_presence("field", old.get(name), new.get(name), location.extend(name))
+
+
+def _compare_schemas(base: Part, revision: Part, location: Location, models: ModelPair) -> Iterator[Change]:
     old, new = get_facts(base), get_facts(revision)
-    if not isinstance(base, Parameter):
-        old, new = (replace(get_facts(each), description=each.description) for each in (base, revision))
+    if isinstance(base, Body | Response):
+        old, new = (
+            replace(get_facts(each), description=each.description, examples=each.examples + get_facts(each).examples)
+            for each in (base, revision)
+        )
     if base.type and revision.type:
         nodes = Node(base.type, old, models.base.definitions), Node(revision.type, new, models.revision.definitions)
-        yield from SchemaComparer().compare_values(old, new, location.with_schemas(*nodes), PARAMETER)
+        yield from SchemaComparer().compare_values(
+            old, new, location.with_schemas(*nodes), FIELD if isinstance(base, Field) else PARAMETER
+        )
         return
     if base.type or revision.type:
         yield location.create_change(
@@ -147,6 +174,14 @@ def _compare_schemas(base: _Part, revision: _Part, location: Location, models: M
         )
     if old.description != new.description:
         yield from compare_descriptions(old, new, location)
+
+
+def _compare_serialization(base: Parameter, revision: Parameter, location: Location) -> Iterator[Change]:
+    old, new = base.serialization, revision.serialization
+    is_collection = isinstance(location.context.old.type, Array | Map | Object)
+    adjustment = "equivalent" if old == new or (old[0] == new[0] and not is_collection) else ""
+    operands = (f"{style}, exploded" if explode else style for style, explode in (old, new))
+    yield location.create_change("serialization-changed", *operands, adjustment=adjustment)
 
 
 def _media_type_row(attribute: str) -> Comparison:
@@ -168,6 +203,7 @@ def _normalize_media_type(name: str) -> str:
 
 PARAMETER: tuple[Comparison, ...] = (
     flag_row("required", "parameter-became-required", "parameter-became-optional"),
+    (("style", "explode"), _compare_serialization),
     (("key", "name", "location", "type"), None),
 )
 """The attributes that a parameter adds to `Facts`."""
@@ -180,6 +216,7 @@ OPERATION: tuple[Comparison, ...] = (
     flag_row("deprecated", "deprecation-added", "deprecation-removed"),
     _media_type_row("consumes"),
     _media_type_row("produces"),
+    (("servers", "security"), None),
     (("method", "path", "parameters", "body", "responses", "tag", "badges", "source"), None),
 )
 """How each attribute of an operation is compared."""

@@ -10,11 +10,7 @@ from typing import NamedTuple, TypeVar
 from apiglot.changes.change import Change
 from apiglot.changes.effects import judge_required_set, judge_validation
 from apiglot.changes.location import Location
-from apiglot.model.api import (
-    Facts,
-    RequiredSet,
-    Validation,
-)
+from apiglot.model.api import Facts, RequiredSet, Validation
 
 _WORD = re.compile(r"\w+|[^\w\s]")
 _MIN_OVERLAP = 0.5

@@ -13,15 +13,8 @@ from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair, Side, get_stage, locate_resource
 from apiglot.changes.schemas import SchemaComparer
 from apiglot.changes.tables import Comparison, compare_records, flag_row, set_row, value_row
-from apiglot.model.api import (
-    PrinterColumn,
-    Resource,
-    ScaleSubresource,
-)
-from apiglot.model.types import (
-    GroupVersionKind,
-    version_priority,
-)
+from apiglot.model.api import PrinterColumn, Resource, ScaleSubresource
+from apiglot.model.types import GroupVersionKind, version_priority
 
 
 def compare_resources(models: ModelPair) -> Iterator[Change]:

@@ -580,15 +580,49 @@ rules:
       levels: [error, warning, info]
       sentence: The parameter {label} is new and required
       trigger: the parameter is required
+      affects: requests
   - id: parameter-became-required
+    affects: requests
     levels: [error, warning, info]
     sentence: The parameter {label} became required
     trigger: Requests without the parameter fail.
     fix: Keep the parameter optional.
   - id: parameter-became-optional
+    affects: responses
     levels: [info]
     sentence: The parameter {label} became optional
     trigger: Requests may omit the parameter.
+  - id: security-tightened
+    levels: [error, warning, info]
+    affects: requests
+    sentence: The required authentication changed from {base} to {revision}
+    trigger: Credentials that gave access no longer do, because a scheme or scope is now required or an alternative is gone.
+    fix: Keep accepting the old credentials as an alternative.
+  - id: security-loosened
+    levels: [info]
+    affects: responses
+    sentence: The required authentication changed from {base} to {revision}
+    trigger: An operation needs fewer credentials or scopes, or accepts another alternative.
+    fix: Check that the wider access is intended.
+  - id: security-changed
+    levels: [error, warning, info]
+    sentence: The required authentication changed from {base} to {revision}
+    trigger: An operation needs different credentials.
+    fix: Keep accepting the old credentials as an alternative.
+  - id: server-removed
+    levels: [error, warning, info]
+    sentence: The server {base} was removed
+    trigger: An operation is no longer served at a base URL.
+    fix: Keep serving the old URL until clients have moved.
+  - id: server-added
+    levels: [info]
+    sentence: The server {revision} is new
+    trigger: An operation has a new base URL.
+  - id: serialization-changed
+    levels: [error, warning, info]
+    sentence: The encoding of {label} changed from {base} to {revision}
+    trigger: The `style` or `explode` of a parameter changed, so old requests are misread.
+    fix: Add a new parameter with the new encoding.
   - id: body-removed
     levels: [error, warning, info]
     sentence: '{label} takes no body any more (it was {base})'
@@ -604,12 +638,15 @@ rules:
       levels: [error, warning, info]
       sentence: '{label} requires a body: {revision}'
       trigger: the body is required
+      affects: requests
   - id: body-became-required
+    affects: requests
     levels: [error, warning, info]
     sentence: The body of {label} became required
     trigger: Requests without a body fail.
     fix: Keep the body optional.
   - id: body-became-optional
+    affects: responses
     levels: [info]
     sentence: The body of {label} became optional
     trigger: Requests may omit the body.

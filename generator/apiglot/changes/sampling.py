@@ -177,7 +177,9 @@ class Sampler:
         named = sorted(hints.words & node.fields.keys())
         everything = list(node.fields)
         groups = chain(islice(iter_subsets(named), 1, 40), (everything[:size] for size in (1, *hints.sizes[:6])))
-        for group in groups:
+        # Fields that no rule mentions are the easiest way to grow an object.
+        unconstrained = sorted(node.fields.keys() - _extract_own_hints(node).words)
+        for group in (*groups, unconstrained[: max(hints.sizes, default=0)]):
             yield self.complete_object(node, {name: self.find_simplest(node.get_child(name)) for name in group})
         for name in named or everything[:1]:
             for value in islice(self.iter_valid(node.get_child(name), hints), 3 * _MAX_ALTERNATIVES):
@@ -209,15 +211,16 @@ class Sampler:
 
         errors = count_errors(value)
         for _ in range(_MAX_REPAIRS):
-            if not errors:
-                return value
-            for edit in self._iter_edits(node, frozen):
+            best = value
+            for edit in self._iter_edits(node, frozen) if errors else ():
                 if UNSET not in edit.values() and (remaining := count_errors(value | edit)) < errors:
-                    value, errors = value | edit, remaining
-                    break
-            else:
+                    best, errors = value | edit, remaining
+                    if not errors:
+                        break
+            if best is value:
                 break
-        return UNSET
+            value = best
+        return UNSET if errors else value
 
     def _iter_edits(self, node: Node, frozen: set[str]) -> Iterator[dict[str, Any]]:
         hints, free = _extract_own_hints(node), node.fields.keys() - frozen
@@ -238,7 +241,7 @@ def _collect(node: Node, items: list[Any]) -> Any:
 def _iter_numbers(node: Node, hints: Hints) -> Iterator[float]:
     step = node.facts.multiple_of or 1
     limits = (each for each in (node.facts.minimum, node.facts.maximum) if each is not None and math.isfinite(each))
-    for edge in (1, *hints.numbers, *limits, 0, 2**31):
+    for edge in (1, *hints.numbers, *limits, 0, 10**9):
         nearest = int(edge // step) * step
         for value in (nearest, nearest + step, nearest - step, edge, edge + 0.5, edge - 0.5):
             yield int(value) if value == int(value) else value

@@ -30,14 +30,16 @@ def compare_definitions(base: Definition, revision: Definition, models: ModelPai
     """Yield the changes to a definition that both models contain."""
     location = models.locate_definition(base.name)
     old, new = location.context.old, location.context.new
-    rows = ((("kinds",), models.compare_registrations), (("name", "type", "heading", "since", "fields"), None))
+    rows = ((("kinds",), models.compare_registrations), (("name", "type", "bases", "heading", "since", "fields"), None))
     comparer = SchemaComparer()
     names = {field.name for field in (*base.fields, *revision.fields)}
     if old.names != new.names and isinstance(old.type, Object) and isinstance(new.type, Object):
         # The parent types changed, so inherited fields and constraints count as the definition's own.
         names = old.fields.keys() | new.fields.keys()
         old_facts, new_facts = (
-            replace(node.facts, **{name: getattr(each, name) for name in ("title", "description", "example")})
+            replace(
+                node.facts, **{name: getattr(each, name) for name in ("title", "description", "example", "examples")}
+            )
             for node, each in ((old, base), (new, revision))
         )
         yield from compare_records(old_facts, new_facts, location, FACTS)
@@ -115,7 +117,8 @@ class SchemaComparer:
             case Object(), Object():
                 return list(self.compare_fields(old.fields.keys() | new.fields.keys(), location))
             case (OneOf() | IntOrString(), _) | (_, OneOf() | IntOrString()) if AnyType() not in (old.type, new.type):
-                return self._compare_alternatives(location)
+                shared = old.fields.keys() | new.fields.keys() if type(old.type) is type(new.type) else ()
+                return [*self._compare_alternatives(location), *self.compare_fields(shared, location)]
         is_crd = location.context.is_crd
         widens = _includes(new, old, is_crd=is_crd) or self._fields_fit_map(location)
         return _describe_relation(location, widens=widens, narrows=_includes(old, new, is_crd=is_crd))

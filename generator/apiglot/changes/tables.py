@@ -10,17 +10,8 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
-from apiglot.model.api import (
-    Facts,
-    RequiredSet,
-)
-from apiglot.model.types import (
-    Array,
-    Json,
-    Map,
-    OneOf,
-    Type,
-)
+from apiglot.model.api import Facts, RequiredSet
+from apiglot.model.types import Array, Json, Map, OneOf, Type
 
 Comparison = tuple[tuple[str, ...], Callable[[Any, Any, Location], Iterator[Change]] | None]
 """A row: attribute names, and the function that compares them. None ignores the attributes."""
@@ -135,11 +126,11 @@ def _sort_members(value: Any) -> Any:
 def _unclassified(base: Any, revision: Any, location: Location, attributes: list[str]) -> Iterator[Change]:
     for name in attributes:
         yield location.extend(f" {name}").create_change(
-            "unclassified", _format_value(getattr(base, name)), _format_value(getattr(revision, name))
+            "unclassified", format_value(getattr(base, name)), format_value(getattr(revision, name))
         )
 
 
-def _format_value(value: object) -> str:
+def format_value(value: object) -> str:
     """Format a value as JSON, or as an empty string if it is unset."""
     if value is None or value is UNSET or value == ():
         return ""

@@ -13,18 +13,22 @@ from apiglot.changes.acknowledgements import Ack, apply_acknowledgements, parse_
 from apiglot.changes.change import Change, change_order
 from apiglot.changes.diff import find_changes
 from apiglot.changes.policy import apply_policy
-from apiglot.changes.report import (
-    NotCompared,
-    Report,
-)
+from apiglot.changes.report import NotCompared, Report
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.config import Diff
 from apiglot.errors import ApiglotError, ConfigError
-from apiglot.model.api import Api
+from apiglot.model.api import Api, Omission
 from apiglot.model.yamlread import plain_data
 from apiglot.pipeline.comparing.loading import Side
 from apiglot.pipeline.comparing.translations import find_side_impacts
 from apiglot.pipeline.project import Project
+from apiglot.pipeline.samples import read_samples
+
+_OLD_IMPORT = Omission(
+    reason="old-import",
+    what="servers, security, response headers, body constraints",
+    explanation="not stored by the Apiglot release that imported this model; run `apiglot import`",
+)
 
 
 def compare_sides(
@@ -68,14 +72,19 @@ def compare_sides(
 
 def _iter_examples(base: Side, revision: Side, project: Project | None) -> Iterator[Any]:
     """Yield the example manifests. Reporting the broken ones is left to `check`."""
-    for resource in (*base.api.resources, *revision.api.resources):
-        for text in filter(None, (resource.example, *resource.samples)):
-            with suppress(ApiglotError):
-                yield plain_data(text, where="example")
+    texts = [text for each in (*base.api.resources, *revision.api.resources) for text in (each.example, *each.samples)]
+    if project:
+        texts += (sample.text for sample in read_samples(project.root, project.config.examples).samples)
+    for text in dict.fromkeys(filter(None, texts)):
+        with suppress(ApiglotError):
+            yield plain_data(text, where="example")
 
 
 def _list_not_compared(base: Api, revision: Api) -> tuple[NotCompared, ...]:
     old, new = ({each for source in api.sources for each in source.left_out} for api in (base, revision))
+    for api, omissions in ((base, old), (revision, new)):
+        if api.sources and any(each.is_rest and not each.source for each in api.discovery):
+            omissions.add(_OLD_IMPORT)
     return tuple(
         NotCompared(
             reason=each.reason,

@@ -6,10 +6,7 @@ from collections.abc import Iterator
 from functools import cache
 
 from apiglot.changes.change import Change
-from apiglot.changes.report import (
-    Locator,
-    locate_nothing,
-)
+from apiglot.changes.report import Locator, locate_nothing
 from apiglot.model.api import Page, Resource
 from apiglot.model.paths import Stems
 from apiglot.model.yamlread import line_numbers

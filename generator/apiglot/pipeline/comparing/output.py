@@ -6,10 +6,7 @@ import os
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from apiglot.changes.report import (
-    Locator,
-    Report,
-)
+from apiglot.changes.report import Locator, Report
 from apiglot.changes.report_json import render_json
 from apiglot.changes.report_markdown import render_github, render_markdown
 from apiglot.changes.report_text import Line, render_text, strip_styles

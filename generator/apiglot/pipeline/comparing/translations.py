@@ -4,11 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 
-from apiglot.changes.report import (
-    Cost,
-    MessageImpact,
-    TranslationImpact,
-)
+from apiglot.changes.report import Cost, MessageImpact, TranslationImpact
 from apiglot.i18n.catalogs import Layout
 from apiglot.i18n.merge import merged
 from apiglot.i18n.messages import Message
