@@ -39,6 +39,10 @@ def test_only_the_reversed_german_kettle_sentence_is_reported(locale):
     [
         ("pt-br", "Every 30s.", "A cada 30 segundos."),
         ("de", "Up to 10,000 or 0.5.", "Bis 10.000 oder 0,5."),
+        ("uk", "In alphabetical order.", "За абеткою."),
+        ("uk", "a.b['size'] = 1", "a.b['size'] = 1"),
+        ("uk", "Use <the signer name>.", "Вживайте <the signer name>."),
+        ("uk", "`spec` has NodeName.", "Містить `nodeName`."),
         ("hi", "Up to 100.", "१०० तक।"),
         ("uk", "In v1.33+, as RFC3339, in [0,100].", "У версії 1.33+, як RFC 3339, у [0, 100]."),
         ("uk", "Pods of this StorageClass", "Pod'и цього класу зберігання."),

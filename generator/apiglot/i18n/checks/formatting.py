@@ -22,7 +22,7 @@ _COMMON = frozenset(
     "on or that the this to use used was when which will with".split()
 )
 _LONGEST_RUN = 4
-_BRACKETED = re.compile(r"\([^()]*\)|\"[^\"]*\"|“[^“”]*”|«[^«»]*»|'[^']*'")
+_BRACKETED = re.compile(r"\([^()]*\)|\"[^\"]*\"|“[^“”]*”|«[^«»]*»|'[^']*'|<[^<>]*>|\[[^\[\]]*\](?!\()")
 _PLAIN = re.compile(r"(?<![\w.-])[A-Z]?[a-z]{2,}(?![\w.-])")
 _PRODUCTS = frozenset(
     "Kubernetes Markdown Apiglot Linux Windows Docker Git Python kubectl kubelet etcd "  # noqa: SIM905 - words in a row
@@ -76,11 +76,12 @@ def _describe_ending(text: str) -> str:
 
 def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
     if pair.entry.msgstr.strip() == pair.entry.msgid.strip():
-        if pair.entry.msgid in _HTTP_REASONS:
+        is_formula = "=" in pair.english.prose and _COMMON.isdisjoint(split_english_words(pair.entry.msgid).words)
+        if is_formula or pair.entry.msgid in _HTTP_REASONS:
             return
         prose = (
             _BRACKETED.sub(" ", pair.english.prose)
-            if len(split_english_words(pair.entry.msgid).words) > _MIN_WORDS
+            if len(split_english_words(pair.entry.msgid).words) > _MIN_WORDS or pair.english.tags
             else pair.english.prose
         )
         words = [word for word in _PLAIN.findall(prose) if word not in context.names.kinds and word not in _PRODUCTS]

@@ -21,6 +21,7 @@ from apiglot.i18n.checks.meaning import check_meaning
 from apiglot.i18n.checks.numbers import check_numbers
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar, check_placeholders
+from apiglot.i18n.checks.registry import CATEGORIES
 from apiglot.i18n.checks.suppression import check_dismissals, remove_dismissed
 from apiglot.i18n.checks.terms import check_forbidden_terms, check_terms, check_unlisted_terms
 from apiglot.i18n.checks.uk import check_spelling
@@ -76,7 +77,7 @@ def check_locale_catalogs(catalogs: Iterable[Catalog], context: Context) -> Iter
         state = entry.state
         if state in _PENDING:
             yield from _locate([hit("message-untranslated", what=_PENDING[state])], catalog.where, entry, context)
-        if state in {"translated", "draft"}:
+        if state not in {"untranslated", "outdated"}:
             pairs += [(catalog.where, pair) for pair in _split_forms(entry, catalog)]
         if entry.notes:
             yield from _locate(check_dismissals(entry), catalog.where, entry, context)
@@ -95,7 +96,11 @@ def _check_pairs(pairs: list[tuple[str, Pair]], context: Context) -> Iterator[Fi
     limits = LengthLimits(pair for _, pair in pairs)
     for file, pair in pairs:
         hits = _check_pair(pair, context, limits)
-        is_published = context.publish_drafts or not pair.entry.fuzzy
+        state = pair.entry.state
+        if state == "doubtful":
+            # The entry is already marked for correction, so smaller findings would only be noise.
+            hits = (each for each in hits if each.check in CATEGORIES["Meaning"] or each.severity == "error")
+        is_published = state == "translated" or (state == "draft" and context.publish_drafts)
         yield from _locate(hits if is_published else map(Hit.as_warning, hits), file, pair.entry, context)
     for file, pair, found in check_consistency(each for each in pairs if not each[1].entry.msgid_plural):
         yield from _locate([found], file, pair.entry, context)

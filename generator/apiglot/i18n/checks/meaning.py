@@ -176,7 +176,7 @@ def _check_default(pair: Pair, words: MeaningWords, source: _Claims, context: Co
 def _check_stages(pair: Pair, words: MeaningWords, source: _Claims) -> Iterator[Hit]:
     lower = pair.translation.lower
     for name, stems in words.stages.items():
-        is_present = any(map(lower.__contains__, stems))
+        is_present = any(stem in lower and re.search(rf"(?<![a-zа-яіїє]){stem}", lower) for stem in stems)
         if is_present and name not in source.mentioned:
             yield hit("stage-different", what=f"the English does not mention {name}; the translation may be outdated")
         elif not is_present and name in source.stages:
