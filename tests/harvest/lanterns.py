@@ -5,9 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from apiglot.harvest.layouts import page_texts
-from apiglot.harvest.outcomes import Judge, Outcome, by_message
-from apiglot.harvest.places import Places
+from apiglot.harvest.api_index import ApiIndex
+from apiglot.harvest.layouts import read_page
+from apiglot.harvest.outcomes import Harvester
+from apiglot.harvest.storing import rank_candidates
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import collect_api_names
 from apiglot.i18n.messages import messages
@@ -88,17 +89,18 @@ def api() -> Api:
 class Harvested:
     """The outcome of some pages, and the translations of each message."""
 
-    def __init__(self, *pages: str, locale: str = "uk", file: str = "page.md", beside: str = "") -> None:
+    def __init__(self, *pages: str, locale: str = "uk", file: str = "page.md") -> None:
         self.api = api()
-        judge = Judge(self.api, messages(self.api), Context(locale=locale, names=collect_api_names(self.api)))
-        places = Places(self.api)
-        self.outcomes: tuple[Outcome, ...] = ()
+        harvester = Harvester(self.api, messages(self.api), Context(locale=locale, names=collect_api_names(self.api)))
+        index = ApiIndex(self.api)
         self.problems: list[str] = []
         for number, text in enumerate(pages):
-            texts, problem = page_texts(text, file, places, beside=beside)
+            texts, problem = read_page(text, file, index)
             self.problems.append(problem)
-            self.outcomes += judge.outcomes(f"{number}-{file}", texts)
-        self.found = by_message(judge.found)
+            harvester.add_page(f"{number}-{file}", texts)
+        self.pages = harvester.finish()
+        self.outcomes = [text for page in self.pages for text in page.texts]
+        self.found = rank_candidates(self.pages)
 
     @property
     def taken(self) -> Mapping[str, str]:

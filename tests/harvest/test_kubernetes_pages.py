@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.harvest.alignment import Misfit, aligned
+from apiglot.harvest.alignment import Block, align
 
 from tests.harvest.lanterns import Harvested, new_layout
 
@@ -99,9 +99,7 @@ def test_blocks_that_do_not_fit_are_doubtful_as_a_whole():
     found = Harvested(new_layout(("weight", "Weight вказують у грамах, і змінити її не можна.")))
 
     assert ({}, {"LanternSpec.weight": "doubtful"}) == (found.taken, found.states)
-    assert "the page has 1 paragraph, the API 2 paragraphs, and no names tell them apart" == found.why(
-        "LanternSpec.weight"
-    )
+    assert "no translation for 1 of 2 messages" in found.why("LanternSpec.weight")
 
 
 def test_the_text_of_another_field_is_found():
@@ -122,8 +120,9 @@ def test_a_long_text_without_names_is_given_up_at_once():
     """Thirty sentences fit into thirteen blocks in fifty million ways."""
     english = [("paragraph", "One. Two."), *[("paragraph", "A word. Another.")] * 12]
 
-    with pytest.raises(Misfit):
-        aligned(english, " ".join(["Слово."] * 30 + ["One."]))
+    aligned = align([Block(*each) for each in english], [Block("paragraph", " ".join(["Слово."] * 30 + ["One."]))])
+
+    assert all(each.doubt for each in aligned)
 
 
 def test_english_is_no_translation():
@@ -143,13 +142,13 @@ def test_a_translation_of_a_longer_text_is_told():
         new_layout(("keeper", "Keeper наповнює ліхтар. Він приходить щовечора, коли сонце сідає за обрій."))
     )
 
-    assert found.why("LanternSpec.keeper").startswith("it says more than the English")
+    assert found.why("LanternSpec.keeper").startswith("it has more sentences than the English")
 
 
 def test_a_field_that_the_api_lacks_is_an_orphan():
     found = Harvested(new_layout(("wick", "Wick — це ґніт.")))
 
-    assert ("orphan", "the API has no such place") == (found.states["LanternSpec.wick"], found.why("LanternSpec.wick"))
+    assert ("orphan", "not in the API") == (found.states["LanternSpec.wick"], found.why("LanternSpec.wick"))
 
 
 def test_a_short_name_of_two_types_is_the_one_of_the_page():
@@ -319,4 +318,4 @@ def test_a_page_that_went_through_a_word_processor_is_read():
 
 @pytest.mark.parametrize("page", ["", "Просто текст.\n", "# Заголовок\n\nТекст.\n", "<table><td>"])
 def test_a_page_without_names_says_so(page: str):
-    assert ["names no type, field or request with a text below it"] == Harvested(page).problems
+    assert ["no description of a type, field or parameter was found"] == Harvested(page).problems

@@ -8,9 +8,10 @@ from html import escape
 from pathlib import Path
 
 import pytest
-from apiglot.harvest.layouts import page_texts
-from apiglot.harvest.outcomes import Judge, Outcome, by_message
-from apiglot.harvest.places import Places
+from apiglot.harvest.api_index import ApiIndex
+from apiglot.harvest.layouts import read_page
+from apiglot.harvest.outcomes import Harvester
+from apiglot.harvest.storing import rank_candidates
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import collect_api_names
 from apiglot.i18n.messages import messages
@@ -33,9 +34,9 @@ def translated(text: str) -> str:
     )
 
 
-def said(description: str, *, whole: bool) -> str:
-    """A description as a translator writes it; `whole` with what marks say beside it on our pages."""
-    return html(parse(description, whole=whole).blocks)
+def said(description: str) -> str:
+    """A description as a translator writes it."""
+    return html(parse(description).blocks)
 
 
 def html(blocks: tuple[Block, ...]) -> str:
@@ -61,32 +62,29 @@ def _html(block: Block) -> str:
             return ""
 
 
-def with_tables(definition: Definition, *, whole: bool) -> str:
+def with_tables(definition: Definition) -> str:
     rows = "".join(
-        f"<tr><td><code>{field.name}</code><br/><em>{field.type}</em></td>\n"
-        f"<td>{said(field.description, whole=whole)}</td></tr>\n"
+        f"<tr><td><code>{field.name}</code><br/><em>{field.type}</em></td>\n<td>{said(field.description)}</td></tr>\n"
         for field in definition.fields
     )
-    return f"<div>{said(definition.description, whole=whole)}</div>\n\n---\n\n<table>\n{rows}</table>\n"
+    return f"<div>{said(definition.description)}</div>\n\n---\n\n<table>\n{rows}</table>\n"
 
 
-def with_lists(definition: Definition, *, whole: bool) -> str:
+def with_lists(definition: Definition) -> str:
     entries = "".join(
         f"- **{field.name}** ({definition.short_name}), обовʼязково\n\n  *Atomic: замінюється*\n\n"
-        f"  <div>{said(field.description, whole=whole).replace(chr(10), chr(10) + '  ')}</div>\n\n"
+        f"  <div>{said(field.description).replace(chr(10), chr(10) + '  ')}</div>\n\n"
         for field in definition.fields
     )
-    return f"<div>{said(definition.description, whole=whole)}</div>\n\n---\n\n{entries}"
+    return f"<div>{said(definition.description)}</div>\n\n---\n\n{entries}"
 
 
-def pages(api: Api, layout: Callable[..., str], *, whole: bool) -> Iterator[tuple[str, str]]:
+def pages(api: Api, layout: Callable[..., str]) -> Iterator[tuple[str, str]]:
     """(name, text) of a page for each kind and each shared type."""
     for holder in (*api.resources, *api.common):
         name = holder.definitions[0].name
         package = "/".join(name.removeprefix("io.k8s.").split(".")[:-1])
-        sections = (
-            f"## {each.short_name} {{#{each.short_name}}}\n\n{layout(each, whole=whole)}" for each in holder.definitions
-        )
+        sections = (f"## {each.short_name} {{#{each.short_name}}}\n\n{layout(each)}" for each in holder.definitions)
         yield f"{name}.md", f'`import "k8s.io/{package}"`\n\n' + "\n".join(sections)
 
 
@@ -95,15 +93,16 @@ def bundled(root: Path) -> Api:
     return Project(root).api
 
 
-@pytest.mark.parametrize("whole", [True, False])
+@pytest.mark.slow
 @pytest.mark.parametrize("layout", [with_tables, with_lists])
-def test_every_text_comes_back_to_its_message(bundled: Api, layout: Callable[..., str], whole: bool):  # noqa: FBT001
-    judge = Judge(bundled, messages(bundled), Context(locale="ru", names=collect_api_names(bundled)))
-    places = Places(bundled)
-    outcomes: list[Outcome] = []
-    for name, page in pages(bundled, layout, whole=whole):
-        outcomes += judge.outcomes(name, page_texts(page, name, places)[0])
-    proposals = {key[1]: found[0].msgstr for key, found in by_message(judge.found).items() if not found[0].doubt}
+def test_every_text_comes_back_to_its_message(bundled: Api, layout: Callable[..., str]):
+    harvester = Harvester(bundled, messages(bundled), Context(locale="bg", names=collect_api_names(bundled)))
+    index = ApiIndex(bundled)
+    for name, page in pages(bundled, layout):
+        harvester.add_page(name, read_page(page, name, index)[0])
+    reports = harvester.finish()
+    outcomes = [text for page in reports for text in page.texts]
+    proposals = {key[1]: found[0].msgstr for key, found in rank_candidates(reports).items() if not found[0].doubt}
 
     assert {} == {msgid: msgstr for msgid, msgstr in proposals.items() if translated(msgid) != msgstr}
     assert [] == [outcome.label for outcome in outcomes if outcome.state == "orphan"]

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import yaml
-from apiglot.harvest.layouts import original, page_texts
-from apiglot.harvest.places import PageText, Places
+from apiglot.harvest.api_index import ApiIndex, PageText
+from apiglot.harvest.layouts import original_file_name, read_page
 
 from tests.sources.build import crd_data, document, result
 
@@ -52,7 +52,7 @@ spec:
 
 def texts(twin: str, file: str, beside: str = "") -> tuple[dict[str, str], str]:
     api = result(document(crd_data(SCHEMA))).api
-    found, problem = page_texts(twin, file, Places(api), beside=beside)
+    found, problem = read_page(twin, file, ApiIndex(api), original=beside)
     return {place(each): each.text for each in found}, problem
 
 
@@ -78,7 +78,7 @@ def test_the_definition_beside_it_says_which_kind_it_is():
 
 def test_the_definition_is_found_by_the_name_of_the_twin():
     assert ["widgets.yaml", "widgets.yaml", "widgets.yaml"] == [
-        original(name) for name in ("doc-ru-widgets.yaml", "doc-pt-BR-widgets.yaml", "widgets.yaml")
+        original_file_name(name) for name in ("doc-ru-widgets.yaml", "doc-pt-BR-widgets.yaml", "widgets.yaml")
     ]
 
 

@@ -4,53 +4,114 @@ from __future__ import annotations
 
 import sys
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import summarize_plan
-from apiglot.output import harmless_json, harmless_line
+from apiglot.output import counted, harmless_json, harmless_line
 from apiglot.tree import apply
+
+if TYPE_CHECKING:
+    from apiglot.i18n.attribution import Attribution
 
 
 @click.command()
 @click.argument("pages", metavar="PAGE...", nargs=-1, required=True, type=click.Path(path_type=Path))
 @click.option("--locale", required=True, metavar="L", help="The language of the pages.")
-@click.option("--format", "form", type=click.Choice(("text", "json")), default="text", show_default=True)
+@click.option(
+    "--source-pages",
+    multiple=True,
+    metavar="PATH",
+    type=click.Path(path_type=Path),
+    help="The English page or folder that the pages were translated from. Can be repeated.",
+)
+@click.option("--credit", default="", metavar="TEXT", help="The authors to credit on the site.")
+@click.option("--source-url", default="", metavar="URL", help="Where the pages are published. Needs --credit.")
+@click.option(
+    "--license", "license_name", default="", metavar="NAME", help="Their license, such as CC-BY-4.0. Needs --credit."
+)
+@click.option(
+    "--format",
+    "form",
+    type=click.Choice(("text", "json")),
+    default="text",
+    show_default=True,
+    help="The format of the report.",
+)
 @click.option(
     "--fail-under",
     type=click.IntRange(0, 100),
     default=0,
     metavar="PERCENT",
-    help="Exit 1 when less of the translated texts was taken.",
+    help="Exit with code 1 if a smaller share of the API's descriptions for these pages was imported.",
 )
-@click.option("-v", "--verbose", is_flag=True, help="Every page and text, not the first ones; json has them all.")
+@click.option("-v", "--verbose", is_flag=True, help="List every page and problem.")
 @click.pass_obj
-def harvest(run: Run, pages: tuple[Path, ...], locale: str, form: str, fail_under: int, *, verbose: bool) -> None:
-    """Take the translations of pages that exist into the catalogs, as proposals to be confirmed.
+def harvest(
+    run: Run,
+    *,
+    pages: tuple[Path, ...],
+    locale: str,
+    source_pages: tuple[Path, ...],
+    credit: str,
+    source_url: str,
+    license_name: str,
+    form: str,
+    fail_under: int,
+    verbose: bool,
+) -> None:
+    """Import translations from existing pages for review.
 
-    PAGE: a page or print view of kubernetes.io, the translated twin of a custom resource definition, or a folder of
-    them. No translation of the catalogs is ever touched.
+    PAGE is a kubernetes.io page or print view, a translated CRD, or a folder of them. Translations are added to the
+    catalogs as fuzzy. Existing translations are never changed.
 
     \b
     Example:
-      apiglot harvest --locale uk website/content/uk/docs/reference/kubernetes-api
+      apiglot harvest --locale uk pages/uk --source-pages pages/en
       apiglot update --accept lease-v1.md
     """
-    from apiglot.harvest.report import harvest_json, harvest_lines
+    from apiglot.harvest.report import format_json, format_lines
+    from apiglot.harvest.results import summarize
+    from apiglot.i18n.attribution import read_attributions
     from apiglot.pipeline.harvesting import planned_harvest
 
+    attribution = _parse_attribution(credit, source_url, license_name)
     project = run.project()
     with project.lock():
-        plan, found = planned_harvest(project, locale, pages)
+        plan, result = planned_harvest(project, locale, pages, source_pages=source_pages, attribution=attribution)
         apply(plan, project.root)
     if form == "json":
-        click.echo(harmless_json(harvest_json(found)))
+        click.echo(harmless_json(format_json(result)))
     else:
-        for line in harvest_lines(found, verbose=verbose):
+        for line in format_lines(result, verbose=verbose):
             click.echo(harmless_line(line))
     run.info(summarize_plan(plan))
-    if found.percent < fail_under:
-        run.info(f"{found.percent} % taken, less than the {fail_under} % of --fail-under")
+    summary = summarize(result.pages)
+    if summary["unverified"]:
+        run.info(
+            f"the original English of {counted(summary['unverified'], 'description')} is unknown; "
+            "supply it with --source-pages, or review the translations and use `update --accept PAGE --unverified`"
+        )
+    if summary["taken"] and not read_attributions(project.root, project.config.paths.locales, locale):
+        run.info(
+            "if the license of the pages requires attribution, run again with --credit, --source-url and --license"
+        )
+    if result.percent < fail_under:
+        run.info(f"{result.percent}% imported, which is below --fail-under {fail_under}")
         sys.exit(FINDINGS)
+
+
+def _parse_attribution(credit: str, url: str, license_name: str) -> Attribution | None:
+    from apiglot.i18n.attribution import Attribution, find_license_url
+
+    if not credit.strip():
+        if url or license_name:
+            raise click.UsageError("--source-url and --license need --credit")
+        return None
+    try:
+        return Attribution(credit=credit, url=url, license=license_name, license_url=find_license_url(license_name))
+    except ValueError as error:
+        raise click.BadParameter(str(error), param_hint="--source-url") from None

@@ -1,304 +1,269 @@
-"""API pages of kubernetes.io, in both of its layouts, as Markdown or as the HTML of the site.
+"""Read API pages in the table or list layout of kubernetes.io, as Markdown or HTML.
 
-In: the text of a page, whatever is wrong with it; the names of the API. Out: its texts, as the API's own descriptions
-are written: paragraphs, `* entries`, code in backticks. Comments are left out of that, since translators keep the
-English in them.
-
-A heading names a type, an operation or a shared parameter. What stands below it describes that; then come the fields:
-rows of a table in the new layout, entries of a list, each with its dotted path, in the old one. The table or list is
-known by the names in it, never by its headings, which are translated.
+A heading names a type or a shared parameter, and a request line names an operation. Fields follow as table rows, or as
+list items with dotted paths. Only API names identify these parts, because all other headings are translated.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
-from lxml import html
 from lxml.html import HtmlElement
-from markdown_it import MarkdownIt
+from msgspec.structs import replace
 
-from apiglot.harvest.places import IMPORT, REQUEST, PageText, Places
+from apiglot.harvest.api_index import IMPORT, REQUEST, ApiIndex, PageText
+from apiglot.harvest.html_text import Node, extract_comments, extract_text, is_html, is_skipped, iter_nodes, parse_page
 from apiglot.i18n.texts import Path
 from apiglot.model.api import Definition, Operation
 
 _SETTING = re.compile(r"""^\s*(import|kind):\s*["']?([^"'\n]*)""", re.MULTILINE)
 _FRONT_MATTER = re.compile(r"\A\s*---\n(.*?)\n---\s*\n", re.DOTALL)
-# The beginning of the next setting, pasted into the body with a value: `..."` and below it `title: "Lease`.
+# Front matter that was pasted into the body by mistake: a closing quote, then `title: "Lease`.
 _STRAY_SETTING = re.compile(r'"\n[a-z_]+: "[^"\n]*$', re.MULTILINE)
 _API_VERSION = re.compile(r"apiVersion: \S+")
 _ID = re.compile(r"\{#([^{}\s]+)\}\s*$")
 _HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
-_WHOLE = frozenset({*_HEADINGS, "table", "ul", "ol", "p", "hr", "pre"})
+_BLOCKS = frozenset({*_HEADINGS, "table", "ul", "ol", "p", "hr", "pre"})
 _NAME = re.compile(r"[A-Za-z_$][A-Za-z0-9_.$/-]*")
+_OTHER_SECTION = re.compile(r"example|more-types|operations|release-.*", re.IGNORECASE)
+_COMMENT = re.compile(r"<!--+(.*?)(?:-->|\Z)", re.DOTALL)
+_FIELD_LINE = re.compile(rf"[ \t]*[-*] +\*\* ?({_NAME.pattern}) ?\*\*(?=\s*[(（])")
+_SECTION_LINE = re.compile(r" {0,3}#{2,6} |<hr|---")
+_ANCHOR = re.compile(r'<a name="\w+"> ?</a>')
+_STRUCTURE = re.compile(
+    rf"^(?:{_FIELD_LINE.pattern}|- \*\*|{_SECTION_LINE.pattern}|{REQUEST.pattern}|`import ).*|{_ANCHOR.pattern}",
+    re.MULTILINE,
+)
+_MERGE_HINT = re.compile(
+    # Any short emphasized "label: text". Some pages omit the emphasis, so the known labels count too.
+    r"(\*{1,3}|_)[^*\n:：]{1,40}[:：][^*\n]{2,120}?\1(?!\*)[.。]?\s*"
+    r"|\**(?:Atomic|Map|Set|Patch strateg\w+|原子性?|补丁策略|映射|集合)\**[:：][^\n.。]{2,90}[.。]?(?:\n\n|\Z)"
+)
 
 
-def kubernetes_texts(text: str, places: Places) -> Iterator[PageText]:
-    """Every text of a page, in its order; the front matter is read even where it is broken YAML."""
+def read_kubernetes_page(text: str, index: ApiIndex) -> Iterator[PageText]:
+    """Yield the descriptions on a page, with the English from its comments. The front matter may be invalid YAML."""
     match = _FRONT_MATTER.match(text)
+    settings = dict(_SETTING.findall(match[1])) if match else {}
     body = _STRAY_SETTING.sub("", text[match.end() :] if match else text)
-    return _Page(_tree(body), dict(_SETTING.findall(match[1])) if match else {}, places).texts()
+    if is_html(body) or not any(map(_FIELD_LINE.match, body.split("\n"))):
+        yield from _PageReader(settings, index).read(body)
+        return
+    english: dict[tuple[str, Path | None], dict[str, None]] = {}
+    if "<!--" in body:
+        for each in _PageReader(settings, index).read(_flatten_fields(_rebuild_english_page(body))):
+            english.setdefault((each.label, each.path), {})[each.text] = None
+    for each in _PageReader(settings, index).read(_flatten_fields(_COMMENT.sub("", body))):
+        yield replace(each, english="\n\n".join(english.get((each.label, each.path), ())).strip())
 
 
-class _Page:
-    """The state of reading one page: what the last headings named."""
+def _rebuild_english_page(body: str) -> str:
+    """Return the comments of a page, between its headings and field names.
 
-    def __init__(self, body: HtmlElement, settings: dict[str, str], places: Places) -> None:
-        self._body = body
-        self._places = places
+    A comment can hold one paragraph or several whole fields, so it has to be read as part of a page.
+    """
+    parts = _COMMENT.split(body)
+    parts[::2] = ["\n\n".join(match[0] for match in _STRUCTURE.finditer(part)) for part in parts[::2]]
+    # Comments above the import line hold front matter and notes to contributors.
+    start = next((number for number, part in enumerate(parts) if "`import " in part), 0)
+    return "\n\n".join(parts[start:])
+
+
+def _flatten_fields(body: str) -> str:
+    """Make every field a top-level list item. Dotted names give the nesting; the indentation is often wrong."""
+    lines: list[str] = []
+    margin: int | None = None
+    for line in body.expandtabs(4).split("\n"):
+        indent = len(line) - len(line.lstrip())
+        if match := _FIELD_LINE.match(line):
+            margin = indent + 2
+            lines += ["", f"- **{match[1]}** {line[match.end() :]}", ""]
+        elif margin is None or _SECTION_LINE.match(line) or line.startswith("- **"):
+            margin = None
+            lines.append(line)
+        else:
+            lines.append("  " + _ANCHOR.sub(r"\n\n  \g<0>", line[min(indent, margin) :]))
+    return "\n".join(lines)
+
+
+class _PageReader:
+    """Walk through a page, tracking the type or operation that the current section describes."""
+
+    def __init__(self, settings: dict[str, str], index: ApiIndex) -> None:
+        self._index = index
         self._import = settings.get("import", "")
         self._kind = settings.get("kind", "")
-        self._type = self._named(self._kind)
+        self._type = self._find_type(self._kind)
         self._operation: Operation | None = None
-        self._unknown = ""
-        self._lead: list[HtmlElement] = []
-        """What stands between a heading and its fields."""
-        self._comment = ""
+        self._other_name = ""
+        """The subject of a section that is not a known type or operation."""
+        self._intro: list[HtmlElement] = []
+        """The elements between a heading and its fields."""
 
-    def texts(self) -> Iterator[PageText]:
-        """Every text of the page, in its order."""
-        for element in _whole(self._body):
-            if not isinstance(element.tag, str):
-                self._comment = _comments(element)
-            elif element.tag in _HEADINGS:
-                yield from self._described()
-                self._enter(element)
-            elif element.tag in {"table", "ul", "ol"} and (rows := list(self._rows(element))):
-                yield from self._described()
-                yield from rows
+    def read(self, text: str) -> Iterator[PageText]:
+        """Yield the descriptions in page order."""
+        for element in _iter_blocks(parse_page(text)):
+            if element.tag in _HEADINGS:
+                yield from self._flush_intro()
+                self._enter_section(element)
+            elif element.tag == "table" and (rows := list(self._read_table(element))):
+                yield from (*self._flush_intro(), *rows)
+            elif element.tag in {"ul", "ol"} and any(map(self._find_field_name, element)):
+                fields = self._read_list(element, self._intro)
+                yield from (*self._flush_intro(), *fields)
             elif element.tag == "hr":
-                yield from self._described()
+                yield from self._flush_intro()
             elif element.tag in {"p", "pre"}:
-                self._take(element)
+                self._read_paragraph(element)
             else:
-                self._lead.append(element)
-        yield from self._described()
+                self._intro.append(element)
+        yield from self._flush_intro()
 
-    def _named(self, name: str) -> Definition | None:
-        return self._places.type(name, self._import, self._kind)
+    def _find_type(self, name: str) -> Definition | None:
+        return self._index.find_type(name, self._import, self._kind)
 
-    def _enter(self, heading: HtmlElement) -> None:
-        """Take what a heading names; one that names nothing is a part of the section that it stands in."""
-        text = _written(_content(heading))
+    def _enter_section(self, heading: HtmlElement) -> None:
+        # Smaller headings only group fields, even if one is also the name of a type, as "Lifecycle" is.
+        if heading.tag != "h2":
+            return
+        text = heading.text_content().strip()
         match = _ID.search(text)
         title = _ID.sub("", text).strip()
         name = (match[1] if match else heading.get("id")) or title
-        self._lead, self._comment = [], ""
-        # Smaller headings divide the fields of a type: "Lifecycle" is one of them, and a type as well.
-        found = self._named(name) or self._named(title) if heading.tag == "h2" else None
-        if found is not None:
-            self._type, self._operation, self._unknown = found, None, ""
+        self._type, self._operation = self._find_type(name) or self._find_type(title), None
+        self._other_name = (
+            name if self._type is None and _NAME.fullmatch(name) and not _OTHER_SECTION.fullmatch(name) else ""
+        )
+        if self._type is not None:
             self._kind = self._kind or name
-        elif heading.tag == "h2" and _NAME.fullmatch(name):
-            self._type, self._operation, self._unknown = None, None, name
 
-    def _take(self, element: HtmlElement) -> None:
-        """Take a paragraph: what it names, or what it says of the thing that was named last."""
+    def _read_paragraph(self, element: HtmlElement) -> None:
         text = " ".join(element.text_content().split())
-        if (request := REQUEST.fullmatch(text)) is not None:
-            self._operation = self._places.operation(request[1], request[2])
-            self._type, self._unknown = None, "" if self._operation else text
-            self._lead = []
+        if request := REQUEST.fullmatch(text):
+            self._operation = self._index.find_operation(request[1], request[2])
+            self._type, self._other_name, self._intro = None, "" if self._operation else text, []
         elif match := IMPORT.fullmatch(text):
-            self._import = match[1]
-            self._type = self._named(self._kind)
+            self._import, self._intro = match[1], []
+            self._type = self._find_type(self._kind)
         elif not _API_VERSION.fullmatch(text):
-            self._lead.append(element)
+            self._intro.append(element)
 
-    def _described(self) -> Iterator[PageText]:
-        """The text of the type or parameter that the last heading named."""
-        lead, self._lead = self._lead, []
-        text, english, self._comment = _written(lead), self._comment, ""
-        if not text or self._operation:
-            return
+    def _flush_intro(self) -> Iterator[PageText]:
+        intro, self._intro = self._intro, []
+        text, english = _extract_description(intro), "\n\n".join(filter(None, map(extract_comments, intro)))
         if self._type is not None:
             yield PageText(label=self._type.short_name, path=Path(owner=self._type.name), text=text, english=english)
-        elif self._unknown:
-            yield PageText(label=self._unknown, path=self._places.parameter(self._unknown), text=text, english=english)
+        elif text and _NAME.fullmatch(name := self._other_name):
+            yield PageText(label=name, path=self._index.find_parameter(name), text=text, english=english)
 
-    def _place(self, name: str) -> tuple[str, Path | None]:
-        """What a row or an entry describes, and where the API has it."""
+    def _resolve(self, name: str) -> tuple[str, Path | None]:
+        """Return the label and path of a field or parameter in the current section."""
         if self._operation is not None:
-            label = f"{self._operation.request} {name}"
-            return label, self._places.parameter(name, self._operation)
+            return f"{self._operation.request} {name}", self._index.find_parameter(name, self._operation)
         if self._type is None:
-            return f"{self._unknown}.{name}".strip("."), None
-        found = self._places.field(self._type, name)
-        return f"{self._type.short_name}.{name}", found[0] if found else None
+            return f"{self._other_name}.{name}".strip("."), None
+        field = self._index.find_field(self._type, name)
+        return f"{self._type.short_name}.{name}", field[0] if field else None
 
-    def _rows(self, element: HtmlElement) -> Iterator[PageText]:
-        return self._cells(element) if element.tag == "table" else self._entries(element)
-
-    def _cells(self, table: HtmlElement) -> Iterator[PageText]:
+    def _read_table(self, table: HtmlElement) -> Iterator[PageText]:
         for number, row in enumerate(table.iter("tr")):
             cells = row.findall("td")
-            if len(cells) < 2 or not (name := _first_word(cells[0])):  # noqa: PLR2004 - name and text
+            if len(cells) <= 1:
                 continue
-            label, path = self._place(name)
-            # The titles of the columns may be cells like any other.
-            if path or number or cells[0].find(".//code") is not None:
-                yield PageText(label=label, path=path, text=_written(_content(cells[-1])), english=_comments(cells[-1]))
+            code = cells[0].find(".//code")
+            name = _NAME.match(extract_text(iter_nodes(cells[0] if code is None else code)).lstrip("*"))
+            label, path = self._resolve(name[0]) if name else ("", None)
+            # The first row may be a header that uses ordinary cells.
+            if name and (path or number or code is not None):
+                text = _extract_description(list(iter_nodes(cells[-1])))
+                yield PageText(label=label, path=path, text=text, english=extract_comments(cells[-1]))
 
-    def _entries(self, entries: HtmlElement) -> Iterator[PageText]:
-        """The texts of a list, if its entries begin with names in bold."""
-        for entry in entries:
-            if not isinstance(entry.tag, str):
-                continue
-            nodes = [node for node in _content(entry) if not isinstance(node, str) or node.strip()]
-            if nodes and not isinstance(nodes[0], str) and nodes[0].tag == "p":
-                nodes = [*_content(nodes[0]), *nodes[1:]]
-            bold = next((node for node in nodes if not isinstance(node, str) or node.strip()), "")
-            if isinstance(bold, str) or bold.tag != "strong" or not _NAME.fullmatch(bold.text_content().strip()):
-                return
-            yield from self._entry(bold.text_content().strip(), nodes[nodes.index(bold) + 1 :])
+    def _find_field_name(self, item: HtmlElement) -> str:
+        """Return the bold name that starts a list item, unless the item is an ordinary bullet."""
+        bold = item.find(".//strong") if item.tag == "li" else None
+        name = "" if bold is None else str(bold.text_content()).strip()
+        if bold is None or not _NAME.fullmatch(name) or not item.text_content().lstrip().startswith(name):
+            return ""
+        has_type = (bold.tail or "").lstrip().startswith(("(", "（"))
+        is_nested = "." not in name and item.getparent().getparent().tag == "li"
+        return name if not is_nested and (has_type or self._resolve(name)[1]) else ""
 
-    def _entry(self, name: str, nodes: list[HtmlElement | str]) -> Iterator[PageText]:
-        """The text of a field or parameter; then that of its type, and its own fields, where they stand below it."""
-        label, path = self._place(name)
-        text: list[HtmlElement | str] = []
-        of_type: list[HtmlElement] = []
+    def _read_list(self, items: HtmlElement, prose: list[Node]) -> list[PageText]:
+        """Return the descriptions of the fields in a list. Ordinary bullets among them are added to `prose`."""
+        fields: list[PageText] = []
+        for item in items:
+            if name := self._find_field_name(item):
+                fields += self._read_field(name, item)
+            elif not fields:
+                prose.append(item)
+        return fields
+
+    def _read_field(self, name: str, item: HtmlElement) -> Iterator[PageText]:
+        """Yield the description of a field, then that of its inline type, then those of its nested fields."""
+        own: list[Node] = []
+        of_type: list[Node] = []
         type_name = ""
-        below: list[PageText] = []
-        in_title = True
-        for node in nodes:
-            if isinstance(node, str):
-                # What follows the name up to the end of the line is the type.
-                text += [node.partition("\n")[2]] if in_title else [node]
-                in_title = in_title and "\n" not in node
-            elif node.tag in {"ul", "ol"} and (entries := list(self._entries(node))):
-                below += entries
-            elif of_type or (node.tag == "p" and node.find("a[@name]") is not None):
-                type_name = type_name or str(node.find("a[@name]").get("name"))
-                of_type.append(node)
-            elif node.tag == "p" or not in_title:
-                in_title = False
-                text += [] if _is_aside(node, name) else [node]
-        yield PageText(label=label, path=path, text=_written(text))
-        if of_type:
-            yield self._type_text(type_name, _written(of_type), name)
-        yield from below
-
-    def _type_text(self, type_name: str, text: str, field: str) -> PageText:
-        """What stands below a field of its type, in italics behind an anchor."""
-        found = self._places.field(self._type, field) if self._type else None
-        type_ = self._places.referred(found[1]) if found else None
-        path = Path(owner=type_.name) if type_ and type_.name.endswith(f".{type_name}") else None
-        # Italics that span paragraphs are none: their asterisks are left.
-        return PageText(label=type_name, path=path, text=text.strip("*"))
+        nested: list[PageText] = []
+        for node in _skip_title(item):
+            if not isinstance(node, str) and node.tag == "p" and (anchor := node.find("a[@name]")) is not None:
+                type_name = type_name or str(anchor.get("name"))
+            target = of_type if type_name else own
+            if not isinstance(node, str) and node.tag in {"ul", "ol"} and any(map(self._find_field_name, node)):
+                nested += self._read_list(node, target)
+            else:
+                target.append(node)
+        label, path = self._resolve(name)
+        text = _strip_merge_hints(extract_text(own))
+        # A shared parameter has only a link to its description, with its name as the link text.
+        if text != name:
+            yield PageText(label=label, path=path, text=text)
+        if type_name:
+            field = self._index.find_field(self._type, name) if self._type else None
+            type_ = self._index.resolve(field[1]) if field else None
+            path = Path(owner=type_.name) if type_ and type_.name.endswith(f".{type_name}") else None
+            yield PageText(label=type_name, path=path, text=_strip_emphasis(extract_text(of_type)))
+        yield from nested
 
 
-def _whole(body: HtmlElement) -> Iterator[HtmlElement]:
-    """The elements that a page consists of, in its order, whatever they are wrapped in."""
-    for child in body:
-        if not isinstance(child.tag, str) or child.tag in _WHOLE:
+def _iter_blocks(parent: HtmlElement) -> Iterator[HtmlElement]:
+    """Yield the block elements and comments of a page, however they are wrapped."""
+    for child in parent:
+        if (
+            not isinstance(child.tag, str)
+            or child.tag in _BLOCKS
+            or (child.tag == "details" and "draft" in child.classes)
+        ):
             yield child
-        else:
-            yield from _whole(child)
+        elif not is_skipped(child):
+            yield from _iter_blocks(child)
 
 
-def _first_word(cell: HtmlElement) -> str:
-    """The name that a row is about: the first code of a cell, else the word that it begins with."""
-    match = _NAME.match(_written(_content(next(cell.iter("code"), cell))))
-    return match[0] if match else ""
+def _extract_description(nodes: list[Node]) -> str:
+    """Return the text of some nodes, unless an Apiglot export labels it as an unreviewed draft."""
+    folds = (fold for node in nodes if not isinstance(node, str) for fold in node.iter("details"))
+    return "" if any("draft" in fold.classes for fold in folds) else extract_text(nodes)
 
 
-def _is_aside(paragraph: HtmlElement, name: str) -> bool:
-    """Whether a paragraph holds hints in italics, or a mere link to the text of a shared parameter."""
-    nodes = list(_content(paragraph))
-    return not any(isinstance(node, str) and node.strip() for node in nodes) and all(
-        node.tag == "em" or (node.tag == "a" and str(node.text_content()).strip() in {"", name})
-        for node in nodes
-        if not isinstance(node, str)
-    )
+def _skip_title(item: HtmlElement) -> list[Node]:
+    """Return the content of a field's list item after its first line, which has the name and type."""
+    nodes = list(iter_nodes(item))
+    if item[0].tag == "p":
+        nodes = [*iter_nodes(item[0]), *nodes[2:]]
+    for position, node in enumerate(nodes[1:], 1):
+        if isinstance(node, str) and "\n" in node:
+            return [node.partition("\n")[2], *nodes[position + 1 :]]
+        if not isinstance(node, str) and node.tag in _BLOCKS:
+            return nodes[position:]
+    return []
 
 
-# Translators indent as they like: what Markdown would take for code is text, and `---` below a text is a rule.
-_MARKDOWN = MarkdownIt("commonmark").disable(["code", "lheading"]).enable("table")
-_SHORTCODE = re.compile(r"\{\{[<%]\s*(?P<name>[\w-]*)(?P<rest>[^{}]*)[%>]\}\}")
-_TEXT = re.compile(r'(?:text=|^\s*)"([^"]*)"')
-_PARSER = html.HTMLParser(encoding="utf-8")
-
-_BLOCKS = frozenset(
-    {"p", "div", "section", "blockquote", "table", "tr", "dl", "dt", "dd", "h1", "h2", "h3", "h4", "h5"}
-)
-_SILENT = frozenset({"script", "style", "head", "nav", "noscript"})
-
-_WIDE = "\u2e80-\ua4cf\uf900-\ufaff\uff00-\uffef"
-"""Chinese and Japanese letters and marks, between which no space stands; Korean has spaces."""
-_MARKS = "\u3000-\u303f\uff00-\uff0f\uff1a-\uff20"
-_WRAPPED = re.compile(rf"(?<=[{_WIDE}])\s*\n\s*(?=[{_WIDE}])|(?<=[{_MARKS}])\s*\n\s*|\s*\n\s*(?=[{_MARKS}])")
-_ENTRY = re.compile(r"(?:\s*\n\s*|(?<=\uff1a)\s*)(?=[-*•] \S)")
-_ENTRY_BEGINS = "\x00"
+def _strip_merge_hints(text: str) -> str:
+    while hint := _MERGE_HINT.match(text):
+        text = text[hint.end() :]
+    return text
 
 
-def _tree(text: str) -> HtmlElement:
-    """The body of a page; Hugo's shortcodes leave the address or the text that they hold."""
-    text = _SHORTCODE.sub(_argument, text)
-    if not re.match(r"\s*(?:<\?xml|<!doctype|<html)", text, re.IGNORECASE):
-        text = _MARKDOWN.render(text)
-    return html.document_fromstring(f"<div>{text}</div>".encode(), parser=_PARSER)
-
-
-def _argument(match: re.Match[str]) -> str:
-    found = _TEXT.search(match["rest"])
-    return found[1] if found else ""
-
-
-def _written(nodes: Iterable[HtmlElement | str]) -> str:
-    """What a reader sees of some nodes, without the text that follows each; paragraphs are apart by an empty line."""
-    text = "".join(piece for node in nodes for piece in ([_flowing(node)] if isinstance(node, str) else _seen(node)))
-    text = re.sub(r"(?<=\S)[ \xa0]{2,}|\xa0", " ", re.sub(r"[ \xa0]+$|(?<=\n) (?=\S)", "", text, flags=re.MULTILINE))
-    return re.sub(r"\n{3,}", "\n\n", text).strip()
-
-
-def _content(element: HtmlElement) -> Iterator[HtmlElement | str]:
-    """The nodes in an element, texts between its children among them."""
-    yield element.text or ""
-    for child in element:
-        yield child
-        yield child.tail or ""
-
-
-def _comments(element: HtmlElement) -> str:
-    """What the comments in an element say, as text."""
-    found = (node.text or "" for node in element.iter() if not isinstance(node.tag, str))
-    return " ".join(_written([_tree(text)]) for text in found if text.strip())
-
-
-def _seen(element: HtmlElement) -> Iterator[str]:
-    tag = element.tag
-    if not isinstance(tag, str) or tag in _SILENT or element.get("class") == "facts":
-        # What a page of our own says beside a description: defaults, valid values, rules.
-        return
-    inner = [
-        piece for node in _content(element) for piece in ([_flowing(node)] if isinstance(node, str) else _seen(node))
-    ]
-    if tag == "br":
-        yield "\n"
-    elif tag == "pre":
-        yield f"\n\n```\n{element.text_content().strip(chr(10))}\n```\n\n"
-    elif tag == "code":
-        code = " ".join(element.text_content().split())
-        yield f"`{code}`" if code else ""
-    elif tag == "a":
-        yield _link("".join(inner), element.get("href") or "")
-    elif tag == "li":
-        # Markdown takes an entry that is typed too far to the right for the text of the one before it.
-        yield "\n* " + re.sub(r"\n(?![-•] )(?=[^\n])", "\n  ", "".join(inner).strip()).replace("\n- ", "\n* ")
-    elif tag in {"ul", "ol"} or tag in _BLOCKS:
-        yield from ("\n\n" if tag in _BLOCKS or element.getparent().tag != "li" else "", *inner, "\n\n")
-    else:
-        yield from inner
-
-
-def _link(text: str, address: str) -> str:
-    """A link as descriptions have it; one within the reference is its text."""
-    if "://" in text or not address.startswith(("http://", "https://", "/")) or not text.strip():
-        return text
-    return f"[{text.strip()}]({address})"
-
-
-def _flowing(text: str) -> str:
-    """The text of a node on one line; the entries of a list that is typed by hand stay apart."""
-    text = _WRAPPED.sub("", _ENTRY.sub(_ENTRY_BEGINS, text))
-    return re.sub(r"\s+", " ", text).replace(_ENTRY_BEGINS, "\n")
+def _strip_emphasis(text: str) -> str:
+    """Remove the italics or bold around the lines of an inline type's description."""
+    return re.sub(r"^( *\* )?\*+(?=[^\s*])|(?<=[^\s*])\*+$", r"\1", text, flags=re.MULTILINE)

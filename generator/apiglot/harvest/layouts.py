@@ -1,11 +1,7 @@
-"""Which layout a page has, and its texts.
+"""Detect the layout of a page from its content, and read its descriptions.
 
-In: the text of a page, the name of its file, the names of the API. Out: its texts, and why there are none. The content
-decides: files are renamed, and a print view is saved under any name.
-
-One layout is YAML: the translated twin of a custom resource definition, such as `doc-ru-virtualdisks.yaml`, the same
-tree with descriptions in another language. It says neither group nor kind: those come from the definition itself, if it
-stands beside the twin, else from the plural in the name of the file.
+A translated CRD, such as `doc-ru-widgets.yaml`, repeats the schema tree with translated descriptions. It has no group
+or kind, so these come from the original CRD beside it, or from the plural in its file name.
 """
 
 from __future__ import annotations
@@ -15,9 +11,9 @@ from collections.abc import Iterator
 from typing import Any
 
 from apiglot.errors import SourceError
-from apiglot.harvest.kubernetes_pages import kubernetes_texts
-from apiglot.harvest.places import PageText, Places
-from apiglot.harvest.print_view import print_view_texts
+from apiglot.harvest.api_index import ApiIndex, PageText
+from apiglot.harvest.kubernetes_pages import read_kubernetes_page
+from apiglot.harvest.print_view import read_print_view
 from apiglot.i18n.texts import Path
 from apiglot.model.api import Definition
 from apiglot.model.yamlread import Limits, source_documents
@@ -26,66 +22,68 @@ _MARKED_UP = re.compile(r"^#{1,6} |^ *- \*\*|<(?:html|table|h[1-6]|td)\b", re.MU
 _SCHEMA = re.compile(r"^ *openAPIV3Schema:", re.MULTILINE)
 
 
-def page_texts(text: str, file: str, places: Places, *, beside: str = "") -> tuple[list[PageText], str]:
-    """The texts of a page in any layout, and what is wrong with it as a whole.
+def read_page(text: str, file: str, index: ApiIndex, *, original: str = "") -> tuple[list[PageText], str]:
+    """Return the descriptions on a page, and a problem with the whole page if there is one.
 
-    `beside` is the custom resource definition that stands beside its translated twin.
+    `original` is the content of the CRD that a translated CRD belongs to.
     """
     if _SCHEMA.search(text):
         try:
-            found = list(_crd_texts(_yaml(text), file, _yaml(beside), places))
+            found = list(_read_crd(_parse_yaml(text), file, _parse_yaml(original), index))
         except SourceError as error:
             return [], f"line {error.where.rpartition(':')[2]}: {error.message}"
     elif _MARKED_UP.search(text):
-        found = list(kubernetes_texts(text, places))
+        found = list(read_kubernetes_page(text, index))
     else:
-        found = list(print_view_texts(text, places))
-    return found, "" if found else "names no type, field or request with a text below it"
+        found = list(read_print_view(text, index))
+    return found, "" if any(each.text for each in found) else "no description of a type, field or parameter was found"
 
 
-def _yaml(text: str) -> dict[str, Any]:
+def _parse_yaml(text: str) -> dict[str, Any]:
     found, _ = next(source_documents(text, "", Limits()), ({}, 0))
     return found if isinstance(found, dict) else {}
 
 
-_TWIN = re.compile(r"doc-[a-z]{2,3}(?:[-_][A-Za-z]+)?-(.+)\.ya?ml\Z")
+_TRANSLATED_CRD = re.compile(r"doc-[a-z]{2,3}(?:[-_][A-Za-z]+)?-(.+)\.ya?ml\Z")
 
 
-def original(file: str) -> str:
-    """The name of the definition that stands beside a twin; the same name for a file that is called otherwise."""
-    return re.sub(_TWIN, r"\1.yaml", file)
+def original_file_name(file: str) -> str:
+    """Return `widgets.yaml` for `doc-ru-widgets.yaml`, and any other name unchanged."""
+    return re.sub(_TRANSLATED_CRD, r"\1.yaml", file)
 
 
-def _crd_texts(twin: dict[str, Any], file: str, definition: Any, places: Places) -> Iterator[PageText]:
-    """Every text of a twin; `definition` is what stands beside it, None if nothing does."""
-    spec = _mapping(_mapping(definition).get("spec")) or _mapping(twin.get("spec"))
-    plural = _mapping(spec.get("names")).get("plural") or original(file).partition(".")[0]
-    for version in _mapping(twin.get("spec")).get("versions") or ():
+def _read_crd(translated: dict[str, Any], file: str, definition: Any, index: ApiIndex) -> Iterator[PageText]:
+    """Yield the descriptions of a translated CRD; `definition` is the original, or empty."""
+    spec = _mapping(_mapping(definition).get("spec")) or _mapping(translated.get("spec"))
+    plural = _mapping(spec.get("names")).get("plural") or original_file_name(file).partition(".")[0]
+    for version in _mapping(translated.get("spec")).get("versions") or ():
         name = str(_mapping(version).get("name", ""))
-        root = places.custom_resource(str(spec.get("group", "")), name, str(plural))
+        root = index.find_custom_resource(str(spec.get("group", "")), name, str(plural))
         schema = _mapping(_mapping(_mapping(version).get("schema")).get("openAPIV3Schema"))
-        if text := _text(schema):
+        if text := _description(schema):
             yield PageText(label=f"{plural} {name}", path=Path(owner=root.name) if root else None, text=text)
-        yield from _properties(schema, root, "", places)
+        yield from _read_properties(schema, root, "", index)
 
 
-def _properties(schema: dict[str, Any], root: Definition | None, above: str, places: Places) -> Iterator[PageText]:
+def _read_properties(
+    schema: dict[str, Any], root: Definition | None, parent: str, index: ApiIndex
+) -> Iterator[PageText]:
     for name, value in _mapping(schema.get("properties")).items():
         field = _mapping(value)
-        dotted = f"{above}.{name}".strip(".")
-        found = places.field(root, dotted) if root else None
+        dotted = f"{parent}.{name}".strip(".")
+        found = index.find_field(root, dotted) if root else None
         path = found[0] if found else None
-        if text := _text(field):
+        if text := _description(field):
             yield PageText(label=dotted, path=path, text=text)
         inner = _mapping(field.get("items")) or _mapping(field.get("additionalProperties"))
-        if text := _text(inner):
+        if text := _description(inner):
             part = Path(owner=path.owner, field=path.field, part="items") if path else None
             yield PageText(label=f"{dotted}, each item", path=part, text=text)
         for each in (field, inner):
-            yield from _properties(each, root, dotted, places)
+            yield from _read_properties(each, root, dotted, index)
 
 
-def _text(schema: dict[str, Any]) -> str:
+def _description(schema: dict[str, Any]) -> str:
     return str(schema.get("description") or "").strip()
 
 

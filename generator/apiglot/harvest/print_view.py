@@ -1,8 +1,8 @@
-"""A print view of kubernetes.io as a browser copies it: text without marks, whose cells are glued, tabbed or piped.
+"""Read a print view of kubernetes.io that was copied from a browser as text.
 
-In: the text of the copy; the names of the API. Out: its texts. Nothing but names tells where a cell begins: a line that
-is a type's name heads a section, a line that begins with a field or parameter of that section is a row. Titles are
-translated, so they are known by their place above the rows.
+Depending on the browser, table cells are separated by tabs, pipes, line breaks or nothing at all, and names may have
+backticks. A line with just a type name starts a section; a line that starts with one of its fields starts a row.
+Titles are translated, so they are recognized by their position.
 """
 
 from __future__ import annotations
@@ -11,124 +11,138 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from apiglot.harvest.places import IMPORT, REQUEST, PageText, Places
+from apiglot.harvest.api_index import IMPORT, REQUEST, ApiIndex, PageText
 from apiglot.i18n.texts import Path
 from apiglot.model.api import Definition, Operation
 
-_VERB = re.compile(r"(?:get|put|post|patch|delete|head|options) [A-Z][\w ]*")
+_OTHER_HEADING = re.compile(r"`?(?:get|put|post|patch|delete|head|options)`? [A-Z][\w ]*|[\d.]+ - [A-Z]\w+")
 _STATUS = re.compile(r"(?:\| *)?[1-5]\d\d(?!\d)")
-_RULE = re.compile(r"\|[-| :]+")
-_TYPE = r"(?:string|integer|number|boolean|object|array|[A-Z]\w*)(?: (?:array|map))*"
-_CELL_ENDS = re.compile(r"\t+|\n *\n|\| *\n?")
-"""What stands between a field's name, type and hints and its text."""
-_TITLE_LENGTH = 60
-_ENDS = (".", "。", ":", ";", "!", "?", "|")
+_TABLE_RULE = re.compile(r"\|[-| :]+")
+_TYPE = r"(?:string|integer|number|boolean|object|array|[A-Z][A-Za-z0-9]*)(?: (?:array|map))*"
+_FIELD_ROW = re.compile(
+    r"(?:\| *)?`?(?P<name>[A-Za-z$][A-Za-z0-9_$-]*)`?(?: ?\\?\*)?"
+    rf"(?P<cells> +{_TYPE}(?: [^\t|]*)?[\t|].*| *[\t|].*)?"
+)
+_FIRST_CELL_END = re.compile(rf"(?:(?:\t|\| *){_TYPE} *)?(?:\t+|\| *\n?)|\n *\n")
+_TYPE_THEN_TEXT = re.compile(rf"\n{_TYPE} ")
+_MAX_TITLE_LENGTH = 60
+_SENTENCE_ENDINGS = (".", "。", ":", ";", "!", "?", "|")
 
 
 class _Section(NamedTuple):
-    """The lines below a heading."""
-
     subject: Definition | Operation
     lines: list[str]
 
 
-def print_view_texts(text: str, places: Places) -> Iterator[PageText]:
-    """Every text of a copy, in its order."""
-    lines = [line.replace("\xa0", " ").rstrip(" ") for line in text.splitlines()]
-    for section in _sections([line for line in lines if not _RULE.fullmatch(line)], places):
-        if isinstance(section.subject, Operation):
-            yield from _parameters(section.subject, section.lines, places)
+def read_print_view(text: str, index: ApiIndex) -> Iterator[PageText]:
+    """Yield the descriptions in page order."""
+    lines = (line.replace("\xa0", " ").rstrip(" ") for line in text.splitlines())
+    for subject, body in _split_sections((line for line in lines if not _TABLE_RULE.fullmatch(line)), index):
+        if isinstance(subject, Operation):
+            yield from _read_parameters(subject, body, index)
         else:
-            yield from _fields(section.subject, section.lines, places)
+            yield from _read_fields(subject, body, index)
 
 
-def _sections(lines: Iterable[str], places: Places) -> list[_Section]:
+def _split_sections(lines: Iterable[str], index: ApiIndex) -> list[_Section]:
     sections: list[_Section] = []
     go_import = kind = ""
-    reading = False
+    in_section = False
     for line in lines:
-        name = line.strip()
-        found: Definition | Operation | None = None
+        name = line.strip().strip("`")
+        subject: Definition | Operation | None = None
         if match := IMPORT.fullmatch(name):
-            go_import, kind, reading = match[1], "", False
+            go_import, kind, in_section = match[1], "", False
             continue
-        if match := REQUEST.fullmatch(name):
-            found = places.operation(match[1], match[2])
-        elif go_import and name in places.short_names and not (reading and _is_type_of_row(sections[-1])):
-            found = places.type(name, go_import, kind or name)
-            # Above the import a page has a summary, under the same heading.
-            while not kind and sections and sections[-1].subject is found:
+        if request := REQUEST.fullmatch(name):
+            subject = index.find_operation(request[1], request[2])
+        elif go_import and name in index.short_names and not (in_section and _awaits_type(sections[-1])):
+            subject = index.find_type(name, go_import, kind or name)
+            # The summary above the import line has the same heading.
+            while not kind and sections and sections[-1].subject is subject:
                 sections.pop()
             kind = kind or name
-        if found is not None:
-            sections.append(_Section(found, []))
-        if found is not None or match or _VERB.fullmatch(name):
-            reading = found is not None
-        elif reading:
+        if subject is not None:
+            sections.append(_Section(subject, []))
+        if subject is not None or request or _OTHER_HEADING.fullmatch(name):
+            in_section = subject is not None
+        elif in_section and _is_unknown_type(name, sections[-1]):
+            in_section = False
+        elif in_section:
             sections[-1].lines.append(line)
     return sections
 
 
-def _is_type_of_row(section: _Section) -> bool:
-    """Whether the next line, a type's name, belongs to the field on the line before it."""
-    last = section.lines[-1] if section.lines else ""
-    return isinstance(section.subject, Definition) and bool(_field_row(section.subject).fullmatch(last))
+def _awaits_type(section: _Section) -> bool:
+    """Return whether the last line is a field name whose type follows on the next line."""
+    row = _FIELD_ROW.fullmatch(section.lines[-1]) if section.lines else None
+    return isinstance(section.subject, Definition) and row is not None and not row["cells"]
 
 
-def _field_row(definition: Definition) -> re.Pattern[str]:
-    """A line with which a row begins: the name of a field, perhaps its type."""
-    return re.compile(
-        rf"(?:\| *)?({_names(each.name for each in definition.fields)})(?: ?\*)?(?: +{_TYPE} *\|.*|\t.*)?"
-    )
+def _is_unknown_type(line: str, section: _Section) -> bool:
+    """Return whether a line is the heading of a type that the API lacks, whose rows must not join this section."""
+    return bool(re.fullmatch(r"[A-Z]+[a-z0-9]+[A-Z][A-Za-z0-9]*", line)) and section.lines[-1:] == [""]
 
 
-def _names(names: Iterable[str]) -> str:
-    """A pattern for any of some names, the longest first."""
-    return "|".join(map(re.escape, sorted(names, key=len, reverse=True))) or "(?!)"
+def _find_field_rows(definition: Definition, lines: list[str]) -> dict[int, str]:
+    """Map the first line of each row to its name. Rows of removed fields count, so they end the row above."""
+    names = {field.name for field in definition.fields}
+    rows = {}
+    for number, (line, following) in enumerate(zip(lines, [*lines[1:], ""], strict=False)):
+        if row := _FIELD_ROW.fullmatch(line):
+            has_type = row["cells"] or re.fullmatch(rf"{_TYPE}(?:\t.*)?", following)
+            if row["name"] in names or (has_type and row["name"][0].islower()):
+                rows[number] = row["name"]
+    return rows
 
 
-def _fields(definition: Definition, lines: list[str], places: Places) -> Iterator[PageText]:
-    row = _field_row(definition)
-    starts = {index: match[1] for index, line in enumerate(lines) if (match := row.fullmatch(line))}
-    lead = lines[: min(starts)] if starts else lines
-    if text := _clean(_without_titles(lead, 1) if starts else lead):
-        yield PageText(label=definition.short_name, path=Path(owner=definition.name), text=text)
-    for (start, name), end in zip(starts.items(), [*starts, len(lines)][1:], strict=True):
-        cells = lines[start:end] if end < len(lines) else _without_titles(lines[start:end], 1)
-        _, *text_cells = _CELL_ENDS.split("\n".join(cells).removeprefix("|"), maxsplit=1)
-        found = places.field(definition, name)
-        if text := _clean("".join(text_cells).split("\n")):
-            yield PageText(label=f"{definition.short_name}.{name}", path=found[0] if found else None, text=text)
+def _read_fields(definition: Definition, lines: list[str], index: ApiIndex) -> Iterator[PageText]:
+    rows = _find_field_rows(definition, lines)
+    intro = lines[: min(rows, default=len(lines))]
+    if rows and (header := next((line.split() for line in reversed(intro) if line.strip()), None)):
+        # Some copies repeat the header row.
+        intro = _drop_titles(intro, sum(line.split() == header for line in intro))
+    # A tab means a table that was not recognized. Its rows are reported as missing.
+    intro = intro[: next((number for number, line in enumerate(intro) if "\t" in line.strip()), None)]
+    yield PageText(label=definition.short_name, path=Path(owner=definition.name), text=_join_lines(intro))
+    for (start, name), end in zip(rows.items(), [*rows, len(lines)][1:], strict=True):
+        rest = lines[start + 1 : end]
+        row = "\n".join([lines[start], *(rest if end < len(lines) else _drop_titles(rest, 1))]).strip("|\n")
+        separator = _FIRST_CELL_END.search(row) or _TYPE_THEN_TEXT.search(row)
+        field = index.find_field(definition, name)
+        text = _join_lines([row[separator.end() :]]) if separator else ""
+        yield PageText(label=f"{definition.short_name}.{name}", path=field[0] if field else None, text=text)
 
 
-def _parameters(operation: Operation, lines: list[str], places: Places) -> Iterator[PageText]:
-    end = next((index for index, line in enumerate(lines) if _STATUS.match(line)), len(lines))
-    lines = lines[:end]
-    names = _names([*places.parameters(operation), "body"])
-    row = re.compile(rf"(?:\| *)?({names})\s*\|?\s*{_TYPE}\s*\|?\s*(.*)")
-    starts = {index: match for index, line in enumerate(lines) if (match := row.match(line))}
-    titles = lines[min(starts) - 1] if starts else ""
-    for (start, match), stop in zip(starts.items(), [*starts, len(lines)][1:], strict=True):
-        rest = lines[start + 1 : stop]
-        # Below the last row of a table stands the title of the next one, then the titles of its columns.
-        rest = _without_titles(rest, 2) if titles in rest or stop == len(lines) else rest
-        name = match[1]
-        if text := _clean([match[2], *rest]):
-            label = f"{operation.request} {name}"
-            yield PageText(label=label, path=places.parameter(name, operation), text=text)
+def _read_parameters(operation: Operation, lines: list[str], index: ApiIndex) -> Iterator[PageText]:
+    lines = lines[: next((number for number, line in enumerate(lines) if _STATUS.match(line)), None)]
+    names = [*index.parameter_names(operation), "body"]
+    known = "|".join(map(re.escape, sorted(names, key=len, reverse=True)))
+    pattern = re.compile(rf"(?:\| *)?`?([a-z][A-Za-z]*(?=`? *[\t|])|{known})`?(?: ?\*)?\s*\|?\s*{_TYPE}\s*\|?\s*(.*)")
+    rows = {number: match for number, line in enumerate(lines) if (match := pattern.match(line))}
+    header = lines[min(rows) - 1] if rows else ""
+    texts = dict.fromkeys(names, "")
+    for (start, match), end in zip(rows.items(), [*rows, len(lines)][1:], strict=True):
+        rest = lines[start + 1 : end]
+        # The last row of a table is followed by the title and the header row of the next one.
+        texts[match[1]] = _join_lines(
+            [match[2], *(_drop_titles(rest, 2) if header in rest or end == len(lines) else rest)]
+        )
+    for name, text in texts.items():
+        yield PageText(label=f"{operation.request} {name}", path=index.find_parameter(name, operation), text=text)
 
 
-def _without_titles(lines: list[str], count: int) -> list[str]:
-    """The lines without as many titles at their end: short lines that end no sentence, and no cell."""
+def _drop_titles(lines: list[str], count: int) -> list[str]:
+    """Remove up to `count` trailing titles: header rows, or short lines that do not end a sentence or cell."""
     kept = list(lines)
     for _ in range(count):
         while kept and not kept[-1].strip():
             kept.pop()
-        if kept and (kept[-1].startswith("|") or (len(kept[-1]) < _TITLE_LENGTH and not kept[-1].endswith(_ENDS))):
+        last = kept[-1] if kept else "."
+        if last.startswith("|") or (len(last) < _MAX_TITLE_LENGTH and not last.endswith(_SENTENCE_ENDINGS)):
             kept.pop()
     return kept
 
 
-def _clean(lines: Iterable[str]) -> str:
-    """Lines as the text of a description."""
+def _join_lines(lines: Iterable[str]) -> str:
     return "\n".join(lines).strip().removesuffix("|").strip()

@@ -1,114 +1,76 @@
-"""What a harvest says of itself: a row a page, the reasons, a sum; or all of it as JSON.
-
-In: the outcome of every text of every page. Out: lines, or one JSON document. Of the texts that are translated, the
-share that was taken is what `--fail-under` asks for.
-"""
+"""Format the results of a harvest as text or JSON."""
 
 from __future__ import annotations
 
 import json
-from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
-from typing import get_args
+from collections.abc import Iterator, Mapping
 
-from apiglot.harvest.outcomes import Outcome, State
-from apiglot.model.record import Record
-from apiglot.output import counted
+from apiglot.harvest.results import STATES, Harvest, summarize
+from apiglot.output import counted, listed
 
 SCHEMA_VERSION = 1
-_STATES: tuple[State, ...] = get_args(State)
-_MOST = 20
-"""How many pages, and how many texts, a short report names."""
+_COLUMNS = ("texts", *STATES, "missing")
+_MAX_LINES, _MAX_NAMES = 20, 3
 
 
-class PageReport(Record, frozen=True, kw_only=True):
-    """What became of one page."""
-
-    page: str
-    """The file, relative to the folder that was given."""
-    texts: tuple[Outcome, ...] = ()
-    """In the order of the page, each once."""
-    problem: str = ""
-    """What is wrong with the page as a whole."""
-
-
-class Harvest(Record, frozen=True, kw_only=True):
-    """What became of all pages of a locale."""
-
-    locale: str
-    pages: tuple[PageReport, ...]
-
-    @property
-    def percent(self) -> int:
-        """How many of the translated texts are in the catalogs now, rounded down."""
-        return _percent(_counts(text for page in self.pages for text in page.texts))
-
-
-def _counts(texts: Iterable[Outcome]) -> Mapping[State, int]:
-    return Counter(text.state for text in texts)
-
-
-def _percent(counts: Mapping[State, int]) -> int:
-    translated = sum(counts.values()) - counts.get("english", 0)
-    return 100 * (counts.get("taken", 0) + counts.get("kept", 0)) // translated if translated else 100
-
-
-def harvest_lines(harvest: Harvest, *, verbose: bool = False) -> Iterator[str]:
-    """A table of the pages, then the texts that need somebody, and why; a short report has the worst pages."""
-    rows = [(page.page, _counts(page.texts)) for page in harvest.pages]
-    shown = rows if verbose else sorted(rows, key=lambda row: (_percent(row[1]), row[0]))[:_MOST]
-    width = max((len(name) for name, _ in [*shown, (harvest.locale, None)]))
-    yield f"{'':{width}}  texts" + "".join(f"{state:>10}" for state in _STATES) + "  share"
-    yield from (_row(name, counts, width) for name, counts in shown)
+def format_lines(harvest: Harvest, *, verbose: bool = False) -> Iterator[str]:
+    """Yield a table of the pages, then the descriptions that need attention. A short report has the worst pages."""
+    rows = [(page.page, summarize([page])) for page in harvest.pages if page.texts or page.missing]
+    shown = rows if verbose else sorted(rows, key=lambda row: (row[1]["percent"], row[0]))[:_MAX_LINES]
+    width = max(map(len, [harvest.locale, *(name for name, _ in shown)]))
+    yield " " * width + "".join(f"  {column}" for column in (*_COLUMNS, "share"))
+    yield from (_format_row(name, summary, width) for name, summary in shown)
     if len(rows) > len(shown):
         yield f"... and {counted(len(rows) - len(shown), 'more page')}; --verbose shows all"
-    yield _row(harvest.locale, _counts(text for page in harvest.pages for text in page.texts), width)
-    told = [f"{page.page}: {page.problem}" for page in harvest.pages if page.problem]
-    told += [
-        f"{page.page}: {text.label}: {text.state}: {text.why}"
-        for page in harvest.pages
-        for text in page.texts
-        if text.why and (verbose or text.state != "kept")
-    ]
-    yield from ("", *told) if verbose or len(told) <= _MOST else ("", *told[:_MOST])
-    if len(told) > _MOST and not verbose:
-        yield f"... and {len(told) - _MOST} more; --verbose shows all"
+    yield _format_row(harvest.locale, summarize(harvest.pages), width)
+    problems = list(_list_problems(harvest, verbose=verbose))
+    yield from ("", *(problems if verbose else problems[:_MAX_LINES]))
+    if len(problems) > _MAX_LINES and not verbose:
+        yield f"... and {len(problems) - _MAX_LINES} more; --verbose shows all"
 
 
-def _row(name: str, counts: Mapping[State, int], width: int) -> str:
-    numbers = "".join(f"{counts.get(state, 0):10}" for state in _STATES)
-    return f"{name:{width}}  {sum(counts.values()):5}{numbers}  {_percent(counts):3} %"
+def _format_row(name: str, summary: Mapping[str, int], width: int) -> str:
+    numbers = "".join(f"  {summary[column]:{len(column)}}" for column in _COLUMNS)
+    return f"{name:{width}}{numbers}  {summary['percent']:4}%"
 
 
-def harvest_json(harvest: Harvest) -> str:
-    """One JSON document: {schema_version, locale, summary, pages: [{page, problem, summary, texts}]}.
+def _list_problems(harvest: Harvest, *, verbose: bool) -> Iterator[str]:
+    yield from (f"{page.page}: {page.problem}" for page in harvest.pages if page.problem)
+    for page in harvest.pages:
+        if page.missing:
+            expected = summarize([page])["expected"]
+            names = [path.rpartition(".")[2].replace("/", ".") for path in page.missing]
+            yield (
+                f"{page.page}: the API has {counted(expected, 'description')} here, the page gave "
+                f"{expected - len(names)}; missing: {listed(names, len(names) if verbose else _MAX_NAMES)}"
+            )
+        for text in page.texts:
+            if text.why and (verbose or text.state != "kept"):
+                yield f"{page.page}: {text.label}: {text.state}: {text.why}"
 
-    A summary is {texts, taken, kept, doubtful, orphan, english, percent}, a text {label, path, state, why, messages}.
-    """
+
+def format_json(harvest: Harvest) -> str:
+    """Return the JSON report that docs/en/guides/moving.md describes."""
     pages = [
         {
             "page": page.page,
             "problem": page.problem,
-            "summary": _summary(page.texts),
+            "summary": summarize([page]),
+            "missing": page.missing,
             "texts": [
                 {
                     "label": text.label,
                     "path": text.path,
                     "state": text.state,
                     "why": text.why,
-                    "messages": [found.key[1] for found in text.found],
+                    "verified": text.verified,
+                    "messages": [candidate.key[1] for candidate in text.found],
                 }
                 for text in page.texts
             ],
         }
         for page in harvest.pages
     ]
-    summary = _summary([text for page in harvest.pages for text in page.texts])
+    summary = summarize(harvest.pages)
     document = {"schema_version": SCHEMA_VERSION, "locale": harvest.locale, "summary": summary, "pages": pages}
     return json.dumps(document, ensure_ascii=False, indent=2)
-
-
-def _summary(texts: Iterable[Outcome]) -> dict[str, int]:
-    counts = _counts(texts)
-    states: dict[str, int] = {state: counts.get(state, 0) for state in _STATES}
-    return {"texts": sum(counts.values()), **states, "percent": _percent(counts)}

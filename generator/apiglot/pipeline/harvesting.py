@@ -1,83 +1,71 @@
-"""Pages that people translated by hand -> proposals in the catalogs, and a report of every text.
-
-In: a Project, a locale, files or folders. Out: a Plan for the locales folder, and what became of each page. Nothing is
-written here. A page that cannot be read well gives what it can, and one line.
-"""
+"""Plan the catalog changes of `apiglot harvest`."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from pathlib import Path
 
-from charset_normalizer import from_bytes
 from msgspec.structs import replace
 
 from apiglot.errors import ConfigError
-from apiglot.harvest.layouts import original, page_texts
-from apiglot.harvest.outcomes import Judge, by_message, settled, with_harvest
-from apiglot.harvest.places import Places
-from apiglot.harvest.report import Harvest, PageReport
-from apiglot.i18n.merge import merged
+from apiglot.harvest.api_index import ApiIndex
+from apiglot.harvest.files import load_pages
+from apiglot.harvest.outcomes import Harvester
+from apiglot.harvest.results import Harvest
+from apiglot.harvest.storing import mark_kept, rank_candidates, store_candidates
+from apiglot.i18n.attribution import Attribution, add_attribution, attribution_path, read_attributions
+from apiglot.i18n.texts import ARCHIVE
 from apiglot.pipeline.project import Project
-from apiglot.pipeline.updating import catalogs_plan, contexts
-from apiglot.tree import Plan
-
-_SUFFIXES = frozenset({".md", ".markdown", ".html", ".htm", ".txt", ".yaml", ".yml"})
-_LARGEST = 64 * 1024 * 1024
+from apiglot.pipeline.updating import catalogs_plan, merge_project
+from apiglot.tree import Plan, plan
 
 
-def planned_harvest(project: Project, locale: str, pages: Iterable[Path]) -> tuple[Plan, Harvest]:
-    """What a harvest would write, and its report.
+def planned_harvest(
+    project: Project,
+    locale: str,
+    pages: Iterable[Path],
+    *,
+    source_pages: Iterable[Path] = (),
+    attribution: Attribution | None = None,
+) -> tuple[Plan, Harvest]:
+    """Return the files that a harvest would write, and its report. Nothing is written.
+
+    Args:
+        project: The project whose catalogs receive the translations.
+        locale: The language of the pages.
+        pages: Translated pages, or folders of them.
+        source_pages: The English pages that they were translated from.
+        attribution: The credit to record if any translation is found.
 
     Raises:
-        ConfigError: a page is not there, or the locale has no catalogs.
-        CatalogError: a catalog cannot be read; nothing may be written then.
+        ConfigError: a page does not exist, or the project does not have the locale.
+        CatalogError: a catalog or the attribution file cannot be read.
     """
-    languages = project.languages
+    languages, api = project.languages, project.visible.api
     if locale not in languages.targets:
         raise ConfigError(f"has no translations into {locale!r}; add it to `locales`", where="apiglot.yml")
-    catalogs = languages.catalogs.readable()
-    result = merged(catalogs.pots, catalogs.catalogs, languages.messages, languages.layout)
-    api = project.visible.api
-    places = Places(api)
-    context = next(each for each in contexts(project) if each.locale == locale)
-    judge = Judge(api, languages.messages, context)
-    reports = []
-    for name, path in _files(pages):
-        text, problem = _text(path)
-        definition = path.with_name(original(path.name))
-        beside = _text(definition)[0] if definition != path and definition.is_file() else ""
-        texts, unread = page_texts(text, path.name, places, beside=beside)
-        reports.append(PageReport(page=name, texts=judge.outcomes(name, texts), problem=problem or unread))
-    own = tuple(catalog for catalog in result.catalogs if catalog.locale == locale)
-    filled = {catalog.where: catalog for catalog in with_harvest(own, by_message(judge.found))}
+    credited = read_attributions(project.root, project.config.paths.locales, locale)
+    merged = merge_project(project)
+    harvester = Harvester(api, languages.messages, languages.check_context(locale))
+    for page in load_pages(pages, tuple(source_pages), ApiIndex(api)):
+        harvester.add_page(page.name, page.texts, page.problem)
+    reports = harvester.finish()
+    candidates = rank_candidates(reports)
+    filled = {
+        catalog.where: catalog.mapped(lambda entry: store_candidates(entry, candidates.get(entry.key, ())))
+        for catalog in merged.catalogs
+        if catalog.locale == locale and catalog.domain != ARCHIVE
+    }
     entries = {entry.key: entry for catalog in filled.values() for entry in catalog.entries}
-    pages_now = (replace(page, texts=tuple(settled(text, entries) for text in page.texts)) for page in reports)
-    result = replace(result, catalogs=tuple(filled.get(each.where, each) for each in result.catalogs))
-    return catalogs_plan(project, result), Harvest(locale=locale, pages=tuple(pages_now))
+    reports = tuple(replace(page, texts=tuple(mark_kept(text, entries) for text in page.texts)) for page in reports)
+    changes = catalogs_plan(project, replace(merged, catalogs=tuple(filled.get(c.where, c) for c in merged.catalogs)))
+    if candidates and attribution is not None and attribution not in credited:
+        credit = _plan_attribution(project, locale, attribution)
+        changes = replace(changes, added=changes.added + credit.added, changed=changes.changed + credit.changed)
+    return changes, Harvest(locale=locale, pages=reports)
 
 
-def _files(pages: Iterable[Path]) -> Iterator[tuple[str, Path]]:
-    """(name in reports and comments, file) of each page, those of a folder by name."""
-    for page in pages:
-        if not page.exists():
-            raise ConfigError("is not there; name a page or a folder of pages", where=str(page))
-        if page.is_dir():
-            found = sorted(path for path in page.rglob("*") if path.suffix.lower() in _SUFFIXES and path.is_file())
-            yield from ((path.relative_to(page).as_posix(), path) for path in found)
-        else:
-            yield page.name, page
-
-
-def _text(path: Path) -> tuple[str, str]:
-    """The text of a file in whatever encoding, and what is wrong with that."""
-    data = path.read_bytes()
-    if len(data) > _LARGEST:
-        return "", f"larger than {_LARGEST:,} bytes; split it"
-    try:
-        return data.decode("utf-8-sig").replace("\r\n", "\n"), ""
-    except UnicodeDecodeError as error:
-        best = from_bytes(data).best()
-        if best is None:
-            return "", "no text; save the page as Markdown, HTML or text"
-        return str(best).replace("\r\n", "\n"), f"byte {error.start} is not UTF-8; read as {best.encoding}"
+def _plan_attribution(project: Project, locale: str, attribution: Attribution) -> Plan:
+    path = attribution_path(project.config.paths.locales, locale)
+    existing = {path: (project.root / path).read_bytes()} if (project.root / path).is_file() else {}
+    return plan({path: add_attribution(existing.get(path, b""), attribution)}, existing, lambda *_: True)

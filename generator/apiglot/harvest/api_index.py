@@ -1,8 +1,6 @@
-"""What a page calls a type, a field, a request or a parameter, and the place in the API that it means.
+"""Resolve the names on a page to paths in the API.
 
-In: an Api; names as pages have them. Out: the Path of a text, None where the API has nothing of the kind. A short name
-alone is no identity: ten of them collide in Kubernetes. The Go import of the page decides, then what the page's own
-kind leads to.
+Short type names can collide. The Go import of the page decides between them, then the types that its kind uses.
 """
 
 from __future__ import annotations
@@ -23,20 +21,20 @@ _VARIABLE = re.compile(r"\{[^}]*\}")
 
 
 class PageText(Record, frozen=True, kw_only=True):
-    """One text of a page, and what it describes."""
+    """One description on a page."""
 
     label: str
-    """As the page calls it: `CSIDriverSpec.attachRequired`, `GET /apis/storage.k8s.io/v1/csidrivers pretty`."""
+    """The name on the page: `CSIDriverSpec.attachRequired`, `GET /apis/storage.k8s.io/v1/csidrivers pretty`."""
     path: Path | None
-    """Where the API has its English; None where it has nothing of the kind."""
+    """None if the API has no such type, field or parameter."""
     text: str
-    """As descriptions are written: paragraphs, `* entries`, code in backticks."""
+    """In the syntax of descriptions. Empty if the page should have this description but none was found."""
     english: str = ""
-    """The English that the page keeps beside it, and nothing else."""
+    """The English that the text was translated from, if known."""
 
 
-class Places:
-    """The places of an API by their names."""
+class ApiIndex:
+    """Look up types, fields, operations and parameters by name."""
 
     def __init__(self, api: Api) -> None:
         self.api = api
@@ -47,64 +45,64 @@ class Places:
         self._operations = {(each.method, _VARIABLE.sub("{}", each.path)): each for each in api.operations()}
         self._parameters = {parameter.key: parameter for parameter in api.parameters}
         self.short_names = self._short.keys()
-        """What pages may call a type."""
+        """The names that pages use for types."""
 
-    def type(self, name: str, go_import: str = "", kind: str = "") -> Definition | None:
-        """The definition that a page of a Go package, about a kind, calls by a short name."""
+    def find_type(self, name: str, go_import: str = "", kind: str = "") -> Definition | None:
+        """Find a definition by its short name, on a page about `kind` in the package `go_import`."""
         known = self._short.get(name, [])
         package = _package(go_import)
         own = [each for each in known if each.name == f"{package}.{name}"]
         if own or len(known) <= 1:
             return next(iter(own or known), None)
         root = self._types.get(f"{package}.{kind}")
-        led_to = reached([root.name], self._types, {root.name}) if root else ()
-        near = [each for each in known if each.name in led_to]
+        reachable = reached([root.name], self._types, {root.name}) if root else ()
+        near = [each for each in known if each.name in reachable]
         return near[0] if len(near) == 1 else None
 
-    def custom_resource(self, group: str, version: str, plural: str) -> Definition | None:
-        """The type of a kind, by the names that its custom resource definition has; an empty group fits any."""
+    def find_custom_resource(self, group: str, version: str, plural: str) -> Definition | None:
+        """Find the root type of a custom resource. An empty group matches any group."""
         for resource in self.api.resources:
             if resource.plural == plural and resource.version == version and group in {"", resource.group}:
                 return resource.definitions[0]
         return None
 
-    def field(self, definition: Definition, dotted: str) -> tuple[Path, Type] | None:
-        """The place and type of a field, however deep: `drivers.allocatable.count`."""
+    def find_field(self, definition: Definition, dotted: str) -> tuple[Path, Type] | None:
+        """Find the path and type of a field, which may be nested: `drivers.allocatable.count`."""
         owner: Definition | None = definition
         found: tuple[Path, Type] | None = None
         rest = dotted
         while rest:
-            # A name may hold dots itself: the longest that fits is meant.
+            # A field name can contain dots, so the longest match wins.
             names = [] if owner is None else [each for each in owner.fields if f"{rest}.".startswith(f"{each.name}.")]
             if owner is None or not names:
                 return None
             field = max(names, key=lambda each: len(each.name))
             found = (Path(owner=owner.name, field=field.name), field.type)
-            owner = self.referred(field.type)
+            owner = self.resolve(field.type)
             rest = rest[len(field.name) + 1 :]
         return found
 
-    def referred(self, type_: Type) -> Definition | None:
-        """The definition that a type, a list or a map of it leads to."""
+    def resolve(self, type_: Type) -> Definition | None:
+        """Return the definition that a type refers to, directly or as a list or map."""
         return next((self._types[name] for name in refs(type_) if name in self._types), None)
 
-    def operation(self, method: str, path: str) -> Operation | None:
-        """The operation of a request, whatever the variables of its path are called."""
+    def find_operation(self, method: str, path: str) -> Operation | None:
+        """Find an operation, ignoring the names of path variables."""
         return self._operations.get((method.upper(), _VARIABLE.sub("{}", path)))
 
-    def parameter(self, name: str, operation: Operation | None = None) -> Path | None:
-        """The text of a parameter: of an operation, else the one that most operations share."""
+    def find_parameter(self, name: str, operation: Operation | None = None) -> Path | None:
+        """Find a parameter of an operation or, without one, the shared parameter of that name."""
         if operation is None:
             return Path(owner=f"parameters/{name}") if name in self._parameters else None
         keys = (key for key in operation.parameters if self._parameters[key].name == name)
         return next((Path(owner=f"parameters/{key}") for key in keys), None)
 
-    def parameters(self, operation: Operation) -> Iterator[str]:
-        """The names of an operation's parameters."""
+    def parameter_names(self, operation: Operation) -> Iterator[str]:
+        """Yield the names of an operation's parameters."""
         yield from (self._parameters[key].name for key in operation.parameters)
 
 
 def _package(go_import: str) -> str:
-    """How full names begin that come from a Go package: `io.k8s.api.core.v1` for `k8s.io/api/core/v1`."""
+    """Convert `k8s.io/api/core/v1` to `io.k8s.api.core.v1`."""
     host, _, path = go_import.partition("/")
     return ".".join([*reversed(host.split(".")), *path.split("/")]) if path else ""

@@ -1,0 +1,90 @@
+"""Read translated pages, and the English pages that they were translated from, from disk."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from charset_normalizer import from_bytes
+from msgspec.structs import replace
+
+from apiglot.errors import ConfigError
+from apiglot.harvest.api_index import ApiIndex, PageText
+from apiglot.harvest.layouts import original_file_name, read_page
+from apiglot.harvest.matching import fingerprint
+from apiglot.i18n.texts import Path as MessagePath
+
+_SUFFIXES = frozenset({".md", ".markdown", ".html", ".htm", ".txt", ".yaml", ".yml"})
+_MAX_BYTES = 64 * 1024 * 1024
+
+
+class Page(NamedTuple):
+    """The descriptions in one file. A damaged file gives what can be read, and a problem."""
+
+    name: str
+    texts: list[PageText]
+    problem: str
+
+
+def load_pages(paths: Iterable[Path], source_paths: Sequence[Path], index: ApiIndex) -> Iterator[Page]:
+    """Read translated pages, and give each description its English from a comment or else from `source_paths`.
+
+    Raises:
+        ConfigError: a path does not exist, or the source pages describe nothing in the API.
+    """
+    files = list(_find_files(paths))
+    sources: dict[MessagePath | None, dict[str, str]] = {}
+    for name, file in _find_files(source_paths):
+        # Translated CRDs share a folder with their originals.
+        for text in _load(name, file, index).texts if original_file_name(file.name) == file.name else ():
+            if text.path and text.text:
+                sources.setdefault(text.path, {}).setdefault(file.name, text.text)
+    if source_paths and not sources:
+        message = "no description of this API was found; --source-pages needs the English version of the pages"
+        raise ConfigError(message, where=str(source_paths[0]))
+    for name, file in files:
+        page = _load(name, file, index)
+        texts = [replace(t, english=t.english or _choose_source(sources.get(t.path, {}), file)) for t in page.texts]
+        yield page._replace(texts=texts)
+
+
+def _choose_source(by_file: dict[str, str], file: Path) -> str:
+    """Prefer the English page of the same name. If the other pages disagree, the source is unknown."""
+    if own := by_file.get(original_file_name(file.name)):
+        return own
+    return next(iter(by_file.values())) if len(set(map(fingerprint, by_file.values()))) == 1 else ""
+
+
+def _find_files(paths: Iterable[Path]) -> Iterator[tuple[str, Path]]:
+    for path in paths:
+        if not path.exists():
+            raise ConfigError("does not exist; give a page or a folder of pages", where=str(path))
+        if path.is_dir():
+            files = sorted(file for file in path.rglob("*") if file.suffix.lower() in _SUFFIXES and file.is_file())
+            yield from ((file.relative_to(path).as_posix(), file) for file in files)
+        else:
+            yield path.name, path
+
+
+def _load(name: str, file: Path, index: ApiIndex) -> Page:
+    content, file_problem = _read_text(file)
+    crd = file.with_name(original_file_name(file.name))
+    original = _read_text(crd)[0] if crd != file and crd.is_file() else ""
+    texts, problem = read_page(content.replace("\r\n", "\n").replace("\r", "\n"), file.name, index, original=original)
+    # A section index is not expected to describe anything.
+    return Page(name, texts, file_problem or ("" if file.name == "_index.md" else problem))
+
+
+def _read_text(file: Path) -> tuple[str, str]:
+    """Return the content of a file in any encoding, and a note if it is not plain UTF-8."""
+    if file.stat().st_size > _MAX_BYTES:
+        return "", f"larger than {_MAX_BYTES:,} bytes; split it"
+    data = file.read_bytes()
+    try:
+        return data.decode("utf-8-sig"), ""
+    except UnicodeDecodeError as error:
+        best = from_bytes(data).best()
+        if best is None:
+            return "", "not a text file; save the page as Markdown, HTML or plain text"
+        return str(best), f"byte {error.start} is not UTF-8; read as {best.encoding}"

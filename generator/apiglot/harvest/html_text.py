@@ -1,0 +1,109 @@
+"""Parse Markdown or HTML pages, and convert their elements to the plain syntax of descriptions."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+
+from lxml import html
+from lxml.html import HtmlElement, defs
+from markdown_it import MarkdownIt
+
+Node = HtmlElement | str
+
+# Translators indent freely, so indented text is not code, and `---` below a line does not make it a heading.
+_MARKDOWN = MarkdownIt("commonmark").disable(["code", "lheading"]).enable("table")
+_SHORTCODE = re.compile(r"\{\{[<%]\s*(?P<name>[\w-]*)(?P<rest>[^{}]*)[%>]\}\}")
+_SHORTCODE_TEXT = re.compile(r'(?:text=|^\s*)"([^"]*)"')
+_TAG_START = re.compile(r"<(/?([A-Za-z][\w:.-]*))")
+_HTML_TAGS = (defs.tags | {"main", "svg", "o:p"}) - {"label", "object", "map", "source", "address", "time"}
+_PARSER = html.HTMLParser(encoding="utf-8")
+_BLOCKS = frozenset(
+    {"p", "div", "section", "blockquote", "table", "tr", "dl", "dt", "dd", "h1", "h2", "h3", "h4", "h5"}
+)
+_INVISIBLE = frozenset({"script", "style", "head", "nav", "noscript"})
+_EMPHASIS = {"em": "*", "strong": "**"}
+_CJK = "\u2e80-\ua4cf\uf900-\ufaff\uff00-\uffef"
+_CJK_PUNCTUATION = "\u3000-\u303f\uff00-\uff0f\uff1a-\uff20"
+_CJK_LINE_BREAK = re.compile(
+    rf"(?<=[{_CJK}])\s*\n\s*(?=[{_CJK}])|(?<=[{_CJK_PUNCTUATION}])\s*\n\s*|\s*\n\s*(?=[{_CJK_PUNCTUATION}])"
+)
+_BEFORE_BULLET = re.compile(r"(?:\s*\n\s*|(?<=\uff1a)\s*)(?=[-*•] \S)")
+_KEPT_BREAK = "\x00"
+
+
+def is_html(text: str) -> bool:
+    """Return whether a page is an HTML document rather than Markdown."""
+    return bool(re.match(r"\s*(?:<\?xml|<!doctype|<html)", text, re.IGNORECASE))
+
+
+def parse_page(text: str) -> HtmlElement:
+    """Parse a page. A Hugo shortcode is replaced by its URL or text argument."""
+    text = _SHORTCODE.sub(lambda match: "".join(_SHORTCODE_TEXT.findall(match["rest"])[:1]), text)
+    if not is_html(text):
+        tokens = _MARKDOWN.parse(text)
+        for token in (child for block in tokens for child in block.children or ()):
+            if token.markup == "__":  # Part of a name such as __dot__, not bold text.
+                token.type, token.content = "text", token.markup
+        text = _MARKDOWN.renderer.render(tokens, _MARKDOWN.options, {})
+        # An unescaped placeholder such as <name> would disappear as an unknown element.
+        text = _TAG_START.sub(lambda match: match[0] if match[2].lower() in _HTML_TAGS else f"&lt;{match[1]}", text)
+    return html.document_fromstring(f"<div>{text}</div>".encode(), parser=_PARSER)
+
+
+def iter_nodes(element: HtmlElement) -> Iterator[Node]:
+    """Yield the children of an element and the texts between them."""
+    yield element.text or ""
+    for child in element:
+        yield child
+        yield child.tail or ""
+
+
+def is_skipped(element: HtmlElement) -> bool:
+    """Return whether an element is invisible, or is something that Apiglot's own exports add to a description."""
+    return not isinstance(element.tag, str) or element.tag in _INVISIBLE or element.get("class") == "facts"
+
+
+def extract_text(nodes: Iterable[Node]) -> str:
+    """Return the visible text: paragraphs, `* items`, and code in backticks."""
+    text = re.sub(r" +$|(?<=\n) (?=\S)", "", "".join(map(_render, nodes)), flags=re.MULTILINE)
+    return re.sub(r"\n{3,}", "\n\n", re.sub(r"(?<=\S) {2,}", " ", text)).strip()
+
+
+def extract_comments(element: HtmlElement) -> str:
+    """Return the text of the comments in an element."""
+    comments = (node.text or "" for node in element.iter() if not isinstance(node.tag, str))
+    return "\n\n".join(extract_text([parse_page(text)]) for text in comments if text.strip())
+
+
+def _render(node: Node) -> str:
+    if isinstance(node, str):
+        unwrapped = _CJK_LINE_BREAK.sub("", _BEFORE_BULLET.sub(_KEPT_BREAK, node))
+        return re.sub(r"\s+", " ", unwrapped).replace(_KEPT_BREAK, "\n")
+    if is_skipped(node):
+        return ""
+    tag, text = str(node.tag), "".join(map(_render, iter_nodes(node)))
+    if tag == "br":
+        text = "\n"
+    elif tag == "pre":
+        text = "\n\n```\n" + node.text_content().strip("\n") + "\n```\n\n"
+    elif tag == "code":
+        text = f"`{code}`" if (code := " ".join(node.text_content().split())) else ""
+    elif tag == "a":
+        text = _render_link(text, node.get("href") or "")
+    elif tag in _EMPHASIS:
+        # Markdown reads two literal asterisks, as in "*" or "*/scale", as emphasis. Restore them.
+        text = _EMPHASIS[tag] + text + _EMPHASIS[tag]
+    elif tag == "li":
+        # Markdown reads an item that is indented too far as part of the previous one.
+        text = "\n* " + re.sub(r"\n(?![-•] )(?=[^\n])", "\n  ", text.strip()).replace("\n- ", "\n* ")
+    elif tag in {"ul", "ol"} or tag in _BLOCKS:
+        text = ("\n\n" if tag in _BLOCKS or node.getparent().tag != "li" else "") + text + "\n\n"
+    return text
+
+
+def _render_link(text: str, url: str) -> str:
+    """Return a Markdown link, or only the text of a link within the reference."""
+    if "://" in text or not url.startswith(("http://", "https://", "/")) or not text.strip():
+        return text
+    return f"[{text.strip()}]({url})"

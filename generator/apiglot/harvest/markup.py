@@ -1,0 +1,98 @@
+"""Give a harvested translation the markup of its msgid, without changing its words.
+
+Pages wrap names and URLs, link to localized pages, add or omit backticks, and escape Markdown characters.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping
+
+from apiglot.i18n.checks.pair import MaskedText, Names, mask_english, singular_candidates
+from apiglot.i18n.grammar import PAIR_BY_PARTICLE
+from apiglot.text.inline import parse_spans
+
+_EMPHASIS = re.compile(r"\*([^\s*\"'`/.][^*]*)(?<!\s)\*")
+_ESCAPED = re.compile(r"\\([*<>_|\[\]`\"'#])")
+_LOCALE = re.compile(r"\A/[a-z]{2}(?:-[a-z]{2})?(?=/)")
+_LINK = re.compile(r"\[([^\[\]]*)\]\(([^()\s]*)\)")
+_CODE = re.compile(r"`([^`]+)`")
+_PARTICLE = re.compile(r"\{(\w+)\}(으로|로|을|를|은|는|이|가|과|와)(?![가-힣(])")
+
+
+def match_markup(msgid: str, translation: str, names: Names) -> str:
+    """Return the translation with code spans, URLs and API names written as in the msgid."""
+    source = mask_english(msgid)
+    if "\\" not in msgid:
+        translation = _ESCAPED.sub(r"\1", translation)
+    if "**" not in msgid:
+        translation = translation.replace("**", "")
+    if "*" not in msgid:
+        translation = _EMPHASIS.sub(r"\1", translation).strip("* ")
+    translation = _CODE.sub(lambda match: match[0] if match[1] in source.codes else match[1], translation)
+    translation = _restore_urls(translation, source.urls)
+    for name in sorted(
+        (*source.urls, *source.tags, *source.codes, *names.find_in_english(msgid)), key=len, reverse=True
+    ):
+        if name not in translation:
+            translation = _replace_literal(_loose_pattern(name), name, translation)
+    for name in sorted(names.find_in_prose(MaskedText(translation)) - names.find_in_english(msgid)):
+        if name not in msgid and (other := _loose_pattern(name).search(msgid)):
+            translation = _replace_literal(_loose_pattern(name), other[0], translation)
+    for code in sorted(source.codes, key=len, reverse=True):
+        if f"`{code}`" not in translation:
+            translation = _replace_literal(
+                re.compile(rf"(?<![A-Za-z0-9_`./#-]){re.escape(code)}(?![A-Za-z0-9_`])(?=(?:[^`]*+`[^`]*+`)*+[^`]*+$)"),
+                f"`{code}`",
+                translation,
+            )
+    return translation
+
+
+def _replace_literal(pattern: re.Pattern[str], text: str, translation: str) -> str:
+    return pattern.sub(lambda _: text, translation)
+
+
+def _loose_pattern(name: str) -> re.Pattern[str]:
+    """Match a name in any letter case, even if a line break splits it."""
+    letters = r"\s*".join(map(re.escape, "".join(name.split())))
+    return re.compile(rf"(?<![A-Za-z0-9]){letters}(?![A-Za-z0-9])", re.IGNORECASE)
+
+
+def _restore_urls(translation: str, wanted: Iterable[str]) -> str:
+    """Replace localized URLs with those of the English, keeping translated link texts."""
+    by_page = {_page_key(url): url for url in wanted}
+
+    def link(match: re.Match[str]) -> str:
+        url = by_page.get(_page_key(match[2]))
+        if "://" in match[1]:
+            return url or match[1]
+        if url:
+            return f"[{match[1]}]({url})"
+        # A relative link would be broken on the new site.
+        return match[1] if match[2].startswith("/") else match[0]
+
+    translation = _LINK.sub(link, translation)
+    for span in parse_spans(translation):
+        if span.kind == "link" and span.typed == span.href and (better := by_page.get(_page_key(span.href))):
+            translation = translation.replace(span.href, better)
+    return translation
+
+
+def _page_key(url: str) -> str:
+    """Return the page and anchor of a URL without its language."""
+    path = re.sub(r"\Ahttps?://(?:www\.)?kubernetes\.io(?=/)", "", url)
+    return _LOCALE.sub("", path).replace("/#", "#").rstrip("/").lower()
+
+
+def insert_placeholders(translation: str, values: Mapping[str, str]) -> str | None:
+    """Replace names with their placeholders. Return None if the translation lacks one of the names."""
+    for placeholder, value in sorted(values.items(), key=lambda item: -len(item[1])):
+        # English has a plural where other languages put the name after "objects".
+        forms = "|".join(map(re.escape, (value, *(singular_candidates(value) if value.endswith("s") else ()))))
+        name = re.compile(rf"(?<![A-Za-z0-9{{])(?:{forms})(?![A-Za-z0-9}}])")
+        if not name.search(translation):
+            return None
+        translation = name.sub(f"{{{placeholder}}}", translation)
+    # In Korean the particle belongs to the name that the page had.
+    return _PARTICLE.sub(lambda match: f"{{{match[1]}|{PAIR_BY_PARTICLE[match[2]]}}}", translation)

@@ -1,0 +1,117 @@
+"""Match a translated description to the messages of the API, and determine which English each part translates."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from difflib import SequenceMatcher
+from itertools import groupby
+from typing import NamedTuple
+
+from apiglot.harvest.alignment import (
+    PARAGRAPH,
+    Aligned,
+    Block,
+    align,
+    count_sentences,
+    iter_sentences,
+    join_sentences,
+    split_blocks,
+)
+
+_SIGNIFICANT = re.compile(r"[^\W_]|[<>=%]|!(?==)|-(?=\d)|(?<=\d)\.(?=\d)")
+_LIST_NUMBER = re.compile(r"(?:^|(?<=[.:;] ))\s*\d[.)] ", re.MULTILINE)
+
+
+class Match(NamedTuple):
+    """The translation of one block of the current English."""
+
+    english: str
+    translation: str
+    """Empty if the page lacks this block."""
+    source: str
+    """The English that was translated: `english` if it is unchanged, and empty if it is unknown."""
+    doubt: str
+
+
+def fingerprint(text: str) -> str:
+    """Reduce a text to its letters, numbers and operators, which survive rendering as a page."""
+    return "".join(_SIGNIFICANT.findall(_LIST_NUMBER.sub("", text))).casefold()
+
+
+def match_description(translation: str, source: str, full: str, shown: str) -> list[Match]:
+    """Return a match for each block of `shown`.
+
+    Args:
+        translation: The description on the translated page.
+        source: The English that it was translated from; empty if that is unknown.
+        full: The current description in the API.
+        shown: The same without the boilerplate that Apiglot's pages omit, such as "Standard object's metadata."
+    """
+    count = count_sentences(translation) if full != shown else 0
+    if full == shown or abs(count - count_sentences(shown)) < abs(count - count_sentences(full)):
+        is_unchanged = fingerprint(source) == fingerprint(full)
+        return _match_blocks(split_blocks(shown), shown, translation, shown if is_unchanged else source)
+    blocks = [
+        Block(kind, " ".join(run))
+        for kind, text in split_blocks(full)
+        for _, run in groupby(iter_sentences(text), lambda sentence: fingerprint(sentence) in fingerprint(shown))
+    ]
+    matches = _match_blocks(blocks, full, translation, source)
+    return [_combine(text, matches) for _, text in split_blocks(shown)]
+
+
+def _combine(english: str, matches: list[Match]) -> Match:
+    parts = [match for match in matches if fingerprint(match.english) in fingerprint(english)]
+    if fingerprint(" ".join(part.english for part in parts if part.translation)) != fingerprint(english):
+        whole = join_sentences(match.translation for match in matches)
+        return Match(english, whole, "", "the page includes boilerplate that this message omits; remove it")
+    source = english if all(part.source == part.english for part in parts) else join_sentences(p.source for p in parts)
+    return Match(english, join_sentences(part.translation for part in parts), source, max(p.doubt for p in parts))
+
+
+def _match_blocks(current: Sequence[Block], description: str, translation: str, source: str) -> list[Match]:
+    translated = _drop_code(split_blocks(translation), description, current)
+    if not source or _is_unchanged(source, description, current, translation):
+        aligned = zip(current, align(current, translated), strict=True)
+        return [Match(block.text, each.text, block.text if source else "", each.doubt) for block, each in aligned]
+    # The translation follows the structure of the old English, whose unchanged blocks are still usable.
+    previous = _drop_code(split_blocks(source), description, current)
+    return list(_carry_over(previous, align(previous, translated), current))
+
+
+def _drop_code(blocks: list[Block], description: str, current: Sequence[Block]) -> list[Block]:
+    """Remove paragraphs that repeat a code block of the description, which is not a message."""
+    whole, prose = fingerprint(description), fingerprint(" ".join(block.text for block in current))
+    return [
+        block
+        for block in blocks
+        if not (block.kind == PARAGRAPH and (key := fingerprint(block.text)) in whole and key not in prose)
+    ]
+
+
+def _is_unchanged(source: str, description: str, current: Sequence[Block], translation: str) -> bool:
+    if fingerprint(source) == fingerprint(description):
+        return True
+    # Comments often omit a formula that the translation repeats as it is.
+    remaining = "".join(fingerprint(block.text) for block in _drop_code(split_blocks(source), description, current))
+    for key in (fingerprint(block.text) for block in current):
+        if not remaining.startswith(key) and key not in fingerprint(translation):
+            return False
+        remaining = remaining.removeprefix(key)
+    return not remaining
+
+
+def _carry_over(previous: Sequence[Block], aligned: Sequence[Aligned], current: Sequence[Block]) -> Iterator[Match]:
+    old_keys, new_keys = ([fingerprint(block.text) for block in blocks] for blocks in (previous, current))
+    for _, old_start, old_end, start, end in SequenceMatcher(None, old_keys, new_keys, autojunk=False).get_opcodes():
+        old, texts, new = previous[old_start:old_end], aligned[old_start:old_end], current[start:end]
+        is_same = "".join(old_keys[old_start:old_end]) == "".join(new_keys[start:end])
+        if old_keys[old_start:old_end] == new_keys[start:end] or (len(old) == len(new) and not is_same):
+            for before, each, now in zip(old, texts, new, strict=True):
+                yield Match(now.text, each.text, now.text if is_same else before.text, each.doubt)
+            continue
+        source, doubt = " ".join(block.text for block in old), max((each.doubt for each in texts), default="")
+        blocks = [Block(block.kind, each.text) for block, each in zip(old, texts, strict=True) if each.text]
+        for now, each in zip(new, align(new, blocks), strict=True):
+            yield Match(now.text, each.text, now.text if is_same else source, doubt or each.doubt)

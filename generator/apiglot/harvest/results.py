@@ -1,0 +1,97 @@
+"""The results of a harvest."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from typing import Literal, get_args
+
+from apiglot.i18n.entries import MessageKey
+from apiglot.model.record import Record
+
+State = Literal["taken", "kept", "doubtful", "orphan", "english"]
+STATES: tuple[State, ...] = get_args(State)
+
+
+class Candidate(Record, frozen=True, kw_only=True):
+    """A page's translation of one message."""
+
+    key: MessageKey
+    msgstr: str
+    page: str = ""
+    count: int = 1
+    """How often the page has it."""
+    verified: bool = False
+    """Whether it is known to translate the current English."""
+    previous: str = ""
+    """The English that it translates, if that is known to differ from the msgid."""
+    doubt: str = ""
+
+    @property
+    def problem(self) -> str:
+        """Why a translator has to look at it; empty if there is no reason."""
+        return "the English has changed since it was translated" if self.previous else self.doubt
+
+    @property
+    def is_usable(self) -> bool:
+        """Whether it is neither outdated nor doubtful."""
+        return not self.problem
+
+
+class Outcome(Record, frozen=True, kw_only=True):
+    """The result for one description on a page."""
+
+    label: str
+    path: str = ""
+    """The path in the API, without a block number; empty for an orphan."""
+    state: State
+    why: str = ""
+    found: tuple[Candidate, ...] = ()
+    needed: bool = True
+    """False for boilerplate that has no message, which does not count towards the share."""
+
+    @property
+    def verified(self) -> bool:
+        """Whether all of it is known to translate the current English."""
+        return bool(self.found) and all(candidate.verified for candidate in self.found)
+
+
+class PageReport(Record, frozen=True, kw_only=True):
+    """The results for one page."""
+
+    page: str
+    """The file, relative to the folder that was given."""
+    texts: tuple[Outcome, ...] = ()
+    missing: tuple[str, ...] = ()
+    """The paths of descriptions that the API has for the page's types, but that were not found on it."""
+    problem: str = ""
+    """A problem with the whole page."""
+
+
+class Harvest(Record, frozen=True, kw_only=True):
+    """The results for all pages of a locale."""
+
+    locale: str
+    pages: tuple[PageReport, ...]
+
+    @property
+    def percent(self) -> int:
+        """The share of the API's descriptions for these pages that was taken or kept, rounded down."""
+        return summarize(self.pages)["percent"]
+
+
+def summarize(pages: Sequence[PageReport]) -> dict[str, int]:
+    """Count the results. In `expected`, `missing` and `percent`, a description on several pages counts once."""
+    texts = [text for page in pages for text in page.texts]
+    states = Counter(text.state for text in texts)
+    present = {text.path for text in texts if text.path and text.needed}
+    covered = present & {text.path for text in texts if text.state in {"taken", "kept"}}
+    expected = present.union(*(page.missing for page in pages))
+    return {
+        "texts": len(texts),
+        **{str(state): states[state] for state in STATES},
+        "missing": len(expected - present),
+        "expected": len(expected),
+        "unverified": sum(text.state == "taken" and not text.verified for text in texts),
+        "percent": 100 * len(covered) // len(expected) if expected else 0,
+    }
