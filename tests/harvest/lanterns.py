@@ -105,7 +105,7 @@ class Harvested:
     @property
     def taken(self) -> Mapping[str, str]:
         """msgid -> the translation that is proposed."""
-        return {key[1]: found[0].msgstr for key, found in self.found.items() if not found[0].doubt}
+        return {key[1]: found[0].msgstr for key, found in self.found.items() if found[0].previous or not found[0].doubt}
 
     @property
     def states(self) -> Mapping[str, str]:

@@ -53,7 +53,11 @@ def report(project: Path, locale: str) -> dict[str, Any]:
 
 def proposals(project: Path, locale: str) -> Iterator[polib.POEntry]:
     for path in sorted((project / "locales" / locale / "LC_MESSAGES").glob("*.po")):
-        yield from (entry for entry in polib.pofile(str(path)) if entry.fuzzy)
+        yield from (
+            entry
+            for entry in polib.pofile(str(path))
+            if entry.fuzzy and not re.search("Doubtful:|Outdated:", entry.tcomment)
+        )
 
 
 def pieces(text: str) -> tuple[str, ...]:

@@ -27,10 +27,10 @@ _LEADING_VALUE = re.compile(
 )
 _ASCII_WORD = re.compile(r"[A-Za-z0-9]{2,}|[0-9]")
 _QUOTED_END = re.compile(r"(?<=[\"'”»]\.) +(?=\S)")
-_CLAUSE_END = re.compile(r"(?<=[:;]) +|(?<=[：；])| (?=[-*•] )")
+_CLAUSE_END = re.compile(r"(?<=[:;]) +|(?<=[：；])| (?=[-•] )")
 _BULLET = re.compile(r"\A(?:[-*•]|\d[.)]) +")
 _MAX_SPANS = 100_000
-_SMOOTHING = 20
+_SMOOTHING = 25
 """Characters added to both lengths, because short texts vary a lot."""
 _LENGTH_COST, _NAME_COST, _SENTENCE_COST, _KIND_COST = 12.0, 1.5, 0.7, 0.5
 _SPLIT_COST, _CLAUSE_COST, _JOIN_COST, _MISSING_COST = 1.0, 2.0, 2.0, 6.0
@@ -179,8 +179,9 @@ class _Aligner:
         yield from (((start, start), _MISSING_COST) for start in range(len(self._fragments) + 1))
         for start, first in enumerate(self._fragments):
             cost = first.split_cost + _KIND_COST * (first.kind != block.kind)
-            if first.split_cost and first.kind == ITEM and block.kind == PARAGRAPH:
-                cost += _MISSING_COST  # The end of a list item must not fill in for a paragraph that the page lacks.
+            if first.kind == ITEM and block.kind == PARAGRAPH:
+                # The end of a list item must not fill in for a paragraph that the page lacks.
+                cost += 2 * _MISSING_COST if first.split_cost else _JOIN_COST
             length, count = 0.0, 1
             for position in range(start, len(self._fragments)):
                 split_cost = self._fragments[position].split_cost
@@ -233,7 +234,8 @@ class _Aligner:
         if margin < _MIN_MARGIN:
             return "the page has different paragraphs, and it is unclear where this one starts or ends"
         neighbors = (j for j in (i - 1, i + 1) if 0 <= j < len(spans))
-        if block.kind == PARAGRAPH and any(spans[j][0] == spans[j][1] for j in neighbors):
+        may_be_merged = block.kind == PARAGRAPH or count_sentences(self._join(start, end)) > count_sentences(block.text)
+        if may_be_merged and any(spans[j][0] == spans[j][1] for j in neighbors):
             return "the page lacks a neighboring paragraph or list item, which may be merged into this text"
         is_split = any(each.split_cost for each in (self._fragments[start], *self._fragments[end : end + 1]))
         is_joined = not all(each.split_cost for each in self._fragments[start + 1 : end])

@@ -29,6 +29,8 @@ _NAME = re.compile(r"[A-Za-z_$][A-Za-z0-9_.$/-]*")
 _OTHER_SECTION = re.compile(r"example|more-types|operations|release-.*", re.IGNORECASE)
 _COMMENT = re.compile(r"<!--+(.*?)(?:-->|\Z)", re.DOTALL)
 _FIELD_LINE = re.compile(rf"[ \t]*[-*] +\*\* ?({_NAME.pattern}) ?\*\*(?=\s*[(（])")
+_TRANSLATED_FIELD_LINE = re.compile(r" *- \*\*[^*]+\*\* *[(（][!-~]+[)）]")
+"""A field whose name was translated by mistake. It cannot be resolved, but it ends the field above."""
 _SECTION_LINE = re.compile(r" {0,3}#{2,6} |<hr|---")
 _ANCHOR = re.compile(r'<a name="\w+"> ?</a>')
 _STRUCTURE = re.compile(
@@ -79,6 +81,9 @@ def _flatten_fields(body: str) -> str:
         if match := _FIELD_LINE.match(line):
             margin = indent + 2
             lines += ["", f"- **{match[1]}** {line[match.end() :]}", ""]
+        elif _TRANSLATED_FIELD_LINE.match(line):
+            margin = indent + 2
+            lines += ["", line.lstrip(), ""]
         elif margin is None or _SECTION_LINE.match(line) or line.startswith("- **"):
             margin = None
             lines.append(line)

@@ -9,6 +9,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from apiglot.harvest.alignment import (
+    ITEM,
     PARAGRAPH,
     Aligned,
     Block,
@@ -20,6 +21,7 @@ from apiglot.harvest.alignment import (
 )
 
 _SIGNIFICANT = re.compile(r"[^\W_]|[<>=%]|!(?==)|-(?=\d)|(?<=\d)\.(?=\d)")
+_ITEM_LABEL = re.compile(r'\w+:|"[^"]+"')
 _LIST_NUMBER = re.compile(r"(?:^|(?<=[.:;] ))\s*\d[.)] ", re.MULTILINE)
 
 
@@ -71,13 +73,26 @@ def _combine(english: str, matches: list[Match]) -> Match:
 
 
 def _match_blocks(current: Sequence[Block], description: str, translation: str, source: str) -> list[Match]:
-    translated = _drop_code(split_blocks(translation), description, current)
+    translated = _drop_code(split_blocks(_restore_breaks(translation, current)), description, current)
     if not source or _is_unchanged(source, description, current, translation):
         aligned = zip(current, align(current, translated), strict=True)
         return [Match(block.text, each.text, block.text if source else "", each.doubt) for block, each in aligned]
     # The translation follows the structure of the old English, whose unchanged blocks are still usable.
     previous = _drop_code(split_blocks(source), description, current)
     return list(_carry_over(previous, align(previous, translated), current))
+
+
+def _restore_breaks(translation: str, current: Sequence[Block]) -> str:
+    """Split a flattened text at formulas and list labels, which stay the same in every language."""
+    if len(current) == 1 or re.search(r"(?m)^\s*[-*•] |```| - ", translation):
+        return translation
+    for kind, text in current:
+        label = _ITEM_LABEL.match(text) if kind == ITEM else None
+        if label or "=" in text:
+            literal = r"\s*".join(map(re.escape, (label[0] if label else text).split()))
+            split, count = re.subn(rf"(?<=\s){literal}", r"\n\n\g<0>" if label else r"\n\n\g<0>\n\n", translation)
+            translation = re.sub(r"\n\n +", "\n\n", split) if count == 1 else translation
+    return translation
 
 
 def _drop_code(blocks: list[Block], description: str, current: Sequence[Block]) -> list[Block]:

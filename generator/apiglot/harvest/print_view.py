@@ -145,4 +145,5 @@ def _drop_titles(lines: list[str], count: int) -> list[str]:
 
 
 def _join_lines(lines: Iterable[str]) -> str:
-    return "\n".join(lines).strip().removesuffix("|").strip()
+    """Join the lines of a cell. A browser does not wrap copied text, so each line is a paragraph or list item."""
+    return re.sub(r"(?<=\S)\n(?=[^\s*•-])", "\n\n", "\n".join(lines).strip().removesuffix("|").strip())

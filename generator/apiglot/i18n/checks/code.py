@@ -32,11 +32,10 @@ def check_code(pair: Pair, context: Context) -> Iterator[Hit]:
     missing = [wanted[code] for code in wanted if code not in found and not _find_word(code, msgstr)]
     added = [found[code] for code in found if code not in wanted and not _find_word(code, msgid)]
     if not context.house_style:
-        # A Go comment starts with the name of its field, and spells other fields as Go does.
-        missing = [
-            code for code in missing if added or not (msgid.startswith(f"`{code}`") and code in context.names.fields)
-        ]
-        added = [code for code in added if missing or not _find_word(code.lower(), msgid.lower())]
+        # Go comments capitalize field names, and start with the name of their own field.
+        fields = context.names.fields
+        added = [code for code in added if not (code in fields and _find_word(code.lower(), msgid.lower()))]
+        missing = [code for code in missing if added or not (code in fields and msgid.startswith(f"`{code}`"))]
     if len(missing) == len(added) == 1:
         what = f"`{missing[0]}` became `{added[0]}`; copy the code from the English"
         yield hit("code-different", *_locate(added[0], pair), what=what)

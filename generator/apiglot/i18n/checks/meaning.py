@@ -23,7 +23,7 @@ _VALUE = re.compile(
 """`None` and `Never` as values of a field, which stay in English."""
 _NEUTRAL = re.compile(
     r"\bwhether or not\b|\bor not\b|\bnot only\b|\bnot just\b|\bno (?:more|less|later|fewer|earlier|longer) than\b"
-    r"|\bno matter\b|\bnot necessarily\b|\bif not\b|\bnot yet\b",
+    r"|\bno matter\b|\bnot necessarily\b|\bif not\b|\bnot yet\b|\bnot (?:be )?up.to.date\b",
     re.IGNORECASE,
 )
 _NEGATIVE = re.compile(

@@ -1,0 +1,149 @@
+"""Harvest publishes no misplaced or outdated text, counts what it could not read, and records its source."""
+
+import json
+import shutil
+from pathlib import Path
+
+import polib
+import pytest
+from apiglot.cli import main
+from apiglot.harvest.matching import match_description
+from apiglot.i18n.attribution import read_attributions
+from click.testing import CliRunner
+
+from tests.harvest.lanterns import Harvested
+
+OVEN = Path(__file__).with_name("oven")
+TRAYS = "The trays that wait for their turn in the oven."
+ENGLISH = """## Oven
+
+- **timer** (Timer)
+
+  The timer of the oven.
+
+  - **timer.start** (string)
+
+    The moment at which heating begins.
+"""
+
+
+def run(project, *arguments, code=0):
+    result = CliRunner().invoke(main, ["--project", str(project), *map(str, arguments)])
+    assert code == result.exit_code, result.output
+    return result
+
+
+def read_po(project, locale="uk"):
+    return polib.pofile(str(project / f"locales/{locale}/LC_MESSAGES/kitchen.po"))
+
+
+def accept_all(project, locale="uk", *options):
+    run(project, "update", "--accept", "kitchen", *options)
+    return {entry.msgid: entry.msgstr for entry in read_po(project, locale).translated_entries()}
+
+
+@pytest.fixture(scope="module")
+def imported(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("oven") / "project"
+    assert 0 == CliRunner().invoke(main, ["init", str(folder), "--locales", "en,uk,zh-cn"]).exit_code
+    run(folder, "import", OVEN / "oven.json")
+    return folder
+
+
+@pytest.fixture
+def oven(imported, tmp_path):
+    return shutil.copytree(imported, tmp_path / "project")
+
+
+def test_comments_verify_each_paragraph_and_hints_are_dropped(oven):
+    run(oven, "harvest", "--locale", "zh-cn", OVEN / "oven-zh-cn.md")
+
+    assert {"The label on the tray.": "烤盘上的标签。", TRAYS: "等待进入烤箱的烤盘。"} == accept_all(oven, "zh-cn")
+    outdated = read_po(oven, "zh-cn").find("It holds 64 bytes at the most.")
+    assert "It holds 64 characters at the most." == outdated.previous_msgid
+
+
+def test_unknown_english_is_accepted_only_after_source_pages_confirm_it(oven, tmp_path):
+    assert "--source-pages" in run(oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md").stderr
+    assert {} == accept_all(oven)
+
+    (tmp_path / "en.md").write_text(ENGLISH)
+    run(oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md", "--source-pages", tmp_path / "en.md")
+
+    assert {"The timer of the oven.": "Таймер печі."} == accept_all(oven)
+    assert "The moment at which baking begins." not in accept_all(oven, "uk", "--unverified")
+
+
+def test_a_missing_paragraph_stays_empty_and_fields_after_bullets_are_read(oven):
+    report = run(oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md").stdout
+    accepted = accept_all(oven, "uk", "--unverified")
+
+    assert "" == read_po(oven).find("Without a value, the Free policy applies.").msgstr
+    assert accepted["Free: the lock is ignored. Anybody may open it."].endswith("Відчинити може будь-хто.")
+    assert "Коли воно закінчується?" == accepted["When does it end?"]
+    assert "Мить, коли закінчується випікання." == accepted["The moment at which baking ends."]
+    assert "the API has 8 descriptions here, the page gave 5" in report
+
+
+def test_the_share_counts_fields_that_a_print_view_lacks(oven):
+    result = run(
+        oven, "harvest", "--locale", "uk", "--format", "json", "--fail-under", 61, OVEN / "oven-print-uk.txt", code=1
+    )
+
+    assert {"taken": 3, "missing": 2, "percent": 60}.items() <= json.loads(result.stdout)["summary"].items()
+    assert "Дека, що чекають своєї черги." == read_po(oven).find(TRAYS).msgstr
+
+
+def test_each_source_is_credited_once(oven):
+    for credit in ("Bakers", "Bakers", "Cooks"):
+        run(oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md", "--credit", credit, "--license", "CC BY 4.0")
+    bakers, cooks = read_attributions(oven, "locales", "uk")
+
+    assert ("Bakers", "https://creativecommons.org/licenses/by/4.0/") == (bakers.credit, cooks.license_url)
+
+
+@pytest.mark.parametrize(
+    ("options", "code", "message"),
+    [
+        (("--license", "MIT"), 2, "need --credit"),
+        (("--credit", "Bakers", "--source-url", "example.com"), 2, "not an http or https URL"),
+        (("--source-pages", OVEN / "oven.json"), 3, "needs the English version"),
+    ],
+)
+def test_bad_options_write_nothing(oven, options, code, message):
+    assert message in run(oven, "harvest", "--locale", "uk", OVEN / "oven-uk.md", *options, code=code).stderr
+    assert not list(oven.rglob("kitchen.po"))
+
+
+def test_a_list_of_values_in_the_prose_is_not_taken_for_the_enum():
+    english = (
+        "When to heat:\n- Always: all day.\n- Never: stays cold.\n\n"
+        'Possible enum values:\n - `"Always"` is hot.\n - `"Never"` is cold.'
+    )
+    page = (
+        "Коли гріти:\n\n* Never: холодна.\n* Always: весь день.\n\n"
+        'Значення:\n\n* `"Always"` гаряче.\n* `"Never"` холодно.'
+    )
+
+    assert ["Коли гріти:", "Always: весь день.", "Never: холодна.", "гаряче.", "холодно."] == [
+        match.translation for match in match_description(page, "", english, english)
+    ]
+
+
+@pytest.mark.parametrize("old", ["Must be > 1.5.", "Must be >= -1.5.", "Must be >= 15.", "Must be >= 1.5. Alpha."])
+def test_a_small_change_of_the_english_is_a_change(old):
+    assert [old] == [match.source for match in match_description("Текст.", old, *["Must be >= 1.5."] * 2)]
+
+
+@pytest.mark.parametrize(
+    "page",
+    [
+        "## LanternSpec\n\n- **keeper** (string)\n\n  Keeper наповнює ліхтар.\n\n  - **ґніт** (string)\n\n    Ґніт.\n",
+        (
+            'import "k8s.io/api/harbour/v1"\nLanternSpec\nПоле\tОпис\n'
+            "`keeper` string\tKeeper наповнює ліхтар.\n`wick` string\tҐніт.\n"
+        ),
+    ],
+)
+def test_an_unknown_field_is_not_glued_to_the_one_above(page):
+    assert {"Keeper fills the lantern.": "Keeper наповнює ліхтар."} == Harvested(page).taken
