@@ -67,14 +67,13 @@ def test_a_translation_comes_as_fuzzy_with_its_page(lanterns: Path, apiglot: Api
     assert "Proposed from lantern-v1.md; review it before use." == found.tcomment
 
 
-def test_a_doubtful_text_is_a_comment_only(lanterns: Path, apiglot: Apiglot):
+def test_a_doubtful_text_is_fuzzy_and_never_accepted_in_bulk(lanterns: Path, apiglot: Apiglot):
     apiglot("--project", lanterns, "harvest", "--locale", "uk", lanterns.parent / "pages")
-    apiglot("--project", lanterns, "update")
+    apiglot("--project", lanterns, "update", "--accept", "harbour", "--unverified")
     found = entry(lanterns, "Weight is given in grams.")
 
-    assert ("", False) == (found.msgstr, found.fuzzy)
-    assert found.tcomment.startswith("Proposed from lantern-v1.md, doubtful, the page has 1 paragraph, the API 2 ")
-    assert found.tcomment.endswith(": Weight — це грами.")
+    assert ("Weight — це грами.", True) == (found.msgstr, found.fuzzy)
+    assert "\nDoubtful: the page " in found.tcomment
 
 
 def test_proposals_are_counted_as_fuzzy_and_shown_on_no_page(lanterns: Path, apiglot: Apiglot):
@@ -82,7 +81,7 @@ def test_proposals_are_counted_as_fuzzy_and_shown_on_no_page(lanterns: Path, api
     apiglot("--project", lanterns, "generate")
     told = json.loads(apiglot("--project", lanterns, "stats", "--format", "json").stdout)["locales"][0]
 
-    assert 2 == told["total"]["fuzzy"]
+    assert 3 == told["total"]["fuzzy"]
     assert not [name for name, data in read_tree(lanterns, "docs/uk").items() if "наповнює".encode() in data]
 
 
@@ -120,14 +119,14 @@ def test_reviewed_proposals_are_confirmed_in_bulk(lanterns: Path, apiglot: Apigl
     other = lanterns.parent / "other.md"
     other.write_text(new_layout(("names", "Names має `lanternNames`. '*' — усі.")), encoding="utf-8")
     apiglot("--project", lanterns, "harvest", "--locale", "uk", lanterns.parent / "pages", other)
-    done = apiglot("--project", lanterns, "update", "--accept", source)
+    done = apiglot("--project", lanterns, "update", "--accept", source, "--unverified")
     found = entry(lanterns, KEEPER)
 
     assert ("Keeper наповнює ліхтар.", False, "") == (found.msgstr, found.fuzzy, found.tcomment)
     assert (
         source.startswith("lantern") == entry(lanterns, "Names are what `lanternNames` has. '*' is all of them.").fuzzy
     )
-    assert f"{2 if source.startswith('lantern') else 3} confirmed" in done.stderr
+    assert f"{2 if source.startswith('lantern') else 3} accepted" in done.stderr
 
 
 def test_accepting_leaves_fuzzy_texts_of_translators_alone(lanterns: Path, apiglot: Apiglot):
@@ -168,7 +167,7 @@ def test_a_language_that_does_not_ship_works_like_any_other(lanterns: Path, apig
     assert "Keeper наполняет фонарь." == entry(lanterns, KEEPER, "ru").msgstr
 
 
-@pytest.mark.parametrize(("least", "code"), [(66, 0), (67, 1)])
+@pytest.mark.parametrize(("least", "code"), [(22, 0), (23, 1)])
 def test_a_share_that_is_missed_fails_the_run(lanterns: Path, apiglot: Apiglot, least: int, code: int):
     done = apiglot("--project", lanterns, "harvest", "--locale", "uk", "--fail-under", least, lanterns.parent / "pages")
 
@@ -182,14 +181,24 @@ def test_the_report_says_what_became_of_each_text(lanterns: Path, apiglot: Apigl
     (keeper,) = (text for text in told["pages"][0]["texts"] if text["label"] == "LanternSpec.keeper")
 
     assert {"schema_version": 1, "locale": "uk"} == {name: told[name] for name in ("schema_version", "locale")}
-    assert {"texts": 3, "taken": 2, "kept": 0, "doubtful": 1, "orphan": 0, "english": 0, "percent": 66} == told[
-        "summary"
-    ]
+    assert {
+        "texts": 3,
+        "taken": 2,
+        "kept": 0,
+        "doubtful": 1,
+        "orphan": 0,
+        "english": 0,
+        "missing": 6,
+        "expected": 9,
+        "unverified": 2,
+        "percent": 22,
+    } == told["summary"]
     assert {
         "label": "LanternSpec.keeper",
         "path": f"{PACKAGE}.LanternSpec/keeper",
         "state": "taken",
         "why": "",
+        "verified": False,
         "messages": [KEEPER],
     } == keeper
 
@@ -231,5 +240,5 @@ def test_a_page_that_is_not_there_and_a_strange_locale_are_told(lanterns: Path, 
     locale = apiglot("--project", lanterns, "harvest", "--locale", "de", lanterns.parent / "pages")
 
     assert [3, 3] == [page.exit_code, locale.exit_code]
-    assert "none.md: is not there; name a page or a folder of pages" in page.stderr
+    assert "none.md: does not exist; give a page or a folder of pages" in page.stderr
     assert "apiglot.yml: has no translations into 'de'; add it to `locales`" in locale.stderr
