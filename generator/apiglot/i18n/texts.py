@@ -13,7 +13,20 @@ from collections.abc import Set as AbstractSet
 from typing import NamedTuple
 from urllib.parse import unquote
 
-from apiglot.model.api import Api, CommonDefinition, Definition, Facts, Operation, Page, Parameter, Resource
+from apiglot.model.api import (
+    Api,
+    Body,
+    CommonDefinition,
+    Definition,
+    Example,
+    Facts,
+    Operation,
+    Page,
+    Parameter,
+    Resource,
+    Response,
+    Source,
+)
 from apiglot.model.hiding import own_description, own_operation_description
 from apiglot.model.paths import Stems, kebab, safe_segment
 from apiglot.model.record import Record
@@ -67,6 +80,41 @@ def _iter_api_texts(api: Api) -> Iterator[Described]:
             yield from _iter_operation_texts(operation, place)
     for operation in api.discovery:
         yield from _iter_operation_texts(operation, places.discovery)
+    for source in api.sources:
+        for part, text in _iter_source_texts(source):
+            label = f"{source.title or source.name}, {part or 'overview'}"
+            yield Described(text, Path(owner=f"sources/{source.name}", part=part), places.sources, label)
+
+
+def _iter_source_texts(source: Source) -> Iterator[tuple[str, str]]:
+    yield "", source.description
+    yield from ((f"tag.{tag.name}", tag.description) for tag in source.tags)
+    for number, server in enumerate(source.servers, 1):
+        yield f"server.{number}", server.description
+        yield from ((f"server.{number}.{each.name}", each.description) for each in server.variables)
+    for scheme in source.security_schemes:
+        yield f"security.{scheme.name}", scheme.description
+        for flow in scheme.flows:
+            yield from ((f"security.{scheme.name}.{flow.name}.{each.name}", each.description) for each in flow.scopes)
+
+
+def _iter_example_texts(
+    examples: tuple[Example, ...], where: Path, place: TextPlace, label: str
+) -> Iterator[Described]:
+    for number, example in enumerate(examples, 1):
+        yield Described(example.description, _append_part(where, f"example.{number}"), place, f"{label}, example")
+
+
+def _iter_payload_texts(payload: Body | Response, where: Path, place: TextPlace, label: str) -> Iterator[Described]:
+    schemas: dict[str, Facts] = {"schema": payload.facts} if payload.facts else {}
+    if isinstance(payload, Response):
+        schemas.update((f"header.{header.name}", header) for header in payload.headers)
+    if isinstance(payload, Body) or not payload.is_reason:
+        yield Described(payload.description, where, place, label)
+    for name, facts in schemas.items():
+        yield Described(facts.description, _append_part(where, name), place, f"{label}, {name}")
+        yield from _iter_schema_texts(facts, _append_part(where, name), place, f"{label}, {name}")
+    yield from _iter_example_texts(payload.examples, where, place, label)
 
 
 def _iter_definition_texts(definition: Definition, place: TextPlace, prefix: str) -> Iterator[Described]:
@@ -95,6 +143,7 @@ def _iter_schema_texts(facts: Facts, where: Path, place: TextPlace, label: str) 
     for number, validation in enumerate(facts.validations, 1):
         part = _append_part(where, f"validation.{number}")
         yield Described(validation.message, part, place, f"{label}, message of validation rule {number}")
+    yield from _iter_example_texts(facts.examples, where, place, label)
     if facts.items is not None:
         part = _append_part(where, "items")
         yield Described(facts.items.description, part, place, f"{label}, each item")
@@ -115,14 +164,13 @@ def _iter_parameter_texts(parameter: Parameter, place: TextPlace) -> Iterator[De
 def _iter_operation_texts(operation: Operation, place: TextPlace) -> Iterator[Described]:
     owner = f"operations/{operation.id}"
     label = operation.request
+    yield Described(operation.summary, Path(owner=owner, part="summary"), place, f"{label}, heading")
     yield Described(own_operation_description(operation), Path(owner=owner), place, label)
     if operation.body is not None:
-        yield Described(operation.body.description, Path(owner=owner, part="body"), place, f"{label}, body")
+        yield from _iter_payload_texts(operation.body, Path(owner=owner, part="body"), place, f"{label}, body")
     for response in operation.responses:
-        if response.is_reason:
-            continue
         where = Path(owner=owner, part=f"response.{response.code}")
-        yield Described(response.description, where, place, f"{label}, response {response.code}")
+        yield from _iter_payload_texts(response, where, place, f"{label}, response {response.code}")
 
 
 def _type_label(type_: Type) -> str:
@@ -174,6 +222,7 @@ class TextPlaces:
     def __init__(self, api: Api) -> None:
         self._stems = Stems(api)
         self.parameters = TextPlace(domain=COMMON, file=f"{_MODEL}/parameters.yaml")
+        self.sources = TextPlace(domain=COMMON, file=f"{_MODEL}/api.yaml")
         self.discovery = TextPlace(domain=COMMON, file=f"{_MODEL}/discovery.yaml")
 
     def of(self, page: Page) -> TextPlace:
@@ -191,7 +240,7 @@ class TextPlaces:
         return TextPlace(group=group, domain=f"{group}~" if group in _TAKEN else group, file=file)
 
 
-_FOLDERS = frozenset({"operations", "parameters"})
+_FOLDERS = frozenset({"operations", "parameters", "sources"})
 _UNSAFE = re.compile(r"[\s/:%\x00-\x1f\x7f\u2066-\u2069]")
 
 
