@@ -6,6 +6,7 @@ import re
 import shlex
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from urllib.parse import quote
 
 from apiglot.kubernetes.kinds import is_built_in_kind_name
 from apiglot.kubernetes.metadata import is_custom_resource
@@ -101,6 +102,12 @@ def raw_commands(operation: Operation) -> tuple[str, ...]:
     return (*kubectl, _curl(operation))
 
 
+def commands_with_query(operation: Operation, names: list[str]) -> tuple[str, ...]:
+    """Return the commands for an operation with required query parameters, which kubectl's verbs cannot send."""
+    query = "&".join(f"{name}={name.upper()}" for name in (quote(each, safe="") for each in names))
+    return (_curl(operation, f"?{query}"),)
+
+
 def replaces_lists(operation: Operation) -> bool:
     """Return whether the commands send a JSON merge patch, which replaces lists instead of merging them."""
     is_patch = operation.method == "PATCH" and (operation.action == "patch" or operation.body is not None)
@@ -156,9 +163,9 @@ def _kubectl_raw(operation: Operation) -> Iterator[str]:
         yield f'kubectl {verb} --raw "{_path(operation)}"{body}'
 
 
-def _curl(operation: Operation) -> str:
+def _curl(operation: Operation, query: str = "") -> str:
     method = {"GET": "", "HEAD": "--head "}.get(operation.method, f"-X {operation.method} ")
-    words = [f'curl {method}"$APISERVER{_path(operation)}"', '-H "Authorization: Bearer $TOKEN"']
+    words = [f'curl {method}"$APISERVER{_path(operation)}{query}"', '-H "Authorization: Bearer $TOKEN"']
     if _is_kubernetes(operation):
         words[-1] += ' --cacert "$CACERT"'
     if operation.body and operation.method in {"POST", "PUT", "PATCH"}:
