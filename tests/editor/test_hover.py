@@ -71,7 +71,7 @@ def test_a_wrong_type_and_an_unknown_value_are_reported(server: tuple[str, Langu
 
     assert [
         'Incorrect type. Expected "string".',
-        'Value is not accepted. Valid values: "Delete", "Retain".',
+        'Value is not accepted. Valid values: "Delete", "Retain", null.',
     ] == server[1].problems("wrong.yaml", wrong)
 
 
@@ -79,6 +79,7 @@ def test_a_misspelled_field_is_reported_where_the_editor_is_told_to(built: Path)
     with started(built / "uk" / "schemas" / "all.json", disableAdditionalProperties=True) as editor:
         assert [] == editor.problems("class.yaml", f"{MANIFEST}parameters:\n  any: key\n")
         assert ["Property provisoner is not allowed."] == editor.problems("typo.yaml", f"{MANIFEST}provisoner: x\n")
+        assert ["Property nme is not allowed."] == editor.problems("nested.yaml", MANIFEST.replace("name:", "nme:"))
 
 
 @pytest.mark.parametrize(

@@ -96,7 +96,7 @@ class JsonSchemaWriter:
                 }
                 if definition.name not in self._open_types:
                     schema.pop("additionalProperties", None)
-                    schema |= {"additionalProperties": False} if self._strict else {}
+                    schema |= {"additionalProperties": False} if self._strict else _known_fields_hint(definition)
             self._cache[definition.name] = schema
         return self._cache[definition.name]
 
@@ -169,6 +169,12 @@ class _Variants:
             self._keys[name, overrides] = key
             self.queue.append((key, name, overrides))
         return self._keys[name, overrides]
+
+
+def _known_fields_hint(definition: Definition) -> JsonSchema:
+    """Repeat the field names for yaml-language-server, whose `disableAdditionalProperties` skips nullable objects."""
+    known = {"type": "object", "properties": {field.name: True for field in definition.fields}}
+    return {"allOf": [{"if": {"type": "object", "additionalProperties": True}, "then": known}]}
 
 
 def _pointer(name: str) -> str:
