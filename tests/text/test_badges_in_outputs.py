@@ -71,7 +71,7 @@ def test_every_output_has_the_badges_of_the_path(project):
     overlay.write_text("badges: {Widget.template.spec.zone: {default: south}}")
 
     page = read_page(project, "widget-v1")
-    (tree,) = (each.tree for each in index_project(project, "en").values() if getattr(each, "tree", None))
+    (tree,) = (each.tree for each in index_project(project, "en").values() if each.tree)
 
     assert ZONE in page
     assert "*immutable outside templates*" in page

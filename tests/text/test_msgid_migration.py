@@ -185,6 +185,7 @@ def test_reworded_ui_strings_are_followed_through_renamed_placeholders_and_plura
         Rewording(old="Sorts: {n}", new="Types: {count}", placeholders={"n": "count"}),
         Rewording(old="{count} more", new="{count} more", plural="{count} more"),
         Rewording(old="Mark", new="Badge"),
+        Rewording(old="Badge", new="Badge in {kind}", suffix=" ({kind})"),
     ]
     file = po({"Sorts: {n}": "Typy: {n}", "{count} more": "+{count}", "Mark": "Stary", "Badge": "Nowy"}, "pl", "ui")
 
@@ -195,6 +196,7 @@ def test_reworded_ui_strings_are_followed_through_renamed_placeholders_and_plura
         assert translations.ui_plural("{count} type", "{count} types", count) == f"Typy: {count}"
         assert translations.ui_plural("{count} more", "{count} more", count) == f"+{count}"
     assert (translations.ui("Mark"), translations.ui("Badge")) == ("Stary", "Nowy")
+    assert translations.ui("Badge in {kind}", kind="Pod") == "Nowy (Pod)"
     assert migrate_ui_strings(migrated, rewordings) == migrated
 
 
@@ -205,5 +207,5 @@ def test_every_rewording_leads_to_a_ui_string_with_the_same_placeholders(root):
     for each in load_rewordings():
         key = (each.new_context, each.new)
         assert current[key] == each.plural if key in current else key in reworded, each
-        old = {each.placeholders.get(match[2], match[2]) for match in PLACEHOLDER.finditer(each.old)}
+        old = {each.placeholders.get(match[2], match[2]) for match in PLACEHOLDER.finditer(each.old + each.suffix)}
         assert old == {match[2] for match in PLACEHOLDER.finditer(each.new + each.plural)}, each

@@ -50,7 +50,7 @@ def find_msgid_changes(api: Api, splits: Splits, known: Collection[str]) -> Iter
         texts = iter_texts(parse_description(described.text).blocks)
         keys = tuple((find_context(splits, path.at(number)), text) for number, text in enumerate(texts, 1))
         had_badges = not (path.part or path.owner.startswith("operations/"))
-        if (case := (keys, had_badges, untrimmed.get(path))) in seen:
+        if (case := (described.text, keys, had_badges, untrimmed.get(path))) in seen:
             continue
         seen.add(case)
         if had_badges:

@@ -6,6 +6,7 @@ When you reword a UI string and its translations are still true, add an entry to
       new: "{count} type"
       plural: "{count} types"         # if the string became plural; the old translation fills every form
       placeholders: {number: count}   # if placeholders were renamed
+      suffix: " ({kind})"             # appended to the translation, to show a new placeholder
       old_context: ""                 # msgctxt, if any
       new_context: ""
 
@@ -35,6 +36,7 @@ class Rewording(Record, frozen=True, kw_only=True):
     old: str
     new: str
     plural: str = ""
+    suffix: str = ""
     old_context: str = ""
     new_context: str = ""
     placeholders: dict[str, str] = msgspec.field(default_factory=dict)
@@ -73,6 +75,7 @@ def migrate_ui_strings(catalog: Catalog, rewordings: Sequence[Rewording] | None 
 def _reword(entry: Entry, rewording: Rewording, catalog: Catalog) -> Entry:
     names = rewording.placeholders
     forms = [_PLACEHOLDER_NAME.sub(lambda match: names.get(match[0], match[0]), form) for form in entry.forms]
+    forms = [form and form + rewording.suffix for form in forms]
     if rewording.plural and not entry.msgid_plural:
         forms *= plural_rule(catalog.locale, catalog.header).size
     return replace(

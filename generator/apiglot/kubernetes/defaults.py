@@ -112,7 +112,7 @@ def _is_string_value(
 
 def _is_listed(word: str, description: str) -> bool:
     """Return whether the description offers a word as one of several values: "Must be ClientIP or None"."""
-    lead = r"(?i:one of|either|(?:values|options|\w+s) are|(?:can|must|should) be|supports):?"
+    lead = r"(?i:one of|either|s are|(?:can|must|should) be|supports):?"
     value = r"[`\"']?[\w-]+[`\"']?"
     lists = re.findall(rf"{lead} ({value}(?:(?:,? (?:or|and)|,) {value})+)", " ".join(description.split()))
     return any(word in re.findall(r"[\w-]+", each) for each in lists)

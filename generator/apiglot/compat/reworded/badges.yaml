@@ -1,0 +1,12 @@
+# Badges that gained a qualifier.
+- old: "immutable"
+  old_context: field
+  new: "immutable in {kind}"
+  suffix: " ({kind})"
+- old: "read-only"
+  old_context: field
+  new: "read-only in {kind}"
+  suffix: " ({kind})"
+- old: "default {value}"
+  new: "default {value} in {kind}"
+  suffix: " ({kind})"
