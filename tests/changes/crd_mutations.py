@@ -33,7 +33,7 @@ def list_mutations(node, random):
         found[f"tighten {keyword}"] = {keyword: node[keyword] - step}
         found[f"safe: loosen {keyword}"] = {keyword: node[keyword] + step}
     found |= {f"remove {each}": {each: None} for each in ("default", "nullable", PRESERVE) if each in node}
-    found["nullable"] = {"nullable": True}
+    found["nullable enum" if "enum" in node else "nullable"] = {"nullable": True}
     found["immutable"] = _add_rule(node, "self == oldSelf")
     if len(node.get("enum", ())) > 1:
         found["remove enum value"] = {"enum": random.sample(node["enum"], len(node["enum"]) - 1)}

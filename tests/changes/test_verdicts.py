@@ -81,6 +81,8 @@ type: string, enum: [ab, c] | - | maxLength: 2, pattern: '^[a-z]+$' | compatible
 type: string, enum: [ab, c] | - | maxLength: 1 | refused
 type: string, pattern: '^[a-z]{1,5}$' | - | minLength: 1, maxLength: 5 | compatible
 type: string, pattern: '^[a-z]{1,5}' | - | maxLength: 5 | refused
+type: string, enum: [a] | - | nullable: true | breaking
+type: string | enum: [a] | enum: [a, null], nullable: true | compatible
 type: string | - | pattern: '.*' | compatible
 type: string | - | pattern: '^.*$' | refused
 type: string | pattern: '^[a-z]+$' | pattern: '^[a-z0-9]+$' | may-break

@@ -138,6 +138,12 @@ def _judge_null(_change: Change, context: Context) -> str:
     return "undecided" if parent.facts.required_sets or parent.facts.min_properties else "null-ignored"
 
 
+def _judge_nullable(change: Change, context: Context) -> str:
+    """A null that used to be dropped now reaches validation, where the enum has to list it."""
+    enum = context.new.facts.enum
+    return "null-refused" if enum and Json(None) not in enum and _judge_null(change, context) else ""
+
+
 def _judge_bound(change: Change, context: Context) -> str:
     keyword, old, new = change.path.rpartition(" ")[2], context.old, context.new
     if keyword == "multipleOf":
@@ -308,6 +314,7 @@ _JUDGES: dict[str, Callable[[Change, Context], str]] = {
     "field-added": _judge_added_field,
     "field-removed": _judge_removed_field,
     "field-became-required": _judge_required,
+    "nullable-added": _judge_nullable,
     "nullable-removed": _judge_null,
     "enum-value-added": _judge_enum_value,
     "enum-value-removed": _judge_removed_enum_value,

@@ -13,6 +13,9 @@ adjustments:
 - id: null-ignored
   levels: [info]
   trigger: the server treats null as an omitted value
+- id: null-refused
+  levels: [error, warning, info]
+  trigger: null used to be dropped, and is now refused unless you add it to the enum
 - id: still-stored
   levels: [warning, info]
   trigger: the object keeps unknown fields, so the value is still stored
