@@ -15,7 +15,6 @@ from typing import Any
 import yaml
 from apiglot.document.nodes import Entry, OperationSection, Outline, Page, ResourcePage, Section
 from apiglot.document.phrases import BODY_PARAMETERS, PATH_PARAMETERS, QUERY_PARAMETERS
-from apiglot.model.text import parse
 from apiglot.model.text_blocks import EnumTable
 
 from tests.pages.builders import entries
@@ -48,14 +47,6 @@ _MENTION = re.compile(r"\[(\w+)\]\([\w./-]+\.md\)")
 def letters(text: str) -> str:
     """A text without marks, spaces and punctuation."""
     return _NOT_LETTERS.sub("", text)
-
-
-@cache
-def unmarked(text: str) -> str:
-    """A text without the sentences that marks and facts beside it say."""
-    for sentence in sorted(parse(text).said):
-        text = text.replace(sentence, "", 1)
-    return text
 
 
 def shown_values(row: Entry) -> set[str]:
@@ -114,7 +105,7 @@ def test_every_parameter_stands_at_its_operation_with_its_text(release: Release)
 
     for _, operation in operations(release.outline):
         raw = release.raw.parameters(operation.path, operation.method)
-        expected = Counter((place, name, squeezed(unmarked(text))) for place, name, text in raw.elements())
+        expected = Counter((place, name, squeezed(text)) for place, name, text in raw.elements())
         found = Counter(
             (place, entry.name, said(entry))
             for place, label in (("path", PATH_PARAMETERS), ("query", QUERY_PARAMETERS))
@@ -161,22 +152,11 @@ def test_every_text_of_a_type_is_on_its_page(release: Release):
         is_kind = len(schema.get("x-kubernetes-group-version-kind", ())) == 1
         described = (schema, *(stated for name, stated in fields.items() if not (is_kind and name in _EVERY_KIND)))
         for text in (stated.get("description", "") for stated in described):
-            for chunk in _CHUNK.split(unmarked(text)):
+            for chunk in _CHUNK.split(text):
                 # The label of a list of values is one of our words; before and after an address that is a link in words
                 # the text is the same.
                 parts = [chunk] if letters(chunk) in shown[page.src_uri] else _ADDRESS.split(chunk)
                 assert chunk == "Possible enum values:" or all(letters(part) in shown[page.src_uri] for part in parts)
-
-
-def test_a_sentence_that_is_not_said_again_stands_beside_its_field(release: Release):
-    told = 0
-    for section, row in rows(release.outline):
-        text = release.raw.definitions[section.definition]["properties"][row.name].get("description", "")
-        if row.name not in _EVERY_KIND and parse(text).said:
-            told += 1
-            assert row.details.has_marks or row.details.facts or row.details.values, f"{section.definition}.{row.name}"
-
-    assert told > 150
 
 
 def test_every_type_expression_leads_to_the_definition_that_it_means(release: Release):
