@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from apiglot.errors import SourceError
-from apiglot.model import files
+from apiglot.model.files import dump_model, load_model
 from apiglot.sources.combinations import KEYWORDS
 from apiglot.sources.keywords import FACTS, STRUCTURE
 from hypothesis import HealthCheck, given, settings
@@ -61,7 +61,7 @@ def check(*documents: Any) -> None:
     except SourceError as error:
         assert "\n" not in str(error)  # noqa: PT017 - both ends are right
         return
-    assert found == files.load(dict(files.files(found)))
+    assert found == load_model(dict(dump_model(found)))
 
 
 @MANY

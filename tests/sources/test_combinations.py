@@ -130,7 +130,7 @@ def test_a_choice_between_types_is_one_type():
     assert "oneOf(string, io.example.Other)" == str(field.type)
 
 
-def test_a_choice_with_bounds_is_kept_whole():
+def test_a_choice_with_bounds_is_kept_whole_in_a_crd():
     schema = {"anyOf": [{"type": "integer", "minimum": 1}, {"type": "string", "pattern": "%$"}]}
 
-    assert (Json(schema),) == field_of(schema).other_rules
+    assert (Json(schema),) == crd_field(schema).other_rules

@@ -163,7 +163,7 @@ def test_the_order_of_the_files_does_not_matter():
         ),
         (r"^a\.yaml: a web page, not a document; save the raw file", "<!DOCTYPE html>\n<html>", "a.yaml"),
         (r"^a\.json: compressed; unpack it first: `gunzip`", b"\x1f\x8b\x08\x00", "a.json"),
-        (r"^a\.json#/openapi: OpenAPI 3\.1\.0; give the document as OpenAPI 3\.0", '{"openapi": "3.1.0"}', "a.json"),
+        (r"^a\.json#/openapi: OpenAPI 4\.0\.0; only 2\.0 and 3\.0 to 3\.2", '{"openapi": "4.0.0"}', "a.json"),
         (r"^a\.json#/swagger: Swagger 1\.2", '{"swagger": "1.2"}', "a.json"),
         (
             r"#/apiVersion: CRD of apiextensions\.k8s\.io/v1beta1; CRDs must be apiextensions\.k8s\.io/v1",

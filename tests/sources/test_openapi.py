@@ -143,7 +143,7 @@ def test_a_fact_of_a_whole_message_is_kept():
 def test_summary_and_description_are_both_kept():
     found = api(v2({}, {"/x": {"get": {"summary": "Short.", "description": "Long."}}}))
 
-    assert "Short.\n\nLong." == found.discovery[0].description
+    assert ("Short.", "Long.") == (found.discovery[0].summary, found.discovery[0].description)
 
 
 def test_an_object_in_an_operation_is_named_after_it():

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from apiglot.model.api import Definition, Field
 from apiglot.model.types import Array, GroupVersionKind, Map, Ref
-from apiglot.sources.ownership import ownership
+from apiglot.sources.ownership import assign_pages
 
 
 def definitions(**uses: str) -> dict[str, Definition]:
@@ -18,7 +18,7 @@ def definitions(**uses: str) -> dict[str, Definition]:
 
 
 def pages(found: dict[str, Definition], *kinds: str) -> dict[str, list[str]]:
-    owners = ownership(found, [f"p.{kind}" for kind in kinds])
+    owners = assign_pages(found, [f"p.{kind}" for kind in kinds])
     return {owner[2:]: [name[2:] for name in names] for owner, names in owners.pages.items()}
 
 
@@ -33,7 +33,7 @@ def test_the_nearest_owner_counts():
 
 
 def test_a_tie_is_common():
-    owners = ownership(definitions(Ka="C", Kb="C", C=""), ["p.Ka", "p.Kb"])
+    owners = assign_pages(definitions(Ka="C", Kb="C", C=""), ["p.Ka", "p.Kb"])
 
     assert ("p.C",) == owners.common
     assert ("p.C",) == owners.pages["p.C"]
@@ -69,11 +69,11 @@ def test_types_of_apimachinery_are_common_whoever_uses_them():
     found[common] = Definition(name=common)
     found["p.Ka"] = Definition(name="p.Ka", kinds=found["p.Ka"].kinds, fields=(Field(name="t", type=Ref(common)),))
 
-    assert (common,) == ownership(found, ["p.Ka"]).common
+    assert (common,) == assign_pages(found, ["p.Ka"]).common
 
 
 def test_a_kind_without_a_page_owns_its_types():
-    owners = ownership(definitions(Ka="", Kb="C", C=""), ["p.Ka"])
+    owners = assign_pages(definitions(Ka="", Kb="C", C=""), ["p.Ka"])
 
     assert ("p.Kb",) == owners.common
     assert ("p.Kb", "p.C") == owners.pages["p.Kb"]
@@ -89,12 +89,12 @@ def test_a_list_stands_with_its_kind_whatever_it_is_called():
         meta: Definition(name=meta),
     }
 
-    assert ("p.Ka", "p.KaCollection") == ownership(found, ["p.Ka"]).pages["p.Ka"]
+    assert ("p.Ka", "p.KaCollection") == assign_pages(found, ["p.Ka"]).pages["p.Ka"]
 
 
 def test_a_nested_object_stands_where_its_root_stands():
     found = definitions(Ka="B", Kb="B", B="") | {"p.B.inner": Definition(name="p.B.inner", heading="B.inner")}
-    owners = ownership(found, ["p.Ka", "p.Kb"], {"p.B.inner": "p.B"})
+    owners = assign_pages(found, ["p.Ka", "p.Kb"], {"p.B.inner": "p.B"})
 
     assert ("p.B", "p.B.inner") == owners.pages["p.B"]
     assert ("p.B",) == owners.common
@@ -103,4 +103,4 @@ def test_a_nested_object_stands_where_its_root_stands():
 def test_the_order_of_definitions_does_not_matter():
     found = definitions(Ka="B C", Kb="C D", B="E", C="E", D="", E="")
 
-    assert ownership(found, ["p.Ka", "p.Kb"]) == ownership(dict(reversed(found.items())), ["p.Kb", "p.Ka"])
+    assert assign_pages(found, ["p.Ka", "p.Kb"]) == assign_pages(dict(reversed(found.items())), ["p.Kb", "p.Ka"])

@@ -37,22 +37,24 @@ def test_operations_of_such_a_kind_have_actions(garden: Api):
         "createPlant": "post",
         "deletePlants": "deletecollection",
         "readPlant": "get",
+        "waterPlant": "",
         "watchPlants": "watchlist",
     } == actions
 
 
 def test_operations_without_a_kind_are_told_apart_by_what_they_are_about(garden: Api):
-    assert {"getGroups": "", "getResources": "", "waterPlant": "tools.garden.example.org"} == {
-        operation.id: operation.tag for operation in garden.discovery
-    }
+    assert {"getGroups": "", "getResources": ""} == {operation.id: operation.tag for operation in garden.discovery}
 
 
 def test_an_api_without_kinds_has_its_tags_or_the_first_words_of_its_paths():
     found = result(spec("harbour.yaml"))
 
-    assert {"GetBerth": "BerthService", "CreateBerth": "BerthService", "RegisterShip": "ships", "GetVersion": ""} == {
-        operation.id: operation.tag for operation in found.api.discovery
-    }
+    assert {
+        "GetBerth": "BerthService",
+        "CreateBerth": "BerthService",
+        "RegisterShip": "ships",
+        "GetVersion": "version",
+    } == {operation.id: operation.tag for operation in found.api.discovery}
     assert {"Berth", "CreateBerth.body", "RegisterShip.body"} == {each.short_name for each in found.api.definitions()}
     assert ((), ()) == (found.left_out, found.unplaced)
 

@@ -113,7 +113,8 @@ def test_int_or_string_is_one_type_in_every_spelling(schema: dict[str, Any]):
         ("read_only", True, {"type": "string", "readOnly": True}),
         ("deprecated", True, {"type": "string", "deprecated": True}),
         ("other_rules", (Json({"writeOnly": True}),), {"type": "string", "writeOnly": True}),
-        ("other_rules", (Json({"type": "file"}),), {"type": "file"}),
+        ("other_rules", (Json({"type": "date"}),), {"type": "date"}),
+        ("type", parse_type("string(binary)"), {"type": "file"}),
     ],
 )
 def test_a_keyword_becomes_a_fact(attribute: str, expected: object, schema: dict[str, Any]):

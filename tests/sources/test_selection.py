@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from apiglot.model.api import Api
 from apiglot.sources import import_documents, parse_selector
-from apiglot.sources.importing import Selector
+from apiglot.sources.selection import Selector
 
 from tests.sources.build import document, spec
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 from apiglot.model.api import Api
 from apiglot.model.text_lines import without_internal
-from apiglot.sources.keywords import description as normalised
+from apiglot.sources.keywords import read_description as normalised
 from hypothesis import given
 from hypothesis import strategies as st
 

@@ -18,6 +18,8 @@ if TYPE_CHECKING:
 
 @click.command(name="import")
 @click.argument("sources", metavar="[SOURCE]...", nargs=-1)
+@click.option("--cluster", is_flag=True, help="Read OpenAPI v3 and the CRDs of a live cluster through kubectl.")
+@click.option("--context", default="", metavar="NAME", help="The kubeconfig context for --cluster.")
 @click.option("--only", multiple=True, metavar="GROUP[/VERSION[/KIND]]", help="Import only these kinds. Repeatable.")
 @click.option(
     "--source",
@@ -45,13 +47,15 @@ def import_(
     only: tuple[str, ...],
     source: str,
     *,
+    cluster: bool,
+    context: str,
     check: bool,
     strict: bool,
     if_present: bool,
     keep_edits: bool,
     discard_edits: bool,
 ) -> None:
-    """Import OpenAPI documents or CRDs into the model.
+    """Import OpenAPI documents, CRDs or a cluster into the model.
 
     SOURCE is a file, a directory, a glob, or - for stdin. The default is the `sources` setting. If you delete a file
     from a source directory, the next import removes its kinds. An import stops if it would drop a manual edit.
@@ -59,16 +63,19 @@ def import_(
     \b
     Example:
       apiglot import kubernetes/api/openapi-spec/swagger.json --only storage.k8s.io/v1
+      apiglot import --cluster --only cert-manager.io
       kubectl get crd widgets.example.com -o yaml | apiglot import -
     """
     from apiglot.pipeline.edit_guard import EditedModelError
     from apiglot.pipeline.import_summary import format_counts
     from apiglot.pipeline.source_files import sources_present
 
+    if context and not cluster:
+        raise click.UsageError("--context needs --cluster.")
     if keep_edits and discard_edits:
         raise click.UsageError("Use either --keep-edits or --discard-edits.")
     project = run.project()
-    if if_present and not sources and not sources_present(project):
+    if if_present and not (sources or cluster) and not sources_present(project):
         run.info("nothing imported: apiglot.yml names no sources, or not all of them are here")
         return
     try:
@@ -77,6 +84,8 @@ def import_(
             only=tuple(map(_parse_selector, only)),
             name=source,
             strict=strict,
+            cluster=cluster,
+            context=context,
             edits="keep" if keep_edits else "discard" if discard_edits else "stop",
             dry_run=check,
         )

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
+
 from apiglot.model.record import Record
 
 
@@ -15,9 +17,17 @@ class Limits(Record, frozen=True, kw_only=True):
     nodes: int = 5_000_000
     """Values in a YAML document after its aliases are expanded."""
     aliases: int = 200_000
-    """Values that aliases may add to one YAML file. A long string counts once per 200 characters."""
+    """Values that YAML aliases, or `allOf`, may copy. A long string counts once per 200 characters."""
     schema_depth: int = 48
     """Nesting levels of inline schemas; at most 60."""
+
+
+@dataclass
+class Usage:
+    """How much of the limits a document and its referenced files have used."""
+
+    nodes: int = 0
+    aliases: int = 0
 
 
 def suggest_limit(name: str) -> str:

@@ -13,7 +13,7 @@ from typing import TypeVar
 
 import msgspec
 
-from apiglot.model.api import Api, FormerPage, GroupFolder, Page, Resource
+from apiglot.model.api import Api, FormerPage, GroupFolder, Operation, Page, Resource
 
 RESERVED = frozenset({"changes", "core", "definitions", "discovery", "operations", "overlay", "print"})
 """Folder names that have another use in reference/ or model/."""
@@ -99,6 +99,8 @@ class Stems:
         """Return the stem that a page gets unless it collides with another."""
         if isinstance(page, Resource):
             return f"{self._groups[page.group]}/{safe_segment(f'{to_kebab_case(page.kind)}-{page.version.lower()}')}"
+        if page.slug:
+            return f"definitions/{safe_segment(page.slug)}"
         group = "" if page.group is None else self._groups[page.group]
         words = (group, to_kebab_case(page.definitions[0].name.rpartition(".")[2]), page.version.lower())
         return f"definitions/{safe_segment('-'.join(filter(None, words)))}"
@@ -108,11 +110,18 @@ def _identity(page: Page) -> Hashable:
     return (page.group, page.kind, page.version) if isinstance(page, Resource) else page.definitions[0].name
 
 
+def operation_stem(operation: Operation) -> str:
+    """Return the stem of the page of an operation without a kind."""
+    return f"operations/{safe_segment(to_kebab_case(operation.tag))}" if operation.tag else "discovery"
+
+
 def record_urls(api: Api, before: Api) -> Api:
     """Return the model with its group folders recorded, and with the pages of `before` that need a redirect."""
     stems, known = Stems(api), {each.stem: each for each in before.former}
     known |= {stem: FormerPage(stem=stem, type=page.definitions[0].name) for stem, page in Stems(before).pages(before)}
-    now = {stem for stem, _ in stems.pages(api)}
+    for operation in reversed(before.discovery):
+        known[operation_stem(operation)] = FormerPage(stem=operation_stem(operation), type=operation.request)
+    now = {stem for stem, _ in stems.pages(api)} | set(map(operation_stem, api.discovery))
     former = tuple(page for stem, page in sorted(known.items()) if stem not in now)
     return msgspec.structs.replace(api, groups=stems.groups(), former=former)
 

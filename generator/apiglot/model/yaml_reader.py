@@ -19,7 +19,7 @@ from typing import Any, NamedTuple
 import yaml
 
 from apiglot.errors import ApiglotError, ModelError, SourceError
-from apiglot.model.limits import Limits, suggest_limit
+from apiglot.model.limits import Limits, Usage, suggest_limit
 
 MAX_DEPTH = 100
 """The nesting limit for project files."""
@@ -102,6 +102,7 @@ class _Dialect(NamedTuple):
     limits: Limits
     extras: bool
     """Whether it may have anchors, aliases, merge keys, and tags that JSON has types for."""
+    usage: Usage
 
 
 def parse_yaml(text: str, *, where: str, error: type[ApiglotError] = ModelError) -> Any:
@@ -110,7 +111,7 @@ def parse_yaml(text: str, *, where: str, error: type[ApiglotError] = ModelError)
     Raises:
         ApiglotError: Of the class `error`, with the line.
     """
-    rules = _Dialect(error, parse_scalar_1_2, Limits(depth=MAX_DEPTH), extras=False)
+    rules = _Dialect(error, parse_scalar_1_2, Limits(depth=MAX_DEPTH), extras=False, usage=Usage())
     result, line = None, 0
     for value, begin in _parse_documents(text, where, rules):
         if line:
@@ -119,13 +120,21 @@ def parse_yaml(text: str, *, where: str, error: type[ApiglotError] = ModelError)
     return result
 
 
-def parse_source_yaml(text: str, where: str, limits: Limits) -> Iterator[tuple[Any, int]]:
+def parse_source_yaml(
+    text: str, where: str, limits: Limits, usage: Usage | None = None, *, yaml_1_2: bool = False
+) -> Iterator[tuple[Any, int]]:
     """Yield each document of a source file with its first line, counted from 1.
 
     Raises:
         SourceError: The text is invalid, has no JSON equivalent, or exceeds a limit.
     """
-    return _parse_documents(text, where, _Dialect(SourceError, parse_scalar_1_1, limits, extras=True))
+    scalar = _parse_json_scalar if yaml_1_2 else parse_scalar_1_1
+    return _parse_documents(text, where, _Dialect(SourceError, scalar, limits, extras=True, usage=usage or Usage()))
+
+
+def _parse_json_scalar(text: str) -> Any:
+    value = parse_scalar_1_2(text)
+    return text if isinstance(value, float) and not math.isfinite(value) else value
 
 
 def _parse_documents(text: str, where: str, rules: _Dialect) -> Iterator[tuple[Any, int]]:
@@ -185,7 +194,6 @@ class _Reader:
         self._events: Iterator[Any] = yaml.parse(text, Loader=Loader)
         self._where = where
         self._rules = rules
-        self._aliased = 0
         self._steps: list[Any] = []
         """Of each mapping and sequence that is open, the key or index that is being read."""
         self._anchors: dict[str, tuple[Any, int]] = {}
@@ -197,7 +205,9 @@ class _Reader:
             line = event.start_mark.line + 1
             if event.__class__ is yaml.DocumentStartEvent:
                 self._anchors = {}
-                yield self._read_value(next(self._events))[0], line
+                value, size = self._read_value(next(self._events))
+                self._rules.usage.nodes = self._check_size(self._rules.usage.nodes + size, event)
+                yield value, line
 
     def _read_value(self, event: Any) -> tuple[Any, int]:
         """Read the value that starts with an event. Return it with its node count, aliases expanded."""
@@ -285,8 +295,8 @@ class _Reader:
         value, size = self._anchors[event.anchor]
         if not size:
             raise self._error(f"alias *{event.anchor} holds itself; write the value out", event)
-        self._aliased += size
-        if self._aliased > (limit := self._rules.limits.aliases):
+        self._rules.usage.aliases += size
+        if self._rules.usage.aliases > (limit := self._rules.limits.aliases):
             message = f"expands to more than {limit:,} values; use fewer aliases{suggest_limit('aliases')}"
             raise self._error(message, event)
         return value, size

@@ -19,6 +19,7 @@ def describe_import(project: Project, result: ImportResult, api: Api, sources: f
     """Yield one line for each thing that an import of `sources` leaves out, removes, replaces or keeps."""
     if not result.api.resources:
         yield _explain_missing_kinds(result)
+    yield from (f"warning: {line}" for line in result.warnings)
     yield from (f"left out: {line}" for line in left_out_lines(result.left_out))
     yield from _describe_removed_kinds(project.imported, api)
     yield from (f"replaced: {line}" for line in describe_takeovers(project.imported, result.api, sources))

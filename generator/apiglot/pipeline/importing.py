@@ -9,6 +9,7 @@ from apiglot.model import baseline
 from apiglot.model.api import Api
 from apiglot.model.merging import merge_import
 from apiglot.model.record import Record
+from apiglot.pipeline.cluster import read_cluster
 from apiglot.pipeline.edit_guard import EditGuard, EditPolicy, create_edit_finder
 from apiglot.pipeline.import_summary import describe_import
 from apiglot.pipeline.model_writing import plan_model
@@ -58,7 +59,11 @@ def plan_import(project: Project, request: ImportRequest) -> Import:
         ConfigError: No source is named, in the request or in apiglot.yml.
     """
     config, current = project.config, project.imported
-    documents = tuple(read_sources(project, request.sources, request.source))
+    documents = (
+        tuple(read_cluster(request.context, request.source or "cluster", request.only)) if request.cluster else ()
+    )
+    if request.sources or not request.cluster:
+        documents += tuple(read_sources(project, request.sources, request.source))
     options = ImportOptions(
         limits=config.limits,
         strict=request.strict or config.strict,

@@ -36,6 +36,9 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
     folder = Path(pattern).is_dir()
     if folder and not source:
         source = _name_folder_source(Path(pattern).resolve(), root.resolve())
+    allowed = (
+        (root / config.source_root).resolve() if config.source_root else Path(pattern).resolve() if folder else None
+    )
     for path in find_source_files(pattern):
         name = _display_path(path, root)
         try:
@@ -46,7 +49,12 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
             raise SourceError(f"cannot be read: {error.strerror}; check the path", where=name) from None
         named = _find_configured_source(path, config, root) or source or path.name
         yield Document(
-            name=name, source=named, data=data, path=path.resolve(), found=folder or not Path(pattern).exists()
+            name=name,
+            source=named,
+            data=data,
+            path=path.resolve(),
+            root=allowed,
+            found=folder or not Path(pattern).exists(),
         )
 
 

@@ -1,19 +1,20 @@
-"""Source documents to the model: OpenAPI v2 and v3.0, custom resource definitions.
+"""Convert OpenAPI documents, CRDs and Crossplane XRDs to the model. Only `references` reads files.
 
-In: files as bytes. Out: an Api and a report. Pure: no file system, no print. In the order in which one reads it:
-
-    documents.py        bytes -> recognised documents
-    openapi.py, crd.py  documents -> definitions and operations; crd_operations.py: those that an API server adds
-    schema.py           a schema -> definitions, fields, types; keywords.py: facts; combinations.py: allOf and the like
-    assembly.py         everything once, on its page: ownership.py says it of types, paths.py of operations
-    importing.py        all of it: the function that the pipeline calls; report.py: what was left out
+importing, options, report      the entry point, its settings and its omissions; selection applies `--only`
+documents, references           parse files, detect formats and resolve `$ref`; position locates errors
+openapi, payloads, api_info     operations; their parameters, bodies and responses; servers and security
+crd, crd_operations, xrd, olm   custom resources and their samples
+schema                          JSON Schema, with keywords, dialects, combinations, required_sets, inheritance
+                                and zero_values
+assembly                        builds pages, with ownership, paths, packages and parameter_keys
 """
 
 from apiglot.model.limits import Limits
 from apiglot.sources.documents import Document
-from apiglot.sources.importing import ImportResult, Selector, import_documents, parse_selector
+from apiglot.sources.importing import ImportResult, import_documents
+from apiglot.sources.options import ImportOptions
 from apiglot.sources.report import LeftOut, left_out_lines
-from apiglot.sources.schema import ImportOptions
+from apiglot.sources.selection import Selector, parse_selector
 
 __all__ = [
     "Document",

@@ -1,29 +1,25 @@
-"""Everything that an import found to one model, in which each definition, operation and parameter stands once.
-
-In: what the readers of OpenAPI and CRDs found, document by document. Out: an Api. An operation belongs to the kind that
-the paths of its resource serve. A parameter's name is its key where it has one text; several texts of one name are told
-apart by what uses them: `fieldManager`, `fieldManager.patch`.
-"""
+"""Assemble the definitions, operations and parameters of all documents into the pages of one model."""
 
 from __future__ import annotations
 
-import hashlib
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 
-import msgspec
+from msgspec.structs import replace
 
 from apiglot.errors import SourceError
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource, Source
 from apiglot.model.files import sort_model
-from apiglot.model.types import GroupVersionKind
+from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.sources.crd import CustomResource
-from apiglot.sources.documents import Recognised
-from apiglot.sources.keywords import read_selectable_fields
-from apiglot.sources.openapi import Found, raw_schemas
-from apiglot.sources.ownership import Ownership, ownership
-from apiglot.sources.paths import Uses, by_resource, path_parts, subject, with_kinds
+from apiglot.sources.documents import ParsedDocument, named_schemas
+from apiglot.sources.keywords import join_paragraphs, read_selectable_fields
+from apiglot.sources.openapi import ParsedOperation
+from apiglot.sources.ownership import Ownership, assign_pages
+from apiglot.sources.packages import label_pages
+from apiglot.sources.parameter_keys import assign_keys, reuse_hashed_keys
+from apiglot.sources.paths import Uses, choose_tag, group_by_resource, infer_kinds, parse_path
 from apiglot.sources.report import Notes
 
 # Groups such as snapshot.storage.k8s.io give names that begin alike, so only the known repositories count.
@@ -32,27 +28,24 @@ _SHARED = re.compile(r"io\.k8s\.apimachinery\.pkg\.apis\.(?P<group>[^.]+)\.(?P<v
 
 
 class Parts:
-    """Everything that the documents of an import hold, gathered from one after the other."""
+    """Collects the contents of the documents in an import."""
 
     def __init__(self, notes: Notes) -> None:
         self.sources: dict[str, Source] = {}
         self.definitions: dict[str, Definition] = {}
         self.roots: dict[str, str] = {}
         """Nested object -> the named schema that it is nested in."""
-        self.origins: dict[str, Recognised] = {}
+        self.origins: dict[str, ParsedDocument] = {}
         """Definition -> the document that brought it."""
-        self.operations: dict[tuple[str, str], Found] = {}
+        self.operations: dict[tuple[str, str], ParsedOperation] = {}
         """Of the OpenAPI documents, by path and method; their parameters have no key yet."""
         self.customs: dict[GroupVersionKind, CustomResource] = {}
         """What CRDs define; the parameters of their operations have the keys that built-in kinds use."""
         self.samples: defaultdict[GroupVersionKind, list[str]] = defaultdict(list)
         self._notes = notes
 
-    def add_definitions(self, definitions: tuple[Definition, ...], document: Recognised) -> None:
-        """Adds a named definition and those nested in it.
-
-        What a CRD defines is passed by: the server publishes less of its schema than the CRD states.
-        """
+    def add_definitions(self, definitions: tuple[Definition, ...], document: ParsedDocument) -> None:
+        """Add a named definition and its inline types. A CRD takes precedence over a server's copy of its schema."""
         root = definitions[0].name
         if root in self.origins and self.origins[root].format == "crd":
             return
@@ -64,20 +57,24 @@ class Parts:
                 if name != root:
                     self.roots[name] = root
             elif definition != self.definitions[name]:
-                self._differs(definition, document)
+                self._resolve_conflict(definition, document)
 
-    def _differs(self, definition: Definition, document: Recognised) -> None:
-        first = self.origins[definition.name].where
+    def _resolve_conflict(self, definition: Definition, document: ParsedDocument) -> None:
+        known, first = self.definitions[definition.name], self.origins[definition.name].where
+        if replace(definition, kinds=known.kinds) == known:
+            # Each document of a server lists its own groups on shared types such as DeleteOptions.
+            self.definitions[known.name] = replace(known, kinds=tuple(sorted({*known.kinds, *definition.kinds})))
+            return
         if definition.kinds:
             message = f"{definition.name} is defined in {first} too, and differs; import one release at a time"
             raise SourceError(message, where=document.where, pointer=document.pointer)
         self._notes.add("second-definition", definition.name, f"{first} defines it first", where=document.where)
 
-    def add_custom_resource(self, custom: CustomResource, document: Recognised) -> None:
+    def add_custom_resource(self, custom: CustomResource, document: ParsedDocument) -> None:
         """Adds one version of a kind that a CRD defines."""
         resource = custom.resource
         if first := self.customs.get(resource.gvk):
-            same = msgspec.structs.replace(resource, source=first.resource.source)
+            same = replace(resource, source=first.resource.source)
             if first != custom._replace(resource=same):
                 there = self.origins[resource.definitions[0].name].where
                 message = f"{resource.gvk} is described in {there} too, and differs; import one of them"
@@ -88,10 +85,13 @@ class Parts:
         self.add_definitions((custom.list_definition,), document)
         self.customs[resource.gvk] = custom
 
-    def add_operation(self, found: Found, document: Recognised) -> None:
+    def add_operation(self, found: ParsedOperation, document: ParsedDocument) -> None:
         """Adds an operation of an OpenAPI document."""
         key = (found.operation.path, found.operation.method)
-        if self.operations.setdefault(key, found) != found:
+        first = self.operations.setdefault(key, found)
+        if first is not found and (
+            first.parameters != found.parameters or _as_kubernetes(first.operation) != _as_kubernetes(found.operation)
+        ):
             message = f"{key[1]} {key[0]} stands in another document too, and differs; import one release at a time"
             raise SourceError(message, where=document.where, pointer=document.pointer)
 
@@ -113,48 +113,66 @@ def go_import(name: str) -> str:
     return f"k8s.io/{match[1].replace('.', '/')}" if match else ""
 
 
-def assembled(parts: Parts, held: Iterable[Parameter] = ()) -> Api:
-    """The model of an import, nothing left out.
+def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> Api:
+    """Return the whole model of an import.
 
-    `held` are the parameters that the model has already: what the operations of CRDs share with them has their texts.
+    `held` has the parameters that are already in the project. The operations of CRDs reuse them.
     """
-    parts.definitions, stated = with_kinds(parts.definitions, tuple(parts.operations.values()))
+    parts.definitions, stated = infer_kinds(parts.definitions, tuple(parts.operations.values()))
     derived = [
         found
         for custom in parts.customs.values()
         for found in custom.operations
         if (found.operation.path, found.operation.method) not in parts.operations
     ]
-    keys = keyed_parameters(stated)
-    parameters = {key: msgspec.structs.replace(parameter, key=key) for parameter, key in keys.items()}
+    keys = reuse_hashed_keys(assign_keys(stated), held)
+    parameters = {key: replace(parameter, key=key) for parameter, key in keys.items()}
     known = {parameter.key: parameter for parameter in held}
     for parameter in (parameter for found in derived for parameter in found.parameters):
         keys[parameter] = parameter.key
         parameters.setdefault(parameter.key, known.get(parameter.key, parameter))
     operations = [
-        msgspec.structs.replace(operation, parameters=tuple(map(keys.__getitem__, taken)))
-        for operation, taken in (*stated, *derived)
+        replace(operation, parameters=tuple(map(keys.__getitem__, taken))) for operation, taken in (*stated, *derived)
     ]
-    pages, others = _pages(operations, parts)
-    owners = ownership(parts.definitions, [page.definition for page in pages], parts.roots)
+    pages, others = _assign_operations(operations, parts)
+    owners = assign_pages(parts.definitions, [page.definition for page in pages], parts.roots)
+    # Paths such as /version and /healthz are only discovery endpoints on a Kubernetes API server.
+    kubernetes = {parts.origins[name].source for name, each in parts.definitions.items() if each.kinds}
+    kubernetes |= {name for name, source in parts.sources.items() if source.title == "Kubernetes"}
+    others = [replace(each, tag=choose_tag(each, kubernetes=each.source in kubernetes)) for each in others]
+    kubernetes -= {each.source for each in others if each.is_rest}
+    # The pages of kinds explain how to connect to a cluster.
+    sources = (
+        replace(each, servers=(), security_schemes=()) if each.name in kubernetes else each
+        for each in parts.sources.values()
+    )
     return sort_model(
         Api(
             title=next((source.title for source in parts.sources.values() if source.title), ""),
-            sources=tuple(parts.sources.values()),
-            resources=tuple(_resource(page, owners, parts) for page in pages),
-            common=_common(owners, parts),
-            discovery=tuple(msgspec.structs.replace(each, tag=subject(each)) for each in others),
+            sources=tuple(sources),
+            resources=tuple(_build_resource(page, owners, parts) for page in pages),
+            common=_build_common_pages(owners, parts),
+            discovery=tuple(
+                each if each.is_rest else replace(_as_kubernetes(each), source=each.source, tag=each.tag)
+                for each in others
+            ),
             parameters=tuple(parameters.values()),
         )
     )
 
 
-def _pages(operations: list[Operation], parts: Parts) -> tuple[list[_Page], list[Operation]]:
-    """The resources with the operations on their paths, and the operations that stand on no kind's page."""
-    others = [operation for operation in operations if path_parts(operation.path) is None]
-    names = _names_of_kinds(parts.definitions)
+def _as_kubernetes(operation: Operation) -> Operation:
+    """Remove the attributes that only REST pages show. The summary becomes the first paragraph."""
+    description = join_paragraphs(operation.summary, operation.description)
+    return replace(operation, summary="", description=description, servers=(), security=(), source="", tag="")
+
+
+def _assign_operations(operations: list[Operation], parts: Parts) -> tuple[list[_Page], list[Operation]]:
+    """Return the resources with their operations, and the operations that belong to no kind."""
+    others = [operation for operation in operations if parse_path(operation.path) is None]
+    names = _index_kinds(parts.definitions)
     pages: dict[str, _Page] = {}
-    for (_, _, plural), uses in sorted(by_resource(operations).items()):
+    for (_, _, plural), uses in sorted(group_by_resource(operations).items()):
         gvk = _served_kind(uses, names)
         if gvk is None:
             others += (operation for _, operation in uses)
@@ -165,11 +183,33 @@ def _pages(operations: list[Operation], parts: Parts) -> tuple[list[_Page], list
         page.operations += (operation for _, operation in uses)
     for gvk in sorted(parts.customs):
         pages.setdefault(names[gvk], _Page(gvk, names[gvk], parts.customs[gvk].resource.plural))
-    return list(pages.values()), others
+    rest: list[Operation] = []
+    for operation in others:
+        parent = _find_parent(operation, pages.values())
+        if parent:
+            # An action would imply kubectl commands and RBAC rules in the group of the kind.
+            parent.operations.append(replace(operation, action=""))
+        else:
+            rest.append(operation)
+    return list(pages.values()), rest
 
 
-def _names_of_kinds(definitions: Mapping[str, Definition]) -> dict[GroupVersionKind, str]:
-    """Kind -> its definition; of several, the one that is called like it."""
+def _find_parent(operation: Operation, pages: Iterable[_Page]) -> _Page | None:
+    """Return the kind of a subresource that a subgroup serves, as subresources.kubevirt.io does for kubevirt.io."""
+    path = parse_path(operation.path)
+    if not (path and path.subresource and path.group):
+        return None
+    groups = {path.group, path.group.partition(".")[2]} - {""}
+    candidates = (page for page in pages if page.plural == path.plural and page.gvk.group in groups)
+    return max(
+        candidates,
+        key=lambda page: (page.gvk.version == path.version, version_priority(page.gvk.version)),
+        default=None,
+    )
+
+
+def _index_kinds(definitions: Mapping[str, Definition]) -> dict[GroupVersionKind, str]:
+    """Map each kind to its definition, preferring one with the same name."""
     names: dict[GroupVersionKind, str] = {}
     for name in sorted(definitions):
         for gvk in definitions[name].kinds:
@@ -179,7 +219,7 @@ def _names_of_kinds(definitions: Mapping[str, Definition]) -> dict[GroupVersionK
 
 
 def _served_kind(uses: Uses, names: Mapping[GroupVersionKind, str]) -> GroupVersionKind | None:
-    """The kind of a resource's own paths; None when none of them states a kind that is defined."""
+    """Return the kind that the paths of a resource serve, or None if it is not defined."""
     kinds = Counter(
         operation.kind
         for split, operation in uses
@@ -188,16 +228,16 @@ def _served_kind(uses: Uses, names: Mapping[GroupVersionKind, str]) -> GroupVers
     return min(kinds, key=lambda gvk: (-kinds[gvk], gvk)) if kinds else None
 
 
-def _resource(page: _Page, owners: Ownership, parts: Parts) -> Resource:
+def _build_resource(page: _Page, owners: Ownership, parts: Parts) -> Resource:
     definitions = tuple(parts.definitions[name] for name in owners.pages[page.definition])
     operations = tuple(
-        msgspec.structs.replace(each, tag="")
+        _as_kubernetes(each)
         for each in sorted(page.operations, key=lambda operation: (operation.path, operation.method))
     )
     samples = tuple(dict.fromkeys(parts.samples[page.gvk]))
     if custom := parts.customs.get(page.gvk):
-        return msgspec.structs.replace(custom.resource, definitions=definitions, operations=operations, samples=samples)
-    subresources = {split.subresource for each in operations if (split := path_parts(each.path))}
+        return replace(custom.resource, definitions=definitions, operations=operations, samples=samples)
+    subresources = {split.subresource for each in operations if (split := parse_path(each.path))}
     return Resource(
         group=page.gvk.group,
         version=page.gvk.version,
@@ -206,7 +246,7 @@ def _resource(page: _Page, owners: Ownership, parts: Parts) -> Resource:
         scope="Namespaced" if page.namespaced else "Cluster",
         source=parts.origins[page.definition].source,
         go_import=go_import(page.definition),
-        selectable_fields=read_selectable_fields(raw_schemas(parts.origins[page.definition]).get(page.definition)),
+        selectable_fields=read_selectable_fields(named_schemas(parts.origins[page.definition]).get(page.definition)),
         samples=samples,
         status_subresource="status" in subresources,
         definitions=definitions,
@@ -214,8 +254,8 @@ def _resource(page: _Page, owners: Ownership, parts: Parts) -> Resource:
     )
 
 
-def _common(owners: Ownership, parts: Parts) -> tuple[CommonDefinition, ...]:
-    packages = _packages(parts.definitions)
+def _build_common_pages(owners: Ownership, parts: Parts) -> tuple[CommonDefinition, ...]:
+    packages = _find_package_groups(parts.definitions)
     common = []
     for name in owners.common:
         kinds = parts.definitions[name].kinds
@@ -228,103 +268,19 @@ def _common(owners: Ownership, parts: Parts) -> tuple[CommonDefinition, ...]:
                 definitions=tuple(parts.definitions[member] for member in owners.pages[name]),
             ),
         )
-    return tuple(common)
+    return tuple(label_pages(common))
 
 
 def _shared_group(name: str) -> GroupVersionKind | None:
-    """`meta/v1` for what Kubernetes keeps there, whatever group a Status or DeleteOptions is sent with."""
+    """Return the group of an apimachinery type such as Status, whichever groups it is sent with."""
     found = _SHARED.match(name)
     return GroupVersionKind(group=found["group"], version=found["version"], kind="") if found else None
 
 
-def _packages(definitions: Mapping[str, Definition]) -> dict[str, GroupVersionKind]:
-    """Package -> a kind of its group and version; the most frequent where a package holds kinds of several."""
-    counts: dict[str, Counter[tuple[str, str]]] = defaultdict(Counter)
+def _find_package_groups(definitions: Mapping[str, Definition]) -> dict[str, GroupVersionKind]:
+    """Map each package to its group and version, if all of its kinds agree on those."""
+    found: defaultdict[str, set[GroupVersionKind]] = defaultdict(set)
     for name, definition in definitions.items():
         if len(definition.kinds) == 1:
-            gvk = definition.kinds[0]
-            counts[name.rpartition(".")[0]][gvk.group, gvk.version] += 1
-    found = {}
-    for package, groups in counts.items():
-        group, version = min(groups, key=lambda pair: (-groups[pair], pair))
-        found[package] = GroupVersionKind(group=group, version=version, kind="")
-    return found
-
-
-_OF_A_KIND = re.compile(r"(?:The )?name of the (\S+?)\.?\Z")
-_UNSAFE = re.compile(r"[^A-Za-z0-9_.$~-]+")
-
-
-def keyed_parameters(found: Iterable[Found]) -> dict[Parameter, str]:
-    """The key of each parameter that documents state."""
-    users: defaultdict[Parameter, list[Operation]] = defaultdict(list)
-    for operation, parameters in found:
-        for parameter in parameters:
-            users[parameter].append(operation)
-    by_name: defaultdict[str, list[Parameter]] = defaultdict(list)
-    for parameter in sorted(users, key=_identity):
-        by_name[parameter.name].append(parameter)
-    keys: dict[Parameter, str] = {}
-    for name, namesakes in by_name.items():
-        keys |= _keys(name, namesakes, users)
-    # A key that two would share, letter case aside since it names a file, goes to neither without a hash.
-    counts = Counter(key.lower() for key in keys.values())
-    return {
-        parameter: key if counts[key.lower()] == 1 else f"{key}.{_hash(parameter)}" for parameter, key in keys.items()
-    }
-
-
-def _keys(name: str, parameters: list[Parameter], users: Mapping[Parameter, list[Operation]]) -> dict[Parameter, str]:
-    """Keys of the parameters with one name: by their kind, or a label that no other has; one at the most without."""
-    keys: dict[Parameter, str] = {}
-    for parameter in parameters:
-        if parameter.location == "path" and (kind := _OF_A_KIND.match(parameter.description)):
-            keys[parameter] = f"{name}.{kind[1]}"
-    rest = [parameter for parameter in parameters if parameter not in keys]
-    if len(rest) > 1:
-        for labels in zip(*(_labels(users[parameter]) for parameter in rest), strict=True):
-            for parameter, label in zip(rest, labels, strict=True):
-                if label and labels.count(label) == 1:
-                    keys.setdefault(parameter, f"{name}.{label}")
-        rest = [parameter for parameter in rest if parameter not in keys]
-    if rest:
-        keys[max(rest, key=lambda parameter: len(users[parameter]))] = name
-    for parameter in rest:
-        keys.setdefault(parameter, f"{name}.{_hash(parameter)}")
-    return {parameter: _UNSAFE.sub("-", key) for parameter, key in keys.items()}
-
-
-def _labels(users: list[Operation]) -> tuple[str, ...]:
-    """What may tell a parameter from others of its name, the best first; each empty where its users differ in it."""
-    parts = [path_parts(operation.path) for operation in users]
-    plural = _only(each.plural if each else "" for each in parts)
-    subresource = _only(each.subresource if each else "" for each in parts)
-    action = _only(operation.action or operation.method.lower() for operation in users)
-    return (
-        subresource,
-        "" if action == "connect" else action,
-        plural,
-        f"{plural}.{subresource}" if plural and subresource else "",
-    )
-
-
-def _only(values: Iterable[str]) -> str:
-    found = set(values)
-    return found.pop() if len(found) == 1 else ""
-
-
-def _identity(parameter: Parameter) -> bytes:
-    return msgspec.json.encode(_hashed_attributes(parameter), enc_hook=str)
-
-
-_SINCE_FORMAT_2 = frozenset({"badges", "examples", "style", "explode"})
-"""Attributes that count toward a hash only when set. Hashes are part of keys, which overlays and partials use."""
-
-
-def _hashed_attributes(parameter: Parameter) -> dict[str, object]:
-    attributes = msgspec.structs.asdict(parameter)
-    return {name: value for name, value in attributes.items() if value or name not in _SINCE_FORMAT_2}
-
-
-def _hash(parameter: Parameter) -> str:
-    return hashlib.sha256(_identity(parameter)).hexdigest()[:6]
+            found[name.rpartition(".")[0]].add(replace(definition.kinds[0], kind=""))
+    return {package: min(groups) for package, groups in found.items() if len(groups) == 1}

@@ -1,12 +1,7 @@
-"""Custom resource definitions to resources, definitions and operations.
+"""Read a CustomResourceDefinition as one resource per served version.
 
-In: one CustomResourceDefinition of apiextensions.k8s.io/v1 as plain data. Out: each served version as a resource, the
-definitions of its schema, and the operations that follow from scope and subresources. The definitions are called as
-an API server calls them in its own OpenAPI documents: `io.cert-manager.v1.Issuer`.
-
-An API server takes structural schemas only, tools write others, too. These are read as far as they go, and what has no
-type is noted; a strict import refuses them. Checked are the rules without which a page would be guesswork: an object at
-the root, a type at every level, no `$ref`, properties or free keys but not both.
+Definitions get the names that an API server gives them (`io.cert-manager.v1.Issuer`). A server accepts only
+structural schemas, but tools also write others. Those are read as far as possible, and rejected by a strict import.
 """
 
 from __future__ import annotations
@@ -21,11 +16,13 @@ from apiglot.model.api import Definition, Field, PrinterColumn, Resource, ScaleS
 from apiglot.model.limits import Limits, suggest_limit
 from apiglot.model.types import Array, GroupVersionKind, Ref, Scalar
 from apiglot.model.yaml_reader import escape_pointer
-from apiglot.sources.crd_operations import crd_operations
-from apiglot.sources.documents import Recognised
-from apiglot.sources.keywords import description
-from apiglot.sources.openapi import Found
-from apiglot.sources.schema import Place, ReadOptions, SchemaReader, converted, object_meta, shortened
+from apiglot.sources.crd_operations import derive_operations
+from apiglot.sources.documents import ParsedDocument
+from apiglot.sources.openapi import ParsedOperation
+from apiglot.sources.options import ReadContext
+from apiglot.sources.position import Position
+from apiglot.sources.schema import SchemaPath, SchemaReader, as_object_meta
+from apiglot.sources.zero_values import custom_resource_name
 
 _CONVENTIONS = "https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md"
 # What custom resources share with built-in kinds has the words of the model that ships: one translation serves all.
@@ -59,31 +56,29 @@ class CustomResource(NamedTuple):
     resource: Resource
     """Its definitions are those of the schema; operations are apart, in `operations`."""
     list_definition: Definition
-    operations: tuple[Found, ...]
+    operations: tuple[ParsedOperation, ...]
 
 
-def custom_resources(document: Recognised, options: ReadOptions) -> tuple[CustomResource, ...]:
-    """The served versions of a CRD, in its order.
+def read_crd(document: ParsedDocument, options: ReadContext) -> tuple[CustomResource, ...]:
+    """Return the served versions of a CRD, in order.
 
     Raises:
-        SourceError: it has no schema, is not a CRD of apiextensions.k8s.io/v1, or is not structural in a strict import.
+        SourceError: The CRD is malformed, or is not structural in a strict import.
     """
     return _Reader(document, options).custom_resources()
 
 
 class _Reader:
-    def __init__(self, document: Recognised, options: ReadOptions) -> None:
+    def __init__(self, document: ParsedDocument, options: ReadContext) -> None:
         self._document = document
         self._options = options
-        self._schemas = SchemaReader(
-            document.where, lambda ref, pointer: options.unresolved(ref, document.where, pointer), options
-        )
+        self._schemas = SchemaReader(options)
 
     def custom_resources(self) -> tuple[CustomResource, ...]:
         spec = self._mapping(self._document.data, "spec", "")
-        self._unknown(spec, _SPEC_KEYS, "/spec")
+        self._note_unknown_keys(spec, _SPEC_KEYS, "/spec")
         names = self._mapping(spec, "names", "/spec")
-        self._unknown(names, _NAMES_KEYS, "/spec/names")
+        self._note_unknown_keys(names, _NAMES_KEYS, "/spec/names")
         versions = spec.get("versions")
         if not isinstance(versions, list) or not versions:
             raise self._error("no versions; CRDs must be apiextensions.k8s.io/v1", "/spec")
@@ -100,11 +95,11 @@ class _Reader:
                 self._options.notes.add("unserved-version", what, "not served", where=self._document.where)
             else:
                 served.append((version, pointer))
-        base = self._resource(spec, names, tuple(unserved))
+        base = self._read_names(spec, names, tuple(unserved))
         list_kind = str(names.get("listKind") or f"{base.kind}List")
-        return tuple(self._version(base, list_kind, version, pointer) for version, pointer in served)
+        return tuple(self._read_version(base, list_kind, version, pointer) for version, pointer in served)
 
-    def _resource(self, spec: dict[str, Any], names: dict[str, Any], unserved: tuple[str, ...]) -> Resource:
+    def _read_names(self, spec: dict[str, Any], names: dict[str, Any], unserved: tuple[str, ...]) -> Resource:
         scope = spec.get("scope")
         if scope not in ("Namespaced", "Cluster"):
             raise self._error("scope must be Namespaced or Cluster", "/spec/scope")
@@ -115,25 +110,25 @@ class _Reader:
             plural=self._text(names, "plural", "/spec/names"),
             scope=scope,
             source=self._document.source,
-            conversion="Webhook" if self._converts(spec) else "",
+            conversion="Webhook" if self._has_conversion_webhook(spec) else "",
             short_names=self._texts(names, "shortNames", "/spec/names"),
             categories=self._texts(names, "categories", "/spec/names"),
             unserved_versions=unserved,
             definitions=(),
         )
 
-    def _converts(self, spec: dict[str, Any]) -> bool:
-        """Whether a webhook converts between the versions; where it is reached says nothing of the API."""
+    def _has_conversion_webhook(self, spec: dict[str, Any]) -> bool:
+        """Return whether a webhook converts between the versions."""
         conversion = spec.get("conversion")
         return isinstance(conversion, dict) and conversion.get("strategy") == "Webhook"
 
-    def _version(self, base: Resource, list_kind: str, version: dict[str, Any], pointer: str) -> CustomResource:
-        self._unknown(version, _VERSION_KEYS, pointer)
+    def _read_version(self, base: Resource, list_kind: str, version: dict[str, Any], pointer: str) -> CustomResource:
+        self._note_unknown_keys(version, _VERSION_KEYS, pointer)
         subresources = version.get("subresources") or {}
         if not isinstance(subresources, dict):
             raise self._error("must be a mapping", f"{pointer}/subresources")
         gvk = GroupVersionKind(group=base.group, version=version["name"], kind=base.kind)
-        definitions = self._definitions(gvk, version, pointer)
+        definitions = self._read_schema(gvk, version, pointer)
         resource = msgspec.structs.replace(
             base,
             version=gvk.version,
@@ -148,9 +143,11 @@ class _Reader:
             scale_subresource=self._scale(subresources, f"{pointer}/subresources"),
             definitions=definitions,
         )
-        return CustomResource(resource, _list_definition(resource, list_kind), crd_operations(resource, list_kind))
+        return CustomResource(
+            resource, _build_list_definition(resource, list_kind), derive_operations(resource, list_kind)
+        )
 
-    def _definitions(self, gvk: GroupVersionKind, version: dict[str, Any], pointer: str) -> tuple[Definition, ...]:
+    def _read_schema(self, gvk: GroupVersionKind, version: dict[str, Any], pointer: str) -> tuple[Definition, ...]:
         holder = version.get("schema")
         schema = holder.get("openAPIV3Schema") if isinstance(holder, dict) else None
         if not isinstance(schema, dict) or not schema:
@@ -160,12 +157,12 @@ class _Reader:
         pointer = f"{self._document.pointer}{pointer}/schema/openAPIV3Schema"
         if self._options.strict:
             check_structural(schema, self._document.where, pointer, self._options.limits)
-        for path in untyped({"type": "object"} | schema, gvk.kind):
+        for path in find_untyped_fields({"type": "object"} | schema, gvk.kind):
             self._options.notes.add(
                 "no-type", path, "the CRD does not say of which type it is", where=self._document.where
             )
-        place = Place(f"{definition_package(gvk)}.{gvk.kind}", gvk.kind, pointer)
-        return self._schemas.definitions(_as_kind(schema, gvk), place)
+        place = SchemaPath(custom_resource_name(gvk), gvk.kind, Position(self._document.where, pointer))
+        return self._schemas.read_named(_add_object_fields(schema, gvk), place)
 
     def _printer_columns(self, version: dict[str, Any], pointer: str) -> tuple[PrinterColumn, ...]:
         return tuple(
@@ -187,7 +184,7 @@ class _Reader:
         return priority
 
     def _description(self, value: dict[str, Any], key: str, pointer: str) -> str:
-        return converted(description, value, key, self._document.where, self._document.pointer + pointer) or ""
+        return Position(self._document.where, self._document.pointer + pointer).read_text(value, key)
 
     def _scale(self, subresources: dict[str, Any], pointer: str) -> ScaleSubresource | None:
         scale = subresources.get("scale")
@@ -204,7 +201,7 @@ class _Reader:
     def _error(self, message: str, pointer: str) -> SourceError:
         return SourceError(message, where=self._document.where, pointer=self._document.pointer + pointer)
 
-    def _unknown(self, value: dict[str, Any], known: frozenset[str], pointer: str) -> None:
+    def _note_unknown_keys(self, value: dict[str, Any], known: frozenset[str], pointer: str) -> None:
         for key in sorted(value.keys() - known):
             self._options.notes.add(
                 "crd-key", key, "not a key of apiextensions.k8s.io/v1", where=self._document.where, pointer=pointer
@@ -235,26 +232,21 @@ class _Reader:
         return tuple(found)
 
 
-def definition_package(gvk: GroupVersionKind) -> str:
-    """What stands before the kind in the name of its definition: `io.cert-manager.v1`."""
-    return ".".join((*reversed(gvk.group.split(".")), gvk.version))
-
-
-def _as_kind(schema: dict[str, Any], gvk: GroupVersionKind) -> dict[str, Any]:
-    """The root schema with what the API server adds to it: kind, apiVersion, metadata."""
+def _add_object_fields(schema: dict[str, Any], gvk: GroupVersionKind) -> dict[str, Any]:
+    """Return the root schema with the fields that a server adds: apiVersion, kind and metadata."""
     properties = dict(schema.get("properties") or {})
     for name, text in (("apiVersion", API_VERSION), ("kind", KIND)):
         stated = properties.get(name)
         properties[name] = {"type": "string", "description": text} | (stated if isinstance(stated, dict) else {})
     metadata = properties.get("metadata")
-    properties["metadata"] = object_meta(metadata if isinstance(metadata, dict) else {})
+    properties["metadata"] = as_object_meta(metadata if isinstance(metadata, dict) else {})
     properties["metadata"].setdefault("description", METADATA)
     kind = {"group": gvk.group, "version": gvk.version, "kind": gvk.kind}
     return schema | {"type": "object", "properties": properties, "x-kubernetes-group-version-kind": [kind]}
 
 
-def _list_definition(resource: Resource, list_kind: str) -> Definition:
-    """The list that the server answers with; a CRD names it and does not describe it."""
+def _build_list_definition(resource: Resource, list_kind: str) -> Definition:
+    """Return the List type of a kind, which a CRD names but does not describe."""
     kind = resource.definitions[0]
     fields = (
         Field(name="apiVersion", type=Scalar("string"), description=API_VERSION),
@@ -268,7 +260,7 @@ def _list_definition(resource: Resource, list_kind: str) -> Definition:
         Field(name="metadata", type=Ref(_LIST_META), description=LIST_METADATA),
     )
     gvk = GroupVersionKind(group=resource.group, version=resource.version, kind=list_kind)
-    name = f"{definition_package(gvk)}.{list_kind}"
+    name = custom_resource_name(gvk)
     text = f"A list of {resource.kind} objects."
     return Definition(name=name, kinds=(gvk,), description=text, fields=fields)
 
@@ -281,15 +273,15 @@ _STATES_A_TYPE = frozenset(
 )  # fmt: skip
 
 
-def untyped(schema: dict[str, Any], kind: str) -> Iterator[str]:
-    """The path of each field of a kind whose schema leaves open what it holds: `Widget.spec.size`."""
-    for value, path, _, _ in _levels(schema, kind, ""):
+def find_untyped_fields(schema: dict[str, Any], kind: str) -> Iterator[str]:
+    """Yield the path of each field without a type, such as `Widget.spec.size`."""
+    for value, path, _, _ in _walk_schemas(schema, kind, ""):
         if not isinstance(value, dict) or not _STATES_A_TYPE.intersection(value):
             yield path
 
 
-def _levels(schema: Any, kind: str, pointer: str) -> Iterator[tuple[Any, str, str, int]]:
-    """A schema and each one inside it, with its path (`Widget.spec.size`), its pointer, and how deep it stands."""
+def _walk_schemas(schema: Any, kind: str, pointer: str) -> Iterator[tuple[Any, str, str, int]]:
+    """Yield a schema and each subschema, with its field path, pointer and depth."""
     waiting: list[tuple[Any, str, str, int]] = [(schema, kind, pointer, 0)]
     while waiting:
         value, path, at, depth = waiting.pop()
@@ -311,19 +303,19 @@ _NO_TYPE = "not structural: no type; state it, or x-kubernetes-preserve-unknown-
 
 
 def check_structural(schema: dict[str, Any], where: str, pointer: str, limits: Limits) -> None:
-    """Refuses a schema that an API server would refuse.
+    """Reject a schema that an API server would reject.
 
     Raises:
-        SourceError: the schema is not structural, or nested deeper than the limit.
+        SourceError: The schema is not structural, or is nested too deeply.
     """
     if schema.get("type") != "object":
         raise SourceError("not structural: the root must have type: object", where=where, pointer=pointer)
-    for value, _, at, depth in _levels(schema, "", pointer):
+    for value, _, at, depth in _walk_schemas(schema, "", pointer):
         if depth > limits.schema_depth:
             message = (
                 f"schemas nested more than {limits.schema_depth} deep; flatten them{suggest_limit('schema_depth')}"
             )
-            raise SourceError(message, where=where, pointer=shortened(at))
+            raise Position(where, at).shorten().error(message)
         _check(value, where, at)
 
 

@@ -1,8 +1,6 @@
-"""The operations that an API server offers for a custom resource.
+"""Derive the operations that an API server offers for a custom resource from its scope and subresources.
 
-In: a resource without operations. Out: its operations, as the server's own OpenAPI document lists them, with the
-parameters that built-in kinds have. Nothing of this stands in the CRD: it follows from scope and subresources. The
-texts of the parameters are those of the model that ships with Apiglot (model/parameters.yaml).
+Their parameters come from the built-in model, so that they are translated once for all kinds.
 """
 
 from __future__ import annotations
@@ -16,7 +14,7 @@ from apiglot.model.api import Body, Operation, Parameter, Resource, Response
 from apiglot.model.files import ParametersFile
 from apiglot.model.types import GroupVersionKind, Ref, Scalar
 from apiglot.model.yaml_records import parse_record
-from apiglot.sources.openapi import Found
+from apiglot.sources.openapi import ParsedOperation
 
 _META = "io.k8s.apimachinery.pkg.apis.meta.v1"
 _SCALE = "io.k8s.api.autoscaling.v1.Scale"
@@ -56,7 +54,7 @@ Part = Literal["", "status", "scale"]
 
 
 class _Target(NamedTuple):
-    """What an action is done to."""
+    """An action on a path."""
 
     path: str
     action: str
@@ -64,9 +62,9 @@ class _Target(NamedTuple):
     all_namespaces: bool = False
 
 
-def crd_operations(resource: Resource, list_kind: str) -> tuple[Found, ...]:
-    """The operations of one version of a custom resource."""
-    return tuple(_found(resource, list_kind, target) for target in _targets(resource))
+def derive_operations(resource: Resource, list_kind: str) -> tuple[ParsedOperation, ...]:
+    """Return the operations of one version of a custom resource."""
+    return tuple(_build_operation(resource, list_kind, target) for target in _targets(resource))
 
 
 def _targets(resource: Resource) -> Iterator[_Target]:
@@ -87,7 +85,7 @@ def _targets(resource: Resource) -> Iterator[_Target]:
         yield _Target(f"{base}/{resource.plural}", "list", all_namespaces=True)
 
 
-def _found(resource: Resource, list_kind: str, target: _Target) -> Found:
+def _build_operation(resource: Resource, list_kind: str, target: _Target) -> ParsedOperation:
     kind = _SCALE_KIND if target.part == "scale" else resource.gvk
     package = resource.definitions[0].name.removesuffix(f".{resource.kind}")
     taken = _SCALE if target.part == "scale" else resource.definitions[0].name
@@ -102,7 +100,7 @@ def _found(resource: Resource, list_kind: str, target: _Target) -> Found:
     ]
     body = _body(target.action, taken)
     operation = Operation(
-        id=_id(resource, target),
+        id=_operation_id(resource, target),
         action=target.action,
         method=_METHODS.get(target.action, target.action.upper()),
         path=target.path,
@@ -113,7 +111,7 @@ def _found(resource: Resource, list_kind: str, target: _Target) -> Found:
         consumes=() if body is None else _PATCHES if target.action == "patch" else _MEDIA,
         produces=_MEDIA,
     )
-    return Found(operation, tuple(map(_parameter, _keys(target, kind.kind))))
+    return ParsedOperation(operation, tuple(map(_parameter, _parameter_keys(target, kind.kind))))
 
 
 def _parameter(key: str) -> Parameter:
@@ -127,13 +125,13 @@ def _parameter(key: str) -> Parameter:
 
 @cache
 def _shared_parameters() -> Mapping[str, Parameter]:
-    """Key -> parameter of the model that ships: what all kinds share is written, and translated, once."""
+    """Return the parameters of the built-in model, by key."""
     path = bundled_path("model", "parameters.yaml")
     file = parse_record(path.read_text(encoding="utf-8"), ParametersFile, where=str(path))
     return {parameter.key: parameter for parameter in file.parameters}
 
 
-def _keys(target: _Target, kind: str) -> tuple[str, ...]:
+def _parameter_keys(target: _Target, kind: str) -> tuple[str, ...]:
     in_path = [f"name.{kind}"] if "{name}" in target.path else []
     if "{namespace}" in target.path:
         in_path.append("namespace")
@@ -154,7 +152,7 @@ def _body(action: str, taken: str) -> Body | None:
             return None
 
 
-def _id(resource: Resource, target: _Target) -> str:
+def _operation_id(resource: Resource, target: _Target) -> str:
     group = "".join(segment[:1].upper() + segment[1:] for segment in resource.group.split("."))
     version = resource.version[:1].upper() + resource.version[1:]
     collection = "Collection" if target.action == "deletecollection" else ""

@@ -1,8 +1,7 @@
-"""Bytes to recognised documents: OpenAPI v2, OpenAPI v3.0, custom resource definitions.
+"""Parse source files and detect the format of each document in them.
 
-In: a name, a source and bytes in YAML or JSON, one document or several, plain or inside a List. Out: the documents
-that can be imported, as plain data with the place where each stands, and a note for each that is something else. A file
-that the user named has to hold such a document; one that was found in a folder may be anything.
+A file can be JSON or YAML, with several documents or a Kubernetes List. A file that the user named must contain
+something to import. One that was found in a folder is otherwise skipped with a note.
 """
 
 from __future__ import annotations
@@ -16,25 +15,28 @@ from typing import Any, Literal, NamedTuple, NoReturn
 
 from apiglot.errors import SourceError
 from apiglot.model.encoding import decode_unicode
-from apiglot.model.limits import Limits, suggest_limit
+from apiglot.model.limits import Limits, Usage, suggest_limit
 from apiglot.model.record import Record
 from apiglot.model.yaml_reader import parse_source_yaml
 from apiglot.sources.olm import find_alm_examples
+from apiglot.sources.position import Position
 from apiglot.sources.report import Notes
+from apiglot.sources.xrd import is_xrd
 
-Format = Literal["openapi-v2", "openapi-v3", "crd", "olm"]
+Format = Literal["openapi-v2", "openapi-v3", "crd", "xrd", "olm"]
 
 _SURROGATE = re.compile(r"\\u[dD][89a-fA-F]")
+_OPENAPI_3 = re.compile(r"^openapi:", re.MULTILINE)
 _CRD_V1 = "apiextensions.k8s.io/v1"
 _TEMPLATE = re.compile(r"^\s*(?:- +)?(?:[\w./-]+: +)?\{\{", re.MULTILINE)
 """An action of a Helm template in the place of a key or a value."""
-_BEGINNINGS = {
+_WRONG_FILE_SIGNATURES = {
     b"version https://git-lfs.github.com/": "a pointer of Git LFS, not the file itself; fetch that: `git lfs pull`",
     b"\x1f\x8b": "compressed; unpack it first: `gunzip`",
     b"PK\x03\x04": "an archive; unpack it first",
     b"<": "a web page, not a document; save the raw file",
 }
-"""How files begin that were meant to be a document, and what to do."""
+"""The first bytes of files that users pass by mistake, with advice."""
 
 
 class _RefusedNumberError(ValueError):
@@ -51,11 +53,13 @@ class Document(Record, frozen=True, kw_only=True):
     data: bytes
     path: Path | None = None
     """The absolute path, if the document is a file."""
+    root: Path | None = None
+    """The folder that references may not leave. Default: the folder of the file."""
     found: bool = False
-    """It stands in a folder that the user named: it is left out where it describes no API."""
+    """The file was found in a folder or by a glob, so it is skipped if it describes no API."""
 
 
-class Recognised(NamedTuple):
+class ParsedDocument(NamedTuple):
     """One document of a known format."""
 
     format: Format
@@ -66,30 +70,53 @@ class Recognised(NamedTuple):
     """JSON Pointer to the document inside its file; empty but in a List."""
     source: str
     found: bool
+    file: Document
+    usage: Usage
+
+    @property
+    def at(self) -> Position:
+        """The position of the document."""
+        return Position(self.where, self.pointer)
 
 
-def recognised(document: Document, limits: Limits, notes: Notes) -> tuple[Recognised, ...]:
-    """The documents of one file that can be imported, in the file's order.
+def named_schemas(document: ParsedDocument) -> dict[str, Any]:
+    """Return the schemas under `definitions` or `components/schemas`.
 
     Raises:
-        SourceError: the file cannot be read, is beyond a limit, or holds nothing that can be imported.
+        SourceError: That key is not a mapping.
+    """
+    if document.format == "openapi-v2":
+        return document.at.read_mapping(document.data, "definitions")
+    return document.at.child("components").read_mapping(
+        document.at.read_mapping(document.data, "components"), "schemas"
+    )
+
+
+def parse_documents(document: Document, limits: Limits, notes: Notes) -> tuple[ParsedDocument, ...]:
+    """Return the importable documents of a file, in order.
+
+    Raises:
+        SourceError: The file is malformed, exceeds a limit, or contains nothing to import.
     """
     where = document.name
-    values = list(_values(document, limits))
-    found: list[Recognised] = []
+    usage = Usage()
+    values = parse_values(document, limits, usage)
+    found: list[ParsedDocument] = []
     others: list[tuple[str, Any]] = []
     for value, line in values:
         place = f"{where}:{line}" if len(values) > 1 else where
-        for item, pointer in _items(value, ""):
-            format_ = _format(item, place, pointer)
+        for item, pointer in _unwrap_list(value, ""):
+            format_ = _detect_format(item, place, pointer)
             if format_ == "crd" and document.found and _is_patch(item):
                 notes.add("patch", where, "a patch, not a whole CRD")
             elif format_ is None:
                 others.append((place, item))
             else:
-                found.append(Recognised(format_, item, place, pointer, document.source, document.found))
+                found.append(
+                    ParsedDocument(format_, item, place, pointer, document.source, document.found, document, usage)
+                )
     if not found and not document.found:
-        raise _refusal(others, where)
+        raise _explain_rejection(others, where)
     for place, item in others or ([] if values else [(where, None)]):
         kind = item.get("kind") if isinstance(item, dict) else None
         what, at = (str(kind), place) if kind else (where, "")
@@ -98,13 +125,13 @@ def recognised(document: Document, limits: Limits, notes: Notes) -> tuple[Recogn
 
 
 def _is_patch(crd: dict[str, Any]) -> bool:
-    """Whether a CRD is what kustomize lays over another one: a folder of Kubebuilder holds both."""
+    """Return whether a CRD is only a kustomize patch. A Kubebuilder project has both."""
     spec = crd.get("spec")
     return not (isinstance(spec, dict) and "versions" in spec)
 
 
-def _refusal(others: list[tuple[str, Any]], where: str) -> SourceError:
-    """Why a file that the user named cannot be imported."""
+def _explain_rejection(others: list[tuple[str, Any]], where: str) -> SourceError:
+    """Return the error for a named file that contains nothing to import."""
     if not others:
         return SourceError("empty; give an OpenAPI document or a CRD", where=where)
     place, first = others[0]
@@ -113,23 +140,31 @@ def _refusal(others: list[tuple[str, Any]], where: str) -> SourceError:
         message = f"the answer of a server that did not give the document: {said}; ask with an account that may read it"
         return SourceError(message, where=place)
     return SourceError(
-        f"{_title(first)} is neither an OpenAPI 2.0 or 3.0 document nor a CustomResourceDefinition of {_CRD_V1}; "
+        f"{_describe_object(first)} is neither an OpenAPI document nor a CustomResourceDefinition or Crossplane XRD; "
         "see `kubectl get --raw /openapi/v2` and `kubectl get crd -o yaml`",
         where=place,
     )
 
 
-def _values(document: Document, limits: Limits) -> Iterator[tuple[Any, int]]:
-    """Each value of a file, and the line where it begins."""
+def parse_values(
+    document: Document, limits: Limits, usage: Usage, *, yaml_1_2: bool | None = None
+) -> list[tuple[Any, int]]:
+    """Return each document of a file as plain data, with its first line.
+
+    Unless `yaml_1_2` is given, OpenAPI 3 is read as YAML 1.2 and anything else as YAML 1.1.
+
+    Raises:
+        SourceError: The file is malformed or exceeds a limit.
+    """
     where = document.name
     if len(document.data) > limits.size:
         raise SourceError(f"larger than {limits.size:,} bytes; split it{suggest_limit('size')}", where=where)
-    for beginning, problem in _BEGINNINGS.items():
+    for beginning, problem in _WRONG_FILE_SIGNATURES.items():
         if document.data.startswith(beginning):
             raise SourceError(problem, where=where)
     text = decode_unicode(document.data, where=where, error=SourceError)
     try:
-        yield from _parsed(text, where, limits)
+        return _parse_text(text, where, limits, usage, yaml_1_2=yaml_1_2)
     except SourceError:
         if template := _TEMPLATE.search(text):
             line = text.count("\n", 0, template.end()) + 1
@@ -138,54 +173,55 @@ def _values(document: Document, limits: Limits) -> Iterator[tuple[Any, int]]:
         raise
 
 
-def _parsed(text: str, where: str, limits: Limits) -> Iterator[tuple[Any, int]]:
+def _parse_text(text: str, where: str, limits: Limits, usage: Usage, *, yaml_1_2: bool | None) -> list[tuple[Any, int]]:
     if text.lstrip()[:1] in ("{", "["):
         try:
-            value = _json_value(text, where)
+            return [(_parse_json(text, where), 1)]
         except SourceError:
-            # Flow style begins like JSON, and is YAML.
+            # YAML in flow style starts like JSON.
             if not where.endswith((".yaml", ".yml")):
                 raise
-        else:
-            yield value, 1
-            return
-    for value, line in parse_source_yaml(text, where, limits):
-        if value is not None:
-            yield value, line
+    guess = bool(_OPENAPI_3.search(text)) if yaml_1_2 is None else yaml_1_2
+    values = list(parse_source_yaml(text, where, limits, usage, yaml_1_2=guess))
+    wrong = [value is not None and guess != (isinstance(value, dict) and "openapi" in value) for value, _ in values]
+    if yaml_1_2 is None and any(wrong):
+        again = parse_source_yaml(text, where, limits, yaml_1_2=not guess)
+        values = [second if retry else first for first, second, retry in zip(values, again, wrong, strict=True)]
+    return [(value, line) for value, line in values if value is not None]
 
 
-def _json_value(text: str, where: str) -> Any:
+def _parse_json(text: str, where: str) -> Any:
     try:
-        value = json.loads(text, parse_constant=_refused_constant, parse_float=_finite)
+        value = json.loads(text, parse_constant=_reject_constant, parse_float=_parse_finite_float)
         if _SURROGATE.search(text):
             json.dumps(value, ensure_ascii=False).encode()
     except json.JSONDecodeError as error:
         cut = error.pos >= len(text.rstrip())
         problem = "the file ends too early" if cut or "Unterminated" in error.msg else error.msg
-        raise SourceError(f"not JSON: {problem}; mend or complete the file", where=f"{where}:{error.lineno}") from None
+        raise SourceError(f"not JSON: {problem}; fix or complete the file", where=f"{where}:{error.lineno}") from None
     except UnicodeEncodeError:
         raise SourceError("not JSON: half of a surrogate pair; write the whole character", where=where) from None
     except RecursionError:
         raise SourceError("nested too deep; flatten the document", where=where) from None
     except ValueError as error:
         problem = str(error) if isinstance(error, _RefusedNumberError) else "a number of thousands of digits"
-        raise SourceError(f"not JSON: {problem}; mend the file", where=where) from None
+        raise SourceError(f"not JSON: {problem}; fix the file", where=where) from None
     return value
 
 
-def _finite(text: str) -> float:
+def _parse_finite_float(text: str) -> float:
     number = float(text)
     if math.isinf(number):
-        return _refused_constant(text)
+        return _reject_constant(text)
     return number
 
 
-def _refused_constant(word: str) -> NoReturn:
+def _reject_constant(word: str) -> NoReturn:
     raise _RefusedNumberError(f"{word} is not a JSON value")
 
 
-def _items(value: Any, pointer: str) -> Iterator[tuple[Any, str]]:
-    """The document itself, or what a Kubernetes List or a JSON array holds."""
+def _unwrap_list(value: Any, pointer: str) -> Iterator[tuple[Any, str]]:
+    """Yield the items of a Kubernetes List or an array with their pointers, or else the value itself."""
     items = value.get("items") if isinstance(value, dict) and str(value.get("kind", "")).endswith("List") else value
     if not isinstance(items, list):
         yield value, pointer
@@ -195,7 +231,7 @@ def _items(value: Any, pointer: str) -> Iterator[tuple[Any, str]]:
         yield item, f"{base}/{index}"
 
 
-def _format(data: Any, where: str, pointer: str) -> Format | None:
+def _detect_format(data: Any, where: str, pointer: str) -> Format | None:
     if not isinstance(data, dict):
         return None
     if "swagger" in data:
@@ -205,8 +241,8 @@ def _format(data: Any, where: str, pointer: str) -> Format | None:
         return "openapi-v2"
     if "openapi" in data:
         version = str(data["openapi"])
-        if not (version == "3.0" or version.startswith("3.0.")):
-            message = f"OpenAPI {version}; give the document as OpenAPI 3.0 or 2.0"
+        if not re.match(r"3\.[012](?:\.|\Z)", version):
+            message = f"OpenAPI {version}; only 2.0 and 3.0 to 3.2 are supported"
             raise SourceError(message, where=where, pointer=f"{pointer}/openapi")
         return "openapi-v3"
     if data.get("kind") == "CustomResourceDefinition":
@@ -214,10 +250,10 @@ def _format(data: Any, where: str, pointer: str) -> Format | None:
             message = f"CRD of {data['apiVersion']}; CRDs must be {_CRD_V1}: `kubectl get crd NAME -o yaml` gives that"
             raise SourceError(message, where=where, pointer=f"{pointer}/apiVersion")
         return "crd"
-    return "olm" if find_alm_examples(data) else None
+    return "xrd" if is_xrd(data) else "olm" if find_alm_examples(data) else None
 
 
-def _title(data: Any) -> str:
+def _describe_object(data: Any) -> str:
     if not isinstance(data, dict):
         return "a list" if isinstance(data, list) else "a single value"
     kind, metadata = data.get("kind"), data.get("metadata")

@@ -1,9 +1,4 @@
-"""Documents to a model: the one function that the pipeline calls.
-
-In: files as bytes, selectors (`--only GROUP[/VERSION[/KIND]]`), options. Out: the model, and what was left out of it
-and why. A selection keeps the selected pages and the common definitions to which they lead, transitively; types of
-pages that are not kept stay references outside the model.
-"""
+"""Convert source documents to a model."""
 
 from __future__ import annotations
 
@@ -15,26 +10,33 @@ import msgspec
 from msgspec.structs import asdict
 
 from apiglot.errors import SourceError
-from apiglot.model.api import Api, Page, Resource, Source
+from apiglot.model.api import Api, Definition, Omission, Source
 from apiglot.model.order import used_types
 from apiglot.model.record import Record
-from apiglot.model.types import GroupVersionKind
-from apiglot.sources.assembly import Parts, assembled
-from apiglot.sources.crd import CustomResource, custom_resources
-from apiglot.sources.documents import Document, Recognised, recognised
+from apiglot.output import listed
+from apiglot.sources import xrd
+from apiglot.sources.assembly import Parts, assemble_model
+from apiglot.sources.crd import CustomResource, read_crd
+from apiglot.sources.documents import Document, ParsedDocument, named_schemas, parse_documents
+from apiglot.sources.inheritance import inherit_fields
 from apiglot.sources.olm import read_samples
-from apiglot.sources.openapi import OpenApiReader, raw_schemas
+from apiglot.sources.openapi import OpenApiReader
+from apiglot.sources.options import ImportOptions, ReadContext
 from apiglot.sources.ownership import is_kind
+from apiglot.sources.references import Registry
 from apiglot.sources.report import LeftOut, Notes, left_out_lines
-from apiglot.sources.schema import ImportOptions, ReadOptions
+from apiglot.sources.selection import Selector, select_pages
+from apiglot.sources.zero_values import is_custom_resource
 
 
 class ImportResult(Record, frozen=True, kw_only=True):
-    """A model and how it came about."""
+    """An imported model, with its omissions and warnings."""
 
     api: Api
     left_out: tuple[LeftOut, ...] = ()
     """Sorted by reason, thing and place."""
+    warnings: tuple[str, ...] = ()
+    """Likely mistakes in the documents, one line each."""
     documents: int = 0
     """The number of documents that were read."""
     unplaced: tuple[str, ...] = ()
@@ -46,46 +48,53 @@ class ImportResult(Record, frozen=True, kw_only=True):
 def import_documents(
     documents: Iterable[Document], *, only: Iterable[Selector] = (), options: ImportOptions | None = None
 ) -> ImportResult:
-    """The model that the documents describe, in whatever order they are given.
+    """Return the model that the documents describe. Their order does not matter.
 
     Raises:
-        SourceError: a document cannot be read, is beyond a limit, or contradicts another of the import.
-        UnresolvedRefError: a `$ref` leads nowhere in the import, and `strict` is set.
+        SourceError: A document is malformed, exceeds a limit or contradicts another one, or a reference is
+            unresolved in a strict import.
     """
     options = options or ImportOptions()
     notes = Notes()
-    found: list[Recognised] = []
-    for document in sorted(documents, key=lambda document: (document.name, document.source)):
+    found: list[ParsedDocument] = []
+    files = sorted(documents, key=lambda document: (document.name, document.source))
+    for document in files:
         notes.source = document.source
-        with _left_out(document.name, options, notes, found=document.found):
-            found.extend(recognised(document, options.limits, notes))
+        with _skip_on_error(document.name, options, notes, found=document.found):
+            found.extend(parse_documents(document, options.limits, notes))
     if not found:
         seen = "".join(f"; left out: {line}" for line in left_out_lines(notes.left_out()))
         raise SourceError(f"nothing to import; give OpenAPI documents or CRDs{seen}")
     try:
-        parts = _parts(found, options, notes)
+        parts = _read_documents(found, files, ReadContext(notes=notes, **asdict(options)))
     except RecursionError:
         raise SourceError("nested too deep; give the inner schemas a name", where=found[0].where) from None
     if not parts.definitions and not parts.operations:
-        raise SourceError("neither definitions nor paths; give the whole document", where=found[0].where)
-    whole = assembled(parts, options.parameters)
+        seen = "".join(f"; left out: {line}" for line in left_out_lines(notes.left_out()))
+        raise SourceError(f"neither definitions nor paths; give the whole document{seen}", where=found[0].where)
+    whole = assemble_model(parts, options.parameters)
     selectors = tuple(only)
-    api = selected(whole, selectors)
+    api = select_pages(whole, selectors)
+    if unselected := _count_unselected(whole, api):
+        omissions = tuple(
+            Omission(reason=each.reason, what=each.what, explanation=each.explanation) for each in unselected
+        )
+        sources = (msgspec.structs.replace(each, left_out=each.left_out + omissions) for each in api.sources)
+        api = msgspec.structs.replace(api, sources=tuple(sources))
     kinds = (page.definitions[0] for page in whole.common if is_kind(page.definitions[0]))
     return ImportResult(
         api=api,
+        warnings=tuple(notes.warnings),
         documents=len(found),
-        left_out=tuple(
-            sorted((*notes.left_out(), *_not_selected(whole, api)), key=lambda item: (item.reason, item.what))
-        ),
+        left_out=tuple(sorted((*notes.left_out(), *unselected), key=lambda item: (item.reason, item.what))),
         unplaced=() if whole.resources else tuple(sorted(kind.short_name for kind in kinds)),
         unmatched=tuple(str(each) for each in selectors if not any(map(each.selects, whole.pages()))),
     )
 
 
 @contextmanager
-def _left_out(name: str, options: ImportOptions, notes: Notes, *, found: bool) -> Iterator[None]:
-    """Notes a file that cannot be read where it was only found in a folder, and the import is not strict."""
+def _skip_on_error(name: str, options: ImportOptions, notes: Notes, *, found: bool) -> Iterator[None]:
+    """Turn an error into a note if the file was only found in a folder and the import is not strict."""
     try:
         yield
     except SourceError as error:
@@ -94,55 +103,83 @@ def _left_out(name: str, options: ImportOptions, notes: Notes, *, found: bool) -
         notes.add("other-file", name, error.message)
 
 
-def _parts(found: list[Recognised], options: ImportOptions, notes: Notes) -> Parts:
-    """What the documents hold, the CRDs first: they state more than a server publishes of them."""
-    apis = [document for document in found if document.format.startswith("openapi")]
-    known = frozenset(name for document in apis for name in raw_schemas(document))
-    read_options = ReadOptions(notes=notes, known=known, **asdict(options))
-    parts = Parts(notes)
-    for document in (each for each in found if each.format == "crd"):
-        notes.source = document.source
-        customs: tuple[CustomResource, ...] = ()
-        with _left_out(document.where, options, notes, found=document.found):
-            customs = custom_resources(document, read_options)
-            parts.sources.setdefault(document.source, _source(document))
-        for custom in customs:
-            parts.add_custom_resource(custom, document)
-    read: dict[str, Any] = {}
+def _read_documents(found: list[ParsedDocument], files: Iterable[Document], context: ReadContext) -> Parts:
+    """Read all documents. CRDs come first, because they contain more than a server publishes of them."""
+    parts = Parts(context.notes)
+    for document in found:
+        context.notes.source = document.source
+        if document.format == "olm":
+            for gvk, sample in read_samples(document.data, document.where, context.notes):
+                parts.samples[gvk].append(sample)
+        elif document.format in ("crd", "xrd"):
+            _read_crd(document, parts, context)
+    _read_openapi([each for each in found if each.format.startswith("openapi")], files, parts, context)
+    parts.definitions = inherit_fields(parts.definitions, context.limits)
+    for name, source in parts.sources.items():
+        parts.sources[name] = msgspec.structs.replace(source, left_out=context.notes.list_omissions(name))
+    from_v2 = (each for each in parts.definitions.values() if parts.origins[each.name].format == "openapi-v2")
+    if kinds := {
+        each.short_name for each in from_v2 if is_custom_resource(each.name, each.kinds) and _is_inlined(each, parts)
+    }:
+        context.notes.warn(
+            f"OpenAPI v2 lacks the defaults, short names and columns of custom resources ({listed(sorted(kinds), 5)}); "
+            "import their CRDs too, or use --cluster"
+        )
+    return parts
+
+
+def _is_inlined(kind: Definition, parts: Parts) -> bool:
+    """Return whether a kind references no named type but ObjectMeta, as is true of every published CRD."""
+    return all(name in parts.roots or ".ObjectMeta" in name for name in used_types(kind))
+
+
+def _read_crd(document: ParsedDocument, parts: Parts, context: ReadContext) -> None:
+    crd = document._replace(format="crd")
+    versions: list[CustomResource] = []
+    with _skip_on_error(document.where, context, context.notes, found=document.found):
+        contents = [document.data]
+        if document.format == "xrd":
+            contents = list(xrd.derive_crds(document.data, document.at))
+            context.omit_keys(document.data["spec"].keys() - xrd.READ_KEYS, document.at.child("spec"))
+        versions = [each for data in contents for each in read_crd(crd._replace(data=data), context)]
+        parts.sources.setdefault(document.source, Source(name=document.source, format="crd"))
+    for version in versions:
+        parts.add_custom_resource(version, crd)
+
+
+def _read_openapi(apis: list[ParsedDocument], files: Iterable[Document], parts: Parts, context: ReadContext) -> None:
+    registry = Registry(files, apis)
+    from_crds = frozenset(parts.definitions)
+    seen: dict[str, Any] = {}
     for document in apis:
-        notes.source = document.source
-        if parts.sources.get(document.source, _source(document)).format == "crd":
-            del parts.sources[document.source]  # a folder of both is known by the document that has a title and version
-        parts.sources.setdefault(document.source, _source(document))
-        schemas = raw_schemas(document)
-        again = frozenset(name for name in schemas if name in read and read[name] == schemas[name])
-        read = schemas | read
-        contents = OpenApiReader(document, read_options).contents(again)
+        context.notes.source = document.source
+        source = parts.sources.get(document.source)
+        if source is None or source.format == "crd":  # Only an OpenAPI document has a title and a version.
+            source = _create_source(document)
+        schemas = named_schemas(document)
+        repeated = {name for name in schemas if name in seen and seen[name] == schemas[name]}
+        seen = schemas | seen
+        contents = OpenApiReader(document, source, registry, context).read(skip=from_crds | repeated)
+        parts.sources[document.source] = contents.source
         for definitions in contents.definitions:
             parts.add_definitions(definitions, document)
         for operation in contents.operations:
             parts.add_operation(operation, document)
-    for document in (each for each in found if each.format == "olm"):
-        for gvk, sample in read_samples(document.data, document.where, notes):
-            parts.samples[gvk].append(sample)
-    for name, source in parts.sources.items():
-        parts.sources[name] = msgspec.structs.replace(source, left_out=notes.list_omissions(name))
-    return parts
+    context.notes.retract_files(registry.referenced_files)
 
 
-def _source(document: Recognised) -> Source:
-    assert document.format != "olm"
+def _create_source(document: ParsedDocument) -> Source:
     info = document.data.get("info")
     info = info if isinstance(info, dict) else {}
     return Source(
         name=document.source,
-        format=document.format,
+        format="openapi-v2" if document.format == "openapi-v2" else "openapi-v3",
         title=str(info.get("title") or ""),
         version="" if info.get("version") == "unversioned" else str(info.get("version") or ""),
     )
 
 
-def _not_selected(whole: Api, api: Api) -> list[LeftOut]:
+def _count_unselected(whole: Api, api: Api) -> list[LeftOut]:
     counts = {
         "kinds": len(whole.resources) - len(api.resources),
         "common definitions": len(whole.common) - len(api.common),
@@ -153,74 +190,3 @@ def _not_selected(whole: Api, api: Api) -> list[LeftOut]:
         for what, count in counts.items()
         if count
     ]
-
-
-class Selector(Record, frozen=True, kw_only=True):
-    """A group, a version of it, or one kind."""
-
-    group: str
-    """The full name or its first segment; the core group is empty."""
-    version: str = ""
-    kind: str = ""
-
-    def __str__(self) -> str:
-        return "/".join(filter(None, (self.group or "core", self.version, self.kind)))
-
-    def selects(self, page: Page) -> bool:
-        """Whether it names a page; one without operations of its own, such as TokenRequest, by its kind alone."""
-        if isinstance(page, Resource):
-            return self._matches(page.gvk)
-        return bool(self.kind) and any(map(self._matches, page.definitions[0].kinds))
-
-    def _matches(self, gvk: GroupVersionKind) -> bool:
-        return (
-            self.group in (gvk.group, gvk.group.partition(".")[0])
-            and self.version in ("", gvk.version)
-            and self.kind in ("", gvk.kind)
-        )
-
-
-def parse_selector(text: str) -> Selector:
-    """The selector that a user wrote: `storage.k8s.io/v1/CSIDriver`, `storage`, `core/v1`.
-
-    Raises:
-        ValueError: it has more than three parts, or an empty one after the first.
-    """
-    group, *rest = text.split("/")
-    if len(rest) > 2 or "" in rest:  # noqa: PLR2004 - version and kind
-        msg = f"{text!r} is not GROUP[/VERSION[/KIND]], such as storage.k8s.io/v1/CSIDriver"
-        raise ValueError(msg)
-    version, kind = [*rest, "", ""][:2]
-    return Selector(group="" if group == "core" else group, version=version, kind=kind)
-
-
-def selected(api: Api, only: Iterable[Selector]) -> Api:
-    """The part of a model that the selectors name; all of it when there is none."""
-    selectors = tuple(only)
-    if not selectors:
-        return api
-    heads = {definition.name: common for common in api.common for definition in common.definitions}
-    waiting = [page for page in api.pages() if any(each.selects(page) for each in selectors)]
-    resources = tuple(page for page in waiting if isinstance(page, Resource))
-    kept: set[str] = set()
-    while waiting:
-        page = waiting.pop()
-        if page.definitions[0].name not in kept:
-            kept.add(page.definitions[0].name)
-            waiting += (heads[name] for name in _led_to(page) if name in heads)
-    keys = {key for resource in resources for operation in resource.operations for key in operation.parameters}
-    return msgspec.structs.replace(
-        api,
-        resources=resources,
-        common=tuple(common for common in api.common if common.definitions[0].name in kept),
-        discovery=(),
-        parameters=tuple(parameter for parameter in api.parameters if parameter.key in keys),
-    )
-
-
-def _led_to(page: Page) -> Iterator[str]:
-    """The types that the fields and the operations of a page name."""
-    for definition in page.definitions:
-        yield from used_types(definition)
-    for operation in page.operations if isinstance(page, Resource) else ():
-        yield from operation.used_types()

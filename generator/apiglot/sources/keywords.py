@@ -1,22 +1,19 @@
-"""The keywords of a schema that state a fact: from JSON to the attributes of Facts.
-
-In: the value of one keyword. Out: the attribute that holds it, converted and checked. Everything that needs more than
-its own value (types, combinations, properties) is read in schema.py and combinations.py.
-"""
+"""Convert the schema keywords that map directly to an attribute of `Facts`."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
 
 from apiglot.model.api import Union, Validation
-from apiglot.model.text_lines import normalised
 from apiglot.model.types import GroupVersionKind, Json
+from apiglot.model.yaml_reader import parse_scalar_1_1
+from apiglot.text.lines import normalize_text
 
 
 class KeywordError(ValueError):
-    """A keyword has a value that it cannot have; the text says what it must be."""
+    """A keyword has an invalid value. The message says what it must be."""
 
 
 def _integer(value: Any) -> int:
@@ -31,7 +28,9 @@ def _number(value: Any) -> int | float:
     return int(value) if isinstance(value, float) and value.is_integer() and abs(value) < 2**53 else value
 
 
-def _flag(value: Any) -> bool:
+def read_flag(value: Any) -> bool:
+    """Return a boolean. `yes` and `no` are strings in YAML 1.2, but where a flag belongs their meaning is clear."""
+    value = parse_scalar_1_1(value) if isinstance(value, str) else value
     if not isinstance(value, bool):
         raise KeywordError("must be true or false")
     return value
@@ -45,25 +44,25 @@ def _text(value: Any) -> str:
     return value
 
 
-def description(value: Any) -> str:
-    """A description, normalised, without white space at the ends of lines.
+def read_description(value: Any) -> str:
+    """Return a description with normalized line ends and no trailing spaces.
 
     Raises:
-        KeywordError: it is not text.
+        KeywordError: It is not a string.
     """
-    text = normalised(_text(value)).rstrip()
+    text = normalize_text(_text(value)).rstrip()
     return "\n".join(line.rstrip(" ") for line in text.split("\n")) if " \n" in text else text
 
 
-def further_reading(value: Any) -> str:
-    """The sentence that externalDocs stands for: a link, which a description shows and a translator can name.
+def read_external_docs(value: Any) -> str:
+    """Return `externalDocs` as a translatable sentence with a link.
 
     Raises:
-        KeywordError: it has no address.
+        KeywordError: It has no URL.
     """
     if not isinstance(value, dict) or not isinstance(value.get("url"), str):
         raise KeywordError("must be a mapping with a url")
-    title = " ".join(description(value.get("description")).split()).strip(".")
+    title = " ".join(read_description(value.get("description")).split()).strip(".")
     return f"More info: [{title}]({value['url']})" if title else f"More info: {value['url']}"
 
 
@@ -79,7 +78,7 @@ def _values(value: Any) -> tuple[Json, ...]:
     return tuple(map(Json, value))
 
 
-def _word(*words: str) -> Callable[[Any], str]:
+def _one_of(*words: str) -> Callable[[Any], str]:
     def checked(value: Any) -> str:
         if value not in words:
             raise KeywordError(f"must be one of {', '.join(words)}")
@@ -90,11 +89,11 @@ def _word(*words: str) -> Callable[[Any], str]:
 
 _VALIDATION = {
     "rule": ("rule", _text),
-    "message": ("message", description),
+    "message": ("message", read_description),
     "messageExpression": ("message_expression", _text),
     "reason": ("reason", _text),
     "fieldPath": ("field_path", _text),
-    "optionalOldSelf": ("optional_old_self", _flag),
+    "optionalOldSelf": ("optional_old_self", read_flag),
 }
 
 
@@ -130,34 +129,34 @@ def _unions(value: Any) -> tuple[Union, ...]:
 
 
 FACTS: dict[str, tuple[str, Callable[[Any], Any]]] = {
-    "description": ("description", description),
-    "title": ("title", description),
+    "description": ("description", read_description),
+    "title": ("title", read_description),
     "default": ("default", Json),
     "example": ("example", Json),
     "enum": ("enum", _values),
-    "nullable": ("nullable", _flag),
-    "readOnly": ("read_only", _flag),
-    "deprecated": ("deprecated", _flag),
+    "nullable": ("nullable", read_flag),
+    "readOnly": ("read_only", read_flag),
+    "deprecated": ("deprecated", read_flag),
     "minimum": ("minimum", _number),
-    "exclusiveMinimum": ("exclusive_minimum", _flag),
+    "exclusiveMinimum": ("exclusive_minimum", read_flag),
     "maximum": ("maximum", _number),
-    "exclusiveMaximum": ("exclusive_maximum", _flag),
+    "exclusiveMaximum": ("exclusive_maximum", read_flag),
     "multipleOf": ("multiple_of", _number),
     "minLength": ("min_length", _integer),
     "maxLength": ("max_length", _integer),
     "pattern": ("pattern", _text),
     "minItems": ("min_items", _integer),
     "maxItems": ("max_items", _integer),
-    "uniqueItems": ("unique_items", _flag),
+    "uniqueItems": ("unique_items", read_flag),
     "minProperties": ("min_properties", _integer),
     "maxProperties": ("max_properties", _integer),
-    "x-kubernetes-list-type": ("list_type", _word("atomic", "set", "map")),
+    "x-kubernetes-list-type": ("list_type", _one_of("atomic", "set", "map")),
     "x-kubernetes-list-map-keys": ("list_map_keys", _texts),
-    "x-kubernetes-map-type": ("map_type", _word("atomic", "granular")),
+    "x-kubernetes-map-type": ("map_type", _one_of("atomic", "granular")),
     "x-kubernetes-patch-strategy": ("patch_strategy", _text),
     "x-kubernetes-patch-merge-key": ("patch_merge_key", _text),
-    "x-kubernetes-preserve-unknown-fields": ("preserve_unknown_fields", _flag),
-    "x-kubernetes-embedded-resource": ("embedded_resource", _flag),
+    "x-kubernetes-preserve-unknown-fields": ("preserve_unknown_fields", read_flag),
+    "x-kubernetes-embedded-resource": ("embedded_resource", read_flag),
     "x-kubernetes-validations": ("validations", _validations),
     "x-kubernetes-unions": ("unions", _unions),
 }
@@ -170,10 +169,48 @@ STRUCTURE = frozenset(
         "x-kubernetes-selectable-fields",
     },
 )  # fmt: skip
-"""Keywords that are read together with others, not as a fact of their own."""
+"""Keywords that are read in combination with others."""
+
+ANNOTATIONS = frozenset(
+    {
+        "$comment", "$dynamicAnchor", "$vocabulary", "allowEmptyValue", "allowReserved", "collectionFormat",
+        "contentEncoding", "contentMediaType", "contentSchema", "examples", "explode", "id", "name", "style", "summary",
+        "xml",
+    },
+)  # fmt: skip
+"""Keywords that do not restrict a value."""
+
+_PYTHON_TYPES = {
+    "string": (str,),
+    "boolean": (bool,),
+    "integer": (int,),
+    "number": (int, float),
+    "array": (list,),
+    "object": (dict,),
+}
 
 RULES = re.compile(r"x-kubernetes-|(?!x-)")
-"""Names of keywords that, when nothing else reads them, still say something of the value: kept in `other_rules`."""
+"""Unknown keywords that may restrict the value, and so are kept in `other_rules`."""
+
+
+def join_paragraphs(*texts: str | None) -> str:
+    """Join texts into one description, without empty and repeated ones."""
+    return "\n\n".join(dict.fromkeys(filter(None, texts)))
+
+
+def find_type_mismatches(schema: dict[str, Any]) -> Iterator[str]:
+    """Describe each enum value and default that contradicts the type of a schema."""
+    if "enum" not in schema and "default" not in schema:
+        return
+    type_ = str(schema.get("type"))
+    if type_ not in _PYTHON_TYPES or schema.get("format") == "int-or-string":
+        return
+    for label, values in (("enum value", schema.get("enum", ())), ("default", [schema.get("default")])):
+        for value in values:
+            actual = int if isinstance(value, float) and value.is_integer() else type(value)
+            if value is not None and actual not in _PYTHON_TYPES[type_]:
+                advice = "put it in quotes" if type_ == "string" else "correct the value or the type"
+                yield f"the {label} {Json(value)} is not of type {type_}; {advice}"
 
 
 def read_selectable_fields(schema: Any) -> tuple[str, ...]:
@@ -185,8 +222,8 @@ def read_selectable_fields(schema: Any) -> tuple[str, ...]:
     return tuple(f".{path.removeprefix('.')}" for path in paths if isinstance(path, str))
 
 
-def kinds(value: Any) -> tuple[GroupVersionKind, ...]:
-    """The kinds of x-kubernetes-group-version-kind, sorted; a list on a definition, one mapping on an operation."""
+def read_kinds(value: Any) -> tuple[GroupVersionKind, ...]:
+    """Return x-kubernetes-group-version-kind, sorted. It is a list on a schema and a mapping on an operation."""
     entries = value if isinstance(value, list) else [value]
     found = set()
     for item in entries:

@@ -1,8 +1,4 @@
-"""Which page owns a type.
-
-In: every definition of an import, and the kinds that have a page. Out: for each definition the page on which it
-stands. Decided over the whole import, before anything is selected.
-"""
+"""Decide which page shows each type. This uses the whole import, so that `--only` does not move types."""
 
 from __future__ import annotations
 
@@ -33,12 +29,12 @@ def is_object(definition: Definition) -> bool:
 
 
 def is_kind(definition: Definition) -> bool:
-    """Whether a type is a kind, be it that no document says of which group; those that all kinds share are none."""
+    """Return whether a type is a kind, even one without a known group. Shared types such as Status are not."""
     return (bool(definition.kinds) or is_object(definition)) and not is_common(definition.name)
 
 
 class Ownership(NamedTuple):
-    """Where each definition stands."""
+    """The page of each definition."""
 
     pages: dict[str, tuple[str, ...]]
     """Owner's full name -> full names of the definitions on its page, in the order of the page; the owner first."""
@@ -46,21 +42,23 @@ class Ownership(NamedTuple):
     """Those that head a page of their own under definitions, sorted."""
 
 
-def ownership(
+def assign_pages(
     definitions: Mapping[str, Definition], page_kinds: Iterable[str], roots: Mapping[str, str] | None = None
 ) -> Ownership:
-    """The page of every definition.
+    """Assign every definition to a page.
 
-    `page_kinds` are the full names of the kinds that have a page of their own; `roots` leads from a nested object to
-    the named schema that it is nested in, on whose page it stands.
+    `page_kinds` has the full names of the kinds with a page. `roots` maps each inline type to the named type that
+    contains it, whose page it shares.
     """
     roots = roots or {}
     kinds = frozenset(page_kinds)
-    lists = _lists(definitions, kinds)
+    lists = _find_lists(definitions, kinds)
     alone = {name for name, each in definitions.items() if is_kind(each)}
     owners = kinds | (alone - lists.keys() - roots.keys())
-    named = {name: owner for owner in sorted(owners) for name in _named_after(definitions[owner], definitions)} | lists
-    users = _users(definitions)
+    named = {
+        name: owner for owner in sorted(owners) for name in _find_spec_and_status(definitions[owner], definitions)
+    } | lists
+    users = _index_users(definitions)
     pages: defaultdict[str, list[str]] = defaultdict(list)
     for name in definitions:
         outermost = name
@@ -76,8 +74,8 @@ def ownership(
     )
 
 
-def _lists(definitions: Mapping[str, Definition], kinds: frozenset[str]) -> dict[str, str]:
-    """List -> the kind that it lists, whatever it is called: a CRD may choose its listKind."""
+def _find_lists(definitions: Mapping[str, Definition], kinds: frozenset[str]) -> dict[str, str]:
+    """Map each List type to the kind that it lists."""
     found = {}
     for name in definitions.keys() - kinds:
         listed = definitions.get(find_item_type(definitions[name]))
@@ -87,7 +85,7 @@ def _lists(definitions: Mapping[str, Definition], kinds: frozenset[str]) -> dict
     return found
 
 
-def _named_after(kind: Definition, definitions: Mapping[str, Definition]) -> Iterable[str]:
+def _find_spec_and_status(kind: Definition, definitions: Mapping[str, Definition]) -> Iterable[str]:
     """The kind's field types called `<Kind>Spec` and `<Kind>Status`."""
     called = {f"{kind.short_name}Spec", f"{kind.short_name}Status"}
     for field in kind.fields:
@@ -97,8 +95,8 @@ def _named_after(kind: Definition, definitions: Mapping[str, Definition]) -> Ite
                 yield named.name
 
 
-def _users(definitions: Mapping[str, Definition]) -> Mapping[str, set[str]]:
-    """Definition -> the definitions that it appears in."""
+def _index_users(definitions: Mapping[str, Definition]) -> Mapping[str, set[str]]:
+    """Map each definition to the definitions that reference it."""
     users: defaultdict[str, set[str]] = defaultdict(set)
     for user, definition in definitions.items():
         for name in used_types(definition):
@@ -107,7 +105,7 @@ def _users(definitions: Mapping[str, Definition]) -> Mapping[str, set[str]]:
 
 
 def _nearest_owner(name: str, users: Mapping[str, set[str]], owners: frozenset[str]) -> str:
-    """The only owner at the shortest distance, breadth first over "appears in"; else empty."""
+    """Return the closest kind that references a type, or "" if there is a tie or none."""
     level, seen = {name}, {name}
     while level:
         level = {user for inner in level for user in users.get(inner, ())} - seen

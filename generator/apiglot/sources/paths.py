@@ -1,10 +1,7 @@
-"""What the paths of an import say: which resource an operation is of, and of which kind that is.
+"""Interpret URL paths by the conventions of the Kubernetes API.
 
-In: definitions and operations, their paths as a document writes them. Out: the parts of a path, by the conventions of
-the Kubernetes API; for an operation that belongs to no kind, the title of the page on which it stands; and the kinds
-and actions that a document of Kubernetes states by x-kubernetes-group-version-kind and x-kubernetes-action. KubeVirt
-and others that describe their API by hand leave both out. A resource of which the document names a kind is left as it
-is.
+Some documents, such as KubeVirt's, lack x-kubernetes-group-version-kind and x-kubernetes-action. Their kinds and
+actions are inferred from the paths.
 """
 
 from __future__ import annotations
@@ -20,7 +17,7 @@ import msgspec
 from apiglot.model.api import Definition, Operation
 from apiglot.model.order import find_item_type
 from apiglot.model.types import GroupVersionKind, Ref
-from apiglot.sources.openapi import Found
+from apiglot.sources.openapi import ParsedOperation
 from apiglot.sources.ownership import is_object
 
 _PATH = re.compile(
@@ -52,8 +49,8 @@ class PathParts(NamedTuple):
 
 
 @lru_cache(maxsize=8192)
-def path_parts(path: str) -> PathParts | None:
-    """The parts of a resource's path."""
+def parse_path(path: str) -> PathParts | None:
+    """Split the path of a Kubernetes resource. Any other path gives None."""
     match = _PATH.match(path)
     if match is None or path.endswith("/"):
         return None
@@ -69,19 +66,21 @@ def path_parts(path: str) -> PathParts | None:
     )
 
 
-_OF_THE_SERVER = re.compile(
+_DISCOVERY_PATH = re.compile(
     r"/(?:api(?:/v[^/]+)?|apis(?:/[^/{}]+){0,2}|version|logs(?:/.*)?|(?:\.well-known|openid|openapi|healthz|livez|readyz)(?:/.*)?)?/?\Z"
 )
-"""Where a Kubernetes API server says what it offers."""
+"""The endpoints that every Kubernetes API server has."""
 _PREFIX = re.compile(r"/(?:apis?/)?(?:v\d[^/]*/)?")
 
 
-def subject(operation: Operation) -> str:
-    """What an operation without a kind is about: its tag, or the first segment of its path that says something.
+def choose_tag(operation: Operation, *, kubernetes: bool = True) -> str:
+    """Return the page title for an operation without a kind: its tag, or the first meaningful path segment.
 
-    Empty for what each API server has; these operations stand together.
+    The discovery endpoints of Kubernetes get "", and share one page.
     """
-    if _OF_THE_SERVER.match(operation.path):
+    if operation.webhook:
+        return operation.tag or "Webhooks"
+    if kubernetes and _DISCOVERY_PATH.match(operation.path):
         return ""
     return operation.tag or _PREFIX.sub("", operation.path, count=1).partition("/")[0].strip("{}") or operation.path
 
@@ -89,25 +88,25 @@ def subject(operation: Operation) -> str:
 Uses = list[tuple[PathParts, Operation]]
 
 
-def by_resource(operations: Iterable[Operation]) -> dict[tuple[str, str, str], Uses]:
-    """Group, version and plural -> the operations on the paths of that resource."""
+def group_by_resource(operations: Iterable[Operation]) -> dict[tuple[str, str, str], Uses]:
+    """Group operations by the group, version and plural in their paths."""
     resources: defaultdict[tuple[str, str, str], Uses] = defaultdict(list)
     for operation in operations:
-        if split := path_parts(operation.path):
+        if split := parse_path(operation.path):
             resources[split.resource].append((split, operation))
     return resources
 
 
-def with_kinds(
-    definitions: dict[str, Definition], operations: tuple[Found, ...]
-) -> tuple[dict[str, Definition], tuple[Found, ...]]:
-    """The definitions and operations of documents with the kinds that follow from paths."""
+def infer_kinds(
+    definitions: dict[str, Definition], operations: tuple[ParsedOperation, ...]
+) -> tuple[dict[str, Definition], tuple[ParsedOperation, ...]]:
+    """Return the definitions and operations with the kinds and actions that their paths imply."""
     kinds: defaultdict[str, set[GroupVersionKind]] = defaultdict(set)
     served: dict[tuple[str, str, str], GroupVersionKind] = {}
-    for resource, uses in by_resource(found.operation for found in operations).items():
-        if any(operation.kind for _, operation in uses) or not (name := _object(uses, definitions)):
+    for resource, uses in group_by_resource(found.operation for found in operations).items():
+        if any(operation.kind for _, operation in uses) or not (name := _find_object_type(uses, definitions)):
             continue
-        for each in (name, *_lists(name, uses, definitions)):
+        for each in (name, *_find_list_types(name, uses, definitions)):
             gvk = GroupVersionKind(group=resource[0], version=resource[1], kind=each.rpartition(".")[2])
             kinds[each].add(gvk)
             served.setdefault(resource, gvk)
@@ -120,8 +119,8 @@ def with_kinds(
     )
 
 
-def _object(uses: Uses, definitions: Mapping[str, Definition]) -> str:
-    """The type of a resource's objects: what is sent to its paths, or what they answer; empty where it is no object."""
+def _find_object_type(uses: Uses, definitions: Mapping[str, Definition]) -> str:
+    """Return the Kubernetes object type that the paths of a resource take or return, or ""."""
     own = [(split, operation) for split, operation in uses if not split.subresource]
     sent = [operation.body.type for _, operation in own if operation.body and operation.method in {"POST", "PUT"}]
     # Other servers have paths such as /api/v1/workflows, too: there an answer alone proves nothing.
@@ -135,8 +134,8 @@ def _object(uses: Uses, definitions: Mapping[str, Definition]) -> str:
     return next((name for name in names if name in definitions and is_object(definitions[name])), "")
 
 
-def _lists(name: str, uses: Uses, definitions: Mapping[str, Definition]) -> Iterator[str]:
-    """What the paths of a resource answer that holds several of its objects."""
+def _find_list_types(name: str, uses: Uses, definitions: Mapping[str, Definition]) -> Iterator[str]:
+    """Yield the List types that the paths of a resource return."""
     for _, operation in uses:
         for given in operation.used_types():
             if given in definitions and find_item_type(definitions[given]) == name:
@@ -144,7 +143,7 @@ def _lists(name: str, uses: Uses, definitions: Mapping[str, Definition]) -> Iter
 
 
 def _with_kind(operation: Operation, served: Mapping[tuple[str, str, str], GroupVersionKind]) -> Operation:
-    split = path_parts(operation.path)
+    split = parse_path(operation.path)
     kind = served.get(split.resource) if split else None
     if split is None or kind is None:
         return operation

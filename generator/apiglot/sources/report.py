@@ -1,8 +1,4 @@
-"""What an import left out and why.
-
-In: notes that the readers make while they go. Out: records sorted by reason, and the lines in which the summary says
-what was left out: one for each reason, however many things it has.
-"""
+"""Collect and format the omissions and warnings of an import."""
 
 from __future__ import annotations
 
@@ -17,16 +13,16 @@ from apiglot.output import listed
 
 
 class LeftOut(Record, frozen=True, kw_only=True):
-    """One thing of a document that has no place in the model."""
+    """A part of a document that is not in the model."""
 
     reason: str
     """A stable id: `unserved-version`, `not-selected`, `vendor-extension`, `internal-text`, `other-object`, ..."""
     what: str
-    """The thing itself, by its name in the document; of objects that describe no API, their kind."""
+    """Its name in the document; for an object that describes no API, its kind."""
     explanation: str
     """Why, in a few words."""
     where: str = ""
-    """The first place where it stands: file, and JSON Pointer after a '#'."""
+    """Its first occurrence, as `file#pointer`."""
     count: int = 1
     """How often it occurs."""
 
@@ -35,11 +31,12 @@ _NAMED = 8
 _HARMLESS = frozenset(
     {
         "bad-sample",
+        "extra-tag",
+        "unused-component",
         "idle-keyword",
         "internal-text",
         "no-type",
         "other-object",
-        "patch",
         "same-again",
         "unserved-version",
     }
@@ -63,11 +60,12 @@ def left_out_lines(left_out: Iterable[LeftOut]) -> Iterator[str]:
 
 
 class Notes:
-    """Collects what is left out while documents are read."""
+    """Collects omissions and warnings while documents are read."""
 
     def __init__(self) -> None:
         self._places: defaultdict[tuple[str, str, str], list[str]] = defaultdict(list)
         self._by_source: defaultdict[str, set[tuple[str, str, str]]] = defaultdict(set)
+        self.warnings: dict[str, None] = {}
         self.source = ""
         """The source that is being read."""
 
@@ -77,12 +75,21 @@ class Notes:
         if reason not in _HARMLESS:
             self._by_source[self.source].add((reason, what, explanation))
 
+    def warn(self, message: str) -> None:
+        """Note something that is imported, but is probably not what the author wants."""
+        self.warnings[message] = None
+
+    def retract_files(self, names: set[str]) -> None:
+        """Forget that files were skipped, because a document references them."""
+        for key in [key for key in self._places if key[0] == "other-object" and key[1] in names]:
+            del self._places[key]
+
     def list_omissions(self, source: str) -> tuple[Omission, ...]:
         """Return the omissions that the model records for a source. They have no paths, which vary by checkout."""
         return tuple(
             Omission(
                 reason=reason,
-                what=PurePath(what).name if reason == "other-file" else what,
+                what=PurePath(what).name if reason in ("other-file", "patch") else what,
                 explanation="another document defines it first" if reason == "second-definition" else explanation,
             )
             for reason, what, explanation in sorted(self._by_source[source])

@@ -1,384 +1,372 @@
-"""JSON Schema with x-kubernetes-* to definitions, fields, types and facts.
+"""Convert JSON Schema, with the Kubernetes extensions, to definitions, fields, types and constraints.
 
-In: one named schema as plain data, and how a `$ref` is resolved. Out: its Definition, followed by one for each object
-nested in it, named by its dotted path. Keywords that no record has an attribute for are kept as rules or noted.
+An inline object becomes a definition named by its dotted path. A keyword that no record has an attribute for is kept in
+`other_rules` if it restricts the value, and noted as an omission otherwise.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import re
 from functools import lru_cache
 from typing import Any, NamedTuple
-from urllib.parse import unquote
 
-from apiglot.errors import SourceError, UnresolvedRefError
-from apiglot.model.api import OBJECT_FACTS, Definition, Facts, Field, Parameter, RequiredSet
-from apiglot.model.limits import Limits, suggest_limit
-from apiglot.model.record import Record
-from apiglot.model.text_lines import without_internal
+from msgspec.structs import replace
+
+from apiglot.model.api import OBJECT_FACTS, Definition, Example, Facts, Field
+from apiglot.model.limits import suggest_limit
 from apiglot.model.types import SCALARS, AnyType, Array, IntOrString, Json, Map, Object, OneOf, Ref, Scalar, Type
-from apiglot.model.yaml_reader import escape_pointer
-from apiglot.sources import combinations, keywords
-from apiglot.sources.report import Notes
+from apiglot.sources import keywords
+from apiglot.sources.combinations import Combined, flatten_schema
+from apiglot.sources.dialects import normalize_schema
+from apiglot.sources.options import ReadContext
+from apiglot.sources.position import Position
+from apiglot.sources.references import Resolver, Target, unescape_segment
 from apiglot.sources.zero_values import ZeroPolicy, is_custom_resource
+from apiglot.text.lines import split_internal_lines
 
 OBJECT_META = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"
+
+Attributes = dict[str, Any]
+"""Keyword arguments for `Facts` or one of its subclasses."""
 
 _ANY, _OBJECT, _INT_OR_STRING = AnyType(), Object(), IntOrString()
 _scalar = lru_cache(maxsize=512)(Scalar)
 _ref = lru_cache(maxsize=8192)(Ref)
 
-_OWN_STRUCTURE = {
+_APPLIES_TO = {
     "format": SCALARS,
     "items": ("array",),
     "properties": ("object",),
     "additionalProperties": ("object",),
     "required": ("object",),
 }
-"""Keywords that say something of some types only."""
+_COMMENT = re.compile(r"\n|\s\S+\.\Z|\A(?:\S+ ){6}|\A\S+ (?:is|are|holds|contains|specifies|defines) |\A\+[a-z]")
+"""A `title` that is a sentence. Generators for Protocol Buffers put the first paragraph of a comment there."""
+_MAX_LABEL_LENGTH = 40
 
 
-class Place(NamedTuple):
-    """Where a schema stands: what an object at this place would be called."""
+class SchemaPath(NamedTuple):
+    """The position of a schema, and the name that an inline object gets there."""
 
     name: str
     """`io.cert-manager.v1.Issuer.spec`."""
     heading: str
     """`Issuer.spec`."""
-    pointer: str
+    at: Position
     depth: int = 0
 
-    def property(self, name: str) -> Place:
-        r"""The place of a property; a dot in its name is written `\.`, so that no two paths are the same."""
-        segment = name.replace("\\", "\\\\").replace(".", "\\.") if "." in name or "\\" in name else name
-        pointer = f"{self.pointer}/properties/{escape_pointer(name)}"
-        return Place(f"{self.name}.{segment}", f"{self.heading}.{segment}", pointer, self.depth + 1)
+    def append(self, name: str) -> SchemaPath:
+        r"""Add a segment to the name. A dot in it becomes `\.`, so that paths stay unique."""
+        segment = name.replace("\\", "\\\\").replace(".", "\\.")
+        return SchemaPath(f"{self.name}.{segment}", f"{self.heading}.{segment}", self.at, self.depth)
 
-    def inner(self, keyword: str) -> Place:
-        """The place of a list's items or a map's values: the path gains nothing by it."""
-        return self._replace(pointer=f"{self.pointer}/{keyword}", depth=self.depth + 1)
-
-
-def shortened(pointer: str) -> str:
-    """A pointer of which the end would not help a reader."""
-    segments = pointer.split("/")
-    return "/".join((*segments[:12], "...")) if len(segments) > 12 else pointer  # noqa: PLR2004 - fits a line
-
-
-class ImportOptions(Record, frozen=True, kw_only=True):
-    """What a project can say about an import."""
-
-    limits: Limits = Limits()
-    strict: bool = False
-    """Refuse what is otherwise left out and named: references that lead nowhere, CRDs that no server would take, files
-    of a folder that cannot be read."""
-    drop_internal: bool = False
-    """Leave out what a description says to developers of the API only: `texts: drop_internal`."""
-    parameters: tuple[Parameter, ...] = ()
-    """Parameters that the model holds already: CRDs share them by key."""
-
-
-class ReadOptions(ImportOptions, frozen=True, kw_only=True):
-    """What a reader must know beside its document."""
-
-    notes: Notes
-    known: frozenset[str] = frozenset()
-    """The names of all schemas of the import to which a `$ref` may lead."""
-
-    def unresolved(self, ref: str, where: str, pointer: str) -> str:
-        """The name of a type that the import does not define; a page shows it without a link.
-
-        Raises:
-            UnresolvedRefError: the import is strict.
-        """
-        if self.strict:
-            raise UnresolvedRefError(ref, where=where, pointer=pointer)
-        name = unescaped(ref.rpartition("/")[2]) or ref
-        self.notes.add("dangling-ref", name, "named by a $ref and defined nowhere", where=where, pointer=pointer)
-        return name
-
-
-def unescaped(segment: str) -> str:
-    """A segment of a `$ref` as it is meant: `a/b.C` for `a~1b.C`."""
-    return unquote(segment).replace("~1", "/").replace("~0", "~")
+    def descend(self, *keys: object) -> SchemaPath:
+        """Move to a subschema without changing the name."""
+        at = self.at
+        for key in keys:
+            at = at.child(key)
+        return SchemaPath(self.name, self.heading, at, self.depth + 1)
 
 
 class SchemaReader:
     """Reads the schemas of one document."""
 
     def __init__(
-        self, where: str, resolve: Callable[[str, str], str], options: ReadOptions, zeros: ZeroPolicy = ZeroPolicy.KEEP
+        self,
+        context: ReadContext,
+        resolver: Resolver | None = None,
+        zeros: ZeroPolicy = ZeroPolicy.KEEP,
+        *,
+        drop_name_titles: bool = False,
     ) -> None:
-        """Take the document's name, and what gives a definition's full name for a `$ref` and its pointer."""
-        self._where = where
-        self._resolve = resolve
-        self._notes = options.notes
-        self._limits = options.limits
-        self._drop_internal = options.drop_internal
+        """Create a reader.
+
+        Args:
+            context: The running import.
+            resolver: Resolves `$ref`. None for a CRD, which has no references.
+            zeros: Which zero defaults to drop.
+            drop_name_titles: Drop a `title` that repeats the name, as Pydantic writes for every field.
+        """
+        self._context = context
+        self._resolver = resolver
         self._document_zeros = self._zeros = zeros
+        self._drop_name_titles = drop_name_titles
         self._nested: list[Definition] = []
 
-    def definitions(self, schema: Any, place: Place) -> tuple[Definition, ...]:
-        """The definition of a named schema, then those of the objects nested in it, in the order of their paths."""
-        self._nested = []
-        short_name = place.name.rpartition(".")[2]
-        heading = "" if place.heading == short_name else place.heading
-        schema = self._mapping(schema, place.pointer)
-        kinds = self._converted(keywords.kinds, schema, "x-kubernetes-group-version-kind", place) or ()
-        if is_custom_resource(place.name, kinds):
+    def read_named(self, schema: Any, path: SchemaPath) -> tuple[Definition, ...]:
+        """Return the definition of a named schema, followed by its inline types."""
+        schema = _require_schema(schema, path)
+        kinds = path.at.read(schema, "x-kubernetes-group-version-kind", keywords.read_kinds) or ()
+        if is_custom_resource(path.name, kinds):
             self._zeros = ZeroPolicy.KEEP
-        type_, facts, fields = self._root(self._combined(schema, place), place)
+        heading = "" if path.heading == path.name.rpartition(".")[2] else path.heading
+        root = replace(self._define(schema, path), heading=heading, kinds=kinds)
         self._zeros = self._document_zeros
-        root = Definition(name=place.name, heading=heading, kinds=kinds, type=type_, fields=fields, **facts)
-        nested = sorted(self._nested, key=lambda definition: definition.heading)
-        self._nested = []
-        return (root, *nested)
+        return (root, *self._take_nested())
 
-    def anonymous(self, schema: Any, place: Place) -> tuple[Type, dict[str, Any], tuple[Definition, ...]]:
-        """The type and facts of a schema that stands in an operation, and the objects nested in it."""
-        self._nested = []
-        type_, facts = self.value(schema, place)
+    def read_inline(self, schema: Any, path: SchemaPath) -> tuple[Type, Attributes, tuple[Definition, ...]]:
+        """Return the type, constraints and inline types of a schema in an operation."""
+        return *self._read_value(schema, path), self._take_nested()
+
+    def _take_nested(self) -> tuple[Definition, ...]:
         nested, self._nested = self._nested, []
-        return type_, facts, tuple(sorted(nested, key=lambda definition: definition.heading))
+        return tuple(sorted(nested, key=lambda definition: definition.heading))
 
-    def value(self, schema: Any, place: Place) -> tuple[Type, dict[str, Any]]:
-        """The type of a value and the facts that its schema states, as attributes of Facts."""
-        schema = self._mapping(schema, place.pointer)
-        if place.depth > self._limits.schema_depth:
-            limit = self._limits.schema_depth
-            message = (
-                f"schemas nested more than {limit} deep; give the inner ones a name{suggest_limit('schema_depth')}"
-            )
-            raise self._error(message, shortened(place.pointer))
-        return self._value(self._combined(schema, place), place)
-
-    def _value(self, combined: combinations.Combined, place: Place) -> tuple[Type, dict[str, Any]]:
-        facts = self._facts(combined.schema, place)
-        _extend(facts, combined.required_sets, combined.other_rules)
-        if combined.options:
-            options = tuple(self.value(option, place.inner("oneOf"))[0] for option in combined.options)
-            return OneOf(options), facts
-        return self._type(combined.schema, place, facts), facts
-
-    def _root(self, combined: combinations.Combined, place: Place) -> tuple[Type, dict[str, Any], tuple[Field, ...]]:
-        """The type, facts and fields of a named schema: mostly an object with properties."""
+    def _define(self, schema: Any, path: SchemaPath) -> Definition:
+        combined, facts = self._flatten(schema, path)
         schema = combined.schema
-        if not isinstance(schema.get("properties"), dict):
-            # An object inside a named list or map has no field to be named by.
-            inner = "items" if "items" in schema else "values"
-            named = place._replace(name=f"{place.name}.{inner}", heading=f"{place.heading}.{inner}")
-            return *self._value(combined, named), ()
-        facts, fields = self._facts(schema, place), self._fields(schema, place)
-        self._closed(schema, facts)
-        self._unlisted(schema, facts, place)
-        _extend(facts, combined.required_sets, combined.other_rules)
-        return _ref(self._resolved(schema["$ref"], place)) if "$ref" in schema else _OBJECT, facts, fields
+        if isinstance(schema.get("properties"), dict) or self._is_object(combined):
+            return replace(self._read_object(combined, path, facts), **facts)
+        # An object inside a named list or map has no field to be named after.
+        inner = path if combined.options else path.append("items" if "items" in schema else "values")
+        return Definition(name=path.name, heading=path.heading, type=self._read_type(combined, inner, facts), **facts)
 
-    def _combined(self, schema: dict[str, Any], place: Place) -> combinations.Combined:
+    def _read_value(self, schema: Any, path: SchemaPath) -> tuple[Type, Attributes]:
+        combined, facts = self._flatten(schema, path)
+        if not self._is_object(combined):
+            return self._read_type(combined, path, facts), facts
+        self._nested.append(self._read_object(combined, path, facts))
+        return _ref(path.name), facts
+
+    def _is_object(self, combined: Combined) -> bool:
+        """Return whether a schema lists or inherits fields, and so needs a definition."""
+        schema = combined.schema
+        if "$ref" in schema:
+            extends = combined.bases or combined.options or isinstance(schema.get("properties"), dict)
+            return bool(extends) and not str(schema["$ref"]).startswith("meta:")
+        if not (schema.get("properties") and isinstance(schema["properties"], dict)) or _is_int_or_string(schema):
+            return False
+        return schema.get("type") == "object" or (schema.get("type") is None and "items" not in schema)
+
+    def _flatten(self, schema: Any, path: SchemaPath) -> tuple[Combined, Attributes]:
+        if path.depth > (limit := self._context.limits.schema_depth):
+            message = f"schemas nested more than {limit} deep; give the inner ones a name"
+            raise path.at.shorten().error(message + suggest_limit("schema_depth"))
         try:
-            found = combinations.combined(schema)
+            combined = flatten_schema(
+                _require_schema(schema, path), self._prepare, structural=self._zeros is ZeroPolicy.KEEP
+            )
         except ValueError as error:
-            raise self._error(str(error), place.pointer) from None
+            raise path.at.error(str(error)) from None
         except RecursionError:
-            raise self._error("combinations nested too deep; give the inner ones a name", place.pointer) from None
-        for keyword in found.idle:
-            self._idle(keyword, "", place)
-        return found
+            raise path.at.error("combinations nested too deep; give the inner ones a name") from None
+        for keyword in (*combined.idle, *_find_inapplicable(combined.schema)):
+            self._context.omit("idle-keyword", keyword, "has no effect there", path.at)
+        facts = self._read_facts(combined.schema, path)
+        if combined.required_sets:
+            facts["required_sets"] = combined.required_sets
+        for rule in combined.other_rules:
+            self._add_rule(facts, rule.value, path)
+        return combined, facts
 
-    def _idle(self, keyword: str, type_: str, place: Place) -> None:
-        """Notes a keyword that says nothing where it stands."""
-        what = f"{keyword} of {type_}" if type_ else keyword
-        self._notes.add("idle-keyword", what, "says nothing there", where=self._where, pointer=place.pointer)
+    def _prepare(self, schema: dict[str, Any]) -> dict[str, Any]:
+        return normalize_schema(self._resolver.inline_scalar(schema) if self._resolver and "$ref" in schema else schema)
 
-    def _facts(self, schema: dict[str, Any], place: Place) -> dict[str, Any]:
-        facts: dict[str, Any] = {}
+    def _read_facts(self, schema: dict[str, Any], path: SchemaPath) -> Attributes:
+        facts: Attributes = {}
         for key, value in schema.items():
-            if key in keywords.STRUCTURE:
-                continue
-            known = keywords.FACTS.get(key)
-            if known is None:
-                self._unknown(key, value, facts, place)
-                continue
-            facts[known[0]] = self._converted(known[1], schema, key, place)
-        if "externalDocs" in schema:
-            link = self._converted(keywords.further_reading, schema, "externalDocs", place)
-            facts["description"] = "\n\n".join(filter(None, (facts.get("description"), link)))
+            if known := keywords.FACTS.get(key):
+                facts[known[0]] = path.at.read(schema, key, known[1])
+            elif key not in keywords.STRUCTURE:
+                self._read_other_keyword(key, value, facts, path)
+        self._finish_description(schema, facts, path)
         if facts.get("unique_items") and schema.get("type") != "array":
-            del facts["unique_items"]  # it says nothing of a scalar; Kubernetes has it on most parameters
-        if self._drop_internal and facts.get("description"):
-            kept, dropped = without_internal(facts["description"].split("\n"))
-            facts["description"] = "\n".join(kept).strip("\n").rstrip()
-            for _ in dropped:
-                self._notes.add("internal-text", "developers' lines in descriptions", "texts: drop_internal is set")
-        if "default" in facts and facts["default"].text == "{}" and ("$ref" in schema):
-            del facts["default"]  # every reference of an OpenAPI v3 document of Kubernetes has it
+            del facts["unique_items"]  # Kubernetes sets it on most scalar parameters.
+        if "default" in facts and facts["default"].text == "{}" and "$ref" in schema:
+            del facts["default"]  # The zero value of a Go struct.
+        for problem in keywords.find_type_mismatches(schema):
+            self._context.notes.warn(f"{path.at.where}: {path.heading}: {problem}")
         return facts
 
-    def _unknown(self, key: str, value: Any, facts: dict[str, Any], place: Place) -> None:
-        if keywords.RULES.match(key):
-            _extend(facts, (), (Json({key: value}),))
-        else:
-            self._notes.add(
-                "vendor-extension", key, "an extension of another tool", where=self._where, pointer=place.pointer
-            )
+    def _finish_description(self, schema: dict[str, Any], facts: Attributes, path: SchemaPath) -> None:
+        if title := facts.get("title"):
+            if self._drop_name_titles and _letters(title) == _letters(path.heading.rpartition(".")[2]):
+                del facts["title"]
+            elif self._zeros is ZeroPolicy.DROP or _COMMENT.search(title):
+                facts["description"] = keywords.join_paragraphs(facts.pop("title"), facts.get("description"))
+        if "externalDocs" in schema:
+            facts["description"] = keywords.join_paragraphs(facts.get("description"), path.at.read_link(schema))
+        if self._context.drop_internal and facts.get("description"):
+            kept, dropped = split_internal_lines(facts["description"].split("\n"))
+            facts["description"] = "\n".join(kept).strip("\n").rstrip()
+            for _ in dropped:
+                self._context.notes.add(
+                    "internal-text", "developers' lines in descriptions", "texts: drop_internal is set"
+                )
 
-    def _type(self, schema: dict[str, Any], place: Place, facts: dict[str, Any]) -> Type:
-        if "$ref" in schema:
-            return self._reference(schema, place, facts)
-        declared, format_ = schema.get("type"), schema.get("format", "")
-        if schema.get("x-kubernetes-int-or-string") is True or format_ == "int-or-string":
+    def _read_other_keyword(self, key: str, value: Any, facts: Attributes, path: SchemaPath) -> None:
+        match key, value:
+            case "examples", list():
+                facts["examples"] = tuple(Example(value=Json(each)) for each in value)
+            case "$defs" | "definitions", dict() if self._resolver:
+                for name, schema in sorted(value.items()):
+                    self._resolver.name_schema(Target(schema, path.at.child(key).child(name)))
+            case "discriminator", {"propertyName": str(name), "mapping": dict(mapping)}:
+                self._context.omit_keys(value.keys() - {"propertyName", "mapping"}, path.at.child(key))
+                names = {choice: self._name_variant(ref, path) for choice, ref in mapping.items()}
+                self._add_rule(facts, {key: {"propertyName": name, "mapping": names}}, path)
+            case ("$id" | "$anchor" | "$schema", _) | ("writeOnly", False):
+                pass
+            case _ if key in keywords.ANNOTATIONS:
+                self._context.omit("annotation", key, "an annotation that pages do not show", path.at)
+            case _ if keywords.RULES.match(key):
+                self._add_rule(facts, {key: value}, path)
+            case _:
+                self._context.omit("vendor-extension", key, "an extension of another tool", path.at)
+
+    def _name_variant(self, ref: Any, path: SchemaPath) -> str:
+        """Spell an entry of a discriminator mapping the same way whether or not the document is split."""
+        is_file = isinstance(ref, str) and ref.partition("#")[0].endswith((".yaml", ".yml", ".json"))
+        return f"#/components/schemas/{self._resolve(ref, path)}" if is_file else str(ref)
+
+    def _add_rule(self, facts: Attributes, rule: dict[str, Any], path: SchemaPath) -> None:
+        fragment = Json(rule)
+        facts["other_rules"] = tuple(sorted({*facts.get("other_rules", ()), fragment}, key=str))
+        if '"description": "' in fragment.text or '"$ref": "' in fragment.text:
+            explanation = "shown as JSON Schema, so its descriptions are not translated and its references not followed"
+            self._context.omit("raw-schema", min(rule), explanation, path.at.child(min(rule)))
+
+    def _keep_keywords(
+        self, schema: dict[str, Any], keys: tuple[str, ...], facts: Attributes, path: SchemaPath
+    ) -> None:
+        if rule := {key: schema[key] for key in keys if schema.get(key) or schema.get(key) is False}:
+            self._add_rule(facts, rule, path)
+
+    def _read_type(self, combined: Combined, path: SchemaPath, facts: Attributes) -> Type:
+        schema = combined.schema
+        if combined.options or "$ref" in schema:
+            self._keep_keywords(schema, ("properties", "required", "items", "additionalProperties"), facts, path)
+            return _ref(self._resolve(schema["$ref"], path)) if "$ref" in schema else self._read_options(combined, path)
+        if _is_int_or_string(schema):
             return _INT_OR_STRING
-        self._idle_beside(declared, schema, place)
+        declared = schema.get("type")
         if declared == "array" or (declared is None and "items" in schema):
-            return self._array(schema, place, facts)
+            return self._read_array(schema, path, facts)
         if declared == "object" or (declared is None and ("properties" in schema or "additionalProperties" in schema)):
-            return self._object(schema, place, facts)
+            return self._read_map(schema, path, facts)
         if declared in SCALARS:
-            return _scalar(declared, str(format_)) if format_ else _scalar(declared)
-        unread = {key: schema[key] for key in ("type", "format", "items", "required") if schema.get(key)}
-        if unread:
-            _extend(facts, (), (Json(unread),))
+            return _scalar(declared, str(schema.get("format") or ""))
+        self._keep_keywords(schema, ("type", "format", "items", "required"), facts, path)
         return _ANY
 
-    def _idle_beside(self, declared: Any, schema: dict[str, Any], place: Place) -> None:
-        """Notes structure that another type would have: `items` of an object."""
-        for key in sorted(_OWN_STRUCTURE.keys() & schema.keys()):
-            if isinstance(declared, str) and schema[key] and declared not in _OWN_STRUCTURE[key]:
-                self._idle(key, declared, place)
+    def _read_options(self, combined: Combined, path: SchemaPath) -> Type:
+        """Read the alternatives of oneOf or anyOf. One that is more than a type gets a definition of its own."""
+        taken = set(path.at.read_mapping(combined.schema, "properties"))
+        options = []
+        for index, option in enumerate(combined.options):
+            label = "".join(re.findall(r"\w+", str(option.get("title", ""))))
+            if not label or label in taken or len(label) > _MAX_LABEL_LENGTH:
+                label = f"option{index + 1}"
+            while label in taken:
+                label += "_"
+            taken.add(label)
+            definition = self._define(option, path.append(label).descend(combined.keyword, index))
+            if definition == Definition(name=definition.name, heading=definition.heading, type=definition.type):
+                options.append(definition.type)
+            else:
+                self._nested.append(definition)
+                options.append(_ref(definition.name))
+        return OneOf(tuple(options))
 
-    def _reference(self, schema: dict[str, Any], place: Place, facts: dict[str, Any]) -> Type:
-        base = _ref(self._resolved(schema["$ref"], place))
-        if isinstance(schema.get("properties"), dict) and not str(schema["$ref"]).startswith("meta:"):
-            return self._nested_object(schema, place, facts, base)
-        beside = {
-            key: schema[key] for key in ("properties", "required", "items", "additionalProperties") if key in schema
-        }
-        if beside:
-            _extend(facts, (), (Json(beside),))
-        return base
+    def _read_array(self, schema: dict[str, Any], path: SchemaPath, facts: Attributes) -> Type:
+        items = schema.get("items", {})
+        if isinstance(items, dict) and "prefixItems" not in schema:
+            return Array(self._read_element(items, path.descend("items"), facts))
+        self._keep_keywords(schema, ("items",), facts, path)
+        return Array(_ANY)
 
-    def _array(self, schema: dict[str, Any], place: Place, facts: dict[str, Any]) -> Type:
-        if not isinstance(schema.get("items", {}), dict):
-            _extend(facts, (), (Json({"items": schema["items"]}),))
-            return Array(_ANY)
-        return Array(self._inner(schema.get("items", {}), place.inner("items"), facts))
+    def _read_map(self, schema: dict[str, Any], path: SchemaPath, facts: Attributes) -> Type:
+        self._read_required(schema, facts, path)
+        values = schema.get("additionalProperties")
+        if isinstance(values, dict):
+            return Map(self._read_element(values, path.descend("additionalProperties"), facts))
+        if values is True:
+            return Map(_ANY)
+        self._keep_keywords(schema, ("additionalProperties",), facts, path)
+        return _OBJECT
 
-    def _inner(self, schema: dict[str, Any], place: Place, facts: dict[str, Any]) -> Type:
+    def _read_element(self, schema: dict[str, Any], path: SchemaPath, facts: Attributes) -> Type:
+        """Read the items of a list or the values of a map."""
         before = len(self._nested)
-        type_, inner = self.value(schema, place)
+        type_, inner = self._read_value(schema, path)
         if self._zeros.drops(inner, required=True):
             del inner["default"]
-        if len(self._nested) > before and type_ == _ref(place.name):
-            # The text about each item is the text of the item's own section.
-            about = inner.pop("description", "")
-            if about:
-                self._nested[-1] = _with_description(self._nested[-1], about)
+        if len(self._nested) > before and type_ == _ref(path.name):
+            self._nested[-1] = replace(self._nested[-1], description=inner.pop("description", ""))
         if inner:
             facts["items"] = Facts(**inner)
         return type_
 
-    def _object(self, schema: dict[str, Any], place: Place, facts: dict[str, Any]) -> Type:
-        properties, values = schema.get("properties"), schema.get("additionalProperties")
-        if isinstance(properties, dict) and properties:
-            return self._nested_object(schema, place, facts)
-        self._unlisted(schema, facts, place)
-        if isinstance(values, dict):
-            return Map(self._inner(values, place.inner("additionalProperties"), facts))
-        if values is True:
-            return Map(_ANY)
-        self._closed(schema, facts)
-        return _OBJECT
-
-    def _nested_object(self, schema: dict[str, Any], place: Place, facts: dict[str, Any], base: Type = _OBJECT) -> Type:
-        fields = self._fields(schema, place)
-        self._closed(schema, facts)
-        self._unlisted(schema, facts, place)
-        own = {name: facts.pop(name) for name in OBJECT_FACTS if name in facts}
-        self._nested.append(Definition(name=place.name, heading=place.heading, type=base, fields=fields, **own))
-        return _ref(place.name)
-
-    def _closed(self, schema: dict[str, Any], facts: dict[str, Any]) -> None:
-        """Keeps what `additionalProperties` says of an object whose fields are listed."""
-        values = schema.get("additionalProperties")
-        if values is not None and (values is not True or schema.get("properties")):
-            _extend(facts, (), (Json({"additionalProperties": values}),))
-
-    def _unlisted(self, schema: dict[str, Any], facts: dict[str, Any], place: Place) -> None:
-        """Keeps which fields an object requires that it does not list."""
-        listed = schema.get("properties") or {}
-        names = [name for name in self._required_names(schema, place) if name not in listed]
-        if names:
-            _extend(facts, (), (Json({"required": names}),))
-
-    def _fields(self, schema: dict[str, Any], place: Place) -> tuple[Field, ...]:
-        required = frozenset(self._required_names(schema, place))
-        embedded = schema.get("x-kubernetes-embedded-resource") is True
+    def _read_object(self, combined: Combined, path: SchemaPath, facts: Attributes) -> Definition:
+        """Return the definition of an object, and move the constraints on its fields there from `facts`."""
+        schema = combined.schema
+        required = self._read_required(schema, facts, path)
         fields = []
-        for name in sorted(schema["properties"]):
-            inner = place.property(name)
-            value = schema["properties"][name]
-            if embedded and name == "metadata" and isinstance(value, dict):
-                value = object_meta(value)
-            type_, facts = self.value(value, inner)
-            if self._zeros.drops(facts, required=name in required):
-                del facts["default"]
-            fields.append(Field(name=name, type=type_, required=name in required, **facts))
-        return tuple(fields)
+        for name, stated in sorted(path.at.read_mapping(schema, "properties").items()):
+            is_metadata = name == "metadata" and facts.get("embedded_resource") and isinstance(stated, dict)
+            inner = path.append(name).descend("properties", name)
+            field_type, own = self._read_value(as_object_meta(stated) if is_metadata else stated, inner)
+            if self._zeros.drops(own, required=name in required):
+                del own["default"]
+            fields.append(Field(name=name, type=field_type, required=name in required, **own))
+        values = schema.get("additionalProperties")
+        if values is not None and (values is not True or fields):
+            self._add_rule(facts, {"additionalProperties": values}, path)
+        bases = [self._resolve(ref, path) for ref in (schema["$ref"], *combined.bases)] if "$ref" in schema else []
+        type_ = self._read_options(combined, path) if combined.options else _ref(bases.pop(0)) if bases else _OBJECT
+        moved = {name: facts.pop(name) for name in OBJECT_FACTS if name in facts}
+        return Definition(
+            name=path.name, heading=path.heading, type=type_, bases=tuple(bases), fields=tuple(fields), **moved
+        )
 
-    def _required_names(self, schema: dict[str, Any], place: Place) -> tuple[str, ...]:
-        required = schema.get("required") or ()
-        if not isinstance(required, (list, tuple)) or not all(isinstance(name, str) for name in required):
-            raise self._error("required must be a list of names", f"{place.pointer}/required")
-        return tuple(required)
+    def _read_required(self, schema: dict[str, Any], facts: Attributes, path: SchemaPath) -> frozenset[str]:
+        """Return the required names, and keep those that the object does not list as a rule."""
+        required = schema.get("required") or []
+        if not isinstance(required, list) or not all(isinstance(name, str) for name in required):
+            raise path.at.child("required").error("required must be a list of names")
+        if unlisted := [name for name in required if name not in path.at.read_mapping(schema, "properties")]:
+            self._add_rule(facts, {"required": unlisted}, path)
+        return frozenset(required)
 
-    def _resolved(self, ref: Any, place: Place) -> str:
+    def _resolve(self, ref: Any, path: SchemaPath) -> str:
         if not isinstance(ref, str):
-            raise self._error("$ref must be text", f"{place.pointer}/$ref")
-        return ref.removeprefix("meta:") if ref.startswith("meta:") else self._resolve(ref, place.pointer)
-
-    def _converted(self, convert: Callable[[Any], Any], schema: dict[str, Any], key: str, place: Place) -> Any:
-        return converted(convert, schema, key, self._where, place.pointer)
-
-    def _mapping(self, schema: Any, pointer: str) -> dict[str, Any]:
-        if isinstance(schema, dict):
-            return schema
-        if schema is True or schema is None:
-            return {}
-        raise self._error("a schema must be a mapping", pointer)
-
-    def _error(self, message: str, pointer: str) -> SourceError:
-        return SourceError(message, where=self._where, pointer=pointer)
+            raise path.at.child("$ref").error("$ref must be text")
+        if ref.startswith("meta:"):
+            return ref.removeprefix("meta:")
+        if self._resolver:
+            return self._resolver.name_reference(ref, path.at)
+        name = unescape_segment(ref.rpartition("/")[2]) or ref
+        self._context.omit_reference(ref, name, path.at)
+        return name
 
 
-def converted(convert: Callable[[Any], Any], value: dict[str, Any], key: str, where: str, pointer: str) -> Any:
-    """What a mapping states under a key; None where it has none.
-
-    Raises:
-        SourceError: it cannot be that.
-    """
-    if key not in value:
-        return None
-    try:
-        return convert(value[key])
-    except ValueError as error:
-        raise SourceError(f"{key} {error}", where=where, pointer=f"{pointer}/{escape_pointer(key)}") from None
-
-
-def object_meta(schema: dict[str, Any]) -> dict[str, Any]:
-    """The schema of an object's metadata: a CRD writes `type: object` and means ObjectMeta."""
+def as_object_meta(schema: dict[str, Any]) -> dict[str, Any]:
+    """Rewrite the schema of `metadata` as a reference: a CRD writes `type: object` and means ObjectMeta."""
     kept = {key: value for key, value in schema.items() if key not in ("type", "properties", "required")}
     restricted = {key: schema[key] for key in ("properties", "required") if schema.get(key)}
     rules = {"allOf": [*kept.pop("allOf", []), restricted]} if restricted else {}
     return {"$ref": f"meta:{OBJECT_META}"} | kept | rules
 
 
-def _extend(facts: dict[str, Any], sets: tuple[RequiredSet, ...], rules: tuple[Json, ...]) -> None:
-    if sets:
-        facts["required_sets"] = (*facts.get("required_sets", ()), *sets)
-    if rules:
-        facts["other_rules"] = tuple(sorted({*facts.get("other_rules", ()), *rules}, key=str))
+def _require_schema(schema: Any, path: SchemaPath) -> dict[str, Any]:
+    if isinstance(schema, dict):
+        return schema
+    if schema is None or isinstance(schema, bool):
+        return {"not": {}} if schema is False else {}
+    raise path.at.error("a schema must be a mapping")
 
 
-def _with_description(definition: Definition, description: str) -> Definition:
-    attributes = {name: getattr(definition, name) for name in definition.__struct_fields__}
-    return Definition(**attributes | {"description": description})
+def _is_int_or_string(schema: dict[str, Any]) -> bool:
+    return schema.get("x-kubernetes-int-or-string") is True or schema.get("format") == "int-or-string"
+
+
+def _find_inapplicable(schema: dict[str, Any]) -> list[str]:
+    """List keywords that belong to another type, such as `items of object`."""
+    declared = schema.get("type")
+    if not isinstance(declared, str) or "$ref" in schema or _is_int_or_string(schema):
+        return []
+    return [f"{key} of {declared}" for key, types in _APPLIES_TO.items() if schema.get(key) and declared not in types]
+
+
+def _letters(text: str) -> str:
+    return re.sub(r"[\W_]", "", text).lower()

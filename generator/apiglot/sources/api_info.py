@@ -1,0 +1,159 @@
+"""Read the parts of OpenAPI documents that describe a whole API: `info`, servers, security schemes and tags."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import chain, count
+from typing import Any
+
+from msgspec.structs import replace
+
+from apiglot.model.api import Credential, NamedText, OAuthFlow, SecurityScheme, Server, ServerVariable, Source
+from apiglot.sources.documents import ParsedDocument
+from apiglot.sources.keywords import join_paragraphs
+from apiglot.sources.options import ReadContext
+from apiglot.sources.position import Position
+from apiglot.sources.references import Resolver
+
+_INFO_KEYS = {"title", "version", "summary", "description", "contact", "license", "termsOfService"}
+_FLOW_KEYS = {"authorizationUrl", "tokenUrl", "refreshUrl", "scopes"}
+_SCHEME_KEYS = {"type", "description", "name", "in", "scheme", "bearerFormat", "openIdConnectUrl", "flows", "flow"}
+_SWAGGER_FLOWS = {"application": "clientCredentials", "accessCode": "authorizationCode"}
+
+
+class InfoReader:
+    """Adds one document to the record of its source, which may have several documents."""
+
+    def __init__(self, document: ParsedDocument, source: Source, resolver: Resolver, context: ReadContext) -> None:
+        self.source = source
+        self._data, self._at = document.data, document.at
+        self._context = context
+        self._scheme_names: dict[str, str] = {}
+        self._read_info()
+        self._read_schemes(resolver)
+        self.default_servers = self.read_servers(self._data, self._at)
+        self.default_security = self.read_security(self._data, self._at)
+
+    def read_servers(self, owner: dict[str, Any], at: Position) -> tuple[str, ...]:
+        """Record the servers of a document, path or operation, and return their URLs."""
+        servers = [self._read_server(*each) for each in at.read_items(owner, "servers")]
+        host, base = _string(self._data, "host"), _string(self._data, "basePath").rstrip("/")
+        if (host or base) and (owner is self._data or "schemes" in owner):
+            # Without `schemes`, Swagger means the scheme by which the document was fetched.
+            prefixes = [f"{scheme}://" for scheme in _strings(owner.get("schemes"))] or ["//"]
+            servers += [Server(url=prefix + host + base) for prefix in (prefixes if host else [""])]
+        if servers:
+            self.source = replace(self.source, servers=tuple(dict.fromkeys((*self.source.servers, *servers))))
+        return tuple(server.url for server in servers)
+
+    def read_security(self, owner: dict[str, Any], at: Position) -> tuple[tuple[Credential, ...], ...]:
+        """Return the security requirements of a document or operation."""
+        return tuple(
+            tuple(
+                Credential(scheme=self._scheme_names.get(name, name), scopes=_strings(scopes))
+                for name, scopes in sorted(requirement.items())
+            )
+            for requirement, _ in at.read_items(owner, "security")
+        )
+
+    def _read_info(self) -> None:
+        info, at = self._data.get("info"), self._at.child("info")
+        info = info if isinstance(info, dict) else {}
+        self._context.omit_keys(info.keys() - _INFO_KEYS, at)
+        tags = {tag.name: tag.description for tag in self.source.tags}
+        for tag, here in self._at.read_items(self._data, "tags"):
+            self._context.omit_keys(tag.keys() - {"name", "description", "externalDocs"}, here)
+            name = _string(tag, "name")
+            tags[name] = join_paragraphs(tags.get(name), here.read_text(tag), here.read_link(tag))
+        text = join_paragraphs(at.read_text(info, "summary"), at.read_text(info), self._at.read_link(self._data))
+        self.source = replace(
+            self.source,
+            description=join_paragraphs(self.source.description, "" if text in self.source.description else text),
+            tags=tuple(NamedText(name=name, description=text) for name, text in tags.items() if text),
+            license=self.source.license or _list_values(info.get("license"), "name", "identifier", "url"),
+            contact=self.source.contact or _list_values(info.get("contact"), "name", "email", "url"),
+            terms_of_service=self.source.terms_of_service or _string(info, "termsOfService"),
+        )
+
+    def _read_server(self, server: dict[str, Any], at: Position) -> Server:
+        self._context.omit_keys(server.keys() - {"url", "description", "variables"}, at)
+        variables = tuple(
+            ServerVariable(
+                name=name,
+                default=_string(each, "default"),
+                enum=_strings(each.get("enum")),
+                description=here.read_text(each),
+            )
+            for name, each, here in _read_entries(server, "variables", at)
+        )
+        return Server(url=_string(server, "url") or "/", description=at.read_text(server), variables=variables)
+
+    def _read_schemes(self, resolver: Resolver) -> None:
+        components = self._at.read_mapping(self._data, "components")
+        schemes = {scheme.name: scheme for scheme in self.source.security_schemes}
+        for name, stated, position in chain(
+            _read_entries(self._data, "securityDefinitions", self._at),
+            _read_entries(components, "securitySchemes", self._at.child("components")),
+        ):
+            data, at = resolver.follow(stated, position)
+            if data is not None:
+                scheme = self._read_scheme(name, data, at)
+                # Another document of the source may use the name for a different scheme.
+                candidates = chain([scheme], (replace(scheme, name=f"{name}-{number}") for number in count(2)))
+                self._scheme_names[name] = next(
+                    each.name for each in candidates if schemes.setdefault(each.name, each) == each
+                )
+        self.source = replace(self.source, security_schemes=tuple(schemes.values()))
+
+    def _read_scheme(self, name: str, data: dict[str, Any], at: Position) -> SecurityScheme:
+        self._context.omit_keys(data.keys() - _SCHEME_KEYS - _FLOW_KEYS, at)
+        flows = []
+        for flow, stated, here in _read_entries(data, "flows", at):
+            self._context.omit_keys(stated.keys() - _FLOW_KEYS, here)
+            flows.append(_read_flow(flow, stated, here))
+        if flow := _string(data, "flow"):
+            flows.append(_read_flow(_SWAGGER_FLOWS.get(flow, flow), data, at))
+        is_basic = data.get("type") == "basic"
+        return SecurityScheme(
+            name=name,
+            type="http" if is_basic else _string(data, "type"),
+            description=at.read_text(data),
+            location=_string(data, "in"),
+            parameter=_string(data, "name"),
+            scheme="basic" if is_basic else _string(data, "scheme").lower(),
+            bearer_format=_string(data, "bearerFormat"),
+            discovery_url=_string(data, "openIdConnectUrl"),
+            flows=tuple(flows),
+        )
+
+
+def _read_flow(name: str, data: dict[str, Any], at: Position) -> OAuthFlow:
+    scopes = at.read_mapping(data, "scopes")
+    return OAuthFlow(
+        name=name,
+        authorization_url=_string(data, "authorizationUrl"),
+        token_url=_string(data, "tokenUrl"),
+        refresh_url=_string(data, "refreshUrl"),
+        scopes=tuple(
+            NamedText(name=each, description=at.child("scopes").read_text(scopes, each)) for each in sorted(scopes)
+        ),
+    )
+
+
+def _read_entries(data: dict[str, Any], key: str, at: Position) -> Iterator[tuple[str, dict[str, Any], Position]]:
+    for name, value in sorted(at.read_mapping(data, key).items()):
+        if isinstance(value, dict) or not name.startswith("x-"):
+            here = at.child(key).child(name)
+            yield name, here.require_mapping(value), here
+
+
+def _string(data: dict[str, Any], key: str) -> str:
+    return "" if data.get(key) is None else " ".join(str(data[key]).split())
+
+
+def _strings(values: Any) -> tuple[str, ...]:
+    return tuple(map(str, values)) if isinstance(values, list) else ()
+
+
+def _list_values(data: Any, *keys: str) -> tuple[str, ...]:
+    return tuple(dict.fromkeys(_string(data, key) for key in keys if data.get(key))) if isinstance(data, dict) else ()

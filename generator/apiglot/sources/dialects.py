@@ -1,0 +1,62 @@
+"""Rewrite the schema keywords of Swagger 2 and OpenAPI 3.1 in the form of OpenAPI 3.0, which the model follows."""
+
+from __future__ import annotations
+
+import operator
+from typing import Any
+
+_REWRITTEN = frozenset(
+    {"const", "exclusiveMinimum", "exclusiveMaximum", "contentMediaType", "contentEncoding", "x-nullable"}
+)
+_STRUCTURE = {"array": ("items",), "object": ("properties", "required", "additionalProperties")}
+_FORMATS = {("contentEncoding", "base64"): "byte", ("contentMediaType", "application/octet-stream"): "binary"}
+
+
+def normalize_schema(schema: dict[str, Any]) -> dict[str, Any]:
+    """Return one level of a schema in OpenAPI 3.0 form. The argument is not modified."""
+    type_ = schema.get("type")
+    if _REWRITTEN.isdisjoint(schema) and not isinstance(type_, list) and type_ not in ("null", "file"):
+        return schema
+    schema = dict(schema)
+    if "const" in schema:
+        schema["enum"] = [schema.pop("const")]
+    if isinstance(schema.get("x-nullable"), bool):
+        schema.setdefault("nullable", schema.pop("x-nullable"))
+    for (key, value), format_ in _FORMATS.items():
+        if schema.get(key) == value and schema.setdefault("format", format_) == format_:
+            del schema[key]
+    _rewrite_bounds(schema)
+    if type_ == "file":
+        schema |= {"type": "string", "format": "binary"}
+    elif type_ == "null" or isinstance(type_, list):
+        _rewrite_type_list(schema, type_ if isinstance(type_, list) else [type_])
+    return schema
+
+
+def _rewrite_bounds(schema: dict[str, Any]) -> None:
+    for bound, flag, is_tighter in (
+        ("minimum", "exclusiveMinimum", operator.gt),
+        ("maximum", "exclusiveMaximum", operator.lt),
+    ):
+        if type(schema.get(flag)) in (int, float):
+            limit = schema.pop(flag)
+            if not (type(schema.get(bound)) in (int, float) and is_tighter(schema[bound], limit)):
+                schema |= {bound: limit, flag: True}
+
+
+def _rewrite_type_list(schema: dict[str, Any], listed: list[Any]) -> None:
+    del schema["type"]
+    types = [str(each) for each in listed if each not in ("null", None)]
+    if len(types) < len(listed):
+        schema["nullable"] = True
+    if len(types) == 1:
+        schema["type"] = types[0]
+    elif types:
+        keyword = "oneOf" if "anyOf" in schema else "anyOf"
+        options = [
+            {"type": each} | {key: schema.pop(key) for key in _STRUCTURE.get(each, ("format",)) if key in schema}
+            for each in types
+        ]
+        schema.setdefault(keyword, options)
+    elif listed:
+        schema["enum"] = [None]

@@ -1,0 +1,48 @@
+"""The settings of an import, and the state that its readers share."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from apiglot.errors import UnresolvedRefError
+from apiglot.model.api import Parameter
+from apiglot.model.limits import Limits
+from apiglot.model.record import Record
+from apiglot.sources.position import Position
+from apiglot.sources.report import Notes
+
+
+class ImportOptions(Record, frozen=True, kw_only=True):
+    """The project settings that affect an import."""
+
+    limits: Limits = Limits()
+    strict: bool = False
+    """Fail on unresolved references, non-structural CRDs and unreadable files in a folder, instead of noting them."""
+    drop_internal: bool = False
+    """Remove notes to the API's developers from descriptions (`texts.drop_internal`)."""
+    parameters: tuple[Parameter, ...] = ()
+    """The parameters that are already in the model. CRDs share them by key."""
+
+
+class ReadContext(ImportOptions, frozen=True, kw_only=True):
+    """The options and notes of a running import."""
+
+    notes: Notes
+
+    def omit(self, reason: str, what: str, explanation: str, at: Position) -> None:
+        """Note something that the import leaves out."""
+        self.notes.add(reason, what, explanation, where=at.where, pointer=at.pointer)
+
+    def omit_keys(self, keys: Iterable[str], at: Position) -> None:
+        """Note keys of an OpenAPI object that pages do not show."""
+        for key in keys:
+            self.omit("operation-keyword", key, "not supported", at.child(key))
+
+    def omit_reference(self, ref: str, name: str, at: Position, cause: str = "") -> None:
+        """Note an unresolved reference, or raise a SourceError in a strict import."""
+        if not self.strict:
+            self.omit("dangling-ref", ref if cause else name, cause or "named by a $ref and defined nowhere", at)
+        elif cause:
+            raise at.error(f"$ref {ref!r}: {cause}")
+        else:
+            raise UnresolvedRefError(ref, where=at.where, pointer=at.pointer)

@@ -1,0 +1,49 @@
+"""Label the types that belong to no API group with their package, and give their pages readable names."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from apiglot.model.api import CommonDefinition
+from apiglot.model.paths import to_kebab_case
+from apiglot.model.types import has_stage
+from apiglot.sources.payloads import INLINE_PREFIX
+
+
+def label_pages(pages: Sequence[CommonDefinition]) -> Iterator[CommonDefinition]:
+    """Yield the pages with `package` set if there are several, and `slug` where the type's name is not enough."""
+    packages = {_package_of(page) for page in pages} - {""}
+    labels = {package: _shorten(package, packages) for package in packages}
+    uses = Counter(_slugify(page.definitions[0].short_name) for page in pages if page.group is None)
+    for page in pages:
+        first, label = page.definitions[0], labels.get(_package_of(page), "")
+        slug = _slugify(first.short_name)
+        if first.name.startswith(INLINE_PREFIX) and first.heading:
+            yield replace(page, slug=slug)
+        elif label and uses[slug] > 1:
+            yield replace(page, package=label, slug=f"{_slugify(label)}-{slug}")
+        else:
+            yield replace(page, package=label if len(packages) > 1 else "")
+
+
+def _package_of(page: CommonDefinition) -> str:
+    name = page.definitions[0].name
+    if page.group is not None or name.startswith((INLINE_PREFIX, "io.k8s.apimachinery.")):
+        return ""
+    return name.rpartition(".")[0]
+
+
+def _shorten(package: str, packages: set[str]) -> str:
+    """Return the shortest unique end of a package name that is more than a version: `config.v1`."""
+    segments = package.split(".")
+    ends = (".".join(segments[-length:]) for length in range(1, len(segments)))
+    unique = (end for end in ends if sum(f".{each}".endswith(f".{end}") for each in packages) == 1)
+    return next((end for end in unique if not has_stage(end)), package)
+
+
+def _slugify(name: str) -> str:
+    return "-".join(re.findall(r"[^\W_]+", to_kebab_case(name)))

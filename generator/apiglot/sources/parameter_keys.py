@@ -1,0 +1,118 @@
+"""Choose the key under which each distinct parameter is stored and translated once.
+
+The key is the parameter's name. Different parameters with one name are told apart by the operations that use them
+(`fieldManager.patch`), or else by a hash.
+"""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping
+
+import msgspec
+
+from apiglot.model.api import Operation, Parameter
+from apiglot.sources.openapi import ParsedOperation
+from apiglot.sources.paths import parse_path
+
+_OF_A_KIND = re.compile(r"(?:The )?name of the (\S+?)\.?\Z")
+_HASHED = re.compile(r"\.[0-9a-f]{6}\Z")
+_UNSAFE = re.compile(r"[^A-Za-z0-9_.$~-]+")
+
+
+def assign_keys(found: Iterable[ParsedOperation]) -> dict[Parameter, str]:
+    """Return the key of each distinct parameter of some operations."""
+    users: defaultdict[Parameter, list[Operation]] = defaultdict(list)
+    for operation, parameters in found:
+        for parameter in parameters:
+            users[parameter].append(operation)
+    by_name: defaultdict[str, list[Parameter]] = defaultdict(list)
+    for parameter in sorted(users, key=_identity):
+        by_name[parameter.name].append(parameter)
+    keys: dict[Parameter, str] = {}
+    for name, namesakes in by_name.items():
+        keys |= _distinguish_namesakes(name, namesakes, users)
+    # A key that two would share, letter case aside since it names a file, goes to neither without a hash.
+    counts = Counter(key.lower() for key in keys.values())
+    return {
+        parameter: key if counts[key.lower()] == 1 else f"{key}.{_hash(parameter)}" for parameter, key in keys.items()
+    }
+
+
+def reuse_hashed_keys(keys: dict[Parameter, str], existing: tuple[Parameter, ...]) -> dict[Parameter, str]:
+    """Keep the hashed key that the model has for a parameter, because overlays name it, when its constraints change."""
+    taken = set(keys.values())
+    free = {
+        (each.name, each.location, each.description): each.key
+        for each in existing
+        if _HASHED.search(each.key) and each.key not in taken
+    }
+    known = {each.key for each in existing}
+    return {
+        each: free.pop((each.name, each.location, each.description), key)
+        if _HASHED.search(key) and key not in known
+        else key
+        for each, key in keys.items()
+    }
+
+
+def _distinguish_namesakes(
+    name: str, parameters: list[Parameter], users: Mapping[Parameter, list[Operation]]
+) -> dict[Parameter, str]:
+    """Return keys for parameters with the same name. At most one gets the bare name."""
+    keys: dict[Parameter, str] = {}
+    for parameter in parameters:
+        if parameter.location == "path" and (kind := _OF_A_KIND.match(parameter.description)):
+            keys[parameter] = f"{name}.{kind[1]}"
+    rest = [parameter for parameter in parameters if parameter not in keys]
+    if len(rest) > 1:
+        for labels in zip(*(_candidate_labels(users[parameter]) for parameter in rest), strict=True):
+            for parameter, label in zip(rest, labels, strict=True):
+                if label and labels.count(label) == 1:
+                    keys.setdefault(parameter, f"{name}.{label}")
+        rest = [parameter for parameter in rest if parameter not in keys]
+    if rest:
+        keys[max(rest, key=lambda parameter: len(users[parameter]))] = name
+    for parameter in rest:
+        keys.setdefault(parameter, f"{name}.{_hash(parameter)}")
+    return {parameter: _UNSAFE.sub("-", key) for parameter, key in keys.items()}
+
+
+def _candidate_labels(users: list[Operation]) -> tuple[str, ...]:
+    """Return possible suffixes for a key, best first. One is empty if the operations disagree on it."""
+    parts = [parse_path(operation.path) for operation in users]
+    plural = _common_value(each.plural if each else "" for each in parts)
+    subresource = _common_value(each.subresource if each else "" for each in parts)
+    action = _common_value(operation.action or operation.method.lower() for operation in users)
+    return (
+        subresource,
+        "" if action == "connect" else action,
+        plural,
+        f"{plural}.{subresource}" if plural and subresource else "",
+    )
+
+
+def _common_value(values: Iterable[str]) -> str:
+    found = set(values)
+    return found.pop() if len(found) == 1 else ""
+
+
+def _identity(parameter: Parameter) -> bytes:
+    return msgspec.json.encode(_hashed_attributes(parameter), enc_hook=str)
+
+
+_SINCE_FORMAT_2 = frozenset({"badges", "examples", "style", "explode"})
+"""Attributes that count toward a hash only when set. Hashes are part of keys, which overlays and partials use."""
+
+
+def _hashed_attributes(parameter: Parameter) -> dict[str, object]:
+    attributes = msgspec.structs.asdict(parameter)
+    return {
+        name: value for name, value in attributes.items() if value not in (None, "", ()) or name not in _SINCE_FORMAT_2
+    }
+
+
+def _hash(parameter: Parameter) -> str:
+    return hashlib.sha256(_identity(parameter)).hexdigest()[:6]

@@ -1,0 +1,191 @@
+"""Read the data that an operation sends and receives: parameters, bodies, responses, headers and examples."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any, NamedTuple
+
+from msgspec import UNSET
+
+from apiglot.model.api import Body, Definition, Example, Facts, Field, Parameter, Response
+from apiglot.model.types import AnyType, Json, OneOf, Type
+from apiglot.sources.keywords import join_paragraphs
+from apiglot.sources.options import ReadContext
+from apiglot.sources.position import Position
+from apiglot.sources.references import Resolver, Target
+from apiglot.sources.schema import Attributes, SchemaPath, SchemaReader
+
+INLINE_PREFIX = "operations."
+"""The start of the full name of a type that is declared inside an operation."""
+
+_LOCATIONS = ("path", "query", "header", "cookie")
+_NOT_SCHEMA = frozenset(
+    {"name", "in", "required", "schema", "content", "examples", "style", "explode", "collectionFormat"}
+)
+_COLLECTION_STYLES = {"ssv": "spaceDelimited", "pipes": "pipeDelimited", "tsv": "tabDelimited"}
+_MAY_NEST = frozenset({"properties", "items", "additionalProperties", "allOf", "oneOf", "anyOf"})
+
+
+class _Content(NamedTuple):
+    """The schema and examples of a body or response, over all its media types."""
+
+    type: Type | None
+    facts: Facts | None
+    description: str
+    examples: tuple[Example, ...]
+    media_types: tuple[str, ...]
+
+
+class PayloadReader:
+    """Reads the parts of the operations in one document."""
+
+    def __init__(self, schemas: SchemaReader, resolver: Resolver, context: ReadContext) -> None:
+        self.inline_types: list[tuple[Definition, ...]] = []
+        """The types declared inside operations, each followed by those nested in it."""
+        self._schemas = schemas
+        self._resolver = resolver
+        self._context = context
+
+    def read_parameter(self, data: dict[str, Any], at: Position, owner: str) -> Parameter | None:
+        """Return a parameter without a key, or None if its location is not supported."""
+        location, name = data.get("in"), data["name"]
+        if location not in _LOCATIONS:
+            explanation = "only path, query, header and cookie are parameters"
+            self._context.omit("parameter-location", f"{location} {name}", explanation, at)
+            return None
+        type_, facts = self._read_value(data, at, name, f"{owner}.{name}")
+        style, explode = str(data.get("style") or ""), at.is_set(data, "explode") if "explode" in data else None
+        if data.get("type") == "array":  # Swagger 2 joins items with commas by default.
+            collection = str(data.get("collectionFormat"))
+            style, explode = _COLLECTION_STYLES.get(collection, ""), collection == "multi"
+        return Parameter(
+            key="",
+            name=name,
+            location=location,
+            type=type_,
+            required=at.is_set(data, "required"),
+            style=min(at.read_mapping(data, "content"), default=style),
+            explode=explode,
+            **facts,
+        )
+
+    def read_body(self, data: dict[str, Any], at: Position, owner: str) -> tuple[Body, tuple[str, ...]]:
+        """Return a `requestBody`, or a body parameter of Swagger 2, with its media types."""
+        self._context.omit_keys(data.keys() - {"description", "required", "content", "schema", "name", "in"}, at)
+        type_, facts, text, examples, media_types = self._read_content(data, at, f"{owner}.body")
+        body = Body(
+            type=type_ or AnyType(),
+            required=at.is_set(data, "required"),
+            description=text,
+            facts=facts,
+            examples=examples,
+        )
+        return body, media_types
+
+    def read_form(self, parameters: list[Target], at: Position, owner: str) -> Body:
+        """Return the formData parameters of Swagger 2 as one object, as OpenAPI 3 describes a form."""
+        fields = {each.value["name"]: each.value for each in parameters}
+        required = [name for name, data in fields.items() if at.is_set(data, "required")]
+        properties = {
+            name: {key: value for key, value in data.items() if key not in ("name", "in", "required")}
+            for name, data in fields.items()
+        }
+        type_, _ = self._read_schema({"properties": properties, "required": required}, at, f"{owner}.body")
+        return Body(type=type_, required=bool(required))
+
+    def read_response(self, code: str, stated: Any, position: Position, owner: str) -> tuple[Response, tuple[str, ...]]:
+        """Return a response with its media types."""
+        data, at = self._resolver.follow(stated, position)
+        data, label = data or {}, f"{owner}.response.{code}"
+        self._context.omit_keys(data.keys() - {"description", "schema", "content", "headers", "examples"}, at)
+        type_, facts, text, examples, media_types = self._read_content(data, at, label)
+        for media, value in sorted(at.read_mapping(data, "examples").items()):
+            examples += (Example(media_type=media, value=Json(value)),)
+        headers = []
+        for name, header, here in self._follow_entries(data, "headers", at):
+            header_type, own = self._read_value(header, here, f"{label}.headers.{name}")
+            headers.append(Field(name=name, type=header_type, required=here.is_set(header, "required"), **own))
+        response = Response(
+            code=code, description=text, type=type_, facts=facts, headers=tuple(headers), examples=examples
+        )
+        return response, media_types
+
+    def _follow_entries(self, data: dict[str, Any], key: str, at: Position) -> Iterator[tuple[str, Any, Position]]:
+        for name, stated in sorted(at.read_mapping(data, key).items()):
+            value, here = self._resolver.follow({} if stated is None else stated, at.child(key).child(name))
+            if value is not None:
+                yield name, value, here
+
+    def _read_value(self, data: dict[str, Any], at: Position, *labels: str) -> tuple[Type, Attributes]:
+        """Read a parameter or header. Swagger 2 puts the schema's keywords beside the name."""
+        own = {key: value for key, value in data.items() if key not in _NOT_SCHEMA}
+        examples = list(self._read_examples(data, at, ""))
+        holder = data
+        for _, holder, here in self._follow_entries(data, "content", at):
+            examples += self._read_examples(holder, here, "")
+            own |= {"example": holder["example"]} if "example" in holder else {}
+        schema = {} if holder.get("schema") is True else at.read_mapping(holder, "schema")
+        if "description" in schema:
+            own["description"] = join_paragraphs(at.read_text(own), at.read_text(schema))
+        type_, facts = self._read_schema(schema | own, at, *labels)
+        if examples:
+            facts["examples"] = tuple(examples)
+        return type_, facts
+
+    def _read_content(self, data: dict[str, Any], at: Position, label: str) -> _Content:
+        schemas = [Target(data["schema"], at.child("schema"))] if "schema" in data else []
+        examples: list[Example] = []
+        for media, content, here in self._follow_entries(data, "content", at):
+            self._context.omit_keys(content.keys() - {"schema", "example", "examples"}, here)
+            if "example" in content:
+                examples.append(Example(media_type=media, value=Json(content["example"])))
+            examples += self._read_examples(content, here, media)
+            if content.get("schema") is not None and all(content["schema"] != each.value for each in schemas):
+                schemas.append(Target(content["schema"], here.child("schema")))
+        types: dict[Type, None] = {}
+        texts = [at.read_text(data)]
+        facts: Attributes = {}
+        for number, (schema, here) in enumerate(schemas, 1):
+            type_, facts = self._read_schema(schema, here, label if number == 1 else f"{label}.{number}")
+            types[type_] = None
+            if len(schemas) > 1:
+                texts.append(facts.pop("description", ""))
+                while facts:
+                    self._context.omit("message-fact", facts.popitem()[0], "differs between media types", here)
+        if not any(texts):
+            texts.append(facts.pop("description", ""))
+        return _Content(
+            OneOf(tuple(types)) if len(types) > 1 else next(iter(types), None),
+            Facts(**facts) if facts else None,
+            join_paragraphs(*texts),
+            tuple(examples),
+            tuple(sorted(at.read_mapping(data, "content"))),
+        )
+
+    def _read_examples(self, data: dict[str, Any], at: Position, media_type: str) -> Iterator[Example]:
+        examples = data.get("examples") or {}
+        if not isinstance(examples, dict) or not all(isinstance(each, dict) for each in examples.values()):
+            self._context.omit("annotation", "examples", "not a mapping of Example objects", at.child("examples"))
+            return
+        for name, example, here in self._follow_entries(data, "examples", at):
+            self._context.omit_keys(example.keys() - {"summary", "description", "value", "externalValue"}, here)
+            yield Example(
+                name=name,
+                media_type=media_type,
+                description=join_paragraphs(here.read_text(example, "summary"), here.read_text(example)),
+                value=Json(example["value"]) if "value" in example else UNSET,
+                url=here.read_text(example, "externalValue"),
+            )
+
+    def _read_schema(self, schema: Any, at: Position, *labels: str) -> tuple[Type, Attributes]:
+        """Read an inline schema. Its types get the first label that no different schema has."""
+        name = INLINE_PREFIX + labels[0]
+        if isinstance(schema, dict) and not _MAY_NEST.isdisjoint(schema):
+            name = self._resolver.registry.claim_name(schema, *(INLINE_PREFIX + label for label in labels))
+        type_, facts, nested = self._schemas.read_inline(schema, SchemaPath(name, name.removeprefix(INLINE_PREFIX), at))
+        if nested and nested[0].name != name:
+            # Alternatives share a page, which needs a type to name it.
+            nested = (Definition(name=name, heading=name.removeprefix(INLINE_PREFIX), type=type_), *nested)
+        if nested:
+            self.inline_types.append(nested)
+        return type_, facts

@@ -1,0 +1,270 @@
+"""Resolve `$ref` within a document and to relative files. URLs are never fetched.
+
+Resolvers that inline references lose the names of types and cannot represent cycles, and JSON Schema resolvers do not
+know where an OpenAPI document has schemas. Here a reference to a schema stays a name, and files are read on demand.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+from collections import deque
+from collections.abc import Iterable, Iterator
+from itertools import chain, count
+from pathlib import PurePath
+from typing import Any, NamedTuple
+from urllib.parse import unquote
+
+from apiglot.model.limits import Usage, suggest_limit
+from apiglot.sources.documents import Document, ParsedDocument, named_schemas, parse_values
+from apiglot.sources.options import ReadContext
+from apiglot.sources.position import Position
+
+_URL = re.compile(r"[a-z][a-z0-9+.-]*:|[/\\]{2}", re.IGNORECASE)
+_NAMED = re.compile(r"/(?:definitions|components/schemas)/(.*)", re.DOTALL)
+_COLLECTIONS = ("definitions", "schemas", "$defs")
+_NOT_IN_NAMES = frozenset({*_COLLECTIONS, "components", "properties", "paths", "content", "schema"})
+_NESTING = frozenset({"$ref", "properties", "items", "additionalProperties", "allOf", "oneOf", "anyOf"})
+
+
+class Target(NamedTuple):
+    """A referenced value and its position."""
+
+    value: Any
+    at: Position
+
+
+class _FileRef(str):
+    """A reference that remembers its file, so that it stays valid when schemas from several files are merged."""
+
+    __slots__ = ("file",)
+    file: str
+
+
+class _UnresolvedError(Exception):
+    """A reference has no target. The message gives the cause, if there is more to say."""
+
+
+def unescape_segment(segment: str) -> str:
+    """Decode one segment of a `$ref`: `a~1b.C` becomes `a/b.C`."""
+    return unquote(segment).replace("~1", "/").replace("~0", "~")
+
+
+class Registry:
+    """The files and type names of one import."""
+
+    def __init__(self, documents: Iterable[Document], apis: Iterable[ParsedDocument]) -> None:
+        self.documents = {os.path.normpath(each.name): each for each in documents}
+        self.declared: set[str] = set()
+        """The names under `definitions` or `components/schemas` of any document."""
+        self.api_files: set[str] = set()
+        for api in apis:
+            self.declared.update(named_schemas(api))
+            self.api_files.add(os.path.normpath(api.file.name))
+        self.referenced_files: set[str] = set()
+        self._owners: dict[str, object] = {}
+
+    def claim_name(self, owner: object, *candidates: str) -> str:
+        """Return the first candidate that is free or already belongs to `owner`, or else a numbered one."""
+        names = chain(candidates, (f"{candidates[-1]}{number}" for number in count(2)))
+        return next(
+            name for name in names if name not in self.declared and self._owners.setdefault(name, owner) == owner
+        )
+
+
+class Resolver:
+    """Resolves the references of one OpenAPI document."""
+
+    def __init__(self, document: ParsedDocument, registry: Registry, context: ReadContext) -> None:
+        self.registry = registry
+        self.pending: deque[tuple[str, Target]] = deque()
+        """Referenced schemas that have a name but no definition yet."""
+        self.visited: set[Position] = set()
+        self._document = document
+        self._context = context
+        self._main = os.path.normpath(document.file.name)
+        self._files = {self._main: Target(document.data, document.at)}
+        self._names: dict[Position, str] = {}
+        self._identifiers: dict[str, dict[str, Target]] = {}
+        self._size = len(document.file.data)
+        self._usage = Usage(document.usage.nodes, document.usage.aliases)
+
+    def follow(self, value: Any, at: Position) -> Target:
+        """Resolve a path item, parameter, response or the like. Siblings of `$ref` override the target's keys.
+
+        The value is None if the reference is unresolved.
+        """
+        seen = {at}
+        while "$ref" in at.require_mapping(value):
+            ref = value["$ref"] if isinstance(value["$ref"], str) else str(value["$ref"])
+            try:
+                target = self._find(ref)
+            except _UnresolvedError as error:
+                self._report(ref, at, error)
+                return Target(None, at)
+            if target.at in seen:
+                raise at.error("$ref leads round in a circle; name the thing itself")
+            siblings = {key: each for key, each in value.items() if key != "$ref"}
+            value, at = target.at.require_mapping(target.value) | siblings, target.at
+            seen.add(at)
+        return Target(value, at)
+
+    def declare(self, name: str, schema: Any, at: Position) -> Target:
+        """Return the content of a named schema. One that only points to another file gives its name to that schema."""
+        self._names[at] = name
+        match schema:
+            case {"$ref": str(ref)} if len(schema) == 1 and not ref.startswith("#"):
+                target = self._try_find(ref)
+                if target and self._names.setdefault(target.at, name) == name:
+                    return target
+        return Target(schema, at)
+
+    def name_reference(self, ref: str, at: Position) -> str:
+        """Return the name of the type that a reference points to. An unresolved one is shown without a link."""
+        name = self._declared_name(ref)
+        if name is not None and self._locate_file(ref) in self.registry.api_files:
+            return name
+        try:
+            return self.name_schema(self._find(ref))
+        except _UnresolvedError as error:
+            # A document that is referenced by URL can be downloaded and imported together with this one.
+            return self._report(ref, at, error) if name is None else name
+
+    def name_schema(self, target: Target) -> str:
+        """Name a schema after its key or its file, and queue it in `pending`."""
+        if target.at not in self._names:
+            file = PurePath(target.at.where)
+            steps = [unescape_segment(step) for step in target.at.pointer.split("/")[1:]]
+            words = [file.parent.name, file.stem, *(step for step in steps if step not in _NOT_IN_NAMES)]
+            length = 1 if _is_named(target.at) else len(words) - 2
+            candidates = (_join_words(words[-length:]), _join_words(words[-length - 1 :]))
+            self._names[target.at] = name = self.registry.claim_name(target.at, *candidates)
+            self.pending.append((name, target))
+        return self._names[target.at]
+
+    def inline_scalar(self, schema: dict[str, Any]) -> dict[str, Any]:
+        """Replace a reference to an unnamed scalar, such as another type's `id` property, with that schema."""
+        ref = schema.get("$ref")
+        target = self._try_find(ref) if isinstance(ref, str) and self._declared_name(ref) is None else None
+        if not target or _is_named(target.at) or not isinstance(target.value, dict) or _NESTING & target.value.keys():
+            return schema
+        return target.value | {key: value for key, value in schema.items() if key != "$ref"}
+
+    def _declared_name(self, ref: str) -> str | None:
+        match = _NAMED.match(ref.partition("#")[2])
+        return name if match and (name := unescape_segment(match[1])) in self.registry.declared else None
+
+    def _report(self, ref: str, at: Position, error: _UnresolvedError) -> str:
+        name = unescape_segment(ref.rpartition("/")[2]) or ref
+        self._context.omit_reference(str(ref), str(name), at, str(error))
+        return str(name)
+
+    def _locate_file(self, ref: str) -> str:
+        base, path = ref.file if isinstance(ref, _FileRef) else self._main, ref.partition("#")[0]
+        return os.path.normpath(PurePath(base).parent / unquote(path)) if path else base
+
+    def _try_find(self, ref: str) -> Target | None:
+        try:
+            return self._find(ref)
+        except _UnresolvedError:
+            return None
+
+    def _find(self, ref: str) -> Target:
+        path, _, fragment = ref.partition("#")
+        file = ref.file if isinstance(ref, _FileRef) else self._main
+        start = self._index_identifiers(file).get(path) if path else None
+        if start is None:
+            if _URL.match(path):
+                raise _UnresolvedError("URLs are never fetched; download the file and use a relative path")
+            file = self._locate_file(ref)
+            start = self._load(file)
+        target = _descend(start, fragment) or self._index_identifiers(file).get(f"#{fragment}")
+        if target is None:
+            raise _UnresolvedError
+        self.visited.add(target.at)
+        return target
+
+    def _index_identifiers(self, file: str) -> dict[str, Target]:
+        """Index the schemas of a file by `$id`, `#anchor` and `#/$defs/name`, where those are unambiguous."""
+        if file not in self._identifiers:
+            found: dict[str, list[Target]] = {}
+            for value, at in _walk(self._files[file]):
+                for key, prefix in (("$id", ""), ("$anchor", "#")):
+                    if isinstance(value.get(key), str):
+                        found.setdefault(prefix + value[key], []).append(Target(value, at))
+                if "/$defs/" in at.pointer:
+                    found.setdefault(f"#{at.pointer[at.pointer.rindex('/$defs/') :]}", []).append(Target(value, at))
+            self._identifiers[file] = {
+                key: first
+                for key, (first, *others) in found.items()
+                if all(each.value == first.value for each in others)
+            }
+        return self._identifiers[file]
+
+    def _load(self, file: str) -> Target:
+        if file in self._files:
+            return self._files[file]
+        limits = self._context.limits
+        document = self.registry.documents.get(file) or Document(name=file, source="", data=self._read(file))
+        self._size += len(document.data)
+        if self._size > limits.size:
+            message = f"larger than {limits.size:,} bytes with the files that it references; split the API"
+            raise self._document.at.error(message + suggest_limit("size"))
+        values = parse_values(document, limits, self._usage, yaml_1_2=self._document.format == "openapi-v3")
+        if len(values) != 1:
+            raise Position(file).error("a referenced file must contain exactly one document")
+        self._files[file] = target = Target(values[0][0], Position(file))
+        self.registry.referenced_files.add(document.name)
+        for value, at in _walk(target):
+            for key in value if at.pointer.endswith("/discriminator/mapping") else ("$ref",):
+                if isinstance(value.get(key), str):
+                    value[key] = _FileRef(value[key])
+                    value[key].file = file
+        return target
+
+    def _read(self, file: str) -> bytes:
+        main = self._document.file
+        if main.path is None:
+            raise _UnresolvedError
+        try:
+            path = (main.path.parent / os.path.relpath(file, PurePath(self._main).parent)).resolve()
+            if not path.is_relative_to(main.root or main.path.parent):
+                raise _UnresolvedError("outside the source's folder; set `source_root` in apiglot.yml to allow it")
+            if not path.is_file():
+                raise _UnresolvedError("the file does not exist")
+            with path.open("rb") as stream:
+                return stream.read(self._context.limits.size + 1)
+        except (OSError, ValueError, RuntimeError):  # RuntimeError: a loop of symbolic links
+            raise _UnresolvedError("the file cannot be read") from None
+
+
+def _descend(start: Target, pointer: str) -> Target | None:
+    value, at = start
+    anchor, *steps = pointer.split("/")
+    for step in map(unescape_segment, steps):
+        children = {str(index): item for index, item in enumerate(value)} if isinstance(value, list) else value
+        if not isinstance(children, dict) or step not in children:
+            return None
+        value, at = children[step], at.child(step)
+    return None if anchor else Target(value, at)
+
+
+def _walk(start: Target) -> Iterator[Target]:
+    """Yield every mapping in a value."""
+    waiting = [start]
+    while waiting:
+        value, at = target = waiting.pop()
+        if isinstance(value, dict):
+            yield target
+        children = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
+        waiting += (Target(child, at.child(key)) for key, child in children if isinstance(child, dict | list))
+
+
+def _is_named(at: Position) -> bool:
+    """Return whether a schema is a whole file, a top-level key, or an entry in a collection of schemas."""
+    parent = at.pointer.rpartition("/")[0]
+    return not parent or parent.rpartition("/")[2] in _COLLECTIONS
+
+
+def _join_words(words: list[str]) -> str:
+    return "".join(word[0].upper() + word[1:] for word in re.findall(r"\w+", " ".join(words))) or "Schema"

@@ -1,0 +1,94 @@
+"""Recognize oneOf, anyOf and not over `required` as rules such as "exactly one of these fields"."""
+
+from __future__ import annotations
+
+from itertools import combinations
+from typing import Any, Literal
+
+from apiglot.model.api import RequiredSet
+
+_SET_RULES: dict[str, Literal["exactly-one", "at-least-one"]] = {"oneOf": "exactly-one", "anyOf": "at-least-one"}
+
+
+def read_required_sets(keyword: str, value: Any) -> tuple[RequiredSet, ...]:
+    """Return the rules that a combination amounts to, or nothing if it concerns more than the presence of fields."""
+    if found := _read_negation(value) if keyword == "not" else _read_choice(keyword, value):
+        return (found,)
+    return _read_exclusive_choice(value) if keyword == "oneOf" else ()
+
+
+def _required_fields(branch: Any) -> tuple[str, ...] | None:
+    """Return the fields of a branch that consists of `required` alone."""
+    if not isinstance(branch, dict) or branch.keys() != {"required"} or not isinstance(branch["required"], list):
+        return None
+    return tuple(map(str, branch["required"])) or None
+
+
+def _read_choice(keyword: str, branches: list[dict[str, Any]]) -> RequiredSet | None:
+    members: list[tuple[str, ...]] = []
+    exceptions: list[dict[str, Any]] = []
+    for branch in branches:
+        member = _required_fields(branch)
+        if member is None:
+            exceptions.append(branch)
+        else:
+            members.append(member)
+    if not members:
+        return None
+    if not exceptions:
+        return RequiredSet(rule=_SET_RULES[keyword], members=tuple(members))
+    if keyword == "oneOf" and len(exceptions) == 1 and _is_none_of(exceptions[0], members):
+        return RequiredSet(rule="at-most-one", members=tuple(members))
+    return None
+
+
+def _read_exclusive_choice(branches: list[dict[str, Any]]) -> tuple[RequiredSet, ...]:
+    """Read branches that each require some fields and forbid those of the others as "exactly one of".
+
+    Any further field that a branch forbids gives an "at most one of" rule.
+    """
+    members: list[tuple[str, ...]] = []
+    refused: list[list[str]] = []
+    for branch in branches:
+        needed = _required_fields({"required": branch.get("required")})
+        none = _read_negation(branch.get("not"))
+        if branch.keys() != {"required", "not"} or needed is None or none is None or none.rule != "none":
+            return ()
+        members.append(needed)
+        refused.append([name for (name,) in none.members])
+    for index, names in enumerate(refused):
+        if not all(set(names) & set(member) for member in members[:index] + members[index + 1 :]):
+            return ()
+    alone = {member[0] for member in members if len(member) == 1}
+    others = {
+        RequiredSet(rule="at-most-one", members=(member, (name,))): None
+        for member, names in zip(members, refused, strict=True)
+        for name in names
+        if name not in alone
+    }
+    return (RequiredSet(rule="exactly-one", members=tuple(members)), *others)
+
+
+def _is_none_of(branch: dict[str, Any], members: list[tuple[str, ...]]) -> bool:
+    """Whether a branch is `not: {anyOf: [...]}` over just these members: Istio's way to say "at most one of"."""
+    if branch.keys() != {"not"} or not isinstance(branch["not"], dict):
+        return False
+    inner = branch["not"]
+    alternatives = inner["anyOf"] if inner.keys() == {"anyOf"} and isinstance(inner["anyOf"], list) else [inner]
+    return sorted(map(str, map(_required_fields, alternatives))) == sorted(map(str, members))
+
+
+def _read_negation(schema: Any) -> RequiredSet | None:
+    """Read `not` over required fields as "none of" or "at most one of"."""
+    if not isinstance(schema, dict):
+        return None
+    alternatives = schema["anyOf"] if schema.keys() == {"anyOf"} and isinstance(schema["anyOf"], list) else [schema]
+    members = [_required_fields(branch) or () for branch in alternatives]
+    if not members or () in members:
+        return None
+    if all(len(member) == 1 for member in members):
+        return RequiredSet(rule="none", members=tuple(members))
+    names = list(dict.fromkeys(name for member in members for name in member))
+    if {frozenset(member) for member in members} == {frozenset(pair) for pair in combinations(names, 2)}:
+        return RequiredSet(rule="at-most-one", members=tuple((name,) for name in names))
+    return None

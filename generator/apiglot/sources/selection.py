@@ -1,0 +1,83 @@
+"""Apply `--only`: keep the selected kinds and the common definitions that they reference, transitively."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+import msgspec
+
+from apiglot.model.api import Api, Page, Resource
+from apiglot.model.order import used_types
+from apiglot.model.record import Record
+from apiglot.model.types import GroupVersionKind
+
+
+class Selector(Record, frozen=True, kw_only=True):
+    """A group, a version of it, or one kind."""
+
+    group: str
+    """The full name or its first segment; the core group is empty."""
+    version: str = ""
+    kind: str = ""
+
+    def __str__(self) -> str:
+        return "/".join(filter(None, (self.group or "core", self.version, self.kind)))
+
+    def selects(self, page: Page) -> bool:
+        """Return whether the selector matches a page. A kind without paths of its own must be named explicitly."""
+        if isinstance(page, Resource):
+            return self._matches(page.gvk)
+        return bool(self.kind) and any(map(self._matches, page.definitions[0].kinds))
+
+    def matches_group(self, group: str) -> bool:
+        """Return whether the selector names a group, in full or by its first label."""
+        return self.group in (group, group.partition(".")[0])
+
+    def _matches(self, gvk: GroupVersionKind) -> bool:
+        return self.matches_group(gvk.group) and self.version in ("", gvk.version) and self.kind in ("", gvk.kind)
+
+
+def parse_selector(text: str) -> Selector:
+    """Parse `storage.k8s.io/v1/CSIDriver`, `storage` or `core/v1`.
+
+    Raises:
+        ValueError: There are more than three parts, or an empty one after the first.
+    """
+    group, *rest = text.split("/")
+    if len(rest) > 2 or "" in rest:  # noqa: PLR2004 - version and kind
+        msg = f"{text!r} is not GROUP[/VERSION[/KIND]], such as storage.k8s.io/v1/CSIDriver"
+        raise ValueError(msg)
+    version, kind = [*rest, "", ""][:2]
+    return Selector(group="" if group == "core" else group, version=version, kind=kind)
+
+
+def select_pages(api: Api, only: Iterable[Selector]) -> Api:
+    """Return the selected part of a model, or all of it if there are no selectors."""
+    selectors = tuple(only)
+    if not selectors:
+        return api
+    heads = {definition.name: common for common in api.common for definition in common.definitions}
+    waiting = [page for page in api.pages() if any(each.selects(page) for each in selectors)]
+    resources = tuple(page for page in waiting if isinstance(page, Resource))
+    kept: set[str] = set()
+    while waiting:
+        page = waiting.pop()
+        if page.definitions[0].name not in kept:
+            kept.add(page.definitions[0].name)
+            waiting += (heads[name] for name in _referenced_types(page) if name in heads)
+    keys = {key for resource in resources for operation in resource.operations for key in operation.parameters}
+    return msgspec.structs.replace(
+        api,
+        resources=resources,
+        common=tuple(common for common in api.common if common.definitions[0].name in kept),
+        discovery=(),
+        parameters=tuple(parameter for parameter in api.parameters if parameter.key in keys),
+    )
+
+
+def _referenced_types(page: Page) -> Iterator[str]:
+    """Yield the types that the fields and operations of a page reference."""
+    for definition in page.definitions:
+        yield from used_types(definition)
+    for operation in page.operations if isinstance(page, Resource) else ():
+        yield from operation.used_types()

@@ -1,0 +1,162 @@
+"""Derive the CRDs that Crossplane creates from a CompositeResourceDefinition (XRD).
+
+Crossplane adds fields of its own to the author's schema. Those that do not depend on its version are added here too,
+so that manifests that use them pass validation.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from apiglot.sources.position import Position
+
+_VERSIONS = {"apiextensions.crossplane.io/v1": "LegacyCluster", "apiextensions.crossplane.io/v2": "Namespaced"}
+"""The default scope in each version of the XRD API."""
+READ_KEYS = frozenset(
+    {
+        "group",
+        "names",
+        "claimNames",
+        "scope",
+        "versions",
+        "conversion",
+        "defaultCompositionUpdatePolicy",
+        "defaultCompositeDeletePolicy",
+    }
+)
+_STRING = {"type": "string"}
+_Schema = dict[str, Any]
+
+
+def is_xrd(data: Any) -> bool:
+    """Return whether a document is an XRD of a supported version."""
+    match data:
+        case {"kind": "CompositeResourceDefinition", "apiVersion": str(version)}:
+            return version in _VERSIONS
+    return False
+
+
+def derive_crds(xrd: dict[str, Any], at: Position) -> Iterator[dict[str, Any]]:
+    """Yield the CRD of the composite resource, then that of its claim if it has one.
+
+    Raises:
+        SourceError: The XRD is malformed.
+    """
+    spec, here = at.read_mapping(xrd, "spec"), at.child("spec")
+    for key in ("group", "names", "versions"):
+        if not spec.get(key):
+            raise here.error(f"the XRD has no {key}; add it")
+    scope = spec.get("scope") or _VERSIONS[xrd["apiVersion"]]
+    yield _derive_crd(spec, here, scope, claim=False)
+    if spec.get("claimNames"):
+        if scope != "LegacyCluster":
+            raise here.child("claimNames").error("only an XRD with the scope LegacyCluster has claims; remove this key")
+        yield _derive_crd(spec, here, "Namespaced", claim=True)
+
+
+def _derive_crd(spec: dict[str, Any], at: Position, scope: str, *, claim: bool) -> dict[str, Any]:
+    names = at.read_mapping(spec, "claimNames" if claim else "names")
+    if isinstance(categories := names.get("categories") or [], list):
+        names = names | {"categories": [*categories, "claim" if claim else "composite"]}
+    fields = _claim_fields(spec) if claim else _composite_fields(spec, scope)
+    versions = [
+        {key: value for key, value in version.items() if key != "referenceable"}
+        | {
+            "storage": version.get("referenceable") is True,
+            "subresources": here.read_mapping(version, "subresources") | {"status": {}},
+            "schema": {
+                "openAPIV3Schema": _extend_schema(here.read_mapping(version, "schema"), here.child("schema"), fields)
+            },
+            "additionalPrinterColumns": [
+                *(column for column, _ in here.read_items(version, "additionalPrinterColumns")),
+                *_columns(scope, claim=claim),
+            ],
+        }
+        for version, here in at.read_items(spec, "versions")
+    ]
+    derived = {"names": names, "scope": "Cluster" if scope == "LegacyCluster" else scope, "versions": versions}
+    return {"spec": derived | {"group": spec["group"], "conversion": spec.get("conversion")}}
+
+
+def _extend_schema(holder: _Schema, at: Position, spec_fields: _Schema) -> _Schema:
+    schema, at = at.read_mapping(holder, "openAPIV3Schema"), at.child("openAPIV3Schema")
+    properties, at = dict(at.read_mapping(schema, "properties")), at.child("properties")
+    condition = _strings("", "type", "status", "reason", "lastTransitionTime")
+    condition["properties"] |= {"message": _STRING, "observedGeneration": {"type": "integer", "format": "int64"}}
+    condition["properties"]["lastTransitionTime"] = _STRING | {"format": "date-time"}
+    conditions = {
+        "type": "array",
+        "description": "Reports whether the resource is synced and ready.",
+        "items": condition,
+    }
+    for name, added in (("spec", spec_fields), ("status", {"conditions": conditions})):
+        own = at.read_mapping(properties, name)
+        properties[name] = own | {
+            "type": "object",
+            "properties": at.child(name).read_mapping(own, "properties") | added,
+        }
+    return schema | {"type": "object", "properties": properties, "required": ["spec"]}
+
+
+def _composite_fields(spec: dict[str, Any], scope: str) -> _Schema:
+    composed = _strings("", "apiVersion", "kind")
+    composed["properties"] |= dict.fromkeys(("name",) if scope == "Namespaced" else ("name", "namespace"), _STRING)
+    fields = _composition_fields(spec.get("defaultCompositionUpdatePolicy"))
+    fields["resourceRefs"] = {"type": "array", "description": "The resources that were composed.", "items": composed}
+    if scope != "LegacyCluster":
+        return {
+            "crossplane": {"type": "object", "description": "Settings for Crossplane itself.", "properties": fields}
+        }
+    return fields | {
+        "claimRef": _strings("The claim that is bound to this resource.", "apiVersion", "kind", "name", "namespace"),
+        "writeConnectionSecretToRef": _strings("The Secret that receives the connection details.", "name", "namespace"),
+    }
+
+
+def _claim_fields(spec: dict[str, Any]) -> _Schema:
+    deletion = "How the composite resource is deleted together with this claim."
+    return _composition_fields(None) | {
+        "compositeDeletePolicy": _choice(
+            deletion, spec.get("defaultCompositeDeletePolicy"), "Background", "Foreground"
+        ),
+        "resourceRef": _strings("The composite resource that is bound to this claim.", "apiVersion", "kind", "name"),
+        "writeConnectionSecretToRef": _strings("The Secret that receives the connection details.", "name"),
+    }
+
+
+def _composition_fields(update_policy: Any) -> _Schema:
+    labels = {"properties": {"matchLabels": {"type": "object", "additionalProperties": _STRING}}}
+    updates = "Whether new revisions of the Composition are applied automatically."
+    return {
+        "compositionRef": _strings("Selects the Composition by name.", "name"),
+        "compositionSelector": _strings("Selects the Composition by labels.", "matchLabels") | labels,
+        "compositionRevisionRef": _strings("Selects a revision of the Composition by name.", "name"),
+        "compositionRevisionSelector": _strings("Selects a revision of the Composition by labels.", "matchLabels")
+        | labels,
+        "compositionUpdatePolicy": _choice(updates, update_policy, "Automatic", "Manual"),
+    }
+
+
+def _strings(description: str, *names: str) -> _Schema:
+    """Return the schema of an object with required string fields."""
+    return {
+        "type": "object",
+        "description": description,
+        "required": [*names],
+        "properties": dict.fromkeys(names, _STRING),
+    }
+
+
+def _choice(description: str, default: Any, *values: str) -> _Schema:
+    return {"type": "string", "description": description, "enum": [*values]} | ({"default": default} if default else {})
+
+
+def _columns(scope: str, *, claim: bool) -> Iterator[dict[str, str]]:
+    paths = {name.upper(): f".status.conditions[?(@.type=='{name}')].status" for name in ("Synced", "Ready")}
+    if claim:
+        paths["CONNECTION-SECRET"] = ".spec.writeConnectionSecretToRef.name"
+    else:
+        paths["COMPOSITION"] = f".spec{'' if scope == 'LegacyCluster' else '.crossplane'}.compositionRef.name"
+    yield from ({"name": name, "type": "string", "jsonPath": path} for name, path in paths.items())
+    yield {"name": "AGE", "type": "date", "jsonPath": ".metadata.creationTimestamp"}
