@@ -9,7 +9,7 @@ from functools import cache, lru_cache
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from cel_expr_python.cel import Env, Expression
+    from cel_expr_python.cel import Env, Expression  # type: ignore[import-untyped]
 
 _MAX_LENGTH = 100_000
 _SERVER_ERRORS = (

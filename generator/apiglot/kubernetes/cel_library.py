@@ -10,8 +10,8 @@ from collections.abc import Callable
 from decimal import Decimal
 from typing import Any
 
-from cel_expr_python import cel
-from cel_expr_python.ext import ext_lists, ext_optional, ext_strings
+from cel_expr_python import cel  # type: ignore[import-untyped]
+from cel_expr_python.ext import ext_lists, ext_optional, ext_strings  # type: ignore[import-untyped]
 
 from apiglot.kubernetes.formats import is_request_uri, parse_ip, parse_quantity
 
