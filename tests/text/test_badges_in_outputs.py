@@ -3,10 +3,10 @@
 import json
 
 import pytest
-from click.testing import CliRunner
-
 from apiglot.cli import main
 from apiglot.pipeline.building import index_project
+from click.testing import CliRunner
+
 from tests.sources.build import KIND, v2
 
 pytestmark = pytest.mark.slow

@@ -7,7 +7,6 @@ import sys
 
 import polib
 import pytest
-
 from apiglot import Project
 from apiglot.i18n.texts import parse_reference
 
@@ -37,8 +36,8 @@ def translate_with_release(root, commit, module, document, folder):
     return marked
 
 
-@pytest.mark.parametrize(("commit", "module", "boilerplate"), [("0e8087c", "generator", 41), ("9a36c76", "apiglot", 0)])
-def test_every_translation_stays_on_the_pages(root, data, tmp_path, commit, module, boilerplate):
+@pytest.mark.parametrize(("commit", "module"), [("0e8087c", "generator"), ("9a36c76", "apiglot")])
+def test_every_translation_stays_on_the_pages(root, data, tmp_path, commit, module):
     folder = tmp_path / "project"
     marked = translate_with_release(root, commit, module, data / "openapi/kubernetes-1.36-swagger.json", folder)
 
@@ -53,7 +52,7 @@ def test_every_translation_stays_on_the_pages(root, data, tmp_path, commit, modu
         assert hidden.pop().msgid.startswith("matchPolicy ")
     paths = [parse_reference(":".join(place)) for entry in hidden for place in entry.occurrences]
     assert [path for path in paths if path.field != "metadata" and not path.owner.startswith("operations/")] == []
-    assert len(hidden) == boilerplate
+    assert len(hidden) == (41 if commit == "0e8087c" else 0)
 
     Project.load(folder).update_catalogs()
 

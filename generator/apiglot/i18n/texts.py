@@ -256,11 +256,6 @@ class Path(Record, frozen=True, kw_only=True, order=True, gc=False):
     block: int = 0
     """The position among the texts of the part, counted from 1; 0 for a UI string."""
 
-    @property
-    def stands_alone(self) -> bool:
-        """Whether no marks stand beside the text, as they do beside the description of a type, field or parameter."""
-        return bool(self.part) or self.owner.startswith("operations/")
-
     def at(self, block: int) -> Path:
         """Return the path of one block of this text."""
         return Path(owner=self.owner, field=self.field, part=self.part, block=block)

@@ -27,14 +27,6 @@ class Description(Record, frozen=True, kw_only=True):
     blocks: tuple[Block, ...] = ()
     taken: tuple[str, ...] = ()
     """The syntax that the parser consumed, in reading order: list markers, fences, the quotes of enum values."""
-    source: str = ""  # TRANSITION
-    said: frozenset[str] = frozenset()  # TRANSITION
-
-    @property  # TRANSITION
-    def marks(self):  # TRANSITION
-        from apiglot.text.inference import infer_status  # TRANSITION
-
-        return infer_status(self.source)  # TRANSITION
 
 
 def strip_internal_notes(description: str) -> str:
@@ -44,13 +36,13 @@ def strip_internal_notes(description: str) -> str:
 
 
 @lru_cache(maxsize=32_768)
-def parse_description(description: str, *, whole: bool = False) -> Description:
+def parse_description(description: str) -> Description:
     """Return the blocks of a description. The text of each block is a msgid."""
     text = normalize_text(description).strip(" \n")
     if not text:
         return Description()
     blocks, taken = _parse_blocks(convert_markup(text)) or _parse_blocks(Markup(text)) or ((), ())
-    return Description(blocks=blocks, taken=taken, source=description)
+    return Description(blocks=blocks, taken=taken)
 
 
 def _parse_blocks(markup: Markup) -> tuple[tuple[Block, ...], tuple[str, ...]] | None:

@@ -104,7 +104,6 @@ class Status(Record, frozen=True, kw_only=True):
     """The names of the required feature gates, joined by `, `."""
     immutable: bool = False
     read_only: bool = False
-    default: None = None  # TRANSITION
 
 
 @lru_cache(maxsize=32_768)
@@ -150,6 +149,3 @@ def _find_gates(sentence: str) -> str:
         return ""
     match = _GATE.search(sentence)
     return ", ".join(filter(None, match.groups())) if match else ""
-
-
-Marks = Status  # TEMP-ALIAS
