@@ -29,6 +29,9 @@ def examples(relative: str) -> Iterator[tuple[Resource, Any]]:
 
 def broken_rules(schema: dict[str, Any], value: Any, path: str = "") -> Iterator[str]:
     """The CEL rules that a value breaks, and the fields that its schema does not have."""
+    if isinstance(value, dict):
+        properties = schema.get("properties", {})
+        value = {name: each["default"] for name, each in properties.items() if "default" in each} | value
     for each in schema.get("x-kubernetes-validations", ()):
         if "oldSelf" not in each["rule"] and cel.evaluate(each["rule"], {"self": value}) is not True:
             yield f"{path}: {each['rule']}"
