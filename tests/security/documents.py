@@ -41,7 +41,7 @@ def openapi() -> dict[str, Any]:
         "values": {"$ref": "#/definitions/org.example.hostile.v1.Values"},
         "names": {"$ref": "#/definitions/org.example.hostile.v1.Names"},
     }
-    top["required"] = ["spec", "values", "names"]
+    top["required"] = ["spec"]
     top["x-kubernetes-group-version-kind"] = [_kind(GROUP, "v1", "Hostile")]
     definitions["org.example.hostile.v1.Hostile"] = top
     definitions["org.example.hostile.v1.Texts"] = texts

@@ -77,7 +77,8 @@ def _overlay(folder: Path) -> None:
     overlay = {
         "texts": texts,
         "examples": {"Texts.text20": "</code><script>pwned(130)</script>", "Texts.text21": {"<b>": ["`", "|"]}},
-        "example": f'apiVersion: {GROUP}/v1\nkind: Hostile\nx: |\n  ```\n  <script>pwned(131)</script>\n  --8<-- "/etc/passwd"\n',
+        # Only a valid manifest reaches the page.
+        "example": f'apiVersion: {GROUP}/v1\nkind: Hostile\nspec: {{}}\nmetadata:\n annotations:\n  x: |\n   ```\n   <script>pwned(131)</script>\n   --8<-- "/etc/passwd"\n',
         "links": [{"text": payload.text, "url": 'https://example.org/?"onclick="pwned(132)'} for payload in TEXTS],
     }
     path = folder / "model" / "overlay" / "hostile" / "hostile-v1.yaml"
