@@ -163,7 +163,7 @@ def test_init_in_a_project_is_refused(tmp_path: Path):
     result = CliRunner().invoke(main, ["init", str(tmp_path)])
 
     assert 3 == result.exit_code
-    assert "holds a project already" in result.stderr
+    assert "Already contains a project" in result.stderr
 
 
 def test_quiet_says_nothing_but_reports(tmp_path: Path):

@@ -6,7 +6,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
-from typing import TYPE_CHECKING, Self
+from typing import TYPE_CHECKING, Literal, Self
 
 from apiglot.config import Output, load_config
 from apiglot.errors import ConfigError
@@ -193,13 +193,21 @@ class Project(ProjectState):
                 raise ConfigError(f"unknown group of checks {part!r}; choose from {', '.join(PARTS)}", where="only")
         return run_checks(self, tuple(only) or PARTS, parallel=should_check_in_parallel(self))
 
-    def diff(self, base: str | Path, revision: str | Path | None = None, *, ack: str | Path | None = None) -> Report:
+    def diff(
+        self,
+        base: str | Path,
+        revision: str | Path | None = None,
+        *,
+        ack: str | Path | None = None,
+        stability: Literal["by-version", "stable"] | None = None,
+    ) -> Report:
         """Report API changes and affected translations, like `apiglot diff`.
 
         Args:
             base: A git revision, a source document, a project or a model directory.
             revision: The newer side, in the same forms. Default: this project's model.
             ack: A file of acknowledged changes.
+            stability: Overrides the `diff.stability` setting.
 
         Returns:
             The report, with the classified changes in `changes`.
@@ -209,7 +217,7 @@ class Project(ProjectState):
         if "" in (base, revision):
             raise ConfigError("a side of the diff is empty; pass a git revision or a path")
         before, after = sides(self, str(base), None if revision is None else str(revision))
-        return compared(before, after, self, acknowledgements(Path(ack) if ack else None))
+        return compared(before, after, self, acknowledgements(Path(ack) if ack else None), stability=stability)
 
     def build(
         self,
