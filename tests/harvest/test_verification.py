@@ -7,8 +7,10 @@ from pathlib import Path
 import polib
 import pytest
 from apiglot.cli import main
+from apiglot.harvest.markup import match_markup
 from apiglot.harvest.matching import match_description
 from apiglot.i18n.attribution import read_attributions
+from apiglot.i18n.checks.pair import Names
 from click.testing import CliRunner
 
 from tests.harvest.lanterns import Harvested
@@ -147,3 +149,22 @@ def test_a_small_change_of_the_english_is_a_change(old):
 )
 def test_an_unknown_field_is_not_glued_to_the_one_above(page):
     assert {"Keeper fills the lantern.": "Keeper наповнює ліхтар."} == Harvested(page).taken
+
+
+@pytest.mark.parametrize("text", ["LanternKeeper — це людина.", "**Доглядач — це людина.**"])
+def test_a_type_description_without_its_anchor_is_not_glued_to_the_field(text):
+    taken = Harvested(f"## LanternSpec\n\n- **keeper** (LanternKeeper)\n\n  Наповнює ліхтар.\n\n  {text}\n").taken
+
+    assert {"Keeper fills the lantern.": "Наповнює ліхтар.", "LanternKeeper is a person.": text.strip("*")} == taken
+
+
+def test_an_extra_paragraph_is_doubtful():
+    (match,) = match_description("Дека, що чекають своєї черги в гарячій печі.\n\nЩе одна примітка.", "", TRAYS, TRAYS)
+
+    assert "a paragraph that the English lacks" in match.doubt
+
+
+def test_the_spelling_of_a_name_is_not_applied_to_a_url():
+    text = "Див. https://example.com/grpc/doc"
+
+    assert text == match_markup("See gRPC at https://example.com/grpc/doc", text, Names())

@@ -227,6 +227,16 @@ class _Aligner:
                 parts.append(_BULLET.sub("", fragment.text) if fragment.split_cost else fragment.text)
         return join_sentences(part.strip() for part in parts)
 
+    def _has_extra_paragraph(self, start: int, end: int, block: Block) -> bool:
+        """Return whether joined paragraphs have enough sentences, and a better length, without the first or last."""
+        breaks = [position for position in range(start + 1, end) if not self._fragments[position].split_cost]
+        deviation = abs(_deviation(sum(self._lengths[start:end]), block))
+        return all(self._fragments[position].kind == PARAGRAPH for position in breaks) and any(
+            count_sentences(self._join(first, last)) >= count_sentences(block.text)
+            and abs(_deviation(sum(self._lengths[first:last]), block)) < deviation
+            for first, last in ((start, breaks[-1]), (breaks[0], end))
+        )
+
     def _find_doubt(self, i: int, spans: list[tuple[int, int]], margin: float) -> str:
         (start, end), block = spans[i], self._english[i]
         if start == end:
@@ -239,6 +249,8 @@ class _Aligner:
             return "the page lacks a neighboring paragraph or list item, which may be merged into this text"
         is_split = any(each.split_cost for each in (self._fragments[start], *self._fragments[end : end + 1]))
         is_joined = not all(each.split_cost for each in self._fragments[start + 1 : end])
+        if is_joined and self._has_extra_paragraph(start, end, block):
+            return "the page seems to have a paragraph that the English lacks"
         limit = _MAX_REGROUPED_DEVIATION if is_split or is_joined else _MAX_DEVIATION
         if abs(_deviation(sum(self._lengths[start:end]), block)) > limit:
             return "the page has different paragraphs, and the length of this one does not match the English"

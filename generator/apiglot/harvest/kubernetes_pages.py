@@ -220,14 +220,18 @@ class _PageReader:
                 target.append(node)
         label, path = self._resolve(name)
         text = _strip_merge_hints(extract_text(own))
+        type_text = extract_text(of_type)
+        field = self._index.find_field(self._type, name) if self._type else None
+        type_ = self._index.resolve(field[1]) if field else None
+        if type_ and not type_name and item.find("p/a[@href]") is None:
+            text, type_text = _split_type_description(text, type_.short_name)
+            type_name = type_.short_name if type_text else ""
         # A shared parameter has only a link to its description, with its name as the link text.
         if text != name:
             yield PageText(label=label, path=path, text=text)
         if type_name:
-            field = self._index.find_field(self._type, name) if self._type else None
-            type_ = self._index.resolve(field[1]) if field else None
             path = Path(owner=type_.name) if type_ and type_.name.endswith(f".{type_name}") else None
-            yield PageText(label=type_name, path=path, text=_strip_emphasis(extract_text(of_type)))
+            yield PageText(label=type_name, path=path, text=_strip_emphasis(type_text))
         yield from nested
 
 
@@ -261,6 +265,12 @@ def _skip_title(item: HtmlElement) -> list[Node]:
         if not isinstance(node, str) and node.tag in _BLOCKS:
             return nodes[position:]
     return []
+
+
+def _split_type_description(text: str, type_name: str) -> tuple[str, str]:
+    """Split off the description of an inline type that has lost its anchor. It is emphasized or starts with its name."""
+    start = re.search(rf"\n\n(?:[*`]*{re.escape(type_name)}(?![A-Za-z0-9.])|\*+[^\s*][^\n]*\*[.。]?\Z)", text)
+    return (text[: start.start()], text[start.start() :].strip()) if start else (text, "")
 
 
 def _strip_merge_hints(text: str) -> str:

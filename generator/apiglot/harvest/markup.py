@@ -50,7 +50,9 @@ def match_markup(msgid: str, translation: str, names: Names) -> str:
 
 
 def _replace_literal(pattern: re.Pattern[str], text: str, translation: str) -> str:
-    return pattern.sub(lambda _: text, translation)
+    """Replace matches, except inside a URL, where letter case matters."""
+    urls = [match.span() for match in re.finditer(r"https?://[!-~]+", translation)]
+    return pattern.sub(lambda m: m[0] if any(start < m.start() < end for start, end in urls) else text, translation)
 
 
 def _loose_pattern(name: str) -> re.Pattern[str]:
