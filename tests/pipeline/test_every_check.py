@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ast
 import json
+import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -19,6 +20,8 @@ from tests.pipeline.conftest import Apiglot
 
 SINGLE = {example.check for example in EXAMPLES}
 """Checks of one message: the tests beside EXAMPLES show that each is found there."""
+TESTED_ELSEWHERE = {"example-unchecked", "example-unused", "model-edited", "overlay-outdated", "type-undefined"}
+"""test_examples.py and test_model_edits.py plant these faults."""
 NEIGHBOURS = (
     ("List of nodes.", "Список вузлів."),
     ("list of nodes", "Перелік вузлів"),
@@ -64,6 +67,7 @@ def faulty(repository: Path) -> Path:
 
     catalogs = repository / "locales/uk/LC_MESSAGES"
     (repository / "locales/light.pot").unlink()
+    shutil.copytree(catalogs, repository / "locales/uk_UA/LC_MESSAGES")
     (catalogs / "old.po").write_text((catalogs / "common.po").read_text(encoding="utf-8"), encoding="utf-8")
     edit(catalogs / "light.po", "nplurals=3", "nplurals=1")
     edit(catalogs / "common.po", 'msgid "Whether the answer', 'msgid "If the answer')
@@ -98,7 +102,9 @@ def test_each_check_is_found_where_its_fault_is_planted(faulty: Path, apiglot: A
     found = SINGLE | by_neighbours() | ids(faulty, apiglot)
     edit(faulty / "locales/uk/LC_MESSAGES/old.po", "msgstr", "msgstrs")
 
-    assert sorted(CHECKS) == sorted(found | ids(faulty, apiglot))
+    found |= ids(faulty, apiglot)
+
+    assert set(CHECKS) == found | TESTED_ELSEWHERE
 
 
 def calls(name: str, root: Path) -> Iterator[str]:

@@ -228,12 +228,11 @@ class _Aligner:
         return join_sentences(part.strip() for part in parts)
 
     def _has_extra_paragraph(self, start: int, end: int, block: Block) -> bool:
-        """Return whether joined paragraphs have enough sentences, and a better length, without the first or last."""
+        """Return whether joined paragraphs would have enough sentences and length without the first or last."""
         breaks = [position for position in range(start + 1, end) if not self._fragments[position].split_cost]
-        deviation = abs(_deviation(sum(self._lengths[start:end]), block))
         return all(self._fragments[position].kind == PARAGRAPH for position in breaks) and any(
             count_sentences(self._join(first, last)) >= count_sentences(block.text)
-            and abs(_deviation(sum(self._lengths[first:last]), block)) < deviation
+            and _deviation(sum(self._lengths[first:last]), block) > -_MAX_REGROUPED_DEVIATION
             for first, last in ((start, breaks[-1]), (breaks[0], end))
         )
 

@@ -268,7 +268,7 @@ def _skip_title(item: HtmlElement) -> list[Node]:
 
 
 def _split_type_description(text: str, type_name: str) -> tuple[str, str]:
-    """Split off the description of an inline type that has lost its anchor. It is emphasized or starts with its name."""
+    """Split off the description of an inline type without an anchor: it is emphasized or starts with the name."""
     start = re.search(rf"\n\n(?:[*`]*{re.escape(type_name)}(?![A-Za-z0-9.])|\*+[^\s*][^\n]*\*[.。]?\Z)", text)
     return (text[: start.start()], text[start.start() :].strip()) if start else (text, "")
 

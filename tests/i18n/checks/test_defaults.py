@@ -64,6 +64,7 @@ def test_correct_translations_pass(locale, msgid, msgstr):
         ("Every 30s.", "Alle 30m.", "error number-different"),
         ("Up to 100.", "Bis ۲۰۰.", "error number-different"),
         ("Up to 10,000.", "Bis 10.", "error number-different"),
+        ("A field.", "Ein Alpha-Feld.", "warning stage-different"),
         ("Up to 7.", "Bis sieben.", "warning number-different"),
         ("Use `Warm`.", "Nimm `Heiß`.", "error code-different"),
         ("The `spec`.", "Die Spezifikation.", "warning code-different"),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -74,9 +74,11 @@ def check_meaning(pair: Pair, context: Context) -> Iterator[Hit]:
         negation = NEGATIONS.get(context.language)
         if negation and source.negations and not re.search(negation, pair.translation.lower):
             yield hit("negation-missing", word=source.negations[0][1])
+        # Most languages keep these words in Latin letters, so an added one can be found without a vocabulary.
+        yield from _check_stages(pair, {name: (name,) for name in _STAGES if name not in source.mentioned}, source)
         return
     yield from _check_negations(pair, words, source)
-    yield from _check_stages(pair, words, source)
+    yield from _check_stages(pair, words.stages, source)
     yield from _check_requirement(pair, words)
     if source.default:
         yield from _check_default(pair, words, source, context)
@@ -173,10 +175,10 @@ def _check_default(pair: Pair, words: MeaningWords, source: _Claims, context: Co
         yield hit("default-missing", word=source.default)
 
 
-def _check_stages(pair: Pair, words: MeaningWords, source: _Claims) -> Iterator[Hit]:
+def _check_stages(pair: Pair, stages: Mapping[str, tuple[str, ...]], source: _Claims) -> Iterator[Hit]:
     lower = pair.translation.lower
-    for name, stems in words.stages.items():
-        is_present = any(stem in lower and re.search(rf"(?<![a-zа-яіїє]){stem}", lower) for stem in stems)
+    for name, stems in stages.items():
+        is_present = any(stem in lower and re.search(rf"(?<![a-zа-яіїє]){stem}(?![a-z])", lower) for stem in stems)
         if is_present and name not in source.mentioned:
             yield hit("stage-different", what=f"the English does not mention {name}; the translation may be outdated")
         elif not is_present and name in source.stages:

@@ -53,7 +53,7 @@ _INTRODUCTION = """\
 `--only` with `model`, `catalogs`, `pages` or `links` to run some of the checks.
 
 Errors fail the run; warnings and notices do not. A translation gets an error only if it breaks a page or certainly
-changes a value. Drafts are checked too, and get errors only if the project publishes them.
+changes a value. Drafts and imported translations are checked too, but get errors only once they are published.
 
 The report lists possible changes of meaning before other translation warnings, and shows one finding per glossary
 term. `--verbose` and `--format json` list every finding. Some checks have a name that differs from their id. You can

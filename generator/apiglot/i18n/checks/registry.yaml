@@ -182,7 +182,8 @@ Meaning:
     severity: warning
     content: true
     name: feature-stage-different
-    trigger: Only one of the two texts mentions alpha or beta. Checked in Ukrainian and Korean only.
+    trigger: Only one of the two texts mentions alpha or beta. A missing mention is found only in Ukrainian
+      and Korean.
     fix: Update the translation to the feature stage in the English.
   strength-different:
     severity: warning
