@@ -20,7 +20,7 @@ from tests.pipeline.conftest import Apiglot
 
 SINGLE = {example.check for example in EXAMPLES}
 """Checks of one message: the tests beside EXAMPLES show that each is found there."""
-TESTED_ELSEWHERE = {"example-unchecked", "example-unused", "model-edited", "overlay-outdated", "type-undefined"}
+TESTED_ELSEWHERE = {"example-unchecked", "model-edited", "overlay-outdated", "type-undefined"}
 """test_examples.py and test_model_edits.py plant these faults."""
 NEIGHBOURS = (
     ("List of nodes.", "Список вузлів."),
@@ -65,6 +65,7 @@ def faulty(repository: Path) -> Path:
     overlay = "examples: {LanternSpec.oil: much}\n"
     (repository / "model/overlay/light/lantern-v1.yaml").write_text(overlay, encoding="utf-8")
 
+    (repository / "other.yaml").write_text("apiVersion: v1\nkind: Other\n", encoding="utf-8")
     catalogs = repository / "locales/uk/LC_MESSAGES"
     (repository / "locales/light.pot").unlink()
     shutil.copytree(catalogs, repository / "locales/uk_UA/LC_MESSAGES")
@@ -75,6 +76,7 @@ def faulty(repository: Path) -> Path:
     with (repository / "apiglot.yml").open("a", encoding="utf-8") as file:
         file.write(
             "sources: {lanterns: lanterns.json}\n"
+            "examples: [other.yaml]\n"
             "hide: [org.example.light.v1.Nothing]\n"
             "groups: [{name: nothing.example.org}]\n"
             "split: [{path: org.example.light.v1.Nothing/spec, context: field}]\n"

@@ -230,6 +230,8 @@ class _Aligner:
     def _has_extra_paragraph(self, start: int, end: int, block: Block) -> bool:
         """Return whether joined paragraphs would have enough sentences and length without the first or last."""
         breaks = [position for position in range(start + 1, end) if not self._fragments[position].split_cost]
+        if count_sentences(self._join(start, end)) <= count_sentences(block.text):
+            return False
         return all(self._fragments[position].kind == PARAGRAPH for position in breaks) and any(
             count_sentences(self._join(first, last)) >= count_sentences(block.text)
             and _deviation(sum(self._lengths[first:last]), block) > -_MAX_REGROUPED_DEVIATION
