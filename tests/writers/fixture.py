@@ -13,13 +13,19 @@ from apiglot.i18n.translations import Translations
 from apiglot.model.api import (
     BadgeOverrides,
     Body,
+    Credential,
+    Example,
     Facts,
     Link,
+    NamedText,
     PrinterColumn,
     Release,
     ReleaseChange,
     RequiredSet,
     ScaleSubresource,
+    SecurityScheme,
+    Server,
+    Source,
     Union,
     Validation,
 )
@@ -30,7 +36,7 @@ from apiglot.writers.markdown_copy import render_markdown_copy
 from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 from markdown_it import MarkdownIt
-from msgspec.structs import astuple
+from msgspec.structs import astuple, replace
 
 from tests.pages.builders import TEMPLATES, api, common, definition, field, operation, parameter, resource, response
 
@@ -59,6 +65,7 @@ SPEC = definition(
         "heat",
         "integer",
         title="Heating power",
+        examples=(Example(value=Json(42)), Example(description="For green tea.", value=Json(81))),
         minimum=11,
         exclusive_minimum=True,
         maximum=97,
@@ -96,7 +103,12 @@ KETTLE = resource(
     "Kettle",
     definition("g.v1.Kettle", field("spec", SPEC.name), description="A Kettle boils water. It whistles."),
     SPEC,
-    definition("g.v1.Lid", field("hinge", description="Lets it swing. " * 20), description="A cover."),
+    definition(
+        "g.v1.Lid",
+        field("hinge", description="Lets it swing. " * 20),
+        description="A cover.",
+        bases=("shared.v1.Base",),
+    ),
     go_import="example.org/kitchen/v1",
     short_names=("ktl",),
     categories=("appliances",),
@@ -148,12 +160,43 @@ API = api(
             group="shared",
             version="v1",
         ),
-        common(definition("shared.v1.Volts", type=parse_type("integer"), description="A voltage.", deprecated=True)),
+        common(
+            definition("shared.v1.Volts", type=parse_type("integer"), description="A voltage.", deprecated=True),
+            package="physics.v1",
+        ),
     ),
     parameters=(parameter("dryRun", description="Only pretends. " + "No water is heated at all. " * 4, max_length=29),),
     discovery=(
         operation("", "GET", "/version/", description="Reports the build."),
-        operation("", "GET", "/tea", tag="Brewing"),
+        operation(
+            "",
+            "GET",
+            "/tea",
+            tag="Brewing",
+            source="tea",
+            summary="Pour a cup",
+            servers=("https://tea.example.org",),
+            security=((Credential(scheme="caddy", scopes=("sip",)),),),
+            responses=(
+                replace(
+                    response("200", "A full cup."),
+                    headers=(field("X-Strength", description="Minutes of steeping."),),
+                    examples=(Example(name="assam", media_type="application/json", value=Json({"malty": True})),),
+                ),
+            ),
+        ),
+    ),
+    sources=(
+        Source(
+            name="tea",
+            format="openapi-v3",
+            title="Tea room",
+            description="Serves all day.",
+            license=("MIT",),
+            servers=(Server(url="https://tea.example.org", description="The counter."),),
+            security_schemes=(SecurityScheme(name="caddy", type="apiKey", location="header", parameter="X-Caddy"),),
+            tags=(NamedText(name="Brewing", description="Leaves and water."),),
+        ),
     ),
     releases=(
         Release(

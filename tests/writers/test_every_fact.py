@@ -28,6 +28,7 @@ from tests.writers.fixture import API, FORMATS, KETTLE, PAGE, SPEC, document_of,
 
 LAYOUT = [
     "anchor",
+    "former_anchor",
     "src_uri",
     "url",
     "template",
@@ -225,3 +226,8 @@ def test_a_badge_does_not_change_the_anchor_of_the_title():
     title = to_html(render(document_of(outline()), "site")[PAGE], "site").find(".//h1")
 
     assert ("kettle-v1", "Kettle v1 deprecated") == (title.get("id"), title.text_content())
+
+
+@pytest.mark.parametrize("form", FORMATS)
+def test_no_link_is_left_as_markdown_source(form):
+    assert "](" not in to_html(render(document_of(outline()), form)[PAGE], form).text_content()

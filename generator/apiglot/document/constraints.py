@@ -13,6 +13,7 @@ from typing import Any
 
 import yaml
 from msgspec import UNSET
+from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.nodes import Phrase, Rule
@@ -20,6 +21,7 @@ from apiglot.model.api import Definition, Facts, Number, Parameter, RequiredSet,
 from apiglot.model.text import parse
 from apiglot.model.text_blocks import Block, EnumTable, EnumValue
 from apiglot.model.types import Json
+from apiglot.sources.keywords import FACTS
 
 IMMUTABLE_RULES = frozenset({"self == oldSelf", "oldSelf == self"})
 _OTHER_SCALAR = re.compile(r"[yYnN]|[-+]?(?:0o[0-7]+|(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?)")
@@ -66,7 +68,7 @@ def _describe_fragment(rule: Json) -> tuple[Phrase, ...]:
     """Return the constraints of a JSON Schema fragment, or nothing if it has to be shown as code."""
     content = rule.value
     return (
-        tuple(_describe_keyword(*next(iter(content.items()))))
+        tuple(_describe_keyword(*next(iter(content.items())))) or _describe_combination(content)
         if isinstance(content, dict) and len(content) == 1
         else ()
     )
@@ -94,6 +96,34 @@ def _describe_keyword(keyword: str, content: Any) -> Iterator[Phrase]:
         case "anyOf" | "oneOf", [*branches] if all(branch.keys() == {"format"} for branch in branches):
             formats = tuple(sorted(str(branch["format"]) for branch in branches))
             yield phrases.IP_ADDRESS if formats == ("ipv4", "ipv6") else phrases.FORMATS.filled(formats=formats)
+
+
+def _describe_combination(content: Any) -> tuple[Phrase, ...]:
+    """Spell out allOf, oneOf or anyOf over plain constraints. Return nothing if a branch has any other keyword."""
+    try:
+        ((keyword, branches),) = content.items()
+        found = {"allOf": [], "oneOf": [phrases.ONE_ALTERNATIVE], "anyOf": [phrases.ANY_ALTERNATIVE]}[keyword]
+        for number, branch in enumerate(branches, 1):
+            if keyword != "allOf":
+                found.append(phrases.ALTERNATIVE.filled(number=str(number)))
+            found += _describe_branch(branch, "")
+    except (KeyError, ValueError, TypeError, AttributeError):
+        return ()
+    return tuple(found)
+
+
+def _describe_branch(schema: dict[str, Any], path: str) -> Iterator[Phrase]:
+    keywords = schema.keys() - {"properties", "required", "format"}
+    if keywords & {"description", "title", "readOnly", "deprecated", "x-kubernetes-validations"}:
+        raise KeyError
+    own = list(list_constraints(Facts(**{FACTS[key][0]: FACTS[key][1](schema[key]) for key in keywords})))
+    own += [phrases.FORMATS.filled(formats=str(schema["format"]))] if "format" in schema else []
+    own += _describe_keyword("required", schema.get("required") or None)
+    if own and path:
+        yield phrases.IN_FIELD.filled(field=path)
+    yield from own
+    for name, inner in schema.get("properties", {}).items():
+        yield from _describe_branch(inner, f"{path}.{name}" if path else name)
 
 
 def _describe_conditional_ip(first: dict[str, Any], second: dict[str, Any]) -> Phrase | None:
@@ -194,6 +224,9 @@ def _describe_values(of: Facts) -> Iterator[Phrase]:
         yield value_phrase(phrases.EXAMPLE, of.example)
     if of.nullable:
         yield phrases.NULLABLE
+    if isinstance(of, Parameter) and of.serialization != replace(of, style="", explode=None).serialization:
+        explode = () if of.explode is None else (f"explode: {Json(of.explode)}",)
+        yield phrases.SERIALIZATION.filled(style=(of.serialization[0], *explode))
 
 
 def _describe_bounds(of: Facts) -> Iterator[Phrase]:

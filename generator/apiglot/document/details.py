@@ -21,6 +21,7 @@ from apiglot.document.constraints import (
     list_rules,
     split_values,
 )
+from apiglot.document.examples import described_examples, plain_examples
 from apiglot.document.nodes import Badge, Details
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
 from apiglot.model.api import Definition, Facts, Field, Parameter
@@ -47,12 +48,17 @@ def build_details(of: Field | Definition | Parameter, resolved: tuple[ResolvedBa
     item_constraints = tuple(
         fact for each in items for fact in list_constraints(each, listed=values is None or each is not of.items)
     )
+    item_constraints += tuple(fact for each in items for fact in plain_examples(each))
     item_label = phrases.VALUES_OF_MAP_LABEL if isinstance(of.type, Map) else phrases.ITEMS_LABEL
     return Details(
         title=parse(of.title).blocks if of.title else (),
-        blocks=blocks,
+        blocks=blocks + described_examples(of),
         values=values,
-        constraints=(*list_constraints(of, listed=values is None), *describe_feature_gate(resolved)),
+        constraints=(
+            *list_constraints(of, listed=values is None),
+            *plain_examples(of),
+            *describe_feature_gate(resolved),
+        ),
         item_label=item_label if item_constraints or item_blocks else None,
         item_blocks=item_blocks,
         item_constraints=item_constraints,

@@ -24,7 +24,11 @@ from apiglot.document.nodes import (
 def add_header(page: Page) -> Page:
     """Return the page with its notices and non-empty properties."""
     notices = tuple(_list_notices(page)) if isinstance(page, ResourcePage) else ()
-    return replace(page, notices=notices, properties=tuple(each for each in _list_properties(page) if each.values))
+    return replace(
+        page,
+        notices=notices,
+        properties=tuple(each for each in (*page.properties, *_list_properties(page)) if each.values),
+    )
 
 
 def _list_notices(page: ResourcePage) -> Iterator[Notice]:
@@ -44,6 +48,7 @@ def _list_properties(page: Page) -> Iterator[Property]:
         yield from _list_resource_properties(page)
     elif isinstance(page, DefinitionPage):
         yield _code_property("group", phrases.GROUP, page.group_version)
+        yield _code_property("package", phrases.PACKAGE, page.package)
         yield _code_property("import", "import", page.go_import)
         yield _further_reading(page)
     elif isinstance(page, GroupPage):

@@ -15,7 +15,18 @@ from msgspec.structs import replace
 
 from apiglot.config import SOURCE_LANGUAGE
 from apiglot.document.mentions import Mentions
-from apiglot.document.nodes import Details, Entry, GroupPage, GroupRow, Outline, Page, Partial, Phrase, Text
+from apiglot.document.nodes import (
+    Details,
+    Entry,
+    GroupPage,
+    GroupRow,
+    OperationSection,
+    Outline,
+    Page,
+    Partial,
+    Phrase,
+    Text,
+)
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.i18n.translations import Translations
 from apiglot.model.text_blocks import map_texts, translatable
@@ -159,6 +170,12 @@ class Document:
         if isinstance(node, (GroupPage, GroupRow)):
             # `text` ignores drafts, which could not be labelled in the navigation.
             changes["title"] = self.locale.translations.text(node.title)[0]
+        elif isinstance(node, OperationSection) and node.summary:
+            (summary,) = changes["summary"]
+            if summary.state == "translated":
+                changes["title"] = node.title.filled(text=summary.text)
+            elif summary.state == "draft":  # A heading cannot have the draft label.
+                changes |= {"summary": (), "blocks": (summary, *changes.get("blocks", ()))}
         return replace(node, **changes) if changes else node
 
 

@@ -247,6 +247,16 @@ class ParameterGroup(Record, frozen=True, kw_only=True, cache_hash=True):
 
     label: Phrase
     entries: tuple[Entry, ...]
+    of_response: bool = False
+    """Whether it has the headers, body or examples of a response."""
+
+
+class Topic(Record, frozen=True, kw_only=True):
+    """A section of an API's overview, such as its servers."""
+
+    anchor: str
+    title: Phrase
+    entries: tuple[Entry, ...]
 
 
 class Setup(Record, frozen=True, kw_only=True):
@@ -265,6 +275,10 @@ class OperationSection(Record, frozen=True, kw_only=True):
     """The operationId."""
     anchor: str
     title: Phrase
+    summary: tuple[Block, ...] = ()
+    """The paragraph that `title` shows, if the author wrote a summary."""
+    facts: tuple[Phrase, ...] = ()
+    """The id, servers and authentication of a REST operation."""
     rbac_verbs: tuple[str, ...] = ()
     rbac: Phrase | None = None
     """The verbs and resource of the RBAC rule that allows the operation."""
@@ -324,6 +338,8 @@ class KindRow(Record, frozen=True, kw_only=True):
     src_uri: str
     badges: tuple[Badge, ...] = ()
     versions: tuple[VersionLink, ...] = ()
+    package: str = ""
+    """The heading that a type without a group is listed under."""
     blocks: tuple[Block, ...] = ()
 
 
@@ -434,6 +450,9 @@ class DefinitionPage(Page, frozen=True, kw_only=True):
     """A type that several kinds use."""
 
     group: str | None = None
+    package: str = ""
+    former_anchor: str = ""
+    """The anchor that the title had at a previous URL, before it showed a version."""
     version: str = ""
     group_version: str = ""
     """`meta/v1`; empty where no group is known."""
@@ -458,6 +477,8 @@ class DefinitionsPage(Page, frozen=True, kw_only=True):
 class DiscoveryPage(Page, frozen=True, kw_only=True):
     """Operations that belong to no kind: those of one tag, or the server's discovery endpoints."""
 
+    topics: tuple[Topic, ...] = ()
+    """The sections of a REST API's overview, which has no operations."""
     operations: tuple[OperationSection, ...] = ()
 
 

@@ -32,6 +32,7 @@ from apiglot.document.operation_titles import (
     title_operations,
     title_operations_by_path,
 )
+from apiglot.document.rest import RestSections
 from apiglot.document.sitemap import SiteMap
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, raw_commands, replaces_lists, resource_commands
@@ -63,6 +64,7 @@ class OperationSections:
 
     def __init__(self, api: Api, sitemap: SiteMap, badges: BadgeResolver) -> None:
         self._badges = badges
+        self._rest = RestSections(api, sitemap, badges)
         self._parameters = {parameter.key: parameter for parameter in api.parameters}
         self._sitemap = sitemap
         self._names = kubectl_names(sitemap.families)
@@ -92,8 +94,14 @@ class OperationSections:
         ordered = sorted(sections, key=lambda section: section.deprecated)
         full_texts: dict[tuple[object, ...], WholeText] = {}
         for section in sorted(ordered, key=_rank_for_full_text):
+            # A summary would stay in English here.
+            title = (
+                phrases.OTHER_OPERATION.filled(method=section.method, path=section.path)
+                if section.summary
+                else section.title
+            )
             for of in chain.from_iterable(group.entries for group in section.groups):
-                full_texts.setdefault(self._description_key(of), WholeText(operation=section.title, anchor=of.anchor))
+                full_texts.setdefault(self._description_key(of), WholeText(operation=title, anchor=of.anchor))
         return tuple(self._link_repeats(section, full_texts) for section in ordered)
 
     def _description_key(self, of: Entry) -> tuple[object, ...]:
@@ -129,7 +137,7 @@ class OperationSections:
     ) -> OperationSection:
         description = parse(own_operation_description(operation))
         badges = label_badges(self._badges.for_operation(operation), OPERATION_LABELS)
-        return OperationSection(
+        section = OperationSection(
             id=operation.id,
             anchor=anchor,
             title=phrase,
@@ -147,6 +155,7 @@ class OperationSections:
             notes=(phrases.REPLACES_LISTS,) if operation.responses and replaces_lists(operation) else (),
             setup=_SETUP if operation.responses and any("$CACERT" in each for each in commands) else None,
         )
+        return self._rest.complete(section, operation)
 
     def entry(self, parameter: Parameter, *, anchor: str = "", shared: bool = False) -> Entry:
         """Return a parameter's entry. A shared one names its partial in place of the description."""
@@ -164,12 +173,14 @@ class OperationSections:
     def _build_body(self, body: Body, operation: Operation, anchor: str) -> Entry:
         blocks = parse(body.description).blocks
         types = tuple(each for each in operation.consumes if each != "*/*")
+        media = (phrases.CONTENT_TYPES.filled(types=types),) if types else ()
+        own = self._rest.describe_payload(body)
         return Entry(
             anchor=anchor,
             name="body",
             type=self._sitemap.type_text(body.type),
             required=phrases.REQUIRED_PARAMETER if body.required else None,
-            details=Details(blocks=blocks, constraints=(phrases.CONTENT_TYPES.filled(types=types),) if types else ()),
+            details=replace(own, blocks=blocks + own.blocks, constraints=media + own.constraints),
             body_text=None if blocks else _BODIES.get(operation.action, phrases.BODY_OTHER),
         )
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator
 from itertools import chain, groupby
 
@@ -35,7 +36,8 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.object_references import ObjectReferences
 from apiglot.document.operations import OperationSections, is_inline, partial_name
-from apiglot.document.redirects import build_redirects
+from apiglot.document.overview import build_overviews, describe_tags
+from apiglot.document.redirects import build_redirects, find_former_title_anchor
 from apiglot.document.releases import CHANGES, Releases
 from apiglot.document.sections import TypeSections
 from apiglot.document.sitemap import (
@@ -78,6 +80,8 @@ def build_outline(api: Api, settings: ConfigFile | None = None, *, max_page_size
 class _OutlineBuilder:
     def __init__(self, api: Api, settings: ConfigFile, max_page_size: int) -> None:
         self._api = api
+        self._overviews = tuple(build_overviews(api))
+        self._common_names = Counter(page.definitions[0].short_name for page in api.common)
         self._contexts = split_texts(api, settings.splits)
         self._settings = settings
         self._groups = {group.name: group for group in settings.groups}
@@ -94,6 +98,7 @@ class _OutlineBuilder:
         pages: tuple[Page, ...] = (
             *self._resource_pages(),
             *self._definition_pages(),
+            *self._overviews,
             *self._discovery_pages(),
             *self._releases.pages(),
             *self._index_pages(),
@@ -185,6 +190,10 @@ class _OutlineBuilder:
     def _resource_badges(self, resource: Resource) -> tuple[Badge, ...]:
         return label_badges(self._badges.for_resource(resource), VERSION_LABELS)
 
+    def _common_title(self, common: CommonDefinition) -> str:
+        name = common.definitions[0].short_name
+        return f"{name} ({common.package})" if common.package and self._common_names[name] > 1 else name
+
     def _common_badges(self, common: CommonDefinition) -> tuple[Badge, ...]:
         return tuple(each for each in label_badges(self._badges.for_definition(common.definitions[0])) if each.warning)
 
@@ -228,7 +237,9 @@ class _OutlineBuilder:
             yield DefinitionPage(
                 src_uri=self._sitemap.page(common),
                 template="definition.md.j2",
-                title=sections[0].title,
+                title=self._common_title(common),
+                package=common.package,
+                former_anchor=find_former_title_anchor(self._api, common),
                 badges=self._common_badges(common),
                 blocks=sections[0].details.blocks,
                 group=common.group,
@@ -247,6 +258,7 @@ class _OutlineBuilder:
                 title=operations[0].tag or "Discovery",
                 label=phrases.DISCOVERY_TITLE if page == DISCOVERY else None,
                 intro=phrases.DISCOVERY_INTRO if page == DISCOVERY else None,
+                blocks=describe_tags(self._api, operations),
                 operations=self._operations.discovery(operations),
             )
 
@@ -266,7 +278,8 @@ class _OutlineBuilder:
             groups=tuple(map(_group_row, sorted(groups, key=self._rank))),
             definitions=DEFINITIONS if self._api.common else "",
             discovery=DISCOVERY if DISCOVERY in others else "",
-            tags=tuple(Link(text=rows[0].tag, src_uri=page) for page, rows in others.items() if page != DISCOVERY),
+            tags=tuple(Link(text=page.title, src_uri=page.src_uri) for page in self._overviews)
+            + tuple(Link(text=rows[0].tag, src_uri=page) for page, rows in others.items() if page != DISCOVERY),
             changes=CHANGES if self._api.releases else "",
         )
 
@@ -304,14 +317,15 @@ class _OutlineBuilder:
             title="Definitions",
             label=phrases.DEFINITIONS_TITLE,
             intro=phrases.DEFINITIONS_INTRO,
-            rows=tuple(sorted(rows, key=lambda row: (row.title, row.anchor))),
+            rows=tuple(sorted(rows, key=lambda row: (row.package, row.title, row.anchor))),
         )
 
     def _definition_row(self, common: CommonDefinition) -> KindRow:
         first = common.definitions[0]
         return KindRow(
             anchor=anchor_id(first.name),
-            title=first.short_name,
+            title=self._common_title(common),
+            package=common.package,
             badges=self._common_badges(common),
             src_uri=self._sitemap.page(common),
             blocks=parse(first.description).blocks,

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from apiglot.document.nodes import Redirect
 from apiglot.document.sitemap import INDEX, ROOT, SiteMap, folder_uri
 from apiglot.model.api import Api, Page, Resource
-from apiglot.model.paths import RESERVED, kebab, safe_segment
+from apiglot.model.paths import RESERVED, kebab, operation_stem, safe_segment, to_kebab_case
 from apiglot.model.types import (
     versionless,
 )
@@ -29,6 +29,13 @@ def build_redirects(api: Api, sitemap: SiteMap, src_uris: Iterable[str]) -> tupl
             found.setdefault(uri, target)
     pages = set(map(folder_uri, src_uris))
     return tuple(Redirect(uri=uri, target=target) for uri, target in sorted(found.items()) if uri not in pages)
+
+
+def find_former_title_anchor(api: Api, page: Page) -> str:
+    """Return the anchor that a type's title had while its group and version were unknown, or ""."""
+    name = page.definitions[0].short_name
+    was_published = any(former.stem == f"definitions/{to_kebab_case(name)}" for former in api.former)
+    return name.lower() if was_published and name.isalnum() and not name.islower() else ""
 
 
 def _from_unversioned_urls(_: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]:
@@ -76,8 +83,12 @@ def _from_removed_pages(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]
     )
     found = {versionless(page.definitions[0].name): page for page in pages}
     found |= {page.definitions[0].name: page for page in pages}
+    requests = {each.request: sitemap.page(page) for page in api.resources for each in page.operations}
+    requests |= {each.request: f"{ROOT}/{operation_stem(each)}.md" for each in api.discovery}
     for former in api.former:
-        if successor := found.get(former.type) or found.get(versionless(former.type)):
+        if former.type in requests:
+            yield f"{ROOT}/{former.stem}/", requests[former.type]
+        elif successor := found.get(former.type) or found.get(versionless(former.type)):
             yield f"{ROOT}/{former.stem}/", sitemap.page(successor)
 
 

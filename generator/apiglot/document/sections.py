@@ -98,7 +98,10 @@ class TypeSections:
 
     def _type_details(self, of: Definition) -> Details:
         details = build_details(of, self._badges.for_definition(of))
-        return replace(details, constraints=(*details.constraints, *self._removed.get(of.name, ())))
+        bases = (
+            replace(phrases.EXTENDS.filled(type=link.text), link=link) for link in map(self._sitemap.link, of.bases)
+        )
+        return replace(details, constraints=(*bases, *details.constraints, *self._removed.get(of.name, ())))
 
     def _field_details(self, field: Field, owner: Definition, badges: tuple[ResolvedBadge, ...]) -> Details:
         details = build_details(replace(field, description=own_description(field, owner)), badges)

@@ -13,7 +13,7 @@ from apiglot.document.nodes import Link, TypeText
 from apiglot.document.operation_titles import operation_anchors
 from apiglot.document.splitting import MAX_PAGE_SIZE, split_resource
 from apiglot.model.api import Api, Operation, Page, Resource
-from apiglot.model.paths import Stems, kebab, safe_segment
+from apiglot.model.paths import Stems, operation_stem
 from apiglot.model.types import (
     AnyType,
     Array,
@@ -36,7 +36,6 @@ DISCOVERY = f"{ROOT}/discovery.md"
 Family = tuple[Resource, ...]
 """The versions of one kind, the preferred one first."""
 OPERATIONS_ANCHOR = "Operations"
-_OPERATIONS = f"{ROOT}/operations"
 EXAMPLE_ANCHOR = "example"
 MORE_ANCHOR = "more-types"
 # Neither the names nor the schemas of these types explain which values they accept.
@@ -133,6 +132,11 @@ class SiteMap:
         return text
 
     def _link_type(self, type_: Type) -> TypeText:
+        match type_:
+            case Array(OneOf() as inner):
+                return TypeText(parts=(Link(text="("), *self.type_text(inner).parts, Link(text=") array")))
+            case Map(OneOf() as inner):
+                return TypeText(parts=(Link(text="map[string]("), *self.type_text(inner).parts, Link(text=")")))
         if isinstance(type_, OneOf):
             parts: list[Link] = []
             for option in type_.options:
@@ -173,6 +177,6 @@ def group_operations_by_page(api: Api) -> dict[str, tuple[Operation, ...]]:
     """Group the operations that belong to no kind by `src_uri`: one page per tag, and one for discovery."""
 
     def page(operation: Operation) -> str:
-        return f"{_OPERATIONS}/{safe_segment(kebab(operation.tag))}.md" if operation.tag else DISCOVERY
+        return f"{ROOT}/{operation_stem(operation)}.md"
 
     return {src_uri: tuple(rows) for src_uri, rows in groupby(sorted(api.discovery, key=page), key=page)}

@@ -187,6 +187,13 @@ class CommonMarkPage(PageMarkdown):
             values = f"{_wrap_facts(self.phrase(label))}{self.cell((details.values,))}"
         return f"{values}{_wrap_facts(_BREAK.join(filter(None, self._list_facts(details))))}"
 
+    def type_facts(self, details: Details) -> str:
+        """Format the same as `facts_of`, for use outside a table cell."""
+        # A Markdown link is not parsed inside an HTML block, so linked constraints get their own paragraph.
+        linked = self.constraints(each for each in details.constraints if each.link)
+        others = replace(details, constraints=tuple(each for each in details.constraints if not each.link))
+        return "\n\n".join(filter(None, (linked and f'<span class="facts">{linked}</span>', self.facts_of(others))))
+
     def _list_facts(self, details: Details) -> Iterator[str]:
         if details.title:
             yield self._strong(self.cell(details.title))

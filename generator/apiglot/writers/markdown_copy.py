@@ -10,6 +10,7 @@ import posixpath
 import textwrap
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
+from itertools import groupby
 
 from msgspec.structs import replace
 
@@ -108,6 +109,9 @@ class _Copy(PageMarkdown):
             yield from self._write_example(page.example)
         if isinstance(page, (ResourcePage, DiscoveryPage)) and page.operations:
             yield from self._write_operations(page)
+        for topic in page.topics if isinstance(page, DiscoveryPage) else ():
+            yield self._heading(topic.title, 2)
+            yield from map(self._write_entry, topic.entries)
         yield from self._write_index(page)
 
     def _write_header(self, page: Page) -> Iterator[str]:
@@ -117,7 +121,8 @@ class _Copy(PageMarkdown):
         for notice in page.notices:
             yield f"**{self.phrase(notice.title)}** {self.inline(notice.blocks)}".rstrip()
             yield self.value(notice.see_also) if notice.see_also else ""
-        yield self.phrase(page.intro) if page.intro else self.summary_inline(page.blocks)
+        describe = self.all if isinstance(page, DiscoveryPage) else self.summary_inline
+        yield self.phrase(page.intro) if page.intro else describe(page.blocks)
         if isinstance(page, SplitPage):
             yield f"{self.phrase(page.summary)} {self.filled(page.back, kind=self.link(page.kind))}"
         yield "\n".join(f"- {self.phrase(row.label)}: {self.values(row)}" for row in page.properties)
@@ -130,7 +135,9 @@ class _Copy(PageMarkdown):
     def _write_index(self, page: Page) -> Iterator[str]:
         match page:
             case GroupPage(kinds=rows) | DefinitionsPage(rows=rows):
-                yield from (_list_item(self.row_term(row), [self.summary_inline(row.blocks)]) for row in rows)
+                for package, members in groupby(rows, key=lambda row: row.package):
+                    yield self._heading(package, 2) if package else ""
+                    yield from (_list_item(self.row_term(row), [self.summary_inline(row.blocks)]) for row in members)
             case ReferencePage():
                 yield from (_list_item(self.group_term(row), [self.kind_links(row)]) for row in page.groups)
                 for src_uri in filter(
@@ -195,6 +202,7 @@ class _Copy(PageMarkdown):
             yield f"{self.code(operation.method)} {self.code(operation.path)} {self.badges(operation.badges)}".rstrip()
             yield self.rbac(operation)
             yield self.all(operation.blocks)
+            yield self.constraints(operation.facts)
             for group in operation.groups:
                 yield self.phrase(group.label)
                 yield self.parameters(group, lambda _, each: _join(map(self._write_entry, each.entries)))
