@@ -44,6 +44,6 @@ def _iter_definitions(pages: list[DefinitionPage]) -> Iterator[tuple[str, str]]:
     """Yield definitions by name. Where names repeat, all but the newest show their version."""
     newest_first = sorted(pages, key=lambda page: version_priority(page.version), reverse=True)
     seen = set()
-    for page in sorted(newest_first, key=lambda page: page.title):
+    for page in sorted(newest_first, key=lambda page: (page.package, page.title)):
         yield page.src_uri, f"{page.title} {page.version}".rstrip() if page.title in seen else ""
         seen.add(page.title)

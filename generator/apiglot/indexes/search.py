@@ -18,6 +18,7 @@ from apiglot.document.nodes import (
     ResourcePage,
     Section,
     SplitPage,
+    Topic,
 )
 from apiglot.document.texts import draft_sources
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage, Shape
@@ -61,6 +62,7 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
         older=isinstance(page, ResourcePage) and bool(page.canonical),
         entries=(
             *(_index_section(section, document) for section in getattr(page, "sections", ())),
+            *(_index_topic(topic, document) for topic in getattr(page, "topics", ())),
             *_index_operations(getattr(page, "operations", ()), document),
             *(_index_releases(page, document) if isinstance(page, ChangesPage) else ()),
         ),
@@ -128,9 +130,20 @@ def _index_operations(operations: Iterable[OperationSection], document: Document
             anchor=operation.anchor,
             text=request,
             draft_label=_label_drafts(operation.blocks, document),
-            rest=" ".join((*operation.rbac_verbs, *_iter_plain(operation.blocks))),
+            rest=" ".join(
+                (*operation.rbac_verbs, *_iter_plain(operation.blocks), *map(document.locale.phrase, operation.facts))
+            ),
             children=tuple(_index_entry(entry, document, is_field=False) for entry in own),
         )
+
+
+def _index_topic(topic: Topic, document: Document) -> SearchEntry:
+    text, rest = split_summary(
+        text for each in topic.entries for text in (each.name, *_iter_plain(each.details.blocks))
+    )
+    return SearchEntry(
+        kind="heading", name=document.locale.phrase(topic.title), anchor=topic.anchor, text=text, rest=rest
+    )
 
 
 def _iter_parameters(operation: OperationSection) -> Iterator[Entry]:
