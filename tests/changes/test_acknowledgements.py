@@ -79,3 +79,7 @@ def test_a_wrong_entry_is_refused_with_its_line(entry: str, line: int, message: 
 def test_a_file_of_another_form_is_refused(text: str):
     with pytest.raises(ConfigError):
         parse_acks(text, where="acks.yaml")
+
+
+def test_the_last_entry_can_be_deleted():
+    assert () == parse_acks("acknowledgements:\n", where="acks.yaml")

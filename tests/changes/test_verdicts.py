@@ -7,13 +7,13 @@ import yaml
 from apiglot.changes.change import EFFECTS, LEVELS
 from apiglot.changes.diff import find_changes
 
-from tests.sources.build import api, crd, text, v3
+from tests.sources.build import api, crd, document, text, v3
 
 PAIRS = Path(__file__).parent / "pairs"
 PAIR_LEVELS = {
     "error": """crd-cel-replaced crd-list-atomic-to-set crd-list-set crd-new-version-no-webhook crd-oneof-added
         crd-pattern-added crd-unserved crd-version-deleted rest-body-bound rest-first-enum rest-form-field
-        rest-response-optional""",
+        rest-response-optional rest-auth-added""",
     "warning": "crd-beta-field-removed crd-oneof-removed crd-unserved-then-deleted",
     "info": """crd-int64-stated crd-required-with-default crd-rule-on-new-field rest-allof-extracted
         rest-enum-moved-to-ref rest-read-only-required rest-response-required""",
@@ -204,6 +204,9 @@ oneOf: [STR, {type: boolean}] | oneOf: [STR, INT, {type: boolean}] | compatible 
 properties: {a: STR} | properties: {a: STR}, required: [a] | breaking | compatible
 properties: {a: STR, b: STR} | properties: {a: STR} | breaking | breaking
 properties: {a: STR} | properties: {a: STR}, discriminator: {propertyName: a} | compatible | compatible
+oneOf: [enum: [a], properties: {b: STR}] | oneOf: [properties: {b: STR}, enum: [a]] | compatible | compatible
+oneOf: [STR, properties: {a: STR}] | oneOf: [STR, properties: {b: STR}, properties: {a: STR}] | compatible | breaking
+oneOf: [STR, properties: {b: STR}, properties: {a: STR}] | oneOf: [STR, properties: {a: STR}] | breaking | compatible
 properties: {a: STR} | $ref: REF/A | compatible | compatible
 properties: {a: INT} | $ref: REF/A | breaking | breaking
 properties: {a: STR}, required: [a] | $ref: REF/A | compatible | breaking
@@ -236,3 +239,39 @@ def test_a_rest_change_in_each_direction(old, new, in_request, in_response, name
     ]
 
     assert [in_request, in_response] == effects
+
+
+OPERATION_CHANGES = """
+security: [key: []] | security: [renamed: []] | compatible
+security: [key: []] | security: [key: [], oauth: [read]] | compatible
+security: [key: [], {}] | security: [key: []] | breaking
+security: [oauth: [read]] | security: [oauth: [read, write]] | breaking
+security: [oauth: [read, write]] | security: [oauth: [read]] | compatible
+servers: [url: /v1/] | servers: [{url: '/{v}', variables: {v: {default: v2, enum: [v1, v2]}}}] | compatible
+servers: [url: /v1] | servers: [url: /v2] | breaking
+responses: {'200': {headers: {ETag: {schema: STR}}}} | responses: {'200': {headers: {etag: {schema: STR}}}} | compatible
+responses: {'200': {headers: {ETag: {schema: STR}}}} | responses: {'200': {}} | breaking
+responses: {'200': {}} | responses: {'201': {}} | breaking
+"""
+
+
+def operation_api(source, section="paths"):
+    schemes = schema(
+        "key: {type: apiKey, in: header, name: X-Key}, renamed: {type: apiKey, in: header, name: x-key}",
+        "oauth: {type: oauth2, flows: {password: {tokenUrl: /token, scopes: {read: Read, write: Write}}}}",
+    )
+    operations = {"/lamps": {"post": schema(source)}}
+    return api(document({"openapi": "3.1.0", "components": {"securitySchemes": schemes}, section: operations}))
+
+
+@pytest.mark.parametrize(("old", "new", "expected"), parse_table(OPERATION_CHANGES))
+def test_a_change_to_an_operation(old, new, expected):
+    assert expected == worst_effect(find_changes(operation_api(old), operation_api(new)))
+
+
+def test_the_body_of_a_webhook_is_judged_like_a_response():
+    body = "requestBody: {content: {application/json: {schema: {properties: {a: STR}, required: [%s]}}}}"
+    required, optional = (operation_api(body % each, "webhooks") for each in ("a", ""))
+
+    assert "breaking" == worst_effect(find_changes(required, optional))
+    assert "compatible" == worst_effect(find_changes(optional, required))

@@ -37,7 +37,8 @@ class Ack(Record, frozen=True, kw_only=True):
 class AckFile(Record, frozen=True, kw_only=True):
     """An acknowledgement file."""
 
-    acknowledgements: tuple[Ack, ...]
+    acknowledgements: tuple[Ack, ...] | None
+    """None once the last entry has been deleted."""
 
 
 class Acknowledged(Record, frozen=True, kw_only=True):
@@ -78,7 +79,7 @@ def parse_acks(text: str, *, where: str) -> tuple[Ack, ...]:
     Raises:
         ConfigError: An entry is incomplete, duplicated, or has an unknown key or rule.
     """
-    acks = record(text, AckFile, where=where, error=ConfigError).acknowledgements
+    acks = record(text, AckFile, where=where, error=ConfigError).acknowledgements or ()
     for number, ack in enumerate(acks):
         if problem := _find_problem(ack, acks[:number]):
             raise located(problem, text, f"/acknowledgements/{number}", where=where, error=ConfigError)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from apiglot.changes.alternatives import align_alternatives
 from apiglot.changes.causes import hide_implied_changes
 from apiglot.changes.change import Change, change_order
 from apiglot.changes.constraints import compare_descriptions
@@ -29,7 +30,7 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     """
     if base == revision:
         return
-    models = ModelPair(base, revision)
+    models = ModelPair(align_alternatives(base, revision), revision)
     steps = (
         compare_resources,
         compare_conversions,

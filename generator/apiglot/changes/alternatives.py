@@ -1,0 +1,74 @@
+"""Align the numbers of inline alternatives.
+
+The importer names an untitled `oneOf` or `anyOf` branch by position, as in `Payment.option2`. Without alignment,
+inserting or moving a branch would compare unrelated schemas with each other.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from itertools import chain, count
+from typing import Any
+
+from msgspec import Struct
+from msgspec.structs import asdict
+
+from apiglot.model.api import Api, Definition
+from apiglot.model.types import Array, Map, OneOf, Ref
+
+_NUMBERED = re.compile(r"(.+)\.option\d+")
+
+
+def align_alternatives(base: Api, revision: Api) -> Api:
+    """Return the base with its alternatives renumbered after their counterparts in the revision."""
+    old, new = _group_alternatives(base), _group_alternatives(revision)
+    for owner in sorted(new):
+        if renames := _match(owner, old[owner], new[owner]):
+            base = _rename(base, renames)
+            old = _group_alternatives(base)
+    return base
+
+
+def _group_alternatives(api: Api) -> defaultdict[str, dict[str, set[object]]]:
+    """Map each owner to the names of its alternatives, and those to the features that tell them apart."""
+    groups: defaultdict[str, dict[str, set[object]]] = defaultdict(dict)
+    for each in api.definitions():
+        if match := _NUMBERED.fullmatch(each.name):
+            fields = ((field.name, value) for field in each.fields for value in (None, *field.enum))
+            groups[match[1]][each.name] = {each.type, each.pattern, *each.enum, *fields}
+    return groups
+
+
+def _match(owner: str, old: dict[str, set[object]], new: dict[str, set[object]]) -> dict[str, str]:
+    if old == new:
+        return {}
+    names: dict[str, str] = {}
+    for _, _, before, after in sorted((len(old[a] ^ new[b]), a != b, a, b) for a in old for b in new):
+        if before not in names and after not in names.values():
+            names[before] = after
+    candidates = chain(sorted(old), (f"{owner}.option{number}" for number in count(1)))
+    for before in sorted(old.keys() - names.keys()):
+        names[before] = next(each for each in candidates if each not in names.values())
+    return {before: after for before, after in names.items() if before != after}
+
+
+def _rename(value: Any, renames: dict[str, str]) -> Any:
+    """Rename definitions, those nested in them and all references to them, anywhere in a record."""
+
+    def convert(name: str) -> str:
+        return next((new + name[len(old) :] for old, new in renames.items() if f"{name}.".startswith(f"{old}.")), name)
+
+    match value:
+        case Ref(name):
+            return Ref(convert(name))
+        case OneOf(options):
+            return OneOf(_rename(options, renames))
+        case Array(inner) | Map(inner):
+            return type(value)(_rename(inner, renames))
+        case tuple():
+            return tuple(_rename(each, renames) for each in value)
+        case Struct():
+            attributes = {key: _rename(each, renames) for key, each in asdict(value).items()}
+            return type(value)(**attributes | ({"name": convert(value.name)} if isinstance(value, Definition) else {}))
+    return value
