@@ -29,7 +29,11 @@ _MAX_COMBINATIONS = 2**14
 _ANNOTATIONS = frozenset(
     {"$comment", "$id", "$schema", "discriminator", "examples", "xml", "x-kubernetes-selectable-fields"}
 )
-_IMPLIED_KEYWORDS = {"additionalProperties": (True, {}), "writeOnly": (False,), "allowEmptyValue": (False,)}
+_IMPLIED_KEYWORDS: dict[str, tuple[Any, ...]] = {
+    "additionalProperties": (True, {}),
+    "writeOnly": (False,),
+    "allowEmptyValue": (False,),
+}
 
 
 class Context(NamedTuple):

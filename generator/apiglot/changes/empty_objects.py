@@ -22,7 +22,7 @@ def define_empty_objects(own: dict[str, Definition], other: Mapping[str, Definit
 
     Returns the name of each added definition, with that of the definition that contains it.
     """
-    owners = {}
+    owners: dict[str, str] = {}
 
     def define(holder: _Holder, other_type: Type, owner: str) -> _Holder:
         leaf, depth = other_type, 0

@@ -101,7 +101,8 @@ class Index:
             if location.direction:
                 inputs, outputs = (received, sent) if operation.webhook else (sent, received)
                 inputs += (operation.body, *(self.parameters[key] for key in operation.parameters))
-                outputs += (part for each in operation.responses for part in (each, *each.headers))
+                outputs += operation.responses
+                outputs += (header for each in operation.responses for header in each.headers)
         requests = self._find_reachable(sent, skip=lambda field: field.read_only)
         responses = self._find_reachable(received, skip=lambda field: WRITE_ONLY in field.other_rules)
         return {

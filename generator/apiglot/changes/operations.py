@@ -181,7 +181,8 @@ def _compare_serialization(base: Parameter, revision: Parameter, location: Locat
     is_collection = isinstance(location.context.old.type, Array | Map | Object)
     adjustment = "equivalent" if old == new or (old[0] == new[0] and not is_collection) else ""
     operands = (f"{style}, exploded" if explode else style for style, explode in (old, new))
-    yield location.create_change("serialization-changed", *operands, adjustment=adjustment)
+    change = location.create_change("serialization-changed", *operands, adjustment=adjustment)
+    yield replace(change, level="hidden") if old == new else change
 
 
 def _media_type_row(attribute: str) -> Comparison:

@@ -29,6 +29,8 @@ _IMPLIED_FORMATS = {"integer": "int64", "number": "double", "string": "password"
 def compare_definitions(base: Definition, revision: Definition, models: ModelPair) -> Iterator[Change]:
     """Yield the changes to a definition that both models contain."""
     location = models.locate_definition(base.name)
+    if base.name.startswith("operations.") and not (base.fields or location.direction or location.used_by):
+        return  # It only heads the page of an operation's inline types. The operation reports the change.
     old, new = location.context.old, location.context.new
     rows = ((("kinds",), models.compare_registrations), (("name", "type", "bases", "heading", "since", "fields"), None))
     comparer = SchemaComparer()
@@ -86,7 +88,10 @@ class SchemaComparer:
         effective = self.compare_structure(location)
         others = list(compare_records(base, revision, location, (*((names, None) for names, _ in FACTS), *rows)))
         kept = [each for each in written if each in effective or each in others or each.rule in TEXT_RULES]
-        return [*kept, _summarize(location, *map(str, types), [each for each in effective if each not in kept])]
+        return [
+            *kept,
+            _summarize(location, str(types[0]), str(types[1]), [each for each in effective if each not in kept]),
+        ]
 
     def compare_structure(self, location: Location) -> list[Change]:
         """Return the differences between two resolved schemas, except texts and changes of spelling."""
