@@ -63,6 +63,7 @@ def test_most_unchanged_words_are_taken(data, releases, api, pages, state, targe
     if pages == "uk":
         findings = check_locale_catalogs([Catalog(domain="api", locale="uk", entries=tuple(entries.values()))], context)
         warnings = [finding for finding in findings if finding.severity != "notice"]
+        assert {"doubtful"} == {each.state for each in entries.values() if "FieldValueобов" in each.msgstr}
         assert len(warnings) <= 150
         assert sum(each.check == "negation-missing" and "unless" in each.advice for each in warnings) >= 2
         assert {"length-unusual", "meaning-reversed"} <= {each.check for each in warnings}

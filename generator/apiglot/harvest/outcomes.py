@@ -26,6 +26,7 @@ from apiglot.model.api import Api
 _WORD = re.compile(r"[^\W\d_]+")
 _FUNCTION_WORD = re.compile(r"\b(?:the|is|are|of|that|be|for|this|will|to)\b(?![-/])", re.IGNORECASE)
 _LEADING_NAME = re.compile(r"`?([A-Za-z][A-Za-z0-9]*)`?(?![\w.-])")
+_QUOTED_VALUE = re.compile(r'"([A-Z][a-z]+[A-Z][A-Za-z]*)"')
 _ENGLISH_SHARE = 0.85
 """A text with this share of its words in the English is untranslated, perhaps from another release."""
 _MIN_ENGLISH_WORDS = 4
@@ -180,6 +181,8 @@ def _compare_content(translation: str, english: str) -> str:
         "\"\"|''|/[\"']", translation
     ):
         return "an asterisk of the English is missing, probably because the page read it as emphasis"
+    if lost := [value for value in _QUOTED_VALUE.findall(english) if value not in translation]:
+        return f'the value "{lost[0]}" is missing or translated'
     ratio = (weighted_length(MaskedText(translation).prose) + _SMOOTHING) / (MaskedText(english).length + _SMOOTHING)
     extra = len(sentences) - count_sentences(english)
     if extra > 0 and ratio > _MAX_GROWTH:

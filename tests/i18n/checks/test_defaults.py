@@ -65,6 +65,7 @@ def test_correct_translations_pass(locale, msgid, msgstr):
         ("Up to 100.", "Bis ۲۰۰.", "error number-different"),
         ("Up to 10,000.", "Bis 10.", "error number-different"),
         ("A field.", "Ein Alpha-Feld.", "warning stage-different"),
+        ('Use "ValueRequired".', 'Nimm "Valuenötig".', "warning identifier-missing"),
         ("Up to 7.", "Bis sieben.", "warning number-different"),
         ("Use `Warm`.", "Nimm `Heiß`.", "error code-different"),
         ("The `spec`.", "Die Spezifikation.", "warning code-different"),

@@ -127,7 +127,7 @@ def _must_keep(name: str, msgid: str, context: Context) -> bool:
     is_subject = _FIRST_WORD.findall(msgid)[0] == name
     if context.house_style:
         return not (is_subject and name[0].lower() + name[1:] in names.fields and name not in names.kinds)
-    return not is_subject and (name in names.fields or name in names.gates or "." in name)
+    return not is_subject and (name in names.fields or name in names.gates or "." in name or f'"{name}"' in msgid)
 
 
 def _is_mentioned(name: str, text: str) -> bool:

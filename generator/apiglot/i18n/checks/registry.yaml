@@ -234,7 +234,7 @@ Code, names and numbers:
     severity: warning
     content: true
     message: '{name} is missing; keep API names untranslated'
-    trigger: A field name, dotted name or feature gate is missing. The house style also requires kinds, other
+    trigger: A field name, dotted name, quoted CamelCase value or feature gate is missing. The house style also requires kinds, other
       CamelCase words and the field name that starts a description.
     fix: Copy the name from the English.
   identifier-added:
