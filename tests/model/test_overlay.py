@@ -113,6 +113,7 @@ def test_what_no_overlay_names_is_the_same_record():
         (CSI_DRIVER, "example: 'kind: Pod'", "must have apiVersion: storage.k8s.io/v1, kind: CSIDriver"),
         (CSI_DRIVER, "example: '['", "/example: the manifest is not YAML"),
         (CSI_DRIVER, "text: {}", "unknown key 'text'; did you mean texts?"),
+        (CSI_DRIVER, "badges:\n  A: {}\n  B: {stage: ga}", ":3#/badges/B/stage: 'ga' is not one of alpha, beta"),
         ("overlay/a.txt", "{}", "model/overlay/a.txt: not an overlay"),
     ],
 )

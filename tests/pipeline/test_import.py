@@ -201,7 +201,7 @@ def test_stdin_is_a_document(project: Path, root: Path, apiglot: Apiglot):
         ("other.json", '{"name": "no API"}', "other.json"),
         ("empty.yaml", "", "empty.yaml"),
         ("list.json", "[1, 2]", "list.json"),
-        ("new.json", '{"openapi": "3.1.0", "info": {"title": "t", "version": "1"}, "paths": {}}', "3.1"),
+        ("new.json", '{"openapi": "4.0.0", "info": {"title": "t", "version": "1"}, "paths": {}}', "4.0"),
     ],
 )
 def test_a_bad_document_gets_one_line_and_changes_nothing(

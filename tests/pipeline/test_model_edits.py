@@ -228,11 +228,13 @@ def test_yml_files_are_read_and_keep_their_extension(lamp):
 
 def test_an_overlay_is_flagged_until_it_is_reviewed(lamp):
     lamp.write(OVERLAY, "texts: {Lamp.spec.watts: The power.}\n")
+    lamp.commit()
     shutil.copy(SPECS / "edits/lamp-deprecated.yaml", lamp.root / "lamp.yaml")
 
     assert "the source description of Lamp.spec.watts changed" in lamp.run("import")
     lamp.run("import")
 
+    assert "use lumens" in lamp.run("diff", "HEAD")
     assert "use lumens" in lamp.check()["overlay-outdated"]
     lamp.edit(OVERLAY, f"  Lamp.spec.watts: {WATTS}\n", "")
     assert {} == lamp.check()

@@ -100,4 +100,4 @@ def test_only_v3_states_defaults_and_only_v2_enums():
 
     assert Counter(enum=106, default=0) == counts(imported(V2).api)
     assert 0 == counts(v3())["enum"]
-    assert counts(v3())["default"] > 400
+    assert 22 == counts(v3())["default"]  # The other 400 or so are Go zero values.

@@ -60,7 +60,7 @@ def convert_data(data: Any, type_: type[_Record]) -> _Record:
     try:
         return msgspec.convert(data, type_, dec_hook=_decode_custom_type)
     except msgspec.ValidationError as problem:
-        pointer, message = _explain_error(str(problem), type_)
+        pointer, message = _explain_error(str(problem), type_, data)
     except RecursionError:
         pointer, message = "", "nests too deep; write it flatter"
     raise ConversionError(message, pointer) from None
@@ -84,12 +84,25 @@ def _decode_custom_type(type_: type, value: Any) -> Any:
     raise ValueError(f"{value!r} is not a type; write string, integer(int32), []string or a definition's full name")
 
 
-def _explain_error(message: str, type_: type[Record]) -> tuple[str, str]:
+def _find_failing_key(data: Any, section: str, type_: type[Record]) -> str:
+    """Return the key of the first invalid entry in a top-level mapping."""
+    for key, value in data[section].items():
+        try:
+            msgspec.convert({section: {key: value}}, type_, dec_hook=_decode_custom_type)
+        except msgspec.ValidationError as problem:
+            if _PLACE.search(str(problem)):
+                return str(key)
+    return "..."
+
+
+def _explain_error(message: str, type_: type[Record], data: Any) -> tuple[str, str]:
     """Translate a msgspec error into a pointer and a message for users."""
     place = _PLACE.search(message)
     steps = [index or name for index, name in _STEP.findall(place[1])] if place else []
     message = message[: place.start()] if place else message
     # msgspec does not say which key of a mapping it means.
+    if steps[1:2] == ["..."]:
+        steps[1] = _find_failing_key(data, steps[0], type_)
     pointer = "".join(f"/{escape_pointer(step)}" for step in takewhile(lambda step: step != "...", steps))
     if unknown := _UNKNOWN.match(message):
         key = unknown[1]

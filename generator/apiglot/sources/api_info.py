@@ -18,6 +18,7 @@ from apiglot.sources.references import Resolver
 _INFO_KEYS = {"title", "version", "summary", "description", "contact", "license", "termsOfService"}
 _FLOW_KEYS = {"authorizationUrl", "tokenUrl", "refreshUrl", "scopes"}
 _SCHEME_KEYS = {"type", "description", "name", "in", "scheme", "bearerFormat", "openIdConnectUrl", "flows", "flow"}
+_SCHEME_TYPES = ("apiKey", "http", "mutualTLS", "oauth2", "openIdConnect")
 _SWAGGER_FLOWS = {"application": "clientCredentials", "accessCode": "authorizationCode"}
 
 
@@ -113,6 +114,10 @@ class InfoReader:
             flows.append(_read_flow(flow, stated, here))
         if flow := _string(data, "flow"):
             flows.append(_read_flow(_SWAGGER_FLOWS.get(flow, flow), data, at))
+        if data.get("type") not in (*_SCHEME_TYPES, "basic"):
+            self._context.notes.warn(
+                f"{at.where}: the type of the security scheme {name} must be one of {', '.join(_SCHEME_TYPES)}"
+            )
         is_basic = data.get("type") == "basic"
         return SecurityScheme(
             name=name,

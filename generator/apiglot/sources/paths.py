@@ -82,7 +82,8 @@ def choose_tag(operation: Operation, *, kubernetes: bool = True) -> str:
         return operation.tag or "Webhooks"
     if kubernetes and _DISCOVERY_PATH.match(operation.path):
         return ""
-    return operation.tag or _PREFIX.sub("", operation.path, count=1).partition("/")[0].strip("{}") or operation.path
+    segment = _PREFIX.sub("", operation.path, count=1).partition("/")[0].strip("{}")
+    return operation.tag or segment.replace(".well-known", "well-known") or "Root"
 
 
 Uses = list[tuple[PathParts, Operation]]
