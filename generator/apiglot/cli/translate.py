@@ -31,7 +31,7 @@ if TYPE_CHECKING:
 @click.option("--max-tokens", type=click.IntRange(1), help="The maximum length of a reply. Default: the server's.")
 @click.pass_obj
 def translate(
-    run: Run, locale: str, domains: tuple[str, ...], kinds: tuple[str, ...], *, dry_run: bool, **options: Any
+    run: Run, /, locale: str, domains: tuple[str, ...], kinds: tuple[str, ...], *, dry_run: bool, **options: Any
 ) -> None:
     """Draft missing translations with a language model.
 

@@ -29,7 +29,7 @@ from apiglot.cli.printing import print_plan, summarize_plan
 @click.option("--unverified", is_flag=True, help="With --accept: include proposals whose English original is unknown.")
 @click.option("--export-glossary", is_flag=True, help="Also write each glossary as glossary.tbx, for Weblate.")
 @click.pass_obj
-def update(run: Run, *, export_glossary: bool, **options: Any) -> None:
+def update(run: Run, /, *, export_glossary: bool, **options: Any) -> None:
     """Update the POT and PO files from the model.
 
     \b

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from contextlib import suppress
+from typing import Any
 
 import msgspec
 from msgspec.structs import replace
@@ -75,7 +76,7 @@ def _parse_forms(text: str, entry: Entry) -> list[str]:
     """Return the msgstrs in an answer, without the code fence or the JSON that models like to wrap them in."""
     fenced = _FENCE.fullmatch(text)
     text = fenced[1].strip() if fenced else text
-    value: object = text
+    value: Any = text
     if entry.msgid_plural or (text.startswith(('"', "{", "[")) and text[0] != entry.msgid[0]) or '"text":' in text:
         with suppress(msgspec.DecodeError):
             value = msgspec.json.decode(text)
