@@ -13,18 +13,18 @@ from apiglot.config import (
     Group,
     Ignore,
     Locale,
+    compile_globs,
     find_project,
-    hidden,
     load_config,
-    parsed_config,
+    parse_config,
 )
 from apiglot.errors import ConfigError
-from apiglot.model.jsonschema import schema
+from apiglot.model.jsonschema import build_schema
 
 
 @pytest.mark.parametrize("text", ["", "# nothing yet\n", "{}"])
 def test_an_empty_file_states_the_defaults(text: str):
-    config = parsed_config(text)
+    config = parse_config(text)
 
     assert ConfigFile() == config
     assert ("en",) == config.locale_codes
@@ -32,7 +32,7 @@ def test_an_empty_file_states_the_defaults(text: str):
 
 
 def test_every_key_is_read():
-    config = parsed_config("""
+    config = parse_config("""
         title: Storage
         locales: [en, no, {code: ko, name: 한국어}]
         sources: {z: b.json, kubernetes: a.json}
@@ -101,20 +101,20 @@ def test_every_key_is_read():
 )
 def test_what_does_not_fit_has_a_line_a_pointer_and_advice(text: str, message: str):
     with pytest.raises(ConfigError) as refused:
-        parsed_config(text)
+        parse_config(text)
 
     assert message in str(refused.value)
 
 
 @pytest.mark.parametrize("code", ["uk", "pt-BR", "zh_Hant", "no", "crh", "szl", "abc", PSEUDO_LOCALE])
 def test_a_code_that_a_language_has_or_may_have_is_no_fault(code: str):
-    assert ("en", code) == parsed_config(f"locales: [en, '{code}']").locale_codes
+    assert ("en", code) == parse_config(f"locales: [en, '{code}']").locale_codes
 
 
 def test_every_code_of_two_letters_that_babel_names_is_one():
     codes = sorted(code for code in babel.Locale("en").languages if len(code) == 2 and code != "en")
 
-    assert ("en", *codes) == parsed_config(f"locales: [en, {', '.join(map(repr, codes))}]").locale_codes
+    assert ("en", *codes) == parse_config(f"locales: [en, {', '.join(map(repr, codes))}]").locale_codes
 
 
 def test_a_project_is_found_from_a_folder_inside_it(tmp_path: Path):
@@ -159,17 +159,17 @@ def test_a_file_that_is_not_utf_8_is_a_config_error(tmp_path: Path):
 
 
 def test_globs_hide_definitions_and_fields():
-    hides = hidden(("io.k8s.api.core.v1.Pod*", "*.managedFields"))
+    hides = compile_globs(("io.k8s.api.core.v1.Pod*", "*.managedFields"))
 
     assert hides("io.k8s.api.core.v1.PodSpec")
     assert hides("io.k8s.ObjectMeta.managedFields")
     assert not hides("io.k8s.api.core.v1.podSpec")
     assert not hides("io.k8s.api.core.v1.ObjectMeta")
-    assert not hidden(())("anything")
+    assert not compile_globs(())("anything")
 
 
 def test_the_schema_takes_a_locale_as_a_code_or_a_mapping():
-    found = json.loads(schema(ConfigFile))
+    found = json.loads(build_schema(ConfigFile))
 
     assert [{"$ref": "#/$defs/Locale"}, {"type": "string"}] == found["properties"]["locales"]["items"]["anyOf"]
     assert "Maps a name to a file" in found["properties"]["sources"]["description"]
@@ -178,8 +178,8 @@ def test_the_schema_takes_a_locale_as_a_code_or_a_mapping():
 def test_types_of_kubernetes_lead_to_its_reference_unless_the_project_links_them():
     name = "io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta"
 
-    by_default = parsed_config("").definition_links[name]
-    own = parsed_config(f"links: {{{name}: https://example.com/meta}}").definition_links[name]
+    by_default = parse_config("").definition_links[name]
+    own = parse_config(f"links: {{{name}: https://example.com/meta}}").definition_links[name]
 
     assert by_default.startswith("https://kubernetes.io/docs/reference/")
     assert by_default.endswith("/#ObjectMeta")

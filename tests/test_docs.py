@@ -2,7 +2,7 @@
 
 import apiglot
 from apiglot.cli import main
-from apiglot.config import parsed_config
+from apiglot.config import parse_config
 from click.testing import CliRunner
 
 from tools.reference_pages import EXAMPLE_SETTINGS, render_pages
@@ -14,7 +14,7 @@ def test_the_reference_pages_are_current():
 
 
 def test_the_example_settings_are_valid():
-    assert parsed_config(EXAMPLE_SETTINGS.read_text(encoding="utf-8")).title == "Lamp API"
+    assert parse_config(EXAMPLE_SETTINGS.read_text(encoding="utf-8")).title == "Lamp API"
 
 
 def test_no_help_summary_is_cut_off_at_80_columns():

@@ -6,11 +6,11 @@ import re
 from pathlib import Path
 
 import pytest
-from apiglot.config import parsed_config
+from apiglot.config import parse_config
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.glossary import COLUMNS
 from apiglot.i18n.grammar import MODIFIERS
-from apiglot.i18n.po import catalog
+from apiglot.i18n.po import read_po
 
 LOCALES = ("en", "uk", "ko")
 CODE = re.compile(r"```(\w+)[^\n]*\n(.*?)```", re.DOTALL)
@@ -47,12 +47,12 @@ def test_settings_in_the_guide_are_valid(guide: str):
     shown = [code for kind, code in CODE.findall(guide) if kind == "yaml"]
 
     assert 2 == len(shown)
-    assert parsed_config(shown[0]).split
-    assert parsed_config(shown[1]).checks.ignore
+    assert parse_config(shown[0]).split
+    assert parse_config(shown[1]).checks.ignore
 
 
 def test_messages_in_the_guide_are_valid(guide: str):
-    shown = [catalog(code.encode(), "guide.po", "storage") for kind, code in CODE.findall(guide) if kind == "po"]
+    shown = [read_po(code.encode(), "guide.po", "storage") for kind, code in CODE.findall(guide) if kind == "po"]
 
     assert [1, 1, 1] == [len(found.entries) for found in shown]
     assert ["", "This field is mutable.", ""] == [found.entries[0].previous for found in shown]

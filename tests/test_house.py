@@ -16,7 +16,6 @@ from typing import Any
 import pytest
 from apiglot.cli import main
 
-
 ROOT = Path(__file__).parent.parent
 DOCUMENTS = ("README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md")
 MACHINE_PATH = re.compile(r"(?<![\w.$}~/])/(?:work|root|opt)/\w|\.\./shared\b")

@@ -11,19 +11,28 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import OutputError
-from apiglot.tree import Plan, apply, generated, locked, output_error, plan, read_tree, whole_folders
+from apiglot.file_plan import (
+    Plan,
+    apply_plan,
+    convert_os_error,
+    is_generated_page,
+    own_directories,
+    plan_files,
+    read_tree,
+)
+from apiglot.locking import lock_project
 from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.model.apis import unhurried
 
-EVERYTHING = whole_folders("")
+EVERYTHING = own_directories("")
 PAGE = b"---\ngenerated_by: apiglot\n---\n# Pod\n"
 
 
 def write(root: Path, files: dict[str, str]) -> None:
     """Bring files to disk as apiglot does when all of them are its own."""
-    apply(plan(files, read_tree(root), EVERYTHING), root)
+    apply_plan(plan_files(files, read_tree(root), EVERYTHING), root)
 
 
 def refusal(files: dict[str, str], root: Path) -> str:
@@ -33,7 +42,7 @@ def refusal(files: dict[str, str], root: Path) -> str:
 
 
 def test_a_plan_names_what_is_added_changed_and_removed():
-    found = plan({"a": "1", "b": "2", "c": "3"}, {"b": b"old", "c": b"3", "d": b""}, EVERYTHING)
+    found = plan_files({"a": "1", "b": "2", "c": "3"}, {"b": b"old", "c": b"3", "d": b""}, EVERYTHING)
 
     assert [("a", b"1")] == [(file.path, file.content) for file in found.added]
     assert [("b", b"2")] == [(file.path, file.content) for file in found.changed]
@@ -46,31 +55,31 @@ def test_a_plan_names_what_is_added_changed_and_removed():
     st.dictionaries(st.sampled_from("abcd"), st.text(max_size=2)), st.dictionaries(st.sampled_from("abcd"), st.binary())
 )
 def test_a_plan_is_what_lies_between_two_trees(desired: dict[str, str], existing: dict[str, bytes]):
-    found = plan(desired, existing, EVERYTHING)
+    found = plan_files(desired, existing, EVERYTHING)
     result = {path: content for path, content in existing.items() if path not in found.removed}
     result |= {file.path: file.content for file in (*found.added, *found.changed)}
 
     assert {path: text.encode() for path, text in desired.items()} == result
-    assert not plan(desired, result, EVERYTHING)
+    assert not plan_files(desired, result, EVERYTHING)
 
 
 def test_planning_after_applying_is_empty(tmp_path: Path):
     files = {"en/reference/pod.md": "é", "en/_partials/a.md": "", "b": "x"}
     write(tmp_path, files)
 
-    assert Plan(unchanged=3) == plan(files, read_tree(tmp_path), EVERYTHING)
+    assert Plan(unchanged=3) == plan_files(files, read_tree(tmp_path), EVERYTHING)
 
 
 def test_what_is_not_ours_is_neither_removed_nor_overwritten():
     existing = {"guide.md": b"# Guide\n", "pod.md": PAGE}
 
-    assert ("pod.md",) == plan({}, existing, generated).removed
+    assert ("pod.md",) == plan_files({}, existing, is_generated_page).removed
     with pytest.raises(OutputError, match=r"^guide\.md: stands in the way and was not written by apiglot; move"):
-        plan({"guide.md": "x"}, existing, generated)
+        plan_files({"guide.md": "x"}, existing, is_generated_page)
 
 
 def test_a_file_of_ours_that_is_as_it_should_be_needs_no_mark():
-    assert not plan({"guide.md": "# Guide\n"}, {"guide.md": b"# Guide\n"}, generated)
+    assert not plan_files({"guide.md": "# Guide\n"}, {"guide.md": b"# Guide\n"}, is_generated_page)
 
 
 @pytest.mark.parametrize(
@@ -85,11 +94,11 @@ def test_a_file_of_ours_that_is_as_it_should_be_needs_no_mark():
     ],
 )
 def test_a_generated_page_says_so_in_its_front_matter(expected: bool, content: bytes):  # noqa: FBT001 - a parameter
-    assert expected == generated("pod.md", content)
+    assert expected == is_generated_page("pod.md", content)
 
 
 def test_a_folder_that_is_ours_owns_what_lies_in_it():
-    owned = whole_folders("model", "docs/en/_partials")
+    owned = own_directories("model", "docs/en/_partials")
 
     assert owned("model/a.yaml", b"")
     assert owned("docs/en/_partials/a.md", b"")
@@ -157,9 +166,9 @@ def test_a_name_that_changes_its_case_only_survives(tmp_path: Path):
 @pytest.mark.parametrize("path", ["", "/a", "../a", "a/../b", "a//b", "./a", "a/", "a\\b", "a\0", ".", ".."])
 def test_a_path_out_of_the_project_is_refused(path: str, tmp_path: Path):
     with pytest.raises(OutputError, match="is not a path inside the project"):
-        plan({path: ""}, {}, EVERYTHING)
+        plan_files({path: ""}, {}, EVERYTHING)
     with pytest.raises(OutputError, match="is not a path inside the project"):
-        apply(Plan(removed=(path,)), tmp_path)
+        apply_plan(Plan(removed=(path,)), tmp_path)
 
 
 def test_a_link_out_of_the_project_is_refused_before_anything_is_written(tmp_path: Path):
@@ -199,10 +208,10 @@ def test_a_read_only_file_is_refused_before_anything_is_written(tmp_path: Path):
 
 def test_a_file_where_a_folder_must_be_is_refused_before_anything_is_written(tmp_path: Path):
     (tmp_path / "docs").write_text("mine")
-    desired = plan({"a": "1", "docs/en/b": "1"}, {}, EVERYTHING)
+    desired = plan_files({"a": "1", "docs/en/b": "1"}, {}, EVERYTHING)
 
     with pytest.raises(OutputError, match=r"^docs: a file stands where a folder is needed; move or delete it"):
-        apply(desired, tmp_path)
+        apply_plan(desired, tmp_path)
     assert not (tmp_path / "a").exists()
 
 
@@ -210,7 +219,7 @@ def test_a_folder_where_a_file_must_be_is_refused(tmp_path: Path):
     (tmp_path / "a/b").mkdir(parents=True)
 
     with pytest.raises(OutputError, match=r"^a: a folder stands where a file is needed; move or delete it"):
-        apply(plan({"a": "1"}, {}, EVERYTHING), tmp_path)
+        apply_plan(plan_files({"a": "1"}, {}, EVERYTHING), tmp_path)
     assert ["a"] == [path.name for path in tmp_path.iterdir()]
 
 
@@ -238,7 +247,7 @@ def test_an_unwritable_folder_is_refused_before_anything_is_written(tmp_path: Pa
 def test_what_the_system_refuses_is_said_with_advice(number: int, advice: str):
     error = OSError(number, os.strerror(number), "/project/docs/a.md")
 
-    assert advice == str(output_error(error, Path("/project")))
+    assert advice == str(convert_os_error(error, Path("/project")))
 
 
 def run(script: str, folder: Path) -> subprocess.CompletedProcess[str]:
@@ -310,7 +319,7 @@ def test_a_second_run_is_refused_at_once_and_the_lock_leaves_nothing(tmp_path: P
         except OutputError as error:
             print(error)
     """
-    with locked(tmp_path):
+    with lock_project(tmp_path):
         second = run(script, tmp_path)
     third = run(script, tmp_path)
 
@@ -322,18 +331,18 @@ def test_a_second_run_is_refused_at_once_and_the_lock_leaves_nothing(tmp_path: P
 def test_a_lock_that_a_killed_run_left_is_no_lock(tmp_path: Path):
     (tmp_path / ".apiglot.lock").write_text("4711")
 
-    with locked(tmp_path):
+    with lock_project(tmp_path):
         assert (tmp_path / ".apiglot.lock").exists()
 
 
 def test_a_lock_in_a_folder_that_is_not_there_is_an_output_error(tmp_path: Path):
-    with pytest.raises(OutputError, match=r"\.apiglot\.lock"), locked(tmp_path / "missing"):
+    with pytest.raises(OutputError, match=r"\.apiglot\.lock"), lock_project(tmp_path / "missing"):
         pass
 
 
 def test_the_lock_ends_with_an_error_inside(tmp_path: Path):
-    with pytest.raises(ZeroDivisionError), locked(tmp_path):
+    with pytest.raises(ZeroDivisionError), lock_project(tmp_path):
         _ = 1 // 0
 
-    with locked(tmp_path):
+    with lock_project(tmp_path):
         pass

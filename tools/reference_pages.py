@@ -9,11 +9,11 @@ from typing import Any
 
 import click
 import yaml
-from apiglot.changes import rules_page
+from apiglot.changes.rules import render_rules_page
 from apiglot.cli import main
 from apiglot.config import ConfigFile
-from apiglot.i18n.checks.registry import checks_page
-from apiglot.model.jsonschema import schema
+from apiglot.i18n.checks.registry import render_checks_guide
+from apiglot.model.jsonschema import build_schema
 
 GUIDES = Path(__file__).parent.parent / "docs/en/guides"
 EXAMPLE_SETTINGS = Path(__file__).with_name("example_settings.yml")
@@ -57,7 +57,7 @@ def render_commands() -> str:
 
 def render_settings() -> str:
     """Return a page with the type, the default and an example of every setting."""
-    document = json.loads(schema(ConfigFile))
+    document = json.loads(build_schema(ConfigFile))
     examples = yaml.safe_load(EXAMPLE_SETTINGS.read_bytes())
     parts = [_SETTINGS]
     for name, setting in sorted(document["properties"].items()):
@@ -112,7 +112,12 @@ def _format_default(setting: dict[str, Any]) -> str:
 
 def render_pages() -> dict[Path, str]:
     """Return the content of each generated page, by path."""
-    pages = {"commands": render_commands, "settings": render_settings, "rules": rules_page, "checks": checks_page}
+    pages = {
+        "commands": render_commands,
+        "settings": render_settings,
+        "rules": render_rules_page,
+        "checks": render_checks_guide,
+    }
     return {GUIDES / f"{name}.md": render().rstrip("\n") + "\n" for name, render in pages.items()}
 
 

@@ -29,10 +29,10 @@ from apiglot.errors import (
 if TYPE_CHECKING:
     from apiglot.changes.report import Report
     from apiglot.config import Output
+    from apiglot.file_plan import Plan
     from apiglot.i18n.checks.finding import Finding
     from apiglot.project import Project
     from apiglot.site.records import BuildReport
-    from apiglot.tree import Plan
 
 __all__ = [
     "ApiglotError",

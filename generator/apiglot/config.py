@@ -17,9 +17,11 @@ import msgspec
 
 from apiglot.compat.settings import find_conflicting_names, merge_renamed_settings
 from apiglot.errors import ConfigError
-from apiglot.model.paths import kebab
+from apiglot.model.limits import Limits
+from apiglot.model.paths import to_kebab_case
 from apiglot.model.record import Record
-from apiglot.model.yamlread import Limits, escaped, located, plain_data, record
+from apiglot.model.yaml_reader import escape_pointer, parse_yaml
+from apiglot.model.yaml_records import locate_error, parse_record
 
 FILE_NAME = "apiglot.yml"
 SOURCE_LANGUAGE = "en"
@@ -48,7 +50,7 @@ _PUBLISHED: dict[tuple[str, str], str] = {
 Most APIs share them and few bring them along: a CRD alone says that an object has an ObjectMeta, not what that is.
 """
 _KUBERNETES_REFERENCE = {
-    f"{package}.{name}": f"{_KUBERNETES_IO}/{kebab(name)}-{suffix}/#{name}"
+    f"{package}.{name}": f"{_KUBERNETES_IO}/{to_kebab_case(name)}-{suffix}/#{name}"
     for (package, suffix), names in _PUBLISHED.items()
     for name in names.split()
 }
@@ -306,10 +308,10 @@ def parse_config(text: str, *, where: str = FILE_NAME) -> ConfigFile:
     Raises:
         ConfigError: A setting is invalid. The error has its line and JSON pointer.
     """
-    stated = text if plain_data(text, where=where, error=ConfigError) is not None else "{}"
-    config = record(stated, ConfigFile, where=where, error=ConfigError)
+    stated = text if parse_yaml(text, where=where, error=ConfigError) is not None else "{}"
+    config = parse_record(stated, ConfigFile, where=where, error=ConfigError)
     for pointer, message in _validate_config(config):
-        raise located(message, text, pointer, where=where, error=ConfigError)
+        raise locate_error(message, text, pointer, where=where, error=ConfigError)
     return merge_renamed_settings(config)
 
 
@@ -327,7 +329,7 @@ def _validate_config(config: ConfigFile) -> Iterator[tuple[str, str]]:
     yield from _validate_paths(config.paths)
     for name, path in sorted(config.sources.items()):
         if not path:
-            yield f"/sources/{escaped(name)}", "the path of the source is empty"
+            yield f"/sources/{escape_pointer(name)}", "the path of the source is empty"
     yield from _validate_urls(config)
     for name in Limits.__struct_fields__:
         if getattr(config.limits, name) < 1:
@@ -356,7 +358,7 @@ def _validate_splits(key: str, splits: tuple[Split, ...]) -> Iterator[tuple[str,
 
 
 def _validate_urls(config: ConfigFile) -> Iterator[tuple[str, str]]:
-    addresses = [(f"/links/{escaped(target)}", url) for target, url in sorted(config.links.items())]
+    addresses = [(f"/links/{escape_pointer(target)}", url) for target, url in sorted(config.links.items())]
     addresses += [(f"/{key}", getattr(config, key)) for key in ("repo_url", "edit_uri", "translate_uri")]
     for pointer, url in addresses:
         if not re.match(r"https?://", url) and (url or pointer.startswith("/links/")):
@@ -422,7 +424,3 @@ def _validate_paths(paths: Paths) -> Iterator[tuple[str, str]]:
         for other, place in folders.items():
             if other != name and folder.is_relative_to(place):
                 yield f"/paths/{name}", f"the folder is, or lies in, the one of {other!r}; give each its own"
-
-
-parsed_config = parse_config  # TEMP-ALIAS
-hidden = compile_globs  # TEMP-ALIAS

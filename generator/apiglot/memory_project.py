@@ -13,10 +13,10 @@ from typing import TYPE_CHECKING, Any
 import yaml
 from msgspec.structs import replace
 
-from apiglot.config import FILE_NAME, Output, parsed_config
+from apiglot.config import FILE_NAME, Output, parse_config
 from apiglot.errors import ConfigError
+from apiglot.file_plan import File, Plan, apply_plan
 from apiglot.project import Project
-from apiglot.tree import File, Plan, apply
 
 if TYPE_CHECKING:
     from apiglot.checks.runner import CheckPart
@@ -71,11 +71,11 @@ class MemoryProject(Project):
         if self._unwritten is None:
             return
         files = project_files(NewProject(locales=self.config.locale_codes, title=self.config.title))
-        apply(
+        apply_plan(
             Plan(added=tuple(File(path=path, content=text.encode()) for path, text in files if path != FILE_NAME)),
             self.root,
         )
-        apply(self._unwritten, self.root, self.config.paths.model)
+        apply_plan(self._unwritten, self.root, self.config.paths.model)
         self._unwritten = None
 
 
@@ -87,7 +87,7 @@ def _resolve_settings(settings: Mapping[str, object]) -> str:
     """Validate the settings, and return them as YAML with absolute paths."""
     if "paths" in settings:
         raise ConfigError("`paths` needs a project directory; remove it, or use Project.load", where="settings")
-    config = parsed_config(yaml.safe_dump(dict(settings)), where="settings")
+    config = parse_config(yaml.safe_dump(dict(settings)), where="settings")
     paths = {
         "sources": {name: _absolute(path) for name, path in config.sources.items()},
         "examples": [_absolute(path) for path in config.examples],

@@ -133,16 +133,3 @@ def _escape_data(text: str) -> str:
 
 def _escape_property(text: str) -> str:
     return _escape_data(text).replace(":", "%3A").replace(",", "%2C")
-
-
-escape_unspeakable = escape_unencodable_output  # TEMP-ALIAS
-counted = format_count  # TEMP-ALIAS
-listed = format_list  # TEMP-ALIAS
-visible = escape_control_codes  # TEMP-ALIAS
-harmless = sanitize_text  # TEMP-ALIAS
-harmless_line = sanitize_line  # TEMP-ALIAS
-harmless_json = sanitize_json  # TEMP-ALIAS
-one_line = sanitize_value  # TEMP-ALIAS
-cut = truncate_middle  # TEMP-ALIAS
-annotation = format_annotation  # TEMP-ALIAS
-MOST = MAX_ANNOTATIONS  # TEMP-ALIAS

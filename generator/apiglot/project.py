@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING, Literal, Self
 
 from apiglot.config import Output, load_config
 from apiglot.errors import ConfigError
-from apiglot.pipeline.project import Project as ProjectState
-from apiglot.tree import Plan, apply, locked
+from apiglot.file_plan import Plan, apply_plan
+from apiglot.locking import lock_project
+from apiglot.pipeline.project import ProjectState
 
 if TYPE_CHECKING:
     from apiglot.changes.report import Report
@@ -77,7 +78,7 @@ class Project(ProjectState):
 
     def lock(self) -> AbstractContextManager[None]:
         """Keep other Apiglot processes from writing to the project. The lock is not reentrant."""
-        return locked(self.root, LOCK_TIMEOUT)
+        return lock_project(self.root, LOCK_TIMEOUT)
 
     def import_sources(
         self,
@@ -105,7 +106,7 @@ class Project(ProjectState):
         Returns:
             The changed files in `plan`, and anything skipped in `notices`.
         """
-        from apiglot.pipeline.importing import ImportRequest, planned_import
+        from apiglot.pipeline.importing import ImportRequest, plan_import
         from apiglot.sources import parse_selector
 
         try:
@@ -122,9 +123,9 @@ class Project(ProjectState):
             edits=edits,
         )
         with nullcontext() if dry_run else self.lock():
-            result = planned_import(self, request)
+            result = plan_import(self, request)
             if not dry_run:
-                apply(result.plan, self.root, self.config.paths.model)
+                apply_plan(result.plan, self.root, self.config.paths.model)
                 self._forget_model()
         return result
 
@@ -142,7 +143,7 @@ class Project(ProjectState):
         Returns:
             The changed files in `plan`, and the counts per locale in `report`.
         """
-        from apiglot.pipeline.importing import model_plan
+        from apiglot.pipeline.model_writing import plan_model
         from apiglot.pipeline.updating import UpdateOptions, planned_update
 
         with self.lock():
@@ -150,8 +151,8 @@ class Project(ProjectState):
                 self,
                 UpdateOptions(fix=fix, proposals=proposals, accept=tuple(accept), unverified=unverified, offer=True),
             )
-            apply(model_plan(self, self.imported), self.root, self.config.paths.model)
-            apply(result.plan, self.root)
+            apply_plan(plan_model(self, self.imported), self.root, self.config.paths.model)
+            apply_plan(result.plan, self.root)
             self._scaffold_locales()
         self._forget_model()
         return result
@@ -166,15 +167,15 @@ class Project(ProjectState):
         Returns:
             The changed files, by output directory.
         """
-        from apiglot.pipeline.generating import output_plans, pages_plan
+        from apiglot.pipeline.generating import pages_plan, plan_exports
 
         selected = self.config.select_locales(locales)
         with self.lock():
             plans = [] if output else [(self.config.paths.docs, pages_plan(self, selected))]
-            plans += output_plans(self, selected, (output,) if output else self.config.outputs)
+            plans += plan_exports(self, selected, (output,) if output else self.config.outputs)
             self._scaffold_locales()
             for folder, plan in plans:
-                apply(plan, self.root, folder)
+                apply_plan(plan, self.root, folder)
         return dict(plans)
 
     def check(self, *, only: Sequence[CheckPart] = ()) -> tuple[Finding, ...]:
@@ -212,12 +213,15 @@ class Project(ProjectState):
         Returns:
             The report, with the classified changes in `changes`.
         """
-        from apiglot.pipeline.comparing import acknowledgements, compared, sides
+        from apiglot.pipeline.comparing.compare import compare_sides, read_acknowledgements
+        from apiglot.pipeline.comparing.loading import load_sides
 
         if "" in (base, revision):
             raise ConfigError("a side of the diff is empty; pass a git revision or a path")
-        before, after = sides(self, str(base), None if revision is None else str(revision))
-        return compared(before, after, self, acknowledgements(Path(ack) if ack else None), stability=stability)
+        before, after = load_sides(self, str(base), None if revision is None else str(revision))
+        return compare_sides(
+            before, after, self, read_acknowledgements(Path(ack) if ack else None), stability=stability
+        )
 
     def build(
         self,
@@ -240,19 +244,19 @@ class Project(ProjectState):
         Returns:
             The number of `pages`, the `warnings`, and whether the site was `published`.
         """
-        from apiglot.pipeline.building import site
+        from apiglot.pipeline.building import describe_site
         from apiglot.pipeline.coverage import progress_plan
         from apiglot.pipeline.generating import pages_plan
-        from apiglot.site.build import build_site, builders
+        from apiglot.site.build import build_site, start_workers
 
         selected = self.config.select_locales(locales)
-        with builders(selected) as workers:
+        with start_workers(selected) as workers:
             with self.lock():
                 plan = pages_plan(self, selected)
                 self._scaffold_locales()
-                apply(plan, self.root, self.config.paths.docs)
-                apply(progress_plan(self), self.root)
-                whole = site(self, Path(site_dir) if site_dir else None)
+                apply_plan(plan, self.root, self.config.paths.docs)
+                apply_plan(progress_plan(self), self.root)
+                whole = describe_site(self, Path(site_dir) if site_dir else None)
             if on_generated:
                 on_generated(plan)
             return build_site(whole, only=selected, strict=strict, progress=progress, started=workers)
@@ -263,9 +267,9 @@ class Project(ProjectState):
 
         # The scaffold loads the MkDocs theme, so import it only if a file is missing.
         if any(check_mkdocs_config(self)):
-            from apiglot.pipeline.starting import locale_plan
+            from apiglot.pipeline.starting import plan_locale_files
 
-            plan = locale_plan(self)
-            apply(plan, self.root)
+            plan = plan_locale_files(self)
+            apply_plan(plan, self.root)
             if self._on_scaffold:
                 self._on_scaffold(plan)

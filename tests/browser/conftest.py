@@ -10,13 +10,13 @@ from pathlib import Path
 
 import polib
 import pytest
-from apiglot.pipeline.building import site
+from apiglot.file_plan import apply_plan
+from apiglot.pipeline.building import describe_site
 from apiglot.pipeline.coverage import progress_plan
 from apiglot.pipeline.generating import pages_plan
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.site.build import build_site
 from apiglot.site.records import BuildReport
-from apiglot.tree import apply
 from playwright.sync_api import Browser
 
 from tests.browser.chromium import Tab, Tabs, chromium, chromium_path, serving
@@ -51,10 +51,10 @@ def _build(root: Path, copy: Path) -> BuildReport:
     for folder in ("docs", "templates", "locales", "model"):
         shutil.copytree(root / folder, copy / folder)
     _forget(copy / UNTRANSLATED_IN, UNTRANSLATED)
-    bundled = Project(copy)
-    apply(pages_plan(bundled, LOCALES), copy / "docs")
-    apply(progress_plan(bundled), copy)
-    return build_site(site(bundled), strict=False)
+    bundled = ProjectState(copy)
+    apply_plan(pages_plan(bundled, LOCALES), copy / "docs")
+    apply_plan(progress_plan(bundled), copy)
+    return build_site(describe_site(bundled), strict=False)
 
 
 def _forget(path: Path, msgid: str) -> None:

@@ -10,10 +10,10 @@ from typing import NamedTuple
 
 import pytest
 from apiglot.cli import main
+from apiglot.document.nodes import GroupPage
+from apiglot.kubernetes.kinds import known_kind
 from apiglot.model.api import Api
-from apiglot.pages.kubernetes import known_kind
-from apiglot.pages.outline import GroupPage
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from click.testing import CliRunner
 from playwright.sync_api import Browser, Page, TimeoutError  # noqa: A004 - Playwright's own
 
@@ -95,7 +95,7 @@ def pseudo_project(root: Path, tmp_path_factory: pytest.TempPathFactory) -> Path
 @pytest.fixture(scope="module")
 def names(pseudo_project: Path) -> frozenset[str]:
     """What is called the same in every language: kinds, types, groups."""
-    project = Project(pseudo_project)
+    project = ProjectState(pseudo_project)
     groups = (page.title for page in project.outline.pages if isinstance(page, GroupPage))
     return frozenset(WORD.findall(" ".join((*_names(project.api), *groups))))
 

@@ -16,7 +16,7 @@ from apiglot.changes.report import FailOn, Report, count_levels, group_entries, 
 from apiglot.changes.report_json import render_json
 from apiglot.changes.report_markdown import MARKER, render_github, render_markdown
 from apiglot.changes.report_text import render_text, strip_styles
-from apiglot.output import MOST
+from apiglot.output import MAX_ANNOTATIONS
 
 from tests.changes.samples import HOSTILE, hostile, report, where
 
@@ -237,7 +237,7 @@ def test_ten_annotations_of_a_level_are_written_and_the_summary_has_them_all():
     shown = render_github(Report(base="a", revision="b", changes=many))
     commands = [read(line)[0] for line in shown.annotations]
 
-    assert MOST == 10
+    assert MAX_ANNOTATIONS == 10
     assert ["error"] * 10 + ["warning"] * 10 + ["notice"] * 10 == commands
     assert all(f"`{change.label}`" in shown.summary for change in many)
 

@@ -1,7 +1,7 @@
 """Renamed settings work under both names."""
 
 import pytest
-from apiglot.config import parsed_config
+from apiglot.config import parse_config
 from apiglot.errors import ConfigError
 
 
@@ -14,9 +14,9 @@ from apiglot.errors import ConfigError
     ],
 )
 def test_both_names_give_the_same_settings(text, old, new):
-    assert parsed_config(text.replace("KEY", old)) == parsed_config(text.replace("KEY", new)) != parsed_config("")
+    assert parse_config(text.replace("KEY", old)) == parse_config(text.replace("KEY", new)) != parse_config("")
 
 
 def test_a_setting_under_both_names_is_rejected():
     with pytest.raises(ConfigError, match=r"apiglot\.yml:2.*earlier name of `object_references`"):
-        parsed_config("object_references: {a: Pod}\nnames: {b: Pod}")
+        parse_config("object_references: {a: Pod}\nnames: {b: Pod}")

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.document.nodes import Entry, OperationSection, ResponseRow, Section
-from apiglot.i18n.messages import ui_messages
+from apiglot.i18n.messages import extract_ui_messages
 from apiglot.i18n.po import read_po
 
 from tests.pages.builders import TEMPLATES
@@ -84,7 +84,9 @@ def test_an_override_can_still_import_every_released_macro(release, name):
 @pytest.mark.parametrize("locale", ["uk", "ko"])
 def test_the_strings_of_released_templates_keep_their_built_in_translations(root, locale):
     catalog = read_po((root / f"locales/{locale}/LC_MESSAGES/ui.po").read_bytes(), "ui.po", "ui", locale)
-    messages = ui_messages((name, (RELEASED / release / name).read_text(encoding="utf-8")) for release, name in FILES)
+    messages = extract_ui_messages(
+        (name, (RELEASED / release / name).read_text(encoding="utf-8")) for release, name in FILES
+    )
 
     assert set() == {message.key for message in messages} - {entry.key for entry in catalog.entries if entry.translated}
 

@@ -6,8 +6,8 @@ import shutil
 from pathlib import Path
 
 import pytest
-from apiglot.pipeline.building import site
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.building import describe_site
+from apiglot.pipeline.project import ProjectState
 from apiglot.site.build import build_site
 
 from tests.conftest import ROOT
@@ -26,7 +26,7 @@ def built(once: Once) -> Path:
             settings = project / f"mkdocs.{locale}.yml"
             address = f"site_url: https://example.org/{locale}/\n"
             settings.write_text(settings.read_text(encoding="utf-8") + address, encoding="utf-8")
-        build_site(site(Project(project)))
+        build_site(describe_site(ProjectState(project)))
 
     folder, _ = once("editor", fill)
     return folder / "project" / "site"

@@ -11,7 +11,7 @@ from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.storing import rank_candidates
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import collect_api_names
-from apiglot.i18n.messages import messages
+from apiglot.i18n.messages import extract_api_messages
 from apiglot.model.api import Api
 from apiglot.sources import Document
 
@@ -91,7 +91,9 @@ class Harvested:
 
     def __init__(self, *pages: str, locale: str = "uk", file: str = "page.md") -> None:
         self.api = api()
-        harvester = Harvester(self.api, messages(self.api), Context(locale=locale, names=collect_api_names(self.api)))
+        harvester = Harvester(
+            self.api, extract_api_messages(self.api), Context(locale=locale, names=collect_api_names(self.api))
+        )
         index = ApiIndex(self.api)
         self.problems: list[str] = []
         for number, text in enumerate(pages):

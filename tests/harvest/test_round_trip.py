@@ -14,11 +14,11 @@ from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.storing import rank_candidates
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import collect_api_names
-from apiglot.i18n.messages import messages
+from apiglot.i18n.messages import extract_api_messages
 from apiglot.model.api import Api, Definition
-from apiglot.model.text import parse
-from apiglot.model.text_blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
+from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph
+from apiglot.text.description import parse_description
 
 LATIN, CYRILLIC = "abcdefghijklmnopqrstuvwxyz", "абцдефґгіжклмнопщрстувшхиз"
 LETTERS = str.maketrans(LATIN + LATIN.upper(), CYRILLIC + CYRILLIC.upper())
@@ -36,7 +36,7 @@ def translated(text: str) -> str:
 
 def said(description: str) -> str:
     """A description as a translator writes it."""
-    return html(parse(description).blocks)
+    return html(parse_description(description).blocks)
 
 
 def html(blocks: tuple[Block, ...]) -> str:
@@ -90,13 +90,15 @@ def pages(api: Api, layout: Callable[..., str]) -> Iterator[tuple[str, str]]:
 
 @pytest.fixture(scope="module")
 def bundled(root: Path) -> Api:
-    return Project(root).api
+    return ProjectState(root).api
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("layout", [with_tables, with_lists])
 def test_every_text_comes_back_to_its_message(bundled: Api, layout: Callable[..., str]):
-    harvester = Harvester(bundled, messages(bundled), Context(locale="bg", names=collect_api_names(bundled)))
+    harvester = Harvester(
+        bundled, extract_api_messages(bundled), Context(locale="bg", names=collect_api_names(bundled))
+    )
     index = ApiIndex(bundled)
     for name, page in pages(bundled, layout):
         harvester.add_page(name, read_page(page, name, index)[0])

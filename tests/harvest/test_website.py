@@ -11,7 +11,7 @@ from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.pair import collect_api_names
 from apiglot.i18n.entries import Catalog, Entry
-from apiglot.i18n.messages import messages
+from apiglot.i18n.messages import extract_api_messages
 
 from tests.sources.build import document, result
 
@@ -37,7 +37,7 @@ def find_description(release, path):
 )
 def test_most_unchanged_words_are_taken(data, releases, api, pages, state, target):  # noqa: PLR0913, PLR0917
     locale = "zh-cn" if pages == "zh-cn" else "uk"
-    context, extracted = Context(locale=locale, names=collect_api_names(api)), messages(api)
+    context, extracted = Context(locale=locale, names=collect_api_names(api)), extract_api_messages(api)
     harvester = Harvester(api, extracted, context)
     for page in load_pages([data / "website" / pages], [data / "website/en"] * (pages == "uk"), ApiIndex(api)):
         harvester.add_page(*page)

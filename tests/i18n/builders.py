@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.merge import Merged, files, merged
+from apiglot.i18n.merge import Merged, format_catalogs, merge_catalogs
 from apiglot.i18n.messages import Message
 from apiglot.i18n.po import Catalog, Entry
 from apiglot.i18n.texts import Path
@@ -23,7 +23,7 @@ def message(msgid: str, *places: str, domain: str = "storage", flags: tuple[str,
 
 def started(*messages: Message) -> Merged:
     """Catalogs of the messages after a first update."""
-    return merged((), (), messages, LAYOUT)
+    return merge_catalogs((), (), messages, LAYOUT)
 
 
 def translated(state: Merged, msgstrs: dict[str, str]) -> Merged:
@@ -59,7 +59,7 @@ def translated(state: Merged, msgstrs: dict[str, str]) -> Merged:
 
 def updated(state: Merged, *messages: Message) -> Merged:
     """The catalogs after the English has become these messages."""
-    return merged(state.pots, state.catalogs, messages, LAYOUT)
+    return merge_catalogs(state.pots, state.catalogs, messages, LAYOUT)
 
 
 def entry(state: Merged, msgid: str, domain: str = "") -> Entry:
@@ -74,4 +74,4 @@ def entry(state: Merged, msgid: str, domain: str = "") -> Entry:
 
 def texts(state: Merged) -> dict[str, str]:
     """The files that the catalogs are written to."""
-    return files(state)
+    return format_catalogs(state)

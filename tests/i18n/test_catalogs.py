@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
-from apiglot.i18n.merge import files, merged
+from apiglot.i18n.merge import format_catalogs, merge_catalogs
 from apiglot.i18n.plurals import plural_forms
 from apiglot.i18n.translations import Translations
 
@@ -25,20 +25,22 @@ def written(project: Path, texts: dict[str, str]) -> Path:
 
 def test_a_project_is_read_as_it_was_written(tmp_path: Path):
     state = translated(started(message("A volume.")), {"A volume.": "Том."})
-    read = read_catalogs(written(tmp_path, files(state)), LAYOUT)
+    read = read_catalogs(written(tmp_path, format_catalogs(state)), LAYOUT)
 
-    assert files(state) == files(merged(read.pots, read.catalogs, (message("A volume."),), LAYOUT))
+    assert format_catalogs(state) == format_catalogs(
+        merge_catalogs(read.pots, read.catalogs, (message("A volume."),), LAYOUT)
+    )
     assert ("Том.", "uk") == Translations("uk", read.of("uk")).text("A volume.")
 
 
 def test_a_new_locale_is_one_more_name_in_the_layout(tmp_path: Path):
-    written(tmp_path, files(started(message("A volume."))))
+    written(tmp_path, format_catalogs(started(message("A volume."))))
     layout = Layout(locales=("uk", "de"), title="Tests")
     read = read_catalogs(tmp_path, layout).readable()
 
-    state = merged(read.pots, read.catalogs, (message("A volume."),), layout)
+    state = merge_catalogs(read.pots, read.catalogs, (message("A volume."),), layout)
 
-    assert ["locales/de/LC_MESSAGES/storage.po", "locales/storage.pot", PO] == list(files(state))
+    assert ["locales/de/LC_MESSAGES/storage.po", "locales/storage.pot", PO] == list(format_catalogs(state))
 
 
 def test_every_broken_catalog_is_named_once_all_are_read(tmp_path: Path):

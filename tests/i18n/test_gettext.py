@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG, read_catalogs
-from apiglot.i18n.merge import files, merged
+from apiglot.i18n.merge import format_catalogs, merge_catalogs
 from apiglot.i18n.po_update import update_po
 
 from tests.i18n.builders import LAYOUT, message, started, texts, translated
@@ -39,8 +39,8 @@ def project(tmp_path: Path) -> Path:
     old = translated(
         old, {"A volume.": "Том.", LONG: "Том, " * 40, "name of the {kind}": "назва {kind:gen}", "Changed.": "Змінено."}
     )
-    state = merged(old.pots, old.catalogs, MESSAGES, LAYOUT)
-    for name, text in files(state).items():
+    state = merge_catalogs(old.pots, old.catalogs, MESSAGES, LAYOUT)
+    for name, text in format_catalogs(state).items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text, encoding="utf-8", newline="\n")
     return tmp_path
@@ -53,13 +53,13 @@ def run(project: Path, *command: str) -> None:
 
 def normalised(project: Path) -> dict[str, str]:
     read = read_catalogs(project, LAYOUT).readable()
-    return texts(merged(read.pots, read.catalogs, MESSAGES, LAYOUT))
+    return texts(merge_catalogs(read.pots, read.catalogs, MESSAGES, LAYOUT))
 
 
 def changes_by_update(project: Path) -> list[str]:
     read = read_catalogs(project, LAYOUT).readable()
     before = (project / PO).read_bytes()
-    after = update_po(before, merged(read.pots, read.catalogs, MESSAGES, LAYOUT).catalogs[0])
+    after = update_po(before, merge_catalogs(read.pots, read.catalogs, MESSAGES, LAYOUT).catalogs[0])
     return [line for line in difflib.ndiff(before.decode().splitlines(), after.decode().splitlines()) if line[0] != " "]
 
 

@@ -7,13 +7,14 @@ from functools import cache
 from pathlib import Path
 
 from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.merge import Merged, files, is_trivial, merged
-from apiglot.i18n.messages import Message, messages, msgid
-from apiglot.i18n.po import catalog
-from apiglot.i18n.texts import descriptions
+from apiglot.i18n.cosmetic import is_cosmetic_change
+from apiglot.i18n.merge import Merged, format_catalogs, merge_catalogs
+from apiglot.i18n.messages import Message, extract_api_messages, find_msgid
+from apiglot.i18n.po import read_po
+from apiglot.i18n.texts import iter_descriptions
 from apiglot.model.api import Api
-from apiglot.model.text import parse
-from apiglot.model.text_blocks import texts
+from apiglot.text.blocks import iter_texts
+from apiglot.text.description import parse_description
 
 from tests.i18n.builders import translated
 from tests.sources.real import imported
@@ -27,13 +28,13 @@ def api(data: Path, release: str) -> Api:  # noqa: ARG001 - the fixture marks th
 
 @cache
 def found(data: Path, release: str) -> tuple[Message, ...]:
-    return messages(api(data, release))
+    return extract_api_messages(api(data, release))
 
 
 @cache
 def complete(data: Path) -> Merged:
     """The catalogs of 1.35, all of it translated."""
-    state = merged((), (), found(data, "1.35"), LAYOUT)
+    state = merge_catalogs((), (), found(data, "1.35"), LAYOUT)
     return translated(state, {item.msgid: f"«{item.msgid}»" for item in found(data, "1.35")})
 
 
@@ -42,7 +43,10 @@ Place = tuple[str, str, str]
 
 def blocks_by_place(of: Api) -> dict[Place, list[str]]:
     """The texts of each description, by its path: computed without messages."""
-    return {item.path: [msgid(text) for text in texts(parse(item.text).blocks)] for item in descriptions(of)}
+    return {
+        item.path: [find_msgid(text) for text in iter_texts(parse_description(item.text).blocks)]
+        for item in iter_descriptions(of)
+    }
 
 
 def test_every_block_is_in_exactly_one_message(data: Path):
@@ -52,9 +56,9 @@ def test_every_block_is_in_exactly_one_message(data: Path):
         for reference in message.references:
             seen.setdefault(reference, []).append(message.msgid)
     blocks = [
-        (item.path, number, msgid(text))
-        for item in descriptions(of)
-        for number, text in enumerate(texts(parse(item.text).blocks), 1)
+        (item.path, number, find_msgid(text))
+        for item in iter_descriptions(of)
+        for number, text in enumerate(iter_texts(parse_description(item.text).blocks), 1)
     ]
 
     assert len(found(data, "1.36")) == len({message.key for message in found(data, "1.36")})
@@ -65,7 +69,7 @@ def test_every_block_is_in_exactly_one_message(data: Path):
 def test_a_release_keeps_every_unchanged_text_and_pairs_every_changed_one(data: Path):
     """What becomes of a message follows from the two documents alone; here it is computed the slow way."""
     old, new = found(data, "1.35"), found(data, "1.36")
-    state = merged(complete(data).pots, complete(data).catalogs, new, LAYOUT)
+    state = merge_catalogs(complete(data).pots, complete(data).catalogs, new, LAYOUT)
     entries = {entry.key: entry for item in state.catalogs if item.domain != "archive" for entry in item.entries}
     known = {message.msgid for message in old}
     expected = dict(_expected_pairs(blocks_by_place(api(data, "1.35")), blocks_by_place(api(data, "1.36")), known))
@@ -81,12 +85,12 @@ def test_a_release_keeps_every_unchanged_text_and_pairs_every_changed_one(data: 
             assert entry.previous in before
             assert f"«{entry.previous}»" == entry.msgstr
         else:
-            assert any(is_trivial(text, message.msgid, path.field) for text in before for path in message.paths)
+            assert any(is_cosmetic_change(text, message.msgid, path.field) for text in before for path in message.paths)
     report = state.report.locales[0]
     assert len(expected) == len(report.carried) + len(report.fuzzy)
     assert len(report.carried) > 80
     assert len(report.fuzzy) > 40
-    assert files(state) == files(merged(state.pots, state.catalogs, new, LAYOUT))
+    assert format_catalogs(state) == format_catalogs(merge_catalogs(state.pots, state.catalogs, new, LAYOUT))
 
 
 def _expected_pairs(
@@ -122,9 +126,9 @@ def _gaps(blocks: list[str], common: list[str]) -> Iterator[list[str]]:
 
 
 def test_going_back_brings_every_translation_back(data: Path):
-    state = merged(complete(data).pots, complete(data).catalogs, found(data, "1.36"), LAYOUT)
+    state = merge_catalogs(complete(data).pots, complete(data).catalogs, found(data, "1.36"), LAYOUT)
 
-    back = merged(state.pots, state.catalogs, found(data, "1.35"), LAYOUT)
+    back = merge_catalogs(state.pots, state.catalogs, found(data, "1.35"), LAYOUT)
 
     entries = [entry for item in back.catalogs if item.domain != "archive" for entry in item.entries]
     lost = [entry.msgid for entry in entries if not entry.translated]
@@ -132,9 +136,9 @@ def test_going_back_brings_every_translation_back(data: Path):
 
 
 def test_real_catalogs_read_back_as_they_are(data: Path):
-    for name, text in files(complete(data)).items():
+    for name, text in format_catalogs(complete(data)).items():
         locale = "" if name.endswith(".pot") else "uk"
-        again = catalog(text.encode(), name, Path(name).stem, locale)
+        again = read_po(text.encode(), name, Path(name).stem, locale)
         original = next(item for item in (*complete(data).pots, *complete(data).catalogs) if item.where == name)
         assert [entry.msgid for entry in original.entries] == [entry.msgid for entry in again.entries]
         assert [entry.references for entry in original.entries] == [entry.references for entry in again.entries]

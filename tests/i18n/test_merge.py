@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from apiglot.i18n.catalogs import Layout
 from apiglot.i18n.entries import OUTDATED
-from apiglot.i18n.merge import Merged, merged
+from apiglot.i18n.merge import Merged, merge_catalogs
 from apiglot.i18n.messages import Message
 from apiglot.i18n.po import Catalog, Entry
 from apiglot.i18n.proposals import PROPOSED
@@ -163,7 +163,7 @@ def test_an_entry_that_an_editor_made_obsolete_goes_to_the_archive():
         for found in state.catalogs
     )
 
-    after = merged(state.pots, catalogs, (message("A volume."), message("Other.")), LAYOUT)
+    after = merge_catalogs(state.pots, catalogs, (message("A volume."), message("Other.")), LAYOUT)
 
     assert "Нема." == entry(after, "Gone.", "archive").msgstr
 
@@ -172,14 +172,14 @@ def test_two_translations_of_one_text_are_both_kept():
     first = Catalog(domain="storage", locale="uk", entries=(Entry(msgid="A volume.", msgstr="Том."),))
     second = Catalog(domain="common", locale="uk", entries=(Entry(msgid="A volume.", msgstr="Диск."),))
 
-    found = entry(merged((), (first, second), (message("A volume."),), LAYOUT), "A volume.")
+    found = entry(merge_catalogs((), (first, second), (message("A volume."),), LAYOUT), "A volume.")
 
     assert {"Том.", "Диск."} == {found.msgstr, found.notes.removeprefix("Also translated as: ")}
 
 
 def test_a_translators_note_follows_its_text():
     note = Catalog(domain="storage", locale="uk", entries=(Entry(msgid="A.", msgstr="А.", notes="See the glossary."),))
-    state = merged(started(message("A.", "x.A:1")).pots, (note,), (message("B.", "x.A:1"),), LAYOUT)
+    state = merge_catalogs(started(message("A.", "x.A:1")).pots, (note,), (message("B.", "x.A:1"),), LAYOUT)
 
     assert f"See the glossary.\n{OUTDATED}" == entry(state, "B.").notes
 
@@ -187,7 +187,7 @@ def test_a_translators_note_follows_its_text():
 def test_a_confirmed_proposal_loses_its_note():
     found = Catalog(domain="storage", locale="uk", entries=(Entry(msgid="A.", msgstr="А.", notes=PROPOSED),))
 
-    assert "" == entry(merged((), (found,), (message("A."),), LAYOUT), "A.").notes
+    assert "" == entry(merge_catalogs((), (found,), (message("A."),), LAYOUT), "A.").notes
 
 
 def test_an_untouched_proposal_is_never_published_for_its_own_english():
@@ -195,7 +195,7 @@ def test_an_untouched_proposal_is_never_published_for_its_own_english():
     found = Catalog(domain="storage", locale="uk", entries=(proposal,))
     pots = started(message("A volume.", "x.A:1")).pots
 
-    state = merged(pots, (found,), (message("Volume.", "x.A:1"),), LAYOUT)
+    state = merge_catalogs(pots, (found,), (message("Volume.", "x.A:1"),), LAYOUT)
 
     assert not entry(state, "Volume.").translated
 
@@ -269,20 +269,20 @@ def test_a_message_that_concerns_some_locales_is_in_the_pot_and_in_their_catalog
     both = Layout(locales=("uk", "de"), title="Tests")
     word = replace(message("Versions", domain="ui"), locales=("de",))
 
-    state = merged((), (), [word, message("A volume.")], both)
+    state = merge_catalogs((), (), [word, message("A volume.")], both)
 
     assert [("uk", "storage"), ("de", "storage"), ("de", "ui")] == [
         (catalog.locale, catalog.domain) for catalog in state.catalogs
     ]
     assert ["storage", "ui"] == [pot.domain for pot in state.pots]
-    assert texts(state) == texts(merged(state.pots, state.catalogs, [word, message("A volume.")], both))
+    assert texts(state) == texts(merge_catalogs(state.pots, state.catalogs, [word, message("A volume.")], both))
 
 
 def test_a_translation_that_a_locale_does_not_need_is_in_the_archive():
     both = Layout(locales=("uk", "de"), title="Tests")
     word = message("Versions", domain="ui")
-    state = translated(merged((), (), [word], both), {"Versions": "V"})
+    state = translated(merge_catalogs((), (), [word], both), {"Versions": "V"})
 
-    state = merged(state.pots, state.catalogs, [replace(word, locales=("de",))], both)
+    state = merge_catalogs(state.pots, state.catalogs, [replace(word, locales=("de",))], both)
 
     assert {("de", "ui"), ("uk", "archive")} == {(catalog.locale, catalog.domain) for catalog in state.catalogs}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from apiglot.i18n.messages import Message, messages
+from apiglot.i18n.messages import Message, extract_api_messages
 from apiglot.model.api import (
     Api,
     Body,
@@ -39,7 +39,7 @@ def resource(group: str, kind: str, *definitions: Definition, operations: tuple[
 
 
 def by_msgid(api: Api) -> dict[str, Message]:
-    found = messages(api)
+    found = extract_api_messages(api)
     assert len(found) == len({message.key for message in found})
     return {message.msgid: message for message in found}
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from apiglot.i18n.texts import Path, path
+from apiglot.i18n.texts import Path, parse_reference
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -33,5 +33,5 @@ def test_a_word_of_the_ui_stands_in_a_file():
     )
 )
 def test_a_reference_without_white_space_leads_back_to_its_path(where: Path):
-    assert where == path(str(where))
+    assert where == parse_reference(str(where))
     assert [str(where)] == str(where).split()

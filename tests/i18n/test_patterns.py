@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.i18n.messages import PATTERNS, explanation, matched, msgid
+from apiglot.i18n.messages import PATTERNS, explain_placeholders, find_msgid, match_pattern
 
 
 @pytest.mark.parametrize(
@@ -39,7 +39,7 @@ from apiglot.i18n.messages import PATTERNS, explanation, matched, msgid
     ],
 )
 def test_a_text_with_a_kind_has_a_shared_msgid(text: str, shared: str, values: dict[str, str]):
-    assert (shared, values) == matched(text)
+    assert (shared, values) == match_pattern(text)
 
 
 @pytest.mark.parametrize(
@@ -58,8 +58,8 @@ def test_a_text_with_a_kind_has_a_shared_msgid(text: str, shared: str, values: d
     ],
 )
 def test_a_text_without_a_kind_stands_for_itself(text: str):
-    assert matched(text) is None
-    assert text == msgid(text)
+    assert match_pattern(text) is None
+    assert text == find_msgid(text)
 
 
 @pytest.mark.parametrize("row", PATTERNS)
@@ -74,12 +74,12 @@ def test_every_row_is_found_by_its_own_example(row: str):
     for name, value in names.items():
         text = text.replace(f"{{{name}}}", value)
 
-    found = matched(text)
+    found = match_pattern(text)
 
     assert found is not None
     assert row == found[0]
     assert text == row.format_map(found[1])
-    assert "" != explanation(row)
+    assert "" != explain_placeholders(row)
 
 
 def test_rows_differ():

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 from apiglot.errors import CatalogError
-from apiglot.i18n.catalogs import header
-from apiglot.i18n.po import MAX_BYTES, Catalog, Entry, catalog, po_text
+from apiglot.i18n.headers import make_header
+from apiglot.i18n.po import MAX_BYTES, Catalog, Entry, format_po, read_po
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -13,7 +13,7 @@ HEADER = 'msgid ""\nmsgstr ""\n"Language: uk\\n"\n\n'
 
 
 def read(text: str, locale: str = "uk") -> Catalog:
-    return catalog(text.encode(), "locales/uk/LC_MESSAGES/storage.po", "storage", locale)
+    return read_po(text.encode(), "locales/uk/LC_MESSAGES/storage.po", "storage", locale)
 
 
 def test_a_canonical_entry_has_this_form():
@@ -28,7 +28,7 @@ def test_a_canonical_entry_has_this_form():
         references=("x.A:1", "x.B:1"),
     )
 
-    text = po_text(Catalog(domain="storage", locale="uk", header=header("T", "uk"), entries=(entry,)))
+    text = format_po(Catalog(domain="storage", locale="uk", header=make_header("T", "uk"), entries=(entry,)))
 
     assert text.endswith(
         '\n\n# Ask Olena.\n#. storage/v1 A\n#: x.A:1\n#: x.B:1\n#, fuzzy, apiglot-format\n#| msgid "Volume."\n'
@@ -37,7 +37,7 @@ def test_a_canonical_entry_has_this_form():
 
 
 def test_the_header_names_no_date_and_no_tool():
-    names = [name for name, _ in header("T", "uk")]
+    names = [name for name, _ in make_header("T", "uk")]
 
     assert [
         "Project-Id-Version",
@@ -58,7 +58,7 @@ def test_crlf_and_a_byte_order_mark_do_not_matter():
 
     assert (
         read(plain).entries
-        == catalog(
+        == read_po(
             b"\xef\xbb\xbf" + plain.replace("\n", "\r\n").encode(), "locales/uk/LC_MESSAGES/storage.po", "storage", "uk"
         ).entries
     )
@@ -93,15 +93,15 @@ def test_an_escape_of_gettext_is_read_and_written():
     text = HEADER + 'msgid "A\\a\\q\\\\a"\nmsgstr ""\n'
 
     assert "A\aq\\a" == read(text).entries[0].msgid
-    assert 'msgid "A\\aq\\\\a"' in po_text(read(text))
+    assert 'msgid "A\\aq\\\\a"' in format_po(read(text))
 
 
 def test_a_line_separator_inside_a_text_breaks_nothing():
     found = Catalog(
-        domain="a", locale="uk", header=header("", "uk"), entries=(Entry(msgid="a\u2028b\x85c", msgstr="x"),)
+        domain="a", locale="uk", header=make_header("", "uk"), entries=(Entry(msgid="a\u2028b\x85c", msgstr="x"),)
     )
 
-    assert found.entries[0].msgid == read(po_text(found)).entries[0].msgid
+    assert found.entries[0].msgid == read(format_po(found)).entries[0].msgid
 
 
 @pytest.mark.parametrize(
@@ -128,14 +128,14 @@ def test_a_broken_file_is_an_error_with_its_line(text: str, lineno: int, words: 
 
 def test_invalid_utf_8_is_an_error_with_its_line():
     with pytest.raises(CatalogError) as caught:
-        catalog(HEADER.encode() + b'msgid "\xff"\n', "a.po", "a", "uk")
+        read_po(HEADER.encode() + b'msgid "\xff"\n', "a.po", "a", "uk")
 
     assert "a.po:5: not UTF-8; save the file as UTF-8" == str(caught.value)
 
 
 def test_a_huge_file_is_an_error():
     with pytest.raises(CatalogError, match="bytes; a catalog has at most"):
-        catalog(b"#" * (MAX_BYTES + 1), "a.po", "a", "uk")
+        read_po(b"#" * (MAX_BYTES + 1), "a.po", "a", "uk")
 
 
 def test_a_region_may_be_written_either_way():
@@ -172,9 +172,9 @@ def _without_lines(entries: tuple[Entry, ...]) -> list[tuple[object, ...]]:
 
 @given(st.lists(ENTRY, max_size=4, unique_by=lambda entry: entry.key))
 def test_what_is_written_is_read_back(entries: list[Entry]):
-    found = Catalog(domain="a", locale="uk", header=header("T", "uk"), entries=tuple(entries))
+    found = Catalog(domain="a", locale="uk", header=make_header("T", "uk"), entries=tuple(entries))
 
-    again = read(po_text(found))
+    again = read(format_po(found))
 
     assert _without_lines(found.entries) == _without_lines(again.entries)
-    assert po_text(found) == po_text(again)
+    assert format_po(found) == format_po(again)

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from apiglot.i18n.coverage import Coverage, stats
-from apiglot.i18n.messages import messages
+from apiglot.i18n.coverage import Coverage, measure_locales
+from apiglot.i18n.messages import extract_api_messages
 from apiglot.i18n.po import Catalog, Entry
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, Definition, Resource
@@ -23,7 +23,7 @@ def test_words_are_counted_by_domain_and_kind():
     api = Api(resources=(kind("a.b", "Disk", "A disk."), kind("c.d", "Tape", "A very long tape.")))
     catalog = Catalog(domain="a", locale="uk", entries=(Entry(msgid="A disk.", msgstr="Диск."),))
 
-    (found,) = stats(api, messages(api), [Translations("uk", [catalog])])
+    (found,) = measure_locales(api, extract_api_messages(api), [Translations("uk", [catalog])])
 
     assert Coverage(messages=2, translated=1, words=6, translated_words=2) == found.total
     assert [("a", 100), ("c", 0)] == [(part.name, part.coverage.percent) for part in found.domains]

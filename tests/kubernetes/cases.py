@@ -5,7 +5,8 @@ from typing import Any, NamedTuple
 
 from apiglot.kubernetes.formats import SAMPLES
 from apiglot.kubernetes.validation import Validator
-from apiglot.model.yamlread import Limits, source_documents
+from apiglot.model.limits import Limits
+from apiglot.model.yaml_reader import parse_source_yaml
 
 from tests.sources import build
 
@@ -138,4 +139,4 @@ def validate(api, manifest, old=None):
 
 
 def read_documents(path):
-    return [value for value, _ in source_documents(path.read_text(encoding="utf-8"), path.name, Limits()) if value]
+    return [value for value, _ in parse_source_yaml(path.read_text(encoding="utf-8"), path.name, Limits()) if value]

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 import yaml
+from apiglot.document.nodes import ResourcePage
+from apiglot.document.outline import build_outline
 from apiglot.kubernetes.examples import choose_example
 from apiglot.kubernetes.kinds import known_kind
-from apiglot.pages.build import outline
-from apiglot.pages.outline import ResourcePage
 
 from tests.kubernetes.cases import validate
 from tests.pages.builders import definition, field, resource
@@ -18,7 +18,7 @@ from tests.sources.real import imported
 @pytest.mark.parametrize("release", ["1.35", "1.36"])
 def test_manifests_that_ship_are_accepted_to_the_last_field(release: str):
     of = imported(f"openapi/kubernetes-{release}-swagger.json").api
-    laid_out = outline(of)
+    laid_out = build_outline(of)
     pages = {page.gvk: page for page in laid_out.pages if isinstance(page, ResourcePage)}
     refused = {
         str(each.gvk): found

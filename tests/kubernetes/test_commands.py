@@ -9,11 +9,11 @@ from typing import Any
 
 import msgspec
 import pytest
+from apiglot.document.sitemap import group_versions
 from apiglot.kubernetes.commands import kubectl_names, raw_commands, resource_commands
 from apiglot.kubernetes.rbac import rbac_rule
 from apiglot.model.api import Body, Operation, Resource
 from apiglot.model.types import parse_type
-from apiglot.pages.places import families
 
 from tests.pages.builders import api, definition, operation, resource
 
@@ -135,7 +135,7 @@ def test_a_shell_reads_every_command():
 def test_a_plural_of_two_groups_names_its_group():
     core = resource("Event", definition("v1.Event"), group="")
     other = resource("Event", definition("e.v1.Event"), group="events.k8s.io")
-    names = kubectl_names(families(api(core, other)))
+    names = kubectl_names(group_versions(api(core, other)))
 
     assert "events" == names[core.gvk]
     assert "events.events.k8s.io" == names[other.gvk]
@@ -143,7 +143,7 @@ def test_a_plural_of_two_groups_names_its_group():
 
 def test_a_version_that_is_not_preferred_is_named():
     old, new = resource("Tree", version="v1beta1"), resource("Tree", version="v1")
-    names = kubectl_names(families(api(old, new)))
+    names = kubectl_names(group_versions(api(old, new)))
 
     assert "trees" == names[new.gvk]
     assert "trees.v1beta1.g.example.org" == names[old.gvk]

@@ -8,7 +8,7 @@ from functools import cache
 from pathlib import Path
 
 import yaml
-from apiglot.model.text_blocks import Block, CodeBlock, ListBlock, Paragraph, Table
+from apiglot.text.blocks import Block, CodeBlock, ListBlock, Paragraph, Table
 
 
 class _Loader(yaml.CSafeLoader):

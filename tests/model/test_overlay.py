@@ -6,7 +6,7 @@ import msgspec
 import pytest
 from apiglot.errors import ModelError
 from apiglot.model.api import Api, Definition, Field, Link
-from apiglot.model.overlay import applied, load_overlays
+from apiglot.model.overlay import apply_overlays, load_overlays
 from apiglot.model.types import Json, parse_type
 
 from tests.model.apis import csi_driver, quantity, small_api
@@ -17,7 +17,7 @@ MANIFEST = "apiVersion: storage.k8s.io/v1\nkind: CSIDriver\n"
 
 def laid(path: str, text: str, api: Api | None = None) -> Api:
     """The small Api, or another, with one overlay."""
-    return applied(api or small_api(), load_overlays({path: text, "api.yaml": "format: 1"}))
+    return apply_overlays(api or small_api(), load_overlays({path: text, "api.yaml": "format: 1"}))
 
 
 def refusal(path: str, text: str, api: Api | None = None) -> str:
@@ -29,7 +29,7 @@ def refusal(path: str, text: str, api: Api | None = None) -> str:
 def test_without_overlays_the_api_is_the_same():
     api = small_api()
 
-    assert applied(api, load_overlays({"api.yaml": "format: 1"})) is api
+    assert apply_overlays(api, load_overlays({"api.yaml": "format: 1"})) is api
 
 
 @pytest.mark.parametrize("name", ["CSIDriverSpec", "io.k8s.api.storage.v1.CSIDriverSpec"])

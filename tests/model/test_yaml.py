@@ -162,7 +162,10 @@ def test_every_value_has_the_line_on_which_it_begins():
         ("", "model/a.yaml:1: expected a mapping, found nothing"),
         ("- a", "model/a.yaml:1: expected a mapping, found a list"),
         ("name: a\ntpye: any", "model/a.yaml:2#/tpye: unknown key 'tpye'; did you mean type?"),
-        ("name: a\nqq: any", "model/a.yaml:2#/qq: unknown key 'qq'; take it out, or write one of badges, bases, default, "),
+        (
+            "name: a\nqq: any",
+            "model/a.yaml:2#/qq: unknown key 'qq'; take it out, or write one of badges, bases, default, ",
+        ),
         ("fields: []", "model/a.yaml:1: the key 'name' is missing; add it"),
         ("name: a\nsince: 1.30", "model/a.yaml:2#/since: expected text, found a number; put it in quotes"),
         ("name: a\nlist_type: sett", "model/a.yaml:2#/list_type: 'sett' is not one of atomic, map, set"),

@@ -6,8 +6,8 @@ from collections.abc import Iterable, Iterator
 from html.parser import HTMLParser
 
 import markdown as python_markdown
-from apiglot.model.text_blocks import Block, CodeBlock, ListBlock, Paragraph, Table, texts
-from apiglot.model.text_inline import leaves, plain
+from apiglot.text.blocks import Block, CodeBlock, ListBlock, Paragraph, Table, iter_texts
+from apiglot.text.inline import iter_leaf_spans, plain_text
 
 EXTENSIONS = {
     "admonition": {},
@@ -71,21 +71,21 @@ def shown(blocks: Iterable[Block]) -> Iterator[str]:
     """What a reader must see of blocks."""
     for block in blocks:
         if isinstance(block, Paragraph):
-            yield plain(block.text)
+            yield plain_text(block.text)
         elif isinstance(block, CodeBlock):
             yield block.text
         elif isinstance(block, ListBlock):
             for item in block.items:
-                yield plain(item.text)
+                yield plain_text(item.text)
                 yield from shown(item.blocks)
         elif isinstance(block, Table):
-            yield from (plain(cell.text) for row in block.rows for cell in row)
+            yield from (plain_text(cell.text) for row in block.rows for cell in row)
         else:
             for value in block.values:
                 apart = "" if not value.text or value.text[0].islower() else ":"
-                yield (value.value or '""') + apart + plain(value.text)
+                yield (value.value or '""') + apart + plain_text(value.text)
 
 
 def links(blocks: tuple[Block, ...]) -> list[str]:
     """Where the links of blocks must lead."""
-    return [span.href for text in texts(blocks) for span in leaves(text) if span.kind == "link"]
+    return [span.href for text in iter_texts(blocks) for span in iter_leaf_spans(text) if span.kind == "link"]

@@ -15,7 +15,7 @@ from typing import Any
 import yaml
 from apiglot.document.nodes import Entry, OperationSection, Outline, Page, ResourcePage, Section
 from apiglot.document.phrases import BODY_PARAMETERS, PATH_PARAMETERS, QUERY_PARAMETERS
-from apiglot.model.text_blocks import EnumTable
+from apiglot.text.blocks import EnumTable
 
 from tests.pages.builders import entries
 from tests.pages.conftest import Release

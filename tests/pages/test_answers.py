@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 
 import pytest
-from apiglot.changes.report_text import plain
+from apiglot.changes.report_text import strip_styles
 from apiglot.document.briefs import build_briefs
 from apiglot.document.localize import Locale, localize
 from apiglot.document.nodes import Outline
@@ -14,7 +14,7 @@ from apiglot.document.query import Reference, build_reference, resolve_query
 from apiglot.errors import QueryError
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.sources import import_documents
 from apiglot.writers.explain import format_json, format_markdown
 from apiglot.writers.terminal import format_answer
@@ -50,7 +50,7 @@ REAL = """
 
 @cache
 def bundled(locale: str) -> Reference:
-    project = Project(ROOT)
+    project = ProjectState(ROOT)
     return said(project.api, project.outline, project.languages.translations(locale))
 
 
@@ -63,7 +63,7 @@ def kubernetes(locale: str) -> Reference:
         "crds/cert-manager_issuers.yaml",
     )
     of = import_documents([document(name) for name in names]).api
-    return said(of, build_outline(of), Project(ROOT).languages.translations(locale))
+    return said(of, build_outline(of), ProjectState(ROOT).languages.translations(locale))
 
 
 def said(of: Api, laid_out: Outline, translations: Translations) -> Reference:
@@ -78,7 +78,7 @@ def in_short(reference: Reference, query: str) -> str:
         found = resolve_query(reference, query)
     except QueryError as error:
         return f"! {error}"
-    head = [plain(line) for line in format_answer(reference, found)][:1]
+    head = [strip_styles(line) for line in format_answer(reference, found)][:1]
     fields = ", ".join(each.name for each in found.type.fields) if found.type else "-"
     return "\n".join((*head, f"  {found.kind.api_version if found.kind else '-'} {found.brief.address}", f"  {fields}"))
 
@@ -86,7 +86,7 @@ def in_short(reference: Reference, query: str) -> str:
 @pytest.mark.parametrize("locale", ["en", "uk", "ko"])
 def test_an_answer_says_what_the_site_says(golden: Golden, locale: str):
     answers = (
-        "\n".join(map(plain, format_answer(bundled(locale), resolve_query(bundled(locale), query))))
+        "\n".join(map(strip_styles, format_answer(bundled(locale), resolve_query(bundled(locale), query))))
         for query in BUNDLED.split()
     )
 
@@ -97,7 +97,9 @@ def test_each_form_says_the_same(golden: Golden):
     reference = bundled("uk")
     found = resolve_query(reference, "csidriver.spec")
 
-    golden("explain/recursive.txt", "\n".join(map(plain, format_answer(reference, found, recursive=True))) + "\n")
+    golden(
+        "explain/recursive.txt", "\n".join(map(strip_styles, format_answer(reference, found, recursive=True))) + "\n"
+    )
     golden("explain/recursive.json", format_json(reference, found, recursive=True) + "\n")
     golden("explain/markdown.txt", format_markdown(reference, found) + "\n")
 
@@ -136,7 +138,7 @@ def test_a_field_that_stands_deeper_is_found():
 def test_all_fields_below_end_where_a_type_leads_to_itself():
     given = api(resource("Thing", definition("g.v1.Thing", field("inner", "[]g.v1.Thing"), field("size", "integer"))))
     reference = said(given, build_outline(given), Translations("en"))
-    lines = [plain(line) for line in format_answer(reference, resolve_query(reference, "thing"), recursive=True)]
+    lines = [strip_styles(line) for line in format_answer(reference, resolve_query(reference, "thing"), recursive=True)]
 
     assert ["  inner  Thing array", "    inner  Thing array", "    size  integer", "  size  integer"] == lines[6:10]
 
@@ -145,7 +147,7 @@ def test_all_fields_below_end_where_a_type_leads_to_itself():
 @pytest.mark.parametrize("locale", ["uk", "ko"])
 def test_no_line_of_prose_is_wider_than_the_terminal(locale: str, width: int):
     lines = [
-        plain(line)
+        strip_styles(line)
         for line in format_answer(
             bundled(locale), resolve_query(bundled(locale), "csidriver.spec.podInfoOnMount"), width=width
         )

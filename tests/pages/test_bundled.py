@@ -8,7 +8,7 @@ from functools import cache
 from apiglot.document.nodes import DefinitionPage, Outline, ResourcePage
 from apiglot.document.phrases import QUERY_PARAMETERS
 from apiglot.i18n.translations import PseudoTranslations
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 
 from tests.pages.builders import ROOT, entries, orchard, rendered
 
@@ -17,7 +17,7 @@ _ANCHOR = re.compile(r"\{#([^ }]+)")
 
 @cache
 def bundled() -> Outline:
-    return Project(ROOT).outline
+    return ProjectState(ROOT).outline
 
 
 def test_the_bundled_kinds_hold_what_the_release_has():

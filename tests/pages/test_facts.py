@@ -8,8 +8,8 @@ import pytest
 from apiglot.document.constraints import list_constraints, list_rules, split_values
 from apiglot.document.nodes import Phrase
 from apiglot.model.api import BadgeOverrides, Facts, RequiredSet, Union, Validation
-from apiglot.model.text_blocks import EnumTable, EnumValue, Paragraph
 from apiglot.model.types import Json
+from apiglot.text.blocks import EnumTable, EnumValue, Paragraph
 
 from tests.pages.builders import details_of, field
 

@@ -5,8 +5,8 @@ from pathlib import Path
 from urllib.parse import unquote
 
 import pytest
-from apiglot.model.text import parse
-from apiglot.model.text_blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph
+from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph
+from apiglot.text.description import parse_description
 from apiglot.writers import markdown
 from apiglot.writers.templates import as_definition
 from hypothesis import given, settings
@@ -121,7 +121,7 @@ CASES = [
 
 @pytest.mark.parametrize("description", CASES)
 def test_a_description_shows_its_characters_and_does_nothing(description: str):
-    assert_inert(parse(description).blocks)
+    assert_inert(parse_description(description).blocks)
 
 
 @pytest.mark.parametrize("text", CASES)
@@ -327,18 +327,18 @@ FRAGMENTS = [
 @settings(max_examples=150, deadline=None)
 @given(st.lists(st.sampled_from(FRAGMENTS), max_size=12).map("".join))
 def test_whatever_fragments_a_description_holds_it_is_inert(description: str):
-    assert_inert(parse(description).blocks)
+    assert_inert(parse_description(description).blocks)
 
 
 @settings(max_examples=150, deadline=None)
 @given(st.text(max_size=80))
 def test_whatever_characters_a_description_holds_it_is_inert(description: str):
-    assert_inert(parse(description).blocks)
+    assert_inert(parse_description(description).blocks)
 
 
 def test_every_real_description_shows_its_characters_and_does_nothing(data: Path):
     for description in descriptions(data):
-        assert_inert(parse(description).blocks)
+        assert_inert(parse_description(description).blocks)
 
 
 @pytest.mark.slow

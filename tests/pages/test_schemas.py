@@ -12,14 +12,13 @@ from typing import Any
 import pytest
 import yaml
 from apiglot.document.briefs import build_briefs
-from apiglot.document.localize import localize
+from apiglot.document.localize import Locale, localize
+from apiglot.document.nodes import Outline, ResourcePage
+from apiglot.document.outline import build_outline
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.model.api import Api, Definition, RequiredSet, Validation
 from apiglot.model.types import Json
-from apiglot.model.yamlread import plain_data
-from apiglot.pages.build import outline
-from apiglot.pages.helper import PageLocale
-from apiglot.pages.outline import Outline, ResourcePage
+from apiglot.model.yaml_reader import parse_yaml
 from apiglot.writers.json_schema import JsonSchemaWriter
 from apiglot.writers.json_schema_patterns import translate_pattern
 from jsonschema import Draft7Validator
@@ -37,11 +36,11 @@ def schema_of(*definitions: Definition, translations: Translations = ENGLISH) ->
     """The schema of a kind `Thing` with these types."""
     thing = resource("Thing", *definitions)
     given = api(thing)
-    return schemas(given, outline(given), translations).of(thing)
+    return schemas(given, build_outline(given), translations).of(thing)
 
 
 def schemas(of: Api, laid_out: Outline, translations: Translations = ENGLISH) -> JsonSchemaWriter:
-    return JsonSchemaWriter(of, build_briefs(localize(laid_out, PageLocale(translations, "en")), SITE.__add__))
+    return JsonSchemaWriter(of, build_briefs(localize(laid_out, Locale(translations, "en")), SITE.__add__))
 
 
 def errors(schema: dict[str, Any], **manifest: Any) -> list[str]:
@@ -53,7 +52,7 @@ def errors(schema: dict[str, Any], **manifest: Any) -> list[str]:
 
 def faults(of: Api) -> Iterator[str]:
     """What is wrong with the schemas of an API: no draft-07, fields missing or too many, examples that they refuse."""
-    laid_out = outline(of)
+    laid_out = build_outline(of)
     examples = {page.gvk: page.example for page in laid_out.pages if isinstance(page, ResourcePage)}
     made = schemas(of, laid_out)
     definitions = {each.name: each for each in of.definitions()}
@@ -205,7 +204,7 @@ def test_manifests_as_people_write_them_are_valid(data: Path, strict: bool):  # 
     by_kind = {each.kind: each for each in of.resources}
     made = JsonSchemaWriter(of, strict=strict)
     texts = (path.read_text(encoding="utf-8") for path in sorted(data.glob("crds/*.yaml")))
-    definitions = (plain_data(document, where="crds") for text in texts for document in text.split("\n---\n"))
+    definitions = (parse_yaml(document, where="crds") for text in texts for document in text.split("\n---\n"))
     for manifest in (yaml.safe_load(DEPLOYMENT), yaml.safe_load(CRON_JOB), *filter(None, definitions)):
         assert [] == errors(made.of(by_kind[manifest["kind"]]), **manifest)
 
@@ -247,7 +246,7 @@ def test_allowing_null_does_not_let_invalid_values_pass(name):
 @pytest.mark.usefixtures("data")
 def test_hover_facts_depend_on_the_path():
     whole = imported_real("openapi/kubernetes-1.36-swagger.json").api
-    writer = schemas(whole, outline(whole))
+    writer = schemas(whole, build_outline(whole))
 
     def at(kind, path):
         root = node = writer.of(next(each for each in whole.resources if each.kind == kind))

@@ -5,8 +5,8 @@ from __future__ import annotations
 from apiglot.document import phrases
 from apiglot.document.anchors import claim_anchor
 from apiglot.model.api import Facts, Validation
-from apiglot.model.text_blocks import Paragraph
 from apiglot.model.types import GroupVersionKind, Json, parse_type
+from apiglot.text.blocks import Paragraph
 
 from tests.pages.builders import definition, details_of, field, kind_page, operation, parameter, resource, section_of
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+from apiglot.document import phrases
+from apiglot.document.back_references import MAX_UNFOLDED_FIELDS, fold_links
+from apiglot.document.nodes import Link, Section
 from apiglot.model.api import Body
 from apiglot.model.types import GroupVersionKind, parse_type
-from apiglot.pages import words
-from apiglot.pages.outline import Link, Section
-from apiglot.pages.uses import LONGEST_LIST, uses_of
 
 from tests.pages.builders import api, common, definition, field, operation, pages, resource, response
 
@@ -121,10 +121,10 @@ def test_a_type_names_the_operations_that_belong_to_no_kind():
 
 
 def test_a_long_list_is_folded_under_its_first_names():
-    links = tuple(Link(text=f"T{number}") for number in range(LONGEST_LIST + 1))
+    links = tuple(Link(text=f"T{number}") for number in range(MAX_UNFOLDED_FIELDS + 1))
 
-    def fold(links: tuple[Link, ...]) -> words.Phrase | None:
-        return uses_of(links, words.APPEARS_IN, words.APPEARS_IN_MORE, LONGEST_LIST).fold
+    def fold(links: tuple[Link, ...]) -> phrases.Phrase | None:
+        return fold_links(links, phrases.APPEARS_IN, phrases.APPEARS_IN_MORE, MAX_UNFOLDED_FIELDS).fold
 
     assert "Appears in T0, T1, T2 and 10 more" == str(fold(links))
-    assert fold(links[:LONGEST_LIST]) is None
+    assert fold(links[:MAX_UNFOLDED_FIELDS]) is None

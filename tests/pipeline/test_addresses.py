@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 
 from tests.pipeline.conftest import Apiglot
 
@@ -38,7 +38,7 @@ def bring(project: Path, apiglot: Apiglot, *kinds: tuple[str, str], version: str
 
 def addresses(project: Path) -> set[str]:
     """Every address of a kind or group, redirects included, without `reference/`."""
-    outline = Project(project).outline
+    outline = ProjectState(project).outline
     found = {page.src_uri.removesuffix(".md").removesuffix("index") for page in outline.pages}
     return {each.removeprefix("reference/").rstrip("/") for each in (*found, *(each.uri for each in outline.redirects))}
 
@@ -84,7 +84,7 @@ def test_a_version_that_is_no_longer_served_leads_to_the_one_that_is(project: Pa
     for version in ("v1beta1", "v1"):
         bring(project, apiglot, ("apps.kruise.io", "CloneSet"), version=version)
 
-    redirects = {redirect.uri: redirect.target for redirect in Project(project).outline.redirects}
+    redirects = {redirect.uri: redirect.target for redirect in ProjectState(project).outline.redirects}
     assert "apps/clone-set-v1alpha1" in published
     assert "reference/apps/clone-set-v1.md" == redirects["reference/apps/clone-set-v1alpha1/"]
     assert "reference/apps/clone-set-v1.md" == redirects["reference/apps/clone-set-v1beta1/"]

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from apiglot.tree import read_tree
+from apiglot.file_plan import read_tree
 
 from tests.conftest import Golden
 from tests.once import Once

@@ -12,7 +12,7 @@ import pytest
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_locale_catalogs
 from apiglot.i18n.checks.registry import CHECKS
-from apiglot.i18n.glossary import glossary
+from apiglot.i18n.glossary import parse_glossary
 from apiglot.i18n.po import Catalog, Entry
 
 from tests.i18n.checks.examples import EXAMPLES
@@ -92,8 +92,10 @@ def by_neighbours() -> set[str]:
     entries = [Entry(msgid=msgid, msgstr=msgstr, lineno=lineno) for lineno, (msgid, msgstr) in enumerate(NEIGHBOURS, 1)]
     entries.append(Entry(msgid="a {kind}", msgstr="{kind|이가}", flags=("apiglot-format",), lineno=9))
     columns = "en,pos,term,stems,forbidden,unless,reading,note\n"
-    others = (("uk", glossary(f"{columns}node,noun,вузол,вузол|вузл,,,,\n")),)
-    context = Context(locale="ko", house_style=True, glossary=glossary(columns), others=others, fillers=("Lantern",))
+    others = (("uk", parse_glossary(f"{columns}node,noun,вузол,вузол|вузл,,,,\n")),)
+    context = Context(
+        locale="ko", house_style=True, glossary=parse_glossary(columns), others=others, fillers=("Lantern",)
+    )
     return {
         found.check
         for found in check_locale_catalogs([Catalog(domain="light", locale="ko", entries=tuple(entries))], context)

@@ -14,7 +14,7 @@ import lxml.html
 import pytest
 import yaml
 from apiglot.document.nodes import DefinitionPage, ResourcePage
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from markdown_it import MarkdownIt
 from mkdocs.commands.build import build
 from mkdocs.config import load_config
@@ -87,7 +87,7 @@ def test_every_type_field_parameter_and_response_is_there(
     shown = "\n".join(read(text).text_content() for text in pages.values())
     codes = set().union(*(names(read(text)) for text in pages.values()))
 
-    for page in Project(root).outline.pages:
+    for page in ProjectState(root).outline.pages:
         if isinstance(page, (ResourcePage, DefinitionPage)):
             assert {field.name for section in page.sections for field in section.fields} <= codes
             assert all(section.title in shown for section in page.sections)

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import polib
 import pytest
+from apiglot.file_plan import read_tree
 from apiglot.indexes.records import encode_indexes
 from apiglot.pipeline.building import create_indexer
 from apiglot.pipeline.documents import build_document
-from apiglot.pipeline.project import Project
-from apiglot.tree import read_tree
+from apiglot.pipeline.project import ProjectState
 
 from tests.harvest.lanterns import PACKAGE, new_layout, openapi
 from tests.pipeline.conftest import Apiglot, copied
@@ -88,7 +88,7 @@ def test_proposals_are_counted_as_fuzzy_and_shown_on_no_page(lanterns: Path, api
 @pytest.mark.parametrize("proposals", [True, False])
 def test_only_a_live_preview_is_told_of_proposals(lanterns: Path, apiglot: Apiglot, proposals: bool):  # noqa: FBT001
     apiglot("--project", lanterns, "harvest", "--locale", "uk", lanterns.parent / "pages")
-    project = Project(lanterns)
+    project = ProjectState(lanterns)
     indexes = create_indexer(project, build_document(project, "uk"), suggestions=proposals).index_all()
 
     assert proposals == ("Keeper наповнює ліхтар.".encode() in encode_indexes(indexes))

@@ -7,8 +7,9 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from apiglot.model.files import load
-from apiglot.tree import locked, read_tree
+from apiglot.file_plan import read_tree
+from apiglot.locking import lock_project
+from apiglot.model.files import load_model
 from click.testing import Result
 
 from tests.pipeline.conftest import Apiglot
@@ -48,7 +49,9 @@ def test_an_import_leaves_the_pages_of_other_sources(imported: Path, spec: dict[
 
     assert 0 == apiglot("--project", imported, "import", other, "--source", "gadgets").exit_code
 
-    api = load({path: data.decode() for path, data in snapshot(imported / "model").items() if path.endswith(".yaml")})
+    api = load_model(
+        {path: data.decode() for path, data in snapshot(imported / "model").items() if path.endswith(".yaml")}
+    )
     assert ["Gadget", "Lantern"] == sorted(resource.kind for resource in api.resources)
 
 
@@ -284,7 +287,7 @@ def test_a_selector_of_a_wrong_form_is_wrong_usage(imported: Path, apiglot: Apig
 
 def test_a_second_writing_run_is_refused(imported: Path, apiglot: Apiglot, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr("apiglot.project.LOCK_TIMEOUT", 0.1)
-    with locked(imported):
+    with lock_project(imported):
         result = apiglot("--project", imported, "import", imported / "lanterns.json")
 
     assert 3 == result.exit_code

@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from apiglot.pipeline.checks import findings
-from apiglot.pipeline.project import Project
+from apiglot.checks.runner import run_checks
+from apiglot.pipeline.project import ProjectState
 
 from tests.site.projects import write_files
 
@@ -25,7 +25,7 @@ LINKED = {
 
 def broken_lines(project: Path, text: str) -> list[int]:
     write_files(project, {"docs/en/page.md": text})
-    return [each.line for each in findings(Project(project), ("links",)) if each.file == "docs/en/page.md"]
+    return [each.line for each in run_checks(ProjectState(project), ("links",)) if each.file == "docs/en/page.md"]
 
 
 @pytest.fixture(params=["", "---\ngenerated_by: apiglot\n---\n\n"], ids=["by hand", "generated"])

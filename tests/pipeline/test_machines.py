@@ -12,7 +12,7 @@ import threading
 from pathlib import Path
 
 import pytest
-from apiglot.tree import locked
+from apiglot.locking import lock_project
 
 from tests.pipeline.conftest import Apiglot, copied, git
 
@@ -80,7 +80,7 @@ def test_a_command_waits_for_the_one_that_writes(imported: Path, apiglot: Apiglo
     begun, free = threading.Event(), threading.Event()
 
     def preview() -> None:
-        with locked(imported):
+        with lock_project(imported):
             begun.set()
             free.wait()
 

@@ -5,8 +5,8 @@ import re
 import shutil
 
 import pytest
+from apiglot.file_plan import read_tree
 from apiglot.project import Project
-from apiglot.tree import read_tree
 
 from tests.pipeline.conftest import git
 from tests.sources.build import SPECS

@@ -12,14 +12,14 @@ import pytest
 from apiglot.errors import CatalogError, RenderError
 from apiglot.pipeline.generating import pages_plan
 from apiglot.pipeline.previewing import Regeneration
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 
 CATALOGS = "locales/uk/LC_MESSAGES"
 
 
 @pytest.fixture
 def regeneration(imported: Path) -> Regeneration:
-    running = Regeneration(Project(imported), ("en", "uk"))
+    running = Regeneration(ProjectState(imported), ("en", "uk"))
     assert () == running()
     return running
 
@@ -42,7 +42,7 @@ def translate(root: Path, msgid: str, msgstr: str) -> None:
 
 def settled(root: Path, locales: tuple[str, ...] = ("en", "uk")) -> bool:
     """Whether the pages stand as a run that knows nothing would write them."""
-    project = Project(root)
+    project = ProjectState(root)
     return not pages_plan(project, locales)
 
 
@@ -112,7 +112,7 @@ def test_shares_are_written_when_nobody_waits(imported: Path, regeneration: Rege
 
 
 def test_only_pages_that_show_a_changed_message_are_rendered_and_the_open_one_first(bundled: Path):
-    running = Regeneration(Project(bundled), ("uk", "ko"))
+    running = Regeneration(ProjectState(bundled), ("uk", "ko"))
     running()
     before = {(locale, uri): index for locale in ("uk", "ko") for uri, index in running.get_indexes(locale).items()}
     change(bundled / CATALOGS / "storage.po", "A CSIDriver describes", "Драйвер.")
@@ -153,7 +153,7 @@ def test_page_edited_by_hand_is_put_right(imported: Path, regeneration: Regenera
 @pytest.mark.slow
 def test_whatever_a_translator_does_gives_the_pages_of_a_new_process(bundled: Path):
     """One edit after the other, of each kind, to a preview that lives through all of them."""
-    project, locales = Project(bundled), ("uk", "ko")
+    project, locales = ProjectState(bundled), ("uk", "ko")
     running = Regeneration(project, locales)
     running()
     first, second = ([(each, *step) for step in Translator(bundled, each, running).steps()] for each in locales)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.config import parsed_config
+from apiglot.config import parse_config
 from apiglot.errors import ConfigError
 from apiglot.i18n.links import translation_url
 from apiglot.i18n.translations import Location
@@ -37,7 +37,7 @@ WEBLATE = "https://weblate.example.org/translate/api/{domain}/{locale}/?q=source
     ],
 )
 def test_address_of_a_text_follows_the_settings(settings: str, expected: str):
-    pattern = translation_url_pattern(parsed_config(settings))
+    pattern = translation_url_pattern(parse_config(settings))
 
     assert expected == (pattern and translation_url(pattern, PO, "uk", "A `disk` & more."))
 
@@ -49,4 +49,4 @@ def test_braces_that_are_no_placeholder_stay():
 @pytest.mark.parametrize("uri", ["ftp://e.org/{path}", "https://e.org/{line}"])
 def test_address_that_leads_to_no_text_is_an_error(uri: str):
     with pytest.raises(ConfigError, match="translate_uri"):
-        parsed_config(f"translate_uri: '{uri}'")
+        parse_config(f"translate_uri: '{uri}'")

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from apiglot.tree import read_tree
+from apiglot.file_plan import read_tree
 
 from tests.pipeline.conftest import Apiglot
 

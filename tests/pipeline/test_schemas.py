@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.cli import main
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from click.testing import CliRunner
 
 from tests.conftest import ROOT
@@ -44,7 +44,7 @@ def test_kubeconform_finds_each_kind_by_the_addresses_of_the_guide(tmp_path: Pat
     addresses = _ADDRESS.findall((ROOT / f"docs/{locale}/guides/writing.md").read_text(encoding="utf-8"))
     assert 2 == len(addresses)
 
-    for resource in Project(ROOT).api.resources:
+    for resource in ProjectState(ROOT).api.resources:
         group, version = resource.gvk.api_version.split("/")
         for strict in ("", "-strict"):
             values = {"Group": group, "ResourceKind": resource.kind.lower(), "ResourceAPIVersion": version}

@@ -9,10 +9,10 @@ from pathlib import Path
 
 import polib
 import pytest
+from apiglot.file_plan import read_tree
 from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.po import MAX_BYTES, Catalog, Entry
 from apiglot.i18n.proposals import PROPOSED
-from apiglot.tree import read_tree
 
 from tests.pipeline.conftest import Apiglot, git, translate_everything
 

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import polib
 import pytest
-from apiglot.tree import read_tree
+from apiglot.file_plan import read_tree
 
 from tests.i18n.projects import configure
 from tests.pipeline.conftest import Apiglot, edited

@@ -21,13 +21,12 @@ from apiglot.document.nodes import Outline
 from apiglot.document.outline import build_outline
 from apiglot.errors import ApiglotError
 from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.merge import files as catalog_files
-from apiglot.i18n.merge import merged
-from apiglot.i18n.messages import messages
-from apiglot.i18n.po import catalog
+from apiglot.i18n.merge import format_catalogs, merge_catalogs
+from apiglot.i18n.messages import extract_api_messages
+from apiglot.i18n.po import read_po
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
-from apiglot.model.files import files, load
+from apiglot.model.files import dump_model, load_model
 from apiglot.sources import Document, ImportOptions, Limits, import_documents
 from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
@@ -84,16 +83,16 @@ def outcome_of_document(data: bytes, name: str = "x.yaml", *, render: bool = Fal
             check_message(error)
             return "refused"
         # What an import wrote must be what every later run reads.
-        texts = dict(files(api)) if _can_be_written(api) else None
+        texts = dict(dump_model(api)) if _can_be_written(api) else None
         if texts is None:
             return "refused"
-        assert api == load(texts)
+        assert api == load_model(texts)
         return outcome_of_api(api, render=render)
 
 
 def _can_be_written(api: Api) -> bool:
     try:
-        files(api)
+        dump_model(api)
     except ApiglotError as error:
         check_message(error)
         return False
@@ -104,7 +103,7 @@ def outcome_of_model(texts: Mapping[str, str], *, render: bool = False) -> Outco
     """What becomes of the files of a model."""
     with bounded():
         try:
-            api = load(texts)
+            api = load_model(texts)
         except ApiglotError as error:
             check_message(error)
             return "refused"
@@ -117,7 +116,7 @@ def outcome_of_api(api: Api, *, render: bool) -> Outcome:
     uris = [page.src_uri.casefold() for page in pages.pages]
     assert len(uris) == len(set(uris))
     layout = Layout(locales=("uk",))
-    found = messages(api)
+    found = extract_api_messages(api)
     assert len(found) == len({message.key for message in found})
     if render:
         _check_pages(pages)
@@ -137,27 +136,27 @@ def _check_pages(pages: Outline) -> None:
 
 
 def _check_catalogs(found: Any, layout: Layout) -> None:
-    texts = catalog_files(merged((), (), found, layout))
+    texts = format_catalogs(merge_catalogs((), (), found, layout))
     pots, pos = [], []
     for path, text in texts.items():
         domain = path.rpartition("/")[2].partition(".")[0]
         locale = "uk" if path.endswith(".po") else ""
-        (pos if locale else pots).append(catalog(text.encode(), path, domain, locale))
-    assert texts == catalog_files(merged(tuple(pots), tuple(pos), found, layout))
+        (pos if locale else pots).append(read_po(text.encode(), path, domain, locale))
+    assert texts == format_catalogs(merge_catalogs(tuple(pots), tuple(pos), found, layout))
 
 
 def outcome_of_catalog(data: bytes, api: Api) -> Outcome:
     """What becomes of a PO file beside a model."""
     with bounded():
         try:
-            read = catalog(data, "locales/uk/LC_MESSAGES/x.po", "x", "uk")
+            read = read_po(data, "locales/uk/LC_MESSAGES/x.po", "x", "uk")
         except ApiglotError as error:
             check_message(error)
             return "refused"
-        texts = catalog_files(merged((), (read,), messages(api), Layout(locales=("uk",))))
+        texts = format_catalogs(merge_catalogs((), (read,), extract_api_messages(api), Layout(locales=("uk",))))
         for path, text in texts.items():
             if path.endswith(".po"):
-                catalog(text.encode(), path, path.rpartition("/")[2].partition(".")[0], "uk")
+                read_po(text.encode(), path, path.rpartition("/")[2].partition(".")[0], "uk")
         return "site"
 
 

@@ -18,9 +18,9 @@ from typing import Any
 
 import pytest
 from apiglot.errors import ApiglotError
-from apiglot.pipeline.importing import ImportRequest, planned_import
-from apiglot.pipeline.project import Project
-from apiglot.tree import locked
+from apiglot.locking import lock_project
+from apiglot.pipeline.importing import ImportRequest, plan_import
+from apiglot.pipeline.project import ProjectState
 
 from tests.security.hostile import done, run
 
@@ -261,7 +261,7 @@ def test_read_only_file_is_an_error_before_anything_is_written(project: Path, st
 def test_second_run_is_told_that_another_one_writes(project: Path, step: str, monkeypatch: pytest.MonkeyPatch):
     monkeypatch.setattr("apiglot.project.LOCK_TIMEOUT", 0.1)
     before = contents(project)
-    with locked(project):
+    with lock_project(project):
         result = run(*_words(project, step))
 
     assert 3 == result.exit_code
@@ -335,12 +335,12 @@ def test_document_that_changes_while_it_is_read_is_one_version_or_refused(projec
     whole = []
     for text in texts:
         path.write_bytes(text)
-        whole.append(planned_import(Project(project), ImportRequest(sources=(str(path),), source="x")).api)
+        whole.append(plan_import(ProjectState(project), ImportRequest(sources=(str(path),), source="x")).api)
     end = _changing(path, texts)
     try:
         for _ in range(ROUNDS * 5):
             try:
-                found = planned_import(Project(project), ImportRequest(sources=(str(path),), source="x")).api
+                found = plan_import(ProjectState(project), ImportRequest(sources=(str(path),), source="x")).api
             except ApiglotError:
                 continue
             # What was read may be an end of one text behind the start of the other; it is never half of a model.

@@ -11,14 +11,13 @@ from typing import Any
 
 import pytest
 import yaml
-from apiglot.config import ConfigFile, parsed_config
+from apiglot.config import ConfigFile, parse_config
 from apiglot.errors import ApiglotError
 from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.merge import files as catalog_files
-from apiglot.i18n.merge import merged
-from apiglot.i18n.messages import messages
+from apiglot.i18n.merge import format_catalogs, merge_catalogs
+from apiglot.i18n.messages import extract_api_messages
 from apiglot.model.api import Api
-from apiglot.model.files import files
+from apiglot.model.files import dump_model
 from apiglot.sources import Document, import_documents
 from hypothesis import given
 from hypothesis import strategies as st
@@ -60,13 +59,15 @@ def _api(document: Any) -> Api:
     return import_documents((Document(name="x.json", source="x", data=as_bytes(document)),)).api
 
 
-MODELS = tuple(dict(files(_api(each))) for each in DOCUMENTS)
+MODELS = tuple(dict(dump_model(_api(each))) for each in DOCUMENTS)
 CATALOGS = tuple(
     (
         api,
         next(
             text
-            for path, text in catalog_files(merged((), (), messages(api), Layout(locales=("uk",)))).items()
+            for path, text in format_catalogs(
+                merge_catalogs((), (), extract_api_messages(api), Layout(locales=("uk",)))
+            ).items()
             if path.endswith(".po")
         ),
     )
@@ -111,7 +112,7 @@ schemas = st.recursive(
 def settled(text: str) -> ConfigFile | None:
     """The settings that a text states; None when it is refused."""
     try:
-        return parsed_config(text)
+        return parse_config(text)
     except ApiglotError as error:
         check_message(error)
         return None

@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 import polib
 import pytest
 import yaml
-from apiglot.model.text_lines import normalised
+from apiglot.text.lines import normalize_text
 from markdown_it import MarkdownIt
 
 from tests.security.documents import openapi
@@ -78,7 +78,7 @@ def test_text_is_visible_as_written(shown: str, payload: Payload):
 
 @pytest.mark.parametrize("name", NAMES)
 def test_name_is_visible_as_written(shown: str, name: str):
-    assert squeezed(normalised(name)) in shown
+    assert squeezed(normalize_text(name)) in shown
 
 
 def test_translations_are_visible_as_written(read: dict[str, PageReader]):
@@ -120,7 +120,9 @@ def test_model_holds_each_description_as_the_document_does(hostile: Path):
     wanted = openapi()["definitions"]["org.example.hostile.v1.Texts"]["properties"]
 
     for field in texts["fields"]:
-        assert squeezed(normalised(wanted[field["name"]]["description"])) == squeezed(normalised(field["description"]))
+        assert squeezed(normalize_text(wanted[field["name"]]["description"])) == squeezed(
+            normalize_text(field["description"])
+        )
 
 
 def test_catalogs_hold_each_text_once(hostile: Path):

@@ -12,11 +12,11 @@ import pytest
 import yaml
 from apiglot.config import load_config
 from apiglot.errors import ApiglotError, SourceError
-from apiglot.i18n.glossary import glossary
+from apiglot.i18n.glossary import parse_glossary
 from apiglot.i18n.po import Entry
-from apiglot.model.text import parse
-from apiglot.pages.markdown import blocks, cell, heading
 from apiglot.sources import Document, ImportOptions, Limits, import_documents
+from apiglot.text.description import parse_description
+from apiglot.writers.markdown import blocks, cell, heading
 
 from tests.i18n.checks.examples import context, entry_findings
 from tests.pages.reading import Reader, squeezed
@@ -48,7 +48,7 @@ BOMBS = {
 def test_text_of_one_sign_is_no_slow_page_and_keeps_its_characters(unit: str):
     text = (unit * 40_000)[:40_000]
     with bounded():
-        read = Reader(blocks(parse(text).blocks))
+        read = Reader(blocks(parse_description(text).blocks))
         cell(text)
         heading(text, 2)
 
@@ -144,4 +144,4 @@ def test_limit_of_the_settings_reaches_the_import(tmp_path: Path):
 @pytest.mark.parametrize("stems", ["(a+)+$", "(a|a)*b", r"(.*)*x", r"(a)\1", "(?=x)", "a**", "(ab){9}"])
 def test_glossary_that_could_take_for_ever_is_refused(stems: str):
     with pytest.raises(ApiglotError, match=r"g\.csv:2"):
-        glossary(f"en,pos,term,stems,forbidden,unless,forms,note\na,noun,b,{stems},,,,\n", "g.csv")
+        parse_glossary(f"en,pos,term,stems,forbidden,unless,forms,note\na,noun,b,{stems},,,,\n", "g.csv")

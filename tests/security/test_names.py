@@ -10,10 +10,11 @@ from typing import Any
 
 import pytest
 import yaml
+from apiglot.document.anchors import anchor_id
+from apiglot.kubernetes.commands import raw_commands
 from apiglot.model.api import Operation
 from apiglot.model.types import Scalar, parse_type
-from apiglot.pages.commands import raw_commands
-from apiglot.pages.markdown import anchor_id, heading
+from apiglot.writers.markdown import heading
 
 from tests.security.hostile import done, run
 from tests.security.payloads import GROUPS, KINDS, TEXTS

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from apiglot.output import harmless, harmless_json, harmless_line
+from apiglot.output import sanitize_json, sanitize_line, sanitize_text
 from markdown_it import MarkdownIt
 
 from tests.security.documents import GROUP, openapi
@@ -111,15 +111,15 @@ def test_comment_holds_no_foreign_element_and_no_mention(reports: dict[str, str]
     ],
 )
 def test_a_line_for_people_commands_nobody(text: str):
-    assert [] == acting(harmless_line(text))
-    assert None is COMMAND.search(harmless_line(text))
-    assert "\n" not in harmless_line(text)
-    assert None is COMMAND.search(harmless(text))
+    assert [] == acting(sanitize_line(text))
+    assert None is COMMAND.search(sanitize_line(text))
+    assert "\n" not in sanitize_line(text)
+    assert None is COMMAND.search(sanitize_text(text))
 
 
 @pytest.mark.parametrize("text", ["\x9b", "\u202e", "\U000e0041", "x ##[error]y", "\\##[", "\ud800"])
 def test_harmless_json_says_the_same(text: str):
-    shown = harmless_json(json.dumps({"a": text}, ensure_ascii=False))
+    shown = sanitize_json(json.dumps({"a": text}, ensure_ascii=False))
 
     assert {"a": text} == json.loads(shown)
     assert [] == acting(shown)

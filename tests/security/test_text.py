@@ -10,14 +10,14 @@ from html.parser import HTMLParser
 from pathlib import Path
 
 import pytest
+from apiglot.document.nodes import OperationSection, Page, Section
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, Definition, Parameter
-from apiglot.model.hiding import own_description, own_operation_description
-from apiglot.model.text import parse
-from apiglot.model.text_blocks import Block, EnumTable, mapped, split_first_sentence, texts
-from apiglot.model.text_inline import plain
-from apiglot.pages.outline import OperationSection, Page, Section
-from apiglot.pipeline.project import Project
+from apiglot.model.boilerplate import trim_field_description, trim_operation_description
+from apiglot.pipeline.project import ProjectState
+from apiglot.text.blocks import Block, EnumTable, iter_texts, split_first_sentence, translate_blocks
+from apiglot.text.description import parse_description
+from apiglot.text.inline import plain_text
 
 from tests.once import Once
 from tests.pages.reading import shown, squeezed
@@ -83,7 +83,7 @@ class Expected:
 
     def blocks(self, description: str) -> tuple[Block, ...]:
         """A description in this locale."""
-        return mapped(parse(description).blocks, self._translations.text)
+        return translate_blocks(parse_description(description).blocks, self._translations.text)
 
     def pieces(self, blocks: Iterable[Block]) -> Iterator[str]:
         """What must stand together, without white space: the prose as a whole, and each meaning of an enum value."""
@@ -92,7 +92,7 @@ class Expected:
         for table in (block for block in blocks if isinstance(block, EnumTable)):
             for value in table.values:
                 yield squeezed(value.value)
-                yield from (squeezed(plain(text)) for text in texts((EnumTable(values=(value,)),)))
+                yield from (squeezed(plain_text(text)) for text in iter_texts((EnumTable(values=(value,)),)))
 
 
 def _wrong(expected: Expected, page: Page, regions: Regions) -> Iterator[str]:
@@ -126,7 +126,7 @@ def _wrong_section(
         values = [value.value for value in field.enum if isinstance(value.value, str)]
         for piece in (
             squeezed(field.name),
-            *expected.pieces(expected.blocks(own_description(field, definition))),
+            *expected.pieces(expected.blocks(trim_field_description(field, definition))),
             *map(squeezed, values),
         ):
             if piece not in said:
@@ -149,7 +149,7 @@ def _unsaid(expected: Expected, blocks: tuple[Block, ...], anchor: str, regions:
 
 def _wrong_operation(expected: Expected, section: OperationSection, regions: Regions) -> Iterator[str]:
     operation = expected.operations[section.method, section.path]
-    for piece in expected.pieces(expected.blocks(own_operation_description(operation))):
+    for piece in expected.pieces(expected.blocks(trim_operation_description(operation))):
         if piece not in regions.text(section.anchor):
             yield f"{operation.id}: {piece[:80]}"
     parameters = {
@@ -175,7 +175,7 @@ def _wrong_operation(expected: Expected, section: OperationSection, regions: Reg
 
 @pytest.mark.parametrize("locale", ("en",) if ROUNDS == 1 else LOCALES)
 def test_site_says_what_the_model_says(project: Path, locale: str):
-    read = Project(project)
+    read = ProjectState(project)
     expected = Expected(read.api, read.languages.translations(locale))
     wrong: list[str] = []
     said = again = 0

@@ -10,8 +10,8 @@ import pytest
 import yaml
 from apiglot.kubernetes.badges import Badge, BadgeResolver
 from apiglot.kubernetes.badges_context import load_known_badges
-from apiglot.model.types import Json, refs
-from apiglot.pipeline.project import Project
+from apiglot.model.types import Json, iter_references
+from apiglot.pipeline.project import ProjectState
 
 from tests.sources.real import imported
 
@@ -29,7 +29,7 @@ UNTRIABLE = re.compile(
 def iter_fields(definitions, name, path=()):
     for field in definitions[name].fields if name in definitions else ():
         yield (*path, field.name), field
-        for target in refs(field.type):
+        for target in iter_references(field.type):
             yield from iter_fields(definitions, target, (*path, field.name))
 
 
@@ -170,7 +170,7 @@ def try_badges(api, start_trials):
 
 
 def test_no_badge_of_the_sample_project_is_false(root, start_trials):
-    tried = try_badges(Project(root).api, start_trials)
+    tried = try_badges(ProjectState(root).api, start_trials)
 
     assert {"StorageClass.provisioner", "FlowSchema.spec.matchingPrecedence"} <= tried
 
@@ -184,7 +184,7 @@ def test_no_badge_of_kubernetes_is_false(start_trials):
 
 
 def test_a_false_badge_is_detected(root, start_trials):
-    resource = next(each for each in Project(root).api.resources if each.kind == "StorageClass")
+    resource = next(each for each in ProjectState(root).api.resources if each.kind == "StorageClass")
     fields = {field.name: field for field in resource.definitions[0].fields}
     (trial,) = start_trials(resource)
 

@@ -4,7 +4,7 @@ import pytest
 from apiglot.kubernetes.examples import built_in_examples, choose_example
 from apiglot.kubernetes.manifest_yaml import parse_manifest
 from apiglot.model.types import stability
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 
 from tests.kubernetes.cases import definitions_of, read_documents
 from tests.sources import build, real
@@ -76,7 +76,7 @@ def test_our_own_crds_and_their_examples_are_accepted(cluster, root, file):
 
 
 def test_the_sample_project_has_valid_examples_and_reclaim_policies(cluster, root):
-    api = Project(root).api
+    api = ProjectState(root).api
     fields = definitions_of(api)["io.k8s.api.storage.v1.StorageClass"].fields
     policies = next(field.enum for field in fields if field.name == "reclaimPolicy")
     head = "apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata: {name: a}\nprovisioner: example.com/a"

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 from apiglot.bundled import bundled_path
-from apiglot.i18n.glossary import glossary
+from apiglot.i18n.glossary import parse_glossary
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
 from apiglot.indexes.search_files import (
     FIRST_QUERY,
@@ -67,7 +67,7 @@ def test_text_stands_once_and_is_numbered_when_it_comes_again():
 
 def test_rest_of_the_texts_is_a_file_of_its_own():
     node = SearchPage(url=NODE, name="Node", text="First.", rest="Second.")
-    files = build_search_files([node], glossary(COLUMNS))
+    files = build_search_files([node], parse_glossary(COLUMNS))
 
     assert "Second." not in files[INDEX].decode()
     assert {"texts": ["Second."], "says": [0]} == json.loads(files[TEXTS])
@@ -89,7 +89,7 @@ def test_mark_names_the_entries_that_have_it():
 
 def test_newest_version_of_a_kind_comes_before_the_older_ones():
     older = SearchPage(url="reference/a/node-v1beta1/", name="Node", older=True)
-    files = build_search_files([older, SearchPage(url=NODE, name="Node")], glossary(COLUMNS))
+    files = build_search_files([older, SearchPage(url=NODE, name="Node")], parse_glossary(COLUMNS))
 
     assert [NODE, older.url] == [page[0] for page in json.loads(files[INDEX])["pages"]]
 
@@ -97,13 +97,15 @@ def test_newest_version_of_a_kind_comes_before_the_older_ones():
 def test_glossary_gives_the_browser_words_and_forms():
     rows = "pod,noun,под,,,,nom=под;gen=пода,\ndeprecated,adj,застаріле (поле),,,,,\n"
 
-    assert [["pod", "под", "", "пода"], ["deprecated", "застаріле", ""]] == encode_glossary(glossary(COLUMNS + rows))
+    assert [["pod", "под", "", "пода"], ["deprecated", "застаріле", ""]] == encode_glossary(
+        parse_glossary(COLUMNS + rows)
+    )
 
 
 def test_reading_of_a_latin_name_is_its_word():
     columns = COLUMNS.replace("forms", "reading")
 
-    assert [["Pod", "파드", ""]] == encode_glossary(glossary(f"{columns}Pod,kind,,,,,파드,\n"))
+    assert [["Pod", "파드", ""]] == encode_glossary(parse_glossary(f"{columns}Pod,kind,,,,,파드,\n"))
 
 
 def test_browser_knows_what_else_people_say_and_how_words_begin():
@@ -111,7 +113,7 @@ def test_browser_knows_what_else_people_say_and_how_words_begin():
     rows = "object,noun,обʼєкт,обʼєкт,об['’]єкт;річ\\b,,,,предмет\n"
 
     assert [["object", "обʼєкт", "обєкт|обєкт|річ$"], ["object", "предмет", ""]] == encode_glossary(
-        glossary(columns + rows)
+        parse_glossary(columns + rows)
     )
 
 

@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 import pytest
 from apiglot.model.api import Facts, Resource
-from apiglot.pipeline.importing import counts_line
+from apiglot.pipeline.import_summary import format_counts
 from apiglot.sources import import_documents, parse_selector
 
 from tests.sources.accounting import RawDocument, constraints, expression, words
@@ -32,7 +32,7 @@ def raw(relative: str) -> RawDocument:
 def test_the_document_of_1_36_holds_what_is_known_of_it():
     found = imported(DOCUMENTS[0])
 
-    assert "23 groups, 95 kinds, 771 types, 3137 fields, 1123 operations, 3498 texts" == counts_line(found.api)
+    assert "23 groups, 95 kinds, 771 types, 3137 fields, 1123 operations, 3498 texts" == format_counts(found.api)
     assert 65 == len(found.api.discovery)
     assert () == found.left_out
 

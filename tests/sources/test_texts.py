@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 from apiglot.model.api import Api
-from apiglot.model.text_lines import without_internal
 from apiglot.sources.keywords import read_description as normalised
+from apiglot.text.lines import split_internal_lines
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -62,4 +62,4 @@ def test_what_is_meant_for_developers_is_left_out_by_option_and_counted():
 
 @pytest.mark.parametrize("text", ["a - b", "1 + 2", "+ plus", "A --- b", "Says TODO in a sentence", "- a\n- b"])
 def test_other_text_is_not_internal(text: str):
-    assert (text.split("\n"), []) == without_internal(text.split("\n"))
+    assert (text.split("\n"), []) == split_internal_lines(text.split("\n"))

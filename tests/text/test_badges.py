@@ -1,6 +1,6 @@
 import pytest
 from apiglot.kubernetes.badges import BadgeResolver
-from apiglot.model.overlay import applied, load_overlays
+from apiglot.model.overlay import apply_overlays, load_overlays
 
 from tests.sources.build import crd, crd_data, document, result
 from tests.sources.real import imported
@@ -77,7 +77,7 @@ def test_without_inference_only_the_schema_counts(widgets):
 def test_an_overlay_corrects_every_badge(widgets, correction, badges):
     overlays = load_overlays({"overlay/example/widget-v1.yaml": f"badges: {{Widget.spec.zone: {correction}}}"})
 
-    found = badges_at(applied(widgets, overlays), "Widget.spec.zone")
+    found = badges_at(apply_overlays(widgets, overlays), "Widget.spec.zone")
 
     assert label(found) == badges
     assert all(badge.origin == "overlay" for badge in found)
@@ -147,7 +147,7 @@ class TestKubernetes:
     def test_an_overlay_corrects_one_path(self, api):
         path = "Deployment.spec.template.spec.hostname"
         overlays = load_overlays({"overlay/apps/deployment-v1.yaml": f"badges: {{{path}: {{default: a}}}}"})
-        corrected = applied(api, overlays)
+        corrected = apply_overlays(api, overlays)
 
         assert label(badges_at(corrected, path)) == ['default "a"']
         assert badges_at(corrected, "DaemonSet.spec.template.spec.hostname") == ()

@@ -6,10 +6,10 @@ from apiglot.compat.ui_strings import Rewording, load_rewordings, migrate_ui_str
 from apiglot.i18n.catalogs import Catalogs, Layout
 from apiglot.i18n.entries import Catalog, Entry
 from apiglot.i18n.grammar import PLACEHOLDER
-from apiglot.i18n.merge import merged
-from apiglot.i18n.messages import messages
+from apiglot.i18n.merge import merge_catalogs
+from apiglot.i18n.messages import extract_api_messages
 from apiglot.i18n.translations import Translations
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
 
@@ -33,7 +33,7 @@ def published(description, *files, pots=(), api=None):
         files = migrate_catalogs(Catalogs(pots=pots, catalogs=files), lambda: api, {}).catalogs
         translations = Translations(locale, files)
         results.append([translations.text(text)[0] for text in iter_texts(parse_description(description).blocks)])
-        updated = merged(pots, files, messages(api), Layout(locales=(locale,)))
+        updated = merge_catalogs(pots, files, extract_api_messages(api), Layout(locales=(locale,)))
         pots, files = updated.pots, updated.catalogs
     assert results[0] == results[1] == results[2]
     return results[0]
@@ -59,7 +59,7 @@ def test_the_translation_of_a_shortened_msgid_is_followed_by_the_sentence_that_w
 
     (text,) = published(description, po({rest: "Übersetzt."}))
 
-    assert paragraph in {message.msgid for message in messages(api_with(description))}
+    assert paragraph in {message.msgid for message in extract_api_messages(api_with(description))}
     assert text.startswith("Übersetzt. ")
     assert set(paragraph.split()) - set(rest.split()) <= set(text.split())
 
@@ -122,14 +122,14 @@ def test_a_translation_that_the_previous_upgrade_made_fuzzy_is_published_again()
 
 def test_a_changed_description_is_not_mistaken_for_an_upgrade():
     file = po({"A lamp.": "X."})
-    current = Layout(locales=("de",)).pot("example", messages(api_with("A lamp.")))
+    current = Layout(locales=("de",)).pot("example", extract_api_messages(api_with("A lamp.")))
 
     assert published("A lamp. It is hot.", file) == ["A lamp. It is hot."]
     assert published("A lamp. Read-only.", file, pots=(current,)) == ["A lamp. Read-only."]
 
 
 def test_a_po_file_that_arrives_after_the_upgrade_is_migrated():
-    current = Layout(locales=("de",)).pot("example", messages(api_with("A lamp. Read-only.")))
+    current = Layout(locales=("de",)).pot("example", extract_api_messages(api_with("A lamp. Read-only.")))
 
     assert published("A lamp. Read-only.", po({"A lamp.": "X."}), pots=(current,)) == ["X. Read-only."]
 
@@ -202,7 +202,7 @@ def test_reworded_ui_strings_are_followed_through_renamed_placeholders_and_plura
 
 @pytest.mark.slow
 def test_every_rewording_leads_to_a_ui_string_with_the_same_placeholders(root):
-    current = {message.key: message.msgid_plural for message in Project(root).languages.messages}
+    current = {message.key: message.msgid_plural for message in ProjectState(root).languages.messages}
     reworded = {(each.old_context, each.old) for each in load_rewordings()}
     for each in load_rewordings():
         key = (each.new_context, each.new)

@@ -10,7 +10,7 @@ import json
 import re
 
 import pytest
-from apiglot.changes.report_text import plain
+from apiglot.changes.report_text import strip_styles
 from apiglot.document import nodes
 from apiglot.document.briefs import build_briefs
 from apiglot.document.nodes import Badge, Details, Phrase, Property, Value
@@ -130,7 +130,7 @@ def explain(document, query, form):
     reference = build_reference(API, build_briefs(document), document.locale.translations)
     answer = resolve_query(reference, query)
     if form == "terminal":
-        return "\n".join(map(plain, format_answer(reference, answer)))
+        return "\n".join(map(strip_styles, format_answer(reference, answer)))
     if form == "markdown":
         return to_html(format_markdown(reference, answer), form).text_content()
     data = json.loads(format_json(reference, answer))

@@ -6,7 +6,7 @@ import re
 
 import pytest
 from apiglot.document import nodes
-from apiglot.i18n.messages import ui_messages
+from apiglot.i18n.messages import extract_ui_messages
 from apiglot.i18n.po import read_po
 from apiglot.i18n.translations import Translations
 from apiglot.writers.hugo import HugoPage
@@ -59,7 +59,7 @@ def evaluate(source, **context):
     ],
 )
 def test_plurals_follow_the_catalog_and_are_extracted_under_the_same_msgid(source):
-    (message,) = ui_messages([("t.md.j2", source)])
+    (message,) = extract_ui_messages([("t.md.j2", source)])
 
     assert ["1 поле", "3 поля", "11 полів", "21 поле"] == [evaluate(source, n=n) for n in (1, 3, 11, 21)]
     assert f'msgid "{message.msgid}"\nmsgid_plural "{message.msgid_plural}"' in CATALOG

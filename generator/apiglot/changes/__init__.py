@@ -4,5 +4,3 @@ Start at `diff.find_changes`. It walks both models (`resources`, `schemas`, `ope
 rule from rules.yaml. `effects` then corrects the rule's verdict for its context, `counterexamples` looks for proof,
 and `policy` applies the project's settings. The `report*` modules format the result.
 """
-
-from apiglot.changes.rules import render_rules_page as rules_page  # TEMP-ALIAS

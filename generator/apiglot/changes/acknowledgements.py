@@ -9,7 +9,8 @@ from apiglot.changes.change import Change
 from apiglot.changes.rules import RULE_IDS
 from apiglot.errors import ConfigError
 from apiglot.model.record import Record
-from apiglot.model.yamlread import located, nearest, record
+from apiglot.model.suggestions import suggest_name
+from apiglot.model.yaml_records import locate_error, parse_record
 
 _FINGERPRINT = re.compile(r"[0-9a-f]{12}\Z")
 
@@ -79,10 +80,10 @@ def parse_acks(text: str, *, where: str) -> tuple[Ack, ...]:
     Raises:
         ConfigError: An entry is incomplete, duplicated, or has an unknown key or rule.
     """
-    acks = record(text, AckFile, where=where, error=ConfigError).acknowledgements or ()
+    acks = parse_record(text, AckFile, where=where, error=ConfigError).acknowledgements or ()
     for number, ack in enumerate(acks):
         if problem := _find_problem(ack, acks[:number]):
-            raise located(problem, text, f"/acknowledgements/{number}", where=where, error=ConfigError)
+            raise locate_error(problem, text, f"/acknowledgements/{number}", where=where, error=ConfigError)
     return acks
 
 
@@ -94,7 +95,7 @@ def _find_problem(ack: Ack, before: tuple[Ack, ...]) -> str:
     if ack.fingerprint and not _FINGERPRINT.match(ack.fingerprint):
         return f"{ack.fingerprint!r} is not a fingerprint; copy the 12 lowercase hex digits from the report"
     if ack.rule and ack.rule not in RULE_IDS:
-        return f"there is no rule {ack.rule!r}{nearest(ack.rule, RULE_IDS)}"
+        return f"there is no rule {ack.rule!r}{suggest_name(ack.rule, RULE_IDS)}"
     if any((ack.fingerprint, ack.rule, ack.path) == (each.fingerprint, each.rule, each.path) for each in before):
         return "the change is acknowledged twice; keep one entry"
     return ""

@@ -9,8 +9,8 @@ from msgspec.structs import replace
 from apiglot.changes.change import Change, change_order
 from apiglot.changes.models import Index, ModelPair, Side, parse_group_version
 from apiglot.changes.resources import hide_as_implied
-from apiglot.model.order import reached
-from apiglot.model.types import parse_type, refs
+from apiglot.model.order import claim_reachable
+from apiglot.model.types import iter_references, parse_type
 
 _KIND_RULES = {
     "removed": ("kind-removed", "version-removed", "version-unserved"),
@@ -63,7 +63,7 @@ def _find_causes(found: list[Change], side: Side) -> dict[tuple[str, str], Chang
     causes: dict[tuple[str, str], Change] = {}
     for change, names in seeds:
         heads = gone.keys() & set(names)
-        for name in (*heads, *reached(heads, gone, set(heads))):
+        for name in (*heads, *claim_reachable(heads, gone, set(heads))):
             causes.setdefault((f"definition-{verb}", name), change)
     for change in kinds:
         if change.gvk:
@@ -85,7 +85,7 @@ def _operand_refs(change: Change, verb: str) -> Iterator[str]:
     """Yield the types that a changed field or body refers to."""
     operand = change.base if verb == "removed" else change.revision
     if change.rule in _FIELD_RULES and operand:
-        yield from refs(parse_type(operand))
+        yield from iter_references(parse_type(operand))
 
 
 def _version_causes(kinds: list[Change], side: Side) -> dict[tuple[str, str], Change]:

@@ -61,6 +61,3 @@ def _compare_all_definitions(models: ModelPair) -> Iterator[Change]:
     for name, old in models.base.definitions.items():
         if (new := models.revision.definitions.get(name, old)) != old:
             yield from compare_definitions(old, new, models)
-
-
-changes = find_changes  # TEMP-ALIAS

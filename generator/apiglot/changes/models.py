@@ -15,8 +15,8 @@ from apiglot.changes.location import WRITE_ONLY, Location
 from apiglot.changes.nodes import Node, iter_json_leaves
 from apiglot.kubernetes.metadata import is_custom_resource
 from apiglot.model.api import Api, Body, Definition, Facts, Field, Operation, Page, Parameter, Resource, Response
-from apiglot.model.order import reached
-from apiglot.model.types import GroupVersionKind, Ref, Type, refs, stability
+from apiglot.model.order import claim_reachable
+from apiglot.model.types import GroupVersionKind, Ref, Type, iter_references, stability
 
 Part = Parameter | Body | Response | Field
 """A part of a request or a response. A `Field` is a response header."""
@@ -130,7 +130,7 @@ def get_facts(part: Part) -> Facts:
 
 def _iter_references(type_: Type | None, facts: Facts | None) -> Iterator[str]:
     """Yield the definitions that a value refers to, also from inside raw JSON Schema."""
-    yield from refs(type_) if type_ else ()
+    yield from iter_references(type_) if type_ else ()
     while facts:
         leaves = iter_json_leaves([rule.value for rule in facts.other_rules])
         yield from (leaf.rpartition("/")[2] for leaf in leaves if isinstance(leaf, str) and "#/" in leaf)
@@ -201,6 +201,6 @@ def _find_users(*indexes: Index) -> Mapping[str, set[GroupVersionKind]]:
         for gvk, resource in index.resources.items():
             taken = {name for operation in resource.operations for name in operation.used_types()}
             heads = index.definitions.keys() & {resource.definitions[0].name, *taken}
-            for name in (*heads, *reached(heads, index.definitions, set(heads))):
+            for name in (*heads, *claim_reachable(heads, index.definitions, set(heads))):
                 users[name].add(gvk)
     return users

@@ -10,7 +10,7 @@ from apiglot.changes.change import Change
 from apiglot.changes.rules import RULE_IDS, classify
 from apiglot.config import FILE_NAME, Diff
 from apiglot.errors import ConfigError
-from apiglot.model.yamlread import nearest
+from apiglot.model.suggestions import suggest_name
 
 
 def apply_policy(changes: Iterable[Change], policy: Diff) -> list[Change]:
@@ -21,7 +21,7 @@ def apply_policy(changes: Iterable[Change], policy: Diff) -> list[Change]:
     """
     for rule in policy.levels:
         if rule not in RULE_IDS:
-            hint = nearest(rule, RULE_IDS) or "; reports show each rule id in brackets"
+            hint = suggest_name(rule, RULE_IDS) or "; reports show each rule id in brackets"
             raise ConfigError(f"Unknown rule {rule!r} in diff.levels{hint}", where=FILE_NAME)
     return [_apply(change, policy) for change in changes]
 

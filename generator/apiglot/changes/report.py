@@ -13,7 +13,7 @@ from apiglot.changes.change import LEVELS, Change, Level
 from apiglot.changes.rules import ADJUSTMENTS, get_rule
 from apiglot.model.record import Record
 from apiglot.model.types import version_priority
-from apiglot.output import counted, listed
+from apiglot.output import format_count, format_list
 
 FailOn = Literal["error", "warning", "info", "none"]
 Locator = Callable[[Change], tuple[str, int] | None]
@@ -252,7 +252,7 @@ def _common_length(base: list[str], revision: list[str]) -> int:
 
 def format_counts(counts: dict[Level, int]) -> str:
     """Format counts as `1 error, 2 notes`, or as `no changes`."""
-    shown = [counted(number, level) for level, number in counts.items() if number and level != "hidden"]
+    shown = [format_count(number, level) for level, number in counts.items() if number and level != "hidden"]
     return ", ".join(shown) or "no changes"
 
 
@@ -261,11 +261,9 @@ def format_summary(report: Report) -> str:
     text = format_counts(count_levels(report.changes))
     changes = [entry.change for entry in group_entries(report.changes)]
     if tolerated := sum(each.effect == "breaking" and each.level != "error" for each in changes):
-        text += f" ({counted(tolerated, 'breaking change')} below error level)"
+        text += f" ({format_count(tolerated, 'breaking change')} below error level)"
     if report.not_compared:
-        text += (
-            f"{'' if changes else ' in the compared parts'}; {counted(len(report.not_compared), 'item')} not compared"
-        )
+        text += f"{'' if changes else ' in the compared parts'}; {format_count(len(report.not_compared), 'item')} not compared"
     return text
 
 
@@ -274,7 +272,4 @@ def group_not_compared(report: Report) -> list[tuple[str, str]]:
     groups = defaultdict(list)
     for item in report.not_compared:
         groups[item.explanation + ("" if item.side == "both" else f" ({item.side} only)")].append(item.what)
-    return [(listed(names, _MAX_LISTED_OMISSIONS), explanation) for explanation, names in groups.items()]
-
-
-fails = reaches_threshold  # TEMP-ALIAS
+    return [(format_list(names, _MAX_LISTED_OMISSIONS), explanation) for explanation, names in groups.items()]

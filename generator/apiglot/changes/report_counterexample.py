@@ -7,7 +7,7 @@ import re
 import yaml
 
 from apiglot.changes.change import Counterexample
-from apiglot.output import cut, harmless, one_line
+from apiglot.output import sanitize_text, sanitize_value, truncate_middle
 
 _MAX_CHARACTERS = 6_000
 _OUTCOMES = {"refused": "refused", "pruned": "pruned", "changed": "stored differently", "unserved": "not served"}
@@ -27,7 +27,7 @@ _Dumper.add_representer(str, _Dumper.represent_text)
 def format_counterexample(example: Counterexample) -> list[str]:
     """Return the lines of the manifest, under comments that say what happens to it."""
     path = "".join(f"[{step}]" if isinstance(step, int) else f".{step}" for step in example.path).lstrip(".")
-    reason = cut(one_line(": ".join(filter(None, (path, example.message)))))
+    reason = truncate_middle(sanitize_value(": ".join(filter(None, (path, example.message)))))
     lines = [f"# Valid before, {_OUTCOMES[example.outcome]} now. {reason}"]
     if example.subresource:
         lines.append(f"# Send it to the {example.subresource} subresource.")
@@ -37,4 +37,4 @@ def format_counterexample(example: Counterexample) -> list[str]:
     text = yaml.dump_all(documents, Dumper=_Dumper, width=2 * _MAX_CHARACTERS)
     if len(text) > _MAX_CHARACTERS:
         return [*lines, "# The manifest is too long to show here. Use --format json."]
-    return [*lines, *harmless(text).splitlines()]
+    return [*lines, *sanitize_text(text).splitlines()]

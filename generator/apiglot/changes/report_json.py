@@ -52,6 +52,3 @@ def _convert_change(change: Change, where: Locator) -> dict[str, Any]:
         fields["counterexample"] = asdict(example) | manifests
     file, line = where(change) or ("", 0)
     return fields | {"gvk": str(change.gvk or ""), "file": file, "line": line, "fingerprint": change.fingerprint}
-
-
-json_report = render_json  # TEMP-ALIAS

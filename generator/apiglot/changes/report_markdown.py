@@ -29,7 +29,15 @@ from apiglot.changes.report import (
 )
 from apiglot.changes.report_counterexample import format_counterexample
 from apiglot.model.record import Record
-from apiglot.output import MOST, AnnotationLevel, annotation, code_span, cut, html_code, one_line
+from apiglot.output import (
+    MAX_ANNOTATIONS,
+    AnnotationLevel,
+    code_span,
+    format_annotation,
+    html_code,
+    sanitize_value,
+    truncate_middle,
+)
 
 MARKER = "<!-- apiglot diff -->"
 """The first line, by which a workflow finds its comment to update it."""
@@ -106,7 +114,9 @@ def _render_section(section: ReportSection, where: Locator, *, unfolded: bool) -
 
 def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[str]:
     change = entry.change
-    sentence = "".join(code_span(cut(part.text)) if part.code else part.text for part in describe_entry(entry))
+    sentence = "".join(
+        code_span(truncate_middle(part.text)) if part.code else part.text for part in describe_entry(entry)
+    )
     place = where(change)
     at = f", {code_span(f'{place[0]}:{place[1]}')}" if place else ""
     yield f"- **{change.level}** {sentence} (`{change.rule}` `{change.fingerprint}`{at})"
@@ -124,7 +134,9 @@ def _render_not_compared(report: Report) -> Iterator[str]:
 
 def _render_difference(base: str, revision: str) -> Iterator[str]:
     """A fenced diff inside a list item; each line has its sign before it, so that no text can close the fence."""
-    lines = [f"  {sign} {cut(one_line(text))}" for sign, text in (("-", base), ("+", revision)) if text]
+    lines = [
+        f"  {sign} {truncate_middle(sanitize_value(text))}" for sign, text in (("-", base), ("+", revision)) if text
+    ]
     if lines:
         yield from ("", "  ```diff", *lines, "  ```")
 
@@ -193,10 +205,10 @@ def render_github(report: Report, where: Locator = locate_nothing) -> GithubRepo
     if report.not_compared:
         shown["notice"] += 1
         omitted = "; ".join(items for items, _ in group_not_compared(report))
-        annotations.append(annotation("notice", cut(one_line(omitted)), title="Not compared"))
+        annotations.append(format_annotation("notice", truncate_middle(sanitize_value(omitted)), title="Not compared"))
     for entry in sorted(group_entries(report.changes), key=lambda entry: LEVELS.index(entry.change.level)):
         command = _COMMANDS[entry.change.level]
-        if shown[command] < MOST:
+        if shown[command] < MAX_ANNOTATIONS:
             shown[command] += 1
             annotations.append(_render_annotation(command, entry, where))
     return GithubReport(annotations=tuple(annotations), summary=render_markdown(report, where, limit=SUMMARY_LIMIT))
@@ -204,9 +216,8 @@ def render_github(report: Report, where: Locator = locate_nothing) -> GithubRepo
 
 def _render_annotation(command: AnnotationLevel, entry: ReportEntry, where: Locator) -> str:
     file, line = where(entry.change) or ("", 0)
-    sentence = "".join(cut(one_line(part.text)) if part.code else part.text for part in describe_entry(entry))
-    text = f"{one_line(format_heading(entry.change))}: {sentence}"
-    return annotation(command, text, file=one_line(file), line=line, title=entry.change.rule)
-
-
-markdown_report = render_markdown  # TEMP-ALIAS
+    sentence = "".join(
+        truncate_middle(sanitize_value(part.text)) if part.code else part.text for part in describe_entry(entry)
+    )
+    text = f"{sanitize_value(format_heading(entry.change))}: {sentence}"
+    return format_annotation(command, text, file=sanitize_value(file), line=line, title=entry.change.rule)

@@ -20,7 +20,7 @@ from apiglot.changes.report import (
     locate_nothing,
 )
 from apiglot.changes.report_counterexample import format_counterexample
-from apiglot.output import cut, one_line
+from apiglot.output import sanitize_value, truncate_middle
 
 
 class Styled(NamedTuple):
@@ -42,55 +42,56 @@ def strip_styles(line: Line) -> str:
 def render_text(report: Report, where: Locator = locate_nothing) -> Iterator[Line]:
     """Yield the lines of the report. The last one is the summary."""
     for section in group_sections(report.changes):
-        yield (Styled(one_line(section.heading), "heading"),)
+        yield (Styled(sanitize_value(section.heading), "heading"),)
         for entry in section.entries:
             yield from _render_entry(entry, where)
         yield ()
     if report.not_compared:
         yield (Styled("Not compared", "heading"),)
         for items, explanation in group_not_compared(report):
-            yield (Styled(f"  {one_line(items)}", "code"), Styled(f": {one_line(explanation)}"))
+            yield (Styled(f"  {sanitize_value(items)}", "code"), Styled(f": {sanitize_value(explanation)}"))
         yield ()
     yield from _render_acknowledgements(report)
     yield from _render_translations(report.translations or ())
-    names = f"{one_line(report.base)} to {one_line(report.revision)}: "
+    names = f"{sanitize_value(report.base)} to {sanitize_value(report.revision)}: "
     yield (Styled(names), Styled(format_summary(report), "heading"))
 
 
 def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:
     change = entry.change
     sentence = (
-        Styled(cut(one_line(part.text)), "code") if part.code else Styled(part.text) for part in describe_entry(entry)
+        Styled(truncate_middle(sanitize_value(part.text)), "code") if part.code else Styled(part.text)
+        for part in describe_entry(entry)
     )
     rule = f"  [{change.rule} {change.fingerprint}]{_format_position(change, where)}"
     yield (Styled(f"  {change.level:<8}", change.level), *sentence, Styled(rule, "faint"))
     removed, added = extract_changed_sentences(change)
     if removed:
-        yield (Styled(f"          - {cut(one_line(removed))}", "removed"),)
+        yield (Styled(f"          - {truncate_middle(sanitize_value(removed))}", "removed"),)
     if added:
-        yield (Styled(f"          + {cut(one_line(added))}", "added"),)
+        yield (Styled(f"          + {truncate_middle(sanitize_value(added))}", "added"),)
     for line in format_counterexample(change.counterexample) if change.counterexample else ():
         yield (Styled(f"            {line}", "faint" if line.startswith("#") else "code"),)
 
 
 def _format_position(change: Change, where: Locator) -> str:
     place = where(change)
-    return f" {one_line(place[0])}:{place[1]}" if place else ""
+    return f" {sanitize_value(place[0])}:{place[1]}" if place else ""
 
 
 def _render_acknowledgements(report: Report) -> Iterator[Line]:
     if report.acknowledged:
         yield (Styled("Acknowledged", "heading"),)
         for each in report.acknowledged:
-            what = f"  {each.change.rule} {one_line(each.change.path)}"
-            yield (Styled(what), Styled(f"  {one_line(each.reason)}", "faint"))
+            what = f"  {each.change.rule} {sanitize_value(each.change.path)}"
+            yield (Styled(what), Styled(f"  {sanitize_value(each.reason)}", "faint"))
         yield ()
     if report.unused:
         yield (Styled("Unused acknowledgements", "heading"),)
         for ack in report.unused:
             yield (
-                Styled(f"  {one_line(ack.subject)}", "warning"),
-                Styled(f"  {one_line(ack.reason)}", "faint"),
+                Styled(f"  {sanitize_value(ack.subject)}", "warning"),
+                Styled(f"  {sanitize_value(ack.reason)}", "faint"),
             )
         yield ()
 
@@ -100,9 +101,5 @@ def _render_translations(impacts: tuple[TranslationImpact, ...]) -> Iterator[Lin
         yield (Styled("Translations: messages (words)", "heading"),)
         for impact in impacts:
             costs = ", ".join(f"{state} {getattr(impact, state)}" for state in MESSAGE_STATES)
-            yield (Styled(f"  {one_line(impact.locale)} {one_line(impact.domain)}: {costs}"),)
+            yield (Styled(f"  {sanitize_value(impact.locale)} {sanitize_value(impact.domain)}: {costs}"),)
         yield ()
-
-
-text_report = render_text  # TEMP-ALIAS
-plain = strip_styles  # TEMP-ALIAS

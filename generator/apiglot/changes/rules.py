@@ -156,6 +156,3 @@ def _describe_rule(rule: ChangeRule) -> Iterator[str]:
 
 def _format_levels(verdict: Verdict) -> str:
     return " | ".join(map(verdict.get_level, range(3)))
-
-
-rule_of = get_rule  # TEMP-ALIAS

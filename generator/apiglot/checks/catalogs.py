@@ -7,28 +7,34 @@ from collections.abc import Iterator, Mapping
 from apiglot.checks.drift import report_drift
 from apiglot.checks.locale_folders import check_locale_folders
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
-from apiglot.i18n.checks.finding import Context, Finding, finding_of
-from apiglot.i18n.checks.locale import WrittenPage, broken, catalog_findings, published_findings, written_findings
+from apiglot.file_plan import is_generated_page, read_tree
+from apiglot.i18n.checks.finding import Context, Finding, create_finding
+from apiglot.i18n.checks.locale import (
+    WrittenPage,
+    check_locale_catalogs,
+    check_published_fuzzy,
+    check_written_page,
+    report_catalog_error,
+)
 from apiglot.i18n.messages import unused_splits
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.pipeline.updating import contexts, planned_update
-from apiglot.tree import generated, read_tree
 
 
-def check_catalogs(project: Project) -> Iterator[Finding]:
+def check_catalogs(project: ProjectState) -> Iterator[Finding]:
     """Report unreadable or stale catalogs, and problems in translations."""
     errors = project.languages.catalogs.errors
-    yield from map(broken, errors)
+    yield from map(report_catalog_error, errors)
     yield from check_locale_folders(project)
     if not errors:
         yield from report_drift(planned_update(project).plan, project, "", "catalog")
     for context in contexts(project):
         yield from _check_locale(project, context)
     for path in unused_splits(project.readable(project.api), project.config.splits):
-        yield finding_of("split-unused", FILE_NAME, f"split: {path} has no text; correct the path or take it out")
+        yield create_finding("split-unused", FILE_NAME, f"split: {path} has no text; correct the path or take it out")
 
 
-def _check_locale(project: Project, context: Context) -> Iterator[Finding]:
+def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
     catalogs = project.languages.catalogs.of(context.locale)
     built_in = project.languages.built_in(context.locale)
     covered = {
@@ -37,7 +43,7 @@ def _check_locale(project: Project, context: Context) -> Iterator[Finding]:
         for entry in catalog.entries
         if entry.key in built_in and not entry.has_text
     }
-    for finding in catalog_findings(catalogs, context):
+    for finding in check_locale_catalogs(catalogs, context):
         if finding.check != "message-untranslated" or (finding.file, finding.line) not in covered:
             yield finding
     pages = read_tree(project.root, f"{project.config.paths.docs}/{context.locale}", suffixes=(".md",))
@@ -46,17 +52,17 @@ def _check_locale(project: Project, context: Context) -> Iterator[Finding]:
     published = [
         each.mapped(lambda entry: entry.as_reviewed() if entry.msgstr in texts else entry) for each in catalogs
     ]
-    yield from published_findings(published, (text.decode(errors="replace") for text in pages.values()), context)
+    yield from check_published_fuzzy(published, (text.decode(errors="replace") for text in pages.values()), context)
     if not project.languages.catalogs.errors:
         yield from _check_user_pages(project, context, pages)
 
 
-def _check_user_pages(project: Project, context: Context, pages: Mapping[str, bytes]) -> Iterator[Finding]:
+def _check_user_pages(project: ProjectState, context: Context, pages: Mapping[str, bytes]) -> Iterator[Finding]:
     """Check the translated pages that the project's authors wrote."""
     docs, word = project.config.paths.docs, project.languages.translations(context.locale).ui
     for path, content in pages.items():
-        if not generated(path, content) and "_partials/" not in path:
+        if not is_generated_page(path, content) and "_partials/" not in path:
             english = project.root / docs / SOURCE_LANGUAGE / path.removeprefix(f"{docs}/{context.locale}/")
             source = english.read_text(encoding="utf-8", errors="replace") if english.is_file() else ""
             page = WrittenPage(where=path, text=content.decode(errors="replace"), english=source)
-            yield from written_findings(page, context, word)
+            yield from check_written_page(page, context, word)

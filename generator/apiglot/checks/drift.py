@@ -6,38 +6,38 @@ import difflib
 import re
 from collections.abc import Iterator
 
-from apiglot.i18n.checks.finding import Finding, finding_of
+from apiglot.file_plan import Plan, read_tree
+from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.po_update import differ_only_in_hints
-from apiglot.output import counted
-from apiglot.pipeline.project import Project
-from apiglot.tree import Plan, read_tree
+from apiglot.output import format_count
+from apiglot.pipeline.project import ProjectState
 
 _DIFF_LINES = 12
 
 
-def report_drift(plan: Plan, project: Project, folder: str, noun: str) -> Iterator[Finding]:
+def report_drift(plan: Plan, project: ProjectState, folder: str, noun: str) -> Iterator[Finding]:
     """Report each file that a plan would add, change or remove, as `<noun>-missing`, `-stale` or `-orphaned`."""
     for file in plan.added:
-        yield finding_of(f"{noun}-missing", _relative_path(folder, file.path))
+        yield create_finding(f"{noun}-missing", _relative_path(folder, file.path))
     for file in plan.changed:
         place = _relative_path(folder, file.path)
         before = (project.root / place).read_bytes()
         if place.endswith(".po") and differ_only_in_hints(before, file.content):
             continue
         line, detail = _first_difference(before, file.content)
-        yield finding_of(f"{noun}-stale", place, line=line, detail=detail)
+        yield create_finding(f"{noun}-stale", place, line=line, detail=detail)
     for path in plan.removed:
-        yield finding_of(f"{noun}-orphaned", _relative_path(folder, path))
+        yield create_finding(f"{noun}-orphaned", _relative_path(folder, path))
 
 
-def check_line_endings(project: Project) -> Iterator[Finding]:
+def check_line_endings(project: ProjectState) -> Iterator[Finding]:
     """Report CRLF line endings, once per project."""
     paths = project.config.paths
     files = read_tree(project.root, paths.model, paths.locales, paths.docs, suffixes=(".yaml", ".po", ".pot", ".md"))
     if found := [path for path, content in files.items() if b"\r\n" in content]:
         advice = "write `* text=auto eol=lf` into .gitattributes, then run `git add --renormalize .`"
-        what = f"line ends are CRLF in {counted(len(found), 'file')}; {advice}"
-        yield finding_of("lines-windows", found[0], what)
+        what = f"line ends are CRLF in {format_count(len(found), 'file')}; {advice}"
+        yield create_finding("lines-windows", found[0], what)
 
 
 def _relative_path(folder: str, path: str) -> str:
@@ -50,5 +50,5 @@ def _first_difference(before: bytes, after: bytes) -> tuple[int, tuple[str, ...]
     lines = list(difflib.unified_diff(old, new, "committed", "generated", lineterm="", n=0))
     match = re.match(r"@@ -(\d+)", lines[2]) if len(lines) > 2 else None  # noqa: PLR2004 - two lines of file names
     rest = len(lines) - _DIFF_LINES
-    cut = (f"... {counted(rest, 'more line')}",) if rest > 0 else ()
+    cut = (f"... {format_count(rest, 'more line')}",) if rest > 0 else ()
     return int(match[1]) if match else 1, (*lines[:_DIFF_LINES], *cut)

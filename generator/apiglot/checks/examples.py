@@ -6,22 +6,22 @@ from collections.abc import Iterator
 from difflib import get_close_matches
 
 from apiglot.errors import SourceError
-from apiglot.i18n.checks.finding import Finding, finding_of
+from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.examples import source_examples
 from apiglot.kubernetes.manifest_yaml import parse_manifest
 from apiglot.kubernetes.samples import Sample
 from apiglot.kubernetes.validation import Problem, Validator
 from apiglot.model.api import Api, Page, Resource
-from apiglot.model.overlay import Overlay, meant
+from apiglot.model.overlay import Overlay, index_types
 from apiglot.model.paths import Stems
-from apiglot.model.yamlread import escaped, line_numbers
-from apiglot.pipeline.project import Project
+from apiglot.model.yaml_reader import escape_pointer, index_lines
+from apiglot.pipeline.project import ProjectState
 from apiglot.pipeline.samples import read_samples
 
 _MAX_MESSAGE_LENGTH = 200
 
 
-def check_examples(project: Project) -> Iterator[Finding]:
+def check_examples(project: ProjectState) -> Iterator[Finding]:
     """Report the examples of overlays, sample files and sources that are invalid, unchecked or unused."""
     api = project.visible.api
     validator = Validator({definition.name: definition for definition in api.definitions()})
@@ -37,13 +37,13 @@ def check_examples(project: Project) -> Iterator[Finding]:
 
 
 def _check_overlay(overlay: Overlay, page: Page, validator: Validator) -> Iterator[Finding]:
-    lines = line_numbers(overlay.text)
+    lines = index_lines(overlay.text)
     if overlay.file.example and isinstance(page, Resource):
         for problem in _find_problems(overlay.file.example, page, validator):
             # A block scalar starts on the line below its key.
             line = lines["/example"] + _line_of(problem, overlay.file.example)
             yield _finding(problem, "example", overlay.where, line)
-    targets = meant(page.definitions)
+    targets = index_types(page.definitions)
     definitions = {definition.name: definition for definition in page.definitions}
     for address, example in overlay.file.examples.items():
         for name, field_name in targets.get(address, ()):
@@ -51,19 +51,21 @@ def _check_overlay(overlay: Overlay, page: Page, validator: Validator) -> Iterat
             target = next((field for field in owner.fields if field.name == field_name), owner)
             result = validator.validate_value(target.type, target, example.value)
             for problem in (*result.strict_errors, *result.unchecked):
-                yield _finding(problem, address, overlay.where, lines[f"/examples/{escaped(address)}"])
+                yield _finding(problem, address, overlay.where, lines[f"/examples/{escape_pointer(address)}"])
 
 
-def _check_sample_files(project: Project, validator: Validator) -> Iterator[Finding]:
+def _check_sample_files(project: ProjectState, validator: Validator) -> Iterator[Finding]:
     files = read_samples(project.root, project.config.examples)
     for name, error in files.errors.items():
         line = error.where.removeprefix(f"{name}:")
         message = error.message if line.isdigit() or line == name else str(error)
-        yield finding_of("example-invalid", name, message, line=int(line) if line.isdigit() else 1)
+        yield create_finding("example-invalid", name, message, line=int(line) if line.isdigit() else 1)
     known = {(each.gvk.api_version, each.kind) for each in project.api.resources}
     for entry, samples in files.by_entry.items():
         if not files.errors and known.isdisjoint((sample.api_version, sample.kind) for sample in samples):
-            yield finding_of("example-unused", "apiglot.yml", f"examples: {entry} has no manifest of this API", line=1)
+            yield create_finding(
+                "example-unused", "apiglot.yml", f"examples: {entry} has no manifest of this API", line=1
+            )
     visible = {(each.gvk.api_version, each.kind): each for each in project.visible.api.resources}
     for sample in files.samples:
         key = (sample.api_version, sample.kind)
@@ -73,7 +75,7 @@ def _check_sample_files(project: Project, validator: Validator) -> Iterator[Find
                 yield _finding(problem, sample.kind, sample.file, sample.line + offset)
         elif key not in known and (similar := _find_similar_kind(sample, project.api)):
             message = f"the model has no {' '.join(key)}; did you mean {similar.gvk}?"
-            yield finding_of("example-unused", sample.file, message, line=sample.line)
+            yield create_finding("example-unused", sample.file, message, line=sample.line)
 
 
 def _find_similar_kind(sample: Sample, api: Api) -> Resource | None:
@@ -100,10 +102,10 @@ def _find_problems(text: str, resource: Resource, validator: Validator) -> tuple
 
 def _line_of(problem: Problem, text: str) -> int:
     """Return the line of a problem's field, or of its nearest parent that the manifest contains."""
-    lines = line_numbers(text) if problem.path else {}
+    lines = index_lines(text) if problem.path else {}
     pointer, line = "", 1
     for step in problem.path:
-        pointer += f"/{escaped(step)}"
+        pointer += f"/{escape_pointer(step)}"
         line = lines.get(pointer, line)
     return line
 
@@ -113,4 +115,4 @@ def _finding(problem: Problem, subject: str, file: str, line: int, check: str = 
     if len(message) > _MAX_MESSAGE_LENGTH:
         message = f"{message[:half]} … {message[-half:]}"
     advice = ": ".join(filter(None, (subject, ".".join(map(str, problem.path)), message)))
-    return finding_of("example-unchecked" if problem.unchecked else check, file, advice, line=line)
+    return create_finding("example-unchecked" if problem.unchecked else check, file, advice, line=line)

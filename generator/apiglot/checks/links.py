@@ -8,9 +8,9 @@ from collections.abc import Iterator, Mapping
 from functools import cache
 from itertools import count
 
-from apiglot.i18n.checks.finding import Finding, finding_of
-from apiglot.pipeline.project import Project
-from apiglot.tree import generated, read_tree
+from apiglot.file_plan import is_generated_page, read_tree
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.pipeline.project import ProjectState
 
 _LINK = re.compile(r"\](?<!\\\])\((?!<)([^()\s]+)\)")
 _ANCHOR = re.compile(r"\{(?:[^{}]*\s)?#([^\s}]+)[^{}]*\}")
@@ -27,7 +27,7 @@ _EXTENSIONS = (
 """Those of the Markdown extensions of a page that decide what is code."""
 
 
-def check_links(project: Project) -> Iterator[Finding]:
+def check_links(project: ProjectState) -> Iterator[Finding]:
     """Report broken relative links. External links are never fetched."""
     docs = project.config.paths.docs
     for locale in project.config.locale_codes:
@@ -72,7 +72,7 @@ def _report_broken_links(path: str, text: str, pages: _LocalePages, docs: str) -
     md = Markdown(extensions=_EXTENSIONS)
     numbers = count()
     numbered = _LINK.sub(lambda _: f"](link-{next(numbers)})", text)
-    lines, is_generated = numbered.split("\n"), generated(path, text.encode())
+    lines, is_generated = numbered.split("\n"), is_generated_page(path, text.encode())
     converted = cache(lambda source: md.reset().convert(source))
     for number, match in enumerate(_LINK.finditer(text)):
         if fault := pages.fault(path, match[1]):
@@ -82,4 +82,6 @@ def _report_broken_links(path: str, text: str, pages: _LocalePages, docs: str) -
             alone = fragment_fromstring(converted(lines[line - 1].strip()) if is_generated else "", create_parent="div")
             spans = (code.text or "" for code in alone.iter("code"))
             if f"](link-{number})" not in "".join(spans) and f'href="link-{number}"' in converted(numbered):
-                yield finding_of("link-broken", f"{docs}/{path}", f"{match[1]} {fault}; correct the link", line=line)
+                yield create_finding(
+                    "link-broken", f"{docs}/{path}", f"{match[1]} {fault}; correct the link", line=line
+                )

@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from apiglot.config import FILE_NAME
-from apiglot.i18n.checks.finding import Finding, finding_of
+from apiglot.file_plan import read_tree
+from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.headers import primary_language
-from apiglot.pipeline.project import Project
-from apiglot.tree import read_tree
+from apiglot.pipeline.project import ProjectState
 
 
-def check_locale_folders(project: Project) -> Iterator[Finding]:
+def check_locale_folders(project: ProjectState) -> Iterator[Finding]:
     """Report the folders of unlisted locales, and PO files and glossaries in the wrong place."""
     layout = project.languages.layout
     reported = set()
@@ -20,13 +20,13 @@ def check_locale_folders(project: Project) -> Iterator[Finding]:
         if rest and folder not in layout.locales:
             if folder not in reported:
                 reported.add(folder)
-                yield finding_of("locale-unread", f"{layout.folder}/{folder}", _advise(folder, layout.locales))
+                yield create_finding("locale-unread", f"{layout.folder}/{folder}", _advise(folder, layout.locales))
             continue
         locale = folder if rest else "<locale>"
         stem, _, suffix = path.rpartition("/")[2].rpartition(".")
         expected = layout.glossary_path(locale) if suffix == "csv" else layout.po_path(locale, stem)
         if (where := f"{layout.folder}/{path}") != expected:
-            yield finding_of("locale-unread", where, f"this file is not read; move its content to {expected}")
+            yield create_finding("locale-unread", where, f"this file is not read; move its content to {expected}")
 
 
 def _advise(folder: str, locales: tuple[str, ...]) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from difflib import get_close_matches
 
 from apiglot.checks.drift import report_drift
-from apiglot.i18n.checks.finding import Finding, finding_of
+from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.model.baseline import FILE
 from apiglot.model.files import index_files
 from apiglot.model.order import used_types
@@ -18,18 +18,18 @@ from apiglot.model.yaml_reader import escape_pointer, index_lines
 from apiglot.pipeline.edit_guard import ADVICE, BACKUP_FOLDER, EditedModelError
 from apiglot.pipeline.importing import ImportRequest, plan_import
 from apiglot.pipeline.model_writing import plan_model
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.pipeline.source_files import sources_present
 
 
-def check_model(project: Project) -> Iterator[Finding]:
+def check_model(project: ProjectState) -> Iterator[Finding]:
     """Report files that `apiglot update` would rewrite, undefined types and outdated overlays."""
     yield from report_drift(plan_model(project, project.imported), project, project.config.paths.model, "model")
     yield from _check_types(project)
     yield from _check_overlays(project)
 
 
-def check_sources(project: Project) -> Iterator[Finding]:
+def check_sources(project: ProjectState) -> Iterator[Finding]:
     """Report model files that an import would change, or that would stop it. Skipped unless every source is present."""
     if not sources_present(project):
         return
@@ -40,14 +40,14 @@ def check_sources(project: Project) -> Iterator[Finding]:
         edited.update(error.edits)
         plan = plan_import(project, ImportRequest(edits="discard")).plan
     for where, edits in edited.items():
-        yield finding_of("model-edited", where, f"has manual edits ({edits}); {ADVICE}")
+        yield create_finding("model-edited", where, f"has manual edits ({edits}); {ADVICE}")
     for path in (*(file.path for file in (*plan.added, *plan.changed)), *plan.removed):
         where = f"{project.config.paths.model}/{path}"
         if where not in edited and not path.startswith((FILE, BACKUP_FOLDER, FOLDER)):
-            yield finding_of("source-changed", where)
+            yield create_finding("source-changed", where)
 
 
-def _check_types(project: Project) -> Iterator[Finding]:
+def _check_types(project: ProjectState) -> Iterator[Finding]:
     defined = {definition.name for definition in project.api.definitions()}
     paths = index_files(project.model_texts)
     for stem, content in split_model(project.api).items():
@@ -61,7 +61,7 @@ def _check_types(project: Project) -> Iterator[Finding]:
             use = re.search(rf"type: .*{re.escape(name)}(?![\w.-])", text)
             advice = _suggest_type(name, defined) or "; define or import it, or add it to `links` in apiglot.yml"
             line = text.count("\n", 0, use.start()) + 1 if use else 0
-            yield finding_of("type-undefined", where, f"the type {name} is not defined{advice}", line=line)
+            yield create_finding("type-undefined", where, f"the type {name} is not defined{advice}", line=line)
 
 
 def _referenced_types(content: Content) -> Iterator[str]:
@@ -73,7 +73,7 @@ def _referenced_types(content: Content) -> Iterator[str]:
         yield from iter_references(parameter.type)
 
 
-def _is_external(name: str, project: Project, defined: set[str]) -> bool:
+def _is_external(name: str, project: ProjectState, defined: set[str]) -> bool:
     """Return whether a type is documented elsewhere: under `links`, or by Kubernetes, unless it looks misspelled."""
     if name in project.config.links:
         return True
@@ -87,14 +87,14 @@ def _suggest_type(name: str, defined: set[str]) -> str:
     return suggest_name(name, candidates) or (f"; did you mean {min(candidates)}?" if candidates else "")
 
 
-def _check_overlays(project: Project) -> Iterator[Finding]:
+def _check_overlays(project: ProjectState) -> Iterator[Finding]:
     contents = split_model(project.imported)
     for overlay in (each for each in project.overlays if each.file.based_on):
         targets, lines = index_targets(contents[overlay.page]), index_lines(overlay.text)
         for key, previous in overlay.file.based_on.items():
             for target in targets.get(key, {}).values():
                 if key in overlay.file.texts and target.description.split() != previous.split():
-                    yield finding_of(
+                    yield create_finding(
                         "overlay-outdated",
                         overlay.where,
                         f"the source description of {key} changed; review your text, then delete its `based_on` entry",

@@ -16,11 +16,11 @@ from apiglot.checks.model import check_model, check_sources
 from apiglot.checks.settings import find_unused_settings
 from apiglot.checks.templates import check_templates
 from apiglot.config import FILE_NAME
-from apiglot.i18n.checks.finding import Finding, finding_of
+from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.checks.suppression import apply_ignores
-from apiglot.pipeline.generating import output_plans, pages_plan
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.generating import pages_plan, plan_exports
+from apiglot.pipeline.project import ProjectState
 from apiglot.processes import Processes, result
 
 CheckPart = Literal["model", "pages", "catalogs", "links"]
@@ -29,13 +29,13 @@ _LARGE_MODEL_BYTES = 1_000_000
 """Bytes of model files; all of Kubernetes 1.36 has 2.4 million."""
 
 
-def should_check_in_parallel(project: Project) -> bool:
+def should_check_in_parallel(project: ProjectState) -> bool:
     """Return whether the model is large enough to repay the start of a second process."""
     return (os.cpu_count() or 1) > 1 and sum(map(len, project.model_files.values())) > _LARGE_MODEL_BYTES
 
 
 def run_checks(
-    project: Project, parts: tuple[CheckPart, ...] = PARTS, *, parallel: bool = False
+    project: ProjectState, parts: tuple[CheckPart, ...] = PARTS, *, parallel: bool = False
 ) -> tuple[Finding, ...]:
     """Run the selected checks and drop the findings that `checks.ignore` suppresses.
 
@@ -63,12 +63,12 @@ def run_checks(
     )
 
 
-def _check_inputs(project: Project, parts: tuple[CheckPart, ...]) -> Iterator[Finding]:
+def _check_inputs(project: ProjectState, parts: tuple[CheckPart, ...]) -> Iterator[Finding]:
     """Run the selected checks that render no pages."""
     if "model" in parts:
         yield from check_sources(project)
         yield from check_model(project)
-        yield from (finding_of(check, FILE_NAME, line) for check, line in find_unused_settings(project))
+        yield from (create_finding(check, FILE_NAME, line) for check, line in find_unused_settings(project))
         yield from check_examples(project)
     if "catalogs" in parts:
         yield from check_catalogs(project)
@@ -78,7 +78,7 @@ def _check_inputs(project: Project, parts: tuple[CheckPart, ...]) -> Iterator[Fi
         yield from check_mkdocs_config(project)
 
 
-def _check_pages(project: Project, parts: tuple[CheckPart, ...]) -> Iterator[Finding]:
+def _check_pages(project: ProjectState, parts: tuple[CheckPart, ...]) -> Iterator[Finding]:
     if "pages" not in parts:
         return
     yield from check_templates(project)
@@ -86,10 +86,10 @@ def _check_pages(project: Project, parts: tuple[CheckPart, ...]) -> Iterator[Fin
     if not project.languages.catalogs.errors or "catalogs" not in parts:
         locales = project.config.locale_codes
         yield from report_drift(pages_plan(project, locales), project, project.config.paths.docs, "page")
-        for folder, other in output_plans(project, locales, project.config.outputs):
+        for folder, other in plan_exports(project, locales, project.config.outputs):
             yield from report_drift(other, project, folder, "page")
 
 
 def _check_pages_at(root: Path, parts: tuple[CheckPart, ...]) -> tuple[Finding, ...]:
     """Check the pages in a worker process, which loads the project itself."""
-    return tuple(_check_pages(Project(root), parts))
+    return tuple(_check_pages(ProjectState(root), parts))

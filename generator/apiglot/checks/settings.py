@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from apiglot.config import hidden
-from apiglot.model.hiding import names
-from apiglot.model.yamlread import nearest
-from apiglot.pipeline.project import Project
+from apiglot.config import compile_globs
+from apiglot.model.hiding import iter_hideable_names
+from apiglot.model.suggestions import suggest_name
+from apiglot.pipeline.project import ProjectState
 
 
-def find_unused_settings(project: Project) -> Iterator[tuple[str, str]]:
+def find_unused_settings(project: ProjectState) -> Iterator[tuple[str, str]]:
     """Yield (check id, message) for each setting that matches nothing in the model."""
     config = project.config
     yield from (("hide-unused", line) for line in find_unused_hide_rules(project))
@@ -28,12 +28,12 @@ def find_unused_settings(project: Project) -> Iterator[tuple[str, str]]:
 
 
 def _suggest(name: str, names: Iterable[str]) -> str:
-    return nearest(name, names) or "; correct it or take it out"
+    return suggest_name(name, names) or "; correct it or take it out"
 
 
-def find_unused_hide_rules(project: Project) -> Iterator[str]:
+def find_unused_hide_rules(project: ProjectState) -> Iterator[str]:
     """Yield a message for each `hide` pattern that matches nothing."""
-    known = tuple(names(project.api)) if project.config.hide else ()
+    known = tuple(iter_hideable_names(project.api)) if project.config.hide else ()
     for pattern in project.config.hide:
-        if not any(map(hidden((pattern,)), known)):
+        if not any(map(compile_globs((pattern,)), known)):
             yield f"hide: {pattern} fits nothing of the model{_suggest(pattern, known)}"

@@ -10,10 +10,10 @@ from jinja2 import Environment, TemplateError
 from jinja2.meta import find_referenced_templates
 
 from apiglot.bundled import bundled_path
-from apiglot.i18n.checks.finding import Finding, finding_of
-from apiglot.model.yamlread import nearest
-from apiglot.pipeline.project import Project
-from apiglot.tree import read_tree
+from apiglot.file_plan import read_tree
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.model.suggestions import suggest_name
+from apiglot.pipeline.project import ProjectState
 
 _NOT_OF_PAGES = ("theme/", "root/", "scaffold/")
 """Template folders that are not for reference pages."""
@@ -25,7 +25,7 @@ def list_builtin_templates() -> tuple[str, ...]:
     return tuple(name for name in read_tree(bundled_path("templates")) if not name.startswith(_NOT_OF_PAGES))
 
 
-def check_templates(project: Project) -> Iterator[Finding]:
+def check_templates(project: ProjectState) -> Iterator[Finding]:
     """Report project templates that override nothing and that no other template uses."""
     if project.ships:
         return
@@ -42,8 +42,8 @@ def check_templates(project: Project) -> Iterator[Finding]:
     used = _templates_in_use(own) if unused else frozenset()
     for name in unused:
         if used is not None and name not in used:
-            advice = nearest(name, replaceable) or "; rename or delete it"
-            yield finding_of(
+            advice = suggest_name(name, replaceable) or "; rename or delete it"
+            yield create_finding(
                 "template-unused",
                 f"{folder}/{name}",
                 f"has no effect: it overrides no built-in template, and no other template uses it{advice}",
@@ -66,7 +66,7 @@ def _find_references(text: str) -> set[str | None]:
         return {None}
 
 
-def _theme_folders(project: Project) -> tuple[str, ...]:
+def _theme_folders(project: ProjectState) -> tuple[str, ...]:
     """Return the theme override folders, relative to the project."""
     settings = chain(project.root.glob("mkdocs.yml"), project.root.glob("mkdocs.*.yml"))
     texts = (path.read_text(encoding="utf-8", errors="replace") for path in settings)

@@ -29,7 +29,7 @@ from apiglot.cli import (
 )
 from apiglot.cli.context import Run
 from apiglot.cli.group import Commands
-from apiglot.output import escape_unspeakable
+from apiglot.output import escape_unencodable_output
 
 
 @click.group(cls=Commands, context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100})
@@ -52,7 +52,7 @@ def main(ctx: click.Context, project: Path | None, *, quiet: bool) -> None:
       apiglot update
       apiglot build
     """
-    escape_unspeakable(sys.stdout, sys.stderr)
+    escape_unencodable_output(sys.stdout, sys.stderr)
     ctx.obj = Run(project=project, quiet=quiet)
     if os.environ.get("NO_COLOR"):
         ctx.color = False

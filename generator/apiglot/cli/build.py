@@ -11,7 +11,7 @@ import click
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import progress_bars, summarize_plan
-from apiglot.output import counted, harmless_line
+from apiglot.output import format_count, sanitize_line
 
 
 @click.command()
@@ -46,7 +46,7 @@ def build(run: Run, locales: tuple[str, ...], site_dir: Path | None, *, strict: 
             on_generated=lambda plan: run.info(summarize_plan(plan)),
         )
     for warning in report.warnings:
-        click.echo(harmless_line(f"warning: {warning}"))
+        click.echo(sanitize_line(f"warning: {warning}"))
     for notice in report.notices:
         run.info(f"notice: {notice}")
     if not report.published:
@@ -54,4 +54,4 @@ def build(run: Run, locales: tuple[str, ...], site_dir: Path | None, *, strict: 
         sys.exit(FINDINGS)
     folder = site_dir or project.root / project.config.paths.site
     server = f"python -m http.server --bind 127.0.0.1 -d {shlex.quote(str(folder))}"
-    run.info(f"{counted(report.pages, 'page')} in {folder}; look at them with `{server}`, or with `apiglot serve`")
+    run.info(f"{format_count(report.pages, 'page')} in {folder}; look at them with `{server}`, or with `apiglot serve`")

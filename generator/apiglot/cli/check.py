@@ -9,7 +9,7 @@ import click
 
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FAILED, FINDINGS
-from apiglot.output import harmless, harmless_json, visible
+from apiglot.output import escape_control_codes, sanitize_json, sanitize_text
 
 if TYPE_CHECKING:
     from apiglot.checks.runner import CheckPart
@@ -36,11 +36,11 @@ def check(run: Run, only: tuple[CheckPart, ...], form: str, *, verbose: bool) ->
       apiglot check
       apiglot check --only catalogs --format github
     """
-    from apiglot.pipeline.project import below_repository
+    from apiglot.pipeline.project import path_in_repository
 
     project = run.project()
     found = project.check(only=only)
-    if text := _format_report(found, form, verbose=verbose, below=below_repository(project.root)):
+    if text := _format_report(found, form, verbose=verbose, below=path_in_repository(project.root)):
         click.echo(text)
     errors = [finding for finding in found if finding.severity == "error"]
     if any(finding.check == "catalog-broken" for finding in errors):
@@ -52,11 +52,11 @@ def check(run: Run, only: tuple[CheckPart, ...], form: str, *, verbose: bool) ->
 
 def _format_report(found: tuple[Finding, ...], form: str, *, verbose: bool, below: str) -> str:
     """Format the findings for printing. `below` is the project's path in its repository, for GitHub."""
-    from apiglot.i18n.checks.report import github_report, json_report, text_report
+    from apiglot.i18n.checks.report import format_github, format_json, format_text
 
     if form == "json":
-        return harmless_json(json_report(found).rstrip("\n"))
+        return sanitize_json(format_json(found).rstrip("\n"))
     if form == "github":
         # The commands for GitHub's runner are ours; `annotation` escapes what stands in them.
-        return visible(github_report(found, below).rstrip("\n"))
-    return harmless(text_report(found, verbose=verbose).rstrip("\n"))
+        return escape_control_codes(format_github(found, below).rstrip("\n"))
+    return sanitize_text(format_text(found, verbose=verbose).rstrip("\n"))

@@ -9,7 +9,7 @@ import click
 
 from apiglot.cli.printing import print_plan
 from apiglot.errors import ConfigError
-from apiglot.output import harmless_line
+from apiglot.output import sanitize_line
 
 if TYPE_CHECKING:
     from apiglot.project import Project
@@ -51,4 +51,4 @@ class Run:
     def info(self, text: str) -> None:
         """Print a status line to stderr, unless --quiet is set."""
         if not self.quiet:
-            click.echo(harmless_line(text), err=True)
+            click.echo(sanitize_line(text), err=True)

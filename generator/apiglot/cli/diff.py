@@ -11,8 +11,8 @@ import click
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import colorize
-from apiglot.output import counted, harmless_json
-from apiglot.tree import apply
+from apiglot.file_plan import apply_plan
+from apiglot.output import format_count, sanitize_json
 
 if TYPE_CHECKING:
     from apiglot.changes.report import FailOn, Report
@@ -64,7 +64,7 @@ def diff(
     from apiglot.pipeline.comparing.loading import load_sides
     from apiglot.pipeline.comparing.locations import create_locator
     from apiglot.pipeline.comparing.output import render_report
-    from apiglot.pipeline.project import below_repository
+    from apiglot.pipeline.project import path_in_repository
 
     for name, value in (("BASE", base), ("REVISION", revision), ("--record", record)):
         if value is not None and not value.strip():
@@ -76,9 +76,9 @@ def diff(
         run.info(note)
     report = compare_sides(before, after, project, read_acknowledgements(ack), stability=stability)
     written = _record(project, revision, report, record) if record else ""
-    below = below_repository(project.root) if project and form == "github" else ""
+    below = path_in_repository(project.root) if project and form == "github" else ""
     for line in render_report(report, form, create_locator(project, after, before, below), colorize):
-        click.echo(harmless_json(line) if form == "json" else line)
+        click.echo(sanitize_json(line) if form == "json" else line)
     if written:
         run.info(written)
     if reaches_threshold(report, fail_on or ("none" if record else "error")):
@@ -90,12 +90,12 @@ def _record(project: Project | None, revision: str | None, report: Report, relea
     if project is None or revision is not None:
         raise click.UsageError("--record writes to the project's model. Run it in a project and give BASE alone.")
     from apiglot.pipeline.comparing.releases import record_release, shorten_base_name
-    from apiglot.pipeline.importing import model_plan
+    from apiglot.pipeline.model_writing import plan_model
 
     # Readers need to know about an acknowledged change as much as about any other.
     found = (*report.changes, *(each.change for each in report.acknowledged))
     with project.lock():
         api = record_release(project.imported, found, release, shorten_base_name(report.base))
-        apply(model_plan(project, api), project.root, project.config.paths.model)
-    changes = counted(len(api.releases[0].changes), "change")
+        apply_plan(plan_model(project, api), project.root, project.config.paths.model)
+    changes = format_count(len(api.releases[0].changes), "change")
     return f"recorded {changes} as {release} in {project.config.paths.model}/changes.yaml; next: apiglot generate"

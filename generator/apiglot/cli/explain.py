@@ -8,7 +8,7 @@ import click
 
 from apiglot.cli.context import Run
 from apiglot.cli.printing import print_with_pager, terminal_width
-from apiglot.output import harmless, harmless_json
+from apiglot.output import sanitize_json, sanitize_text
 
 
 @click.command()
@@ -58,6 +58,6 @@ def explain(run: Run, words: tuple[str, ...], locale: str, api_version: str, for
     if form == "plaintext":
         print_with_pager(format_answer(known, found, width=terminal_width(), recursive=recursive))
     elif form == "json":
-        click.echo(harmless_json(format_json(known, found, recursive=recursive)))
+        click.echo(sanitize_json(format_json(known, found, recursive=recursive)))
     else:
-        click.echo(harmless(format_markdown(known, found, recursive=recursive)))
+        click.echo(sanitize_text(format_markdown(known, found, recursive=recursive)))

@@ -9,7 +9,7 @@ import click
 
 from apiglot.cli.context import Run
 from apiglot.cli.printing import print_plan, summarize_plan
-from apiglot.output import harmless_line
+from apiglot.output import sanitize_line
 
 if TYPE_CHECKING:
     from apiglot.config import By, FormatName
@@ -60,6 +60,6 @@ def generate(run: Run, locales: tuple[str, ...], form: FormatName | None, folder
     for line in find_unused_hide_rules(project) if project.config.hide else ():
         run.info(line)
     for found in check_examples(project):
-        click.echo(harmless_line(f"warning: {found.file}:{found.line}: {found.advice}"))
+        click.echo(sanitize_line(f"warning: {found.file}:{found.line}: {found.advice}"))
     for _, plan in plans:
         run.info(summarize_plan(plan))

@@ -15,8 +15,8 @@ import click
 
 from apiglot.cli.exit_codes import BROKEN_PIPE, FAILED, INTERRUPTED
 from apiglot.errors import ApiglotError
-from apiglot.output import harmless_line
-from apiglot.tree import output_error
+from apiglot.file_plan import convert_os_error
+from apiglot.output import sanitize_line
 
 _GC_THRESHOLD = 200_000
 """How many new objects make it worth to look for some that nobody needs any more."""
@@ -38,11 +38,11 @@ class Commands(click.Group):
             with _exit_on_broken_pipe():
                 return super().invoke(ctx)
         except ApiglotError as error:
-            click.echo(f"apiglot: {harmless_line(str(error))}", err=True)
+            click.echo(f"apiglot: {sanitize_line(str(error))}", err=True)
             ctx.exit(FAILED)
         except OSError as error:
             # A file that went away, or became unreadable, while the run was at it.
-            click.echo(f"apiglot: {harmless_line(str(output_error(error, Path.cwd())))}", err=True)
+            click.echo(f"apiglot: {sanitize_line(str(convert_os_error(error, Path.cwd())))}", err=True)
             ctx.exit(FAILED)
         except KeyboardInterrupt:
             # Click would make it 1, which means findings here.

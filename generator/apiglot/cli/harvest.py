@@ -11,8 +11,8 @@ import click
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import summarize_plan
-from apiglot.output import counted, harmless_json, harmless_line
-from apiglot.tree import apply
+from apiglot.file_plan import apply_plan
+from apiglot.output import format_count, sanitize_json, sanitize_line
 
 if TYPE_CHECKING:
     from apiglot.i18n.attribution import Attribution
@@ -82,17 +82,17 @@ def harvest(
     project = run.project()
     with project.lock():
         plan, result = planned_harvest(project, locale, pages, source_pages=source_pages, attribution=attribution)
-        apply(plan, project.root)
+        apply_plan(plan, project.root)
     if form == "json":
-        click.echo(harmless_json(format_json(result)))
+        click.echo(sanitize_json(format_json(result)))
     else:
         for line in format_lines(result, verbose=verbose):
-            click.echo(harmless_line(line))
+            click.echo(sanitize_line(line))
     run.info(summarize_plan(plan))
     summary = summarize(result.pages)
     if summary["unverified"]:
         run.info(
-            f"the original English of {counted(summary['unverified'], 'description')} is unknown; "
+            f"the original English of {format_count(summary['unverified'], 'description')} is unknown; "
             "supply it with --source-pages, or review the translations and use `update --accept PAGE --unverified`"
         )
     if summary["taken"] and not read_attributions(project.root, project.config.paths.locales, locale):

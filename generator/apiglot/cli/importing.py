@@ -10,7 +10,7 @@ import click
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import print_plan, summarize_plan
-from apiglot.output import harmless_line
+from apiglot.output import sanitize_line
 
 if TYPE_CHECKING:
     from apiglot.sources import Selector
@@ -92,7 +92,7 @@ def import_(
     except EditedModelError as error:
         if not check:
             raise
-        click.echo(harmless_line(str(error)))
+        click.echo(sanitize_line(str(error)))
         sys.exit(FINDINGS)
     for line in (format_counts(found.result.api), summarize_plan(found.plan), *found.notices):
         run.info(line)

@@ -10,7 +10,7 @@ import click
 
 from apiglot.cli.context import Run
 from apiglot.errors import ConfigError
-from apiglot.output import counted
+from apiglot.output import format_count
 
 
 @click.command()
@@ -34,7 +34,7 @@ def init(run: Run, folder: Path, locales: str, title: str) -> None:
     for line in (*(f"added {path}" for path in written), *list_setup_steps(folder, written)):
         run.info(line)
     option = f"--project {shlex.quote(str(folder))}"
-    run.info(f"{counted(len(written), 'file')} in {folder}; next: apiglot {option} import DOCUMENT")
+    run.info(f"{format_count(len(written), 'file')} in {folder}; next: apiglot {option} import DOCUMENT")
 
 
 def _decode_title(title: str) -> str:
@@ -46,10 +46,10 @@ def _decode_title(title: str) -> str:
 
 
 def _check_locales(codes: tuple[str, ...]) -> None:
-    from apiglot.config import parsed_config
+    from apiglot.config import parse_config
 
     text = f"locales: [{', '.join(codes)}]"
     try:
-        parsed_config(text)
+        parse_config(text)
     except ConfigError as error:
         raise click.BadParameter(error.message, param_hint="--locales") from None

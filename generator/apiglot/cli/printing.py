@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
-from apiglot.output import harmless, harmless_line
-from apiglot.tree import Plan
+from apiglot.file_plan import Plan
+from apiglot.output import sanitize_line, sanitize_text
 
 if TYPE_CHECKING:
     from apiglot.changes.report_text import Line
@@ -43,10 +43,10 @@ def terminal_width() -> int:
 
 def print_with_pager(lines: Iterable[Line]) -> None:
     """Print lines, through the pager if stdout is a terminal."""
-    from apiglot.changes.report_text import plain
+    from apiglot.changes.report_text import strip_styles
 
     if not sys.stdout.isatty():
-        click.echo(harmless("\n".join(map(plain, lines))))
+        click.echo(sanitize_text("\n".join(map(strip_styles, lines))))
         return
     os.environ.setdefault("LESS", "FRX")
     click.echo_via_pager("\n".join(map(colorize, lines)), color=click.get_current_context().color is not False)
@@ -64,7 +64,7 @@ def print_plan(plan: Plan, folder: str, limit: int = 0) -> None:
     rows += [("changed", file.path) for file in plan.changed]
     rows += [("removed", path) for path in plan.removed]
     for word, path in rows[: limit or None]:
-        click.echo(harmless_line(f"{word} {folder}/{path}" if folder else f"{word} {path}"))
+        click.echo(sanitize_line(f"{word} {folder}/{path}" if folder else f"{word} {path}"))
     if limit and len(rows) > limit:
         click.echo(f"... and {len(rows) - limit} more")
 

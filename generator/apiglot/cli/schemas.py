@@ -8,7 +8,7 @@ import click
 
 from apiglot.cli.context import Run
 from apiglot.cli.printing import summarize_plan
-from apiglot.tree import apply
+from apiglot.file_plan import apply_plan
 
 
 @click.command()
@@ -25,9 +25,9 @@ def schemas(run: Run, folder: Path, locales: tuple[str, ...]) -> None:
       apiglot schemas schemas --locale uk
       check-jsonschema --schemafile schemas/uk/all.json manifests/*.yaml
     """
-    from apiglot.pipeline.generating import schemas_plan
+    from apiglot.pipeline.schema_files import schemas_plan
 
     project = run.project()
     plan = schemas_plan(project, project.config.select_locales(locales), folder)
-    apply(plan, folder)
+    apply_plan(plan, folder)
     run.info(summarize_plan(plan))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import click
 
 from apiglot.cli.context import Run
-from apiglot.output import harmless_json, harmless_line
+from apiglot.output import sanitize_json, sanitize_line
 
 
 @click.command()
@@ -35,7 +35,7 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
     coverage = measure_locales(project.visible.api, languages.messages, map(languages.translations, selected))
     steps = plan_translation_work(project, selected)
     if form == "json":
-        click.echo(harmless_json(format_stats_json(coverage, steps, limit or 0)))
+        click.echo(sanitize_json(format_stats_json(coverage, steps, limit or 0)))
         return
     for line in format_next(steps, limit) if limit else format_stats(coverage, steps, verbose=verbose):
-        click.echo(harmless_line(line))
+        click.echo(sanitize_line(line))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import click
 
 from apiglot.cli.context import Run
-from apiglot.tree import apply
+from apiglot.file_plan import apply_plan
 
 
 @click.command()
@@ -20,12 +20,12 @@ def templates(run: Run, name: str) -> None:
       apiglot templates --copy parts/example.md.j2
     """
     from apiglot.checks.templates import list_builtin_templates
-    from apiglot.pipeline.starting import template_plan
+    from apiglot.pipeline.starting import plan_template_override
 
     if not name:
         click.echo("\n".join(list_builtin_templates()))
         return
     project = run.project()
     with project.lock():
-        apply(template_plan(project, name), project.root)
+        apply_plan(plan_template_override(project, name), project.root)
     run.info(f"added {project.config.paths.templates}/{name}; delete it to use the built-in template again")

@@ -11,7 +11,7 @@ import click
 
 from apiglot.cli.context import Run
 from apiglot.cli.printing import progress_bars
-from apiglot.output import counted, harmless_line
+from apiglot.output import format_count, sanitize_line
 
 if TYPE_CHECKING:
     from apiglot.pipeline.translating import Task, TranslationReport
@@ -67,7 +67,7 @@ def translate(
     finally:
         run.info(f"{locale}: {_summarize(translation.report, len(tasks))}")
     for (catalog, entry), reason in translation.report.failures:
-        click.echo(harmless_line(f"{catalog.where}: no draft for {entry.msgid[:60]!r}: {reason}"))
+        click.echo(sanitize_line(f"{catalog.where}: no draft for {entry.msgid[:60]!r}: {reason}"))
     if translation.report.failures:
         click.get_current_context().exit(1)
 
@@ -78,9 +78,11 @@ def _print_counts(locale: str, tasks: list[Task]) -> None:
     for catalog, entry in tasks:
         messages[catalog.domain] += 1
         words[catalog.domain] += len(entry.msgid.split())
-    click.echo(f"{locale}: would send {counted(len(tasks), 'message')}, {counted(words.total(), 'word')}")
+    click.echo(f"{locale}: would send {format_count(len(tasks), 'message')}, {format_count(words.total(), 'word')}")
     for domain, total in words.most_common():
-        click.echo(harmless_line(f"  {domain}: {counted(messages[domain], 'message')}, {counted(total, 'word')}"))
+        click.echo(
+            sanitize_line(f"  {domain}: {format_count(messages[domain], 'message')}, {format_count(total, 'word')}")
+        )
 
 
 def _summarize(report: TranslationReport, total: int) -> str:
@@ -90,4 +92,4 @@ def _summarize(report: TranslationReport, total: int) -> str:
         (len(report.failures), "failed"),
         (left, "left; run the command again to resume"),
     )
-    return ", ".join([f"{counted(report.saved, 'draft')} saved", *(f"{n} {label}" for n, label in others if n)])
+    return ", ".join([f"{format_count(report.saved, 'draft')} saved", *(f"{n} {label}" for n, label in others if n)])

@@ -38,8 +38,8 @@ def update(run: Run, /, *, export_glossary: bool, **options: Any) -> None:
       apiglot update --fix
       apiglot update --accept locales/uk/LC_MESSAGES/storage.po
     """
+    from apiglot.file_plan import apply_plan
     from apiglot.pipeline.updating import plan_glossary_export, update_lines
-    from apiglot.tree import apply
 
     if options["unverified"] and not options["accept"]:
         raise click.UsageError("--unverified needs --accept.")
@@ -51,5 +51,5 @@ def update(run: Run, /, *, export_glossary: bool, **options: Any) -> None:
     if export_glossary:
         with project.lock():
             glossaries = plan_glossary_export(project)
-            apply(glossaries, project.root)
+            apply_plan(glossaries, project.root)
         print_plan(glossaries, "")

@@ -14,7 +14,7 @@ from apiglot.compat.msgid_cuts import find_cut_sentences, split_as_released
 from apiglot.compat.msgid_rewrites import BLOCK_MARKUP
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Splits, find_context
-from apiglot.i18n.texts import Described, descriptions, find_untrimmed_descriptions
+from apiglot.i18n.texts import Described, find_untrimmed_descriptions, iter_descriptions
 from apiglot.model.api import Api
 from apiglot.text.blocks import EnumTable, Paragraph, iter_texts
 from apiglot.text.description import parse_description
@@ -45,7 +45,7 @@ def find_msgid_changes(api: Api, splits: Splits, known: Collection[str]) -> Iter
     untrimmed = find_untrimmed_descriptions(api)
     by_content = {_LAYOUT.sub("", msgid): msgid for msgid in sorted(known, key=lambda text: (len(text), text)) if msgid}
     seen = set()
-    for described in descriptions(api):
+    for described in iter_descriptions(api):
         path = described.path
         texts = iter_texts(parse_description(described.text).blocks)
         keys = tuple((find_context(splits, path.at(number)), text) for number, text in enumerate(texts, 1))

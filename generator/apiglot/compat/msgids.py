@@ -22,8 +22,8 @@ from apiglot.compat.ui_strings import migrate_ui_strings
 from apiglot.i18n.catalogs import Catalogs
 from apiglot.i18n.entries import PROPOSED_FROM, Catalog, Entry, MessageKey
 from apiglot.i18n.glossary import Glossary
-from apiglot.i18n.grammar import filled
-from apiglot.i18n.messages import FLAG, FORMAT_HEADER, Splits, matched
+from apiglot.i18n.grammar import fill_placeholders
+from apiglot.i18n.messages import FLAG, FORMAT_HEADER, Splits, match_pattern
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.model.api import Api
 
@@ -131,13 +131,13 @@ class _LocaleMigration:
                 yield Entry(msgctxt=change.new[0][0], msgid=change.new[0][1], msgstr=text)
 
     def _is_translated(self, key: MessageKey) -> bool:
-        pattern = matched(key[1])
+        pattern = match_pattern(key[1])
         entry = self._live.get((key[0], pattern[0]) if pattern else key)
         return entry is not None and entry.translated
 
     def _find_old_entry(self, change: MsgidChange) -> Entry | None:
         context, text = change.old
-        pattern = matched(text)
+        pattern = match_pattern(text)
         key = (context, pattern[0] if pattern else text)
         entry = self._live.get(key) or (None if change.cut else self._retired.get(key))
         if entry is None or not entry.msgstr:
@@ -147,7 +147,7 @@ class _LocaleMigration:
         msgstr = (
             drop_operation_title(entry.msgstr)
             if change.trimmed
-            else filled(entry.msgstr, pattern[1], self._locale, self._glossary)
+            else fill_placeholders(entry.msgstr, pattern[1], self._locale, self._glossary)
         )
         return replace(entry, msgstr=msgstr, flags=tuple(flag for flag in entry.flags if flag != FLAG))
 

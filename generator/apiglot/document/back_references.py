@@ -12,8 +12,8 @@ from apiglot.document.object_references import ObjectReferences
 from apiglot.document.operation_titles import title_operations_by_path
 from apiglot.document.sitemap import OPERATIONS_ANCHOR, SiteMap, group_operations_by_page
 from apiglot.model.api import Api, Operation
-from apiglot.model.order import is_list, reached
-from apiglot.model.types import refs
+from apiglot.model.order import claim_reachable, is_list
+from apiglot.model.types import iter_references
 
 MAX_UNFOLDED_FIELDS = 12
 _MAX_UNFOLDED_KINDS = 40
@@ -57,7 +57,7 @@ def _direct_users(api: Api, sitemap: SiteMap) -> Mapping[str, tuple[Link, ...]]:
             versionless = tuple(word for word in user.name.split(".") if word != page.version)
             # A type can be an alias of another.
             named = [
-                *((name, "") for name in refs(user.type)),
+                *((name, "") for name in iter_references(user.type)),
                 *((name, field.name) for field, name in referenced_types(user)),
             ]
             for name, field in named:
@@ -90,7 +90,7 @@ def _containing_kinds(api: Api, sitemap: SiteMap) -> Mapping[str, tuple[Link, ..
         for resource in family:
             link = Link(text=text, src_uri=sitemap.page(resource))
             start = resource.definitions[0].name
-            for name in reached([start], own, {start}):
+            for name in claim_reachable([start], own, {start}):
                 found.setdefault(name, {}).setdefault((group, kind), link)
     for resource in api.resources:
         for definition in resource.definitions:

@@ -18,10 +18,10 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.nodes import Phrase, Rule
 from apiglot.model.api import Definition, Facts, Number, Parameter, RequiredSet, Union, Validation
-from apiglot.model.text import parse
-from apiglot.model.text_blocks import Block, EnumTable, EnumValue
 from apiglot.model.types import Json
 from apiglot.sources.keywords import FACTS
+from apiglot.text.blocks import Block, EnumTable, EnumValue
+from apiglot.text.description import parse_description
 
 IMMUTABLE_RULES = frozenset({"self == oldSelf", "oldSelf == self"})
 _OTHER_SCALAR = re.compile(r"[yYnN]|[-+]?(?:0o[0-7]+|(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?)")
@@ -57,7 +57,7 @@ def list_rules(of: Facts, *, marked: bool) -> tuple[Rule, ...]:
     if not (of.validations or of.other_rules):
         return ()
     cel = (
-        _build_rule(rule, parse(rule.message).blocks)
+        _build_rule(rule, parse_description(rule.message).blocks)
         for rule in of.validations
         if not (marked and _is_plain_immutability_rule(rule))
     )

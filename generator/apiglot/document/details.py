@@ -25,9 +25,9 @@ from apiglot.document.examples import described_examples, plain_examples
 from apiglot.document.nodes import Badge, Details
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
 from apiglot.model.api import Definition, Facts, Field, Parameter
-from apiglot.model.text import parse
-from apiglot.model.text_blocks import with_contexts
 from apiglot.model.types import Map
+from apiglot.text.blocks import with_contexts
+from apiglot.text.description import parse_description
 
 
 # CRDs repeat the same fields in each version and in each embedded type.
@@ -40,10 +40,10 @@ def build_details(of: Field | Definition | Parameter, resolved: tuple[ResolvedBa
     if not isinstance(of, Parameter) and of.since:
         badges += (Badge(id="since", label=phrases.SINCE.filled(release=of.since)),)
     immutable = any(badge.id == "immutable" for badge in badges)
-    blocks, values = split_values(parse(of.description).blocks, of)
+    blocks, values = split_values(parse_description(of.description).blocks, of)
     items = tuple(_items(of))
     item_texts = (text for each in items for text in (each.title, each.description))
-    item_blocks = tuple(block for text in item_texts for block in parse(text).blocks)
+    item_blocks = tuple(block for text in item_texts for block in parse_description(text).blocks)
     # If the description has a table of values, it already covers the items' enum.
     item_constraints = tuple(
         fact for each in items for fact in list_constraints(each, listed=values is None or each is not of.items)
@@ -51,7 +51,7 @@ def build_details(of: Field | Definition | Parameter, resolved: tuple[ResolvedBa
     item_constraints += tuple(fact for each in items for fact in plain_examples(each))
     item_label = phrases.VALUES_OF_MAP_LABEL if isinstance(of.type, Map) else phrases.ITEMS_LABEL
     return Details(
-        title=parse(of.title).blocks if of.title else (),
+        title=parse_description(of.title).blocks if of.title else (),
         blocks=blocks + described_examples(of),
         values=values,
         constraints=(

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from apiglot.document.nodes import FieldPaths, Link
 from apiglot.document.sitemap import SiteMap
 from apiglot.model.api import Definition, Field, Resource
-from apiglot.model.types import Array, Map, Type, refs
+from apiglot.model.types import Array, Map, Type, iter_references
 
 _PATHS_SHOWN = 3
 _MAX_PATHS = 100
@@ -54,4 +54,4 @@ def path_suffix(type_: Type) -> str:
 
 def referenced_types(definition: Definition) -> Iterator[tuple[Field, str]]:
     """Yield each field of a definition with the full name of each type that it refers to."""
-    yield from ((field, name) for field in definition.fields for name in refs(field.type))
+    yield from ((field, name) for field in definition.fields for name in iter_references(field.type))

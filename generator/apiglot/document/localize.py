@@ -29,9 +29,8 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.i18n.translations import Translations
-from apiglot.model.text_blocks import map_texts, translatable
-from apiglot.model.text_inline import leaves
-from apiglot.text.blocks import Block
+from apiglot.text.blocks import Block, iter_translatable, map_texts
+from apiglot.text.inline import iter_leaf_spans
 
 _T = TypeVar("_T")
 
@@ -146,7 +145,7 @@ class Document:
             elif isinstance(each, Entry):
                 pending.append(self.details(each) if shared else each.details)
             elif isinstance(each, BLOCK_TYPES):
-                yield from (text for _, text in translatable((each,)))
+                yield from (text for _, text in iter_translatable((each,)))
             else:
                 pending += [child for name in attributes_with_text(each)[::-1] if (child := getattr(each, name))]
 
@@ -196,7 +195,7 @@ def rewrite_urls(text: str, url_map: Mapping[str, str]) -> str:
         return text
     parts: list[str] = []
     done = at = 0
-    for span in leaves(text):
+    for span in iter_leaf_spans(text):
         at = max(text.find(span.text, at), at)
         if span.kind != "link":
             at += len(span.text)

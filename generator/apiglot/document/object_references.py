@@ -14,7 +14,7 @@ from apiglot.document.nodes import KindWord, Link
 from apiglot.document.sitemap import Family, SiteMap
 from apiglot.kubernetes.references import core_kind_selected_by, kind_named_by
 from apiglot.model.api import Api, Definition, Field
-from apiglot.model.types import refs
+from apiglot.model.types import iter_references
 
 _CAMEL_CASE = re.compile(r"(?:[A-Z]+[a-z0-9]+){2,}")
 """A name that cannot be an ordinary English word: `StorageClass`, but not `Service`."""
@@ -91,7 +91,7 @@ def _find_routes(definitions: Mapping[str, Definition], families: Iterable[Famil
             continue
         routes[route.target] = route
         for field in definitions[route.target].fields:
-            for target in refs(field.type):
+            for target in iter_references(field.type):
                 deprecated = route.deprecated or field.deprecated or "deprecated:" in field.description.lower()
                 prefix = f"{route.prefix}{field.name}{path_suffix(field.type)}."
                 heappush(queue, _Route(deprecated, route.depth + 1, next(order), target, route.kind, prefix))

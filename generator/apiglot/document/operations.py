@@ -38,10 +38,10 @@ from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, raw_commands, replaces_lists, resource_commands
 from apiglot.kubernetes.rbac import RbacRule, rbac_rule
 from apiglot.model.api import Api, Body, Operation, Parameter, Resource, Response
-from apiglot.model.hiding import own_operation_description
+from apiglot.model.boilerplate import trim_operation_description
 from apiglot.model.paths import safe_name
-from apiglot.model.text import parse
-from apiglot.model.text_blocks import split_first_sentence, texts
+from apiglot.text.blocks import iter_texts, split_first_sentence
+from apiglot.text.description import parse_description
 
 _GROUPS = {
     "path": phrases.PATH_PARAMETERS,
@@ -135,7 +135,7 @@ class OperationSections:
     def _build_section(
         self, operation: Operation, phrase: Phrase, anchor: str, commands: tuple[str, ...], rule: RbacRule | None = None
     ) -> OperationSection:
-        description = parse(own_operation_description(operation))
+        description = parse_description(trim_operation_description(operation))
         badges = label_badges(self._badges.for_operation(operation), OPERATION_LABELS)
         section = OperationSection(
             id=operation.id,
@@ -171,7 +171,7 @@ class OperationSections:
         )
 
     def _build_body(self, body: Body, operation: Operation, anchor: str) -> Entry:
-        blocks = parse(body.description).blocks
+        blocks = parse_description(body.description).blocks
         types = tuple(each for each in operation.consumes if each != "*/*")
         media = (phrases.CONTENT_TYPES.filled(types=types),) if types else ()
         own = self._rest.describe_payload(body)
@@ -190,7 +190,7 @@ class OperationSections:
             anchor=response_anchor(anchor, response),
             code=response.code,
             reason=reason,
-            blocks=() if reason else parse(response.description).blocks,
+            blocks=() if reason else parse_description(response.description).blocks,
             type=self._sitemap.type_text(response.type) if response.type else None,
         )
 
@@ -214,7 +214,7 @@ def _link_saves_space(whole: WholeText, details: Details) -> bool:
         *((details.values,) if details.values else ()),
     )
     facts = map(str, (*details.constraints, *details.item_constraints))
-    rest = "".join(f"<p>{text}</p>\n" for text in (*texts(blocks), *facts, *(rule.code for rule in details.rules)))
+    rest = "".join(f"<p>{text}</p>\n" for text in (*iter_texts(blocks), *facts, *(rule.code for rule in details.rules)))
     title = phrases.MORE_OF.filled(operation=str(whole.operation))
     return len(f'<a class="again" href="#{whole.anchor}">{title}</a>') < len(rest)
 

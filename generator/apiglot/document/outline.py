@@ -59,9 +59,9 @@ from apiglot.kubernetes.kinds import known_kind
 from apiglot.kubernetes.skeleton import build_skeleton
 from apiglot.model.api import Api, CommonDefinition, PrinterColumn, Resource
 from apiglot.model.paths import RESERVED
-from apiglot.model.text import parse
 from apiglot.model.types import has_stage, stability
 from apiglot.sources.assembly import go_import
+from apiglot.text.description import parse_description
 
 _STAGES = {"": phrases.STABLE_VERSION, "alpha": phrases.ALPHA_VERSION, "beta": phrases.BETA_VERSION}
 
@@ -149,7 +149,7 @@ class _OutlineBuilder:
             unserved_versions=resource.unserved_versions,
             subresources=_subresources(resource),
             deprecated=self._is_deprecated(resource),
-            deprecation_warning=parse(resource.deprecation_warning).blocks,
+            deprecation_warning=parse_description(resource.deprecation_warning).blocks,
             columns=tuple(map(self._build_column, resource.printer_columns)),
             column_names=() if resource.printer_columns else known.columns,
             selectable_fields=resource.selectable_fields,
@@ -227,7 +227,7 @@ class _OutlineBuilder:
             name=column.name,
             type=f"{column.type} ({column.format})" if column.format else column.type,
             json_path=column.json_path,
-            blocks=parse(column.description).blocks,
+            blocks=parse_description(column.description).blocks,
             wide=column.priority > 0,
         )
 
@@ -306,7 +306,7 @@ class _OutlineBuilder:
             badges=self._resource_badges(newest),
             src_uri=self._sitemap.page(newest),
             versions=self._link_versions(family),
-            blocks=parse(newest.definitions[0].description).blocks,
+            blocks=parse_description(newest.definitions[0].description).blocks,
         )
 
     def _definitions_page(self) -> DefinitionsPage:
@@ -328,7 +328,7 @@ class _OutlineBuilder:
             package=common.package,
             badges=self._common_badges(common),
             src_uri=self._sitemap.page(common),
-            blocks=parse(first.description).blocks,
+            blocks=parse_description(first.description).blocks,
         )
 
     def _link_versions(self, family: Family) -> tuple[VersionLink, ...]:

@@ -17,7 +17,7 @@ from apiglot.kubernetes.kinds import known_kind
 from apiglot.model.api import Api, Resource
 from apiglot.model.record import Record
 from apiglot.model.types import GroupVersionKind
-from apiglot.output import listed
+from apiglot.output import format_list
 
 _INDEX = re.compile(r"\[[^\]]*\]")
 """`containers[0].image`, `containers[*].image`, `containers[].image`."""
@@ -244,7 +244,7 @@ def _find_field(reference: Reference, type_: TypeBrief, name: str, here: str) ->
         _find_similar(name, known) or _find_nested_field(reference, type_, name) or _find_by_prefix(name, known)
     )
     advice = f" Did you mean {suggestion!r}?" if suggestion else ""
-    raise QueryError(f"Unknown field {name!r}.{advice} Fields: {listed(by_name, _MAX_LISTED_FIELDS)}", where=here)
+    raise QueryError(f"Unknown field {name!r}.{advice} Fields: {format_list(by_name, _MAX_LISTED_FIELDS)}", where=here)
 
 
 def _find_nested_field(reference: Reference, type_: TypeBrief, name: str) -> str:

@@ -7,10 +7,8 @@ from collections.abc import Iterable, Iterator
 from apiglot.document.nodes import Redirect
 from apiglot.document.sitemap import INDEX, ROOT, SiteMap, folder_uri
 from apiglot.model.api import Api, Page, Resource
-from apiglot.model.paths import RESERVED, kebab, operation_stem, safe_segment, to_kebab_case
-from apiglot.model.types import (
-    versionless,
-)
+from apiglot.model.paths import RESERVED, operation_stem, safe_segment, to_kebab_case
+from apiglot.model.types import strip_version
 
 _META = "io.k8s.apimachinery.pkg.apis.meta."
 
@@ -45,7 +43,7 @@ def _from_unversioned_urls(_: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]
 
 
 def _kind_slug(resource: Resource) -> str:
-    return safe_segment(kebab(resource.kind))
+    return safe_segment(to_kebab_case(resource.kind))
 
 
 def _from_short_group_names(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]:
@@ -70,7 +68,7 @@ def _from_old_meta_urls(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]
     for common in api.common:
         name = common.definitions[0].name
         if name.startswith(_META):
-            short = kebab(name.rpartition(".")[2])
+            short = to_kebab_case(name.rpartition(".")[2])
             for stem in (f"core-{short}-{common.version.lower()}", short):
                 yield f"{ROOT}/definitions/{safe_segment(stem)}/", sitemap.page(common)
 
@@ -81,14 +79,14 @@ def _from_removed_pages(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]
         *api.common,
         *(resource for family in sitemap.families for resource in reversed(family)),
     )
-    found = {versionless(page.definitions[0].name): page for page in pages}
+    found = {strip_version(page.definitions[0].name): page for page in pages}
     found |= {page.definitions[0].name: page for page in pages}
     requests = {each.request: sitemap.page(page) for page in api.resources for each in page.operations}
     requests |= {each.request: f"{ROOT}/{operation_stem(each)}.md" for each in api.discovery}
     for former in api.former:
         if former.type in requests:
             yield f"{ROOT}/{former.stem}/", requests[former.type]
-        elif successor := found.get(former.type) or found.get(versionless(former.type)):
+        elif successor := found.get(former.type) or found.get(strip_version(former.type)):
             yield f"{ROOT}/{former.stem}/", sitemap.page(successor)
 
 

@@ -9,7 +9,7 @@ from itertools import groupby
 
 from msgspec.structs import replace
 
-from apiglot.changes.rules import TEXT_RULES, rule_of
+from apiglot.changes.rules import TEXT_RULES, get_rule
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.nodes import (
@@ -127,7 +127,7 @@ class Releases:
         return Link(text=text, src_uri=link.src_uri, anchor=link.anchor if link.src_uri else "")
 
     def _build_row(self, change: ReleaseChange) -> ChangeRow:
-        sentence = rule_of(change.rule).text(change.variant)
+        sentence = get_rule(change.rule).text(change.variant)
         base, revision = change.base, change.revision
         if change.rule in _TYPED:
             base, revision = self._format_type(base), self._format_type(revision)

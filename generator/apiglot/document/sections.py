@@ -21,9 +21,9 @@ from apiglot.document.sitemap import SiteMap
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.model.api import Api, Definition, Field, Resource
-from apiglot.model.hiding import own_description
-from apiglot.model.order import branches, is_list
-from apiglot.model.types import Array, Map, Object, Scalar, Type, refs
+from apiglot.model.boilerplate import trim_field_description
+from apiglot.model.order import group_by_branch, is_list
+from apiglot.model.types import Array, Map, Object, Scalar, Type, iter_references
 
 _SHAPES: dict[type[Type], Shape] = {Array: "list", Map: "map"}
 
@@ -52,13 +52,13 @@ class TypeSections:
         definitions = tuple(definitions)
         anchors = {definition.name: self._sitemap.link(definition.name).anchor for definition in definitions}
         used = {*taken, *anchors.values()}
-        under = {name: anchors[head] for head, reached in branches(definitions).items() for name in reached}
+        under = {name: anchors[head] for head, reached in group_by_branch(definitions).items() for name in reached}
         return tuple(
             Section(
                 anchor=anchors[each.name],
                 title=each.short_name,
                 definition=each.name,
-                target=next(refs(each.type), ""),
+                target=next(iter_references(each.type), ""),
                 details=self._type_details(each),
                 paths=self._paths.get(each.name),
                 under=under.get(each.name, ""),
@@ -91,10 +91,12 @@ class TypeSections:
     def _find_fields(self, names: list[str], path: tuple[str, ...]) -> Iterator[tuple[Field, Definition]]:
         """Yield each field at a path below the named types, with its owner. Aliases are followed."""
         for owner in filter(None, map(self._definitions.get, names)):
-            names.extend(name for name in refs(owner.type) if name not in names)
+            names.extend(name for name in iter_references(owner.type) if name not in names)
             for field in owner.fields:
                 if field.name == path[0]:
-                    yield from self._find_fields(list(refs(field.type)), path[1:]) if path[1:] else [(field, owner)]
+                    yield from (
+                        self._find_fields(list(iter_references(field.type)), path[1:]) if path[1:] else [(field, owner)]
+                    )
 
     def _type_details(self, of: Definition) -> Details:
         details = build_details(of, self._badges.for_definition(of))
@@ -104,7 +106,7 @@ class TypeSections:
         return replace(details, constraints=(*bases, *details.constraints, *self._removed.get(of.name, ())))
 
     def _field_details(self, field: Field, owner: Definition, badges: tuple[ResolvedBadge, ...]) -> Details:
-        details = build_details(replace(field, description=own_description(field, owner)), badges)
+        details = build_details(replace(field, description=trim_field_description(field, owner)), badges)
         for label in self._changed.get((owner.name, field.name), ()):
             details = replace(details, badges=(*details.badges, Badge(id="changed", label=label)))
         if kind := self._references.kind(owner, field):
@@ -117,7 +119,7 @@ class TypeSections:
         return Entry(
             anchor=anchor,
             name=field.name,
-            target=next(refs(field.type), ""),
+            target=next(iter_references(field.type), ""),
             shape=_SHAPES.get(type(field.type), ""),
             type=TypeText(parts=(Link(text=fixed),)) if fixed else self._sitemap.type_text(field.type),
             required=phrases.REQUIRED_FIELD if field.required else None,

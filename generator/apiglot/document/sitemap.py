@@ -24,7 +24,7 @@ from apiglot.model.types import (
     Ref,
     Scalar,
     Type,
-    refs,
+    iter_references,
     version_priority,
 )
 
@@ -142,7 +142,7 @@ class SiteMap:
             for option in type_.options:
                 parts += [*([Link(text=" | ")] if parts else []), *self.type_text(option).parts]
             return TypeText(parts=tuple(parts))
-        target = next(refs(type_), "")
+        target = next(iter_references(type_), "")
         text = self._format_type(type_)
         return TypeText(parts=(msgspec.structs.replace(self.link(target), text=text) if target else Link(text=text),))
 

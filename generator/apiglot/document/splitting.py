@@ -11,9 +11,9 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from apiglot.document.anchors import anchor_id
 from apiglot.model.api import Definition, Resource
-from apiglot.model.order import in_reading_order, is_list, reached
+from apiglot.model.order import claim_reachable, is_list, sort_for_reading
 from apiglot.model.record import Record
-from apiglot.model.types import refs
+from apiglot.model.types import iter_references
 
 MAX_PAGE_SIZE = 760_000
 """In estimated bytes of HTML. Kubernetes' Pod fits on one page."""
@@ -90,7 +90,7 @@ def split_resource(resource: Resource, max_page_size: int = MAX_PAGE_SIZE) -> Sp
     heads = {kind.name: ""}
     for field in kind.fields:
         if field.name in {"spec", "status"}:
-            heads |= {name: field.name for name in refs(field.type) if name in own and name not in heads}
+            heads |= {name: field.name for name in iter_references(field.type) if name in own and name not in heads}
     heads |= {name: "" for name, definition in own.items() if is_list(definition, kind)}
     total_size = estimate_page_size(resource)
     splitter = _Splitter(own, max_page_size)
@@ -116,7 +116,7 @@ class _Splitter:
     def ordered(self, names: Iterable[str]) -> tuple[Definition, ...]:
         """Types in the order of a page."""
         chosen = frozenset(names)
-        return in_reading_order(definition for name, definition in self._own.items() if name in chosen)
+        return sort_for_reading(definition for name, definition in self._own.items() if name in chosen)
 
     def split(self, heads: Mapping[str, str], names: Iterable[str], total_size: int) -> frozenset[str]:
         """Move branches to subpages and return the types that stay, which always include `heads`."""
@@ -177,11 +177,13 @@ def _list_branches(heads: Mapping[str, str], own: Mapping[str, Definition]) -> I
     taken = set(heads)
     for head, path in heads.items():
         for field in own[head].fields:
-            first = tuple(name for name in dict.fromkeys(refs(field.type)) if name in own and name not in taken)
+            first = tuple(
+                name for name in dict.fromkeys(iter_references(field.type)) if name in own and name not in taken
+            )
             if not first:
                 continue
             taken.update(first)
-            names = (*first, *reached(first, own, taken))
+            names = (*first, *claim_reachable(first, own, taken))
             yield _Branch(path=f"{path}.{field.name}".lstrip("."), heads=first, names=names)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from apiglot.config import SOURCE_LANGUAGE
 from apiglot.document.nodes import Text
-from apiglot.model.text_blocks import Block, Paragraph, split_first_sentence, translatable
+from apiglot.text.blocks import Block, Paragraph, iter_translatable, split_first_sentence
 
 
 def first_sentence(blocks: tuple[Block, ...], default: str = "") -> Paragraph:
@@ -19,4 +19,4 @@ def source_of(text: Text) -> Paragraph:
 
 def draft_sources(blocks: tuple[Block, ...]) -> list[Paragraph]:
     """Return the English originals of the draft translations in a description."""
-    return [source_of(text) for _, text in translatable(blocks) if text.state == "draft"]
+    return [source_of(text) for _, text in iter_translatable(blocks) if text.state == "draft"]

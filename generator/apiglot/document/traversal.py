@@ -7,7 +7,7 @@ from typing import Any, get_args, get_type_hints
 
 from apiglot.document.nodes import GroupRow
 from apiglot.model.record import Record
-from apiglot.model.text_blocks import CodeBlock, EnumTable, ListBlock, Paragraph, Table
+from apiglot.text.blocks import CodeBlock, EnumTable, ListBlock, Paragraph, Table
 
 BLOCK_TYPES = (Paragraph, ListBlock, Table, CodeBlock, EnumTable)
 

@@ -10,9 +10,9 @@ from collections.abc import Iterator
 
 from apiglot.i18n.texts import Path
 from apiglot.model.api import Api, Definition, Operation
-from apiglot.model.order import reached
+from apiglot.model.order import claim_reachable
 from apiglot.model.record import Record
-from apiglot.model.types import Type, refs
+from apiglot.model.types import Type, iter_references
 
 IMPORT = re.compile(r'import "([^"\s]+)"')
 REQUEST = re.compile(r"(GET|PUT|POST|PATCH|DELETE|HEAD|OPTIONS) (/\S+)")
@@ -55,7 +55,7 @@ class ApiIndex:
         if own or len(known) <= 1:
             return next(iter(own or known), None)
         root = self._types.get(f"{package}.{kind}")
-        reachable = reached([root.name], self._types, {root.name}) if root else ()
+        reachable = claim_reachable([root.name], self._types, {root.name}) if root else ()
         near = [each for each in known if each.name in reachable]
         return near[0] if len(near) == 1 else None
 
@@ -84,7 +84,7 @@ class ApiIndex:
 
     def resolve(self, type_: Type) -> Definition | None:
         """Return the definition that a type refers to, directly or as a list or map."""
-        return next((self._types[name] for name in refs(type_) if name in self._types), None)
+        return next((self._types[name] for name in iter_references(type_) if name in self._types), None)
 
     def find_operation(self, method: str, path: str) -> Operation | None:
         """Find an operation, ignoring the names of path variables."""

@@ -16,7 +16,8 @@ from apiglot.harvest.kubernetes_pages import read_kubernetes_page
 from apiglot.harvest.print_view import read_print_view
 from apiglot.i18n.texts import Path
 from apiglot.model.api import Definition
-from apiglot.model.yamlread import Limits, source_documents
+from apiglot.model.limits import Limits
+from apiglot.model.yaml_reader import parse_source_yaml
 
 _MARKED_UP = re.compile(r"^#{1,6} |^ *- \*\*|<(?:html|table|h[1-6]|td)\b", re.MULTILINE | re.IGNORECASE)
 _SCHEMA = re.compile(r"^ *openAPIV3Schema:", re.MULTILINE)
@@ -40,7 +41,7 @@ def read_page(text: str, file: str, index: ApiIndex, *, original: str = "") -> t
 
 
 def _parse_yaml(text: str) -> dict[str, Any]:
-    found, _ = next(source_documents(text, "", Limits()), ({}, 0))
+    found, _ = next(parse_source_yaml(text, "", Limits()), ({}, 0))
     return found if isinstance(found, dict) else {}
 
 

@@ -19,8 +19,8 @@ from apiglot.i18n.checks.length import LengthLimits, weighted_length
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import MaskedText, Pair
 from apiglot.i18n.entries import Entry
-from apiglot.i18n.messages import Message, matched
-from apiglot.i18n.texts import Path, descriptions, find_untrimmed_descriptions
+from apiglot.i18n.messages import Message, match_pattern
+from apiglot.i18n.texts import Path, find_untrimmed_descriptions, iter_descriptions
 from apiglot.model.api import Api
 
 _WORD = re.compile(r"[^\W\d_]+")
@@ -39,7 +39,7 @@ class Harvester:
     """Collect the pages of one locale with `add_page`, then check them together with `finish`."""
 
     def __init__(self, api: Api, messages: Iterable[Message], context: Context) -> None:
-        self._shown = {described.path: described.text for described in descriptions(api)}
+        self._shown = {described.path: described.text for described in iter_descriptions(api)}
         self._full = self._shown | find_untrimmed_descriptions(api)
         self._messages = {path: message for message in messages for path in message.paths}
         self._flags = {message.key: message.flags for message in self._messages.values()}
@@ -124,7 +124,7 @@ class Harvester:
     def _create_candidate(self, message: Message, match: Match) -> Candidate:
         translation = match_markup(match.english, match.translation, self._context.names)
         doubt = match.doubt or _compare_content(translation, match.english)
-        pattern = matched(match.english)
+        pattern = match_pattern(match.english)
         msgstr = insert_placeholders(translation, pattern[1]) if pattern else translation
         if msgstr is None:
             msgstr, doubt = translation, "the name that the placeholder replaces is missing"

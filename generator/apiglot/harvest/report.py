@@ -6,7 +6,7 @@ import json
 from collections.abc import Iterator, Mapping
 
 from apiglot.harvest.results import STATES, Harvest, summarize
-from apiglot.output import counted, listed
+from apiglot.output import format_count, format_list
 
 SCHEMA_VERSION = 1
 _COLUMNS = ("texts", *STATES, "missing")
@@ -21,7 +21,7 @@ def format_lines(harvest: Harvest, *, verbose: bool = False) -> Iterator[str]:
     yield " " * width + "".join(f"  {column}" for column in (*_COLUMNS, "share"))
     yield from (_format_row(name, summary, width) for name, summary in shown)
     if len(rows) > len(shown):
-        yield f"... and {counted(len(rows) - len(shown), 'more page')}; --verbose shows all"
+        yield f"... and {format_count(len(rows) - len(shown), 'more page')}; --verbose shows all"
     yield _format_row(harvest.locale, summarize(harvest.pages), width)
     problems = list(_list_problems(harvest, verbose=verbose))
     yield from ("", *(problems if verbose else problems[:_MAX_LINES]))
@@ -41,8 +41,8 @@ def _list_problems(harvest: Harvest, *, verbose: bool) -> Iterator[str]:
             expected = summarize([page])["expected"]
             names = [path.rpartition(".")[2].replace("/", ".") for path in page.missing]
             yield (
-                f"{page.page}: the API has {counted(expected, 'description')} here, the page gave "
-                f"{expected - len(names)}; missing: {listed(names, len(names) if verbose else _MAX_NAMES)}"
+                f"{page.page}: the API has {format_count(expected, 'description')} here, the page gave "
+                f"{expected - len(names)}; missing: {format_list(names, len(names) if verbose else _MAX_NAMES)}"
             )
         for text in page.texts:
             if text.why and (verbose or text.state != "kept"):

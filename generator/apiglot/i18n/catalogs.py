@@ -154,6 +154,3 @@ class Layout(Record, frozen=True, kw_only=True):
             notes=existing.notes if existing else "",
             entries=tuple(entries),
         )
-
-
-header = make_header  # TEMP-ALIAS

@@ -113,6 +113,3 @@ def _measure(messages: Iterable[Message], translations: Translations) -> Coverag
                 counts["drafts"] += 1
                 counts["draft_words"] += words
     return Coverage(**counts)
-
-
-stats = measure_locales  # TEMP-ALIAS

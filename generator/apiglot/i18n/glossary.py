@@ -158,6 +158,3 @@ def compile_stems(stems: str) -> re.Pattern[str]:
     # Atomic groups prevent backtracking into a word that was already matched.
     words = (rf"(?>(?:{word})\w*)" for word in stems.split())
     return re.compile(WORD_START + "(?i:" + r"\s+".join(words) + ")")
-
-
-glossary = parse_glossary  # TEMP-ALIAS

@@ -129,7 +129,3 @@ def find_missing_forms(locale: str, glossary: Glossary, names: tuple[str, ...]) 
             declined = {term.en: {case for case, _ in term.forms} for term in glossary.terms if term.forms}
             return tuple(name for name in names if name in declined and not declined[name].issuperset(CASES[:6]))
     return ()
-
-
-filled = fill_placeholders  # TEMP-ALIAS
-PAIRS = PARTICLE_PAIRS  # TEMP-ALIAS

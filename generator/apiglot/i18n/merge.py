@@ -18,7 +18,6 @@ from msgspec.structs import replace
 
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG, Layout, message_flags
 from apiglot.i18n.cosmetic import carry_translation
-from apiglot.i18n.cosmetic import is_cosmetic_change as is_trivial  # TEMP-ALIAS
 from apiglot.i18n.entries import DRAFT, OUTDATED, Catalog, Entry, MessageKey
 from apiglot.i18n.messages import FLAG, Message
 from apiglot.i18n.plurals import plural_rule
@@ -306,7 +305,3 @@ def _note_alternative(entry: Entry, other: Entry | None) -> Entry:
 
 def _alternative_note(msgstr: str) -> str:
     return "Also translated as: " + msgstr.replace("\n", " ")
-
-
-merged = merge_catalogs  # TEMP-ALIAS
-files = format_catalogs  # TEMP-ALIAS

@@ -388,11 +388,3 @@ def combine_messages(
         *(message for message in shipped if message.locales != ()),
         *(message for message in api if message.key not in taken),
     )
-
-
-messages = extract_api_messages  # TEMP-ALIAS
-matched = match_pattern  # TEMP-ALIAS
-msgid = find_msgid  # TEMP-ALIAS
-explanation = explain_placeholders  # TEMP-ALIAS
-ui_messages = extract_ui_messages  # TEMP-ALIAS
-all_messages = combine_messages  # TEMP-ALIAS

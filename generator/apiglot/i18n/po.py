@@ -133,7 +133,3 @@ def _format_string(keyword: str, text: str) -> list[str]:
 
 def _quote(text: str) -> str:
     return '"' + _NEEDS_ESCAPE.sub(lambda match: _ESCAPED[match[0]], text) + '"'
-
-
-catalog = read_po  # TEMP-ALIAS
-po_text = format_po  # TEMP-ALIAS

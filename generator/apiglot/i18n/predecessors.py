@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.entries import Entry, MessageKey
 from apiglot.i18n.messages import Message
-from apiglot.i18n.texts import path
+from apiglot.i18n.texts import parse_reference
 
 Blocks = Mapping[str, Mapping[int, MessageKey]]
 """The messages of each description, by its path and then by block number."""
@@ -43,7 +43,7 @@ def find_predecessors(old: Iterable[Entry], messages: Iterable[Message]) -> dict
     for place in dict.fromkeys(reference.rpartition(":")[0] for reference in references):
         for old_key, new_key in _pair_blocks(before.get(place, {}), now.get(place, {})):
             if new_key not in known:
-                predecessor = Predecessor(old_key, path(f"{place}:1").field)
+                predecessor = Predecessor(old_key, parse_reference(f"{place}:1").field)
                 found.setdefault(new_key, {}).setdefault(old_key, predecessor)
     return {key: tuple(candidates.values()) for key, candidates in found.items()}
 

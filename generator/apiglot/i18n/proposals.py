@@ -97,8 +97,3 @@ def _find_by_path(reference: str, here: Blocks, there: Blocks, known: Mapping[Me
     if len(whole) != len(parts):
         return None
     return Entry(msgid=" ".join(part.msgid for part in whole), msgstr=" ".join(part.msgstr for part in whole))
-
-
-proposed = add_proposal  # TEMP-ALIAS
-proposed_from = proposal_note  # TEMP-ALIAS
-blocks = index_blocks  # TEMP-ALIAS

@@ -11,7 +11,7 @@ from msgspec.structs import asdict
 
 from apiglot.i18n.coverage import Coverage, LocaleStats, Part
 from apiglot.i18n.priorities import STEP_TITLES, Step
-from apiglot.output import counted
+from apiglot.output import format_count
 
 SCHEMA_VERSION = 1
 _ROWS = 8
@@ -59,7 +59,7 @@ def _format_origins(total: Coverage) -> Iterator[str]:
 
 
 def _format_size(messages: int, words: int) -> str:
-    return f"{counted(messages, 'message')}, {counted(words, 'word')}"
+    return f"{format_count(messages, 'message')}, {format_count(words, 'word')}"
 
 
 def _rank(parts: Iterable[Part]) -> list[Part]:

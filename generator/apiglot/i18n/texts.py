@@ -27,8 +27,8 @@ from apiglot.model.api import (
     Response,
     Source,
 )
-from apiglot.model.hiding import own_description, own_operation_description
-from apiglot.model.paths import Stems, kebab, safe_segment
+from apiglot.model.boilerplate import trim_field_description, trim_operation_description
+from apiglot.model.paths import Stems, safe_segment, to_kebab_case
 from apiglot.model.record import Record
 from apiglot.model.types import Array, Map, Object, Ref, Type
 
@@ -54,12 +54,12 @@ def find_untrimmed_descriptions(api: Api) -> dict[Path, str]:
         Path(owner=owner.name, field=field.name): field.description
         for owner in api.definitions()
         for field in owner.fields
-        if own_description(field, owner) != field.description
+        if trim_field_description(field, owner) != field.description
     }
     return fields | {
         Path(owner=f"operations/{operation.id}"): operation.description
         for operation in api.operations()
-        if own_operation_description(operation) != operation.description
+        if trim_operation_description(operation) != operation.description
     }
 
 
@@ -124,7 +124,7 @@ def _iter_definition_texts(definition: Definition, place: TextPlace, prefix: str
     for field in definition.fields:
         where = Path(owner=definition.name, field=field.name)
         name = f"{label}.{field.name} ({_type_label(field.type)})"
-        yield Described(own_description(field, definition), where, place, name)
+        yield Described(trim_field_description(field, definition), where, place, name)
         yield from _iter_schema_texts(field, where, place, name)
 
 
@@ -165,7 +165,7 @@ def _iter_operation_texts(operation: Operation, place: TextPlace) -> Iterator[De
     owner = f"operations/{operation.id}"
     label = operation.request
     yield Described(operation.summary, Path(owner=owner, part="summary"), place, f"{label}, heading")
-    yield Described(own_operation_description(operation), Path(owner=owner), place, label)
+    yield Described(trim_operation_description(operation), Path(owner=owner), place, label)
     if operation.body is not None:
         yield from _iter_payload_texts(operation.body, Path(owner=owner, part="body"), place, f"{label}, body")
     for response in operation.responses:
@@ -235,7 +235,7 @@ class TextPlaces:
         group = self._stems.group(page.group)
         if group == CORE:
             called = page.kind if isinstance(page, Resource) else name.rpartition(".")[2]
-            return TextPlace(group=group, domain=f"{CORE}-{safe_segment(kebab(called))}", file=file)
+            return TextPlace(group=group, domain=f"{CORE}-{safe_segment(to_kebab_case(called))}", file=file)
         # A group such as common.example.com must not write into the common catalog.
         return TextPlace(group=group, domain=f"{group}~" if group in _TAKEN else group, file=file)
 
@@ -283,7 +283,3 @@ def parse_reference(reference: str) -> Path:
 
 def _quote_segment(name: str) -> str:
     return _UNSAFE.sub(lambda match: "".join(f"%{byte:02X}" for byte in match[0].encode()), name)
-
-
-descriptions = iter_descriptions  # TEMP-ALIAS
-path = parse_reference  # TEMP-ALIAS

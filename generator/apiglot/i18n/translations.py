@@ -11,8 +11,8 @@ from typing import Literal
 
 from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
 from apiglot.i18n.glossary import Glossary
-from apiglot.i18n.grammar import PLACEHOLDER, filled
-from apiglot.i18n.messages import matched
+from apiglot.i18n.grammar import PLACEHOLDER, fill_placeholders
+from apiglot.i18n.messages import match_pattern
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.po import Catalog, Entry, MessageKey
 from apiglot.model.record import Record
@@ -98,7 +98,7 @@ class Translations:
         return localized
 
     def _localize(self, text: str, context: str) -> Localized:
-        pattern, values = matched(text) or (text, {})
+        pattern, values = match_pattern(text) or (text, {})
         if self.locale != SOURCE_LANGUAGE:
             for key in dict.fromkeys(((context, text), (context, pattern))):
                 if published := self._published(key):
@@ -124,7 +124,7 @@ class Translations:
         return published[2] if published and published[1] == "translated" else ""
 
     def _fill(self, text: str, values: Mapping[str, object]) -> str:
-        return filled(text, values, self.locale, self.glossary)
+        return fill_placeholders(text, values, self.locale, self.glossary)
 
     def text(self, msgid: str, context: str = "") -> tuple[str, str]:
         """Return (text, language) for an output that cannot label drafts, and so shows the English instead."""
@@ -135,7 +135,7 @@ class Translations:
         """Return the fuzzy translation of an untranslated text, for the live preview; empty if there is none."""
         if self.lookup(text, context).state == "translated":
             return ""
-        pattern, values = matched(text) or (text, {})
+        pattern, values = match_pattern(text) or (text, {})
         entry = self.entry(text, context) or self.entry(pattern, context)
         return self._fill(entry.msgstr, values) if entry is not None and entry.fuzzy else ""
 
@@ -210,7 +210,7 @@ class PseudoTranslations(Translations):
         super().__init__(locale, glossary=glossary)
 
     def _localize(self, text: str, context: str) -> Localized:
-        pattern, values = matched(text) or (text, {})
+        pattern, values = match_pattern(text) or (text, {})
         shown = self._fill(pseudo(pattern), values)
         return Localized(text=shown, language=self.locale, state="translated", key=(context, pattern), source=text)
 

@@ -24,9 +24,9 @@ from apiglot.kubernetes.badges_context import (
 )
 from apiglot.kubernetes.defaults import Subject, infer_default
 from apiglot.model.api import Api, BadgeOverrides, Definition, Facts, Field, Operation, Parameter, Resource
-from apiglot.model.hiding import own_description
+from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.record import Record
-from apiglot.model.types import Json, Ref, refs
+from apiglot.model.types import Json, Ref, iter_references
 from apiglot.text.defaults import find_stated_default
 from apiglot.text.inference import infer_status
 
@@ -172,11 +172,11 @@ class BadgeResolver:
 
     def _iter_targets(self, field: Field) -> Iterator[Definition]:
         """Yield the types of a field, also through named lists and aliases."""
-        names = list(refs(field.type))
+        names = list(iter_references(field.type))
         for name in names:
             if target := self._definitions.get(name):
                 yield target
-                names.extend(each for each in refs(target.type) if each not in names)
+                names.extend(each for each in iter_references(target.type) if each not in names)
 
     @cached_property
     def _uses(self) -> dict[str, dict[Context, set[str]]]:
@@ -234,7 +234,7 @@ class BadgeResolver:
         key = (owner.name, field.name)
         if key not in self._stated:
             default = UNSET if self._has_go_zero_value(field, owner) else field.default
-            shown = replace(field, description=own_description(field, owner), default=default)
+            shown = replace(field, description=trim_field_description(field, owner), default=default)
             badges = self._stated[key] = self._from_source(shown, owner.fields)
             # The validation rules of a nested object are stored with its type.
             target = self._definitions.get(field.type.name) if isinstance(field.type, Ref) else None

@@ -11,7 +11,7 @@ from urllib.parse import quote
 from apiglot.kubernetes.kinds import is_built_in_kind_name
 from apiglot.kubernetes.metadata import is_custom_resource
 from apiglot.model.api import Operation, Resource
-from apiglot.model.paths import kebab
+from apiglot.model.paths import to_kebab_case
 from apiglot.model.types import GroupVersionKind
 
 CONNECTION_SETUP = """\
@@ -142,7 +142,7 @@ def _kubectl(operation: Operation, resource: Resource, name: str, segments: tupl
         yield from _kubectl_raw(operation)
         return
     # Names come from the source document and must not reach the shell unquoted.
-    words = {"name": name, "sub": sub, "file": kebab(resource.kind)}
+    words = {"name": name, "sub": sub, "file": to_kebab_case(resource.kind)}
     quoted = {key: shlex.quote(word) if word else "" for key, word in words.items()}
     yield "kubectl " + template.format(
         patch_type=patch_type, namespace=_namespace_option(operation, resource), **quoted
@@ -187,7 +187,7 @@ def _content_type(operation: Operation) -> str:
 
 
 def _body_name(operation: Operation) -> str:
-    return kebab(operation.kind.kind) if operation.kind and operation.body else "body"
+    return to_kebab_case(operation.kind.kind) if operation.kind and operation.body else "body"
 
 
 def _path(operation: Operation) -> str:

@@ -14,7 +14,7 @@ from apiglot.kubernetes.metadata import is_custom_resource
 from apiglot.kubernetes.schema import NO_FACTS, RESOURCE_FIELDS
 from apiglot.kubernetes.validation import Validator
 from apiglot.model.api import Definition, Facts, Field, Number, Resource
-from apiglot.model.types import Array, IntOrString, Map, OneOf, Ref, Scalar, Type, refs
+from apiglot.model.types import Array, IntOrString, Map, OneOf, Ref, Scalar, Type, iter_references
 
 _NAME = "example"
 _LABELS = {"app": _NAME}
@@ -142,7 +142,7 @@ class _Generator:
         """Return whether the author gave an example for a value or for anything inside it."""
         if facts.example is not UNSET or (facts.items and facts.items.example is not UNSET):
             return True
-        name = next(refs(type_), "")
+        name = next(iter_references(type_), "")
         if name in self._definitions and name not in self._examples_below:
             self._examples_below[name] = False
             inner = self._definitions[name]
@@ -153,7 +153,7 @@ class _Generator:
         """Return the changes that make a generated selector match the template beside it."""
         template, selector = candidate.get("template"), candidate.get("selector")
         if isinstance(template, dict) and selector in ({}, {"matchLabels": _LABELS}):
-            definition = self._definitions.get(next(refs(fields["template"].type), ""))
+            definition = self._definitions.get(next(iter_references(fields["template"].type), ""))
             if definition and _has_metadata(definition):
                 selector = _LABELS if isinstance(fields["selector"].type, Map) else selector
                 labelled = {"metadata": {"labels": _LABELS}, **template}

@@ -10,7 +10,7 @@ import msgspec
 
 from apiglot.model.api import Resource
 from apiglot.model.record import Record
-from apiglot.model.yamlread import plain_data
+from apiglot.model.yaml_reader import parse_yaml
 
 
 class KnownKind(Record, frozen=True, kw_only=True):
@@ -35,4 +35,4 @@ def is_built_in_kind_name(kind: str) -> bool:
 @cache
 def _load_kinds() -> Mapping[str, KnownKind]:
     path = Path(__file__).with_suffix(".yaml")
-    return msgspec.convert(plain_data(path.read_text(encoding="utf-8"), where=path.name), dict[str, KnownKind])
+    return msgspec.convert(parse_yaml(path.read_text(encoding="utf-8"), where=path.name), dict[str, KnownKind])

@@ -6,9 +6,10 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
+from apiglot.model.limits import Limits
 from apiglot.model.record import Record
-from apiglot.model.yamlread import Limits, source_documents
-from apiglot.model.yamlwrite import scalar_text
+from apiglot.model.yaml_reader import parse_source_yaml
+from apiglot.model.yaml_writer import format_scalar
 
 PLACEHOLDER = "<string>"
 """Marks a string that the reader has to supply."""
@@ -27,7 +28,7 @@ def parse_manifest(text: str, where: str = "example") -> Any:
     Raises:
         SourceError: The text is not valid YAML.
     """
-    return next((value for value, _ in list(source_documents(text, where, Limits()))), None)
+    return next((value for value, _ in list(parse_source_yaml(text, where, Limits()))), None)
 
 
 def format_manifest(manifest: Any) -> str:
@@ -52,10 +53,10 @@ def _lines(value: Any, indent: int) -> Iterator[str]:
     if value and isinstance(value, dict):
         for name, child in value.items():
             if child and isinstance(child, dict | list):
-                yield f"{pad}{scalar_text(name)}:"
+                yield f"{pad}{format_scalar(name)}:"
                 yield from _lines(child, indent + 2)
             else:
-                yield f"{pad}{scalar_text(name)}: {_inline(child)}"
+                yield f"{pad}{format_scalar(name)}: {_inline(child)}"
     elif value and isinstance(value, list):
         for item in value:
             first, *rest = _lines(item, indent + 2)
@@ -69,5 +70,5 @@ def _inline(value: Any) -> str:
     if isinstance(value, Commented):
         return f"{_inline(value.value)}  # {' '.join(value.comment.split())}"
     if isinstance(value, str):
-        return value if value == PLACEHOLDER else scalar_text(value)
+        return value if value == PLACEHOLDER else format_scalar(value)
     return json.dumps(value)

@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Mapping
 
 from apiglot.model.api import Definition, Field
-from apiglot.model.types import Array, Scalar, refs
+from apiglot.model.types import Array, Scalar, iter_references
 
 _STRINGS = frozenset({Scalar("string"), Array(Scalar("string"))})
 _NAME_FIELD = re.compile(r"(?:(.*)N|n)ames?")
@@ -37,7 +37,7 @@ def core_kind_selected_by(field: Field, definitions: Mapping[str, Definition]) -
     Both the field's name and the shape of its type must fit: an object called `secret` may hold the secret itself.
     """
     match = _SELECTOR_FIELD.search(_capitalize(field.name))
-    target = definitions.get(next(refs(field.type), "")) if match else None
+    target = definitions.get(next(iter_references(field.type), "")) if match else None
     if match is None or target is None:
         return ""
     keys = {each.name for each in target.fields}

@@ -10,8 +10,9 @@ from msgspec.structs import replace
 
 from apiglot.kubernetes.manifest_yaml import format_manifest, parse_manifest
 from apiglot.model.api import Api
+from apiglot.model.limits import Limits
 from apiglot.model.record import Record
-from apiglot.model.yamlread import Limits, source_documents
+from apiglot.model.yaml_reader import parse_source_yaml
 
 _BOUNDARY = re.compile(r"(?:---|\.\.\.)(?:\s|$)")
 
@@ -37,7 +38,7 @@ def parse_samples(text: str, file: str) -> list[Sample]:
     """
     lines = re.split(r"\r\n?|\n", text)
     samples = []
-    for document, line in source_documents(text, file, Limits()):
+    for document, line in parse_source_yaml(text, file, Limits()):
         start, source = _document_source(lines, line - 1)
         for manifest in _unpack(document, file):
             verbatim = manifest is document and re.search(r"^kind:", source, re.MULTILINE) is not None

@@ -6,8 +6,8 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from apiglot.kubernetes.schema import RESOURCE_FIELDS
 from apiglot.model.api import Definition, Field, Resource
-from apiglot.model.types import Array, Ref, Type, refs
-from apiglot.model.yamlwrite import scalar_text
+from apiglot.model.types import Array, Ref, Type, iter_references
+from apiglot.model.yaml_writer import format_scalar
 
 _MAX_LINES = 300
 
@@ -20,11 +20,11 @@ def build_skeleton(resource: Resource, definitions: Mapping[str, Definition], ty
 
     def rows(fields: Iterable[Field], levels: int, pad: str) -> Iterator[str]:
         for field in fields:
-            inner = definitions.get(next(refs(field.type), ""))
+            inner = definitions.get(next(iter_references(field.type), ""))
             comment = type_name(field.type)
             # An inline type is named after its path, which the indentation already shows.
             comment = comment.replace(inner.heading, "object") if inner and inner.heading else comment
-            yield f"{pad}{scalar_text(field.name)}:  # {comment}"
+            yield f"{pad}{format_scalar(field.name)}:  # {comment}"
             if not levels:
                 continue
             if inner and isinstance(field.type, Ref):

@@ -20,8 +20,8 @@ from apiglot.kubernetes.problem import Problem
 from apiglot.kubernetes.schema import Path, Schema
 from apiglot.model.api import Definition, Facts, Resource
 from apiglot.model.record import Record
+from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Json, OneOf, Ref, Type
-from apiglot.model.yamlread import nearest
 
 __all__ = ["Problem", "Result", "Validator"]
 
@@ -101,7 +101,9 @@ def _result(value: Any, problems: Iterable[Problem], normalizer: Normalizer) -> 
         errors=tuple(problem for problem in unique if not problem.unchecked),
         unchecked=tuple(problem for problem in unique if problem.unchecked),
         unknown_fields=tuple(
-            Problem(path=path, keyword="properties", message=f"unknown field{nearest(str(path[-1]), owner.fields)}")
+            Problem(
+                path=path, keyword="properties", message=f"unknown field{suggest_name(str(path[-1]), owner.fields)}"
+            )
             for path, owner in normalizer.pruned.items()
         ),
     )

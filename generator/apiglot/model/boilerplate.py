@@ -13,7 +13,7 @@ import msgspec
 
 from apiglot.model.api import Api, Definition, Field, Operation
 from apiglot.model.record import Record
-from apiglot.model.text import for_readers
+from apiglot.text.description import strip_internal_notes
 
 _TEXTS = frozenset({"title", "description", "message", "deprecation_warning"})
 """The attributes that contain prose."""
@@ -45,7 +45,9 @@ def _strip_internal(value: Any) -> Any:
     if not isinstance(value, Record):
         return value
     stated = {name: getattr(value, name) for name in value.__struct_fields__}
-    read = {name: for_readers(each) if name in _TEXTS else _strip_internal(each) for name, each in stated.items()}
+    read = {
+        name: strip_internal_notes(each) if name in _TEXTS else _strip_internal(each) for name, each in stated.items()
+    }
     return msgspec.structs.replace(value, **read)
 
 

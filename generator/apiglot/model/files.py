@@ -309,8 +309,3 @@ def sort_model(api: Api) -> Api:
 
 def _sorted_operations(operations: tuple[Operation, ...]) -> tuple[Operation, ...]:
     return tuple(sorted(operations, key=lambda operation: (operation.path, operation.method)))
-
-
-files = dump_model  # TEMP-ALIAS
-load = load_model  # TEMP-ALIAS
-sorted_api = sort_model  # TEMP-ALIAS

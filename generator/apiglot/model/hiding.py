@@ -121,11 +121,3 @@ def _remove_fields(definition: Definition, left_out: frozenset[str]) -> Definiti
         unions=tuple(rule for rule in definition.unions if not left_out & {name for name, _ in rule.fields}),
         required_sets=tuple(rule for rule in definition.required_sets if not left_out & set(chain(*rule.members))),
     )
-
-
-from apiglot.model.boilerplate import strip_internal_texts as without_internal_texts  # TEMP-ALIAS
-from apiglot.model.boilerplate import trim_field_description as own_description  # TEMP-ALIAS
-from apiglot.model.boilerplate import trim_operation_description as own_operation_description  # TEMP-ALIAS
-names = iter_hideable_names  # TEMP-ALIAS
-visible = apply_hide_rules  # TEMP-ALIAS
-without_requests = strip_request_details  # TEMP-ALIAS

@@ -131,7 +131,3 @@ def _class_hints(node: ast.ClassDef) -> Iterator[tuple[str, str]]:
             case ast.AnnAssign(target=ast.Name(id=name)), _:
                 # What is declared anew without a docstring does not mean what the base says.
                 yield name, ""
-
-
-schemas = build_model_schemas  # TEMP-ALIAS
-schema = build_schema  # TEMP-ALIAS

@@ -65,9 +65,3 @@ def claim_reachable(starts: Collection[str], own: Mapping[str, Definition], take
         taken.update(following)
         found += following
     return tuple(found[len(starts) :])
-
-
-listed_type = find_item_type  # TEMP-ALIAS
-branches = group_by_branch  # TEMP-ALIAS
-in_reading_order = sort_for_reading  # TEMP-ALIAS
-reached = claim_reachable  # TEMP-ALIAS

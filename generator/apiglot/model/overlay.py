@@ -342,7 +342,3 @@ def _check_manifest(page: Resource, overlay: Overlay) -> None:
     if not isinstance(manifest, dict) or any(manifest.get(key) != value for key, value in expected.items()):
         lines = ", ".join(f"{key}: {value}" for key, value in expected.items())
         raise overlay.error(f"the manifest must have {lines}", "/example")
-
-
-applied = apply_overlays  # TEMP-ALIAS
-meant = index_types  # TEMP-ALIAS

@@ -134,8 +134,3 @@ def disambiguate(stems: dict[_Key, str]) -> Mapping[_Key, str]:
 
 def _digest(text: str) -> str:
     return hashlib.sha256(text.encode("utf-8", "surrogatepass")).hexdigest()[:8]
-
-
-kebab = to_kebab_case  # TEMP-ALIAS
-recorded = record_urls  # TEMP-ALIAS
-distinct = disambiguate  # TEMP-ALIAS

@@ -301,7 +301,3 @@ def stability(version: str) -> str:
     """Return "alpha" or "beta" for such a version, and "" for any other."""
     match = _VERSION.match(version)
     return (match[2] or "") if match else ""
-
-
-refs = iter_references  # TEMP-ALIAS
-versionless = strip_version  # TEMP-ALIAS

@@ -11,13 +11,13 @@ from apiglot.document.localize import Locale, localize
 from apiglot.document.outline import build_outline
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, CommonDefinition
-from apiglot.model.order import reached, used_types
+from apiglot.model.order import claim_reachable, used_types
 from apiglot.pipeline.documents import build_document
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.pipeline.site_url import read_site_url
 
 
-def collect_briefs(project: Project, locale: str) -> tuple[Api, dict[str, TypeBrief]]:
+def collect_briefs(project: ProjectState, locale: str) -> tuple[Api, dict[str, TypeBrief]]:
     """Return the visible model and the brief of each type in it.
 
     Kubernetes types that CRDs refer to without defining them, such as ObjectMeta, are added from the built-in model.
@@ -30,10 +30,10 @@ def collect_briefs(project: Project, locale: str) -> tuple[Api, dict[str, TypeBr
     briefs = build_briefs(build_document(project, locale), read_site_url(project.root, locale))
     if project.ships or all(name in briefs for definition in api.definitions() for name in used_types(definition)):
         return api, briefs
-    built_in = Project(bundled_path())
+    built_in = ProjectState(bundled_path())
     known = {definition.name: definition for definition in (*built_in.api.definitions(), *api.definitions())}
     kinds = [resource.definitions[0].name for resource in api.resources]
-    names = sorted(set(reached(kinds, known, set())) - briefs.keys())
+    names = sorted(set(claim_reachable(kinds, known, set())) - briefs.keys())
     links = project.config.definition_links
     common = tuple(CommonDefinition(definitions=(known[name],)) for name in names)
     translations = Translations(locale) if locale == SOURCE_LANGUAGE else built_in.languages.translations(locale)

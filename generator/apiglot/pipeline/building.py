@@ -13,14 +13,14 @@ from apiglot.indexes.indexer import Indexer
 from apiglot.indexes.records import Indexes, encode_indexes
 from apiglot.pipeline.coverage import create_link_finder
 from apiglot.pipeline.documents import build_document
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.pipeline.samples import sample_watch_paths
 from apiglot.pipeline.schema_files import schema_files
 from apiglot.site.records import Site
 from apiglot.writers.markdown_copy import render_markdown_copy
 
 
-def describe_site(project: Project, site_dir: Path | None = None) -> Site:
+def describe_site(project: ProjectState, site_dir: Path | None = None) -> Site:
     """Return the argument for `build_site` and `serve_site`.
 
     Args:
@@ -56,7 +56,7 @@ def describe_site(project: Project, site_dir: Path | None = None) -> Site:
     )
 
 
-def create_indexer(project: Project, document: Document, *, suggestions: bool = False) -> Indexer:
+def create_indexer(project: ProjectState, document: Document, *, suggestions: bool = False) -> Indexer:
     """Return the indexer of a Document. `suggestions` adds fuzzy translations, for the live preview only."""
     find_link = create_link_finder(project, document.locale.translations, suggestions=suggestions)
     return Indexer(document, partial(render_markdown_copy, document, cache={}), find_link)
@@ -68,8 +68,5 @@ def index_project(root: Path, locale: str) -> Indexes:
     Raises:
         ApiglotError: The settings, the model or a catalog cannot be read.
     """
-    project = Project(root)
+    project = ProjectState(root)
     return create_indexer(project, build_document(project, locale)).index_all()
-
-
-site = describe_site  # TEMP-ALIAS

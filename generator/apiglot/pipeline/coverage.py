@@ -6,14 +6,14 @@ from functools import cache
 
 from apiglot.config import ConfigFile
 from apiglot.document.nodes import ResourcePage
-from apiglot.i18n.coverage import LocaleStats, stats
+from apiglot.file_plan import Plan, own_directories, plan_files, read_tree
+from apiglot.i18n.coverage import LocaleStats, measure_locales
 from apiglot.i18n.links import translation_url
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.coverage import LinkFinder
 from apiglot.indexes.records import MessageLink
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.site.coverage import FOLDER, Progress, encode_progress, progress_path
-from apiglot.tree import Plan, plan, read_tree, whole_folders
 
 _HOSTS = {
     "https://github.com/": "/blob/HEAD/{path}?plain=1#L{line}",
@@ -21,7 +21,7 @@ _HOSTS = {
 }
 
 
-def measure_coverage(project: Project) -> tuple[LocaleStats, ...]:
+def measure_coverage(project: ProjectState) -> tuple[LocaleStats, ...]:
     """Return the coverage of each locale that has catalogs.
 
     Raises:
@@ -29,14 +29,14 @@ def measure_coverage(project: Project) -> tuple[LocaleStats, ...]:
     """
     if not project.languages.targets:
         return ()
-    return stats(
+    return measure_locales(
         project.visible.api,
         project.languages.messages,
         tuple(map(project.languages.translations, project.languages.targets)),
     )
 
 
-def progress_plan(project: Project, *, proposals: bool = False) -> Plan:  # noqa: ARG001 - a released argument
+def progress_plan(project: ProjectState, *, proposals: bool = False) -> Plan:  # noqa: ARG001 - a released argument
     """Plan the statistics files in `.apiglot/progress/`, from which the site makes its coverage page.
 
     Args:
@@ -52,10 +52,10 @@ def progress_plan(project: Project, *, proposals: bool = False) -> Plan:  # noqa
         progress_path(locale): encode_progress(Progress(locale=locale, stats=measured, kinds=kinds))
         for locale in project.config.locale_codes
     }
-    return plan(files, read_tree(project.root, FOLDER, suffixes=(".json",)), whole_folders(FOLDER))
+    return plan_files(files, read_tree(project.root, FOLDER, suffixes=(".json",)), own_directories(FOLDER))
 
 
-def create_link_finder(project: Project, translations: Translations, *, suggestions: bool) -> LinkFinder:
+def create_link_finder(project: ProjectState, translations: Translations, *, suggestions: bool) -> LinkFinder:
     """Return a function that finds where a text is translated, and optionally its fuzzy translation."""
     pattern = translation_url_pattern(project.config)
     editable = {catalog.where for catalog in project.languages.catalogs.of(translations.locale)}
@@ -75,6 +75,3 @@ def translation_url_pattern(config: ConfigFile) -> str:
     """Return the URL pattern for editing a message, or "" if the settings give none."""
     path = next((path for host, path in _HOSTS.items() if config.repo_url.startswith(host)), "")
     return config.translate_uri or config.edit_uri or (config.repo_url.rstrip("/") + path if path else "")
-
-
-covered = measure_coverage  # TEMP-ALIAS

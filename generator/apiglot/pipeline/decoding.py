@@ -31,7 +31,3 @@ def decode_utf8(data: bytes, where: str) -> str:
         return data.decode()
     except UnicodeDecodeError as error:
         raise ModelError(f"byte {error.start} is not UTF-8; save the file as UTF-8", where=where) from None
-
-
-decoded = decode_yaml_files  # TEMP-ALIAS
-decoded_text = decode_utf8  # TEMP-ALIAS

@@ -5,13 +5,13 @@ from __future__ import annotations
 from weakref import WeakKeyDictionary
 
 from apiglot.document.localize import Document, Locale, localize
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 
-_documents: WeakKeyDictionary[Project, dict[str, Document]] = WeakKeyDictionary()
+_documents: WeakKeyDictionary[ProjectState, dict[str, Document]] = WeakKeyDictionary()
 """The pages, indexes and schemas of a build share one Document per locale."""
 
 
-def build_document(project: Project, locale: str) -> Document:
+def build_document(project: ProjectState, locale: str) -> Document:
     """Return a project's reference in one locale.
 
     Raises:
@@ -24,7 +24,7 @@ def build_document(project: Project, locale: str) -> Document:
     return documents[locale]
 
 
-def create_locale(project: Project, locale: str) -> Locale:
+def create_locale(project: ProjectState, locale: str) -> Locale:
     """Return a project's translations and link settings for one locale.
 
     Raises:

@@ -16,10 +16,10 @@ from apiglot.model.files import index_files, split_into_files
 from apiglot.model.merging import MergedModel
 from apiglot.model.overlay import Location, apply_overlays, load_overlays
 from apiglot.model.overlay_editor import OverlayEditor
-from apiglot.output import listed
+from apiglot.output import format_list
 from apiglot.pipeline.edit_history import confirm_edits
 from apiglot.pipeline.model_writing import match_files
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 
 EditPolicy = Literal["stop", "keep", "discard"]
 """What an import does with a manual edit that it would drop."""
@@ -35,11 +35,11 @@ class EditedModelError(ModelError):
         self.edits = edits
         """A description of the edits, by file."""
         (where, first), *others = edits.items()
-        more = f", also in {listed([f'{path} ({text})' for path, text in others], _LISTED)}" if others else ""
+        more = f", also in {format_list([f'{path} ({text})' for path, text in others], _LISTED)}" if others else ""
         super().__init__(f"the import would drop manual edits ({first}){more}; {ADVICE}", where=where)
 
 
-def create_edit_finder(project: Project) -> EditFinder:
+def create_edit_finder(project: ProjectState) -> EditFinder:
     """Read the model of a project together with its baseline."""
     baseline = parse_baseline(project.model_files.get(FILE), where=f"{project.config.paths.model}/{FILE}")
     return EditFinder(flatten_model(project.imported), baseline)
@@ -48,7 +48,7 @@ def create_edit_finder(project: Project) -> EditFinder:
 class EditGuard:
     """Works out the overlays, backups and baseline that one import writes beside the model files."""
 
-    def __init__(self, project: Project, finder: EditFinder, merged: MergedModel) -> None:
+    def __init__(self, project: ProjectState, finder: EditFinder, merged: MergedModel) -> None:
         self.files: dict[str, str | bytes] = {}
         """The files to write, by path in the model folder."""
         self.notices: list[str] = []
@@ -119,7 +119,7 @@ class EditGuard:
         unexplained = self._describe((edit for edit in differences if edit not in kept), {})
         if backups := [f"{self._back_up(stem)} ({text})" for stem, text in unexplained.items()]:
             self.notices.append(
-                f"saved: {listed(backups, _LISTED)}; the previous import left no record, so these replaced values may "
+                f"saved: {format_list(backups, _LISTED)}; the previous import left no record, so these replaced values may "
                 f"be manual edits; copy yours to an overlay, then delete {self._folder}/{BACKUP_FOLDER}"
             )
 
@@ -179,7 +179,7 @@ class EditGuard:
         phrases = {stem: [text] for stem, text in whole_files.items()}
         for edit in edits:
             phrases.setdefault(edit.stem, []).append(edit.describe(short_names))
-        return {stem: listed(list(dict.fromkeys(found)), _LISTED) for stem, found in sorted(phrases.items())}
+        return {stem: format_list(list(dict.fromkeys(found)), _LISTED) for stem, found in sorted(phrases.items())}
 
     def _locate(self, stem: str) -> str:
         return f"{self._folder}/{self._paths[stem]}"

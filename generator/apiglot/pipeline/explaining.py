@@ -17,7 +17,7 @@ import msgspec
 from apiglot.config import FILE_NAME, ConfigFile
 from apiglot.document.query import Reference, build_reference
 from apiglot.errors import ApiglotError
-from apiglot.tree import File, Plan, apply
+from apiglot.file_plan import File, Plan, apply_plan
 
 _CACHE_FOLDER = Path(".apiglot", "explain")
 
@@ -36,15 +36,17 @@ def reference(root: Path, config: ConfigFile, locale: str) -> Reference:
             return msgspec.msgpack.decode(data[len(digest) :], type=Reference)
     built = _build_reference(root, locale)
     with contextlib.suppress(ApiglotError):
-        apply(Plan(added=(File(path=locale, content=digest + msgspec.msgpack.encode(built)),)), root / _CACHE_FOLDER)
+        apply_plan(
+            Plan(added=(File(path=locale, content=digest + msgspec.msgpack.encode(built)),)), root / _CACHE_FOLDER
+        )
     return built
 
 
 def _build_reference(root: Path, locale: str) -> Reference:
     from apiglot.pipeline.briefs import collect_briefs
-    from apiglot.pipeline.project import Project
+    from apiglot.pipeline.project import ProjectState
 
-    project = Project(root)
+    project = ProjectState(root)
     return build_reference(*collect_briefs(project, locale), project.languages.translations(locale))
 
 

@@ -7,20 +7,20 @@ from collections.abc import Iterator, Mapping
 from apiglot.config import Output
 from apiglot.document.localize import Document
 from apiglot.document.sitemap import ROOT
+from apiglot.file_plan import Plan, is_generated_page, own_directories, plan_files, read_tree
 from apiglot.pipeline.documents import build_document
-from apiglot.pipeline.project import Project
-from apiglot.tree import Plan, generated, plan, read_tree, whole_folders
+from apiglot.pipeline.project import ProjectState
 from apiglot.writers.export import export_files
 from apiglot.writers.mkdocs import PARTIALS, MkDocsWriter
 from apiglot.writers.templates import create_environment
 
 
-def create_writer(project: Project, document: Document) -> MkDocsWriter:
+def create_writer(project: ProjectState, document: Document) -> MkDocsWriter:
     """Return the writer of a Document's pages, which uses the project's template overrides."""
     return MkDocsWriter(document, create_environment(project.template_folders, document.locale.translations))
 
 
-def render_pages(project: Project, locale: str) -> dict[str, str]:
+def render_pages(project: ProjectState, locale: str) -> dict[str, str]:
     """Return the Markdown of a locale's pages and partials, by path relative to docs/.
 
     Raises:
@@ -31,7 +31,9 @@ def render_pages(project: Project, locale: str) -> dict[str, str]:
     return {f"{locale}/{path}": text for path, text in writer.render_all()}
 
 
-def plan_exports(project: Project, locales: tuple[str, ...], outputs: tuple[Output, ...]) -> Iterator[tuple[str, Plan]]:
+def plan_exports(
+    project: ProjectState, locales: tuple[str, ...], outputs: tuple[Output, ...]
+) -> Iterator[tuple[str, Plan]]:
     """Yield the folder and the file changes of each export in each locale.
 
     Raises:
@@ -46,10 +48,10 @@ def plan_exports(project: Project, locales: tuple[str, ...], outputs: tuple[Outp
             folder = output.folder.replace("{locale}", locale)
             files = export_files(output.format, document, output.by, jinja)
             existing = read_tree(project.root / folder, suffixes=(".md",))
-            yield folder, plan(files, existing, generated)
+            yield folder, plan_files(files, existing, is_generated_page)
 
 
-def pages_plan(project: Project, locales: tuple[str, ...]) -> Plan:
+def pages_plan(project: ProjectState, locales: tuple[str, ...]) -> Plan:
     """Plan the changes that `generate` makes to docs/. Only generated files are changed or removed.
 
     Raises:
@@ -63,7 +65,7 @@ def pages_plan(project: Project, locales: tuple[str, ...]) -> Plan:
     return plan_docs(project, locales, desired)
 
 
-def plan_docs(project: Project, locales: tuple[str, ...], desired: Mapping[str, str]) -> Plan:
+def plan_docs(project: ProjectState, locales: tuple[str, ...], desired: Mapping[str, str]) -> Plan:
     """Plan the changes that make `desired` the only generated pages of the given locales.
 
     Raises:
@@ -71,13 +73,7 @@ def plan_docs(project: Project, locales: tuple[str, ...], desired: Mapping[str, 
     """
     folders = [f"{locale}/{folder}" for locale in locales for folder in (ROOT, PARTIALS)]
     existing = read_tree(project.root / project.config.paths.docs, *folders, suffixes=(".md",))
-    partials = whole_folders(*(f"{locale}/{PARTIALS}" for locale in locales))
-    return plan(desired, existing, lambda path, content: partials(path, content) or generated(path, content))
-
-
-desired_pages = render_pages  # TEMP-ALIAS
-output_plans = plan_exports  # TEMP-ALIAS
-docs_plan = plan_docs  # TEMP-ALIAS
-from apiglot.pipeline.documents import build_document as build_document  # TEMP-ALIAS
-from apiglot.pipeline.schema_files import schema_files as schema_files  # TEMP-ALIAS
-from apiglot.pipeline.schema_files import schemas_plan as schemas_plan  # TEMP-ALIAS
+    partials = own_directories(*(f"{locale}/{PARTIALS}" for locale in locales))
+    return plan_files(
+        desired, existing, lambda path, content: partials(path, content) or is_generated_page(path, content)
+    )

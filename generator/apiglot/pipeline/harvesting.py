@@ -8,6 +8,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.errors import ConfigError
+from apiglot.file_plan import Plan, plan_files
 from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.files import load_pages
 from apiglot.harvest.outcomes import Harvester
@@ -15,13 +16,12 @@ from apiglot.harvest.results import Harvest
 from apiglot.harvest.storing import mark_kept, rank_candidates, store_candidates
 from apiglot.i18n.attribution import Attribution, add_attribution, attribution_path, read_attributions
 from apiglot.i18n.texts import ARCHIVE
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.pipeline.updating import catalogs_plan, merge_project
-from apiglot.tree import Plan, plan
 
 
 def planned_harvest(
-    project: Project,
+    project: ProjectState,
     locale: str,
     pages: Iterable[Path],
     *,
@@ -65,7 +65,7 @@ def planned_harvest(
     return changes, Harvest(locale=locale, pages=reports)
 
 
-def _plan_attribution(project: Project, locale: str, attribution: Attribution) -> Plan:
+def _plan_attribution(project: ProjectState, locale: str, attribution: Attribution) -> Plan:
     path = attribution_path(project.config.paths.locales, locale)
     existing = {path: (project.root / path).read_bytes()} if (project.root / path).is_file() else {}
-    return plan({path: add_attribution(existing.get(path, b""), attribution)}, existing, lambda *_: True)
+    return plan_files({path: add_attribution(existing.get(path, b""), attribution)}, existing, lambda *_: True)

@@ -7,15 +7,15 @@ from collections.abc import Iterator
 
 from apiglot.config import ConfigFile
 from apiglot.model.api import Api, Facts, Resource
-from apiglot.output import counted, listed
-from apiglot.pipeline.project import Project
+from apiglot.output import format_count, format_list
+from apiglot.pipeline.project import ProjectState
 from apiglot.sources import ImportResult, left_out_lines
 
 _NAMED_SOURCES = 3
 _NAMED_KINDS = 5
 
 
-def describe_import(project: Project, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
+def describe_import(project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
     """Yield one line for each thing that an import of `sources` leaves out, removes, replaces or keeps."""
     if not result.api.resources:
         yield _explain_missing_kinds(result)
@@ -43,7 +43,7 @@ def describe_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> 
             taken.setdefault(operation.source, []).append(operation.request)
     for source, names in sorted(taken.items()):
         if names and source and source not in sources:
-            yield f"{listed(names, _NAMED_KINDS)} of the source {source}"
+            yield f"{format_list(names, _NAMED_KINDS)} of the source {source}"
 
 
 def format_counts(api: Api) -> str:
@@ -57,7 +57,7 @@ def format_counts(api: Api) -> str:
         (sum(1 for _ in api.operations()), "operation"),
         (len(set(_iter_descriptions(api)) - {""}), "text"),
     )
-    return ", ".join(counted(number, word) for number, word in counts)
+    return ", ".join(format_count(number, word) for number, word in counts)
 
 
 def _iter_descriptions(api: Api) -> Iterator[str]:
@@ -85,7 +85,7 @@ def _explain_missing_kinds(result: ImportResult) -> str:
         )
         return f"no kinds: {operations}types have a page of their own"
     return (
-        f"no kinds: no path serves {listed(result.unplaced, _NAMED_KINDS)}, which stand under common definitions; "
+        f"no kinds: no path serves {format_list(result.unplaced, _NAMED_KINDS)}, which stand under common definitions; "
         "import their CRDs for groups, columns and operations"
     )
 
@@ -96,11 +96,11 @@ def _describe_removed_kinds(current: Api, api: Api) -> Iterator[str]:
     removed = {page.gvk: page.source for page in current.resources if page.gvk not in staying}
     if not removed:
         return
-    names = listed([*map(str, sorted(removed))], _NAMED_KINDS)
+    names = format_list([*map(str, sorted(removed))], _NAMED_KINDS)
     # Of these sources nothing is left that the model had of them.
     others = sorted({*removed.values()} - {page.source for page in current.resources if page.gvk in staying})
     advice = f"; if this is not the next version of {', '.join(others)}, import both with --source and a name"
-    yield f"removed: {counted(len(removed), 'kind')} that the source no longer has: {names}{advice if others else ''}"
+    yield f"removed: {format_count(len(removed), 'kind')} that the source no longer has: {names}{advice if others else ''}"
 
 
 def _describe_kept_sources(current: Api, api: Api, brought: frozenset[str], config: ConfigFile) -> Iterator[str]:
@@ -113,7 +113,7 @@ def _describe_kept_sources(current: Api, api: Api, brought: frozenset[str], conf
     if not names:
         return
     sources = [page.source for page in api.resources] + [page.source for page in api.common]
-    pages = counted(sum(map(sources.count, names)), "page")
+    pages = format_count(sum(map(sources.count, names)), "page")
     document = "this document" if len(new) == 1 else "one of these documents"
     again = "it" if len(new) == 1 else "that one"
     if len(names) == 1:
@@ -123,9 +123,6 @@ def _describe_kept_sources(current: Api, api: Api, brought: frozenset[str], conf
         )
         return
     yield (
-        f"kept: {pages} of the sources {listed(names, _NAMED_SOURCES)}; "
+        f"kept: {pages} of the sources {format_list(names, _NAMED_SOURCES)}; "
         f"if {document} replaces one of them, import {again} with --source and its name"
     )
-
-
-counts_line = format_counts  # TEMP-ALIAS

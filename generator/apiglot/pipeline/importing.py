@@ -5,6 +5,7 @@ from __future__ import annotations
 from msgspec.structs import replace
 
 from apiglot.errors import SourceError
+from apiglot.file_plan import Plan
 from apiglot.model import baseline
 from apiglot.model.api import Api
 from apiglot.model.merging import merge_import
@@ -13,10 +14,9 @@ from apiglot.pipeline.cluster import read_cluster
 from apiglot.pipeline.edit_guard import EditGuard, EditPolicy, create_edit_finder
 from apiglot.pipeline.import_summary import describe_import
 from apiglot.pipeline.model_writing import plan_model
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.pipeline.source_files import read_sources
 from apiglot.sources import ImportOptions, ImportResult, Selector, import_documents
-from apiglot.tree import Plan
 
 
 class ImportRequest(Record, frozen=True, kw_only=True):
@@ -50,7 +50,7 @@ class Import(Record, frozen=True, kw_only=True):
     """One line for each thing that the import leaves out, removes, replaces or keeps."""
 
 
-def plan_import(project: Project, request: ImportRequest) -> Import:
+def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     """Read the sources and plan the changes to the model folder.
 
     Raises:
@@ -85,13 +85,3 @@ def plan_import(project: Project, request: ImportRequest) -> Import:
     changed = sorted(plan.changed, key=lambda file: (file.path == baseline.FILE, file.path not in guard.files))
     notices = (*describe_import(project, result, merged.api, sources), *guard.notices)
     return Import(api=merged.api, plan=replace(plan, changed=tuple(changed)), result=result, notices=notices)
-
-
-planned_import = plan_import  # TEMP-ALIAS
-from apiglot.model.merging import set_since as dated  # TEMP-ALIAS
-from apiglot.pipeline.model_writing import plan_model as model_plan  # TEMP-ALIAS
-from apiglot.pipeline.model_writing import SETTINGS_SCHEMA  # TEMP-ALIAS
-from apiglot.pipeline.source_files import read_documents  # TEMP-ALIAS
-from apiglot.pipeline.source_files import find_source_files as source_files  # TEMP-ALIAS
-from apiglot.pipeline.source_files import sources_present  # TEMP-ALIAS
-from apiglot.pipeline.import_summary import format_counts as counts_line  # TEMP-ALIAS

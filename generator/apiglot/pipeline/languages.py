@@ -13,23 +13,30 @@ from apiglot.changes.rules import RULES
 from apiglot.compat.msgids import migrate_catalogs
 from apiglot.config import FILE_NAME, PSEUDO_LOCALE, SOURCE_LANGUAGE, language_of
 from apiglot.errors import ConfigError, ModelError
+from apiglot.file_plan import read_tree
 from apiglot.i18n.built_in import has_built_in, match_built_in
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.group_titles import group_title
-from apiglot.i18n.messages import FLAG, Message, all_messages, extract_group_titles, messages, ui_messages
-from apiglot.i18n.texts import UI, path
+from apiglot.i18n.messages import (
+    FLAG,
+    Message,
+    combine_messages,
+    extract_api_messages,
+    extract_group_titles,
+    extract_ui_messages,
+)
+from apiglot.i18n.texts import UI, parse_reference
 from apiglot.i18n.texts import Path as MessagePath
 from apiglot.i18n.translations import PseudoTranslations, Translations
 from apiglot.model.api import Api
 from apiglot.model.paths import Stems
-from apiglot.pipeline.decoding import decoded_text
-from apiglot.tree import read_tree
+from apiglot.pipeline.decoding import decode_utf8
 
 if TYPE_CHECKING:
     from apiglot.i18n.checks.finding import Context
-    from apiglot.pipeline.project import Project
+    from apiglot.pipeline.project import ProjectState
 
 _MODULES = ("generator/apiglot/document/phrases.py", "generator/apiglot/site/words.py")
 _TEMPLATES = (".j2", ".jinja", ".html")
@@ -38,7 +45,7 @@ _TEMPLATES = (".j2", ".jinja", ".html")
 class Languages:
     """The catalogs and messages of a project. Each is read on first use, and once."""
 
-    def __init__(self, project: Project) -> None:
+    def __init__(self, project: ProjectState) -> None:
         self._project = project
         config = project.config
         self.targets = tuple(code for code in config.locale_codes if code not in {SOURCE_LANGUAGE, PSEUDO_LOCALE})
@@ -114,12 +121,12 @@ class Languages:
     @cached_property
     def _shared_context(self) -> Context:
         from apiglot.i18n.checks.finding import Context  # noqa: PLC0415 - most builds do not need the checks
-        from apiglot.i18n.checks.pair import api_names  # noqa: PLC0415
+        from apiglot.i18n.checks.pair import collect_api_names  # noqa: PLC0415
 
         api = self._project.api
         return Context(
             locale=SOURCE_LANGUAGE,
-            names=api_names(api),
+            names=collect_api_names(api),
             paths={message.key: message.references for message in self.messages},
             fillers=tuple(sorted({resource.kind for resource in api.resources})),
             house_style=self._project.config.checks.house_style,
@@ -136,14 +143,14 @@ class Languages:
         """Every message of the project: UI strings, descriptions in model order, and group titles."""
         if self._project.ships:
             # The sample's ui.pot is offered to every project, so its own group titles stay out of it.
-            return all_messages(self._api_messages, self._extract_ui())
+            return combine_messages(self._api_messages, self._extract_ui())
         taken = {message.key for message in self._api_messages}
         texts = (*self._api_messages, *(title for title in self.group_titles if title.key not in taken))
-        return all_messages(texts, self._extract_ui(), self._built_in_ui())
+        return combine_messages(texts, self._extract_ui(), self._built_in_ui())
 
     @cached_property
     def _api_messages(self) -> tuple[Message, ...]:
-        return messages(self._project.visible.api, self._project.config.splits)
+        return extract_api_messages(self._project.visible.api, self._project.config.splits)
 
     @cached_property
     def group_titles(self) -> tuple[Message, ...]:
@@ -154,7 +161,7 @@ class Languages:
 
     def texts(self, api: Api) -> tuple[Message, ...]:
         """Return the messages of another version of the model, without what the project hides."""
-        return messages(self._project.visible_of(api).api, self._project.config.splits)
+        return extract_api_messages(self._project.visible_of(api).api, self._project.config.splits)
 
     def _built_in_ui(self) -> Iterator[Message]:
         """Yield Apiglot's own UI strings, for the locales that have no built-in translation of them."""
@@ -169,7 +176,7 @@ class Languages:
                 msgid_plural=entry.msgid_plural,
                 domain=UI,
                 comment=entry.comment,
-                paths=tuple(map(path, entry.references)),
+                paths=tuple(map(parse_reference, entry.references)),
                 file=entry.references[0],
                 flags=entry.flags,
                 locales=locales,
@@ -178,12 +185,12 @@ class Languages:
     def _extract_ui(self) -> tuple[Message, ...]:
         folder = self._project.config.paths.templates
         own = read_tree(self._project.root / folder, suffixes=_TEMPLATES)
-        templates = [(f"{folder}/{name}", decoded_text(data, f"{folder}/{name}")) for name, data in own.items()]
+        templates = [(f"{folder}/{name}", decode_utf8(data, f"{folder}/{name}")) for name, data in own.items()]
         if self._project.ships:
             root = self._project.root
             modules = [(name, (root / name).read_text(encoding="utf-8")) for name in _MODULES]
-            return (*ui_messages(templates, modules), *_extract_rule_sentences())
-        return ui_messages(templates)
+            return (*extract_ui_messages(templates, modules), *_extract_rule_sentences())
+        return extract_ui_messages(templates)
 
 
 @cache

@@ -5,19 +5,19 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from apiglot.config import ConfigFile
+from apiglot.file_plan import Plan, plan_files
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.comments import copy_comments, find_comments
 from apiglot.model.files import FORMAT, format_file, index_files, read_format, split_into_files
 from apiglot.model.jsonschema import FOLDER, build_model_schemas, build_schema
 from apiglot.model.record import Record
-from apiglot.pipeline.project import Project
-from apiglot.tree import Plan, plan
+from apiglot.pipeline.project import ProjectState
 
 SETTINGS_SCHEMA = f"{FOLDER}/apiglot.json"
 """The JSON Schema that editors use for apiglot.yml."""
 
 
-def plan_model(project: Project, api: Api, extra: Mapping[str, str | bytes] | None = None) -> Plan:
+def plan_model(project: ProjectState, api: Api, extra: Mapping[str, str | bytes] | None = None) -> Plan:
     """Plan the changes that make the model folder contain `api`, in the current format.
 
     A hand-written or commented file is left alone while its data is unchanged. A rewritten file keeps its comments and
@@ -46,7 +46,7 @@ def plan_model(project: Project, api: Api, extra: Mapping[str, str | bytes] | No
         else:
             desired[path] = copy_comments(old, format_file(content, path))
     managed = {path for stem, path in paths.items() if stem in before or not find_comments(project.model_texts[path])}
-    return plan(
+    return plan_files(
         desired,
         project.model_files,
         lambda path, _: path in desired or path in managed or path.startswith(f"{FOLDER}/"),

@@ -8,23 +8,24 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.document.sitemap import folder_uri
+from apiglot.file_plan import File, Plan, apply_plan, read_tree
 from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.records import Indexes
+from apiglot.locking import lock_project
 from apiglot.pipeline.building import create_indexer
 from apiglot.pipeline.coverage import progress_plan
 from apiglot.pipeline.documents import build_document
-from apiglot.pipeline.generating import create_writer, docs_plan
+from apiglot.pipeline.generating import create_writer, plan_docs
 from apiglot.pipeline.languages import Languages, shipped_catalogs
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.pipeline.samples import read_samples
-from apiglot.tree import File, Plan, apply, locked, read_tree
 
 
 class _LocalePages:
     """The rendered pages and indexes of one locale, for one state of the model and the templates."""
 
-    def __init__(self, project: Project, locale: str) -> None:
+    def __init__(self, project: ProjectState, locale: str) -> None:
         self._project = project
         self._locale = locale
         self._translations: Translations | None = None
@@ -71,7 +72,7 @@ class _LocalePages:
 class Regeneration:
     """Regenerates docs/ for `serve_site`. Its methods raise ApiglotError if a file cannot be read or written."""
 
-    def __init__(self, project: Project, locales: tuple[str, ...]) -> None:
+    def __init__(self, project: ProjectState, locales: tuple[str, ...]) -> None:
         self._project = project
         self._outline_inputs = _read_outline_inputs(project)
         self._locales = locales
@@ -87,8 +88,8 @@ class Regeneration:
             pages.update([page.src_uri for page in self._project.outline.pages])
             desired |= pages.files
         self._statistics_are_stale = True
-        with locked(self._project.root):
-            return self._write(docs_plan(self._project, self._locales, desired))
+        with lock_project(self._project.root):
+            return self._write(plan_docs(self._project, self._locales, desired))
 
     def update_open_pages(self, urls: Mapping[str, str]) -> tuple[Path, ...]:
         """Update one page per locale, given by its URL, and the partials. Return the files that were written.
@@ -97,7 +98,7 @@ class Regeneration:
         """
         self._reload()
         changed = []
-        with locked(self._project.root):
+        with lock_project(self._project.root):
             for locale, pages in self._pages.items():
                 if src_uris := [uri for uri in pages.indexes if folder_uri(uri) == urls.get(locale)]:
                     before = dict(pages.files)
@@ -117,9 +118,9 @@ class Regeneration:
         """Update the translation statistics, and return whether they changed."""
         if not self._statistics_are_stale:
             return False
-        with locked(self._project.root):
+        with lock_project(self._project.root):
             plan = progress_plan(self._project)
-            apply(plan, self._project.root)
+            apply_plan(plan, self._project.root)
         self._statistics_are_stale = False
         return bool(plan)
 
@@ -133,14 +134,14 @@ class Regeneration:
         return file.is_file() and file.read_bytes() == text.encode()
 
     def _write(self, plan: Plan) -> tuple[Path, ...]:
-        apply(plan, self._docs)
+        apply_plan(plan, self._docs)
         return tuple(
             self._docs / path for path in (*(file.path for file in (*plan.added, *plan.changed)), *plan.removed)
         )
 
     def _reload(self) -> None:
         """Read the project again, keeping everything that was derived from unchanged files."""
-        current = Project(self._project.root)
+        current = ProjectState(self._project.root)
         inputs = _read_outline_inputs(current)
         if inputs != self._outline_inputs:
             self._project, self._outline_inputs, self._templates = current, inputs, ()
@@ -152,5 +153,5 @@ class Regeneration:
         self._project.languages.reload_catalogs()
 
 
-def _read_outline_inputs(project: Project) -> object:
+def _read_outline_inputs(project: ProjectState) -> object:
     return project.config, project.model_files, read_samples(project.root, project.config.examples).samples

@@ -12,10 +12,10 @@ from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.priorities import LabelRecorder, Step, group_into_steps
 from apiglot.i18n.texts import UI
 from apiglot.pipeline.generating import create_writer
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 
 
-def plan_translation_work(project: Project, locales: Iterable[str]) -> dict[str, tuple[Step, ...]]:
+def plan_translation_work(project: ProjectState, locales: Iterable[str]) -> dict[str, tuple[Step, ...]]:
     """Return the remaining work of each locale, most visible first."""
     languages = project.languages
     titles = [message.key for message in languages.group_titles]
@@ -30,7 +30,7 @@ def plan_translation_work(project: Project, locales: Iterable[str]) -> dict[str,
     return steps
 
 
-def _find_labels(project: Project) -> list[MessageKey]:
+def _find_labels(project: ProjectState) -> list[MessageKey]:
     """Render every page, since the labels in use depend on the API and on template overrides."""
     recorder = LabelRecorder()
     writer = create_writer(project, localize(project.outline, Locale(recorder, SOURCE_LANGUAGE)))

@@ -9,22 +9,22 @@ from pathlib import Path
 import msgspec
 
 from apiglot.bundled import bundled_path
-from apiglot.config import hidden, load_config
+from apiglot.config import compile_globs, load_config
+from apiglot.document.nodes import Outline
+from apiglot.document.outline import build_outline
+from apiglot.file_plan import read_tree
 from apiglot.kubernetes.samples import add_samples
 from apiglot.model.api import Api
 from apiglot.model.boilerplate import strip_internal_texts
 from apiglot.model.files import load_model
 from apiglot.model.hiding import Visible, apply_hide_rules, strip_request_details
-from apiglot.model.overlay import Overlay, applied, follow_renames, load_overlays
-from apiglot.pages.build import outline
-from apiglot.pages.outline import Outline
+from apiglot.model.overlay import Overlay, apply_overlays, follow_renames, load_overlays
 from apiglot.pipeline.decoding import decode_yaml_files
 from apiglot.pipeline.languages import Languages
 from apiglot.pipeline.samples import read_samples
-from apiglot.tree import read_tree
 
 
-class Project:
+class ProjectState:
     """The state of a project on disk."""
 
     def __init__(self, root: Path) -> None:
@@ -70,7 +70,7 @@ class Project:
         Raises:
             ModelError: A file is invalid, or an overlay entry matches nothing.
         """
-        return applied(self.imported, self.overlays)
+        return apply_overlays(self.imported, self.overlays)
 
     @cached_property
     def visible(self) -> Visible:
@@ -84,14 +84,14 @@ class Project:
     def visible_of(self, api: Api) -> Visible:
         """Apply the `texts`, `hide` and `operations` settings to a model."""
         api = self.readable(api)
-        shown = apply_hide_rules(api, hidden(self.config.hide)) if self.config.hide else Visible(api=api)
+        shown = apply_hide_rules(api, compile_globs(self.config.hide)) if self.config.hide else Visible(api=api)
         return shown if self.config.operations else msgspec.structs.replace(shown, api=strip_request_details(shown.api))
 
     @cached_property
     def outline(self) -> Outline:
         """The outline of the whole reference."""
         samples = read_samples(self.root, self.config.examples).samples
-        return outline(add_samples(self.visible.api, samples), self.config)
+        return build_outline(add_samples(self.visible.api, samples), self.config)
 
     @property
     def ships(self) -> bool:
@@ -109,8 +109,3 @@ def path_in_repository(folder: Path) -> str:
     folder = folder.resolve()
     top = next((each for each in (folder, *folder.parents) if (each / ".git").exists()), folder)
     return "".join(f"{part}/" for part in folder.relative_to(top).parts)
-
-
-from apiglot.pipeline.languages import shipped_catalogs  # TEMP-ALIAS
-from apiglot.pipeline.decoding import decode_utf8 as decoded_text  # TEMP-ALIAS
-below_repository = path_in_repository  # TEMP-ALIAS

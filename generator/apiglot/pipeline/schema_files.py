@@ -11,17 +11,17 @@ from pathlib import Path
 
 import msgspec
 
-from apiglot.model.paths import distinct, safe_segment
+from apiglot.file_plan import Plan, plan_files, read_tree
+from apiglot.model.paths import disambiguate, safe_segment
 from apiglot.model.types import GroupVersionKind
 from apiglot.pipeline.briefs import collect_briefs
-from apiglot.pipeline.project import Project
-from apiglot.tree import Plan, plan, read_tree
+from apiglot.pipeline.project import ProjectState
 from apiglot.writers.json_schema import JsonSchemaWriter, dispatch_schema
 
 _GENERATED_PREFIX = b'{"$schema":"http://json-schema.org/draft-07/schema#"'
 
 
-def schemas_plan(project: Project, locales: tuple[str, ...], folder: Path) -> Plan:
+def schemas_plan(project: ProjectState, locales: tuple[str, ...], folder: Path) -> Plan:
     """Plan the schema files of the given locales, each in its own subfolder.
 
     Raises:
@@ -30,17 +30,17 @@ def schemas_plan(project: Project, locales: tuple[str, ...], folder: Path) -> Pl
     """
     desired = {f"{locale}/{path}": data for locale in locales for path, data in schema_files(project, locale)}
     existing = read_tree(folder, *locales, suffixes=(".json",))
-    return plan(desired, existing, lambda _, content: content.startswith(_GENERATED_PREFIX))
+    return plan_files(desired, existing, lambda _, content: content.startswith(_GENERATED_PREFIX))
 
 
-def schema_files(project: Project, locale: str) -> Iterator[tuple[str, bytes]]:
+def schema_files(project: ProjectState, locale: str) -> Iterator[tuple[str, bytes]]:
     """Yield the path and content of each schema in one locale.
 
     Raises:
         CatalogError: a catalog cannot be read.
     """
     api, briefs = collect_briefs(project, locale)
-    stems = distinct({resource.gvk: _file_stem(resource.gvk) for resource in api.resources})
+    stems = disambiguate({resource.gvk: _file_stem(resource.gvk) for resource in api.resources})
     for end, schemas in (
         (".json", JsonSchemaWriter(api, briefs)),
         ("-strict.json", JsonSchemaWriter(api, strict=True)),

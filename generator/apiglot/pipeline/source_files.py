@@ -12,14 +12,14 @@ from pathlib import Path
 
 from apiglot.config import ConfigFile
 from apiglot.errors import ConfigError, SourceError
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.sources import Document
 
 SUFFIXES = (".json", ".yaml", ".yml")
 STDIN = "-"
 
 
-def sources_present(project: Project) -> bool:
+def sources_present(project: ProjectState) -> bool:
     """Return whether apiglot.yml lists sources and all of them exist. Some projects keep theirs elsewhere."""
     paths = [str(project.root / path) for path in project.config.sources.values()]
     return bool(paths) and all(glob.glob(path, recursive=True) for path in paths)  # noqa: PTH207
@@ -89,7 +89,7 @@ def find_source_files(pattern: str) -> tuple[Path, ...]:
     return tuple(found)
 
 
-def read_sources(project: Project, patterns: tuple[str, ...], source: str) -> Iterator[Document]:
+def read_sources(project: ProjectState, patterns: tuple[str, ...], source: str) -> Iterator[Document]:
     """Read the files, folders or globs that a user named (`-` is stdin), or else the `sources` of apiglot.yml.
 
     Raises:
@@ -126,6 +126,3 @@ def _includes(named: str, path: Path, root: Path) -> bool:
 def _display_path(path: Path, root: Path) -> str:
     """Return a path relative to the project, or as given if that is shorter."""
     return min(Path(os.path.relpath(path.resolve(), root.resolve())).as_posix(), str(path), key=len)
-
-
-source_files = find_source_files  # TEMP-ALIAS

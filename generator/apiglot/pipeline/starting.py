@@ -10,13 +10,15 @@ from pathlib import Path
 import msgspec
 
 from apiglot.bundled import bundled_path
+from apiglot.checks.mkdocs_config import has_home_page
+from apiglot.checks.templates import list_builtin_templates
 from apiglot.errors import ConfigError, OutputError
-from apiglot.model.yamlread import nearest
-from apiglot.pipeline.checks import has_home, shipped_templates
+from apiglot.file_plan import File, Plan, apply_plan
+from apiglot.locking import lock_project
+from apiglot.model.suggestions import suggest_name
 from apiglot.pipeline.install_source import find_install_source
-from apiglot.pipeline.project import Project, below_repository
+from apiglot.pipeline.project import ProjectState, path_in_repository
 from apiglot.site.scaffold import OF_THE_REPOSITORY, NewProject, project_files
-from apiglot.tree import File, Plan, apply, locked
 
 _SETTINGS = "mkdocs.yml"
 _ALTERNATE = re.compile(r"^ *- \{name: .*, link: /([\w-]+)/, lang: .*\}\n", re.MULTILINE)
@@ -38,22 +40,24 @@ def create_project(folder: Path, new: NewProject) -> tuple[str, ...]:
         raise OutputError(
             f"Cannot create the directory: {error.strerror}. Choose another one.", where=str(folder)
         ) from None
-    below = below_repository(folder)
+    below = path_in_repository(folder)
     up = "../" * below.count("/")
     package = new.package or find_install_source(folder / up)
     written = []
-    with locked(folder):
+    with lock_project(folder):
         for path, text in project_files(msgspec.structs.replace(new, below=below, package=package)):
             place = f"{up}{path}" if path in OF_THE_REPOSITORY else path
             if not (folder / place).exists():
-                apply(Plan(added=(File(path=path, content=text.encode()),)), folder / up if place != path else folder)
+                apply_plan(
+                    Plan(added=(File(path=path, content=text.encode()),)), folder / up if place != path else folder
+                )
                 written.append(place)
     return tuple(sorted(written))
 
 
 def list_setup_steps(folder: Path, written: tuple[str, ...]) -> Iterator[str]:
     """Yield the steps that the user has to take to finish the CI setup."""
-    below = below_repository(folder)
+    below = path_in_repository(folder)
     up, option = "../" * below.count("/"), f" --project {shlex.quote(below)}" if below else ""
     for path, what in zip(OF_THE_REPOSITORY, ("a step", "a local hook"), strict=True):
         if f"{up}{path}" not in written:
@@ -67,7 +71,7 @@ def list_setup_steps(folder: Path, written: tuple[str, ...]) -> Iterator[str]:
             yield f"Commit {package}: {workflow} installs Apiglot from it."
 
 
-def plan_locale_files(project: Project) -> Plan:
+def plan_locale_files(project: ProjectState) -> Plan:
     """Plan the missing MkDocs settings, glossary, home page and language switcher entry of each locale."""
     codes = project.config.locale_codes
     scaffold = dict(project_files(NewProject(locales=codes, title=project.config.title)))
@@ -79,20 +83,20 @@ def plan_locale_files(project: Project) -> Plan:
             place = f"{project.config.paths.locales}/{code}/glossary.csv"
             if glossary in scaffold and not (project.root / place).exists():
                 wanted[place] = scaffold[glossary]
-        if not has_home(project, code):
+        if not has_home_page(project, code):
             wanted[f"{project.config.paths.docs}/{code}/index.md"] = scaffold[f"docs/{code}/index.md"]
     added = tuple(File(path=path, content=wanted[path].encode()) for path in sorted(wanted))
     return Plan(added=added, changed=_update_language_switcher(project, scaffold[_SETTINGS]))
 
 
-def plan_template_override(project: Project, name: str) -> Plan:
+def plan_template_override(project: ProjectState, name: str) -> Plan:
     """Plan a copy of a built-in template in the project.
 
     Raises:
         ConfigError: The template does not exist, or the project already overrides it.
     """
-    if name not in shipped_templates():
-        advice = nearest(name, shipped_templates()) or "; `apiglot templates` lists them"
+    if name not in list_builtin_templates():
+        advice = suggest_name(name, list_builtin_templates()) or "; `apiglot templates` lists them"
         raise ConfigError(f"no template is called {name!r}{advice}")
     place = f"{project.config.paths.templates}/{name}"
     if (project.root / place).exists():
@@ -100,7 +104,7 @@ def plan_template_override(project: Project, name: str) -> Plan:
     return Plan(added=(File(path=place, content=bundled_path("templates", name).read_bytes()),))
 
 
-def _update_language_switcher(project: Project, scaffold: str) -> tuple[File, ...]:
+def _update_language_switcher(project: ProjectState, scaffold: str) -> tuple[File, ...]:
     """Add missing languages to mkdocs.yml, if its switcher still has the form that `init` writes."""
     path = project.root / _SETTINGS
     if not path.is_file():
@@ -116,9 +120,3 @@ def _update_language_switcher(project: Project, scaffold: str) -> tuple[File, ..
         return ()
     end = existing[-1].end()
     return (File(path=_SETTINGS, content=f"{text[:end]}{missing}{text[end:]}".encode()),)
-
-
-new_project = create_project  # TEMP-ALIAS
-unread_lines = list_setup_steps  # TEMP-ALIAS
-locale_plan = plan_locale_files  # TEMP-ALIAS
-template_plan = plan_template_override  # TEMP-ALIAS

@@ -12,6 +12,7 @@ from difflib import get_close_matches
 from typing import NamedTuple
 
 from apiglot.errors import QueryError
+from apiglot.file_plan import apply_plan, plan_files
 from apiglot.i18n.coverage import kind_messages
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.machine.client import ChatClient, Endpoint, EndpointError, RequestError
@@ -21,9 +22,9 @@ from apiglot.i18n.merge import add_to_archive
 from apiglot.i18n.po import read_po
 from apiglot.i18n.po_update import update_po
 from apiglot.i18n.texts import ARCHIVE
-from apiglot.pipeline.project import Project
+from apiglot.locking import lock_project
+from apiglot.pipeline.project import ProjectState
 from apiglot.pipeline.updating import catalogs_plan, merge_project
-from apiglot.tree import apply, locked, plan
 
 _SAVE_INTERVAL = 1.0
 """Seconds. A killed run loses at most the answers of this period."""
@@ -50,7 +51,9 @@ class TranslationReport:
     """The messages that got no draft, each with the reason."""
 
 
-def select_tasks(project: Project, locale: str, domains: Sequence[str] = (), kinds: Sequence[str] = ()) -> list[Task]:
+def select_tasks(
+    project: ProjectState, locale: str, domains: Sequence[str] = (), kinds: Sequence[str] = ()
+) -> list[Task]:
     """Return the entries that need a draft, leaving out those with a built-in translation.
 
     Raises:
@@ -72,7 +75,7 @@ def select_tasks(project: Project, locale: str, domains: Sequence[str] = (), kin
     ]
 
 
-def _keys_of_kinds(project: Project, kinds: Sequence[str]) -> Iterator[MessageKey]:
+def _keys_of_kinds(project: ProjectState, kinds: Sequence[str]) -> Iterator[MessageKey]:
     api = project.visible.api
     by_kind = kind_messages(api, project.languages.messages)
     for kind in kinds:
@@ -92,7 +95,7 @@ def _require_known(noun: str, name: str, known: Collection[str]) -> None:
 class TranslationRun:
     """One run of machine translation for a locale. The project is locked only while drafts are saved."""
 
-    def __init__(self, project: Project, locale: str, endpoint: Endpoint) -> None:
+    def __init__(self, project: ProjectState, locale: str, endpoint: Endpoint) -> None:
         self.report = TranslationReport()
         self._project, self._locale, self._endpoint = project, locale, endpoint
         self._context = project.languages.check_context(locale)
@@ -111,9 +114,9 @@ class TranslationRun:
             EndpointError: The endpoint rejects the key or the model, or keeps failing.
         """
         client = ChatClient(self._endpoint)
-        with locked(self._project.root, _LOCK_TIMEOUT):
+        with lock_project(self._project.root, _LOCK_TIMEOUT):
             self._project.languages.reload_catalogs()
-            apply(catalogs_plan(self._project, merge_project(self._project)), self._project.root)
+            apply_plan(catalogs_plan(self._project, merge_project(self._project)), self._project.root)
         try:
             asyncio.run(self._run_workers(client, tasks, on_done))
         finally:
@@ -157,7 +160,7 @@ class TranslationRun:
 
     def _save(self) -> None:
         for domain in list(self._unsaved):
-            with locked(self._project.root, _LOCK_TIMEOUT):
+            with lock_project(self._project.root, _LOCK_TIMEOUT):
                 self._save_domain(domain, self._unsaved[domain])
             del self._unsaved[domain]
 
@@ -185,7 +188,7 @@ class TranslationRun:
 
     def _write(self, data: bytes | None, catalog: Catalog) -> None:
         existing = {} if data is None else {catalog.where: data}
-        apply(plan({catalog.where: update_po(data, catalog)}, existing, lambda *_: True), self._project.root)
+        apply_plan(plan_files({catalog.where: update_po(data, catalog)}, existing, lambda *_: True), self._project.root)
 
 
 def _translator_input(entry: Entry) -> tuple[object, ...]:

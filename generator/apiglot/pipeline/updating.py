@@ -14,9 +14,10 @@ from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
 from apiglot.errors import ConfigError
+from apiglot.file_plan import Plan, plan_files, read_tree
 from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
-from apiglot.i18n.checks.shape import fixed
+from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.drafts import Skipped, accept_drafts, selector_names
 from apiglot.i18n.glossary_export import export_tbx
 from apiglot.i18n.merge import LocaleReport, Merged, MergeReport, merge_catalogs
@@ -24,9 +25,8 @@ from apiglot.i18n.po import Catalog, MessageKey, format_po
 from apiglot.i18n.po_update import update_po
 from apiglot.i18n.proposals import with_proposals
 from apiglot.model.record import Record
-from apiglot.output import counted
-from apiglot.pipeline.project import Project
-from apiglot.tree import Plan, plan, read_tree
+from apiglot.output import format_count
+from apiglot.pipeline.project import ProjectState
 
 _FILES_SHOWN = 3
 _BUILT_IN_COMMENT = "Has a built-in translation. Fill this in only to override it."
@@ -60,7 +60,7 @@ class Update(Record, frozen=True, kw_only=True):
     """The fuzzy entries that `accept` selected but did not accept."""
 
 
-def planned_update(project: Project, options: UpdateOptions | None = None) -> Update:
+def planned_update(project: ProjectState, options: UpdateOptions | None = None) -> Update:
     """Plan the changes that `update` makes to the locales folder.
 
     Raises:
@@ -82,7 +82,9 @@ def planned_update(project: Project, options: UpdateOptions | None = None) -> Up
         catalogs, skipped = accept_drafts(result.catalogs, patterns, by_locale, unverified=options.unverified)
         result = _replace_catalogs(result, catalogs, "accepted")
     if options.fix:
-        catalogs = tuple(catalog.mapped(partial(fixed, locale=catalog.locale)) for catalog in result.catalogs)
+        catalogs = tuple(
+            catalog.mapped(partial(apply_safe_fixes, locale=catalog.locale)) for catalog in result.catalogs
+        )
         result = replace(result, catalogs=catalogs)
     built_in = tuple((locale, len(project.languages.built_in(locale))) for locale in project.languages.targets)
     return Update(
@@ -90,13 +92,13 @@ def planned_update(project: Project, options: UpdateOptions | None = None) -> Up
     )
 
 
-def merge_project(project: Project) -> Merged:
+def merge_project(project: ProjectState) -> Merged:
     """Merge a project's messages into its catalogs, in memory."""
     catalogs = project.languages.catalogs.readable()
     return merge_catalogs(catalogs.pots, catalogs.catalogs, project.languages.messages, project.languages.layout)
 
 
-def catalogs_plan(project: Project, result: Merged) -> Plan:
+def catalogs_plan(project: ProjectState, result: Merged) -> Plan:
     """Plan writing the result of a merge. A PO file whose messages did not change is left alone."""
     stored = project.languages.catalogs
     # A file that nothing reads, such as one of an unlisted locale, may be someone's work in progress.
@@ -107,7 +109,7 @@ def catalogs_plan(project: Project, result: Merged) -> Plan:
     for catalog in result.catalogs:
         annotated = _annotate_built_in(catalog, project.languages.built_in(catalog.locale))
         desired[catalog.where] = update_po(existing.get(catalog.where), annotated)
-    return plan(desired, existing, lambda *_: True)
+    return plan_files(desired, existing, lambda *_: True)
 
 
 def _annotate_built_in(catalog: Catalog, built_in: Container[MessageKey]) -> Catalog:
@@ -119,17 +121,17 @@ def _annotate_built_in(catalog: Catalog, built_in: Container[MessageKey]) -> Cat
     )
 
 
-def plan_glossary_export(project: Project) -> Plan:
+def plan_glossary_export(project: ProjectState) -> Plan:
     """Plan writing each locale's glossary, with the built-in rows, to glossary.tbx in the locale's folder."""
     languages, folder = project.languages, project.config.paths.locales
     desired = {
         f"{folder}/{code}/glossary.tbx": export_tbx(languages.glossary(code), code) for code in languages.targets
     }
     existing = read_tree(project.root, folder, suffixes=(".tbx",))
-    return plan(desired, existing, lambda path, content: path in desired and b"Exported by Apiglot" in content)
+    return plan_files(desired, existing, lambda path, content: path in desired and b"Exported by Apiglot" in content)
 
 
-def _add_proposals(result: Merged, project: Project, folder: str) -> Merged:
+def _add_proposals(result: Merged, project: ProjectState, folder: str) -> Merged:
     root = Path(folder) if folder else bundled_path()
     other = read_catalogs(root, Layout(locales=project.languages.targets)).readable()
     if not other.pots:
@@ -138,7 +140,7 @@ def _add_proposals(result: Merged, project: Project, folder: str) -> Merged:
     return _replace_catalogs(result, catalogs, "proposed")
 
 
-def _resolve_selector(value: str, result: Merged, project: Project) -> list[str]:
+def _resolve_selector(value: str, result: Merged, project: ProjectState) -> list[str]:
     """Return the patterns for one value of `--accept`, which may be a path relative to the working directory."""
     root, file = project.root.resolve(), Path(value).resolve()
     patterns = [value, file.relative_to(root).as_posix()] if file.is_relative_to(root) else [value]
@@ -153,7 +155,7 @@ def _resolve_selector(value: str, result: Merged, project: Project) -> list[str]
     raise ConfigError(f"{value!r} matches no locale, domain, PO file or harvested page. {advice}", where="--accept")
 
 
-def _count_offers(result: Merged, project: Project) -> Iterator[tuple[str, int]]:
+def _count_offers(result: Merged, project: ProjectState) -> Iterator[tuple[str, int]]:
     for report in _add_proposals(result, project, "").report.locales:
         built_in = project.languages.translations(report.locale).built_in
         if count := sum(("", msgid) not in built_in for msgid in report.proposed):
@@ -174,7 +176,7 @@ def _replace_catalogs(result: Merged, catalogs: tuple[Catalog, ...], step: Liter
 def update_lines(update: Update) -> Iterator[str]:
     """Yield the summary of an update: a line for each locale, what `--accept` skipped, and the next step."""
     report = update.report
-    yield f"{counted(len(report.added), 'new message')}, {len(report.removed)} removed"
+    yield f"{format_count(len(report.added), 'new message')}, {len(report.removed)} removed"
     yield from map(_summarize_locale, report.locales)
     if report.added and (counts := ", ".join(f"{locale}: {count}" for locale, count in update.built_in if count)):
         yield f"built-in translations cover some messages ({counts}); `apiglot stats` shows what is left"
@@ -183,7 +185,7 @@ def update_lines(update: Update) -> Iterator[str]:
         groups.setdefault((entry.locale, entry.reason), Counter())[entry.file.rpartition("/")[2]] += 1
     for (locale, reason), files in groups.items():
         names = ", ".join(name for name, _ in files.most_common(_FILES_SHOWN))
-        more = f" and {counted(len(files) - _FILES_SHOWN, 'more file')}" if len(files) > _FILES_SHOWN else ""
+        more = f" and {format_count(len(files) - _FILES_SHOWN, 'more file')}" if len(files) > _FILES_SHOWN else ""
         yield f"{locale}: skipped {files.total()} in {names}{more}: {reason}"
     if update.offered:
         counts = ", ".join(f"{locale}: {count}" for locale, count in update.offered)
@@ -207,6 +209,6 @@ def _summarize_locale(report: LocaleReport) -> str:
     return f"{report.locale}: {summary or 'nothing to do'}"
 
 
-def contexts(project: Project) -> Iterator[Context]:
+def contexts(project: ProjectState) -> Iterator[Context]:
     """Return the context of the translation checks for each locale."""
     return map(project.languages.check_context, project.languages.targets)

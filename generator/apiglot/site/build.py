@@ -158,6 +158,3 @@ def _copy_skipped_locales(
         if built is not None and (site_dir / locale).is_dir():
             shutil.copytree(site_dir / locale, staged / locale)
             yield built
-
-
-builders = start_workers  # TEMP-ALIAS

@@ -9,8 +9,8 @@ from pathlib import Path
 import msgspec
 
 from apiglot.errors import OutputError
+from apiglot.file_plan import File, Plan, apply_plan
 from apiglot.model.record import Record
-from apiglot.tree import File, Plan, apply
 
 STATE_DIR = ".apiglot"
 """A project's folder for disposable files, which git ignores."""
@@ -128,4 +128,4 @@ def read_build_record(project: Path, locale: str) -> BuiltLocale | None:
 def write_build_record(project: Path, built: BuiltLocale) -> None:
     """Store the record of a published build. A failure only means that the locale is not reused."""
     with contextlib.suppress(OutputError):
-        apply(Plan(added=(File(path=built.locale, content=msgspec.json.encode(built)),)), project / _RECORDS)
+        apply_plan(Plan(added=(File(path=built.locale, content=msgspec.json.encode(built)),)), project / _RECORDS)

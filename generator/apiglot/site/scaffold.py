@@ -13,7 +13,7 @@ from mkdocs.utils import get_theme_dir
 
 from apiglot.bundled import bundled_path
 from apiglot.config import PSEUDO_LOCALE
-from apiglot.i18n.glossary import glossary
+from apiglot.i18n.glossary import parse_glossary
 from apiglot.i18n.translations import pseudo
 from apiglot.model.record import Record
 from apiglot.site.words import Translator, language_name, language_tag, load_ui_translations
@@ -105,7 +105,7 @@ def _new_glossary(locale: str) -> str:
     if bundled_path("locales", locale, "glossary.csv").is_file():
         return _COLUMNS
     shipped = (bundled_path("locales", each, "glossary.csv").read_text(encoding="utf-8") for each in _WITH_GLOSSARY)
-    terms = dict.fromkeys((term.en, term.pos) for text in shipped for term in glossary(text).terms)
+    terms = dict.fromkeys((term.en, term.pos) for text in shipped for term in parse_glossary(text).terms)
     return _COLUMNS + "".join(f"{en},{pos}{',' * _EMPTY}\n" for en, pos in terms if pos != "kind")
 
 

@@ -23,7 +23,7 @@ from apiglot.bundled import bundled_path
 from apiglot.errors import ApiglotError
 from apiglot.indexes.records import Indexes, encode_indexes
 from apiglot.model.record import Record
-from apiglot.output import counted
+from apiglot.output import format_count
 from apiglot.processes import Processes, result
 from apiglot.site.preview import Preview
 from apiglot.site.records import STATE_DIR, BuiltLocale, Rebuilt, Site
@@ -104,7 +104,7 @@ def serve_site(
         batches = _watch(site, stop or threading.Event())
         # Start watching now, so that a save during the first build is not missed.
         next(batches, None)
-        say(f"building {counted(len(locales), 'locale')}: {', '.join(locales)} ...")
+        say(f"building {format_count(len(locales), 'locale')}: {', '.join(locales)} ...")
         session.start()
         say(f"serving {preview.address}")
         was_idle = False

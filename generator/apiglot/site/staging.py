@@ -9,9 +9,10 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from apiglot.errors import OutputError
+from apiglot.file_plan import convert_os_error
+from apiglot.locking import lock_project
 from apiglot.site.csp import POLICY_FILE
 from apiglot.site.records import STATE_DIR
-from apiglot.tree import locked, output_error
 
 _PREVIOUS = "former"
 ROOT_FILES = frozenset({".nojekyll", "404.html", POLICY_FILE, "index.html", "sitemap.xml"})
@@ -32,7 +33,7 @@ def staging(project: Path, site_dir: Path) -> Iterator[Path]:
         _make_parent(site_dir)
         same = state.stat().st_dev == site_dir.parent.stat().st_dev
         parent = state if same else site_dir.parent
-        with locked(state):
+        with lock_project(state):
             _recover(parent, site_dir)
             # The name is unique because the workers of a killed build may still be writing to theirs.
             folder = parent / f"{_staging_prefix(site_dir)}{os.getpid()}"
@@ -42,7 +43,7 @@ def staging(project: Path, site_dir: Path) -> Iterator[Path]:
             finally:
                 _recover(parent, site_dir)
     except OSError as error:
-        raise output_error(error, project) from error
+        raise convert_os_error(error, project) from error
 
 
 def _make_parent(site_dir: Path) -> None:

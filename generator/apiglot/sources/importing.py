@@ -13,7 +13,7 @@ from apiglot.errors import SourceError
 from apiglot.model.api import Api, Definition, Omission, Source
 from apiglot.model.order import used_types
 from apiglot.model.record import Record
-from apiglot.output import listed
+from apiglot.output import format_list
 from apiglot.sources import xrd
 from apiglot.sources.assembly import Parts, assemble_model
 from apiglot.sources.crd import CustomResource, read_crd
@@ -122,7 +122,7 @@ def _read_documents(found: list[ParsedDocument], files: Iterable[Document], cont
         each.short_name for each in from_v2 if is_custom_resource(each.name, each.kinds) and _is_inlined(each, parts)
     }:
         context.notes.warn(
-            f"OpenAPI v2 lacks the defaults, short names and columns of custom resources ({listed(sorted(kinds), 5)}); "
+            f"OpenAPI v2 lacks the defaults, short names and columns of custom resources ({format_list(sorted(kinds), 5)}); "
             "import their CRDs too, or use --cluster"
         )
     return parts

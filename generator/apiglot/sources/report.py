@@ -9,7 +9,7 @@ from pathlib import PurePath
 
 from apiglot.model.api import Omission
 from apiglot.model.record import Record
-from apiglot.output import listed
+from apiglot.output import format_list
 
 
 class LeftOut(Record, frozen=True, kw_only=True):
@@ -56,7 +56,7 @@ def left_out_lines(left_out: Iterable[LeftOut]) -> Iterator[str]:
         all_ = f" ({total} in all)" if len(items) > 1 else ""
         places = sorted(filter(None, (item.where for item in items)))
         place = f", {'first ' if total > 1 else ''}in {places[0]}" if places else ""
-        yield f"{listed(names, _NAMED)}{all_}: {explanation}{place}"
+        yield f"{format_list(names, _NAMED)}{all_}: {explanation}{place}"
 
 
 class Notes:

@@ -18,9 +18,9 @@ from apiglot.document.localize import Document
 from apiglot.document.nodes import Badge, Details, Entry, GroupRow, KindRow, Link, Page, Rule
 from apiglot.document.texts import draft_sources, first_sentence
 from apiglot.model.record import Record
-from apiglot.model.text_blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
-from apiglot.model.text_inline import Span, spans
-from apiglot.model.text_lines import normalised
+from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
+from apiglot.text.inline import Span, parse_spans
+from apiglot.text.lines import normalize_text
 from apiglot.writers.markdown import safe_uri
 from apiglot.writers.plain_text import EMPTY_STRING
 from apiglot.writers.template_context import PageMarkdown
@@ -35,7 +35,7 @@ _BLOCK_BEGINS, _BLOCK_ENDS = ("<ul", "<ol", "<pre", "<table"), ("</ul>", "</ol>"
 
 def escape_text(text: str) -> str:
     """Escape a text and put it on one line."""
-    return _entities(" ".join(normalised(text).split()))
+    return _entities(" ".join(normalize_text(text).split()))
 
 
 def _entities(text: str) -> str:
@@ -70,7 +70,7 @@ class CommonMarkPage(PageMarkdown):
 
     def html(self, text: str) -> str:
         """Format one text with its code, links and emphasis."""
-        return "".join(map(self._span, spans(text))).strip()
+        return "".join(map(self._span, parse_spans(text))).strip()
 
     def _span(self, span: Span) -> str:
         if span.kind == "code":

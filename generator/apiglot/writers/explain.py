@@ -11,8 +11,8 @@ from apiglot.document.briefs import Brief
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.query import Answer, FieldTree, Reference, list_fields
 from apiglot.document.texts import first_sentence
-from apiglot.model.text_blocks import Block, Paragraph
-from apiglot.output import one_line
+from apiglot.output import sanitize_value
+from apiglot.text.blocks import Block, Paragraph
 from apiglot.writers import markdown
 from apiglot.writers.plain_text import as_typed, plain_lines
 
@@ -22,7 +22,7 @@ SCHEMA_VERSION = 1
 
 def answer_title(answer: Answer) -> str:
     """Return the full path of an answer, such as `Deployment.spec.replicas`."""
-    return one_line(".".join((answer.start, *answer.path)))
+    return sanitize_value(".".join((answer.start, *answer.path)))
 
 
 def answer_sections(reference: Reference, answer: Answer) -> Iterator[tuple[Block, ...]]:

@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from apiglot.document.nodes import Link, Page, Phrase
 from apiglot.document.texts import first_sentence
-from apiglot.model.text_inline import plain
+from apiglot.text.inline import plain_text
 from apiglot.writers.commonmark import CommonMarkPage, escape_text
 
 
@@ -34,7 +34,7 @@ class HugoPage(CommonMarkPage):
         values = {
             "api_metadata": {key: value for key, value in kind.items() if value} if self.of(page, "sections") else None,
             "content_type": "api_reference",
-            "description": plain(first_sentence(page.blocks).text),
+            "description": plain_text(first_sentence(page.blocks).text),
             "title": title,
             "weight": weight,
             "auto_generated": True,

@@ -19,7 +19,18 @@ from apiglot.document.constraints import fixed_values, format_value
 from apiglot.document.phrases import SEPARATOR
 from apiglot.kubernetes.schema import NO_FACTS, QUANTITY, is_built_in
 from apiglot.model.api import Api, Definition, Facts, Field, Resource
-from apiglot.model.types import Array, GroupVersionKind, IntOrString, Map, Object, OneOf, Ref, Scalar, Type, refs
+from apiglot.model.types import (
+    Array,
+    GroupVersionKind,
+    IntOrString,
+    Map,
+    Object,
+    OneOf,
+    Ref,
+    Scalar,
+    Type,
+    iter_references,
+)
 from apiglot.text.blocks import EnumTable
 from apiglot.writers import markdown
 from apiglot.writers.json_schema_keywords import (
@@ -68,7 +79,7 @@ class JsonSchemaWriter:
         definition = self._definitions[name]
 
         def link(schema: JsonSchema, type_: Type, below: _Overrides) -> JsonSchema:
-            for target in refs(type_):
+            for target in iter_references(type_):
                 if target in self._definitions and (key := variants.add(target, below)) != target:
                     schema = _replace_reference(schema, _pointer(target), _pointer(key))
             return schema
@@ -239,7 +250,7 @@ def _find_open_types(api: Api) -> Iterator[str]:
             yield from (definition.name, definition.type.name)
         for field in definition.fields:
             if field.preserve_unknown_fields or field.embedded_resource:
-                yield from refs(field.type)
+                yield from iter_references(field.type)
 
 
 def dispatch_schema(paths: Mapping[GroupVersionKind, str]) -> JsonSchema:

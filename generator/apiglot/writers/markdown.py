@@ -19,9 +19,9 @@ from apiglot.document.anchors import escape_id
 from apiglot.document.localize import message_id
 from apiglot.document.mentions import Mentions
 from apiglot.document.nodes import Text
-from apiglot.model.text_blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
-from apiglot.model.text_inline import Span, spans
-from apiglot.model.text_lines import normalised
+from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
+from apiglot.text.inline import Span, parse_spans
+from apiglot.text.lines import normalize_text
 
 _RUNS = re.compile(r"`+")
 _FENCES = re.compile(r"^ *(`{3,})", re.MULTILINE)
@@ -172,7 +172,9 @@ def details_title(text: str, lang: str = "") -> str:
 @lru_cache(maxsize=8192)
 def fence(code: str, language: str = "", *, snippets: bool = True) -> str:
     """Return a block of code."""
-    return "\n".join(_write_fence(CodeBlock(text=normalised(code).strip("\n"), language=language), snippets=snippets))
+    return "\n".join(
+        _write_fence(CodeBlock(text=normalize_text(code).strip("\n"), language=language), snippets=snippets)
+    )
 
 
 def blocks(of: Iterable[Block], prose: Prose = _PROSE) -> str:
@@ -220,7 +222,7 @@ def _inline(text: str, context: _Context = _IN_TEXT) -> str:
     if len(text) > _MANY_ESCAPES and _is_mostly_symbols(len(escape_text(text)) - len(text), len(text)):
         return _code(text)
     parts: list[str] = []
-    for span in spans(text):
+    for span in parse_spans(text):
         if span.kind == "code":
             parts.append(_code(span.text))
         elif span.kind == "link":
@@ -283,7 +285,7 @@ def _code(content: str) -> str:
 
 def safe_uri(uri: str) -> str:
     """Percent-encode the characters of a URL that could end a link or attribute."""
-    safe = _UNSAFE_URI.sub(lambda match: f"%{ord(match[0]):02X}", normalised(uri))
+    safe = _UNSAFE_URI.sub(lambda match: f"%{ord(match[0]):02X}", normalize_text(uri))
     safe = _ENTITY.sub(lambda match: f"%26{match[1].replace('#', '%23')}{match[2]}", safe)
     if safe.count("(") != safe.count(")") or ")" in safe.partition("(")[0]:
         safe = safe.replace("(", "%28").replace(")", "%29")
@@ -292,7 +294,7 @@ def safe_uri(uri: str) -> str:
 
 def _one_line(text: str) -> str:
     if "\n" in text or not text.isprintable():
-        text = normalised(text)
+        text = normalize_text(text)
     return _SPACE.sub(" ", text).strip(" ") if "  " in text or "\n" in text else text.strip(" ")
 
 
@@ -411,7 +413,7 @@ def _indent_item(mark: str, lines: list[str]) -> list[str]:
 
 
 def _attr_value(value: str) -> str:
-    safe = _SPACE.sub(" ", normalised(value)).replace('"', "'").replace("{", "(").replace("}", ")")
+    safe = _SPACE.sub(" ", normalize_text(value)).replace('"', "'").replace("{", "(").replace("}", ")")
     return safe if _PLAIN_VALUE.fullmatch(safe) else f'"{safe}"'
 
 

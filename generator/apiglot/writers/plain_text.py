@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from apiglot.model.text_blocks import Block, CodeBlock, EnumTable, Paragraph, Table
-from apiglot.model.text_inline import leaves
+from apiglot.text.blocks import Block, CodeBlock, EnumTable, Paragraph, Table
+from apiglot.text.inline import iter_leaf_spans
 from apiglot.writers import markdown
 
 EMPTY_STRING = '""'
@@ -33,7 +33,7 @@ def plain_lines(blocks: Iterable[Block]) -> Iterator[str]:
 
 def as_typed(text: str) -> str:
     """Return a text without markup, but with the full URLs that pages would shorten."""
-    return "".join(span.typed or span.text for span in leaves(text))
+    return "".join(span.typed or span.text for span in iter_leaf_spans(text))
 
 
 def layout_blocks(blocks: Iterable[Block], first: str = "", others: str = "") -> Iterator[Row]:

@@ -47,8 +47,8 @@ from apiglot.document.nodes import (
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import draft_sources, first_sentence, source_of
-from apiglot.model.text_blocks import Block, Paragraph, split_first_sentence, translatable
-from apiglot.model.text_inline import plain
+from apiglot.text.blocks import Block, Paragraph, iter_translatable, split_first_sentence
+from apiglot.text.inline import plain_text
 from apiglot.writers import markdown
 from apiglot.writers.template_i18n import unescaped
 
@@ -112,11 +112,11 @@ class PageMarkdown(ReleasedHelpers):
 
     def inline(self, blocks: tuple[Block, ...]) -> str:
         """Format a title or warning on one line. Emphasis markers are shown as typed."""
-        return " ".join(self._with_source(text, verbatim=True) for _, text in translatable(blocks))
+        return " ".join(self._with_source(text, verbatim=True) for _, text in iter_translatable(blocks))
 
     def cell(self, blocks: tuple[Block, ...]) -> str:
         """Format a description for a table cell."""
-        return " ".join(self._with_source(text, in_cell=True) for _, text in translatable(blocks))
+        return " ".join(self._with_source(text, in_cell=True) for _, text in iter_translatable(blocks))
 
     def draft_source(self, blocks: tuple[Block, ...], *, expanded: bool = False) -> str:
         """Format the label and the collapsible English original that follow draft translations, if there are any."""
@@ -128,7 +128,7 @@ class PageMarkdown(ReleasedHelpers):
 
     def front_matter(self, title: str, blocks: tuple[Block, ...], **more: str) -> str:
         """Format a page's front matter, including the key that marks the file as generated."""
-        summary = plain(first_sentence(blocks).text)
+        summary = plain_text(first_sentence(blocks).text)
         values = {"title": unescaped(title), "description": summary, "generated_by": "apiglot", **more}
         return markdown.front_matter({name: value for name, value in values.items() if value})
 

@@ -12,8 +12,8 @@ from apiglot.document.briefs import Brief
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.query import Answer, Reference, list_fields
 from apiglot.document.texts import first_sentence
-from apiglot.model.text_inline import leaves
-from apiglot.output import one_line
+from apiglot.output import sanitize_value
+from apiglot.text.inline import iter_leaf_spans
 from apiglot.writers.explain import answer_sections, answer_title, flatten_fields
 from apiglot.writers.plain_text import Row, as_typed, layout_blocks
 
@@ -34,7 +34,7 @@ def format_kinds(reference: Reference) -> Iterator[Line]:
     ]
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     for row in rows:
-        plural, *others = (f"{one_line(cell):{width}}" for cell, width in zip(row, widths, strict=True))
+        plural, *others = (f"{sanitize_value(cell):{width}}" for cell, width in zip(row, widths, strict=True))
         yield (Styled(plural, "code"), Styled(f"  {'  '.join(others)}".rstrip()))
 
 
@@ -52,7 +52,7 @@ def format_answer(reference: Reference, answer: Answer, *, width: int = 80, recu
         yield ()
         yield (Styled(reference.labels[phrases.FIELDS_LABEL.msgid], "heading"),)
     for depth, field in flatten_fields(list_fields(reference, answer, recursive=recursive)):
-        yield (Styled("  " * (depth + 1)), Styled(one_line(field.name), "code"), *_type_and_badges(field))
+        yield (Styled("  " * (depth + 1)), Styled(sanitize_value(field.name), "code"), *_type_and_badges(field))
         if not recursive and (summary := first_sentence(field.text).text):
             yield from _wrap(Row("      ", "      ", summary), width)
     yield ()
@@ -81,12 +81,12 @@ def _wrap(row: Row, width: int) -> Iterator[Line]:
 
 
 def _badges(brief: Brief) -> str:
-    return one_line(as_typed(SEPARATOR.join(brief.marks)))
+    return sanitize_value(as_typed(SEPARATOR.join(brief.marks)))
 
 
 def _type_and_badges(brief: Brief) -> Iterator[Styled]:
     if brief.type:
-        yield Styled(f"  {one_line(brief.type)}")
+        yield Styled(f"  {sanitize_value(brief.type)}")
     if brief.marks:
         yield Styled(f"  {_badges(brief)}", "warning" if brief.deprecated else "faint")
 
@@ -94,7 +94,7 @@ def _type_and_badges(brief: Brief) -> Iterator[Styled]:
 def _split_words(text: str) -> Iterator[list[Styled]]:
     """Yield each word as its styled parts. A link is followed by its URL."""
     word: list[Styled] = []
-    for span in leaves(text):
+    for span in iter_leaf_spans(text):
         shown = span.typed or span.text
         if span.href and span.href != shown:
             shown = f"{shown} ({span.href})"

@@ -9,7 +9,7 @@ from apiglot.i18n.checks.locale import check_locale_catalogs, check_translation
 from apiglot.i18n.checks.report import format_github, format_json, format_text
 from apiglot.i18n.entries import Catalog, Entry
 from apiglot.i18n.glossary import Glossary, parse_glossary
-from apiglot.i18n.po import catalog
+from apiglot.i18n.po import read_po
 
 from tests.i18n.checks.examples import GLOSSARIES, NAMES
 
@@ -29,7 +29,7 @@ def check_all(entries, locale="uk", **settings):
 @pytest.mark.parametrize("locale", ["ar", "de", "fa", "ja", "zh-cn"])
 def test_only_the_reversed_german_kettle_sentence_is_reported(locale):
     content = (Path(__file__).with_name("kettle") / f"kettle-{locale}.po").read_bytes()
-    findings = check_all(catalog(content, "kitchen.po", "kitchen", locale).entries, locale)
+    findings = check_all(read_po(content, "kitchen.po", "kitchen", locale).entries, locale)
 
     assert (["negation-missing"] if locale == "de" else []) == [finding.check for finding in findings]
 

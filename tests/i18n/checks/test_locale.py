@@ -1,9 +1,9 @@
 from __future__ import annotations
 
 from apiglot.errors import CatalogError
-from apiglot.i18n.catalogs import header
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_locale_catalogs, check_published_fuzzy, report_catalog_error
+from apiglot.i18n.headers import make_header
 from apiglot.i18n.po import Catalog, Entry
 
 UK = Context(locale="uk", house_style=True)
@@ -11,7 +11,7 @@ WHERE = "locales/uk/LC_MESSAGES/storage.po"
 
 
 def catalog(*entries: Entry, **rest: object) -> Catalog:
-    values = {"domain": "storage", "locale": "uk", "where": WHERE, "header": header("Storage", "uk")} | rest
+    values = {"domain": "storage", "locale": "uk", "where": WHERE, "header": make_header("Storage", "uk")} | rest
     return Catalog(entries=entries, **values)
 
 
@@ -49,13 +49,13 @@ def test_what_is_out_of_use_is_left_alone():
 
 
 def test_a_header_with_the_plural_rule_of_another_language_is_wrong():
-    fields = (*header("Storage", "uk")[:-1], ("Plural-Forms", "nplurals=1; plural=0;"))
+    fields = (*make_header("Storage", "uk")[:-1], ("Plural-Forms", "nplurals=1; plural=0;"))
 
     assert ["header-wrong"] == ids(catalog(header=fields))
 
 
 def test_a_plural_rule_that_is_written_in_another_way_is_right():
-    fields = tuple((name, value.replace("; ", ";").rstrip(";")) for name, value in header("Storage", "uk"))
+    fields = tuple((name, value.replace("; ", ";").rstrip(";")) for name, value in make_header("Storage", "uk"))
 
     assert [] == ids(catalog(header=fields))
 
@@ -64,7 +64,7 @@ def test_the_number_of_plural_forms_may_be_that_of_cldr():
     """Weblate writes four for Ukrainian, the fourth for fractions."""
     rule = "nplurals=4; plural=(n % 1 == 0 && n % 10 == 1 && n % 100 != 11 ? 0 : 3);"
 
-    assert [] == ids(catalog(header=(*header("Storage", "uk")[:-1], ("Plural-Forms", rule))))
+    assert [] == ids(catalog(header=(*make_header("Storage", "uk")[:-1], ("Plural-Forms", rule))))
 
 
 def test_a_finding_names_file_line_message_and_path():

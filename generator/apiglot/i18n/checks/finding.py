@@ -131,6 +131,3 @@ class Context(Record, frozen=True, kw_only=True, dict=True):
     def path(self, key: MessageKey) -> str:
         """Return the defining path of a message, or an empty string."""
         return next(iter(self.paths.get(key, ())), "")
-
-
-finding_of = create_finding  # TEMP-ALIAS

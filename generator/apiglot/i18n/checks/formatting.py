@@ -14,7 +14,7 @@ from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import MASK, MaskedText, Pair, apply_edits, split_english_words
 from apiglot.i18n.checks.uk import fix_spelling
 from apiglot.i18n.po import Entry
-from apiglot.model.text_inline import NEVER_FINAL, SELDOM_FINAL
+from apiglot.text.inline import NEVER_FINAL, SELDOM_FINAL
 
 _RUN = re.compile(r"(?<![\w.-])[A-Za-z'’]++(?<=[a-z'’])(?:,? [A-Za-z'’]++(?<=[a-z'’]))+(?![\w-])")
 _COMMON = frozenset(

@@ -232,10 +232,3 @@ def check_written_page(page: WrittenPage, context: Context, translate: Callable[
 
 def _blank(match: re.Match[str]) -> str:
     return re.sub(r"[^\n]", " ", match[0])
-
-
-broken = report_catalog_error  # TEMP-ALIAS
-catalog_findings = check_locale_catalogs  # TEMP-ALIAS
-message_findings = check_translation  # TEMP-ALIAS
-published_findings = check_published_fuzzy  # TEMP-ALIAS
-written_findings = check_written_page  # TEMP-ALIAS

@@ -15,7 +15,7 @@ from apiglot.i18n.messages import FLAG
 from apiglot.i18n.po import Entry
 from apiglot.model.api import Api
 from apiglot.model.record import Record
-from apiglot.model.text_inline import leaves
+from apiglot.text.inline import iter_leaf_spans
 
 MASK = "\ufffc"
 """Replaces each character of code, URLs and placeholders, so positions in the prose match the original text."""
@@ -53,7 +53,7 @@ class MaskedText:
             self.codes = frozenset(match[2].strip() for match in _CODE.finditer(raw))
             prose = _CODE.sub(_mask, prose)
         if "://" in raw:
-            self.urls = frozenset(span.href for span in leaves(raw) if span.kind == "link")
+            self.urls = frozenset(span.href for span in iter_leaf_spans(raw) if span.kind == "link")
             prose = _URL.sub(_mask, prose)
         if "{" in raw or "%(" in raw:
             prose = _PLACEHOLDER.sub(_mask, prose)
@@ -240,6 +240,3 @@ def collect_api_names(api: Api, gates: Iterable[str] = ()) -> Names:
 
 def _find_gates(description: str) -> list[str]:
     return _GATE.findall(description) if "ate" in description else []
-
-
-api_names = collect_api_names  # TEMP-ALIAS

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.grammar import MODIFIERS, PAIR_BY_PARTICLE, PLACEHOLDER, find_missing_forms
-from apiglot.output import listed
+from apiglot.output import format_list
 
 _DOUBLED = re.compile(r"\{\{[^{}]*\}\}?|\{[^{}]*\}\}")
 _PERCENT = re.compile(r"%\((\w+)\)[sd]")
@@ -55,4 +55,4 @@ def _check_modifier(match: re.Match[str], context: Context) -> Iterator[Hit]:
 def check_glossary_grammar(context: Context) -> Iterator[Hit]:
     """Report, in one hit, the kinds whose reading or declension is not in the glossary."""
     if names := find_missing_forms(context.locale, context.glossary, context.fillers):
-        yield hit("reading-missing", names=listed(names, _MAX_NAMES))
+        yield hit("reading-missing", names=format_list(names, _MAX_NAMES))

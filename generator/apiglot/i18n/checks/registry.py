@@ -113,6 +113,3 @@ def render_checks_guide() -> str:
         successors = ", ".join(f"[`{id_}`](#{id_})" for id_ in merged.ids)
         lines += ["", f"### {name} {{#{name}}}", "", f"Now part of {successors}."]
     return "\n".join([*lines, ""])
-
-
-checks_page = render_checks_guide  # TEMP-ALIAS

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from apiglot.i18n.checks.finding import Finding, finding_sort_key
 from apiglot.i18n.checks.registry import CATEGORIES, SEVERITIES, Severity
-from apiglot.output import MOST, annotation, counted
+from apiglot.output import MAX_ANNOTATIONS, format_annotation, format_count
 
 SCHEMA_VERSION = 1
 _MAX_PER_CHECK = 10
@@ -72,7 +72,7 @@ def _group_by_term(findings: list[Finding]) -> list[Finding]:
     for index, finding in enumerate(findings):
         groups.setdefault((finding.locale, finding.check, finding.term or index), []).append(finding)
     return [
-        replace(first, advice=f"{first.advice} (also in {counted(len(rest), 'other message')})") if rest else first
+        replace(first, advice=f"{first.advice} (also in {format_count(len(rest), 'other message')})") if rest else first
         for first, *rest in sorted(groups.values(), key=len, reverse=True)
     ]
 
@@ -124,12 +124,14 @@ def format_github(findings: Iterable[Finding], below: str = "") -> str:
     lines = []
     for severity in SEVERITIES[:2]:
         of_level = [finding for finding in ordered if finding.severity == severity]
-        for finding in sorted(_group_by_term(of_level), key=_rank)[:MOST]:
+        for finding in sorted(_group_by_term(of_level), key=_rank)[:MAX_ANNOTATIONS]:
             text = f"{finding.advice}\n{finding.text}" if finding.text else finding.advice
             title = _format_name(finding) + (f" ({finding.locale})" if finding.locale else "")
-            lines.append(annotation(severity, text, file=below + finding.file, line=finding.line, title=title))
+            lines.append(format_annotation(severity, text, file=below + finding.file, line=finding.line, title=title))
     for locale, counts in count_by_locale(ordered).items():
-        lines.append(annotation("notice", f"{locale or _NO_LOCALE}: {_format_counts(counts)}", title="Translations"))
+        lines.append(
+            format_annotation("notice", f"{locale or _NO_LOCALE}: {_format_counts(counts)}", title="Translations")
+        )
     return "\n".join(lines)
 
 
@@ -153,9 +155,4 @@ def _format_location(finding: Finding) -> str:
 
 
 def _format_counts(counts: dict[Severity, int]) -> str:
-    return ", ".join(counted(counts[severity], severity) for severity in SEVERITIES)
-
-
-text_report = format_text  # TEMP-ALIAS
-github_report = format_github  # TEMP-ALIAS
-json_report = format_json  # TEMP-ALIAS
+    return ", ".join(format_count(counts[severity], severity) for severity in SEVERITIES)

@@ -14,7 +14,7 @@ from babel import Locale, UnknownLocaleError
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.terms import find_glossary_terms
 from apiglot.i18n.entries import Catalog, Entry
-from apiglot.i18n.grammar import PAIRS
+from apiglot.i18n.grammar import PARTICLE_PAIRS
 from apiglot.i18n.headers import language_code
 from apiglot.i18n.machine.client import Chat
 from apiglot.i18n.plurals import plural_rule
@@ -73,7 +73,7 @@ def build_chat(entry: Entry, catalog: Catalog, context: Context, memory: Transla
     }
     instructions = _INSTRUCTIONS.format(language=_language_name(context.locale))
     if context.language == "ko":
-        instructions += _PARTICLES + ", ".join(PAIRS)
+        instructions += _PARTICLES + ", ".join(PARTICLE_PAIRS)
     content = json.dumps({name: value for name, value in request.items() if value}, ensure_ascii=False)
     return [{"role": "system", "content": instructions}, {"role": "user", "content": content}]
 

@@ -18,10 +18,10 @@ from apiglot.changes.rules import TEXT_RULES
 from apiglot.config import Diff
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api, Omission
-from apiglot.model.yamlread import plain_data
+from apiglot.model.yaml_reader import parse_yaml
 from apiglot.pipeline.comparing.loading import Side
 from apiglot.pipeline.comparing.translations import find_side_impacts
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 from apiglot.pipeline.samples import read_samples
 
 _OLD_IMPORT = Omission(
@@ -34,7 +34,7 @@ _OLD_IMPORT = Omission(
 def compare_sides(
     base: Side,
     revision: Side,
-    project: Project | None,
+    project: ProjectState | None,
     acks: tuple[Ack, ...] = (),
     *,
     stability: Literal["by-version", "stable"] | None = None,
@@ -70,14 +70,14 @@ def compare_sides(
     )
 
 
-def _iter_examples(base: Side, revision: Side, project: Project | None) -> Iterator[Any]:
+def _iter_examples(base: Side, revision: Side, project: ProjectState | None) -> Iterator[Any]:
     """Yield the example manifests. Reporting the broken ones is left to `check`."""
     texts = [text for each in (*base.api.resources, *revision.api.resources) for text in (each.example, *each.samples)]
     if project:
         texts += (sample.text for sample in read_samples(project.root, project.config.examples).samples)
     for text in dict.fromkeys(filter(None, texts)):
         with suppress(ApiglotError):
-            yield plain_data(text, where="example")
+            yield parse_yaml(text, where="example")
 
 
 def _list_not_compared(base: Api, revision: Api) -> tuple[NotCompared, ...]:

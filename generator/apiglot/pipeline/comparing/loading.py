@@ -11,8 +11,9 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.compat.msgids import migrate_catalogs
-from apiglot.config import FILE_NAME, ConfigFile, Paths, parsed_config
+from apiglot.config import FILE_NAME, ConfigFile, Paths, parse_config
 from apiglot.errors import CatalogError, ConfigError
+from apiglot.file_plan import read_tree
 from apiglot.i18n.catalogs import Catalogs, read_catalogs
 from apiglot.model.api import Api
 from apiglot.model.files import load_model
@@ -20,10 +21,9 @@ from apiglot.model.overlay import apply_overlays, follow_renames, load_overlays
 from apiglot.model.record import Record
 from apiglot.pipeline.comparing.git import GitRevision
 from apiglot.pipeline.decoding import decode_yaml_files
-from apiglot.pipeline.importing import read_documents
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
+from apiglot.pipeline.source_files import read_documents
 from apiglot.sources import ImportOptions, import_documents
-from apiglot.tree import read_tree
 
 _NULL_COMMIT = re.compile(r"0{40}|0{64}")
 """GitHub reports this as the previous commit of a new branch."""
@@ -46,7 +46,7 @@ class Side(Record, frozen=True, kw_only=True):
     """The model without overlays. None if there are no overlays."""
 
 
-def load_sides(project: Project | None, base: str, revision: str | None) -> tuple[Side, Side]:
+def load_sides(project: ProjectState | None, base: str, revision: str | None) -> tuple[Side, Side]:
     """Load both sides. The revision defaults to the project's current model.
 
     Raises:
@@ -62,14 +62,14 @@ def load_sides(project: Project | None, base: str, revision: str | None) -> tupl
     return before, _load_project(project.config.paths.model, project)
 
 
-def load_side(name: str, project: Project | None) -> Side:
+def load_side(name: str, project: ProjectState | None) -> Side:
     """Load a path, URL or git revision. Raises the same errors as `load_sides`."""
     path = Path(name)
     config = project.config if project else ConfigFile()
     if _is_model_directory(path):
         return _load_model(name, path, config)
     if (path / FILE_NAME).is_file():
-        return _load_project(name, Project(path))
+        return _load_project(name, ProjectState(path))
     if path.exists() or "://" in name:
         documents = read_documents(name, config, project.root if project else Path.cwd())
         options = ImportOptions(limits=config.limits, strict=config.strict, drop_internal=config.texts.drop_internal)
@@ -88,7 +88,7 @@ def _is_model_directory(path: Path) -> bool:
     )
 
 
-def _load_project(name: str, project: Project) -> Side:
+def _load_project(name: str, project: ProjectState) -> Side:
     imported = project.imported if project.overlays else None
     return Side(name=name, api=project.api, texts=project.model_texts, imported=imported)
 
@@ -100,7 +100,7 @@ def _load_model(name: str, folder: Path, config: ConfigFile) -> Side:
     return Side(name=name, api=apply_overlays(imported, overlays), texts=texts, imported=imported if overlays else None)
 
 
-def _load_git_revision(name: str, project: Project) -> Side:
+def _load_git_revision(name: str, project: ProjectState) -> Side:
     if _NULL_COMMIT.fullmatch(name):
         note = f"{name} is not a commit and counts as empty. To compare with a branch, name it: origin/main."
         return Side(name=name, api=Api(), note=note)
@@ -124,5 +124,5 @@ def _load_git_revision(name: str, project: Project) -> Side:
 def _read_paths(revision: GitRevision, config: ConfigFile) -> Paths:
     """Return the project's directories at a revision, or the current ones if its settings cannot be read."""
     with contextlib.suppress(KeyError, ConfigError, UnicodeError):
-        return parsed_config(revision.read_files(FILE_NAME)[FILE_NAME].decode("utf-8-sig")).paths
+        return parse_config(revision.read_files(FILE_NAME)[FILE_NAME].decode("utf-8-sig")).paths
     return config.paths

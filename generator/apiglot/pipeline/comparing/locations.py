@@ -9,12 +9,12 @@ from apiglot.changes.change import Change
 from apiglot.changes.report import Locator, locate_nothing
 from apiglot.model.api import Page, Resource
 from apiglot.model.paths import Stems
-from apiglot.model.yamlread import line_numbers
+from apiglot.model.yaml_reader import index_lines
 from apiglot.pipeline.comparing.loading import Side
-from apiglot.pipeline.project import Project
+from apiglot.pipeline.project import ProjectState
 
 
-def create_locator(project: Project | None, revision: Side, base: Side, below: str = "") -> Locator:
+def create_locator(project: ProjectState | None, revision: Side, base: Side, below: str = "") -> Locator:
     """Return a function that locates a change in the revision's files, or else in the base's.
 
     `below` is a prefix for the paths, such as `website/api/`.
@@ -38,7 +38,7 @@ class ModelLines:
         self._side = side
         pages = Stems(side.api).pages(side.api)
         self._pages = {page.definitions[0].name: (f"{stem}.yaml", page) for stem, page in pages}
-        self._lines = cache(lambda path: line_numbers(side.texts[path]))
+        self._lines = cache(lambda path: index_lines(side.texts[path]))
 
     def locate(self, change: Change) -> tuple[str, int] | None:
         """Return the file and line of a change, or None if this model does not contain it."""

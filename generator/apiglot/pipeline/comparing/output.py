@@ -10,7 +10,7 @@ from apiglot.changes.report import Locator, Report
 from apiglot.changes.report_json import render_json
 from apiglot.changes.report_markdown import render_github, render_markdown
 from apiglot.changes.report_text import Line, render_text, strip_styles
-from apiglot.tree import output_error
+from apiglot.file_plan import convert_os_error
 
 
 def render_report(
@@ -40,4 +40,4 @@ def _append_summary(text: str) -> None:
             with Path(path).open("a", encoding="utf-8") as file:
                 file.write(text + "\n")
         except OSError as error:
-            raise output_error(error, Path(path).parent) from None
+            raise convert_os_error(error, Path(path).parent) from None

@@ -11,7 +11,7 @@ from apiglot.changes.change import Change
 from apiglot.changes.report import extract_changed_sentences, group_sections
 from apiglot.errors import ConfigError
 from apiglot.model.api import Api, Release, ReleaseChange
-from apiglot.pipeline.importing import dated
+from apiglot.model.merging import set_since
 
 _ADDED = frozenset({"field-added", "definition-added"})
 
@@ -35,7 +35,7 @@ def record_release(api: Api, changes: Iterable[Change], name: str, base: str) ->
     added = {(change.type, change.field) for change in changes if change.rule in _ADDED}
     # A new type gets the "since" badge; its fields do not repeat it.
     dates = {(type_, field): name for type_, field in added if not field or (type_, "") not in added}
-    return replace(dated(api, dates), releases=releases)
+    return replace(set_since(api, dates), releases=releases)
 
 
 def shorten_base_name(name: str) -> str:

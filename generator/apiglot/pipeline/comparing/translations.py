@@ -6,11 +6,11 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from apiglot.changes.report import Cost, MessageImpact, TranslationImpact
 from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.merge import merged
+from apiglot.i18n.merge import merge_catalogs
 from apiglot.i18n.messages import Message
 from apiglot.i18n.po import Catalog
 from apiglot.pipeline.comparing.loading import Side
-from apiglot.pipeline.project import Languages
+from apiglot.pipeline.languages import Languages
 
 _MAX_LISTED_MESSAGES = 20
 
@@ -33,10 +33,10 @@ def find_translation_impacts(
     date, and then with the revision's.
     """
     old, new = ({message.msgid: message for message in messages} for messages in (base, revision))
-    up_to_date = merged((), tuple(catalogs), tuple(base), layout)
+    up_to_date = merge_catalogs((), tuple(catalogs), tuple(base), layout)
     keys = {message.key for message in revision}
     gone = [message.msgid for message in base if message.key not in keys]
-    for locale in merged(up_to_date.pots, up_to_date.catalogs, tuple(revision), layout).report.locales:
+    for locale in merge_catalogs(up_to_date.pots, up_to_date.catalogs, tuple(revision), layout).report.locales:
         replaced = {change.old for change in (*locale.fuzzy, *locale.carried)}
         costs = {
             "fuzzy": _sum_costs((change.new for change in locale.fuzzy), new),
