@@ -44,7 +44,8 @@ def committed() -> tuple[str, ...]:
 
 def layers() -> set[str]:
     (contract,) = project()["tool"]["importlinter"]["contracts"]
-    return {module for layer in contract["layers"] for module in layer.split(" | ")}
+    # compat has no layer of its own: each of its modules belongs beside the code that it adapts.
+    return {"apiglot.compat"} | {module for layer in contract["layers"] for module in re.split(" [|:] ", layer)}
 
 
 def normalised(requirement: str) -> str:
