@@ -92,10 +92,10 @@ descriptions:
     - FlowSchema는 플로우 그룹의 스키마를 정의한다. 플로우는 속성이 비슷한 인바운드 API 요청의 집합이다. 플로우는 두 문자열, 즉 플로우 구분자와 FlowSchema의 이름으로 식별된다.
   io.k8s.api.flowcontrol.v1.FlowSchema/spec:
     0f0ed6fd94c69fc3:
-    - 'FlowSchema의 의도한 동작에 대한 명세이다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+    - 'FlowSchema의 의도한 동작에 대한 명세이다. 자세한 정보: [API 규약: 명세와 상태](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status)'
   io.k8s.api.flowcontrol.v1.FlowSchema/status:
     363ca5ee3017437f:
-    - 'FlowSchema의 현재 상태이다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+    - 'FlowSchema의 현재 상태이다. 자세한 정보: [API 규약: 명세와 상태](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status)'
   io.k8s.api.flowcontrol.v1.FlowSchemaCondition:
     4d1443af9e77fe98:
     - FlowSchemaCondition은 FlowSchema의 컨디션을 설명한다.
@@ -206,10 +206,10 @@ descriptions:
     - PriorityLevelConfiguration은 우선순위 수준의 구성이다.
   io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration/spec:
     1eeffad9995055bd:
-    - '요청 우선순위 수준의 의도한 동작에 대한 명세이다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+    - '요청 우선순위 수준의 의도한 동작에 대한 명세이다. 자세한 정보: [API 규약: 명세와 상태](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status)'
   io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration/status:
     f6a984dedce71e44:
-    - '요청 우선순위 수준의 현재 상태이다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+    - '요청 우선순위 수준의 현재 상태이다. 자세한 정보: [API 규약: 명세와 상태](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status)'
   io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationCondition:
     8a0e0ffeab375f56:
     - PriorityLevelConfigurationCondition은 우선순위 수준의 컨디션을 정의한다.
@@ -386,7 +386,7 @@ descriptions:
     73072293f733ecfb:
     - 이 CSI 볼륨 드라이버가 지원하는 볼륨의 종류이다. 목록이 비어 있으면 기본값은 `Persistent`이다. 이 사용 방식은 CSI 명세에 정의되어 있으며, 쿠버네티스는 일반적인 PV와 PVC로 이를 구현한다.
     - 다른 모드는 `Ephemeral`이다. 이 모드에서는 파드 명세가 CSIVolumeSource를 사용하여 볼륨을 인라인으로 정의하며, 각 볼륨의 라이프사이클은 파드의 라이프사이클에 묶인다. 드라이버는 이러한 볼륨에 대해 `NodePublishVolume` 호출만 받으므로 이 모드를 인식해야 한다.
-    - '드라이버는 한 가지 모드 또는 여러 모드를 지원할 수 있다. 앞으로 모드가 더 추가될 수 있다. 이 모드의 구현에 대한 자세한 정보: https://kubernetes-csi.github.io/docs/ephemeral-local-volumes.html'
+    - '드라이버는 한 가지 모드 또는 여러 모드를 지원할 수 있다. 앞으로 모드가 더 추가될 수 있다. 이 모드의 구현에 대한 자세한 정보: [임시 로컬 볼륨](https://kubernetes-csi.github.io/docs/ephemeral-local-volumes.html)'
     - 이 필드는 베타이다. 이 필드는 변경할 수 없다.
   io.k8s.api.storage.v1.CSINode:
     a17a716375ffeea7:
@@ -672,7 +672,7 @@ descriptions:
     - DeleteOptions는 API 오브젝트를 삭제할 때 제공할 수 있는 옵션이다.
   io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions/apiVersion:
     df9bcd99f9730736:
-    - '이 오브젝트 표현이 따르는 스키마의 버전이다. 서버는 인식하는 스키마를 최신 내부 형식으로 변환해야 하며, 인식하지 못하는 값을 거부할 수 있다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
+    - '이 오브젝트 표현이 따르는 스키마의 버전이다. 서버는 인식하는 스키마를 최신 내부 형식으로 변환해야 하며, 인식하지 못하는 값을 거부할 수 있다. 자세한 정보: [API 규약: 리소스](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources)'
   io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions/dryRun:
     6296d2c880077a1c:
     - '지정하면 수정 사항이 저장되지 않는다. 유효하지 않거나 인식할 수 없는 값을 지정하면 오류 응답이 반환되고, 요청은 더 이상 처리되지 않는다. 허용 값:'
@@ -685,7 +685,7 @@ descriptions:
     - '`true`이면, 정상적인 삭제가 오브젝트 손상 오류로 실패할 때 리소스를 안전하지 않은 방식으로 삭제한다. 다음 이유 가운데 하나로 기반 스토리지에서 리소스를 성공적으로 가져올 수 없으면 그 리소스는 손상된 것이다: (a) 예를 들어 복호화에 실패하여 리소스의 데이터를 변환할 수 없다. (b) 오브젝트로 디코딩할 수 없다. 참고: 안전하지 않은 삭제는 파이널라이저의 제약을 무시하고, 전제 조건을 확인하지 않으며, 스토리지에서 오브젝트를 제거한다. 경고: 안전하지 않은 방식으로 삭제된 리소스와 관련된 워크로드가 정상적인 삭제 과정에 의존하는 경우 클러스터가 망가질 수 있다. 어떤 결과가 생기는지 정말로 알고 있는 경우가 아니라면 이 옵션을 사용해서는 안 된다. 기본값은 `false`이며, 활성화하려면 사용자가 명시적으로 선택해야 한다.'
   io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions/kind:
     8d40f71b6f06064f:
-    - '이 오브젝트가 나타내는 REST 리소스이며, CamelCase로 쓴다. 서버는 클라이언트가 요청을 제출하는 엔드포인트에서 이 값을 추론할 수 있다. 업데이트할 수 없다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
+    - '이 오브젝트가 나타내는 REST 리소스이며, CamelCase로 쓴다. 서버는 클라이언트가 요청을 제출하는 엔드포인트에서 이 값을 추론할 수 있다. 업데이트할 수 없다. 자세한 정보: [API 규약: 타입과 종류](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds)'
   io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions/orphanDependents:
     96126d4c218017ab:
     - '사용 중단: 대신 `propagationPolicy`를 사용한다. 이 필드는 1.7 버전에서 사용 중단된다. 종속 오브젝트를 고아로 남길지를 나타낸다. `true`이면 오브젝트의 파이널라이저 목록에 `orphan` 파이널라이저가 추가된다. `false`이면 그 목록에서 제거된다. `orphanDependents`와 `propagationPolicy` 가운데 하나만 설정할 수 있다.'
@@ -735,7 +735,7 @@ descriptions:
     - '이 목록 응답에 포함되지 않은 이후 항목의 수이다. 다음 두 가지 경우에 이 필드는 설정되지 않은 채로 남고 직렬화된 목록에서 생략된다: (a) 목록에 대한 요청에 레이블 셀렉터나 필드 셀렉터가 있었다. 이때는 남은 항목의 수를 알 수 없다. (b) 목록이 청크로 나뉘지 않았거나 마지막 청크이므로 목록이 완전하다. 이때는 남은 항목이 없다. v1.15 미만의 서버는 이 필드를 설정하지 않은 채로 둔다. 이 필드는 컬렉션의 크기를 추정하는 용도로만 쓰도록 만들어졌다. 클라이언트는 이 필드가 설정되거나 정확하리라고 기대해서는 안 된다.'
   io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta/resourceVersion:
     e19adbcba7c11483:
-    - '서버에서 이 오브젝트의 내부 버전을 식별하는 문자열이다. 클라이언트는 이 값을 사용하여 오브젝트가 언제 변경되었는지 판단할 수 있다. 클라이언트는 이 값을 해석하지 말고(opaque), 수정하지 않은 채 서버에 다시 전달해야 한다. 시스템이 설정한다. 읽기 전용이다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency'
+    - '서버에서 이 오브젝트의 내부 버전을 식별하는 문자열이다. 클라이언트는 이 값을 사용하여 오브젝트가 언제 변경되었는지 판단할 수 있다. 클라이언트는 이 값을 해석하지 말고(opaque), 수정하지 않은 채 서버에 다시 전달해야 한다. 시스템이 설정한다. 읽기 전용이다. 자세한 정보: [API 규약: 동시성 제어와 일관성](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta/selfLink:
     f5f5090c1910dfdb:
     - '사용 중단: 시스템은 더 이상 이 필드를 설정하지 않는다. 호환성을 위해 남아 있는 레거시 읽기 전용 필드이다.'
@@ -775,18 +775,18 @@ descriptions:
     - ObjectMeta는 저장되는 모든 리소스에 있어야 하는 메타데이터이다. 저장되는 리소스에는 사용자가 생성해야 하는 모든 오브젝트가 포함된다.
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/annotations:
     ce45d0d964c72f5e:
-    - '리소스와 함께 저장되는, 키와 값의 구조화되지 않은 맵이다. 외부 도구가 임의의 메타데이터를 저장하고 가져오기 위해 설정할 수 있다. 어노테이션은 쿼리할 수 없다. 오브젝트를 수정할 때 어노테이션을 보존해야 한다. 자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations'
+    - '리소스와 함께 저장되는, 키와 값의 구조화되지 않은 맵이다. 외부 도구가 임의의 메타데이터를 저장하고 가져오기 위해 설정할 수 있다. 어노테이션은 쿼리할 수 없다. 오브젝트를 수정할 때 어노테이션을 보존해야 한다. 자세한 정보: [어노테이션](https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/creationTimestamp:
     fb5281ff39c1f51c:
     - 이 오브젝트가 생성된 서버 시각이며, RFC 3339 형식의 UTC로 나타낸다. 서로 다른 작업 사이에서는 타임스탬프가 선후 관계(happens-before) 순서로 설정된다고 보장되지 않는다. 클라이언트는 이 값을 설정해서는 안 된다.
-    - '시스템이 설정한다. 읽기 전용이다. 목록에서는 null이다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata'
+    - '시스템이 설정한다. 읽기 전용이다. 목록에서는 null이다. 자세한 정보: [API 규약: 메타데이터](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/deletionGracePeriodSeconds:
     5f5b6a2261372386:
     - 이 오브젝트가 시스템에서 제거되기 전에 정상적으로 종료될 수 있는 시간(초)이다. `deletionTimestamp`도 설정된 경우에만 설정된다. 값은 줄일 수만 있다. 읽기 전용이다.
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/deletionTimestamp:
     02efe79b192eee0d:
     - 이 리소스가 삭제될 날짜와 시각이며, RFC 3339 형식으로 나타낸다. 사용자가 정상(graceful) 삭제를 요청하면 서버가 이 필드를 설정하며, 클라이언트는 이 필드를 직접 설정할 수 없다. 이 필드가 설정되어 있지 않으면 오브젝트에 대해 정상 삭제가 요청되지 않은 것이다. 이 시각이 지나고 `finalizers` 목록이 비면 리소스가 삭제되며, 리소스 목록에 더 이상 나타나지 않고 이름으로 접근할 수도 없다고 보면 된다. `finalizers`에 항목이 들어 있는 동안에는 삭제가 차단된다. 값이 설정된 뒤에는 설정을 해제하거나 더 먼 미래로 옮겨서는 안 된다. 그러나 더 이른 시각으로 앞당길 수는 있으며, 이 시각 전에 리소스가 삭제될 수도 있다. 예를 들어 사용자가 30초 뒤에 파드를 삭제하도록 요청할 수 있다. 그러면 kubelet은 파드의 컨테이너에 정상 종료 신호를 보낸다. 그 30초가 지나면 kubelet은 컨테이너에 강제 종료 신호(SIGKILL)를 보낸다. 정리가 끝나면 kubelet은 API에서 파드를 제거한다. 네트워크가 분할된 경우, 관리자나 자동화된 프로세스가 리소스가 완전히 종료되었다고 판단할 수 있을 때까지 이 오브젝트가 이 시각 이후에도 남아 있을 수 있다.
-    - '정상 삭제가 요청되면 시스템이 설정한다. 읽기 전용이다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata'
+    - '정상 삭제가 요청되면 시스템이 설정한다. 읽기 전용이다. 자세한 정보: [API 규약: 메타데이터](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/finalizers:
     305e32936dee3405:
     - 이 오브젝트의 파이널라이저이다. 오브젝트가 레지스트리에서 삭제되기 전에 목록이 비어 있어야 한다. 각 항목은 그 항목을 제거할 책임이 있는 컴포넌트를 식별한다. `deletionTimestamp`가 설정되어 있으면 목록에 항목을 추가할 수 없으며, 항목을 제거할 수만 있다. 파이널라이저는 어떤 순서로든 처리하고 제거할 수 있다. 순서를 강제하면 파이널라이저가 멈춘 채 진행되지 않을 위험이 상당하므로 순서는 강제되지 않는다. 이 필드는 공유되므로, 권한이 있는 행위자는 누구나 순서를 변경할 수 있다. 목록을 순서대로 처리한다면, 첫 번째 파이널라이저를 담당하는 컴포넌트가 뒤에 있는 파이널라이저를 담당하는 컴포넌트가 내는 신호(필드 값, 외부 시스템 또는 다른 신호)를 기다릴 수 있다. 그 결과 교착 상태가 된다. 순서를 강제하지 않으면 파이널라이저들이 서로 순서를 합의할 수 있으며, 목록의 순서가 바뀌어도 지장이 없다.
@@ -794,37 +794,37 @@ descriptions:
     b3d7aa2805c458b0:
     - 오직 `name`이 제공되지 않은 경우에만 서버가 고유한 이름을 생성하는 데 사용하는 선택적 접두사이다. 이 접두사가 사용되면 클라이언트는 자신이 전달한 이름과 다른 이름을 돌려받는다. 서버는 이 값에 고유한 접미사도 결합한다. 검증 규칙은 `name`과 같다. 서버에서 값을 고유하게 만드는 데 필요한 접미사의 길이만큼 이 값이 짧아질 수 있다.
     - 이 필드가 지정되고 생성된 이름이 이미 존재하면 서버는 409 오류를 반환한다.
-    - '`name`이 지정되면 이 필드는 적용되지 않는다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#idempotency'
+    - '`name`이 지정되면 이 필드는 적용되지 않는다. 자세한 정보: [API 규약: 멱등성](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#idempotency)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/generation:
     689b6a2a08b2096f:
     - 의도한 상태의 특정 세대를 나타내는 시퀀스 번호이다. 시스템이 설정한다. 읽기 전용이다.
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/labels:
     8de5259e521363b0:
-    - '오브젝트를 정리하고 분류하는(범위를 정하고 선택하는) 데 사용할 수 있는, 문자열 키와 값의 맵이다. 레플리케이션 컨트롤러와 서비스의 셀렉터가 이 레이블을 매칭에 사용할 수 있다. 자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels'
+    - '오브젝트를 정리하고 분류하는(범위를 정하고 선택하는) 데 사용할 수 있는, 문자열 키와 값의 맵이다. 레플리케이션 컨트롤러와 서비스의 셀렉터가 이 레이블을 매칭에 사용할 수 있다. 자세한 정보: [레이블](https://kubernetes.io/docs/concepts/overview/working-with-objects/labels)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/managedFields:
     5e8fdd3edf16c2bc:
     - 워크플로우가 관리하는 필드의 집합이며, 워크플로우 ID와 버전마다 항목이 하나씩 있다. 이 목록은 주로 내부 용도로 쓰이며, 사용자는 일반적으로 이를 설정하거나 이해할 필요가 없다. 워크플로우는 사용자의 이름, 컨트롤러의 이름, 또는 `ci-cd` 같은 특정 적용 경로의 이름일 수 있다. 필드의 집합은 항상 워크플로우가 오브젝트를 수정할 때 사용한 버전으로 되어 있다.
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/name:
     8f61304c3b4a4972:
-    - '오브젝트의 이름이며, 네임스페이스 안에서 고유해야 한다. 리소스를 생성할 때 필수이다. 그러나 일부 리소스에서는 클라이언트가 적합한 이름을 자동으로 생성하도록 요청할 수 있다. 이름의 주된 목적은 멱등적인 생성과 구성의 정의이다. 업데이트할 수 없다. 자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#names'
+    - '오브젝트의 이름이며, 네임스페이스 안에서 고유해야 한다. 리소스를 생성할 때 필수이다. 그러나 일부 리소스에서는 클라이언트가 적합한 이름을 자동으로 생성하도록 요청할 수 있다. 이름의 주된 목적은 멱등적인 생성과 구성의 정의이다. 업데이트할 수 없다. 자세한 정보: [오브젝트 이름](https://kubernetes.io/docs/concepts/overview/working-with-objects/names#names)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/namespace:
     2328ae1267936a1a:
     - 각 이름이 고유해야 하는 공간이다. 빈 값은 네임스페이스 `default`와 동등하며, 정규 형식은 `default`이다. 모든 오브젝트가 네임스페이스에 속해야 하는 것은 아니며, 그렇지 않은 오브젝트에서는 이 필드가 비어 있다.
-    - '값은 DNS_LABEL이어야 한다. 업데이트할 수 없다. 자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces'
+    - '값은 DNS_LABEL이어야 한다. 업데이트할 수 없다. 자세한 정보: [네임스페이스](https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/ownerReferences:
     39a901d61138b806:
     - 이 오브젝트가 의존하는 오브젝트이다. 그 오브젝트가 전부 삭제되면 이 오브젝트는 가비지 컬렉션된다. 컨트롤러가 이 오브젝트를 관리하면, 목록의 한 항목이 그 컨트롤러를 가리키고 그 항목의 `controller` 필드는 `true`로 설정된다. 오브젝트에는 관리 컨트롤러가 둘 이상 있을 수 없다.
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/resourceVersion:
     27ca33125cbb9ddb:
     - 이 오브젝트의 내부 버전을 나타내며, 클라이언트가 해석할 수 없는 값(opaque)이다. 클라이언트는 이 값을 사용하여 오브젝트가 언제 변경되었는지 판단할 수 있다. 낙관적 동시성, 변경 감지, 그리고 하나 이상의 리소스에 대한 감시 작업에 사용할 수 있다. 이 값은 특정 리소스나 특정 리소스 집합에 대해서만 유효할 수 있다. 클라이언트는 이 값을 해석하지 말고(opaque), 수정하지 않은 채 서버에 다시 전달해야 한다.
-    - '시스템이 설정한다. 읽기 전용이다. 클라이언트는 이 값을 해석할 수 없는(opaque) 값으로 다루어야 한다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency'
+    - '시스템이 설정한다. 읽기 전용이다. 클라이언트는 이 값을 해석할 수 없는(opaque) 값으로 다루어야 한다. 자세한 정보: [API 규약: 동시성 제어와 일관성](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/selfLink:
     f5f5090c1910dfdb:
     - '사용 중단: 시스템은 더 이상 이 필드를 설정하지 않는다. 호환성을 위해 남아 있는 레거시 읽기 전용 필드이다.'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/uid:
     f3a8aa35e6b12d0d:
     - 이 오브젝트를 시간과 공간에서 고유하게 식별하는 값이다. 일반적으로 리소스가 성공적으로 생성될 때 서버가 이 값을 생성한다. PUT 작업으로 이 값을 변경하는 것은 허용되지 않는다.
-    - '시스템이 설정한다. 읽기 전용이다. 자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#uids'
+    - '시스템이 설정한다. 읽기 전용이다. 자세한 정보: [오브젝트 UID](https://kubernetes.io/docs/concepts/overview/working-with-objects/names#uids)'
   io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference:
     8f76c065ad0c7e50:
     - OwnerReference에는 소유 오브젝트를 식별하기에 충분한 정보가 들어 있다. 소유 오브젝트는 클러스터 범위이거나 종속 오브젝트의 네임스페이스에 있어야 하므로, 네임스페이스 필드는 없다.
@@ -833,19 +833,19 @@ descriptions:
     - 참조 대상의 API 버전이다.
   io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference/blockOwnerDeletion:
     231d342e1e4ff8d7:
-    - '이 필드가 `true`이면서 소유자에도 `foregroundDeletion` 파이널라이저가 있으면, 소유자를 키-값 저장소에서 삭제하기 전에 이 참조를 제거해야 한다. 기본값은 `false`이다. 이 필드를 설정하려면 사용자에게 소유자에 대한 `delete` 권한이 필요하다. 이 권한이 없으면 서버는 422(Unprocessable Entity)를 반환한다. 가비지 컬렉터가 이 필드를 사용하고 포그라운드 삭제를 강제하는 방식은 다음을 참고한다: https://kubernetes.io/docs/concepts/architecture/garbage-collection/#foreground-deletion.'
+    - '이 필드가 `true`이면서 소유자에도 `foregroundDeletion` 파이널라이저가 있으면, 소유자를 키-값 저장소에서 삭제하기 전에 이 참조를 제거해야 한다. 기본값은 `false`이다. 이 필드를 설정하려면 사용자에게 소유자에 대한 `delete` 권한이 필요하다. 이 권한이 없으면 서버는 422(Unprocessable Entity)를 반환한다. 가비지 컬렉터가 이 필드를 사용하고 포그라운드 삭제를 강제하는 방식은 다음을 참고한다: [가비지 컬렉션](https://kubernetes.io/docs/concepts/architecture/garbage-collection/#foreground-deletion).'
   io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference/controller:
     c373e70c70d90e32:
     - '`true`이면 이 참조는 관리 컨트롤러를 가리킨다.'
   io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference/kind:
     bfbc7de06b9c20ed:
-    - '참조 대상의 종류(kind)이다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
+    - '참조 대상의 종류(kind)이다. 자세한 정보: [API 규약: 타입과 종류](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds)'
   io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference/name:
     0e1a265544b5e80f:
-    - '참조 대상의 이름이다. 자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#names'
+    - '참조 대상의 이름이다. 자세한 정보: [오브젝트 이름](https://kubernetes.io/docs/concepts/overview/working-with-objects/names#names)'
   io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference/uid:
     fd0feb57fb50f728:
-    - '참조 대상의 UID이다. 자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#uids'
+    - '참조 대상의 UID이다. 자세한 정보: [오브젝트 UID](https://kubernetes.io/docs/concepts/overview/working-with-objects/names#uids)'
   io.k8s.apimachinery.pkg.apis.meta.v1.Patch:
     a6e2a5d986406cae:
     - Patch는 쿠버네티스 PATCH 요청의 본문에 구체적인 이름과 타입을 부여한다.
@@ -890,7 +890,7 @@ descriptions:
     - 이 작업의 상태가 `Failure`인 이유를 나타내는, 기계가 읽을 수 있는 텍스트이다. 값이 비어 있으면 관련 정보가 없다. 이유는 HTTP 상태 코드를 대체하지는 않으며, 그 뜻을 더 명확히 한다.
   io.k8s.apimachinery.pkg.apis.meta.v1.Status/status:
     c66b651f32700d79:
-    - '작업의 상태이며, `Success` 또는 `Failure`이다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+    - '작업의 상태이며, `Success` 또는 `Failure`이다. 자세한 정보: [API 규약: 명세와 상태](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status)'
   io.k8s.apimachinery.pkg.apis.meta.v1.StatusCause:
     4329528e492b8f1a:
     - StatusCause는 Status가 보고하는 실패에 대해 더 많은 정보를 제공하며, 오류가 여러 개인 경우에도 쓰인다.
@@ -917,7 +917,7 @@ descriptions:
     - Status의 `reason`이 가리키는 리소스의 그룹이다.
   io.k8s.apimachinery.pkg.apis.meta.v1.StatusDetails/kind:
     02f0cfac914c37c6:
-    - 'Status의 `reason`이 가리키는 리소스의 종류이다. 일부 작업에서는 요청된 리소스의 종류와 다를 수 있다. 자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
+    - 'Status의 `reason`이 가리키는 리소스의 종류이다. 일부 작업에서는 요청된 리소스의 종류와 다를 수 있다. 자세한 정보: [API 규약: 타입과 종류](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds)'
   io.k8s.apimachinery.pkg.apis.meta.v1.StatusDetails/name:
     37c7e096760cf336:
     - 이름이 하나로 정해지는 경우, Status의 `reason`이 가리키는 리소스의 이름이다.
@@ -926,7 +926,7 @@ descriptions:
     - 지정된 경우, 작업을 다시 시도하기까지 기다릴 시간(초)이다. 일부 오류는 클라이언트가 다른 조치를 취해야 함을 나타낼 수 있다. 그러한 오류에서 이 필드는 그 조치를 취하기 전에 기다릴 시간을 나타낼 수 있다.
   io.k8s.apimachinery.pkg.apis.meta.v1.StatusDetails/uid:
     af3ce1f4f67615b1:
-    - '리소스가 하나로 정해지는 경우, 그 리소스의 UID이다. 자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#uids'
+    - '리소스가 하나로 정해지는 경우, 그 리소스의 UID이다. 자세한 정보: [오브젝트 UID](https://kubernetes.io/docs/concepts/overview/working-with-objects/names#uids)'
   io.k8s.apimachinery.pkg.apis.meta.v1.Time:
     441a1a29d1f4942e:
     - Time은 YAML과 JSON으로 올바르게 마샬링되는 `time.Time`의 래퍼이다. `time` 패키지의 여러 팩토리 메서드에 대한 래퍼가 있다.
@@ -1083,11 +1083,11 @@ descriptions:
     - '가비지 컬렉션의 수행 여부와 방법을 나타낸다. 기본 정책은 `metadata.finalizers`에 이미 설정된 파이널라이저와 리소스의 기본 정책에 따라 달라진다. `orphanDependents`와 `propagationPolicy` 가운데 하나만 설정할 수 있다. 허용 값: `Orphan`: 종속 오브젝트를 고아로 남긴다. `Background`: 가비지 컬렉터가 종속 오브젝트를 백그라운드에서 삭제한다. `Foreground`: 삭제가 캐스케이딩 방식으로 이루어지며, 모든 종속 오브젝트가 포그라운드에서 삭제된다.'
   parameters/resourceVersion*:
     39d9c7e1f32902f4:
-    - '요청을 처리하는 데 쓸 수 있는 리소스 버전을 제한한다. 자세한 정보: https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions'
+    - '요청을 처리하는 데 쓸 수 있는 리소스 버전을 제한한다. 자세한 정보: [리소스 버전](https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions)'
     - 기본적으로 설정되지 않는다.
   parameters/resourceVersionMatch*:
     0b59ff0ee1410292:
-    - '목록 호출에 `resourceVersion`을 적용하는 방법이다. `resourceVersion`을 설정하는 목록 호출에는 이 파라미터도 설정하는 것을 적극 권장한다. 자세한 정보: https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions'
+    - '목록 호출에 `resourceVersion`을 적용하는 방법이다. `resourceVersion`을 설정하는 목록 호출에는 이 파라미터도 설정하는 것을 적극 권장한다. 자세한 정보: [리소스 버전](https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions)'
     - 기본적으로 설정되지 않는다.
   parameters/sendInitialEvents*:
     ad1c824daa612f13:

@@ -92,10 +92,10 @@ descriptions:
     - 'FlowSchema визначає схему для групи потоків. Потік — це набір вхідних запитів API з подібними атрибутами. Потік визначається парою рядків: розрізнювачем потоку та імʼям FlowSchema.'
   io.k8s.api.flowcontrol.v1.FlowSchema/spec:
     0f0ed6fd94c69fc3:
-    - 'Специфікація бажаної поведінки FlowSchema. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+    - 'Специфікація бажаної поведінки FlowSchema. Докладніше: [Угоди API: специфікація та статус](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status)'
   io.k8s.api.flowcontrol.v1.FlowSchema/status:
     363ca5ee3017437f:
-    - 'Поточний статус FlowSchema. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+    - 'Поточний статус FlowSchema. Докладніше: [Угоди API: специфікація та статус](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status)'
   io.k8s.api.flowcontrol.v1.FlowSchemaCondition:
     4d1443af9e77fe98:
     - FlowSchemaCondition описує стани обʼєкта FlowSchema.
@@ -206,10 +206,10 @@ descriptions:
     - PriorityLevelConfiguration — це конфігурація рівня пріоритету.
   io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration/spec:
     1eeffad9995055bd:
-    - 'Специфікація бажаної поведінки рівня пріоритету запитів. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+    - 'Специфікація бажаної поведінки рівня пріоритету запитів. Докладніше: [Угоди API: специфікація та статус](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status)'
   io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration/status:
     f6a984dedce71e44:
-    - 'Поточний статус рівня пріоритету запитів. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+    - 'Поточний статус рівня пріоритету запитів. Докладніше: [Угоди API: специфікація та статус](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status)'
   io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationCondition:
     8a0e0ffeab375f56:
     - PriorityLevelConfigurationCondition визначає стан рівня пріоритету.
@@ -386,7 +386,7 @@ descriptions:
     73072293f733ecfb:
     - Види томів, які підтримує цей драйвер томів CSI. Якщо список порожній, стандартне значення — `Persistent`. Таке використання визначає специфікація CSI, а Kubernetes реалізує його за допомогою звичайних PV і PVC.
     - Інший режим — `Ephemeral`. У цьому режимі специфікація пода задає вбудовані томи за допомогою CSIVolumeSource, а життєвий цикл кожного тому повʼязано з життєвим циклом пода. Драйверу потрібно враховувати цей режим, бо для такого тому він отримує лише виклик `NodePublishVolume`.
-    - 'Драйвер може підтримувати один режим або кілька режимів. У майбутньому може бути додано й інші режими. Докладніше про реалізацію цього режиму: https://kubernetes-csi.github.io/docs/ephemeral-local-volumes.html'
+    - 'Драйвер може підтримувати один режим або кілька режимів. У майбутньому може бути додано й інші режими. Докладніше про реалізацію цього режиму: [Ефемерні локальні томи](https://kubernetes-csi.github.io/docs/ephemeral-local-volumes.html)'
     - Це поле має статус бета. Це поле незмінне.
   io.k8s.api.storage.v1.CSINode:
     a17a716375ffeea7:
@@ -672,7 +672,7 @@ descriptions:
     - DeleteOptions — це параметри, які можна надати під час видалення обʼєкта API.
   io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions/apiVersion:
     df9bcd99f9730736:
-    - 'Версія схеми, якій відповідає це подання обʼєкта. Серверам слід перетворювати схеми, які вони розпізнають, на найновішу внутрішню форму, і вони можуть відхиляти значення, яких не розпізнають. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
+    - 'Версія схеми, якій відповідає це подання обʼєкта. Серверам слід перетворювати схеми, які вони розпізнають, на найновішу внутрішню форму, і вони можуть відхиляти значення, яких не розпізнають. Докладніше: [Угоди API: ресурси](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources)'
   io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions/dryRun:
     6296d2c880077a1c:
     - 'Якщо вказано, зміни не зберігаються. Недопустиме або нерозпізнане значення призводить до відповіді з помилкою, і запит далі не обробляється. Допустимі значення:'
@@ -685,7 +685,7 @@ descriptions:
     - 'Якщо `true`, ресурс видаляється небезпечним способом, коли звичайне видалення завершується помилкою через пошкоджений обʼєкт. Ресурс є пошкодженим, якщо його не вдається успішно отримати з базового сховища з однієї з таких причин: (a) Його дані не вдається перетворити, наприклад через помилку розшифрування. (b) Його не вдається декодувати в обʼєкт. Примітка: небезпечне видалення ігнорує обмеження завершувачів, не перевіряє передумов і вилучає обʼєкт зі сховища. ПОПЕРЕДЖЕННЯ: кластер може вийти з ладу, якщо робоче навантаження, повʼязане з небезпечно видаленим ресурсом, покладається на звичайний процес видалення. Цього параметра не можна використовувати без СПРАВДІ повного розуміння наслідків. Стандартно — `false`; користувач повинен увімкнути цей параметр явно.'
   io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions/kind:
     8d40f71b6f06064f:
-    - 'Вид ресурсу REST, що його представляє цей обʼєкт, у записі CamelCase. Сервери можуть визначити його за точкою доступу, на яку клієнт надсилає запити. Не можна оновити. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
+    - 'Вид ресурсу REST, що його представляє цей обʼєкт, у записі CamelCase. Сервери можуть визначити його за точкою доступу, на яку клієнт надсилає запити. Не можна оновити. Докладніше: [Угоди API: типи й види](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds)'
   io.k8s.apimachinery.pkg.apis.meta.v1.DeleteOptions/orphanDependents:
     96126d4c218017ab:
     - 'Застаріло: натомість слід використовувати `propagationPolicy`, це поле стане застарілим у версії 1.7. Вказує, чи залишаються залежні обʼєкти без власника. Якщо `true`, завершувач `orphan` додається до списку завершувачів обʼєкта. Якщо `false`, він вилучається з цього списку. Можна задати лише щось одне: `orphanDependents` або `propagationPolicy`.'
@@ -735,7 +735,7 @@ descriptions:
     - 'Кількість подальших елементів, не включених до цієї відповіді зі списком. Поле залишається незаданим і пропускається в серіалізованому списку у двох випадках: (a) Запит на список містив селектори міток або полів. Тоді кількість решти елементів невідома. (b) Список повний, бо його не розділено на частини або це остання частина. Тоді елементів більше не залишається. Сервери, старіші за v1.15, залишають це поле незаданим. Поле призначено лише для оцінювання розміру колекції. Клієнтам не слід очікувати, що його задано або що воно точне.'
   io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta/resourceVersion:
     e19adbcba7c11483:
-    - 'Рядок, що ідентифікує внутрішню версію цього обʼєкта на сервері. Клієнти можуть використовувати його, щоб визначити, коли обʼєкти змінилися. Клієнти повинні вважати значення непрозорим і передавати його назад серверу без змін. Значення задає система. Лише для читання. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency'
+    - 'Рядок, що ідентифікує внутрішню версію цього обʼєкта на сервері. Клієнти можуть використовувати його, щоб визначити, коли обʼєкти змінилися. Клієнти повинні вважати значення непрозорим і передавати його назад серверу без змін. Значення задає система. Лише для читання. Докладніше: [Угоди API: керування паралелізмом і узгодженість](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ListMeta/selfLink:
     f5f5090c1910dfdb:
     - 'Застаріло: система більше не задає цього поля. Поле, збережене лише задля сумісності; лише для читання.'
@@ -775,18 +775,18 @@ descriptions:
     - ObjectMeta — це метадані, обовʼязкові для всіх ресурсів, що зберігаються. До таких ресурсів належать і всі обʼєкти, що їх повинні створювати користувачі.
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/annotations:
     ce45d0d964c72f5e:
-    - 'Неструктурована мапа ключів і значень, що зберігається разом із ресурсом. Зовнішні інструменти можуть задавати її, щоб зберігати й отримувати довільні метадані. Запити за анотаціями неможливі. Під час зміни обʼєктів анотації слід залишати недоторканими. Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations'
+    - 'Неструктурована мапа ключів і значень, що зберігається разом із ресурсом. Зовнішні інструменти можуть задавати її, щоб зберігати й отримувати довільні метадані. Запити за анотаціями неможливі. Під час зміни обʼєктів анотації слід залишати недоторканими. Докладніше: [Анотації](https://kubernetes.io/docs/concepts/overview/working-with-objects/annotations)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/creationTimestamp:
     fb5281ff39c1f51c:
     - Час створення цього обʼєкта за годинником сервера, у форматі RFC 3339 і в UTC. Не гарантовано, що позначки часу різних операцій ідуть у порядку «відбулося раніше». Клієнтам не дозволено задавати це значення.
-    - 'Значення задає система. Лише для читання. Для списків воно дорівнює null. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata'
+    - 'Значення задає система. Лише для читання. Для списків воно дорівнює null. Докладніше: [Угоди API: метадані](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/deletionGracePeriodSeconds:
     5f5b6a2261372386:
     - Кількість секунд, протягом яких цей обʼєкт може належним чином завершити роботу, перш ніж його буде вилучено із системи. Задається лише тоді, коли задано й `deletionTimestamp`. Значення можна лише зменшувати. Лише для читання.
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/deletionTimestamp:
     02efe79b192eee0d:
     - 'Дата й час, коли цей ресурс буде видалено, у форматі RFC 3339. Сервер задає це поле, коли користувач надсилає запит на належне видалення; клієнт не може задати його безпосередньо. Якщо поле не задано, належного видалення обʼєкта не запитували. Очікується, що після цього часу й після того, як список `finalizers` стане порожнім, ресурс буде видалено: списки ресурсів його більше не показують, і до нього не можна звернутися за імʼям. Поки `finalizers` містить елементи, видалення заблоковано. Після того як значення задано, його не можна скасувати або перенести далі в майбутнє. Однак його можна перенести на раніший час, і ресурс може бути видалено раніше за вказаний час. Наприклад, користувач може надіслати запит на видалення пода, яке відбудеться через 30 секунд. Тоді kubelet надсилає контейнерам пода сигнал належного завершення. Після цих 30 секунд kubelet надсилає контейнерам сигнал примусового завершення (SIGKILL). Після очищення він вилучає под з API. Якщо мережу розділено, цей обʼєкт може існувати й після вказаного часу, доки адміністратор або автоматизований процес не зможе визначити, що роботу ресурсу повністю завершено.'
-    - 'Значення задає система в разі запиту на належне видалення. Лише для читання. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata'
+    - 'Значення задає система в разі запиту на належне видалення. Лише для читання. Докладніше: [Угоди API: метадані](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/finalizers:
     305e32936dee3405:
     - 'Завершувачі цього обʼєкта. Список повинен стати порожнім, перш ніж обʼєкт буде видалено з реєстру. Кожен елемент визначає компонент, відповідальний за вилучення цього елемента. Якщо `deletionTimestamp` задано, елементи не можна додавати до списку; їх можна лише вилучати. Завершувачі можуть оброблятися й вилучатися в будь-якому порядку. Дотримання порядку НЕ забезпечується, бо це створило б значний ризик того, що завершувачі зависнуть. Поле є спільним: змінити порядок може будь-який виконавець, що має дозвіл. Якби список оброблявся за порядком, компонент першого завершувача міг би чекати на сигнал (значення поля, зовнішню систему або інший сигнал), який створює компонент пізнішого завершувача. Це призвело б до взаємного блокування. Якщо дотримання порядку не забезпечується, завершувачі можуть узгодити порядок між собою, і зміни порядку в списку їм не шкодять.'
@@ -794,37 +794,37 @@ descriptions:
     b3d7aa2805c458b0:
     - Необовʼязковий префікс, який сервер використовує для генерування унікального імені, ЛИШЕ ЯКЩО `name` не надано. Якщо цей префікс використано, клієнт отримує назад імʼя, яке відрізняється від того, яке він передав. Сервер також поєднує значення з унікальним суфіксом. Правила перевірки такі самі, як і для `name`. Значення може бути скорочено на довжину суфікса, потрібного, щоб зробити його унікальним на сервері.
     - Якщо це поле вказано, а згенероване імʼя вже існує, сервер повертає помилку 409.
-    - 'Це поле не застосовується, якщо вказано `name`. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#idempotency'
+    - 'Це поле не застосовується, якщо вказано `name`. Докладніше: [Угоди API: ідемпотентність](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#idempotency)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/generation:
     689b6a2a08b2096f:
     - Порядковий номер, що позначає певне покоління бажаного стану. Значення задає система. Лише для читання.
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/labels:
     8de5259e521363b0:
-    - 'Мапа рядкових ключів і значень, за якими можна впорядковувати обʼєкти й розподіляти їх за категоріями (визначати область дії та вибирати). Селектори контролерів реплікації та сервісів можуть відбирати обʼєкти за цими мітками. Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels'
+    - 'Мапа рядкових ключів і значень, за якими можна впорядковувати обʼєкти й розподіляти їх за категоріями (визначати область дії та вибирати). Селектори контролерів реплікації та сервісів можуть відбирати обʼєкти за цими мітками. Докладніше: [Мітки](https://kubernetes.io/docs/concepts/overview/working-with-objects/labels)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/managedFields:
     5e8fdd3edf16c2bc:
     - 'Набори полів, якими керують робочі процеси: по одному елементу для кожної пари з ідентифікатора робочого процесу та версії. Список потрібен здебільшого для внутрішніх цілей; користувачам зазвичай не потрібно задавати чи розуміти його. Робочий процес може позначатися імʼям користувача, імʼям контролера або імʼям певного шляху застосування, наприклад `ci-cd`. Набір полів завжди має ту версію, яку робочий процес використовував, коли змінював обʼєкт.'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/name:
     8f61304c3b4a4972:
-    - 'Імʼя обʼєкта, яке повинне бути унікальним у межах простору імен. Воно обовʼязкове під час створення ресурсу. Однак деякі ресурси можуть дозволити клієнту запитати відповідне імʼя, яке буде згенеровано автоматично. Основні призначення імені — ідемпотентне створення та визначення конфігурації. Не можна оновити. Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#names'
+    - 'Імʼя обʼєкта, яке повинне бути унікальним у межах простору імен. Воно обовʼязкове під час створення ресурсу. Однак деякі ресурси можуть дозволити клієнту запитати відповідне імʼя, яке буде згенеровано автоматично. Основні призначення імені — ідемпотентне створення та визначення конфігурації. Не можна оновити. Докладніше: [Імена обʼєктів](https://kubernetes.io/docs/concepts/overview/working-with-objects/names#names)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/namespace:
     2328ae1267936a1a:
     - Простір, у якому кожне імʼя повинне бути унікальним. Порожнє значення рівнозначне простору імен `default`; канонічна форма — `default`. Не всі обʼєкти повинні належати до простору імен; для обʼєктів, які до нього не належать, це поле порожнє.
-    - 'Значення повинне бути DNS_LABEL. Не можна оновити. Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces'
+    - 'Значення повинне бути DNS_LABEL. Не можна оновити. Докладніше: [Простори імен](https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/ownerReferences:
     39a901d61138b806:
     - Обʼєкти, від яких залежить цей обʼєкт. Якщо ВСІ ці обʼєкти видалено, цей обʼєкт видаляється під час збирання сміття. Якщо цим обʼєктом керує контролер, один елемент списку вказує на цей контролер, і в цьому елементі поле `controller` має значення `true`. Обʼєкт не може мати більше ніж один контролер, що ним керує.
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/resourceVersion:
     27ca33125cbb9ddb:
     - Непрозоре значення, що позначає внутрішню версію цього обʼєкта. Клієнти можуть використовувати його, щоб визначити, коли обʼєкти змінилися. Його можна використовувати для оптимістичного керування паралелізмом, для виявлення змін і для операції спостереження за одним або кількома ресурсами. Значення може бути дійсним лише для певного ресурсу або певного набору ресурсів. Клієнти повинні вважати значення непрозорим і передавати його назад серверу без змін.
-    - 'Значення задає система. Лише для читання. Клієнти повинні вважати значення непрозорим. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency'
+    - 'Значення задає система. Лише для читання. Клієнти повинні вважати значення непрозорим. Докладніше: [Угоди API: керування паралелізмом і узгодженість](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency)'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/selfLink:
     f5f5090c1910dfdb:
     - 'Застаріло: система більше не задає цього поля. Поле, збережене лише задля сумісності; лише для читання.'
   io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta/uid:
     f3a8aa35e6b12d0d:
     - Значення, що однозначно ідентифікує цей обʼєкт у часі й просторі. Зазвичай його генерує сервер, коли ресурс успішно створено. Операціям PUT не дозволено його змінювати.
-    - 'Значення задає система. Лише для читання. Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#uids'
+    - 'Значення задає система. Лише для читання. Докладніше: [UID обʼєктів](https://kubernetes.io/docs/concepts/overview/working-with-objects/names#uids)'
   io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference:
     8f76c065ad0c7e50:
     - OwnerReference містить достатньо інформації, щоб ідентифікувати обʼєкт-власник. Обʼєкт-власник повинен мати область дії на рівні кластера або перебувати в просторі імен залежного обʼєкта; тому поля простору імен немає.
@@ -833,19 +833,19 @@ descriptions:
     - Версія API обʼєкта, на який указує посилання.
   io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference/blockOwnerDeletion:
     231d342e1e4ff8d7:
-    - Якщо це поле має значення `true` ТА обʼєкт-власник має завершувач `foregroundDeletion`, спершу потрібно вилучити це посилання, і лише тоді обʼєкт-власник можна буде видалити зі сховища ключів і значень. Стандартно — `false`. Щоб задати це поле, користувачу потрібен дозвіл `delete` на обʼєкт-власник. Без цього дозволу сервер повертає 422 (Unprocessable Entity). Про те, як збирач сміття використовує це поле й забезпечує видалення на передньому плані, див. https://kubernetes.io/docs/concepts/architecture/garbage-collection/#foreground-deletion.
+    - Якщо це поле має значення `true` ТА обʼєкт-власник має завершувач `foregroundDeletion`, спершу потрібно вилучити це посилання, і лише тоді обʼєкт-власник можна буде видалити зі сховища ключів і значень. Стандартно — `false`. Щоб задати це поле, користувачу потрібен дозвіл `delete` на обʼєкт-власник. Без цього дозволу сервер повертає 422 (Unprocessable Entity). Про те, як збирач сміття використовує це поле й забезпечує видалення на передньому плані, див. [Збирання сміття](https://kubernetes.io/docs/concepts/architecture/garbage-collection/#foreground-deletion).
   io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference/controller:
     c373e70c70d90e32:
     - Якщо `true`, це посилання веде до контролера, що керує обʼєктом.
   io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference/kind:
     bfbc7de06b9c20ed:
-    - 'Вид обʼєкта, на який указує посилання. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
+    - 'Вид обʼєкта, на який указує посилання. Докладніше: [Угоди API: типи й види](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds)'
   io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference/name:
     0e1a265544b5e80f:
-    - 'Імʼя обʼєкта, на який указує посилання. Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#names'
+    - 'Імʼя обʼєкта, на який указує посилання. Докладніше: [Імена обʼєктів](https://kubernetes.io/docs/concepts/overview/working-with-objects/names#names)'
   io.k8s.apimachinery.pkg.apis.meta.v1.OwnerReference/uid:
     fd0feb57fb50f728:
-    - 'UID обʼєкта, на який указує посилання. Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#uids'
+    - 'UID обʼєкта, на який указує посилання. Докладніше: [UID обʼєктів](https://kubernetes.io/docs/concepts/overview/working-with-objects/names#uids)'
   io.k8s.apimachinery.pkg.apis.meta.v1.Patch:
     a6e2a5d986406cae:
     - Patch надає тілу запиту PATCH до Kubernetes конкретні імʼя й тип.
@@ -890,7 +890,7 @@ descriptions:
     - Машиночитаний текст, що вказує, чому ця операція має статус `Failure`. Якщо значення порожнє, інформації немає. Причина уточнює код статусу HTTP, не заміняючи його.
   io.k8s.apimachinery.pkg.apis.meta.v1.Status/status:
     c66b651f32700d79:
-    - 'Статус операції: `Success` або `Failure`. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+    - 'Статус операції: `Success` або `Failure`. Докладніше: [Угоди API: специфікація та статус](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status)'
   io.k8s.apimachinery.pkg.apis.meta.v1.StatusCause:
     4329528e492b8f1a:
     - StatusCause надає більше інформації про збій, про який повідомляє Status, зокрема й за кількох помилок.
@@ -917,7 +917,7 @@ descriptions:
     - Група ресурсу, якого стосується `reason` обʼєкта Status.
   io.k8s.apimachinery.pkg.apis.meta.v1.StatusDetails/kind:
     02f0cfac914c37c6:
-    - 'Вид ресурсу, якого стосується `reason` обʼєкта Status. Для деяких операцій він може відрізнятися від виду запитаного ресурсу. Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
+    - 'Вид ресурсу, якого стосується `reason` обʼєкта Status. Для деяких операцій він може відрізнятися від виду запитаного ресурсу. Докладніше: [Угоди API: типи й види](https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds)'
   io.k8s.apimachinery.pkg.apis.meta.v1.StatusDetails/name:
     37c7e096760cf336:
     - Імʼя ресурсу, якого стосується `reason` обʼєкта Status, якщо є одне імʼя, яке можна описати.
@@ -926,7 +926,7 @@ descriptions:
     - Якщо вказано, це кількість секунд, яку слід зачекати, перш ніж повторити операцію. Деякі помилки можуть означати, що клієнт повинен виконати іншу дію. Для таких помилок це поле може вказувати, скільки чекати перед цією дією.
   io.k8s.apimachinery.pkg.apis.meta.v1.StatusDetails/uid:
     af3ce1f4f67615b1:
-    - 'UID ресурсу, якщо є один ресурс, який можна описати. Докладніше: https://kubernetes.io/docs/concepts/overview/working-with-objects/names#uids'
+    - 'UID ресурсу, якщо є один ресурс, який можна описати. Докладніше: [UID обʼєктів](https://kubernetes.io/docs/concepts/overview/working-with-objects/names#uids)'
   io.k8s.apimachinery.pkg.apis.meta.v1.Time:
     441a1a29d1f4942e:
     - Time — це обгортка навколо `time.Time`, для якої маршалінг у YAML і JSON виконується правильно. Обгортки є для багатьох фабричних методів пакета `time`.
@@ -1083,11 +1083,11 @@ descriptions:
     - 'Визначає, чи виконується збирання сміття і як саме. Типова політика залежить від завершувачів, уже заданих у `metadata.finalizers`, і від типової політики для ресурсу. Можна задати лише щось одне: `orphanDependents` або `propagationPolicy`. Допустимі значення: `Orphan`: залежні обʼєкти залишаються без власника. `Background`: збирач сміття видаляє залежні обʼєкти у фоні. `Foreground`: видалення каскадне; усі залежні обʼєкти видаляються на передньому плані.'
   parameters/resourceVersion*:
     39d9c7e1f32902f4:
-    - 'Обмежує версії ресурсу, з яких може обслуговуватися запит. Докладніше: https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions'
+    - 'Обмежує версії ресурсу, з яких може обслуговуватися запит. Докладніше: [Версії ресурсів](https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions)'
     - Стандартно не задано.
   parameters/resourceVersionMatch*:
     0b59ff0ee1410292:
-    - 'Визначає, як `resourceVersion` застосовується до викликів отримання списку. Задавати цей параметр наполегливо рекомендовано для викликів отримання списку, у яких задано `resourceVersion`. Докладніше: https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions'
+    - 'Визначає, як `resourceVersion` застосовується до викликів отримання списку. Задавати цей параметр наполегливо рекомендовано для викликів отримання списку, у яких задано `resourceVersion`. Докладніше: [Версії ресурсів](https://kubernetes.io/docs/reference/using-api/api-concepts/#resource-versions)'
     - Стандартно не задано.
   parameters/sendInitialEvents*:
     ad1c824daa612f13:
