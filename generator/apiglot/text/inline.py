@@ -34,7 +34,7 @@ _MARKUP = re.compile(
     rf"|<[aA] href=(?P<quote>[\"'])(?P<href>{_TARGET})(?P=quote)(?: (?:target|rel|title|class)=\"[^\"<>]*\")*>"
     r"(?P<text>[^<>]*[^<>\s][^<>]*)</[aA]>"
     # `**two words**`, `__Note__`, `*not*`, `_any_`: one letter between signs is a formula, `__init__` a name.
-    rf"|{_OUTSIDE}(?P<stars>\*\*\*?)(?P<strong>[\w\"'\u201c\u2018(\[`<](?:`[^`]*`|[^*`]){{1,1000}}?(?<!\s))(?P=stars)(?![A-Za-z0-9*{{/])"
+    rf"|{_OUTSIDE}(?P<stars>\*\*\*?)(?P<strong>[\w\"'\u201c\u2018(\[`<](?:`[^`]*`|[^*`]){{1,1000}}?(?<!\s)|[\u3040-\ud7a3])(?P=stars)(?![A-Za-z0-9*{{/])"
     rf"|{_OUTSIDE}__(?P<loud>[A-Z][^_`*]{{1,200}}(?<!\s))__(?![\w{{/])"
     rf"|{_OUTSIDE}\*(?P<emphasis>[^\W\d_](?:`[^`]*`|[\w ,:;'\u2019-]){{0,200}}[\w.!?:])\*(?![A-Za-z0-9*{{/_]|\.\w)"
     rf"|{_OUTSIDE}_(?P<stressed>[^\W\d_](?:`[^`]*`|[\w ,:;'\u2019-]){{0,200}}(?:[^\W_]|[.!?:]))_(?![\w*{{/]|\.\w))",
