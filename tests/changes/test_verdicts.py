@@ -83,6 +83,7 @@ type: string, pattern: '^[a-z]{1,5}$' | - | minLength: 1, maxLength: 5 | compati
 type: string, pattern: '^[a-z]{1,5}' | - | maxLength: 5 | refused
 type: string, enum: [a] | - | nullable: true | breaking
 type: string | enum: [a] | enum: [a, null], nullable: true | compatible
+type: object, not: {required: [a]} | properties: {a: STR} | properties: {a: {type: string, nullable: true}} | refused
 type: string | - | pattern: '.*' | compatible
 type: string | - | pattern: '^.*$' | refused
 type: string | pattern: '^[a-z]+$' | pattern: '^[a-z0-9]+$' | may-break

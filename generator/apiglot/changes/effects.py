@@ -143,9 +143,15 @@ def _judge_null(_change: Change, context: Context) -> str:
 
 
 def _judge_nullable(change: Change, context: Context) -> str:
-    """A null that used to be dropped now reaches validation, where the enum has to list it."""
-    enum = context.new.facts.enum
-    return "null-refused" if enum and Json(None) not in enum and _judge_null(change, context) else ""
+    """A null that used to be dropped now reaches validation: it must be in the enum, and its field counts as set."""
+    if context.parent is None or not _judge_null(change, context):
+        return ""
+    enum, parent = context.new.facts.enum, context.parent.new.facts
+    if enum and Json(None) not in enum:
+        return "null-refused"
+    members = (member for each in parent.required_sets if each.rule != "at-least-one" for member in each.members)
+    is_counted = parent.max_properties is not None or any(context.name in member for member in members)
+    return "undecided" if is_counted and not context.old.has_default else ""
 
 
 def _judge_bound(change: Change, context: Context) -> str:
