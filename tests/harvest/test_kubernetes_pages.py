@@ -319,3 +319,9 @@ def test_a_page_that_went_through_a_word_processor_is_read():
 @pytest.mark.parametrize("page", ["", "Просто текст.\n", "# Заголовок\n\nТекст.\n", "<table><td>"])
 def test_a_page_without_names_says_so(page: str):
     assert ["no description of a type, field or parameter was found"] == Harvested(page).problems
+
+
+def test_a_type_without_fields_is_named_by_the_front_matter():
+    page = '---\napi_metadata:\n  kind: "Buoy"\n---\n\n`import "k8s.io/api/harbour/v1"`\n\nBuoy плаває.\n\n---\n'
+
+    assert {"Buoy floats.": "Buoy плаває."} == Harvested(page).taken

@@ -19,7 +19,7 @@ from apiglot.model.api import Definition
 from apiglot.model.limits import Limits
 from apiglot.model.yaml_reader import parse_source_yaml
 
-_MARKED_UP = re.compile(r"^#{1,6} |^ *- \*\*|<(?:html|table|h[1-6]|td)\b", re.MULTILINE | re.IGNORECASE)
+_MARKED_UP = re.compile(r"^api_metadata:|^#{1,6} |^ *- \*\*|<(?:html|table|h[1-6]|td)\b", re.MULTILINE | re.IGNORECASE)
 _SCHEMA = re.compile(r"^ *openAPIV3Schema:", re.MULTILINE)
 
 
