@@ -2,6 +2,7 @@
 # The sample project. docs/en/guides/settings.md describes every setting.
 title: Kubernetes API reference
 locales: [en, uk, ko]
+featured_kinds: [StorageClass, CSIDriver, FlowSchema]
 schemas: true
 checks:
   house_style: true

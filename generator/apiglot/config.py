@@ -174,6 +174,12 @@ class ConfigFile(Record, frozen=True, kw_only=True):
 
     title: str = "API reference"
     """The name of the site."""
+    release: str = ""
+    """The release of the API that the site documents, such as `"1.36"`. By default, the newest recorded release, or
+    else the version that the source states."""
+    featured_kinds: tuple[str, ...] = ()
+    """The kinds that the home page leads with, as `Kind` or `group/Kind`. By default, all kinds of an API with up to
+    12, or else the most used Kubernetes kinds."""
     texts: Texts = Texts()
     hide: tuple[str, ...] = ()
     """Types and fields to omit from the site, as globs over their full names."""
