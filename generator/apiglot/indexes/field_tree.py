@@ -11,15 +11,17 @@ from html import escape
 
 from apiglot.document import phrases
 from apiglot.document.localize import Locale
-from apiglot.document.nodes import Badge, Entry, Link, Page, Phrase, ResourcePage
+from apiglot.document.nodes import Badge, Entry, Example, Link, Page, Phrase, ResourcePage
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import first_sentence
-from apiglot.indexes.records import FieldRow, FieldTree, TreeRow
+from apiglot.indexes.example import link_example
+from apiglot.indexes.records import FieldRow, FieldTree, TreeExample, TreeRow
 from apiglot.indexes.urls import relative_url
 from apiglot.text.inline import plain_text
 
 _EXPANDED_FIELD = "spec"
-_FILTERED_BADGES = frozenset({"since", "deprecated"})
+_LEADING_FIELDS = {"apiVersion": 0, "kind": 1, "metadata": 2}
+_FILTERED_BADGES = frozenset({"since", "deprecated", "alpha"})
 """Badges with a CSS class of their own, by which the tree filters."""
 _FIRST_MARKER = 0xE000
 """Private-use characters hold the places of values while a UI string is escaped."""
@@ -47,14 +49,26 @@ def build_field_tree(page: Page, locale: Locale) -> FieldTree | None:
     return FieldTree(
         anchor=page.sections[0].anchor,
         rows=tuple(rows),
-        path_badges={path: _format_badges(badges, locale) for path, badges in path_badges.items()},
+        path_badges={path: format_badges(badges, locale) for path, badges in path_badges.items()},
+        kind=page.title,
+        example=_build_example(page.example, locale) if page.example else None,
+    )
+
+
+def _build_example(example: Example, locale: Locale) -> TreeExample:
+    return TreeExample(
+        anchor=example.anchor,
+        title=locale.phrase(example.title),
+        html=link_example(example.manifest or example.skeleton),
+        note=" ".join(map(locale.phrase, example.notes)),
+        is_manifest=bool(example.manifest),
     )
 
 
 def _iter_visible_fields(page: ResourcePage) -> Iterator[tuple[tuple[str, ...], Entry, bool]]:
     """Yield the path of each initially visible field, the field, and whether it is expanded."""
     types = {section.definition: section.fields for section in page.sections}
-    for field in page.sections[0].fields:
+    for field in sorted(page.sections[0].fields, key=lambda each: _LEADING_FIELDS.get(each.name, len(_LEADING_FIELDS))):
         children = types.get(field.target, ()) if field.name == _EXPANDED_FIELD and not field.shape else ()
         yield (field.name,), field, bool(children)
         yield from (((field.name, child.name), child, False) for child in children)
@@ -66,7 +80,7 @@ def _build_row(field: Entry, badges: Iterable[Badge], page: Page, locale: Locale
         f'<a href="#{escape(field.anchor)}">{_format_code(field.name)}</a>',
         "".join([_format_link(part, page) for part in field.type.parts]),
         f"<strong>{_format_phrase(field.required, locale)}</strong>" if field.required else "",
-        _format_badges(badges, locale),
+        format_badges(badges, locale),
         f'<em class="draft">{_format_phrase(phrases.DRAFT, locale)}</em>' if summary.state == "draft" else "",
     )
     return field.anchor, " ".join(filter(None, parts)), plain_text(summary.text), summary.lang
@@ -80,7 +94,8 @@ def _format_link(link: Link, page: Page) -> str:
     return f'<a href="{escape(href)}">{_format_code(link.text)}</a>' if href else _format_code(link.text)
 
 
-def _format_badges(badges: Iterable[Badge], locale: Locale) -> str:
+def format_badges(badges: Iterable[Badge], locale: Locale) -> str:
+    """Return badges as HTML."""
     html = []
     for badge in badges:
         classes = " ".join((*(["warn"] if badge.warning else []), *_FILTERED_BADGES & {badge.id}))

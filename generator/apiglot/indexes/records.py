@@ -76,6 +76,18 @@ class TreeRow(Record, frozen=True, kw_only=True):
     is_open: bool = False
 
 
+class TreeExample(Record, frozen=True, kw_only=True):
+    """The YAML beside a field tree."""
+
+    anchor: str
+    """The section of the page that has the same example."""
+    title: str
+    html: str
+    note: str = ""
+    is_manifest: bool = True
+    """False for a skeleton, whose values mean nothing."""
+
+
 class FieldTree(Record, frozen=True, kw_only=True):
     """The initial state of a kind's field tree."""
 
@@ -84,6 +96,37 @@ class FieldTree(Record, frozen=True, kw_only=True):
     rows: tuple[TreeRow, ...]
     path_badges: dict[str, str]
     """Badges as HTML, for the dotted paths at which they differ from those in fields.json."""
+    kind: str = ""
+    example: TreeExample | None = None
+
+
+class HomeLink(Record, frozen=True, kw_only=True):
+    """A kind, group or other page as the home page lists it."""
+
+    title: str
+    src_uri: str
+    anchor: str = ""
+    api: str = ""
+    """The `apiVersion` of a kind, or the name of a group."""
+    badges: str = ""
+    """As HTML."""
+    summary: str = ""
+    lang: str = ""
+    """The language of the summary, if it is not the page's."""
+    kinds: tuple[HomeLink, ...] = ()
+
+
+class Home(Record, frozen=True, kw_only=True):
+    """The generated part of the home page."""
+
+    release: str
+    """The API and its release, such as `Kubernetes 1.36`; empty if the release is unknown."""
+    featured: tuple[HomeLink, ...]
+    groups: tuple[HomeLink, ...]
+    """Each with the kinds that are not featured."""
+    operations: tuple[HomeLink, ...]
+    """The overview and tags of a REST API."""
+    others: tuple[HomeLink, ...]
 
 
 class MessageLink(Record, frozen=True, kw_only=True):
@@ -125,6 +168,8 @@ class PageIndex(Record, frozen=True, kw_only=True):
     """The page as CommonMark."""
     former_urls: tuple[str, ...]
     """The URLs that the page had before it was renamed."""
+    home: Home | None = None
+    """Set for the index of the reference."""
 
     @property
     def anchors(self) -> list[str]:

@@ -1,0 +1,56 @@
+"""The example beside the field tree, with each key linked to its field."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from html import escape
+from urllib.parse import quote
+
+import yaml
+
+_LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+_STRING = "tag:yaml.org,2002:str"
+
+_Path = tuple[str | int, ...]
+_Markup = tuple[yaml.Node, str, str]
+"""A scalar, and the start and end tags around it."""
+
+
+def link_example(text: str) -> str:
+    """Return YAML as HTML for a `pre` element, keeping its layout and comments. Invalid YAML is only escaped."""
+    try:
+        root = next(iter(yaml.compose_all(text, _LOADER)), None)
+    except yaml.YAMLError:
+        root = None
+    parts: list[str] = []
+    done = 0
+    for node, start_tag, end_tag in _mark_up(root, (), set()) if root else ():
+        start, end = node.start_mark.index, node.end_mark.index
+        if done <= start < end:
+            parts += (escape(text[done:start]), start_tag, escape(text[start:end]), end_tag)
+            done = end
+    return "".join((*parts, escape(text[done:]))).rstrip()
+
+
+def _mark_up(node: yaml.Node, path: _Path, seen: set[yaml.Node]) -> Iterator[_Markup]:
+    if node in seen:  # An alias.
+        return
+    seen.add(node)
+    if isinstance(node, yaml.MappingNode):
+        for key, value in node.value:
+            if isinstance(key, yaml.ScalarNode):
+                yield key, f'<a href="#path={quote(_join((*path, key.value)))}">', "</a>"
+                yield from _mark_up(value, (*path, key.value), seen)
+    elif isinstance(node, yaml.SequenceNode):
+        for index, item in enumerate(node.value):
+            yield from _mark_up(item, (*path, index), seen)
+    else:
+        # YAML fragments reuse these values. Taking them from first items only keeps them consistent with each other.
+        in_first_item = not any(step for step in path if isinstance(step, int))
+        reusable = in_first_item and node.start_mark.line == node.end_mark.line
+        attribute = f' data-value="{escape(_join(path))}"' if reusable else ""
+        yield node, f'<span class="{"string" if node.tag == _STRING else "literal"}"{attribute}>', "</span>"
+
+
+def _join(path: _Path) -> str:
+    return ".".join(step for step in path if isinstance(step, str))

@@ -1,0 +1,178 @@
+// The behaviour of reference content, in any theme. It changes nothing outside elements of the class `apiglot`.
+{
+  const element = (name, className, ...children) => {
+    const made = document.createElement(name);
+    made.className = className;
+    made.append(...children);
+    return made;
+  };
+
+  // A link into a collapsed section expands it.
+  const named = (page, hash) => {
+    try {
+      return page.getElementById(decodeURIComponent(hash.slice(1)));
+    } catch {
+      return null;
+    }
+  };
+  // A type that moved to another page left its anchor on a link to it; an address of one of its fields is on that page, too.
+  const moved = () => {
+    for (let hash = location.hash; hash; hash = hash.slice(0, Math.max(hash.lastIndexOf("-"), 0))) {
+      const place = named(document, hash);
+      if (place) return place.matches(".apiglot .moved a[id]") ? new URL(location.hash, place.href).href : "";
+    }
+    return "";
+  };
+  const follow = () => {
+    const elsewhere = moved();
+    if (elsewhere) return location.replace(elsewhere);
+    const target = named(document, location.hash);
+    if (!target?.closest(".apiglot")) return;
+    const folds = [];
+    for (let fold = target.closest("details"); fold; fold = fold.parentElement.closest("details")) folds.push(fold);
+    const own = target.matches("dt") && target.nextElementSibling?.querySelector(":scope > details");
+    if (own) folds.push(own);
+    const closed = folds.filter((fold) => !fold.open);
+    for (const fold of closed) fold.open = true;
+    if (closed.length) target.scrollIntoView();
+  };
+  addEventListener("load", follow);
+  addEventListener("hashchange", follow);
+
+  // On paper a link is followed by its address, unless it is its address.
+  addEventListener("beforeprint", () => {
+    for (const link of document.querySelectorAll(".apiglot a[href^=http]")) {
+      link.classList.toggle("bare", link.textContent === link.getAttribute("href"));
+    }
+  });
+
+  // A repeated parameter has its first sentence and a link to the rest. Make it expand like any other parameter.
+  const collapseRepeated = (link) => {
+    const original = named(document, link.hash)?.nextElementSibling?.querySelector(":scope > details");
+    if (!original) return;
+    const parent = link.parentElement;
+    const summary = element("summary", "", ...[...parent.childNodes].filter((node) => node !== link));
+    const details = parent.appendChild(element("details", "more", summary, link));
+    const fill = () => {
+      const copy = original.cloneNode(true);
+      for (const extra of copy.querySelectorAll(":scope > summary, .notice, .md-code__nav")) extra.remove();
+      for (const each of copy.querySelectorAll("[id]")) each.removeAttribute("id");
+      link.replaceWith(...copy.children);
+    };
+    // The theme opens every section for printing, where the link is enough.
+    const onToggle = () => details.open && link.isConnected && !matchMedia("print").matches && fill();
+    details.addEventListener("toggle", onToggle);
+  };
+  // The path of an operation wraps after a slash, and its parameters stand out.
+  const formatPath = (code) => {
+    const format = (part) => (part.startsWith("{") ? element("var", "", part) : part);
+    const parts = code.textContent.split(/(?<=[/}])|(?=\{)/);
+    code.replaceChildren(...parts.flatMap((part) => (part.endsWith("/") ? [part, document.createElement("wbr")] : [format(part)])));
+  };
+  const enhance = () => {
+    document.querySelectorAll(".apiglot a.again:not(details.more > *)").forEach(collapseRepeated);
+    document.querySelectorAll(".apiglot :is(.http, [data-method]) > code:nth-child(2):not(:has(wbr))").forEach(formatPath);
+  };
+  if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", enhance);
+  else enhance();
+  window.document$?.subscribe(() => {
+    enhance();
+    follow();
+  });
+
+  // A link to a type shows what the type is: its first sentence and its fields. A pointer that rests on it opens the box and may
+  // move into it, the focus of the keyboard opens it too; Escape closes it. Another page is asked for once.
+  const ROWS = 14;
+  const pages = new Map();
+  const box = document.createElement("div");
+  box.className = "apiglot preview md-typeset";
+  box.id = "preview";
+  box.role = "tooltip";
+  let shown = null;
+  let timer = 0;
+  let top = 0;
+
+  const page = (address) => {
+    if (address.pathname === location.pathname) return document;
+    if (!pages.has(address.pathname)) {
+      const asked = fetch(address.pathname).then((answer) => (answer.ok ? answer.text() : ""));
+      pages.set(address.pathname, asked.then((text) => new DOMParser().parseFromString(text, "text/html"), () => null));
+    }
+    return pages.get(address.pathname);
+  };
+  const ownText = (heading) => [...heading.childNodes].map((node) => (node.nodeType === Node.TEXT_NODE ? node.data : "")).join("");
+  const described = (heading) => {
+    const section = [];
+    for (let next = heading.nextElementSibling; next && !/^H[1-6]$/.test(next.tagName); next = next.nextElementSibling) {
+      section.push(next);
+    }
+    const first = heading === heading.parentElement.querySelector("h2");
+    const says = (first && heading.parentElement.querySelector(".summary")) || section.find((each) => each.matches("p:not([class])"));
+    const parts = [element("p", "preview-name", ownText(first ? heading.parentElement.querySelector("h1") : heading).trim())];
+    if (says) {
+      const text = element("p", "", says.textContent);
+      if (says.lang) text.lang = says.lang;
+      parts.push(text);
+    }
+    const fields = section.flatMap((each) => [...each.querySelectorAll(":scope > dt[id]")]);
+    const rows = fields.slice(0, ROWS).map((field) => {
+      const [name, ...rest] = [...field.children].map((child) => element(child.matches("strong") ? "strong" : "span", "", child.textContent));
+      return element("li", "", element("b", "", name), ...rest.flatMap((each) => [" ", each]));
+    });
+    if (fields.length > ROWS) rows.push(element("li", "", `+ ${fields.length - ROWS}`));
+    if (rows.length) parts.push(element("ul", "", ...rows));
+    return parts;
+  };
+  const hide = () => {
+    clearTimeout(timer);
+    shown?.removeAttribute("aria-describedby");
+    shown = null;
+    box.remove();
+  };
+  const show = async (link) => {
+    hide();
+    shown = link;
+    const address = new URL(link.href);
+    const found = await page(address);
+    const target = found && named(found, address.hash);
+    if (shown !== link) return;
+    const says = target?.matches("h2, h3, h4, h5, h6") ? described(target) : [];
+    if (!says.length) return;
+    box.replaceChildren(...says);
+    document.body.append(box);
+    const at = link.getBoundingClientRect();
+    top = at.top;
+    const below = at.bottom + box.offsetHeight + 4 < innerHeight;
+    box.style.top = `${below ? at.bottom + 4 : Math.max(8, at.top - box.offsetHeight - 4)}px`;
+    box.style.left = `${Math.max(8, Math.min(at.left, document.documentElement.clientWidth - box.offsetWidth - 8))}px`;
+    link.setAttribute("aria-describedby", box.id);
+  };
+  const shownLink = (target) => {
+    const link = target.closest?.(".apiglot a[href*='#']:not([href^='#path='])");
+    const own = link?.matches("dt > a[href^='#']:first-child, td > a[href^='#']:first-child");
+    const shows = !own && link?.firstElementChild?.matches("code");
+    return shows && new URL(link.href).origin === location.origin ? link : null;
+  };
+  if (location.protocol.startsWith("http")) {
+    document.addEventListener("pointerover", (event) => {
+      if (event.pointerType !== "mouse") return;
+      const link = shownLink(event.target);
+      clearTimeout(timer);
+      if (link && link !== shown) timer = setTimeout(show, 250, link);
+      else if (!link && shown && !box.contains(event.target)) timer = setTimeout(hide, 250);
+    });
+    document.addEventListener("focusin", (event) => {
+      const link = shownLink(event.target);
+      if (link?.matches(":focus-visible")) show(link);
+      else hide();
+    });
+    document.addEventListener("focusout", hide);
+    document.addEventListener("keydown", (event) => {
+      if (event.key === "Escape") hide();
+    });
+    // The browser scrolls, too, to leave what one sees in its place while what is above it is laid out.
+    const hasMoved = () => box.isConnected && Math.abs(shown.getBoundingClientRect().top - top) > 1;
+    addEventListener("scroll", () => hasMoved() && hide(), { passive: true });
+    addEventListener("hashchange", hide);
+  }
+}
