@@ -29,6 +29,7 @@ from tests.writers.fixture import API, FORMATS, KETTLE, PAGE, SPEC, document_of,
 LAYOUT = [
     "anchor",
     "former_anchor",
+    "commonmark",
     "src_uri",
     "url",
     "template",

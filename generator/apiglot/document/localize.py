@@ -14,6 +14,7 @@ from typing import Any, TypeVar
 from msgspec.structs import replace
 
 from apiglot.config import SOURCE_LANGUAGE
+from apiglot.document.commonmark import translate_commonmark
 from apiglot.document.mentions import Mentions
 from apiglot.document.nodes import (
     Details,
@@ -30,7 +31,7 @@ from apiglot.document.nodes import (
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.i18n.translations import Translations
 from apiglot.text.blocks import Block, iter_translatable, map_texts
-from apiglot.text.inline import iter_leaf_spans
+from apiglot.text.inline import iter_leaf_spans, plain_text
 
 _T = TypeVar("_T")
 
@@ -95,7 +96,7 @@ class Document:
         self._kinds = {kind.word: kind for kind in outline.kinds}
         self._pages: dict[str, Page] = {}
         self._blocks: dict[tuple[Block, ...], tuple[Block, ...]] = {}
-        self._is_source = locale.translations.locale == SOURCE_LANGUAGE and not locale.url_map
+        self._is_source = locale.translations.locale == SOURCE_LANGUAGE and not (locale.url_map or outline.commonmark)
 
     @property
     def pages(self) -> tuple[Page, ...]:
@@ -158,7 +159,9 @@ class Document:
         if isinstance(node, tuple):
             if isinstance(node[0], BLOCK_TYPES):
                 if (blocks := self._blocks.get(node)) is None:
-                    blocks = self._blocks[node] = map_texts(node, self.locale.translate)
+                    blocks = self._blocks[node] = translate_commonmark(
+                        node, self.locale.translate, self.outline.commonmark
+                    )
                 return blocks
             return tuple(map(self._localize, node))
         if isinstance(node, Entry) and node.partial:
@@ -169,11 +172,11 @@ class Document:
         if isinstance(node, (GroupPage, GroupRow)):
             # `text` ignores drafts, which could not be labelled in the navigation.
             changes["title"] = self.locale.translations.text(node.title)[0]
-        elif isinstance(node, OperationSection) and node.summary:
+        elif isinstance(node, OperationSection) and changes.get("summary"):
             (summary,) = changes["summary"]
-            if summary.state == "translated":
-                changes["title"] = node.title.filled(text=summary.text)
-            elif summary.state == "draft":  # A heading cannot have the draft label.
+            if summary.state != "draft":
+                changes["title"] = node.title.filled(text=plain_text(summary.text))
+            else:  # A heading cannot have the draft label.
                 changes |= {"summary": (), "blocks": (summary, *changes.get("blocks", ()))}
         return replace(node, **changes) if changes else node
 

@@ -608,3 +608,5 @@ class Outline(Record, frozen=True, kw_only=True):
     kinds: tuple[KindWord, ...] = ()
     """The kind names to link in descriptions, sorted."""
     redirects: tuple[Redirect, ...] = ()
+    commonmark: frozenset[str] = frozenset()
+    """The English texts whose markup, and that of their translations, is CommonMark."""

@@ -12,6 +12,7 @@ from apiglot.config import ConfigFile
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.badges import VERSION_LABELS, label_badges
+from apiglot.document.commonmark import find_commonmark_texts
 from apiglot.document.details import apply_contexts
 from apiglot.document.header import add_header
 from apiglot.document.nodes import (
@@ -107,6 +108,7 @@ class _OutlineBuilder:
             pages=tuple(sorted(map(add_header, pages), key=lambda page: page.src_uri)),
             partials=tuple(sorted(self._build_partials(pages), key=lambda partial: partial.name)),
             kinds=tuple(self._references.words()),
+            commonmark=find_commonmark_texts(self._api),
             redirects=build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)),
         )
 
