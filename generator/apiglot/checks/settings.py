@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 
 from apiglot.config import compile_globs
+from apiglot.document.home import kind_names
 from apiglot.model.hiding import iter_hideable_names
 from apiglot.model.suggestions import suggest_name
 from apiglot.pipeline.project import ProjectState
@@ -15,6 +16,10 @@ def find_unused_settings(project: ProjectState) -> Iterator[tuple[str, str]]:
     config = project.config
     yield from (("hide-unused", line) for line in find_unused_hide_rules(project))
     groups, kinds = ({getattr(page, name) for page in project.api.resources} for name in ("group", "kind"))
+    known = {name for page in project.api.resources for name in kind_names(page.group, page.kind)}
+    for name in config.featured_kinds:
+        if name not in known:
+            yield "setting-unused", f"featured_kinds: the model has no kind {name}{_suggest(name, known)}"
     for group in config.groups:
         if group.name not in groups:
             yield "setting-unused", f"groups: the model has no group {group.name!r}{_suggest(group.name, groups)}"

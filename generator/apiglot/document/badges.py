@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from apiglot.document import phrases
 from apiglot.document.constraints import format_default, format_value
-from apiglot.document.nodes import Badge, Phrase
+from apiglot.document.nodes import Badge, LegendRow, Phrase
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
 
 FIELD_LABELS = {
@@ -26,6 +26,21 @@ _IN_KIND = {"default": phrases.DEFAULT_IN, "immutable": phrases.IMMUTABLE_IN, "r
 _OUTSIDE_TEMPLATES = {"immutable": phrases.IMMUTABLE_OUTSIDE, "read-only": phrases.READ_ONLY_OUTSIDE}
 _WARNINGS = frozenset({"deprecated", "alpha", "beta"})
 _GATES = {"alpha": phrases.FEATURE_GATE_ALPHA, "beta": phrases.FEATURE_GATE_BETA}
+
+LEGEND = tuple(
+    LegendRow(badge=Badge(id=name, label=label, warning=name in _WARNINGS), meaning=meaning)
+    for name, label, meaning in (
+        ("required", phrases.REQUIRED_FIELD, phrases.REQUIRED_MEANING),
+        ("default", phrases.DEFAULT_IN_TEXT.filled(value="…"), phrases.DEFAULT_MEANING),
+        ("immutable", phrases.IMMUTABLE, phrases.IMMUTABLE_MEANING),
+        ("read-only", phrases.READ_ONLY, phrases.READ_ONLY_MEANING),
+        ("deprecated", phrases.DEPRECATED_FIELD, phrases.DEPRECATED_MEANING),
+        ("alpha", phrases.ALPHA, phrases.ALPHA_MEANING),
+        ("beta", phrases.BETA, phrases.BETA_MEANING),
+        ("since", phrases.SINCE.filled(release="…"), phrases.SINCE_MEANING),
+        ("changed", phrases.CHANGED_IN.filled(release="…"), phrases.CHANGED_MEANING),
+    )
+)
 
 
 def label_badges(resolved: Iterable[ResolvedBadge], labels: Mapping[str, Phrase] = FIELD_LABELS) -> tuple[Badge, ...]:

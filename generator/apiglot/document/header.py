@@ -49,7 +49,7 @@ def _list_properties(page: Page) -> Iterator[Property]:
     elif isinstance(page, DefinitionPage):
         yield _code_property("group", phrases.GROUP, page.group_version)
         yield _code_property("package", phrases.PACKAGE, page.package)
-        yield _code_property("import", "import", page.go_import)
+        yield _code_property("import", phrases.GO_IMPORT, page.go_import)
         yield _further_reading(page)
     elif isinstance(page, GroupPage):
         yield _code_property("group", phrases.GROUP, page.group or "core")
@@ -57,7 +57,7 @@ def _list_properties(page: Page) -> Iterator[Property]:
 
 def _list_resource_properties(page: ResourcePage) -> Iterator[Property]:
     yield _code_property("api-version", "apiVersion", page.gvk.api_version)
-    yield _code_property("import", "import", page.go_import)
+    yield replace(_code_property("import", phrases.GO_IMPORT, page.go_import), secondary=True)
     yield Property(id="scope", label=phrases.SCOPE, values=(Value(text=page.scope),))
     versions = tuple(_version_value(version, page) for version in page.versions)
     yield Property(id="versions", label=phrases.VERSIONS, values=versions)
@@ -71,7 +71,7 @@ def _list_resource_properties(page: ResourcePage) -> Iterator[Property]:
     yield _code_property("subresources", phrases.SUBRESOURCES, *page.subresources)
     yield _further_reading(page)
     columns = tuple(Value(text=name) for name in page.column_names)
-    yield Property(id="columns", label="kubectl get", values=columns, separator=phrases.SEPARATOR)
+    yield Property(id="columns", label=phrases.COLUMNS, values=columns, separator=phrases.SEPARATOR, secondary=True)
     changes = tuple(Value(text=count, link=link) for count, link in page.changes)
     yield Property(id="changes", label=phrases.CHANGES_TITLE, values=changes, separator=phrases.SEPARATOR)
 

@@ -7,6 +7,7 @@ both. Templates read these attributes, so they are a stable interface: if you re
 
 from __future__ import annotations
 
+from http import HTTPStatus
 from typing import Literal
 
 from msgspec.structs import replace
@@ -20,6 +21,14 @@ from apiglot.text.blocks import Block, EnumTable, EnumValue, Item, Paragraph
 Text = Paragraph | Item | EnumValue
 """A unit of translation. In a Document it carries its message key, language and state."""
 Shape = Literal["", "list", "map"]
+
+# Python 3.13 renamed four statuses. Pages must not depend on the interpreter.
+_STATUS_NAMES = {str(status.value): status.phrase for status in HTTPStatus} | {
+    "413": "Content Too Large",
+    "414": "URI Too Long",
+    "416": "Range Not Satisfiable",
+    "422": "Unprocessable Content",
+}
 
 
 class Link(Record, frozen=True, kw_only=True):
@@ -91,6 +100,8 @@ class Property(Record, frozen=True, kw_only=True):
     label: Phrase | str
     values: tuple[Value, ...]
     separator: str = ", "
+    secondary: bool = False
+    """Whether few readers need it, so that a page may collapse it."""
 
 
 class Notice(Record, frozen=True, kw_only=True):
@@ -240,6 +251,11 @@ class ResponseRow(Record, frozen=True, kw_only=True):
     blocks: tuple[Block, ...] = ()
     """The description, unless it is the standard reason phrase."""
     type: TypeText | None = None
+
+    @property
+    def status(self) -> str:
+        """The code with its standard name, if it has one: `200 OK`."""
+        return f"{self.code} {_STATUS_NAMES.get(self.code, '')}".rstrip()
 
 
 class ParameterGroup(Record, frozen=True, kw_only=True, cache_hash=True):
@@ -556,6 +572,13 @@ class GroupRow(Record, frozen=True, kw_only=True):
     """The names of the kinds that have badges, with those badges."""
 
 
+class LegendRow(Record, frozen=True, kw_only=True):
+    """A badge and its meaning."""
+
+    badge: Badge
+    meaning: Phrase
+
+
 class ReferencePage(Page, frozen=True, kw_only=True):
     """The index of the reference."""
 
@@ -567,6 +590,11 @@ class ReferencePage(Page, frozen=True, kw_only=True):
     """The pages of other operations that belong to no kind."""
     changes: str = ""
     """src_uri of the page of changes; empty when no release is recorded."""
+    release: str = ""
+    """The API and its release, for the home page."""
+    featured: tuple[str, ...] = ()
+    """src_uri of each kind that the home page leads with."""
+    legend: tuple[LegendRow, ...] = ()
 
 
 class Partial(Record, frozen=True, kw_only=True):

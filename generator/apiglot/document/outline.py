@@ -11,10 +11,11 @@ from msgspec.structs import replace
 from apiglot.config import ConfigFile
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
-from apiglot.document.badges import VERSION_LABELS, label_badges
+from apiglot.document.badges import LEGEND, VERSION_LABELS, label_badges
 from apiglot.document.commonmark import find_commonmark_texts
 from apiglot.document.details import apply_contexts
 from apiglot.document.header import add_header
+from apiglot.document.home import choose_featured, name_release
 from apiglot.document.nodes import (
     Badge,
     Column,
@@ -283,6 +284,9 @@ class _OutlineBuilder:
             tags=tuple(Link(text=page.title, src_uri=page.src_uri) for page in self._overviews)
             + tuple(Link(text=rows[0].tag, src_uri=page) for page, rows in others.items() if page != DISCOVERY),
             changes=CHANGES if self._api.releases else "",
+            release=name_release(self._api, self._settings.release),
+            featured=choose_featured(sorted(groups, key=self._rank), self._settings.featured_kinds),
+            legend=LEGEND,
         )
 
     def _rank(self, page: GroupPage) -> tuple[int, str, str]:

@@ -6,8 +6,11 @@ their type, which is about a tenth of the size of that page.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from html import escape
+
+from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.localize import Locale
@@ -20,6 +23,7 @@ from apiglot.indexes.urls import relative_url
 from apiglot.text.inline import plain_text
 
 _EXPANDED_FIELD = "spec"
+_INLINE_TYPE = re.compile(r"(?<![\w.-])(?:[\w-]+\.)+([\w-]+)")
 _LEADING_FIELDS = {"apiVersion": 0, "kind": 1, "metadata": 2}
 _FILTERED_BADGES = frozenset({"since", "deprecated", "alpha"})
 """Badges with a CSS class of their own, by which the tree filters."""
@@ -76,14 +80,23 @@ def _iter_visible_fields(page: ResourcePage) -> Iterator[tuple[tuple[str, ...], 
 
 def _build_row(field: Entry, badges: Iterable[Badge], page: Page, locale: Locale) -> FieldRow:
     summary = first_sentence(field.details.blocks or field.details.title)
+    has_more = field.details.has_more or field.details.blocks not in ((), (summary,))
     parts = (
-        f'<a href="#{escape(field.anchor)}">{_format_code(field.name)}</a>',
-        "".join([_format_link(part, page) for part in field.type.parts]),
+        f'<a href="#{escape(field.anchor)}"{" data-more" if has_more else ""}>{_format_code(field.name)}</a>',
+        "".join([_format_link(_shorten_type(part, field), page) for part in field.type.parts]),
         f"<strong>{_format_phrase(field.required, locale)}</strong>" if field.required else "",
         format_badges(badges, locale),
         f'<em class="draft">{_format_phrase(phrases.DRAFT, locale)}</em>' if summary.state == "draft" else "",
     )
     return field.anchor, " ".join(filter(None, parts)), plain_text(summary.text), summary.lang
+
+
+def _shorten_type(part: Link, field: Entry) -> Link:
+    """Call an inline type `object`. It is named after its path, which the tree already shows."""
+    name = _INLINE_TYPE.search(part.text)
+    if name and name[1] == field.name and part.src_uri:
+        return replace(part, text=part.text.replace(name[0], "object"))
+    return part
 
 
 def _format_link(link: Link, page: Page) -> str:

@@ -6,9 +6,11 @@ from collections import defaultdict
 from collections.abc import Callable
 
 from apiglot.document.localize import Document
+from apiglot.document.nodes import ReferencePage
 from apiglot.document.sitemap import folder_uri
 from apiglot.indexes.coverage import LinkFinder, measure_page
 from apiglot.indexes.field_tree import build_field_rows, build_field_tree
+from apiglot.indexes.home import build_home
 from apiglot.indexes.navigation import build_navigation
 from apiglot.indexes.records import Indexes, PageCoverage, PageIndex
 from apiglot.indexes.search import build_search_page
@@ -47,6 +49,7 @@ class Indexer:
             coverage=self.measure_page(src_uri),
             markdown=self._render_copy(src_uri),
             former_urls=tuple(self._former_urls[src_uri]),
+            home=build_home(page, self._document) if isinstance(page, ReferencePage) else None,
         )
 
     def measure_page(self, src_uri: str) -> PageCoverage | None:

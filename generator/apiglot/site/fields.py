@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from html import escape
 
@@ -18,6 +19,7 @@ FIELDS = "fields.json"
 STYLES = ("assets/content.css", "assets/fields.css")
 SCRIPTS = ("assets/content.js", "assets/fields.js", "assets/example.js")
 """These assets work in any theme, and affect only elements of the class `apiglot`."""
+_UNSCOPED_ARTICLE = re.compile(r'<article class="(?![^"]*\bapiglot\b)[^"]*')
 
 
 def render_field_tree(
@@ -61,3 +63,8 @@ def insert_field_tree(html: str, tree: FieldTree, page: Page, env: jinja2.Enviro
     shortcuts = env.get_template("partials/shortcuts.html").render(tree=tree, anchors=anchors)
     header = html[article:attribute].replace("</h1>", f"</h1>{shortcuts}", 1)
     return f"{html[:article]}{header}{element}{end_tag}\n{markup}{rest}"
+
+
+def scope_article(html: str) -> str:
+    """Give a page's article the class that STYLES and SCRIPTS need, which a theme override may lack."""
+    return _UNSCOPED_ARTICLE.sub(r"\g<0> apiglot", html, count=1)

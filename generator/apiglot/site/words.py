@@ -8,6 +8,7 @@ from pathlib import Path
 import babel
 
 from apiglot.bundled import bundled_path
+from apiglot.compat.template_strings import add_released_wordings
 from apiglot.compat.ui_strings import migrate_ui_strings
 from apiglot.config import PSEUDO_LOCALE, load_config
 from apiglot.errors import ConfigError
@@ -26,7 +27,7 @@ N_ = str
 HOME = N_("Home")
 GUIDES = N_("Guides")
 
-PAGE_COVERAGE = N_("Translated: {share}% of this page. The rest is shown in English, with a mark.")
+PAGE_COVERAGE = N_("This page is {share}% translated. The rest is marked and shown in English.")
 PAGE_DRAFTS = N_("Reviewed translations: {share}% of this page. Unreviewed drafts: {drafts}%.")
 PAGE_UNTRANSLATED = N_("This page is not translated yet; it is shown in English.")
 TRANSLATE_REST = N_("Translate the rest")
@@ -37,8 +38,8 @@ IMPROVE = N_("Improve the translation of this page")
 
 # Translators: a share, such as 85%; with or without a space, as the language writes it
 PERCENT = N_("{share}%")
-COVERAGE = N_("State of translation")
-COVERAGE_SUMMARY = N_("How much of the reference is translated, counted in words of the English texts.")
+COVERAGE = N_("Translation status")
+COVERAGE_SUMMARY = N_("Translation coverage of the reference, by English word count.")
 BY_LOCALE = N_("By language")
 BY_DOMAIN = N_("By catalog")
 BY_KIND = N_("By kind")
@@ -47,14 +48,14 @@ TRANSLATED = N_("Translated")
 # Translators: heading of a column: translated and all messages, 12 / 34
 MESSAGES = N_("Messages")
 # Translators: heading of a column: how many translations wait until somebody confirms them
-NEEDS_REVIEW = N_("To confirm")
+NEEDS_REVIEW = N_("Needs review")
 # Translators: heading of a column: how many of the unreviewed translations are drafts
 DRAFTS = N_("Of which drafts")
 CATALOG = N_("Catalog")
 KIND = N_("Kind")
 SCHEMAS = N_("JSON Schemas")
 # Translators: after a link to all.json, for programs; {path} is an address
-SCHEMAS_ABOUT = N_("Types, texts and rules of every field. Each kind has a file by itself, such as {path}.")
+SCHEMAS_ABOUT = N_("Types, descriptions and rules of every field. Each kind also has its own file, such as {path}.")
 
 
 def load_ui_translations(locale: str, project: Path) -> Translations:
@@ -66,7 +67,9 @@ def load_ui_translations(locale: str, project: Path) -> Translations:
     if locale == PSEUDO_LOCALE:
         return PseudoTranslations()
     own, built_in = _read_ui_catalogs(locale, project)
-    return Translations(locale, (*map(migrate_ui_strings, own.catalogs), *built_in.catalogs))
+    return Translations(
+        locale, (*map(migrate_ui_strings, own.catalogs), *map(add_released_wordings, built_in.catalogs))
+    )
 
 
 def load_glossary(locale: str, project: Path) -> Glossary:

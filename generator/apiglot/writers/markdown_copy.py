@@ -144,6 +144,8 @@ class _Copy(PageMarkdown):
                     None, (*(tag.src_uri for tag in page.tags), page.definitions, page.changes, page.discovery)
                 ):
                     yield f"- {self.link_to(self._document.page(src_uri).title, self.uri(src_uri))}"
+                yield self._heading(phrases.LEGEND, 2)
+                yield from (_list_item(self.legend_term(row), [self.phrase(row.meaning)]) for row in page.legend)
             case ChangesPage():
                 for release in page.releases:
                     yield from self._write_release(release)

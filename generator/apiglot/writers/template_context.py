@@ -25,6 +25,7 @@ from apiglot.document.nodes import (
     FieldPaths,
     GroupRow,
     KindRow,
+    LegendRow,
     Link,
     MovedTypes,
     OperationSection,
@@ -226,6 +227,10 @@ class PageMarkdown(ReleasedHelpers):
         """Format badges on one line."""
         return " ".join(map(self._badge, badges))
 
+    def legend_term(self, row: LegendRow) -> str:
+        """Format a badge of the legend as it appears beside a field."""
+        return self._strong(self.phrase(row.badge.label)) if row.badge.id == "required" else self._badge(row.badge)
+
     def values(self, row: Property) -> str:
         """Format the values of a page property."""
         return row.separator.join(map(self.value, row.values))
@@ -348,10 +353,14 @@ class PageMarkdown(ReleasedHelpers):
         return f"{markdown.code_span(version.version, uri)} {self.badges(version.badges)}".rstrip()
 
     def answers(self, operation: OperationSection | tuple[ResponseRow, ...]) -> str:
-        """Format responses on one line, grouping status codes with the same body: `200, 201: Deployment · 401`."""
+        """Format responses on one line."""
+        return SEPARATOR.join(self.responses(operation))
+
+    def responses(self, operation: OperationSection | tuple[ResponseRow, ...]) -> list[str]:
+        """Format responses, grouping statuses with the same body: `200 OK, 201 Created: Deployment`."""
         responses = operation if isinstance(operation, tuple) else operation.responses
         same = groupby(responses, key=lambda row: (row.type, row.blocks))
-        return SEPARATOR.join(self._answer(tuple(rows)) for _, rows in same)
+        return [self._answer(tuple(rows)) for _, rows in same]
 
     def links(self, links: Iterable[Link]) -> str:
         """Format a comma-separated list of links."""
@@ -449,6 +458,11 @@ class PageMarkdown(ReleasedHelpers):
         verbs = self.title(operation.rbac) if operation.deprecated else operation.rbac_verbs
         return f"{line} *{self._plain(phrases.RBAC.filled(verb=verbs))}*"
 
+    @staticmethod
+    def method_attribute(operation: OperationSection) -> str:
+        """Format the item of an attribute list by which the theme colours a method."""
+        return f"data-method={operation.method if operation.method.isalpha() else 'OTHER'}"
+
     def rbac(self, operation: OperationSection) -> str:
         """Format the whole RBAC rule of an operation, with a label."""
         if operation.rbac is None:
@@ -485,7 +499,7 @@ class PageMarkdown(ReleasedHelpers):
         return self.quoted(phrases.DEPRECATED_OPERATIONS.filled(operations=titles))
 
     def _answer(self, rows: tuple[ResponseRow, ...]) -> str:
-        codes = ", ".join(f"{markdown.link(row.code, f'#{row.anchor}')}{self.attr(row.anchor)}" for row in rows)
+        codes = ", ".join(f"{markdown.link(row.status, f'#{row.anchor}')}{self.attr(row.anchor)}" for row in rows)
         details = " ".join(filter(None, (self.type(rows[0].type), self.inline(rows[0].blocks))))
         return f"{codes}: {details}" if details else codes
 

@@ -5,6 +5,7 @@
 // Optional attributes of the root: `data-tree` names one of several trees (&tree=NAME), and `data-fields` has the rows
 // of each type by its URL, in place of fields.json. Selecting a row sends the event `apiglot:select`.
 {
+  const HALF_A_ROW = 24;
   const MOST_FOUND = 200;
   const MOST_ROWS = 20000;
   const TYPING_PAUSE = 700;
@@ -60,6 +61,8 @@
     if (!isUnion && type.startsWith("map[string]")) return inside(type.replace("map[string]", ""), "{}");
     return { shapes, itemType: type };
   };
+  // `IntOrString (integer or string)` links to a type, but is a scalar.
+  const canExpand = (part) => part.href && part.host === location.host && !/ \((integer or string|any JSON)\)/.test(part.textContent);
   // A field is the same at every path. Its term has a link to its entry, then the parts of its type, then its badges.
   const parseField = ([, html, summary, lang], base) => {
     const term = Object.assign(element("span"), { innerHTML: html });
@@ -70,11 +73,12 @@
       name: name.textContent,
       url: name.href,
       summary,
+      hasMore: "more" in name.dataset,
       lang,
       type,
       typeParts,
       ...parseType(type),
-      typeUrls: typeParts.filter((part) => part.href && part.host === location.host).map((part) => part.href),
+      typeUrls: typeParts.filter(canExpand).map((part) => part.href),
       badges: [...term.querySelectorAll(":scope > :is(strong, em)")],
     };
   };
@@ -209,6 +213,7 @@
       const parts = [name, element("code", "", node.type), ...node.badges.map((badge) => badge.cloneNode(true)), ...(isResult ? inherited : [])];
       term.replaceChildren(...parts.flatMap((part) => [part, " "]));
       says.textContent = node.summary;
+      says.classList.toggle("has-more", node.hasMore);
       if (node.lang) says.lang = node.lang;
       item.dataset.path = node.path;
       item.style.setProperty("--level", depth);
@@ -233,7 +238,7 @@
     };
     const showChildren = (item) => {
       if (item.ariaExpanded !== "false") return;
-      // Quantity is a type without fields.
+      // A type may turn out to have no fields.
       item.ariaExpanded = item.node.children.length ? "true" : null;
       item.after(...item.node.children.map((node) => createRow(node, level(item) + 1)));
     };
@@ -269,6 +274,7 @@
     const setTabStop = (item) => {
       for (const each of tree.querySelectorAll(":scope > [tabindex='0']")) each.tabIndex = -1;
       item.tabIndex = 0;
+      shownPath.parentElement.style.marginBottom = "";
       showPath(item.node);
     };
     const choose = (item) => {
@@ -290,14 +296,20 @@
     };
     // The path names the row that was chosen or, when that is out of sight, the first one in sight.
     const follow = () => {
-      const bar = shownPath.parentElement.getBoundingClientRect();
+      const bar = shownPath.parentElement;
+      const edge = bar.getBoundingClientRect().bottom;
       const isInSight = (item) => {
         const { top, bottom } = item.getBoundingClientRect();
-        return bottom > bar.bottom + 24 && top < innerHeight;
+        return bottom > edge + HALF_A_ROW && top < innerHeight;
       };
-      if (bar.bottom < 0 || (!chosen && tree.getBoundingClientRect().top >= bar.bottom - 1)) return;
-      const first = chosen?.isConnected && isInSight(chosen) ? chosen : rows().find(isInSight);
-      if (first) showPath(first.node);
+      const tabStop = tree.querySelector(":scope > [tabindex='0']");
+      const isStuck = letters.form.getBoundingClientRect().bottom < bar.getBoundingClientRect().top - 1;
+      const first = tabStop && (!isStuck || isInSight(tabStop)) ? tabStop : rows().find(isInSight);
+      if (!first) return;
+      // A longer path covers the rows instead of moving them while the reader scrolls.
+      const space = bar.offsetHeight + parseFloat(bar.style.marginBottom || 0);
+      showPath(first.node);
+      bar.style.marginBottom = `${space - bar.offsetHeight}px`;
     };
 
     // Returns false if the reader has changed the filter while its fields were loading.

@@ -1,0 +1,65 @@
+"""The kinds and links of the home page."""
+
+from __future__ import annotations
+
+from pathlib import PurePosixPath
+
+from msgspec.structs import replace
+
+from apiglot.document import phrases
+from apiglot.document.localize import Document, Locale
+from apiglot.document.nodes import GroupPage, KindRow, Page, ReferencePage
+from apiglot.document.sitemap import folder_uri
+from apiglot.document.texts import first_sentence
+from apiglot.indexes.field_tree import format_badges
+from apiglot.indexes.records import Home, HomeLink
+from apiglot.text.inline import plain_text
+
+
+def build_home(root: ReferencePage, document: Document) -> Home:
+    """Return the home page's links. Each kind appears once, in its preferred version."""
+    pages = [page for row in root.groups if isinstance(page := document.page(row.src_uri), GroupPage)]
+    kinds = {row.src_uri: _link_kind(row, page.group, document.locale) for page in pages for row in page.kinds}
+    groups = (
+        HomeLink(
+            title=page.title,
+            src_uri=page.src_uri,
+            anchor=_last_segment(page.src_uri),
+            api=page.group,
+            kinds=tuple(kinds[row.src_uri] for row in page.kinds if row.src_uri not in root.featured),
+        )
+        for page in pages
+    )
+    return Home(
+        release=root.release,
+        featured=tuple(kinds[src_uri] for src_uri in root.featured),
+        groups=tuple(group for group in groups if group.kinds),
+        operations=_link_pages(document, *(tag.src_uri for tag in root.tags)),
+        others=_link_pages(document, root.changes, root.definitions, root.discovery),
+    )
+
+
+def _link_kind(row: KindRow, group: str, locale: Locale) -> HomeLink:
+    api_version = f"{group}/{row.versions[0].version}".lstrip("/")
+    return replace(_link(row, locale), api=api_version)
+
+
+def _link_pages(document: Document, *src_uris: str) -> tuple[HomeLink, ...]:
+    return tuple(_link(document.page(src_uri), document.locale) for src_uri in src_uris if src_uri)
+
+
+def _link(target: KindRow | Page, locale: Locale) -> HomeLink:
+    summary = first_sentence(target.blocks)
+    label = f"({locale.phrase(phrases.DRAFT)}) " if summary.state == "draft" else ""
+    return HomeLink(
+        title=target.title,
+        src_uri=target.src_uri,
+        anchor=_last_segment(target.src_uri),
+        badges=format_badges(target.badges, locale),
+        summary=label + plain_text(summary.text),
+        lang=summary.lang,
+    )
+
+
+def _last_segment(src_uri: str) -> str:
+    return PurePosixPath(folder_uri(src_uri)).name
