@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from apiglot.bundled import bundled_path
 from apiglot.changes.rules import RULES
 from apiglot.compat.msgids import migrate_catalogs
+from apiglot.compat.template_strings import add_released_wordings
 from apiglot.config import FILE_NAME, PSEUDO_LOCALE, SOURCE_LANGUAGE, language_of
 from apiglot.errors import ConfigError, ModelError
 from apiglot.file_plan import read_tree
@@ -85,7 +86,7 @@ class Languages:
         if locale == PSEUDO_LOCALE:
             return PseudoTranslations()
         own = self.catalogs.readable().of(locale)
-        words = shipped_catalogs(self.targets).of(locale)
+        words = map(add_released_wordings, shipped_catalogs(self.targets).of(locale))
         return Translations(
             locale,
             (*own, *words),
