@@ -178,3 +178,9 @@ def test_parameters_that_disagree_are_listed():
     found = Harvested(GLUED, GLUED, second, file="print.txt").found["", "If 'true', then the output is indented."]
 
     assert ["Якщо 'true', вивід має відступи.", "Якщо 'true', рядки мають відступи."] == [each.msgstr for each in found]
+
+
+def test_a_scalar_type_on_its_own_line_does_not_start_a_row():
+    copy = GLUED.replace("weight\nstring\n\n", "weight\nstring\t\t")
+
+    assert TEXTS == Harvested(copy, file="print.txt").taken

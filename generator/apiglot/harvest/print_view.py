@@ -89,7 +89,9 @@ def _find_field_rows(definition: Definition, lines: list[str]) -> dict[int, str]
     names = {field.name for field in definition.fields}
     rows = {}
     for number, (line, following) in enumerate(zip(lines, [*lines[1:], ""], strict=False)):
-        if row := _FIELD_ROW.fullmatch(line):
+        # A type on a line of its own, such as `string`, looks like a field name.
+        is_type = number - 1 in rows and not re.search(r"[\t|]", lines[number - 1]) and re.match(rf"{_TYPE}\b", line)
+        if not is_type and (row := _FIELD_ROW.fullmatch(line)):
             has_type = row["cells"] or re.fullmatch(rf"{_TYPE}(?:\t.*)?", following)
             if row["name"] in names or (has_type and row["name"][0].islower()):
                 rows[number] = row["name"]
