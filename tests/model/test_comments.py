@@ -26,7 +26,7 @@ def test_a_comment_follows_its_entry_or_moves_to_the_parent():
 
 @pytest.mark.parametrize("seed", range(10))
 def test_every_comment_survives_wherever_it_is(seed):
-    chance = random.Random(seed)  # noqa: S311
+    chance = random.Random(seed)
     texts = [text for _, text in dump_model(small_api())]
     lines = chance.choice(texts).splitlines()[1:]
     old = "".join(f"{line} # c{index}.\n" if chance.random() < 0.4 else f"{line}\n" for index, line in enumerate(lines))

@@ -272,6 +272,7 @@ def test_a_strict_import_names_the_place_of_a_reference_that_leads_nowhere():
         {"x-kubernetes-unions": 1},
         {"allOf": {}},
         {"oneOf": [3]},
+        {"discriminator": {"propertyName": "a", "mapping": "b"}},
         {"$ref": 3},
         "string",
     ],

@@ -87,6 +87,8 @@ def _to_plain_data(value: Any, depth: int) -> Any:
         raise ModelError(
             f"a value nests about {MAX_DEPTH} deep, which no file of the model may; flatten it in the source"
         )
+    if isinstance(value, str):
+        return value
     if isinstance(value, Json):
         value = value.value
     if isinstance(value, Record):
@@ -111,7 +113,8 @@ def _is_short(items: list[Any], width: int) -> bool:
     return short and len(", ".join(words)) <= width
 
 
-def _represent_string(dumper: Any, text: str) -> yaml.ScalarNode:
+@lru_cache(maxsize=4096)
+def _choose_style(text: str) -> str | None:
     style = None
     if text[:1].isspace() or _UNPRINTABLE.search(text):
         style = '"'
@@ -119,11 +122,10 @@ def _represent_string(dumper: Any, text: str) -> yaml.ScalarNode:
         style = "|"
     elif text in _LETTERS_OF_1_1 or not isinstance(parse_scalar_1_2(text), str):
         style = "'"
-    node: yaml.ScalarNode = dumper.represent_scalar(_TEXT, text, style)
-    return node
+    return style
 
 
-_Dumper.add_representer(str, _represent_string)
+_Dumper.add_representer(str, lambda _, text: yaml.ScalarNode(_TEXT, text, style=_choose_style(text)))
 _Dumper.add_representer(_FlowList, lambda dumper, items: dumper.represent_sequence(_LIST, items, flow_style=True))
 _Dumper.add_representer(list, lambda dumper, items: dumper.represent_sequence(_LIST, items, flow_style=False))
 _Dumper.add_representer(_FlowMapping, lambda dumper, pairs: dumper.represent_mapping(_MAP, pairs, flow_style=True))

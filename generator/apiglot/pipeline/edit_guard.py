@@ -119,8 +119,8 @@ class EditGuard:
         unexplained = self._describe((edit for edit in differences if edit not in kept), {})
         if backups := [f"{self._back_up(stem)} ({text})" for stem, text in unexplained.items()]:
             self.notices.append(
-                f"saved: {format_list(backups, _LISTED)}; the previous import left no record, so these replaced values may "
-                f"be manual edits; copy yours to an overlay, then delete {self._folder}/{BACKUP_FOLDER}"
+                f"saved: {format_list(backups, _LISTED)}; the previous import left no record, so these replaced "
+                f"values may be manual edits; copy yours to an overlay, then delete {self._folder}/{BACKUP_FOLDER}"
             )
 
     def _back_up(self, stem: str) -> str:

@@ -100,7 +100,8 @@ def _describe_removed_kinds(current: Api, api: Api) -> Iterator[str]:
     # Of these sources nothing is left that the model had of them.
     others = sorted({*removed.values()} - {page.source for page in current.resources if page.gvk in staying})
     advice = f"; if this is not the next version of {', '.join(others)}, import both with --source and a name"
-    yield f"removed: {format_count(len(removed), 'kind')} that the source no longer has: {names}{advice if others else ''}"
+    count = format_count(len(removed), "kind")
+    yield f"removed: {count} that the source no longer has: {names}{advice if others else ''}"
 
 
 def _describe_kept_sources(current: Api, api: Api, brought: frozenset[str], config: ConfigFile) -> Iterator[str]:

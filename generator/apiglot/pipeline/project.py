@@ -5,15 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from functools import cached_property
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import msgspec
 
 from apiglot.bundled import bundled_path
 from apiglot.config import compile_globs, load_config
-from apiglot.document.nodes import Outline
-from apiglot.document.outline import build_outline
 from apiglot.file_plan import read_tree
-from apiglot.kubernetes.samples import add_samples
 from apiglot.model.api import Api
 from apiglot.model.boilerplate import strip_internal_texts
 from apiglot.model.files import load_model
@@ -21,7 +19,9 @@ from apiglot.model.hiding import Visible, apply_hide_rules, strip_request_detail
 from apiglot.model.overlay import Overlay, apply_overlays, follow_renames, load_overlays
 from apiglot.pipeline.decoding import decode_yaml_files
 from apiglot.pipeline.languages import Languages
-from apiglot.pipeline.samples import read_samples
+
+if TYPE_CHECKING:
+    from apiglot.document.nodes import Outline
 
 
 class ProjectState:
@@ -90,6 +90,11 @@ class ProjectState:
     @cached_property
     def outline(self) -> Outline:
         """The outline of the whole reference."""
+        # Loading these takes a tenth of the time of a large import, which does not need them.
+        from apiglot.document.outline import build_outline  # noqa: PLC0415
+        from apiglot.kubernetes.samples import add_samples  # noqa: PLC0415
+        from apiglot.pipeline.samples import read_samples  # noqa: PLC0415
+
         samples = read_samples(self.root, self.config.examples).samples
         return build_outline(add_samples(self.visible.api, samples), self.config)
 

@@ -122,8 +122,8 @@ def _read_documents(found: list[ParsedDocument], files: Iterable[Document], cont
         each.short_name for each in from_v2 if is_custom_resource(each.name, each.kinds) and _is_inlined(each, parts)
     }:
         context.notes.warn(
-            f"OpenAPI v2 lacks the defaults, short names and columns of custom resources ({format_list(sorted(kinds), 5)}); "
-            "import their CRDs too, or use --cluster"
+            "OpenAPI v2 lacks the defaults, short names and columns of custom resources "
+            f"({format_list(sorted(kinds), 5)}); import their CRDs too, or use --cluster"
         )
     return parts
 

@@ -201,7 +201,8 @@ class SchemaReader:
             case "$defs" | "definitions", dict() if self._resolver:
                 for name, schema in sorted(value.items()):
                     self._resolver.name_schema(Target(schema, path.at.child(key).child(name)))
-            case "discriminator", {"propertyName": str(name), "mapping": dict(mapping)}:
+            case "discriminator", {"propertyName": str(name), "mapping": _}:
+                mapping = path.at.child(key).read_mapping(value, "mapping")
                 self._context.omit_keys(value.keys() - {"propertyName", "mapping"}, path.at.child(key))
                 names = {choice: self._name_variant(ref, path) for choice, ref in mapping.items()}
                 self._add_rule(facts, {key: {"propertyName": name, "mapping": names}}, path)
