@@ -27,8 +27,9 @@ from apiglot.indexes.records import Indexes
 from apiglot.site.conversion.page import PageConverter, install_fast_pages
 from apiglot.site.coverage import COVERAGE_PAGE, read_progress, render_coverage_page
 from apiglot.site.extras import Extras
-from apiglot.site.fields import FIELDS, insert_field_tree
+from apiglot.site.fields import FIELDS, insert_field_tree, scope_article
 from apiglot.site.files import write_file
+from apiglot.site.home import home_variables
 from apiglot.site.navigation import arrange_navigation, nest_contents
 from apiglot.site.notices import Notices, mark_untranslated
 from apiglot.site.private_api import cache_sidebar
@@ -140,6 +141,7 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
         cache_sidebar(env, config)
         titles = Counter(page.meta.get("title") for page in self.nav.pages if "api_version" in page.meta)
         env.globals["titles_of_several"] = frozenset(title for title, count in titles.items() if count > 1)
+        env.globals.update(home_variables(self.indexes, files))
         self.credits = env.get_template("partials/attribution.html").render(attributions=self.attributions).strip()
         self.env = env
         self.extras.start(env, self.nav, files)
@@ -175,7 +177,7 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
 
     def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
         """Add the field tree and our search, and set `lang`, which is wrong for a language that the theme lacks."""
-        output = _HTML_LANG.sub(f'<html lang="{language_tag(self.locale)}"', output, count=1)
+        output = _HTML_LANG.sub(f'<html lang="{language_tag(self.locale)}"', scope_article(output), count=1)
         if index := self.indexes.get(page.file.src_uri):
             output = mark_untranslated(output, index.coverage)
             if config.use_directory_urls:

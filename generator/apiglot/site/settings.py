@@ -12,6 +12,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
 from apiglot.site.coverage import find_hidden_locales
+from apiglot.site.fields import STYLES
 from apiglot.site.words import Translator, language_name, language_tag
 
 _EXTENSIONS: dict[str, dict[str, Any]] = {
@@ -25,7 +26,8 @@ _EXTENSIONS: dict[str, dict[str, Any]] = {
     "pymdownx.snippets": {"check_paths": True, "restrict_base_path": True},
     "pymdownx.superfences": {},
 }
-_STYLES, _SCRIPT = "assets/reference.css", "assets/reference.js"
+_STYLES = "assets/reference.css"
+_SCRIPTS = ("assets/content.js", "assets/reference.js")
 
 
 def add_page_requirements(config: MkDocsConfig) -> None:
@@ -37,8 +39,8 @@ def add_page_requirements(config: MkDocsConfig) -> None:
     config.mdx_configs["pymdownx.snippets"].setdefault("base_path", [str(Path(config.docs_dir).parent)])
     if _STYLES not in config.extra_css:
         config.extra_css.append(_STYLES)
-    if _SCRIPT not in map(str, config.extra_javascript):
-        config.extra_javascript.append(_SCRIPT)
+    config.extra_css[:0] = [path for path in STYLES if path not in config.extra_css]
+    config.extra_javascript += [path for path in _SCRIPTS if path not in map(str, config.extra_javascript)]
 
 
 def configure_theme(config: MkDocsConfig, project: Path, locale: str, translate: Translator) -> None:
