@@ -59,7 +59,7 @@ def test_an_independent_comparison_of_the_documents_finds_the_same(texts: dict[s
 @pytest.mark.parametrize("seed", range(3))
 def test_edits_of_every_sort_are_found_and_none_is_invented(texts: dict[str, bytes], models: dict[str, Api], seed: int):
     edited = json.loads(texts["1.36"])
-    mutate(edited, random.Random(seed), 200)  # noqa: S311 - an order, no secret
+    mutate(edited, random.Random(seed), 200)
     found = list(find_changes(models["1.36"], imported("kubernetes", json.dumps(edited).encode())))
 
     raw, told = raw_differences(json.loads(texts["1.36"]), edited), told_differences(found)
@@ -111,7 +111,7 @@ def test_the_way_back_is_the_mirror(models: dict[str, Api], found: list[Change])
 def test_a_document_against_itself_is_no_change_after_any_shuffle(
     texts: dict[str, bytes], models: dict[str, Api], seed: int
 ):
-    shuffled = _shuffled(json.loads(texts["1.35"]), random.Random(seed))  # noqa: S311 - an order, no secret
+    shuffled = _shuffled(json.loads(texts["1.35"]), random.Random(seed))
 
     assert [] == list(find_changes(models["1.35"], imported("kubernetes", json.dumps(shuffled).encode())))
 

@@ -84,6 +84,8 @@ type: string, pattern: '^[a-z]{1,5}' | - | maxLength: 5 | refused
 type: string, enum: [a] | - | nullable: true | breaking
 type: string | enum: [a] | enum: [a, null], nullable: true | compatible
 type: object, not: {required: [a]} | properties: {a: STR} | properties: {a: {type: string, nullable: true}} | refused
+type: object, properties: {a: STR, b: STR}, oneOf: [required: [a], required: [b]] | - | minProperties: 1 | compatible
+type: object, k-embedded-resource: true, k-preserve-unknown-fields: true | - | minProperties: 2 | compatible
 type: string | - | pattern: '.*' | compatible
 type: string | - | pattern: '^.*$' | refused
 type: string | pattern: '^[a-z]+$' | pattern: '^[a-z0-9]+$' | may-break

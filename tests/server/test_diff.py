@@ -124,7 +124,7 @@ def probe(root, path, old, new):
 
 def draw_mutations(roots):
     """Yield distinct mutations, taking turns between their kinds so that rare ones are covered."""
-    random, by_name = Random(SEED), defaultdict(list)  # noqa: S311
+    random, by_name = Random(SEED), defaultdict(list)
     for index, root in enumerate(roots):
         for path, node in mutations.walk(root):
             if path[:1] in (("spec",), ("status",)):

@@ -180,6 +180,8 @@ def _find_effective_bound(node: Node, keyword: str, *, is_crd: bool) -> float:
         low, high = measure_pattern(facts.pattern or "")
     elif keyword.endswith("Properties"):
         low = sum(node.is_always_set(name) if is_crd else field.required for name, field in node.fields.items())
+        needs_member = any(each.rule in ("exactly-one", "at-least-one") for each in facts.required_sets)
+        low = max(low, int(needs_member), 2 if facts.embedded_resource else 0)  # apiVersion and kind
         high = len(node.fields) if is_crd and node.prunes and not facts.embedded_resource else high
     stated: float | None = getattr(facts, re.sub("([A-Z])", r"_\1", keyword).lower())
     if keyword.startswith("min"):

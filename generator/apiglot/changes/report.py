@@ -263,7 +263,8 @@ def format_summary(report: Report) -> str:
     if tolerated := sum(each.effect == "breaking" and each.level != "error" for each in changes):
         text += f" ({format_count(tolerated, 'breaking change')} below error level)"
     if report.not_compared:
-        text += f"{'' if changes else ' in the compared parts'}; {format_count(len(report.not_compared), 'item')} not compared"
+        text += "" if changes else " in the compared parts"
+        text += f"; {format_count(len(report.not_compared), 'item')} not compared"
     return text
 
 
