@@ -89,7 +89,7 @@ rules:
     fix: 'Keep `served: true` until clients have moved.'
   - id: version-served
     levels: [info]
-    sentence: The version is served now
+    sentence: The version is now served
     trigger: 'A version changed from `served: false` to `served: true`.'
   - id: unserved-version-removed
     levels: [warning, warning, info]
@@ -208,7 +208,7 @@ rules:
     trigger: Objects can be selected by another field.
   - id: deprecation-added
     levels: [info]
-    sentence: '{label} is deprecated now'
+    sentence: '{label} is now deprecated'
     trigger: A version, field, parameter or operation is now deprecated. It still works.
     fix: Name the replacement in the description.
   - id: deprecation-removed
@@ -298,13 +298,13 @@ rules:
   - id: nullable-added
     levels: [warning, warning, info]
     affects: responses
-    sentence: '{label} may be null now'
+    sentence: '{label} may now be null'
     trigger: Clients may now read `null`.
     fix: Check that clients handle `null`.
   - id: read-only-added
     levels: [error, warning, info]
     affects: requests
-    sentence: '{label} is read-only now'
+    sentence: '{label} is now read-only'
     trigger: The server now ignores or refuses the field in requests.
     fix: Keep the field writable, or make the change in a new API version.
   - id: read-only-removed
@@ -324,16 +324,16 @@ rules:
     fix: Keep `x-kubernetes-preserve-unknown-fields`, or declare every field in use.
   - id: preserve-unknown-fields-added
     levels: [info]
-    sentence: '{label} keeps unknown fields now'
+    sentence: '{label} now keeps unknown fields'
     trigger: The server now stores fields that the schema does not list.
   - id: embedded-resource-added
     levels: [error, warning, info]
-    sentence: '{label} has to be a whole object now, with apiVersion and kind'
+    sentence: '{label} must now be a complete object, with apiVersion and kind'
     trigger: Values without `apiVersion` and `kind` are now refused.
     fix: Remove `x-kubernetes-embedded-resource`, or make the change in a new API version.
   - id: embedded-resource-removed
     levels: [info]
-    sentence: '{label} need not be a whole object any more'
+    sentence: '{label} no longer has to be a complete object'
     trigger: The value no longer needs `apiVersion` and `kind`.
     fix: Declare `apiVersion`, `kind` and `metadata`, or preserve unknown fields, so that they are not dropped.
   - id: list-type-changed
@@ -387,7 +387,7 @@ rules:
   - id: enum-value-added
     levels: [warning, warning, info]
     affects: strict-readers
-    sentence: '{label} allows {revision} too'
+    sentence: '{label} now also allows {revision}'
     trigger: An enum has a new value, which clients may not know.
     fix: Check that clients handle unknown values, and say in the description that values may be added.
     variants:
@@ -473,7 +473,7 @@ rules:
   - id: pattern-added
     levels: [error, warning, info]
     affects: requests
-    sentence: '{label} has to match {revision} now'
+    sentence: '{label} must now match {revision}'
     trigger: Strings that do not match the new pattern are refused.
     fix: Remove the pattern, or make the change in a new API version.
   - id: pattern-changed
@@ -523,7 +523,7 @@ rules:
     fix: Check that clients handle the new combinations.
   - id: one-of-member-added
     levels: [warning, warning, info]
-    sentence: '{label} can be {revision} too'
+    sentence: '{label} can now also be {revision}'
     trigger: A choice between fields has a new member, which clients may not know.
     fix: Add only new fields to a choice, and check that clients handle them.
   - id: one-of-member-removed
@@ -575,13 +575,13 @@ rules:
     fix: Deprecate the parameter and keep accepting it.
   - id: parameter-added
     levels: [info]
-    sentence: The parameter {label} is new
+    sentence: Added the parameter {label}
     trigger: An operation has a new parameter.
     fix: Make the parameter optional.
     variants:
     - id: required
       levels: [error, warning, info]
-      sentence: The parameter {label} is new and required
+      sentence: Added the required parameter {label}
       trigger: the parameter is required
       affects: requests
   - id: parameter-became-required
@@ -628,7 +628,7 @@ rules:
     fix: Add a new parameter with the new encoding.
   - id: body-removed
     levels: [error, warning, info]
-    sentence: '{label} takes no body any more (it was {base})'
+    sentence: '{label} no longer takes a body (it was {base})'
     trigger: The server now ignores or refuses the request body.
     fix: Keep accepting the body.
   - id: body-added
@@ -674,7 +674,7 @@ rules:
     fix: Keep supporting the media type.
   - id: media-type-added
     levels: [info]
-    sentence: '{label} has the media type {revision} too'
+    sentence: '{label} now also has the media type {revision}'
     trigger: An operation supports a new media type.
   - id: description-changed
     levels: [note]
@@ -705,6 +705,6 @@ rules:
     trigger: The warning that the server sends for a deprecated version changed.
   - id: unclassified
     levels: [error]
-    sentence: '{label} changed from {base} to {revision}, and no rule says what that means'
+    sentence: '{label} changed from {base} to {revision}; the effect is unknown'
     trigger: No other rule covers the difference. It is an error so that it cannot pass unnoticed.
     fix: Review and acknowledge the change, and report the missing rule.
