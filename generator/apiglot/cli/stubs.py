@@ -1,0 +1,52 @@
+"""The `apiglot stubs` command."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import click
+
+from apiglot.cli import exit_codes
+from apiglot.cli.context import Run
+from apiglot.cli.printing import print_plan, summarize_plan
+from apiglot.output import sanitize_line
+
+
+@click.command()
+@click.option(
+    "-f",
+    "--config-file",
+    type=click.Path(path_type=Path, dir_okay=False, exists=True),
+    help="The site's configuration. Default: zensical.toml or mkdocs.yml.",
+)
+@click.option("--check", is_flag=True, help="Write nothing; exit with 1 if a file is out of date.")
+@click.pass_obj
+def stubs(run: Run, config_file: Path | None, *, check: bool) -> None:
+    """Write stub pages and assets into a Zensical site.
+
+    The site must enable the Markdown extension apiglot.guest, which fills in the pages during the build. Run this
+    command again after you add or remove a kind, or upgrade Apiglot.
+
+    \b
+    Example:
+      apiglot stubs
+      apiglot stubs --config-file website/zensical.toml --check
+    """
+    from apiglot.file_plan import apply_plan
+    from apiglot.guest.reference import load_reference
+    from apiglot.guest.site_config import SiteConfig
+    from apiglot.guest.stubs import plan_stubs
+
+    site = SiteConfig(config_file)
+    reference = load_reference(site.settings, site.root)
+    plan = plan_stubs(reference.select_renderer(site.language).document, site.settings, site.root / site.docs_dir)
+    if check and plan:
+        for path in sorted((*(file.path for file in (*plan.added, *plan.changed)), *plan.removed)):
+            click.echo(sanitize_line(f"{site.docs_dir}/{path}: out of date; run `apiglot stubs`"))
+        click.get_current_context().exit(exit_codes.FINDINGS)
+    apply_plan(plan, site.root, site.docs_dir)
+    if not run.quiet:
+        print_plan(plan, site.docs_dir, limit=20)
+    run.info(summarize_plan(plan))
+    for name, entries in site.find_missing_entries(reference.watch_paths).items():
+        click.echo(sanitize_line(f"warning: {site.path}: add {', '.join(entries)} to `{name}`"), err=True)

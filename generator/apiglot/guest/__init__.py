@@ -1,0 +1,35 @@
+"""Add the reference to a site that Apiglot does not own. This package is also the Markdown extension `apiglot.guest`.
+
+Independent of the site generator:
+
+    settings.py     the settings of the plugin and the extension
+    reference.py    loads the API, and reloads it when an input changes
+    directive.py    the syntax of `::: apiglot`
+    excerpt.py      selects the part of a Document that a directive names
+    renderer.py     renders it through the page templates and conversion.py; links.py adapts its ids and links
+    extension.py    inserts the result into a Markdown document, with embedding.py
+    stubs.py        one-line pages for a whole reference; assets.py has their styles and scripts
+
+Specific to a site generator:
+
+    plugin.py       adds the stubs and assets to a MkDocs build; navigation.py places them in the navigation
+    site_config.py  reads mkdocs.yml or zensical.toml for `apiglot stubs`
+    hosts.py        every use of an undocumented part of MkDocs, mkdocs-static-i18n or Zensical
+"""
+
+from __future__ import annotations
+
+from markdown import Extension
+
+
+def makeExtension(**options: object) -> Extension:  # noqa: N802 - the name that Python-Markdown looks for
+    """Create the Markdown extension.
+
+    Raises:
+        ConfigError: An option is invalid.
+    """
+    # Every build imports this package to choose the plugin's mode, but only a guest needs the renderer.
+    from apiglot.guest.extension import ApiglotExtension  # noqa: PLC0415
+    from apiglot.guest.settings import parse_settings  # noqa: PLC0415
+
+    return ApiglotExtension(parse_settings(options))

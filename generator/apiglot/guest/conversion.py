@@ -1,0 +1,51 @@
+"""Convert the Markdown of the page templates to HTML, independently of the host's Markdown extensions."""
+
+from __future__ import annotations
+
+import re
+import textwrap
+from collections.abc import Mapping
+from contextlib import suppress
+from pathlib import Path
+
+from markdown import Markdown
+from pymdownx.snippets import SnippetMissingError  # type: ignore[import-untyped]
+
+from apiglot.errors import RenderError
+from apiglot.site.conversion.attributes import UnsupportedSyntaxError
+from apiglot.site.conversion.blocks import convert_blocks
+
+_SNIPPETS = "pymdownx.snippets"
+_EXTENSIONS = ("admonition", "attr_list", "def_list", "tables", "pymdownx.details", _SNIPPETS, "pymdownx.superfences")
+_FRONT_MATTER = re.compile(r"\A---\n.*?\n---\n", re.DOTALL)
+_INCLUDE = re.compile(r'^(?P<indent> *)--8<-- "(?P<path>[^":\n]+)(?P<first_line>:1:1)?"$', re.MULTILINE)
+_BLANK_LINE = re.compile(r"^ +$", re.MULTILINE)
+_NEEDS_PREPROCESSING = re.compile("8<-|[\t\r\0\x02\x03]")
+
+
+def convert_page(source: str, partials: Mapping[str, str], docs: Path) -> str:
+    """Return a page's HTML.
+
+    Args:
+        source: The output of a page template.
+        partials: The generated files that it can include, by path.
+        docs: The directory of other files that a template override includes.
+
+    Raises:
+        RenderError: An included file is missing.
+    """
+
+    def include(line: re.Match[str]) -> str:
+        if (text := partials.get(line["path"])) is None:
+            return line[0]
+        return textwrap.indent(text.partition("\n")[0] if line["first_line"] else text, line["indent"])
+
+    source = _INCLUDE.sub(include, _FRONT_MATTER.sub("", source))
+    if not _NEEDS_PREPROCESSING.search(source):
+        with suppress(UnsupportedSyntaxError):
+            return convert_blocks(_BLANK_LINE.sub("", f"\n{source}\n"))
+    options = {_SNIPPETS: {"base_path": [str(docs)], "check_paths": True}}
+    try:
+        return Markdown(extensions=_EXTENSIONS, extension_configs=options).convert(source)
+    except SnippetMissingError as error:
+        raise RenderError(f"{error}; fix the template") from None

@@ -1,0 +1,52 @@
+"""Connect the renderer to one page of a host: its language, its ids and the reference pages that the site has."""
+
+from __future__ import annotations
+
+from functools import cache, partial
+
+from apiglot.document.sitemap import ROOT
+from apiglot.guest.directive import Options
+from apiglot.guest.hosts import HostPage
+from apiglot.guest.links import PageUrl
+from apiglot.guest.reference import GuestReference
+from apiglot.guest.renderer import Fragment, Placement
+from apiglot.guest.site_config import find_unwatched
+from apiglot.guest.stubs import embeds_page
+
+
+class Embedder:
+    """Renders the directives of one page."""
+
+    def __init__(self, reference: GuestReference, host: HostPage, taken_ids: set[str]) -> None:
+        self._reference = reference
+        self._host = host
+        self._has_pages = reference.settings.pages and self._has_page(f"{ROOT}/index.md")
+        self._placement = Placement(
+            taken_ids=taken_ids,
+            page_href=cache(partial(self._link_to_page, host.href)),
+            page_url=cache(partial(self._link_to_page, host.url)),
+        )
+        watched = host.cache_inputs
+        if watched is not None and (paths := find_unwatched(reference.watch_paths, watched, host.root)):
+            reference.warn_once(f"Add {', '.join(paths)} to `watch`, or later builds will reuse outdated pages.")
+
+    def embed(self, target: str, options: Options) -> Fragment:
+        """Render one directive.
+
+        Raises:
+            ApiglotError: The target or the locale is unknown, or a catalog or template is invalid.
+        """
+        renderer = self._reference.select_renderer(self._host.language, options.locale)
+        excerpt = renderer.excerpts.build(target, options, standalone=not self._has_pages)
+        return renderer.render(excerpt, self._placement)
+
+    def _has_page(self, src_uri: str) -> bool:
+        return embeds_page(self._host.read(self._reference.settings.host_uri(src_uri)))
+
+    def _link_to_page(self, link: PageUrl, src_uri: str) -> str:
+        path = self._reference.settings.host_uri(src_uri)
+        if self._has_page(src_uri):
+            return link(path)
+        if self._has_pages:
+            self._reference.warn_once(f"The page {path} is missing. Run `apiglot stubs`.")
+        return ""

@@ -1,0 +1,171 @@
+"""The Markdown extension that expands `::: apiglot` directives.
+
+A directive is expanded after the host's inline extensions have run, so they cannot alter the API's text, and before
+the table of contents is built. Headings become elements, which the host lists and gives permalinks. Everything between
+them is raw HTML.
+"""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from html import unescape
+from typing import Any
+from xml.etree.ElementTree import Element, SubElement
+
+from markdown import Extension, Markdown
+from markdown.blockprocessors import BlockProcessor
+from markdown.extensions.toc import slugify
+from markdown.treeprocessors import Treeprocessor
+
+from apiglot.errors import ApiglotError, ConfigError
+from apiglot.guest.directive import DEEPEST_HEADING, DIRECTIVE, parse_options
+from apiglot.guest.embedding import Embedder
+from apiglot.guest.hosts import HostPage, find_host_page
+from apiglot.guest.reference import GuestReference, load_reference
+from apiglot.guest.renderer import Fragment
+from apiglot.guest.settings import GuestSettings
+from apiglot.writers.markdown import UNDER
+
+_BEFORE_MKDOCSTRINGS = 76
+"""mkdocstrings claims every `:::` line at priority 75."""
+_BEFORE_TOC, _AFTER_TOC = 5.5, 4.5
+_MARKER, _ANCHOR = "apiglot-directive", "apiglot-anchor"
+_LEVELS = {f"h{level}": level for level in range(1, DEEPEST_HEADING + 1)}
+_HEADING = re.compile(r"<h([1-6])((?: [^<>]*)?)>(.*?)</h\1>", re.DOTALL)
+_ATTRIBUTE = re.compile(r'([\w-]+)="([^"]*)"')
+
+
+class ApiglotExtension(Extension):
+    """Adds the directive to a parser."""
+
+    def __init__(self, settings: GuestSettings, reference: GuestReference | None = None) -> None:
+        """Take the settings, and the reference if the caller has loaded it."""
+        super().__init__()
+        self._settings = settings
+        self._reference = reference
+
+    def extendMarkdown(self, md: Markdown) -> None:  # noqa: N802 - overrides Python-Markdown's method
+        """Register the processors."""
+        md.parser.blockprocessors.register(_FindDirectives(md.parser), "apiglot", _BEFORE_MKDOCSTRINGS)
+        md.treeprocessors.register(_ExpandDirectives(md, self._settings, self._reference), "apiglot", _BEFORE_TOC)
+        md.treeprocessors.register(_FinishPage(md), "apiglot-finish", _AFTER_TOC)
+
+
+class _FindDirectives(BlockProcessor):
+    """Replaces each directive with a marker element."""
+
+    def test(self, parent: Element, block: str) -> bool:  # noqa: ARG002 - overrides Python-Markdown's method
+        return DIRECTIVE.search(block) is not None
+
+    def run(self, parent: Element, blocks: list[str]) -> None:
+        block = blocks.pop(0)
+        match = DIRECTIVE.search(block)
+        assert match
+        if before := block[: match.start()].strip("\n"):
+            self.parser.parseBlocks(parent, [before])
+        SubElement(parent, _MARKER, target=(match["target"] or "").strip(), options=match["options"])
+        if after := block[match.end() :].strip("\n"):
+            blocks.insert(0, after)
+
+
+class _ExpandDirectives(Treeprocessor):
+    """Replaces each marker with its fragment."""
+
+    def __init__(self, md: Markdown, settings: GuestSettings, reference: GuestReference | None) -> None:
+        super().__init__(md)
+        self._settings = settings
+        self._reference = reference
+
+    def run(self, root: Element) -> None:
+        if root.find(f".//{_MARKER}") is None:
+            return
+        host = find_host_page(self.md)
+        try:
+            self._expand_all(root, host)
+        except ApiglotError as error:
+            raise host.convert_error(error) from None
+
+    def _expand_all(self, root: Element, host: HostPage) -> None:
+        elements = list(root.iter())
+        parents = {child: parent for parent in elements for child in parent}
+        # The host's own headings get their ids later, and must get the same ones as without the directive.
+        taken = {each.attrib["id"] for each in elements if "id" in each.attrib}
+        taken |= {slugify("".join(each.itertext()), "-") for each in elements if each.tag in _LEVELS}
+        embedder = Embedder(self._reference or load_reference(self._settings, host.root), host, taken)
+        level = 0
+        for element in elements:
+            level = _LEVELS.get(element.tag, level)
+            if element.tag != _MARKER:
+                continue
+            try:
+                options = parse_options(element.attrib["options"])
+                fragment = embedder.embed(element.attrib["target"], options)
+            except ApiglotError as error:
+                raise ConfigError(str(error), where=_locate_directive(element.attrib["target"], host)) from None
+            self._insert(fragment, parents[element], element, options.heading_level or level + 1)
+
+    def _insert(self, fragment: Fragment, parent: Element, marker: Element, level: int) -> None:
+        store = self.md.htmlStash.store
+        start, *parts = _HEADING.split(fragment.html)
+        headings = []
+        for own_level, attributes, text, body in zip(parts[::4], parts[1::4], parts[2::4], parts[3::4], strict=True):
+            tag = f"h{min(level + int(own_level) - 1, DEEPEST_HEADING)}"
+            heading = Element(tag, {name: unescape(value) for name, value in _ATTRIBUTE.findall(attributes)})
+            heading.text, heading.tail = store(text), store(body)
+            headings.append(heading)
+        # MkDocs validates links against the ids of elements, and does not look into this raw HTML.
+        anchors = Element(_ANCHOR)
+        anchors.extend(Element("a", id=name) for name in fragment.ids)
+        anchors.tail = marker.tail
+        position = list(parent).index(marker)
+        _insert_text(parent, position, store(start))
+        parent[position : position + 1] = [*headings, anchors]
+
+
+class _FinishPage(Treeprocessor):
+    """Removes the elements that announced anchors, and nests types in the table of contents."""
+
+    def run(self, root: Element) -> None:
+        parents = root.findall(f".//{_ANCHOR}/..")
+        for parent in parents:
+            for element in parent.findall(_ANCHOR):
+                _insert_text(parent, list(parent).index(element), element.tail or "")
+                parent.remove(element)
+        if parents:
+            under = {each.get("id", ""): each.attrib.pop(UNDER) for each in root.iter() if UNDER in each.attrib}
+            _nest_contents(getattr(self.md, "toc_tokens", []), under)
+
+
+def _insert_text(parent: Element, position: int, text: str) -> None:
+    """Add text directly before the child at a position."""
+    if position:
+        parent[position - 1].tail = (parent[position - 1].tail or "") + text
+    else:
+        parent.text = (parent.text or "") + text
+
+
+def _nest_contents(siblings: list[dict[str, Any]], under: dict[str, str]) -> None:
+    """Move entries below their parents and drop the common part of their paths, which a sidebar has no room for."""
+    by_id = {entry["id"]: (entry, entry["name"]) for entry in siblings}
+    for entry in tuple(siblings):
+        _nest_contents(entry["children"], under)
+        parent, path = by_id.get(under.get(entry["id"], ""), (entry, ""))
+        if parent is not entry:
+            entry["name"] = entry["html"] = entry["name"].removeprefix(f"{path}.")
+            parent["children"].append(entry)
+            siblings.remove(entry)
+
+
+def _locate_directive(target: str, host: HostPage) -> str:
+    """Return the page's file, with the directive's line unless that is ambiguous or in an included file."""
+    if host.source is None:
+        return ""
+    name = (host.source.relative_to(host.root) if host.source.is_relative_to(host.root) else host.source).as_posix()
+    pattern = re.compile(rf"::: *apiglot\s*{re.escape(target)}\s*$")
+    with suppress(OSError, UnicodeError):
+        lines = host.source.read_text(encoding="utf-8-sig").split("\n")
+        numbers = [number for number, line in enumerate(lines, 1) if pattern.search(line)]
+        if len(numbers) == 1:
+            return f"{name}:{numbers[0]}"
+    return name

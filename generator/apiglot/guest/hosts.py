@@ -1,0 +1,144 @@
+"""Every use of an undocumented part of a host, with the reason for it. tests/guest builds sites with each host.
+
+Python-Markdown does not tell an extension which page it converts. MkDocs, ProperDocs and Zensical each register a
+processor that knows. Without one, the directive still works, in English unless `locale` is set.
+"""
+
+from __future__ import annotations
+
+import posixpath
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote
+
+from markdown import Markdown
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.exceptions import PluginError
+from mkdocs.structure.files import File, InclusionLevel
+from mkdocs.utils import get_relative_url
+
+from apiglot.config import SOURCE_LANGUAGE
+from apiglot.errors import ApiglotError
+
+
+class HostPage:
+    """The page being converted. This base class is for Python-Markdown without a site generator.
+
+    Attributes:
+        root: The directory of the site's configuration file.
+        source: The page's file, if it has one.
+        language: The page's language.
+        cache_inputs: The paths whose changes clear the generator's page cache; None if it has no such cache.
+    """
+
+    def __init__(self) -> None:
+        self.root = Path.cwd()
+        self.source: Path | None = None
+        self.language = SOURCE_LANGUAGE
+        self.cache_inputs: list[Path] | None = None
+
+    def read(self, src_uri: str) -> bytes:  # noqa: ARG002 - for subclasses
+        """Return the Markdown of another page, or nothing if the site lacks it."""
+        return b""
+
+    def url(self, src_uri: str) -> str:
+        """Return the final URL of another page, relative to this one."""
+        return quote(src_uri)
+
+    def href(self, src_uri: str) -> str:
+        """Return the `href` that becomes that URL once the generator has processed the HTML."""
+        return self.url(src_uri)
+
+    def convert_error(self, error: ApiglotError) -> BaseException:
+        """Return the exception that stops the generator with the error's message."""
+        return error
+
+
+class _MkDocsPage(HostPage):
+    """MkDocs 1.6 and ProperDocs 1.6."""
+
+    def __init__(self, processor: Any) -> None:
+        super().__init__()
+        self._file, self._files = processor.file, processor.files
+        self.root = site_root(processor.config)
+        self.source = Path(self._file.abs_src_path) if self._file.abs_src_path else None
+        self.language = site_language(processor.config)
+
+    def read(self, src_uri: str) -> bytes:
+        file = self._files.get_file_from_path(src_uri)
+        return bytes(file.content_bytes) if file else b""
+
+    def url(self, src_uri: str) -> str:
+        return get_relative_url(self._files.get_file_from_path(src_uri).url, self._file.url)
+
+    def convert_error(self, error: ApiglotError) -> BaseException:
+        return PluginError(str(error))
+
+
+class _ZensicalPage(HostPage):
+    """Zensical 0.1."""
+
+    def __init__(self, processor: Any) -> None:
+        super().__init__()
+        self._page, self._config = processor.page, processor.config
+        self.root = Path(self._config["root_dir"]).resolve()
+        self._docs: Path = self.root / self._config["docs_dir"]
+        self.source = self._docs / self._page.path
+        self.language = self._config["theme"].get("language") or SOURCE_LANGUAGE
+        self.cache_inputs = [(self.root / path).resolve() for path in self._config["watch"]]
+
+    def read(self, src_uri: str) -> bytes:
+        path = self._docs / src_uri
+        return path.read_bytes() if path.is_file() else b""
+
+    def url(self, src_uri: str) -> str:
+        return get_relative_url(File(src_uri, None, "", self._config["use_directory_urls"]).url, self._page.url)
+
+    def href(self, src_uri: str) -> str:
+        # Unlike MkDocs, Zensical resolves links in raw HTML, and would add `../` to a final URL.
+        return quote(posixpath.relpath(src_uri, posixpath.dirname(self._page.path) or "."))
+
+
+def find_host_page(md: Markdown) -> HostPage:
+    """Return the page that a parser is converting."""
+    if "rendering_context" in md.preprocessors:
+        return _ZensicalPage(md.preprocessors["rendering_context"])
+    if "relpath" in md.treeprocessors:
+        return _MkDocsPage(md.treeprocessors["relpath"])
+    return HostPage()
+
+
+def site_root(config: MkDocsConfig) -> Path:
+    """Return the directory of mkdocs.yml."""
+    return Path(config.config_file_path or "").parent.resolve()
+
+
+def site_language(config: MkDocsConfig) -> str:
+    """Return the language being built. mkdocs-static-i18n passes it on only to the themes that it knows."""
+    current = getattr(config.plugins.get("i18n"), "current_language", None)
+    return str(current or config.theme.get("language") or config.theme.get("locale") or SOURCE_LANGUAGE)
+
+
+def create_page_file(config: MkDocsConfig, src_uri: str, content: str, inclusion: InclusionLevel) -> File:
+    """Create a page that has no file on disk.
+
+    mkdocs-static-i18n 1.3 rejects such pages. They are added after it has run, with the attributes that it would have
+    set for its language switcher and sitemap.
+    """
+    i18n: Any = config.plugins.get("i18n")
+    if not hasattr(i18n, "i18n_files_per_language"):
+        return File.generated(config, src_uri, content=content, inclusion=inclusion)
+    alternates: dict[str, File] = {}
+    for language in i18n.build_languages:
+        file = alternates[language] = File.generated(config, src_uri, content=content, inclusion=inclusion)
+        if language != i18n.default_language:
+            file.dest_uri = f"{language}/{file.dest_uri}"
+        vars(file).update(
+            alternates=alternates,
+            locale=language,
+            locale_alternate_of=language,
+            localization=None,
+            norm_src_uri=src_uri,
+        )
+    i18n.i18n_files_per_language[i18n.current_language].append(alternates[i18n.current_language])
+    return alternates[i18n.current_language]

@@ -1,0 +1,72 @@
+"""Adapt the ids and links of rendered HTML to the host page that it is embedded in."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Callable, Mapping
+from html import escape, unescape
+from urllib.parse import unquote, urljoin
+
+from markdown.extensions.toc import slugify, strip_tags
+
+from apiglot.document.anchors import claim_anchor
+from apiglot.document.sitemap import folder_uri
+
+PageUrl = Callable[[str], str]
+"""Returns the link to a page of the reference, or "" if the host site lacks that page."""
+
+# Text has its `<` and `>` escaped, so these match only tags from the templates.
+_ID = re.compile(r' id="([^"<>]*)"(?=[^<>]*>)')
+_HEADING_WITHOUT_ID = re.compile(r'(?P<start><h[1-6](?![^<>]* id=")[^<>]*)>(?P<text>.*?)(?=</h[1-6]>)')
+_LINK = re.compile(r'<a\b(?P<before>[^<>]*?) href="(?P<href>[^"<>]*)"(?P<after>[^<>]*)>(?P<text>.*?)</a>', re.DOTALL)
+
+
+def claim_ids(html: str, taken: set[str]) -> tuple[str, dict[str, str]]:
+    """Give each heading an id, and number ids that the host page has. Return the HTML and each id's new value."""
+    own = set(map(unescape, _ID.findall(html)))
+
+    def add_id(heading: re.Match[str]) -> str:
+        slug = slugify(unescape(strip_tags(heading["text"])), "-") or "title"
+        return f'{heading["start"]} id="{claim_anchor(own, slug)}">{heading["text"]}'
+
+    html = _HEADING_WITHOUT_ID.sub(add_id, html)
+    ids = {name: claim_anchor(taken, name) for name in dict.fromkeys(map(unescape, _ID.findall(html)))}
+    return _ID.sub(lambda match: f' id="{escape(ids[unescape(match[1])])}"', html), ids
+
+
+class LinkResolver:
+    """Points links at the fragment itself where possible, and otherwise at the reference's pages."""
+
+    def __init__(self, home: str, ids: Mapping[str, str], pages: Mapping[str, str], page_url: PageUrl) -> None:
+        """Take the fragment's `src_uri` and ids, and each page's `src_uri` by its file path and by its URL."""
+        self._home = home
+        self._ids = ids
+        self._pages = pages
+        self._page_url = page_url
+
+    def locate(self, src_uri: str, anchor: str) -> str:
+        """Return the link to a place in the reference, or "" if the site does not have it."""
+        if src_uri == self._home and anchor in self._ids:
+            return f"#{self._ids[anchor]}"
+        url = self._page_url(src_uri)
+        return f"{url}#{anchor}" if url and anchor else url
+
+    def rewrite(self, html: str, src_uri: str) -> str:
+        """Rewrite the links in HTML that was rendered for a page. A link without a target becomes text."""
+
+        def replace_link(link: re.Match[str]) -> str:
+            path, _, anchor = unescape(link["href"]).partition("#")
+            if ":" in path or "=" in anchor:
+                return link[0]
+            # Pages link to Markdown files, and rows of the field tree to directory URLs.
+            base = folder_uri(src_uri) if path.endswith("/") else posixpath.dirname(src_uri) + "/"
+            target = self._pages.get(urljoin(base, unquote(path))) if path else src_uri
+            if target is None:
+                return link[0]
+            if href := self.locate(target, unquote(anchor)):
+                return f'<a{link["before"]} href="{escape(href)}"{link["after"]}>{link["text"]}</a>'
+            attributes = link["before"] + link["after"]
+            return f"<span{attributes}>{link['text']}</span>" if attributes else link["text"]
+
+        return _LINK.sub(replace_link, html)

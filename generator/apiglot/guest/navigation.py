@@ -1,0 +1,66 @@
+"""Place the reference in a host's navigation, whichever setting or plugin produced that."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Mapping
+from itertools import pairwise
+
+from mkdocs.structure import StructureItem
+from mkdocs.structure.files import Files
+from mkdocs.structure.nav import Navigation, Section
+from mkdocs.structure.pages import Page
+
+from apiglot.site.navigation import iter_pages
+
+
+def insert_reference(nav: Navigation, files: Files, title: str, titles: Mapping[str, str]) -> None:
+    """Expand the entry of the reference's index page into a section, or else append that section.
+
+    Pages that the navigation already lists stay where they are.
+
+    Args:
+        nav: The host's navigation.
+        files: The site's files.
+        title: The title of the section, unless the navigation gives it one.
+        titles: The title of each page by its path, in reading order, starting with the index page.
+    """
+    pages = {uri: file.page for uri in titles if (file := files.get_file_from_path(uri)) and file.page}
+    index_uri = next(iter(titles))
+    index = pages.pop(index_uri)
+    listed = {id(page) for page in iter_pages(nav.items)}
+    added = {uri: page for uri, page in pages.items() if id(page) not in listed}
+    root = _create_root(nav, index, title)
+    sections = {posixpath.dirname(index_uri): root}
+    for uri, page in added.items():
+        directory = posixpath.dirname(uri)
+        while directory not in sections and f"{directory}/index.md" not in titles:
+            directory = posixpath.dirname(directory)
+        if directory not in sections:
+            sections[directory] = Section(titles[f"{directory}/index.md"], [])
+            _append(root, sections[directory])
+        _append(sections[directory], page)
+    nav.pages = list(iter_pages(nav.items))
+    ours = {id(page) for page in (index, *added.values())}
+    for previous, following in pairwise(nav.pages):
+        if ours & {id(previous), id(following)}:
+            previous.next_page, following.previous_page = following, previous
+
+
+def _create_root(nav: Navigation, index: Page, title: str) -> Section:
+    """Return a section that contains only the index page."""
+    parent = index.parent
+    if parent is not None and len(parent.children) == 1 and index.title is None:
+        return parent
+    section = Section(index.title or title, [])
+    siblings = parent.children if parent else nav.items
+    position = next((number for number, item in enumerate(siblings) if item is index), len(siblings))
+    siblings[position : position + 1] = [section]
+    section.parent = parent
+    _append(section, index)
+    return section
+
+
+def _append(section: Section, item: StructureItem) -> None:
+    section.children.append(item)
+    item.parent = section

@@ -1,0 +1,102 @@
+"""The MkDocs plugin in a site that Apiglot does not own. It adds pages, two assets and the directive."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from html import escape
+from typing import Any
+
+from mkdocs.config.base import Config, ConfigErrors, ConfigWarnings, ValidationError
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.exceptions import PluginError
+from mkdocs.plugins import BasePlugin, event_priority
+from mkdocs.structure.files import File, Files, InclusionLevel
+from mkdocs.structure.nav import Navigation
+
+from apiglot.errors import ApiglotError
+from apiglot.guest.assets import SCRIPT, STYLES, read_assets
+from apiglot.guest.extension import ApiglotExtension
+from apiglot.guest.hosts import create_page_file, site_language, site_root
+from apiglot.guest.navigation import insert_reference
+from apiglot.guest.reference import load_reference
+from apiglot.guest.settings import parse_settings
+from apiglot.guest.stubs import embeds_page, iter_titles, render_stubs
+
+_AFTER_STATIC_I18N = -101
+
+
+class _NoOptions(Config):
+    """The options are validated by `parse_settings`, which the Markdown extension shares."""
+
+
+class GuestPlugin(BasePlugin[_NoOptions]):
+    """The hooks of a build with `sources` or `project` in the plugin's options."""
+
+    def load_config(
+        self, options: dict[str, Any], config_file_path: str | None = None
+    ) -> tuple[ConfigErrors, ConfigWarnings]:
+        """Validate the options."""
+        try:
+            self._settings = parse_settings(options)
+        except ApiglotError as error:
+            raise ValidationError(f"Plugin 'apiglot': {error}") from None
+        return super().load_config({}, config_file_path)
+
+    def on_config(self, config: MkDocsConfig, /) -> None:
+        """Register the directive, the assets and the paths to watch. mkdocs-static-i18n calls this per language."""
+        with _reporting_errors():
+            self._reference = load_reference(self._settings, site_root(config))
+        extensions: list[Any] = [each for each in config.markdown_extensions if not isinstance(each, ApiglotExtension)]
+        extensions.append(ApiglotExtension(self._settings, self._reference))
+        config.markdown_extensions = extensions
+        if STYLES not in config.extra_css:
+            # First, so that the site's own styles can override it.
+            config.extra_css = [STYLES, *config.extra_css]
+        if SCRIPT not in map(str, config.extra_javascript):
+            config.extra_javascript = [*config.extra_javascript, SCRIPT]
+        config.watch = list(dict.fromkeys([*config.watch, *map(str, self._reference.watch_paths)]))
+
+    @event_priority(_AFTER_STATIC_I18N)
+    def on_files(self, files: Files, /, *, config: MkDocsConfig) -> None:
+        """Add the assets and the stub pages."""
+        for src_uri, content in read_assets().items():
+            if copy := files.get_file_from_path(src_uri):
+                files.remove(copy)
+            files.append(File.generated(config, src_uri, content=content, inclusion=InclusionLevel.INCLUDED))
+        with _reporting_errors():
+            self._document = self._reference.select_renderer(site_language(config)).document
+            stubs = render_stubs(self._document, self._settings)
+        by_destination = {file.dest_uri: file for file in files.documentation_pages()}
+        for src_uri, content in stubs.items():
+            own = files.get_file_from_path(src_uri)
+            if own and embeds_page(own.content_bytes):
+                own.inclusion = self._choose_inclusion(src_uri, config)
+                continue
+            file = create_page_file(config, src_uri, content, self._choose_inclusion(src_uri, config))
+            if own := own or by_destination.get(file.dest_uri):
+                raise PluginError(
+                    f"apiglot: {own.src_uri} has the same URL as a page of the API reference. "
+                    "Set the plugin's `path` to another directory."
+                )
+            files.append(file)
+
+    @event_priority(_AFTER_STATIC_I18N)
+    def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> None:  # noqa: ARG002 - passed by name
+        """Add the reference to the navigation."""
+        if self._settings.pages:
+            titles = {self._settings.host_uri(src_uri): title for src_uri, title in iter_titles(self._document)}
+            insert_reference(nav, files, escape(self._document.locale.translations.ui("API reference")), titles)
+
+    def _choose_inclusion(self, src_uri: str, config: MkDocsConfig) -> InclusionLevel:
+        """Keep pages out of the navigation until `on_nav`. awesome-nav can only place a page that is included."""
+        is_placeholder = src_uri == f"{self._settings.path}/index.md" and "awesome-nav" in config.plugins
+        return InclusionLevel.INCLUDED if is_placeholder else InclusionLevel.NOT_IN_NAV
+
+
+@contextmanager
+def _reporting_errors() -> Iterator[None]:
+    try:
+        yield
+    except ApiglotError as error:
+        raise PluginError(f"apiglot: {error}") from error

@@ -1,0 +1,126 @@
+"""Load the API that a host site shows, and reuse it until an input changes."""
+
+from __future__ import annotations
+
+import glob
+import logging
+from collections.abc import Iterator
+from itertools import takewhile
+from pathlib import Path
+
+from apiglot.bundled import bundled_path
+from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, language_of
+from apiglot.errors import ConfigError
+from apiglot.guest.renderer import Renderer
+from apiglot.guest.settings import GuestSettings
+from apiglot.project import Project
+from apiglot.site.words import language_tag
+
+# MkDocs counts this logger's warnings for --strict. Elsewhere, Python prints them to stderr.
+_log = logging.getLogger("mkdocs.plugins.apiglot")
+
+
+class GuestReference:
+    """An API with a renderer for each language.
+
+    Attributes:
+        settings: The settings that it was loaded with.
+        project: The project on disk or in memory.
+    """
+
+    def __init__(self, settings: GuestSettings, root: Path) -> None:
+        """Load the API. `root` is the directory of the site's configuration file."""
+        self.settings = settings
+        self.project = _load_project(root, settings) if settings.project else _import_sources(root, settings)
+        self._renderers: dict[str, Renderer] = {}
+        self._warnings: set[str] = set()
+        paths = self.project.config.paths
+        own = (FILE_NAME, paths.model, paths.locales, paths.templates) if settings.project else ()
+        self._inputs = [root / source for source in settings.sources]
+        self._inputs += [self.project.root / path for path in (*own, *self.project.config.examples)]
+        self._stamps = set(self._iter_stamps())
+
+    @property
+    def watch_paths(self) -> list[Path]:
+        """The files and directories that contain the inputs."""
+        paths = (
+            path if path.exists() else Path(*takewhile(lambda part: glob.escape(part) == part, path.parts))
+            for path in self._inputs
+        )
+        return list(dict.fromkeys(path.resolve() for path in paths if path.exists()))
+
+    def is_current(self) -> bool:
+        """Return whether the inputs are unchanged since they were loaded."""
+        return self._stamps == set(self._iter_stamps())
+
+    def select_renderer(self, language: str, override: str = "") -> Renderer:
+        """Return the renderer for a page's language, or the English one if the API is not available in it.
+
+        Raises:
+            ConfigError: `override` or the `locale` setting names a locale that is not available.
+        """
+        codes, explicit = self.project.config.locale_codes, override or self.settings.locale
+        wanted = language_tag(explicit or language).lower()
+        matches = [code for tag in (wanted, language_of(wanted)) for code in codes if language_tag(code).lower() == tag]
+        # Themes and catalogs often disagree on whether a language has a region: `zh` and `zh-CN`.
+        matches += [code for code in codes if language_of(code) == wanted]
+        if explicit and not matches:
+            raise ConfigError(f"Unknown locale {explicit!r}. Use one of {', '.join(codes)}, or add it to a project.")
+        locale = matches[0] if matches else SOURCE_LANGUAGE
+        if locale not in self._renderers:
+            self._renderers[locale] = Renderer(self.project, locale)
+        return self._renderers[locale]
+
+    def warn_once(self, message: str) -> None:
+        """Log a warning that many pages would repeat."""
+        if message not in self._warnings:
+            self._warnings.add(message)
+            _log.warning("apiglot: %s", message)
+
+    def _iter_stamps(self) -> Iterator[tuple[Path, int, int]]:
+        for pattern in self._inputs:
+            matches = [pattern] if pattern.exists() else map(Path, glob.glob(str(pattern), recursive=True))  # noqa: PTH207
+            for file in (file for match in matches for file in (match, *match.rglob("*")) if file.is_file()):
+                status = file.stat()
+                yield file, status.st_mtime_ns, status.st_size
+
+
+_loaded: dict[Path, GuestReference] = {}
+"""Site generators create a new Markdown extension for each page."""
+
+
+def load_reference(settings: GuestSettings, root: Path) -> GuestReference:
+    """Return the current reference of the site in a directory.
+
+    Raises:
+        ApiglotError: The sources or the project cannot be read.
+    """
+    known = _loaded.get(root)
+    if known is None or known.settings != settings or not known.is_current():
+        _loaded.clear()
+        known = _loaded[root] = GuestReference(settings, root)
+    return known
+
+
+def _load_project(root: Path, settings: GuestSettings) -> Project:
+    path = root / settings.project
+    directory = path.parent if path.name == FILE_NAME else path
+    if not (directory / FILE_NAME).is_file():
+        raise ConfigError(f"No {FILE_NAME} found. Correct `project`, or use `sources`.", where=settings.project)
+    project = Project.load(directory)
+    if not project.model_texts:
+        raise ConfigError("The project has no model. Run `apiglot import` in it.", where=settings.project)
+    return project
+
+
+def _import_sources(root: Path, settings: GuestSettings) -> Project:
+    built_in = sorted(path.parent.name for path in bundled_path("locales").glob("*/LC_MESSAGES"))
+    options = {"locales": list(dict.fromkeys([SOURCE_LANGUAGE, *built_in])), **settings.settings}
+    if isinstance(options.get("examples"), list):
+        options["examples"] = [str(root / str(path)) for path in options["examples"]]
+    if options.get("source_root"):
+        options["source_root"] = str(root / str(options["source_root"]))
+    project = Project.from_sources(*(root / source for source in settings.sources), settings=options)
+    for notice in getattr(project, "notices", ()):
+        _log.info("apiglot: %s", notice)
+    return project

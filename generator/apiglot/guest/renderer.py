@@ -1,0 +1,140 @@
+"""Render an excerpt as self-contained HTML, through the same templates as Apiglot's own site."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass
+from html import escape
+
+import jinja2
+import msgspec
+
+from apiglot.document.nodes import DefinitionPage, ResourcePage
+from apiglot.document.sitemap import folder_uri
+from apiglot.guest.conversion import convert_page
+from apiglot.guest.excerpt import Excerpt, ExcerptBuilder
+from apiglot.guest.links import LinkResolver, PageUrl, claim_ids
+from apiglot.indexes.coverage import measure_page
+from apiglot.indexes.field_tree import build_field_rows, build_field_tree, format_badges
+from apiglot.indexes.records import FieldRow, FieldTree, TreeRow
+from apiglot.model.record import Record
+from apiglot.pipeline.coverage import create_link_finder
+from apiglot.pipeline.documents import build_document
+from apiglot.project import Project
+from apiglot.site.fields import render_field_tree
+from apiglot.site.notices import Notices
+from apiglot.site.theme import configure_environment
+from apiglot.site.words import language_tag, load_attributions
+from apiglot.writers.mkdocs import MkDocsWriter
+from apiglot.writers.template_context import PageMarkdown, RenderCache
+from apiglot.writers.templates import create_environment, render_template
+
+
+@dataclass(kw_only=True)
+class Placement:
+    """The state that the fragments on one host page share."""
+
+    taken_ids: set[str]
+    page_href: PageUrl
+    """For links in HTML, which the host may process further."""
+    page_url: PageUrl
+    """For links in the field tree's data, which it does not."""
+    has_tree: bool = False
+
+
+class Fragment(Record, frozen=True, kw_only=True):
+    """HTML whose first heading is an `h1`."""
+
+    html: str
+    ids: tuple[str, ...]
+
+
+class Renderer:
+    """Renders the fragments of one locale.
+
+    Attributes:
+        document: The reference in that locale.
+        excerpts: Resolves the targets of directives.
+    """
+
+    def __init__(self, project: Project, locale: str) -> None:
+        self.document = build_document(project, locale)
+        self.excerpts = ExcerptBuilder(self.document, project.visible.api)
+        translations = self.document.locale.translations
+        self._language = language_tag(locale)
+        self._docs = project.root / project.config.paths.docs
+        self._jinja = create_environment(project.template_folders, translations)
+        self._cache: RenderCache = {}
+        partials = MkDocsWriter(self.document, self._jinja).render_partials()
+        self._partials = {f"{locale}/{path}": text for path, text in partials}
+        uris = [page.src_uri for page in self.document.outline.pages]
+        self._pages = {path: uri for uri in uris for path in (uri, folder_uri(uri))}
+        loader = jinja2.FileSystemLoader([folder / "theme" for folder in project.template_folders])
+        self._theme = jinja2.Environment(loader=loader)  # noqa: S701 - theme templates escape explicitly, as in MkDocs
+        configure_environment(self._theme, translations)
+        attributions = load_attributions(locale, project.root)
+        self._credits = self._theme.get_template("partials/attribution.html").render(attributions=attributions)
+        self._notices = Notices(locale, translations.ui)
+        self._find_link = create_link_finder(project, translations, suggestions=False)
+
+    def render(self, excerpt: Excerpt, placement: Placement) -> Fragment:
+        """Render an excerpt, and record its ids in `placement`.
+
+        Raises:
+            RenderError: A template fails.
+        """
+        page = excerpt.page
+        md = PageMarkdown(page.src_uri, self.document, self._cache)
+        source = render_template(self._jinja, page.template, page.src_uri, md=md, page=page, field=excerpt.field)
+        html, ids = claim_ids(convert_page(source, self._partials, self._docs), placement.taken_ids)
+        if (tree := self._build_tree(excerpt)) and tree.anchor in ids:
+            data = self._collect_rows(excerpt, LinkResolver(page.src_uri, ids, self._pages, placement.page_url))
+            # A Markdown extension cannot add files to the site, so the tree carries its data.
+            attributes = {"data-fields": msgspec.json.encode(data).decode(), "data-search-exclude": ""}
+            if placement.has_tree:
+                attributes["data-tree"] = ids[tree.anchor]
+            placement.has_tree = True
+            html = _insert_after(html, ids[tree.anchor], render_field_tree(tree, page.title, self._theme, attributes))
+        html = LinkResolver(page.src_uri, ids, self._pages, placement.page_href).rewrite(html, page.src_uri)
+        # The notice speaks of "this page", which would be wrong in the middle of the host's own text.
+        coverage = measure_page(page, self.document, self._find_link) if excerpt.is_whole_page else None
+        html = self._notices.annotate(html, coverage) + self._credits
+        is_untranslated = coverage is not None and not (coverage.percent or coverage.draft_percent)
+        classes = "apiglot untranslated" if is_untranslated else "apiglot"
+        return Fragment(html=f'<div class="{classes}" lang="{self._language}">\n{html}\n</div>', ids=(*ids.values(),))
+
+    def _build_tree(self, excerpt: Excerpt) -> FieldTree | None:
+        page, locale = excerpt.page, self.document.locale
+        if excerpt.is_whole_page or (isinstance(page, ResourcePage) and not excerpt.field):
+            return build_field_tree(page, locale)
+        assert isinstance(page, (ResourcePage, DefinitionPage))
+        if not page.sections or not (root := page.sections[0]).fields:
+            return None
+        rows = zip(root.fields, build_field_rows(page, locale)[root.anchor], strict=True)
+        badges = page.path_badges if isinstance(page, ResourcePage) else ()
+        return FieldTree(
+            anchor=root.anchor,
+            rows=tuple(
+                TreeRow(path=".".join((*excerpt.path, field.name)), level=1, term=term, says=summary, lang=lang)
+                for field, (_, term, summary, lang) in rows
+            ),
+            path_badges={".".join(path): format_badges(each, locale) for path, each in badges},
+        )
+
+    def _collect_rows(self, excerpt: Excerpt, links: LinkResolver) -> dict[str, list[FieldRow]]:
+        """Return the rows of every type that the tree can reach, by the link to that type."""
+        linked = (
+            DefinitionPage(src_uri=src_uri, template="", title="", sections=(section,))
+            for (src_uri, _), section in self.excerpts.iter_linked_types(excerpt.page)
+        )
+        return {
+            url: [("", links.rewrite(term, page.src_uri), summary, lang) for _, term, summary, lang in rows]
+            for page in (*linked, excerpt.page)
+            for anchor, rows in build_field_rows(page, self.document.locale).items()
+            if (url := links.locate(page.src_uri, anchor))
+        }
+
+
+def _insert_after(html: str, anchor: str, addition: str) -> str:
+    element = re.compile(rf'<(\w+)[^<>]* id="{re.escape(escape(anchor))}".*?</\1>', re.DOTALL)
+    return element.sub(lambda match: f"{match[0]}\n{addition}", html, count=1)

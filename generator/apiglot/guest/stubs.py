@@ -1,0 +1,64 @@
+"""Stub pages: a title and a directive for each page of the reference.
+
+The text of the API enters a page only during its conversion, so plugins that process Markdown, such as macros, never
+see it.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from html import escape
+from pathlib import Path
+
+import yaml
+
+from apiglot.document.localize import Document
+from apiglot.document.nodes import ResourcePage
+from apiglot.file_plan import Plan, is_generated_page, plan_files, read_tree
+from apiglot.guest.assets import ASSETS, read_assets
+from apiglot.guest.directive import PAGE_PREFIX, page_target
+from apiglot.guest.settings import GuestSettings
+from apiglot.indexes.navigation import build_navigation
+
+
+def iter_titles(document: Document) -> Iterator[tuple[str, str]]:
+    """Yield the `src_uri` and title of each page in reading order. Themes print titles as HTML, so they are escaped."""
+    for src_uri, nav_title in build_navigation(document.outline).items():
+        page = document.page(src_uri)
+        title = f"{page.title} {page.gvk.version}" if isinstance(page, ResourcePage) and page.canonical else page.title
+        yield src_uri, escape(nav_title or title, quote=False).replace('"', "&quot;")
+
+
+def render_stubs(document: Document, settings: GuestSettings) -> dict[str, str]:
+    """Return the stub pages by their path in `docs_dir`."""
+    stubs = {}
+    for src_uri, title in iter_titles(document) if settings.pages else ():
+        # The macros plugin would evaluate the title as a template.
+        meta = {"title": title, "generated_by": "apiglot", "render_macros": False}
+        front_matter = yaml.safe_dump(meta, allow_unicode=True, sort_keys=False)
+        stubs[settings.host_uri(src_uri)] = f"---\n{front_matter}---\n\n::: apiglot {page_target(src_uri)}\n"
+    return stubs
+
+
+def embeds_page(content: bytes) -> bool:
+    """Return whether a Markdown file shows a whole page of the reference."""
+    return f"::: apiglot {PAGE_PREFIX}".encode() in content
+
+
+def is_stub(content: bytes) -> bool:
+    """Return whether a file is a stub to which nobody has added text."""
+    body = content.partition(b"\n---")[2].strip()
+    return is_generated_page("", content) and embeds_page(body) and b"\n" not in body
+
+
+def plan_stubs(document: Document, settings: GuestSettings, docs: Path) -> Plan:
+    """Plan the changes that bring the stubs and assets in `docs_dir` up to date. Edited stubs are kept.
+
+    Raises:
+        OutputError: An unrelated page has the path of a stub.
+    """
+    existing = read_tree(docs, suffixes=(".md",)) | read_tree(docs, ASSETS)
+    assets = read_assets()
+    edited = {path for path, content in existing.items() if embeds_page(content) and not is_stub(content)}
+    stubs = {path: text for path, text in render_stubs(document, settings).items() if path not in edited}
+    return plan_files(stubs | assets, existing, lambda path, content: path in assets or is_stub(content))
