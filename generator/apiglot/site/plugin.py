@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 
 import jinja2
 import msgspec
-from mkdocs.config.base import Config
+from mkdocs.config.base import Config, ConfigErrors, ConfigWarnings
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
 from mkdocs.plugins import BasePlugin, get_plugin_logger
@@ -23,6 +23,7 @@ from mkdocs.utils.templates import TemplateContext
 
 from apiglot.config import FILE_NAME, load_config
 from apiglot.errors import ApiglotError
+from apiglot.guest.settings import selects_guest_mode
 from apiglot.indexes.records import Indexes
 from apiglot.site.conversion.page import PageConverter, install_fast_pages
 from apiglot.site.coverage import COVERAGE_PAGE, read_progress, render_coverage_page
@@ -69,6 +70,17 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
 
     supplied_indexes: Indexes | None = None
     """Set before the build by a caller that already has the Document."""
+
+    def load_config(
+        self, options: dict[str, Any], config_file_path: str | None = None
+    ) -> tuple[ConfigErrors, ConfigWarnings]:
+        """Become the guest plugin if the options ask for it. MkDocs registers the hooks after this call."""
+        if not selects_guest_mode(options):
+            return super().load_config(options, config_file_path)
+        from apiglot.guest.plugin import GuestPlugin  # noqa: PLC0415 - loads the whole pipeline
+
+        self.__class__ = GuestPlugin  # type: ignore[assignment]
+        return self.load_config(options, config_file_path)
 
     def on_config(self, config: MkDocsConfig, /) -> MkDocsConfig:
         """Load the locale's data and complete the configuration."""
