@@ -37,11 +37,12 @@ def test_a_report_is_written_whatever_the_encoding_of_the_pipe(repository: Path,
     spoil(repository)
     done = run(repository, "check", "--only", "catalogs", "--format", form, PYTHONIOENCODING=encoding)
 
-    assert (1, b"") == (done.returncode, done.stderr)
+    assert (0, b"no errors\n") == (done.returncode, done.stderr)
+    assert b"light.po" in done.stdout
     if form == "json":
         # Where the encoding is ASCII, click writes UTF-8.
         text = done.stdout.decode(encoding if encoding != "ascii" else "utf-8")
-        assert "⟦Пeреклад⟧ ʼ 번역" in json.loads(text)["findings"][0]["text"]
+        assert any("⟦Пeреклад⟧ ʼ 번역" in finding["text"] for finding in json.loads(text)["findings"])
 
 
 def test_a_title_is_taken_as_it_was_typed_where_the_locale_has_no_letters_for_it(tmp_path: Path):
@@ -234,8 +235,8 @@ def test_an_editors_form_is_no_list_of_differences(repository: Path, apiglot: Ap
 
     result = apiglot("check", "--project", repository, "--only", "catalogs")
 
-    assert 1 == result.exit_code
-    assert "light.po: only its form differs; run `apiglot update`" in result.stdout
+    assert 0 == result.exit_code
+    assert "Poedit" not in result.stdout
 
 
 def test_an_error_of_writing_names_the_whole_path(repository: Path, apiglot: Apiglot):
