@@ -71,6 +71,8 @@ CASES = {
     "zero-default": Case(obj(a=INT | {"default": 0}) | {"required": ["a"]}, [{}], []),
     "nested-default": Case(rule(obj(a=obj(b=ONE) | {"default": {}}), "self.a.b == 1"), [{}], [{"a": {"b": 2}}]),
     "nullable": Case(rule(obj(a=ONE | {"nullable": True}), "!has(self.a)"), [{"a": None}], [{}]),
+    "nullable-enum": Case(obj(a=INT | {"nullable": True, "enum": [1]}), [{"a": 1}], [{"a": None}]),
+    "null-in-enum": Case(obj(a=INT | {"nullable": True, "enum": [1, None]}), [{"a": 1}], [{"a": None}]),
     "null-item": Case(array(obj(a=INT)), [[{}]], [[None]]),
     "default-item": Case(array(ONE), [[None]], []),
     "map": Case({"type": "object", "additionalProperties": INT}, [{"a": None, "b": 1}], [{"a": "1"}]),

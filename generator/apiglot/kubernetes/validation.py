@@ -112,6 +112,9 @@ def _result(value: Any, problems: Iterable[Problem], normalizer: Normalizer) -> 
 def _check(schema: Schema, value: Any, old: Any, path: Path) -> list[Problem]:
     """Return the problems of a normalized value and of everything in it."""
     if value is None and (schema.nullable or schema.built_in):
+        # The server matches null with no enum value, not even with a null in the list.
+        if not schema.built_in and any(facts.enum for facts in schema.layers):
+            return [Problem(path=path, keyword="enum", message="null is not allowed in a field with an enum")]
         return []
     if wrong_type := check_type(schema, value):
         problems = _below(path, [wrong_type])
