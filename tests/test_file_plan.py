@@ -269,10 +269,10 @@ def test_a_write_that_fails_halfway_leaves_the_old_file_whole(tmp_path: Path):
         import resource
         from pathlib import Path
         from apiglot.errors import OutputError
-        from apiglot.tree import apply, plan, read_tree, whole_folders
+        from apiglot.file_plan import apply_plan, own_directories, plan_files, read_tree
         resource.setrlimit(resource.RLIMIT_FSIZE, (1000, 1000))
         try:
-            apply(plan({"a": "x" * 100_000}, read_tree(Path()), whole_folders("")), Path())
+            apply_plan(plan_files({"a": "x" * 100_000}, read_tree(Path()), own_directories("")), Path())
         except OutputError as error:
             print(error)
     """
@@ -289,16 +289,17 @@ def test_a_killed_run_leaves_every_file_old_or_new_and_the_next_one_sweeps(tmp_p
     script = """
         import os, signal, sys
         from pathlib import Path
-        from apiglot.tree import apply, plan, read_tree, whole_folders
+        from apiglot.file_plan import apply_plan, own_directories, plan_files, read_tree
         renames = []
         def kill(event, args):
             if event == "os.rename":
                 renames.append(args)
                 if len(renames) == 10:
                     os.kill(os.getpid(), signal.SIGKILL)
-        found = plan({f"a{number}": "new" * 200_000 for number in range(20)}, read_tree(Path()), whole_folders(""))
+        files = {f"a{number}": "new" * 200_000 for number in range(20)}
+        found = plan_files(files, read_tree(Path()), own_directories(""))
         sys.addaudithook(kill)
-        apply(found, Path())
+        apply_plan(found, Path())
     """
     (tmp_path / ".a1.apiglot-tmp").write_text("what an earlier killed run left")
 
@@ -312,9 +313,9 @@ def test_a_second_run_is_refused_at_once_and_the_lock_leaves_nothing(tmp_path: P
     script = """
         from pathlib import Path
         from apiglot.errors import OutputError
-        from apiglot.tree import locked
+        from apiglot.locking import lock_project
         try:
-            with locked(Path()):
+            with lock_project(Path()):
                 print("in")
         except OutputError as error:
             print(error)
