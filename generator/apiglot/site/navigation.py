@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from html import escape
 
+import msgspec
+from mkdocs.plugins import get_plugin_logger
 from mkdocs.structure import StructureItem
 from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
@@ -12,8 +14,11 @@ from mkdocs.structure.toc import TableOfContents
 
 from apiglot.indexes.records import Indexes
 from apiglot.indexes.urls import REFERENCE
+from apiglot.model.suggestions import suggest_name
 from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.words import HOME, Translator
+
+_log = get_plugin_logger(__name__)
 
 
 def arrange_navigation(nav: Navigation, indexes: Indexes, translate: Translator) -> None:
@@ -54,7 +59,43 @@ def _arrange(
         position = indexes[path].position if path in indexes else len(indexes)
         return not is_first, not path.startswith(REFERENCE), position, "" if _is_index(item) else str(item.title)
 
-    return sorted(items, key=order)
+    return _group_into_sections(sorted(items, key=order), parent)
+
+
+def _group_into_sections(items: list[StructureItem], parent: Section | None) -> list[StructureItem]:
+    """Group a folder's items by the `nav_sections` in its index page's front matter. Unlisted items come last."""
+    index = items[0] if items else None
+    if not isinstance(index, Page) or not index.is_index or "nav_sections" not in index.meta:
+        return items
+    uri = index.file.src_uri
+    try:
+        layout = msgspec.convert(index.meta["nav_sections"], dict[str, list[str]])
+    except msgspec.ValidationError:
+        _log.warning("%s: nav_sections must map titles to lists of pages, such as `Basics: [install.md]`", uri)
+        return items
+    depth = uri.count("/")
+    # At the top level, the groups of the reference all have the name of their shared folder.
+    unlisted: dict[str, list[StructureItem]] = {}
+    for item in items[1:]:
+        unlisted.setdefault(_first_path(item).split("/")[depth], []).append(item)
+    known = tuple(unlisted)
+    sections = []
+    for title, entries in layout.items():
+        section = Section(escape(title), [])
+        section.parent = parent
+        for name in (entry.removeprefix("./").removesuffix("/") for entry in entries):
+            if name in unlisted:
+                section.children += unlisted.pop(name)
+            elif name in known:
+                _log.warning("%s: nav_sections lists %r twice; remove one", uri, name)
+            else:
+                hint = suggest_name(name, known) or "; list only the other pages and subfolders of this folder"
+                _log.warning("%s: unknown page %r in nav_sections%s", uri, name, hint)
+        for child in section.children:
+            child.parent = section
+        if section.children:
+            sections.append(section)
+    return [index, *sections, *(item for group in unlisted.values() for item in group)]
 
 
 def _is_index(item: StructureItem) -> bool:
