@@ -1,16 +1,20 @@
-"""The guides for translators say the same in each language, and name only what there is."""
+"""The manual is complete, has the same structure in each language, and matches the code."""
 
 from __future__ import annotations
 
+import json
 import re
 from pathlib import Path
 
 import pytest
+from apiglot.cli import main
 from apiglot.config import parse_config
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.glossary import COLUMNS
 from apiglot.i18n.grammar import MODIFIERS
 from apiglot.i18n.po import read_po
+from click.testing import CliRunner
+from mkdocs.utils.meta import get_data
 
 LOCALES = ("en", "uk", "ko")
 CODE = re.compile(r"```(\w+)[^\n]*\n(.*?)```", re.DOTALL)
@@ -34,12 +38,46 @@ def test_sections_are_the_same_in_each_language(root: Path, name: str):
     assert [english, english] == others
 
 
+@pytest.mark.parametrize("locale", LOCALES)
+def test_the_index_and_the_sidebar_list_every_guide(root: Path, locale: str):
+    body, meta = get_data(text(root, locale, "index"))
+    own, english = (
+        {path.stem for path in root.glob(f"docs/{each}/guides/*.md")} - {"index"} for each in (locale, "en")
+    )
+    sidebar = [name.removesuffix(".md") for names in meta["nav_sections"].values() for name in names]
+
+    assert sorted(sidebar) == sorted(own)
+    assert re.findall(r"\]\(([\w-]+)\.md\)", body) == sidebar
+    assert set(re.findall(r'href="../../en/guides/([\w-]+)/"', body)) == english - own
+
+
+@pytest.mark.slow
+def test_every_key_of_the_json_reports_is_documented(root: Path, tmp_path: Path):
+    def run(*arguments):
+        return CliRunner().invoke(main, ["--project", str(tmp_path), *arguments]).stdout
+
+    def list_keys(value, parent=""):
+        if isinstance(value, list):
+            return {key for item in value for key in list_keys(item)}
+        if not isinstance(value, dict):
+            return set()
+        own = set() if parent in {"summary", "domains", "kinds"} else set(value)
+        return own.union(*(list_keys(item, key) for key, item in value.items()))
+
+    (tmp_path / "apiglot.yml").write_text("locales: [en, de]\n")
+    run("import", str(root / "docs/en/guides/greenhouse.yaml"))
+    commands = ("check --format json", "stats --next 1 --format json", "explain greenhouse.spec.climate --output json")
+    keys = list_keys([json.loads(run(*command.split())) for command in commands])
+
+    assert {"advice", "msgctxt", "marks"} <= keys <= set(re.findall(r"`(\w+)`", text(root, "en", "json-reports")))
+
+
 def test_checks_are_real_and_the_same_in_each_language(root: Path):
     english, *others = (set(re.findall(r"`([a-z]+-[a-z]+)`", text(root, locale))) for locale in LOCALES)
     named = english - {"apiglot-format", "core-pod"}
 
     assert [english, english] == others
-    assert named <= CHECKS.keys()
+    assert named <= {check.name or id_ for id_, check in CHECKS.items()}
     assert len(named) > 15
 
 

@@ -1,4 +1,4 @@
-"""The tutorial does what it says: its commands run, its files are used, its outputs are what is printed."""
+"""Run the tutorial: its commands, its files and the outputs that it shows."""
 
 from __future__ import annotations
 
@@ -53,8 +53,8 @@ def test_links_lead_where_the_settings_say(page: str):
 
 
 def test_a_template_of_the_project_shapes_the_page_and_its_sentence_is_translated(project: Path, page: str):
-    assert "hand it to `kubectl apply -f`" in page
-    assert "hand it to `kubectl apply -f`" in (project / "locales" / "ui.pot").read_text(encoding="utf-8")
+    assert "apply it with `kubectl apply -f`" in page
+    assert "apply it with `kubectl apply -f`" in (project / "locales" / "ui.pot").read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize("locale", LOCALES[1:])
