@@ -11,6 +11,7 @@ from tests.browser.page_types import RESOURCE
 from tests.browser.test_accessibility import barriers
 from tests.sites import built
 
+PHONE = {"width": 360, "height": 760}
 AUDIENCE = "spec.tokenRequests[].audience"
 OWNER = "metadata.ownerReferences[].controller"
 """A field of a type that another page has."""
@@ -18,6 +19,10 @@ OWNER = "metadata.ownerReferences[].controller"
 
 def row(shown: Page, path: str) -> Locator:
     return shown.locator(f"[role=treeitem][data-path='{path}']")
+
+
+def click_name(shown: Page, path: str) -> None:
+    row(shown, path).locator(".term > a").click()
 
 
 def arrived(shown: Page, path: str) -> Locator:
@@ -43,9 +48,9 @@ def test_types_open_below_their_rows_whichever_page_has_them(opened: Opener):
     row(shown, "metadata.ownerReferences").wait_for()
     row(shown, "metadata.ownerReferences").locator("div").first.click(position={"x": 5, "y": 10})
     row(shown, OWNER).wait_for()
-    name = row(shown, OWNER).locator("a").first
+    type_link = row(shown, "metadata.ownerReferences").locator(".text").get_by_role("link", name="OwnerReference array")
 
-    assert "/meta-owner-reference-v1/#OwnerReference-controller" in name.evaluate("link => link.href")
+    assert "/meta-owner-reference-v1/#OwnerReference" in type_link.get_attribute("href")
     row(shown, "metadata").locator("div").first.click(position={"x": 5, "y": 10})
     assert 0 == row(shown, OWNER).count()
     assert [] == tab.troubles
@@ -53,12 +58,13 @@ def test_types_open_below_their_rows_whichever_page_has_them(opened: Opener):
 
 def test_a_row_shows_its_whole_text_in_place(opened: Opener):
     shown = opened().open(f"en/{RESOURCE}")
-    row(shown, "spec.fsGroupPolicy").locator(".says").click()
+    click_name(shown, "spec.fsGroupPolicy")
     text = row(shown, "spec.fsGroupPolicy").locator(".text")
 
     expect(text).to_contain_text("ReadWriteOnceWithFSType")
     assert text.locator("li").count()
-    row(shown, "spec.fsGroupPolicy").locator(".says").click()
+    assert shown.url.endswith(f"{RESOURCE}#path=spec.fsGroupPolicy")
+    click_name(shown, "spec.fsGroupPolicy")
     expect(text).to_have_count(0)
 
 
@@ -124,16 +130,48 @@ def test_letters_find_fields_at_any_depth(opened: Opener):
     row(shown, AUDIENCE).locator(".says").click()
 
     arrived(shown, AUDIENCE)
-    assert "" == shown.get_by_label("Filter fields").input_value()
+    shown.get_by_label("Filter fields").fill("")
+    expect(row(shown, AUDIENCE)).to_have_attribute("aria-level", "3")
+
+
+def test_back_and_the_language_switch_keep_the_filter_and_the_row_chosen_by_keyboard(opened: Opener):
+    shown = opened().open(f"en/{RESOURCE}")
+    shown.get_by_label("Fields to show").select_option("Required only")
+    shown.get_by_label("Filter fields").fill("audi")
+    expect(shown.locator(".fields output")).to_have_text("1")
+    shown.keyboard.press("ArrowDown")
+    assert shown.url.endswith(f"#path={AUDIENCE}&filter=audi&only=required")
+
+    shown.locator(".fields-path a").first.click()
+    arrived(shown, "spec")
+    shown.go_back()
+    arrived(shown, AUDIENCE)
+    shown.locator(".md-select button").focus()
+    shown.locator(".md-select__link[hreflang=ko]").press("Enter")
+    shown.wait_for_url("**/ko/**")
+
+    arrived(shown, AUDIENCE)
+    expect(shown.locator(".fields input")).to_have_value("audi")
+    expect(shown.locator(".fields select")).to_have_value("strong")
+
+
+def test_typing_finds_a_row_and_slash_opens_search(opened: Opener):
+    shown = opened().open(f"en/{RESOURCE}")
+    row(shown, "spec").focus()
+    shown.keyboard.type("sto")
+    arrived(shown, "spec.storageCapacity")
+    shown.keyboard.press("/")
+
+    expect(shown.locator(".md-search__input")).to_be_focused()
 
 
 def test_fields_are_filtered_by_their_marks(opened: Opener):
     shown = opened().open(f"en/{RESOURCE}")
-    shown.get_by_label("Which fields").select_option("Required only")
+    shown.get_by_label("Fields to show").select_option("Required only")
     row(shown, "metadata.ownerReferences[].uid").wait_for()
 
     assert shown.locator("[role=treeitem]").count() == shown.locator("[role=treeitem] .term > strong").count()
-    shown.get_by_label("Which fields").select_option("All fields")
+    shown.get_by_label("Fields to show").select_option("All fields")
     expect(row(shown, "spec.attachRequired")).to_be_visible()
 
 
@@ -174,15 +212,15 @@ def test_open_tree_has_no_barrier_on_a_phone(opened: Opener, locale: str, scheme
 
 
 @pytest.mark.parametrize("locale", ["en", "uk", "ko"])
-def test_a_row_on_a_phone_shows_a_mark_in_whole_or_not_at_all(opened: Opener, locale: str):
+def test_a_row_on_a_phone_shows_every_badge(opened: Opener, locale: str):
     shown = opened(viewport={"width": 360, "height": 760}).open(f"{locale}/{RESOURCE}#path={AUDIENCE}")
     arrived(shown, AUDIENCE)
     cut = shown.evaluate("""[...document.querySelectorAll("[role=treeitem] > div:first-child")].flatMap((line) => {
         const { right, bottom } = line.getBoundingClientRect()
-        return [...line.querySelectorAll(".term > *, .says")].filter((each) => {
+        return [...line.querySelectorAll(".term > *")].filter((each) => {
             const box = each.getBoundingClientRect()
-            const isSliver = each.clientWidth < Math.min(each.scrollWidth, 60)
-            return box.top < bottom && (box.right > right + 1 || box.bottom > bottom + 1 || isSliver)
+            const isClipped = each.clientWidth < each.scrollWidth
+            return !box.width || box.right > right + 1 || box.bottom > bottom + 1 || isClipped
         }).map((each) => each.textContent)
     })""")
 
@@ -227,5 +265,6 @@ def test_badges_are_those_of_the_path(data, once, browser):
 
         assert ["immutable"] == badges("core/pod-v1", "spec.containers[].env")
         assert [] == badges("apps/deployment-v1", "spec.template.spec.containers[].env")
+        expect(tab.page.locator(".path-note")).to_contain_text("is about Pod, not this path")
         assert ["immutable"] == badges("apps/deployment-v1", "spec.selector")
         tab.page.close()

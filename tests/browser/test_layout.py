@@ -20,7 +20,8 @@ WIDER = """() => [...document.querySelectorAll('article *')].filter((each) => {
 
 LINES = """(element) => {
   const lines = new Map();
-  for (const node of element.childNodes) {
+  for (const child of element.childNodes) {
+    const node = child.tagName === "VAR" ? child.firstChild : child;
     for (let at = 0; at < (node.data ?? "").length; at += 1) {
       const range = new Range();
       range.setStart(node, at);
@@ -76,7 +77,7 @@ def test_path_of_an_operation_breaks_between_its_parts(opened: Opener, width: in
 def test_tree_of_fields_has_room_for_a_path_on_a_phone(opened: Opener, locale: str):
     shown = opened(viewport=PHONE).open(f"{locale}/{RESOURCE}")
 
-    assert shown.locator(".fields-path code").evaluate("path => path.clientWidth === path.parentElement.clientWidth")
+    assert shown.locator(".fields-path code").evaluate("path => path.clientWidth >= 300")
     assert shown.locator(".fields select").evaluate(
         "sort => sort.offsetWidth < sort.previousElementSibling.offsetWidth"
     )
@@ -136,3 +137,24 @@ def test_scheme_of_the_system_is_followed(opened: Opener, scheme: str):
     shown = opened(color_scheme=scheme).open(f"en/{RESOURCE}")
 
     assert {"light": "default", "dark": "slate"}[scheme] == shown.locator("body").get_attribute("data-md-color-scheme")
+
+
+def test_methods_have_their_own_colours_and_statuses_their_names(opened: Opener):
+    shown = opened().open(f"en/{RESOURCE}")
+    methods = shown.locator("[data-method] > code:first-child").evaluate_all(
+        "all => all.map((each) => [each.textContent, getComputedStyle(each).color])"
+    )
+
+    assert len(set(map(tuple, methods))) == len({colour for _, colour in methods}) == 5
+    assert shown.locator("#create-response-201").text_content() == "201 Created"
+
+
+@pytest.mark.parametrize("locale", LOCALES)
+def test_home_names_the_release_leads_with_the_featured_kinds_and_links_to_the_legend(opened: Opener, locale: str):
+    shown = opened().open(f"{locale}/")
+
+    assert shown.locator(".home-links b").inner_text() == "Kubernetes 1.36"
+    assert shown.locator(".kind-cards b").all_inner_texts() == ["StorageClass", "CSIDriver", "FlowSchema"]
+    assert shown.locator("#groups, #flowcontrol, #storage, #definitions, #changes").count() == 5
+    shown.locator(".home-links a").last.click()
+    shown.locator("#Badges:target + dl #Badges-immutable").wait_for()

@@ -142,18 +142,15 @@ def test_text_that_is_said_elsewhere_is_a_link_there_without_script(opened: Open
     assert shown.url.endswith(f"en/{RESOURCE}#create-query-dryRun")
 
 
-@pytest.mark.parametrize(
-    ("locale", "more", "text"),
-    [("en", "More", "error response"), ("uk", "Докладніше", "відповіді з помилкою"), ("ko", "자세한 정보", "오류")],
-)
-def test_text_that_is_said_elsewhere_unfolds_in_place(opened: Opener, locale: str, more: str, text: str):
+@pytest.mark.parametrize(("locale", "text"), [("en", "error response"), ("uk", "відповіді з помилкою"), ("ko", "오류")])
+def test_repeated_parameter_expands_like_any_other(opened: Opener, locale: str, text: str):
     tab = opened()
     shown = tab.open(f"{locale}/{RESOURCE}")
-    _read(shown, more)
-    shown.locator(AGAIN).press("Enter")
+    details = shown.locator("[id='replace-query-dryRun'] + dd > details.more")
+    details.locator("summary").press("Enter")
+    expect(details).to_contain_text(text, use_inner_text=True)
     ids = shown.evaluate("[...document.querySelectorAll('[id]')].map((each) => each.id)")
 
-    assert text in shown.locator("[id='replace-query-dryRun'] + dd").inner_text()
     assert len(ids) == len(set(ids))
     assert shown.url.endswith(RESOURCE)
     assert [] == tab.troubles

@@ -125,7 +125,7 @@ def test_foot_leads_to_the_other_forms_of_a_page(opened: Opener):
     shown = tab.open(f"en/{RESOURCE}")
     links = shown.locator(".page-links a")
 
-    assert ["Printable view", "This page as Markdown", "State of translation"] == links.all_inner_texts()
+    assert ["Printable view", "View as Markdown", "Translation status"] == links.all_inner_texts()
     assert shown.locator(".page-links").bounding_box()["y"] > shown.locator("article h2").last.bounding_box()["y"]
     links.last.click()
     assert "en/coverage/" == tab.path

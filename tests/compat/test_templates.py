@@ -7,6 +7,7 @@ import shutil
 from pathlib import Path
 
 import pytest
+from apiglot.compat.template_strings import add_released_wordings
 from apiglot.document.nodes import Entry, OperationSection, ResponseRow, Section
 from apiglot.i18n.messages import extract_ui_messages
 from apiglot.i18n.po import read_po
@@ -84,6 +85,7 @@ def test_an_override_can_still_import_every_released_macro(release, name):
 @pytest.mark.parametrize("locale", ["uk", "ko"])
 def test_the_strings_of_released_templates_keep_their_built_in_translations(root, locale):
     catalog = read_po((root / f"locales/{locale}/LC_MESSAGES/ui.po").read_bytes(), "ui.po", "ui", locale)
+    catalog = add_released_wordings(catalog)
     messages = extract_ui_messages(
         (name, (RELEASED / release / name).read_text(encoding="utf-8")) for release, name in FILES
     )

@@ -120,7 +120,7 @@ def test_what_breaks_clients_comes_first_then_new_kinds_new_fields_and_the_rest(
     ]
     assert ["breaking", "None"] == [str(row.level) for row in found.groups[0].rows]
     assert ["x.org/v1 E"] == [str(g.title and g.title.text) for g in found.texts]
-    counts = ["Breaking: 1", "New kinds: 1", "New fields: 2", "Other changes: 1", "Changed texts: 1"]
+    counts = ["1 breaking change", "1 new kind", "2 new fields", "1 other change", "1 description change"]
     assert counts == list(map(str, found.counts))
 
 

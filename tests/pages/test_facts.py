@@ -43,7 +43,7 @@ def said(badges: BadgeOverrides | None = None, **stated: Any) -> list[str]:
         ("Maximum length: 63", {"max_length": 63}),
         ("Minimum number of items: 1", {"min_items": 1}),
         ("Maximum number of items: 8", {"max_items": 8}),
-        ("No item twice", {"unique_items": True}),
+        ("Unique items", {"unique_items": True}),
         ("Minimum number of keys: 1", {"min_properties": 1}),
         ("Maximum number of keys: 8", {"max_properties": 8}),
         ("Pattern: ^a|b$", {"pattern": "^a|b$"}),
@@ -57,11 +57,11 @@ def said(badges: BadgeOverrides | None = None, **stated: Any) -> list[str]:
         ),
         ("Also required: a, b", {"other_rules": (Json({"required": ["a", "b"]}),)}),
         ("No other fields are allowed", {"other_rules": (Json({"additionalProperties": False}),)}),
-        ("Never shown once it is set", {"other_rules": (Json({"writeOnly": True}),)}),
-        ("type says which", {"other_rules": (Json({"discriminator": "type"}),)}),
+        ("Write-only", {"other_rules": (Json({"writeOnly": True}),)}),
+        ("Type selected by type", {"other_rules": (Json({"discriminator": "type"}),)}),
         ("Example: x, 1", {"other_rules": (Json({"examples": {"a": {"value": "x"}, "b": {"value": 1}}}),)}),
         ("List type: atomic, replaced as a whole", {"list_type": "atomic"}),
-        ("List type: set, no value twice", {"list_type": "set"}),
+        ("List type: set, unique values", {"list_type": "set"}),
         ("List type: map, merged by the key a, b", {"list_type": "map", "list_map_keys": ("a", "b")}),
         ("List type: map", {"list_type": "map"}),
         ("Map type: atomic, replaced as a whole", {"map_type": "atomic"}),
@@ -75,11 +75,11 @@ def said(badges: BadgeOverrides | None = None, **stated: Any) -> list[str]:
         ("patch strategy: retainKeys", {"patch_strategy": "retainKeys"}),
         ("patch strategy: merge, retainKeys", {"patch_strategy": "merge,retainKeys"}),
         ("patch merge key: name", {"patch_merge_key": "name"}),
-        ("Unknown fields are kept", {"preserve_unknown_fields": True}),
+        ("Unknown fields are preserved", {"preserve_unknown_fields": True}),
         ("Holds a complete object with its own apiVersion, kind and metadata", {"embedded_resource": True}),
         ("At most one of a, b is set", {"unions": (Union(fields=(("a", "A"), ("b", "B"))),)}),
         (
-            "At most one of a, b is set; type says which",
+            "At most one of a, b is set, selected by type",
             {"unions": (Union(discriminator="type", fields=(("a", "A"), ("b", "B"))),)},
         ),
         (
@@ -96,7 +96,7 @@ def test_a_fact_is_said_in_words(expected: str, stated: dict[str, Any]):
 def test_a_discriminator_says_which_value_means_which_type():
     rule = {"propertyName": "type", "mapping": {"round": "#/components/schemas/io.example.Circle", "even": "Square"}}
 
-    assert ["type says which", "even is Square", "round is Circle"] == said(
+    assert ["Type selected by type", "even is Square", "round is Circle"] == said(
         other_rules=(Json({"discriminator": rule}),)
     )
 
@@ -122,7 +122,7 @@ def test_nothing_is_said_of_a_schema_that_states_nothing():
 
 
 def test_facts_stand_in_one_order():
-    expected = ["Default: 1", "Minimum: 0", "List type: set, no value twice", "Feature gate: Grow (alpha)"]
+    expected = ["Default: 1", "Minimum: 0", "List type: set, unique values", "Feature gate: Grow (alpha)"]
 
     assert expected == said(
         BadgeOverrides(feature_gate="Grow", stage="alpha"), list_type="set", minimum=0, default=Json(1)
@@ -170,7 +170,7 @@ def test_a_rule_says_how_it_is_reported():
     [found] = list_rules(Facts(validations=(rule,)), marked=True)
 
     assert "'no ' + self.a" == found.computed
-    assert ["Reason: FieldValueInvalid", "Reported at: .a", "Also checked when there is no earlier value"] == list(
+    assert ["Reason: FieldValueInvalid", "Reported at: .a", "Also checked when there is no previous value"] == list(
         map(str, found.facts)
     )
 

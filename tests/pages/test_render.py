@@ -187,8 +187,8 @@ def test_responses_that_give_the_same_stand_together():
     shown = page(tree(operations=(get,)))
 
     assert (
-        "Response: [200](#read-response-200){#read-response-200}, [201](#read-response-201){#read-response-201} · "
-        "[404](#read-response-404){#read-response-404}: No such tree.\n"
+        "- [200 OK](#read-response-200){#read-response-200}, [201 Created](#read-response-201){#read-response-201}\n"
+        "- [404 Not Found](#read-response-404){#read-response-404}: No such tree.\n"
     ) in shown
 
 
@@ -197,7 +197,8 @@ def test_operations_stand_in_a_table_and_those_to_avoid_in_a_fold():
     watch = operation("watch", "GET", f"{path}/watch", description="watch changes. deprecated: use list instead.")
     shown = page(tree(operations=(watch, operation("list", "GET", path, description="list objects of kind Tree"))))
 
-    assert f"| [List](#list) | `GET` `{path}` | `list` on `trees`; `watch` with `?watch=true` |\n\n" in shown
+    request = f"`GET` `{path}` {{ data-method=GET }}"
+    assert f"| [List](#list) | {request} | `list` on `trees`; `watch` with `?watch=true` |\n\n" in shown
     assert "list objects" not in shown
     assert '??? more avoided "Deprecated: Watch"\n\n    ### Watch {#watch}' in shown
 
@@ -267,3 +268,15 @@ def test_a_template_says_what_it_takes(path: Path):
 
     assert lines[0].startswith("{#-")
     assert lines[0].endswith("-#}")
+
+
+def test_deprecation_banner_repeats_the_paragraph_that_names_the_successor():
+    shown = page(
+        resource("Tree", definition("g.v1.Tree", description="A tree.\n\nIt grows.\n\nDeprecated: use a bush."))
+    )
+
+    assert '!!! warning "This version is deprecated."\n\n    Deprecated: use a bush.\n' in shown
+
+
+def test_go_import_is_collapsed():
+    assert '"More details"\n\n    Go import\n    :   `example.org/g`' in page(tree(go_import="example.org/g"))

@@ -146,7 +146,7 @@ def test_a_short_name_that_stands_twice_keeps_its_anchor_wherever_it_moves():
 def test_a_part_says_where_it_belongs():
     text = rendered(build_outline(api(tree(), common=(common(definition("m.Other")),)), max_page_size=LIGHT))
 
-    assert "The types that `spec.branches` of `Tree` leads to.\n{ .summary }" in text["reference/g/tree-v1/branches.md"]
+    assert "The types under `spec.branches` in `Tree`.\n{ .summary }" in text["reference/g/tree-v1/branches.md"]
     assert "This page belongs to [`Tree`](index.md)." in text["reference/g/tree-v1/branches.md"]
     assert "[`Branch`](branches.md#Branch){#Branch}" in text["reference/g/tree-v1/index.md"]
 

@@ -17,8 +17,8 @@ _MEANS = {
     ("nullable", "true"): "May be null",
     ("exclusiveMinimum", "true"): "Greater than",
     ("exclusiveMaximum", "true"): "Less than",
-    ("uniqueItems", "true"): "No item twice",
-    ("x-kubernetes-preserve-unknown-fields", "true"): "Unknown fields are kept",
+    ("uniqueItems", "true"): "Unique items",
+    ("x-kubernetes-preserve-unknown-fields", "true"): "Unknown fields are preserved",
     ("x-kubernetes-embedded-resource", "true"): "Holds a complete object",
 }
 _PROSE = {"description", "title", "head", "x-kubernetes-validations message"}

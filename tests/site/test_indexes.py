@@ -208,8 +208,9 @@ def test_home_page_and_sidebar_follow_the_order_of_groups(project):
     assert () == build(project)
 
     home = read(project, "")
-    assert ["Zeta", "Alpha"] == home.xpath("//article//h2/a[not(@class)]/text()")[:2]
-    assert ["Duck", "Goose", "Goose v1beta1"] == home.xpath("//h2[a='Zeta']/following-sibling::p[1]/a/text()")
+    kinds = home.xpath("//*[@class='kind-cards']/a/@href")
+    assert ["reference/zeta/duck-v1/", f"{URL}/"] == kinds[:2]
+    assert kinds[2].startswith("reference/alpha/")
     sidebar = home.find_class("md-nav--primary")[0].text_content()
     assert sidebar.index("Zeta") < sidebar.index("Alpha")
 

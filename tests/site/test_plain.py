@@ -23,7 +23,7 @@ SHARED = ("limit-c3", "pretty-b2")
 LONG = "It is said under each operation. Whoever reads it there a second time knows it already, and a link is enough."
 ADDRESS = "https://git.example/orchard"
 ADDED = re.compile(
-    rf' <a lang="\w+" href="{ADDRESS}[^>]*>.*?</a>|\n?<p class="(?:page-links|notice)">.*?</p>\n?'
+    rf' <a lang="\w+" href="{ADDRESS}[^>]*>.*?</a>|\n?<p class="(?:page-links|notice|shortcuts)">.*?</p>\n?'
     r'|<section class="fields".*?</section>\n?',
     re.DOTALL,
 )

@@ -56,6 +56,7 @@ LAYOUT = [
     "ReferencePage.discovery",
     "ReferencePage.changes",
     "ReferencePage.tags",
+    "ReferencePage.featured",
 ]
 """Attributes that control links and presentation."""
 RESTATED = [
@@ -71,6 +72,7 @@ RESTATED = [
     "KindRow.blocks",
     "KindRow.versions",
     "GroupRow.group",
+    "ReferencePage.release",
     "back",
     "moved",
     "TextGroup.title",
@@ -171,6 +173,8 @@ def test_every_fact_is_on_its_page(document, form, split):
         shared = tuple(document.details(node) for node in walk(page) if getattr(node, "partial", ""))
         # Exports mark a required field with an asterisk, as kubernetes.io does.
         text = to_html(pages[page.src_uri], form).text_content().replace("*", "required")
+        if form == "hugo":  # It shows the import statement itself.
+            text = text.replace('import "', 'Go import "')
         assert [] == missing((page, shared), text), page.src_uri
 
 

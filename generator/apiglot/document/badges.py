@@ -24,6 +24,7 @@ VERSION_LABELS = FIELD_LABELS | {"deprecated": phrases.DEPRECATED_VERSION}
 
 _IN_KIND = {"default": phrases.DEFAULT_IN, "immutable": phrases.IMMUTABLE_IN, "read-only": phrases.READ_ONLY_IN}
 _OUTSIDE_TEMPLATES = {"immutable": phrases.IMMUTABLE_OUTSIDE, "read-only": phrases.READ_ONLY_OUTSIDE}
+_ELSEWHERE = {"default": phrases.DEFAULT_ELSEWHERE, "immutable": phrases.UPDATES_ELSEWHERE}
 _WARNINGS = frozenset({"deprecated", "alpha", "beta"})
 _GATES = {"alpha": phrases.FEATURE_GATE_ALPHA, "beta": phrases.FEATURE_GATE_BETA}
 
@@ -56,6 +57,18 @@ def label_badges(resolved: Iterable[ResolvedBadge], labels: Mapping[str, Phrase]
         for each in resolved
         if each.name != "feature-gate" and not is_schema_default(each)
     )
+
+
+def explain_missing_badges(general: Iterable[ResolvedBadge], at_path: Iterable[ResolvedBadge]) -> Iterator[Phrase]:
+    """Yield a note for each statement of a shared description that does not hold at a path."""
+    present = {each.name for each in at_path}
+    for badge in general:
+        if badge.name in present or badge.origin != "inferred":
+            continue
+        if badge.only_in and badge.name in _ELSEWHERE:
+            yield _ELSEWHERE[badge.name].filled(kind=badge.only_in)
+        elif badge.outside_templates and badge.name == "immutable":
+            yield phrases.UPDATES_OUTSIDE
 
 
 def is_schema_default(badge: ResolvedBadge) -> bool:

@@ -19,6 +19,9 @@ from apiglot.document.nodes import (
     Value,
     VersionLink,
 )
+from apiglot.document.texts import first_sentence
+from apiglot.text.blocks import Block, Paragraph
+from apiglot.text.inference import infer_status
 
 
 def add_header(page: Page) -> Page:
@@ -40,7 +43,15 @@ def _list_notices(page: ResourcePage) -> Iterator[Notice]:
         )
     if page.deprecated or preferred:
         title = phrases.VERSION_IS_DEPRECATED if page.deprecated else phrases.VERSION_IS_NOT_PREFERRED
-        yield Notice(title=title, warning=page.deprecated, blocks=page.deprecation_warning, see_also=preferred)
+        yield Notice(title=title, warning=page.deprecated, blocks=_explain_deprecation(page), see_also=preferred)
+
+
+def _explain_deprecation(page: ResourcePage) -> tuple[Block, ...]:
+    """Return the warning, or else the paragraph of the description that deprecates the kind and names its successor."""
+    if page.deprecation_warning or not page.deprecated:
+        return page.deprecation_warning
+    paragraphs = (each for each in page.blocks if isinstance(each, Paragraph) and each != first_sentence(page.blocks))
+    return tuple(each for each in paragraphs if infer_status(each.text).deprecated)[:1]
 
 
 def _list_properties(page: Page) -> Iterator[Property]:

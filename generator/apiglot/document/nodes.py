@@ -402,6 +402,8 @@ class PathFacts(Record, frozen=True, kw_only=True):
     badges: tuple[Badge, ...]
     constraints: tuple[Phrase, ...]
     default_json: str = ""
+    notes: tuple[Phrase, ...] = ()
+    """The statements of the field's description that do not hold at this path."""
 
 
 class ResourcePage(Page, frozen=True, kw_only=True):

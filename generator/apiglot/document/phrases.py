@@ -176,6 +176,10 @@ READ_ONLY_IN = N_("read-only in {kind}")
 # Translators: a badge that does not hold inside a template, such as the pod template of a Deployment
 IMMUTABLE_OUTSIDE = N_("immutable outside templates")
 READ_ONLY_OUTSIDE = N_("read-only outside templates")
+# Translators: follows a description that several kinds share; {kind} is one of them, such as Pod
+UPDATES_ELSEWHERE = N_("The restriction on updates in this description is about {kind}, not this path.")
+UPDATES_OUTSIDE = N_("The restriction on updates in this description is not about templates such as this one.")
+DEFAULT_ELSEWHERE = N_("The default in this description is about {kind}, not this path.")
 # Translators: a permission, such as "get on pods/log"
 RBAC_RULE = N_("{verbs} on {resource}")
 RBAC_RULE_WATCHABLE = N_("{verbs} on {resource}; `watch` with `?watch=true`")

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.back_references import find_back_references
+from apiglot.document.badges import explain_missing_badges
 from apiglot.document.constraints import (
     fixed_values,
 )
@@ -86,6 +87,7 @@ class TypeSections:
                 badges=details.badges,
                 constraints=details.constraints,
                 default_json=details.default_json,
+                notes=tuple(explain_missing_badges(self._badges.for_field(field, owner), badges)),
             )
 
     def _find_fields(self, names: list[str], path: tuple[str, ...]) -> Iterator[tuple[Field, Definition]]:

@@ -54,6 +54,9 @@ def build_field_tree(page: Page, locale: Locale) -> FieldTree | None:
         anchor=page.sections[0].anchor,
         rows=tuple(rows),
         path_badges={path: format_badges(badges, locale) for path, badges in path_badges.items()},
+        path_notes={
+            ".".join(each.path): " ".join(map(locale.phrase, each.notes)) for each in page.path_facts if each.notes
+        },
         kind=page.title,
         example=_build_example(page.example, locale) if page.example else None,
     )

@@ -96,6 +96,8 @@ class FieldTree(Record, frozen=True, kw_only=True):
     rows: tuple[TreeRow, ...]
     path_badges: dict[str, str]
     """Badges as HTML, for the dotted paths at which they differ from those in fields.json."""
+    path_notes: dict[str, str] = msgspec.field(default_factory=dict)
+    """Text that qualifies a shared description, by dotted path."""
     kind: str = ""
     example: TreeExample | None = None
 

@@ -44,6 +44,7 @@ def render_field_tree(
         title=title,
         attributes=attributes or {},
         path_badges=msgspec.json.encode(tree.path_badges).decode() if tree.path_badges else "",
+        path_notes=msgspec.json.encode(tree.path_notes).decode() if tree.path_notes else "",
         **variables,
     )
 

@@ -25,6 +25,7 @@ N_ = str
 """Marks a string for extraction."""
 
 HOME = N_("Home")
+API_REFERENCE = N_("API reference")
 GUIDES = N_("Guides")
 
 PAGE_COVERAGE = N_("This page is {share}% translated. The rest is marked and shown in English.")
@@ -89,6 +90,14 @@ def language_name(locale: str) -> str:
     except (ValueError, babel.UnknownLocaleError):
         name = None
     return name[:1].upper() + name[1:] if name else locale
+
+
+def text_direction(locale: str) -> str:
+    """Return `rtl` or `ltr`. The theme knows the direction only of the languages that it is translated into."""
+    try:
+        return babel.Locale.parse(language_tag(locale), sep="-").text_direction
+    except (ValueError, babel.UnknownLocaleError):
+        return "ltr"
 
 
 def language_tag(locale: str) -> str:

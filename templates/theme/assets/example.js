@@ -1,7 +1,9 @@
 // Shows the field that is selected in the tree as a YAML fragment, and highlights it in the example.
 // fields.js defines the nodes and sends `apiglot:select`.
+"use strict";
 {
   const MAX_REQUIRED_DEPTH = 4;
+  const SMALL_OBJECT = 6;
 
   const span = (className, textContent) => Object.assign(document.createElement("span"), { className, textContent });
   const plainPath = (node) => node.path.replace(/\[\]|\{\}/g, "");
@@ -29,14 +31,22 @@
     return node.itemType === "object" ? span("", "{}") : span("placeholder", `<${node.itemType.replace(/ \(.*?\)/g, "")}>`);
   }
 
-  /** Returns the value of a field. An object has the fields that are required or in the example. */
+  /** Returns the stable fields that have no fields of their own. */
+  async function listSimpleFields(nodes) {
+    const children = await Promise.all(nodes.map(loadChildren));
+    return nodes.filter((node, index) => !children[index].length && !node.badges.some((badge) => badge.matches(".warn")));
+  }
+
+  /** Returns the value of a field. An object has the fields that are required or in the example, or else its simple ones. */
   async function formatValue(node, samples, depth = 0) {
     const children = await loadChildren(node);
     const prefix = `${plainPath(node)}.`;
     const below = [...samples.keys()].filter((path) => path.startsWith(prefix)).map((path) => `${path.slice(prefix.length)}.`);
     if (!children.length) return formatScalar(node, samples);
     const isShown = (child) => below.some((path) => path.startsWith(`${child.name}.`)) || (depth < MAX_REQUIRED_DEPTH && isRequired(child));
-    const fields = children.filter(isShown).map(async (child) => formatField(child, await formatValue(child, samples, depth + 1)));
+    const shown = children.filter(isShown);
+    if (!shown.length && !depth && children.length <= SMALL_OBJECT) shown.push(...(await listSimpleFields(children)));
+    const fields = shown.map(async (child) => formatField(child, await formatValue(child, samples, depth + 1)));
     return fields.length ? (await Promise.all(fields)).flat() : span("", "{}");
   }
 

@@ -87,6 +87,7 @@
   const readNodes = (box, items) => {
     const entries = (json) => Object.entries(JSON.parse(json ?? "{}"));
     const pathBadges = new Map(entries(box.dataset.pathBadges));
+    const pathNotes = new Map(entries(box.dataset.pathNotes));
     const inline = new Map(entries(box.dataset.fields).map(([url, rows]) => [new URL(url, location.href).href, rows]));
     const types = new Map();
     const fieldsOf = async (url) => {
@@ -96,7 +97,7 @@
       return types.get(url);
     };
     const createNode = (field, parent, path = `${parent.path}${parent.shapes.join("")}.${field.name}`) => {
-      const node = { ...field, parent, path, ancestors: parent ? [...parent.ancestors, parent] : [] };
+      const node = { ...field, parent, path, note: pathNotes.get(plain(path)), ancestors: parent ? [...parent.ancestors, parent] : [] };
       if (pathBadges.has(plain(path))) {
         const { children } = Object.assign(element("span"), { innerHTML: pathBadges.get(plain(path)) });
         node.badges = [...field.badges.filter((badge) => badge.matches("strong, .draft")), ...children];
@@ -228,9 +229,10 @@
     };
     const explain = async (item) => {
       if (textOf(item)) return;
-      const { url, summary, typeParts } = item.node;
+      const { url, summary, note, typeParts } = item.node;
       const preview = element("p", "", summary);
       const text = item.appendChild(element("div", "text", preview));
+      if (note) text.append(element("p", "path-note", note));
       if (typeParts.some((part) => part.href)) {
         text.append(element("p", "facts", box.dataset.typeLabel ?? "", " ", ...typeParts.map((part) => part.cloneNode(true))));
       }

@@ -1,0 +1,191 @@
+"""The example beside the tree, the YAML of a selected field, the filter's order, and right-to-left pages."""
+
+import json
+import shutil
+
+import pytest
+import yaml
+from playwright.sync_api import expect
+
+from tests.browser.chromium import serving
+from tests.browser.test_accessibility import barriers
+from tests.browser.test_fields import PHONE, arrived, click_name, row
+from tests.security.hostile import done
+from tests.site.test_indexes import crd
+
+PAGE = "reference/farm/goose-v1/"
+WIDE = {"width": 1600, "height": 900}
+TEXT = {"type": "string"}
+
+
+def obj(description="", required=(), **properties):
+    return {"type": "object", "description": description, "required": list(required), "properties": properties}
+
+
+SPEC = obj(
+    "The desired state.",
+    nests={"type": "array", "items": obj(required=["name"], name=TEXT, eggs=obj(limit={"type": "integer"}))},
+    ponds={"type": "object", "additionalProperties": obj(depth={"type": "integer"})},
+    grid={"type": "array", "items": {"type": "array", "items": TEXT}},
+    flight=obj("This is an alpha field.", limit=TEXT),
+    cage=obj("Deprecated: use nests.", limit=TEXT),
+    limitless={"type": "boolean"},
+    **{"on": {"type": "boolean"}, "a.b/c&d": TEXT},
+)
+EXAMPLE = """\
+apiVersion: farm.example.com/v1
+kind: Goose
+metadata:
+  name: grey
+spec:
+  nests:
+    - name: reeds
+  ponds:
+    north.example.com:
+      depth: 3
+"""
+
+
+@pytest.fixture(scope="module")
+def farm(tmp_path_factory, root):
+    """A site whose Ukrainian locale overrides the theme with the templates of 0.1."""
+    folder = tmp_path_factory.mktemp("farm") / "project"
+    done("init", folder, "--locales", "en,ar,uk")
+    document = crd("farm", "Goose", "geese", "v1")
+    document["spec"]["versions"][0] |= {
+        "deprecated": True,
+        "deprecationWarning": "Use Swan.",
+        "schema": {"openAPIV3Schema": obj("A bird.", spec=SPEC)},
+    }
+    (folder / "crd.json").write_text(json.dumps(document))
+    (folder / "goose.yaml").write_text(EXAMPLE)
+    shutil.copytree(root / "tests/browser/released_theme", folder / "theme")
+    with (folder / "apiglot.yml").open("a") as settings:
+        settings.write("examples: [goose.yaml]\n")
+    (folder / "mkdocs.uk.yml").write_text(
+        "INHERIT: mkdocs.yml\nsite_name: Farm\ndocs_dir: docs/uk\nsite_dir: site/uk\ntheme: {custom_dir: theme}\n"
+    )
+    done("--project", folder, "import", folder / "crd.json")
+    done("--project", folder, "build", "--strict")
+    with serving(folder / "site") as address:
+        yield address
+
+
+@pytest.fixture
+def tab(tabs, farm):
+    with tabs.lent(farm, viewport=WIDE, permissions=["clipboard-read", "clipboard-write"]) as lent:
+        yield lent
+        assert lent.troubles == []
+
+
+def copy(page, panel):
+    page.locator(f"{panel} button").click()
+    expect(page.locator(f"{panel} .copied")).to_have_text("Copied")
+    return yaml.safe_load(page.evaluate("navigator.clipboard.readText()"))
+
+
+def test_first_screen_has_summary_warning_spec_and_example(tab):
+    page = tab.open(f"en/{PAGE}")
+
+    for part in (".summary", ".admonition.warning", "[data-path=spec]", ".fields-example"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=1)
+    assert copy(page, ".fields-example") == yaml.safe_load(EXAMPLE)
+
+
+@pytest.mark.parametrize(
+    ("key", "path"), [("nests", "spec.nests"), ("north.example.com", "spec.ponds"), ("depth", "spec.ponds{}.depth")]
+)
+def test_key_of_the_example_opens_its_field(tab, key, path):
+    page = tab.open(f"en/{PAGE}")
+    page.locator(".fields-example").get_by_role("link", name=key).click()
+
+    expect(arrived(page, path)).to_be_in_viewport()
+
+
+@pytest.mark.parametrize(
+    ("path", "spec"),
+    [
+        ("nests[0].eggs.limit", {"nests": [{"name": "reeds", "eggs": {"limit": "<integer>"}}]}),
+        ("nests", {"nests": [{"name": "reeds"}]}),
+        ("ponds.depth", {"ponds": {"<key>": {"depth": "<integer>"}}}),
+        ("grid", {"grid": [["<string>"]]}),
+        ("flight", {"flight": {"limit": "<string>"}}),
+        ("on", {"on": "<boolean>"}),
+        ("a.b/c%26d", {"a.b/c&d": "<string>"}),
+    ],
+)
+def test_selected_field_is_copied_at_its_nesting(tab, path, spec):
+    page = tab.open(f"en/{PAGE}#path=spec.{path}")
+
+    expect(page.locator(".fields-fragment")).to_be_in_viewport()
+    assert copy(page, ".fields-fragment") == {"spec": spec}
+
+
+def test_phone_has_the_example_one_tap_away_and_the_fragment_in_the_row(tab):
+    tab.page.set_viewport_size(PHONE)
+    page = tab.open(f"en/{PAGE}")
+    expect(page.locator("[data-example]")).to_be_in_viewport()
+    page.locator("[data-example]").click()
+    expect(page.locator(".fields-example")).to_be_in_viewport(ratio=1)
+
+    click_name(page, "spec.grid")
+    expect(row(page, "spec.grid").locator(".fields-fragment")).to_contain_text("grid:")
+
+
+def test_filter_marks_alpha_and_deprecated_paths_and_ranks_them_last(tab):
+    page = tab.open(f"en/{PAGE}#filter=limit")
+
+    expect(page.locator(".found .term")).to_have_text(
+        [
+            "spec.nests[].eggs.limit integer",
+            "spec.limitless boolean",
+            "spec.cage.limit string cage: deprecated",
+            "spec.flight.limit string flight: alpha",
+        ]
+    )
+    assert barriers(page, ".fields") == []
+    page.get_by_label("Filter fields").fill("nest limit")
+    expect(page.locator(".found .term > a")).to_have_text(["spec.nests[].eggs.limit"])
+    page.get_by_label("Filter fields").fill("swan")
+    expect(page.get_by_text("No matching fields.")).to_be_visible()
+
+
+def test_filter_disables_a_choice_that_matches_nothing(tab):
+    page = tab.open(f"en/{PAGE}")
+    page.get_by_label("Fields to show").focus()
+
+    expect(page.locator("option[disabled]")).to_have_text(["New only"])
+
+
+def test_failed_download_is_reported_and_retried(tab):
+    page = tab.open(f"en/{PAGE}")
+    page.route("**/fields.json", lambda route: route.abort())
+    click_name(page, "spec.nests")
+    expect(row(page, "spec.nests")).to_contain_text("could not be loaded")
+
+    page.unroute_all()
+    page.keyboard.press("ArrowRight")
+    expect(row(page, "spec.nests[].name")).to_be_visible()
+    tab.troubles[:] = [each for each in tab.troubles if "ERR_FAILED" not in each]
+
+
+def test_right_to_left_page_mirrors_the_tree_but_not_code_or_english(tab):
+    page = tab.open(f"ar/{PAGE}")
+    parent, child = (row(page, path).locator(".term > a").bounding_box() for path in ("spec", "spec.nests"))
+    directions = page.locator("article :is(code, pre, [lang=en]:not(li))").evaluate_all(
+        "all => all.map((each) => getComputedStyle(each).direction)"
+    )
+
+    assert child["x"] + child["width"] < parent["x"] + parent["width"] - 10
+    assert set(directions) == {"ltr"}
+    row(page, "spec.nests").press("ArrowLeft")
+    expect(row(page, "spec.nests[].name")).to_be_visible()
+
+
+def test_released_theme_overrides_keep_their_tree_styles_and_translations(tab):
+    page = tab.open(f"uk/{PAGE}#path=spec.nests.name")
+
+    expect(arrived(page, "spec.nests[].name")).to_have_css("list-style-type", "none")
+    expect(page.get_by_label("Дерево полів")).to_be_visible()
+    page.get_by_role("button", name="Копіювати шлях").click()
+    assert page.evaluate("navigator.clipboard.readText()") == "spec.nests[].name"
