@@ -22,7 +22,7 @@ def uses(of: str, *resources: object, label: str = "Appears in:", **stated: obje
 
 
 def kinds(of: str, *resources: object, **stated: object) -> list[str]:
-    return uses(of, *resources, label="In kinds:", **stated)
+    return uses(of, *resources, label="Used in:", **stated)
 
 
 def test_a_type_names_the_types_that_have_it_as_a_field():

@@ -24,13 +24,13 @@ def links(html):
 
 def test_coverage_follows_the_summary_with_a_link_to_the_rest():
     assert (
-        f'{SUMMARY}\n<p class="notice">TRANSLATED: 50% OF THIS PAGE. THE REST IS SHOWN IN ENGLISH, WITH A MARK. '
+        f'{SUMMARY}\n<p class="notice">THIS PAGE IS 50% TRANSLATED. THE REST IS MARKED AND SHOWN IN ENGLISH. '
         '<a href="https://e.org/rest">TRANSLATE THE REST</a></p><h2>X</h2>'
     ) == annotate(f"{SUMMARY}<h2>X</h2>")
 
 
 def test_coverage_follows_the_title_if_there_is_no_summary():
-    assert annotate("<p>Text.</p>").startswith('\n<p class="notice">TRANSLATED: 50%')
+    assert annotate("<p>Text.</p>").startswith('\n<p class="notice">THIS PAGE IS 50%')
 
 
 def test_nothing_is_linked_without_a_url_and_message_ids_are_removed():
@@ -97,5 +97,5 @@ def test_suggestion_and_url_are_escaped():
     suggestions = {"1": MessageLink(suggestion="Одне `a` <b>.")}
     html = annotate('<p data-message="1">One.</p>', links=suggestions, url='https://e.org/?a=1&b="')
 
-    assert '<p>One. <span class="proposal" lang="uk"><b>TO CONFIRM</b> Одне <code>a</code> &lt;b&gt;.</span>' in html
+    assert '<p>One. <span class="proposal" lang="uk"><b>NEEDS REVIEW</b> Одне <code>a</code> &lt;b&gt;.</span>' in html
     assert 'href="https://e.org/?a=1&amp;b=&quot;"' in html
