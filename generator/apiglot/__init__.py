@@ -57,7 +57,7 @@ _MODULES = {
     "BuildReport": "site.records",
     "Finding": "i18n.checks.finding",
     "Output": "config",
-    "Plan": "tree",
+    "Plan": "file_plan",
     "Project": "project",
     "Report": "changes.report",
 }
