@@ -354,7 +354,7 @@ def test_lock_of_a_killed_run_is_no_obstacle(project: Path):
         [
             sys.executable,
             "-c",
-            "import sys, time\nfrom pathlib import Path\nfrom apiglot.tree import locked\nwith locked(Path(sys.argv[1])):\n    print('held', flush=True)\n    time.sleep(60)",
+            "import sys, time\nfrom pathlib import Path\nfrom apiglot.locking import lock_project\nwith lock_project(Path(sys.argv[1])):\n    print('held', flush=True)\n    time.sleep(60)",
             str(project),
         ],
         stdout=subprocess.PIPE,
