@@ -61,6 +61,14 @@ check: setup ## check formatting, lint, types, import layers and generated files
 		echo "== $$each"; $(BIN)/$$each || failed="$$failed, $$each"; done; \
 		test -z "$$failed" || { echo "Failed: $${failed#, }" >&2; exit 1; }
 
+.PHONY: lint-js
+lint-js: build/eslint/.ready ## lint the theme's JavaScript; needs Node.js 20
+	@build/eslint/node_modules/.bin/eslint templates
+
+build/eslint/.ready:
+	@npm install --prefix $(@D) --no-audit --no-fund --silent eslint@9.39.5 @eslint/js@9.39.5 globals@14.0.0
+	@touch $@
+
 docs: setup ## regenerate the manual's reference pages, and the sample project's catalogs and pages
 	@$(BIN)/python -m tools.reference_pages
 	@$(BIN)/apiglot update
