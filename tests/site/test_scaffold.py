@@ -36,7 +36,7 @@ def test_home_page_is_in_the_language_of_the_locale():
     files = dict(project_files(NewProject(locales=("en", "uk", "ko"))))
 
     assert "groups: true" in files["docs/en/index.md"]
-    assert "Every group of the API, with its kinds." in files["docs/en/index.md"]
+    assert "All API groups and their kinds." in files["docs/en/index.md"]
     assert "Усі групи API" in files["docs/uk/index.md"]
 
 

@@ -13,7 +13,7 @@ from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
 from apiglot.site.coverage import find_hidden_locales
 from apiglot.site.fields import STYLES
-from apiglot.site.words import Translator, language_name, language_tag
+from apiglot.site.words import Translator, language_name, language_tag, text_direction
 
 _EXTENSIONS: dict[str, dict[str, Any]] = {
     "admonition": {},
@@ -53,6 +53,8 @@ def configure_theme(config: MkDocsConfig, project: Path, locale: str, translate:
     hidden = {f"/{each}/" for each in find_hidden_locales(project) - {locale}}
     languages = list_languages(project, config.extra.get("alternate"))
     config.extra["alternate"] = [each for each in languages if each.get("link") not in hidden]
+    if text_direction(locale) == "rtl" and not config.theme.get("direction"):
+        config.theme["direction"] = "rtl"
     palettes = config.theme.get("palette")
     for palette in palettes if isinstance(palettes, list) else ():
         if toggle := palette.get("toggle"):
