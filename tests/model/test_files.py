@@ -101,7 +101,10 @@ def test_what_a_person_adds_in_any_order_is_sorted():
 
 
 def test_the_same_bytes_come_out_whatever_the_hash_seed(tmp_path: Path):
-    script = "from apiglot.model.files import dump_model; from tests.model.apis import small_api; print(dump_model(small_api()))"
+    script = (
+        "from apiglot.model.files import dump_model; "
+        "from tests.model.apis import small_api; print(dump_model(small_api()))"
+    )
     outputs = {
         subprocess.run(
             [sys.executable, "-c", script],
