@@ -63,7 +63,8 @@ def render_coverage_page(progress: Progress, translate: Translator) -> str:
     title, summary = translate(words.COVERAGE), translate(words.COVERAGE_SUMMARY)
     parts = (
         markdown.front_matter({"title": title, "description": summary}),
-        markdown.heading(title, 1),
+        # The English title was reworded; links to its released anchor keep working.
+        markdown.heading(title, 1, "state-of-translation" if title == str(words.COVERAGE) else ""),
         f"{markdown.inline(summary)}\n{markdown.attr(classes=('summary',))}",
         markdown.heading(translate(words.BY_LOCALE), 2, "locales"),
         _render_totals(progress.stats, translate),
