@@ -11,6 +11,8 @@ WORKERS ?= auto
 ARGS ?=
 
 NEW_ENOUGH = "$(PYTHON)" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null
+LOCK = $(TOOLS)/bin/uv pip compile pyproject.toml --universal --python-version 3.11 --generate-hashes \
+	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --quiet
 PIP = -m pip --disable-pip-version-check --quiet
 # A file of tests as a whole to a worker, for what its tests share; tests/conftest.py says which file is first.
 PYTEST = $(BIN)/python -m pytest --numprocesses $(WORKERS) --dist loadfile --no-loadscope-reorder
@@ -24,20 +26,20 @@ help: ## print this list
 	@echo
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' Makefile
 
-setup: $(VENV)/.ready ## create .venv with the locked dependencies and this project; done again only when they change
+setup: $(VENV)/.ready ## install the development tools into .venv; site, serve and wheel do not need them
 
-site: setup ## build the site of this repository in every language, into site/
+site: $(VENV)/.runtime ## build the site of this repository in every language, into site/
 	@$(BIN)/apiglot build $(ARGS)
 	@echo
 	@echo "The site is in site/, one folder a language; site/index.html opens from disk, too, but the search needs a server."
 	@echo "Look at it with 'make serve' (it follows your edits), or as it is with"
 	@echo "  $(BIN)/python -m http.server --bind 127.0.0.1 --directory site 8000    and http://127.0.0.1:8000/"
 
-serve: setup ## show the site in a browser and follow edits of catalogs, model and templates
+serve: $(VENV)/.runtime ## show the site in a browser and follow edits of catalogs, model and templates
 	@$(BIN)/apiglot serve $(ARGS)
 
-# The tests start many processes, which should share compiled files.
-test test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
+# These start many processes, which should share compiled files.
+site serve check docs test test-extended test-all bench: export PYTHONDONTWRITEBYTECODE :=
 
 test: setup ## run the tests that need only Python; select some with ARGS="tests/i18n -k merge"
 	@$(PYTEST) -m "not extended" $(ARGS)
@@ -86,12 +88,13 @@ canary: setup $(TOOLS)/.ready ## build with the newest Zensical, too, and say wh
 	@echo "Zensical $$($(TOOLS)/bin/zensical --version)"
 	@$(BIN)/python -m bench.canary $(TOOLS)/bin/zensical $(ARGS)
 
-wheel: setup ## build the wheel into dist/
+wheel: $(VENV)/.runtime ## build the wheel into dist/
 	@$(BIN)/python -m hatchling build -t wheel -d dist
 
-lock: $(TOOLS)/.ready ## write requirements.lock from pyproject.toml; newer releases too: make lock ARGS=--upgrade
-	@$(TOOLS)/bin/uv pip compile pyproject.toml --group dev --universal --python-version 3.11 \
-		--generate-hashes --no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --quiet --output-file requirements.lock $(ARGS)
+# The runtime lock is a subset of the full one, plus hatchling to install this project.
+lock: $(TOOLS)/.ready ## write both lock files from pyproject.toml; upgrade with ARGS=--upgrade
+	@$(LOCK) --group dev --output-file requirements.lock $(ARGS)
+	@echo hatchling | $(LOCK) - --constraint requirements.lock --no-annotate --output-file requirements-runtime.lock
 
 audit: $(TOOLS)/.ready ## look the locked dependencies up in the list of known vulnerabilities
 	@$(TOOLS)/bin/pip-audit --requirement requirements.lock --require-hashes --disable-pip --strict --progress-spinner off $(ARGS)
@@ -99,19 +102,24 @@ audit: $(TOOLS)/.ready ## look the locked dependencies up in the list of known v
 clean: ## remove the environment, the site and every cache
 	rm -rf $(VENV) build dist site .apiglot .mypy_cache .pytest_cache .ruff_cache .hypothesis .import_linter_cache
 
-$(VENV)/.ready: $(VENV)/.locked pyproject.toml
+$(VENV)/.ready: requirements.lock | $(VENV)/.runtime
+	@echo "Installing the development tools into $(VENV) (the first time takes a few minutes) ..."
+	@$(BIN)/python $(PIP) install --require-hashes --requirement requirements.lock
+	@touch $@
+
+$(VENV)/.runtime: $(VENV)/.locked pyproject.toml
 	@$(BIN)/python $(PIP) install --no-deps --no-build-isolation --editable .
 	@touch $@
 
-$(VENV)/.locked: requirements.lock
+$(VENV)/.locked: requirements-runtime.lock
 	@test -n "$(PYTHON)" || { echo "Apiglot needs Python 3.11 or newer; here is $$(python3 --version 2>/dev/null || echo none)." \
 		"Install a newer one, or name it: make setup PYTHON=/path/to/python3" >&2; exit 1; }
 	@$(NEW_ENOUGH) || { echo "$(PYTHON) is not Python 3.11 or newer; name one that is: make setup PYTHON=/path/to/python3" >&2; exit 1; }
 	@"$(PYTHON)" -c 'import ensurepip, venv' 2>/dev/null || { echo "$(PYTHON) cannot make environments;" \
 		"install its venv module (Debian and Ubuntu: apt-get install python3-venv)" >&2; exit 1; }
 	@$(BIN)/python -c 'import pip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || "$(PYTHON)" -m venv --clear $(VENV)
-	@echo "Installing what requirements.lock names into $(VENV) (the first time takes a minute) ..."
-	@$(BIN)/python $(PIP) install --require-hashes --requirement requirements.lock
+	@echo "Installing Apiglot's dependencies into $(VENV) ..."
+	@$(BIN)/python $(PIP) install --no-compile --require-hashes --requirement requirements-runtime.lock
 	@touch $@
 
 # borgbackup is only for backups, and needs C headers to build.
