@@ -103,10 +103,15 @@ def test_the_words_of_the_package_stand_behind_those_of_the_project():
     assert ["Вид", "Назва"] == [found.ui("Type"), found.ui("Name")]
 
 
-def test_the_archive_is_not_published():
-    archive = Catalog(domain="archive", locale="uk", entries=(Entry(msgid="Old.", msgstr="Старе."),))
+def test_the_archive_serves_only_reviewed_texts_that_no_catalog_has():
+    old = Entry(msgid="Old.", msgstr="Старе.")
+    draft = Entry(msgid="Draft.", msgstr="Чернетка.", flags=("fuzzy",))
+    archive = Catalog(domain="archive", locale="uk", entries=(old, draft))
+    current = Catalog(domain="light", locale="uk", entries=(Entry(msgid="Old."),))
 
-    assert ("Old.", "en") == Translations("uk", [archive]).text("Old.")
+    assert ("Старе.", "uk") == Translations("uk", [archive]).text("Old.")
+    assert ("Draft.", "en") == Translations("uk", [archive]).text("Draft.")
+    assert ("Old.", "en") == Translations("uk", [archive, current]).text("Old.")
 
 
 def test_a_translate_link_leads_to_the_line_of_the_text_or_its_pattern():

@@ -224,6 +224,9 @@ class _LocaleMerge:
         return bool(candidates)
 
     def _inherit(self, message: Message, entry: Entry, outcome: str) -> None:
+        # Older releases of the API still show the earlier text, and the translator is about to overwrite this copy.
+        if entry.key not in self._reused and (original := self._old[entry.key][1]).translated:
+            self._add_to_archive(original)
         self._reused.add(entry.key)
         self._outcomes[outcome].append(TextChange(entry.msgid, message.msgid))
         self._place(message, entry)

@@ -15,6 +15,7 @@ from apiglot.i18n.grammar import PLACEHOLDER, fill_placeholders
 from apiglot.i18n.messages import match_pattern
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.po import Catalog, Entry, MessageKey
+from apiglot.i18n.texts import ARCHIVE
 from apiglot.model.record import Record
 
 TextState = Literal["translated", "draft", "fallback"]
@@ -74,8 +75,18 @@ class Translations:
         self._entries: dict[MessageKey, tuple[Catalog, Entry]] = {}
         self._cache: dict[MessageKey, Localized] = {}
         for catalog in self._catalogs:
-            if catalog.domain != "archive":
+            if catalog.domain != ARCHIVE:
                 self._index(catalog)
+        for catalog in self._catalogs:
+            if catalog.domain == ARCHIVE:
+                self._index_archive(catalog)
+
+    def _index_archive(self, archive: Catalog) -> None:
+        """Add the reviewed translations of texts that no current message covers, for older releases of the API."""
+        for (context, text), entry in archive.by_key.items():
+            pattern, _ = match_pattern(text) or (text, {})
+            if entry.translated and (context, pattern) not in self._entries:
+                self._entries.setdefault((context, text), (archive, entry))
 
     def _index(self, catalog: Catalog) -> None:
         for key, entry in catalog.by_key.items():
