@@ -10,7 +10,7 @@
 - id: apiglot-update
   name: apiglot update
   description: Synchronize the catalogs with the model.
-  entry: apiglot update
+  entry: apiglot update --if-translated
   language: python
   pass_filenames: false
   always_run: true

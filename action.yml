@@ -22,6 +22,9 @@ inputs:
   python:
     description: The Python version.
     default: "3.12"
+  build:
+    description: "Build the site. Set it to false for a project with `site: false`."
+    default: "true"
   site:
     description: The folder for the built site, relative to the top of the repository.
     default: site
@@ -41,7 +44,7 @@ runs:
       shell: bash
       working-directory: ${{ inputs.project }}
       run: |
-        apiglot update
+        apiglot update --if-translated
         apiglot generate
     - name: Check
       shell: bash
@@ -58,6 +61,7 @@ runs:
         FAIL_ON: ${{ inputs.fail-on }}
       run: apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format github --fail-on "$FAIL_ON"
     - name: Build the site
+      if: inputs.build == 'true'
       shell: bash
       env:
         PROJECT: ${{ inputs.project }}

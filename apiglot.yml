@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=model/.schema/apiglot.json
 # The sample project. docs/en/guides/settings.md describes every setting.
 title: Kubernetes API reference
-locales: [en, uk, ko]
+locales: [en, {code: uk, title: Довідник API Kubernetes}, {code: ko, title: 쿠버네티스 API 레퍼런스}]
 featured_kinds: [StorageClass, CSIDriver, FlowSchema]
 schemas: true
 checks:

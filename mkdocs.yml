@@ -1,5 +1,6 @@
-# Settings for all locales. Each mkdocs.<locale>.yml adds its language, folders and labels.
-# Every build runs in this folder: `apiglot build`, or `mkdocs build -f mkdocs.en.yml --strict` for one locale.
+# `mkdocs build`, `mkdocs serve` and `apiglot build` apply these settings to every language in apiglot.yml.
+site_name: Kubernetes API reference
+# site_url: https://example.org/  # the public URL, without a language
 use_directory_urls: true
 exclude_docs: |
   _partials/
@@ -8,6 +9,17 @@ theme:
   custom_dir: templates/theme
   font: false
   favicon: assets/favicon.svg
+  palette:
+    - media: "(prefers-color-scheme: light)"
+      scheme: default
+      primary: custom
+      accent: custom
+      toggle: {icon: material/moon-waning-crescent, name: Switch to dark mode}
+    - media: "(prefers-color-scheme: dark)"
+      scheme: slate
+      primary: custom
+      accent: custom
+      toggle: {icon: material/white-balance-sunny, name: Switch to light mode}
   features:
     - content.code.copy
     - navigation.indexes
@@ -22,10 +34,6 @@ extra_javascript:
   - assets/reference.js
 extra:
   generator: false
-  alternate:
-    - {name: English, link: /en/, lang: en}
-    - {name: Українська, link: /uk/, lang: uk}
-    - {name: 한국어, link: /ko/, lang: ko}
 plugins:
   search:
     # Apiglot supplies the index behind the theme's search box. These options apply only without its plugin.

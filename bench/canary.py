@@ -141,7 +141,7 @@ def _built(zensical: str, project: Path, locale: str) -> str:
     log = project.with_suffix(".log")
     (project / _BARE).mkdir(exist_ok=True)
     bare = f"{_FOLDER}.{locale}.yml"
-    settings = {"INHERIT": f"mkdocs.{locale}.yml", "site_dir": f"{_FOLDER}/{locale}"}
+    settings = {"INHERIT": "mkdocs.yml", "docs_dir": f"docs/{locale}", "site_dir": f"{_FOLDER}/{locale}"}
     try:
         (project / bare).write_text(yaml.safe_dump(settings), encoding="utf-8")
         run((zensical, "build", "--config-file", bare), project, log)

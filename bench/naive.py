@@ -18,13 +18,12 @@ def commands(project: Path, locales: tuple[str, ...]) -> tuple[tuple[str, ...], 
 
 def _command(project: Path, locale: str, extensions: object) -> tuple[str, ...]:
     name = f"{FOLDER}.{locale}.yml"
-    own = yaml.safe_load((project / f"mkdocs.{locale}.yml").read_text(encoding="utf-8"))
     settings = {
         "site_name": "naive",
-        "docs_dir": own["docs_dir"],
+        "docs_dir": f"docs/{locale}",
         "site_dir": f"{FOLDER}/{locale}",
         "exclude_docs": "_partials/\n",
-        "theme": {"name": "material", "font": False, "language": own["theme"]["language"]},
+        "theme": {"name": "material", "font": False, "language": locale},
         "plugins": ["search"],
         "markdown_extensions": extensions,
     }

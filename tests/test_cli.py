@@ -34,12 +34,15 @@ def test_the_commands_are_those_of_the_contract():
         "explain",
         "generate",
         "harvest",
+        "history",
         "import",
         "init",
         "schemas",
         "serve",
         "stats",
+        "stubs",
         "templates",
+        "translate",
         "update",
     ] == COMMANDS
 
@@ -81,7 +84,7 @@ def test_a_port_that_is_none_is_wrong_usage(port: str):
 def test_help_of_check_says_which_code_means_what():
     text = " ".join(CliRunner().invoke(main, ["check", "--help"]).output.split())
 
-    assert "Exit code 1 when there is an error, 3 when a catalog cannot be read." in text
+    assert "Exits with 1 if it finds an error, and with 3 if a catalog cannot be read." in text
 
 
 @pytest.mark.parametrize("words", [("--help",), ("check", "--help"), ("stats",)])

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from itertools import takewhile
 from pathlib import Path
 
 import pytest
 
+from tests.commands import run
 from tests.pipeline.conftest import git
 from tests.reader import ROOT, Reader, blocks
 
@@ -30,7 +32,8 @@ def releasing(reader: Reader, last: str, new: str, document: Callable[[str], str
     """Follows the guide from one release to the next; `document` edits what is imported."""
     path = reader.folder / "greenhouse.yaml"
     path.write_text(document(path.read_text(encoding="utf-8")), encoding="utf-8")
-    commands = [block for block in blocks("releasing") if block.text != "git tag v1.0\n"]
+    steps = takewhile(lambda block: "apiglot history" not in block.text, blocks("releasing"))
+    commands = [block for block in steps if block.text != "git tag v1.0\n"]
     for block in commands:
         text = block.text.replace("1.1", "NEW").replace("1.0", last).replace("NEW", new)
         reader.follow(block._replace(text=text))
@@ -82,3 +85,9 @@ def test_the_site_and_the_tags_are_there(project: Path):
     assert ["v1.0", "v1.1", "v1.2"] == git(project, "tag").split()
     assert "" == git(project, "status", "--porcelain")
     assert (project / "site/en/reference/changes/index.html").is_file()
+
+
+def test_history_from_the_tags_equals_the_recorded_one(project: Path):
+    run("apiglot", "history", cwd=project)
+
+    assert "" == git(project, "diff")

@@ -72,7 +72,7 @@ def project(environment: Path, tmp_path_factory: pytest.TempPathFactory) -> Path
 def test_the_wheel_holds_what_ships_and_nothing_else(wheel: Path):
     names = zipfile.ZipFile(wheel).namelist()
 
-    assert {"apiglot", f"apiglot-{version(wheel)}.dist-info"} == {name.split("/")[0] for name in names}
+    assert {"apiglot", "generator", f"apiglot-{version(wheel)}.dist-info"} == {name.split("/")[0] for name in names}
     assert shipped("templates") == {name for name in names if name.startswith("apiglot/bundled/templates/")}
     assert shipped("locales") == {name for name in names if name.startswith("apiglot/bundled/locales/")}
     assert shipped("model") == {name for name in names if name.startswith("apiglot/bundled/model/")}
@@ -118,6 +118,13 @@ def test_the_wheel_makes_a_site_in_each_locale(project: Path, locale: str):
     assert f'lang="{locale}"' in html
     assert 'id="LanternSpec-oil"' in html
     assert (project / "docs" / locale / "reference" / "light" / "lantern-v1.md").is_file()
+
+
+def test_one_command_leads_from_a_crd_to_a_site(environment: Path, tmp_path: Path):
+    output(environment / "apiglot", "build", CRD, "--strict", cwd=tmp_path)
+
+    assert ["site"] == [path.name for path in tmp_path.iterdir()]
+    assert (tmp_path / "site/en/reference/garden/greenhouse-v1/index.html").is_file()
 
 
 def test_the_site_has_a_root_page(project: Path):

@@ -1,23 +1,27 @@
 # One example of each setting, for the settings page. A test loads this file as an apiglot.yml.
 checks:
   ignore: [{id: length-unusual, path: "com.example.light.v1.Lamp.spec/watts*", reason: The Korean text is complete.}]
+commit_pages: false
 diff: {stability: stable, levels: {default-changed: warning}}
 edit_uri: https://github.com/example/lamps/edit/main/{path}
 examples: [../config/samples]
+featured_kinds: [Lamp]
 groups: [{name: light.example.com, title: Lighting, order: 1}]
 hide: ["*.Lamp.spec.internal*"]
 limits: {size: 134217728}
 links:
   io.k8s.api.core.v1.PodSpec: https://example.com/kubernetes/pod-spec
   https://example.com/old-manual: https://example.com/manual
-locales: [en, uk, {code: de, min_coverage: 50}]
+locales: [en, uk, {code: de, title: Lampen-API, min_coverage: 50}]
 message_contexts: [{path: com.example.light.v1.Lamp.spec/name, context: lamp}]
 object_references: {com.example.light.v1.Lamp.spec.socket: Socket}
 operations: false
 outputs: [{format: markdown, folder: "../website/{locale}/api", by: group}]
 paths: {site: ../public}
+release: "1.2"
 repo_url: https://github.com/example/lamps
 schemas: true
+site: false
 source_root: ..
 sources: {lamps: ../config/crd}
 strict: true

@@ -23,6 +23,10 @@ on:
         description: Regenerate catalogs and pages before the check. If false, stale committed files fail the run.
         type: boolean
         default: true
+      build:
+        description: "Build the site. Set it to false for a project with `site: false`."
+        type: boolean
+        default: true
       python:
         description: The Python version.
         type: string
@@ -64,7 +68,7 @@ jobs:
       - name: Regenerate catalogs and pages
         if: inputs.regenerate
         run: |
-          apiglot update
+          apiglot update --if-translated
           apiglot generate
           if [ -n "$(git status --porcelain -- '*.pot')" ]; then
             echo "::warning::Translators do not have the latest messages. Run apiglot update and commit the result."
@@ -81,7 +85,7 @@ jobs:
           apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format markdown --fail-on none > "$RUNNER_TEMP/apiglot/comment.md"
           apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format github --fail-on "$FAIL_ON"
       - name: Build the site
-        if: ${{ !cancelled() }}
+        if: ${{ !cancelled() && inputs.build }}
         run: apiglot build --strict --site "$RUNNER_TEMP/apiglot/site"
       - name: Upload the comment
         if: ${{ !cancelled() }}

@@ -64,6 +64,8 @@ class Locale(Record, frozen=True, kw_only=True):
     """The language code, such as `uk` or `pt-BR`. Also the name of its directories."""
     name: str = ""
     """The name in the language switcher. By default, the language's name for itself."""
+    title: str = ""
+    """The name of the site in this language. Default: `site_name` in mkdocs.yml."""
     offered_from: int = 0
     """Earlier name of `min_coverage`."""
     min_coverage: int = 0
@@ -173,7 +175,7 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     """The contents of apiglot.yml."""
 
     title: str = "API reference"
-    """The name of the site."""
+    """The name of the project, and of the site unless mkdocs.yml sets `site_name`."""
     release: str = ""
     """The release of the API that the site documents, such as `"1.36"`. By default, the newest recorded release, or
     else the version that the source states."""
@@ -189,6 +191,12 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     examples: tuple[str, ...] = ()
     """Files, directories or globs of manifests to show as examples, relative to the project."""
     groups: tuple[Group, ...] = ()
+    site: bool = True
+    """Whether the project has its own site. With `false`, it only feeds `outputs` or the plugin in another site, and
+    Apiglot leaves `docs/` and `mkdocs.yml` alone."""
+    commit_pages: bool = True
+    """Whether the site's generated pages are committed. With `false`, `apiglot check` does not require them to exist or
+    to be up to date."""
     paths: Paths = Paths()
     outputs: tuple[Output, ...] = ()
     """Markdown or Hugo exports that `apiglot generate` writes and `apiglot check` verifies."""
@@ -379,7 +387,7 @@ def _validate_locales(codes: tuple[str, ...]) -> Iterator[tuple[str, str]]:
     if not codes or codes[0] != SOURCE_LANGUAGE:
         yield "/locales", f"the first locale must be {SOURCE_LANGUAGE}, the language of the source texts"
     for index, code in enumerate(codes):
-        if not _LOCALE.match(code):
+        if not is_locale_code(code):
             yield f"/locales/{index}", f"{code!r} is no code of a language; write one such as uk or pt-BR"
         elif fault := _validate_language(code):
             yield f"/locales/{index}", fault
@@ -409,6 +417,11 @@ def _validate_language(locale: str) -> str:
     spoken = language_of(get_global("likely_subtags").get(f"und_{language.upper()}", ""))
     advice = f"did you mean {spoken}?" if spoken else "write one such as uk or pt-BR"
     return f"no language has the code {language!r}; {advice}"
+
+
+def is_locale_code(text: str) -> bool:
+    """Return whether a text has the form of a locale code, such as `pt-BR`."""
+    return _LOCALE.match(text) is not None
 
 
 def language_of(locale: str) -> str:

@@ -8,7 +8,9 @@ from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal, Self
 
-from apiglot.config import Output, load_config
+from msgspec.structs import replace
+
+from apiglot.config import FILE_NAME, Output, load_config
 from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, apply_plan
 from apiglot.locking import lock_project
@@ -18,10 +20,12 @@ if TYPE_CHECKING:
     from apiglot.changes.report import Report
     from apiglot.checks.runner import CheckPart
     from apiglot.i18n.checks.finding import Finding
+    from apiglot.pipeline.comparing.history import History
     from apiglot.pipeline.edit_guard import EditPolicy
     from apiglot.pipeline.importing import Import
+    from apiglot.pipeline.previewing import Regeneration
     from apiglot.pipeline.updating import Update
-    from apiglot.site.records import BuildReport
+    from apiglot.site.records import BuildReport, MkDocsOptions, Site
     from apiglot.sources import Selector
 
 LOCK_TIMEOUT = 5.0
@@ -152,8 +156,8 @@ class Project(ProjectState):
                 UpdateOptions(fix=fix, proposals=proposals, accept=tuple(accept), unverified=unverified, offer=True),
             )
             apply_plan(plan_model(self, self.imported), self.root, self.config.paths.model)
-            apply_plan(result.plan, self.root)
             self._scaffold_locales()
+            apply_plan(result.plan, self.root)
         self._forget_model()
         return result
 
@@ -171,9 +175,11 @@ class Project(ProjectState):
 
         selected = self.config.select_locales(locales)
         with self.lock():
-            plans = [] if output else [(self.config.paths.docs, pages_plan(self, selected))]
+            with_site = self.config.site and not output
+            plans = [(self.config.paths.docs, pages_plan(self, selected))] if with_site else []
             plans += plan_exports(self, selected, (output,) if output else self.config.outputs)
-            self._scaffold_locales()
+            if with_site:
+                self._scaffold_locales()
             for folder, plan in plans:
                 apply_plan(plan, self.root, folder)
         return dict(plans)
@@ -223,6 +229,25 @@ class Project(ProjectState):
             before, after, self, read_acknowledgements(Path(ack) if ack else None), stability=stability
         )
 
+    def record_history(self, *tags: str, match: str = "*") -> History:
+        """Record the API changes between git tags for the "What changed" page, like `apiglot history`.
+
+        Args:
+            *tags: The releases, oldest first. Default: the repository's version tags, without pre-releases.
+            match: A glob that restricts the default tags.
+
+        Returns:
+            The recorded `releases`, oldest first, and the `skipped` tags.
+        """
+        from apiglot.pipeline.comparing.history import collect_history
+        from apiglot.pipeline.model_writing import plan_model
+
+        with self.lock():
+            history = collect_history(self, tags, match)
+            apply_plan(plan_model(self, history.api), self.root, self.config.paths.model)
+        self._forget_model()
+        return history
+
     def build(
         self,
         *,
@@ -231,6 +256,7 @@ class Project(ProjectState):
         strict: bool = False,
         progress: Callable[[str, int, int], None] | None = None,
         on_generated: Callable[[Plan], None] | None = None,
+        mkdocs: MkDocsOptions | None = None,
     ) -> BuildReport:
         """Generate the pages and build the site, like `apiglot build`.
 
@@ -240,33 +266,77 @@ class Project(ProjectState):
             strict: Keep the previous site if there is a warning.
             progress: Called with a locale, its finished pages and its total pages.
             on_generated: Called with the changes to the Markdown pages.
+            mkdocs: Overrides of mkdocs.yml, such as the site's URL.
 
         Returns:
             The number of `pages`, the `warnings`, and whether the site was `published`.
         """
         from apiglot.pipeline.building import describe_site
-        from apiglot.pipeline.coverage import progress_plan
-        from apiglot.pipeline.generating import pages_plan
         from apiglot.site.build import build_site, start_workers
 
         selected = self.config.select_locales(locales)
         with start_workers(selected) as workers:
-            with self.lock():
-                plan = pages_plan(self, selected)
-                self._scaffold_locales()
-                apply_plan(plan, self.root, self.config.paths.docs)
-                apply_plan(progress_plan(self), self.root)
-                whole = describe_site(self, Path(site_dir) if site_dir else None)
+            plan = self.prepare_site(selected)
+            whole = describe_site(self, Path(site_dir) if site_dir else None)
+            whole = replace(whole, options=mkdocs or whole.options)
             if on_generated:
                 on_generated(plan)
             return build_site(whole, only=selected, strict=strict, progress=progress, started=workers)
 
+    def serve(
+        self,
+        *,
+        locales: Sequence[str] = (),
+        host: str = "127.0.0.1",
+        port: int = 8000,
+        log: Callable[[str], None] = print,
+    ) -> None:
+        """Preview the site with live reload until interrupted, like `apiglot serve`.
+
+        Args:
+            locales: The locales to show. Default: all.
+            host: The address to listen on.
+            port: The port; 0 selects a free one.
+            log: Called with each status line, warning and error.
+        """
+        from apiglot.site.serve import Settings, serve_site
+
+        selected = self.config.select_locales(locales)
+        self._require_site()
+        with self.lock():
+            self._scaffold_locales()
+        serve_site(*self._create_preview(selected), Settings(host=host, port=port, locales=selected), say=log)
+
+    def prepare_site(self, locales: Sequence[str] = ()) -> Plan:
+        """Write the pages and statistics that MkDocs reads, and return the changes to the pages. `build` calls this."""
+        from apiglot.pipeline.coverage import progress_plan
+        from apiglot.pipeline.generating import pages_plan
+
+        self._require_site()
+        with self.lock():
+            plan = pages_plan(self, self.config.select_locales(locales))
+            self._scaffold_locales()
+            apply_plan(plan, self.root, self.config.paths.docs)
+            apply_plan(progress_plan(self), self.root)
+        return plan
+
+    def _create_preview(self, locales: tuple[str, ...]) -> tuple[Site, Regeneration]:
+        from apiglot.pipeline.building import describe_site
+        from apiglot.pipeline.previewing import Regeneration
+
+        return describe_site(self), Regeneration(self, locales)
+
+    def _require_site(self) -> None:
+        if not self.config.site:
+            message = "`site` is false, so there is no site to build. Run `apiglot generate` to write the exports."
+            raise ConfigError(message, where=FILE_NAME)
+
     def _scaffold_locales(self) -> None:
-        """Create the home page and the MkDocs configuration of newly added locales."""
-        from apiglot.checks.mkdocs_config import check_mkdocs_config
+        """Create the home page and the glossary of newly added locales."""
+        from apiglot.checks.mkdocs_config import check_mkdocs_config, is_new_locale
 
         # The scaffold loads the MkDocs theme, so import it only if a file is missing.
-        if any(check_mkdocs_config(self)):
+        if any(check_mkdocs_config(self)) or any(is_new_locale(self, code) for code in self.languages.targets):
             from apiglot.pipeline.starting import plan_locale_files
 
             plan = plan_locale_files(self)

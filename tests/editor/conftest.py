@@ -22,10 +22,8 @@ def built(once: Once) -> Path:
         project = folder / "project"
         left_out = shutil.ignore_patterns(".*", "build", "dist", "site", "generator", "tests")
         shutil.copytree(ROOT, project, ignore=left_out)
-        for locale in ("en", "uk", "ko"):
-            settings = project / f"mkdocs.{locale}.yml"
-            address = f"site_url: https://example.org/{locale}/\n"
-            settings.write_text(settings.read_text(encoding="utf-8") + address, encoding="utf-8")
+        with (project / "mkdocs.yml").open("a", encoding="utf-8") as settings:
+            settings.write("site_url: https://example.org/\n")
         build_site(describe_site(ProjectState(project)))
 
     folder, _ = once("editor", fill)

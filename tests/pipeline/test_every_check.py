@@ -56,7 +56,7 @@ def faulty(repository: Path) -> Path:
     edit(repository / "docs/en/index.md", "\n", "\n[Nowhere](nowhere.md)\n")
     with (repository / "docs/en/index.md").open("a", encoding="utf-8", newline="") as file:
         file.write('\nThe label "Appears in".\r\n')
-    (repository / "mkdocs.uk.yml").unlink()
+    (repository / "mkdocs.fr.yml").touch()
 
     edit(repository / "model/light/lantern-v1.yaml", "scope: Namespaced", 'scope: "Namespaced"')
     (repository / "model/.schema/gone.json").write_text("{}\n", encoding="utf-8")

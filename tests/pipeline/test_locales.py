@@ -24,10 +24,9 @@ def test_a_new_locale_is_one_line_and_one_command(imported: Path, apiglot: Apigl
 
     assert 0 == apiglot("--project", imported, "update").exit_code
 
-    assert (imported / "mkdocs.de.yml").is_file()
+    assert (imported / "locales/de/glossary.csv").is_file()
     assert (imported / "docs/de/index.md").is_file()
     assert list((imported / "locales/de/LC_MESSAGES").glob("*.po"))
-    assert "link: /de/" in (imported / "mkdocs.yml").read_text()
     assert 0 == apiglot("--project", imported, "generate").exit_code
     assert 0 == apiglot("--project", imported, "check").exit_code
 
@@ -39,9 +38,8 @@ def test_a_generated_locale_has_its_files_too(imported: Path, apiglot: Apiglot, 
     result = apiglot("--project", imported, *words)
 
     assert 0 == result.exit_code
-    assert (imported / "mkdocs.de.yml").is_file()
+    assert not (imported / "mkdocs.de.yml").exists()
     assert (imported / "docs/de/index.md").is_file()
-    assert "link: /de/" in (imported / "mkdocs.yml").read_text()
     assert "added docs/de/index.md" in result.stdout
     assert "added docs/de/reference/index.md" in result.stdout
 
@@ -73,13 +71,13 @@ def test_check_names_the_command_for_a_locale_that_lacks_its_files(imported: Pat
     result = apiglot("--project", imported, "check", "--only", "links")
 
     assert 1 == result.exit_code
-    assert "mkdocs.de.yml" in result.stdout
+    assert "docs/de/index.md" in result.stdout
     assert "apiglot update" in result.stdout
 
 
 def test_settings_that_a_person_wrote_stay(imported: Path, apiglot: Apiglot):
     settings = imported / "mkdocs.uk.yml"
-    settings.write_text(settings.read_text() + "# ours\n")
+    settings.write_text("# ours\n")
     with_german(imported)
 
     apiglot("--project", imported, "update")
@@ -237,24 +235,8 @@ def test_words_of_the_pages_are_counted_where_they_are_to_be_translated(imported
 
 
 def test_words_of_a_locale_that_is_taken_out_leave_the_list_of_english_texts(imported: Path, apiglot: Apiglot):
-    settings = imported / "apiglot.yml"
-    before = settings.read_text(encoding="utf-8")
-    with_german(imported)
-    apiglot("--project", imported, "update")
-    settings.write_text(before, encoding="utf-8")
-
-    apiglot("--project", imported, "update")
-
-    assert ["Light"] == [entry.msgid for entry in polib.pofile(str(imported / "locales/ui.pot"))]
-    assert words(imported, "de").is_file()
-
-
-def test_what_is_left_of_a_locale_that_is_taken_out_is_found(imported: Path, apiglot: Apiglot):
-    settings = imported / "apiglot.yml"
-    before = settings.read_text(encoding="utf-8")
-    with_german(imported)
-    apiglot("--project", imported, "update")
-    settings.write_text(before, encoding="utf-8")
+    (imported / "mkdocs.de.yml").write_text("site_name: Laternen\n")
+    (imported / "mkdocs.yml").write_text("extra: {alternate: [{link: /en/}, {link: /uk/}, {link: /de/}]}\n")
 
     result = apiglot("--project", imported, "check", "--only", "links")
 

@@ -192,12 +192,12 @@ def test_a_site_that_was_there_before_takes_the_reference_in(imported: Path, api
 def test_pages_that_mkdocs_would_not_read_are_an_error(imported: Path, apiglot: Apiglot):
     with (imported / "apiglot.yml").open("a", encoding="utf-8") as file:
         file.write("paths: {docs: pages}\n")
+    (imported / "mkdocs.uk.yml").write_text("INHERIT: mkdocs.yml\ndocs_dir: docs/uk\n")
 
     result = apiglot("build", "--project", imported)
 
     assert 3 == result.exit_code
-    # The locales are built side by side: the one that fails first is named.
-    said = r"mkdocs\.(en|uk)\.yml: `docs_dir` is not where the pages of \1 are; write pages/\1$"
+    said = r"mkdocs\.(uk)\.yml: `docs_dir` is not where the pages of \1 are; write pages/\1$"
     assert re.search(said, result.stderr, re.MULTILINE)
 
 

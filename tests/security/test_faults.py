@@ -134,7 +134,7 @@ def test_killed_run_leaves_every_file_whole(
     before, after = versions
     for earlier in STEPS[: STEPS.index(step)]:
         _step(project, earlier)
-    chance = random.Random(step)  # noqa: S311 - moments, no secrets
+    chance = random.Random(step)
     for _ in range(ROUNDS):
         process = _started(project, step, SLOW)
         while not (project / ".apiglot.lock").exists() and process.poll() is None:
@@ -156,7 +156,7 @@ def test_killed_build_leaves_the_former_site_whole(project: Path):
         for path in (project / "site").rglob("*")
         if path.is_file()
     }
-    chance = random.Random(1)  # noqa: S311 - moments, no secrets
+    chance = random.Random(1)
     for _ in range(ROUNDS):
         process = subprocess.Popen(
             [sys.executable, "-m", "apiglot", "--project", str(project), "build", "--locale", "en"],
@@ -288,7 +288,7 @@ def test_file_that_cannot_be_read_is_an_error(project: Path, monkeypatch: pytest
     result = run("diff", project / "one.json", project / "two.json", "--format", "github", "--fail-on", "none")
     assert 3 == result.exit_code
 
-    (project / "mkdocs.uk.yml").unlink()
+    (project / "docs/uk/index.md").unlink()
     (project / "mkdocs.yml").write_bytes(b"\xff\xfe")
     assert 3 == run("--project", project, "update").exit_code
 

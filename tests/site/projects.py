@@ -38,10 +38,9 @@ def new_project(folder: Path, pages: dict[str, str] | None = None, locales: tupl
 
 
 def with_address(site: Site, address: str) -> None:
-    """Gives each locale the site_url below an address."""
-    for locale in site.locales:
-        path = site.project / f"mkdocs.{locale}.yml"
-        path.write_text(f"{path.read_text(encoding='utf-8')}site_url: {address}{locale}/\n", encoding="utf-8")
+    """Set the site's URL."""
+    with (site.project / "mkdocs.yml").open("a", encoding="utf-8") as settings:
+        settings.write(f"site_url: {address}\n")
 
 
 def contents(folder: Path) -> dict[str, bytes]:

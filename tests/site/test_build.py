@@ -156,14 +156,6 @@ def test_second_build_at_the_same_time_is_refused(tmp_path: Path):
     assert 0 == process.returncode
 
 
-def test_locale_without_a_configuration_is_named(tmp_path: Path):
-    site = new_project(tmp_path)
-    (tmp_path / "mkdocs.uk.yml").unlink()
-
-    with pytest.raises(ConfigError, match=r"mkdocs\.uk\.yml: is missing"):
-        build_site(site)
-
-
 def test_wrong_configuration_is_named(tmp_path: Path):
     site = new_project(tmp_path)
     write_files(tmp_path, {"mkdocs.uk.yml": "INHERIT: mkdocs.yml\ntheme: [\n"})
@@ -189,7 +181,7 @@ def test_what_is_wrong_in_a_configuration_is_said(tmp_path: Path):
     shared = tmp_path / "mkdocs.yml"
     shared.write_text(shared.read_text(encoding="utf-8").replace("name: material", "name: nowhere"), encoding="utf-8")
 
-    with pytest.raises(ConfigError, match=r"Unrecognised theme name: 'nowhere'.*; fix it there or in mkdocs\.yml$"):
+    with pytest.raises(ConfigError, match=r"^mkdocs\.yml: .*Unrecognised theme name: 'nowhere'"):
         build_site(site)
 
 

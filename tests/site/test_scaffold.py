@@ -15,19 +15,16 @@ OWN = NewProject(
 )
 
 
-@pytest.mark.parametrize("name", ["mkdocs.yml", "mkdocs.en.yml", "mkdocs.uk.yml", "mkdocs.ko.yml"])
-def test_own_configuration_comes_from_the_templates(root: Path, name: str):
-    assert dict(project_files(OWN))[name] == (root / name).read_text(encoding="utf-8")
+def test_own_configuration_comes_from_the_template(root: Path):
+    assert dict(project_files(OWN))["mkdocs.yml"] == (root / "mkdocs.yml").read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize("locales", [("en",), ("uk",), ("en", "pt-BR", "zh_Hant", "xx", "tlh")])
-def test_every_locale_has_a_configuration_and_a_home_page(locales: tuple[str, ...]):
+def test_every_locale_has_a_home_page_and_shares_the_configuration(locales: tuple[str, ...]):
     files = dict(project_files(NewProject(locales=locales)))
-    shared = yaml.safe_load(files["mkdocs.yml"])
 
-    assert [f"/{locale}/" for locale in locales] == [each["link"] for each in shared["extra"]["alternate"]]
+    assert ["mkdocs.yml"] == [name for name in files if name.startswith("mkdocs")]
     for locale in locales:
-        assert f"docs/{locale}" == yaml.safe_load(files[f"mkdocs.{locale}.yml"])["docs_dir"]
         assert files[f"docs/{locale}/index.md"].startswith("---\ntitle: ")
     assert list(locales) == yaml.safe_load(files["apiglot.yml"])["locales"]
 
@@ -46,7 +43,7 @@ def test_home_page_is_in_the_language_of_the_locale():
 def test_title_survives_yaml(title: str):
     files = dict(project_files(NewProject(locales=("en",), title=title)))
 
-    assert title == yaml.safe_load(files["mkdocs.en.yml"])["site_name"]
+    assert title == yaml.safe_load(files["mkdocs.yml"])["site_name"]
     assert title == yaml.safe_load(files["apiglot.yml"])["title"]
     assert title == yaml.safe_load(files["docs/en/index.md"].split("---\n")[1])["title"]
 

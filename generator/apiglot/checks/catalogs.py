@@ -26,12 +26,17 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
     errors = project.languages.catalogs.errors
     yield from map(report_catalog_error, errors)
     yield from check_locale_folders(project)
-    if not errors:
+    if not errors and uses_catalogs(project):
         yield from report_drift(planned_update(project).plan, project, "", "catalog")
     for context in contexts(project):
         yield from _check_locale(project, context)
     for path in unused_splits(project.readable(project.api), project.config.splits):
         yield create_finding("split-unused", FILE_NAME, f"split: {path} has no text; correct the path or take it out")
+
+
+def uses_catalogs(project: ProjectState) -> bool:
+    """Return whether a project is translated, or keeps POT files although it is English only."""
+    return bool(project.languages.targets or project.languages.catalogs.pots)
 
 
 def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
@@ -46,13 +51,16 @@ def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
     for finding in check_locale_catalogs(catalogs, context):
         if finding.check != "message-untranslated" or (finding.file, finding.line) not in covered:
             yield finding
+    if not project.config.site:
+        return
     pages = read_tree(project.root, f"{project.config.paths.docs}/{context.locale}", suffixes=(".md",))
     # A page rightly shows the text of a fuzzy entry if the built-in translation is the same.
     texts = set(built_in.values())
     published = [
         each.mapped(lambda entry: entry.as_reviewed() if entry.msgstr in texts else entry) for each in catalogs
     ]
-    yield from check_published_fuzzy(published, (text.decode(errors="replace") for text in pages.values()), context)
+    committed = pages.values() if project.config.commit_pages else ()
+    yield from check_published_fuzzy(published, (text.decode(errors="replace") for text in committed), context)
     if not project.languages.catalogs.errors:
         yield from _check_user_pages(project, context, pages)
 

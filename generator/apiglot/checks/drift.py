@@ -33,7 +33,8 @@ def report_drift(plan: Plan, project: ProjectState, folder: str, noun: str) -> I
 def check_line_endings(project: ProjectState) -> Iterator[Finding]:
     """Report CRLF line endings, once per project."""
     paths = project.config.paths
-    files = read_tree(project.root, paths.model, paths.locales, paths.docs, suffixes=(".yaml", ".po", ".pot", ".md"))
+    folders = (paths.model, paths.locales, *([paths.docs] if project.config.site else []))
+    files = read_tree(project.root, *folders, suffixes=(".yaml", ".po", ".pot", ".md"))
     if found := [path for path, content in files.items() if b"\r\n" in content]:
         advice = "write `* text=auto eol=lf` into .gitattributes, then run `git add --renormalize .`"
         what = f"line ends are CRLF in {format_count(len(found), 'file')}; {advice}"

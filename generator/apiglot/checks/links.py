@@ -10,6 +10,7 @@ from itertools import count
 
 from apiglot.file_plan import is_generated_page, read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.pipeline.generating import pages_plan
 from apiglot.pipeline.project import ProjectState
 
 _LINK = re.compile(r"\](?<!\\\])\((?!<)([^()\s]+)\)")
@@ -29,13 +30,26 @@ _EXTENSIONS = (
 
 def check_links(project: ProjectState) -> Iterator[Finding]:
     """Report broken relative links. External links are never fetched."""
+    # Uncommitted pages cannot be rendered from a broken catalog, which is reported elsewhere.
+    if not project.config.site or (not project.config.commit_pages and project.languages.catalogs.errors):
+        return
     docs = project.config.paths.docs
     for locale in project.config.locale_codes:
-        pages = _LocalePages(read_tree(project.root / docs, locale))
+        pages = _LocalePages(_read_pages(project, locale))
         for path, text in pages.texts.items():
             # Few pages have a link that fails even in their code: only those are converted.
             if any(pages.fault(path, link) for link in set(_LINK.findall(text))):
                 yield from _report_broken_links(path, text, pages, docs)
+
+
+def _read_pages(project: ProjectState, locale: str) -> Mapping[str, bytes]:
+    """Return a locale's files. Uncommitted pages may be missing or stale on disk, so they are rendered."""
+    files = read_tree(project.root / project.config.paths.docs, locale)
+    if project.config.commit_pages:
+        return files
+    plan = pages_plan(project, (locale,))
+    kept = {path: content for path, content in files.items() if path not in plan.removed}
+    return kept | {file.path: file.content for file in (*plan.added, *plan.changed)}
 
 
 class _LocalePages:

@@ -85,7 +85,11 @@ def _check_pages(project: ProjectState, parts: tuple[CheckPart, ...]) -> Iterato
     # No page can be rendered with a broken catalog; where catalogs are looked at, that is a finding of theirs.
     if not project.languages.catalogs.errors or "catalogs" not in parts:
         locales = project.config.locale_codes
-        yield from report_drift(pages_plan(project, locales), project, project.config.paths.docs, "page")
+        if project.config.site:
+            # Uncommitted pages are rendered too, since that finds broken templates.
+            plan = pages_plan(project, locales)
+            if project.config.commit_pages:
+                yield from report_drift(plan, project, project.config.paths.docs, "page")
         for folder, other in plan_exports(project, locales, project.config.outputs):
             yield from report_drift(other, project, folder, "page")
 

@@ -18,11 +18,13 @@ from apiglot.cli import (
     explain,
     generate,
     harvest,
+    history,
     importing,
     init,
     schemas,
     serve,
     stats,
+    stubs,
     templates,
     translate,
     update,
@@ -46,6 +48,7 @@ def main(ctx: click.Context, project: Path | None, *, quiet: bool) -> None:
 
     \b
     Example:
+      apiglot build crds/
       apiglot init docs-site --locales en,uk,ko
       cd docs-site
       apiglot import swagger.json
@@ -65,11 +68,13 @@ for command in (
     explain.explain,
     generate.generate,
     harvest.harvest,
+    history.history,
     importing.import_,
     init.init,
     schemas.schemas,
     serve.serve,
     stats.stats,
+    stubs.stubs,
     templates.templates,
     translate.translate,
     update.update,

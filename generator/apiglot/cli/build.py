@@ -15,7 +15,14 @@ from apiglot.output import format_count, sanitize_line
 
 
 @click.command()
-@click.option("--locale", "locales", multiple=True, metavar="L", help="Build only this locale and keep the others.")
+@click.argument("sources", metavar="[SOURCE]...", nargs=-1)
+@click.option(
+    "--locale",
+    "locales",
+    multiple=True,
+    metavar="L",
+    help="Build only this locale and keep the others. With SOURCE: add it to English.",
+)
 @click.option(
     "--site", "site_dir", type=click.Path(path_type=Path, file_okay=False), help="The output directory. Default: site/."
 )
@@ -24,26 +31,43 @@ from apiglot.output import format_count, sanitize_line
     is_flag=True,
     help="On any warning, keep the previous site and exit with 1. Translations are checked by `apiglot check`.",
 )
+@click.option("--title", default="", help="With SOURCE: the title of the site.")
+@click.option("--site-url", default="", metavar="URL", help="The public URL. Default: site_url in mkdocs.yml.")
 @click.pass_obj
-def build(run: Run, locales: tuple[str, ...], site_dir: Path | None, *, strict: bool) -> None:
+def build(
+    run: Run,
+    sources: tuple[str, ...],
+    locales: tuple[str, ...],
+    site_dir: Path | None,
+    title: str,
+    site_url: str,
+    *,
+    strict: bool,
+) -> None:
     """Generate the pages and build the site.
 
-    Each locale is a separate MkDocs build, and they run in parallel.
+    SOURCE is a file, directory or glob of CRDs or OpenAPI documents. With it, no project is needed or read, and only
+    the site is written.
 
     \b
     Example:
-      apiglot check
+      apiglot build crds/ --site out
       apiglot build --strict
       python -m http.server -d site
     """
-    project = run.project()
+    from apiglot.site.records import MkDocsOptions
+
+    if site_url and not site_url.startswith(("http://", "https://")):
+        raise click.BadParameter("must start with http:// or https://", param_hint="--site-url")
+    project = run.project_or_sources(sources, locales, title)
     with progress_bars(quiet=run.quiet) as progress:
         report = project.build(
-            locales=locales,
+            locales=() if sources else locales,
             site_dir=site_dir,
             strict=strict,
             progress=progress,
-            on_generated=lambda plan: run.info(summarize_plan(plan)),
+            on_generated=None if sources else lambda plan: run.info(summarize_plan(plan)),
+            mkdocs=MkDocsOptions(site_url=site_url),
         )
     for warning in report.warnings:
         click.echo(sanitize_line(f"warning: {warning}"))
@@ -52,6 +76,7 @@ def build(run: Run, locales: tuple[str, ...], site_dir: Path | None, *, strict: 
     if not report.published:
         run.info("The previous site was kept. Fix the warnings, or build without --strict.")
         sys.exit(FINDINGS)
-    folder = site_dir or project.root / project.config.paths.site
+    folder = site_dir or (Path() if sources else project.root) / project.config.paths.site
     server = f"python -m http.server --bind 127.0.0.1 -d {shlex.quote(str(folder))}"
-    run.info(f"{format_count(report.pages, 'page')} in {folder}; look at them with `{server}`, or with `apiglot serve`")
+    preview = shlex.join(("apiglot", "serve", *sources))
+    run.info(f"{format_count(report.pages, 'page')} in {folder}; look at them with `{server}`, or with `{preview}`")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -32,6 +33,35 @@ class Run:
 
         return Project.load(self._folder(), on_scaffold=lambda plan: print_plan(plan, ""))
 
+    def project_or_sources(self, sources: tuple[str, ...], locales: tuple[str, ...], title: str = "") -> Project:
+        """Import SOURCE arguments into a temporary project in English and `locales`, or else load the project."""
+        from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
+        from apiglot.memory_project import MemoryProject
+
+        if not sources:
+            if title:
+                raise click.UsageError("--title needs a SOURCE. In a project, set site_name in mkdocs.yml.")
+            try:
+                self._folder()
+            except ConfigError as error:
+                advice = "To work without a project, name a SOURCE such as crds/."
+                raise ConfigError(f"{error.message}. {advice}", where=error.where) from None
+            return self.project()
+        if self.options["project"]:
+            raise click.UsageError("Give SOURCE or --project, not both. `apiglot import` adds a source to a project.")
+        for source in sources:
+            if not source.strip():
+                raise click.UsageError("SOURCE is empty. If it comes from a variable, check that the variable is set.")
+            if Path(source, FILE_NAME).is_file():
+                raise click.UsageError(f"{source} is a project, not a source. Pass it with --project.")
+        codes = tuple(dict.fromkeys((SOURCE_LANGUAGE, *locales)))
+        check_locales(codes, "--locale")
+        settings = {"locales": list(codes), **({"title": title} if title else {})}
+        project = MemoryProject(sources, settings)
+        for notice in project.notices:
+            self.info(notice)
+        return project
+
     def project_if_any(self) -> Project | None:
         """The project, or None outside of one: two documents can be compared anywhere."""
         return self.project() if self.folder_if_any() else None
@@ -52,3 +82,13 @@ class Run:
         """Print a status line to stderr, unless --quiet is set."""
         if not self.quiet:
             click.echo(sanitize_line(text), err=True)
+
+
+def check_locales(codes: tuple[str, ...], option: str) -> None:
+    """Raise a usage error unless the codes are a valid `locales` setting."""
+    from apiglot.config import parse_config
+
+    try:
+        parse_config(json.dumps({"locales": codes}))
+    except ConfigError as error:
+        raise click.BadParameter(error.message, param_hint=option) from None

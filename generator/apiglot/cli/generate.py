@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import shlex
 from typing import TYPE_CHECKING
 
@@ -13,9 +14,11 @@ from apiglot.output import sanitize_line
 
 if TYPE_CHECKING:
     from apiglot.config import By, FormatName
+    from apiglot.project import Project
 
 
 @click.command()
+@click.argument("sources", metavar="[SOURCE]...", nargs=-1)
 @click.option("--locale", "locales", multiple=True, metavar="L", help="Only this locale; may be repeated.")
 @click.option("--format", "form", type=click.Choice(("markdown", "hugo")), help="Export in this format.")
 @click.option("--output", "folder", metavar="DIR", help="The export folder. {locale} is replaced by the locale.")
@@ -27,24 +30,28 @@ if TYPE_CHECKING:
 )
 @click.option("--single-file", "by", flag_value="all", help="The same as --by all.")
 @click.pass_obj
-def generate(run: Run, locales: tuple[str, ...], form: FormatName | None, folder: str | None, by: By) -> None:
+def generate(
+    run: Run, sources: tuple[str, ...], locales: tuple[str, ...], form: FormatName | None, folder: str | None, by: By
+) -> None:
     """Generate Markdown pages from the model and translations.
 
-    Pages are written to docs/. With --format, they are exported for another docs site instead.
+    Pages are written to docs/. With --format, they are exported for another docs site instead. With SOURCE, no
+    project is needed, and only the export is written.
 
     \b
     Example:
       apiglot generate
       apiglot generate --locale uk
+      apiglot generate crds/ --format markdown --output docs/api
       apiglot generate --format markdown --output ../docs/api.{locale} --single-file
     """
-    from apiglot.checks.examples import check_examples
-    from apiglot.checks.settings import find_unused_hide_rules
     from apiglot.config import FILE_NAME, Output
 
     if bool(form) != bool(folder):
         raise click.UsageError("--format and --output go together")
-    project = run.project()
+    if sources and not folder:
+        raise click.UsageError("SOURCE needs an export, such as --format markdown --output docs/api")
+    project = run.project_or_sources(sources, locales)
     chosen = project.config.select_locales(locales)
     if folder and "{locale}" not in folder and len(chosen) > 1:
         advice = f"write --output {shlex.quote(folder + '/{locale}')}, or choose one with --locale"
@@ -52,7 +59,19 @@ def generate(run: Run, locales: tuple[str, ...], form: FormatName | None, folder
     output = Output(format=form, folder=folder, by=by) if form and folder else None
     plans = project.generate(locales=chosen, output=output).items()
     for place, plan in () if run.quiet else plans:
-        print_plan(plan, place, limit=20)
+        print_plan(plan, os.path.relpath(place) if sources else place, limit=20)
+    if not plans:
+        run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no `outputs`.")
+    _print_notices(run, project)
+    for _, plan in plans:
+        run.info(summarize_plan(plan))
+
+
+def _print_notices(run: Run, project: Project) -> None:
+    from apiglot.checks.examples import check_examples
+    from apiglot.checks.settings import find_unused_hide_rules
+    from apiglot.config import FILE_NAME
+
     if hidden := project.visible.hidden:
         run.info(f"hidden by {FILE_NAME}: {len(hidden)} of the model's types and fields")
         for name in hidden:
@@ -61,5 +80,3 @@ def generate(run: Run, locales: tuple[str, ...], form: FormatName | None, folder
         run.info(line)
     for found in check_examples(project):
         click.echo(sanitize_line(f"warning: {found.file}:{found.line}: {found.advice}"))
-    for _, plan in plans:
-        run.info(summarize_plan(plan))

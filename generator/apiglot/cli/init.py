@@ -8,8 +8,7 @@ from pathlib import Path
 
 import click
 
-from apiglot.cli.context import Run
-from apiglot.errors import ConfigError
+from apiglot.cli.context import Run, check_locales
 from apiglot.output import format_count
 
 
@@ -17,8 +16,10 @@ from apiglot.output import format_count
 @click.argument("folder", metavar="DIR", type=click.Path(path_type=Path, file_okay=False))
 @click.option("--locales", default="en,uk,ko", show_default=True, help="Comma-separated locale codes, English first.")
 @click.option("--title", default="", help="The title of the site.")
+@click.option("--no-site", is_flag=True, help="Create no site: the project feeds exports or an existing site.")
+@click.option("--no-commit-pages", is_flag=True, help="Keep the generated pages out of git.")
 @click.pass_obj
-def init(run: Run, folder: Path, locales: str, title: str) -> None:
+def init(run: Run, folder: Path, locales: str, title: str, *, no_site: bool, no_commit_pages: bool) -> None:
     """Create a project. Existing files are never overwritten.
 
     \b
@@ -26,12 +27,13 @@ def init(run: Run, folder: Path, locales: str, title: str) -> None:
       apiglot init docs-site --locales en,uk --title "Widget API"
     """
     codes = tuple(dict.fromkeys(code.strip() for code in locales.split(",") if code.strip()))
-    _check_locales(codes)
+    check_locales(codes, "--locales")
     from apiglot.pipeline.starting import create_project, list_setup_steps
     from apiglot.site.scaffold import NewProject
 
-    written = create_project(folder, NewProject(locales=codes, title=_decode_title(title)))
-    for line in (*(f"added {path}" for path in written), *list_setup_steps(folder, written)):
+    new = NewProject(locales=codes, title=_decode_title(title), site=not no_site, commit_pages=not no_commit_pages)
+    written = create_project(folder, new)
+    for line in (*(f"added {path}" for path in written), *list_setup_steps(folder, written, new)):
         run.info(line)
     option = f"--project {shlex.quote(str(folder))}"
     run.info(f"{format_count(len(written), 'file')} in {folder}; next: apiglot {option} import DOCUMENT")
@@ -43,13 +45,3 @@ def _decode_title(title: str) -> str:
         return title if title.isprintable() else os.fsencode(title).decode()
     except UnicodeError:
         raise click.BadParameter("is not UTF-8; write it into apiglot.yml instead", param_hint="--title") from None
-
-
-def _check_locales(codes: tuple[str, ...]) -> None:
-    from apiglot.config import parse_config
-
-    text = f"locales: [{', '.join(codes)}]"
-    try:
-        parse_config(text)
-    except ConfigError as error:
-        raise click.BadParameter(error.message, param_hint="--locales") from None

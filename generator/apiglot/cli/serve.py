@@ -8,26 +8,30 @@ from apiglot.cli.context import Run
 
 
 @click.command()
-@click.option("--locale", "locales", multiple=True, metavar="L", help="Only this locale; may be repeated.")
+@click.argument("sources", metavar="[SOURCE]...", nargs=-1)
+@click.option(
+    "--locale",
+    "locales",
+    multiple=True,
+    metavar="L",
+    help="Only this locale; may be repeated. With SOURCE: add it to English.",
+)
 @click.option(
     "--port", type=click.IntRange(0, 65535), default=8000, show_default=True, help="The port; 0 selects a free one."
 )
 @click.option("--host", default="127.0.0.1", show_default=True, help="The address to listen on.")
+@click.option("--title", default="", help="With SOURCE: the title of the site.")
 @click.pass_obj
-def serve(run: Run, locales: tuple[str, ...], port: int, host: str) -> None:
+def serve(run: Run, sources: tuple[str, ...], locales: tuple[str, ...], port: int, host: str, title: str) -> None:
     """Preview the site with live reload.
 
-    The browser updates when you save a PO, model, template or Markdown file.
+    The browser updates when you save a PO, model, template or Markdown file. With SOURCE, no project is needed, and the
+    preview follows the source files.
 
     \b
     Example:
+      apiglot serve crds/
       apiglot serve --locale uk
     """
-    from apiglot.pipeline.building import describe_site
-    from apiglot.pipeline.previewing import Regeneration
-    from apiglot.site.serve import Settings, serve_site
-
-    project = run.project()
-    regeneration = Regeneration(project, project.config.select_locales(locales))
-    settings = Settings(host=host, port=port, locales=locales)
-    serve_site(describe_site(project), regeneration, settings, say=run.info)
+    project = run.project_or_sources(sources, locales, title)
+    project.serve(locales=() if sources else locales, host=host, port=port, log=run.info)

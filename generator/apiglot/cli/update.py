@@ -28,8 +28,9 @@ from apiglot.cli.printing import print_plan, summarize_plan
 )
 @click.option("--unverified", is_flag=True, help="With --accept: include proposals whose English original is unknown.")
 @click.option("--export-glossary", is_flag=True, help="Also write each glossary as glossary.tbx, for Weblate.")
+@click.option("--if-translated", is_flag=True, help="Do nothing in an English-only project without catalogs.")
 @click.pass_obj
-def update(run: Run, /, *, export_glossary: bool, **options: Any) -> None:
+def update(run: Run, /, *, export_glossary: bool, if_translated: bool, **options: Any) -> None:
     """Update the POT and PO files from the model.
 
     \b
@@ -38,12 +39,16 @@ def update(run: Run, /, *, export_glossary: bool, **options: Any) -> None:
       apiglot update --fix
       apiglot update --accept locales/uk/LC_MESSAGES/storage.po
     """
+    from apiglot.checks.catalogs import uses_catalogs
     from apiglot.file_plan import apply_plan
     from apiglot.pipeline.updating import plan_glossary_export, update_lines
 
     if options["unverified"] and not options["accept"]:
         raise click.UsageError("--unverified needs --accept.")
     project = run.project()
+    if if_translated and not uses_catalogs(project):
+        run.info("The project is English only, so it needs no catalogs.")
+        return
     result = project.update_catalogs(**options)
     for line in update_lines(result):
         run.info(line)

@@ -37,13 +37,7 @@ def describe_site(project: ProjectState, site_dir: Path | None = None) -> Site:
         locales=project.config.locale_codes,
         site_dir=site_dir or project.root / paths.site,
         docs=paths.docs,
-        sources=(
-            FILE_NAME,
-            paths.locales,
-            paths.model,
-            paths.templates,
-            *sample_watch_paths(project.root, project.config.examples),
-        ),
+        sources=list_inputs(project),
         redirects=tuple((each.uri, folder_uri(each.target)) for each in project.outline.redirects),
         schemas=partial(schema_files, project) if project.config.schemas else None,
         indexes=lambda locale: encode_indexes(create_indexer(project, document(locale)).index_all()),
@@ -54,6 +48,12 @@ def describe_site(project: ProjectState, site_dir: Path | None = None) -> Site:
             if is_untranslated(page, document(locale))
         ),
     )
+
+
+def list_inputs(project: ProjectState) -> tuple[str, ...]:
+    """Return the files and folders that the pages are generated from, for a preview to watch."""
+    paths, samples = project.config.paths, sample_watch_paths(project.root, project.config.examples)
+    return FILE_NAME, paths.locales, paths.model, paths.templates, *samples
 
 
 def create_indexer(project: ProjectState, document: Document, *, suggestions: bool = False) -> Indexer:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 
 from msgspec.structs import replace
@@ -72,7 +72,11 @@ class _LocalePages:
 class Regeneration:
     """Regenerates docs/ for `serve_site`. Its methods raise ApiglotError if a file cannot be read or written."""
 
-    def __init__(self, project: ProjectState, locales: tuple[str, ...]) -> None:
+    def __init__(
+        self, project: ProjectState, locales: tuple[str, ...], refresh: Callable[[], None] = lambda: None
+    ) -> None:
+        """Prepare the preview. `refresh` is called before the project is read again, and may update its files."""
+        self._refresh = refresh
         self._project = project
         self._outline_inputs = _read_outline_inputs(project)
         self._locales = locales
@@ -141,6 +145,7 @@ class Regeneration:
 
     def _reload(self) -> None:
         """Read the project again, keeping everything that was derived from unchanged files."""
+        self._refresh()
         current = ProjectState(self._project.root)
         inputs = _read_outline_inputs(current)
         if inputs != self._outline_inputs:

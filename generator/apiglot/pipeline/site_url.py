@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from pathlib import Path
 
-import yaml
-
-from apiglot.errors import ConfigError
+from apiglot.config import load_config
+from apiglot.site.records import CONFIG_FILE, MkDocsOptions
 
 
 def read_site_url(project: Path, locale: str) -> Callable[[str], str] | None:
@@ -16,18 +15,14 @@ def read_site_url(project: Path, locale: str) -> Callable[[str], str] | None:
     Raises:
         ConfigError: The configuration is not valid YAML.
     """
-    # MkDocs takes long to load, and few commands need it.
-    from mkdocs.exceptions import ConfigurationError  # noqa: PLC0415
-    from mkdocs.utils.yaml import yaml_load  # noqa: PLC0415
-
-    path = project / f"mkdocs.{locale}.yml"
-    try:
-        with path.open("rb") as file:
-            settings = yaml_load(file)
-    except FileNotFoundError:
+    if not (project / CONFIG_FILE).is_file() or not load_config(project).site:
         return None
-    except (yaml.YAMLError, ConfigurationError) as error:
-        raise ConfigError(f"cannot be read: {error}; correct it", where=path.name) from None
+    # MkDocs takes long to load, and few commands need it.
+    from mkdocs.config.defaults import MkDocsConfig  # noqa: PLC0415
+
+    from apiglot.site.locale_config import read_locale_settings  # noqa: PLC0415
+
+    settings = read_locale_settings(project, locale, MkDocsOptions(), MkDocsConfig())
     site_url = str(settings.get("site_url") or "")
     if not site_url:
         return None

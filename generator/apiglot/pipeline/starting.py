@@ -10,7 +10,7 @@ from pathlib import Path
 import msgspec
 
 from apiglot.bundled import bundled_path
-from apiglot.checks.mkdocs_config import has_home_page
+from apiglot.checks.mkdocs_config import has_home_page, is_new_locale, needs_locale_configs
 from apiglot.checks.templates import list_builtin_templates
 from apiglot.errors import ConfigError, OutputError
 from apiglot.file_plan import File, Plan, apply_plan
@@ -18,7 +18,13 @@ from apiglot.locking import lock_project
 from apiglot.model.suggestions import suggest_name
 from apiglot.pipeline.install_source import find_install_source
 from apiglot.pipeline.project import ProjectState, path_in_repository
-from apiglot.site.scaffold import OF_THE_REPOSITORY, NewProject, project_files
+from apiglot.site.scaffold import (
+    OF_THE_REPOSITORY,
+    NewProject,
+    project_files,
+    render_locale_config,
+    render_switcher_entry,
+)
 
 _SETTINGS = "mkdocs.yml"
 _ALTERNATE = re.compile(r"^ *- \{name: .*, link: /([\w-]+)/, lang: .*\}\n", re.MULTILINE)
@@ -55,8 +61,15 @@ def create_project(folder: Path, new: NewProject) -> tuple[str, ...]:
     return tuple(sorted(written))
 
 
-def list_setup_steps(folder: Path, written: tuple[str, ...]) -> Iterator[str]:
-    """Yield the steps that the user has to take to finish the CI setup."""
+def list_setup_steps(folder: Path, written: tuple[str, ...], new: NewProject) -> Iterator[str]:
+    """Yield the steps that the user has to take to finish the setup."""
+    if new.site and _SETTINGS not in written:
+        yield (
+            f"{_SETTINGS} already exists and was not changed. To add the reference to that site, "
+            "put `apiglot: {project: .}` in its `plugins` and `site: false` in apiglot.yml."
+        )
+    if new.site and not new.commit_pages and ".gitignore" not in written:
+        yield ".gitignore already exists and was not changed. Add /docs/*/reference/ and /docs/*/_partials/ to it."
     below = path_in_repository(folder)
     up, option = "../" * below.count("/"), f" --project {shlex.quote(below)}" if below else ""
     for path, what in zip(OF_THE_REPOSITORY, ("a step", "a local hook"), strict=True):
@@ -72,21 +85,24 @@ def list_setup_steps(folder: Path, written: tuple[str, ...]) -> Iterator[str]:
 
 
 def plan_locale_files(project: ProjectState) -> Plan:
-    """Plan the missing MkDocs settings, glossary, home page and language switcher entry of each locale."""
-    codes = project.config.locale_codes
-    scaffold = dict(project_files(NewProject(locales=codes, title=project.config.title)))
+    """Plan the missing glossary and home page of each locale, and its MkDocs settings if the project needs them."""
+    codes, has_site = project.config.locale_codes, project.config.site
+    titles = tuple((each.code, each.title) for each in project.config.languages)
+    new = NewProject(locales=codes, title=project.config.title, titles=titles)
+    scaffold = dict(project_files(new))
     wanted = {}
     for code in codes:
-        if not (project.root / f"mkdocs.{code}.yml").exists():
-            wanted[f"mkdocs.{code}.yml"] = scaffold[f"mkdocs.{code}.yml"]
+        if needs_locale_configs(project) and not (project.root / f"mkdocs.{code}.yml").exists():
+            wanted[f"mkdocs.{code}.yml"] = render_locale_config(new, code)
+        if is_new_locale(project, code):
             glossary = f"locales/{code}/glossary.csv"
             place = f"{project.config.paths.locales}/{code}/glossary.csv"
             if glossary in scaffold and not (project.root / place).exists():
                 wanted[place] = scaffold[glossary]
-        if not has_home_page(project, code):
+        if has_site and not has_home_page(project, code):
             wanted[f"{project.config.paths.docs}/{code}/index.md"] = scaffold[f"docs/{code}/index.md"]
     added = tuple(File(path=path, content=wanted[path].encode()) for path in sorted(wanted))
-    return Plan(added=added, changed=_update_language_switcher(project, scaffold[_SETTINGS]))
+    return Plan(added=added, changed=_update_language_switcher(project) if has_site else ())
 
 
 def plan_template_override(project: ProjectState, name: str) -> Plan:
@@ -104,8 +120,8 @@ def plan_template_override(project: ProjectState, name: str) -> Plan:
     return Plan(added=(File(path=place, content=bundled_path("templates", name).read_bytes()),))
 
 
-def _update_language_switcher(project: ProjectState, scaffold: str) -> tuple[File, ...]:
-    """Add missing languages to mkdocs.yml, if its switcher still has the form that `init` writes."""
+def _update_language_switcher(project: ProjectState) -> tuple[File, ...]:
+    """Add missing languages to mkdocs.yml, if its switcher has the form that Apiglot 0.1 wrote."""
     path = project.root / _SETTINGS
     if not path.is_file():
         return ()
@@ -115,7 +131,7 @@ def _update_language_switcher(project: ProjectState, scaffold: str) -> tuple[Fil
         raise ConfigError(f"Cannot read the file: {error}. Fix it and run again.", where=_SETTINGS) from None
     existing = list(_ALTERNATE.finditer(text))
     listed = {match[1] for match in existing}
-    missing = "".join(match[0] for match in _ALTERNATE.finditer(scaffold) if match[1] not in listed)
+    missing = "".join(render_switcher_entry(code) for code in project.config.locale_codes if code not in listed)
     if not existing or not missing:
         return ()
     end = existing[-1].end()

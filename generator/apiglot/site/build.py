@@ -11,6 +11,7 @@ import shutil
 from collections.abc import Iterable, Iterator
 from concurrent.futures import FIRST_COMPLETED, Future, wait
 from pathlib import Path
+from typing import Any
 
 from apiglot.errors import ConfigError
 from apiglot.processes import Processes, report_step, result
@@ -22,7 +23,6 @@ from apiglot.site.records import (
     BuiltLocale,
     ProgressCallback,
     Site,
-    config_path,
     read_build_record,
     write_build_record,
 )
@@ -56,10 +56,10 @@ def _await_locales(
             yield built
 
 
-def _run_worker(project: Path, locale: str, folder: Path, published: Path, indexes: bytes | None) -> BuiltLocale:
+def _run_worker(project: Path, locale: str, folder: Path, **arguments: Any) -> BuiltLocale:
     from apiglot.site.worker import build_locale  # noqa: PLC0415 - only the workers import MkDocs
 
-    return build_locale(project, locale, folder, report_step, published=published, indexes=indexes)
+    return build_locale(project, locale, folder, report_step, **arguments)
 
 
 def build_site(
@@ -85,7 +85,7 @@ def build_site(
         OutputError: Another build is running, or a folder cannot be written.
     """
     chosen = tuple(locale for locale in site.locales if not only or locale in only)
-    _check_locales(site, chosen, only)
+    _check_locales(site, only)
     project, site_dir = site.project.resolve(), site.site_dir.resolve()
     with contextlib.ExitStack() as stack:
         folder = stack.enter_context(staging(project, site_dir))
@@ -98,8 +98,9 @@ def build_site(
                 project,
                 locale,
                 staged / locale,
-                site_dir / locale,
-                site.indexes(locale) if site.indexes else None,
+                published=site_dir / locale,
+                indexes=site.indexes(locale) if site.indexes else None,
+                options=site.options,
             )
             for locale in chosen
         }
@@ -139,14 +140,10 @@ def merge_warnings(findings: Iterable[BuildWarning]) -> tuple[BuildWarning, ...]
     )
 
 
-def _check_locales(site: Site, chosen: tuple[str, ...], only: tuple[str, ...]) -> None:
+def _check_locales(site: Site, only: tuple[str, ...]) -> None:
     for locale in only:
         if locale not in site.locales:
             raise ConfigError(f"no locale {locale!r}; the project has {', '.join(site.locales)}")
-    for locale in chosen:
-        path = config_path(site.project, locale)
-        if not path.is_file():
-            raise ConfigError(f"is missing, so {locale} has no site; `apiglot update` writes it", where=path.name)
 
 
 def _copy_skipped_locales(

@@ -18,7 +18,7 @@ from apiglot.indexes.records import Indexes, decode_indexes
 from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.plugin import load_indexes
 from apiglot.site.private_api import read_page, write_page
-from apiglot.site.records import Rebuilt
+from apiglot.site.records import MkDocsOptions, Rebuilt
 from apiglot.site.runner import BuildLog, BuildObserver, capture_build, get_plugin, load_locale_config
 
 
@@ -86,7 +86,7 @@ class LiveLocale:
         return replace(rebuilt, warnings=tuple(map(str, log.warnings)))
 
     def _build_all(self, folder: Path, indexes: Indexes, log: BuildLog) -> Rebuilt:
-        config = load_locale_config(self._project, self._locale, folder, site_url=self._url)
+        config = load_locale_config(self._project, self._locale, folder, MkDocsOptions(site_url=self._url))
         config.plugins["apiglot.observer"] = observer = BuildObserver(log)
         config.extra["live"] = True
         get_plugin(config).supplied_indexes = indexes

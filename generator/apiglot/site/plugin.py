@@ -21,7 +21,7 @@ from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 from mkdocs.utils.templates import TemplateContext
 
-from apiglot.config import FILE_NAME, load_config
+from apiglot.config import FILE_NAME, is_locale_code, load_config
 from apiglot.errors import ApiglotError
 from apiglot.guest.settings import selects_guest_mode
 from apiglot.indexes.records import Indexes
@@ -49,7 +49,7 @@ class NoSettings(Config):
 
 
 def load_indexes(project: Path, locale: str) -> Indexes:
-    """Derive a locale's indexes from the project on disk, for builds that are not given them, such as `mkdocs build`.
+    """Derive a locale's indexes from the project on disk, for builds that are not given them.
 
     Raises:
         ApiglotError: The settings, the model or a catalog cannot be read.
@@ -59,8 +59,7 @@ def load_indexes(project: Path, locale: str) -> Indexes:
     config = load_config(project)
     if locale not in config.locale_codes or not any((project / config.paths.model).glob("**/*.y*ml")):
         return {}
-    # MkDocs is the entry point here, so this one call goes up to the pipeline.
-    from apiglot.pipeline.building import index_project  # noqa: PLC0415
+    from apiglot.pipeline.building import index_project  # noqa: PLC0415 - workers rarely need the pipeline
 
     return index_project(project, locale)
 
@@ -86,9 +85,20 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
         """Load the locale's data and complete the configuration."""
         self.project = Path(config.config_file_path or "").parent
         self.locale = Path(config.docs_dir).name
+        indexes = self.supplied_indexes
+        if indexes is None and (self.project / FILE_NAME).is_file():
+            from apiglot.site.entry import prepare_build  # noqa: PLC0415 - workers do not need the pipeline
+
+            indexes = prepare_build(self.project, config)
+            if indexes is None:
+                return config
+        elif indexes is None and not is_locale_code(self.locale):
+            raise PluginError(
+                f"apiglot: there is no {FILE_NAME} beside the MkDocs configuration. To add a reference to this site, "
+                "name its sources: `apiglot: {sources: [crds/]}`, or its project: `apiglot: {project: DIR}`."
+            )
+        self.indexes = indexes or {}
         try:
-            supplied = self.supplied_indexes
-            self.indexes = load_indexes(self.project, self.locale) if supplied is None else supplied
             self.translations = load_ui_translations(self.locale, self.project)
             self.attributions = load_attributions(self.locale, self.project)
         except ApiglotError as error:

@@ -8,7 +8,7 @@ see templates/theme/assets/search/worker.js, which tests/browser/test_search.py 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from pathlib import Path
 
 import jinja2
@@ -42,19 +42,26 @@ def write_page(page: Page, config: MkDocsConfig, files: Files, nav: Navigation, 
     build._build_page(page, config, files.documentation_pages(), nav, env)  # noqa: SLF001
 
 
+def remove_event_handlers(plugins: PluginCollection, events: Iterable[str], *, only: object = None) -> None:
+    """Unregister the handlers of some events, for one plugin or for all (MkDocs 1.6).
+
+    MkDocs has no API for this. The lists are changed in place, which also ends an event that is being sent.
+    """
+    for event in events:
+        handlers = plugins.events[event]
+        handlers[:] = [each for each in handlers if only is not None and getattr(each, "__self__", None) is not only]
+
+
 def disable_theme_indexing(plugins: PluginCollection) -> bool:
     """Stop Material's search plugin from indexing, and return whether the site has a search box (Material 9).
 
     The theme shows the box only if its plugin is enabled, and the plugin would parse every page for an index that our
-    worker never loads. MkDocs has no way to unregister an event handler.
+    worker never loads.
     """
     search = plugins.get("material/search")
     if search is None or not search.config.get("enabled", True):
         return False
-    for event in ("page_context", "post_build"):
-        plugins.events[event] = [
-            each for each in plugins.events[event] if getattr(each, "__self__", None) is not search
-        ]
+    remove_event_handlers(plugins, ("page_context", "post_build"), only=search)
     return True
 
 

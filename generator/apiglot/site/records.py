@@ -12,6 +12,7 @@ from apiglot.errors import OutputError
 from apiglot.file_plan import File, Plan, apply_plan
 from apiglot.model.record import Record
 
+CONFIG_FILE = "mkdocs.yml"
 STATE_DIR = ".apiglot"
 """A project's folder for disposable files, which git ignores."""
 SCHEMAS = "schemas"
@@ -22,11 +23,21 @@ ProgressCallback = Callable[[str, int, int], None]
 """Called with a locale, its number of finished pages and its total."""
 
 
+class MkDocsOptions(Record, frozen=True, kw_only=True):
+    """Command-line options that apply to the MkDocs build of every locale."""
+
+    config_file: str = CONFIG_FILE
+    """The shared configuration, relative to the project. mike passes a temporary copy of mkdocs.yml."""
+    site_url: str = ""
+    """The URL above the locales. It overrides all configuration files."""
+    use_directory_urls: bool | None = None
+
+
 class Site(Record, frozen=True, kw_only=True):
-    """A site to build, with one MkDocs configuration and one folder per locale."""
+    """A site to build, with one MkDocs build and one folder per locale."""
 
     project: Path
-    """The directory that contains each `mkdocs.<locale>.yml`."""
+    """The directory that contains mkdocs.yml."""
     locales: tuple[str, ...]
     """The first is the default for visitors with another language."""
     site_dir: Path
@@ -42,6 +53,7 @@ class Site(Record, frozen=True, kw_only=True):
     """Returns a locale's encoded indexes. Without it, each build derives them from the project on disk."""
     untranslated: frozenset[tuple[str, str]] = frozenset()
     """The locale and URL of each wholly untranslated page. Sitemaps do not list these as alternates."""
+    options: MkDocsOptions = MkDocsOptions()
 
 
 class BuiltPage(Record, frozen=True, kw_only=True):
@@ -113,7 +125,7 @@ class BuildReport(Record, frozen=True, kw_only=True):
 
 
 def config_path(project: Path, locale: str) -> Path:
-    """Return the path of a locale's MkDocs configuration."""
+    """Return the path of a locale's optional overrides of mkdocs.yml."""
     return project / f"mkdocs.{locale}.yml"
 
 

@@ -14,6 +14,7 @@ from apiglot.site.files import write_file
 from apiglot.site.records import BuiltLocale, Site
 from apiglot.site.redirects import REDIRECT_SCRIPT, write_redirect
 from apiglot.site.sitemaps import root_url, write_sitemaps
+from apiglot.site.staging import HOST_FILES
 from apiglot.site.words import language_name, language_tag, load_ui_translations
 
 
@@ -29,6 +30,9 @@ def write_root(staged: Path, locales: tuple[BuiltLocale, ...], site: Site) -> tu
         hashes += hash_scripts(text)
         write_file(staged / name, text)
     write_file(staged / ".nojekyll", "")
+    for name in HOST_FILES:
+        if (path := site.project / site.docs / name).is_file():
+            write_file(staged / name, path.read_bytes())
     write_file(staged / POLICY_FILE, f"{format_policy(hashes)}\n")
     for each in locales:
         for source, target in site.redirects:

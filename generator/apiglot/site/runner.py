@@ -13,10 +13,8 @@ from pathlib import Path
 from typing import cast
 
 import jinja2
-import yaml
-from mkdocs.config import load_config
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.exceptions import Abort, ConfigurationError
+from mkdocs.exceptions import Abort
 from mkdocs.plugins import BasePlugin
 from mkdocs.structure.files import Files
 from mkdocs.structure.nav import Navigation
@@ -24,37 +22,47 @@ from mkdocs.structure.pages import Page
 
 from apiglot.config import load_config as load_project_config
 from apiglot.errors import ApiglotError, ConfigError, RenderError
+from apiglot.site.locale_config import read_locale_settings
 from apiglot.site.plugin import ApiglotPlugin, NoSettings
-from apiglot.site.records import BuildWarning, BuiltPage, ProgressCallback, config_path
+from apiglot.site.records import CONFIG_FILE, BuildWarning, BuiltPage, MkDocsOptions, ProgressCallback, config_path
+from apiglot.site.versions import configure_versions
 
 _NAMED_PAGE = re.compile(r"(?:apiglot: )?(?:Doc file|Error (?:reading|building) page) '([^']+)':?\s*(.*)", re.DOTALL)
 
 
-def load_locale_config(project: Path, locale: str, site_dir: Path, **settings: str) -> MkDocsConfig:
+def load_locale_config(
+    project: Path, locale: str, site_dir: Path, options: MkDocsOptions | None = None
+) -> MkDocsConfig:
     """Load a locale's MkDocs configuration, to be built into `site_dir`.
 
     Raises:
-        ConfigError: The file is missing or invalid.
+        ConfigError: The configuration is missing or invalid.
     """
-    path = config_path(project, locale)
-    if not path.is_file():
-        raise ConfigError("is missing; `apiglot update` writes it", where=path.name)
-    try:
-        config = load_config(str(path), site_dir=str(site_dir), strict=False, **settings)
-    except (Abort, ConfigurationError, yaml.YAMLError) as error:
-        if not (project / "mkdocs.yml").is_file():
-            message = "is missing; `apiglot init` in another folder writes one to copy"
-            raise ConfigError(message, where="mkdocs.yml") from error
-        message = (
-            f"is not a valid MkDocs configuration: {_first_logged_error() or error}; fix it there or in mkdocs.yml"
-        )
-        raise ConfigError(message, where=path.name) from error
+    path = _find_config_file(project, locale)
+    config = MkDocsConfig(config_file_path=str(path.absolute()))
+    config.load_dict(read_locale_settings(project, locale, options or MkDocsOptions(), config))
+    config.load_dict({"site_dir": str(site_dir), "strict": False})
+    errors, warnings = config.validate()
+    for name, error in errors:
+        advice = "" if path.name == CONFIG_FILE else f"; fix it there or in {CONFIG_FILE}"
+        reason = " ".join(str(error).split())
+        raise ConfigError(f"`{name}` is not valid: {reason}{advice}", where=path.name)
+    for name, warning in warnings:
+        logging.getLogger("mkdocs.config").warning("Config value '%s': %s", name, warning)
     if "apiglot" not in config.plugins:
-        message = "lacks the plugin that shows the reference; add `apiglot: {}` to `plugins`"
-        raise ConfigError(message, where="mkdocs.yml")
+        message = (
+            "lacks the plugin that shows the reference; add `apiglot: {}` to `plugins`. "
+            "To add the reference to an existing site instead, write `apiglot: {project: .}` and run `mkdocs build`."
+        )
+        raise ConfigError(message, where=CONFIG_FILE)
+    if not isinstance(config.plugins["apiglot"], ApiglotPlugin):
+        message = "adds the reference to an existing site; run `mkdocs build`, and set `site: false` in apiglot.yml"
+        raise ConfigError(message, where=CONFIG_FILE)
     pages = f"{load_project_config(project).paths.docs}/{locale}"
     if Path(config.docs_dir).resolve() != (project / pages).resolve():
         raise ConfigError(f"`docs_dir` is not where the pages of {locale} are; write {pages}", where=path.name)
+    configure_versions(config, locale)
+    get_plugin(config).supplied_indexes = {}
     return config
 
 
@@ -63,10 +71,9 @@ def get_plugin(config: MkDocsConfig) -> ApiglotPlugin:
     return cast("ApiglotPlugin", config.plugins["apiglot"])
 
 
-def _first_logged_error() -> str:
-    """Return the cause of an `Abort`, which MkDocs logs instead of putting it in the exception."""
-    logs = (each for each in logging.getLogger("mkdocs").handlers if isinstance(each, BuildLog))
-    return next((error.message for log in logs for error in log.errors), "")
+def _find_config_file(project: Path, locale: str) -> Path:
+    own = config_path(project, locale)
+    return own if own.is_file() else project / CONFIG_FILE
 
 
 class BuildLog(logging.Handler):
@@ -90,14 +97,14 @@ class BuildLog(logging.Handler):
         else:
             self.warnings[warning] = None
 
-    def explain(self, error: Exception) -> RenderError:
+    def explain(self, error: Exception, project: Path) -> RenderError:
         """Return the error that ended a build, with its page and MkDocs' own message."""
         logged = self.errors[0] if self.errors else BuildWarning(message="", page=self.current_page)
         reason = str(error) or type(error).__name__
         message = (
             logged.message if reason in logged.message or isinstance(error, Abort) else f"{logged.message} {reason}"
         )
-        where = f"docs/{self.locale}/{logged.page}" if logged.page else f"mkdocs.{self.locale}.yml"
+        where = f"docs/{self.locale}/{logged.page}" if logged.page else _find_config_file(project, self.locale).name
         return RenderError(f"the page cannot be built: {message}", where=where)
 
 
@@ -120,7 +127,7 @@ def capture_build(project: Path, locale: str) -> Iterator[BuildLog]:
     except ApiglotError:
         raise
     except Exception as error:
-        raise log.explain(error) from error
+        raise log.explain(error, project) from error
     finally:
         logger.removeHandler(log)
 

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import json
 import shlex
+from importlib import resources
 from importlib.metadata import version
 from pathlib import Path
 
 import jinja2
 import yaml
-from mkdocs.utils import get_theme_dir
 
 from apiglot.bundled import bundled_path
 from apiglot.config import PSEUDO_LOCALE
@@ -37,6 +37,10 @@ class NewProject(Record, frozen=True, kw_only=True):
     """The project's path in its git repository, such as `website/api/`; empty at the top."""
     package: str = ""
     """The argument for `pip install` that installs Apiglot in CI. Defaults to the source of this installation."""
+    site: bool = True
+    """The `site` setting. Without a site there is no mkdocs.yml and no docs/."""
+    commit_pages: bool = True
+    """The `commit_pages` setting."""
 
 
 OF_THE_REPOSITORY = (".github/workflows/apiglot.yml", ".pre-commit-config.yaml")
@@ -51,7 +55,7 @@ _WITH_GLOSSARY = ("uk", "ko")
 def project_files(new: NewProject) -> tuple[tuple[str, str], ...]:
     """Return the path and text of every file of a new project, sorted by path."""
     files = {"locales/README.md": _render("locales.md.jinja", new)}
-    for name in ("apiglot.yml", "mkdocs.yml"):
+    for name in ("apiglot.yml", "mkdocs.yml") if new.site else ("apiglot.yml",):
         files[name] = _render(f"{name}.jinja", new)
     for name in ("gitattributes", "gitignore", "pre-commit-config.yaml"):
         files[f".{name}"] = _render(f"{name}.jinja", new)
@@ -59,18 +63,27 @@ def project_files(new: NewProject) -> tuple[tuple[str, str], ...]:
     for locale in new.locales[1:]:
         if locale != PSEUDO_LOCALE:
             files[f"locales/{locale}/glossary.csv"] = _new_glossary(locale)
-    for locale in new.locales:
-        files[f"mkdocs.{locale}.yml"] = _render("mkdocs.locale.yml.jinja", new, locale)
+    for locale in new.locales if new.site else ():
         files[f"docs/{locale}/index.md"] = _render("index.md.jinja", new, locale)
     return tuple(sorted(files.items()))
 
 
 def theme_language(locale: str) -> str:
     """Return Material's closest language for a locale: the same, the same without a region, or English."""
-    languages = Path(get_theme_dir("material")) / "partials" / "languages"
+    languages = Path(str(resources.files("material")), "templates", "partials", "languages")
     available = {path.stem.lower(): path.stem for path in languages.glob("*.html")}
     tag = language_tag(locale).lower()
     return available.get(tag) or available.get(tag.partition("-")[0], "en")
+
+
+def render_locale_config(new: NewProject, locale: str) -> str:
+    """Return mkdocs.<locale>.yml, for a project that has one such file per locale."""
+    return _render("mkdocs.locale.yml.jinja", new, locale)
+
+
+def render_switcher_entry(locale: str) -> str:
+    """Return a line for `extra.alternate`, for a project that lists its languages in mkdocs.yml."""
+    return f"    - {{name: {yaml_scalar(language_name(locale))}, link: /{locale}/, lang: {language_tag(locale)}}}\n"
 
 
 def yaml_scalar(text: str) -> str:
@@ -92,6 +105,9 @@ def _render(template: str, new: NewProject, locale: str = "") -> str:
             title=_choose_title(new, locale or new.locales[0], words),
             custom_dir=new.custom_dir,
             below=new.below,
+            site=new.site,
+            commit_pages=new.commit_pages,
+            titles=dict(new.titles),
             package=new.package,
             version=version("apiglot"),
             locale=_describe_locale(locale or new.locales[0]),

@@ -201,10 +201,7 @@ class _Session:
     def _queue(self, paths: Iterable[Path]) -> None:
         """Queue changed files of docs/. The watcher reports generated files again, so known versions are skipped."""
         for path in (path.resolve() if not path.is_relative_to(self._docs) else path for path in paths):
-            try:
-                modified = path.stat().st_mtime_ns
-            except FileNotFoundError:
-                modified = 0
+            modified = _modification_time(path)
             if self._modified.get(path) != modified and path.is_relative_to(self._docs):
                 self._modified[path] = modified
                 name = path.relative_to(self._docs).as_posix()
@@ -304,7 +301,7 @@ class _Session:
 
     def _is_setting(self, path: Path) -> bool:
         themes = (self._project / "templates" / "theme", bundled_path("templates", "theme"))
-        return path.name.startswith(("mkdocs.", "attribution.")) or any(map(path.is_relative_to, themes))
+        return path.name.startswith(("mkdocs.", "apiglot.yml", "attribution.")) or any(map(path.is_relative_to, themes))
 
 
 def _call_live_locale(project: Path, locale: str, url: str, call: Callable[[object], Rebuilt]) -> Rebuilt:
@@ -318,10 +315,12 @@ def _watch(site: Site, stop: threading.Event) -> Iterator[frozenset[Path]]:
     project = site.project.resolve()
     names = [*site.sources, site.docs, *(path.name for path in project.glob("mkdocs*.yml"))]
     watched = {path for name in names if (path := project / name).exists()} | {bundled_path("templates").resolve()}
+    # A watch on a single file ends when an editor replaces the file, so these are polled instead.
+    files = {path: _modification_time(path) for path in watched if path.is_file()}
     # If watchfiles caught the interrupt itself, it would log a warning.
     with contextlib.suppress(KeyboardInterrupt):
         for changes in watchfiles.watch(
-            *watched,
+            *(watched - files.keys()),
             step=_QUIET_MS,
             debounce=_DEBOUNCE_MS,
             stop_event=stop,
@@ -329,4 +328,13 @@ def _watch(site: Site, stop: threading.Event) -> Iterator[frozenset[Path]]:
             yield_on_timeout=True,
             raise_interrupt=True,
         ):
-            yield frozenset(Path(path) for _, path in changes if not path.endswith(".apiglot-tmp"))
+            before, files = files, {path: _modification_time(path) for path in files}
+            saved = {path for path in files if files[path] != before[path]}
+            yield frozenset(Path(path) for _, path in changes if not path.endswith(".apiglot-tmp")) | saved
+
+
+def _modification_time(path: Path) -> int:
+    try:
+        return path.stat().st_mtime_ns
+    except FileNotFoundError:
+        return 0

@@ -36,7 +36,9 @@ def add_page_requirements(config: MkDocsConfig) -> None:
         if name not in config.markdown_extensions:
             config.markdown_extensions.append(name)
         config.mdx_configs.setdefault(name, {**options})
-    config.mdx_configs["pymdownx.snippets"].setdefault("base_path", [str(Path(config.docs_dir).parent)])
+    snippets, docs = config.mdx_configs["pymdownx.snippets"], Path(config.docs_dir).parent
+    bases = snippets.get("base_path", [])
+    snippets["base_path"] = [str(docs), *(bases if isinstance(bases, list) else [bases])]
     if _STYLES not in config.extra_css:
         config.extra_css.append(_STYLES)
     config.extra_css[:0] = [path for path in STYLES if path not in config.extra_css]
@@ -57,7 +59,7 @@ def configure_theme(config: MkDocsConfig, project: Path, locale: str, translate:
         config.theme["direction"] = "rtl"
     palettes = config.theme.get("palette")
     for palette in palettes if isinstance(palettes, list) else ():
-        if toggle := palette.get("toggle"):
+        if (toggle := palette.get("toggle")) and "name" in toggle:
             toggle["name"] = translate(toggle["name"])
     toc = config.mdx_configs["toc"]
     toc["permalink_title"] = translate(toc.get("permalink_title", "Link to this section"))

@@ -15,7 +15,9 @@ from apiglot.site.csp import POLICY_FILE
 from apiglot.site.records import STATE_DIR
 
 _PREVIOUS = "former"
-ROOT_FILES = frozenset({".nojekyll", "404.html", POLICY_FILE, "index.html", "sitemap.xml"})
+HOST_FILES = ("CNAME", "robots.txt")
+"""Files that only work at the root of a site. They are copied there from the docs folder."""
+ROOT_FILES = frozenset({*HOST_FILES, ".nojekyll", "404.html", POLICY_FILE, "index.html", "sitemap.xml"})
 """The files that a build writes beside the locales."""
 
 

@@ -13,7 +13,7 @@ from apiglot.indexes.records import decode_indexes, encode_indexes
 from apiglot.site import reuse
 from apiglot.site.csp import hash_theme_scripts
 from apiglot.site.plugin import load_indexes
-from apiglot.site.records import SCHEMAS, BuiltLocale, ProgressCallback, read_build_record
+from apiglot.site.records import SCHEMAS, BuiltLocale, MkDocsOptions, ProgressCallback, read_build_record
 from apiglot.site.runner import BuildObserver, capture_build, get_plugin, load_locale_config
 
 
@@ -25,6 +25,7 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
     *,
     published: Path | None = None,
     indexes: bytes | None = None,
+    options: MkDocsOptions | None = None,
 ) -> BuiltLocale:
     """Build a locale, changing the working directory to the project.
 
@@ -35,6 +36,7 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         report: Called after each page.
         published: The locale's directory in the current site. Its files are reused if no input has changed.
         indexes: The encoded indexes of the locale. By default they are derived from the project.
+        options: Overrides from the command line.
 
     Raises:
         ConfigError: The MkDocs configuration is missing or invalid.
@@ -42,7 +44,7 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
     """
     with capture_build(project, locale) as log:
         started = time.time()
-        config = load_locale_config(project, locale, site_dir)
+        config = load_locale_config(project, locale, site_dir, options)
         config.extra[SCHEMAS] = load_config(project).schemas
         indexes = indexes or encode_indexes(load_indexes(project, locale))
         settings = reuse.fingerprint_settings(config, indexes)

@@ -42,6 +42,16 @@ class GitRevision:
                 raise ConfigError(f"Git cannot read {name}. Compare with a checked-out directory.", where=self._name)
         return files
 
+    def list_tags(self, pattern: str) -> list[str]:
+        """Return the repository's tags that match a glob, including those on other branches."""
+        return self._read("tag", "--list", "--no-column", "--", pattern).decode(errors="replace").splitlines()
+
+    def write_files(self, target: Path, *paths: str) -> None:
+        """Copy the files at or below the given paths into a directory."""
+        for path, content in self.read_files(*paths).items():
+            (target / path).parent.mkdir(parents=True, exist_ok=True)
+            (target / path).write_bytes(content)
+
     def _resolve(self, name: str) -> str:
         result = self._run("rev-parse", "--verify", "--quiet", "--end-of-options", f"{name}^{{commit}}")
         return result.stdout.decode().strip()

@@ -76,7 +76,7 @@ def load_side(name: str, project: ProjectState | None) -> Side:
         return Side(name=name, api=import_documents(documents, options=options).api)
     if project is None:
         raise ConfigError("No such file or directory. To compare with a git revision, run in a project.", where=name)
-    return _load_git_revision(name, project)
+    return load_git_revision(name, project)
 
 
 def _is_model_directory(path: Path) -> bool:
@@ -100,7 +100,8 @@ def _load_model(name: str, folder: Path, config: ConfigFile) -> Side:
     return Side(name=name, api=apply_overlays(imported, overlays), texts=texts, imported=imported if overlays else None)
 
 
-def _load_git_revision(name: str, project: ProjectState) -> Side:
+def load_git_revision(name: str, project: ProjectState) -> Side:
+    """Load the model and the catalogs at a revision. Raises the same errors as `load_sides`."""
     if _NULL_COMMIT.fullmatch(name):
         note = f"{name} is not a commit and counts as empty. To compare with a branch, name it: origin/main."
         return Side(name=name, api=Api(), note=note)
@@ -108,9 +109,7 @@ def _load_git_revision(name: str, project: ProjectState) -> Side:
     paths = _read_paths(revision, project.config)
     with tempfile.TemporaryDirectory(prefix="apiglot-") as folder:
         root = Path(folder)
-        for path, content in revision.read_files(paths.model, paths.locales).items():
-            (root / path).parent.mkdir(parents=True, exist_ok=True)
-            (root / path).write_bytes(content)
+        revision.write_files(root, paths.model, paths.locales)
         side = _load_model(f"{name}:{paths.model}", root / paths.model, project.config)
         catalogs = read_catalogs(root, replace(project.languages.layout, folder=paths.locales))
     if not side.texts:

@@ -1,0 +1,36 @@
+"""The `apiglot history` command."""
+
+from __future__ import annotations
+
+import click
+
+from apiglot.cli.context import Run
+from apiglot.output import format_count
+
+
+@click.command()
+@click.argument("tags", metavar="[TAG]...", nargs=-1)
+@click.option("--match", metavar="GLOB", help="Use only the version tags that match, such as 'v*.0'.")
+@click.pass_obj
+def history(run: Run, tags: tuple[str, ...], match: str | None) -> None:
+    """Record the API changes of past releases from git tags.
+
+    Each tag is compared with the one before it, for the 'What changed' page. By default, all version tags except
+    pre-releases are used. For a tag without a model, the `sources` of apiglot.yml are read at that tag.
+
+    \b
+    Example:
+      apiglot history
+      apiglot history --match 'v*.0'
+      apiglot history v1.0 v1.1 v2.0
+    """
+    if tags and match:
+        raise click.UsageError("Give tags or --match, not both.")
+    project = run.project()
+    result = project.record_history(*tags, match=match or "*")
+    for tag in result.skipped:
+        run.info(f"{tag}: skipped, because it has neither the model nor the sources")
+    for release in result.releases:
+        run.info(f"{release.name}: {format_count(len(release.changes), 'change')} since {release.base}")
+    count = format_count(len(result.releases), "release")
+    run.info(f"recorded {count} in {project.config.paths.model}/changes.yaml; next: apiglot generate")

@@ -1,0 +1,65 @@
+// The version switcher of a site that mike publishes at /<version>/<locale>/. It uses the theme's styles.
+// The query of this script's URL holds the `extra.version` settings of mkdocs.yml.
+(async () => {
+  const script = new URL(document.currentScript.src);
+  const localeUrl = new URL("..", script);
+  const siteUrl = new URL("../..", localeUrl);
+  const [folder, locale] = localeUrl.pathname.split("/").slice(-3).map(decodeURIComponent);
+
+  const create = (tag, className, ...children) => {
+    const element = Object.assign(document.createElement(tag), { className });
+    element.append(...children);
+    return element;
+  };
+
+  const namesOf = ({ version, aliases }) => [version, ...aliases];
+
+  const labelOf = ({ title, aliases }) =>
+    script.searchParams.get("alias") === "True" && aliases.length
+      ? [title, create("span", "md-version__alias", aliases[0])]
+      : [title];
+
+  // Another release may lack this page or this language. The best match comes first.
+  const listTargets = ({ version }) => {
+    const page = location.pathname.slice(localeUrl.pathname.length) + location.hash;
+    const paths = [`${locale}/${page}`, `${locale}/`, `en/${page}`, ""];
+    return paths.map((path) => new URL(`${encodeURIComponent(version)}/${path}`, siteUrl));
+  };
+
+  const findTarget = async (release) => {
+    const targets = listTargets(release);
+    for (const target of targets) {
+      const response = await fetch(target, { method: "HEAD" }).catch(() => null);
+      if (response?.ok) return target;
+    }
+    return targets.at(-1);
+  };
+
+  const createItem = (release) => {
+    const link = create("a", "md-version__link", ...labelOf(release));
+    link.href = listTargets(release)[0];
+    link.addEventListener("click", async (event) => {
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      location.assign(await findTarget(release));
+    });
+    return create("li", "md-version__item", link);
+  };
+
+  const releases = await fetch(new URL("versions.json", siteUrl))
+    .then((response) => response.json())
+    .catch(() => []);
+  const current = releases.find((release) => namesOf(release).includes(folder));
+  if (!current) return;
+
+  const { translations } = JSON.parse(document.getElementById("__config").textContent);
+  const button = create("button", "md-version__current", ...labelOf(current));
+  button.setAttribute("aria-label", `${translations["select.version"]}: ${current.title}`);
+  const items = releases.filter((release) => !release.properties?.hidden).map(createItem);
+  const switcher = create("div", "md-version", button, create("ul", "md-version__list", ...items));
+  document.querySelector(".md-header__topic")?.append(switcher);
+
+  const latest = new RegExp(script.searchParams.getAll("default").join("|") || "latest", "i");
+  const banner = document.querySelector("[data-md-component=outdated]");
+  if (banner) banner.hidden = namesOf(current).some((name) => latest.test(name));
+})();

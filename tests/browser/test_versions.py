@@ -1,0 +1,72 @@
+"""A site that mike publishes: both switchers keep the page."""
+
+from __future__ import annotations
+
+import pytest
+
+from tests.browser.chromium import serving
+from tests.commands import create_lanterns, run
+from tests.pipeline.conftest import git
+from tests.site.projects import write_files
+
+PAGE = "reference/light/lantern-v1/"
+
+
+@pytest.fixture(scope="module")
+def published(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("mike")
+    project = create_lanterns(folder / "project")
+    settings = (project / "mkdocs.yml").read_text(
+        encoding="utf-8"
+    ) + "strict: true\nsite_url: https://example.org/api/\n"
+    write_files(project, {"mkdocs.yml": settings})
+    run("mike", "deploy", "1.0", cwd=project)
+    settings = settings.replace("extra:\n", "extra:\n  version: {provider: mike, alias: true}\n")
+    write_files(project, {"mkdocs.yml": settings, "docs/uk/new.md": "# New\n"})
+    run("mike", "deploy", "1.1", "latest", cwd=project)
+    git(folder, "clone", "--branch", "gh-pages", "project", "www")
+    return folder / "www"
+
+
+@pytest.fixture
+def visit(published, browser):
+    with serving(published) as url, browser.new_context(base_url=url) as context:
+        yield context.new_page()
+
+
+def choose_version(page, title):
+    page.locator(".md-version__current").focus()
+    page.locator(".md-version__link", has_text=title).click()
+
+
+def test_urls_have_the_version_before_the_locale(published):
+    url = f"https://example.org/api/1.0/uk/{PAGE}"
+
+    assert f'rel="canonical" href="{url}"' in (published / "1.0/uk" / PAGE / "index.html").read_text("utf-8")
+    assert url in (published / "1.0/sitemap.xml").read_text()
+
+
+def test_both_switchers_keep_the_page(visit):
+    failed = []
+    visit.on("response", lambda response: response.status >= 400 and failed.append(response.url))
+    visit.goto(f"latest/uk/{PAGE}")
+    assert "1.1latest" == visit.locator(".md-version__current").text_content()
+
+    choose_version(visit, "1.0")
+    visit.wait_for_url(f"**/1.0/uk/{PAGE}")
+    visit.locator(".md-select button").focus()
+    visit.locator(".md-select [hreflang=en]").click()
+    visit.wait_for_url(f"**/1.0/en/{PAGE}*")
+    choose_version(visit, "1.1")
+    visit.wait_for_url(f"**/1.1/en/{PAGE}*")
+
+    assert [] == failed
+
+
+def test_page_that_a_version_lacks_leads_to_its_home_page(visit):
+    visit.goto("1.1/uk/new/")
+
+    with visit.expect_navigation():
+        choose_version(visit, "1.0")
+
+    assert visit.url.endswith("/1.0/uk/")
