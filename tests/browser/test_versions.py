@@ -25,6 +25,7 @@ def published(tmp_path_factory):
     write_files(project, {"mkdocs.yml": settings, "docs/uk/new.md": "# New\n"})
     run("mike", "deploy", "1.1", "latest", cwd=project)
     git(folder, "clone", "--branch", "gh-pages", "project", "www")
+    (folder / "www/404.html").touch()
     return folder / "www"
 
 

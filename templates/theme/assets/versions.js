@@ -29,7 +29,7 @@
   const findTarget = async (release) => {
     const targets = listTargets(release);
     for (const target of targets) {
-      const response = await fetch(target, { method: "HEAD" }).catch(() => null);
+      const response = await fetch(target).catch(() => null);
       if (response?.ok) return target;
     }
     return targets.at(-1);
