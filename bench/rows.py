@@ -117,8 +117,7 @@ def _alternate(workspace: Workspace, rounds: int, step: Callable[[BenchProject, 
 
 
 def _build_from_files(project: BenchProject, crds: Path) -> Run:
-    runs = [project.run("init", ".", "--locales", "en"), project.run("import", crds), project.run("build", "--strict")]
-    return Run(cpu_seconds=sum(run.cpu_seconds for run in runs), peak_bytes=max(run.peak_bytes for run in runs))
+    return project.run("build", crds, "--strict")
 
 
 def _require(path: Path) -> Path:
