@@ -75,9 +75,12 @@ def test_gh_deploy_publishes_the_same_site_as_apiglot_build(project, tmp_path):
 
 @pytest.mark.slow
 def test_strict_build_fails_on_a_warning_of_any_locale_and_keeps_the_site(project):
-    write_files(project, {"docs/uk/extra.md": "[x](gone.md)", "site/index.html": "previous"})
+    write_files(project, {"docs/uk/extra.md": "[x](gone.md)", "docs/index.md": "", "site/index.html": "previous"})
 
-    assert "gone.md" in run("mkdocs", "build", "--strict", cwd=project, status=1)
+    output = run("mkdocs", "build", "--strict", cwd=project, status=1)
+
+    assert "gone.md" in output
+    assert "such as index.md, are not published" in output
     assert {"index.html": b"previous"} == contents(project / "site")
 
 

@@ -68,6 +68,11 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
         self._output = self._project.root / STATE_DIR / ("mkdocs-serve" if _is_served(config) else "mkdocs-build")
         with _convert_errors():
             report = self._project.build(site_dir=self._output, strict=config.strict, mkdocs=self._read_options(config))
+        if Path(config.docs_dir, "index.md").is_file():
+            _log.warning(
+                "Pages outside the folder of a language, such as index.md, are not published. Move them to en/, "
+                "or write `apiglot: {project: .}` to add the reference to your own site."
+            )
         for warning in report.warnings:
             _log.warning(sanitize_line(str(warning)))
         if not report.published:

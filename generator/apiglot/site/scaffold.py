@@ -129,7 +129,7 @@ def _choose_title(new: NewProject, locale: str, words: Translator) -> str:
     title = dict(new.titles).get(locale) or new.title
     if title and locale == PSEUDO_LOCALE:
         return pseudo(title)
-    return title or words(DEFAULT_TITLE)
+    return words(DEFAULT_TITLE) if title in {"", DEFAULT_TITLE} else title
 
 
 def _describe_locale(code: str) -> dict[str, str]:

@@ -13,6 +13,7 @@ from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
 from apiglot.site.coverage import find_hidden_locales
 from apiglot.site.fields import STYLES
+from apiglot.site.scaffold import DEFAULT_TITLE
 from apiglot.site.words import Translator, language_name, language_tag, text_direction
 
 _EXTENSIONS: dict[str, dict[str, Any]] = {
@@ -47,6 +48,8 @@ def add_page_requirements(config: MkDocsConfig) -> None:
 
 def configure_theme(config: MkDocsConfig, project: Path, locale: str, translate: Translator) -> None:
     """Add the built-in theme below the project's own, fill the language switcher, and translate the theme's labels."""
+    if config.site_name == DEFAULT_TITLE:
+        config.site_name = translate(DEFAULT_TITLE)
     # The theme prints the name without escaping it.
     config.site_name = Markup(escape(unescape(config.site_name)))  # noqa: S704 - escaped on this line
     built_in = bundled_path("templates", "theme").resolve()
