@@ -296,12 +296,10 @@ def test_plain_mkdocs_build_gives_the_same_indexes_as_a_script_without_a_main_gu
     script.write_text("import apiglot\nprint(apiglot.Project.load('project').build(locales=['en']).published)")
 
     assert b"True" == subprocess.check_output([sys.executable, script], cwd=project.parent).strip()
-    subprocess.run(
-        [sys.executable, "-m", "mkdocs", "build", "-s", "-f", "mkdocs.en.yml", "-d", "out"], cwd=project, check=True
-    )
+    subprocess.run([sys.executable, "-m", "mkdocs", "build", "-s", "-d", "out"], cwd=project, check=True)
 
     for name in ("search/index.json", f"{URL}/fields.json", f"{URL}/index.md", f"{URL}/index.html"):
-        assert (project / "site/en" / name).read_bytes() == (project / "out" / name).read_bytes()
+        assert (project / "site/en" / name).read_bytes() == (project / "out/en" / name).read_bytes()
 
 
 def test_language_switcher_is_checked_as_yaml(project):

@@ -62,13 +62,10 @@ def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def _build_plainly(folder: Path, locale: str) -> None:
-    shared, own = (
-        yaml.safe_load((folder / name).read_text(encoding="utf-8")) for name in ("mkdocs.yml", f"mkdocs.{locale}.yml")
-    )
-    own["plugins"] = [name for name in shared.pop("plugins") if name != "apiglot"]
-    own["site_dir"] = f"plain/{locale}"
-    (folder / "mkdocs.yml").with_name("plain.yml").write_text(yaml.safe_dump(shared), encoding="utf-8")
-    (folder / f"plain.{locale}.yml").write_text(yaml.safe_dump({**own, "INHERIT": "plain.yml"}), encoding="utf-8")
+    settings = yaml.safe_load((folder / "mkdocs.yml").read_text(encoding="utf-8"))
+    del settings["plugins"]["apiglot"]
+    settings |= {"docs_dir": f"docs/{locale}", "site_dir": f"plain/{locale}"}
+    (folder / f"plain.{locale}.yml").write_text(yaml.safe_dump(settings), encoding="utf-8")
     command = [sys.executable, "-m", "mkdocs", "build", "--quiet", "--config-file", f"plain.{locale}.yml"]
     subprocess.run(command, cwd=folder, check=True, capture_output=True)
 
