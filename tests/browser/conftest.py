@@ -50,6 +50,8 @@ def _build(root: Path, copy: Path) -> BuildReport:
         shutil.copy(path, copy)
     for folder in ("docs", "templates", "locales", "model"):
         shutil.copytree(root / folder, copy / folder)
+    with (copy / "apiglot.yml").open("a", encoding="utf-8") as settings:
+        settings.write("translations: {built_in: false}\n")  # Or a built-in translation would fill the gap.
     _forget(copy / UNTRANSLATED_IN, UNTRANSLATED)
     bundled = ProjectState(copy)
     apply_plan(pages_plan(bundled, LOCALES), copy / "docs")

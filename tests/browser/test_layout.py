@@ -156,5 +156,5 @@ def test_home_names_the_release_leads_with_the_featured_kinds_and_links_to_the_l
     assert shown.locator(".home-links b").inner_text() == "Kubernetes 1.36"
     assert shown.locator(".kind-cards b").all_inner_texts() == ["StorageClass", "CSIDriver", "FlowSchema"]
     assert shown.locator("#groups, #flowcontrol, #storage, #definitions, #changes").count() == 5
-    shown.locator(".home-links a").last.click()
+    shown.locator(".home-links a[href$=Badges]").click()
     shown.locator("#Badges:target + dl #Badges-immutable").wait_for()

@@ -64,7 +64,7 @@ def test_navigation_lists_groups_then_definitions_then_guides(opened: Opener):
         ).all_inner_texts()
     ]
 
-    expected = ["Home", "API groups", "Flow control", "Storage", "Common definitions", "What changed", "Guides"]
+    expected = ["Home", "API groups", "Flow control", "Storage", "Common definitions", "What changed", "Apiglot manual"]
     assert expected == list(dict.fromkeys(titles))
 
 

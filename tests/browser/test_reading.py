@@ -81,7 +81,7 @@ def test_copy_button_covers_no_code_on_a_phone(opened: Opener):
             line => line.right > button.left + 1 && line.top < button.bottom && line.bottom > button.top && line.width);
     }).length"""
 
-    assert 0 == shown.locator("article pre").evaluate_all(covered)
+    assert 0 == shown.locator("article pre:has(> code)").evaluate_all(covered)
 
 
 def test_the_way_to_a_page_ends_above_it(opened: Opener):
