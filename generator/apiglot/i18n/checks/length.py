@@ -26,7 +26,8 @@ _MAX_DEVIATIONS = 6
 
 def weighted_length(text: str) -> float:
     """Return a length that is comparable between scripts. Masked code and URLs do not count."""
-    extra = sum((weight - 1) * len(run) for script, weight in _SCRIPT_WEIGHTS for run in script.findall(text))
+    weights = () if text.isascii() else _SCRIPT_WEIGHTS
+    extra = sum((weight - 1) * len("".join(script.findall(text))) for script, weight in weights)
     return len(text) - text.count(MASK) + extra
 
 

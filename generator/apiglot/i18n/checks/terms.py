@@ -18,11 +18,11 @@ _WORD = re.compile(r"[A-Za-z]+(?:['’-][A-Za-z]+)*")
 
 
 class TermRule(NamedTuple):
-    """The combined glossary rows of one English term."""
+    """The combined glossary rows of one English term. Its patterns are compiled on first use."""
 
-    stems: tuple[re.Pattern[str], ...]
+    stems: tuple[str, ...]
     """Patterns for the recommended translations; empty if any translation is accepted."""
-    forbidden: tuple[tuple[re.Pattern[str], Term], ...]
+    forbidden: tuple[tuple[str, Term], ...]
     recommended: str
     """The recommended translations, formatted for a message."""
     built_in: bool
@@ -37,7 +37,7 @@ class TermIndex:
             # A row without stems still shadows a shorter term: "subject to" is not "subject".
             if term.pos != "kind":
                 rows.setdefault(_normalize_term(term), []).append(term)
-        self.rows = {name: _compile_rule(terms) for name, terms in rows.items()}
+        self.rows = {name: _combine_rows(terms) for name, terms in rows.items()}
         self._first: dict[str, list[tuple[str, tuple[str, ...]]]] = {}
         for name in sorted(filter(None, rows), key=lambda name: (-len(name), name)):
             *opening, last = name.split(" ")
@@ -63,14 +63,14 @@ class TermIndex:
         return found
 
 
-def _compile_rule(terms: list[Term]) -> TermRule:
+def _combine_rows(terms: list[Term]) -> TermRule:
     terms = [term for term in terms if not term.built_in] or terms
-    found = tuple(compile_stems(term.stems) for term in terms if term.stems)
+    found = tuple(term.stems for term in terms if term.stems)
     return TermRule(
         built_in=all(term.built_in for term in terms),
         # A row without stems accepts any translation.
         stems=found if len(found) == len(terms) else (),
-        forbidden=tuple((compile_stems(variant), term) for term in terms for variant in term.forbidden),
+        forbidden=tuple((variant, term) for term in terms for variant in term.forbidden),
         recommended=" or ".join(dict.fromkeys(f"«{word}»" for term in terms for word in term.terms)) or "another word",
     )
 
@@ -95,7 +95,7 @@ def check_terms(pair: Pair, context: Context) -> Iterator[Hit]:
         if rows.built_in and not context.house_style:
             continue
         forbidden = _find_forbidden(name, found, pair, index) if rows.forbidden else None
-        is_missing = rows.stems and not any(stems.search(translation.prose) for stems in rows.stems)
+        is_missing = rows.stems and not any(compile_stems(stems).search(translation.prose) for stems in rows.stems)
         if not forbidden and not is_missing:
             continue
         # A kind may stay Latin: `Node` in the middle of a Ukrainian sentence.
@@ -112,11 +112,11 @@ def check_terms(pair: Pair, context: Context) -> Iterator[Hit]:
 
 def _find_forbidden(name: str, found: Iterable[str], pair: Pair, index: TermIndex) -> re.Match[str] | None:
     for variant, row in index.rows[name].forbidden:
-        match = variant.search(pair.translation.prose)
+        match = compile_stems(variant).search(pair.translation.prose)
         if match is None:
             continue
         others = [stems for other in found if other != name for stems in index.rows[other].stems]
-        if not any(stems.search(match[0]) for stems in others) and not _is_excused(row, pair):
+        if not any(compile_stems(stems).search(match[0]) for stems in others) and not _is_excused(row, pair):
             return match
     return None
 
@@ -138,7 +138,7 @@ def check_phrases(pair: Pair, context: Context) -> Iterator[Hit]:
             )
 
 
-def _compile_phrases(glossary: Glossary) -> tuple[re.Pattern[str], tuple[tuple[re.Pattern[str], Term], ...]]:
+def _compile_phrases(glossary: Glossary) -> tuple[re.Pattern[str], tuple[tuple[str, Term], ...]]:
     """Return a pattern for all forbidden phrases, and each single pattern with its row."""
     found = tuple((compile_stems(variant), row) for row in glossary.phrases for variant in row.forbidden)
     # Factoring out the word boundary makes the combined search faster.

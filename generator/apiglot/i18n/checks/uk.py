@@ -43,7 +43,7 @@ def check_spelling(pair: Pair, _context: Context) -> Iterator[Hit]:
     yield from _check_scripts(prose, pair.english.prose)
     for match in _RUSSIAN.finditer(prose):
         yield hit("letter-russian", *match.span(), word=match[0], letter=match[1])
-    for match in _STRESSED.finditer(prose):
+    for match in _STRESSED.finditer(prose) if "\u0301" in prose else ():
         yield hit("stress-marked", *match.span(), word=match[0])
     yield from _check_quotes(prose)
     if pair.has_placeholders and (gendered := _GENDERED.search(pair.entry.msgstr)):
