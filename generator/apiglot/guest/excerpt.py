@@ -76,11 +76,14 @@ class ExcerptBuilder:
             roots = list(self._find_types(field))
         if field:
             page = replace(page, template=_TEMPLATE, title=".".join((page.title, *names)))
-            field = _apply_path_facts(field, names, page)
+            field = _apply_path_facts(field, names, page, with_notes=True)
         elif isinstance(page, ResourcePage) and page.operations:
             roots += [(page.src_uri, section.anchor) for section in page.sections if section.is_list]
         own = {page.src_uri, *(src_uri for src_uri, _ in roots)}
         sections = {place: section for place, section in self.iter_types(roots) if standalone or place[0] in own}
+        for root in roots if field else ():
+            fields = tuple(_apply_path_facts(each, (*names, each.name), page) for each in sections[root].fields)
+            sections[root] = replace(sections[root], fields=fields)
         return _gather(Excerpt(page=page, field=field, path=tuple(path)), sections)
 
     def iter_types(self, roots: Iterable[Location]) -> Iterator[tuple[Location, Section]]:
@@ -123,11 +126,12 @@ class ExcerptBuilder:
         return max(matches, key=lambda name: len(name) * target.lower().startswith(name.lower())), answer.path
 
 
-def _apply_path_facts(field: Entry, path: tuple[str, ...], page: Page) -> Entry:
-    """Give a field the badges and constraints that it has at one path of a kind."""
+def _apply_path_facts(field: Entry, path: tuple[str, ...], page: Page, *, with_notes: bool = False) -> Entry:
+    """Give a field the badges and constraints that it has at one path of a kind. In a tree, the rows add the notes."""
     for facts in page.path_facts if isinstance(page, ResourcePage) else ():
         if facts.path == path:
-            return replace(field, details=replace(field.details, badges=facts.badges, constraints=facts.constraints))
+            constraints = (*facts.constraints, *(facts.notes if with_notes else ()))
+            return replace(field, details=replace(field.details, badges=facts.badges, constraints=constraints))
     return field
 
 

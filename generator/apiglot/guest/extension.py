@@ -21,7 +21,7 @@ from markdown.treeprocessors import Treeprocessor
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.guest.directive import DEEPEST_HEADING, DIRECTIVE, parse_options
 from apiglot.guest.embedding import Embedder
-from apiglot.guest.hosts import HostPage, find_host_page
+from apiglot.guest.hosts import OWN_HEADING, HostPage, find_host_page
 from apiglot.guest.reference import GuestReference, load_reference
 from apiglot.guest.renderer import Fragment
 from apiglot.guest.settings import GuestSettings
@@ -112,6 +112,7 @@ class _ExpandDirectives(Treeprocessor):
         for own_level, attributes, text, body in zip(parts[::4], parts[1::4], parts[2::4], parts[3::4], strict=True):
             tag = f"h{min(level + int(own_level) - 1, DEEPEST_HEADING)}"
             heading = Element(tag, {name: unescape(value) for name, value in _ATTRIBUTE.findall(attributes)})
+            heading.set(OWN_HEADING, "")
             heading.text, heading.tail = store(text), store(body)
             headings.append(heading)
         # MkDocs validates links against the ids of elements, and does not look into this raw HTML.
@@ -133,7 +134,7 @@ class _FinishPage(Treeprocessor):
                 _insert_text(parent, list(parent).index(element), element.tail or "")
                 parent.remove(element)
         if parents:
-            under = {each.get("id", ""): each.attrib.pop(UNDER) for each in root.iter() if UNDER in each.attrib}
+            under = {each.get("id", ""): each.attrib.pop(UNDER, "") for each in root.iterfind(f".//*[@{OWN_HEADING}]")}
             _nest_contents(getattr(self.md, "toc_tokens", []), under)
 
 
@@ -145,14 +146,15 @@ def _insert_text(parent: Element, position: int, text: str) -> None:
         parent.text = (parent.text or "") + text
 
 
-def _nest_contents(siblings: list[dict[str, Any]], under: dict[str, str]) -> None:
+def _nest_contents(siblings: list[dict[str, Any]], under: dict[str, str], title: str = "") -> None:
     """Move entries below their parents and drop the common part of their paths, which a sidebar has no room for."""
     by_id = {entry["id"]: (entry, entry["name"]) for entry in siblings}
     for entry in tuple(siblings):
-        _nest_contents(entry["children"], under)
-        parent, path = by_id.get(under.get(entry["id"], ""), (entry, ""))
+        _nest_contents(entry["children"], under, entry["name"])
+        parent, path = by_id.get(under.get(entry["id"], ""), (entry, title))
+        if entry["id"] in under:
+            entry["name"] = entry["html"] = entry["name"].removeprefix(f"{path}.").removeprefix(f"{title}.")
         if parent is not entry:
-            entry["name"] = entry["html"] = entry["name"].removeprefix(f"{path}.")
             parent["children"].append(entry)
             siblings.remove(entry)
 

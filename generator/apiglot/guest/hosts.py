@@ -7,6 +7,9 @@ processor that knows. Without one, the directive still works, in English unless 
 from __future__ import annotations
 
 import posixpath
+import re
+import sys
+from html import escape
 from pathlib import Path
 from typing import Any
 from urllib.parse import quote
@@ -19,6 +22,11 @@ from mkdocs.utils import get_relative_url
 
 from apiglot.config import SOURCE_LANGUAGE
 from apiglot.errors import ApiglotError
+from apiglot.output import sanitize_line
+
+OWN_HEADING = "data-apiglot"
+"""The attribute that tells the headings of a fragment from the host's."""
+_OWN_HEADING = re.compile(rf"<h[1-6][^<>]* {OWN_HEADING}.*?(?=</h[1-6]>)", re.DOTALL)
 
 
 class HostPage:
@@ -98,6 +106,11 @@ class _ZensicalPage(HostPage):
         # Unlike MkDocs, Zensical resolves links in raw HTML, and would add `../` to a final URL.
         return quote(posixpath.relpath(src_uri, posixpath.dirname(self._page.path) or "."))
 
+    def convert_error(self, error: ApiglotError) -> BaseException:
+        # Zensical buries the message between two tracebacks.
+        sys.stderr.write(f"Error: {sanitize_line(str(error))}\n")
+        return error
+
 
 def find_host_page(md: Markdown) -> HostPage:
     """Return the page that a parser is converting."""
@@ -142,3 +155,17 @@ def create_page_file(config: MkDocsConfig, src_uri: str, content: str, inclusion
         )
     i18n.i18n_files_per_language[i18n.current_language].append(alternates[i18n.current_language])
     return alternates[i18n.current_language]
+
+
+def label_search_entries(html: str, config: MkDocsConfig) -> str:
+    """Add the language's name to the search entries of a translated fragment, as text that the page does not show.
+
+    mkdocs-static-i18n has one index, in which a type has the same title in every language. It also drops entries that
+    equal those of the default language. If that is a page's first entry, Material links its results to `/undefined`.
+    """
+    i18n: Any = config.plugins.get("i18n")
+    if getattr(i18n, "is_default_language_build", True) or not _OWN_HEADING.search(html):
+        return html
+    label = f"<span hidden> ({escape(i18n.current_language_config.name)})</span>"
+    html = _OWN_HEADING.sub(lambda heading: heading[0] + label, html)
+    return html.replace("</h1>", f"{label}</h1>", 1) if html.startswith("<h1") else label + html

@@ -17,11 +17,12 @@ from mkdocs.structure.nav import Navigation
 from apiglot.errors import ApiglotError
 from apiglot.guest.assets import SCRIPT, STYLES, read_assets
 from apiglot.guest.extension import ApiglotExtension
-from apiglot.guest.hosts import create_page_file, site_language, site_root
+from apiglot.guest.hosts import create_page_file, label_search_entries, site_language, site_root
 from apiglot.guest.navigation import insert_reference
 from apiglot.guest.reference import load_reference
 from apiglot.guest.settings import parse_settings
 from apiglot.guest.stubs import embeds_page, iter_titles, render_stubs
+from apiglot.site.words import API_REFERENCE
 
 _AFTER_STATIC_I18N = -101
 
@@ -82,11 +83,15 @@ class GuestPlugin(BasePlugin[_NoOptions]):
             files.append(file)
 
     @event_priority(_AFTER_STATIC_I18N)
-    def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> None:  # noqa: ARG002 - passed by name
+    def on_nav(self, nav: Navigation, /, *, files: Files, **_: Any) -> None:
         """Add the reference to the navigation."""
         if self._settings.pages:
             titles = {self._settings.host_uri(src_uri): title for src_uri, title in iter_titles(self._document)}
-            insert_reference(nav, files, escape(self._document.locale.translations.ui("API reference")), titles)
+            insert_reference(nav, files, escape(self._document.locale.translations.ui(API_REFERENCE)), titles)
+
+    def on_page_content(self, html: str, /, *, config: MkDocsConfig, **_: Any) -> str:
+        """Keep the search results of different languages apart."""
+        return label_search_entries(html, config)
 
     def _choose_inclusion(self, src_uri: str, config: MkDocsConfig) -> InclusionLevel:
         """Keep pages out of the navigation until `on_nav`. awesome-nav can only place a page that is included."""

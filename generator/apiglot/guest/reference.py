@@ -13,6 +13,7 @@ from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, language_of
 from apiglot.errors import ConfigError
 from apiglot.guest.renderer import Renderer
 from apiglot.guest.settings import GuestSettings
+from apiglot.output import sanitize_line
 from apiglot.project import Project
 from apiglot.site.words import language_tag
 
@@ -122,5 +123,5 @@ def _import_sources(root: Path, settings: GuestSettings) -> Project:
         options["source_root"] = str(root / str(options["source_root"]))
     project = Project.from_sources(*(root / source for source in settings.sources), settings=options)
     for notice in getattr(project, "notices", ()):
-        _log.info("apiglot: %s", notice)
+        _log.info("apiglot: %s", sanitize_line(str(notice)))
     return project

@@ -8,6 +8,7 @@ from html import escape
 
 import jinja2
 import msgspec
+from msgspec.structs import replace
 
 from apiglot.document.nodes import DefinitionPage, ResourcePage
 from apiglot.document.sitemap import folder_uri
@@ -15,7 +16,7 @@ from apiglot.guest.conversion import convert_page
 from apiglot.guest.excerpt import Excerpt, ExcerptBuilder
 from apiglot.guest.links import LinkResolver, PageUrl, claim_ids
 from apiglot.indexes.coverage import measure_page
-from apiglot.indexes.field_tree import build_field_rows, build_field_tree, format_badges
+from apiglot.indexes.field_tree import build_field_rows, build_field_tree
 from apiglot.indexes.records import FieldRow, FieldTree, TreeRow
 from apiglot.model.record import Record
 from apiglot.pipeline.coverage import create_link_finder
@@ -111,14 +112,14 @@ class Renderer:
         if not page.sections or not (root := page.sections[0]).fields:
             return None
         rows = zip(root.fields, build_field_rows(page, locale)[root.anchor], strict=True)
-        badges = page.path_badges if isinstance(page, ResourcePage) else ()
-        return FieldTree(
-            anchor=root.anchor,
+        # The tree of a kind knows the facts that depend on the path.
+        tree = build_field_tree(page, locale) or FieldTree(anchor=root.anchor, rows=(), path_badges={})
+        return replace(
+            tree,
             rows=tuple(
                 TreeRow(path=".".join((*excerpt.path, field.name)), level=1, term=term, says=summary, lang=lang)
                 for field, (_, term, summary, lang) in rows
             ),
-            path_badges={".".join(path): format_badges(each, locale) for path, each in badges},
         )
 
     def _collect_rows(self, excerpt: Excerpt, links: LinkResolver) -> dict[str, list[FieldRow]]:
