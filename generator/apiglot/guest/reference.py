@@ -121,7 +121,9 @@ def _import_sources(root: Path, settings: GuestSettings) -> Project:
         options["examples"] = [str(root / str(path)) for path in options["examples"]]
     if options.get("source_root"):
         options["source_root"] = str(root / str(options["source_root"]))
-    project = Project.from_sources(*(root / source for source in settings.sources), settings=options)
+    # Messages name files as they are given.
+    base = root.relative_to(Path.cwd()) if root.is_relative_to(Path.cwd()) else root
+    project = Project.from_sources(*(base / source for source in settings.sources), settings=options)
     for notice in getattr(project, "notices", ()):
         _log.info("apiglot: %s", sanitize_line(str(notice)))
     return project
