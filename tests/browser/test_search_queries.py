@@ -2,7 +2,8 @@
 
 The queries are model-written and model-labelled, and the ranking was tuned on them: this is a regression test, not a
 measure of quality. A row has the site (`bundled` sample, `whole` Kubernetes or `custom` resources), the locale, the
-query, the acceptable titles, and the number of results to look at.
+query, the acceptable titles, and the number of results to look at. In place of a title, a row can give the URL that
+Enter must open.
 
 Queries go straight to the worker, because typing them all would take minutes. test_search.py uses the search box.
 """
@@ -18,37 +19,11 @@ import pytest
 from playwright.sync_api import Browser
 
 from tests.browser.chromium import Tab, serving
+from tests.browser.search_worker import Answer, ask_worker
 from tests.once import Once
 from tests.sites import built
 
 ANY = "*"
-_ANSWERS = """async (queries) => {
-  const [SETUP, READY, QUERY, RESULT] = [0, 1, 2, 3];
-  const { base, search } = JSON.parse(document.querySelector("#__config").textContent);
-  const worker = new Worker(new URL(search, new URL(base, location)));
-  let items;
-  const told = (question, answer) => new Promise((done, failed) => {
-    worker.onerror = failed;
-    worker.onmessage = ({ data: { type, data } }) => {
-      if (type === RESULT) items = data.items;
-      if (type === answer) done();
-    };
-    worker.postMessage(question);
-  });
-  // Nothing has this name: the answer waits for all texts, and later ones are whole before the next message is read.
-  await told({ type: QUERY, data: "qqqqq" }, RESULT);
-  const answers = [];
-  for (const query of queries) {
-    worker.postMessage({ type: QUERY, data: query });
-    await told({ type: SETUP }, READY);
-    // The theme folds what scores less than the first, but never the page itself.
-    const shown = (page) => page.filter((each) => each.score >= page[0].score || !each.location.includes("#"));
-    answers.push(items.map((page) => shown(page).map(({ title }) => title.replace(/<[^>]*>/g, ""))));
-  }
-  worker.terminate();
-  return answers;
-}"""
-"""The titles that each query finds, by page, without those that the theme folds."""
 
 
 class Query(NamedTuple):
@@ -60,10 +35,10 @@ class Query(NamedTuple):
     expected: tuple[str, ...]
     first: int
 
-    def answered(self, titles: list[list[str]]) -> bool:
+    def answered(self, answer: Answer) -> bool:
         """Whether one of the expected titles is among the first; `Pod` is the title `Pod v1`, too."""
-        found = [title for result in titles[: self.first] for title in result]
-        return any(
+        found = answer.titles(self.first)
+        return answer.url in self.expected or any(
             found if each == ANY else each in found or any(t.startswith(f"{each} ") for t in found)
             for each in self.expected
         )
@@ -95,12 +70,12 @@ def check_queries(browser: Browser, site: str, address: str) -> None:
         if query.site == site:
             asked[query.locale].append(query)
     assert asked
-    short: list[tuple[Query, list[list[str]]]] = []
+    short: list[tuple[Query, list[str]]] = []
     for locale, several in asked.items():
         tab = Tab(browser.new_page(), address)
-        answers = tab.open(f"{locale}/").evaluate(_ANSWERS, [query.text for query in several])
+        answers = ask_worker(tab.open(f"{locale}/"), [query.text for query in several])
         found = zip(several, answers, strict=True)
-        short += [(query, titles[: query.first]) for query, titles in found if not query.answered(titles)]
+        short += [(query, [each.url, *each.titles(query.first)]) for query, each in found if not query.answered(each)]
         assert [] == tab.troubles
         tab.page.close()
 

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator
 from functools import lru_cache
 
 from apiglot.document import phrases
 from apiglot.document.localize import Document
 from apiglot.document.nodes import (
+    Badge,
     ChangesPage,
     DefinitionPage,
     Details,
@@ -26,6 +28,7 @@ from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragrap
 from apiglot.text.inline import plain_text, split_sentence
 
 _SHAPES: dict[str, Shape] = {"": "", "list": "[]", "map": "{}"}
+_KUBECTL_COMMAND = re.compile(r"kubectl [a-z-]+")
 _MAX_SUMMARY = 80
 """Characters. A longer first sentence is cut at a word, and repeated in full in the rest."""
 
@@ -61,7 +64,7 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
         apis=tuple(api for api in apis if "/" in api or "." in api),
         older=isinstance(page, ResourcePage) and bool(page.canonical),
         entries=(
-            *(_index_section(section, document) for section in getattr(page, "sections", ())),
+            *(_index_section(section, page, document) for section in getattr(page, "sections", ())),
             *(_index_topic(topic, document) for topic in getattr(page, "topics", ())),
             *_index_operations(getattr(page, "operations", ()), document),
             *(_index_releases(page, document) if isinstance(page, ChangesPage) else ()),
@@ -83,7 +86,9 @@ def split_summary(paragraphs: Iterable[str]) -> tuple[str, str]:
     return sentence, " ".join(filter(None, (rest, *others)))
 
 
-def _index_section(section: Section, document: Document) -> SearchEntry:
+def _index_section(section: Section, page: Page, document: Document) -> SearchEntry:
+    # The browser takes a kind's badges from its root type.
+    page_badges = page.badges if isinstance(page, ResourcePage) and section is page.sections[0] else ()
     text, rest = _describe(section.details)
     return SearchEntry(
         kind="type",
@@ -91,7 +96,7 @@ def _index_section(section: Section, document: Document) -> SearchEntry:
         anchor=section.anchor,
         text=text,
         rest=rest,
-        badges=_badges(section.details, document),
+        badges=_index_badges((*page_badges, *section.details.badges), document),
         draft_label=_label_drafts(_searchable_blocks(section.details), document),
         children=tuple(_index_entry(field, document, is_field=True) for field in section.fields),
     )
@@ -107,7 +112,7 @@ def _index_entry(entry: Entry, document: Document, *, is_field: bool) -> SearchE
         anchor=entry.anchor,
         text=text or document.locale.phrase(entry.body_text or ""),
         rest=rest,
-        badges=_badges(details, document),
+        badges=_index_badges(details.badges, document),
         draft_label=_label_drafts(_searchable_blocks(details), document),
         type=f"{target.src_uri}#{target.anchor}" if target else "",
         shape=_SHAPES[entry.shape] if target or entry.shape == "map" else "",
@@ -130,11 +135,19 @@ def _index_operations(operations: Iterable[OperationSection], document: Document
             anchor=operation.anchor,
             text=request,
             draft_label=_label_drafts(operation.blocks, document),
-            rest=" ".join(
-                (*operation.rbac_verbs, *_iter_plain(operation.blocks), *map(document.locale.phrase, operation.facts))
-            ),
+            rest=" ".join(_describe_operation(operation, document)),
+            badges=_index_badges(operation.badges, document),
             children=tuple(_index_entry(entry, document, is_field=False) for entry in own),
         )
+
+
+def _describe_operation(operation: OperationSection, document: Document) -> Iterator[str]:
+    """Yield the searchable text of an operation, starting with the permission that it needs."""
+    if operation.rbac:
+        yield f"RBAC Role: {document.locale.phrase(operation.rbac)}."
+    yield from _iter_plain(operation.blocks)
+    yield from map(document.locale.phrase, operation.facts)
+    yield from (f"({found[0]})" for command in operation.commands if (found := _KUBECTL_COMMAND.match(command)))
 
 
 def _index_topic(topic: Topic, document: Document) -> SearchEntry:
@@ -165,9 +178,9 @@ def _index_releases(page: ChangesPage, document: Document) -> Iterator[SearchEnt
             )
 
 
-def _badges(details: Details, document: Document) -> tuple[SearchBadge, ...]:
-    phrase = document.locale.phrase
-    return tuple([SearchBadge(name=phrase(badge.label), warning=badge.warning) for badge in details.badges])
+def _index_badges(badges: Iterable[Badge], document: Document) -> tuple[SearchBadge, ...]:
+    distinct = {badge.id if badge.warning else badge.label: badge for badge in badges}.values()
+    return tuple([SearchBadge(name=document.locale.phrase(badge.label), warning=badge.warning) for badge in distinct])
 
 
 @lru_cache(maxsize=4096)

@@ -14,6 +14,13 @@ const LONGEST_PHRASE = 4;
 const LONGEST_NAME = 8;
 const SHORTEST_MISTYPED = 4;
 const MOST_ANSWERED = 50;
+const SUBRESOURCE = /\/\{name\}\/(\w+)$/;
+// A field adds 1 to the cost of a path. One with a warning badge adds more, and so does `status`, which users do not write.
+const [WARNING_COST, STATUS_COST] = [4, 3];
+const MOST_PATH_WORDS = 4;
+
+// Whether a name of an entry has a word of the query, or its translation, as more than a fragment.
+const matches = ({ answers }, { names }) => names.some((name) => answers[name] > 0.4);
 
 class SearchIndex {
   constructor({ pages, marks, drafts = {}, texts, says, glossary }) {
@@ -26,11 +33,14 @@ class SearchIndex {
     this.answered = new Map();
     this.entries = [];
     this.pages = pages.map((page) => this.#page(page));
+    this.nameTokens = this.tokens.size;
     this.#say({ texts, says }, "text");
     for (const [mark, loud, ...entries] of marks) {
       for (const number of entries) {
         this.entries[number].marks.push(this.#string(mark));
-        if (loud) this.entries[number].loud = true;
+        if (!loud) continue;
+        this.entries[number].loud = true;
+        this.entries[number].warnings.push(mark);
       }
     }
     for (const [label, entries] of Object.entries(drafts)) {
@@ -59,6 +69,7 @@ class SearchIndex {
     const letters = aliases.length ? wordsOf(title).flatMap(({ parts }) => parts.map((part) => part[0])).join("") : "";
     const initials = letters.length > 1 && !aliases.includes(letters.toLowerCase()) ? [letters] : [];
     const page = { url, version, older, place: this.#string(url), kind: aliases.length > 0, usual: aliases.length > 1 };
+    page.guide = !url.startsWith(REFERENCE);
     page.entry = this.#add(PAGE, page, title, "", null, [...aliases, ...initials]);
     page.guess = initials.length ? page.entry.names.at(-1) : -1;
     page.apis = apis.map((api) => this.#string(api));
@@ -80,15 +91,20 @@ class SearchIndex {
     // The anchor of an operation or a heading is its English title, whatever the language of the page.
     const english = [OPERATION, HEADING].includes(kind) ? [anchor.replaceAll("-", " ")] : others;
     const names = [...new Set([name, ...english].map((each) => this.#string(each)))];
-    const entry = { number: this.entries.length, kind, page, anchor, name: names[0], names, section, marks: [], inner: [] };
+    const entry = { number: this.entries.length, kind, page, anchor, name: names[0], names, section, marks: [], warnings: [], inner: [] };
     this.entries.push(entry);
     return entry;
   }
 
   // Which type a field leads to, which kinds a type belongs to, and the way there.
   #connect() {
-    this.fields = this.entries.filter(({ kind }) => kind === FIELD);
+    for (const { kind, text, names } of this.entries) {
+      const subresource = kind === OPERATION && this.strings[text].text.match(SUBRESOURCE);
+      if (subresource) names.push(this.#string(subresource[1]));
+    }
+    this.fields = this.entries.filter(({ kind, page }) => kind === FIELD && !page.guide);
     for (const field of this.fields) {
+      field.penalty = (field.loud ? WARNING_COST : 0) + (field.type && this.textOf(field) === "status" ? STATUS_COST : 0);
       field.shape = SHAPES[field.type % 3];
       field.type = field.type > 2 ? this.entries[Math.floor(field.type / 3)] : null;
       // What only lists a kind is no way to it.
@@ -98,18 +114,23 @@ class SearchIndex {
     this.leading = this.fields.filter(({ type }) => type);
     this.kinds = this.pages.filter((page) => page.kind && (page.root = page.sections.find(({ kind, name }) => kind === TYPE && name === page.entry.name)));
     for (const field of this.leading) (field.type.leading ??= []).push(field);
-    for (const { type } of this.leading) type.loud ||= type.leading.every(({ loud }) => loud);
     for (const page of this.kinds) {
-      page.ways = this.#ways(page.root);
+      page.ways = new Map([...this.pathsFrom(page.root)].map((path) => [path.type, path]));
+      for (const [type, { fields }] of page.ways) type.hasStablePath ||= !fields.some(({ loud }) => loud);
+      page.entry.warnings = page.root.warnings;
       page.entry.marks = page.root.marks;
       page.loud = page.root.loud;
-      if (!page.older) for (const [type, { depth }] of page.ways) type.near = (type.near ?? 0) + NEAR ** depth;
+      for (const [type, { fields }] of page.older ? [] : page.ways) {
+        const uses = type.leading?.filter(({ section }) => page.ways.has(section)).length || 1;
+        type.near = (type.near ?? 0) + NEAR ** fields.length * Math.sqrt(uses);
+      }
       const group = this.pages.find(({ url }) => url && url === page.url.replace(/[^/]+\/$/, ""));
       if (group) {
         group.ofKinds = true;
         group.apis = [...new Set([...group.apis, ...page.apis])];
       }
     }
+    for (const { type } of this.leading) type.loud ||= type.hasStablePath === false;
     this.called = new Set(this.kinds.flatMap(({ entry }) => entry.names.map((name) => this.strings[name].key)));
     for (const page of this.pages) page.near = page.sections.reduce((sum, { near = 0 }) => sum + near, 0);
     for (const entry of this.entries) entry.rank = this.#rank(entry);
@@ -125,24 +146,39 @@ class SearchIndex {
     return 5 * Math.log2(near) - last - (page.older ? 30 : 0) - (unstable ? 25 : 0);
   }
 
-  // Each type below one, with the field that leads to it on the shortest way, and its distance.
-  #ways(root) {
-    const ways = new Map([[root, { field: null, depth: 0 }]]);
-    for (const [type, { depth }] of ways) {
-      for (const field of type.inner) if (field.type && !ways.has(field.type)) ways.set(field.type, { field, depth: depth + 1 });
+  // Yields the cheapest path to each type below a root, in order of cost. With `terms`, it yields one for each combination
+  // of terms that the names on a path match; `matched` has a bit for each of them.
+  *pathsFrom(root, terms = []) {
+    const byCost = [[{ type: root, fields: [], cost: 0, matched: 0 }]];
+    const seen = new Set();
+    for (const paths of byCost) {
+      for (const path of paths ?? []) {
+        const state = (path.type.number << terms.length) | path.matched;
+        if (seen.has(state)) continue;
+        seen.add(state);
+        yield path;
+        for (const field of path.type.inner) {
+          if (!field.type) continue;
+          const cost = path.cost + 1 + field.penalty;
+          const matched = terms.reduce((bits, term, at) => bits | (matches(term, field) << at), path.matched);
+          (byCost[cost] ??= []).push({ type: field.type, fields: [...path.fields, field], cost, matched });
+        }
+      }
     }
-    return ways;
   }
 
-  // The fields that lead from a kind to one of its fields; none where it is not below the kind.
-  wayTo(page, field) {
-    const fields = [field];
-    while (page.ways?.has(fields[0].section)) {
-      const { field: before } = page.ways.get(fields[0].section);
-      if (!before) return fields;
-      fields.unshift(before);
+  // The fields from a kind to a field or type; none if it is not below the kind. Of several paths, this is the cheapest of
+  // those that match the most terms: `init container image` goes through `initContainers`.
+  wayTo(page, entry, terms = []) {
+    const type = entry.section ?? entry;
+    let best = page.ways?.get(type);
+    if (!best) return [];
+    const wanted = terms.filter((term) => !matches(term, entry) && !matches(term, page.entry)).slice(0, MOST_PATH_WORDS);
+    const count = ({ fields }) => wanted.filter((term) => fields.some((field) => matches(term, field))).length;
+    if (count(best) < wanted.length) {
+      for (const path of this.pathsFrom(page.root, wanted)) if (path.type === type && count(path) > count(best)) best = path;
     }
-    return [];
+    return entry === type ? best.fields : [...best.fields, entry];
   }
 
   textOf(entry) {
@@ -195,7 +231,8 @@ class SearchIndex {
       else if (this.stems[at] === stem) qualities[at] = 0.9;
       else if (token.startsWith(word)) qualities[at] = 0.5 + (0.3 * word.length) / token.length;
       else if (joined && (token.includes(word) || (stem.length > 1 && token.includes(stem)))) qualities[at] = 0.45;
-      else if (!joined && word.length > 3 && token.includes(word)) qualities[at] = 0.3;
+      // Names join words (`portforward`); in prose, `mount` is no part of `amount`.
+      else if (!joined && word.length > 3 && at < this.nameTokens && token.includes(word)) qualities[at] = 0.3;
       at += 1;
     }
     return qualities;

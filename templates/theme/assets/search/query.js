@@ -11,18 +11,26 @@ const WORTH = {
   // of the whole query: it is a name (by kind of entry), but for endings, begins one, is an API group, a way from name to name
   exact: [1000, 900, 700, 700, 800, 790], ending: 600, begins: 120, api: 650, way: 500,
   // what lies below a kind that the query names, at most; what decides between others
-  below: 420, kind: [6, 5, 2, 3, 3, -8], owned: 8, missing: -30, guide: -50,
+  below: 420, kind: [6, 5, 2, 3, 3, -8], owned: 8, missing: -30,
+  // a word in the summary of the parent field; an operation, if the query is a kubectl command; a field named after a kind in it
+  parent: 30, command: 1000, reference: 40,
 };
 const TRANSLATED = 0.55;
 const FURTHER = 0.9;
 const ENOUGH_PAGES = 5;
 const MOST_STEPS = 12;
+const MOST_READINGS = 8;
+// Within a kind, a parameter ranks like a field at this depth.
+const PARAMETER_DEPTH = 6;
+// The anchors under which a guide explains the badges.
+const LEGEND = /^(required|default|immutable|read-only|deprecated|alpha|beta)$/;
 const REQUEST = /^(?:(GET|PUT|POST|PATCH|DELETE|HEAD|OPTIONS)\s+)?(\/[^\s?]*)/i;
 // What kubectl calls some operations.
 const VERBS = { __proto__: null, get: ["read", "list"], describe: ["read"], apply: ["patch"], edit: ["patch", "replace"], update: ["replace"], remove: ["delete"] };
 // Words that say how somebody asks, not what for.
 const OPTIONAL = new Set(
   ("a an and are as at by can do does for from how i in is it of on or the to what where which with kubectl explain kubernetes k8s api " +
+    "be may my should use when why чи можна варто використовувати 방법 어떻게 " +
     "default field fields parameter parameters query value values option options property property all " +
     "і й та в у на з із зі до для що як де це за який яке поле поля параметр параметри типове 필드 매개변수 파라미터 기본값").split(" "),
 );
@@ -37,21 +45,40 @@ class Query {
     });
     // `resources limits cpu` says the same thing twice.
     this.words = words.filter(({ word }) => !words.some((other) => other.word === MEANT[word]));
-    this.names = this.#names(this.words);
+    // A single glossary term is a topic, and its kinds matter more than a field of that very name.
+    const isTerm = index.language.toEnglish(this.words.map(({ word }) => word)).length > 0;
+    this.names = this.#names(this.words, !isTerm);
+    this.isCommand = /^kubectl\s+(?!explain\b)/i.test(this.text);
+  }
+
+  // Some words in the API's own vocabulary, translated phrase by phrase: `ліміт процесора` reads as `limit resources`.
+  #readings(words) {
+    if (words.length > LONGEST_NAME) return [];
+    if (!words.length) return [[]];
+    let [length, meanings] = [1, [[words[0]]]];
+    for (let end = 1; end <= Math.min(words.length, LONGEST_PHRASE); end += 1) {
+      const found = this.index.language.toEnglish(words.slice(0, end));
+      if (found.length) [length, meanings] = [end, found];
+    }
+    const rests = this.#readings(words.slice(length));
+    const starts = meanings.map((meaning) => meaning.filter((word) => !OPTIONAL.has(word)).map((word) => MEANT[word] ?? word));
+    return starts.flatMap((start) => rests.map((rest) => [...start, ...rest])).slice(0, MOST_READINGS);
   }
 
   // What some words may be the name of: itself, what the API calls it, what the glossary says for it.
-  #names(words) {
+  #names(words, withReadings = true) {
     const plain = words.map(({ word }) => word);
     const called = words.map(({ word, parts }) => (MEANT[word] ? { word: MEANT[word], parts: [] } : { word, parts }));
     const name = (each) => ({ key: each.map(({ word }) => word).join(""), stem: this.index.stemOf(each) });
     const translated = this.index.language.translations(plain).map((meaning) => ({ key: meaning.join(""), stem: null }));
     const asked = words.filter(({ word }) => !OPTIONAL.has(word));
+    const readings = withReadings ? this.#readings(plain).filter((each) => each.length && each.join() !== plain.join()) : [];
     return [
       name(words),
       ...(asked.length && asked.length < words.length ? [name(asked)] : []),
       ...(called.some(({ word }, at) => word !== plain[at]) ? [name(called)] : []),
       ...translated,
+      ...readings.map((reading) => name(reading.map((word) => ({ word, parts: [] })))),
     ];
   }
 
@@ -62,7 +89,8 @@ class Query {
     if (!this.words.length) return { groups: [], certain: true };
     this.terms = this.#terms();
     let groups = this.#groups(0);
-    const named = groups.length >= ENOUGH_PAGES || groups[0]?.best > WORTH.name;
+    const complete = groups.filter(({ last, partial }) => !last && !partial);
+    const named = !groups[0]?.partial && (complete.length >= ENOUGH_PAGES || complete[0]?.best > WORTH.name);
     const known = this.terms.every((term) => term.known);
     const certain = this.index.whole || (named && known);
     for (let missing = 1; certain && !groups.length && missing < this.terms.length; missing += 1) groups = this.#groups(missing);
@@ -78,14 +106,22 @@ class Query {
       const known = !parts.length || answers.some((answer) => answer >= 0.5);
       if (parts.length) better(answers, this.index.answers(parts), 0.95);
       if (MEANT[word]) better(answers, this.index.answers([MEANT[word]]), 0.95);
+      // A short name also finds the fields that are named after its kind.
+      for (const { entry } of this.words.length > 1 ? this.#kindsNamed([word]) : []) better(answers, this.index.answers([this.index.keyOf(entry)]), FURTHER);
       const verbs = (VERBS[word] ?? []).map((verb) => this.index.answers([verb]));
       return { word, parts, answers, known, verbs, optional: some && OPTIONAL.has(word) };
     });
     for (const { from, to, words } of this.#runs()) {
-      for (const meaning of this.index.language.translations(words)) {
+      const { language } = this.index;
+      const english = language.toEnglish(words);
+      // A synonym finds translated text through its English term.
+      const indirect = english.flatMap((meaning) => [meaning.map((word) => MEANT[word] ?? word), ...language.translations(meaning).slice(0, 1)]);
+      for (const meaning of [...language.translations(words), ...indirect]) {
         const answers = this.index.answers(meaning);
         for (const term of terms.slice(from, to)) better(term.answers, answers, TRANSLATED);
       }
+      const others = terms.some(({ optional }, at) => !optional && (at < from || at >= to));
+      if (others && english.some((meaning) => meaning.every((word) => OPTIONAL.has(word)))) for (const term of terms.slice(from, to)) term.optional = true;
     }
     for (const term of terms) term.above = this.#above(term.answers);
     // `requests limits` are two fields of one type.
@@ -96,10 +132,10 @@ class Query {
   }
 
   // Some words that follow each other.
-  *#runs() {
-    for (let from = 0; from < this.words.length; from += 1) {
-      for (let to = from + 1; to <= Math.min(this.words.length, from + LONGEST_PHRASE); to += 1) {
-        yield { from, to, words: this.words.slice(from, to).map(({ word }) => word) };
+  *#runs(all = this.words) {
+    for (let from = 0; from < all.length; from += 1) {
+      for (let to = from + 1; to <= Math.min(all.length, from + LONGEST_PHRASE); to += 1) {
+        yield { from, to, words: all.slice(from, to).map(({ word }) => word) };
       }
     }
   }
@@ -119,13 +155,23 @@ class Query {
         }
       }
     }
+    for (const { text, type } of this.index.leading) above[type.number] = Math.max(above[type.number], (answers[text] * WORTH.parent) / WORTH.around);
     return above;
   }
 
   #groups(missing) {
     const groups = new Map();
-    const take = (page, entry, score) => {
-      const group = groups.get(page) ?? { page, best: 0, hits: new Map() };
+    const scopes = [...this.#scopes()];
+    const kinds = new Set(scopes.flatMap(({ pages }) => pages));
+    const kindNames = new Set([...kinds].map(({ entry }) => this.index.keyOf(entry)));
+    const take = (page, entry, score, { fields, partial } = {}) => {
+      const group = groups.get(page) ?? { page, best: 0, hits: new Map(), paths: new Map(), scoped: kinds.has(page) };
+      if (fields && !group.paths.has(entry)) group.paths.set(entry, fields);
+      if (score > group.best) {
+        group.partial = partial;
+        // Guides follow the API, unless the query is the name of a badge that they explain.
+        group.last = page.guide && !(LEGEND.test(entry.anchor) && this.terms.every((term) => term.optional || matches(term, entry)));
+      }
       group.best = Math.max(group.best, score);
       group.hits.set(entry, Math.max(score, group.hits.get(entry) ?? 0));
       groups.set(page, group);
@@ -134,7 +180,9 @@ class Query {
     for (const entry of this.index.entries) {
       const score = this.#score(entry, this.terms, this.names, missing);
       if (!score) continue;
-      if (entry.kind !== PARAMETER) take(entry.page, entry, score);
+      // `mount secret` is about a field that refers to a Secret.
+      const refers = entry.kind === FIELD && kindNames.has(this.index.keyOf(entry));
+      if (entry.kind !== PARAMETER) take(entry.page, entry, score + (refers ? WORTH.reference : 0));
       else {
         // What many operations take is one answer.
         const same = `${entry.name} ${entry.text}`;
@@ -143,30 +191,50 @@ class Query {
       }
     }
     for (const { entry, score } of shared.values()) take(entry.page, entry, score);
-    for (const field of this.#ways()) take(field.page, field, WORTH.way + field.rank);
-    for (const { pages, rest } of this.#scopes()) {
+    for (const { fields, page, named } of this.#ways()) {
+      const field = fields.at(-1);
+      const home = named && page ? page : field.page;
+      take(home, field, WORTH.way + field.rank, { fields: home === page && fields });
+    }
+    for (const { pages, rest } of scopes) {
+      // `change deployment env`: an entry that one of the words names exactly may lack another word.
+      const singles = new Set([...this.#runs(rest)].flatMap(({ words }) => this.#readings(words)).map((words) => words.map((word) => this.index.language.stem(word)).join("")));
+      singles.delete("");
       const verbs = rest.length === 1 ? (VERBS[rest[0].word] ?? []) : [];
       const asked = [...this.#names(rest), ...verbs.map((verb) => ({ key: verb, stem: verb }))];
       for (const page of pages) {
         for (const { entry, depth } of below(page)) {
-          const score = this.#score(entry, rest, asked, missing);
-          if (score) take(page, entry, Math.min(score, WORTH.below) + score / 10 + 60 - 4 * depth);
+          const whole = this.#score(entry, rest, asked, missing);
+          const score = whole || (entry.names.some((name) => singles.has(this.index.strings[name].stem)) && this.#score(entry, rest, asked, missing + 1));
+          // Every kind has the same parameters, so a word in their descriptions says nothing about this one.
+          if (!score || (entry.kind === PARAMETER && !rest.some((term) => matches(term, entry)))) continue;
+          const worth = (cost) => Math.max(1, Math.min(score, WORTH.below) + score / 10 + (page.older ? 30 : 60) - 4 * cost);
+          if (entry.kind !== TYPE || entry.page === page) take(page, entry, worth(depth), { partial: !whole });
+          else {
+            // A type of another page is found as the fields that have it: `deployment probe`.
+            const uses = entry.leading.filter(({ section }) => page.ways.has(section));
+            for (const field of uses) take(page, field, worth(page.ways.get(field.section).cost + field.penalty + 2), { partial: !whole });
+          }
         }
       }
     }
     // Pages stand in reading order already, and the sort is stable.
-    return [...groups.values()].sort((one, other) => other.best - one.best);
+    return [...groups.values()].sort((one, other) => one.last - other.last || other.best - one.best);
   }
 
   // The kinds that the query names, each with the other words: `pvc access modes`.
   *#scopes() {
     for (const { from, to, words } of this.#runs()) {
       const rest = [...this.terms.slice(0, from), ...this.terms.slice(to)];
-      const keys = [words.join(""), ...this.index.language.translations(words).map((meaning) => meaning.join(""))];
-      const named = (name, kind) => keys.includes(this.index.strings[name].key) && (name === kind || !this.index.fieldNames.has(name));
-      const pages = this.index.kinds.filter(({ entry }) => entry.names.some((name) => named(name, entry.name)));
+      const pages = this.#kindsNamed(words);
       if (pages.length && rest.some(({ optional }) => !optional)) yield { pages, rest };
     }
+  }
+
+  #kindsNamed(words) {
+    const keys = [words.join(""), ...this.index.language.translations(words).map((meaning) => meaning.join(""))];
+    const named = (name, kind) => keys.includes(this.index.strings[name].key) && (name === kind || !this.index.fieldNames.has(name) || this.index.strings[name].stem === this.index.strings[kind].stem);
+    return this.index.kinds.filter(({ entry }) => entry.names.some((name) => named(name, entry.name)));
   }
 
   // How well an entry answers some words; 0 where more of them are missing than may be. Asked: what they may be the name of.
@@ -208,9 +276,10 @@ class Query {
     // `port`: of ServicePort, rather than of what has a port among others.
     const [{ answers }] = terms;
     const owned = terms.length === 1 && named && section && answers[section.name] >= answers[name] ? WORTH.owned * (sure ? 1 : 0.2) : 0;
-    const guide = page.url.startsWith(REFERENCE) ? 0 : WORTH.guide;
-    const rank = entry.rank * (sure ? 1 : 0.02) + owned + last + guide;
-    return Math.max(1, sum / Math.max(1, counted) + exact + close + WORTH.kind[kind] + rank + WORTH.missing * missed);
+    const command = this.isCommand && kind === OPERATION && page.kind ? WORTH.command : 0;
+    // Among descriptions that mention a word, that of a widely used type is the likeliest answer.
+    const rank = entry.rank * (sure ? 1 : named ? 0.02 : 0.3) + owned + last + command;
+    return Math.max(1, sum / Math.max(1, counted) + exact + close + (named || exact ? WORTH.kind[kind] : Math.min(WORTH.kind[kind], WORTH.kind[FIELD])) + rank + WORTH.missing * missed);
   }
 
   // What it is worth that the whole query is a name: its own, that with the page's or the type's, or its beginning.
@@ -222,8 +291,8 @@ class Query {
     if (stem === null) return 0;
     if (kind === PAGE) {
       if (page.apis.some((api) => strings[api].key === key)) return WORTH.api + (page.ofKinds ? 20 : page.kind ? -entry.rank : -20);
-    } else {
-      // `create namespace` is the operation, and no parameter of one that creates.
+    } else if (kind !== PARAMETER && !entry.loud) {
+      // Parameters and entries with a warning compete with the nested fields of their kind instead.
       const leading = kind === FIELD ? [section.name, ...(section.leading ?? []).map((field) => field.name)] : [];
       const around = [...page.entry.names, ...leading];
       for (const own of names) {
@@ -232,9 +301,10 @@ class Query {
         const before = key.endsWith(named) ? key.slice(0, key.length - named.length) : null;
         const after = key.startsWith(named) ? key.slice(named.length) : null;
         const ending = stem?.endsWith(begun) ? stem.slice(0, stem.length - begun.length) : null;
-        if (before === null && after === null && ending === null) continue;
+        const beginning = stem?.startsWith(begun) ? stem.slice(begun.length) : null;
+        if (before === null && after === null && ending === null && beginning === null) continue;
         if (around.some((each) => strings[each].key === before || strings[each].key === after)) return WORTH.exact[kind];
-        if (ending && around.some((each) => strings[each].stem === ending)) return WORTH.ending;
+        if ([ending, beginning].some((other) => other && around.some((each) => strings[each].stem === other))) return WORTH.ending;
       }
     }
     if (stem && strings[name].stem === stem) return WORTH.ending;
@@ -261,13 +331,15 @@ class Query {
     const written = this.text.replace(/^kubectl\s+explain\s+/i, "").replace(/\[[^\]]*\]|\{[^}]*\}/g, "").replace(/^[.$]+|[.:]+$/g, "");
     const steps = written.toLowerCase().split(/[\s.]+/).filter(Boolean);
     if (!/[\w\]}]\.\w/.test(this.text) || steps.length < 2 || !steps.every((step) => /^[\w$-]+$/.test(step))) return null;
-    return this.#addressed(this.#walked(steps, loose));
+    return this.#addressed(this.#walked(steps, loose), steps.length);
   }
 
   // `container resources limits`, where each word is a name on the way.
   #ways() {
     const steps = this.words.map(({ word }) => word);
-    return steps.length > 1 ? new Set(this.#walked(steps, strict).map(({ fields }) => fields.at(-1))) : [];
+    // Many languages name the owner last: `limits of a container`.
+    const readings = this.#readings(steps).flatMap((reading) => [reading, [...reading].reverse()]);
+    return steps.length > 1 ? [steps, ...readings].filter((each) => each.length > 1).flatMap((each) => this.#walked(each, strict)) : [];
   }
 
   // The ways that some names describe: below a kind or a type that the first one names, from the top of a kind, from anywhere.
@@ -277,7 +349,7 @@ class Query {
     const kinds = index.kinds.filter(({ entry }) => entry.names.some((name) => index.strings[name].key === first));
     let ways = kinds.flatMap((page) => below(index, page.root, rest).map((fields) => ({ fields, page, named: true })));
     if (ways.length) return ways;
-    const types = index.entries.filter((entry) => entry.kind === TYPE && index.keyOf(entry) === first);
+    const types = index.entries.filter((entry) => entry.kind === TYPE && !entry.page.guide && index.keyOf(entry) === first);
     ways = types.flatMap((owner) => below(index, owner, rest).map((fields) => ({ fields, named: true })));
     if (!ways.length) ways = index.kinds.flatMap((page) => below(index, page.root, steps).map((fields) => ({ fields, page })));
     if (ways.length) return ways;
@@ -286,11 +358,13 @@ class Query {
   }
 
   // Each field that a path leads to once, with the kinds that it lies in.
-  #addressed(ends) {
+  #addressed(ends, length) {
+    // A path exactly as typed comes before one with skipped levels, and a stable one before one with a warning.
+    const order = (way) => (way ? 2 * (way.fields.length > length) + hasWarning(way) : 2);
     const found = new Map();
     for (const { fields, page, named } of ends) {
       const field = fields.at(-1);
-      const address = found.get(field) ?? { head: field, page: field.page, ways: [], named };
+      const address = found.get(field) ?? { head: field, page: named && page ? page : field.page, ways: [], named, scoped: Boolean(named && page) };
       const kinds = page ? [page] : this.index.kinds.filter((kind) => kind.ways.has(fields[0].section));
       for (const kind of kinds) {
         if (address.ways.some((way) => way.page === kind)) continue;
@@ -299,14 +373,16 @@ class Query {
       found.set(field, address);
     }
     for (const address of found.values()) {
-      address.ways.sort((one, other) => usual(other.page) - usual(one.page) || one.fields.length - other.fields.length);
+      address.ways.sort((one, other) => order(one) - order(other) || usual(other.page) - usual(one.page) || one.fields.length - other.fields.length);
       address.best = address.ways.filter(({ page }) => !page.older).length - (address.ways[0]?.fields.length ?? 0) / 100;
       // Who names the page on which the field stands wants the page, too.
       address.titled = address.named && (address.ways.some(({ page }) => page === address.page) || !address.ways.length);
     }
-    return [...found.values()].sort((one, other) => other.best - one.best);
+    return [...found.values()].sort((one, other) => order(one.ways[0]) - order(other.ways[0]) || other.best - one.best);
   }
 }
+
+const hasWarning = ({ fields }) => fields.some(({ loud }) => loud);
 
 // A kind with short names is one that people type often.
 const usual = (page) => (page.older || page.loud ? 0 : 1) + (page.usual ? 1 : 0);
@@ -330,16 +406,13 @@ const loose = (index, type, steps, fields = []) => {
 };
 
 const nearest = (index, start, step, before) => {
-  const ways = start ? [{ type: start, fields: before }] : [];
-  const seen = new Set([start]);
-  for (const { type, fields } of ways) {
-    for (const field of type.inner) {
-      if (index.keyOf(field) === step) return [[...fields, field]];
-      if (field.type && !seen.has(field.type)) ways.push({ type: field.type, fields: [...fields, field] });
-      seen.add(field.type);
-    }
+  let [least, ways] = [Infinity, []];
+  for (const { type, fields, cost } of start ? index.pathsFrom(start) : []) {
+    if (cost >= least) break;
+    const field = type.inner.find((each) => index.keyOf(each) === step);
+    if (field && cost + field.penalty < least) [least, ways] = [cost + field.penalty, [[...before, ...fields, field]]];
   }
-  return [];
+  return ways;
 };
 
 // Everything on the page of a kind, and every field that can be reached from it.
@@ -347,12 +420,13 @@ const below = function* (page) {
   yield { entry: page.entry, depth: 0 };
   for (const section of page.sections) {
     if (page.ways.has(section)) continue;
-    yield { entry: section, depth: 0 };
-    for (const entry of section.inner) yield { entry, depth: 1 };
+    const depth = section.loud ? PARAMETER_DEPTH + WARNING_COST : 0;
+    yield { entry: section, depth };
+    for (const entry of section.inner) yield { entry, depth: depth + (entry.kind === PARAMETER ? PARAMETER_DEPTH : 1) };
   }
-  for (const [type, { depth }] of page.ways) {
-    yield { entry: type, depth: depth + 1 };
-    for (const entry of type.inner) yield { entry, depth };
+  for (const [type, { cost }] of page.ways) {
+    yield { entry: type, depth: cost + 1 };
+    for (const entry of type.inner) yield { entry, depth: cost + (entry.loud ? WARNING_COST : 0) };
   }
 };
 

@@ -20,54 +20,77 @@ class Results {
     this.terms = this.query.words.filter(({ word }) => !OPTIONAL.has(word) || this.query.words.length === 1);
     this.items = groups.map((group, at) => {
       const most = MOST_PLACES[at < FIRST_PAGES ? 0 : at < LATER_PAGES ? 1 : 2];
-      return group.head && !group.titled ? this.#address(group, most) : this.#page(group, most);
+      // Enter opens the highest score in the whole list, so the scores must follow the order of the groups.
+      const top = groups.length - at + 1;
+      return group.head && !group.titled ? this.#address(group, most, top) : this.#page(group, most, top);
     });
   }
 
   // A page over its places.
-  #page({ page, best, hits, head, ways }, most) {
+  #page({ page, best, hits, head, ways, paths, scoped }, most, top) {
     const way = ways?.find((each) => each.page === page);
-    const rows = head ? [[head, best]] : [...hits].sort(([, one], [, other]) => other - one);
-    // The type that a page is named after is the page.
-    const places = rows.filter(([{ kind, name }]) => kind !== TYPE || name !== page.entry.name);
-    const chosen = places.slice(0, most);
-    const items = chosen.map(([entry, score], at) => {
-      const shown = entry.kind === PAGE ? this.#head(page) : this.#place(entry, page, way?.fields);
-      return { ...shown, score: at < MOST_UNFOLDED && score > best / 2 ? best : Math.min(score, best - 1) };
-    });
+    const rows = head ? [[head, Infinity]] : [...hits].sort(([, one], [, other]) => other - one);
+    const terms = this.query.terms?.filter(({ optional }) => !optional) ?? [];
+    // The alternatives to a deprecated or alpha result stay in sight.
+    const least = rows[0][0].loud ? 0 : best / 2;
+    const items = [];
+    for (const [entry, score] of rows) {
+      if (items.length === most) break;
+      // The type that a page is named after is the page.
+      const isPage = entry.kind === PAGE || (entry.kind === TYPE && entry.page === page && entry.name === page.entry.name);
+      const fields = way?.fields ?? paths?.get(entry) ?? this.index.wayTo(page, entry, terms);
+      // A type with several uses has one section for all of them, so only the tree can show the path that was found.
+      const inTree = scoped || (entry.kind === FIELD && fields.some(({ section }) => section.leading?.length > 1) && terms.some((term) => matches(term, entry)));
+      const shown = isPage ? this.#head(page, entry) : this.#place(entry, fields, inTree && page);
+      if (items.some(({ location }) => location === shown.location)) continue;
+      items.push({ ...shown, score: items.length < MOST_UNFOLDED && score > least ? top : 0 });
+    }
     // The theme shows the page over its places, and folds what scores less than the first; Enter opens the best one.
-    const self = chosen.findIndex(([{ kind }]) => kind === PAGE);
+    const self = items.findIndex(({ location }) => location === page.url);
     if (self < 0) items.push({ ...this.#head(page), text: "", score: 0 });
     else if (self > 0) items[self].score = 0;
     return items;
   }
 
   // What an address leads to over the kinds in which it lies: without a page among them, the theme shows the last one first.
-  #address({ head, ways }, most) {
+  #address({ head, ways }, most, top) {
     const kinds = ways.slice(0, most).map(({ page, fields }, at) => ({
       ...this.#head(page),
-      location: `${page.url}#path=${pathOf(this.index, fields)}`,
-      text: `<code>${broken(pathOf(this.index, fields))}</code>`,
+      location: this.#treeUrl(page, fields),
+      text: this.#path(fields, head),
       score: at < MOST_UNFOLDED ? 1 : 0,
     }));
     if (!kinds.length) kinds.push({ ...this.#head(head.page), location: `${head.page.url}#${head.page.sections[0]?.anchor ?? ""}`, score: 1 });
-    return [...kinds, { ...this.#place(head, head.page), score: 2 }];
+    return [...kinds, { ...this.#place(head, ways.find(({ page }) => page === head.page)?.fields ?? []), score: top }];
   }
 
-  #head(page) {
+  #head(page, entry = page.entry) {
     const title = this.#marked(this.index.textOf(page.entry)) + (page.version ? ` ${escaped(page.version)}` : "");
-    return this.#item(page.url, title, this.#text(page.entry));
+    return this.#item(page.url, title + badgesOf(page.entry), this.#text(entry));
   }
 
-  #place(entry, page, way) {
+  // A result below a page. It opens the field tree of `kindPage`, if one is given and `fields` is a path in it.
+  #place(entry, fields, kindPage) {
     const { kind, section, anchor } = entry;
     const owner = section && kind === FIELD ? `${broken(this.index.textOf(section))}.<wbr>` : "";
-    const fields = kind === FIELD ? (way ?? this.index.wayTo(page, entry)) : [];
+    const inTree = kindPage && fields.length > 0;
     // The types of custom resources are named by their paths.
-    const said = section && this.index.textOf(section).includes(".");
-    const where = fields.length && !said ? `<code>${broken(pathOf(this.index, fields))}</code>` : section && kind === PARAMETER ? escaped(this.index.textOf(section)) : "";
+    const inTitle = section && `${this.index.textOf(section)}.${this.index.textOf(entry)}`.endsWith(`.${fields.map((each) => this.index.textOf(each)).join(".")}`);
+    const showPath = hasWarning({ fields }) || ((inTree || kind === FIELD) && fields.length > 0 && !(inTitle && fields.length > 1));
+    const where = showPath ? this.#path(fields, entry) : kind === PARAMETER ? escaped(this.index.textOf(section)) : "";
     const text = [where, this.#text(entry)].filter(Boolean).join(" · ");
-    return this.#item(`${entry.page.url}#${anchor}`, owner + this.#marked(this.index.textOf(entry)), text);
+    const location = inTree ? this.#treeUrl(kindPage, fields) : `${entry.page.url}#${anchor}`;
+    return this.#item(location, owner + this.#marked(this.index.textOf(entry)) + badgesOf(entry), text);
+  }
+
+  #treeUrl(page, fields) {
+    return `${page.url}#path=${pathOf(this.index, fields).replace(/[&+%#]/g, encodeURIComponent)}`;
+  }
+
+  // A path as HTML, with the warnings of the fields above the entry.
+  #path(fields, entry) {
+    const badges = fields.filter((field) => field !== entry).map((field) => badgesOf(field, `${this.index.textOf(field)}: `));
+    return `<code>${broken(pathOf(this.index, fields))}</code>${badges.join("")}`;
   }
 
   #item(location, title, text) {
@@ -122,7 +145,7 @@ class Results {
   suggestion(query) {
     const last = query.split(/[\s.-]+/).at(-1);
     const { title = "" } = this.items[0]?.find(({ score }, _, items) => score === Math.max(...items.map((item) => item.score))) ?? {};
-    const name = title.replace(/<[^>]*>/g, "").split(/[. ·]/).find((each) => each.toLowerCase().startsWith(last.toLowerCase()));
+    const name = title.replace(/<em.*|<[^>]*>/g, "").split(/[. ·]/).find((each) => each.toLowerCase().startsWith(last.toLowerCase()));
     return last && name ? last + name.slice(last.length) : "";
   }
 }
@@ -130,6 +153,8 @@ class Results {
 // `spec.template.spec.containers[].image`
 const pathOf = (index, fields) =>
   fields.map((field, at) => index.textOf(field) + (at < fields.length - 1 ? field.shape : "")).join(".");
+
+const badgesOf = ({ warnings }, prefix = "") => warnings.map((label) => ` <em class="warn">${escaped(prefix + label)}</em>`).join("");
 
 const escaped = (text) => text.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 const broken = (text) => escaped(text).replaceAll(".", ".<wbr>");

@@ -106,6 +106,7 @@ class Language {
   constructor(terms) {
     this.forms = new Map();
     this.meanings = new Map();
+    this.englishTerms = new Set(terms.map(([en]) => keyOf(en)));
     this.known = new Map();
     this.stems = new Map();
     // What a mistyped word may have been, beside the words of the texts.
@@ -154,6 +155,12 @@ class Language {
     const phrase = words.map((word) => this.stem(word)).join(" ");
     if (!this.known.has(phrase)) this.known.set(phrase, this.meanings.get(phrase) ?? this.#guessed(words));
     return this.known.get(phrase);
+  }
+
+  // The English terms for a phrase in the site's language. The glossary translates both ways, and this excludes the other.
+  toEnglish(words) {
+    if (!words.length) return [];
+    return this.translations(words).filter((meaning) => JOINED.test(words[0]) || this.englishTerms.has(meaning.join("")));
   }
 
   #guessed(words) {

@@ -1,0 +1,62 @@
+"""Send queries straight to the search worker, which is much faster than typing them."""
+
+from typing import NamedTuple
+
+_ASK = """async (queries) => {
+  const [SETUP, READY, QUERY, RESULT] = [0, 1, 2, 3];
+  const worker = new Worker("assets/search/worker.js");
+  let items;
+  const send = (message, reply) => new Promise((resolve, reject) => {
+    worker.onerror = reject;
+    worker.onmessage = ({ data: { type, data } }) => {
+      if (type === RESULT) items = data.items;
+      if (type === reply) resolve();
+    };
+    worker.postMessage(message);
+  });
+  // A query without a match loads all texts, so later answers are complete before the next message is read.
+  await send({ type: QUERY, data: "qqqqq" }, RESULT);
+  const plain = (html) => html.replace(/<[^>]*>/g, "");
+  const answers = [];
+  for (const query of queries) {
+    worker.postMessage({ type: QUERY, data: query });
+    await send({ type: SETUP }, READY);
+    // The theme folds what scores less than the first, but never the page itself.
+    const shown = (page) => page.filter((each) => each.score >= page[0].score || !each.location.includes("#"));
+    const row = ({ location, title, text, score }) => [location, plain(title), plain(text), score];
+    answers.push(items.map((page) => shown(page).map(row)));
+  }
+  worker.terminate();
+  return answers;
+}"""
+
+
+class Row(NamedTuple):
+    url: str
+    title: str
+    text: str
+    score: float
+
+
+class Answer(NamedTuple):
+    """The rows that the theme shows unfolded, by page."""
+
+    groups: list[list[Row]]
+
+    @property
+    def rows(self):
+        return [row for group in self.groups for row in group]
+
+    @property
+    def url(self):
+        """The URL that Enter opens."""
+        return max(self.rows, key=lambda row: row.score).url if self.groups else ""
+
+    def titles(self, groups):
+        return [row.title for group in self.groups[:groups] for row in group]
+
+
+def ask_worker(home_page, queries):
+    """Return an Answer for each query, from the locale whose home page is open."""
+    answers = home_page.evaluate(_ASK, queries)
+    return [Answer([[Row(*row) for row in group] for group in groups]) for groups in answers]

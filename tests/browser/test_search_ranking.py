@@ -1,0 +1,138 @@
+"""The ranking rules, on a small API that is not Kubernetes and a language that is not built in."""
+
+import shutil
+
+import pytest
+from apiglot.bundled import bundled_path
+from apiglot.i18n.glossary import parse_glossary
+from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
+from apiglot.indexes.search_files import build_search_files
+
+from tests.browser.chromium import Tab, serving
+from tests.browser.search_worker import ask_worker
+
+FLEET, SHIP, GUIDE = "reference/sea/fleet-v1/", "reference/sea/ship-v1/", "guides/sailing/"
+ALPHA = (SearchBadge(name="alpha", warning=True),)
+DEPRECATED = (SearchBadge(name="deprecated", warning=True),)
+GLOSSARY = "en,pos,term,search_synonyms\nFleet,kind,,Flotte\npower,noun,Leistung,Kraft\nrope,noun,Seil,Tau\n"
+
+
+def section(name, /, **fields):
+    children = (SearchEntry(kind="field", name=key, anchor=f"{name}-{key}", **more) for key, more in fields.items())
+    return SearchEntry(kind="type", name=name, anchor=name, children=tuple(children))
+
+
+def of(name, **more):
+    return {"type": f"{SHIP}#{name}", **more}
+
+
+def kind(name, url, *entries):
+    return SearchPage(name=name, url=url, src_uri=url, aliases=(f"{name.lower()}s",), entries=entries)
+
+
+PAGES = [
+    kind(
+        "Fleet",
+        FLEET,
+        section("Fleet", template=of("ShipSpec"), dockyard={}),
+        SearchEntry(kind="operation", name="Create Dock", anchor="create-dock", text="POST /fleets/{name}/dock"),
+    ),
+    kind(
+        "Ship",
+        SHIP,
+        section("Ship", spec=of("ShipSpec"), status=of("Engine")),
+        section(
+            "ShipSpec",
+            engine=of("Engine", badges=ALPHA),
+            sail=of("Sail", badges=DEPRECATED),
+            decks=of("Deck", shape="[]"),
+            spareDecks=of("Deck", shape="[]"),
+            tender=of("ShipSpec"),
+        ),
+        section("Sail", colour={}),
+        section("Deck", engine=of("Engine"), colour={}, **{"r&d+": {"text": "The laboratory."}}),
+        section("Engine", power={"text": "The amount of thrust."}, starter={"text": "Ein Seil."}),
+    ),
+    SearchPage(
+        name="Thrust",
+        url=GUIDE,
+        entries=tuple(SearchEntry(kind="heading", name=name, anchor=name) for name in ("alpha", "knots")),
+    ),
+]
+
+
+@pytest.fixture(scope="module")
+def search(browser, tmp_path_factory):
+    site = tmp_path_factory.mktemp("ranking")
+    shutil.copytree(bundled_path("templates", "theme") / "assets/search", site / "assets/search")
+    (site / "search").mkdir()
+    (site / "index.html").write_text('<link rel="icon" href="data:,">')
+    for name, content in build_search_files(PAGES, parse_glossary(GLOSSARY)).items():
+        (site / name).write_bytes(content)
+    with serving(site) as address, browser.new_page() as page:
+        tab = Tab(page, address)
+        tab.open("")
+        yield lambda query: ask_worker(page, [query])[0]
+        assert tab.troubles == []
+
+
+@pytest.mark.parametrize(
+    "query", ["fleet power", "power of fleets", "fleet.power", "boost fleet power", "Kraft Flotte"]
+)
+def test_result_opens_in_the_kind_that_the_query_names(search, query):
+    assert search(query).url == f"{FLEET}#path=template.decks[].engine.power"
+
+
+def test_stable_path_wins_over_shorter_ones_through_alpha_or_status(search):
+    assert search("power").url == f"{SHIP}#path=spec.decks[].engine.power"
+
+
+def test_words_of_the_query_choose_between_paths(search):
+    assert search("fleet spare power").url == f"{FLEET}#path=template.spareDecks[].engine.power"
+
+
+def test_path_through_a_deprecated_field_is_marked_and_ranks_lower(search):
+    texts = [row.text for row in search("fleet colour").rows[:2]]
+
+    assert texts == ["template.decks[].colour", "template.sail.colour sail: deprecated"]
+
+
+@pytest.mark.parametrize("query", ["ship.spec.engine.power", "spec.engine.power"])
+def test_alpha_path_typed_in_full_is_kept_and_marked(search, query):
+    first = search(query).rows[0]
+
+    assert first.url == f"{SHIP}#path=spec.engine.power"
+    assert "engine: alpha" in first.text
+
+
+def test_field_shows_its_own_warning(search):
+    assert search("fleet sail").rows[0].title == "ShipSpec.sail deprecated"
+
+
+def test_path_is_encoded_for_the_url(search):
+    assert search("fleet laboratory").url == f"{FLEET}#path=template.decks[].r%26d%2B"
+
+
+def test_subresource_wins_over_a_field_that_starts_with_its_name(search):
+    assert search("dock fleet").url == f"{FLEET}#create-dock"
+
+
+def test_word_is_found_inside_a_name_but_not_inside_a_word_of_prose(search):
+    assert search("yard").url == f"{FLEET}#Fleet-dockyard"
+    assert search("orator").rows == []
+
+
+def test_synonym_finds_text_that_uses_the_preferred_term(search):
+    assert search("Tau").url == f"{SHIP}#Engine-starter"
+
+
+def test_guide_follows_the_api_even_if_its_title_matches(search):
+    answer = search("thrust")
+
+    assert answer.url == f"{SHIP}#Engine-power"
+    assert answer.rows[-1].url == GUIDE
+
+
+@pytest.mark.parametrize("query", ["alpha", "knots"])
+def test_guide_comes_first_for_a_badge_or_if_the_api_has_no_match(search, query):
+    assert search(query).url == f"{GUIDE}#{query}"
