@@ -61,12 +61,14 @@ class SiteSearch:
 
 
 def _index_added_sections(page: Page, index: PageIndex) -> list[SearchEntry]:
-    """Index the headings that a template override adds to a generated page."""
+    """Index the headings that only a template knows, with their terms: the badge legend, or an override's own."""
     added = set(_iter_subheadings(page.toc)).difference(index.anchors, _UNINDEXED_SECTIONS)
     if not added:
         return []
     entries = index_html(page.content or "", "").entries
-    return [replace(entry, kind="heading", children=()) for entry in entries if entry.anchor in added]
+    found = (each for entry in entries if entry.anchor in added for each in (entry, *entry.children))
+    indexed = set(index.anchors)
+    return [replace(entry, kind="heading", children=()) for entry in found if entry.anchor not in indexed]
 
 
 def _iter_subheadings(entries: Iterable[AnchorLink]) -> Iterator[str]:

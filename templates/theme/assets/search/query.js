@@ -140,14 +140,15 @@ class Query {
     }
   }
 
-  // For each type, how well something on a way to it answers: the further away, the less.
-  #above(answers) {
+  // For each type, how well something on a way to it answers: the further away, the less. With `page`, only its own ways count.
+  #above(answers, page) {
+    const leading = this.index.leading.filter(({ section }) => !page || page.ways.has(section));
     const above = new Float32Array(this.index.entries.length);
-    for (const { root, entry } of this.index.kinds) above[root.number] = Math.max(...entry.names.map((name) => answers[name]));
+    for (const { root, entry } of page ? [page] : this.index.kinds) above[root.number] = Math.max(...entry.names.map((name) => answers[name]));
     let changed = true;
     for (let step = 0; changed && step < MOST_STEPS; step += 1) {
       changed = false;
-      for (const { name, section, type } of this.index.leading) {
+      for (const { name, section, type } of leading) {
         const worth = FURTHER * Math.max(answers[name], answers[section.name], above[section.number]);
         if (worth > above[type.number] + 0.001) {
           above[type.number] = worth;
@@ -155,7 +156,7 @@ class Query {
         }
       }
     }
-    for (const { text, type } of this.index.leading) above[type.number] = Math.max(above[type.number], (answers[text] * WORTH.parent) / WORTH.around);
+    for (const { text, type } of leading) above[type.number] = Math.max(above[type.number], (answers[text] * WORTH.parent) / WORTH.around);
     return above;
   }
 
@@ -203,9 +204,10 @@ class Query {
       const verbs = rest.length === 1 ? (VERBS[rest[0].word] ?? []) : [];
       const asked = [...this.#names(rest), ...verbs.map((verb) => ({ key: verb, stem: verb }))];
       for (const page of pages) {
+        const terms = rest.map((term) => ({ ...term, above: this.#above(term.answers, page) }));
         for (const { entry, depth } of below(page)) {
-          const whole = this.#score(entry, rest, asked, missing);
-          const score = whole || (entry.names.some((name) => singles.has(this.index.strings[name].stem)) && this.#score(entry, rest, asked, missing + 1));
+          const whole = this.#score(entry, terms, asked, missing);
+          const score = whole || (entry.names.some((name) => singles.has(this.index.strings[name].stem)) && this.#score(entry, terms, asked, missing + 1));
           // Every kind has the same parameters, so a word in their descriptions says nothing about this one.
           if (!score || (entry.kind === PARAMETER && !rest.some((term) => matches(term, entry)))) continue;
           const worth = (cost) => Math.max(1, Math.min(score, WORTH.below) + score / 10 + (page.older ? 30 : 60) - 4 * cost);
@@ -271,14 +273,14 @@ class Query {
     if (!exact && !own) return 0;
     const { size, tokens } = strings[name];
     // Of names that hold the query, the shorter one is meant more often.
-    const close = named ? (10 * named) / Math.max(size, tokens) : 5 / (8 + strings[text].size);
+    const close = named ? (10 * named) / Math.max(size, tokens) : 5 / (8 + (kind === OPERATION ? size : strings[text].size));
     const sure = exact > WORTH.begins;
     // `port`: of ServicePort, rather than of what has a port among others.
     const [{ answers }] = terms;
     const owned = terms.length === 1 && named && section && answers[section.name] >= answers[name] ? WORTH.owned * (sure ? 1 : 0.2) : 0;
     const command = this.isCommand && kind === OPERATION && page.kind ? WORTH.command : 0;
     // Among descriptions that mention a word, that of a widely used type is the likeliest answer.
-    const rank = entry.rank * (sure ? 1 : named ? 0.02 : 0.3) + owned + last + command;
+    const rank = entry.rank * (sure || (kind === OPERATION && entry.loud) ? 1 : named ? 0.02 : 0.3) + owned + last + command;
     return Math.max(1, sum / Math.max(1, counted) + exact + close + (named || exact ? WORTH.kind[kind] : Math.min(WORTH.kind[kind], WORTH.kind[FIELD])) + rank + WORTH.missing * missed);
   }
 
