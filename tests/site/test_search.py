@@ -22,6 +22,7 @@ from apiglot.indexes.search_files import (
     encode_pages,
 )
 from apiglot.site.build import build_site
+from apiglot.site.html_index import index_html
 
 from tests.site.projects import new_project, write_files
 
@@ -182,3 +183,10 @@ def test_site_without_the_themes_search_has_none(tmp_path: Path):
 
     assert build_site(project, strict=True).published
     assert not (project.site_dir / "en/search").exists()
+
+
+def test_term_is_named_by_its_code_span_only_if_it_starts_with_one():
+    terms = '<dt id="a"><code>size</code> integer</dt><dt id="b"><em>default <code>1</code></em></dt>'
+    [heading] = index_html(f'<h2 id="terms">Terms</h2><dl>{terms}</dl>', "").entries
+
+    assert [each.name for each in heading.children] == ["size", "default 1"]

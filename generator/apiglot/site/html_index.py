@@ -74,8 +74,10 @@ def _is_excluded(element: Any) -> bool:
 
 
 def _read_name(element: Any) -> str:
-    """Return the text of a heading, or the first code span of a term."""
+    """Return the text of a heading or term. A term that starts with a code span is named by that alone."""
     code = element.find(".//code") if element.tag == "dt" else None
+    if code is not None and not element.text_content().lstrip().startswith(code.text_content()):
+        code = None
     scratch = _Section(element.tag)
     _collect_content(element if code is None else code, [scratch])
     return " ".join(" ".join(scratch.paragraphs).split())

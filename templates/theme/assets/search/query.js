@@ -115,7 +115,9 @@ class Query {
       const { language } = this.index;
       const english = language.toEnglish(words);
       // A synonym finds translated text through its English term.
-      const indirect = english.flatMap((meaning) => [meaning.map((word) => MEANT[word] ?? word), ...language.translations(meaning).slice(0, 1)]);
+      const isSynonym = (term) => term.some((word, at) => language.stem(word) !== language.stem(words[at] ?? ""));
+      const preferred = english.flatMap((meaning) => language.translations(meaning).slice(0, 1)).filter(isSynonym);
+      const indirect = [...preferred, ...english.map((meaning) => meaning.map((word) => MEANT[word] ?? word))];
       for (const meaning of [...language.translations(words), ...indirect]) {
         const answers = this.index.answers(meaning);
         for (const term of terms.slice(from, to)) better(term.answers, answers, TRANSLATED);
@@ -171,7 +173,9 @@ class Query {
       if (score > group.best) {
         group.partial = partial;
         // Guides follow the API, unless the query is the name of a badge that they explain.
-        group.last = page.guide && !(LEGEND.test(entry.anchor) && this.terms.every((term) => term.optional || matches(term, entry)));
+        const explains = page.guide && LEGEND.test(entry.anchor) && this.terms.every((term) => term.optional || matches(term, entry));
+        group.last = page.guide && !explains;
+        group.badge = explains && entry.anchor;
       }
       group.best = Math.max(group.best, score);
       group.hits.set(entry, Math.max(score, group.hits.get(entry) ?? 0));
@@ -208,8 +212,9 @@ class Query {
         for (const { entry, depth } of below(page)) {
           const whole = this.#score(entry, terms, asked, missing);
           const score = whole || (entry.names.some((name) => singles.has(this.index.strings[name].stem)) && this.#score(entry, terms, asked, missing + 1));
-          // Every kind has the same parameters, so a word in their descriptions says nothing about this one.
-          if (!score || (entry.kind === PARAMETER && !rest.some((term) => matches(term, entry)))) continue;
+          // Every kind has the same parameters and metadata, so a word in their descriptions says nothing about this one.
+          const isCommon = entry.kind === PARAMETER || (entry.page !== page && page.ways.get(entry.section ?? entry).fields.some((field) => this.index.keyOf(field) === "metadata"));
+          if (!score || (isCommon && !rest.some((term) => matches(term, entry)))) continue;
           const worth = (cost) => Math.max(1, Math.min(score, WORTH.below) + score / 10 + (page.older ? 30 : 60) - 4 * cost);
           if (entry.kind !== TYPE || entry.page === page) take(page, entry, worth(depth), { partial: !whole });
           else {
@@ -219,6 +224,13 @@ class Query {
           }
         }
       }
+    }
+    // Such a guide says more than the legend, and takes its place.
+    for (const guide of [...groups.values()].filter(({ badge }) => badge)) {
+      const legend = [...groups.values()].find(({ hits }) => [...hits.keys()].some(({ anchor }) => anchor === `Badges-${guide.badge}`));
+      if (!legend) continue;
+      guide.best = Math.max(guide.best, legend.best);
+      legend.last = true;
     }
     // Pages stand in reading order already, and the sort is stable.
     return [...groups.values()].sort((one, other) => one.last - other.last || other.best - one.best);
@@ -273,7 +285,7 @@ class Query {
     if (!exact && !own) return 0;
     const { size, tokens } = strings[name];
     // Of names that hold the query, the shorter one is meant more often.
-    const close = named ? (10 * named) / Math.max(size, tokens) : 5 / (8 + (kind === OPERATION ? size : strings[text].size));
+    const close = named ? (10 * named) / Math.max(size, tokens, 1) : 5 / (8 + (kind === OPERATION ? size : strings[text].size));
     const sure = exact > WORTH.begins;
     // `port`: of ServicePort, rather than of what has a port among others.
     const [{ answers }] = terms;

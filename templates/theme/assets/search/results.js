@@ -27,12 +27,12 @@ class Results {
   }
 
   // A page over its places.
-  #page({ page, best, hits, head, ways, paths, scoped }, most, top) {
+  #page({ page, hits, head, ways, paths, scoped }, most, top) {
     const way = ways?.find((each) => each.page === page);
-    const rows = head ? [[head, Infinity]] : [...hits].sort(([, one], [, other]) => other - one);
+    const rows = head ? [[head, 1]] : [...hits].sort(([, one], [, other]) => other - one);
     const terms = this.query.terms?.filter(({ optional }) => !optional) ?? [];
     // The alternatives to a deprecated or alpha result stay in sight.
-    const least = rows[0][0].loud ? 0 : best / 2;
+    const least = rows[0][0].loud || head ? 0 : rows[0][1] / 2;
     const items = [];
     for (const [entry, score] of rows) {
       if (items.length === most) break;
