@@ -16,6 +16,8 @@ from apiglot.i18n.po import read_po
 from click.testing import CliRunner
 from mkdocs.utils.meta import get_data
 
+from tests.reader import ROOT, Reader, blocks
+
 LOCALES = ("en", "uk", "ko")
 CODE = re.compile(r"```(\w+)[^\n]*\n(.*?)```", re.DOTALL)
 
@@ -29,7 +31,7 @@ def text(root: Path, locale: str, name: str = "translating") -> str:
     return (root / "docs" / locale / "guides" / f"{name}.md").read_text(encoding="utf-8")
 
 
-@pytest.mark.parametrize("name", ["moving", "publishing", "reading", "search", "translating", "writing", "your-api"])
+@pytest.mark.parametrize("name", sorted(path.stem for path in ROOT.glob("docs/uk/guides/*.md")))
 def test_sections_are_the_same_in_each_language(root: Path, name: str):
     pages = (text(root, locale, name) for locale in LOCALES)
     english, *others = (sorted(re.findall(r"\{(#[a-z-]+)\}$", page, re.MULTILINE)) for page in pages)
@@ -49,6 +51,45 @@ def test_the_index_and_the_sidebar_list_every_guide(root: Path, locale: str):
     assert sorted(sidebar) == sorted(own)
     assert re.findall(r"\]\(([\w-]+)\.md\)", body) == sidebar
     assert set(re.findall(r'href="../../en/guides/([\w-]+)/"', body)) == english - own
+
+
+@pytest.mark.parametrize("locale", LOCALES)
+def test_the_index_lists_guides_by_their_titles(root: Path, locale: str):
+    index = text(root, locale, "index")
+    links = [(locale, name, title) for title, name in re.findall(r"\[([^\]]+)\]\(([\w-]+)\.md\)", index)]
+    links += re.findall(r'href="../../(en)/guides/([\w-]+)/"[^>]*>([^<]+)<', index)
+
+    assert links
+    assert [] == [name for language, name, title in links if f"# {title}" not in text(root, language, name).split("\n")]
+
+
+@pytest.mark.parametrize("locale", LOCALES[1:])
+def test_links_to_english_guides_have_targets(root: Path, locale: str):
+    """MkDocs cannot validate these links, because each language is built on its own."""
+    pages = "".join(path.read_text(encoding="utf-8") for path in root.glob(f"docs/{locale}/guides/*.md"))
+    links = set(re.findall(r'href="[./]+/en/guides/([\w-]+)/(#[\w-]+)?"', pages))
+
+    def has_anchor(page: str, anchor: str) -> bool:
+        return f"{{{anchor}}}" in page or f"## {anchor[1:]}\n" in page.lower()
+
+    assert ("checks", "") in links
+    assert [] == [name for name, _ in links if not (root / f"docs/en/guides/{name}.md").is_file()]
+    assert [] == [(name, anchor) for name, anchor in links if anchor and not has_anchor(text(root, "en", name), anchor)]
+
+
+@pytest.mark.slow
+def test_the_acknowledgement_in_the_ci_guide_accepts_the_change_that_it_shows(root: Path, tmp_path: Path):
+    before = (root / "docs/en/guides/greenhouse.yaml").read_text(encoding="utf-8")
+    (tmp_path / "before.yaml").write_text(before, encoding="utf-8")
+    (tmp_path / "after.yaml").write_text(re.sub(r" {16}notes:\n(?: {18}.*\n|\n)+", "", before, count=1), "utf-8")
+    shown = next(block.text for block in blocks("ci") if "Breaking:" in block.text)
+    reader = Reader(tmp_path)
+
+    reader.run("apiglot diff before.yaml after.yaml > report.txt || test $? = 1")
+    reader.follow(next(block for block in blocks("ci") if block.title == "acknowledgements.yml"))
+    reader.run("apiglot diff before.yaml after.yaml --ack acknowledgements.yml")
+
+    assert shown.removesuffix("...\n").rstrip() in (tmp_path / "report.txt").read_text(encoding="utf-8")
 
 
 @pytest.mark.slow
@@ -106,9 +147,3 @@ def test_modifiers_in_the_guide_exist(guide: str):
     known = {modifier for signs in MODIFIERS.values() for each in signs.values() for modifier in each}
 
     assert known >= set(re.findall(r"\{kind(?::|\||&#124;)([^}]+)\}", guide))
-
-
-def test_the_page_of_the_checks_is_where_the_guides_say(root: Path):
-    for locale in ("uk", "ko"):
-        assert 'href="../../../en/guides/checks/"' in text(root, locale)
-    assert (root / "docs/en/guides/checks.md").is_file()
