@@ -1,4 +1,4 @@
-"""Someone who does what a guide says, in its order: runs its commands, writes its files, compares its outputs."""
+"""Follow a guide in a test: run its commands, write its files and compare its outputs, in order."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ esac
 
 
 class Block(NamedTuple):
-    """One block of code of the tutorial."""
+    """A fenced code block."""
 
     language: str
     title: str
@@ -35,20 +35,24 @@ class Block(NamedTuple):
 
 
 def blocks(guide: str, locale: str = "en") -> list[Block]:
-    """The blocks of code of a guide, with the files that they include."""
-    page = (ROOT / "docs" / locale / "guides" / f"{guide}.md").read_text(encoding="utf-8")
+    """Return the code blocks of a guide."""
+    return read_blocks(ROOT / "docs" / locale / "guides" / f"{guide}.md")
+
+
+def read_blocks(page: Path) -> list[Block]:
+    """Return the code blocks of a Markdown file, with their snippets expanded."""
     return [
-        Block(match["language"], match["title"] or "", _included(dedent(match["text"])))
-        for match in _BLOCK.finditer(page)
+        Block(match["language"], match["title"] or "", _expand_snippets(dedent(match["text"])))
+        for match in _BLOCK.finditer(page.read_text(encoding="utf-8"))
     ]
 
 
-def _included(text: str) -> str:
+def _expand_snippets(text: str) -> str:
     return _SNIPPET.sub(lambda match: (ROOT / "docs" / match[1]).read_text(encoding="utf-8"), text)
 
 
 class Reader:
-    """Someone who does what the page says, in the order of the page."""
+    """A shell session with Apiglot and a stand-in for kubectl on its PATH."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
@@ -58,19 +62,19 @@ class Reader:
         (programs / "kubectl").chmod(0o755)
         path = os.pathsep.join((str(programs), str(Path(sys.executable).parent), os.environ["PATH"]))
         self._environment = os.environ | {"PATH": path, "SPECS": str(ROOT / "tests" / "specs")}
-        self._said = ""
+        self._output = ""
 
     def follow(self, block: Block) -> None:
-        """Runs a block of commands, writes a titled one to its file, compares a block of output."""
+        """Run an `sh` block, write a titled block to its file, or compare any other with the last output."""
         if block.language == "sh":
             self.run(block.text)
         elif block.title:
             self._write(block)
         else:
-            assert block.text == self._said
+            assert block.text == self._output
 
     def run(self, commands: str) -> None:
-        """Runs commands in the folder that the last ones ended in; the first that fails ends the test."""
+        """Run commands in the directory where the previous ones ended. Any failure fails the test."""
         script = f"set -eu\n{commands}\npwd >&3\n"
         where, written = os.pipe()
         done = subprocess.run(
@@ -80,7 +84,7 @@ class Reader:
         )  # fmt: skip
         os.close(written)
         assert 0 == done.returncode, f"{commands}{done.stdout}"
-        self._said = done.stdout
+        self._output = done.stdout
         with os.fdopen(where) as answer:
             self.folder = Path(answer.read().strip())
 
