@@ -38,6 +38,7 @@ from apiglot.site.search import SiteSearch
 from apiglot.site.settings import add_page_requirements, configure_theme
 from apiglot.site.theme import configure_environment, escaping
 from apiglot.site.words import language_tag, load_attributions, load_glossary, load_ui_translations
+from apiglot.writers.templates import COMPILED
 
 _HTML_LANG = re.compile(r'<html lang="[^"]*"')
 _LISTED_ANCHORS = 3
@@ -160,6 +161,8 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
         if config.nav is None:
             arrange_navigation(self.nav, self.indexes, escaping(self.translations.ui))
         configure_environment(env, self.translations)
+        # Compiled templates depend on the environment's filters, so only MkDocs' environments may share the theme's.
+        env.bytecode_cache = COMPILED
         cache_sidebar(env, config)
         titles = Counter(page.meta.get("title") for page in self.nav.pages if "api_version" in page.meta)
         env.globals["titles_of_several"] = frozenset(title for title, count in titles.items() if count > 1)
@@ -217,7 +220,7 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
 
 def _find_locales_without(page: Page, config: MkDocsConfig) -> frozenset[str]:
     """Return the locales that lack a page. The language switcher links to their home page instead."""
-    if page.file.generated_by:
+    if page.file.generated_by or "generated_by" in page.meta:  # Every locale gets these when it is built.
         return frozenset()
     docs = Path(config.docs_dir).parent
     locales = [str(each["link"]).strip("/") for each in config.extra.get("alternate", ())]

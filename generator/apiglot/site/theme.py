@@ -9,7 +9,6 @@ from markupsafe import Markup
 
 from apiglot.i18n.translations import Translations
 from apiglot.site.words import Translator
-from apiglot.writers.templates import COMPILED
 
 
 def escaping(translate: Translator) -> Translator:
@@ -22,6 +21,5 @@ def configure_environment(env: jinja2.Environment, translations: Translations) -
     env.globals["_"] = env.globals["gettext"] = escaping(translations.ui)
     env.globals["ngettext"] = escaping(translations.ui_plural)
     env.trim_blocks = env.lstrip_blocks = True
-    env.bytecode_cache = COMPILED
     # Each page embeds the theme's strings as JSON, where an escaped Cyrillic letter would take six bytes.
     env.policies["json.dumps_kwargs"] = {"ensure_ascii": False, "sort_keys": True}
