@@ -85,6 +85,15 @@ def test_every_output_has_the_badges_of_the_path(project):
             assert ("immutable" in shown) == immutable
 
 
+def test_every_output_warns_where_a_shared_description_does_not_apply(project):
+    (tree,) = (each.tree for each in index_project(project, "en").values() if each.tree)
+
+    for path, warns in (("spec.zone", False), ("template.spec.zone", True)):
+        hover = read_schema(project, path)["markdownDescription"]
+        for shown in (run(f"explain widget.{path}"), tree.path_notes.get(path, ""), hover):
+            assert ("is not about templates" in " ".join(shown.split())) == warns
+
+
 def test_the_setting_turns_inference_off_and_keeps_the_sentences(project):
     assert explain("spec.zone")
     with (project / "apiglot.yml").open("a") as settings:

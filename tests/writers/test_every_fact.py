@@ -67,6 +67,7 @@ RESTATED = [
     "column_names",
     "plural",
     "path_facts",
+    "PathFacts.notes",
     "gvk",
     "further",
     "KindRow.blocks",
@@ -79,7 +80,7 @@ RESTATED = [
     "ChangeGroup.title",
     "Value.link",
 ]
-"""Attributes that repeat another attribute or page in a different form. `path_facts` has its own test."""
+"""Attributes that repeat another attribute or page in a different form. Facts at a path have their own tests."""
 
 
 def content_attributes(node):

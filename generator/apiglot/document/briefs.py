@@ -130,8 +130,9 @@ class _BriefBuilder:
         for each in kind.path_facts:
             page, section = self._sections[each.definition]
             entry = next(entry for entry in section.fields if entry.name == each.path[-1])
+            constraints = (*each.constraints, *each.notes)
             details = replace(
-                entry.details, badges=each.badges, constraints=each.constraints, default_json=each.default_json
+                entry.details, badges=each.badges, constraints=constraints, default_json=each.default_json
             )
             yield each.path, self._build_brief(replace(entry, details=details), page)
 
