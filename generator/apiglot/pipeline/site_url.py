@@ -6,7 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from apiglot.config import load_config
-from apiglot.site.records import CONFIG_FILE, MkDocsOptions
+from apiglot.site.records import CONFIG_FILE, MkDocsOptions, config_path
 
 
 def read_site_url(project: Path, locale: str) -> Callable[[str], str] | None:
@@ -15,7 +15,8 @@ def read_site_url(project: Path, locale: str) -> Callable[[str], str] | None:
     Raises:
         ConfigError: The configuration is not valid YAML.
     """
-    if not (project / CONFIG_FILE).is_file() or not load_config(project).site:
+    has_settings = (project / CONFIG_FILE).is_file() or config_path(project, locale).is_file()
+    if not has_settings or not load_config(project).site:
         return None
     # MkDocs takes long to load, and few commands need it.
     from mkdocs.config.defaults import MkDocsConfig  # noqa: PLC0415

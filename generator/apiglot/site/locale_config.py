@@ -32,8 +32,9 @@ def read_locale_settings(project: Path, locale: str, options: MkDocsOptions, con
     """
     path = config_path(project, locale)
     own = read_settings(path, config, inherit=False) if path.is_file() else {}
-    # A file that names its own pages and no parent is a complete configuration, as it is for MkDocs.
-    parent = own.pop("INHERIT", None if "docs_dir" in own else CONFIG_FILE)
+    # Without INHERIT, a file is a complete configuration if it sets docs_dir or there is no mkdocs.yml to extend.
+    is_complete = "docs_dir" in own or (own and not (project / CONFIG_FILE).is_file())
+    parent = own.pop("INHERIT", None if is_complete else CONFIG_FILE)
     if parent and Path(str(parent)) == Path(CONFIG_FILE):
         shared = read_settings(project / options.config_file, config)
     else:
@@ -57,7 +58,9 @@ def read_settings(path: Path, config: MkDocsConfig, *, inherit: bool = True) -> 
         with path.open("rb") as file:
             settings = yaml_load(file if inherit else _decode(file.read()), get_yaml_loader(config=config))
     except FileNotFoundError:
-        raise ConfigError("is missing; `apiglot init` in another folder writes one to copy", where=path.name) from None
+        raise ConfigError(
+            "is missing; run `apiglot init` in an empty folder and copy the file from there", where=path.name
+        ) from None
     except (ConfigurationError, OSError, UnicodeError) as error:
         reason = " ".join(str(error).split())
         raise ConfigError(f"is not a valid MkDocs configuration: {reason}", where=path.name) from None
