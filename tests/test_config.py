@@ -63,40 +63,40 @@ def test_every_key_is_read():
     [
         (
             "a: 1\ntitel: x",
-            "apiglot.yml:1#/a: unknown key 'a'; take it out, or write one of checks, diff, edit_uri",
+            "apiglot.yml:1#/a: unknown key 'a'; remove it, or use one of checks, commit_pages, diff",
         ),
         ("title: x\nlocals: [en]", "apiglot.yml:2#/locals: unknown key 'locals'; did you mean locales?"),
         (
             "texts:\n  drop_intrnal: true",
             "apiglot.yml:2#/texts/drop_intrnal: unknown key 'drop_intrnal'; did you mean drop_",
         ),
-        ("title: x\ntitle: y", "apiglot.yml:2: the key 'title' stands twice; keep one of them"),
+        ("title: x\ntitle: y", "apiglot.yml:2: the key 'title' appears twice; remove one"),
         ("- en", "apiglot.yml:1: expected a mapping, found a list"),
         ("title: [", "not YAML"),
         ("locales: [uk]", "apiglot.yml:1#/locales: the first locale must be en, the language of the source texts"),
         ("locales: []", "/locales: the first locale must be en"),
         (
             "locales:\n- en\n- ../x",
-            "apiglot.yml:3#/locales/1: '../x' is no code of a language; write one such as uk or pt-BR",
+            "apiglot.yml:3#/locales/1: '../x' is not a language code, such as uk or pt-BR",
         ),
-        ("locales: [en, ua]", "apiglot.yml:1#/locales/1: no language has the code 'ua'; did you mean uk?"),
-        ("locales: [en, jp-JP]", "/locales/1: no language has the code 'jp'; did you mean ja?"),
-        ("locales: [en, ukr]", "/locales/1: the language 'ukr' is written uk"),
-        ("locales: [en, zz]", "/locales/1: no language has the code 'zz'; write one such as uk or pt-BR"),
-        ("locales: [en, uk, UK]", "/locales/2: 'UK' is no code of a language"),
-        ("locales: [en, pt-BR, pt-br]", "/locales/2: the locale 'pt-br' stands twice; keep one"),
+        ("locales: [en, ua]", "apiglot.yml:1#/locales/1: unknown language code 'ua'; did you mean uk?"),
+        ("locales: [en, jp-JP]", "/locales/1: unknown language code 'jp'; did you mean ja?"),
+        ("locales: [en, ukr]", "/locales/1: the code for the language 'ukr' is uk"),
+        ("locales: [en, zz]", "/locales/1: unknown language code 'zz'; use a code such as uk or pt-BR"),
+        ("locales: [en, uk, UK]", "/locales/2: 'UK' is not a language code"),
+        ("locales: [en, pt-BR, pt-br]", "/locales/2: the locale 'pt-br' appears twice; remove one"),
         ("sources: [a.json]", "/sources: expected a mapping, found a list"),
         ("sources: {a/b: ''}", "/sources/a~1b: the path of the source is empty"),
-        ("links: {a.B: c.html}", "/links/a.B: 'c.html' is no http(s) address"),
-        ("repo_url: git@example.com", "/repo_url: 'git@example.com' is no http(s) address"),
-        ("edit_uri: https://x", "/edit_uri: has no {path}; write it where the path of the file belongs"),
-        ("paths: {docs: ../docs}", "/paths/docs: '../docs' leads out of the project; write a folder inside it"),
-        ("paths: {docs: /docs}", "/paths/docs: '/docs' leads out of the project"),
-        ("paths: {site: .}", "/paths/site: the project itself cannot be this folder; write one inside it"),
-        ("paths: {site: docs/site}", "/paths/site: the folder is, or lies in, the one of 'docs'; give each its own"),
+        ("links: {a.B: c.html}", "/links/a.B: 'c.html' is not an HTTP or HTTPS URL"),
+        ("repo_url: git@example.com", "/repo_url: 'git@example.com' is not an HTTP or HTTPS URL"),
+        ("edit_uri: https://x", "/edit_uri: has no {path}; add this placeholder for the path of the file"),
+        ("paths: {docs: ../docs}", "/paths/docs: '../docs' is outside the project; choose a folder inside it"),
+        ("paths: {docs: /docs}", "/paths/docs: '/docs' is outside the project"),
+        ("paths: {site: .}", "/paths/site: cannot be the project's root; choose a subfolder"),
+        ("paths: {site: docs/site}", "/paths/site: overlaps with the 'docs' folder; use separate folders"),
         ("limits: {depth: 0}", "/limits/depth: must be 1 or more"),
         ("checks: {ignore: [{id: a}]}", "/checks/ignore/0: the key 'reason' is missing"),
-        ("checks: {ignore: [{id: a, reason: ' '}]}", "/checks/ignore/0/reason: says nothing; write why"),
+        ("checks: {ignore: [{id: a, reason: ' '}]}", "/checks/ignore/0/reason: is empty; explain why"),
     ],
 )
 def test_what_does_not_fit_has_a_line_a_pointer_and_advice(text: str, message: str):
@@ -132,12 +132,14 @@ def test_where_the_project_stands_below_the_message_names_it(tmp_path: Path):
         (tmp_path / folder).mkdir(parents=True)
         (tmp_path / folder / "apiglot.yml").touch()
 
-    with pytest.raises(ConfigError, match=r"no apiglot\.yml here, but below; give --project operators/tea/reference$"):
+    with pytest.raises(
+        ConfigError, match=r"no apiglot\.yml here, but a subfolder has one; use --project operators/tea/reference$"
+    ):
         find_project(tmp_path)
 
 
 def test_no_project_and_no_file_say_what_to_run(tmp_path: Path):
-    with pytest.raises(ConfigError, match=r"no apiglot\.yml here or in a folder above; run `apiglot init DIR`"):
+    with pytest.raises(ConfigError, match=r"no apiglot\.yml here or in a parent folder; run `apiglot init DIR`"):
         find_project(tmp_path)
     with pytest.raises(ConfigError) as missing:
         load_config(tmp_path)
@@ -145,10 +147,10 @@ def test_no_project_and_no_file_say_what_to_run(tmp_path: Path):
         load_config(tmp_path / "gone")
 
     assert (
-        f"{tmp_path}: is no project, it has no apiglot.yml; run `apiglot init {tmp_path}`, or give another --project"
+        f"{tmp_path}: not a project, because it has no apiglot.yml; run `apiglot init {tmp_path}`, or correct --project"
         == (str(missing.value))
     )
-    assert f"{tmp_path / 'gone'}: there is no such folder; correct --project" == str(nowhere.value)
+    assert f"{tmp_path / 'gone'}: no such folder; correct --project" == str(nowhere.value)
 
 
 def test_a_file_that_is_not_utf_8_is_a_config_error(tmp_path: Path):

@@ -175,7 +175,9 @@ def test_ci_runs_what_a_person_runs():
     script = text(".ci/run")
 
     subprocess.run(["bash", "-n", ROOT / ".ci/run"], check=True)
-    assert ["check", "lint-js", "setup", "test", "test-extended"] == sorted(re.findall(r"^make ([a-z-]+)", script, re.MULTILINE))
+    assert ["check", "lint-js", "setup", "test", "test-extended"] == sorted(
+        re.findall(r"^make ([a-z-]+)", script, re.MULTILINE)
+    )
 
 
 def test_the_declared_dependencies_are_the_imported_ones():

@@ -45,16 +45,16 @@ _PUBLISHED: dict[tuple[str, str], str] = {
     ("io.k8s.api.autoscaling.v1", "v1-autoscaling"): "Scale",
     ("io.k8s.apimachinery.pkg.api.resource", "resource"): "Quantity",
 }
-"""Package and end of the address -> the types that the published Kubernetes reference describes.
+"""(package, URL suffix) -> the types that the published Kubernetes reference describes.
 
-Most APIs share them and few bring them along: a CRD alone says that an object has an ObjectMeta, not what that is.
+Most APIs use these types without defining them: a CRD refers to ObjectMeta but does not describe it.
 """
 _KUBERNETES_REFERENCE = {
     f"{package}.{name}": f"{_KUBERNETES_IO}/{to_kebab_case(name)}-{suffix}/#{name}"
     for (package, suffix), names in _PUBLISHED.items()
     for name in names.split()
 }
-"""Full name of a definition -> its address on kubernetes.io."""
+"""Full name of a definition -> its URL on kubernetes.io."""
 
 
 class Locale(Record, frozen=True, kw_only=True):
@@ -285,14 +285,14 @@ def find_project(start: Path) -> Path:
     for candidate in (folder, *folder.parents):
         if (candidate / FILE_NAME).is_file():
             return candidate
-    # The top of a repository whose project stands in a folder of it; glob passes hidden folders by.
+    # The project may be in a subfolder of this repository. glob skips hidden folders.
     levels = ("*/", "*/*/", "*/*/*/", "*/*/*/*/")
     below = [file for level in levels for file in sorted(glob.glob(level + FILE_NAME, root_dir=folder))]  # noqa: PTH207
     if below:
         options = " or ".join(f"--project {shlex.quote(str(Path(file).parent))}" for file in below[:_NAMED_PROJECTS])
-        raise ConfigError(f"no {FILE_NAME} here, but below; give {options}", where=str(start))
+        raise ConfigError(f"no {FILE_NAME} here, but a subfolder has one; use {options}", where=str(start))
     raise ConfigError(
-        f"no {FILE_NAME} here or in a folder above; run `apiglot init DIR`, or give --project", where=str(start)
+        f"no {FILE_NAME} here or in a parent folder; run `apiglot init DIR`, or use --project", where=str(start)
     )
 
 
@@ -306,13 +306,13 @@ def load_config(project: Path) -> ConfigFile:
         text = (project / FILE_NAME).read_text(encoding="utf-8-sig")
     except (FileNotFoundError, NotADirectoryError):
         if not project.is_dir():
-            raise ConfigError("there is no such folder; correct --project", where=str(project)) from None
-        message = f"is no project, it has no {FILE_NAME}; run `apiglot init {project}`, or give another --project"
+            raise ConfigError("no such folder; correct --project", where=str(project)) from None
+        message = f"not a project, because it has no {FILE_NAME}; run `apiglot init {project}`, or correct --project"
         raise ConfigError(message, where=str(project)) from None
     except UnicodeError as error:
         raise ConfigError(f"cannot be read: {error}; save it as UTF-8", where=FILE_NAME) from None
     except OSError as error:
-        raise ConfigError(f"cannot be read: {error.strerror}; mend that and run again", where=FILE_NAME) from None
+        raise ConfigError(f"cannot be read: {error.strerror}; fix that and run again", where=FILE_NAME) from None
     return parse_config(text)
 
 
@@ -349,13 +349,13 @@ def _validate_config(config: ConfigFile) -> Iterator[tuple[str, str]]:
         if getattr(config.limits, name) < 1:
             yield f"/limits/{name}", "must be 1 or more"
     if config.limits.schema_depth > _DEEPEST_SCHEMA:
-        yield "/limits/schema_depth", f"must be {_DEEPEST_SCHEMA} or less, for the model holds no deeper types"
+        yield "/limits/schema_depth", f"must be {_DEEPEST_SCHEMA} or less, the deepest nesting that the model supports"
     for index, ignored in enumerate(config.checks.ignore):
         if not ignored.reason.strip():
-            yield f"/checks/ignore/{index}/reason", "says nothing; write why the finding is accepted"
+            yield f"/checks/ignore/{index}/reason", "is empty; explain why the finding is ignored"
     for index, output in enumerate(config.outputs):
         if "{locale}" not in output.folder and len(config.locales) > 1:
-            yield f"/outputs/{index}/folder", "has no {locale}; each language needs a folder of its own"
+            yield f"/outputs/{index}/folder", "has no {locale}; each language needs its own folder"
     yield from _validate_splits("split", config.split)
     yield from _validate_splits("message_contexts", config.message_contexts)
     yield from find_conflicting_names(config)
@@ -364,11 +364,11 @@ def _validate_config(config: ConfigFile) -> Iterator[tuple[str, str]]:
 def _validate_splits(key: str, splits: tuple[Split, ...]) -> Iterator[tuple[str, str]]:
     for index, split in enumerate(splits):
         if "/" not in split.path:
-            yield f"/{key}/{index}/path", "is no field or parameter; write one such as org.example.Kind/field"
+            yield f"/{key}/{index}/path", "is not a field or parameter path, such as org.example.Kind/field"
         if not split.context.strip():
-            yield f"/{key}/{index}/context", "says nothing; write what sets this place apart"
+            yield f"/{key}/{index}/context", "is empty; describe how this use of the text differs"
         if split.path in {earlier.path for earlier in splits[:index]}:
-            yield f"/{key}/{index}/path", f"{split.path!r} stands twice; keep one"
+            yield f"/{key}/{index}/path", f"{split.path!r} appears twice; remove one"
 
 
 def _validate_urls(config: ConfigFile) -> Iterator[tuple[str, str]]:
@@ -376,11 +376,11 @@ def _validate_urls(config: ConfigFile) -> Iterator[tuple[str, str]]:
     addresses += [(f"/{key}", getattr(config, key)) for key in ("repo_url", "edit_uri", "translate_uri")]
     for pointer, url in addresses:
         if not re.match(r"https?://", url) and (url or pointer.startswith("/links/")):
-            yield pointer, f"{url!r} is no http(s) address"
+            yield pointer, f"{url!r} is not an HTTP or HTTPS URL"
     if config.edit_uri and "{path}" not in config.edit_uri:
-        yield "/edit_uri", "has no {path}; write it where the path of the file belongs"
+        yield "/edit_uri", "has no {path}; add this placeholder for the path of the file"
     if config.translate_uri and not re.search(r"\{(?:path|text|domain)\}", config.translate_uri):
-        yield "/translate_uri", "has neither {path} nor {domain} nor {text}; write one where the place belongs"
+        yield "/translate_uri", "must contain one of the placeholders {path}, {domain} and {text}"
 
 
 def _validate_locales(codes: tuple[str, ...]) -> Iterator[tuple[str, str]]:
@@ -388,11 +388,11 @@ def _validate_locales(codes: tuple[str, ...]) -> Iterator[tuple[str, str]]:
         yield "/locales", f"the first locale must be {SOURCE_LANGUAGE}, the language of the source texts"
     for index, code in enumerate(codes):
         if not is_locale_code(code):
-            yield f"/locales/{index}", f"{code!r} is no code of a language; write one such as uk or pt-BR"
+            yield f"/locales/{index}", f"{code!r} is not a language code, such as uk or pt-BR"
         elif fault := _validate_language(code):
             yield f"/locales/{index}", fault
         if code.lower() in {earlier.lower() for earlier in codes[:index]}:
-            yield f"/locales/{index}", f"the locale {code!r} stands twice; keep one"
+            yield f"/locales/{index}", f"the locale {code!r} appears twice; remove one"
 
 
 def _validate_language(locale: str) -> str:
@@ -411,12 +411,12 @@ def _validate_language(locale: str) -> str:
     if two_letters and language in Language("en").languages:
         return ""
     if alias := get_global("language_aliases").get(language, ""):
-        return f"the language {language!r} is written {language_of(alias)}"
+        return f"the code for the language {language!r} is {language_of(alias)}; use that"
     if not two_letters:
         return ""
     spoken = language_of(get_global("likely_subtags").get(f"und_{language.upper()}", ""))
-    advice = f"did you mean {spoken}?" if spoken else "write one such as uk or pt-BR"
-    return f"no language has the code {language!r}; {advice}"
+    advice = f"did you mean {spoken}?" if spoken else "use a code such as uk or pt-BR"
+    return f"unknown language code {language!r}; {advice}"
 
 
 def is_locale_code(text: str) -> bool:
@@ -434,12 +434,12 @@ def _validate_paths(paths: Paths) -> Iterator[tuple[str, str]]:
     for name, folder in folders.items():
         pointer = f"/paths/{name}"
         inside = not folder.is_absolute() and ".." not in folder.parts and "\\" not in str(folder)
-        # The site alone may stand elsewhere, beside the project.
+        # Only the site may be outside the project.
         if not inside and name != "site":
-            yield pointer, f"{str(folder)!r} leads out of the project; write a folder inside it"
+            yield pointer, f"{str(folder)!r} is outside the project; choose a folder inside it"
         if folder == PurePosixPath():
-            yield pointer, "the project itself cannot be this folder; write one inside it"
+            yield pointer, "cannot be the project's root; choose a subfolder"
     for name, folder in folders.items():
         for other, place in folders.items():
             if other != name and folder.is_relative_to(place):
-                yield f"/paths/{name}", f"the folder is, or lies in, the one of {other!r}; give each its own"
+                yield f"/paths/{name}", f"overlaps with the {other!r} folder; use separate folders"

@@ -34,7 +34,7 @@ class UnresolvedRefError(SourceError):
     def __init__(self, ref: str, *, where: str = "", pointer: str = "") -> None:
         self.ref = ref
         super().__init__(
-            f"$ref {ref!r} leads nowhere; import the document that defines it together with this one",
+            f"$ref {ref!r} cannot be resolved; import the document that defines it together with this one",
             where=where,
             pointer=pointer,
         )

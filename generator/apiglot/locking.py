@@ -54,7 +54,7 @@ def _acquire(path: Path, until: float) -> int:
         except BlockingIOError:
             if time.monotonic() >= until:
                 os.close(descriptor)
-                message = "another run of apiglot is writing here; wait until it ends"
+                message = "another Apiglot process is writing to this project; wait until it finishes"
                 raise OutputError(message, where=path.name) from None
             time.sleep(_POLL)
         except FileNotFoundError:

@@ -70,7 +70,7 @@ def result(future: Future[_Result]) -> _Result:
     try:
         return future.result()
     except BrokenProcessPool as error:
-        raise OutputError("a process of this run was killed or ran out of memory; try again") from error
+        raise OutputError("a worker process was killed or ran out of memory; try again") from error
 
 
 def report_step(*step: Any) -> None:

@@ -137,8 +137,8 @@ def test_a_second_file_of_a_kind_is_refused():
     texts = texts_of()
 
     assert (
-        "model/storage/csidriver.yaml:4#/kind: storage.k8s.io/v1 CSIDriver has a file already, "
-        "model/storage/csi-driver-v1.yaml; keep one"
+        "model/storage/csidriver.yaml:4#/kind: storage.k8s.io/v1 CSIDriver is already defined in "
+        "model/storage/csi-driver-v1.yaml; remove one of the files"
     ) == refusal(texts | {"storage/csidriver.yaml": texts[CSI_DRIVER]})
 
 
@@ -146,8 +146,8 @@ def test_a_second_home_of_a_definition_is_refused():
     double = quantity(definitions=(Definition(name="io.k8s.api.storage.v1.CSIDriver"),))
 
     assert (
-        "model/storage/csi-driver-v1.yaml:8#/definitions/0/name: io.k8s.api.storage.v1.CSIDriver is in "
-        "model/definitions/csi-driver.yaml already; keep one"
+        "model/storage/csi-driver-v1.yaml:8#/definitions/0/name: io.k8s.api.storage.v1.CSIDriver is already defined in "
+        "model/definitions/csi-driver.yaml; remove one definition"
     ) == refusal(texts_of(common=(double,)))
 
 
@@ -156,13 +156,14 @@ def test_a_file_with_the_wrong_name_is_told_the_right_one():
     texts["storage/driver.yaml"] = texts.pop(CSI_DRIVER)
 
     assert (
-        "model/storage/driver.yaml: its name does not fit what it holds; rename it to model/storage/csi-driver-v1.yaml"
+        "model/storage/driver.yaml: the file name does not match its content; "
+        "rename it to model/storage/csi-driver-v1.yaml"
     ) == refusal(texts)
 
 
 def test_a_file_elsewhere_is_refused():
-    assert "model/a/b/c.yaml: has no place in a model" in refusal(texts_of() | {"a/b/c.yaml": ""})
-    assert "model/storage/notes.txt: has no place in a model" in refusal(texts_of() | {"storage/notes.txt": ""})
+    assert "model/a/b/c.yaml: not a model file" in refusal(texts_of() | {"a/b/c.yaml": ""})
+    assert "model/storage/notes.txt: not a model file" in refusal(texts_of() | {"storage/notes.txt": ""})
 
 
 def test_an_operation_with_an_unknown_parameter_is_told_the_nearest():
@@ -179,10 +180,11 @@ def test_a_field_and_a_parameter_stand_once():
     field = "  - name: attachRequired\n    type: boolean\n"
     parameter = "- key: a\n  name: a\n  in: query\n  type: string\n"
 
-    assert "model/storage/csi-driver-v1.yaml:14#/definitions/1/fields/1: 'attachRequired' stands twice; keep one" == (
-        refusal(texts | {CSI_DRIVER: texts[CSI_DRIVER].replace(field, field + field)})
+    assert (
+        "model/storage/csi-driver-v1.yaml:14#/definitions/1/fields/1: 'attachRequired' appears twice; remove one"
+        == (refusal(texts | {CSI_DRIVER: texts[CSI_DRIVER].replace(field, field + field)}))
     )
-    assert "'a' stands twice; keep one" in refusal(
+    assert "'a' appears twice; remove one" in refusal(
         texts | {"parameters.yaml": texts["parameters.yaml"].replace(parameter, parameter + parameter)}
     )
 
@@ -190,7 +192,7 @@ def test_a_field_and_a_parameter_stand_once():
 def test_a_page_without_a_definition_is_refused():
     text = texts_of()[CSI_DRIVER].partition("definitions:")[0] + "definitions: []\n"
 
-    assert "model/storage/csi-driver-v1.yaml:7#/definitions: holds no definition; the first names the page" == (
+    assert "model/storage/csi-driver-v1.yaml:7#/definitions: has no definitions; add at least one" == (
         refusal(texts_of() | {CSI_DRIVER: text})
     )
 
@@ -198,5 +200,5 @@ def test_a_page_without_a_definition_is_refused():
 def test_a_text_that_no_file_can_hold_names_its_file():
     page = quantity(definitions=(Definition(name="a.B", description="\ud83d"),))
 
-    with pytest.raises(ModelError, match=r"^definitions/b\.yaml: the text .* half of a surrogate pair"):
+    with pytest.raises(ModelError, match=r"^definitions/b\.yaml: the text .* an unpaired surrogate"):
         dump_model(Api(common=(page,)))

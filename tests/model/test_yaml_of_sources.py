@@ -92,14 +92,14 @@ def test_aliases_within_the_limit_are_expanded():
 @pytest.mark.parametrize(
     ("match", "text"),
     [
-        (r"a\.yaml:2: the key 'a' stands twice", "a: 1\na: 2"),
-        (r"holds itself", "a: &a [*a]"),
+        (r"a\.yaml:2: the key 'a' appears twice", "a: 1\na: 2"),
+        (r"refers to itself", "a: &a [*a]"),
         (r"<< must name a mapping", "a: {<<: 1}"),
         (r"a key must be text", "{[1]: 2}"),
         (r"a key must be text", "? {a: 1}\n: 2"),
-        (r"tag '!custom' is not plain data", "a: !custom 1"),
-        (r"is not plain data", "a: !!python/object:os.system {}"),
-        (r"is not plain data", "a: !!set {x}"),
+        (r"tag '!custom' is not supported", "a: !custom 1"),
+        (r"is not supported", "a: !!python/object:os.system {}"),
+        (r"is not supported", "a: !!set {x}"),
         (r"did not find expected", "a: [1, 2\nb: 3"),
     ],
 )

@@ -222,7 +222,7 @@ def crd(schema: str) -> bytes:
         ("deep", crd("{type: object, properties: {a: " * 60 + "{type: object}" + "}}" * 60)),
         ("import one of them", crd("{type: object}") + b"---" + crd("{type: object, title: A}")),
         ("UTF-8", crd("{type: object, description: x}").replace(b" x", " \u00e9".encode("latin-1"))),
-        ("stands twice", crd("{type: object, type: object}")),
+        ("appears twice", crd("{type: object, type: object}")),
     ],
     ids=lambda value: value if isinstance(value, str) else "",
 )

@@ -177,7 +177,7 @@ def test_a_site_that_was_there_before_takes_the_reference_in(imported: Path, api
     settings.write_text(OWN_SETTINGS, encoding="utf-8")
     refused = apiglot("build", "--project", imported)
     assert 3 == refused.exit_code
-    assert "mkdocs.yml: lacks the plugin that shows the reference; add `apiglot: {}` to `plugins`" in refused.stderr
+    assert "mkdocs.yml: does not enable the Apiglot plugin; add `apiglot: {}` to `plugins`" in refused.stderr
 
     settings.write_text(OWN_SETTINGS.replace("[search]", "[search, apiglot]"), encoding="utf-8")
     assert 0 == apiglot("build", "--strict", "--project", imported).exit_code
@@ -197,7 +197,7 @@ def test_pages_that_mkdocs_would_not_read_are_an_error(imported: Path, apiglot: 
     result = apiglot("build", "--project", imported)
 
     assert 3 == result.exit_code
-    said = r"mkdocs\.(uk)\.yml: `docs_dir` is not where the pages of \1 are; write pages/\1$"
+    said = r"mkdocs\.(uk)\.yml: `docs_dir` must be the folder with the pages of \1; set it to pages/\1$"
     assert re.search(said, result.stderr, re.MULTILINE)
 
 

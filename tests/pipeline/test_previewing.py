@@ -158,7 +158,7 @@ def test_whatever_a_translator_does_gives_the_pages_of_a_new_process(bundled: Pa
     running()
     first, second = ([(each, *step) for step in Translator(bundled, each, running).steps()] for each in locales)
     steps = first + second[::3]
-    again = random.Random(1).sample(steps, len(steps) // 4)  # noqa: S311 - no secret
+    again = random.Random(1).sample(steps, len(steps) // 4)
     changed = 0
     for locale, name, step in (*steps, *again):
         step()
@@ -183,7 +183,7 @@ class Translator:
     def __init__(self, root: Path, locale: str, running: Regeneration) -> None:
         self.folder = root / "locales" / locale
         self.running = running
-        self.random = random.Random(locale)  # noqa: S311 - as above
+        self.random = random.Random(locale)
         self.count = 0
 
     def steps(self) -> tuple[tuple[str, Callable[[], None]], ...]:

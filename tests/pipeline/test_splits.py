@@ -115,7 +115,7 @@ def test_a_split_of_nothing_is_found(harbour: Path, apiglot: Apiglot):
     [
         ("[{path: a.b.C, context: x}]", "/split/0/path"),
         ("[{path: a.b.C/d, context: ' '}]", "/split/0/context"),
-        ("[{path: a.b.C/d, context: x}, {path: a.b.C/d, context: y}]", "stands twice"),
+        ("[{path: a.b.C/d, context: x}, {path: a.b.C/d, context: y}]", "appears twice"),
     ],
 )
 def test_a_wrong_split_is_an_error_of_the_settings(harbour: Path, apiglot: Apiglot, rules: str, said: str):

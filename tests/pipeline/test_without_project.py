@@ -59,7 +59,7 @@ def test_serve_follows_a_source_that_an_editor_replaces(folder):
         (("build", "api.json", "--locale", "ua"), 2, "did you mean uk"),
         (("build", "api.json", "--project", "."), 2, "not both"),
         (("build", "api.json", "--site-url", "example.org"), 2, "https://"),
-        (("build", "api.json", "--site", "."), 3, "which no build wrote"),
+        (("build", "api.json", "--site", "."), 3, "not from a previous build"),
         (("generate", "api.json"), 2, "--output"),
     ],
 )

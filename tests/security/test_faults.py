@@ -301,7 +301,7 @@ def test_link_in_the_place_of_a_folder_leads_nobody_out(project: Path, tmp_path:
     result = run(*_words(project, "import"))
 
     assert 3 == result.exit_code
-    assert "leads out of the project" in result.stderr
+    assert "outside the project" in result.stderr
     assert [] == list(outside.iterdir())
 
 

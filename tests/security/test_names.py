@@ -148,4 +148,4 @@ def test_model_in_which_something_stands_twice_is_refused(tmp_path: Path, inner:
     result = run("--project", project, "generate")
 
     assert 3 == result.exit_code
-    assert "stands twice" in result.stderr
+    assert "appears twice" in result.stderr

@@ -171,7 +171,8 @@ def test_missing_shared_configuration_is_named(tmp_path: Path):
     (tmp_path / "mkdocs.yml").unlink()
 
     with pytest.raises(
-        ConfigError, match=r"^mkdocs\.yml: is missing; `apiglot init` in another folder writes one to copy$"
+        ConfigError,
+        match=r"^mkdocs\.yml: is missing; run `apiglot init` in an empty folder and copy the file from there$",
     ):
         build_site(site)
 

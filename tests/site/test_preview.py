@@ -219,7 +219,7 @@ def test_address_of_ipv6_is_one():
 
 
 def test_host_that_this_machine_has_not_is_the_fault():
-    with pytest.raises(OutputError, match=r"192\.0\.2\.1 is no address of this machine.*--host") as error:
+    with pytest.raises(OutputError, match=r"192\.0\.2\.1 is not an address of this machine.*--host") as error:
         Preview("192.0.2.1", 0)
 
     assert "port" not in str(error.value)

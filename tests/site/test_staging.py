@@ -67,7 +67,7 @@ def test_folder_that_cannot_be_made_is_named_as_it_was_given(tmp_path: Path):
     with pytest.raises(OutputError) as caught, staging(tmp_path, Path("/proc/site")):
         pass
 
-    assert str(caught.value).startswith("/proc/site: cannot be made: ")
+    assert str(caught.value).startswith("/proc/site: cannot be created: ")
     assert str(caught.value).endswith("; choose another folder with --site")
 
 

@@ -40,7 +40,7 @@ def test_the_hash_seed_does_not_matter():
 @pytest.mark.parametrize("seed", [1, 2, 3])
 def test_the_order_of_keys_does_not_matter(name: str, seed: int):
     data = yaml.safe_load((SPECS / name).read_text())
-    shuffled = _shuffled(data, random.Random(seed))  # noqa: S311 - an order, not a secret
+    shuffled = _shuffled(data, random.Random(seed))
 
     assert result(spec(name)).api.resources == _api(shuffled, name).resources
 

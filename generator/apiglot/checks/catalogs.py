@@ -31,7 +31,9 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
     for context in contexts(project):
         yield from _check_locale(project, context)
     for path in unused_splits(project.readable(project.api), project.config.splits):
-        yield create_finding("split-unused", FILE_NAME, f"split: {path} has no text; correct the path or take it out")
+        yield create_finding(
+            "split-unused", FILE_NAME, f"message_contexts: {path} has no description; correct or remove the entry"
+        )
 
 
 def uses_catalogs(project: ProjectState) -> bool:

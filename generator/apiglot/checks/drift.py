@@ -36,8 +36,8 @@ def check_line_endings(project: ProjectState) -> Iterator[Finding]:
     folders = (paths.model, paths.locales, *([paths.docs] if project.config.site else []))
     files = read_tree(project.root, *folders, suffixes=(".yaml", ".po", ".pot", ".md"))
     if found := [path for path, content in files.items() if b"\r\n" in content]:
-        advice = "write `* text=auto eol=lf` into .gitattributes, then run `git add --renormalize .`"
-        what = f"line ends are CRLF in {format_count(len(found), 'file')}; {advice}"
+        advice = "add `* text=auto eol=lf` to .gitattributes, then run `git add --renormalize .`"
+        what = f"line endings are CRLF in {format_count(len(found), 'file')}; {advice}"
         yield create_finding("lines-windows", found[0], what)
 
 

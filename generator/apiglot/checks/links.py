@@ -67,9 +67,9 @@ class _LocalePages:
             return ""
         page = posixpath.normpath(posixpath.join(posixpath.dirname(path), target)) if target else path
         if page not in self._files and f"{page}.md" not in self._files:
-            return "leads to no page"
+            return "points to a missing page"
         if anchor and page in self._anchors and not self._has(page, anchor):
-            return "leads to no anchor of its page"
+            return "points to a missing anchor"
         return ""
 
     def _has(self, page: str, anchor: str) -> bool:

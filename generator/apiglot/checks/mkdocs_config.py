@@ -22,13 +22,13 @@ def check_mkdocs_config(project: ProjectState) -> Iterator[Finding]:
     configured = {path.name.split(".")[1] for path in project.root.glob("mkdocs.*.yml")}
     for code in sorted(codes - configured) if needs_locale_configs(project) else ():
         yield create_finding(
-            "settings-apart", f"mkdocs.{code}.yml", "is missing, but apiglot.yml has the locale; run `apiglot update`"
+            "settings-apart", f"mkdocs.{code}.yml", "is missing, but apiglot.yml lists the locale; run `apiglot update`"
         )
     for code in sorted(filter(is_locale_code, configured - codes)):
         yield create_finding(
             "settings-apart",
             f"mkdocs.{code}.yml",
-            "is for a locale that apiglot.yml does not have; add it there or delete it",
+            "is for a locale that apiglot.yml does not list; add the locale or delete this file",
         )
     for code in sorted(codes):
         if not has_home_page(project, code):
@@ -67,7 +67,8 @@ def _check_language_switcher(path: Path, codes: set[str]) -> Iterator[Finding]:
         yield create_finding(
             "settings-apart",
             path.name,
-            "is missing; `apiglot init` in another folder writes one to copy. If you only export, set `site: false`.",
+            "is missing; run `apiglot init` in an empty folder and copy the file from there. "
+            "If you only export, set `site: false`.",
         )
         return
     listed = _read_switcher_locales(path)
@@ -83,7 +84,7 @@ def _check_language_switcher(path: Path, codes: set[str]) -> Iterator[Finding]:
         yield create_finding(
             "settings-apart",
             path.name,
-            f"its `alternate` has /{code}/, but apiglot.yml does not; add it there, or take it out here",
+            f"its `alternate` has /{code}/, but apiglot.yml does not; add the locale there, or remove it here",
         )
 
 

@@ -26,14 +26,14 @@ def find_unused_settings(project: ProjectState) -> Iterator[tuple[str, str]]:
     # Names and addresses stand in the files as they are.
     for target in sorted(config.links):
         if not any(target.encode() in content for content in project.model_files.values()):
-            yield "setting-unused", f"links: {target} stands nowhere in the model; correct it or take it out"
+            yield "setting-unused", f"links: {target} does not occur in the model; correct or remove the entry"
     for what, kind in config.names.items():
         if kind and kind not in kinds:
-            yield "setting-unused", f"names: {what}: the model has no kind {kind}{_suggest(kind, kinds)}"
+            yield "setting-unused", f"object_references: {what}: the model has no kind {kind}{_suggest(kind, kinds)}"
 
 
 def _suggest(name: str, names: Iterable[str]) -> str:
-    return suggest_name(name, names) or "; correct it or take it out"
+    return suggest_name(name, names) or "; correct or remove the entry"
 
 
 def find_unused_hide_rules(project: ProjectState) -> Iterator[str]:
@@ -41,4 +41,4 @@ def find_unused_hide_rules(project: ProjectState) -> Iterator[str]:
     known = tuple(iter_hideable_names(project.api)) if project.config.hide else ()
     for pattern in project.config.hide:
         if not any(map(compile_globs((pattern,)), known)):
-            yield f"hide: {pattern} fits nothing of the model{_suggest(pattern, known)}"
+            yield f"hide: {pattern} matches nothing in the model{_suggest(pattern, known)}"

@@ -79,4 +79,4 @@ def build(
     folder = site_dir or (Path() if sources else project.root) / project.config.paths.site
     server = f"python -m http.server --bind 127.0.0.1 -d {shlex.quote(str(folder))}"
     preview = shlex.join(("apiglot", "serve", *sources))
-    run.info(f"{format_count(report.pages, 'page')} in {folder}; look at them with `{server}`, or with `{preview}`")
+    run.info(f"{format_count(report.pages, 'page')} in {folder}; view them with `{server}`, or with `{preview}`")

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
 @click.command()
 @click.argument("sources", metavar="[SOURCE]...", nargs=-1)
-@click.option("--locale", "locales", multiple=True, metavar="L", help="Only this locale; may be repeated.")
+@click.option("--locale", "locales", multiple=True, metavar="L", help="Generate only this locale. Can be repeated.")
 @click.option("--format", "form", type=click.Choice(("markdown", "hugo")), help="Export in this format.")
 @click.option("--output", "folder", metavar="DIR", help="The export folder. {locale} is replaced by the locale.")
 @click.option(
@@ -48,14 +48,14 @@ def generate(
     from apiglot.config import FILE_NAME, Output
 
     if bool(form) != bool(folder):
-        raise click.UsageError("--format and --output go together")
+        raise click.UsageError("--format and --output must be used together")
     if sources and not folder:
         raise click.UsageError("SOURCE needs an export, such as --format markdown --output docs/api")
     project = run.project_or_sources(sources, locales)
     chosen = project.config.select_locales(locales)
     if folder and "{locale}" not in folder and len(chosen) > 1:
-        advice = f"write --output {shlex.quote(folder + '/{locale}')}, or choose one with --locale"
-        raise click.UsageError(f"each language needs a folder of its own; {advice}")
+        advice = f"use --output {shlex.quote(folder + '/{locale}')}, or choose one with --locale"
+        raise click.UsageError(f"each language needs its own folder; {advice}")
     output = Output(format=form, folder=folder, by=by) if form and folder else None
     plans = project.generate(locales=chosen, output=output).items()
     for place, plan in () if run.quiet else plans:

@@ -44,4 +44,4 @@ def _decode_title(title: str) -> str:
     try:
         return title if title.isprintable() else os.fsencode(title).decode()
     except UnicodeError:
-        raise click.BadParameter("is not UTF-8; write it into apiglot.yml instead", param_hint="--title") from None
+        raise click.BadParameter("is not UTF-8; set it in apiglot.yml instead", param_hint="--title") from None

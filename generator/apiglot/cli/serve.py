@@ -14,7 +14,7 @@ from apiglot.cli.context import Run
     "locales",
     multiple=True,
     metavar="L",
-    help="Only this locale; may be repeated. With SOURCE: add it to English.",
+    help="Serve only this locale. Can be repeated. With SOURCE: add it to English.",
 )
 @click.option(
     "--port", type=click.IntRange(0, 65535), default=8000, show_default=True, help="The port; 0 selects a free one."

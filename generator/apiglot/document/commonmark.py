@@ -84,7 +84,8 @@ def simplify_markup(text: str) -> str:
     if (heading := re.fullmatch(r"#{2,6} +([^<>#]+)#*", text)) and parse_spans(text)[0].kind != "strong":
         text = f"<b>{heading[1]}</b>"
     data = text.encode()
-    parts, done = [], 0
+    parts: list[str] = []
+    done = 0
     for start, end, new in _find_edits(text, data):
         if start >= done:
             parts += (data[done:start].decode(), new)

@@ -185,7 +185,7 @@ class _ModelLoader:
                     pages[stem] = self._read_resource(stem)
                 case _:
                     raise ModelError(
-                        "has no place in a model; name it <group>/<kind>-<version>.yaml or move it away",
+                        "not a model file; rename it to <group>/<kind>-<version>.yaml or move it out of the model",
                         where=self._where(stem),
                     )
         api = sort_model(
@@ -235,7 +235,9 @@ class _ModelLoader:
         resource = self._parse(stem, Resource)
         other = self._kinds.setdefault(resource.gvk, stem)
         if other != stem:
-            raise self._error(f"{resource.gvk} has a file already, {self._where(other)}; keep one", stem, "/kind")
+            raise self._error(
+                f"{resource.gvk} is already defined in {self._where(other)}; remove one of the files", stem, "/kind"
+            )
         definitions = self._register_definitions(stem, resource.definitions)
         self._check_operations(stem, resource.operations)
         return msgspec.structs.replace(
@@ -249,12 +251,12 @@ class _ModelLoader:
     def _register_definitions(self, stem: str, definitions: tuple[Definition, ...]) -> tuple[Definition, ...]:
         """Reject duplicate types and fields, and return the definitions of one file in page order."""
         if not definitions:
-            raise self._error("holds no definition; the first names the page", stem, "/definitions")
+            raise self._error("has no definitions; add at least one", stem, "/definitions")
         for index, definition in enumerate(definitions):
             other = self._definitions.setdefault(definition.name, stem)
             if other != stem or any(definition.name == earlier.name for earlier in definitions[:index]):
                 raise self._error(
-                    f"{definition.name} is in {self._where(other)} already; keep one",
+                    f"{definition.name} is already defined in {self._where(other)}; remove one definition",
                     stem,
                     f"/definitions/{index}/name",
                 )
@@ -279,14 +281,14 @@ class _ModelLoader:
     def _check_distinct(self, stem: str, pointer: str, names: list[str]) -> None:
         if len(set(names)) < len(names):
             place = next(index for index, name in enumerate(names) if name in names[:index])
-            raise self._error(f"{names[place]!r} stands twice; keep one", stem, f"{pointer}/{place}")
+            raise self._error(f"{names[place]!r} appears twice; remove one", stem, f"{pointer}/{place}")
 
     def _check_names(self, api: Api, pages: Mapping[str, Page]) -> None:
         right = {id(page): stem for stem, page in Stems(api).pages(api)}
         for stem, page in pages.items():
             if right[id(page)] != stem:
                 raise ModelError(
-                    f"its name does not fit what it holds; rename it to {self._where(right[id(page)])}",
+                    f"the file name does not match its content; rename it to {self._where(right[id(page)])}",
                     where=self._where(stem),
                 )
 

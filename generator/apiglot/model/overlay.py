@@ -314,7 +314,7 @@ def _check_sections(overlay: Overlay, content: Content) -> None:
                 raise overlay.error("not allowed here; this overlay takes `texts`, `badges` and `patch`", f"/{key}")
     elif overlay.file.example:
         if not isinstance(content, Resource):
-            raise overlay.error("only a kind has a manifest; write `examples` for a type or field", "/example")
+            raise overlay.error("only a kind has a manifest; use `examples` for a type or field", "/example")
         _check_manifest(content, overlay)
 
 

@@ -202,7 +202,7 @@ def _parse_name(text: str, start: int) -> tuple[Type, int]:
         return _WORDS[whole](), end
     if _PLAIN_NAME.match(whole):
         return Ref(whole), end
-    msg = f"{text!r} is not a type; write string, integer(int32), []string, map[string]any or a definition's full name"
+    msg = f"{text!r} is not a type; use string, integer(int32), []string, map[string]any or a definition's full name"
     if whole[:1].isupper():
         msg += f', such as com.example.v1.{whole}, or ref("{whole}") for a name without dots'
     raise ValueError(msg)

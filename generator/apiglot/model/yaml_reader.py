@@ -115,7 +115,7 @@ def parse_yaml(text: str, *, where: str, error: type[ApiglotError] = ModelError)
     result, line = None, 0
     for value, begin in _parse_documents(text, where, rules):
         if line:
-            raise error("holds a second document; split the file at the ---", where=f"{where}:{begin}")
+            raise error("contains a second document; split the file at the ---", where=f"{where}:{begin}")
         result, line = value, begin
     return result
 
@@ -152,7 +152,7 @@ def _parse_documents(text: str, where: str, rules: _Dialect) -> Iterator[tuple[A
         bad = _UNREADABLE.search(text)
         position, name = (bad.start(), f"U+{ord(bad[0]):04X}") if bad else (0, "of an unknown kind")
         place = f"{where}:{text.count(chr(10), 0, position) + 1}"
-        raise rules.error(f"holds a character that YAML forbids, {name}; take it out", where=place) from None
+        raise rules.error(f"contains a character that YAML forbids, {name}; remove it", where=place) from None
 
 
 def _suggest_fix(text: str, line: int) -> str:
@@ -223,7 +223,7 @@ class _Reader:
             size += len(event.value) // 200
         else:
             if len(self._steps) >= self._rules.limits.depth:
-                message = f"nested more than {self._rules.limits.depth} deep; write it flatter"
+                message = f"nested more than {self._rules.limits.depth} deep; reduce the nesting"
                 raise self._error(message + self._suggest_limit("depth"), event)
             value = {} if kind is yaml.MappingStartEvent else []
             if event.anchor:
@@ -260,7 +260,7 @@ class _Reader:
         while (event := next(self._events)).__class__ is not yaml.MappingEndEvent:
             key = self._read_key(event)
             if key in pairs:
-                raise self._error(f"the key {key!r} stands twice; keep one of them", event)
+                raise self._error(f"the key {key!r} appears twice; remove one", event)
             self._steps[-1] = key
             event = next(self._events)
             value, more = self._read_value(event)
@@ -289,12 +289,12 @@ class _Reader:
     def _resolve_alias(self, event: Any) -> tuple[Any, int]:
         """Return the value of an alias and its node count."""
         if not self._rules.extras:
-            raise self._error(f"refers to another place (*{event.anchor}); write the value out", event)
+            raise self._error(f"aliases are not allowed here (*{event.anchor}); replace it with its value", event)
         if event.anchor not in self._anchors:
             raise self._error(f"alias *{event.anchor} has no anchor; define &{event.anchor} before it", event)
         value, size = self._anchors[event.anchor]
         if not size:
-            raise self._error(f"alias *{event.anchor} holds itself; write the value out", event)
+            raise self._error(f"alias *{event.anchor} refers to itself; replace it with a value", event)
         self._rules.usage.aliases += size
         if self._rules.usage.aliases > (limit := self._rules.limits.aliases):
             message = f"expands to more than {limit:,} values; use fewer aliases{suggest_limit('aliases')}"
@@ -314,10 +314,10 @@ class _Reader:
         """Reject an anchor or tag that the dialect does not allow."""
         if not self._rules.extras:
             found = f"&{event.anchor}" if event.anchor is not None else event.tag
-            raise self._error(f"has the mark {found}; anchors and tags have no use here, take it away", event)
+            raise self._error(f"anchors and tags are not allowed here; remove {found}", event)
         tags = _SCALAR_TAGS if event.__class__ is yaml.ScalarEvent else _CONTAINER_TAGS
         if event.tag is not None and event.tag not in tags:
-            raise self._error(f"tag {event.tag!r} is not plain data; write the value without it", event)
+            raise self._error(f"tag {event.tag!r} is not supported; remove the tag", event)
 
     def _error(self, message: str, event: Any) -> ApiglotError:
         steps = () if self._rules.extras else (step for step in self._steps if step is not None)

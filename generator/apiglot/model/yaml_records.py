@@ -62,7 +62,7 @@ def convert_data(data: Any, type_: type[_Record]) -> _Record:
     except msgspec.ValidationError as problem:
         pointer, message = _explain_error(str(problem), type_, data)
     except RecursionError:
-        pointer, message = "", "nests too deep; write it flatter"
+        pointer, message = "", "nested too deeply; reduce the nesting"
     raise ConversionError(message, pointer) from None
 
 
@@ -81,7 +81,7 @@ def _decode_custom_type(type_: type, value: Any) -> Any:
         return Json(value)
     if type_ is Type and isinstance(value, str):
         return parse_type(value)
-    raise ValueError(f"{value!r} is not a type; write string, integer(int32), []string or a definition's full name")
+    raise ValueError(f"{value!r} is not a type; use string, integer(int32), []string or a definition's full name")
 
 
 def _find_failing_key(data: Any, section: str, type_: type[Record]) -> str:
@@ -107,7 +107,7 @@ def _explain_error(message: str, type_: type[Record], data: Any) -> tuple[str, s
     if unknown := _UNKNOWN.match(message):
         key = unknown[1]
         keys = sorted(_keys_at(type_, steps))
-        advice = suggest_name(key, keys) or f"; take it out, or write one of {', '.join(keys)}"
+        advice = suggest_name(key, keys) or f"; remove it, or use one of {', '.join(keys)}"
         return f"{pointer}/{escape_pointer(key)}", f"unknown key {key!r}{advice}"
     if missing := _MISSING.match(message):
         return pointer, f"the key {missing[1]!r} is missing; add it"

@@ -77,7 +77,7 @@ def _emit(data: Any) -> str:
         written: str = yaml.dump(data, Dumper=_Dumper, sort_keys=False, width=_NEVER, allow_unicode=True)
     except UnicodeEncodeError as error:
         text = error.object[max(0, error.start - 20) : error.end + 20]
-        raise ModelError(f"the text {text!r} holds half of a surrogate pair; take it out of the source") from None
+        raise ModelError(f"the text {text!r} contains an unpaired surrogate; remove it from the source") from None
     return written
 
 
@@ -85,7 +85,7 @@ def _to_plain_data(value: Any, depth: int) -> Any:
     """Convert a value to mappings, lists and scalars, leaving out attributes at their default."""
     if depth > _DEEPEST:
         raise ModelError(
-            f"a value nests about {MAX_DEPTH} deep, which no file of the model may; flatten it in the source"
+            f"a value is nested about {MAX_DEPTH} levels deep, the limit for model files; flatten it in the source"
         )
     if isinstance(value, str):
         return value

@@ -113,7 +113,7 @@ def plan_template_override(project: ProjectState, name: str) -> Plan:
     """
     if name not in list_builtin_templates():
         advice = suggest_name(name, list_builtin_templates()) or "; `apiglot templates` lists them"
-        raise ConfigError(f"no template is called {name!r}{advice}")
+        raise ConfigError(f"unknown template {name!r}{advice}")
     place = f"{project.config.paths.templates}/{name}"
     if (project.root / place).exists():
         raise ConfigError("Already exists. To start again, delete it first.", where=place)

@@ -139,9 +139,7 @@ class Preview(ThreadingHTTPServer):
 
 def _explain_bind_error(host: str, port: int, error: Exception) -> str:
     if isinstance(error, (socket.gaierror, UnicodeError)) or getattr(error, "errno", None) in _NO_SUCH_HOST:
-        return (
-            f"{host} is no address of this machine ({error}); choose one that it has with --host, or leave --host out"
-        )
+        return f"{host} is not an address of this machine ({error}); correct or omit --host"
     return f"Cannot listen on {host}:{port}: {error}. Use --port to choose another port."
 
 

@@ -51,7 +51,7 @@ def load_locale_config(
         logging.getLogger("mkdocs.config").warning("Config value '%s': %s", name, warning)
     if "apiglot" not in config.plugins:
         message = (
-            "lacks the plugin that shows the reference; add `apiglot: {}` to `plugins`. "
+            "does not enable the Apiglot plugin; add `apiglot: {}` to `plugins`. "
             "To add the reference to an existing site instead, write `apiglot: {project: .}` and run `mkdocs build`."
         )
         raise ConfigError(message, where=CONFIG_FILE)
@@ -60,7 +60,9 @@ def load_locale_config(
         raise ConfigError(message, where=CONFIG_FILE)
     pages = f"{load_project_config(project).paths.docs}/{locale}"
     if Path(config.docs_dir).resolve() != (project / pages).resolve():
-        raise ConfigError(f"`docs_dir` is not where the pages of {locale} are; write {pages}", where=path.name)
+        raise ConfigError(
+            f"`docs_dir` must be the folder with the pages of {locale}; set it to {pages}", where=path.name
+        )
     configure_versions(config, locale)
     get_plugin(config).supplied_indexes = {}
     return config

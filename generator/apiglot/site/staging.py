@@ -58,7 +58,7 @@ def _make_parent(site_dir: Path) -> None:
         if not site_dir.is_dir():
             raise
     except OSError as error:
-        message = f"cannot be made: {error.strerror}; choose another folder with --site"
+        message = f"cannot be created: {error.strerror}; choose another folder with --site"
         raise OutputError(message, where=str(site_dir)) from None
 
 
@@ -99,7 +99,7 @@ def _check_replaceable(project: Path, site_dir: Path) -> None:
         for entry in sorted(site_dir.iterdir()):
             if entry.name not in ROOT_FILES and not (entry / "404.html").is_file():
                 raise OutputError(
-                    f"holds {entry.name}, which no build wrote; choose another folder, or empty this one",
+                    f"contains {entry.name}, which is not from a previous build; choose another folder or empty it",
                     where=str(site_dir),
                 )
     elif site_dir.exists():
