@@ -86,6 +86,9 @@ type: string | enum: [a] | enum: [a, null], nullable: true | compatible
 type: object, not: {required: [a]} | properties: {a: STR} | properties: {a: {type: string, nullable: true}} | refused
 type: object, properties: {a: STR, b: STR}, oneOf: [required: [a], required: [b]] | - | minProperties: 1 | compatible
 type: object, k-embedded-resource: true, k-preserve-unknown-fields: true | - | minProperties: 2 | compatible
+type: string | pattern: '^(Always|Never|v[12]?)$' | enum: [Always, Never, v, v1, v2] | compatible
+type: string | pattern: '^Always$|^Never$' | pattern: '^[A-Za-z]+$' | compatible
+type: string | pattern: '^Always|Never$' | enum: [Always, Never] | breaking
 type: string | - | pattern: '.*' | compatible
 type: string | - | pattern: '^.*$' | refused
 type: string | pattern: '^[a-z]+$' | pattern: '^[a-z0-9]+$' | may-break
@@ -201,6 +204,15 @@ type: string | type: string, nullable: true | compatible | breaking
 type: string | type: string, pattern: ^a | breaking | compatible
 type: string, enum: [a] | type: string, enum: [a, b] | compatible | may-break
 type: string, enum: [a, b] | type: string, enum: [a] | breaking | compatible
+type: string, pattern: '^[a-z]+$' | type: string, pattern: '^[a-c]+$' | breaking | may-break
+type: string, pattern: '^[a-c]+$' | type: string, pattern: '^[a-z]+$' | may-break | may-break
+type: string, enum: [a, b] | oneOf: [{const: a, title: A}, {const: b, description: B.}] | compatible | compatible
+type: string, enum: [a, b] | oneOf: [{const: a, title: A}, {const: c, description: C.}] | breaking | may-break
+enum: [a, b] | type: string, enum: [a, b] | compatible | compatible
+properties: {a: STR, b: {type: string, readOnly: true}} | properties: {a: STR} | compatible | breaking
+properties: {a: STR, b: {type: string, writeOnly: true}} | properties: {a: STR} | breaking | compatible
+properties: {a: STR} | properties: {a: {type: string, writeOnly: true}} | compatible | breaking
+properties: {a: {type: string, writeOnly: true}} | properties: {a: STR} | compatible | compatible
 type: integer | type: number | compatible | breaking
 type: number | type: integer | breaking | compatible
 oneOf: [STR, {type: boolean}] | oneOf: [STR, INT, {type: boolean}] | compatible | breaking
@@ -244,6 +256,14 @@ def test_a_rest_change_in_each_direction(old, new, in_request, in_response, name
     assert [in_request, in_response] == effects
 
 
+def test_a_stricter_rest_pattern_names_a_value_that_it_refuses():
+    (change,) = find_changes(
+        *(rest_api(f"type: string, pattern: '^({each})://.+$'", "request", named=True) for each in ("ftp|http", "http"))
+    )
+
+    assert ("error", '"ftp://a" no longer matches') == (change.level, change.detail)
+
+
 OPERATION_CHANGES = """
 security: [key: []] | security: [renamed: []] | compatible
 security: [key: []] | security: [key: [], oauth: [read]] | compatible
@@ -255,6 +275,8 @@ servers: [url: /v1] | servers: [url: /v2] | breaking
 responses: {'200': {headers: {ETag: {schema: STR}}}} | responses: {'200': {headers: {etag: {schema: STR}}}} | compatible
 responses: {'200': {headers: {ETag: {schema: STR}}}} | responses: {'200': {}} | breaking
 responses: {'200': {}} | responses: {'201': {}} | breaking
+parameters: [{name: q, in: query, schema: INT}] | parameters: [{name: q, in: query, schema: STR}] | compatible
+parameters: [{name: q, in: query, schema: STR}] | parameters: [{name: q, in: query, schema: INT}] | breaking
 """
 
 

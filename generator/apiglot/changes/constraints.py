@@ -10,9 +10,11 @@ from typing import Any
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change
-from apiglot.changes.location import Location
+from apiglot.changes.effects import find_refused_string
+from apiglot.changes.location import WRITE_ONLY, Location
 from apiglot.changes.pairing import compare_choices, compare_validations
-from apiglot.changes.tables import Comparison, compare_records, flag_row, format_value, optional_row, set_row, value_row
+from apiglot.changes.rules import classify
+from apiglot.changes.tables import Comparison, compare_records, flag_row, format_value, optional_row, value_row
 from apiglot.model.api import Facts, Number
 from apiglot.model.types import Json
 from apiglot.text.blocks import EnumTable
@@ -105,6 +107,25 @@ def _compare_uniqueness(_base: Facts, revision: Facts, location: Location) -> It
     yield _bound_change(location, "uniqueItems", revision.unique_items, *operands)
 
 
+def _compare_patterns(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+    """Look for a string that a request can no longer send. A CRD gets a whole manifest from `counterexamples`."""
+    change = location.compare_optional("pattern", base.pattern, revision.pattern)
+    is_open = change.effect == "may-break" and base.pattern and revision.pattern
+    is_sent = location.direction in ("request", "both")
+    if is_open and is_sent and (text := find_refused_string(location.context)) is not None:
+        change = classify(replace(change, detail=f"{Json(text)} no longer matches"), "proven")
+    yield change
+
+
+def _compare_other_rules(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+    """Compare raw JSON Schema. `writeOnly` restricts responses, unlike every other keyword."""
+    old, new = set(base.other_rules), set(revision.other_rules)
+    yield from location.compare_sets("schema-rule", old - {WRITE_ONLY}, new - {WRITE_ONLY})
+    if WRITE_ONLY in old ^ new:
+        operands = (WRITE_ONLY if WRITE_ONLY in each else None for each in (old, new))
+        yield location.compare_optional("schema-rule", *operands, variant="write-only")
+
+
 def _compare_read_only(_base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
     if revision.read_only:
         yield location.create_change("read-only-added")
@@ -193,8 +214,7 @@ FACTS: tuple[Comparison, ...] = (
     _bound_row("min_properties", "minProperties", -1),
     _bound_row("max_properties", "maxProperties", 1),
     (("unique_items",), _compare_uniqueness),
-    # Patterns are never compared by what they match.
-    optional_row("pattern", "pattern"),
+    (("pattern",), _compare_patterns),
     (("list_type", "list_map_keys"), _compare_list_types),
     (("map_type",), _compare_map_types),
     value_row("patch_strategy", "patch-strategy-changed"),
@@ -203,7 +223,7 @@ FACTS: tuple[Comparison, ...] = (
     flag_row("embedded_resource", "embedded-resource-added", "embedded-resource-removed"),
     (("validations",), compare_validations),
     (("unions", "required_sets"), compare_choices),
-    set_row("other_rules", "schema-rule"),
+    (("other_rules",), _compare_other_rules),
     (("badges",), None),
     (("items",), _compare_items),
 )

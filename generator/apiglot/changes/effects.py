@@ -18,7 +18,7 @@ from msgspec.structs import replace
 from apiglot.changes.cel_logic import always_holds, tokenize, unescape_field
 from apiglot.changes.change import Change
 from apiglot.changes.nodes import Node
-from apiglot.changes.strings import measure_pattern
+from apiglot.changes.strings import iter_strings, list_matches, measure_pattern
 from apiglot.kubernetes.patterns import matches
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.validation import Validator
@@ -26,6 +26,7 @@ from apiglot.model.api import Facts, RequiredSet, Validation
 from apiglot.model.types import AnyType, Array, Json, Map, Object
 
 _MAX_COMBINATIONS = 2**14
+_MAX_STRINGS = 500
 _ANNOTATIONS = frozenset(
     {"$comment", "$id", "$schema", "discriminator", "examples", "xml", "x-kubernetes-selectable-fields"}
 )
@@ -60,7 +61,8 @@ def judge_change(change: Change, context: Context) -> str:
 def _accepts_all_old_values(context: Context) -> bool:
     """Try every old value, if there are only a few."""
     old, new = context.old, context.new
-    if not (values := old.list_all_values()):
+    values = old.list_all_values() or (list_matches(old.facts.pattern or "") if old.scalar == "string" else [])
+    if not values:
         return False
     if any("oldSelf" in each.rule for each in set(new.facts.validations) - set(old.facts.validations)):
         return False
@@ -194,6 +196,17 @@ def _judge_pattern(_change: Change, context: Context) -> str:
     # Patterns are searched for, so one that can match an empty prefix or suffix accepts every string.
     pinned = ("^" in pattern and "$" in pattern) or re.search(r"\\[AzbB]", pattern)
     return "implied" if not pinned and matches(pattern, "") else ""
+
+
+def find_refused_string(context: Context) -> str | None:
+    """Return a string that was valid and does not match the new pattern, or None if none is found."""
+    old, pattern = context.old, context.new.facts.pattern or ""
+    lengths = [int(number) + step for number in re.findall(r"\d{1,4}", pattern) for step in (-1, 1)]
+    validator = Validator(old.definitions)
+    for text in islice(iter_strings(old, map(str, old.list_all_values()), lengths), _MAX_STRINGS):
+        if matches(pattern, text) is False and validator.validate_value(old.type, old.facts, text).is_valid:
+            return text
+    return None
 
 
 def _judge_list_type(_change: Change, context: Context) -> str:

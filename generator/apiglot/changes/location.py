@@ -31,6 +31,8 @@ class Location(Record, frozen=True, kw_only=True):
     direction: Direction = ""
     enums_unpublished: bool = False
     """One side comes from a Kubernetes document without any enums, so a missing enum means nothing."""
+    is_unused: bool = False
+    """The value never travels: it is read-only in a request, or write-only in a response."""
     context: Context = Context(_UNKNOWN, _UNKNOWN)
 
     def create_change(
@@ -56,7 +58,8 @@ class Location(Record, frozen=True, kw_only=True):
         adjustment = adjustment or judge_change(change, self.context)
         if adjustment not in ("equivalent", "implied"):
             adjustment = get_rule(rule).get_case(variant).adjust_for(self.direction) or adjustment
-        return classify(change, adjustment)
+        change = classify(change, adjustment)
+        return classify(change, "implied") if self.is_unused and change.effect != "compatible" else change
 
     def compare_optional(
         self, subject: str, base: object | None, revision: object | None, *, variant: str = "", adjustment: str = ""
@@ -97,4 +100,5 @@ class Location(Record, frozen=True, kw_only=True):
         elif direction and WRITE_ONLY in old.facts.other_rules and WRITE_ONLY in new.facts.other_rules:
             direction = "request"
         context = Context(old, new, self.context.is_crd, self.context, name)
-        return replace(self.extend(f".{name}"), field=name, direction=direction, context=context)
+        is_unused = self.is_unused or {self.direction, direction} == {"request", "response"}
+        return replace(self.extend(f".{name}"), field=name, direction=direction, is_unused=is_unused, context=context)

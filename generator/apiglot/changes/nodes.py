@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Definition, Facts, Field
-from apiglot.model.types import AnyType, Array, Json, Map, Object, Ref, Scalar, Type
+from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Scalar, Type
 
 Route = tuple[str | None, ...]
 """The field names that lead to a value. None stands for any list item or map value."""
@@ -44,6 +44,21 @@ class Node:
         self._children: dict[str, Node] = {}
         self._layers = [self.declared_facts]
         self._inherit(type_, self.declared_facts)
+        if isinstance(self.type, OneOf | AnyType):
+            self._normalize_enum()
+
+    def _normalize_enum(self) -> None:
+        """Read a choice between string constants, or an enum of strings without a type, as an enum of strings."""
+        if isinstance(self.type, OneOf):
+            options = [self.definitions.get(each.name) if isinstance(each, Ref) else None for each in self.type.options]
+            if not all(map(_is_plain_enum, options)) or any(layer.enum for layer in self._layers):
+                return
+            enum = tuple(value for each in options if each for value in each.enum)
+        else:
+            enum = next((layer.enum for layer in self._layers if layer.enum), ())
+        if enum and all(isinstance(each.value, str) for each in enum):
+            self.type = Scalar("string")
+            self._layers.append(Facts(enum=enum))
 
     def _inherit(self, type_: Type, facts: Facts) -> None:
         self.type = type_
@@ -171,6 +186,14 @@ class Node:
         if self.scalar == "integer" and high - low < _MAX_LISTED_INTEGERS:
             return list(range(int(low), int(high) + 1))
         return [False, True] if self.scalar == "boolean" else []
+
+
+def _is_plain_enum(definition: Definition | None) -> bool:
+    """Return whether a definition is a list of values and has no other constraint."""
+    if definition is None or not definition.enum or definition.type not in (AnyType(), Scalar("string")):
+        return False
+    constraints = set(Facts.__struct_fields__) - {"enum", *_TEXTS}
+    return all(getattr(definition, name) == getattr(NO_FACTS, name) for name in constraints)
 
 
 def _find_parent_name(rule: Json) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 from collections import defaultdict
 from collections.abc import Iterator
@@ -14,10 +15,11 @@ from apiglot.changes.constraints import compare_descriptions
 from apiglot.changes.location import Location
 from apiglot.changes.models import Index, ModelPair, Part, get_facts
 from apiglot.changes.nodes import Node
+from apiglot.changes.rules import classify
 from apiglot.changes.schemas import FIELD, SchemaComparer
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
 from apiglot.model.api import Body, Field, Operation, Parameter, Response
-from apiglot.model.types import Array, Map, Object
+from apiglot.model.types import Array, Map, Object, Scalar
 
 _PLACEHOLDER = re.compile(r"\{([^{}]*)\}")
 _Input = Parameter | Body | Field
@@ -164,9 +166,11 @@ def _compare_schemas(base: Part, revision: Part, location: Location, models: Mod
         )
     if base.type and revision.type:
         nodes = Node(base.type, old, models.base.definitions), Node(revision.type, new, models.revision.definitions)
-        yield from SchemaComparer().compare_values(
-            old, new, location.with_schemas(*nodes), FIELD if isinstance(base, Field) else PARAMETER
-        )
+        rows = FIELD if isinstance(base, Field) else PARAMETER
+        is_widened = isinstance(base, Parameter) and location.direction == "request" and _became_text(*nodes)
+        for change in SchemaComparer().compare_values(old, new, location.with_schemas(*nodes), rows):
+            is_harmless = is_widened and change.rule == "type-changed" and change.effect != "compatible"
+            yield classify(replace(change, variant="widened"), "request-only") if is_harmless else change
         return
     if base.type or revision.type:
         yield location.create_change(
@@ -174,6 +178,14 @@ def _compare_schemas(base: Part, revision: Part, location: Location, models: Mod
         )
     if old.description != new.description:
         yield from compare_descriptions(old, new, location)
+
+
+def _became_text(old: Node, new: Node) -> bool:
+    """Return whether a parameter now accepts any string. Numbers and booleans were always sent as text."""
+    if isinstance(old.type, Array) and isinstance(new.type, Array) and not (old.names or new.names):
+        old, new = old.item, new.item
+    is_restricted = new.facts.enum or new.facts.pattern or new.facts.other_rules or new.size_range != (0, math.inf)
+    return bool(old.scalar) and new.type == Scalar("string") and not is_restricted
 
 
 def _compare_serialization(base: Parameter, revision: Parameter, location: Location) -> Iterator[Change]:

@@ -480,7 +480,8 @@ rules:
     levels: [warning, warning, info]
     may_break: true
     sentence: The pattern of {label} changed from {base} to {revision}
-    trigger: A pattern changed. It counts as breaking if a counterexample is found.
+    trigger: A pattern changed. It counts as breaking if a manifest, or a string in a REST request, is found that
+      only the old pattern accepts.
     fix: Make sure that the new pattern matches everything that the old one did.
   - id: pattern-removed
     levels: [info]
@@ -538,11 +539,20 @@ rules:
     sentence: '{label} must match an additional schema: {revision}'
     trigger: A JSON Schema constraint that has no rule of its own, such as `not`, is new.
     fix: Remove the constraint, or make the change in a new API version.
+    variants:
+    - id: write-only
+      levels: [error, warning, info]
+      affects: responses
+      trigger: the value became `writeOnly`, so responses no longer contain it
   - id: schema-rule-removed
     levels: [info]
     affects: strict-readers
     sentence: '{label} no longer has to match the schema {base}'
     trigger: A JSON Schema constraint that has no rule of its own is gone.
+    variants:
+    - id: write-only
+      levels: [info]
+      trigger: the value is no longer `writeOnly`
   Operations and texts:
   - id: operation-removed
     levels: [error, warning, info]

@@ -7,12 +7,16 @@ import re
 import warnings
 from collections.abc import Iterable, Iterator
 from re import _constants, _parser  # type: ignore[attr-defined] # Python has no public API for a pattern's syntax tree
+from typing import Any
 
 from apiglot.changes.nodes import Node
 from apiglot.kubernetes.formats import SAMPLES
 from apiglot.kubernetes.patterns import sample_string
 
 MAX_LENGTH = 10_000
+_MAX_MATCHES = 256
+_PLAIN_PATTERN = re.compile(r"(?:\(\?:|[\w /()|\[\]^$-]|\\[./-]|(?<!\()\?)*+", re.ASCII)
+"""Literals, groups, character classes and `?`, which Python and RE2 read alike."""
 _CHARACTERS = "bzAZ019-._/: *@+%\u00e9\n"
 
 
@@ -28,6 +32,44 @@ def measure_pattern(pattern: str) -> tuple[float, float]:
     low, high = tree.getwidth()
     anchored = len(tree) and (tree[0][1] is _constants.AT_BEGINNING and tree[-1][1] is _constants.AT_END)
     return low, high if anchored and high < MAX_LENGTH else math.inf
+
+
+def list_matches(pattern: str) -> list[str]:
+    """Return all strings that match a pattern such as `^(Always|Never)$`, or [] if there are too many."""
+    if not _PLAIN_PATTERN.fullmatch(pattern):
+        return []
+    try:
+        with warnings.catch_warnings(action="ignore"):
+            spelled = _expand(_parser.parse(pattern))
+    except (re.error, RecursionError):
+        return []
+    found = [re.fullmatch(r"\^([^^$]*)\$", each) for each in spelled]
+    return [each[1] for each in found if each] if all(found) else []
+
+
+def _expand(tree: Any) -> list[str]:
+    """Spell out a pattern with its anchors. The result is empty if that takes too many strings."""
+    texts = [""]
+    for opcode, argument in tree:
+        parts: list[list[str]] = []
+        if opcode is _constants.LITERAL:
+            parts = [[chr(argument)]]
+        elif opcode is _constants.AT:
+            parts = [["^" if argument is _constants.AT_BEGINNING else "$"]]
+        elif opcode is _constants.RANGE:
+            parts = [[chr(code) for code in range(argument[0], argument[1] + 1)]]
+        elif opcode is _constants.IN:
+            parts = [[] if {"^", "$"} & set(each) else each for each in (_expand([member]) for member in argument)]
+        elif opcode is _constants.BRANCH:
+            parts = [_expand(branch) for branch in argument[1]]
+        elif opcode is _constants.SUBPATTERN:
+            parts = [_expand(argument[-1])]
+        elif opcode is _constants.MAX_REPEAT:
+            parts = [[""], _expand(argument[2])]
+        if not all(parts) or len(texts) * sum(map(len, parts)) > _MAX_MATCHES:
+            return []
+        texts = [text + end for text in texts for part in parts for end in part]
+    return texts
 
 
 def iter_strings(node: Node, literals: Iterable[str], lengths: Iterable[int]) -> Iterator[str]:
