@@ -168,3 +168,41 @@ def test_the_spelling_of_a_name_is_not_applied_to_a_url():
     text = "Див. https://example.com/grpc/doc"
 
     assert text == match_markup("See gRPC at https://example.com/grpc/doc", text, Names())
+
+
+def test_a_relative_link_of_the_english_is_kept():
+    english, text = "The request ([ref](/pkg/types.go#Request)).", "Запит ([опис](/pkg/types.go#Request))."
+
+    assert text == match_markup(english, text, Names())
+
+
+def test_a_paragraph_that_continues_the_last_list_item_does_not_shift_the_list():
+    items = ["At most 20 rules are allowed.", "Rules can have the same action.", "Identical rules are not forbidden."]
+    last = "When rules are specified, the lamp must also have an explicit default."
+    english = "Constraints on the rules:\n- " + "\n- ".join(items) + f"\n\n{last}"
+    wanted = [
+        "Обмеження щодо правил:",
+        "Допускається не більше 20 правил.",
+        "Правила можуть мати однакову дію.",
+        "Ідентичні правила не заборонені.",
+        "Коли правила вказані, лампа також повинна мати явне стандартне значення.",
+    ]
+    page = "\n- ".join(wanted[:-1]) + f" {wanted[-1]}"
+
+    assert wanted == [match.translation for match in match_description(page, "", english, english)]
+
+
+@pytest.mark.parametrize("page", ["Індекси будуть у діапазоні: [0, .spec.lamps].", "索引范围为：[0, .spec.lamps)。"])
+def test_a_code_block_is_not_glued_to_the_paragraph_above(page):
+    english = "Indices will be in the range:\n\n    [0, .spec.lamps)."
+
+    assert [page.partition("[")[0].strip()] == [
+        match.translation for match in match_description(page, "", english, english)
+    ]
+
+
+@pytest.mark.parametrize("name", ["readOnly", "ReadOnly"])
+def test_either_spelling_of_a_name_in_the_english_is_kept(name):
+    text, names = f"{name} забороняє запис.", Names(fields=frozenset({"readOnly", "ReadOnly"}))
+
+    assert text == match_markup("readOnly forbids writing. ReadOnly is optional.", text, names)

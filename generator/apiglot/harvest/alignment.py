@@ -171,9 +171,18 @@ class _Aligner:
         is_latin = not any(re.search(r"[^\W\x00-\u024f\u1e00-\u1eff]", each.text) for each in fragments)
         known = _find_names(" ".join(block.text for block in english))
         self._names = [_find_untranslated_names(each.text, is_latin=is_latin) & known for each in fragments]
-        self._costs = [dict(self._price_spans(block)) for block in english]
+        pairs = zip((None, *english), english, strict=False)
+        self._costs = [dict(self._price_spans(block, before)) for before, block in pairs]
 
-    def _price_spans(self, block: Block) -> Iterator[tuple[tuple[int, int], float]]:
+    def _follows_whole_item(self, start: int, item: Block | None) -> bool:
+        """Return whether the page's list item has all the sentences of the English one before a fragment."""
+        first = max(position for position in range(start) if not self._fragments[position].split_cost)
+        is_sentence = self._fragments[start].split_cost == _SPLIT_COST
+        if item is None or item.kind != ITEM or not is_sentence:
+            return False
+        return count_sentences(self._join(first, start)) >= count_sentences(item.text)
+
+    def _price_spans(self, block: Block, before: Block | None) -> Iterator[tuple[tuple[int, int], float]]:
         """Yield ((start, end), cost) for every run of fragments, including the empty ones."""
         names, sentences = _find_names(block.text), count_sentences(block.text)
         yield from (((start, start), _MISSING_COST) for start in range(len(self._fragments) + 1))
@@ -181,7 +190,8 @@ class _Aligner:
             cost = first.split_cost + _KIND_COST * (first.kind != block.kind)
             if first.kind == ITEM and block.kind == PARAGRAPH:
                 # The end of a list item must not fill in for a paragraph that the page lacks.
-                cost += 2 * _MISSING_COST if first.split_cost else _JOIN_COST
+                is_end = first.split_cost and not self._follows_whole_item(start, before)
+                cost += 2 * _MISSING_COST if is_end else _JOIN_COST
             length, count = 0.0, 1
             for position in range(start, len(self._fragments)):
                 split_cost = self._fragments[position].split_cost

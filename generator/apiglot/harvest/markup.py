@@ -30,16 +30,15 @@ def match_markup(msgid: str, translation: str, names: Names) -> str:
     if "*" not in msgid:
         translation = _EMPHASIS.sub(r"\1", translation).strip("* ")
     translation = _CODE.sub(lambda match: match[0] if match[1] in source.codes else match[1], translation)
-    translation = _restore_urls(translation, source.urls)
-    for name in sorted(
-        (*source.urls, *source.tags, *source.codes, *names.find_in_english(msgid)), key=len, reverse=True
-    ):
-        if name not in translation:
+    translation = _restore_urls(translation, (*source.urls, *(target for _, target in _LINK.findall(msgid))))
+    for name in _longest_first((*source.urls, *source.tags, *source.codes, *names.find_in_english(msgid))):
+        # The English may spell a name in two ways, such as readOnly and ReadOnly. Either one is right.
+        if name not in translation and not any(each in msgid for each in _loose_pattern(name).findall(translation)):
             translation = _replace_literal(_loose_pattern(name), name, translation)
     for name in sorted(names.find_in_prose(MaskedText(translation)) - names.find_in_english(msgid)):
         if name not in msgid and (other := _loose_pattern(name).search(msgid)):
             translation = _replace_literal(_loose_pattern(name), other[0], translation)
-    for code in sorted(source.codes, key=len, reverse=True):
+    for code in _longest_first(source.codes):
         if f"`{code}`" not in translation:
             translation = _replace_literal(
                 re.compile(rf"(?<![A-Za-z0-9_`./#-]){re.escape(code)}(?![A-Za-z0-9_`])(?=(?:[^`]*+`[^`]*+`)*+[^`]*+$)"),
@@ -47,6 +46,10 @@ def match_markup(msgid: str, translation: str, names: Names) -> str:
                 translation,
             )
     return translation
+
+
+def _longest_first(names: Iterable[str]) -> list[str]:
+    return sorted(names, key=lambda name: (-len(name), name))
 
 
 def _replace_literal(pattern: re.Pattern[str], text: str, translation: str) -> str:

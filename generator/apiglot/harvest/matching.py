@@ -22,6 +22,7 @@ from apiglot.harvest.alignment import (
 
 _SIGNIFICANT = re.compile(r"[^\W_]|[<>=%]|!(?==)|-(?=\d)|(?<=\d)\.(?=\d)")
 _ITEM_LABEL = re.compile(r'\w+:|"[^"]+"')
+_AFTER_COLON = re.compile(r"(?:(?<=:) |(?<=：))[^:：]+\Z")
 _LIST_NUMBER = re.compile(r"(?:^|(?<=[.:;] ))\s*\d[.)] ", re.MULTILINE)
 
 
@@ -96,13 +97,17 @@ def _restore_breaks(translation: str, current: Sequence[Block]) -> str:
 
 
 def _drop_code(blocks: list[Block], description: str, current: Sequence[Block]) -> list[Block]:
-    """Remove paragraphs that repeat a code block of the description, which is not a message."""
+    """Remove text that repeats a code block of the description, which is not a message."""
     whole, prose = fingerprint(description), fingerprint(" ".join(block.text for block in current))
-    return [
-        block
-        for block in blocks
-        if not (block.kind == PARAGRAPH and (key := fingerprint(block.text)) in whole and key not in prose)
-    ]
+
+    def is_code(text: str) -> bool:
+        return (key := fingerprint(text)) in whole and key not in prose
+
+    def trim(block: Block) -> Block:
+        match = _AFTER_COLON.search(block.text)
+        return block._replace(text=block.text[: match.start()]) if match and is_code(match[0]) else block
+
+    return [trim(block) for block in blocks if not (block.kind == PARAGRAPH and is_code(block.text))]
 
 
 def _is_unchanged(source: str, description: str, current: Sequence[Block], translation: str) -> bool:
