@@ -138,7 +138,7 @@ def check_phrases(pair: Pair, context: Context) -> Iterator[Hit]:
             )
 
 
-def _compile_phrases(glossary: Glossary) -> tuple[re.Pattern[str], tuple[tuple[str, Term], ...]]:
+def _compile_phrases(glossary: Glossary) -> tuple[re.Pattern[str], tuple[tuple[re.Pattern[str], Term], ...]]:
     """Return a pattern for all forbidden phrases, and each single pattern with its row."""
     found = tuple((compile_stems(variant), row) for row in glossary.phrases for variant in row.forbidden)
     # Factoring out the word boundary makes the combined search faster.
