@@ -5,6 +5,7 @@ import json
 import pytest
 from apiglot.model.files import dump_model
 from apiglot.model.types import Json, parse_type
+from apiglot.sources.report import left_out_lines
 from msgspec import UNSET
 
 from tests.sources.build import (
@@ -37,6 +38,7 @@ def fields(model, name):
     [
         ({"type": ["string", "null"]}, {"type": "string", "nullable": True}),
         ({"anyOf": [{"const": 1}, {"type": "null"}]}, {"enum": [1], "nullable": True}),
+        ({"const": "cat"}, {"type": "string", "enum": ["cat"]}),
         ({"type": ["string", "boolean"]}, {"oneOf": [{"type": "string"}, {"type": "boolean"}]}),
         ({"exclusiveMinimum": 0}, {"minimum": 0, "exclusiveMinimum": True}),
         ({"exclusiveMaximum": 9, "maximum": 5}, {"maximum": 5}),
@@ -183,3 +185,12 @@ def test_an_xrd_v1_has_a_cluster_kind_and_a_namespaced_claim():
     assert [("Lamp", "Cluster"), ("LampClaim", "Namespaced")] == [(each.kind, each.scope) for each in model.resources]
     assert {"room", "compositionRef", "resourceRef"} <= fields(model, "LampClaim.spec").keys()
     assert "claimRef" in fields(model, "Lamp.spec")
+
+
+def test_every_unsupported_key_is_named():
+    keys = [f"future{letter}" for letter in "ABCDEFGHIJ"]
+    found = result(v3({}, {"/lamps": {"get": dict.fromkeys(keys, "value"), "query": {}}}))
+
+    (line,) = left_out_lines(found.left_out)
+
+    assert line.startswith(", ".join([*keys, "query"]))

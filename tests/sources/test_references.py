@@ -86,3 +86,10 @@ def test_limits_apply_to_the_files_together(load, name, limit):
     load("B.yaml", files, limits=Limits(**{name: limit}))
     with pytest.raises(SourceError, match=f"limits.{name}"):
         load("A.yaml", files, limits=Limits(**{name: limit}))
+
+
+@pytest.mark.parametrize("ref", ["Lamp.yaml", "https://example.org/schemas/Lamp.json"])
+def test_an_unresolved_file_is_shown_by_its_name_not_its_extension(load, ref):
+    (field,) = definition(load(ref, {}).api, "Main").fields
+
+    assert "Lamp" == field.type.name

@@ -21,6 +21,7 @@ from apiglot.sources.options import ReadContext
 from apiglot.sources.position import Position
 
 _URL = re.compile(r"[a-z][a-z0-9+.-]*:|[/\\]{2}", re.IGNORECASE)
+_EXTENSION = re.compile(r"(?<=.)\.(?:json|ya?ml)#?\Z")
 _NAMED = re.compile(r"/(?:definitions|components/schemas)/(.*)", re.DOTALL)
 _COLLECTIONS = ("definitions", "schemas", "$defs")
 _NOT_IN_NAMES = frozenset({*_COLLECTIONS, "components", "properties", "paths", "content", "schema"})
@@ -157,7 +158,9 @@ class Resolver:
     def _report(self, ref: str, at: Position, error: _UnresolvedError) -> str:
         name = unescape_segment(ref.rpartition("/")[2]) or ref
         self._context.omit_reference(str(ref), str(name), at, str(error))
-        return str(name)
+        # Pages show the part of a name after its last dot, which must not be the file's extension.
+        stem = _EXTENSION.sub("", name)
+        return str(name if stem in self.registry.declared else stem)
 
     def _locate_file(self, ref: str) -> str:
         base, path = ref.file if isinstance(ref, _FileRef) else self._main, ref.partition("#")[0]

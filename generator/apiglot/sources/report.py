@@ -56,7 +56,9 @@ def left_out_lines(left_out: Iterable[LeftOut]) -> Iterator[str]:
         all_ = f" ({total} in all)" if len(items) > 1 else ""
         places = sorted(filter(None, (item.where for item in items)))
         place = f", {'first ' if total > 1 else ''}in {places[0]}" if places else ""
-        yield f"{format_list(names, _NAMED)}{all_}: {explanation}{place}"
+        # An unsupported key can stand for a whole operation, so none is hidden.
+        most = len(names) if items[0].reason == "operation-keyword" else _NAMED
+        yield f"{format_list(names, most)}{all_}: {explanation}{place}"
 
 
 class Notes:
