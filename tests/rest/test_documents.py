@@ -167,6 +167,14 @@ def test_composed_schemas_are_text(project):
     assert "```json" not in "".join(pages.values())
 
 
+def test_the_alternatives_of_a_type_are_separate_code_spans(project):
+    options = [{"$ref": "#/components/schemas/Lamp"}, {"type": "string"}, {"type": "boolean"}]
+    schemas = {"Lamp": {"properties": {"spare": {"anyOf": options}}}}
+    (project / "api.json").write_text(json.dumps({"openapi": "3.1.0", "components": {"schemas": schemas}}))
+
+    assert "[`Lamp`](#Lamp) `| string | boolean`" in generate(project, project / "api.json")["lamp"]
+
+
 def test_types_are_listed_by_package_and_namesakes_are_told_apart(project):
     definitions = {f"com.example.{name}.v1.Network": {"type": "object"} for name in ("config", "operator")}
     (project / "api.json").write_text(json.dumps({"swagger": "2.0", "definitions": definitions}))

@@ -368,7 +368,12 @@ class PageMarkdown(ReleasedHelpers):
 
     def type(self, type_text: TypeText | None) -> str:
         """Format a type as code, linked to its section."""
-        return "".join(map(self.link, type_text.parts)) if type_text else ""
+        pieces: list[str] = []
+        # Adjacent code spans would merge their backticks, so parts without a link share one span.
+        for href, parts in groupby(type_text.parts if type_text else (), self.href):
+            text = "".join(part.text for part in parts)
+            pieces += (" " * text.startswith(" "), markdown.code_span(text, href), " " * text.endswith(" "))
+        return "".join(pieces)
 
     def partial(self, name: str) -> str:
         """Return the path of a partial for an include line."""
