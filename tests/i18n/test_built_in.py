@@ -82,3 +82,12 @@ def test_a_changed_or_moved_description_is_not_matched(kubernetes):
     assert not match_built_in("uk", [replace(original, msgid=f"{original.msgid} Optional.")])
     assert not match_built_in("uk", [original, message("Another paragraph.", f"{path}:2")])
     assert not match_built_in("uk", [message(original.msgid, "com.example.v1.Lamp/provisioner:1")])
+
+
+def test_a_draft_that_equals_the_summary_of_a_built_in_text_is_not_reported_as_published(lamps):
+    render_page(lamps, "uk")
+    summary = (lamps / "docs/uk/_partials/first/dryRun.md").read_text(encoding="utf-8").strip(": \n")
+
+    edit_entry(lamps, "uk", "The power of the bulb.", msgstr=summary, flags=("fuzzy",))
+
+    assert "fuzzy-published" not in invoke("--project", lamps, "check", "--only", "catalogs")

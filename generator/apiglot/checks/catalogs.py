@@ -56,13 +56,9 @@ def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
     if not project.config.site:
         return
     pages = read_tree(project.root, f"{project.config.paths.docs}/{context.locale}", suffixes=(".md",))
-    # A page rightly shows the text of a fuzzy entry if the built-in translation is the same.
-    texts = set(built_in.values())
-    published = [
-        each.mapped(lambda entry: entry.as_reviewed() if entry.msgstr in texts else entry) for each in catalogs
-    ]
     committed = pages.values() if project.config.commit_pages else ()
-    yield from check_published_fuzzy(published, (text.decode(errors="replace") for text in committed), context)
+    texts = (text.decode(errors="replace") for text in committed)
+    yield from check_published_fuzzy(catalogs, texts, context, built_in.values())
     if not project.languages.catalogs.errors:
         yield from _check_user_pages(project, context, pages)
 

@@ -31,6 +31,7 @@ from apiglot.i18n.headers import header_problems
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.model.record import Record
+from apiglot.text.inline import split_sentences
 
 _PairCheck = Callable[[Pair, Context], Iterator[Hit]]
 _COMMON_CHECKS: tuple[_PairCheck, ...] = (
@@ -167,20 +168,27 @@ def _check_msgids(entries: list[tuple[Catalog, Entry]], context: Context) -> Ite
             yield from _locate([hit("msgid-unknown", better=better)], catalog.where, entry, context)
 
 
-def check_published_fuzzy(catalogs: Iterable[Catalog], pages: Iterable[str], context: Context) -> Iterator[Finding]:
+def check_published_fuzzy(
+    catalogs: Iterable[Catalog], pages: Iterable[str], context: Context, built_in: Iterable[str] = ()
+) -> Iterator[Finding]:
     """Report fuzzy translations that are a whole line or cell of a committed page.
 
-    A text is allowed if it is also an English text or a published translation.
+    A text is allowed if it is also an English text, a published translation or one of the `built_in` translations.
     """
     entries = [(catalog, entry) for catalog in catalogs for entry in catalog.by_key.values()]
     fuzzy = {_letters(entry.msgstr): (catalog, entry) for catalog, entry in reversed(entries) if entry.fuzzy}
     if not fuzzy:
         return
     published = {"translated", "draft"} if context.publish_drafts else {"translated"}
-    allowed = {"", *(_letters(entry.msgid) for _, entry in entries)}
-    allowed |= {_letters(entry.msgstr) for _, entry in entries if entry.state in published}
+    texts = [*built_in, *(entry.msgstr for _, entry in entries if entry.state in published)]
+    allowed = {"", *map(_letters, texts), *(_letters(entry.msgid) for _, entry in entries)}
     shown = {_letters(cell) for page in pages for line in page.split("\n") for cell in (line, *line.split("|"))}
-    for text in sorted((fuzzy.keys() - allowed) & shown):
+    suspects = (fuzzy.keys() - allowed) & shown
+    for text in texts if suspects else ():
+        # Pages put the first sentence of some texts on a line of its own, as a summary.
+        whole, first = _letters(text), _letters(next(iter(split_sentences(text)), ""))
+        suspects -= {first, whole.removeprefix(first)}
+    for text in sorted(suspects):
         catalog, entry = fuzzy[text]
         yield from _locate([hit("fuzzy-published")], catalog.where, entry, context)
 
