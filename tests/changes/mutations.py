@@ -45,11 +45,11 @@ def _state_facts(_document: Json, schema: Json, order: random.Random, number: in
     _, field = _some_field(schema, order)
     match field.get("type"):
         case "integer":
-            field.update(order.choice([{"maximum": 9}, {"minimum": 0}, {"default": 0}, {"format": "int16"}]))
+            field.update(order.choice([{"maximum": 9}, {"minimum": 0}, {"default": 1}, {"format": "int16"}]))
         case "string" if "enum" in field:
             field["enum"] = [*field["enum"][1:], f"added{number}"]
         case "string":
-            field.update(order.choice([{"pattern": "^x$"}, {"maxLength": 9}, {"default": ""}, {"type": "boolean"}]))
+            field.update(order.choice([{"pattern": "^x$"}, {"maxLength": 9}, {"default": "x"}, {"type": "boolean"}]))
         case "array":
             field.update(order.choice([{"x-kubernetes-list-type": "set"}, {"maxItems": 9}]))
 

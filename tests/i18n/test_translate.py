@@ -5,10 +5,12 @@ import subprocess
 import sys
 import threading
 import time
+from concurrent.futures import ThreadPoolExecutor
 from itertools import count
 
 import pytest
 
+from tests.i18n import projects
 from tests.i18n.chat_server import ChatServer, completion
 from tests.i18n.projects import (
     DESCRIPTIONS,
@@ -18,7 +20,6 @@ from tests.i18n.projects import (
     po_file,
     read_entries,
     read_stats,
-    run,
     write_crd,
 )
 
@@ -33,6 +34,12 @@ def server(monkeypatch):
         yield server
         server.released.set()
         server.shutdown()
+
+
+def run(*words, code=0):
+    """Run a command in a thread, because Playwright leaves an event loop running in the main one."""
+    with ThreadPoolExecutor(1) as pool:
+        return pool.submit(projects.run, *words, code=code).result()
 
 
 def arguments(server):

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import shutil
+from collections import Counter
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -11,6 +12,7 @@ import polib
 import pytest
 from apiglot.file_plan import read_tree
 from apiglot.i18n.catalogs import Layout, read_catalogs
+from apiglot.i18n.entries import OUTDATED
 from apiglot.i18n.po import MAX_BYTES, Catalog, Entry
 from apiglot.i18n.proposals import PROPOSED
 
@@ -73,25 +75,22 @@ def test_twenty_one_word_edits_touch_twenty_messages_a_locale(official: Path, ap
     for locale in ("uk", "ko"):
         changed = git(official, "diff", "-U0", "--", f"locales/{locale}").splitlines()
         kinds = [re.split(r' "|, ', line)[0] for line in changed if re.match(r"[+-](?![+-])", line)]
-        # A message changes its English and is fuzzy; what it was made for stands beside it.
-        assert {"-msgid": EDITED, "+msgid": EDITED, "+#": EDITED, "+#| msgid": EDITED} == {
-            kind: kinds.count(kind) for kind in kinds
-        }
+        # Each message gets its new English, the fuzzy flag, the previous English and a note.
+        expected = ("-msgid", "+msgid", "+#", "+#| msgid", f"+# {OUTDATED}")
+        assert dict.fromkeys(expected, EDITED) == Counter(kinds)
 
 
-def test_a_save_in_an_editor_changes_one_line_of_a_real_catalog(official: Path, apiglot: Apiglot):
-    git(official, "init", "-q", "-b", "main")
-    git(official, "add", "-A")
-    git(official, "commit", "-q", "-m", "Start")
+def test_a_real_catalog_that_an_editor_saved_is_not_rewritten(official: Path, apiglot: Apiglot):
     path = official / "locales/uk/LC_MESSAGES/core-pod.po"
     po = polib.pofile(str(path), wrapwidth=78)
     po.metadata["X-Generator"] = "An editor 1.0"
     po[7].msgstr = "Перекладено."
     po.save(newline="\r\n")
+    saved = read_tree(official / "locales")
 
     assert 0 == apiglot("--project", official, "update").exit_code
 
-    assert "1\t1\tlocales/uk/LC_MESSAGES/core-pod.po\n" == git(official, "diff", "--numstat", "--", "locales")
+    assert saved == read_tree(official / "locales")
 
 
 @pytest.mark.parametrize("locale", ["uk", "ko"])
@@ -104,7 +103,7 @@ def test_shipped_translations_are_offered_to_the_official_document(
     result = apiglot("--project", official, "update", "--proposals")
 
     proposals = [entry for entry in entries(official, locale) if entry.msgstr]
-    assert f"{locale}: {len(proposals)} proposed by another project" in result.stderr
+    assert f"{locale}: {len(proposals)} proposed for review" in result.stderr
     assert len(proposals) > 250
     for entry in proposals:
         assert entry.fuzzy
