@@ -110,7 +110,7 @@ def test_a_line_separator_inside_a_text_breaks_nothing():
         (HEADER + 'msgid "A"\nmsgstr "А\n', 6, "not a PO file"),
         (HEADER + "msgid A\n", 5, "not a PO file"),
         (HEADER + '<<<<<<< HEAD\nmsgid "A"\nmsgstr "А"\n=======\n>>>>>>> main\n', 5, "conflict markers"),
-        (HEADER + 'msgid "A"\nmsgstr "А"\n\nmsgid "A"\nmsgstr "Б"\n', 8, "the message of line 5"),
+        (HEADER + 'msgid "A"\nmsgstr "А"\n\nmsgid "A"\nmsgstr "Б"\n', 8, "the message on line 5"),
         (HEADER + 'msgid "A"\n', 5, "cut off"),
         (HEADER + 'msgid "A"\n\n# A note.\nmsgid "B"\nmsgstr "Б"\n', 8, "not a PO file"),
         (HEADER.replace("uk", "ru"), 1, "Language is 'ru'"),
@@ -134,7 +134,7 @@ def test_invalid_utf_8_is_an_error_with_its_line():
 
 
 def test_a_huge_file_is_an_error():
-    with pytest.raises(CatalogError, match="bytes; a catalog has at most"):
+    with pytest.raises(CatalogError, match="larger than the limit of"):
         read_po(b"#" * (MAX_BYTES + 1), "a.po", "a", "uk")
 
 

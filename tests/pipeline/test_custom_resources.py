@@ -213,14 +213,14 @@ def crd(schema: str) -> bytes:
 @pytest.mark.parametrize(
     ("said", "content"),
     [
-        ("CRDs must be apiextensions.k8s.io/v1", crd("{type: object}").replace(b"io/v1\n", b"io/v1beta1\n")),
-        ("no schema", crd("{}")),
+        ("v1beta1 CRDs are not supported", crd("{type: object}").replace(b"io/v1\n", b"io/v1beta1\n")),
+        ("schema is missing", crd("{}")),
         ("not structural", crd("{type: object, properties: {a: {description: b}}}")),
         ("$ref", crd("{type: object, properties: {a: {$ref: '#/'}}}")),
         ("aliases", f"a0: &a0 [lol]\n{LAUGHS}\n{CRD}".encode()),
         ("deep", crd("{type: object, properties: {a: " * 1000 + "{type: object}" + "}}" * 1000)),
         ("deep", crd("{type: object, properties: {a: " * 60 + "{type: object}" + "}}" * 60)),
-        ("import one of them", crd("{type: object}") + b"---" + crd("{type: object, title: A}")),
+        ("import only one of the two", crd("{type: object}") + b"---" + crd("{type: object, title: A}")),
         ("UTF-8", crd("{type: object, description: x}").replace(b" x", " \u00e9".encode("latin-1"))),
         ("appears twice", crd("{type: object, type: object}")),
     ],

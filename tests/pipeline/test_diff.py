@@ -203,7 +203,7 @@ def test_a_base_without_a_project_counts_as_empty(repository: Path, tmp_path: Pa
     result = apiglot("--project", project, "diff", base)
 
     assert 0 == result.exit_code, result.stderr
-    assert "counts as empty" in result.stderr
+    assert "treated as empty" in result.stderr
     assert "The group light.example.org is new" in result.stdout
     assert "no changes" in apiglot("--project", project, "diff", "HEAD").stdout
 

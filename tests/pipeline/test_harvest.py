@@ -240,5 +240,5 @@ def test_a_page_that_is_not_there_and_a_strange_locale_are_told(lanterns: Path, 
     locale = apiglot("--project", lanterns, "harvest", "--locale", "de", lanterns.parent / "pages")
 
     assert [3, 3] == [page.exit_code, locale.exit_code]
-    assert "none.md: does not exist; give a page or a folder of pages" in page.stderr
-    assert "apiglot.yml: has no translations into 'de'; add it to `locales`" in locale.stderr
+    assert "none.md: does not exist; pass a page or a folder of pages" in page.stderr
+    assert "apiglot.yml: 'de' is not a translated locale; add it to `locales`" in locale.stderr

@@ -100,7 +100,7 @@ def test_documents_under_new_names_name_the_sources_that_stay_in_one_line(
 
     line = (
         "kept: 2 pages of the sources lanterns, lanterns-2.json; "
-        "if one of these documents replaces one of them, import that one with --source and its name"
+        "if one of these documents replaces one of them, import that one with --source NAME"
     )
     assert [line] == kept(apiglot("--project", imported, "import", *documents))
 
@@ -144,7 +144,7 @@ def test_folders_of_one_name_are_sources_of_their_own(
 def test_another_document_of_the_same_name_is_told_apart(imported: Path, next_version: Path, apiglot: Apiglot):
     (line,) = removed(apiglot("--project", imported, "import", next_version, "--source", "lanterns"))
 
-    advice = "; if this is not the next version of lanterns, import both with --source and a name"
+    advice = "; if this is not the next version of lanterns, import each under its own --source name"
     assert f"removed: 1 kind that the source no longer has: light.example.org/v1 Lantern{advice}" == line
 
 
@@ -235,7 +235,7 @@ def test_a_strict_import_names_the_place_of_an_unresolved_ref(
     words = ("--strict",) if how == "option" else ()
     result = apiglot("--project", imported, "import", imported / "bad.json", *words)
 
-    assert "left out: no.such.Type: named by a $ref and defined nowhere, in bad.json#/" in lenient.stderr
+    assert "left out: no.such.Type: referenced by a $ref, but not defined, in bad.json#/" in lenient.stderr
     assert 3 == result.exit_code
     assert "bad.json#/definitions/" in result.stderr
     assert "no.such.Type" in result.stderr
@@ -251,7 +251,7 @@ def test_a_missing_document_is_named(project: Path, apiglot: Apiglot):
 def test_a_document_without_kinds_says_so(project: Path, root: Path, apiglot: Apiglot):
     result = apiglot("--project", project, "import", root / "tests/specs/harbour.yaml")
 
-    assert "no kinds: operations have a page for each tag" in result.stderr
+    assert "no kinds: operations are grouped by tag" in result.stderr
 
 
 def test_kinds_that_no_path_serves_are_named(project: Path, apiglot: Apiglot):
@@ -261,14 +261,14 @@ def test_kinds_that_no_path_serves_are_named(project: Path, apiglot: Apiglot):
 
     result = apiglot("--project", project, "import", project / "trees.json")
 
-    assert "no kinds: no path serves Tree, which" in result.stderr
+    assert "no kinds: no path serves Tree, listed" in result.stderr
 
 
 def test_an_address_says_how_it_is_fetched(project: Path, apiglot: Apiglot):
     result = apiglot("--project", project, "import", "https://example.org/crds.yaml")
 
     assert 3 == result.exit_code
-    assert "fetch it first: `curl -fLO https://example.org/crds.yaml`" in result.stderr
+    assert "download it with `curl -fLO https://example.org/crds.yaml`" in result.stderr
 
 
 def test_a_selector_that_fits_nothing_changes_nothing(imported: Path, apiglot: Apiglot):
@@ -291,7 +291,7 @@ def test_a_second_writing_run_is_refused(imported: Path, apiglot: Apiglot, monke
         result = apiglot("--project", imported, "import", imported / "lanterns.json")
 
     assert 3 == result.exit_code
-    assert "another run" in result.stderr
+    assert "another Apiglot process" in result.stderr
 
 
 def test_an_unknown_key_in_a_model_file_names_file_line_and_pointer(imported: Path, apiglot: Apiglot):

@@ -100,7 +100,7 @@ def test_the_same_differences_are_recorded_under_one_name(released: Path, apiglo
     result = apiglot("--project", released, "diff", released / "old.json", "--record", "2.1")
 
     assert 3 == result.exit_code
-    assert "the release 2.0 holds these differences already" in result.stderr
+    assert "these changes are already recorded as release 2.0" in result.stderr
     assert before == read_tree(released / "model")
 
 

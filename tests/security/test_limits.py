@@ -115,7 +115,7 @@ def _imported(data: Any, **limits: int) -> None:
         ("size", 10_000, 100, "larger than 100 bytes"),
         ("depth", 60, 10, "nested more than 10 deep"),
         ("nodes", 1_000, 20, "more than 20 values"),
-        ("schema_depth", 12, 5, "nested more than 5 deep"),
+        ("schema_depth", 12, 5, "nested more than 5 levels deep"),
     ],
 )
 def test_each_limit_is_kept_and_can_be_set(name: str, within: int, beyond: int, said: str):

@@ -173,14 +173,14 @@ def test_an_equals_sign_without_quotes_is_text(value: str):
 @pytest.mark.parametrize(
     ("match", "change"),
     [
-        (r"^a\.json#/spec/versions/0: no schema; CRDs must be", lambda s: s["versions"][0].pop("schema")),
-        (r"^a\.json: no spec", lambda s: s.clear() or s.update(x=1)),
-        (r"^a\.json#/spec: no versions", lambda s: s.pop("versions")),
-        (r"^a\.json#/spec: no names", lambda s: s.pop("names")),
-        (r"^a\.json#/spec/names: no plural", lambda s: s["names"].pop("plural")),
+        (r"^a\.json#/spec/versions/0: schema is missing; an api", lambda s: s["versions"][0].pop("schema")),
+        (r"^a\.json: spec is missing", lambda s: s.clear() or s.update(x=1)),
+        (r"^a\.json#/spec: versions is missing", lambda s: s.pop("versions")),
+        (r"^a\.json#/spec: names is missing", lambda s: s.pop("names")),
+        (r"^a\.json#/spec/names: plural is missing", lambda s: s["names"].pop("plural")),
         (r"^a\.json#/spec/scope: scope must be", lambda s: s.update(scope="namespaced")),
         (r"subresources: must be a mapping", lambda s: s["versions"][0].update(subresources=[1])),
-        (r"deprecationWarning must be text", lambda s: s["versions"][0].update(deprecationWarning=[1])),
+        (r"deprecationWarning must be a string", lambda s: s["versions"][0].update(deprecationWarning=[1])),
         (r"must be a list of mappings", lambda s: s["versions"][0].update(additionalPrinterColumns=[1])),
         (r"root must have type: object", lambda s: schema_of(s).pop("type")),
     ],
@@ -207,7 +207,7 @@ def schema_of(spec_: dict[str, Any]) -> dict[str, Any]:
         (r"properties/port/properties/a: not structural", {"type": "object", "properties": {"a": None}}),
         (r"properties/port/items: not structural: no type", {"type": "array", "items": {}}),
         (
-            r"exclude each other",
+            r"are mutually exclusive",
             {"type": "object", "properties": {"a": {"type": "string"}}, "additionalProperties": {"type": "string"}},
         ),
         (
@@ -282,14 +282,14 @@ def test_a_thousand_levels_are_refused():
     for _ in range(60):
         schema = {"type": "object", "properties": {"a": schema}}
 
-    with pytest.raises(SourceError, match="nested more than 48 deep"):
+    with pytest.raises(SourceError, match="nested more than 48 levels deep"):
         crd_field(schema)
 
 
 def test_two_definitions_of_one_kind_are_an_error_where_they_differ():
     first, second = crd({}), crd({"a": {"type": "string"}})
 
-    with pytest.raises(SourceError, match=r"example\.org/v1 Widget is described in a\.json too, and differs"):
+    with pytest.raises(SourceError, match=r"example\.org/v1 Widget has a different definition in a\.json"):
         api(first, second)
 
 

@@ -60,7 +60,7 @@ def test_many_other_objects_are_one_line_that_counts_each_kind():
     others = [{"kind": kind} for kind in ("Role", "Role", "Deployment", "Role")]
     found = result(document([*others, widget("A")]))
 
-    line = "Role (3 times), Deployment (4 in all): no description of an API, first in a.json"
+    line = "Role (3 times), Deployment (4 in all): not an API description, first in a.json"
     assert [line] == list(left_out_lines(found.left_out))
 
 
@@ -98,7 +98,7 @@ def test_a_strict_import_refuses_a_file_of_a_folder_that_cannot_be_read():
 
 
 def test_a_folder_without_a_document_says_what_it_holds():
-    template = "a Helm template; render it first: `helm template CHART --include-crds`"
+    template = "this is a Helm template; render it first with `helm template CHART --include-crds`"
 
     with pytest.raises(SourceError, match=f"nothing to import.*; left out: template.yaml: {template}"):
         api(found_in_folder("template.yaml", FOREIGN["template.yaml"]))
@@ -115,7 +115,7 @@ def test_a_folder_without_a_document_says_what_it_holds():
     ],
 )
 def test_a_helm_template_says_how_it_is_rendered(line: str):
-    with pytest.raises(SourceError, match=r"^a\.yaml:\d: a Helm template; render it first: `helm template"):
+    with pytest.raises(SourceError, match=r"^a\.yaml:\d: this is a Helm template; render it first with `helm template"):
         api(text(f"{line}\n{json.dumps(widget('A'))}"))
 
 
@@ -141,9 +141,9 @@ def test_the_order_of_the_files_does_not_matter():
 @pytest.mark.parametrize(
     ("match", "content", "name"),
     [
-        (r"^a\.yaml: empty", "", "a.yaml"),
-        (r"^a\.yaml: empty", "# nothing\n---\n", "a.yaml"),
-        (r"^a\.json: empty", '{"kind": "List", "items": []}', "a.json"),
+        (r"^a\.yaml: the file is empty", "", "a.yaml"),
+        (r"^a\.yaml: the file is empty", "# nothing\n---\n", "a.yaml"),
+        (r"^a\.json: the file is empty", '{"kind": "List", "items": []}', "a.json"),
         (r"^a\.json:3: not JSON: the file ends too early", '{\n"swagger": "2.0",\n', "a.json"),
         (r"^a\.json:2: not JSON: Expecting ',' delimiter", '{"swagger": "2.0"\n"paths": {}}', "a.json"),
         (r"^a\.yaml:2: not YAML: ", "a:\n\tb: 1\n", "a.yaml"),
@@ -152,30 +152,30 @@ def test_the_order_of_the_files_does_not_matter():
         (r"^a\.yaml: Deployment d is neither", "kind: Deployment\nmetadata: {name: d}", "a.yaml"),
         (r"^a\.yaml: a single value is neither", "just text", "a.yaml"),
         (
-            r"^a\.json: the answer of a server that did not give the document: forbidden: no; ask with an account",
+            r"^a\.json: this is an error response from an API server: forbidden: no; download",
             '{"kind": "Status", "apiVersion": "v1", "status": "Failure", "message": "forbidden: no"}',
             "a.json",
         ),
         (
-            r"^a\.json: a pointer of Git LFS, .*`git lfs pull`",
+            r"^a\.json: this is a Git LFS pointer; .*`git lfs pull`",
             "version https://git-lfs.github.com/spec/v1\noid sha256:4d7a\nsize 12345\n",
             "a.json",
         ),
-        (r"^a\.yaml: a web page, not a document; save the raw file", "<!DOCTYPE html>\n<html>", "a.yaml"),
-        (r"^a\.json: compressed; unpack it first: `gunzip`", b"\x1f\x8b\x08\x00", "a.json"),
+        (r"^a\.yaml: this is a web page, not an API document; download", "<!DOCTYPE html>\n<html>", "a.yaml"),
+        (r"^a\.json: the file is compressed; unpack it with `gunzip`", b"\x1f\x8b\x08\x00", "a.json"),
         (r"^a\.json#/openapi: OpenAPI 4\.0\.0; only 2\.0 and 3\.0 to 3\.2", '{"openapi": "4.0.0"}', "a.json"),
         (r"^a\.json#/swagger: Swagger 1\.2", '{"swagger": "1.2"}', "a.json"),
         (
-            r"#/apiVersion: CRD of apiextensions\.k8s\.io/v1beta1; CRDs must be apiextensions\.k8s\.io/v1",
+            r"#/apiVersion: apiextensions\.k8s\.io/v1beta1 CRDs are not supported; export it as v1",
             "apiVersion: apiextensions.k8s.io/v1beta1\nkind: CustomResourceDefinition",
             "a.yaml",
         ),
-        (r"^a\.json: neither definitions nor paths", '{"swagger": "2.0"}', "a.json"),
+        (r"^a\.json: the document has no schemas and no paths", '{"swagger": "2.0"}', "a.json"),
         (r"must be a mapping", '{"swagger": "2.0", "definitions": ["a"]}', "a.json"),
         (r"NaN is not a JSON value", '{"swagger": "2.0", "a": NaN}', "a.json"),
         (r"1e999 is not a JSON value", '{"swagger": "2.0", "a": 1e999}', "a.json"),
-        (r"half of a surrogate pair", '{"swagger": "2.0", "a": "\\ud800"}', "a.json"),
-        (r"thousands of digits", '{"swagger": "2.0", "a": ' + "9" * 5000 + "}", "a.json"),
+        (r"unpaired surrogate escape", '{"swagger": "2.0", "a": "\\ud800"}', "a.json"),
+        (r"too many digits", '{"swagger": "2.0", "a": ' + "9" * 5000 + "}", "a.json"),
         (r"nested too deep", '{"swagger": "2.0", "a": ' + "[" * 100_000 + "]" * 100_000 + "}", "a.json"),
         (r"nested more than 200 deep", "a: " + "{a: " * 1000 + "1" + "}" * 1000, "a.yaml"),
         (r"^a\.yaml:1: ", "- " * 10_000 + "a", "a.yaml"),

@@ -302,7 +302,7 @@ def test_a_kind_that_two_documents_define_differently_is_an_error():
     kind = {"type": "object", "x-kubernetes-group-version-kind": [KIND]}
     other = document({"swagger": "2.0", "definitions": {"a.Widget": kind | {"description": "Newer."}}}, "b.json")
 
-    with pytest.raises(SourceError, match=r"b\.json: a\.Widget is defined in a\.json too, and differs"):
+    with pytest.raises(SourceError, match=r"b\.json: a\.Widget has a different definition in a\.json"):
         api(v2({"a.Widget": kind}), other)
 
 
@@ -321,9 +321,9 @@ def test_the_first_of_two_different_common_definitions_counts_and_the_other_is_r
         (r"#/paths/~1x: must be a mapping", {"/x": None}),
         (r"parameters must be a list", {"/x": {"get": {"parameters": {}}}}),
         (r"a parameter has no name", {"/x": {"get": {"parameters": [{"in": "query"}]}}}),
-        (r"#/parameters/a' leads nowhere", {"/x": {"get": {"parameters": [{"$ref": "#/parameters/a"}]}}}),
-        (r"description must be text", {"/x": {"get": {"description": 3}}}),
-        (r"must name group, version and kind", {"/x": {"get": {"x-kubernetes-group-version-kind": "Pod"}}}),
+        (r"#/parameters/a' cannot be resolved", {"/x": {"get": {"parameters": [{"$ref": "#/parameters/a"}]}}}),
+        (r"description must be a string", {"/x": {"get": {"description": 3}}}),
+        (r"must have a group, a version and a kind", {"/x": {"get": {"x-kubernetes-group-version-kind": "Pod"}}}),
     ],
 )
 def test_a_broken_operation_is_an_error_with_its_place(match: str, paths: Any):
@@ -343,7 +343,7 @@ def test_an_operation_stands_without_the_parts_that_are_defined_nowhere():
 def test_a_reference_that_leads_round_is_an_error():
     paths = {"/x": {"get": {"parameters": [{"$ref": "#/parameters/a"}]}}}
 
-    with pytest.raises(SourceError, match="in a circle"):
+    with pytest.raises(SourceError, match="circular"):
         api(v2({}, paths, parameters={"a": {"$ref": "#/parameters/a"}}))
 
 

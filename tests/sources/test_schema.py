@@ -289,7 +289,7 @@ def test_schemas_nest_down_to_the_limit_only():
     document = v2({"io.example.Owner": schema})
 
     assert "io.example.Owner" == definition(api(document, limits=Limits(schema_depth=5)), "Owner").name
-    with pytest.raises(SourceError, match="more than 4 deep"):
+    with pytest.raises(SourceError, match="more than 4 levels deep"):
         api(document, limits=Limits(schema_depth=4))
 
 

@@ -70,7 +70,7 @@ def test_a_selector_that_fits_nothing_is_reported():
 def test_what_is_not_selected_is_counted():
     found = import_documents([spec("served-kind.yaml")], only=[parse_selector("core")])
 
-    assert {"kinds": 1, "common definitions": 6, "operations of no kind": 1} == {
+    assert {"kinds": 1, "common definitions": 6, "operations without a kind": 1} == {
         item.what: item.count for item in found.left_out if item.reason == "not-selected"
     }
 

@@ -95,7 +95,7 @@ def _find_problem(ack: Ack, before: tuple[Ack, ...]) -> str:
     if ack.fingerprint and not _FINGERPRINT.match(ack.fingerprint):
         return f"{ack.fingerprint!r} is not a fingerprint; copy the 12 lowercase hex digits from the report"
     if ack.rule and ack.rule not in RULE_IDS:
-        return f"there is no rule {ack.rule!r}{suggest_name(ack.rule, RULE_IDS)}"
+        return f"unknown rule {ack.rule!r}{suggest_name(ack.rule, RULE_IDS)}"
     if any((ack.fingerprint, ack.rule, ack.path) == (each.fingerprint, each.rule, each.path) for each in before):
         return "the change is acknowledged twice; keep one entry"
     return ""

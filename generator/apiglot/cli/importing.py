@@ -76,7 +76,7 @@ def import_(
         raise click.UsageError("Use either --keep-edits or --discard-edits.")
     project = run.project()
     if if_present and not (sources or cluster) and not sources_present(project):
-        run.info("nothing imported: apiglot.yml names no sources, or not all of them are here")
+        run.info("nothing imported: apiglot.yml lists no sources, or one of them is missing")
         return
     try:
         found = project.import_sources(

@@ -59,7 +59,7 @@ def _choose_source(by_file: dict[str, str], file: Path) -> str:
 def _find_files(paths: Iterable[Path]) -> Iterator[tuple[str, Path]]:
     for path in paths:
         if not path.exists():
-            raise ConfigError("does not exist; give a page or a folder of pages", where=str(path))
+            raise ConfigError("does not exist; pass a page or a folder of pages", where=str(path))
         if path.is_dir():
             files = sorted(file for file in path.rglob("*") if file.suffix.lower() in _SUFFIXES and file.is_file())
             yield from ((file.relative_to(path).as_posix(), file) for file in files)

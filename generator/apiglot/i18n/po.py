@@ -55,7 +55,7 @@ def _parse_header(text: str) -> Header:
 def _decode(data: bytes, where: str) -> tuple[str, str]:
     """Return the text of a file, with LF line endings, and its encoding."""
     if len(data) > MAX_BYTES:
-        raise CatalogError(f"{len(data):,} bytes; a catalog has at most {MAX_BYTES:,}", where=where)
+        raise CatalogError(f"the file is larger than the limit of {MAX_BYTES:,} bytes", where=where)
     encoding = _declared_encoding(data)
     try:
         # Editors convert a file to UTF-8 without updating its header; other encodings are almost never valid UTF-8.
@@ -69,7 +69,7 @@ def _decode(data: bytes, where: str) -> tuple[str, str]:
     text = text.replace("\r\n", "\n").replace("\r", "\n")
     if conflict := _CONFLICT.search(text):
         lineno = text.count("\n", 0, conflict.start()) + 1
-        raise CatalogError("conflict markers; merge the two versions first", where=where, lineno=lineno)
+        raise CatalogError("the file has conflict markers; resolve the merge first", where=where, lineno=lineno)
     return text, encoding
 
 
@@ -86,7 +86,7 @@ def _reject_duplicates(entries: Iterable[Entry], where: str) -> None:
     seen: dict[MessageKey, Entry] = {}
     for entry in entries:
         if not entry.obsolete and (first := seen.setdefault(entry.key, entry)) is not entry:
-            message = f"duplicate of the message of line {first.lineno}; keep one of the two"
+            message = f"duplicate of the message on line {first.lineno}; keep one of the two"
             raise CatalogError(message, where=where, lineno=entry.lineno)
 
 

@@ -32,7 +32,7 @@ ESCAPES = {"n": "\n", "t": "\t", "r": "\r", "a": "\a", "b": "\b", "f": "\f", "v"
 # Weblate's flags have quoted arguments, which may contain commas and spaces.
 _FLAG = re.compile(r'(?:"(?:[^"\\]|\\.)*+"|:\s*|[^,\s])+')
 _FOLLOWS = {"msgctxt": {""}, "msgid": {"", "msgctxt"}, "msgid_plural": {"msgid"}, "msgstr": {"msgid"}}
-_SYNTAX_ERROR = "not a PO file: its syntax breaks here or just above; look for a missing quote or keyword"
+_SYNTAX_ERROR = "not a PO file: syntax error on this line or just above; look for a missing quote or keyword"
 
 
 @dataclass

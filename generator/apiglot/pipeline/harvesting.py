@@ -43,7 +43,7 @@ def planned_harvest(
     """
     languages, api = project.languages, project.visible.api
     if locale not in languages.targets:
-        raise ConfigError(f"has no translations into {locale!r}; add it to `locales`", where="apiglot.yml")
+        raise ConfigError(f"{locale!r} is not a translated locale; add it to `locales`", where="apiglot.yml")
     credited = read_attributions(project.root, project.config.paths.locales, locale)
     merged = merge_project(project)
     harvester = Harvester(api, languages.messages, languages.check_context(locale))

@@ -80,12 +80,10 @@ def _iter_nested_descriptions(facts: Facts) -> Iterator[str]:
 def _explain_missing_kinds(result: ImportResult) -> str:
     """Explain which pages an import without Kubernetes kinds creates."""
     if not result.unplaced:
-        operations = (
-            "operations have a page for each tag or first segment of the path, " if result.api.discovery else ""
-        )
-        return f"no kinds: {operations}types have a page of their own"
+        operations = "operations are grouped by tag or first path segment, and " if result.api.discovery else ""
+        return f"no kinds: {operations}types get their own pages"
     return (
-        f"no kinds: no path serves {format_list(result.unplaced, _NAMED_KINDS)}, which stand under common definitions; "
+        f"no kinds: no path serves {format_list(result.unplaced, _NAMED_KINDS)}, listed under common definitions; "
         "import their CRDs for groups, columns and operations"
     )
 
@@ -99,7 +97,7 @@ def _describe_removed_kinds(current: Api, api: Api) -> Iterator[str]:
     names = format_list([*map(str, sorted(removed))], _NAMED_KINDS)
     # Of these sources nothing is left that the model had of them.
     others = sorted({*removed.values()} - {page.source for page in current.resources if page.gvk in staying})
-    advice = f"; if this is not the next version of {', '.join(others)}, import both with --source and a name"
+    advice = f"; if this is not the next version of {', '.join(others)}, import each under its own --source name"
     count = format_count(len(removed), "kind")
     yield f"removed: {count} that the source no longer has: {names}{advice if others else ''}"
 
@@ -125,5 +123,5 @@ def _describe_kept_sources(current: Api, api: Api, brought: frozenset[str], conf
         return
     yield (
         f"kept: {pages} of the sources {format_list(names, _NAMED_SOURCES)}; "
-        f"if {document} replaces one of them, import {again} with --source and its name"
+        f"if {document} replaces one of them, import {again} with --source NAME"
     )

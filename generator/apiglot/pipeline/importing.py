@@ -73,7 +73,7 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     result = import_documents(documents, only=request.only, options=options)
     if request.only and result.unmatched:
         names = ", ".join(result.unmatched)
-        raise SourceError(f"--only {names} fits nothing in these documents; name a group, group/version or kind")
+        raise SourceError(f"--only {names} matches nothing in these documents; use GROUP[/VERSION[/KIND]]")
     sources = frozenset(document.source for document in documents)
     finder = create_edit_finder(project)
     merged = merge_import(current, result.api, frozenset() if request.only else sources, finder.is_handwritten)

@@ -59,7 +59,7 @@ class Languages:
         """Raise a ConfigError unless the project has catalogs for a locale."""
         if locale not in self.targets:
             choice = f", or choose one of {', '.join(self.targets)}" if self.targets else ""
-            raise ConfigError(f"has no translated locale {locale!r}; add one to `locales`{choice}", where=FILE_NAME)
+            raise ConfigError(f"{locale!r} is not a translated locale; add it to `locales`{choice}", where=FILE_NAME)
 
     def reload_catalogs(self) -> None:
         """Read the locales folder again on next use, keeping everything that depends only on the model."""

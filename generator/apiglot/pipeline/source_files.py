@@ -73,19 +73,19 @@ def find_source_files(pattern: str) -> tuple[Path, ...]:
         SourceError: Nothing matches.
     """
     if re.match(r"https?://", pattern):
-        message = f"an address; fetch it first: `curl -fLO {shlex.quote(pattern)}`, then import the file"
+        message = f"URLs are not fetched; download it with `curl -fLO {shlex.quote(pattern)}`, then import the file"
         raise SourceError(message, where=pattern)
     path = Path(pattern)
     if path.is_dir():
         found = sorted(each for each in path.rglob("*") if each.suffix in SUFFIXES and each.is_file())
         if not found:
-            raise SourceError("holds no .json, .yaml or .yml file; name the documents", where=pattern)
+            raise SourceError("the folder contains no .json, .yaml or .yml file; check the path", where=pattern)
         return tuple(found)
     if path.exists():
         return (path,)
     found = sorted(Path(each) for each in glob.glob(pattern, recursive=True) if Path(each).is_file())  # noqa: PTH207
     if not found:
-        raise SourceError("there is no such file or folder; check the path", where=pattern)
+        raise SourceError("no such file or folder; check the path", where=pattern)
     return tuple(found)
 
 
@@ -100,7 +100,7 @@ def read_sources(project: ProjectState, patterns: tuple[str, ...], source: str) 
     if not patterns:
         if not config.sources:
             raise ConfigError(
-                "names no sources; give `apiglot import` a document, or add `sources: {NAME: PATH}`",
+                "no sources are configured; pass a document to `apiglot import`, or add `sources: {NAME: PATH}`",
                 where="apiglot.yml",
             )
         for _, path in sorted(config.sources.items()):

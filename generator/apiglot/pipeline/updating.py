@@ -135,7 +135,7 @@ def _add_proposals(result: Merged, project: ProjectState, folder: str) -> Merged
     root = Path(folder) if folder else bundled_path()
     other = read_catalogs(root, Layout(locales=project.languages.targets)).readable()
     if not other.pots:
-        raise ConfigError("holds no locales/*.pot; name the folder of a project", where=str(root))
+        raise ConfigError("contains no locales/*.pot; pass the directory of an Apiglot project", where=str(root))
     catalogs = with_proposals(result.pots, result.catalogs, other.pots, other.catalogs)
     return _replace_catalogs(result, catalogs, "proposed")
 
@@ -189,7 +189,7 @@ def update_lines(update: Update) -> Iterator[str]:
         yield f"{locale}: skipped {files.total()} in {names}{more}: {reason}"
     if update.offered:
         counts = ", ".join(f"{locale}: {count}" for locale, count in update.offered)
-        advice = "`apiglot update --proposals` enters them for review"
+        advice = "`apiglot update --proposals` adds them for review"
         yield f"Apiglot can propose translations for more messages ({counts}); {advice}"
 
 

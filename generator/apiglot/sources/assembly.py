@@ -66,9 +66,9 @@ class Parts:
             self.definitions[known.name] = replace(known, kinds=tuple(sorted({*known.kinds, *definition.kinds})))
             return
         if definition.kinds:
-            message = f"{definition.name} is defined in {first} too, and differs; import one release at a time"
+            message = f"{definition.name} has a different definition in {first}; import one release at a time"
             raise SourceError(message, where=document.where, pointer=document.pointer)
-        self._notes.add("second-definition", definition.name, f"{first} defines it first", where=document.where)
+        self._notes.add("second-definition", definition.name, f"already defined in {first}", where=document.where)
 
     def add_custom_resource(self, custom: CustomResource, document: ParsedDocument) -> None:
         """Adds one version of a kind that a CRD defines."""
@@ -77,9 +77,9 @@ class Parts:
             same = replace(resource, source=first.resource.source)
             if first != custom._replace(resource=same):
                 there = self.origins[resource.definitions[0].name].where
-                message = f"{resource.gvk} is described in {there} too, and differs; import one of them"
+                message = f"{resource.gvk} has a different definition in {there}; import only one of the two"
                 raise SourceError(message, where=document.where, pointer=document.pointer)
-            self._notes.add("same-again", str(resource.gvk), "described a second time, alike", where=document.where)
+            self._notes.add("same-again", str(resource.gvk), "an identical duplicate", where=document.where)
             return
         self.add_definitions(resource.definitions, document)
         self.add_definitions((custom.list_definition,), document)
@@ -92,7 +92,7 @@ class Parts:
         if first is not found and (
             first.parameters != found.parameters or _as_kubernetes(first.operation) != _as_kubernetes(found.operation)
         ):
-            message = f"{key[1]} {key[0]} stands in another document too, and differs; import one release at a time"
+            message = f"{key[1]} {key[0]} has a different definition in another document; import one release at a time"
             raise SourceError(message, where=document.where, pointer=document.pointer)
 
 

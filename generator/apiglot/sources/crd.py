@@ -81,7 +81,9 @@ class _Reader:
         self._note_unknown_keys(names, _NAMES_KEYS, "/spec/names")
         versions = spec.get("versions")
         if not isinstance(versions, list) or not versions:
-            raise self._error("no versions; CRDs must be apiextensions.k8s.io/v1", "/spec")
+            raise self._error(
+                "versions is missing or empty; an apiextensions.k8s.io/v1 CRD needs at least one", "/spec"
+            )
         served: list[tuple[dict[str, Any], str]] = []
         unserved: list[str] = []
         for index, version in enumerate(versions):
@@ -151,16 +153,14 @@ class _Reader:
         holder = version.get("schema")
         schema = holder.get("openAPIV3Schema") if isinstance(holder, dict) else None
         if not isinstance(schema, dict) or not schema:
-            raise self._error("no schema; CRDs must be apiextensions.k8s.io/v1", pointer)
+            raise self._error("schema is missing; an apiextensions.k8s.io/v1 CRD needs one in each version", pointer)
         if not isinstance(schema.get("properties") or {}, dict):
             raise self._error("must be a mapping", f"{pointer}/schema/openAPIV3Schema/properties")
         pointer = f"{self._document.pointer}{pointer}/schema/openAPIV3Schema"
         if self._options.strict:
             check_structural(schema, self._document.where, pointer, self._options.limits)
         for path in find_untyped_fields({"type": "object"} | schema, gvk.kind):
-            self._options.notes.add(
-                "no-type", path, "the CRD does not say of which type it is", where=self._document.where
-            )
+            self._options.notes.add("no-type", path, "the CRD declares no type for it", where=self._document.where)
         place = SchemaPath(custom_resource_name(gvk), gvk.kind, Position(self._document.where, pointer))
         return self._schemas.read_named(_add_object_fields(schema, gvk), place)
 
@@ -180,7 +180,7 @@ class _Reader:
     def _priority(self, column: dict[str, Any], pointer: str) -> int:
         priority = column.get("priority") or 0
         if not isinstance(priority, int):
-            raise self._error("priority must be a whole number", f"{pointer}/additionalPrinterColumns")
+            raise self._error("priority must be an integer", f"{pointer}/additionalPrinterColumns")
         return priority
 
     def _description(self, value: dict[str, Any], key: str, pointer: str) -> str:
@@ -210,7 +210,7 @@ class _Reader:
     def _mapping(self, value: dict[str, Any], key: str, pointer: str) -> dict[str, Any]:
         found = value.get(key)
         if not isinstance(found, dict):
-            raise self._error(f"no {key}; CRDs must be apiextensions.k8s.io/v1", pointer)
+            raise self._error(f"{key} is missing or invalid; an apiextensions.k8s.io/v1 CRD requires it", pointer)
         return found
 
     def _list(self, value: dict[str, Any], key: str, pointer: str) -> list[dict[str, Any]]:
@@ -222,13 +222,13 @@ class _Reader:
     def _text(self, value: dict[str, Any], key: str, pointer: str) -> str:
         found = value.get(key)
         if not isinstance(found, str) or not found:
-            raise self._error(f"no {key}; CRDs must be apiextensions.k8s.io/v1", pointer)
+            raise self._error(f"{key} is missing or invalid; an apiextensions.k8s.io/v1 CRD requires it", pointer)
         return found
 
     def _texts(self, value: dict[str, Any], key: str, pointer: str) -> tuple[str, ...]:
         found = value.get(key) or []
         if not isinstance(found, list) or not all(isinstance(item, str) for item in found):
-            raise self._error("must be a list of texts", f"{pointer}/{key}")
+            raise self._error("must be a list of strings", f"{pointer}/{key}")
         return tuple(found)
 
 
@@ -299,7 +299,7 @@ def _walk_schemas(schema: Any, kind: str, pointer: str) -> Iterator[tuple[Any, s
             ]
 
 
-_NO_TYPE = "not structural: no type; state it, or x-kubernetes-preserve-unknown-fields: true"
+_NO_TYPE = "not structural: no type; add one, or set x-kubernetes-preserve-unknown-fields: true"
 
 
 def check_structural(schema: dict[str, Any], where: str, pointer: str, limits: Limits) -> None:
@@ -312,10 +312,8 @@ def check_structural(schema: dict[str, Any], where: str, pointer: str, limits: L
         raise SourceError("not structural: the root must have type: object", where=where, pointer=pointer)
     for value, _, at, depth in _walk_schemas(schema, "", pointer):
         if depth > limits.schema_depth:
-            message = (
-                f"schemas nested more than {limits.schema_depth} deep; flatten them{suggest_limit('schema_depth')}"
-            )
-            raise Position(where, at).shorten().error(message)
+            message = f"schemas are nested more than {limits.schema_depth} levels deep; flatten them"
+            raise Position(where, at).shorten().error(message + suggest_limit("schema_depth"))
         _check(value, where, at)
 
 
@@ -328,7 +326,7 @@ def _check(schema: Any, where: str, pointer: str) -> None:
     if "type" not in schema and not free:
         raise SourceError(_NO_TYPE, where=where, pointer=pointer)
     if schema.get("properties") and isinstance(schema.get("additionalProperties"), dict):
-        message = "not structural: properties and additionalProperties exclude each other; keep one"
+        message = "not structural: properties and additionalProperties are mutually exclusive; remove one"
         raise SourceError(message, where=where, pointer=pointer)
     for key in ("properties", "items"):
         if not isinstance(schema.get(key, {}), dict):

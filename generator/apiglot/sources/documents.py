@@ -31,10 +31,10 @@ _CRD_V1 = "apiextensions.k8s.io/v1"
 _TEMPLATE = re.compile(r"^\s*(?:- +)?(?:[\w./-]+: +)?\{\{", re.MULTILINE)
 """An action of a Helm template in the place of a key or a value."""
 _WRONG_FILE_SIGNATURES = {
-    b"version https://git-lfs.github.com/": "a pointer of Git LFS, not the file itself; fetch that: `git lfs pull`",
-    b"\x1f\x8b": "compressed; unpack it first: `gunzip`",
-    b"PK\x03\x04": "an archive; unpack it first",
-    b"<": "a web page, not a document; save the raw file",
+    b"version https://git-lfs.github.com/": "this is a Git LFS pointer; run `git lfs pull` to fetch the file",
+    b"\x1f\x8b": "the file is compressed; unpack it with `gunzip`",
+    b"PK\x03\x04": "this is a ZIP archive; unpack it first",
+    b"<": "this is a web page, not an API document; download the raw file",
 }
 """The first bytes of files that users pass by mistake, with advice."""
 
@@ -120,7 +120,7 @@ def parse_documents(document: Document, limits: Limits, notes: Notes) -> tuple[P
     for place, item in others or ([] if values else [(where, None)]):
         kind = item.get("kind") if isinstance(item, dict) else None
         what, at = (str(kind), place) if kind else (where, "")
-        notes.add("other-object", what, "no description of an API", where=at)
+        notes.add("other-object", what, "not an API description", where=at)
     return tuple(found)
 
 
@@ -133,11 +133,11 @@ def _is_patch(crd: dict[str, Any]) -> bool:
 def _explain_rejection(others: list[tuple[str, Any]], where: str) -> SourceError:
     """Return the error for a named file that contains nothing to import."""
     if not others:
-        return SourceError("empty; give an OpenAPI document or a CRD", where=where)
+        return SourceError("the file is empty; expected an OpenAPI document or a CRD", where=where)
     place, first = others[0]
     if isinstance(first, dict) and first.get("kind") == "Status" and "status" in first:
         said = first.get("message") or first.get("reason") or first["status"]
-        message = f"the answer of a server that did not give the document: {said}; ask with an account that may read it"
+        message = f"this is an error response from an API server: {said}; download the document with read access"
         return SourceError(message, where=place)
     return SourceError(
         f"{_describe_object(first)} is neither an OpenAPI document nor a CustomResourceDefinition or Crossplane XRD; "
@@ -168,7 +168,7 @@ def parse_values(
     except SourceError:
         if template := _TEMPLATE.search(text):
             line = text.count("\n", 0, template.end()) + 1
-            message = "a Helm template; render it first: `helm template CHART --include-crds`"
+            message = "this is a Helm template; render it first with `helm template CHART --include-crds`"
             raise SourceError(message, where=f"{where}:{line}") from None
         raise
 
@@ -200,11 +200,11 @@ def _parse_json(text: str, where: str) -> Any:
         problem = "the file ends too early" if cut or "Unterminated" in error.msg else error.msg
         raise SourceError(f"not JSON: {problem}; fix or complete the file", where=f"{where}:{error.lineno}") from None
     except UnicodeEncodeError:
-        raise SourceError("not JSON: half of a surrogate pair; write the whole character", where=where) from None
+        raise SourceError("not JSON: unpaired surrogate escape; write the complete character", where=where) from None
     except RecursionError:
-        raise SourceError("nested too deep; flatten the document", where=where) from None
+        raise SourceError("the document is nested too deeply; flatten it", where=where) from None
     except ValueError as error:
-        problem = str(error) if isinstance(error, _RefusedNumberError) else "a number of thousands of digits"
+        problem = str(error) if isinstance(error, _RefusedNumberError) else "a number has too many digits"
         raise SourceError(f"not JSON: {problem}; fix the file", where=where) from None
     return value
 
@@ -236,7 +236,7 @@ def _detect_format(data: Any, where: str, pointer: str) -> Format | None:
         return None
     if "swagger" in data:
         if str(data["swagger"]) != "2.0":
-            message = f"Swagger {data['swagger']}; convert the document to OpenAPI 2.0 or 3.0"
+            message = f"Swagger {data['swagger']} is not supported; convert the document to OpenAPI 2.0 or later"
             raise SourceError(message, where=where, pointer=f"{pointer}/swagger")
         return "openapi-v2"
     if "openapi" in data:
@@ -247,7 +247,9 @@ def _detect_format(data: Any, where: str, pointer: str) -> Format | None:
         return "openapi-v3"
     if data.get("kind") == "CustomResourceDefinition":
         if data.get("apiVersion", _CRD_V1) != _CRD_V1:
-            message = f"CRD of {data['apiVersion']}; CRDs must be {_CRD_V1}: `kubectl get crd NAME -o yaml` gives that"
+            message = (
+                f"{data['apiVersion']} CRDs are not supported; export it as v1 with `kubectl get crd NAME -o yaml`"
+            )
             raise SourceError(message, where=where, pointer=f"{pointer}/apiVersion")
         return "crd"
     return "xrd" if is_xrd(data) else "olm" if find_alm_examples(data) else None

@@ -64,14 +64,18 @@ def import_documents(
             found.extend(parse_documents(document, options.limits, notes))
     if not found:
         seen = "".join(f"; left out: {line}" for line in left_out_lines(notes.left_out()))
-        raise SourceError(f"nothing to import; give OpenAPI documents or CRDs{seen}")
+        raise SourceError(f"nothing to import; expected OpenAPI documents or CRDs{seen}")
     try:
         parts = _read_documents(found, files, ReadContext(notes=notes, **asdict(options)))
     except RecursionError:
-        raise SourceError("nested too deep; give the inner schemas a name", where=found[0].where) from None
+        raise SourceError(
+            "schemas are nested too deeply; move inner ones to named schemas", where=found[0].where
+        ) from None
     if not parts.definitions and not parts.operations:
         seen = "".join(f"; left out: {line}" for line in left_out_lines(notes.left_out()))
-        raise SourceError(f"neither definitions nor paths; give the whole document{seen}", where=found[0].where)
+        raise SourceError(
+            f"the document has no schemas and no paths; check that it is complete{seen}", where=found[0].where
+        )
     whole = assemble_model(parts, options.parameters)
     selectors = tuple(only)
     api = select_pages(whole, selectors)
@@ -183,10 +187,10 @@ def _count_unselected(whole: Api, api: Api) -> list[LeftOut]:
     counts = {
         "kinds": len(whole.resources) - len(api.resources),
         "common definitions": len(whole.common) - len(api.common),
-        "operations of no kind": len(whole.discovery) - len(api.discovery),
+        "operations without a kind": len(whole.discovery) - len(api.discovery),
     }
     return [
-        LeftOut(reason="not-selected", what=what, explanation="--only names other pages", count=count)
+        LeftOut(reason="not-selected", what=what, explanation="not selected by --only", count=count)
         for what, count in counts.items()
         if count
     ]

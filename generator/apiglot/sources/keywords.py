@@ -18,7 +18,7 @@ class KeywordError(ValueError):
 
 def _integer(value: Any) -> int:
     if isinstance(value, bool) or not isinstance(value, (int, float)) or value != int(value):
-        raise KeywordError("must be a whole number")
+        raise KeywordError("must be an integer")
     return int(value)
 
 
@@ -40,7 +40,7 @@ def _text(value: Any) -> str:
     if value is None:
         return ""
     if not isinstance(value, str):
-        raise KeywordError("must be text")
+        raise KeywordError("must be a string")
     return value
 
 
@@ -68,7 +68,7 @@ def read_external_docs(value: Any) -> str:
 
 def _texts(value: Any) -> tuple[str, ...]:
     if not isinstance(value, list) or not all(isinstance(item, str) for item in value):
-        raise KeywordError("must be a list of texts")
+        raise KeywordError("must be a list of strings")
     return tuple(value)
 
 
@@ -230,6 +230,6 @@ def read_kinds(value: Any) -> tuple[GroupVersionKind, ...]:
         entry = item if isinstance(item, dict) else {}
         group, version, kind = entry.get("group") or "", entry.get("version"), entry.get("kind")
         if not (isinstance(group, str) and isinstance(version, str) and isinstance(kind, str)):
-            raise KeywordError("must name group, version and kind")
+            raise KeywordError("must have a group, a version and a kind")
         found.add(GroupVersionKind(group=group, version=version, kind=kind))
     return tuple(sorted(found))

@@ -41,7 +41,7 @@ class ReadContext(ImportOptions, frozen=True, kw_only=True):
     def omit_reference(self, ref: str, name: str, at: Position, cause: str = "") -> None:
         """Note an unresolved reference, or raise a SourceError in a strict import."""
         if not self.strict:
-            self.omit("dangling-ref", ref if cause else name, cause or "named by a $ref and defined nowhere", at)
+            self.omit("dangling-ref", ref if cause else name, cause or "referenced by a $ref, but not defined", at)
         elif cause:
             raise at.error(f"$ref {ref!r}: {cause}")
         else:

@@ -50,7 +50,7 @@ class PayloadReader:
         """Return a parameter without a key, or None if its location is not supported."""
         location, name = data.get("in"), data["name"]
         if location not in _LOCATIONS:
-            explanation = "only path, query, header and cookie are parameters"
+            explanation = "only path, query, header and cookie parameters are supported"
             self._context.omit("parameter-location", f"{location} {name}", explanation, at)
             return None
         type_, facts = self._read_value(data, at, name, f"{owner}.{name}")

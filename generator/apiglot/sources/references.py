@@ -104,7 +104,7 @@ class Resolver:
                 self._report(ref, at, error)
                 return Target(None, at)
             if target.at in seen:
-                raise at.error("$ref leads round in a circle; name the thing itself")
+                raise at.error("circular $ref; point it to the definition itself")
             siblings = {key: each for key, each in value.items() if key != "$ref"}
             value, at = target.at.require_mapping(target.value) | siblings, target.at
             seen.add(at)

@@ -92,7 +92,7 @@ class Notes:
             Omission(
                 reason=reason,
                 what=PurePath(what).name if reason in ("other-file", "patch") else what,
-                explanation="another document defines it first" if reason == "second-definition" else explanation,
+                explanation="already defined in another document" if reason == "second-definition" else explanation,
             )
             for reason, what, explanation in sorted(self._by_source[source])
         )

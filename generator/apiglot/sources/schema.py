@@ -140,7 +140,7 @@ class SchemaReader:
 
     def _flatten(self, schema: Any, path: SchemaPath) -> tuple[Combined, Attributes]:
         if path.depth > (limit := self._context.limits.schema_depth):
-            message = f"schemas nested more than {limit} deep; give the inner ones a name"
+            message = f"schemas are nested more than {limit} levels deep; move inner ones to named schemas"
             raise path.at.shorten().error(message + suggest_limit("schema_depth"))
         try:
             combined = flatten_schema(
@@ -149,7 +149,9 @@ class SchemaReader:
         except ValueError as error:
             raise path.at.error(str(error)) from None
         except RecursionError:
-            raise path.at.error("combinations nested too deep; give the inner ones a name") from None
+            raise path.at.error(
+                "allOf, oneOf or anyOf is nested too deeply; move inner ones to named schemas"
+            ) from None
         for keyword in (*combined.idle, *_find_inapplicable(combined.schema)):
             self._context.omit("idle-keyword", keyword, "has no effect there", path.at)
         facts = self._read_facts(combined.schema, path)
@@ -213,7 +215,7 @@ class SchemaReader:
             case _ if keywords.RULES.match(key):
                 self._add_rule(facts, {key: value}, path)
             case _:
-                self._context.omit("vendor-extension", key, "an extension of another tool", path.at)
+                self._context.omit("vendor-extension", key, "a vendor extension", path.at)
 
     def _name_variant(self, ref: Any, path: SchemaPath) -> str:
         """Spell an entry of a discriminator mapping the same way whether or not the document is split."""
@@ -331,7 +333,7 @@ class SchemaReader:
 
     def _resolve(self, ref: Any, path: SchemaPath) -> str:
         if not isinstance(ref, str):
-            raise path.at.child("$ref").error("$ref must be text")
+            raise path.at.child("$ref").error("$ref must be a string")
         if ref.startswith("meta:"):
             return ref.removeprefix("meta:")
         if self._resolver:

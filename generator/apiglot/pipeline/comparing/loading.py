@@ -103,7 +103,7 @@ def _load_model(name: str, folder: Path, config: ConfigFile) -> Side:
 def load_git_revision(name: str, project: ProjectState) -> Side:
     """Load the model and the catalogs at a revision. Raises the same errors as `load_sides`."""
     if _NULL_COMMIT.fullmatch(name):
-        note = f"{name} is not a commit and counts as empty. To compare with a branch, name it: origin/main."
+        note = f"{name} is not a commit and is treated as empty. To compare with a branch, name it: origin/main."
         return Side(name=name, api=Api(), note=note)
     revision = GitRevision(project.root, name)
     paths = _read_paths(revision, project.config)
@@ -113,7 +113,7 @@ def load_git_revision(name: str, project: ProjectState) -> Side:
         side = _load_model(f"{name}:{paths.model}", root / paths.model, project.config)
         catalogs = read_catalogs(root, replace(project.languages.layout, folder=paths.locales))
     if not side.texts:
-        return Side(name=name, api=Api(), note=f"{name} has no model of this project yet and counts as empty")
+        return Side(name=name, api=Api(), note=f"{name} does not contain this project's model and is treated as empty")
     catalogs = migrate_catalogs(catalogs, lambda: project.visible_of(side.api).api, project.config.splits)
     # Name the revision, because the same catalog may be valid in the working tree.
     errors = tuple(CatalogError(error.message, where=f"{name}:{error.where}") for error in catalogs.errors)

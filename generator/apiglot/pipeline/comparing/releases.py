@@ -27,7 +27,7 @@ def record_release(api: Api, changes: Iterable[Change], name: str, base: str) ->
     others = tuple(each for each in api.releases if each.name != name)
     if others and others[0].changes and _differences(others[0]) <= _differences(release):
         raise ConfigError(
-            f"the release {others[0].name} holds these differences already; compare with a BASE that has them, "
+            f"these changes are already recorded as release {others[0].name}; choose a BASE that includes them, "
             "or delete that release from changes.yaml to record it under another name",
             where=base,
         )
