@@ -6,6 +6,8 @@ import pytest
 import yaml
 from apiglot.changes.change import EFFECTS, LEVELS
 from apiglot.changes.diff import find_changes
+from apiglot.model.types import Json
+from msgspec.structs import replace
 
 from tests.sources.build import api, crd, document, text, v3
 
@@ -300,3 +302,16 @@ def test_the_body_of_a_webhook_is_judged_like_a_response():
 
     assert "breaking" == worst_effect(find_changes(required, optional))
     assert "compatible" == worst_effect(find_changes(optional, required))
+
+
+def test_a_parameter_encoding_that_format_1_stored_as_raw_keywords_is_no_change():
+    new = operation_api("parameters: [{name: q, in: query, explode: false, schema: {type: array, items: STR}}]")
+    old = replace(
+        new,
+        discovery=tuple(replace(each, source="") for each in new.discovery),
+        parameters=tuple(
+            replace(each, explode=None, other_rules=(Json({"explode": False}),)) for each in new.parameters
+        ),
+    )
+
+    assert [] == list(find_changes(old, new))

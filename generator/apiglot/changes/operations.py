@@ -22,6 +22,7 @@ from apiglot.model.api import Body, Field, Operation, Parameter, Response
 from apiglot.model.types import Array, Map, Object, Scalar
 
 _PLACEHOLDER = re.compile(r"\{([^{}]*)\}")
+_ENCODING = {"style", "explode", "collectionFormat"}
 _Input = Parameter | Body | Field
 
 
@@ -81,18 +82,26 @@ def _compare_operation(base: Operation, revision: Operation, location: Location,
     if base.webhook:
         request, response = response, request
     yield from compare_access(base, revision, request, models)
-    old, new = _index_parameters(base, models.base), _index_parameters(revision, models.revision)
-    for key, parameter in (old | new).items():
-        if old.get(key) != new.get(key):
-            inner = request.extend(f"{parameter.location} {parameter.name}")
-            if key in old and key in new:
-                yield from _compare_schemas(old[key], new[key], inner, models)
-            else:
-                yield _compare_presence("parameter", old.get(key), new.get(key), inner)
+    yield from _compare_parameters(base, revision, request, models)
     if base.body != revision.body:
         yield from _compare_bodies(base.body, revision.body, request, models)
     if base.responses != revision.responses:
         yield from _compare_responses(base, revision, response, models)
+
+
+def _compare_parameters(
+    base: Operation, revision: Operation, location: Location, models: ModelPair
+) -> Iterator[Change]:
+    old, new = _index_parameters(base, models.base), _index_parameters(revision, models.revision)
+    if bool(base.source) != bool(revision.source) and location.direction:
+        old, new = ({key: _strip_serialization(each) for key, each in side.items()} for side in (old, new))
+    for key, parameter in (old | new).items():
+        if old.get(key) != new.get(key):
+            inner = location.extend(f"{parameter.location} {parameter.name}")
+            if key in old and key in new:
+                yield from _compare_schemas(old[key], new[key], inner, models)
+            else:
+                yield _compare_presence("parameter", old.get(key), new.get(key), inner)
 
 
 def _strip_to_format_1(operation: Operation) -> Operation:
@@ -100,6 +109,14 @@ def _strip_to_format_1(operation: Operation) -> Operation:
     body = operation.body and replace(operation.body, facts=None, examples=())
     responses = tuple(replace(each, facts=None, headers=(), examples=()) for each in operation.responses)
     return replace(operation, servers=(), security=(), body=body, responses=responses)
+
+
+def _strip_serialization(parameter: Parameter) -> Parameter:
+    """Remove the encoding of a parameter, which model format 1 stored as raw keywords and without its defaults."""
+    rules = (
+        each for each in parameter.other_rules if not (isinstance(each.value, dict) and _ENCODING & each.value.keys())
+    )
+    return replace(parameter, style="", explode=None, other_rules=tuple(rules))
 
 
 def _join_texts(operation: Operation) -> Operation:

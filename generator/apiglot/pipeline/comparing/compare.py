@@ -26,7 +26,7 @@ from apiglot.pipeline.samples import read_samples
 
 _OLD_IMPORT = Omission(
     reason="old-import",
-    what="servers, security, response headers, body constraints",
+    what="servers, security, parameter encodings, response headers, body constraints",
     explanation="not stored by the Apiglot release that imported this model; run `apiglot import`",
 )
 
