@@ -59,11 +59,11 @@ def label_badges(resolved: Iterable[ResolvedBadge], labels: Mapping[str, Phrase]
     )
 
 
-def explain_missing_badges(general: Iterable[ResolvedBadge], at_path: Iterable[ResolvedBadge]) -> Iterator[Phrase]:
+def explain_missing_badges(stated: Iterable[ResolvedBadge], at_path: Iterable[ResolvedBadge]) -> Iterator[Phrase]:
     """Yield a note for each statement of a shared description that does not hold at a path."""
     present = {each.name for each in at_path}
-    for badge in general:
-        if badge.name in present or badge.origin != "inferred":
+    for badge in stated:
+        if badge.name in present:
             continue
         if badge.only_in and badge.name in _ELSEWHERE:
             yield _ELSEWHERE[badge.name].filled(kind=badge.only_in)

@@ -87,7 +87,7 @@ class TypeSections:
                 badges=details.badges,
                 constraints=details.constraints,
                 default_json=details.default_json,
-                notes=tuple(explain_missing_badges(self._badges.for_field(field, owner), badges)),
+                notes=tuple(explain_missing_badges(self._badges.stated_in_description(field, owner), badges)),
             )
 
     def _find_fields(self, names: list[str], path: tuple[str, ...]) -> Iterator[tuple[Field, Definition]]:

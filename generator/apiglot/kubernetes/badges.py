@@ -117,6 +117,15 @@ class BadgeResolver:
             self._general[key] = tuple(self._generalize(field, owner))
         return self._general[key]
 
+    def stated_in_description(self, field: Field, owner: Definition) -> tuple[Badge, ...]:
+        """Return the badges of `for_field` that the field's description states, even if another source does too."""
+        stated = self._from_field(field, owner)
+        return tuple(
+            each
+            for each in self.for_field(field, owner)
+            if each.name in stated and stated[each.name].origin == "inferred"
+        )
+
     def at_path(self, resource: Resource, path: Sequence[str]) -> tuple[Badge, ...]:
         """Return the badges of the field at a path of a kind; none if there is no such field."""
         if not path:
