@@ -81,6 +81,10 @@ def test_a_version_that_is_gone_keeps_its_name(page: str):
     assert "### Greenhouse *garden.example.org/v1beta1* {" in page
 
 
+def test_a_version_that_is_gone_is_not_reported_as_matching_the_storage_version(page: str):
+    assert "no longer conflicts" not in page.partition("## 1.1 ")[0].partition("*garden.example.org/v1beta1*")[2]
+
+
 def test_the_site_and_the_tags_are_there(project: Path):
     assert ["v1.0", "v1.1", "v1.2"] == git(project, "tag").split()
     assert "" == git(project, "status", "--porcelain")

@@ -119,6 +119,18 @@ def test_what_releases_changed_on_hidden_things_is_left_out_though_they_are_gone
     assert {"g.v1.TreeSpec.nest", "g.v1.Bush"} <= set(iter_hideable_names(api))
 
 
+def test_hidden_fields_are_removed_from_the_paths_at_which_versions_differ():
+    def mismatch(paths):
+        return ReleaseChange(rule="version-mismatch-added", level="warning", page="g.v1.Tree", revision=paths)
+
+    changes = (mismatch("., .spec.age, .spec.nests[].eggs"), mismatch(".spec.nests"))
+    api = Api(resources=(TREE,), releases=(Release(name="2", changes=changes),))
+
+    found = apply_hide_rules(api, lambda name: name == "g.v1.Tree.spec.nests")
+
+    assert (mismatch("., .spec.age"),) == found.api.releases[0].changes
+
+
 def test_what_texts_say_to_developers_is_left_out_wherever_it_stands():
     note = "It grows.\n---\nTODO: water it"
     item = Facts(description=note, validations=(Validation(rule="self > 0", message=note),))

@@ -29,7 +29,7 @@ def compare_conversions(models: ModelPair) -> Iterator[Change]:
     for gvk in (each for each in versions if (each.group, each.kind) in changed_kinds):
         old, new = find_mismatches(models.base, gvk), find_mismatches(models.revision, gvk)
         location = locate_resource(revision.get(gvk) or base[gvk])
-        if old - new:
+        if old - new and gvk in revision:  # Another rule reports a version that is gone.
             yield location.compare_optional("version-mismatch", _format_mismatches(old - new), None)
         if new - old:
             variant = "data-loss" if list_lost_fields(models, gvk) else ""

@@ -42,9 +42,7 @@ def apply_hide_rules(api: Api, is_hidden: Callable[[str], bool]) -> Visible:
     resources = tuple(_filter_pages(api.resources, is_hidden, hidden))
     common = tuple(_filter_pages(api.common, is_hidden, hidden))
     releases = tuple(
-        msgspec.structs.replace(
-            release, changes=tuple(each for each in release.changes if not _is_hidden_change(each, is_hidden))
-        )
+        msgspec.structs.replace(release, changes=tuple(_filter_changes(release.changes, is_hidden)))
         for release in api.releases
     )
     if not hidden and releases == api.releases:
@@ -75,11 +73,27 @@ def _strip_details(operation: Operation) -> Operation:
     return msgspec.structs.replace(operation, description="", parameters=(), body=None, responses=(), consumes=())
 
 
-def _is_hidden_change(change: ReleaseChange, is_hidden: Callable[[str], bool]) -> bool:
-    # What is nested in a hidden type or field is hidden with it.
-    return any(
-        is_hidden(name) for full in _changed_names(change) for name in accumulate(full.split("."), "{}.{}".format)
+def _filter_changes(changes: Iterable[ReleaseChange], is_hidden: Callable[[str], bool]) -> Iterator[ReleaseChange]:
+    for change in changes:
+        if any(_is_or_is_in_hidden(name, is_hidden) for name in _changed_names(change)):
+            continue
+        if not change.rule.startswith("version-mismatch-"):
+            yield change
+            continue
+        base, revision = (_filter_paths(each, change.page, is_hidden) for each in (change.base, change.revision))
+        if base or revision:
+            yield msgspec.structs.replace(change, base=base, revision=revision)
+
+
+def _filter_paths(paths: str, root: str, is_hidden: Callable[[str], bool]) -> str:
+    """Remove hidden fields from a list such as `.spec.a, .spec.b[].c`, whose paths start at the type `root`."""
+    return ", ".join(
+        path for path in paths.split(", ") if not _is_or_is_in_hidden(root + path.replace("[]", ""), is_hidden)
     )
+
+
+def _is_or_is_in_hidden(name: str, is_hidden: Callable[[str], bool]) -> bool:
+    return any(map(is_hidden, accumulate(name.split("."), "{}.{}".format)))
 
 
 def _changed_names(change: ReleaseChange) -> Iterator[str]:
