@@ -460,8 +460,9 @@ class PageMarkdown(ReleasedHelpers):
         if operation.rbac is None:
             return line
         # The table of operations has the resource, but it omits deprecated operations.
-        verbs = self.title(operation.rbac) if operation.deprecated else operation.rbac_verbs
-        return f"{line} *{self._plain(phrases.RBAC.filled(verb=verbs))}*"
+        if operation.deprecated:
+            return f"{line} *{self.filled(phrases.RBAC, verb=self.phrase(operation.rbac))}*"
+        return f"{line} *{self._plain(phrases.RBAC.filled(verb=operation.rbac_verbs))}*"
 
     @staticmethod
     def method_attribute(operation: OperationSection) -> str:
