@@ -102,8 +102,9 @@ def test_each_module_can_be_imported(environment: Path, tmp_path: Path):
         for path in PACKAGES.rglob("*.py")
         if path.stem != "__main__"
     )
+    warnings = ("-W", "error", "-W", "ignore:The 'generator' package is deprecated")
 
-    output(environment / "python", "-W", "error", "-c", "\n".join(f"import {name}" for name in modules), cwd=tmp_path)
+    output(environment / "python", *warnings, "-c", "\n".join(f"import {name}" for name in modules), cwd=tmp_path)
 
 
 def test_the_installed_command_says_its_version(environment: Path, wheel: Path, tmp_path: Path):

@@ -53,10 +53,20 @@ def _build(root: Path, copy: Path) -> BuildReport:
     with (copy / "apiglot.yml").open("a", encoding="utf-8") as settings:
         settings.write("translations: {built_in: false}\n")  # Or a built-in translation would fill the gap.
     _forget(copy / UNTRANSLATED_IN, UNTRANSLATED)
+    for locale in LOCALES[1:]:
+        _add_group_titles(root, copy, locale)
     bundled = ProjectState(copy)
     apply_plan(pages_plan(bundled, LOCALES), copy / "docs")
     apply_plan(progress_plan(bundled), copy)
     return build_site(describe_site(bundled), strict=False)
+
+
+def _add_group_titles(root: Path, copy: Path, locale: str) -> None:
+    """Give the copy its own translations of the group titles, which the sample takes from the built-in ones."""
+    catalog = polib.pofile(str(copy / f"locales/{locale}/LC_MESSAGES/ui.po"))
+    for (_, title), translation in ProjectState(root).languages.built_in(locale).items():
+        catalog.append(polib.POEntry(msgid=title, msgstr=translation))
+    catalog.save()
 
 
 def _forget(path: Path, msgid: str) -> None:

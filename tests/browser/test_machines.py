@@ -12,6 +12,7 @@ from tests.browser.page_types import PAGE_TYPES, PRINT, RESOURCE
 
 LISTED = re.compile(r"^- \[[^\]]+\]\(([^)]+\.md)\)", re.MULTILINE)
 NOISE = re.compile(r"(?<!`)\{ ?[.#][^}]*\}|--8<--|^\s*(?:\?\?\?|!!!|:   )|lang=en", re.MULTILINE)
+CODE = re.compile(r"^```.*?^```|`[^`\n]*`", re.MULTILINE | re.DOTALL)
 
 
 @pytest.fixture
@@ -33,7 +34,12 @@ def test_page_leads_to_its_markdown(opened: Opener, page: str):
 @pytest.mark.parametrize("locale", LOCALES)
 def test_list_names_the_markdown_of_every_page(site_folder: Path, locale: str):
     listed = LISTED.findall((site_folder / locale / "llms.txt").read_text(encoding="utf-8"))
-    copies = {path.relative_to(site_folder / locale).as_posix() for path in (site_folder / locale).rglob("index.md")}
+    copies = {
+        path.relative_to(site_folder / locale).as_posix()
+        for path in (site_folder / locale).rglob("index.md")
+        # A renamed page leaves a redirect and a copy at its old URL.
+        if "<article" in path.with_suffix(".html").read_text(encoding="utf-8")
+    }
 
     # How much is translated is a matter of those who translate.
     assert copies - {"coverage/index.md"} == set(listed)
@@ -53,7 +59,7 @@ def test_markdown_is_plain(site_folder: Path, locale: str):
     noisy = {
         path.relative_to(site_folder).as_posix(): found
         for path in (site_folder / locale / "reference").rglob("index.md")
-        if (found := NOISE.findall(re.sub(r"`[^`\n]*`", "", path.read_text(encoding="utf-8"))))
+        if (found := NOISE.findall(CODE.sub("", path.read_text(encoding="utf-8"))))
     }
 
     assert {} == noisy
@@ -62,10 +68,10 @@ def test_markdown_is_plain(site_folder: Path, locale: str):
 def test_markdown_holds_shared_texts_and_the_links_of_the_page(opened: Opener, site_folder: Path):
     text = (site_folder / "en" / RESOURCE / "index.md").read_text(encoding="utf-8")
     shown = opened().open(f"en/{RESOURCE}")
-    # Places in the tree of fields are places of the page alone.
-    links = shown.locator("article > :not(.page-links) a:not(.headerlink, [href^='#path='])").evaluate_all(
-        "links => links.map(link => link.getAttribute('href'))"
-    )
+    # The copy has no field tree and no navigation.
+    links = shown.locator(
+        "article > :not(.page-links, .shortcuts) a:not(.headerlink, [href^='#path='], .fields-legend a)"
+    ).evaluate_all("links => links.map(link => link.getAttribute('href'))")
 
     assert "The maximum number of items that a list call returns." in text
     assert [] == [href for href in links if f"({href})" not in text and f"<{href}>" not in text]

@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 from apiglot.cli import main
 from click.testing import CliRunner
+from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
 from tests.browser.conftest import Opener
@@ -98,7 +99,7 @@ def test_old_version_names_the_newest_one_as_canonical(opened: Opener, locale: s
 def test_notice_of_an_old_version_stands_first_and_leads_to_the_newest_one(opened: Opener):
     tab = opened(viewport={"width": 1280, "height": 900})
     shown = tab.open(f"uk/{OLD}")
-    notice = shown.locator("h1 + .admonition.note")
+    notice = shown.locator("h1 + .shortcuts + .admonition.note")
 
     assert "Це не основна версія цього виду." == notice.locator(".admonition-title").inner_text()
     notice.get_by_role("link").click()
@@ -107,7 +108,7 @@ def test_notice_of_an_old_version_stands_first_and_leads_to_the_newest_one(opene
 
 
 def test_notice_of_a_deprecated_version_says_what_the_server_says(opened: Opener):
-    notice = opened().open(f"en/{DEPRECATED}").locator("h1 + .admonition.warning")
+    notice = opened().open(f"en/{DEPRECATED}").locator("h1 + .shortcuts + .admonition.warning")
 
     assert "This version is deprecated." == notice.locator(".admonition-title").inner_text()
     assert "example.org/v1beta1 Widget is deprecated; use v1" in notice.inner_text()
@@ -149,4 +150,5 @@ def test_change_leads_to_the_field_that_is_new(opened: Opener):
     shown.locator("article").get_by_role("link", name="TreeSpec.age").click()
 
     assert f"en/{NEWEST}#TreeSpec-age" == tab.path
-    assert "2.0" in shown.locator("[id='TreeSpec-age']").inner_text()
+    expect(shown.locator("[id='TreeSpec-age']")).to_be_in_viewport()
+    expect(shown.locator("[id='TreeSpec-age']")).to_contain_text("2.0", use_inner_text=True)

@@ -94,13 +94,14 @@ def pseudo_project(root: Path, tmp_path_factory: pytest.TempPathFactory) -> Path
 
 @pytest.fixture(scope="module")
 def names(pseudo_project: Path) -> frozenset[str]:
-    """What is called the same in every language: kinds, types, groups."""
+    """Names that are the same in every language: the API, its kinds, types and groups."""
     project = ProjectState(pseudo_project)
     groups = (page.title for page in project.outline.pages if isinstance(page, GroupPage))
     return frozenset(WORD.findall(" ".join((*_names(project.api), *groups))))
 
 
 def _names(api: Api) -> Iterator[str]:
+    yield "Kubernetes"
     for resource in api.resources:
         yield from (resource.kind, resource.group, *known_kind(resource).columns)
     yield from (definition.short_name for definition in api.definitions())

@@ -51,7 +51,8 @@ def test_a_field_is_explained_in_the_language_of_the_schemas(server: tuple[str, 
     shown = editor.hover("class.yaml", 4, 3)
 
     assert locale == lang
-    assert f"`string` · {translations.ui('required', 'field')}\n\n{said}\n" in shown
+    required, immutable = (translations.ui(badge, "field") for badge in ("required", "immutable"))
+    assert f"`string` · {required} · {immutable}\n\n{said}\n" in shown
     page, _, anchor = LINK.findall(shown)[-1].removeprefix("https://example.org/").partition("#")
     assert f'id="{anchor}"' in (built / page / "index.html").read_text(encoding="utf-8")
 

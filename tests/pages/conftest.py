@@ -22,7 +22,7 @@ class Release(NamedTuple):
 
     raw: RawDocument
     api: Api
-    build_outline: Outline
+    outline: Outline
     english: dict[str, str]
     """Path -> Markdown."""
 

@@ -136,7 +136,7 @@ def places(pages: Iterable[str]) -> dict[str, str]:
         anchor = ""
         for line in page.splitlines():
             match = _ANCHOR.search(line)
-            anchor = match[1] if match else anchor
+            anchor = match[1] if match and not line.startswith("# ") else anchor
             found[anchor].append(line)
     return {anchor: "\n".join(lines) for anchor, lines in found.items()}
 

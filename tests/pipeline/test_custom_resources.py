@@ -100,8 +100,8 @@ def _split(text: str, whole: str) -> bool:
 def _pages(version: Version, reference: Path) -> list[str]:
     """The page of a version, and those of its types that stand alone."""
     folder = reference / "docs" / "en" / "reference" / version.group.partition(".")[0]
-    title = f"# {version.kind} *{version.name}*\n"
-    (page,) = (path for path in folder.rglob("*.md") if title in path.read_text(encoding="utf-8"))
+    title = re.compile(rf"^# {version.kind} \*{version.name}\*", re.MULTILINE)
+    (page,) = (path for path in folder.rglob("*.md") if title.search(path.read_text(encoding="utf-8")))
     # The page of a kind that is spread over several is the index of their folder.
     parts = sorted((page.parent if page.stem == "index" else page.with_suffix("")).rglob("*.md"))
     return [path.read_text(encoding="utf-8") for path in dict.fromkeys((page, *parts))]

@@ -27,6 +27,8 @@ ATTRIBUTES = frozenset(
     data-md-toggle data-title defer dir for height hidden href hreflang http-equiv id integrity lang maxlength name
     open placeholder rel role scope spellcheck src start style tabindex target title type value viewbox width xmlns
     required checked data-md-type data-locale data-nearest data-path aria-level
+    data-copied data-type-label data-failed data-method data-more data-example data-manifest data-path-badges
+    data-path-notes data-value
     """.split(),  # noqa: SIM905 - a hundred quotes would hide the words
 )
 

@@ -64,7 +64,8 @@ def test_anchors_stand_once(read: dict[str, PageReader]):
 
 def test_no_link_inside_a_page_is_broken(read: dict[str, PageReader]):
     broken = {
-        name: [link for link in page.links if link[:1] == "#" and link[1:] not in page.ids]
+        # The field tree resolves `#path=` links; tests/browser/test_example.py follows them.
+        name: [link for link in page.links if link[:1] == "#" and link[1:] not in page.ids and link[:6] != "#path="]
         for name, page in read.items()
     }
 
