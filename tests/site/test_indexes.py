@@ -24,11 +24,14 @@ from apiglot.document.nodes import (
     ReferencePage,
     SplitPage,
 )
+from apiglot.indexes.field_tree import build_field_tree
 from apiglot.indexes.navigation import build_navigation
 from apiglot.pipeline.building import index_project
+from apiglot.pipeline.documents import build_document
 from apiglot.pipeline.previewing import Regeneration
 from apiglot.site.worker import build_locale
 from click.testing import CliRunner
+from msgspec.structs import replace
 
 from tests.site.conversion import inside
 from tests.site.projects import write_files
@@ -46,6 +49,8 @@ SPEC = {
             "description": "With `a < b`. Defaults to Now.",
             "enum": ["Now", "Later"],
         },
+        "count": {"type": "integer", "default": 3},
+        "motto": {"type": "string", "default": "A default that is too long to stand beside a name"},
         "a/<b>": {"type": "string"},
         "nests": {"type": "array", "items": NEST},
         "byName": {"type": "object", "additionalProperties": NEST},
@@ -137,6 +142,24 @@ def test_tree_starts_with_the_kind_and_its_spec(index):
     assert "<strong>required</strong>" in rows["spec.nests"].term
     assert ">default <code>Now</code></em>" in rows["spec.mode"].term
     assert "<code>a/&lt;b&gt;</code>" in rows["spec.a/<b>"].term
+
+
+def test_tree_shows_a_short_schema_default_as_a_badge(index):
+    terms = {row.path: row.term for row in index.tree.rows}
+
+    assert ">default <code>3</code></em>" in terms["spec.count"]
+    assert "default" not in terms["spec.motto"]
+
+
+def test_a_skeleton_beside_the_tree_names_its_kind(original):
+    document = build_document(Project.load(original), "en")
+    page = document.page(PAGE)
+
+    tree = build_field_tree(replace(page, example=replace(page.example, manifest="")), document.locale)
+
+    text = lxml.html.fromstring(f"<pre>{tree.example.html}</pre>").text_content()
+    assert ["apiVersion", "kind", "metadata", "spec"] == list(yaml.safe_load(text))
+    assert text.startswith("apiVersion: zeta.example.com/v1\nkind: Goose\n")
 
 
 def test_untranslated_row_names_its_language_and_index_pages_have_no_rows(original):

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterable, Iterator, Mapping
 
 from apiglot.document import phrases
 from apiglot.document.constraints import format_default, format_value
 from apiglot.document.nodes import Badge, LegendRow, Phrase
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
+from apiglot.model.types import Json
 
 FIELD_LABELS = {
     "default": phrases.DEFAULT_IN_TEXT,
@@ -25,6 +27,7 @@ VERSION_LABELS = FIELD_LABELS | {"deprecated": phrases.DEPRECATED_VERSION}
 _IN_KIND = {"default": phrases.DEFAULT_IN, "immutable": phrases.IMMUTABLE_IN, "read-only": phrases.READ_ONLY_IN}
 _OUTSIDE_TEMPLATES = {"immutable": phrases.IMMUTABLE_OUTSIDE, "read-only": phrases.READ_ONLY_OUTSIDE}
 _ELSEWHERE = {"default": phrases.DEFAULT_ELSEWHERE, "immutable": phrases.UPDATES_ELSEWHERE}
+_MAX_DEFAULT_LENGTH = 32
 _WARNINGS = frozenset({"deprecated", "alpha", "beta"})
 _GATES = {"alpha": phrases.FEATURE_GATE_ALPHA, "beta": phrases.FEATURE_GATE_BETA}
 
@@ -57,6 +60,14 @@ def label_badges(resolved: Iterable[ResolvedBadge], labels: Mapping[str, Phrase]
         for each in resolved
         if each.name != "feature-gate" and not is_schema_default(each)
     )
+
+
+def add_short_default(badges: tuple[Badge, ...], default_json: str) -> tuple[Badge, ...]:
+    """Add a badge for a schema's default if it is short, for views that do not show the constraints."""
+    if not 0 < len(default_json) <= _MAX_DEFAULT_LENGTH or any(badge.id == "default" for badge in badges):
+        return badges
+    label = FIELD_LABELS["default"].filled(value=format_default(Json(json.loads(default_json))))
+    return (Badge(id="default", label=label), *badges)
 
 
 def explain_missing_badges(stated: Iterable[ResolvedBadge], at_path: Iterable[ResolvedBadge]) -> Iterator[Phrase]:

@@ -443,11 +443,6 @@ class ResourcePage(Page, frozen=True, kw_only=True):
     path_facts: tuple[PathFacts, ...] = ()
 
     @property
-    def path_badges(self) -> tuple[tuple[tuple[str, ...], tuple[Badge, ...]], ...]:
-        """The badges of `path_facts`, by path."""
-        return tuple((each.path, each.badges) for each in self.path_facts)
-
-    @property
     def has_notice(self) -> bool:
         """Whether the page has a notice."""
         return bool(self.notices)

@@ -13,13 +13,16 @@ from html import escape
 from msgspec.structs import replace
 
 from apiglot.document import phrases
+from apiglot.document.badges import add_short_default
 from apiglot.document.localize import Locale
-from apiglot.document.nodes import Badge, Entry, Example, Link, Page, Phrase, ResourcePage
+from apiglot.document.nodes import Badge, Details, Entry, Example, Link, Page, PathFacts, Phrase, ResourcePage
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import first_sentence
 from apiglot.indexes.example import link_example
 from apiglot.indexes.records import FieldRow, FieldTree, TreeExample, TreeRow
 from apiglot.indexes.urls import relative_url
+from apiglot.model.types import GroupVersionKind
+from apiglot.model.yaml_writer import format_scalar
 from apiglot.text.inline import plain_text
 
 _EXPANDED_FIELD = "spec"
@@ -34,7 +37,7 @@ _FIRST_MARKER = 0xE000
 def build_field_rows(page: Page, locale: Locale) -> dict[str, list[FieldRow]]:
     """Return the rows for the fields of each type on a page, by the anchor of the type."""
     return {
-        section.anchor: [_build_row(field, field.details.badges, page, locale) for field in section.fields]
+        section.anchor: [_build_row(field, _list_badges(field.details), page, locale) for field in section.fields]
         for section in getattr(page, "sections", ())
         if section.fields
     }
@@ -44,11 +47,11 @@ def build_field_tree(page: Page, locale: Locale) -> FieldTree | None:
     """Return the tree of a kind, with `spec` expanded; None for other pages and for a kind without fields."""
     if not isinstance(page, ResourcePage) or not page.sections[0].fields:
         return None
-    path_badges = {".".join(path): badges for path, badges in page.path_badges}
+    path_badges = {".".join(each.path): _list_badges(each) for each in page.path_facts}
     rows = []
     for path, field, is_open in _iter_visible_fields(page):
         dotted = ".".join(path)
-        _, term, summary, lang = _build_row(field, path_badges.get(dotted, field.details.badges), page, locale)
+        _, term, summary, lang = _build_row(field, path_badges.get(dotted, _list_badges(field.details)), page, locale)
         rows.append(TreeRow(path=dotted, level=len(path), term=term, says=summary, lang=lang, is_open=is_open))
     return FieldTree(
         anchor=page.sections[0].anchor,
@@ -58,15 +61,20 @@ def build_field_tree(page: Page, locale: Locale) -> FieldTree | None:
             ".".join(each.path): " ".join(map(locale.phrase, each.notes)) for each in page.path_facts if each.notes
         },
         kind=page.title,
-        example=_build_example(page.example, locale) if page.example else None,
+        example=_build_example(page.example, page.gvk, locale) if page.example else None,
     )
 
 
-def _build_example(example: Example, locale: Locale) -> TreeExample:
+def _list_badges(facts: Details | PathFacts) -> tuple[Badge, ...]:
+    return add_short_default(facts.badges, facts.default_json)
+
+
+def _build_example(example: Example, gvk: GroupVersionKind, locale: Locale) -> TreeExample:
+    header = f"apiVersion: {format_scalar(gvk.api_version)}\nkind: {format_scalar(gvk.kind)}\nmetadata:  # ObjectMeta\n"
     return TreeExample(
         anchor=example.anchor,
         title=locale.phrase(example.title),
-        html=link_example(example.manifest or example.skeleton),
+        html=link_example(example.manifest or header + example.skeleton),
         note=" ".join(map(locale.phrase, example.notes)),
         is_manifest=bool(example.manifest),
     )
