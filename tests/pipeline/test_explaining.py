@@ -7,6 +7,7 @@ import shutil
 from pathlib import Path
 
 import pytest
+from apiglot import Project
 from apiglot.cli import main
 from apiglot.config import load_config
 from apiglot.pipeline.explaining import reference, terminal_locale
@@ -86,6 +87,15 @@ def test_without_a_name_the_kinds_are_listed():
     assert ["storageclasses", "StorageClass", "storage.k8s.io/v1", "sc"] in map(
         str.split, explained().stdout.splitlines()
     )
+
+
+def test_an_inline_type_does_not_repeat_the_path(tmp_path: Path):
+    (tmp_path / "apiglot.yml").touch()
+    Project.load(tmp_path).import_sources(ROOT / "tests/specs/greenhouse.yaml")
+
+    shown = explained("greenhouse.spec.climate", "--project", str(tmp_path)).stdout
+
+    assert shown.startswith("Greenhouse.spec.climate  object")
 
 
 def test_json_has_the_fields_below():

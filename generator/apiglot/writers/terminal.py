@@ -6,6 +6,8 @@ import re
 import unicodedata
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from apiglot.changes.report_text import Line, Styled
 from apiglot.document import phrases
 from apiglot.document.briefs import Brief
@@ -40,7 +42,10 @@ def format_kinds(reference: Reference) -> Iterator[Line]:
 
 def format_answer(reference: Reference, answer: Answer, *, width: int = 80, recursive: bool = False) -> Iterator[Line]:
     """Yield an answer wrapped to `width` columns. `recursive` lists nested fields too, without descriptions."""
-    yield (Styled(answer_title(answer), "heading"), *_type_and_badges(answer.brief))
+    title = answer_title(answer)
+    # An inline type is named after its path, which would then appear twice.
+    brief = replace(answer.brief, type=answer.brief.type.replace(title, "object")) if "." in title else answer.brief
+    yield (Styled(title, "heading"), *_type_and_badges(brief))
     if answer.kind:
         others = f" ({', '.join(answer.versions)})" if answer.versions else ""
         yield (Styled(answer.kind.api_version), Styled(others, "faint"))
