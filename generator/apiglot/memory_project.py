@@ -97,7 +97,8 @@ class MemoryProject(Project):
     def _scaffold_locales(self) -> None:
         from apiglot.site.scaffold import NewProject, project_files  # noqa: PLC0415 - exports do not need a site
 
-        files = project_files(NewProject(locales=self.config.locale_codes, title=self.config.title))
+        title = self.config.title if "title" in self._settings else self.imported.title
+        files = project_files(NewProject(locales=self.config.locale_codes, title=title))
         missing = (File(path=path, content=text.encode()) for path, text in files if not (self.root / path).exists())
         apply_plan(Plan(added=tuple(missing)), self.root)
 

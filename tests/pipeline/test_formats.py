@@ -228,7 +228,7 @@ def test_harvest_gives_every_translation_back(root: Path, tmp_path: Path, apiglo
     [
         (("--format", "hugo"), "--format and --output must be used together"),
         (("--output", "x"), "--format and --output"),
-        (("--format", "hugo", "--output", "x"), "each language needs its own folder; write --output 'x/{locale}'"),
+        (("--format", "hugo", "--output", "x"), "each language needs its own folder; use --output 'x/{locale}'"),
     ],
 )
 def test_half_a_wish_is_wrong_usage(root: Path, apiglot: Apiglot, words: tuple[str, ...], said: str):

@@ -241,7 +241,7 @@ def test_words_of_a_locale_that_is_taken_out_leave_the_list_of_english_texts(imp
     result = apiglot("--project", imported, "check", "--only", "links")
 
     assert 1 == result.exit_code
-    assert "mkdocs.de.yml: is for a locale that apiglot.yml does not have" in result.stdout
+    assert "mkdocs.de.yml: is for a locale that apiglot.yml does not list" in result.stdout
     assert "mkdocs.yml: its `alternate` has /de/, but apiglot.yml does not" in result.stdout
 
 

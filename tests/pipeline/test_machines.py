@@ -62,7 +62,7 @@ def test_a_checkout_with_windows_line_ends_is_what_was_committed(repository: Pat
     result = apiglot("check", "--project", clone)
 
     assert 0 == result.exit_code
-    assert "line ends are CRLF" in result.stdout
+    assert "line endings are CRLF" in result.stdout
     assert "0 added, 0 changed, 0 removed" in apiglot("generate", "--project", clone).stderr
 
 

@@ -76,7 +76,7 @@ def test_a_rule_that_hides_nothing_is_an_error_and_named_by_generate(
     assert f"hide: {name}.speck matches nothing in the model" in generated.stderr
     assert 1 == checked.exit_code
     assert "error hide-unused (1)" in checked.stdout
-    assert f"apiglot.yml: hide: {name}.speck fits nothing" in checked.stdout
+    assert f"apiglot.yml: hide: {name}.speck matches nothing" in checked.stdout
 
 
 def test_a_group_or_link_that_the_model_does_not_have_is_a_warning(

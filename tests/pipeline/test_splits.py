@@ -107,7 +107,7 @@ def test_a_split_of_nothing_is_found(harbour: Path, apiglot: Apiglot):
     result = apiglot("--project", harbour, "check", "--only", "catalogs")
 
     assert 1 == result.exit_code
-    assert "/rope:9 has no text" in result.stdout
+    assert "/rope:9 has no description" in result.stdout
 
 
 @pytest.mark.parametrize(

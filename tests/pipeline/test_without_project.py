@@ -31,6 +31,19 @@ def test_build_writes_only_the_site(folder, apiglot):
     assert "https://example.org/x/uk/reference/light/lantern-v1/" in (folder / "out/sitemap.xml").read_text()
 
 
+@pytest.mark.slow
+def test_an_english_rest_site_has_the_title_of_its_api_and_no_language_switcher(folder, apiglot):
+    paths = "{/pots: {get: {responses: {'200': {description: OK}}}}}"
+    (folder / "tea.yaml").write_text(f"openapi: 3.0.0\ninfo: {{title: Tea shop, version: '1'}}\npaths: {paths}")
+
+    assert 0 == apiglot("build", "tea.yaml", "--strict").exit_code
+
+    home, index = ((folder / "site/en" / page / "index.html").read_text("utf-8") for page in (".", "reference"))
+    assert "Tea shop</title>" in home
+    assert "md-select" not in home
+    assert "their kinds" not in home + index
+
+
 def test_generate_writes_only_the_export(folder, apiglot):
     assert 0 == apiglot("generate", "api.json", "--format", "markdown", "--output", "docs/api").exit_code
 

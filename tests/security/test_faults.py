@@ -265,7 +265,7 @@ def test_second_run_is_told_that_another_one_writes(project: Path, step: str, mo
         result = run(*_words(project, step))
 
     assert 3 == result.exit_code
-    assert "another run" in result.stderr
+    assert "another Apiglot process" in result.stderr
     assert before == contents(project)
 
 
@@ -279,7 +279,7 @@ def test_two_runs_at_once_leave_what_one_would(project: Path, versions: tuple[di
 
     assert 0 in codes
     assert set(codes) <= {0, 3}
-    assert all("another run" in each for each, process in zip(said, processes, strict=True) if process.returncode)
+    assert all("another Apiglot process" in each for each, process in zip(said, processes, strict=True) if process.returncode)
     assert [] == torn(project, before, after)
 
 

@@ -33,8 +33,8 @@ def test_home_page_is_in_the_language_of_the_locale():
     files = dict(project_files(NewProject(locales=("en", "uk", "ko"))))
 
     assert "groups: true" in files["docs/en/index.md"]
-    assert "All API groups and their kinds." in files["docs/en/index.md"]
-    assert "Усі групи API" in files["docs/uk/index.md"]
+    assert "The resources, fields and operations of this API." in files["docs/en/index.md"]
+    assert "Ресурси, поля й операції" in files["docs/uk/index.md"]
 
 
 @pytest.mark.parametrize(

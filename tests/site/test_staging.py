@@ -49,7 +49,7 @@ def test_staging_folder_is_gone_after_an_error(tmp_path: Path):
 def test_folder_that_no_build_wrote_is_not_replaced(tmp_path: Path, name: str):
     write_files(tmp_path / "site", {name: ""})
 
-    with pytest.raises(OutputError, match="no build wrote"), staging(tmp_path, tmp_path / "site"):
+    with pytest.raises(OutputError, match="not from a previous build"), staging(tmp_path, tmp_path / "site"):
         pass
 
 

@@ -31,7 +31,7 @@ from apiglot.output import format_count, sanitize_line
     is_flag=True,
     help="On any warning, keep the previous site and exit with 1. Translations are checked by `apiglot check`.",
 )
-@click.option("--title", default="", help="With SOURCE: the title of the site.")
+@click.option("--title", default="", help="With SOURCE: the title of the site. Default: the API's own.")
 @click.option("--site-url", default="", metavar="URL", help="The public URL. Default: site_url in mkdocs.yml.")
 @click.pass_obj
 def build(

@@ -20,7 +20,7 @@ from apiglot.cli.context import Run
     "--port", type=click.IntRange(0, 65535), default=8000, show_default=True, help="The port; 0 selects a free one."
 )
 @click.option("--host", default="127.0.0.1", show_default=True, help="The address to listen on.")
-@click.option("--title", default="", help="With SOURCE: the title of the site.")
+@click.option("--title", default="", help="With SOURCE: the title of the site. Default: the API's own.")
 @click.pass_obj
 def serve(run: Run, sources: tuple[str, ...], locales: tuple[str, ...], port: int, host: str, title: str) -> None:
     """Preview the site with live reload.
