@@ -12,6 +12,8 @@ from collections.abc import Callable, Iterable
 from functools import lru_cache
 from itertools import groupby
 
+from msgspec.structs import replace
+
 from apiglot.compat.template_helpers import ReleasedHelpers
 from apiglot.document import phrases
 from apiglot.document.localize import Document
@@ -370,9 +372,11 @@ class PageMarkdown(ReleasedHelpers):
         """Format a type as code, linked to its section."""
         pieces: list[str] = []
         # Adjacent code spans would merge their backticks, so parts without a link share one span.
-        for href, parts in groupby(type_text.parts if type_text else (), self.href):
+        for _, group in groupby(type_text.parts if type_text else (), self.href):
+            parts = list(group)
             text = "".join(part.text for part in parts)
-            pieces += (" " * text.startswith(" "), markdown.code_span(text, href), " " * text.endswith(" "))
+            linked = self.link(replace(parts[0], text=text.strip()))
+            pieces += (" " * text.startswith(" "), linked, " " * text.endswith(" "))
         return "".join(pieces)
 
     def partial(self, name: str) -> str:
