@@ -116,6 +116,10 @@ class Language {
     for (const [, local, , ...forms] of terms) {
       if (/^\S+$/.test(local) && forms.length) this.#decline(plain(local).toLowerCase(), forms, stems);
     }
+    // The plural of a noun such as журнал looks like a past tense, which would lose its stem.
+    for (const word of this.words) {
+      if (word.endsWith("л") && !this.forms.has(`${word}и`)) this.forms.set(`${word}и`, this.stem(word));
+    }
     for (const [en, local] of terms) {
       const names = wordsOf(en).map(({ word }) => word);
       const words = wordsOf(local).map(({ word }) => word);
