@@ -67,7 +67,7 @@ def test_serve_follows_a_source_that_an_editor_replaces(folder):
     ("words", "status", "message"),
     [
         (("build",), 3, "name a SOURCE"),
-        (("build", "gone"), 3, "gone: there is no such file"),
+        (("build", "gone"), 3, "gone: no such file"),
         (("build", ""), 2, "SOURCE is empty"),
         (("build", "api.json", "--locale", "ua"), 2, "did you mean uk"),
         (("build", "api.json", "--project", "."), 2, "not both"),

@@ -279,7 +279,9 @@ def test_two_runs_at_once_leave_what_one_would(project: Path, versions: tuple[di
 
     assert 0 in codes
     assert set(codes) <= {0, 3}
-    assert all("another Apiglot process" in each for each, process in zip(said, processes, strict=True) if process.returncode)
+    assert all(
+        "another Apiglot process" in each for each, process in zip(said, processes, strict=True) if process.returncode
+    )
     assert [] == torn(project, before, after)
 
 
