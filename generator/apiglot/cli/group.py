@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import atexit
 import contextlib
 import gc
 import os
@@ -19,7 +20,7 @@ from apiglot.file_plan import convert_os_error
 from apiglot.output import sanitize_line
 
 _GC_THRESHOLD = 200_000
-"""How many new objects make it worth to look for some that nobody needs any more."""
+"""The number of allocations between garbage collections."""
 
 
 class Commands(click.Group):
@@ -32,8 +33,9 @@ class Commands(click.Group):
 
     def invoke(self, ctx: click.Context) -> object:
         """Run the command and map its errors to exit codes."""
-        # Most of what a run makes is there until it ends: to look for garbage often takes a tenth of the time.
+        # Most objects live until the process exits, so collections find little, and the one at exit is pointless.
         gc.set_threshold(_GC_THRESHOLD)
+        atexit.register(gc.freeze)
         try:
             with _exit_on_broken_pipe():
                 return super().invoke(ctx)
@@ -41,11 +43,11 @@ class Commands(click.Group):
             click.echo(f"apiglot: {sanitize_line(str(error))}", err=True)
             ctx.exit(FAILED)
         except OSError as error:
-            # A file that went away, or became unreadable, while the run was at it.
+            # A file was deleted or became unreadable during the run.
             click.echo(f"apiglot: {sanitize_line(str(convert_os_error(error, Path.cwd())))}", err=True)
             ctx.exit(FAILED)
         except KeyboardInterrupt:
-            # Click would make it 1, which means findings here.
+            # Click would exit with 1, which here means that there are findings.
             ctx.exit(INTERRUPTED)
 
     def make_context(self, *args: Any, **extra: Any) -> click.Context:

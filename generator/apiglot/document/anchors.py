@@ -7,9 +7,9 @@ from functools import lru_cache
 from itertools import chain, count
 
 # An underscore at the edge of a word can start or end emphasis, even in an attribute list.
-_EDGE = r"(?<![A-Za-z0-9])_|_(?![A-Za-z0-9])"
-_UNSAFE_ID = re.compile(rf"[^A-Za-z0-9_.$-]|{_EDGE}")
-_UNSAFE_WORD = re.compile(rf"[^A-Za-z0-9_.$~-]|{_EDGE}")
+_UNLESS_INSIDE_WORD = r"(?!(?<=[A-Za-z0-9]_)[A-Za-z0-9])"
+_UNSAFE_ID = re.compile(rf"[^A-Za-z0-9.$-]{_UNLESS_INSIDE_WORD}")
+_UNSAFE_WORD = re.compile(rf"[^A-Za-z0-9.$~-]{_UNLESS_INSIDE_WORD}")
 
 
 def anchor_id(name: str) -> str:

@@ -26,6 +26,7 @@ from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.order import group_by_branch, is_list
 from apiglot.model.types import Array, Map, Object, Scalar, Type, iter_references
 
+_STRING = Scalar("string")
 _SHAPES: dict[type[Type], Shape] = {Array: "list", Map: "map"}
 
 Contexts = Mapping[tuple[str, str], Mapping[str, str]]
@@ -117,7 +118,7 @@ class TypeSections:
 
     def _build_entry(self, field: Field, owner: Definition, anchor: str) -> Entry:
         details = self._field_details(field, owner, self._badges.for_field(field, owner))
-        fixed = fixed_values(owner).get(field.name, "") if field.type == Scalar("string") else ""
+        fixed = fixed_values(owner).get(field.name, "") if field.type == _STRING else ""
         return Entry(
             anchor=anchor,
             name=field.name,

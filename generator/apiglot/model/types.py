@@ -210,16 +210,15 @@ def _parse_name(text: str, start: int) -> tuple[Type, int]:
 
 def iter_references(type_: Type) -> Iterator[str]:
     """Yield the full names of the definitions that a type references directly."""
-    match type_:
-        case Ref(name):
-            yield name
-        case Array(inner) | Map(inner):
-            yield from iter_references(inner)
-        case OneOf(options):
-            for option in options:
-                yield from iter_references(option)
-        case _:
-            return
+    if isinstance(type_, Ref):
+        yield type_.name
+    elif isinstance(type_, Array):
+        yield from iter_references(type_.items)
+    elif isinstance(type_, Map):
+        yield from iter_references(type_.values)
+    elif isinstance(type_, OneOf):
+        for option in type_.options:
+            yield from iter_references(option)
 
 
 class Json:

@@ -21,5 +21,6 @@ def configure_environment(env: jinja2.Environment, translations: Translations) -
     env.globals["_"] = env.globals["gettext"] = escaping(translations.ui)
     env.globals["ngettext"] = escaping(translations.ui_plural)
     env.trim_blocks = env.lstrip_blocks = True
+    env.optimized = False  # Folding constants takes longer than it saves.
     # Each page embeds the theme's strings as JSON, where an escaped Cyrillic letter would take six bytes.
     env.policies["json.dumps_kwargs"] = {"ensure_ascii": False, "sort_keys": True}

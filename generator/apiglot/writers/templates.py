@@ -44,6 +44,7 @@ def create_environment(folders: tuple[Path, ...], translations: Translations) ->
         lstrip_blocks=True,
         keep_trailing_newline=False,
         auto_reload=False,
+        optimized=False,  # Folding constants takes longer than it saves.
         bytecode_cache=COMPILED,
     )
     jinja.policies["ext.i18n.trimmed"] = True
