@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import MaskedText, Pair, mask_english, split_english_words
-from apiglot.i18n.checks.vocabulary import BOOLEANS, EMPHASIS, NEGATIONS, OPPOSITES, WORDS, MeaningWords
+from apiglot.i18n.checks.vocabulary import BOOLEANS, EMPHASIS, EMPTY, NEGATIONS, OPPOSITES, WORDS, MeaningWords
 
 _EMPHASIZED = frozenset({"MUST", "NOT", "NEVER", "SHALL", "SHOULD", "MAY", "ONLY", "CANNOT", "ALWAYS", "REQUIRED"})
 _EMPHASIZED_BY_LANGUAGE = {"ko": frozenset({"MUST", "NEVER", "SHALL", "REQUIRED"})}
@@ -72,7 +72,9 @@ def check_meaning(pair: Pair, context: Context) -> Iterator[Hit]:
     yield from _check_opposites(pair, context)
     if words is None:
         negation = NEGATIONS.get(context.language)
-        if negation and source.negations and not re.search(negation, pair.translation.lower):
+        # In "must not be empty", the word for "empty" cannot also stand for the "not".
+        text = EMPTY.sub("", pair.translation.lower) if "empty" in pair.english.lower else pair.translation.lower
+        if negation and source.negations and not re.search(negation, text):
             yield hit("negation-missing", word=source.negations[0][1])
         # Most languages keep these words in Latin letters, so an added one can be found without a vocabulary.
         yield from _check_stages(pair, {name: (name,) for name in _STAGES if name not in source.mentioned}, source)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 import unicodedata
 from collections.abc import Iterator
@@ -20,6 +21,12 @@ _NUMBER = re.compile(
 _GROUPED = re.compile(r"[1-9][0-9]{0,2}(?:[^0-9][0-9]{3})+")
 _VERSION = re.compile(r"(?<![A-Za-z0-9_])v\d+(?:\.\d+)*(?:(?:alpha|beta)\d+)?(?![A-Za-z0-9_])")
 _MYRIAD = re.compile(r" ?[十百千万萬亿億십백천만억]")
+_DECIMAL = re.compile(r"[0-9]+(?:\.[0-9]+)?")
+_TIME_UNIT = re.compile(r"[ -](millisecond|second|minute|hour|day|week)s?\b")
+_MILLISECONDS = {
+    "ms": 1, "millisecond": 1, "s": 1000, "second": 1000, "m": 60_000, "minute": 60_000,
+    "h": 3_600_000, "hour": 3_600_000, "d": 86_400_000, "day": 86_400_000, "week": 604_800_000,
+}  # fmt: skip
 _SEPARATORS = str.maketrans("\u066b\u066c", ".,")
 _OFTEN_WORDS = frozenset("012")
 """Many languages express these as an article, a dual form, or a word such as "positive"."""
@@ -72,6 +79,7 @@ def check_numbers(pair: Pair, _context: Context) -> Iterator[Hit]:
         what = f"{_join(missing)} became {_join(added)}; use the number that the English has"
         replaced = hit("number-different", *added[0].span, what=what)
         is_certain = len(missing) == len(added) and not any(_MYRIAD.match(msgstr, each.span[1]) for each in added)
+        is_certain = is_certain and not all(any(_is_converted(old, new, msgid) for old in missing) for new in added)
         yield replaced if is_certain else replaced.as_warning()
     elif added and not pair.implies_count:
         what = f"the English has no {_join(added)}; check the number"
@@ -81,6 +89,19 @@ def check_numbers(pair: Pair, _context: Context) -> Iterator[Hit]:
     for version in sorted(set(_VERSION.findall(pair.english.prose))):
         if not re.search(rf"(?<![0-9.]){re.escape(version[1:])}(?![0-9])", msgstr):
             yield hit("version-missing", version=version)
+
+
+def _is_converted(english: _Number, translated: _Number, msgid: str) -> bool:
+    """Return whether a number could be the same duration in another unit, as with 60 seconds and 1 minute."""
+    word = _TIME_UNIT.match(msgid, english.span[1])
+    unit = english.unit or (word[1] if word else "")
+    if unit not in _MILLISECONDS:
+        return False
+    factors = [_MILLISECONDS.get(translated.unit, 0)] if translated.unit else _MILLISECONDS.values()
+    old, new = (
+        [float(each) for each in number.readings if _DECIMAL.fullmatch(each)] for number in (english, translated)
+    )
+    return any(math.isclose(a * _MILLISECONDS[unit], b * factor) for a in old for b in new for factor in factors)
 
 
 def _to_ascii_digits(text: str) -> str:

@@ -90,6 +90,8 @@ NEGATIONS = {
     "zh": "[不没沒无無未非否勿禁除空缺免仅僅只才]|[省忽]略|之外",
 }
 """Anything that can express a negation, for the languages that have no entry in WORDS."""
+EMPTY = re.compile(r"leer|\b(?:vací|vide|vuot|pust|vazi|пуст)|空")
+"""The words in NEGATIONS that mean "empty"."""
 
 _Word = tuple[str, str]
 """An English word and a pattern for its translation."""
