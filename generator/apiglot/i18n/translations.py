@@ -39,7 +39,7 @@ class Localized(Record, frozen=True, kw_only=True, gc=False):
     """The locale, or `en` for a fallback."""
     state: TextState
     key: MessageKey
-    """The message to edit. For a text that fits a shared pattern, the msgid is that pattern."""
+    """The message to edit. For a text that matches a shared pattern, the msgid is that pattern."""
     source: str
     """The English text."""
     origin: Origin = ""
@@ -177,7 +177,7 @@ class Translations:
         return found[1] if found else None
 
     def location(self, msgid: str, context: str = "") -> Location | None:
-        """Return the position of a text, or of the pattern that it fits, in the locale's PO files."""
+        """Return the position of a text, or of the pattern that it matches, in the locale's PO files."""
         found = self._entries.get((context, msgid)) or self._entries.get(self.lookup(msgid, context).key)
         return Location(where=found[0].where, lineno=found[1].lineno) if found else None
 

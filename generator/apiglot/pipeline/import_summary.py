@@ -95,7 +95,7 @@ def _describe_removed_kinds(current: Api, api: Api) -> Iterator[str]:
     if not removed:
         return
     names = format_list([*map(str, sorted(removed))], _NAMED_KINDS)
-    # Of these sources nothing is left that the model had of them.
+    # These sources lost every kind that they had.
     others = sorted({*removed.values()} - {page.source for page in current.resources if page.gvk in staying})
     advice = f"; if this is not the next version of {', '.join(others)}, import each under its own --source name"
     count = format_count(len(removed), "kind")
@@ -104,7 +104,7 @@ def _describe_removed_kinds(current: Api, api: Api) -> Iterator[str]:
 
 def _describe_kept_sources(current: Api, api: Api, brought: frozenset[str], config: ConfigFile) -> Iterator[str]:
     """Warn a user who may have meant to replace a source, but imported it under a new file name."""
-    # What has a name in apiglot.yml, or had its pages before, is itself and no other's next version.
+    # A source that apiglot.yml lists, or that the model already has, cannot be the next version of another one.
     new = brought - {source.name for source in current.sources} - config.sources.keys()
     formats = {source.name: source.format.partition("-")[0] for source in api.sources}
     meant = {formats[name] for name in new if name in formats}

@@ -22,7 +22,7 @@ from apiglot.sources.parameter_keys import assign_keys, reuse_hashed_keys
 from apiglot.sources.paths import Uses, choose_tag, group_by_resource, infer_kinds, parse_path
 from apiglot.sources.report import Notes
 
-# Groups such as snapshot.storage.k8s.io give names that begin alike, so only the known repositories count.
+# Groups such as snapshot.storage.k8s.io give names with the same prefix, so only the known repositories count.
 _GO_PACKAGE = re.compile(r"io\.k8s\.((?:api|apimachinery|[a-z-]+\.pkg)\.[a-z0-9.-]+)\Z")
 _SHARED = re.compile(r"io\.k8s\.apimachinery\.pkg\.apis\.(?P<group>[^.]+)\.(?P<version>[^.]+)\.[^.]+\Z")
 
@@ -71,7 +71,7 @@ class Parts:
         self._notes.add("second-definition", definition.name, f"already defined in {first}", where=document.where)
 
     def add_custom_resource(self, custom: CustomResource, document: ParsedDocument) -> None:
-        """Adds one version of a kind that a CRD defines."""
+        """Add one version of a kind that a CRD defines."""
         resource = custom.resource
         if first := self.customs.get(resource.gvk):
             same = replace(resource, source=first.resource.source)
@@ -86,7 +86,7 @@ class Parts:
         self.customs[resource.gvk] = custom
 
     def add_operation(self, found: ParsedOperation, document: ParsedDocument) -> None:
-        """Adds an operation of an OpenAPI document."""
+        """Add an operation of an OpenAPI document."""
         key = (found.operation.path, found.operation.method)
         first = self.operations.setdefault(key, found)
         if first is not found and (
@@ -177,7 +177,7 @@ def _assign_operations(operations: list[Operation], parts: Parts) -> tuple[list[
         if gvk is None:
             others += (operation for _, operation in uses)
             continue
-        # Two kinds that are one definition (an old group and a new one) share its page: a definition stands once.
+        # Two kinds that are one definition (an old group and a new one) share its page, so that it appears only once.
         page = pages.setdefault(names[gvk], _Page(gvk, names[gvk], plural))
         page.namespaced |= any(split.namespaced for split, _ in uses)
         page.operations += (operation for _, operation in uses)

@@ -25,7 +25,7 @@ from apiglot.sources.schema import SchemaPath, SchemaReader, as_object_meta
 from apiglot.sources.zero_values import custom_resource_name
 
 _CONVENTIONS = "https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md"
-# What custom resources share with built-in kinds has the words of the model that ships: one translation serves all.
+# Fields that custom resources share with built-in kinds use the bundled wording, so that one translation serves all.
 API_VERSION = (
     "The version of the schema that this representation of the object follows. Servers should convert schemas they "
     "recognize to the latest internal form and may refuse values they do not recognize.\n\n"

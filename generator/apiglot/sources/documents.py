@@ -47,7 +47,7 @@ class Document(Record, frozen=True, kw_only=True):
     """One file as it was read."""
 
     name: str
-    """For messages: the path, relative to the project where it lies inside it."""
+    """For messages: the path, relative to the project if the file is inside it."""
     source: str
     """The name of the source to which it belongs."""
     data: bytes
@@ -65,9 +65,9 @@ class ParsedDocument(NamedTuple):
     format: Format
     data: dict[str, Any]
     where: str
-    """File, or file:line where a file holds several documents."""
+    """The file, or file:line if the file contains several documents."""
     pointer: str
-    """JSON Pointer to the document inside its file; empty but in a List."""
+    """JSON Pointer to the document inside its file; empty except in a List."""
     source: str
     found: bool
     file: Document

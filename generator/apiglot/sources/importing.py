@@ -42,7 +42,7 @@ class ImportResult(Record, frozen=True, kw_only=True):
     unplaced: tuple[str, ...] = ()
     """Kinds that no path serves, where the documents serve none at all; sorted."""
     unmatched: tuple[str, ...] = ()
-    """Selectors that no page fits, as they were given."""
+    """The selectors that match no page."""
 
 
 def import_documents(

@@ -45,7 +45,7 @@ _HARMLESS = frozenset(
 
 
 def left_out_lines(left_out: Iterable[LeftOut]) -> Iterator[str]:
-    """A line for each explanation: `Role (12 times), Service (13 in all): no description of an API, first in a`."""
+    """Yield one line per explanation: `Role (12 times), Service (13 in all): not an API description, first in a`."""
     for (_, explanation), group in groupby(
         sorted(left_out, key=lambda item: (item.reason, item.explanation, -item.count, item.what)),
         key=lambda item: (item.reason, item.explanation),
@@ -72,7 +72,7 @@ class Notes:
         """The source that is being read."""
 
     def add(self, reason: str, what: str, explanation: str, *, where: str = "", pointer: str = "") -> None:
-        """Notes one occurrence."""
+        """Record one occurrence of an omission."""
         self._places[reason, what, explanation].append(f"{where}#{pointer}" if pointer else where)
         if reason not in _HARMLESS:
             self._by_source[self.source].add((reason, what, explanation))
@@ -98,7 +98,7 @@ class Notes:
         )
 
     def left_out(self) -> tuple[LeftOut, ...]:
-        """Every note, equal ones counted."""
+        """Return the omissions, with the number of times that each occurs."""
         return tuple(
             LeftOut(reason=reason, what=what, explanation=explanation, where=min(places), count=len(places))
             for (reason, what, explanation), places in sorted(self._places.items())
