@@ -4,7 +4,7 @@ PYTHON ?= $(shell for each in python3 python3.14 python3.13 python3.12 python3.1
 	"$$each" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo "$$each" && break; done)
 VENV := .venv
 BIN := $(VENV)/bin
-TOOLS := build/tools
+TOOLS := build/python-tools
 DATA ?= $(or $(APIGLOT_DATA),../shared/data)
 ROUNDS ?= 3
 WORKERS ?= auto
