@@ -19,6 +19,7 @@ from apiglot.document.constraints import fixed_values, format_value
 from apiglot.document.phrases import SEPARATOR
 from apiglot.kubernetes.schema import NO_FACTS, QUANTITY, is_built_in
 from apiglot.model.api import Api, Definition, Facts, Field, Resource
+from apiglot.model.order import used_types
 from apiglot.model.types import (
     Array,
     GroupVersionKind,
@@ -60,6 +61,11 @@ class JsonSchemaWriter:
         self._open_types = frozenset(_find_open_types(api))
         self._strict = strict
         self._cache: dict[str, JsonSchema] = {}
+        self._fields_at_paths: dict[tuple[str, Brief], JsonSchema] = {}
+        self._targets = {
+            name: [target for target in used_types(definition) if target in self._definitions]
+            for name, definition in self._definitions.items()
+        }
 
     def of(self, resource: Resource) -> JsonSchema:
         """Return the schema for the manifests of a kind."""
@@ -85,11 +91,13 @@ class JsonSchemaWriter:
             return schema
 
         shared = self._definition(definition)
+        if not overrides and all(variants.add(target, ()) == target for target in self._targets[name]):
+            return shared
         properties = {}
         for field in definition.fields:
             below = {path[1:]: brief for path, brief in overrides if path[0] == field.name} if overrides else {}
             brief = below.pop((), None)
-            schema = self._field(definition, field, brief) if brief else shared["properties"][field.name]
+            schema = self._field_at_path(definition, field, brief) if brief else shared["properties"][field.name]
             properties[field.name] = link(schema, field.type, tuple(below.items()))
         return link(shared, definition.type, ()) | ({"properties": properties} if properties else {})
 
@@ -110,6 +118,12 @@ class JsonSchemaWriter:
                     schema |= {"additionalProperties": False} if self._strict else _known_fields_hint(definition)
             self._cache[definition.name] = schema
         return self._cache[definition.name]
+
+    def _field_at_path(self, owner: Definition, field: Field, brief: Brief) -> JsonSchema:
+        """Like `_field`, but cached, because every kind with a pod template overrides the same fields."""
+        if (schema := self._fields_at_paths.get((owner.name, brief))) is None:
+            schema = self._fields_at_paths[owner.name, brief] = self._field(owner, field, brief)
+        return schema
 
     def _field(self, owner: Definition, field: Field, brief: Brief | None) -> JsonSchema:
         constant = fixed_values(owner).get(field.name)
