@@ -41,6 +41,8 @@ from apiglot.site.words import language_tag, load_attributions, load_glossary, l
 from apiglot.writers.templates import COMPILED
 
 _HTML_LANG = re.compile(r'<html lang="[^"]*"')
+_HIGHLIGHTED_SPACE = re.compile(r'<span class="w">( +)</span>')
+"""Pygments wraps every space in code, which adds 20 kB to the page of Pod."""
 _LISTED_ANCHORS = 3
 _log = get_plugin_logger("apiglot")
 
@@ -144,8 +146,8 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
         if title is not None:
             page.meta["title"] = escape(str(title) if "generated_by" in page.meta else unescape(str(title)))
 
-    def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> None:
-        """Warn if a generated page lacks an anchor that search results or the field tree link to."""
+    def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
+        """Warn if a generated page lacks an anchor that an index links to, and drop markup that has no effect."""
         index, present = self.indexes.get(page.file.src_uri), page.present_anchor_ids or ()
         if index and (missing := [f"#{anchor}" for anchor in index.anchors if anchor not in present]):
             more = len(missing) - _LISTED_ANCHORS
@@ -155,6 +157,7 @@ class ApiglotPlugin(BasePlugin[NoSettings]):
                 page.file.src_uri,
                 ", ".join(missing[:_LISTED_ANCHORS]) + (f" and {more} more" if more > 0 else ""),
             )
+        return _HIGHLIGHTED_SPACE.sub(r"\1", html)
 
     def on_env(self, env: jinja2.Environment, /, *, config: MkDocsConfig, files: Files) -> jinja2.Environment:
         """Arrange the navigation, now that every page has its title, and set up the theme's templates."""
