@@ -52,8 +52,15 @@ def shuffled(record: Any, order: random.Random) -> Any:
 @thorough
 def test_a_comparison_turned_round_is_its_mirror(pair: tuple[Api, Api]):
     base, revision = pair
+    shared = {each.gvk for each in base.resources} & {each.gvk for each in revision.resources}
 
-    assert Counter(map(turned, find_changes(base, revision))) == Counter(map(told, find_changes(revision, base)))
+    # A new version is reported with its mismatches, but a removed one does not count as resolving them.
+    forward, backward = (
+        [each for each in find_changes(*sides) if each.rule != "version-mismatch-added" or each.gvk in shared]
+        for sides in (pair, pair[::-1])
+    )
+
+    assert Counter(map(turned, forward)) == Counter(map(told, backward))
 
 
 @given(apis(), st.randoms(use_true_random=False))
