@@ -1,0 +1,51 @@
+"""The field tree and the host's own search work where Apiglot is a guest."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.chromium import serving
+from tests.guest.hosts import ENGLISH, UKRAINIAN, built_site
+
+LAMP = "reference/lights/lamp-v1/"
+each_site = pytest.mark.parametrize(
+    ("host", "prefix", "text"),
+    [("material", "", ENGLISH), ("i18n", "", ENGLISH), ("i18n", "uk/", UKRAINIAN), ("zensical", "", ENGLISH)],
+    ids=["material", "i18n-en", "i18n-uk", "zensical"],
+)
+
+
+@pytest.fixture
+def tab(once, tabs, host):
+    with serving(built_site(once, host)) as address, tabs.lent(address) as lent:
+        # Themes load some of their own scripts from a CDN.
+        lent.page.route(lambda url: not url.startswith(address), lambda route: route.abort())
+        yield lent
+
+
+def find_row(page, path):
+    return page.locator(f"[role=treeitem][data-path='{path}']")
+
+
+@each_site
+@pytest.mark.parametrize("url", [LAMP, "guides/tls/"], ids=["page", "directive"])
+def test_a_click_opens_a_nested_field_in_place(tab, prefix, text, url):
+    page = tab.open(prefix + url)
+
+    for path in ("spec.tls",) * (url == LAMP) + ("spec.tls.issuers", "spec.tls.issuers[].fingerprint"):
+        find_row(page, path).locator(".term > a").click()
+
+    expect(find_row(page, "spec.tls.issuers[].fingerprint").locator(".text")).to_contain_text(text)
+    assert tab.path == f"{prefix}{url}#path=spec.tls.issuers[].fingerprint"
+
+
+@each_site
+def test_the_hosts_search_finds_a_field_in_the_language_of_the_page(tab, host, prefix, text):
+    page = tab.open(prefix, "networkidle")
+
+    page.locator(".md-search__button" if host == "zensical" else ".md-search__input").click()
+    page.keyboard.type("digest" if text == ENGLISH else "Відбиток")
+    page.keyboard.press("End")  # Material waits for a key event, which Playwright does not send for Cyrillic letters.
+    page.locator(f"a[href*='/api/{prefix}{LAMP}'][href*='issuers']").filter(visible=True).first.click()
+
+    page.wait_for_url(f"{tab.host}{prefix}{LAMP}**")
+    expect(page.locator("[id='Lamp.spec.tls.issuers-fingerprint'] + dd")).to_contain_text(text)
