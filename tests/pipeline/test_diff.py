@@ -21,6 +21,34 @@ def test_nothing_changed_against_the_last_commit(repository: Path, apiglot: Apig
     assert "no changes" in result.stdout
 
 
+def test_changes_that_were_not_imported_do_not_pass_in_silence(tmp_path: Path, root: Path, apiglot: Apiglot):
+    source = Path(shutil.copy(root / "tests/guest/lights.yaml", tmp_path))
+    (tmp_path / "apiglot.yml").write_text("sources: {lights: lights.yaml}\n", encoding="utf-8")
+    apiglot("--project", tmp_path, "import")
+
+    def warn():
+        result = apiglot("--project", tmp_path, "diff", tmp_path / "model")
+        assert 0 == result.exit_code
+        return result.stderr
+
+    assert "" == warn()
+    source.write_text(source.read_text(encoding="utf-8").replace("brightness", "glow"), encoding="utf-8")
+    assert "run `apiglot import` first" in warn()
+    source.write_text("[", encoding="utf-8")
+    assert "cannot be imported: lights.yaml" in warn()
+
+
+def test_a_schema_that_differs_by_media_type_is_listed_as_not_compared(tmp_path: Path, apiglot: Apiglot):
+    for name, xml in (("a", "string"), ("b", "integer")):
+        content = {"application/json": {"schema": {"type": "string"}}, "text/xml": {"schema": {"type": xml}}}
+        paths = {"/pots": {"post": {"requestBody": {"content": content}, "responses": {}}}}
+        (tmp_path / f"{name}.json").write_text(json.dumps({"openapi": "3.1.0", "paths": paths}), encoding="utf-8")
+
+    report = json.loads(apiglot("diff", tmp_path / "a.json", tmp_path / "b.json", "--format", "json").stdout)
+
+    assert ["the media type of each schema"] == [each["what"] for each in report["not_compared"]]
+
+
 def test_settings_that_cannot_be_read_are_the_reason_that_is_given(
     repository: Path, monkeypatch: pytest.MonkeyPatch, apiglot: Apiglot
 ):

@@ -152,6 +152,8 @@ class PayloadReader:
                 texts.append(facts.pop("description", ""))
                 while facts:
                     self._context.omit("message-fact", facts.popitem()[0], "differs between media types", here)
+        if len(types) > 1:
+            self._context.omit("message-fact", "the media type of each schema", "listed as alternatives instead", at)
         if not any(texts):
             texts.append(facts.pop("description", ""))
         return _Content(

@@ -10,9 +10,10 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
+from apiglot.checks.model import check_sources
 from apiglot.compat.msgids import migrate_catalogs
 from apiglot.config import FILE_NAME, ConfigFile, Paths, parse_config
-from apiglot.errors import CatalogError, ConfigError
+from apiglot.errors import ApiglotError, CatalogError, ConfigError
 from apiglot.file_plan import read_tree
 from apiglot.i18n.catalogs import Catalogs, read_catalogs
 from apiglot.model.api import Api
@@ -41,7 +42,7 @@ class Side(Record, frozen=True, kw_only=True):
     texts: Mapping[str, str] = {}
     """The model files by path, for line numbers. Empty for a source document."""
     note: str = ""
-    """Why the side counts as empty, if it does."""
+    """Why the side counts as empty or may be out of date."""
     imported: Api | None = None
     """The model without overlays. None if there are no overlays."""
 
@@ -59,7 +60,16 @@ def load_sides(project: ProjectState | None, base: str, revision: str | None) ->
         return before, load_side(revision, project)
     if project is None:
         raise ConfigError("There is no project here to compare with. Give a REVISION too.", where=base)
-    return before, _load_project(project.config.paths.model, project)
+    return before, replace(_load_project(project.config.paths.model, project), note=_warn_of_stale_model(project))
+
+
+def _warn_of_stale_model(project: ProjectState) -> str:
+    """Return a warning if the configured sources have changes that the model, and so the comparison, lacks."""
+    try:
+        is_stale = any(finding.check == "source-changed" for finding in check_sources(project))
+    except ApiglotError as error:
+        return f"warning: the sources were not compared, because they cannot be imported: {error}"
+    return "warning: the sources have changes that were not compared; run `apiglot import` first" if is_stale else ""
 
 
 def load_side(name: str, project: ProjectState | None) -> Side:
