@@ -155,7 +155,7 @@ class Ignore(Record, frozen=True, kw_only=True):
     """A finding of `apiglot check` that is known and accepted."""
 
     id: str
-    """The stable id of the check."""
+    """The name or id of the check."""
     path: str = "*"
     """A glob that matches the finding's file or field path."""
     reason: str

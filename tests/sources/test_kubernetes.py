@@ -32,7 +32,7 @@ def raw(relative: str) -> RawDocument:
 def test_the_document_of_1_36_holds_what_is_known_of_it():
     found = imported(DOCUMENTS[0])
 
-    assert "23 groups, 95 kinds, 771 types, 3137 fields, 1123 operations, 3498 texts" == format_counts(found.api)
+    assert "23 groups, 95 kinds, 771 types, 3137 fields, 1123 operations, 3498 descriptions" == format_counts(found.api)
     assert 65 == len(found.api.discovery)
     assert () == found.left_out
 

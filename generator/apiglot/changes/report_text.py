@@ -20,7 +20,7 @@ from apiglot.changes.report import (
     locate_nothing,
 )
 from apiglot.changes.report_counterexample import format_counterexample
-from apiglot.output import sanitize_value, truncate_middle
+from apiglot.output import format_count, sanitize_value, truncate_middle
 
 
 class Styled(NamedTuple):
@@ -98,8 +98,12 @@ def _render_acknowledgements(report: Report) -> Iterator[Line]:
 
 def _render_translations(impacts: tuple[TranslationImpact, ...]) -> Iterator[Line]:
     if impacts:
-        yield (Styled("Translations: messages (words)", "heading"),)
+        yield (Styled("Affected messages", "heading"),)
         for impact in impacts:
-            costs = ", ".join(f"{state} {getattr(impact, state)}" for state in MESSAGE_STATES)
+            costs = ", ".join(
+                f"{cost.messages} {'removed' if state == 'gone' else state} ({format_count(cost.words, 'word')})"
+                for state in MESSAGE_STATES
+                if (cost := getattr(impact, state)).messages
+            )
             yield (Styled(f"  {sanitize_value(impact.locale)} {sanitize_value(impact.domain)}: {costs}"),)
         yield ()

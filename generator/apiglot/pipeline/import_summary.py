@@ -47,7 +47,7 @@ def describe_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> 
 
 
 def format_counts(api: Api) -> str:
-    """Return a line such as `1 group, 3 kinds, 17 types, 63 fields, 32 operations, 98 texts`."""
+    """Return a line such as `1 group, 3 kinds, 17 types, 63 fields, 32 operations, 98 descriptions`."""
     definitions = tuple(api.definitions())
     counts = (
         (len({resource.group for resource in api.resources}), "group"),
@@ -55,7 +55,7 @@ def format_counts(api: Api) -> str:
         (len(definitions), "type"),
         (sum(len(definition.fields) for definition in definitions), "field"),
         (sum(1 for _ in api.operations()), "operation"),
-        (len(set(_iter_descriptions(api)) - {""}), "text"),
+        (len(set(_iter_descriptions(api)) - {""}), "description"),
     )
     return ", ".join(format_count(number, word) for number, word in counts)
 

@@ -74,7 +74,7 @@ def planned_update(project: ProjectState, options: UpdateOptions | None = None) 
     skipped: tuple[Skipped, ...] = ()
     if options.proposals is not None:
         result = _add_proposals(result, project, options.proposals)
-    elif options.offer and not project.ships:
+    elif options.offer and not project.is_sample:
         offered = tuple(_count_offers(result, project))
     if options.accept:
         patterns = [pattern for value in options.accept for pattern in _resolve_selector(value, result, project)]
@@ -206,7 +206,7 @@ def _summarize_locale(report: LocaleReport) -> str:
         (report.accepted, "accepted"),
     )
     summary = ", ".join(f"{len(messages)} {label}" for messages, label in outcomes if messages)
-    return f"{report.locale}: {summary or 'nothing to do'}"
+    return f"{report.locale}: {summary or 'no translations affected'}"
 
 
 def contexts(project: ProjectState) -> Iterator[Context]:

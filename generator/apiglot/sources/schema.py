@@ -193,7 +193,7 @@ class SchemaReader:
             facts["description"] = "\n".join(kept).strip("\n").rstrip()
             for _ in dropped:
                 self._context.notes.add(
-                    "internal-text", "developers' lines in descriptions", "texts: drop_internal is set"
+                    "internal-text", "developer notes in descriptions", "texts.drop_internal is set"
                 )
 
     def _read_other_keyword(self, key: str, value: Any, facts: Attributes, path: SchemaPath) -> None:

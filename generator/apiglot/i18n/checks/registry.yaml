@@ -106,7 +106,7 @@ Catalogs:
   split-unused:
     severity: error
     name: message-context-unused
-    trigger: A `split` entry in apiglot.yml refers to a path that has no description.
+    trigger: A `message_contexts` entry in apiglot.yml refers to a path that has no description.
     fix: Correct the path or remove the entry.
 Pages:
   page-missing:
