@@ -1,4 +1,4 @@
-# What one does in this repository. `make` alone prints the targets; each needs nothing but Python, make and git before it.
+# Run `make` to list the targets. Unless a target says otherwise, it needs only Python, make and git.
 
 PYTHON ?= $(shell for each in python3 python3.14 python3.13 python3.12 python3.11; do \
 	"$$each" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo "$$each" && break; done)
@@ -14,7 +14,7 @@ NEW_ENOUGH = "$(PYTHON)" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2
 LOCK = $(TOOLS)/bin/uv pip compile pyproject.toml --universal --python-version 3.11 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --quiet
 PIP = -m pip --disable-pip-version-check --quiet
-# A file of tests as a whole to a worker, for what its tests share; tests/conftest.py says which file is first.
+# Each test file goes to one worker, so that its fixtures are built once. tests/conftest.py orders the files.
 PYTEST = $(BIN)/python -m pytest --numprocesses $(WORKERS) --dist loadfile --no-loadscope-reorder
 
 .DEFAULT_GOAL := help
@@ -22,7 +22,7 @@ PYTEST = $(BIN)/python -m pytest --numprocesses $(WORKERS) --dist loadfile --no-
 .DELETE_ON_ERROR:
 
 help: ## print this list
-	@echo "Two commands are enough to begin: make site, make test."
+	@echo "To get started, run: make site, make test."
 	@echo
 	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' Makefile
 
@@ -31,11 +31,11 @@ setup: $(VENV)/.ready ## install the development tools into .venv; site, serve a
 site: $(VENV)/.runtime ## build the site of this repository in every language, into site/
 	@$(BIN)/apiglot build $(ARGS)
 	@echo
-	@echo "The site is in site/, one folder a language; site/index.html opens from disk, too, but the search needs a server."
-	@echo "Look at it with 'make serve' (it follows your edits), or as it is with"
+	@echo "The site is in site/, with one folder per language. You can open site/index.html, but search needs a server."
+	@echo "Run 'make serve' for a live preview, or serve the built site with"
 	@echo "  $(BIN)/python -m http.server --bind 127.0.0.1 --directory site 8000    and http://127.0.0.1:8000/"
 
-serve: $(VENV)/.runtime ## show the site in a browser and follow edits of catalogs, model and templates
+serve: $(VENV)/.runtime ## preview the site, reloading when catalogs, the model or templates change
 	@$(BIN)/apiglot serve $(ARGS)
 
 # These start many processes, which should share compiled files.
@@ -83,7 +83,7 @@ golden: setup ## regenerate the golden files; review the diff afterwards
 bench: setup ## measure speed and page sizes; select rows with ARGS="peer cold"
 	@$(BIN)/python -m bench --data $(DATA) --rounds $(ROUNDS) $(ARGS)
 
-canary: setup $(TOOLS)/.ready ## build with the newest Zensical, too, and say which pages read differently
+canary: setup $(TOOLS)/.ready ## build with the newest Zensical and list the pages that differ
 	@$(TOOLS)/bin/python $(PIP) install --upgrade zensical
 	@echo "Zensical $$($(TOOLS)/bin/zensical --version)"
 	@$(BIN)/python -m bench.canary $(TOOLS)/bin/zensical $(ARGS)
@@ -96,7 +96,7 @@ lock: $(TOOLS)/.ready ## write both lock files from pyproject.toml; upgrade with
 	@$(LOCK) --group dev --output-file requirements.lock $(ARGS)
 	@echo hatchling | $(LOCK) - --constraint requirements.lock --no-annotate --output-file requirements-runtime.lock
 
-audit: $(TOOLS)/.ready ## look the locked dependencies up in the list of known vulnerabilities
+audit: $(TOOLS)/.ready ## check the locked dependencies for known vulnerabilities
 	@$(TOOLS)/bin/pip-audit --requirement requirements.lock --require-hashes --disable-pip --strict --progress-spinner off $(ARGS)
 
 clean: ## remove the environment, the site and every cache
@@ -112,7 +112,7 @@ $(VENV)/.runtime: $(VENV)/.locked pyproject.toml
 	@touch $@
 
 $(VENV)/.locked: requirements-runtime.lock
-	@test -n "$(PYTHON)" || { echo "Apiglot needs Python 3.11 or newer; here is $$(python3 --version 2>/dev/null || echo none)." \
+	@test -n "$(PYTHON)" || { echo "Apiglot needs Python 3.11 or newer, but found $$(python3 --version 2>/dev/null || echo none)." \
 		"Install a newer one, or name it: make setup PYTHON=/path/to/python3" >&2; exit 1; }
 	@$(NEW_ENOUGH) || { echo "$(PYTHON) is not Python 3.11 or newer; name one that is: make setup PYTHON=/path/to/python3" >&2; exit 1; }
 	@"$(PYTHON)" -c 'import ensurepip, venv' 2>/dev/null || { echo "$(PYTHON) cannot make environments;" \

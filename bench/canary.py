@@ -1,8 +1,6 @@
-"""`make canary`: whether the next engine, Zensical, says the same on every page as MkDocs without our plugin.
+"""Check that Zensical and MkDocs produce the same text and anchors for this repository's pages.
 
-In: this repository's pages and settings, copied. Out: a short report, exit code 1 when a page differs. Both build the
-same Markdown with the same extensions, and neither has the plugin: text and anchors of a page must be equal. What the
-plugin adds (the notice, links to translate and to the printable view) is in neither.
+Both build a copy of the same Markdown with the same extensions, without Apiglot's plugin.
 """
 
 from __future__ import annotations
@@ -24,12 +22,12 @@ from bench.project import LOCALES, copy_repository
 _FOLDER = "zensical"
 _BARE = "bare"
 """An empty folder in place of the theme's overrides."""
-_SHOWN = 5
-_AROUND = 40
+_MAX_SHOWN = 5
+_EXCERPT_LENGTH = 40
 
 
-class Said(msgspec.Struct, frozen=True, kw_only=True):
-    """What a page says, whatever stands around its article."""
+class Article(msgspec.Struct, frozen=True, kw_only=True):
+    """The content of a page, without the theme around it."""
 
     text: str
     """Without any white space, since engines differ in line breaks."""
@@ -37,42 +35,45 @@ class Said(msgspec.Struct, frozen=True, kw_only=True):
     """In the order of the page."""
 
 
-def said(html: str) -> Said:
-    """The article of a page; nothing where it has none."""
-    reader = _Article()
+def extract_article(html: str) -> Article:
+    """Return the article of a page, which is empty if the page has none."""
+    reader = _ArticleParser()
     reader.feed(html)
     reader.close()
-    return Said(text="".join("".join(reader.texts).split()), anchors=tuple(reader.anchors))
+    return Article(text="".join("".join(reader.texts).split()), anchors=tuple(reader.anchors))
 
 
-def differences(ours: Mapping[str, str], theirs: Mapping[str, str]) -> Iterator[str]:
-    """A line for each page, by its path, that one of the two lacks or that says something else there."""
+def find_differences(ours: Mapping[str, str], theirs: Mapping[str, str]) -> Iterator[str]:
+    """Yield a line for each page that differs between two sites, given as HTML by path."""
     for path in sorted(ours.keys() | theirs.keys()):
         if path not in theirs:
             yield f"{path}: is missing"
         elif path not in ours:
-            yield f"{path}: is there beside the others"
+            yield f"{path}: is unexpected"
         else:
-            yield from (f"{path}: {what}" for what in _differences(said(ours[path]), said(theirs[path])))
+            expected, actual = extract_article(ours[path]), extract_article(theirs[path])
+            yield from (f"{path}: {difference}" for difference in _compare_articles(expected, actual))
 
 
-def _differences(ours: Said, theirs: Said) -> Iterator[str]:
+def _compare_articles(ours: Article, theirs: Article) -> Iterator[str]:
     if not ours.text:
-        yield "says nothing"
+        yield "has no text"
     elif ours.text != theirs.text:
         pairs = enumerate(zip(ours.text, theirs.text, strict=False))
         at = next((at for at, (mine, your) in pairs if mine != your), min(len(ours.text), len(theirs.text)))
-        own, other = (text[max(0, at - _AROUND // 2) : at + _AROUND] for text in (ours.text, theirs.text))
-        yield f"says {other!r}, not {own!r}"
+        own, other = (
+            text[max(0, at - _EXCERPT_LENGTH // 2) : at + _EXCERPT_LENGTH] for text in (ours.text, theirs.text)
+        )
+        yield f"has {other!r} instead of {own!r}"
     if ours.anchors != theirs.anchors:
         here, there = set(ours.anchors), set(theirs.anchors)
-        facts = (("without", sorted(here - there)), ("with", sorted(there - here)))
-        parts = [f"{word} {', '.join(names[:_SHOWN])}" for word, names in facts if names]
-        yield f"has other anchors: {'; '.join(parts) or 'another order'}"
+        facts = (("missing", sorted(here - there)), ("unexpected", sorted(there - here)))
+        parts = [f"{word} {', '.join(names[:_MAX_SHOWN])}" for word, names in facts if names]
+        yield f"has different anchors: {'; '.join(parts) or 'reordered'}"
 
 
-class _Article(HTMLParser):
-    """The texts and the anchors inside <article>, without scripts and styles."""
+class _ArticleParser(HTMLParser):
+    """Collects the text and anchors inside <article>, without scripts and styles."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -85,7 +86,7 @@ class _Article(HTMLParser):
         self._depth += tag == "article"
         self._hidden += tag in {"script", "style"}
         anchor = dict(attrs).get("id")
-        # Engines number the lines and blocks of code in their own ways; nothing leads there.
+        # Each engine numbers code blocks and lines differently, and no link points to them.
         if self._depth and anchor and not anchor.startswith("__"):
             self.anchors.append(anchor)
 
@@ -99,44 +100,44 @@ class _Article(HTMLParser):
 
 
 def main() -> int:
-    """Builds each locale twice and says what differs; 1 when a page does, or a build fails."""
+    """Build each locale with both engines. Return 1 if a page differs or a build fails."""
     parser = argparse.ArgumentParser(prog="python -m bench.canary", description=__doc__.partition("\n")[0])
-    parser.add_argument("zensical", type=Path, help="the program")
-    parser.add_argument("--out", type=Path, default=Path("build/canary"), help="made anew: the pages and both sites")
+    parser.add_argument("zensical", type=Path, help="the Zensical executable")
+    parser.add_argument("--out", type=Path, default=Path("build/canary"), help="working folder; it is replaced")
     arguments = parser.parse_args()
     project: Path = arguments.out.resolve()
     shutil.rmtree(project, ignore_errors=True)
     project.parent.mkdir(parents=True, exist_ok=True)
     copy_repository(project)
     try:
-        reports = list(_reports(str(arguments.zensical.absolute()), project))
+        reports = list(_compare_locales(str(arguments.zensical.absolute()), project))
     except BenchError as error:
         print(f"canary: {error}", file=sys.stderr)
         return 1
     return int(any(reports))
 
 
-def _reports(zensical: str, project: Path) -> Iterator[bool]:
-    """Whether pages of a locale differ, after saying so."""
+def _compare_locales(zensical: str, project: Path) -> Iterator[bool]:
+    """Print a report for each locale, and yield whether its pages differ."""
     log = project.with_suffix(".log")
-    for locale, command in zip(LOCALES, naive.commands(project, LOCALES), strict=True):
+    for locale, command in zip(LOCALES, naive.prepare_builds(project, LOCALES), strict=True):
         run(command, project, log)
-        note = _built(zensical, project, locale)
-        ours, theirs = (_pages(project / folder / locale) for folder in (naive.FOLDER, _FOLDER))
-        found = tuple(differences(ours, theirs))
+        note = _build_with_zensical(zensical, project, locale)
+        ours, theirs = (_read_pages(project / folder / locale) for folder in (naive.FOLDER, _FOLDER))
+        found = tuple(find_differences(ours, theirs))
         print(f"{locale}: {len(ours)} pages, {len({line.partition(':')[0] for line in found})} differ{note}")
-        for line in found[:_SHOWN]:
+        for line in found[:_MAX_SHOWN]:
             print(f"  {line}")
-        if len(found) > _SHOWN:
-            print(f"  and {len(found) - _SHOWN} differences more")
+        if len(found) > _MAX_SHOWN:
+            print(f"  and {len(found) - _MAX_SHOWN} more differences")
         yield bool(found)
 
 
-def _built(zensical: str, project: Path, locale: str) -> str:
-    """Builds a locale by its own settings, or, where Zensical cannot read the theme's overrides, without them.
+def _build_with_zensical(zensical: str, project: Path, locale: str) -> str:
+    """Build a locale, without the theme overrides if Zensical rejects them, and return a note about that.
 
     Raises:
-        BenchError: it does not build either way.
+        BenchError: Both attempts failed.
     """
     log = project.with_suffix(".log")
     (project / _BARE).mkdir(exist_ok=True)
@@ -146,15 +147,15 @@ def _built(zensical: str, project: Path, locale: str) -> str:
         (project / bare).write_text(yaml.safe_dump(settings), encoding="utf-8")
         run((zensical, "build", "--config-file", bare), project, log)
     except BenchError as error:
-        reason = str(error).partition("; all of it")[0].partition(": ")[2]
+        reason = str(error).rpartition("; see ")[0].partition(": ")[2]
         (project / bare).write_text(yaml.safe_dump(settings | {"theme": {"custom_dir": _BARE}}), encoding="utf-8")
         run((zensical, "build", "--config-file", bare), project, log)
         return f"; built without templates/theme: {reason}"
     return ""
 
 
-def _pages(site: Path) -> dict[str, str]:
-    """The HTML of each page by its path; the page for what is not found belongs to the theme."""
+def _read_pages(site: Path) -> dict[str, str]:
+    """Return the HTML of each page by path. The 404 page is skipped because it belongs to the theme."""
     paths = (path for path in site.rglob("*.html") if path.name != "404.html")
     return {path.relative_to(site).as_posix(): path.read_text(encoding="utf-8") for path in paths}
 

@@ -10,13 +10,13 @@ import yaml
 FOLDER = "naive"
 
 
-def commands(project: Path, locales: tuple[str, ...]) -> tuple[tuple[str, ...], ...]:
-    """The builds, one a locale; writes their configurations."""
+def prepare_builds(project: Path, locales: tuple[str, ...]) -> tuple[tuple[str, ...], ...]:
+    """Write a configuration for each locale, and return the commands that build them."""
     shared = yaml.safe_load((project / "mkdocs.yml").read_text(encoding="utf-8"))
-    return tuple(_command(project, locale, shared["markdown_extensions"]) for locale in locales)
+    return tuple(_prepare_build(project, locale, shared["markdown_extensions"]) for locale in locales)
 
 
-def _command(project: Path, locale: str, extensions: object) -> tuple[str, ...]:
+def _prepare_build(project: Path, locale: str, extensions: object) -> tuple[str, ...]:
     name = f"{FOLDER}.{locale}.yml"
     settings = {
         "site_name": "naive",
