@@ -10,7 +10,7 @@ import pytest
 from apiglot import Project
 from apiglot.cli import main
 from apiglot.config import load_config
-from apiglot.pipeline.explaining import reference, terminal_locale
+from apiglot.pipeline.explaining import choose_terminal_locale, load_reference
 from click.testing import CliRunner, Result
 
 from tests.conftest import ROOT
@@ -48,10 +48,10 @@ def test_a_saved_translation_is_in_the_next_answer(project: Path):
 
 
 def test_what_is_kept_is_what_was_made(project: Path):
-    made = reference(project, load_config(project), "ko")
+    made = load_reference(project, load_config(project), "ko")
 
     assert (project / ".apiglot" / "explain" / "ko").is_file()
-    assert made == reference(project, load_config(project), "ko")
+    assert made == load_reference(project, load_config(project), "ko")
 
 
 def test_outside_of_a_project_the_model_that_ships_answers(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
@@ -124,4 +124,4 @@ def test_markdown_has_the_link_of_the_site(project: Path):
     ],
 )
 def test_the_language_is_that_of_the_terminal(environment: dict[str, str], locale: str):
-    assert locale == terminal_locale(("en", "uk", "ko", "pt-BR"), environment)
+    assert locale == choose_terminal_locale(("en", "uk", "ko", "pt-BR"), environment)

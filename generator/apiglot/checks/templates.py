@@ -27,7 +27,7 @@ def list_builtin_templates() -> tuple[str, ...]:
 
 def check_templates(project: ProjectState) -> Iterator[Finding]:
     """Report project templates that override nothing and that no other template uses."""
-    if project.ships:
+    if project.is_sample:
         return
     folder = project.config.paths.templates
     theme = _theme_folders(project)

@@ -40,7 +40,7 @@ def explain(run: Run, words: tuple[str, ...], locale: str, api_version: str, for
     from apiglot.bundled import bundled_path
     from apiglot.config import load_config
     from apiglot.document.query import resolve_query
-    from apiglot.pipeline.explaining import reference, terminal_locale
+    from apiglot.pipeline.explaining import choose_terminal_locale, load_reference
     from apiglot.writers.explain import format_json, format_markdown
     from apiglot.writers.terminal import format_answer, format_kinds
 
@@ -49,15 +49,15 @@ def explain(run: Run, words: tuple[str, ...], locale: str, api_version: str, for
         run.info("No project found. Using the built-in sample model.")
         root = bundled_path()
     config = load_config(root)
-    chosen = config.select_locales((locale,)) if locale else (terminal_locale(config.locale_codes, os.environ),)
-    known = reference(root, config, chosen[0])
+    chosen = config.select_locales((locale,)) if locale else (choose_terminal_locale(config.locale_codes, os.environ),)
+    reference = load_reference(root, config, chosen[0])
     if not words:
-        print_with_pager(format_kinds(known))
+        print_with_pager(format_kinds(reference))
         return
-    found = resolve_query(known, " ".join(words), api_version)
+    found = resolve_query(reference, " ".join(words), api_version)
     if form == "plaintext":
-        print_with_pager(format_answer(known, found, width=terminal_width(), recursive=recursive))
+        print_with_pager(format_answer(reference, found, width=terminal_width(), recursive=recursive))
     elif form == "json":
-        click.echo(sanitize_json(format_json(known, found, recursive=recursive)))
+        click.echo(sanitize_json(format_json(reference, found, recursive=recursive)))
     else:
-        click.echo(sanitize_text(format_markdown(known, found, recursive=recursive)))
+        click.echo(sanitize_text(format_markdown(reference, found, recursive=recursive)))

@@ -70,7 +70,7 @@ class Languages(CurrentLanguages):
     def __init__(self, project: CurrentProject) -> None:
         super().__init__(project)
         self.project = project
-        self.ships = project.ships
+        self.ships = project.is_sample
         self.splits = project.config.splits
 
 

@@ -25,7 +25,7 @@ ALIASES = {
     "planned_import": "apiglot.pipeline.importing:plan_import",
     "planned_update": "apiglot.pipeline.updating:planned_update",
     "progress_plan": "apiglot.pipeline.coverage:progress_plan",
-    "reference": "apiglot.pipeline.explaining:reference",
+    "reference": "apiglot.pipeline.explaining:load_reference",
     "schemas_plan": "apiglot.pipeline.schema_files:schemas_plan",
     "serve_site": "apiglot.site.serve:serve_site",
     "sides": "apiglot.pipeline.comparing.loading:load_sides",

@@ -28,7 +28,7 @@ def collect_briefs(project: ProjectState, locale: str) -> tuple[Api, dict[str, T
     """
     api = project.visible.api
     briefs = build_briefs(build_document(project, locale), read_site_url(project.root, locale))
-    if project.ships or all(name in briefs for definition in api.definitions() for name in used_types(definition)):
+    if project.is_sample or all(name in briefs for definition in api.definitions() for name in used_types(definition)):
         return api, briefs
     built_in = ProjectState(bundled_path())
     known = {definition.name: definition for definition in (*built_in.api.definitions(), *api.definitions())}

@@ -22,7 +22,7 @@ from apiglot.file_plan import File, Plan, apply_plan
 _CACHE_FOLDER = Path(".apiglot", "explain")
 
 
-def reference(root: Path, config: ConfigFile, locale: str) -> Reference:
+def load_reference(root: Path, config: ConfigFile, locale: str) -> Reference:
     """Return the reference of the project in `root`, in one of its locales.
 
     Raises:
@@ -73,7 +73,7 @@ def _list_file_stats(folder: str) -> Iterator[str]:
                 yield f"{entry.path} {found.st_size} {found.st_mtime_ns}\n"
 
 
-def terminal_locale(locales: tuple[str, ...], environment: Mapping[str, str]) -> str:
+def choose_terminal_locale(locales: tuple[str, ...], environment: Mapping[str, str]) -> str:
     """Choose a locale by gettext's environment variables, or the first one if none matches."""
     names = ("LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG")
     setting = next((value for name in names if (value := environment.get(name))), "")

@@ -86,10 +86,10 @@ class Languages:
         if locale == PSEUDO_LOCALE:
             return PseudoTranslations()
         own = self.catalogs.readable().of(locale)
-        words = map(add_released_wordings, shipped_catalogs(self.targets).of(locale))
+        ui_strings = map(add_released_wordings, shipped_catalogs(self.targets).of(locale))
         return Translations(
             locale,
-            (*own, *words),
+            (*own, *ui_strings),
             glossary=self.glossary(locale),
             built_in=self.built_in(locale),
             drafts=self._published_drafts(locale),
@@ -101,7 +101,7 @@ class Languages:
             return {}
         if locale not in self._built_in:
             # The sample's catalogs are a source of built-in translations, so they have to be complete themselves.
-            texts = () if self._project.ships else self._api_messages
+            texts = () if self._project.is_sample else self._api_messages
             self._built_in[locale] = match_built_in(language_of(locale), (*texts, *self.group_titles))
         return self._built_in[locale]
 
@@ -137,12 +137,12 @@ class Languages:
     def glossary(self, locale: str) -> Glossary:
         """Return the project's glossary for a locale, followed by the built-in rows."""
         own = self.catalogs.glossary(locale)
-        return own if self._project.ships else own.over(shipped_catalogs(self.targets).glossary(locale))
+        return own if self._project.is_sample else own.over(shipped_catalogs(self.targets).glossary(locale))
 
     @cached_property
     def messages(self) -> tuple[Message, ...]:
         """Every message of the project: UI strings, descriptions in model order, and group titles."""
-        if self._project.ships:
+        if self._project.is_sample:
             # The sample's ui.pot is offered to every project, so its own group titles stay out of it.
             return combine_messages(self._api_messages, self._extract_ui())
         taken = {message.key for message in self._api_messages}
@@ -187,7 +187,7 @@ class Languages:
         folder = self._project.config.paths.templates
         own = read_tree(self._project.root / folder, suffixes=_TEMPLATES)
         templates = [(f"{folder}/{name}", decode_utf8(data, f"{folder}/{name}")) for name, data in own.items()]
-        if self._project.ships:
+        if self._project.is_sample:
             root = self._project.root
             modules = [(name, (root / name).read_text(encoding="utf-8")) for name in _MODULES]
             return (*extract_ui_messages(templates, modules), *_extract_rule_sentences())
@@ -201,14 +201,14 @@ def shipped_catalogs(locales: tuple[str, ...], domain: str = UI) -> Catalogs:
 
 
 def _extract_rule_sentences() -> Iterator[Message]:
-    """The sentences of the diff's rules, which the page "What changed" shows."""
+    """Yield the sentences of the diff rules, which appear on the "What changed" page."""
     file = "generator/apiglot/changes/rules.yaml"
     sentences = (text for rule in RULES for text in (rule.sentence, *(each.sentence for each in rule.variants)))
     for sentence in dict.fromkeys(filter(None, sentences)):
         yield Message(
             msgid=sentence,
             domain=UI,
-            comment="On the page of changes: {label} is what changed, {base} what it was, {revision} what it is",
+            comment="On the page of changes. {label} is the changed item, {base} its old value, {revision} its new one",
             paths=(MessagePath(owner=file),),
             file=file,
             flags=(FLAG,) if "{" in sentence else (),

@@ -99,9 +99,12 @@ class ProjectState:
         return build_outline(add_samples(self.visible.api, samples), self.config)
 
     @property
-    def ships(self) -> bool:
-        """Whether this project is the source of the built-in templates and catalogs."""
+    def is_sample(self) -> bool:
+        """Whether this is Apiglot's own sample project, the source of the built-in templates and catalogs."""
         return bundled_path("templates").resolve() == (self.root / "templates").resolve()
+
+    ships = is_sample
+    """The name in 0.1.0."""
 
     @property
     def template_folders(self) -> tuple[Path, ...]:
