@@ -1,4 +1,4 @@
-"""`python -m apiglot`: the command `apiglot`."""
+"""Run the `apiglot` command as `python -m apiglot`."""
 
 from apiglot.cli import main
 

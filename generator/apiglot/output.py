@@ -15,7 +15,7 @@ import unicodedata
 from collections.abc import Collection
 from typing import Literal
 
-# Bidirectional controls and tag characters reorder or hide what stands around them.
+# Bidirectional controls and tag characters reorder or hide the surrounding text.
 _HIDING = re.compile("[\u061c\u200b\u200e\u200f\u2028\u2029\u202a-\u202e\u2060-\u2069\ufeff\U000e0000-\U000e007f]")
 # What GitHub's runner takes for a command: `::` at the start of a line, `##[` anywhere.
 _COMMAND = re.compile(r"^\s*:(?=:)|(?<=#)#(?=\[)", re.MULTILINE)

@@ -25,7 +25,7 @@ _EXTENSIONS = (
     "pymdownx.details",
     "pymdownx.superfences",
 )
-"""Those of the Markdown extensions of a page that decide what is code."""
+"""The Markdown extensions that affect which text is code."""
 
 
 def check_links(project: ProjectState) -> Iterator[Finding]:
@@ -91,8 +91,8 @@ def _report_broken_links(path: str, text: str, pages: _LocalePages, docs: str) -
     for number, match in enumerate(_LINK.finditer(text)):
         if fault := pages.fault(path, match[1]):
             line = text.count("\n", 0, match.start()) + 1
-            # In a generated page no code span goes beyond its line. So the line alone tells that a pattern such as
-            # `[a-z]([a-z]*)` is code, where the whole page of a large kind would take seconds.
+            # Code spans in generated pages never cross lines, so converting one line shows that a pattern such as
+            # `[a-z]([a-z]*)` is code. Converting the whole page of a large kind would take seconds.
             alone = fragment_fromstring(converted(lines[line - 1].strip()) if is_generated else "", create_parent="div")
             spans = (code.text or "" for code in alone.iter("code"))
             if f"](link-{number})" not in "".join(spans) and f'href="link-{number}"' in converted(numbered):

@@ -57,6 +57,6 @@ def _format_report(found: tuple[Finding, ...], form: str, *, verbose: bool, belo
     if form == "json":
         return sanitize_json(format_json(found).rstrip("\n"))
     if form == "github":
-        # The commands for GitHub's runner are ours; `annotation` escapes what stands in them.
+        # These workflow commands are safe to print, because `annotation` escapes their values.
         return escape_control_codes(format_github(found, below).rstrip("\n"))
     return sanitize_text(format_text(found, verbose=verbose).rstrip("\n"))

@@ -74,7 +74,7 @@ def title_operations(resource: Resource) -> Iterator[tuple[Operation, Phrase, st
     ordered = [(operation, *_title_and_rank(operation, resource)) for operation in resource.operations]
     seen: set[str] = set()
     for operation, phrase, _ in sorted(ordered, key=lambda title_operations: title_operations[2]):
-        # Where one kind is served by two paths, the path tells the second from the first.
+        # If two paths serve one kind, the path distinguishes the second.
         unique = path_title(operation) if _title_anchor(phrase) in seen else phrase
         anchor = _title_anchor(unique)
         seen.add(anchor)

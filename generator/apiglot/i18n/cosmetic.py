@@ -24,7 +24,7 @@ def _unquote_field(text: str, field: str) -> str:
 
 
 def _leading_field(text: str, field: str) -> str:
-    """Return the field's name as the text opens with it, in whatever letter case; empty when it does not."""
+    """Return the field name that starts a text, in the text's letter case, or an empty string."""
     if not field:
         return ""
     match = re.match(rf"(`?)({re.escape(field)})\1(?![\w`])", text, re.IGNORECASE)

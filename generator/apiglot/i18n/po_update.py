@@ -52,7 +52,7 @@ def _needs_new_header(catalog: Catalog) -> bool:
 
 
 def _content(entry: Entry) -> tuple[object, ...]:
-    """Return what an entry states, whatever its wrapping. Status lines left on a reviewed entry state nothing."""
+    """Return an entry's content, ignoring line wrapping and status lines left on a reviewed entry."""
     if entry.translated or not entry.msgid:
         entry = entry.as_reviewed()
     comments = ("".join(text.split()) for text in (entry.comment, "".join(entry.references)))

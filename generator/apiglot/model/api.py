@@ -396,7 +396,7 @@ class ReleaseChange(Record, frozen=True, kw_only=True):
     label: str = ""
     """The location shown to readers: `PodSpec.workloadRef`."""
     page: str = ""
-    """The full name of the first definition of its page; empty where it is on no page of its own."""
+    """The full name of the first definition on the affected page, or empty if there is no such page."""
     kind: str = ""
     """The kind of that page, which may be gone by now: `storage.k8s.io/v1 CSIDriver`; empty for a common type."""
     base: str = ""

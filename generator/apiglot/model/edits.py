@@ -31,7 +31,7 @@ class Edit(NamedTuple):
 
 
 class EditFinder:
-    """Tells the entries of a model that an import wrote from those that a user wrote."""
+    """Distinguishes imported entries of a model from those that a user wrote."""
 
     def __init__(self, entries: Entries, baseline: Baseline) -> None:
         self.entries = entries

@@ -129,5 +129,5 @@ def _class_hints(node: ast.ClassDef) -> Iterator[tuple[str, str]]:
             case ast.AnnAssign(target=ast.Name(id=name)), ast.Expr(value=ast.Constant(value=str(hint))):
                 yield name, " ".join(hint.split())
             case ast.AnnAssign(target=ast.Name(id=name)), _:
-                # What is declared anew without a docstring does not mean what the base says.
+                # A redeclared attribute does not inherit the base class's docstring.
                 yield name, ""

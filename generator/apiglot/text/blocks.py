@@ -18,7 +18,7 @@ class Paragraph(Record, frozen=True, kw_only=True, tag=True):
     """Running text."""
 
     text: str
-    """Plain text on one line; inline code stands in backticks, nothing is escaped."""
+    """One line of unescaped text, with inline code in backticks."""
     lang: str = ""
     """"" for the language of the page, "en" for English shown in its place."""
     context: str = ""
@@ -68,7 +68,7 @@ class CodeBlock(Record, frozen=True, kw_only=True, tag=True):
     """Preformatted text, which is never translated."""
 
     text: str
-    """Lines without common indentation, tabs as four spaces, no line end after the last."""
+    """The dedented lines, with tabs as four spaces and no final newline."""
     language: str = ""
 
 
@@ -77,7 +77,7 @@ class EnumValue(Record, frozen=True, kw_only=True):
 
     value: str
     text: str = ""
-    """Often the rest of a sentence that begins with the value: `means that ...`; empty where nothing is said."""
+    """The value's description, if any. It often continues a sentence that the value starts: `means that ...`."""
     lang: str = ""
     context: str = ""
     msgid: str = ""

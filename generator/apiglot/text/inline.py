@@ -188,16 +188,16 @@ def _strip_url_punctuation(address: str) -> str:
 
 # The end of `done.`, `done."`, `done…`; not within `X.509` or `a.b`.
 _STOP = re.compile(r"[.!?…]+[\"'”’»)\]]*(?=[ \t\n]|$)|[。！？]")  # noqa: RUF001
-# `` `a. b` ``, `**a. b**`: stops within code and bold words end nothing.
+# `` `a. b` ``, `**a. b**`: a period in code or bold text does not end a sentence.
 _CODE = re.compile(r"(?<!`)(`+)(?!`).{1,1000}?(?<!`)\1(?!`)|\*\*[^\s*][^*]{1,1000}\*\*", re.DOTALL)
-# What stands before the `e` of `(e.g. roots`.
+# A character that can precede a word, as in `(e.g. roots`.
 _WORD_BEGINS = re.compile(r"[\s(\[\"'“«/]")
 _OPEN, _CLOSED = "([", ")]"
 
 NEVER_FINAL = frozenset(
     {"e.g", "i.e", "eg", "ie", "vs", "cf", "approx", "incl", "resp", "a.k.a", "напр", "див", "англ", "т"}
 )
-"""Abbreviations after which the sentence goes on, whatever follows; without their last stop, in lower case."""
+"""Abbreviations that never end a sentence, in lower case and without the final period."""
 SELDOM_FINAL = frozenset({"etc", "al", "ін", "no", "fig", "рис"})
 """Abbreviations that end a sentence only before a capital."""
 
