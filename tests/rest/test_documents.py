@@ -153,6 +153,15 @@ def test_a_page_shows_the_summary_server_and_authentication(project):
     assert "Header: `X-Key`" in pages["about-lamps"]
 
 
+def test_the_index_of_an_api_without_groups_lists_its_tags_as_text(project):
+    generate(project, SPECS / "rest/curl.yaml")
+    index = (project / "docs/en/reference/index.md").read_text()
+
+    assert "# Contents\n" in index
+    assert "API groups" not in index
+    assert "[lamps](operations/lamps.md)" in index
+
+
 def test_a_command_of_a_kind_has_its_required_query_parameters(project):
     *_, command = find_commands(generate(project, SPECS / "rest/required-query.json"))
 

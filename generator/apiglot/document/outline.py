@@ -275,8 +275,8 @@ class _OutlineBuilder:
         yield ReferencePage(
             src_uri=INDEX,
             template="reference.md.j2",
-            title="API groups",
-            label=phrases.REFERENCE_TITLE,
+            title="API groups" if groups else "Contents",
+            label=phrases.REFERENCE_TITLE if groups else phrases.CONTENTS,
             intro=phrases.REFERENCE_INTRO,
             groups=tuple(map(_group_row, sorted(groups, key=self._rank))),
             definitions=DEFINITIONS if self._api.common else "",

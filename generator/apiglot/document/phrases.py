@@ -228,6 +228,7 @@ COMPARED_WITH = N_("Compared with {base}.")
 CHANGED_TEXTS = N_("Description changes")
 
 REFERENCE_TITLE = N_("API groups")
+CONTENTS = N_("Contents")
 REFERENCE_INTRO = N_("All API groups and their kinds.")
 DEFINITIONS_TITLE = N_("Common definitions")
 DEFINITIONS_INTRO = N_("Shared and standalone types.")
