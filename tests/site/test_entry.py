@@ -110,3 +110,13 @@ def test_project_of_an_earlier_release_keeps_its_layout_for_a_new_locale(earlier
     config = load_locale_config(earlier, "fr", earlier / "out")
     assert 2 == len(config.theme["palette"])
     assert ["/en/", "/de/", "/fr/"] == [each["link"] for each in config.extra["alternate"]]
+
+
+@pytest.mark.slow
+def test_a_verbose_build_names_the_pages_that_take_the_slow_conversion(project):
+    write_files(project, {"templates/resource.md.j2": (ROOT / "templates/resource.md.j2").read_text() + "\n<hr>\n"})
+
+    verbose, quiet = (run("mkdocs", "build", *flags, cwd=project) for flags in (("--verbose",), ()))
+
+    assert "reference/light/lantern-v1.md is converted by Python-Markdown because of '<hr>'" in verbose
+    assert "Python-Markdown" not in quiet

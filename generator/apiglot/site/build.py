@@ -126,7 +126,8 @@ def build_site(
         publish(staged, site_dir)
     for locale in chosen:
         write_build_record(project, built[locale])
-    return BuildReport(published=True, pages=pages, warnings=warnings, notices=notices)
+    details = tuple(dict.fromkeys(line for locale in chosen for line in built[locale].details))
+    return BuildReport(published=True, pages=pages, warnings=warnings, notices=notices, details=details)
 
 
 def merge_warnings(findings: Iterable[BuildWarning]) -> tuple[BuildWarning, ...]:

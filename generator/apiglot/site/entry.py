@@ -77,6 +77,8 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
             _log.warning(sanitize_line(str(warning)))
         if not report.published:
             raise PluginError(f"Aborted with {format_count(len(report.warnings), 'warning')} in strict mode.")
+        for detail in report.details:
+            _log.debug(sanitize_line(detail))
         for notice in report.notices:
             _log.info(notice)
         _log.info("Built %s in %s", format_count(report.pages, "page"), ", ".join(self._project.config.locale_codes))

@@ -92,6 +92,8 @@ class BuiltLocale(Record, frozen=True, kw_only=True):
     scripts: tuple[str, ...] = ()
     """The hashes of the theme's inline scripts."""
     findings: tuple[BuildWarning, ...] = ()
+    details: tuple[str, ...] = ()
+    """Messages for verbose output."""
     inputs: dict[str, str] = msgspec.field(default_factory=dict)
     """The digest of each input file; empty if the build must not be reused."""
     settings: str = ""
@@ -122,6 +124,8 @@ class BuildReport(Record, frozen=True, kw_only=True):
     warnings: tuple[BuildWarning, ...] = ()
     """Sorted by page and message. A warning that several locales share is listed once."""
     notices: tuple[str, ...] = ()
+    details: tuple[str, ...] = ()
+    """Messages for verbose output, such as the pages that took the slower Markdown conversion."""
 
 
 def config_path(project: Path, locale: str) -> Path:

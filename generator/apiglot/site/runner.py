@@ -27,6 +27,7 @@ from apiglot.site.plugin import ApiglotPlugin, NoSettings
 from apiglot.site.records import CONFIG_FILE, BuildWarning, BuiltPage, MkDocsOptions, ProgressCallback, config_path
 from apiglot.site.versions import configure_versions
 
+_OWN_LOGGER = "mkdocs.plugins.apiglot"
 _NAMED_PAGE = re.compile(r"(?:apiglot: )?(?:Doc file|Error (?:reading|building) page) '([^']+)':?\s*(.*)", re.DOTALL)
 
 
@@ -82,15 +83,21 @@ class BuildLog(logging.Handler):
     """Collects the distinct warnings and errors of MkDocs and its plugins, each with its page."""
 
     def __init__(self, locale: str) -> None:
-        super().__init__(logging.WARNING)
+        super().__init__()
         self.locale = locale
         self.current_page = ""
         self.warnings: dict[BuildWarning, None] = {}
         self.errors: list[BuildWarning] = []
+        self.details: list[str] = []
+        """Apiglot's own messages below the warning level."""
 
     def emit(self, record: logging.LogRecord) -> None:
         """Store one message."""
         text = record.getMessage()
+        if record.levelno < logging.WARNING:
+            if record.name == _OWN_LOGGER:
+                self.details.append(text.removeprefix("apiglot: "))
+            return
         named = _NAMED_PAGE.match(text)
         page, message = named.groups() if named else (self.current_page, text)
         warning = BuildWarning(message=" ".join(message.split()), page=page, locales=(self.locale,))
@@ -124,6 +131,7 @@ def capture_build(project: Path, locale: str) -> Iterator[BuildLog]:
     logger = logging.getLogger("mkdocs")
     logger.addHandler(log)
     logger.propagate = False
+    logging.getLogger(_OWN_LOGGER).setLevel(logging.DEBUG)
     try:
         yield log
     except ApiglotError:
@@ -132,6 +140,7 @@ def capture_build(project: Path, locale: str) -> Iterator[BuildLog]:
         raise log.explain(error, project) from error
     finally:
         logger.removeHandler(log)
+        logging.getLogger(_OWN_LOGGER).setLevel(logging.NOTSET)
 
 
 class BuildObserver(BasePlugin[NoSettings]):

@@ -68,6 +68,7 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         pages=tuple(observer.pages[url] for url in sorted(observer.pages)),
         scripts=hash_theme_scripts(site_dir, config.theme.dirs),
         findings=tuple(log.warnings),
+        details=tuple(log.details),
         inputs={} if reuse.was_modified(inputs, started) else inputs,
         settings=settings,
         files=reuse.fingerprint_outputs(site_dir),
