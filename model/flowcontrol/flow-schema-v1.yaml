@@ -83,7 +83,7 @@ definitions:
   - name: type
     type: string
     required: true
-    description: The type of the flow distinguisher method. The supported types are `ByUser` and `ByNamespace`.
+    description: 'The type of the flow distinguisher method: either `ByUser` or `ByNamespace`.'
 - name: io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationReference
   description: PriorityLevelConfigurationReference points to the PriorityLevelConfiguration that is used.
   fields:

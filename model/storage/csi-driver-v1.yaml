@@ -151,7 +151,7 @@ definitions:
   - name: tokenRequests
     type: '[]io.k8s.api.storage.v1.TokenRequest'
     description: |-
-      The service account tokens that the CSI driver needs for authentication. They are tokens of the pods for which the driver mounts the volume. In the CSI `NodePublishVolume` calls, the kubelet passes the tokens in VolumeContext. The driver should parse and validate the following VolumeContext:
+      The service account tokens that the CSI driver needs for authentication. They are tokens of the pods for which the driver mounts the volume. In the CSI `NodePublishVolume` calls, the kubelet passes the tokens in VolumeContext. The driver should read and verify this VolumeContext:
 
       ```
       "csi.storage.k8s.io/serviceAccount.tokens": {

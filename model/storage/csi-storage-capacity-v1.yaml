@@ -57,7 +57,7 @@ definitions:
     description: |-
       Standard metadata of the object.
 
-      The name carries no particular meaning, but it must be a DNS subdomain (dots are allowed, up to 253 characters). To rule out conflicts with other CSI drivers on the cluster, one of these is recommended: `csisc-<uuid>`, a generated name, or a reverse-domain name that ends with the unique name of the CSI driver.
+      The name carries no particular meaning, but it must be a DNS subdomain (dots are allowed, up to 253 characters). To rule out conflicts with other CSI drivers on the cluster, one of these is recommended: `csisc-<uuid>`, a name that is generated, or one in reverse-domain notation that ends with the driver's unique name.
 
       CSIStorageCapacity objects are namespaced.
 
