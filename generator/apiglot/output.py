@@ -17,7 +17,7 @@ from typing import Literal
 
 # Bidirectional controls and tag characters reorder or hide the surrounding text.
 _HIDING = re.compile("[\u061c\u200b\u200e\u200f\u2028\u2029\u202a-\u202e\u2060-\u2069\ufeff\U000e0000-\U000e007f]")
-# What GitHub's runner takes for a command: `::` at the start of a line, `##[` anywhere.
+# GitHub's workflow commands: `::` at the start of a line, `##[` anywhere.
 _COMMAND = re.compile(r"^\s*:(?=:)|(?<=#)#(?=\[)", re.MULTILINE)
 _BACKTICKS = re.compile(r"`+")
 _MAX_LENGTH = 240
@@ -48,9 +48,17 @@ def format_list(names: Collection[str], most: int) -> str:
     return ", ".join([*names][:most]) + more
 
 
+def is_displayable(letter: str) -> bool:
+    """Return whether a character is ordinary text.
+
+    Unlike `str.isprintable`, this accepts no-break spaces, and the joiners that Persian, Hindi and emoji need.
+    """
+    return letter.isprintable() or letter in "\u200c\u200d" or unicodedata.category(letter) == "Zs"
+
+
 def escape_control_codes(text: str) -> str:
     """Escape unprintable characters other than newlines and tabs."""
-    return "".join(letter if letter.isprintable() or letter in "\n\t" else f"\\x{ord(letter):02x}" for letter in text)
+    return "".join(letter if is_displayable(letter) or letter in "\n\t" else f"\\x{ord(letter):02x}" for letter in text)
 
 
 def sanitize_text(text: str) -> str:

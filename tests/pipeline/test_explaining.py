@@ -47,6 +47,18 @@ def test_a_saved_translation_is_in_the_next_answer(project: Path):
     assert "Новий текст." in explained(QUERY, "--locale", "uk", "--project", str(project)).stdout
 
 
+@pytest.mark.parametrize("form", ["plaintext", "markdown"])
+def test_joiners_and_no_break_spaces_in_a_translation_are_not_control_codes(project: Path, form: str):
+    persian, emoji = "\u0645\u06cc\u200c\u0634\u0648\u062f", "\U0001f469\u200d\U0001f52c"
+    catalog = project / "locales/uk/LC_MESSAGES/storage.po"
+    text = catalog.read_text("utf-8").replace("Тип постачальника.", f"{persian} {emoji} type\xa0: a\u3000b.")
+    catalog.write_text(text, "utf-8")
+
+    answer = explained(QUERY, "--locale", "uk", "--project", str(project), "--output", form).stdout
+
+    assert [persian, emoji, "type", ":", "a", "b."] == answer[answer.find(persian) :].split()[:6]
+
+
 def test_what_is_kept_is_what_was_made(project: Path):
     made = load_reference(project, load_config(project), "ko")
 

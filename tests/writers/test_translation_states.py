@@ -75,3 +75,15 @@ def test_explain_and_editors_label_a_draft():
 
     assert ("required", "draft") == base.marks
     assert "Where it sits." in iter_texts(base.more)
+
+
+@pytest.mark.parametrize("form", FORMATS)
+def test_no_break_spaces_and_joiners_in_translations_reach_every_output(form):
+    translation = "Type\xa0: a\u202f; b\u200cc."
+    english = document_of(outline())
+    entries = tuple(Entry(msgid=text.text, msgstr=translation) for text in english.iter_texts(english.pages))
+    document = document_of(outline(), Translations("fr", [Catalog(domain="g", locale="fr", entries=entries)]))
+
+    shown = to_html(render(document, form)[PAGE], form).text_content()
+
+    assert 0 < shown.count(translation) == shown.count("; b")

@@ -28,6 +28,7 @@ from apiglot.writers.template_context import PageMarkdown
 # Syntax of Markdown dialects, shortcodes, mathematics and emoji, and URLs that GFM would link automatically.
 _ACTIVE = re.compile(r"[\\`*_{}\[\]#|~$]|^[-+=](?=\s|$)|(?<=^\d)[.)]|(?<=:)//|(?<=www)\.|(?<=\w)@(?=\w)|:(?=[\w+-]+:)")
 _TEMPLATE_SYNTAX = re.compile(r"\{[{%#]|8<")
+_BREAKING_SPACE = re.compile(r"[^\S\xa0\u2007\u202f]+")
 _TAGS = {"strong": "strong", "emphasis": "em"}
 _BREAK = "<br/>"
 _BLOCK_BEGINS, _BLOCK_ENDS = ("<ul", "<ol", "<pre", "<table"), ("</ul>", "</ol>", "</pre>", "</table>")
@@ -35,7 +36,7 @@ _BLOCK_BEGINS, _BLOCK_ENDS = ("<ul", "<ol", "<pre", "<table"), ("</ul>", "</ol>"
 
 def escape_text(text: str) -> str:
     """Escape a text and put it on one line."""
-    return _entities(" ".join(normalize_text(text).split()))
+    return _entities(_BREAKING_SPACE.sub(" ", normalize_text(text)).strip(" "))
 
 
 def _entities(text: str) -> str:

@@ -14,7 +14,7 @@ from apiglot.document.briefs import Brief
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.query import Answer, Reference, list_fields
 from apiglot.document.texts import first_sentence
-from apiglot.output import sanitize_value
+from apiglot.output import is_displayable, sanitize_value
 from apiglot.text.inline import iter_leaf_spans
 from apiglot.writers.explain import answer_sections, answer_title, flatten_fields
 from apiglot.writers.plain_text import Row, as_typed, layout_blocks
@@ -113,7 +113,7 @@ def _split_words(text: str) -> Iterator[list[Styled]]:
 
 
 def _replace_controls(text: str) -> str:
-    return "".join(letter if letter.isprintable() else " " for letter in text)
+    return "".join(letter if is_displayable(letter) else " " for letter in text)
 
 
 def _display_width(text: str) -> int:
