@@ -87,11 +87,11 @@ def once(tmp_path_factory: pytest.TempPathFactory) -> Once:
     return once_in(common_folder(tmp_path_factory))
 
 
-@pytest.fixture
+@pytest.fixture(autouse=True)
 def interruptible() -> Iterator[None]:
-    """Has SIGINT interrupt what a test starts, even where whoever runs the tests had it ignored.
+    """Let SIGINT interrupt the programs that a test starts.
 
-    A shell does that to a job in the background, and programs inherit it.
+    A shell starts background jobs with SIGINT ignored. Child processes inherit that, so a test would wait forever.
     """
     former = signal.signal(signal.SIGINT, signal.default_int_handler)
     yield

@@ -104,7 +104,6 @@ def test_a_reader_that_has_gone_ends_the_run_in_silence(words: tuple[str, ...], 
     assert (141, "") == (done.returncode, done.stderr)
 
 
-@pytest.mark.usefixtures("interruptible")
 def test_an_interrupted_run_has_the_code_of_one(tmp_path: Path):
     CliRunner().invoke(main, ["init", str(tmp_path / "x")])
     words = program("--project", str(tmp_path / "x"), "import", "-")
@@ -120,7 +119,6 @@ def test_an_interrupted_run_has_the_code_of_one(tmp_path: Path):
     assert (130, b"") == (process.returncode, said)
 
 
-@pytest.mark.usefixtures("interruptible")
 def test_a_preview_ends_in_silence(tmp_path: Path):
     CliRunner().invoke(main, ["init", str(tmp_path / "x"), "--locales", "en"])
     words = program("--project", str(tmp_path / "x"), "serve", "--port", "0")

@@ -52,7 +52,6 @@ def test_generate_writes_only_the_export(folder, apiglot):
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("interruptible")
 def test_serve_follows_a_source_that_an_editor_replaces(folder):
     with serving("apiglot", "serve", "api.json", "--port", "{port}", cwd=folder) as url:
         for field in ("oil", "wax", "gas"):

@@ -85,7 +85,6 @@ def test_strict_build_fails_on_a_warning_of_any_locale_and_keeps_the_site(projec
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("interruptible")
 def test_mkdocs_serve_follows_the_catalogs(project):
     with serving("mkdocs", "serve", "--livereload", "--dev-addr", "127.0.0.1:{port}", cwd=project) as url:
         wait_for_text(f"{url}uk/{PAGE}", f'rel="canonical" href="{url}uk/')
