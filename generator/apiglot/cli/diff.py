@@ -61,7 +61,7 @@ def diff(
     """
     from apiglot.changes.report import reaches_threshold
     from apiglot.pipeline.comparing.compare import compare_sides, read_acknowledgements
-    from apiglot.pipeline.comparing.loading import load_sides
+    from apiglot.pipeline.comparing.loading import check_model_is_current, load_sides
     from apiglot.pipeline.comparing.locations import create_locator
     from apiglot.pipeline.comparing.output import render_report
     from apiglot.pipeline.project import path_in_repository
@@ -72,7 +72,8 @@ def diff(
             raise click.UsageError(f"{name} is empty. If it comes from a variable, check that the variable is set.")
     project = run.project_if_any()
     before, after = load_sides(project, base, revision)
-    for note in filter(None, (before.note, after.note)):
+    warning = check_model_is_current(project) if project and revision is None else ""
+    for note in filter(None, (before.note, after.note, warning)):
         run.info(note)
     report = compare_sides(before, after, project, read_acknowledgements(ack), stability=stability)
     written = _record(project, revision, report, record) if record else ""

@@ -42,7 +42,7 @@ class Side(Record, frozen=True, kw_only=True):
     texts: Mapping[str, str] = {}
     """The model files by path, for line numbers. Empty for a source document."""
     note: str = ""
-    """Why the side counts as empty or may be out of date."""
+    """Why the side is treated as empty, if it is."""
     imported: Api | None = None
     """The model without overlays. None if there are no overlays."""
 
@@ -60,11 +60,11 @@ def load_sides(project: ProjectState | None, base: str, revision: str | None) ->
         return before, load_side(revision, project)
     if project is None:
         raise ConfigError("There is no project here to compare with. Give a REVISION too.", where=base)
-    return before, replace(_load_project(project.config.paths.model, project), note=_warn_of_stale_model(project))
+    return before, _load_project(project.config.paths.model, project)
 
 
-def _warn_of_stale_model(project: ProjectState) -> str:
-    """Return a warning if the configured sources have changes that the model, and so the comparison, lacks."""
+def check_model_is_current(project: ProjectState) -> str:
+    """Return a warning if the configured sources have changes that the model lacks. This runs a trial import."""
     try:
         is_stale = any(finding.check == "source-changed" for finding in check_sources(project))
     except ApiglotError as error:
