@@ -7,7 +7,6 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, plan_files
 from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.files import load_pages
@@ -42,8 +41,7 @@ def planned_harvest(
         CatalogError: a catalog or the attribution file cannot be read.
     """
     languages, api = project.languages, project.visible.api
-    if locale not in languages.targets:
-        raise ConfigError(f"{locale!r} is not a translated locale; add it to `locales`", where="apiglot.yml")
+    languages.require_target(locale)
     credited = read_attributions(project.root, project.config.paths.locales, locale)
     merged = merge_project(project)
     harvester = Harvester(api, languages.messages, languages.check_context(locale))
