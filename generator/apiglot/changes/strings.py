@@ -20,13 +20,17 @@ _PLAIN_PATTERN = re.compile(r"(?:\(\?:|[\w /()|\[\]^$-]|\\[./-]|(?<!\()\?)*+", r
 _CHARACTERS = "bzAZ019-._/: *@+%\u00e9\n"
 
 
+def _parse_pattern(pattern: str) -> Any:
+    with warnings.catch_warnings(action="ignore"):
+        return _parser.parse(pattern)
+
+
 def measure_pattern(pattern: str) -> tuple[float, float]:
     """Return limits on the length of the strings that match an RE2 pattern."""
     if re.search(r"\[:|\(\?[^:]|\{,", pattern):  # Python reads these differently.
         return 0, math.inf
     try:
-        with warnings.catch_warnings(action="ignore"):
-            tree = _parser.parse(pattern)
+        tree = _parse_pattern(pattern)
     except (re.error, OverflowError, RecursionError):
         return 0, math.inf
     low, high = tree.getwidth()
@@ -39,8 +43,7 @@ def list_matches(pattern: str) -> list[str]:
     if not _PLAIN_PATTERN.fullmatch(pattern):
         return []
     try:
-        with warnings.catch_warnings(action="ignore"):
-            spelled = _expand(_parser.parse(pattern))
+        spelled = _expand(_parse_pattern(pattern))
     except (re.error, RecursionError):
         return []
     found = [re.fullmatch(r"\^([^^$]*)\$", each) for each in spelled]

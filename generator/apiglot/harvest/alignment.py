@@ -176,10 +176,10 @@ class _Aligner:
 
     def _follows_whole_item(self, start: int, item: Block | None) -> bool:
         """Return whether the page's list item has all the sentences of the English one before a fragment."""
-        first = max(position for position in range(start) if not self._fragments[position].split_cost)
         is_sentence = self._fragments[start].split_cost == _SPLIT_COST
         if item is None or item.kind != ITEM or not is_sentence:
             return False
+        first = max(position for position in range(start) if not self._fragments[position].split_cost)
         return count_sentences(self._join(first, start)) >= count_sentences(item.text)
 
     def _price_spans(self, block: Block, before: Block | None) -> Iterator[tuple[tuple[int, int], float]]:

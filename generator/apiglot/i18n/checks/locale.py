@@ -184,7 +184,9 @@ def check_published_fuzzy(
     allowed = {"", *map(_letters, texts), *(_letters(entry.msgid) for _, entry in entries)}
     shown = {_letters(cell) for page in pages for line in page.split("\n") for cell in (line, *line.split("|"))}
     suspects = (fuzzy.keys() - allowed) & shown
-    for text in texts if suspects else ():
+    if not suspects:
+        return
+    for text in texts:
         # Pages put the first sentence of some texts on a line of its own, as a summary.
         whole, first = _letters(text), _letters(next(iter(split_sentences(text)), ""))
         suspects -= {first, whole.removeprefix(first)}
