@@ -2,6 +2,9 @@
 # ruff: noqa: F811 - pytest passes the imported fixtures by name
 
 import json
+import os
+import secrets
+import shutil
 
 import pytest
 from apiglot.model.yaml_reader import parse_source_yaml
@@ -9,9 +12,15 @@ from apiglot.project import Project
 from apiglot.sources import Document, Limits
 
 from tests.pipeline.conftest import apiglot, new_project, project  # noqa: F401 - shared fixtures
-from tests.server.cluster import wait_until
+from tests.server.cluster import CRDS, wait_until
 from tests.server.launch import search_path
 from tests.sources.build import api, crd, definition, result
+
+# After a CRD is deleted, the server answers for its group with an empty 200 and then with a 404. The empty answer lasts
+# about a tenth of a second, too short to hit on purpose.
+EMPTY = "exit 0"
+NOT_FOUND = 'while kubectl "$@" >/dev/null 2>&1; do sleep 0.1; done'
+UNAVAILABLE = "echo 'Error from server (ServiceUnavailable): unable to handle the request' >&2; exit 1"
 
 
 @pytest.fixture
@@ -20,6 +29,35 @@ def run_import(cluster, project, apiglot, monkeypatch):
     monkeypatch.setenv("HOME", str(cluster.folder))
     monkeypatch.setenv("PATH", search_path())
     return lambda *words: apiglot("--project", project, "import", "--cluster", *words)
+
+
+@pytest.fixture
+def group(cluster):
+    """An API group with one CRD, whose OpenAPI document is published."""
+    name = f"g{secrets.token_hex(4)}.example.org"
+    cluster.install_crds(json.loads(crd({"size": {"type": "integer"}}).data.replace(b"example.org", name.encode())))
+    wait_until(lambda: f"apis/{name}/v1" in cluster.request("GET", "/openapi/v3").body["paths"], "the CRD's OpenAPI")
+    yield name
+    cluster.request("DELETE", f"{CRDS}/widgets.{name}")
+
+
+@pytest.fixture
+def intercept(run_import, group, tmp_path, monkeypatch):
+    """Run a shell script just before kubectl requests the document of `group`."""
+
+    def wrap_kubectl(script):
+        wrapper = tmp_path / "bin/kubectl"
+        wrapper.parent.mkdir()
+        wrapper.write_text(
+            "#!/bin/sh\n"
+            f'kubectl() {{ "{shutil.which("kubectl")}" "$@"; }}\n'
+            f'if [ "$3" = /openapi/v3/apis/{group}/v1 ]; then {script}; fi\n'
+            'kubectl "$@"\n'
+        )
+        wrapper.chmod(0o755)
+        monkeypatch.setenv("PATH", str(wrapper.parent), prepend=os.pathsep)
+
+    return wrap_kubectl
 
 
 def fetch(cluster, path):
@@ -45,6 +83,40 @@ def test_a_live_import_keeps_defaults_short_names_and_columns(cluster, data, pro
     live = {each.gvk: each for each in Project(project).api.resources}
     assert [summarize(each) for each in expected] == [summarize(live[each.gvk]) for each in expected]
     assert {"RuntimeClass"} == {gvk.kind for gvk in live} & {"RuntimeClass", "Pod"}
+
+
+@pytest.mark.parametrize("answer", [EMPTY, NOT_FOUND], ids=["empty", "not found"])
+def test_a_crd_deleted_during_the_import_does_not_fail_it(cluster, project, run_import, group, intercept, answer):
+    intercept(f"kubectl delete --raw {CRDS}/widgets.{group} >&2; {answer}")
+
+    done = run_import("--only=node", f"--only={group}")
+
+    assert 0 == done.exit_code, done.output
+    assert 404 == cluster.request("GET", f"{CRDS}/widgets.{group}").status
+    assert {"RuntimeClass", "Widget"} == {each.kind for each in Project(project).api.resources}
+
+
+def test_an_empty_document_of_another_group_is_skipped(project, run_import, intercept):
+    intercept(EMPTY)
+
+    done = run_import("--only=node")
+
+    assert 0 == done.exit_code, done.output
+    assert {"RuntimeClass"} == {each.kind for each in Project(project).api.resources}
+
+
+@pytest.mark.parametrize(
+    ("answer", "reason"), [(EMPTY, "empty response"), (UNAVAILABLE, "ServiceUnavailable")], ids=["empty", "unavailable"]
+)
+def test_a_listed_group_without_a_document_is_one_error_line(project, run_import, group, intercept, answer, reason):
+    intercept(answer)
+
+    done = run_import("--only=node", f"--only={group}")
+
+    assert (3, 1) == (done.exit_code, len(done.stderr.splitlines()))
+    assert f"kubectl get --raw /openapi/v3/apis/{group}/v1: " in done.stderr
+    assert reason in done.stderr
+    assert not Project(project).api.resources
 
 
 def test_an_unknown_context_is_one_error_line(project, run_import):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 import subprocess
+import time
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
@@ -18,10 +19,13 @@ _CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 _GROUP_VERSION = re.compile(r"(?:api|apis/(?P<group>\w[\w.-]*))/\w[\w-]*")
 _PARALLEL_REQUESTS = 4
 _CRDS_PER_REQUEST = 100
+_REMOVAL_SECONDS = 5
 
 
 def read_cluster(context: str, source: str, only: Sequence[Selector]) -> Iterator[Document]:
     """Yield the CRDs of a cluster and the OpenAPI v3 document of each group version.
+
+    A group version that the cluster removes in the meantime has no document.
 
     Args:
         context: A kubeconfig context, or "" for the current one.
@@ -40,12 +44,24 @@ def read_cluster(context: str, source: str, only: Sequence[Selector]) -> Iterato
         except SourceError:
             if only and not any(each.matches_group(match["group"] or "") for each in only):
                 return None
+            if _wait_for_removal(match[0], context):
+                return None
             raise
 
     paths = _get_json(_INDEX, context, "paths")["paths"]
     yield from _read_crds(context, source)
     with ThreadPoolExecutor(_PARALLEL_REQUESTS) as pool:
         yield from filter(None, pool.map(fetch, filter(None, map(_GROUP_VERSION.fullmatch, sorted(paths)))))
+
+
+def _wait_for_removal(group_version: str, context: str) -> bool:
+    """Return whether a group version leaves the index, which lists it for a moment after its last CRD is deleted."""
+    deadline = time.monotonic() + _REMOVAL_SECONDS
+    while group_version in _get_json(_INDEX, context, "paths")["paths"]:
+        if time.monotonic() > deadline:
+            return False
+        time.sleep(0.5)
+    return True
 
 
 def _read_crds(context: str, source: str) -> Iterator[Document]:
@@ -82,4 +98,7 @@ def _get(path: str, context: str) -> bytes:
     if done.returncode:
         reason = done.stderr.decode(errors="replace").strip().rpartition("\n")[2]
         raise SourceError(f"{reason}; check the context and your permissions", where=where)
+    # The server answers 200 without a body when it has no document for a group version.
+    if not done.stdout.strip():
+        raise SourceError("the server sent an empty response; check the context, and try again", where=where)
     return done.stdout
