@@ -7,14 +7,14 @@ import secrets
 import shutil
 
 import pytest
-from apiglot.model.yaml_reader import parse_source_yaml
 from apiglot.project import Project
-from apiglot.sources import Document, Limits
+from apiglot.sources import Document
 
+from tests.kubernetes.cases import read_documents
 from tests.pipeline.conftest import apiglot, new_project, project  # noqa: F401 - shared fixtures
 from tests.server.cluster import CRDS, wait_until
 from tests.server.launch import search_path
-from tests.sources.build import api, crd, definition, result
+from tests.sources.build import api, crd, definition, document, result
 
 # After a CRD is deleted, the server answers for its group with an empty 200 and then with a 404. The empty answer lasts
 # about a tenth of a second, too short to hit on purpose.
@@ -42,10 +42,10 @@ def group(cluster):
 
 
 @pytest.fixture
-def intercept(run_import, group, tmp_path, monkeypatch):
-    """Run a shell script just before kubectl requests the document of `group`."""
+def run_intercepted(run_import, group, tmp_path, monkeypatch):
+    """Import, and run a shell script just before kubectl requests the document of `group`."""
 
-    def wrap_kubectl(script):
+    def run(script, *words):
         wrapper = tmp_path / "bin/kubectl"
         wrapper.parent.mkdir()
         wrapper.write_text(
@@ -56,8 +56,9 @@ def intercept(run_import, group, tmp_path, monkeypatch):
         )
         wrapper.chmod(0o755)
         monkeypatch.setenv("PATH", str(wrapper.parent), prepend=os.pathsep)
+        return run_import(*words)
 
-    return wrap_kubectl
+    return run
 
 
 def fetch(cluster, path):
@@ -71,10 +72,13 @@ def summarize(resource):
 
 def test_a_live_import_keeps_defaults_short_names_and_columns(cluster, data, project, run_import):
     files = [path for path in sorted((data / "crds").iterdir()) if "experimental" not in path.name]
-    cluster.install_crds(
-        *(each for path in files for each, _ in parse_source_yaml(path.read_text(), path.name, Limits()) if each)
-    )
-    expected = api(*(Document(name=path.name, source="files", data=path.read_bytes()) for path in files)).resources
+    crds = [each for path in files for each in read_documents(path)]
+    # Another test installs other forms of these CRDs under their real group names.
+    for each in crds:
+        each["spec"]["group"] = f"live.{each['spec']['group']}"
+        each["metadata"]["name"] = f"{each['spec']['names']['plural']}.{each['spec']['group']}"
+    cluster.install_crds(*crds)
+    expected = api(*(document(each, f"{each['metadata']['name']}.json") for each in crds)).resources
     context = cluster.shell("kubectl config current-context").stdout.strip()
 
     done = run_import("--context", context, "--only=node", *{f"--only={each.group}" for each in expected})
@@ -86,20 +90,18 @@ def test_a_live_import_keeps_defaults_short_names_and_columns(cluster, data, pro
 
 
 @pytest.mark.parametrize("answer", [EMPTY, NOT_FOUND], ids=["empty", "not found"])
-def test_a_crd_deleted_during_the_import_does_not_fail_it(cluster, project, run_import, group, intercept, answer):
-    intercept(f"kubectl delete --raw {CRDS}/widgets.{group} >&2; {answer}")
+def test_a_crd_deleted_during_the_import_does_not_fail_it(cluster, project, group, run_intercepted, answer):
+    script = f"kubectl delete --raw {CRDS}/widgets.{group} >&2; {answer}"
 
-    done = run_import("--only=node", f"--only={group}")
+    done = run_intercepted(script, "--only=node", f"--only={group}")
 
     assert 0 == done.exit_code, done.output
     assert 404 == cluster.request("GET", f"{CRDS}/widgets.{group}").status
     assert {"RuntimeClass", "Widget"} == {each.kind for each in Project(project).api.resources}
 
 
-def test_an_empty_document_of_another_group_is_skipped(project, run_import, intercept):
-    intercept(EMPTY)
-
-    done = run_import("--only=node")
+def test_an_empty_document_of_another_group_is_skipped(project, run_intercepted):
+    done = run_intercepted(EMPTY, "--only=node")
 
     assert 0 == done.exit_code, done.output
     assert {"RuntimeClass"} == {each.kind for each in Project(project).api.resources}
@@ -108,10 +110,8 @@ def test_an_empty_document_of_another_group_is_skipped(project, run_import, inte
 @pytest.mark.parametrize(
     ("answer", "reason"), [(EMPTY, "empty response"), (UNAVAILABLE, "ServiceUnavailable")], ids=["empty", "unavailable"]
 )
-def test_a_listed_group_without_a_document_is_one_error_line(project, run_import, group, intercept, answer, reason):
-    intercept(answer)
-
-    done = run_import("--only=node", f"--only={group}")
+def test_a_listed_group_without_a_document_is_one_error_line(project, group, run_intercepted, answer, reason):
+    done = run_intercepted(answer, "--only=node", f"--only={group}")
 
     assert (3, 1) == (done.exit_code, len(done.stderr.splitlines()))
     assert f"kubectl get --raw /openapi/v3/apis/{group}/v1: " in done.stderr
