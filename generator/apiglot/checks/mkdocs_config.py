@@ -12,6 +12,7 @@ import yaml
 from apiglot.config import is_locale_code
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.pipeline.project import ProjectState
+from apiglot.site.records import CONFIG_MISSING
 
 
 def check_mkdocs_config(project: ProjectState) -> Iterator[Finding]:
@@ -64,12 +65,7 @@ def has_home_page(project: ProjectState, locale: str) -> bool:
 
 def _check_language_switcher(path: Path, codes: set[str]) -> Iterator[Finding]:
     if not path.is_file():
-        yield create_finding(
-            "settings-apart",
-            path.name,
-            "is missing; run `apiglot init` in an empty folder and copy the file from there. "
-            "If you only export, set `site: false`.",
-        )
+        yield create_finding("settings-apart", path.name, f"{CONFIG_MISSING}. If you only export, set `site: false`.")
         return
     listed = _read_switcher_locales(path)
     if listed is None:

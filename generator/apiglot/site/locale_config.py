@@ -12,7 +12,7 @@ from mkdocs.utils.yaml import get_yaml_loader, yaml_load
 from apiglot.config import PSEUDO_LOCALE, load_config
 from apiglot.errors import ConfigError
 from apiglot.i18n.translations import pseudo
-from apiglot.site.records import CONFIG_FILE, MkDocsOptions, config_path
+from apiglot.site.records import CONFIG_FILE, CONFIG_MISSING, MkDocsOptions, config_path
 from apiglot.site.scaffold import theme_language
 
 Settings = dict[str, Any]
@@ -58,9 +58,7 @@ def read_settings(path: Path, config: MkDocsConfig, *, inherit: bool = True) -> 
         with path.open("rb") as file:
             settings = yaml_load(file if inherit else _decode(file.read()), get_yaml_loader(config=config))
     except FileNotFoundError:
-        raise ConfigError(
-            "is missing; run `apiglot init` in an empty folder and copy the file from there", where=path.name
-        ) from None
+        raise ConfigError(CONFIG_MISSING, where=path.name) from None
     except (ConfigurationError, OSError, UnicodeError) as error:
         reason = " ".join(str(error).split())
         raise ConfigError(f"is not a valid MkDocs configuration: {reason}", where=path.name) from None

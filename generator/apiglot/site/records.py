@@ -13,6 +13,7 @@ from apiglot.file_plan import File, Plan, apply_plan
 from apiglot.model.record import Record
 
 CONFIG_FILE = "mkdocs.yml"
+CONFIG_MISSING = "is missing; run `apiglot init` in an empty folder and copy the file from there"
 STATE_DIR = ".apiglot"
 """A project's folder for disposable files, which git ignores."""
 SCHEMAS = "schemas"
