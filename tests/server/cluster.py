@@ -50,6 +50,12 @@ def wait_until(condition: Callable[[], Any], what: str, seconds: float = 60) -> 
         time.sleep(0.1)
 
 
+def move_to_group(crd: dict, group: str) -> dict:
+    """Return a copy of a CRD in another API group, without its labels and annotations."""
+    name = f"{crd['spec']['names']['plural']}.{group}"
+    return crd | {"metadata": {"name": name}, "spec": crd["spec"] | {"group": group}}
+
+
 class Cluster:
     """All tests of a run share one server: use a new namespace for objects and an API group of your own for CRDs."""
 

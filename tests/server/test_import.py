@@ -12,7 +12,7 @@ from apiglot.sources import Document
 
 from tests.kubernetes.cases import read_documents
 from tests.pipeline.conftest import apiglot, new_project, project  # noqa: F401 - shared fixtures
-from tests.server.cluster import CRDS, wait_until
+from tests.server.cluster import CRDS, move_to_group, wait_until
 from tests.server.launch import search_path
 from tests.sources.build import api, crd, definition, document, result
 
@@ -35,7 +35,7 @@ def run_import(cluster, project, apiglot, monkeypatch):
 def group(cluster):
     """An API group with one CRD, whose OpenAPI document is published."""
     name = f"g{secrets.token_hex(4)}.example.org"
-    cluster.install_crds(json.loads(crd({"size": {"type": "integer"}}).data.replace(b"example.org", name.encode())))
+    cluster.install_crds(move_to_group(json.loads(crd({"size": {"type": "integer"}}).data), name))
     wait_until(lambda: f"apis/{name}/v1" in cluster.request("GET", "/openapi/v3").body["paths"], "the CRD's OpenAPI")
     yield name
     cluster.request("DELETE", f"{CRDS}/widgets.{name}")
@@ -72,11 +72,8 @@ def summarize(resource):
 
 def test_a_live_import_keeps_defaults_short_names_and_columns(cluster, data, project, run_import):
     files = [path for path in sorted((data / "crds").iterdir()) if "experimental" not in path.name]
-    crds = [each for path in files for each in read_documents(path)]
     # Another test installs other forms of these CRDs under their real group names.
-    for each in crds:
-        each["spec"]["group"] = f"live.{each['spec']['group']}"
-        each["metadata"]["name"] = f"{each['spec']['names']['plural']}.{each['spec']['group']}"
+    crds = [move_to_group(each, f"{each['spec']['group']}.test") for path in files for each in read_documents(path)]
     cluster.install_crds(*crds)
     expected = api(*(document(each, f"{each['metadata']['name']}.json") for each in crds)).resources
     context = cluster.shell("kubectl config current-context").stdout.strip()
@@ -128,7 +125,7 @@ def test_an_unknown_context_is_one_error_line(project, run_import):
 
 def test_saved_v3_documents_import_together_and_v2_warns(cluster):
     source = crd({"size": {"type": "integer", "default": 0}}, selectableFields=[{"jsonPath": ".spec.size"}])
-    cluster.install_crds(json.loads(source.data.replace(b"example.org", b"saved.example.org")))
+    cluster.install_crds(move_to_group(json.loads(source.data), "saved.example.org"))
     paths = ("/openapi/v3/apis/saved.example.org/v1", "/openapi/v2")
     wait_until(lambda: all(b"saved.v1.Widget" in fetch(cluster, path).data for path in paths), "the CRD's OpenAPI")
 

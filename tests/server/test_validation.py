@@ -3,6 +3,7 @@
 import pytest
 
 from tests.kubernetes.cases import CASES, CRD, cases_api, read_documents, validate, widget
+from tests.server.cluster import move_to_group
 from tests.sources import build, real
 
 
@@ -69,8 +70,7 @@ def test_the_routes_of_gateway_api_pass_with_the_same_defaults(cluster, data):
     # Another test installs the experimental GRPCRoute under the real group name.
     group = "routes.example.org"
     for (crd,) in (read_documents(data / file) for file in files.values()):
-        name = f"{crd['spec']['names']['plural']}.{group}"
-        cluster.install_crds(crd | {"metadata": {"name": name}, "spec": crd["spec"] | {"group": group}})
+        cluster.install_crds(move_to_group(crd, group))
     paths = (data / "manifests/gateway-api").rglob("*.yaml")
     routes = [each for path in paths for each in read_documents(path) if each["kind"] in files]
 

@@ -25,7 +25,7 @@ _REMOVAL_SECONDS = 5
 def read_cluster(context: str, source: str, only: Sequence[Selector]) -> Iterator[Document]:
     """Yield the CRDs of a cluster and the OpenAPI v3 document of each group version.
 
-    A group version that the cluster removes in the meantime has no document.
+    A group version that is removed while the cluster is being read is skipped.
 
     Args:
         context: A kubeconfig context, or "" for the current one.
