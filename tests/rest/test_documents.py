@@ -10,6 +10,7 @@ import textwrap
 import threading
 
 import lxml.html
+import markdown
 import polib
 import pytest
 import uvicorn
@@ -160,6 +161,18 @@ def test_the_index_of_an_api_without_groups_lists_its_tags_as_text(project):
     assert "# Contents\n" in index
     assert "API groups" not in index
     assert "[lamps](operations/lamps.md)" in index
+
+
+@pytest.mark.parametrize("tag", ["see https://example.org/x", "a] b", "[c", "[d](e", "f] [g", "[h] i"])
+def test_the_index_shows_any_tag_as_one_link(project, tag):
+    paths = {"/lamps": {"get": {"tags": [tag], "responses": {}}}}
+    (project / "api.json").write_text(json.dumps({"openapi": "3.1.0", "paths": paths}))
+    generate(project, project / "api.json")
+
+    html = markdown.markdown((project / "docs/en/reference/index.md").read_text(), extensions=["def_list"])
+
+    (entry,) = lxml.html.fromstring(html).xpath("//dt[starts-with(., 'Operations')]/following-sibling::dd[1]")
+    assert [tag, tag] == [each.text_content().strip() for each in (entry, *entry.iter("a"))]
 
 
 def test_a_command_of_a_kind_has_its_required_query_parameters(project):

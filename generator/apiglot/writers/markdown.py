@@ -11,6 +11,7 @@ import json
 import re
 from collections.abc import Callable, Iterable, Mapping
 from functools import lru_cache
+from itertools import accumulate
 from typing import Literal, NamedTuple
 
 from msgspec.structs import replace
@@ -50,6 +51,7 @@ _ACTIVE = re.compile(
     r"|(?P<entity>&(?=#?\w+;))"
 )
 _SPECIAL = re.compile(r"[\\`*_\[\]!<&]")
+_ESCAPE_OR_BRACKET = re.compile(r"(\\.)|[\[\]]")
 _MANY_BRACKETS = 40
 """Above this many opening brackets, all are escaped: Python-Markdown scans the rest of the text from each one."""
 _BRACKETS = re.compile(rf"(?P<escaped>\[)|{_ACTIVE.pattern.replace('escaped', 'escaped_too')}")
@@ -259,9 +261,20 @@ def _is_mostly_symbols(escapes: int, length: int) -> bool:
 
 def _literal(text: str, context: _Context) -> str:
     shown = escape_text(text)
+    if not context.links:
+        shown = _escape_unpaired_brackets(shown)
     if not context.bars:
         shown = shown.replace("|", "\\|")
     return shown if context.braces else shown.replace(" {", " \\{")
+
+
+def _escape_unpaired_brackets(label: str) -> str:
+    """Escape the brackets of a link's label unless they pair up. A lone one would move the start or end of the link."""
+    steps = (1 if match[0] == "[" else -1 for match in _ESCAPE_OR_BRACKET.finditer(label) if not match[1])
+    depths = list(accumulate(steps, initial=0))
+    if min(depths) == depths[-1] == 0:
+        return label
+    return _ESCAPE_OR_BRACKET.sub(lambda match: match[1] or f"\\{match[0]}", label)
 
 
 def _link(span: Span, context: _Context) -> str:
