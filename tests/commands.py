@@ -14,7 +14,7 @@ from urllib.request import ProxyHandler, build_opener
 
 import polib
 from apiglot import NewProject, Project
-from apiglot.pipeline.starting import create_project
+from apiglot.commands.starting.planning import create_project
 
 from tests.pipeline.conftest import git
 

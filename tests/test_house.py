@@ -43,9 +43,8 @@ def committed() -> tuple[str, ...]:
 
 
 def layers() -> set[str]:
-    (contract,) = project()["tool"]["importlinter"]["contracts"]
-    # compat has no layer of its own: each of its modules belongs beside the code that it adapts.
-    return {"apiglot.compat"} | {module for layer in contract["layers"] for module in re.split(" [|:] ", layer)}
+    contract = project()["tool"]["importlinter"]["contracts"][0]
+    return {module for layer in contract["layers"] for module in layer.split(" | ")} - {"__main__"}
 
 
 def normalised(requirement: str) -> str:
@@ -97,7 +96,7 @@ def test_the_map_names_each_module():
     listing = text("ARCHITECTURE.md").split("    generator/apiglot/\n")[1].split("\n\n")[0]
     named = {name.rstrip("/").removesuffix(".py") for name in re.findall(r"^ {6}(\S+)", listing, re.MULTILINE)}
 
-    assert {module.removeprefix("apiglot.") for module in layers()} == named
+    assert layers() == named
 
 
 def test_documents_and_docstrings_name_files_that_exist():
@@ -119,14 +118,11 @@ def test_documents_and_docstrings_name_files_that_exist():
     assert [] == [(where, name) for where, name in named if not fnmatch.filter(files, f"*/{name}*")]
 
 
-def test_each_module_has_a_layer():
-    package = ROOT / "generator" / "apiglot"
-    modules = {path.stem for path in package.glob("*.py")} | {
-        path.parent.name for path in package.glob("*/__init__.py")
-    }
-    expected = {f"apiglot.{name}" for name in modules - {"__init__", "__main__"}}
+def test_the_layers_cover_every_module_without_exemptions():
+    contracts = project()["tool"]["importlinter"]["contracts"]
 
-    assert set() == expected - layers()
+    assert contracts[0]["exhaustive"]
+    assert [] == [each["name"] for each in contracts if "ignore_imports" in each or ":" in "".join(each["layers"])]
 
 
 def test_layers_point_down():

@@ -5,10 +5,12 @@ from __future__ import annotations
 from functools import cache
 from pathlib import Path
 
+PACKAGE_DIR = Path(__file__).parent
+"""The folder of all of Apiglot's code. Caches are keyed on its files."""
+
 
 @cache
 def bundled_path(*parts: str) -> Path:
     """Return the path of a built-in file: under bundled/ in a wheel, or under the root of a checkout."""
-    package = Path(__file__).parent
-    inside = package / "bundled"
-    return (inside if inside.is_dir() else package.parents[1]).joinpath(*parts)
+    inside = PACKAGE_DIR / "bundled"
+    return (inside if inside.is_dir() else PACKAGE_DIR.parents[1]).joinpath(*parts)

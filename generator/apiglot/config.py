@@ -19,9 +19,9 @@ from apiglot.compat.settings import find_conflicting_names, merge_renamed_settin
 from apiglot.errors import ConfigError
 from apiglot.model.limits import Limits
 from apiglot.model.paths import to_kebab_case
-from apiglot.model.record import Record
 from apiglot.model.yaml_reader import escape_pointer, parse_yaml
 from apiglot.model.yaml_records import locate_error, parse_record
+from apiglot.record import Record
 
 FILE_NAME = "apiglot.yml"
 SOURCE_LANGUAGE = "en"

@@ -11,7 +11,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from pathlib import Path, PurePosixPath
 
 from apiglot.errors import OutputError
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 Owned = Callable[[str, bytes], bool]
 """Whether a file, by its path and content, is apiglot's own: it may be overwritten and removed."""

@@ -3,28 +3,32 @@
 
 from __future__ import annotations
 
+import shutil
+import tempfile
+import weakref
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
+from functools import cached_property
 from pathlib import Path
-from typing import TYPE_CHECKING, Literal, Self
+from typing import TYPE_CHECKING, Any, Literal, Self
 
 from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, Output, load_config
 from apiglot.errors import ConfigError
-from apiglot.file_plan import Plan, apply_plan
+from apiglot.file_plan import File, Plan, apply_plan, plan_files, read_tree
 from apiglot.locking import lock_project
-from apiglot.pipeline.project import ProjectState
+from apiglot.workspace.state import ProjectState
 
 if TYPE_CHECKING:
     from apiglot.changes.report import Report
-    from apiglot.checks.runner import CheckPart
+    from apiglot.commands.checking.runner import CheckPart
+    from apiglot.commands.comparing.history import History
+    from apiglot.commands.importing.edit_guard import EditPolicy
+    from apiglot.commands.importing.planning import Import
+    from apiglot.commands.publishing.previewing import Regeneration
+    from apiglot.commands.translating.updating import Update
     from apiglot.i18n.checks.finding import Finding
-    from apiglot.pipeline.comparing.history import History
-    from apiglot.pipeline.edit_guard import EditPolicy
-    from apiglot.pipeline.importing import Import
-    from apiglot.pipeline.previewing import Regeneration
-    from apiglot.pipeline.updating import Update
     from apiglot.site.records import BuildReport, MkDocsOptions, Site
     from apiglot.sources import Selector
 
@@ -71,8 +75,6 @@ class Project(ProjectState):
             ConfigError: A setting is invalid.
             SourceError: A source cannot be imported.
         """
-        from apiglot.memory_project import MemoryProject
-
         return MemoryProject(sources, settings or {})
 
     def reload(self) -> None:
@@ -110,7 +112,7 @@ class Project(ProjectState):
         Returns:
             The changed files in `plan`, and anything skipped in `notices`.
         """
-        from apiglot.pipeline.importing import ImportRequest, plan_import
+        from apiglot.commands.importing.planning import ImportRequest, plan_import
         from apiglot.sources import parse_selector
 
         try:
@@ -147,8 +149,8 @@ class Project(ProjectState):
         Returns:
             The changed files in `plan`, and the counts per locale in `report`.
         """
-        from apiglot.pipeline.model_writing import plan_model
-        from apiglot.pipeline.updating import UpdateOptions, planned_update
+        from apiglot.commands.translating.updating import UpdateOptions, planned_update
+        from apiglot.workspace.model_writing import plan_model
 
         with self.lock():
             result = planned_update(
@@ -171,7 +173,7 @@ class Project(ProjectState):
         Returns:
             The changed files, by output directory.
         """
-        from apiglot.pipeline.generating import pages_plan, plan_exports
+        from apiglot.commands.publishing.generating import pages_plan, plan_exports
 
         selected = self.config.select_locales(locales)
         with self.lock():
@@ -193,7 +195,7 @@ class Project(ProjectState):
         Returns:
             The findings. The command fails if one has the severity "error".
         """
-        from apiglot.checks.runner import PARTS, run_checks, should_check_in_parallel
+        from apiglot.commands.checking.runner import PARTS, run_checks, should_check_in_parallel
 
         for part in only:
             if part not in PARTS:
@@ -219,8 +221,8 @@ class Project(ProjectState):
         Returns:
             The report, with the classified changes in `changes`.
         """
-        from apiglot.pipeline.comparing.compare import compare_sides, read_acknowledgements
-        from apiglot.pipeline.comparing.loading import load_sides
+        from apiglot.commands.comparing.compare import compare_sides, read_acknowledgements
+        from apiglot.commands.comparing.loading import load_sides
 
         if "" in (base, revision):
             raise ConfigError("a side of the diff is empty; pass a git revision or a path")
@@ -239,8 +241,8 @@ class Project(ProjectState):
         Returns:
             The recorded `releases`, oldest first, and the `skipped` tags.
         """
-        from apiglot.pipeline.comparing.history import collect_history
-        from apiglot.pipeline.model_writing import plan_model
+        from apiglot.commands.comparing.history import collect_history
+        from apiglot.workspace.model_writing import plan_model
 
         with self.lock():
             history = collect_history(self, tags, match)
@@ -271,8 +273,8 @@ class Project(ProjectState):
         Returns:
             The number of `pages`, the `warnings`, and whether the site was `published`.
         """
-        from apiglot.pipeline.building import describe_site
-        from apiglot.site.build import build_site, start_workers
+        from apiglot.commands.publishing.building import describe_site
+        from apiglot.site.assembly.build import build_site, start_workers
 
         selected = self.config.select_locales(locales)
         with start_workers(selected) as workers:
@@ -299,7 +301,7 @@ class Project(ProjectState):
             port: The port; 0 selects a free one.
             log: Called with each status line, warning and error.
         """
-        from apiglot.site.serve import Settings, serve_site
+        from apiglot.site.assembly.serve import Settings, serve_site
 
         selected = self.config.select_locales(locales)
         self._require_site()
@@ -309,8 +311,8 @@ class Project(ProjectState):
 
     def prepare_site(self, locales: Sequence[str] = ()) -> Plan:
         """Write the pages and statistics that MkDocs reads, and return the changes to the pages. `build` calls this."""
-        from apiglot.pipeline.coverage import progress_plan
-        from apiglot.pipeline.generating import pages_plan
+        from apiglot.commands.publishing.coverage import progress_plan
+        from apiglot.commands.publishing.generating import pages_plan
 
         self._require_site()
         with self.lock():
@@ -321,8 +323,8 @@ class Project(ProjectState):
         return plan
 
     def _create_preview(self, locales: tuple[str, ...]) -> tuple[Site, Regeneration]:
-        from apiglot.pipeline.building import describe_site
-        from apiglot.pipeline.previewing import Regeneration
+        from apiglot.commands.publishing.building import describe_site
+        from apiglot.commands.publishing.previewing import Regeneration
 
         return describe_site(self), Regeneration(self, locales)
 
@@ -333,13 +335,90 @@ class Project(ProjectState):
 
     def _scaffold_locales(self) -> None:
         """Create the home page and the glossary of newly added locales."""
-        from apiglot.checks.mkdocs_config import check_mkdocs_config, is_new_locale
+        from apiglot.commands.checking.mkdocs_config import check_mkdocs_config, is_new_locale
 
         # The scaffold loads the MkDocs theme, so import it only if a file is missing.
         if any(check_mkdocs_config(self)) or any(is_new_locale(self, code) for code in self.languages.targets):
-            from apiglot.pipeline.starting import plan_locale_files
+            from apiglot.commands.starting.planning import plan_locale_files
 
             plan = plan_locale_files(self)
             apply_plan(plan, self.root)
             if self._on_scaffold:
                 self._on_scaffold(plan)
+
+
+class MemoryProject(Project):
+    """Keeps the model in memory until a step needs files, then writes it to a temporary directory."""
+
+    def __init__(self, sources: Sequence[str | Path], settings: Mapping[str, object]) -> None:
+        from apiglot.commands.importing.in_memory import import_in_memory, resolve_settings
+
+        text = resolve_settings(settings)
+        root = Path(tempfile.mkdtemp(prefix="apiglot-"))
+        weakref.finalize(self, shutil.rmtree, root, ignore_errors=True)
+        (root / FILE_NAME).write_text(text, encoding="utf-8")
+        super().__init__(root)
+        self._sources, self._settings = tuple(map(str, sources)), settings
+        self.imported, self.notices = import_in_memory(ProjectState(root), self._sources)
+        """The model, and one line for each input that the import skipped."""
+        self.overlays = ()
+        self._is_model_written = False
+
+    @cached_property
+    def model_files(self) -> Mapping[str, bytes]:
+        """The model as files. `build` and `generate` do not need them, which saves writing the YAML."""
+        self._write_model()
+        return ProjectState(self.root).model_files
+
+    def _forget_model(self) -> None:
+        self._write_model()
+        super()._forget_model()
+
+    def generate(self, *, locales: Sequence[str] = (), output: Output | None = None) -> dict[str, Plan]:
+        """Write the Markdown pages. `output` is relative to the working directory."""
+        return super().generate(
+            locales=locales, output=output and replace(output, folder=str(Path(output.folder).absolute()))
+        )
+
+    def check(self, *, only: Sequence[CheckPart] = ()) -> tuple[Finding, ...]:
+        """Check the model, its examples and the settings. There are no committed files that could be stale."""
+        return super().check(only=("model",)) if not only or "model" in only else ()
+
+    def build(self, *, site_dir: str | Path | None = None, **options: Any) -> BuildReport:
+        """Build the site, by default into `site` in the working directory."""
+        return super().build(site_dir=Path(site_dir or "site").absolute(), **options)
+
+    def _create_preview(self, locales: tuple[str, ...]) -> tuple[Site, Regeneration]:
+        from apiglot.commands.importing.in_memory import stat_files
+        from apiglot.commands.publishing.building import describe_site
+        from apiglot.commands.publishing.previewing import Regeneration
+        from apiglot.workspace.samples import sample_watch_paths
+
+        self._write_model()
+        patterns = (*(self._sources or self.config.sources.values()), *self.config.examples)
+        watched = tuple(sample_watch_paths(Path.cwd(), patterns))
+        imported = stat_files(watched)
+
+        def import_changes() -> None:
+            nonlocal imported
+            if (current := stat_files(watched)) != imported:
+                files, folder = MemoryProject(self._sources, self._settings).model_files, self.config.paths.model
+                apply_plan(plan_files(files, read_tree(self.root / folder), lambda *_: True), self.root, folder)
+                imported = current
+
+        return replace(describe_site(self), sources=watched), Regeneration(self, locales, import_changes)
+
+    def _write_model(self) -> None:
+        from apiglot.workspace.model_writing import plan_model
+
+        if not self._is_model_written:
+            apply_plan(plan_model(ProjectState(self.root), self.imported), self.root, self.config.paths.model)
+            self._is_model_written = True
+
+    def _scaffold_locales(self) -> None:
+        from apiglot.commands.starting.scaffold import NewProject, project_files
+
+        title = self.config.title if "title" in self._settings else self.imported.title
+        files = project_files(NewProject(locales=self.config.locale_codes, title=title))
+        missing = (File(path=path, content=text.encode()) for path, text in files if not (self.root / path).exists())
+        apply_plan(Plan(added=tuple(missing)), self.root)

@@ -2,7 +2,7 @@
 
 import warnings
 
-from apiglot.compat.generator_api import *  # noqa: F403
-from apiglot.compat.generator_api import __all__  # noqa: F401
+from apiglot.legacy_api import *  # noqa: F403
+from apiglot.legacy_api import __all__  # noqa: F401
 
 warnings.warn("The 'generator' package is deprecated. Use 'apiglot.Project'.", DeprecationWarning, stacklevel=2)

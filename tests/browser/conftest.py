@@ -10,13 +10,13 @@ from pathlib import Path
 
 import polib
 import pytest
+from apiglot.commands.publishing.building import describe_site
+from apiglot.commands.publishing.coverage import progress_plan
+from apiglot.commands.publishing.generating import pages_plan
 from apiglot.file_plan import apply_plan
-from apiglot.pipeline.building import describe_site
-from apiglot.pipeline.coverage import progress_plan
-from apiglot.pipeline.generating import pages_plan
-from apiglot.pipeline.project import ProjectState
-from apiglot.site.build import build_site
+from apiglot.site.assembly.build import build_site
 from apiglot.site.records import BuildReport
+from apiglot.workspace.state import ProjectState
 from playwright.sync_api import Browser
 
 from tests.browser.chromium import Tab, Tabs, chromium, chromium_path, serving

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.indexes.search_files import FIRST_QUERY
-from apiglot.site.build import build_site
+from apiglot.site.assembly.build import build_site
 from playwright.sync_api import Browser, Locator, Page, Route, expect
 
 from tests.browser.chromium import SUB_PATH, Tab, serving

@@ -25,8 +25,8 @@ from apiglot.model.api import (
     Union,
     Validation,
 )
-from apiglot.model.record import Record
 from apiglot.model.types import GroupVersionKind, Json, parse_type
+from apiglot.record import Record
 
 from tests.changes.builders import api, body, definition, field, operation, parameter, resource, response
 

@@ -9,9 +9,9 @@ from contextlib import chdir
 
 import apiglot
 import pytest
+from apiglot import legacy_api
 from apiglot.changes.rules import RULES
 from apiglot.cli import main
-from apiglot.compat import generator_api
 from click.testing import CliRunner
 
 from tests.compat.freeze import HERE, list_anchors, list_json_keys, read_page
@@ -95,7 +95,7 @@ def test_every_check_id_can_still_be_ignored(interface, project):
 
 
 def test_exported_functions_accept_the_same_arguments(interface):
-    current = describe_api(apiglot if interface["package"] == "apiglot" else generator_api)["parameters"]
+    current = describe_api(apiglot if interface["package"] == "apiglot" else legacy_api)["parameters"]
 
     for name, parameters in interface["parameters"].items():
         positional = [each for each in parameters if not each.endswith("=")]

@@ -7,9 +7,9 @@ import shutil
 from pathlib import Path
 
 import pytest
-from apiglot.compat.template_strings import add_released_wordings
 from apiglot.document.nodes import Entry, OperationSection, ResponseRow, Section
 from apiglot.i18n.messages import extract_ui_messages
+from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.po import read_po
 
 from tests.pages.builders import TEMPLATES

@@ -6,9 +6,9 @@ import shutil
 from pathlib import Path
 
 import pytest
-from apiglot.pipeline.building import describe_site
-from apiglot.pipeline.project import ProjectState
-from apiglot.site.build import build_site
+from apiglot.commands.publishing.building import describe_site
+from apiglot.site.assembly.build import build_site
+from apiglot.workspace.state import ProjectState
 
 from tests.conftest import ROOT
 from tests.once import Once

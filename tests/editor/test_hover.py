@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.document.nodes import ResourcePage
-from apiglot.pipeline.project import ProjectState
+from apiglot.workspace.state import ProjectState
 from check_jsonschema import main as check_jsonschema
 from click.testing import CliRunner
 

@@ -16,9 +16,9 @@ from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.pair import collect_api_names
 from apiglot.i18n.messages import extract_api_messages
 from apiglot.model.api import Api, Definition
-from apiglot.pipeline.project import ProjectState
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph
 from apiglot.text.description import parse_description
+from apiglot.workspace.state import ProjectState
 
 LATIN, CYRILLIC = "abcdefghijklmnopqrstuvwxyz", "абцдефґгіжклмнопщрстувшхиз"
 LETTERS = str.maketrans(LATIN + LATIN.upper(), CYRILLIC + CYRILLIC.upper())

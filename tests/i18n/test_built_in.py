@@ -5,7 +5,7 @@ from apiglot import Project
 from apiglot.i18n.built_in import match_built_in
 from apiglot.i18n.drafts import find_errors
 from apiglot.i18n.entries import Entry
-from apiglot.pipeline.documents import build_document
+from apiglot.workspace.documents import build_document
 from msgspec.structs import replace
 
 from tests.i18n.builders import message

@@ -14,8 +14,8 @@ from apiglot.document.query import Reference, build_reference, resolve_query
 from apiglot.errors import QueryError
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
-from apiglot.pipeline.project import ProjectState
 from apiglot.sources import import_documents
+from apiglot.workspace.state import ProjectState
 from apiglot.writers.explain import format_json, format_markdown
 from apiglot.writers.terminal import format_answer
 

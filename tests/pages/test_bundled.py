@@ -8,7 +8,7 @@ from functools import cache
 from apiglot.document.nodes import DefinitionPage, Outline, ResourcePage
 from apiglot.document.phrases import QUERY_PARAMETERS
 from apiglot.i18n.translations import PseudoTranslations
-from apiglot.pipeline.project import ProjectState
+from apiglot.workspace.state import ProjectState
 
 from tests.pages.builders import ROOT, entries, orchard, rendered
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from apiglot.pipeline.project import ProjectState
+from apiglot.workspace.state import ProjectState
 
 from tests.pipeline.conftest import Apiglot
 

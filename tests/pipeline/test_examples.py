@@ -6,7 +6,7 @@ import json
 from pathlib import Path
 
 import pytest
-from apiglot.pipeline.samples import sample_watch_paths
+from apiglot.workspace.samples import sample_watch_paths
 
 from tests.kubernetes.cases import INT, obj, rule, string
 from tests.pipeline.conftest import Apiglot

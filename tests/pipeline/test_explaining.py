@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from apiglot import Project
 from apiglot.cli import main
+from apiglot.commands.publishing.explaining import choose_terminal_locale, load_reference
 from apiglot.config import load_config
-from apiglot.pipeline.explaining import choose_terminal_locale, load_reference
 from click.testing import CliRunner, Result
 
 from tests.conftest import ROOT

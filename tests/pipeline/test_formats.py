@@ -14,7 +14,7 @@ import lxml.html
 import pytest
 import yaml
 from apiglot.document.nodes import DefinitionPage, ResourcePage
-from apiglot.pipeline.project import ProjectState
+from apiglot.workspace.state import ProjectState
 from markdown_it import MarkdownIt
 from mkdocs.commands.build import build
 from mkdocs.config import load_config

@@ -7,11 +7,11 @@ from pathlib import Path
 
 import polib
 import pytest
+from apiglot.commands.publishing.building import create_indexer
 from apiglot.file_plan import read_tree
 from apiglot.indexes.records import encode_indexes
-from apiglot.pipeline.building import create_indexer
-from apiglot.pipeline.documents import build_document
-from apiglot.pipeline.project import ProjectState
+from apiglot.workspace.documents import build_document
+from apiglot.workspace.state import ProjectState
 
 from tests.harvest.lanterns import PACKAGE, new_layout, openapi
 from tests.pipeline.conftest import Apiglot, copied

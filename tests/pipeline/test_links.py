@@ -5,8 +5,8 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from apiglot.checks.runner import run_checks
-from apiglot.pipeline.project import ProjectState
+from apiglot.commands.checking.runner import run_checks
+from apiglot.workspace.state import ProjectState
 
 from tests.site.projects import write_files
 

@@ -9,7 +9,7 @@ from pathlib import Path
 import polib
 import pytest
 from apiglot.bundled import bundled_path
-from apiglot.site.words import load_glossary, load_ui_translations
+from apiglot.fragments.theme_strings import load_glossary, load_ui_translations
 
 from tests.pipeline.conftest import Apiglot, translate_everything
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
-from apiglot.checks.runner import run_checks, should_check_in_parallel
+from apiglot.commands.checking.runner import run_checks, should_check_in_parallel
 from apiglot.errors import RenderError
-from apiglot.pipeline.project import ProjectState
+from apiglot.workspace.state import ProjectState
 
 from tests.pipeline.conftest import edited
 from tests.site.projects import write_files

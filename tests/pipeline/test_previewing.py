@@ -9,10 +9,10 @@ from pathlib import Path
 
 import polib
 import pytest
+from apiglot.commands.publishing.generating import pages_plan
+from apiglot.commands.publishing.previewing import Regeneration
 from apiglot.errors import CatalogError, RenderError
-from apiglot.pipeline.generating import pages_plan
-from apiglot.pipeline.previewing import Regeneration
-from apiglot.pipeline.project import ProjectState
+from apiglot.workspace.state import ProjectState
 
 CATALOGS = "locales/uk/LC_MESSAGES"
 

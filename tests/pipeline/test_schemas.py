@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.cli import main
-from apiglot.pipeline.project import ProjectState
+from apiglot.workspace.state import ProjectState
 from click.testing import CliRunner
 
 from tests.conftest import ROOT

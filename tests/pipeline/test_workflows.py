@@ -14,8 +14,8 @@ from typing import Any
 
 import pytest
 import yaml
-from apiglot.pipeline.install_source import format_install_source
-from apiglot.site.scaffold import NewProject, project_files
+from apiglot.commands.starting.install_source import format_install_source
+from apiglot.commands.starting.scaffold import NewProject, project_files
 
 from tests.pipeline.conftest import edited, git
 from tests.pipeline.test_machines import save_as_poedit_does

@@ -17,10 +17,10 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from apiglot.commands.importing.planning import ImportRequest, plan_import
 from apiglot.errors import ApiglotError
 from apiglot.locking import lock_project
-from apiglot.pipeline.importing import ImportRequest, plan_import
-from apiglot.pipeline.project import ProjectState
+from apiglot.workspace.state import ProjectState
 
 from tests.security.hostile import done, run
 

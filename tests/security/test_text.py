@@ -14,10 +14,10 @@ from apiglot.document.nodes import OperationSection, Page, Section
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, Definition, Parameter
 from apiglot.model.boilerplate import trim_field_description, trim_operation_description
-from apiglot.pipeline.project import ProjectState
 from apiglot.text.blocks import Block, EnumTable, iter_texts, split_first_sentence, translate_blocks
 from apiglot.text.description import parse_description
 from apiglot.text.inline import plain_text
+from apiglot.workspace.state import ProjectState
 
 from tests.once import Once
 from tests.pages.reading import shown, squeezed

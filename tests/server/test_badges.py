@@ -11,7 +11,7 @@ import yaml
 from apiglot.kubernetes.badges import Badge, BadgeResolver
 from apiglot.kubernetes.badges_context import load_known_badges
 from apiglot.model.types import Json, iter_references
-from apiglot.pipeline.project import ProjectState
+from apiglot.workspace.state import ProjectState
 
 from tests.sources.real import imported
 

@@ -4,7 +4,7 @@ import pytest
 from apiglot.kubernetes.examples import built_in_examples, choose_example
 from apiglot.kubernetes.manifest_yaml import parse_manifest
 from apiglot.model.types import stability
-from apiglot.pipeline.project import ProjectState
+from apiglot.workspace.state import ProjectState
 
 from tests.kubernetes.cases import definitions_of, read_documents
 from tests.sources import build, real

@@ -8,8 +8,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
-from apiglot.site.conversion.page import FastPage, PageConverter, supports_config
-from apiglot.site.runner import load_locale_config
+from apiglot.fragments.conversion.page import FastPage, PageConverter, supports_config
+from apiglot.site.locale.runner import load_locale_config
 from lxml import html
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import Files, get_files, set_exclusions

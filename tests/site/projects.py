@@ -5,8 +5,8 @@ from __future__ import annotations
 import shutil
 from pathlib import Path
 
+from apiglot.commands.starting.scaffold import NewProject, project_files
 from apiglot.site.records import Site
-from apiglot.site.scaffold import NewProject, project_files
 
 LOCALES = ("en", "uk")
 PAGES = {

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import ConfigError, OutputError, RenderError
-from apiglot.site.build import build_site, merge_warnings
+from apiglot.site.assembly.build import build_site, merge_warnings
 from apiglot.site.records import BuildReport, BuildWarning, Site
 
 from tests.site.projects import contents, new_project, with_address, write_files
@@ -19,7 +19,7 @@ from tests.site.projects import contents, new_project, with_address, write_files
 pytestmark = pytest.mark.slow
 
 BUILD = (
-    "import sys; from pathlib import Path; from apiglot.site.build import build_site; "
+    "import sys; from pathlib import Path; from apiglot.site.assembly.build import build_site; "
     "from apiglot.site.records import Site; folder = Path(sys.argv[1]); "
     "build_site(Site(project=folder, locales=('en', 'uk'), site_dir=folder / 'site'), "
     "progress=lambda *step: print(*step, flush=True))"

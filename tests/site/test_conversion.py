@@ -8,10 +8,10 @@ from pathlib import Path
 import markdown
 import pytest
 from apiglot.cli import main
-from apiglot.site.conversion.attributes import UnsupportedSyntaxError
-from apiglot.site.conversion.blocks import convert_blocks
-from apiglot.site.conversion.page import supports_config
-from apiglot.site.worker import build_locale
+from apiglot.fragments.conversion.attributes import UnsupportedSyntaxError
+from apiglot.fragments.conversion.blocks import convert_blocks
+from apiglot.fragments.conversion.page import supports_config
+from apiglot.site.locale.worker import build_locale
 from click.testing import CliRunner
 
 from tests.site.conversion import assert_routes_agree, configured, dom, inside

@@ -6,9 +6,9 @@ from pathlib import Path
 
 import pytest
 from apiglot.i18n.coverage import Coverage, LocaleStats, Part
-from apiglot.site.build import build_site
+from apiglot.site.assembly.build import build_site
 from apiglot.site.coverage import Progress, encode_progress, progress_path, read_progress, render_coverage_page
-from apiglot.site.live import LiveLocale
+from apiglot.site.locale.live import LiveLocale
 
 from tests.site.projects import new_project
 

@@ -7,7 +7,7 @@ import shutil
 import pytest
 from apiglot import Project
 from apiglot.errors import ConfigError
-from apiglot.site.runner import load_locale_config
+from apiglot.site.locale.runner import load_locale_config
 
 from tests.commands import ROOT, create_lanterns, run, serving, translate, wait_for_text
 from tests.pipeline.conftest import git

@@ -6,7 +6,7 @@ import re
 from pathlib import Path
 
 import pytest
-from apiglot.site.build import build_site
+from apiglot.site.assembly.build import build_site
 
 from tests.site.projects import new_project
 

@@ -1,7 +1,7 @@
 """Pages that users write are indexed from their HTML."""
 
 import pytest
-from apiglot.site.html_index import index_html
+from apiglot.site.locale.html_index import index_html
 
 
 def test_section_is_found_by_all_its_text():

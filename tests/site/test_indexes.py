@@ -10,8 +10,10 @@ import polib
 import pytest
 import yaml
 from apiglot import Project
-from apiglot.checks.mkdocs_config import check_mkdocs_config
 from apiglot.cli import main
+from apiglot.commands.checking.mkdocs_config import check_mkdocs_config
+from apiglot.commands.publishing.building import index_project
+from apiglot.commands.publishing.previewing import Regeneration
 from apiglot.document.nodes import (
     DefinitionPage,
     GroupPage,
@@ -26,10 +28,9 @@ from apiglot.document.nodes import (
 )
 from apiglot.indexes.field_tree import build_field_tree
 from apiglot.indexes.navigation import build_navigation
-from apiglot.pipeline.building import index_project
-from apiglot.pipeline.documents import build_document
-from apiglot.pipeline.previewing import Regeneration
-from apiglot.site.worker import build_locale
+from apiglot.indexes.records import encode_indexes
+from apiglot.site.locale.worker import build_locale
+from apiglot.workspace.documents import build_document
 from click.testing import CliRunner
 from msgspec.structs import replace
 
@@ -89,7 +90,8 @@ def configure(project, **settings):
 def build(project, locale="en"):
     Project.load(project).generate()
     with inside(project):
-        return build_locale(project, locale, project / "out").findings
+        indexes = encode_indexes(index_project(project, locale))
+        return build_locale(project, locale, project / "out", indexes=indexes).findings
 
 
 def read(project, url):

@@ -3,8 +3,8 @@
 import re
 
 import pytest
+from apiglot.fragments.notices import Notices, mark_untranslated
 from apiglot.indexes.records import MessageLink, PageCoverage
-from apiglot.site.notices import Notices, mark_untranslated
 
 TITLE = '<h1 id="x">X</h1>'
 SUMMARY = '<p class="summary">What it is.</p>'

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.site.plain_copies import to_plain_markdown
+from apiglot.site.locale.plain_copies import to_plain_markdown
 
 URI = "reference/app/pod-v1.md"
 

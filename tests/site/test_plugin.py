@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from apiglot.site.settings import list_languages
-from apiglot.site.worker import build_locale
+from apiglot.site.locale.settings import list_languages
+from apiglot.site.locale.worker import build_locale
 
 from tests.site.conversion import inside
 from tests.site.projects import new_project

@@ -13,8 +13,8 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import OutputError
+from apiglot.site.assembly.preview import EVENTS, Preview
 from apiglot.site.csp import hash_scripts
-from apiglot.site.preview import EVENTS, Preview
 
 from tests.site.projects import write_files
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from apiglot.indexes.urls import relative_url
-from apiglot.site.printable import Article, PrintView, build_print_views, find_group
+from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group
 
 INDEX = Article(url="reference/app/", html='<h1 id="app">App<a class="headerlink" href="#app">&para;</a></h1>\n')
 

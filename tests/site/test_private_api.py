@@ -1,13 +1,13 @@
-"""The undocumented parts of MkDocs and Material that site/private_api.py uses still exist."""
+"""The undocumented parts of MkDocs and Material that site/locale/private_api.py uses still exist."""
 
 from __future__ import annotations
 
 import inspect
 from pathlib import Path
 
-from apiglot.site.private_api import disable_theme_indexing, replace_search_worker
-from apiglot.site.runner import load_locale_config
-from apiglot.site.worker import build_locale
+from apiglot.site.locale.private_api import disable_theme_indexing, replace_search_worker
+from apiglot.site.locale.runner import load_locale_config
+from apiglot.site.locale.worker import build_locale
 from mkdocs.commands.build import _build_page, _populate_page
 from mkdocs.utils import get_theme_dir
 

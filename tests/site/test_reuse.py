@@ -9,10 +9,10 @@ from pathlib import Path
 import msgspec
 import pytest
 from apiglot.processes import Processes
-from apiglot.site.build import build_site, start_workers
+from apiglot.site.assembly.build import build_site, start_workers
+from apiglot.site.locale.reuse import fingerprint_outputs, reuse_previous_build
+from apiglot.site.locale.worker import build_locale
 from apiglot.site.records import BuiltLocale, Site, read_build_record
-from apiglot.site.reuse import fingerprint_outputs, reuse_previous_build
-from apiglot.site.worker import build_locale
 
 from tests.site.conversion import inside
 from tests.site.projects import contents, new_project, with_address, write_files

@@ -5,10 +5,10 @@ from __future__ import annotations
 import xml.etree.ElementTree as ET
 from pathlib import Path
 
+from apiglot.site.assembly.redirects import render_redirect
+from apiglot.site.assembly.root import write_root
+from apiglot.site.assembly.sitemaps import root_url
 from apiglot.site.records import BuiltLocale, BuiltPage, Site
-from apiglot.site.redirects import render_redirect
-from apiglot.site.root import write_root
-from apiglot.site.sitemaps import root_url
 
 NS = {"s": "http://www.sitemaps.org/schemas/sitemap/0.9", "x": "http://www.w3.org/1999/xhtml"}
 ROOT = "https://example.org/docs/api/"

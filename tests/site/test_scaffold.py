@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from apiglot.site.scaffold import NewProject, project_files, theme_language, yaml_scalar
+from apiglot.commands.starting.scaffold import NewProject, project_files, theme_language, yaml_scalar
 
 OWN = NewProject(
     locales=("en", "uk", "ko"),

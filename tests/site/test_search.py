@@ -21,8 +21,8 @@ from apiglot.indexes.search_files import (
     encode_glossary,
     encode_pages,
 )
-from apiglot.site.build import build_site
-from apiglot.site.html_index import index_html
+from apiglot.site.assembly.build import build_site
+from apiglot.site.locale.html_index import index_html
 
 from tests.site.projects import new_project, write_files
 

@@ -15,11 +15,11 @@ from urllib.parse import urlsplit
 import pytest
 from apiglot.errors import ModelError
 from apiglot.i18n.coverage import Coverage, LocaleStats
-from apiglot.site.build import build_site
+from apiglot.site.assembly.build import build_site
+from apiglot.site.assembly.preview import EVENTS
+from apiglot.site.assembly.serve import Settings, serve_site
 from apiglot.site.coverage import Progress, encode_progress, progress_path
-from apiglot.site.preview import EVENTS
 from apiglot.site.records import Site
-from apiglot.site.serve import Settings, serve_site
 
 from tests.site.projects import new_project, write_files
 

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import OutputError
-from apiglot.site.staging import publish, staging
+from apiglot.site.assembly.staging import publish, staging
 
 from tests.site.projects import contents, write_files
 

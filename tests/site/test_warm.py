@@ -13,8 +13,8 @@ import msgspec
 import pytest
 from apiglot.i18n.coverage import Coverage, LocaleStats
 from apiglot.site.coverage import Progress, progress_path
+from apiglot.site.locale.worker import build_locale
 from apiglot.site.records import write_build_record
-from apiglot.site.worker import build_locale
 
 from tests.site.conversion import inside
 from tests.site.projects import contents, new_project, write_files

@@ -8,8 +8,8 @@ from typing import Any
 
 import msgspec
 import pytest
+from apiglot.commands.importing.summary import format_counts
 from apiglot.model.api import Facts, Resource
-from apiglot.pipeline.import_summary import format_counts
 from apiglot.sources import import_documents, parse_selector
 
 from tests.sources.accounting import RawDocument, constraints, expression, words

@@ -5,8 +5,8 @@ import json
 import pytest
 from apiglot.config import ConfigFile
 from apiglot.errors import SourceError
-from apiglot.pipeline.source_files import read_documents
 from apiglot.sources import Limits
+from apiglot.workspace.source_files import read_documents
 
 from tests.sources.build import api, definition, result, v3
 

@@ -4,7 +4,7 @@ import json
 
 import pytest
 from apiglot.cli import main
-from apiglot.pipeline.building import index_project
+from apiglot.commands.publishing.building import index_project
 from click.testing import CliRunner
 
 from tests.sources.build import KIND, v2

@@ -29,8 +29,8 @@ from apiglot.model.api import (
     Union,
     Validation,
 )
-from apiglot.model.record import Record
 from apiglot.model.types import Json, parse_type
+from apiglot.record import Record
 from apiglot.writers.export import export_files
 from apiglot.writers.markdown_copy import render_markdown_copy
 from apiglot.writers.mkdocs import MkDocsWriter

@@ -16,7 +16,7 @@ from apiglot.document.briefs import build_briefs
 from apiglot.document.nodes import Badge, Details, Phrase, Property, Value
 from apiglot.document.query import build_reference, resolve_query
 from apiglot.model.api import Facts
-from apiglot.model.record import Record
+from apiglot.record import Record
 from apiglot.text.blocks import EnumValue, Item, Paragraph
 from apiglot.writers.explain import format_json, format_markdown
 from apiglot.writers.json_schema import JsonSchemaWriter

@@ -8,9 +8,9 @@ from collections.abc import Iterable
 from apiglot.changes.change import Change
 from apiglot.changes.rules import RULE_IDS
 from apiglot.errors import ConfigError
-from apiglot.model.record import Record
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.yaml_records import locate_error, parse_record
+from apiglot.record import Record
 
 _FINGERPRINT = re.compile(r"[0-9a-f]{12}\Z")
 

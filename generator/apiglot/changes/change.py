@@ -5,8 +5,8 @@ from __future__ import annotations
 import hashlib
 from typing import Literal
 
-from apiglot.model.record import Record
 from apiglot.model.types import GroupVersionKind, Json
+from apiglot.record import Record
 
 Level = Literal["error", "warning", "info", "note", "hidden"]
 LEVELS: tuple[Level, ...] = ("error", "warning", "info", "note", "hidden")

@@ -10,8 +10,8 @@ from apiglot.changes.change import Change, Direction
 from apiglot.changes.effects import Context, judge_change
 from apiglot.changes.nodes import Node
 from apiglot.changes.rules import classify, get_rule
-from apiglot.model.record import Record
 from apiglot.model.types import AnyType, GroupVersionKind, Json
+from apiglot.record import Record
 
 WRITE_ONLY = Json({"writeOnly": True})
 _UNKNOWN = Node(AnyType(), None, {})

@@ -11,9 +11,9 @@ from typing import Literal, NamedTuple
 from apiglot.changes.acknowledgements import Ack, Acknowledged
 from apiglot.changes.change import LEVELS, Change, Level
 from apiglot.changes.rules import ADJUSTMENTS, get_rule
-from apiglot.model.record import Record
 from apiglot.model.types import version_priority
 from apiglot.output import format_count, format_list
+from apiglot.record import Record
 
 FailOn = Literal["error", "warning", "info", "none"]
 Locator = Callable[[Change], tuple[str, int] | None]

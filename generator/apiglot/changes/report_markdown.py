@@ -28,7 +28,6 @@ from apiglot.changes.report import (
     locate_nothing,
 )
 from apiglot.changes.report_counterexample import format_counterexample
-from apiglot.model.record import Record
 from apiglot.output import (
     MAX_ANNOTATIONS,
     AnnotationLevel,
@@ -38,6 +37,7 @@ from apiglot.output import (
     sanitize_value,
     truncate_middle,
 )
+from apiglot.record import Record
 
 MARKER = "<!-- apiglot diff -->"
 """The first line, by which a workflow finds its comment to update it."""

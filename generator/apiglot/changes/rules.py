@@ -10,7 +10,7 @@ import msgspec
 from msgspec.structs import asdict, replace
 
 from apiglot.changes.change import Change, Direction, Effect, Level
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 Levels = tuple[Level, ...]
 """The levels in a stable, a beta and an alpha version. The last one repeats."""

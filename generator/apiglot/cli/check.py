@@ -12,7 +12,7 @@ from apiglot.cli.exit_codes import FAILED, FINDINGS
 from apiglot.output import escape_control_codes, sanitize_json, sanitize_text
 
 if TYPE_CHECKING:
-    from apiglot.checks.runner import CheckPart
+    from apiglot.commands.checking.runner import CheckPart
     from apiglot.i18n.checks.finding import Finding
 
 
@@ -36,7 +36,7 @@ def check(run: Run, only: tuple[CheckPart, ...], form: str, *, verbose: bool) ->
       apiglot check
       apiglot check --only catalogs --format github
     """
-    from apiglot.pipeline.project import path_in_repository
+    from apiglot.workspace.state import path_in_repository
 
     project = run.project()
     found = project.check(only=only)

@@ -36,7 +36,7 @@ class Run:
     def project_or_sources(self, sources: tuple[str, ...], locales: tuple[str, ...], title: str = "") -> Project:
         """Import SOURCE arguments into a temporary project in English and `locales`, or else load the project."""
         from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
-        from apiglot.memory_project import MemoryProject
+        from apiglot.project import MemoryProject
 
         if not sources:
             if title:

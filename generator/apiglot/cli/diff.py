@@ -60,11 +60,11 @@ def diff(
       apiglot diff v1.35 --record 1.36
     """
     from apiglot.changes.report import reaches_threshold
-    from apiglot.pipeline.comparing.compare import compare_sides, read_acknowledgements
-    from apiglot.pipeline.comparing.loading import check_model_is_current, load_sides
-    from apiglot.pipeline.comparing.locations import create_locator
-    from apiglot.pipeline.comparing.output import render_report
-    from apiglot.pipeline.project import path_in_repository
+    from apiglot.commands.comparing.compare import compare_sides, read_acknowledgements
+    from apiglot.commands.comparing.loading import check_model_is_current, load_sides
+    from apiglot.commands.comparing.locations import create_locator
+    from apiglot.commands.comparing.output import render_report
+    from apiglot.workspace.state import path_in_repository
 
     for name, value in (("BASE", base), ("REVISION", revision), ("--record", record)):
         if value is not None and not value.strip():
@@ -90,8 +90,8 @@ def _record(project: Project | None, revision: str | None, report: Report, relea
     """Save the release in the model, and return the message for the user."""
     if project is None or revision is not None:
         raise click.UsageError("--record writes to the project's model. Run it in a project and give BASE alone.")
-    from apiglot.pipeline.comparing.releases import record_release, shorten_base_name
-    from apiglot.pipeline.model_writing import plan_model
+    from apiglot.commands.comparing.releases import record_release, shorten_base_name
+    from apiglot.workspace.model_writing import plan_model
 
     # Readers need to know about an acknowledged change as much as about any other.
     found = (*report.changes, *(each.change for each in report.acknowledged))

@@ -38,9 +38,9 @@ def explain(run: Run, words: tuple[str, ...], locale: str, api_version: str, for
       apiglot explain csidrivers.storage.k8s.io --recursive
     """
     from apiglot.bundled import bundled_path
+    from apiglot.commands.publishing.explaining import choose_terminal_locale, load_reference
     from apiglot.config import load_config
     from apiglot.document.query import resolve_query
-    from apiglot.pipeline.explaining import choose_terminal_locale, load_reference
     from apiglot.writers.explain import format_json, format_markdown
     from apiglot.writers.terminal import format_answer, format_kinds
 

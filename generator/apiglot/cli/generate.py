@@ -68,8 +68,8 @@ def generate(
 
 
 def _print_notices(run: Run, project: Project) -> None:
-    from apiglot.checks.examples import check_examples
-    from apiglot.checks.settings import find_unused_hide_rules
+    from apiglot.commands.checking.examples import check_examples
+    from apiglot.commands.checking.settings import find_unused_hide_rules
     from apiglot.config import FILE_NAME
 
     if hidden := project.visible.hidden:

@@ -73,10 +73,10 @@ def harvest(
       apiglot harvest --locale uk pages/uk --source-pages pages/en
       apiglot update --accept lease-v1.md
     """
+    from apiglot.commands.translating.harvesting import planned_harvest
     from apiglot.harvest.report import format_json, format_lines
     from apiglot.harvest.results import summarize
     from apiglot.i18n.attribution import read_attributions
-    from apiglot.pipeline.harvesting import planned_harvest
 
     attribution = _parse_attribution(credit, source_url, license_name)
     project = run.project()

@@ -66,9 +66,9 @@ def import_(
       apiglot import --cluster --only cert-manager.io
       kubectl get crd widgets.example.com -o yaml | apiglot import -
     """
-    from apiglot.pipeline.edit_guard import EditedModelError
-    from apiglot.pipeline.import_summary import format_counts
-    from apiglot.pipeline.source_files import sources_present
+    from apiglot.commands.importing.edit_guard import EditedModelError
+    from apiglot.commands.importing.summary import format_counts
+    from apiglot.workspace.source_files import sources_present
 
     if context and not cluster:
         raise click.UsageError("--context needs --cluster.")

@@ -28,8 +28,8 @@ def init(run: Run, folder: Path, locales: str, title: str, *, no_site: bool, no_
     """
     codes = tuple(dict.fromkeys(code.strip() for code in locales.split(",") if code.strip()))
     check_locales(codes, "--locales")
-    from apiglot.pipeline.starting import create_project, list_setup_steps
-    from apiglot.site.scaffold import NewProject
+    from apiglot.commands.starting.planning import create_project, list_setup_steps
+    from apiglot.commands.starting.scaffold import NewProject
 
     new = NewProject(locales=codes, title=_decode_title(title), site=not no_site, commit_pages=not no_commit_pages)
     written = create_project(folder, new)

@@ -25,7 +25,7 @@ def schemas(run: Run, folder: Path, locales: tuple[str, ...]) -> None:
       apiglot schemas schemas --locale uk
       check-jsonschema --schemafile schemas/uk/all.json manifests/*.yaml
     """
-    from apiglot.pipeline.schema_files import schemas_plan
+    from apiglot.commands.publishing.schema_files import schemas_plan
 
     project = run.project()
     plan = schemas_plan(project, project.config.select_locales(locales), folder)

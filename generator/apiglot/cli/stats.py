@@ -23,9 +23,9 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
       apiglot stats --locale uk --next 20
       apiglot stats --format json
     """
+    from apiglot.commands.translating.prioritizing import plan_translation_work
     from apiglot.i18n.coverage import measure_locales
     from apiglot.i18n.stats_report import format_next, format_stats, format_stats_json
-    from apiglot.pipeline.prioritizing import plan_translation_work
 
     project = run.project()
     languages = project.languages

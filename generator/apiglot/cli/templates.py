@@ -19,8 +19,8 @@ def templates(run: Run, name: str) -> None:
       apiglot templates
       apiglot templates --copy parts/example.md.j2
     """
-    from apiglot.checks.templates import list_builtin_templates
-    from apiglot.pipeline.starting import plan_template_override
+    from apiglot.commands.checking.templates import list_builtin_templates
+    from apiglot.commands.starting.planning import plan_template_override
 
     if not name:
         click.echo("\n".join(list_builtin_templates()))

@@ -14,7 +14,7 @@ from apiglot.cli.printing import progress_bars
 from apiglot.output import format_count, sanitize_line
 
 if TYPE_CHECKING:
-    from apiglot.pipeline.translating import Task, TranslationReport
+    from apiglot.commands.translating.drafting import Task, TranslationReport
 
 
 @click.command(context_settings={"show_default": True})
@@ -43,8 +43,8 @@ def translate(
       apiglot translate --locale uk --dry-run
       apiglot translate --locale uk --base-url http://localhost:8000/v1 --model NAME
     """
+    from apiglot.commands.translating.drafting import TranslationRun, select_tasks
     from apiglot.i18n.machine.client import Endpoint
-    from apiglot.pipeline.translating import TranslationRun, select_tasks
 
     if not dry_run and not (options["base_url"] and options["model"]):
         raise click.UsageError("--base-url and --model are required; there is no default endpoint.")

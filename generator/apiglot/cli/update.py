@@ -39,9 +39,9 @@ def update(run: Run, /, *, export_glossary: bool, if_translated: bool, **options
       apiglot update --fix
       apiglot update --accept locales/uk/LC_MESSAGES/storage.po
     """
-    from apiglot.checks.catalogs import uses_catalogs
+    from apiglot.commands.checking.catalogs import uses_catalogs
+    from apiglot.commands.translating.updating import plan_glossary_export, update_lines
     from apiglot.file_plan import apply_plan
-    from apiglot.pipeline.updating import plan_glossary_export, update_lines
 
     if options["unverified"] and not options["accept"]:
         raise click.UsageError("--unverified needs --accept.")

@@ -1,1 +1,1 @@
-"""Names, templates and stored formats of earlier releases."""
+"""Aliases for the names that earlier releases published."""

@@ -18,3 +18,6 @@ MERGED_CHECKS = {
     "pot-outdated": MergedCheck(("catalog-stale", "catalog-missing", "catalog-orphaned"), (".pot",)),
     "message-duplicate": MergedCheck(("catalog-broken",), (".po", ".pot"), "(?i)duplicate|keep one of the two"),
 }
+
+MOVED_PATHS = {"generator/apiglot/fragments/theme_strings.py": "generator/apiglot/site/words.py"}
+"""The current and the released source of UI strings. An entry of `checks.ignore` may name either."""

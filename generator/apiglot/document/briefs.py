@@ -29,8 +29,8 @@ from apiglot.document.nodes import (
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import draft_sources
-from apiglot.model.record import Record
 from apiglot.model.types import Json
+from apiglot.record import Record
 from apiglot.text.blocks import (
     Block,
     EnumTable,

@@ -14,8 +14,8 @@ from msgspec.structs import replace
 
 from apiglot.compat.template_nodes import with_released_attributes
 from apiglot.model.api import Link as WebLink
-from apiglot.model.record import Record
 from apiglot.model.types import GroupVersionKind
+from apiglot.record import Record
 from apiglot.text.blocks import Block, EnumTable, EnumValue, Item, Paragraph
 
 Text = Paragraph | Item | EnumValue

@@ -15,9 +15,9 @@ from apiglot.errors import QueryError
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.kinds import known_kind
 from apiglot.model.api import Api, Resource
-from apiglot.model.record import Record
 from apiglot.model.types import GroupVersionKind
 from apiglot.output import format_list
+from apiglot.record import Record
 
 _INDEX = re.compile(r"\[[^\]]*\]")
 """`containers[0].image`, `containers[*].image`, `containers[].image`."""

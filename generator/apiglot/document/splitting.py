@@ -12,8 +12,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from apiglot.document.anchors import anchor_id
 from apiglot.model.api import Definition, Resource
 from apiglot.model.order import claim_reachable, is_list, sort_for_reading
-from apiglot.model.record import Record
 from apiglot.model.types import iter_references
+from apiglot.record import Record
 
 MAX_PAGE_SIZE = 760_000
 """In estimated bytes of HTML. Kubernetes' Pod fits on one page."""

@@ -6,7 +6,7 @@ from functools import cache
 from typing import Any, get_args, get_type_hints
 
 from apiglot.document.nodes import GroupRow
-from apiglot.model.record import Record
+from apiglot.record import Record
 from apiglot.text.blocks import CodeBlock, EnumTable, ListBlock, Paragraph, Table
 
 BLOCK_TYPES = (Paragraph, ListBlock, Table, CodeBlock, EnumTable)

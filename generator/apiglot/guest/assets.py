@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 
 from apiglot.bundled import bundled_path
-from apiglot.site import fields
+from apiglot.fragments import tree
 
 ASSETS = "assets/apiglot"
 STYLES = f"{ASSETS}/apiglot.css"
@@ -17,11 +17,11 @@ _REM = re.compile(r"(?<![\w.-])(-?\d*\.?\d+)rem\b(?=[^{};]*[;}])")
 
 def read_assets() -> dict[str, str]:
     """Return the assets by their path in `docs_dir`."""
-    styles = _concatenate("guest.css", *(f"theme/{name}" for name in fields.STYLES))
+    styles = _concatenate("guest.css", *(f"theme/{name}" for name in tree.STYLES))
     return {
         # The styles assume Material's root font size of 20px, which a guest must not impose on other themes.
         STYLES: _REM.sub(r"calc(\1 * var(--apiglot-rem, 1rem))", styles),
-        SCRIPT: _concatenate(*(f"theme/{name}" for name in fields.SCRIPTS)),
+        SCRIPT: _concatenate(*(f"theme/{name}" for name in tree.SCRIPTS)),
     }
 
 

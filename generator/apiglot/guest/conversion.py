@@ -12,8 +12,8 @@ from markdown import Markdown
 from pymdownx.snippets import SnippetMissingError  # type: ignore[import-untyped]
 
 from apiglot.errors import RenderError
-from apiglot.site.conversion.attributes import UnsupportedSyntaxError
-from apiglot.site.conversion.blocks import convert_blocks
+from apiglot.fragments.conversion.attributes import UnsupportedSyntaxError
+from apiglot.fragments.conversion.blocks import convert_blocks
 
 _SNIPPETS = "pymdownx.snippets"
 _EXTENSIONS = ("admonition", "attr_list", "def_list", "tables", "pymdownx.details", _SNIPPETS, "pymdownx.superfences")

@@ -10,8 +10,8 @@ import msgspec
 from apiglot.document.sitemap import ROOT
 from apiglot.errors import ConfigError
 from apiglot.guest.settings import convert_options
-from apiglot.model.record import Record
 from apiglot.model.yaml_reader import parse_yaml
+from apiglot.record import Record
 
 DIRECTIVE = re.compile(r"^ {0,3}::: *apiglot(?: +(?P<target>.*))?$(?P<options>(?:\n +(?!:::)\S.*)*)", re.MULTILINE)
 PAGE_PREFIX = "page:"

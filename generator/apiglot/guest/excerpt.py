@@ -16,8 +16,8 @@ from apiglot.document.query import Reference, build_reference, resolve_query
 from apiglot.errors import QueryError
 from apiglot.guest.directive import PAGE_PREFIX, Options, page_target
 from apiglot.model.api import Api
-from apiglot.model.record import Record
 from apiglot.output import format_list
+from apiglot.record import Record
 
 Location = tuple[str, str]
 """A page's `src_uri` and an anchor."""

@@ -11,7 +11,7 @@ from mkdocs.structure.files import Files
 from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
 
-from apiglot.site.navigation import iter_pages
+from apiglot.site.locale.navigation import iter_pages
 
 
 def insert_reference(nav: Navigation, files: Files, title: str, titles: Mapping[str, str]) -> None:

@@ -15,6 +15,7 @@ from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
 
 from apiglot.errors import ApiglotError
+from apiglot.fragments.theme_strings import API_REFERENCE
 from apiglot.guest.assets import SCRIPT, STYLES, read_assets
 from apiglot.guest.extension import ApiglotExtension
 from apiglot.guest.hosts import create_page_file, label_search_entries, site_language, site_root
@@ -22,7 +23,6 @@ from apiglot.guest.navigation import insert_reference
 from apiglot.guest.reference import load_reference
 from apiglot.guest.settings import parse_settings
 from apiglot.guest.stubs import embeds_page, iter_titles, render_stubs
-from apiglot.site.words import API_REFERENCE
 
 _AFTER_STATIC_I18N = -101
 

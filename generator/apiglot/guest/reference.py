@@ -11,11 +11,11 @@ from pathlib import Path
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, language_of
 from apiglot.errors import ConfigError
+from apiglot.fragments.theme_strings import language_tag
 from apiglot.guest.renderer import Renderer
 from apiglot.guest.settings import GuestSettings
 from apiglot.output import sanitize_line
 from apiglot.project import Project
-from apiglot.site.words import language_tag
 
 # MkDocs counts this logger's warnings for --strict. Elsewhere, Python prints them to stderr.
 _log = logging.getLogger("mkdocs.plugins.apiglot")

@@ -10,22 +10,22 @@ import jinja2
 import msgspec
 from msgspec.structs import replace
 
+from apiglot.commands.publishing.coverage import create_link_finder
 from apiglot.document.nodes import DefinitionPage, ResourcePage
 from apiglot.document.sitemap import folder_uri
+from apiglot.fragments.notices import Notices
+from apiglot.fragments.theme import configure_environment
+from apiglot.fragments.theme_strings import language_tag, load_attributions
+from apiglot.fragments.tree import render_field_tree
 from apiglot.guest.conversion import convert_page
 from apiglot.guest.excerpt import Excerpt, ExcerptBuilder
 from apiglot.guest.links import LinkResolver, PageUrl, claim_ids
 from apiglot.indexes.coverage import measure_page
 from apiglot.indexes.field_tree import build_field_rows, build_field_tree
 from apiglot.indexes.records import FieldRow, FieldTree, TreeRow
-from apiglot.model.record import Record
-from apiglot.pipeline.coverage import create_link_finder
-from apiglot.pipeline.documents import build_document
 from apiglot.project import Project
-from apiglot.site.fields import render_field_tree
-from apiglot.site.notices import Notices
-from apiglot.site.theme import configure_environment
-from apiglot.site.words import language_tag, load_attributions
+from apiglot.record import Record
+from apiglot.workspace.documents import build_document
 from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.template_context import PageMarkdown, RenderCache
 from apiglot.writers.templates import create_environment, render_template

@@ -11,8 +11,8 @@ from msgspec.structs import replace
 
 from apiglot.document.sitemap import ROOT
 from apiglot.errors import ConfigError
-from apiglot.model.record import Record
 from apiglot.model.suggestions import suggest_name
+from apiglot.record import Record
 
 _R = TypeVar("_R", bound=Record)
 _DIRECTORY = re.compile(r"\w[\w. -]*(?:/\w[\w. -]*)*")

@@ -11,8 +11,8 @@ from collections.abc import Iterator
 from apiglot.i18n.texts import Path
 from apiglot.model.api import Api, Definition, Operation
 from apiglot.model.order import claim_reachable
-from apiglot.model.record import Record
 from apiglot.model.types import Type, iter_references
+from apiglot.record import Record
 
 IMPORT = re.compile(r'import "([^"\s]+)"')
 REQUEST = re.compile(r"(GET|PUT|POST|PATCH|DELETE|HEAD|OPTIONS) (/\S+)")

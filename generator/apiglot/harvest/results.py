@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Literal, get_args
 
 from apiglot.i18n.entries import MessageKey
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 State = Literal["taken", "kept", "doubtful", "orphan", "english"]
 STATES: tuple[State, ...] = get_args(State)

@@ -19,7 +19,7 @@ from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
 from apiglot.i18n.predecessors import index_blocks
 from apiglot.i18n.texts import UI
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 
 class _BuiltInFile(Record, frozen=True, kw_only=True):

@@ -14,7 +14,7 @@ from apiglot.i18n.headers import make_header, merge_header
 from apiglot.i18n.messages import FLAG, FORMAT_HEADER, Message
 from apiglot.i18n.po import Catalog, Entry, read_po
 from apiglot.i18n.texts import ARCHIVE
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 PLACEHOLDER_FLAG = r'placeholders:r"\{[a-z_]+"'
 """Makes Weblate check placeholders. Its `python-brace-format` would reject `{kind:gen}` and `{kind|이가}`."""

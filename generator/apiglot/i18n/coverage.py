@@ -11,7 +11,7 @@ from collections.abc import Iterable
 from apiglot.i18n.messages import Message
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 
 class Coverage(Record, frozen=True, kw_only=True):

@@ -11,7 +11,7 @@ from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.proposals import proposal_origin
 from apiglot.i18n.texts import ARCHIVE
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 _REASONS = {
     "outdated": "translated from a different English text; review each in a PO editor",

@@ -12,7 +12,7 @@ from typing import Literal
 
 from msgspec.structs import replace
 
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 MessageKey = tuple[str, str]
 """(msgctxt, msgid); msgctxt is empty if there is none."""

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 
 from apiglot.errors import CatalogError
 from apiglot.i18n.spreadsheet import read_table
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 REQUIRED_COLUMNS = ("en", "term")
 COLUMNS = (*REQUIRED_COLUMNS, "pos", "stems", "forbidden", "unless", "note")

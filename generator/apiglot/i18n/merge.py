@@ -25,7 +25,7 @@ from apiglot.i18n.po import format_po
 from apiglot.i18n.predecessors import Predecessor, find_predecessors
 from apiglot.i18n.proposals import is_proposal
 from apiglot.i18n.texts import ARCHIVE
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 _MANAGED_FLAGS = frozenset({FLAG, PLACEHOLDER_FLAG, "python-format"})
 """The flags that follow from the msgid. All others belong to translators and their tools."""

@@ -21,7 +21,7 @@ from apiglot.i18n.grammar import PLACEHOLDER
 from apiglot.i18n.po import MessageKey
 from apiglot.i18n.texts import UI, Described, Path, TextPlace, iter_descriptions
 from apiglot.model.api import Api
-from apiglot.model.record import Record
+from apiglot.record import Record
 from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
 

@@ -12,7 +12,7 @@ from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.model.order import used_types
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 STEP_TITLES = {
     "labels": "Headings and labels on your pages",

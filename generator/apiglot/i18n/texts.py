@@ -29,8 +29,8 @@ from apiglot.model.api import (
 )
 from apiglot.model.boilerplate import trim_field_description, trim_operation_description
 from apiglot.model.paths import Stems, safe_segment, to_kebab_case
-from apiglot.model.record import Record
 from apiglot.model.types import Array, Map, Object, Ref, Type
+from apiglot.record import Record
 
 
 class Described(NamedTuple):

@@ -16,7 +16,7 @@ from apiglot.i18n.messages import match_pattern
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.po import Catalog, Entry, MessageKey
 from apiglot.i18n.texts import ARCHIVE
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 TextState = Literal["translated", "draft", "fallback"]
 Origin = Literal["project", "built-in", ""]

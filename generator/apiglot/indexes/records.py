@@ -6,7 +6,7 @@ from typing import Literal
 
 import msgspec
 
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 FieldRow = tuple[str, str, str, str]
 """A row of fields.json: anchor; name, type and badges as HTML; first sentence; its language if it is not the page's."""

@@ -25,8 +25,8 @@ from apiglot.kubernetes.badges_context import (
 from apiglot.kubernetes.defaults import Subject, infer_default
 from apiglot.model.api import Api, BadgeOverrides, Definition, Facts, Field, Operation, Parameter, Resource
 from apiglot.model.boilerplate import trim_field_description
-from apiglot.model.record import Record
 from apiglot.model.types import Json, Ref, iter_references
+from apiglot.record import Record
 from apiglot.text.defaults import find_stated_default
 from apiglot.text.inference import infer_status
 

@@ -17,8 +17,8 @@ from typing import Literal, NamedTuple
 import msgspec
 
 from apiglot.model.api import BadgeOverrides, Definition, Field, Resource
-from apiglot.model.record import Record
 from apiglot.model.types import Json
+from apiglot.record import Record
 
 Origin = Literal["schema", "overlay", "built-in", "inferred"]
 

@@ -16,7 +16,7 @@ from apiglot.kubernetes.manifest_yaml import PLACEHOLDER, format_manifest, parse
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.validation import Validator
 from apiglot.model.api import Definition, Resource
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 Origin = Literal["overlay", "sample", "schema", "built-in", "generated"]
 

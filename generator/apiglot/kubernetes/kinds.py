@@ -9,8 +9,8 @@ from pathlib import Path
 import msgspec
 
 from apiglot.model.api import Resource
-from apiglot.model.record import Record
 from apiglot.model.yaml_reader import parse_yaml
+from apiglot.record import Record
 
 
 class KnownKind(Record, frozen=True, kw_only=True):

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from typing import Any
 
 from apiglot.model.limits import Limits
-from apiglot.model.record import Record
 from apiglot.model.yaml_reader import parse_source_yaml
 from apiglot.model.yaml_writer import format_scalar
+from apiglot.record import Record
 
 PLACEHOLDER = "<string>"
 """Marks a string that the reader has to supply."""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from apiglot.kubernetes.schema import Path
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 
 class Problem(Record, frozen=True, kw_only=True):

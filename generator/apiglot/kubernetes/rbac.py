@@ -6,7 +6,7 @@ import json
 
 from apiglot.kubernetes.commands import STREAMING_SUBRESOURCES, subresource_path
 from apiglot.model.api import Operation, Resource
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 _VERBS = {
     "post": "create",

@@ -19,9 +19,9 @@ from apiglot.kubernetes.metadata import OBJECT_META, check_metadata, is_custom_r
 from apiglot.kubernetes.problem import Problem
 from apiglot.kubernetes.schema import Path, Schema
 from apiglot.model.api import Definition, Facts, Resource
-from apiglot.model.record import Record
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Json, OneOf, Ref, Type
+from apiglot.record import Record
 
 __all__ = ["Problem", "Result", "Validator"]
 

@@ -13,8 +13,8 @@ from typing import Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from apiglot.model.record import Record
 from apiglot.model.types import GroupVersionKind, Json, Object, Type, iter_references
+from apiglot.record import Record
 
 Number = int | float
 ListType = Literal["atomic", "set", "map"]

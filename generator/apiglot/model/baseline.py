@@ -16,7 +16,7 @@ from apiglot.errors import ModelError
 from apiglot.model.api import Api, Page
 from apiglot.model.overlay import Location, split_model
 from apiglot.model.patches import CHILDREN, IDENTITY, entry_name, to_data
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 FILE = ".imported.json"
 _ABOUT = "Written by `apiglot import` to detect manual edits of the model. Commit this file, but do not edit it."

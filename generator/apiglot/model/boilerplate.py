@@ -12,7 +12,7 @@ from typing import Any
 import msgspec
 
 from apiglot.model.api import Api, Definition, Field, Operation
-from apiglot.model.record import Record
+from apiglot.record import Record
 from apiglot.text.description import strip_internal_notes
 
 _TEXTS = frozenset({"title", "description", "message", "deprecation_warning"})

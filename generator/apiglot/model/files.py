@@ -29,12 +29,12 @@ from apiglot.model.api import (
 )
 from apiglot.model.order import sort_for_reading
 from apiglot.model.paths import Stems
-from apiglot.model.record import Record
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import version_priority
 from apiglot.model.yaml_reader import parse_yaml
 from apiglot.model.yaml_records import locate_error, parse_record
 from apiglot.model.yaml_writer import dump_record
+from apiglot.record import Record
 
 FORMAT = 2
 """The version of the file format. Format 2 only adds keys and files, so format 1 loads unchanged, and the next command

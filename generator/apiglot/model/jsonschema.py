@@ -20,8 +20,8 @@ from msgspec import inspect as info
 
 from apiglot.model.files import SCHEMAS
 from apiglot.model.overlay import OverlayFile
-from apiglot.model.record import Record
 from apiglot.model.types import Type
+from apiglot.record import Record
 
 FOLDER = ".schema"
 """The location of the schemas in the model folder."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 
 class Limits(Record, frozen=True, kw_only=True):

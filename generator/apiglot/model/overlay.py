@@ -30,11 +30,11 @@ from apiglot.model.files import DiscoveryFile, ParametersFile
 from apiglot.model.order import sort_for_reading
 from apiglot.model.patches import apply_patch
 from apiglot.model.paths import Stems
-from apiglot.model.record import Record
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Json, iter_references
 from apiglot.model.yaml_reader import escape_pointer, parse_yaml
 from apiglot.model.yaml_records import ConversionError, convert_data, locate_error
+from apiglot.record import Record
 
 FOLDER = "overlay/"
 

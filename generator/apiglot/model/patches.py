@@ -11,11 +11,11 @@ from typing import Any, TypeVar
 
 import msgspec
 
-from apiglot.model.record import Record
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import Json
 from apiglot.model.yaml_reader import escape_pointer
 from apiglot.model.yaml_records import ConversionError, convert_data
+from apiglot.record import Record
 
 _Record = TypeVar("_Record", bound=Record)
 

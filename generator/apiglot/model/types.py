@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from functools import lru_cache
 from typing import Any
 
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 SCALARS = ("boolean", "integer", "number", "string")
 _FORMATTED = re.compile(r"(boolean|integer|number|string)(?:\(([^()\n]+)\))?\Z")

@@ -15,9 +15,9 @@ import yaml
 from msgspec import NODEFAULT
 
 from apiglot.errors import ModelError
-from apiglot.model.record import Record
 from apiglot.model.types import GroupVersionKind, Json, Type
 from apiglot.model.yaml_reader import MAX_DEPTH, parse_scalar_1_2
+from apiglot.record import Record
 
 WIDTH = 100
 """A longer string becomes a block scalar, and a longer list gets one line per item."""

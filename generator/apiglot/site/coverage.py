@@ -8,11 +8,11 @@ from pathlib import Path
 import msgspec
 
 from apiglot.config import FILE_NAME, load_config
+from apiglot.fragments import theme_strings
+from apiglot.fragments.theme_strings import Translator, language_name, language_tag
 from apiglot.i18n.coverage import Coverage, LocaleStats, Part
-from apiglot.model.record import Record
-from apiglot.site import words
+from apiglot.record import Record
 from apiglot.site.records import STATE_DIR
-from apiglot.site.words import Translator, language_name, language_tag
 from apiglot.writers import markdown
 
 COVERAGE_PAGE = "coverage.md"
@@ -60,26 +60,26 @@ def render_coverage_page(progress: Progress, translate: Translator) -> str:
     """Return the page's Markdown, or an empty string if the project has no translations."""
     if not progress.stats:
         return ""
-    title, summary = translate(words.COVERAGE), translate(words.COVERAGE_SUMMARY)
+    title, summary = translate(theme_strings.COVERAGE), translate(theme_strings.COVERAGE_SUMMARY)
     parts = (
         markdown.front_matter({"title": title, "description": summary}),
         # The English title was reworded; links to its released anchor keep working.
-        markdown.heading(title, 1, "state-of-translation" if title == str(words.COVERAGE) else ""),
+        markdown.heading(title, 1, "state-of-translation" if title == str(theme_strings.COVERAGE) else ""),
         f"{markdown.inline(summary)}\n{markdown.attr(classes=('summary',))}",
-        markdown.heading(translate(words.BY_LOCALE), 2, "locales"),
+        markdown.heading(translate(theme_strings.BY_LOCALE), 2, "locales"),
         _render_totals(progress.stats, translate),
-        markdown.heading(translate(words.BY_DOMAIN), 2, "catalogs"),
-        _render_parts(words.CATALOG, [each.domains for each in progress.stats], progress, translate),
-        markdown.heading(translate(words.BY_KIND), 2, "kinds"),
-        _render_parts(words.KIND, [each.kinds for each in progress.stats], progress, translate),
+        markdown.heading(translate(theme_strings.BY_DOMAIN), 2, "catalogs"),
+        _render_parts(theme_strings.CATALOG, [each.domains for each in progress.stats], progress, translate),
+        markdown.heading(translate(theme_strings.BY_KIND), 2, "kinds"),
+        _render_parts(theme_strings.KIND, [each.kinds for each in progress.stats], progress, translate),
     )
     return "\n\n".join(parts) + "\n"
 
 
 def _render_totals(stats: tuple[LocaleStats, ...], translate: Translator) -> str:
-    headers = [words.LANGUAGE, words.TRANSLATED, words.MESSAGES, words.NEEDS_REVIEW]
+    headers = [theme_strings.LANGUAGE, theme_strings.TRANSLATED, theme_strings.MESSAGES, theme_strings.NEEDS_REVIEW]
     if any(each.total.drafts for each in stats):
-        headers.append(words.DRAFTS)
+        headers.append(theme_strings.DRAFTS)
     rows = (
         [
             f'<span lang="{language_tag(each.locale)}">{markdown.cell(language_name(each.locale))}</span>',
@@ -107,7 +107,7 @@ def _render_parts(header: str, parts: list[tuple[Part, ...]], progress: Progress
 
 
 def _format_percent(coverage: Coverage, translate: Translator) -> str:
-    return markdown.cell(translate(words.PERCENT, share=coverage.percent))
+    return markdown.cell(translate(theme_strings.PERCENT, share=coverage.percent))
 
 
 def _render_table(headers: list[str], rows: Iterable[list[str]]) -> str:

@@ -10,7 +10,7 @@ import msgspec
 
 from apiglot.errors import OutputError
 from apiglot.file_plan import File, Plan, apply_plan
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 CONFIG_FILE = "mkdocs.yml"
 CONFIG_MISSING = "is missing; run `apiglot init` in an empty folder and copy the file from there"
@@ -51,7 +51,9 @@ class Site(Record, frozen=True, kw_only=True):
     schemas: Callable[[str], Iterable[tuple[str, bytes]]] | None = None
     """Yields the path and content of each file in a locale's `schemas/`."""
     indexes: Callable[[str], bytes] | None = None
-    """Returns a locale's encoded indexes. Without it, each build derives them from the project on disk."""
+    """Returns a locale's encoded indexes."""
+    reload_indexes: Callable[[str], bytes] | None = None
+    """The same from the files as they are now, for a preview whose `regenerate` keeps no indexes."""
     untranslated: frozenset[tuple[str, str]] = frozenset()
     """The locale and URL of each wholly untranslated page. Sitemaps do not list these as alternates."""
     options: MkDocsOptions = MkDocsOptions()

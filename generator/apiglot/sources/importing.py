@@ -12,8 +12,8 @@ from msgspec.structs import asdict
 from apiglot.errors import SourceError
 from apiglot.model.api import Api, Definition, Omission, Source
 from apiglot.model.order import used_types
-from apiglot.model.record import Record
 from apiglot.output import format_list
+from apiglot.record import Record
 from apiglot.sources import xrd
 from apiglot.sources.assembly import Parts, assemble_model
 from apiglot.sources.crd import CustomResource, read_crd

@@ -8,8 +8,8 @@ from itertools import groupby
 from pathlib import PurePath
 
 from apiglot.model.api import Omission
-from apiglot.model.record import Record
 from apiglot.output import format_list
+from apiglot.record import Record
 
 
 class LeftOut(Record, frozen=True, kw_only=True):

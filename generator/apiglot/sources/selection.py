@@ -8,8 +8,8 @@ import msgspec
 
 from apiglot.model.api import Api, Page, Resource
 from apiglot.model.order import used_types
-from apiglot.model.record import Record
 from apiglot.model.types import GroupVersionKind
+from apiglot.record import Record
 
 
 class Selector(Record, frozen=True, kw_only=True):

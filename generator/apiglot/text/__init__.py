@@ -9,5 +9,5 @@
     defaults.py      the default that the prose states
 
 The text of each block is a msgid, so the split into blocks is part of the catalog format: changing it needs a
-migration in `apiglot.compat.msgids`. Inference only reads blocks and can change freely.
+migration in `apiglot.i18n.migrations.msgids`. Inference only reads blocks and can change freely.
 """

@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from msgspec.structs import replace
 
-from apiglot.model.record import Record
+from apiglot.record import Record
 from apiglot.text.inline import split_sentence
 
 TextState = Literal["", "translated", "draft", "fallback"]

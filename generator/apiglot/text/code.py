@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
-from apiglot.model.record import Record
+from apiglot.record import Record
 from apiglot.text.lines import FENCE
 
 # The `yaml` of a fence's first line.

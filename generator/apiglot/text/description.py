@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from functools import lru_cache
 
-from apiglot.model.record import Record
+from apiglot.record import Record
 from apiglot.text.blocks import Block, EnumTable, Paragraph
 from apiglot.text.lines import Markup, convert_markup, normalize_text, split_internal_lines, split_joined_lists
 from apiglot.text.parser import Parser, join_lines

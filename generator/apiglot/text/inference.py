@@ -11,7 +11,7 @@ from functools import lru_cache
 from itertools import pairwise
 from typing import Literal
 
-from apiglot.model.record import Record
+from apiglot.record import Record
 from apiglot.text.blocks import Paragraph
 from apiglot.text.description import parse_description
 

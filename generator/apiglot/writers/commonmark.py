@@ -17,7 +17,7 @@ from apiglot.document import phrases
 from apiglot.document.localize import Document
 from apiglot.document.nodes import Badge, Details, Entry, GroupRow, KindRow, Link, Page, Rule
 from apiglot.document.texts import draft_sources, first_sentence
-from apiglot.model.record import Record
+from apiglot.record import Record
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
 from apiglot.text.inline import Span, parse_spans
 from apiglot.text.lines import normalize_text

@@ -13,7 +13,7 @@ from apiglot.config import By, FormatName
 from apiglot.document.localize import Document, Locale
 from apiglot.document.nodes import DefinitionPage, DefinitionsPage, GroupPage, Page, ReferencePage
 from apiglot.document.sitemap import ROOT
-from apiglot.model.record import Record
+from apiglot.record import Record
 from apiglot.writers.commonmark import CommonMarkPage, ExportLocation
 from apiglot.writers.hugo import HugoPage
 from apiglot.writers.templates import render_template

@@ -8,7 +8,7 @@ from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.glossary import parse_glossary
 from apiglot.i18n.messages import FLAG
 from apiglot.i18n.po import Catalog, Entry
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 NAMES = Names(
     kinds=frozenset({"CSIDriver", "StorageClass", "DaemonSet", "Deployment", "Pod", "Node", "VolumeAttachment", "Job"}),

@@ -16,7 +16,7 @@ from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.checks.registry import CHECKS, SEVERITIES, Severity
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.glossary import Glossary
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 _EXCERPT_MARGIN = 28
 _Index = TypeVar("_Index")

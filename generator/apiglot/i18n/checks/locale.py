@@ -30,7 +30,7 @@ from apiglot.i18n.grammar import MODIFIERS
 from apiglot.i18n.headers import header_problems
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.texts import ARCHIVE, UI
-from apiglot.model.record import Record
+from apiglot.record import Record
 from apiglot.text.inline import split_sentences
 
 _PairCheck = Callable[[Pair, Context], Iterator[Hit]]

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from apiglot.i18n.messages import FLAG
 from apiglot.i18n.po import Entry
 from apiglot.model.api import Api
-from apiglot.model.record import Record
+from apiglot.record import Record
 from apiglot.text.inline import iter_leaf_spans
 
 MASK = "\ufffc"

@@ -9,7 +9,7 @@ from typing import Literal
 import msgspec
 
 from apiglot.compat.check_ids import MERGED_CHECKS
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 Severity = Literal["error", "warning", "notice"]
 SEVERITIES: tuple[Severity, ...] = ("error", "warning", "notice")

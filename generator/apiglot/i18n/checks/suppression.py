@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from difflib import get_close_matches
 from fnmatch import fnmatchcase
 
-from apiglot.compat.check_ids import MERGED_CHECKS
+from apiglot.compat.check_ids import MERGED_CHECKS, MOVED_PATHS
 from apiglot.config import FILE_NAME, Ignore
 from apiglot.i18n.checks.finding import Finding, Hit, create_finding, finding_sort_key, hit
 from apiglot.i18n.checks.registry import CHECKS, IDS_BY_NAME
@@ -82,4 +82,6 @@ def _matches(ignore: Ignore, finding: Finding, paths: tuple[str, ...]) -> bool:
         finding.file.endswith(merged.file_suffixes) and re.search(merged.message_pattern, finding.advice)
     ):
         return False
-    return any(fnmatchcase(path, ignore.path) for path in (finding.file, finding.path, *paths) if path)
+    current = (finding.file, finding.path, *paths)
+    released = (MOVED_PATHS[path] for path in current if path in MOVED_PATHS)
+    return any(fnmatchcase(path, ignore.path) for path in (*current, *released) if path)

@@ -8,7 +8,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 
-from apiglot.model.record import Record
+from apiglot.record import Record
 
 
 class MeaningWords(Record, frozen=True, kw_only=True):

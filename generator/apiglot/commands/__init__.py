@@ -1,0 +1,1 @@
+"""The logic of the commands: functions that take a project and return plans, findings and reports."""

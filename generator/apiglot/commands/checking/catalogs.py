@@ -1,0 +1,74 @@
+"""Checks of the PO catalogs and of translated pages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from apiglot.commands.checking.drift import report_drift
+from apiglot.commands.checking.locale_folders import check_locale_folders
+from apiglot.commands.translating.updating import contexts, planned_update
+from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
+from apiglot.file_plan import is_generated_page, read_tree
+from apiglot.i18n.checks.finding import Context, Finding, create_finding
+from apiglot.i18n.checks.locale import (
+    WrittenPage,
+    check_locale_catalogs,
+    check_published_fuzzy,
+    check_written_page,
+    report_catalog_error,
+)
+from apiglot.i18n.messages import unused_splits
+from apiglot.workspace.state import ProjectState
+
+
+def check_catalogs(project: ProjectState) -> Iterator[Finding]:
+    """Report unreadable or stale catalogs, and problems in translations."""
+    errors = project.languages.catalogs.errors
+    yield from map(report_catalog_error, errors)
+    yield from check_locale_folders(project)
+    if not errors and uses_catalogs(project):
+        yield from report_drift(planned_update(project).plan, project, "", "catalog")
+    for context in contexts(project):
+        yield from _check_locale(project, context)
+    for path in unused_splits(project.readable(project.api), project.config.splits):
+        yield create_finding(
+            "split-unused", FILE_NAME, f"message_contexts: {path} has no description; correct or remove the entry"
+        )
+
+
+def uses_catalogs(project: ProjectState) -> bool:
+    """Return whether a project is translated, or keeps POT files although it is English only."""
+    return bool(project.languages.targets or project.languages.catalogs.pots)
+
+
+def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
+    catalogs = project.languages.catalogs.of(context.locale)
+    built_in = project.languages.built_in(context.locale)
+    covered = {
+        (catalog.where, entry.lineno)
+        for catalog in catalogs
+        for entry in catalog.entries
+        if entry.key in built_in and not entry.has_text
+    }
+    for finding in check_locale_catalogs(catalogs, context):
+        if finding.check != "message-untranslated" or (finding.file, finding.line) not in covered:
+            yield finding
+    if not project.config.site:
+        return
+    pages = read_tree(project.root, f"{project.config.paths.docs}/{context.locale}", suffixes=(".md",))
+    committed = pages.values() if project.config.commit_pages else ()
+    texts = (text.decode(errors="replace") for text in committed)
+    yield from check_published_fuzzy(catalogs, texts, context, built_in.values())
+    if not project.languages.catalogs.errors:
+        yield from _check_user_pages(project, context, pages)
+
+
+def _check_user_pages(project: ProjectState, context: Context, pages: Mapping[str, bytes]) -> Iterator[Finding]:
+    """Check the translated pages that the project's authors wrote."""
+    docs, word = project.config.paths.docs, project.languages.translations(context.locale).ui
+    for path, content in pages.items():
+        if not is_generated_page(path, content) and "_partials/" not in path:
+            english = project.root / docs / SOURCE_LANGUAGE / path.removeprefix(f"{docs}/{context.locale}/")
+            source = english.read_text(encoding="utf-8", errors="replace") if english.is_file() else ""
+            page = WrittenPage(where=path, text=content.decode(errors="replace"), english=source)
+            yield from check_written_page(page, context, word)

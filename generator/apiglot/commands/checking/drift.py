@@ -1,0 +1,55 @@
+"""Compare committed files with the files that Apiglot would generate."""
+
+from __future__ import annotations
+
+import difflib
+import re
+from collections.abc import Iterator
+
+from apiglot.file_plan import Plan, read_tree
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.i18n.po_update import differ_only_in_hints
+from apiglot.output import format_count
+from apiglot.workspace.state import ProjectState
+
+_DIFF_LINES = 12
+
+
+def report_drift(plan: Plan, project: ProjectState, folder: str, noun: str) -> Iterator[Finding]:
+    """Report each file that a plan would add, change or remove, as `<noun>-missing`, `-stale` or `-orphaned`."""
+    for file in plan.added:
+        yield create_finding(f"{noun}-missing", _relative_path(folder, file.path))
+    for file in plan.changed:
+        place = _relative_path(folder, file.path)
+        before = (project.root / place).read_bytes()
+        if place.endswith(".po") and differ_only_in_hints(before, file.content):
+            continue
+        line, detail = _first_difference(before, file.content)
+        yield create_finding(f"{noun}-stale", place, line=line, detail=detail)
+    for path in plan.removed:
+        yield create_finding(f"{noun}-orphaned", _relative_path(folder, path))
+
+
+def check_line_endings(project: ProjectState) -> Iterator[Finding]:
+    """Report CRLF line endings, once per project."""
+    paths = project.config.paths
+    folders = (paths.model, paths.locales, *([paths.docs] if project.config.site else []))
+    files = read_tree(project.root, *folders, suffixes=(".yaml", ".po", ".pot", ".md"))
+    if found := [path for path, content in files.items() if b"\r\n" in content]:
+        advice = "add `* text=auto eol=lf` to .gitattributes, then run `git add --renormalize .`"
+        what = f"line endings are CRLF in {format_count(len(found), 'file')}; {advice}"
+        yield create_finding("lines-windows", found[0], what)
+
+
+def _relative_path(folder: str, path: str) -> str:
+    return f"{folder}/{path}" if folder else path
+
+
+def _first_difference(before: bytes, after: bytes) -> tuple[int, tuple[str, ...]]:
+    """The first line that differs, and a short unified diff."""
+    old, new = (data.decode(errors="replace").splitlines() for data in (before, after))
+    lines = list(difflib.unified_diff(old, new, "committed", "generated", lineterm="", n=0))
+    match = re.match(r"@@ -(\d+)", lines[2]) if len(lines) > 2 else None  # noqa: PLR2004 - two lines of file names
+    rest = len(lines) - _DIFF_LINES
+    cut = (f"... {format_count(rest, 'more line')}",) if rest > 0 else ()
+    return int(match[1]) if match else 1, (*lines[:_DIFF_LINES], *cut)

@@ -1,0 +1,118 @@
+"""Validate the author's examples as an API server would."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from difflib import get_close_matches
+
+from apiglot.errors import SourceError
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.kubernetes.examples import source_examples
+from apiglot.kubernetes.manifest_yaml import parse_manifest
+from apiglot.kubernetes.samples import Sample
+from apiglot.kubernetes.validation import Problem, Validator
+from apiglot.model.api import Api, Page, Resource
+from apiglot.model.overlay import Overlay, index_types
+from apiglot.model.paths import Stems
+from apiglot.model.yaml_reader import escape_pointer, index_lines
+from apiglot.workspace.samples import read_samples
+from apiglot.workspace.state import ProjectState
+
+_MAX_MESSAGE_LENGTH = 200
+
+
+def check_examples(project: ProjectState) -> Iterator[Finding]:
+    """Report the examples of overlays, sample files and sources that are invalid, unchecked or unused."""
+    api = project.visible.api
+    validator = Validator({definition.name: definition for definition in api.definitions()})
+    # Hidden kinds have no page, so their examples are never shown.
+    pages = dict(Stems(project.api).pages(api))
+    for overlay in project.overlays:
+        if (overlay.file.example or overlay.file.examples) and overlay.page in pages:
+            yield from _check_overlay(overlay, pages[overlay.page], validator)
+    yield from _check_sample_files(project, validator)
+    for stem, page in pages.items():
+        if isinstance(page, Resource) and not page.example:
+            yield from _check_imported(page, f"{project.config.paths.model}/{stem}.yaml", validator)
+
+
+def _check_overlay(overlay: Overlay, page: Page, validator: Validator) -> Iterator[Finding]:
+    lines = index_lines(overlay.text)
+    if overlay.file.example and isinstance(page, Resource):
+        for problem in _find_problems(overlay.file.example, page, validator):
+            # A block scalar starts on the line below its key.
+            line = lines["/example"] + _line_of(problem, overlay.file.example)
+            yield _finding(problem, "example", overlay.where, line)
+    targets = index_types(page.definitions)
+    definitions = {definition.name: definition for definition in page.definitions}
+    for address, example in overlay.file.examples.items():
+        for name, field_name in targets.get(address, ()):
+            owner = definitions[name]
+            target = next((field for field in owner.fields if field.name == field_name), owner)
+            result = validator.validate_value(target.type, target, example.value)
+            for problem in (*result.strict_errors, *result.unchecked):
+                yield _finding(problem, address, overlay.where, lines[f"/examples/{escape_pointer(address)}"])
+
+
+def _check_sample_files(project: ProjectState, validator: Validator) -> Iterator[Finding]:
+    files = read_samples(project.root, project.config.examples)
+    for name, error in files.errors.items():
+        line = error.where.removeprefix(f"{name}:")
+        message = error.message if line.isdigit() or line == name else str(error)
+        yield create_finding("example-invalid", name, message, line=int(line) if line.isdigit() else 1)
+    known = {(each.gvk.api_version, each.kind) for each in project.api.resources}
+    for entry, samples in files.by_entry.items():
+        if not files.errors and known.isdisjoint((sample.api_version, sample.kind) for sample in samples):
+            yield create_finding(
+                "example-unused", "apiglot.yml", f"examples: {entry} has no manifest of this API", line=1
+            )
+    visible = {(each.gvk.api_version, each.kind): each for each in project.visible.api.resources}
+    for sample in files.samples:
+        key = (sample.api_version, sample.kind)
+        if key in visible:
+            for problem in _find_problems(sample.text, visible[key], validator):
+                offset = _line_of(problem, sample.text) - 1 if sample.verbatim else 0
+                yield _finding(problem, sample.kind, sample.file, sample.line + offset)
+        elif key not in known and (similar := _find_similar_kind(sample, project.api)):
+            message = f"the model has no {' '.join(key)}; did you mean {similar.gvk}?"
+            yield create_finding("example-unused", sample.file, message, line=sample.line)
+
+
+def _find_similar_kind(sample: Sample, api: Api) -> Resource | None:
+    """Sample directories also hold kinds of other APIs, so only a typo or another version is worth a warning."""
+    group = sample.api_version.rpartition("/")[0]
+    kinds = {each.kind.lower(): each for each in reversed(api.resources) if each.group == group}
+    return next((kinds[name] for name in get_close_matches(sample.kind.lower(), kinds, cutoff=0.9)), None)
+
+
+def _check_imported(resource: Resource, file: str, validator: Validator) -> Iterator[Finding]:
+    """An invalid example in a source is only a warning, since the source may belong to someone else."""
+    for _, text in source_examples(resource):
+        for problem in _find_problems(text, resource, validator):
+            yield _finding(problem, "imported example", file, 1, check="example-unused")
+
+
+def _find_problems(text: str, resource: Resource, validator: Validator) -> tuple[Problem, ...]:
+    try:
+        result = validator.validate(resource, parse_manifest(text))
+    except SourceError as error:
+        return (Problem(keyword="syntax", message=error.message),)
+    return (*result.strict_errors, *result.unchecked)
+
+
+def _line_of(problem: Problem, text: str) -> int:
+    """Return the line of a problem's field, or of its nearest parent that the manifest contains."""
+    lines = index_lines(text) if problem.path else {}
+    pointer, line = "", 1
+    for step in problem.path:
+        pointer += f"/{escape_pointer(step)}"
+        line = lines.get(pointer, line)
+    return line
+
+
+def _finding(problem: Problem, subject: str, file: str, line: int, check: str = "example-invalid") -> Finding:
+    message, half = problem.message, _MAX_MESSAGE_LENGTH // 2
+    if len(message) > _MAX_MESSAGE_LENGTH:
+        message = f"{message[:half]} … {message[-half:]}"
+    advice = ": ".join(filter(None, (subject, ".".join(map(str, problem.path)), message)))
+    return create_finding("example-unchecked" if problem.unchecked else check, file, advice, line=line)

@@ -1,0 +1,41 @@
+"""Find translations in the locales folder that Apiglot does not read."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from apiglot.config import FILE_NAME
+from apiglot.file_plan import read_tree
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.i18n.headers import primary_language
+from apiglot.workspace.state import ProjectState
+
+
+def check_locale_folders(project: ProjectState) -> Iterator[Finding]:
+    """Report the folders of unlisted locales, and PO files and glossaries in the wrong place."""
+    layout = project.languages.layout
+    reported = set()
+    for path in read_tree(project.root / layout.folder, suffixes=(".po", ".PO", "glossary.csv")):
+        folder, _, rest = path.partition("/")
+        if rest and folder not in layout.locales:
+            if folder not in reported:
+                reported.add(folder)
+                yield create_finding("locale-unread", f"{layout.folder}/{folder}", _advise(folder, layout.locales))
+            continue
+        locale = folder if rest else "<locale>"
+        stem, _, suffix = path.rpartition("/")[2].rpartition(".")
+        expected = layout.glossary_path(locale) if suffix == "csv" else layout.po_path(locale, stem)
+        if (where := f"{layout.folder}/{path}") != expected:
+            yield create_finding("locale-unread", where, f"this file is not read; move its content to {expected}")
+
+
+def _advise(folder: str, locales: tuple[str, ...]) -> str:
+    spelling = folder.lower().replace("_", "-")
+    similar = [locale for locale in locales if locale.lower().replace("_", "-") == spelling]
+    similar += [locale for locale in locales if primary_language(locale) == primary_language(folder)]
+    fix = (
+        f"move its translations to the {similar[0]!r} folder"
+        if similar
+        else "add it to `locales`, or delete the folder"
+    )
+    return f"this folder is not read, because {FILE_NAME} does not translate into {folder!r}; {fix}"

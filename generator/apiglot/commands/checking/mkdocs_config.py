@@ -1,0 +1,103 @@
+"""Check that the MkDocs configuration covers the locales in apiglot.yml."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from apiglot.config import is_locale_code
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.site.records import CONFIG_MISSING
+from apiglot.workspace.state import ProjectState
+
+
+def check_mkdocs_config(project: ProjectState) -> Iterator[Finding]:
+    """Report locales on which apiglot.yml and the MkDocs configuration disagree."""
+    if not project.config.site:
+        return
+    codes = set(project.config.locale_codes)
+    configured = {path.name.split(".")[1] for path in project.root.glob("mkdocs.*.yml")}
+    for code in sorted(codes - configured) if needs_locale_configs(project) else ():
+        yield create_finding(
+            "settings-apart", f"mkdocs.{code}.yml", "is missing, but apiglot.yml lists the locale; run `apiglot update`"
+        )
+    for code in sorted(filter(is_locale_code, configured - codes)):
+        yield create_finding(
+            "settings-apart",
+            f"mkdocs.{code}.yml",
+            "is for a locale that apiglot.yml does not list; add the locale or delete this file",
+        )
+    for code in sorted(codes):
+        if not has_home_page(project, code):
+            home = f"{project.config.paths.docs}/{code}/index.md"
+            yield create_finding(
+                "settings-apart", home, "is missing, so the locale has no home page; run `apiglot update`"
+            )
+    yield from _check_language_switcher(project.root / "mkdocs.yml", codes)
+
+
+def needs_locale_configs(project: ProjectState) -> bool:
+    """Return whether mkdocs.yml is only a base for one file per locale, as in projects from Apiglot 0.1."""
+    overrides = (_read_settings(project.root / f"mkdocs.{code}.yml") for code in project.config.locale_codes)
+    return (
+        project.config.site
+        and any("docs_dir" in each for each in overrides)
+        and "palette" not in _read_settings(project.root / "mkdocs.yml").get("theme", ())
+    )
+
+
+def is_new_locale(project: ProjectState, locale: str) -> bool:
+    """Return whether a locale lacks its folder of catalogs or of pages."""
+    paths = project.config.paths
+    folders = (paths.locales, paths.docs) if project.config.site else (paths.locales,)
+    return not all((project.root / folder / locale).is_dir() for folder in folders)
+
+
+def has_home_page(project: ProjectState, locale: str) -> bool:
+    """Whether a locale has a home page, by one of the names that MkDocs knows."""
+    folder = project.root / project.config.paths.docs / locale
+    return any((folder / name).is_file() for name in ("index.md", "README.md"))
+
+
+def _check_language_switcher(path: Path, codes: set[str]) -> Iterator[Finding]:
+    if not path.is_file():
+        yield create_finding("settings-apart", path.name, f"{CONFIG_MISSING}. If you only export, set `site: false`.")
+        return
+    listed = _read_switcher_locales(path)
+    if listed is None:
+        return
+    for code in sorted(codes - listed):
+        yield create_finding(
+            "settings-apart",
+            path.name,
+            f"its `alternate` has no /{code}/; run `apiglot update`, or add the language there",
+        )
+    for code in sorted(listed - codes):
+        yield create_finding(
+            "settings-apart",
+            path.name,
+            f"its `alternate` has /{code}/, but apiglot.yml does not; add the locale there, or remove it here",
+        )
+
+
+def _read_switcher_locales(path: Path) -> set[str] | None:
+    """Return the locales in `extra.alternate`, or None if the plugin fills it or the build will reject the file."""
+    try:
+        entries = _read_settings(path)["extra"]["alternate"]
+        return {found[1] for entry in entries if (found := re.fullmatch(r"/([\w-]+)/", entry["link"]))}
+    except (LookupError, TypeError):
+        return None
+
+
+def _read_settings(path: Path) -> dict[str, Any]:
+    """Return the settings in a file, or none if it is missing or the build will reject it."""
+    try:
+        # Unlike MkDocs' loader, this one ignores tags such as `!!python/name`, so `check` runs no code.
+        settings = yaml.load(path.read_bytes(), yaml.BaseLoader)  # noqa: S506
+    except (FileNotFoundError, yaml.YAMLError, RecursionError):
+        return {}
+    return settings if isinstance(settings, dict) else {}

@@ -1,0 +1,103 @@
+"""Checks of the YAML model and its overlays."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator
+from difflib import get_close_matches
+
+from apiglot.commands.checking.drift import report_drift
+from apiglot.commands.importing.edit_guard import ADVICE, BACKUP_FOLDER, EditedModelError
+from apiglot.commands.importing.planning import ImportRequest, plan_import
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.model.baseline import FILE
+from apiglot.model.files import index_files
+from apiglot.model.order import used_types
+from apiglot.model.overlay import FOLDER, Content, index_targets, split_model
+from apiglot.model.suggestions import suggest_name
+from apiglot.model.types import iter_references
+from apiglot.model.yaml_reader import escape_pointer, index_lines
+from apiglot.workspace.model_writing import plan_model
+from apiglot.workspace.source_files import sources_present
+from apiglot.workspace.state import ProjectState
+
+
+def check_model(project: ProjectState) -> Iterator[Finding]:
+    """Report files that `apiglot update` would rewrite, undefined types and outdated overlays."""
+    yield from report_drift(plan_model(project, project.imported), project, project.config.paths.model, "model")
+    yield from _check_types(project)
+    yield from _check_overlays(project)
+
+
+def check_sources(project: ProjectState) -> Iterator[Finding]:
+    """Report model files that an import would change, or that would stop it. Skipped unless every source is present."""
+    if not sources_present(project):
+        return
+    edited: dict[str, str] = {}
+    try:
+        plan = plan_import(project, ImportRequest()).plan
+    except EditedModelError as error:
+        edited.update(error.edits)
+        plan = plan_import(project, ImportRequest(edits="discard")).plan
+    for where, edits in edited.items():
+        yield create_finding("model-edited", where, f"has manual edits ({edits}); {ADVICE}")
+    for path in (*(file.path for file in (*plan.added, *plan.changed)), *plan.removed):
+        where = f"{project.config.paths.model}/{path}"
+        if where not in edited and not path.startswith((FILE, BACKUP_FOLDER, FOLDER)):
+            yield create_finding("source-changed", where)
+
+
+def _check_types(project: ProjectState) -> Iterator[Finding]:
+    defined = {definition.name for definition in project.api.definitions()}
+    paths = index_files(project.model_texts)
+    for stem, content in split_model(project.api).items():
+        for name in sorted(set(_referenced_types(content)) - defined):
+            if _is_external(name, project, defined):
+                continue
+            files = {each.where: each.text for each in project.overlays if each.page == stem and name in each.text}
+            if stem in paths:
+                files[f"{project.config.paths.model}/{paths[stem]}"] = project.model_texts[paths[stem]]
+            where, text = next(iter(files.items()), (project.config.paths.model, ""))
+            use = re.search(rf"type: .*{re.escape(name)}(?![\w.-])", text)
+            advice = _suggest_type(name, defined) or "; define or import it, or add it to `links` in apiglot.yml"
+            line = text.count("\n", 0, use.start()) + 1 if use else 0
+            yield create_finding("type-undefined", where, f"the type {name} is not defined{advice}", line=line)
+
+
+def _referenced_types(content: Content) -> Iterator[str]:
+    for definition in getattr(content, "definitions", ()):
+        yield from used_types(definition)
+    for operation in getattr(content, "operations", ()):
+        yield from operation.used_types()
+    for parameter in getattr(content, "parameters", ()):
+        yield from iter_references(parameter.type)
+
+
+def _is_external(name: str, project: ProjectState, defined: set[str]) -> bool:
+    """Return whether a type is documented elsewhere: under `links`, or by Kubernetes, unless it looks misspelled."""
+    if name in project.config.links:
+        return True
+    return name.startswith(("io.k8s.api.", "io.k8s.apimachinery.")) and not get_close_matches(name, defined, 1, 0.98)
+
+
+def _suggest_type(name: str, defined: set[str]) -> str:
+    """Suggest a type with a similar last segment, because full names all look alike."""
+    short_names = get_close_matches(name.rpartition(".")[2], {each.rpartition(".")[2] for each in defined}, 1, 0.7)
+    candidates = [each for each in defined if each.rpartition(".")[2] in short_names]
+    return suggest_name(name, candidates) or (f"; did you mean {min(candidates)}?" if candidates else "")
+
+
+def _check_overlays(project: ProjectState) -> Iterator[Finding]:
+    contents = split_model(project.imported)
+    for overlay in (each for each in project.overlays if each.file.based_on):
+        targets, lines = index_targets(contents[overlay.page]), index_lines(overlay.text)
+        for key, previous in overlay.file.based_on.items():
+            for target in targets.get(key, {}).values():
+                if key in overlay.file.texts and target.description.split() != previous.split():
+                    yield create_finding(
+                        "overlay-outdated",
+                        overlay.where,
+                        f"the source description of {key} changed; review your text, then delete its `based_on` entry",
+                        line=lines[f"/texts/{escape_pointer(key)}"],
+                        detail=(f"- {' '.join(previous.split())}", f"+ {' '.join(target.description.split())}"),
+                    )

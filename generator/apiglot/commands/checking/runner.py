@@ -1,0 +1,99 @@
+"""Run the checks of `apiglot check` and collect their findings."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Literal
+
+from apiglot.commands.checking.catalogs import check_catalogs
+from apiglot.commands.checking.drift import check_line_endings, report_drift
+from apiglot.commands.checking.examples import check_examples
+from apiglot.commands.checking.links import check_links
+from apiglot.commands.checking.mkdocs_config import check_mkdocs_config
+from apiglot.commands.checking.model import check_model, check_sources
+from apiglot.commands.checking.settings import find_unused_settings
+from apiglot.commands.checking.templates import check_templates
+from apiglot.commands.publishing.generating import pages_plan, plan_exports
+from apiglot.config import FILE_NAME
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.i18n.checks.registry import CHECKS
+from apiglot.i18n.checks.suppression import apply_ignores
+from apiglot.processes import Processes, result
+from apiglot.workspace.state import ProjectState
+
+CheckPart = Literal["model", "pages", "catalogs", "links"]
+PARTS: tuple[CheckPart, ...] = ("model", "pages", "catalogs", "links")
+_LARGE_MODEL_BYTES = 1_000_000
+"""Bytes of model files; all of Kubernetes 1.36 has 2.4 million."""
+
+
+def should_check_in_parallel(project: ProjectState) -> bool:
+    """Return whether the model is large enough to repay the start of a second process."""
+    return (os.cpu_count() or 1) > 1 and sum(map(len, project.model_files.values())) > _LARGE_MODEL_BYTES
+
+
+def run_checks(
+    project: ProjectState, parts: tuple[CheckPart, ...] = PARTS, *, parallel: bool = False
+) -> tuple[Finding, ...]:
+    """Run the selected checks and drop the findings that `checks.ignore` suppresses.
+
+    Args:
+        project: The project to check. Nothing is written.
+        parts: The groups of checks to run.
+        parallel: Check the pages in a second process. The findings are the same.
+
+    Raises:
+        ModelError: The model cannot be read.
+        RenderError: A template fails.
+        CatalogError: A catalog cannot be parsed, and `pages` was selected without `catalogs`.
+    """
+    if "catalogs" in parts and "pages" in parts and parallel:
+        with Processes(1, __name__) as other:
+            pages = other.submit(_check_pages_at, project.root, parts)
+            found = (*_check_inputs(project, parts), *result(pages))
+    else:
+        found = (*_check_inputs(project, parts), *_check_pages(project, parts))
+    ignores = project.config.checks.ignore
+    paths = {message.msgid: tuple(map(str, message.paths)) for message in project.languages.messages} if ignores else {}
+    # An ignore is unused only where everything was looked at.
+    return apply_ignores(
+        found, ignores, paths, CHECKS if set(parts) == set(PARTS) else {finding.check for finding in found}
+    )
+
+
+def _check_inputs(project: ProjectState, parts: tuple[CheckPart, ...]) -> Iterator[Finding]:
+    """Run the selected checks that render no pages."""
+    if "model" in parts:
+        yield from check_sources(project)
+        yield from check_model(project)
+        yield from (create_finding(check, FILE_NAME, line) for check, line in find_unused_settings(project))
+        yield from check_examples(project)
+    if "catalogs" in parts:
+        yield from check_catalogs(project)
+    if "links" in parts:
+        yield from check_links(project)
+        yield from check_line_endings(project)
+        yield from check_mkdocs_config(project)
+
+
+def _check_pages(project: ProjectState, parts: tuple[CheckPart, ...]) -> Iterator[Finding]:
+    if "pages" not in parts:
+        return
+    yield from check_templates(project)
+    # No page can be rendered with a broken catalog; where catalogs are looked at, that is a finding of theirs.
+    if not project.languages.catalogs.errors or "catalogs" not in parts:
+        locales = project.config.locale_codes
+        if project.config.site:
+            # Uncommitted pages are rendered too, since that finds broken templates.
+            plan = pages_plan(project, locales)
+            if project.config.commit_pages:
+                yield from report_drift(plan, project, project.config.paths.docs, "page")
+        for folder, other in plan_exports(project, locales, project.config.outputs):
+            yield from report_drift(other, project, folder, "page")
+
+
+def _check_pages_at(root: Path, parts: tuple[CheckPart, ...]) -> tuple[Finding, ...]:
+    """Check the pages in a worker process, which loads the project itself."""
+    return tuple(_check_pages(ProjectState(root), parts))

@@ -1,0 +1,44 @@
+"""Find entries in apiglot.yml that match nothing in the model."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from apiglot.config import compile_globs
+from apiglot.document.home import kind_names
+from apiglot.model.hiding import iter_hideable_names
+from apiglot.model.suggestions import suggest_name
+from apiglot.workspace.state import ProjectState
+
+
+def find_unused_settings(project: ProjectState) -> Iterator[tuple[str, str]]:
+    """Yield (check id, message) for each setting that matches nothing in the model."""
+    config = project.config
+    yield from (("hide-unused", line) for line in find_unused_hide_rules(project))
+    groups, kinds = ({getattr(page, name) for page in project.api.resources} for name in ("group", "kind"))
+    known = {name for page in project.api.resources for name in kind_names(page.group, page.kind)}
+    for name in config.featured_kinds:
+        if name not in known:
+            yield "setting-unused", f"featured_kinds: the model has no kind {name}{_suggest(name, known)}"
+    for group in config.groups:
+        if group.name not in groups:
+            yield "setting-unused", f"groups: the model has no group {group.name!r}{_suggest(group.name, groups)}"
+    # Names and addresses stand in the files as they are.
+    for target in sorted(config.links):
+        if not any(target.encode() in content for content in project.model_files.values()):
+            yield "setting-unused", f"links: {target} does not occur in the model; correct or remove the entry"
+    for what, kind in config.names.items():
+        if kind and kind not in kinds:
+            yield "setting-unused", f"object_references: {what}: the model has no kind {kind}{_suggest(kind, kinds)}"
+
+
+def _suggest(name: str, names: Iterable[str]) -> str:
+    return suggest_name(name, names) or "; correct or remove the entry"
+
+
+def find_unused_hide_rules(project: ProjectState) -> Iterator[str]:
+    """Yield a message for each `hide` pattern that matches nothing."""
+    known = tuple(iter_hideable_names(project.api)) if project.config.hide else ()
+    for pattern in project.config.hide:
+        if not any(map(compile_globs((pattern,)), known)):
+            yield f"hide: {pattern} matches nothing in the model{_suggest(pattern, known)}"

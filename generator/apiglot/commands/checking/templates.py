@@ -1,0 +1,80 @@
+"""Find template overrides that have no effect."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Mapping
+from itertools import chain
+
+from jinja2 import Environment, TemplateError
+from jinja2.meta import find_referenced_templates
+
+from apiglot.bundled import bundled_path
+from apiglot.file_plan import read_tree
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.model.suggestions import suggest_name
+from apiglot.workspace.state import ProjectState
+
+_NOT_OF_PAGES = ("theme/", "root/", "scaffold/")
+"""Template folders that are not for reference pages."""
+_CUSTOM_DIR = re.compile(r"""^\s+custom_dir:\s*["']?([^"'#\n]+)""", re.MULTILINE)
+
+
+def list_builtin_templates() -> tuple[str, ...]:
+    """Return the sorted names of the page templates that a project can override."""
+    return tuple(name for name in read_tree(bundled_path("templates")) if not name.startswith(_NOT_OF_PAGES))
+
+
+def check_templates(project: ProjectState) -> Iterator[Finding]:
+    """Report project templates that override nothing and that no other template uses."""
+    if project.is_sample:
+        return
+    folder = project.config.paths.templates
+    theme = _theme_folders(project)
+    own = read_tree(project.root / folder)
+    own = {
+        name: data
+        for name, data in own.items()
+        if not f"{folder}/{name}".startswith(theme) and not _is_housekeeping_file(name)
+    }
+    replaceable = list_builtin_templates()
+    unused = sorted(own.keys() - set(replaceable))
+    used = _templates_in_use(own) if unused else frozenset()
+    for name in unused:
+        if used is not None and name not in used:
+            advice = suggest_name(name, replaceable) or "; rename or delete it"
+            yield create_finding(
+                "template-unused",
+                f"{folder}/{name}",
+                f"has no effect: it overrides no built-in template, and no other template uses it{advice}",
+            )
+
+
+def _templates_in_use(templates: Mapping[str, bytes]) -> frozenset[str] | None:
+    """Return the templates that others refer to, or None if a reference is computed at render time."""
+    found: set[str | None] = set()
+    for name, data in templates.items():
+        found |= _find_references(data.decode(errors="replace")) - {name}
+    return None if None in found else frozenset(filter(None, found))
+
+
+def _find_references(text: str) -> set[str | None]:
+    try:
+        return set(find_referenced_templates(Environment(autoescape=True, extensions=["jinja2.ext.i18n"]).parse(text)))
+    except TemplateError:
+        # Rendering reports the error. Until it is fixed, the references are unknown.
+        return {None}
+
+
+def _theme_folders(project: ProjectState) -> tuple[str, ...]:
+    """Return the theme override folders, relative to the project."""
+    settings = chain(project.root.glob("mkdocs.yml"), project.root.glob("mkdocs.*.yml"))
+    texts = (path.read_text(encoding="utf-8", errors="replace") for path in settings)
+    named = {match[1].strip().removeprefix("./").rstrip("/") for text in texts for match in _CUSTOM_DIR.finditer(text)}
+    return tuple(f"{name}/" for name in sorted({f"{project.config.paths.templates}/theme", *named}))
+
+
+def _is_housekeeping_file(name: str) -> bool:
+    """Return whether a file is a README or a dotfile such as `.gitkeep`."""
+    file = name.rpartition("/")[2]
+    return file.startswith((".", "README"))

@@ -1,0 +1,126 @@
+"""Build the report for two loaded sides."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, Literal
+
+from msgspec.structs import replace
+
+from apiglot.changes.acknowledgements import Ack, apply_acknowledgements, parse_acks
+from apiglot.changes.change import Change, change_order
+from apiglot.changes.diff import find_changes
+from apiglot.changes.policy import apply_policy
+from apiglot.changes.report import NotCompared, Report
+from apiglot.changes.rules import TEXT_RULES
+from apiglot.commands.comparing.loading import Side
+from apiglot.commands.comparing.translations import find_side_impacts
+from apiglot.config import Diff
+from apiglot.errors import ApiglotError, ConfigError
+from apiglot.model.api import Api, Omission
+from apiglot.model.yaml_reader import parse_yaml
+from apiglot.workspace.samples import read_samples
+from apiglot.workspace.state import ProjectState
+
+_OLD_IMPORT = Omission(
+    reason="old-import",
+    what="servers, security, parameter encodings, response headers, body constraints",
+    explanation="not stored by the Apiglot release that imported this model; run `apiglot import`",
+)
+
+
+def compare_sides(
+    base: Side,
+    revision: Side,
+    project: ProjectState | None,
+    acks: tuple[Ack, ...] = (),
+    *,
+    stability: Literal["by-version", "stable"] | None = None,
+) -> Report:
+    """Compare two sides and apply the project's policy.
+
+    Args:
+        base: The old side.
+        revision: The new side.
+        project: Supplies the policy, the examples and the catalogs, if there is one.
+        acks: The accepted changes.
+        stability: Overrides the `diff.stability` setting.
+
+    Raises:
+        ConfigError: The policy names an unknown rule.
+        CatalogError: A catalog cannot be read.
+    """
+    policy = project.config.diff if project else Diff()
+    examples = _iter_examples(base, revision, project)
+    found = list(find_changes(base.imported or base.api, revision.imported or revision.api, examples=examples))
+    if base.imported or revision.imported:
+        found = _add_overlay_changes(found, base, revision)
+    found = apply_policy(found, replace(policy, stability=stability or policy.stability))
+    result = apply_acknowledgements(sorted(found, key=change_order), acks)
+    return Report(
+        base=base.name,
+        revision=revision.name,
+        changes=result.remaining,
+        acknowledged=result.acknowledged,
+        unused=result.unused,
+        translations=tuple(find_side_impacts(base, revision, project.languages)) if project else None,
+        not_compared=_list_not_compared(base.api, revision.api),
+    )
+
+
+def _iter_examples(base: Side, revision: Side, project: ProjectState | None) -> Iterator[Any]:
+    """Yield the example manifests. Reporting the broken ones is left to `check`."""
+    texts = [text for each in (*base.api.resources, *revision.api.resources) for text in (each.example, *each.samples)]
+    if project:
+        texts += (sample.text for sample in read_samples(project.root, project.config.examples).samples)
+    for text in dict.fromkeys(filter(None, texts)):
+        with suppress(ApiglotError):
+            yield parse_yaml(text, where="example")
+
+
+def _list_not_compared(base: Api, revision: Api) -> tuple[NotCompared, ...]:
+    old, new = ({each for source in api.sources for each in source.left_out} for api in (base, revision))
+    for api, omissions in ((base, old), (revision, new)):
+        if api.sources and any(each.is_rest and not each.source for each in api.discovery):
+            omissions.add(_OLD_IMPORT)
+    return tuple(
+        NotCompared(
+            reason=each.reason,
+            what=each.what,
+            explanation=each.explanation,
+            side="revision" if each not in old else "both" if each in new else "base",
+        )
+        for each in sorted(old | new, key=lambda each: (each.reason, each.what, each.explanation))
+    )
+
+
+def _add_overlay_changes(source_changes: list[Change], base: Side, revision: Side) -> list[Change]:
+    """Add the texts that changed through overlays, and mark the changed source texts that an overlay replaces."""
+    overlaid = find_changes(base.api, revision.api, search=False)
+    published = {change.fingerprint: change for change in overlaid if change.rule in TEXT_RULES}
+    others = (
+        replace(change, adjustment="under-overlay") if change.rule in TEXT_RULES else change
+        for change in source_changes
+        if change.fingerprint not in published
+    )
+    return [*published.values(), *others]
+
+
+def read_acknowledgements(path: Path | None) -> tuple[Ack, ...]:
+    """Read an acknowledgement file, if one is given.
+
+    Raises:
+        ConfigError: The file is unreadable or invalid.
+    """
+    if path is None:
+        return ()
+    try:
+        data = path.read_bytes()
+        text = data.decode("utf-16" if data.startswith((b"\xff\xfe", b"\xfe\xff")) else "utf-8-sig")
+    except OSError as error:
+        raise ConfigError(f"Cannot read the file: {error.strerror}. Check the path.", where=str(path)) from None
+    except UnicodeError:
+        raise ConfigError("Cannot decode the file. Save it as UTF-8.", where=str(path)) from None
+    return parse_acks(text, where=str(path))

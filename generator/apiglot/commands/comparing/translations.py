@@ -1,0 +1,72 @@
+"""Count the translations that an API change affects."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+
+from apiglot.changes.report import Cost, MessageImpact, TranslationImpact
+from apiglot.commands.comparing.loading import Side
+from apiglot.i18n.catalogs import Layout
+from apiglot.i18n.merge import merge_catalogs
+from apiglot.i18n.messages import Message
+from apiglot.i18n.po import Catalog
+from apiglot.workspace.languages import Languages
+
+_MAX_LISTED_MESSAGES = 20
+
+
+def find_side_impacts(base: Side, revision: Side, languages: Languages) -> Iterator[TranslationImpact]:
+    # An unreadable catalog on either side is an error, because the counts would be wrong.
+    """Yield the impact on the base's catalogs, or on the project's if the base has none."""
+    current = languages.catalogs.readable()
+    catalogs = (base.catalogs or current).readable()
+    before, after = (languages.texts(each.api) for each in (base, revision))
+    yield from find_translation_impacts(before, after, catalogs.catalogs, languages.layout)
+
+
+def find_translation_impacts(
+    base: Iterable[Message], revision: Iterable[Message], catalogs: Iterable[Catalog], layout: Layout
+) -> Iterator[TranslationImpact]:
+    """Yield the impact on each affected locale and domain.
+
+    This runs the merge of `apiglot update` twice in memory: with the base's messages, to bring the catalogs up to
+    date, and then with the revision's.
+    """
+    old, new = ({message.msgid: message for message in messages} for messages in (base, revision))
+    up_to_date = merge_catalogs((), tuple(catalogs), tuple(base), layout)
+    keys = {message.key for message in revision}
+    gone = [message.msgid for message in base if message.key not in keys]
+    for locale in merge_catalogs(up_to_date.pots, up_to_date.catalogs, tuple(revision), layout).report.locales:
+        replaced = {change.old for change in (*locale.fuzzy, *locale.carried)}
+        costs = {
+            "fuzzy": _sum_costs((change.new for change in locale.fuzzy), new),
+            "new": _sum_costs(locale.untranslated, new),
+            "gone": _sum_costs((msgid for msgid in gone if msgid not in replaced), old),
+            "kept": _sum_costs((change.new for change in locale.carried), new),
+        }
+        fuzzy = [
+            (new[change.new].domain, _message_impact(new[change.new], change.old))
+            for change in locale.fuzzy[:_MAX_LISTED_MESSAGES]
+        ]
+        for domain in sorted({domain for found in costs.values() for domain in found}):
+            yield TranslationImpact(
+                locale=locale.locale,
+                domain=domain,
+                **{state: found.get(domain, Cost(messages=0, words=0)) for state, found in costs.items()},
+                messages=tuple(message for of, message in fuzzy if of == domain),
+            )
+
+
+def _message_impact(message: Message, previous: str) -> MessageImpact:
+    reference = message.comment.partition("\n")[0]
+    return MessageImpact(state="fuzzy", msgid=message.msgid, previous=previous, reference=reference)
+
+
+def _sum_costs(msgids: Iterable[str], messages: Mapping[str, Message]) -> dict[str, Cost]:
+    """Count messages and words per domain."""
+    found: dict[str, Cost] = {}
+    for msgid in msgids:
+        domain = messages[msgid].domain
+        cost = found.get(domain, Cost(messages=0, words=0))
+        found[domain] = Cost(messages=cost.messages + 1, words=cost.words + len(msgid.split()))
+    return found

@@ -1,0 +1,1 @@
+"""The `import` command: read sources, merge them into the model and protect manual edits."""

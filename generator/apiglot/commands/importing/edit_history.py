@@ -1,0 +1,48 @@
+"""Use git to recognize manual edits in a format 1 model, which has no baseline."""
+
+from __future__ import annotations
+
+import io
+import subprocess
+import zipfile
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+
+from apiglot.errors import ModelError
+from apiglot.model.baseline import Entries, flatten_model
+from apiglot.model.edits import Edit
+from apiglot.model.files import load_model
+from apiglot.workspace.decoding import decode_yaml_files
+
+
+def confirm_edits(edits: Iterable[Edit], result: Entries, model: Path, source_files: Sequence[Path]) -> Iterator[Edit]:
+    """Yield the differences that were made by hand according to the git history.
+
+    Take the last commit that changed the sources. If the model had the incoming value then and has another one now, the
+    sources did not cause the difference. Nothing is yielded without git, or if a source is modified or untracked.
+    """
+    try:
+        then = _read_model_at_last_change(model, [str(path) for path in source_files]) if source_files else {}
+    except (OSError, subprocess.CalledProcessError, ModelError):
+        return
+    for edit in edits:
+        old, new = then.get(edit.location), result.get(edit.location)
+        if edit.action == "added":
+            if not old and edit.location[:2] in then:
+                yield edit
+        elif old and new and old.attributes.get(edit.attribute) == new.attributes.get(edit.attribute):
+            yield edit
+
+
+def _read_model_at_last_change(model: Path, sources: list[str]) -> Entries:
+    def git(*arguments: str) -> bytes:
+        command = ["git", "--literal-pathspecs", *arguments]
+        return subprocess.run(command, cwd=model, capture_output=True, check=True).stdout  # noqa: S603
+
+    git("ls-files", "--error-unmatch", "--", *sources)
+    git("diff", "--quiet", "HEAD", "--", *sources)
+    commit = git("rev-list", "-1", "HEAD", "--", *sources).decode().strip()
+    with zipfile.ZipFile(io.BytesIO(git("archive", "--format=zip", "-0", commit))) as archive:
+        return flatten_model(
+            load_model(decode_yaml_files({name: archive.read(name) for name in archive.namelist()}, model.name))
+        )

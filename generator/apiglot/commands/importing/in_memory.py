@@ -1,0 +1,56 @@
+"""Import sources without a project directory. See `Project.from_sources`."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+
+import yaml
+
+from apiglot.commands.importing.summary import describe_import
+from apiglot.config import parse_config
+from apiglot.errors import ConfigError
+from apiglot.model.api import Api
+from apiglot.model.merging import merge_import
+from apiglot.sources import ImportOptions, import_documents
+from apiglot.workspace.source_files import read_sources
+from apiglot.workspace.state import ProjectState
+
+
+def import_in_memory(empty: ProjectState, sources: tuple[str, ...]) -> tuple[Api, tuple[str, ...]]:
+    """Return the model and the notices of a first import, which has no files to plan and no edits to protect."""
+    config, documents = empty.config, tuple(read_sources(empty, sources, ""))
+    options = ImportOptions(limits=config.limits, strict=config.strict, drop_internal=config.texts.drop_internal)
+    result, names = import_documents(documents, options=options), frozenset(each.source for each in documents)
+    api = merge_import(empty.imported, result.api, names, lambda _: False).api
+    return api, tuple(describe_import(empty, result, api, names))
+
+
+def stat_files(paths: Sequence[str]) -> dict[Path, int]:
+    """Return the modification time of each file at or below the paths."""
+    times = {}
+    for file in (file for path in map(Path, paths) for file in (path, *path.rglob("*"))):
+        with suppress(OSError):
+            times[file] = file.stat().st_mtime_ns
+    return times
+
+
+def _absolute(path: str | Path) -> str:
+    """Resolve a path against the working directory, since the project's own directory is temporary."""
+    return str(Path(path).absolute())
+
+
+def resolve_settings(settings: Mapping[str, object]) -> str:
+    """Validate the settings, and return them as YAML with absolute paths."""
+    if "paths" in settings:
+        raise ConfigError("`paths` needs a project directory; remove it, or use Project.load", where="settings")
+    config = parse_config(yaml.safe_dump(dict(settings)), where="settings")
+    paths = {
+        "sources": {name: _absolute(path) for name, path in config.sources.items()},
+        "examples": [_absolute(path) for path in config.examples],
+        "outputs": [
+            {"format": each.format, "by": each.by, "folder": _absolute(each.folder)} for each in config.outputs
+        ],
+    }
+    return yaml.safe_dump({**settings, **paths})

@@ -1,0 +1,87 @@
+"""Plan `apiglot import`: read the sources, merge them into the model and protect manual edits. Nothing is written."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from apiglot.commands.importing.cluster import read_cluster
+from apiglot.commands.importing.edit_guard import EditGuard, EditPolicy, create_edit_finder
+from apiglot.commands.importing.summary import describe_import
+from apiglot.errors import SourceError
+from apiglot.file_plan import Plan
+from apiglot.model import baseline
+from apiglot.model.api import Api
+from apiglot.model.merging import merge_import
+from apiglot.record import Record
+from apiglot.sources import ImportOptions, ImportResult, Selector, import_documents
+from apiglot.workspace.model_writing import plan_model
+from apiglot.workspace.source_files import read_sources
+from apiglot.workspace.state import ProjectState
+
+
+class ImportRequest(Record, frozen=True, kw_only=True):
+    """The arguments of an import."""
+
+    sources: tuple[str, ...] = ()
+    """Files, folders, globs or `-`. Default: the `sources` of apiglot.yml."""
+    only: tuple[Selector, ...] = ()
+    source: str = ""
+    """The source name for documents that apiglot.yml does not list. Default: the name of their file or folder."""
+    strict: bool = False
+    """Fail on input that would otherwise be skipped with a notice, like `strict` in apiglot.yml."""
+    cluster: bool = False
+    """Read a live cluster through kubectl, instead of the `sources` of apiglot.yml."""
+    context: str = ""
+    """The kubeconfig context of that cluster. Default: the current one."""
+    edits: EditPolicy = "stop"
+    """What to do with manual edits that the import would drop: fail, move them to overlays, or drop them."""
+
+
+class Import(Record, frozen=True, kw_only=True):
+    """A planned import."""
+
+    api: Api
+    """The whole model after the import."""
+    plan: Plan
+    """The changes to the model folder."""
+    result: ImportResult
+    """The model of the imported documents alone."""
+    notices: tuple[str, ...] = ()
+    """One line for each thing that the import leaves out, removes, replaces or keeps."""
+
+
+def plan_import(project: ProjectState, request: ImportRequest) -> Import:
+    """Read the sources and plan the changes to the model folder.
+
+    Raises:
+        SourceError: A document cannot be read or imported.
+        ModelError: The current model is invalid, or the import would drop manual edits.
+        ConfigError: No source is named, in the request or in apiglot.yml.
+    """
+    config, current = project.config, project.imported
+    documents = (
+        tuple(read_cluster(request.context, request.source or "cluster", request.only)) if request.cluster else ()
+    )
+    if request.sources or not request.cluster:
+        documents += tuple(read_sources(project, request.sources, request.source))
+    options = ImportOptions(
+        limits=config.limits,
+        strict=request.strict or config.strict,
+        drop_internal=config.texts.drop_internal,
+        parameters=current.parameters,
+    )
+    result = import_documents(documents, only=request.only, options=options)
+    if request.only and result.unmatched:
+        names = ", ".join(result.unmatched)
+        raise SourceError(f"--only {names} matches nothing in these documents; use GROUP[/VERSION[/KIND]]")
+    sources = frozenset(document.source for document in documents)
+    finder = create_edit_finder(project)
+    merged = merge_import(current, result.api, frozenset() if request.only else sources, finder.is_handwritten)
+    guard = EditGuard(project, finder, merged)
+    paths = [document.path for document in documents if document.path]
+    guard.protect(request.edits, paths if len(paths) == len(documents) else ())
+    plan = plan_model(project, merged.api, guard.files)
+    # If the import is interrupted, an edit must already be in its overlay, and no old value may look like an edit.
+    changed = sorted(plan.changed, key=lambda file: (file.path == baseline.FILE, file.path not in guard.files))
+    notices = (*describe_import(project, result, merged.api, sources), *guard.notices)
+    return Import(api=merged.api, plan=replace(plan, changed=tuple(changed)), result=result, notices=notices)

@@ -1,0 +1,127 @@
+"""Summarize an import for the user."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator
+
+from apiglot.config import ConfigFile
+from apiglot.model.api import Api, Facts, Resource
+from apiglot.output import format_count, format_list
+from apiglot.sources import ImportResult, left_out_lines
+from apiglot.workspace.state import ProjectState
+
+_NAMED_SOURCES = 3
+_NAMED_KINDS = 5
+
+
+def describe_import(project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
+    """Yield one line for each thing that an import of `sources` leaves out, removes, replaces or keeps."""
+    if not result.api.resources:
+        yield _explain_missing_kinds(result)
+    yield from (f"warning: {line}" for line in result.warnings)
+    yield from (f"left out: {line}" for line in left_out_lines(result.left_out))
+    yield from _describe_removed_kinds(project.imported, api)
+    yield from (f"replaced: {line}" for line in describe_takeovers(project.imported, result.api, sources))
+    yield from _describe_kept_sources(project.imported, api, sources, project.config)
+
+
+def describe_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> Iterator[str]:
+    """Yield one line for each other source whose kinds, or differing types and operations, an import overwrites."""
+    kinds = {page.gvk for page in imported.resources}
+    types = {each.name: each for each in imported.definitions()}
+    requests = {each.request for each in imported.operations()}
+    taken: dict[str, list[str]] = {}
+    for page in current.pages():
+        if isinstance(page, Resource) and page.gvk in kinds:
+            names = [str(page.gvk)]
+        else:
+            names = [each.short_name for each in page.definitions if types.get(each.name, each).fields != each.fields]
+        taken.setdefault(page.source, []).extend(names)
+    for operation in current.discovery:
+        if operation.request in requests and operation.tag:
+            taken.setdefault(operation.source, []).append(operation.request)
+    for source, names in sorted(taken.items()):
+        if names and source and source not in sources:
+            yield f"{format_list(names, _NAMED_KINDS)} of the source {source}"
+
+
+def format_counts(api: Api) -> str:
+    """Return a line such as `1 group, 3 kinds, 17 types, 63 fields, 32 operations, 98 descriptions`."""
+    definitions = tuple(api.definitions())
+    counts = (
+        (len({resource.group for resource in api.resources}), "group"),
+        (len(api.resources), "kind"),
+        (len(definitions), "type"),
+        (sum(len(definition.fields) for definition in definitions), "field"),
+        (sum(1 for _ in api.operations()), "operation"),
+        (len(set(_iter_descriptions(api)) - {""}), "description"),
+    )
+    return ", ".join(format_count(number, word) for number, word in counts)
+
+
+def _iter_descriptions(api: Api) -> Iterator[str]:
+    """Yield the descriptions of operations, responses, parameters, types and fields."""
+    for operation in api.operations():
+        yield from (operation.description, *(response.description for response in operation.responses))
+    for parameter in api.parameters:
+        yield from _iter_nested_descriptions(parameter)
+    for definition in api.definitions():
+        for facts in (definition, *definition.fields):
+            yield from _iter_nested_descriptions(facts)
+
+
+def _iter_nested_descriptions(facts: Facts) -> Iterator[str]:
+    yield facts.description
+    if facts.items:
+        yield from _iter_nested_descriptions(facts.items)
+
+
+def _explain_missing_kinds(result: ImportResult) -> str:
+    """Explain which pages an import without Kubernetes kinds creates."""
+    if not result.unplaced:
+        operations = "operations are grouped by tag or first path segment, and " if result.api.discovery else ""
+        return f"no kinds: {operations}types get their own pages"
+    return (
+        f"no kinds: no path serves {format_list(result.unplaced, _NAMED_KINDS)}, listed under common definitions; "
+        "import their CRDs for groups, columns and operations"
+    )
+
+
+def _describe_removed_kinds(current: Api, api: Api) -> Iterator[str]:
+    """List removed kinds, with advice if an unrelated document seems to share the source's name."""
+    staying = {page.gvk for page in api.resources}
+    removed = {page.gvk: page.source for page in current.resources if page.gvk not in staying}
+    if not removed:
+        return
+    names = format_list([*map(str, sorted(removed))], _NAMED_KINDS)
+    # These sources lost every kind that they had.
+    others = sorted({*removed.values()} - {page.source for page in current.resources if page.gvk in staying})
+    advice = f"; if this is not the next version of {', '.join(others)}, import each under its own --source name"
+    count = format_count(len(removed), "kind")
+    yield f"removed: {count} that the source no longer has: {names}{advice if others else ''}"
+
+
+def _describe_kept_sources(current: Api, api: Api, brought: frozenset[str], config: ConfigFile) -> Iterator[str]:
+    """Warn a user who may have meant to replace a source, but imported it under a new file name."""
+    # A source that apiglot.yml lists, or that the model already has, cannot be the next version of another one.
+    new = brought - {source.name for source in current.sources} - config.sources.keys()
+    formats = {source.name: source.format.partition("-")[0] for source in api.sources}
+    meant = {formats[name] for name in new if name in formats}
+    names = [name for name, form in formats.items() if form in meant and name not in brought]
+    if not names:
+        return
+    sources = [page.source for page in api.resources] + [page.source for page in api.common]
+    pages = format_count(sum(map(sources.count, names)), "page")
+    document = "this document" if len(new) == 1 else "one of these documents"
+    again = "it" if len(new) == 1 else "that one"
+    if len(names) == 1:
+        yield (
+            f"kept: {pages} of the source {names[0]}; "
+            f"if {document} replaces it, import {again} with --source {shlex.quote(names[0])}"
+        )
+        return
+    yield (
+        f"kept: {pages} of the sources {format_list(names, _NAMED_SOURCES)}; "
+        f"if {document} replaces one of them, import {again} with --source NAME"
+    )

@@ -1,0 +1,1 @@
+"""The commands that show the reference: `generate`, `build`, `serve`, `explain` and `schemas`."""

@@ -1,0 +1,48 @@
+"""Collect the briefs from which `explain` and the editor schemas are written."""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from apiglot.bundled import bundled_path
+from apiglot.commands.publishing.site_url import read_site_url
+from apiglot.config import SOURCE_LANGUAGE
+from apiglot.document.briefs import TypeBrief, build_briefs
+from apiglot.document.localize import Locale, localize
+from apiglot.document.outline import build_outline
+from apiglot.i18n.translations import Translations
+from apiglot.model.api import Api, CommonDefinition
+from apiglot.model.order import claim_reachable, used_types
+from apiglot.workspace.documents import build_document
+from apiglot.workspace.state import ProjectState
+
+
+def collect_briefs(project: ProjectState, locale: str) -> tuple[Api, dict[str, TypeBrief]]:
+    """Return the visible model and the brief of each type in it.
+
+    Kubernetes types that CRDs refer to without defining them, such as ObjectMeta, are added from the built-in model.
+    Their URLs are the external ones that the pages link to.
+
+    Raises:
+        CatalogError: a catalog cannot be read.
+    """
+    api = project.visible.api
+    briefs = build_briefs(build_document(project, locale), read_site_url(project.root, locale))
+    if project.is_sample or all(name in briefs for definition in api.definitions() for name in used_types(definition)):
+        return api, briefs
+    built_in = ProjectState(bundled_path())
+    known = {definition.name: definition for definition in (*built_in.api.definitions(), *api.definitions())}
+    kinds = [resource.definitions[0].name for resource in api.resources]
+    names = sorted(set(claim_reachable(kinds, known, set())) - briefs.keys())
+    links = project.config.definition_links
+    common = tuple(CommonDefinition(definitions=(known[name],)) for name in names)
+    translations = Translations(locale) if locale == SOURCE_LANGUAGE else built_in.languages.translations(locale)
+    outline = build_outline(Api(common=common), replace(built_in.config, texts=project.config.texts))
+    built_in_briefs = build_briefs(localize(outline, Locale(translations, locale)))
+    more = {name: _link_externally(built_in_briefs[name], links.get(name, "")) for name in names}
+    return replace(api, common=(*api.common, *common)), briefs | more
+
+
+def _link_externally(type_: TypeBrief, address: str) -> TypeBrief:
+    fields = tuple(replace(field, address=address) for field in type_.fields)
+    return replace(type_, itself=replace(type_.itself, address=address), fields=fields, uses=())

@@ -1,0 +1,73 @@
+"""Connect a project to the site builder: its redirects, schemas and indexes."""
+
+from __future__ import annotations
+
+from functools import cache, partial
+from pathlib import Path
+
+from apiglot.commands.publishing.coverage import create_link_finder
+from apiglot.commands.publishing.schema_files import schema_files
+from apiglot.config import FILE_NAME
+from apiglot.document.localize import Document
+from apiglot.document.sitemap import folder_uri
+from apiglot.indexes.coverage import is_untranslated
+from apiglot.indexes.indexer import Indexer
+from apiglot.indexes.records import Indexes, encode_indexes
+from apiglot.site.records import Site
+from apiglot.workspace.documents import build_document
+from apiglot.workspace.samples import sample_watch_paths
+from apiglot.workspace.state import ProjectState
+from apiglot.writers.markdown_copy import render_markdown_copy
+
+
+def describe_site(project: ProjectState, site_dir: Path | None = None) -> Site:
+    """Return the argument for `build_site` and `serve_site`.
+
+    Args:
+        project: The project.
+        site_dir: The output directory. Default: the `paths.site` setting.
+
+    Raises:
+        ApiglotError: The model or a catalog cannot be read.
+    """
+    paths = project.config.paths
+    document = cache(partial(build_document, project))
+    return Site(
+        project=project.root,
+        locales=project.config.locale_codes,
+        site_dir=site_dir or project.root / paths.site,
+        docs=paths.docs,
+        sources=list_inputs(project),
+        redirects=tuple((each.uri, folder_uri(each.target)) for each in project.outline.redirects),
+        schemas=partial(schema_files, project) if project.config.schemas else None,
+        indexes=lambda locale: encode_indexes(create_indexer(project, document(locale)).index_all()),
+        reload_indexes=lambda locale: encode_indexes(index_project(project.root, locale)),
+        untranslated=frozenset(
+            (locale, folder_uri(page.src_uri))
+            for locale in project.languages.targets
+            for page in document(locale).pages
+            if is_untranslated(page, document(locale))
+        ),
+    )
+
+
+def list_inputs(project: ProjectState) -> tuple[str, ...]:
+    """Return the files and folders that the pages are generated from, for a preview to watch."""
+    paths, samples = project.config.paths, sample_watch_paths(project.root, project.config.examples)
+    return FILE_NAME, paths.locales, paths.model, paths.templates, *samples
+
+
+def create_indexer(project: ProjectState, document: Document, *, suggestions: bool = False) -> Indexer:
+    """Return the indexer of a Document. `suggestions` adds fuzzy translations, for the live preview only."""
+    find_link = create_link_finder(project, document.locale.translations, suggestions=suggestions)
+    return Indexer(document, partial(render_markdown_copy, document, cache={}), find_link)
+
+
+def index_project(root: Path, locale: str) -> Indexes:
+    """Load the project in a directory and return the indexes of one locale.
+
+    Raises:
+        ApiglotError: The settings, the model or a catalog cannot be read.
+    """
+    project = ProjectState(root)
+    return create_indexer(project, build_document(project, locale)).index_all()

@@ -1,0 +1,77 @@
+"""Measure a project's translation coverage, and find where each of its messages is edited."""
+
+from __future__ import annotations
+
+from functools import cache
+
+from apiglot.config import ConfigFile
+from apiglot.document.nodes import ResourcePage
+from apiglot.file_plan import Plan, own_directories, plan_files, read_tree
+from apiglot.i18n.coverage import LocaleStats, measure_locales
+from apiglot.i18n.links import translation_url
+from apiglot.i18n.translations import Translations
+from apiglot.indexes.coverage import LinkFinder
+from apiglot.indexes.records import MessageLink
+from apiglot.site.coverage import FOLDER, Progress, encode_progress, progress_path
+from apiglot.workspace.state import ProjectState
+
+_HOSTS = {
+    "https://github.com/": "/blob/HEAD/{path}?plain=1#L{line}",
+    "https://gitlab.com/": "/-/blob/HEAD/{path}#L{line}",
+}
+
+
+def measure_coverage(project: ProjectState) -> tuple[LocaleStats, ...]:
+    """Return the coverage of each locale that has catalogs.
+
+    Raises:
+        CatalogError: A catalog cannot be read.
+    """
+    if not project.languages.targets:
+        return ()
+    return measure_locales(
+        project.visible.api,
+        project.languages.messages,
+        tuple(map(project.languages.translations, project.languages.targets)),
+    )
+
+
+def progress_plan(project: ProjectState, *, proposals: bool = False) -> Plan:  # noqa: ARG001 - a released argument
+    """Plan the statistics files in `.apiglot/progress/`, from which the site makes its coverage page.
+
+    Args:
+        project: The project. The plan's paths are relative to it.
+        proposals: Ignored. The live preview now gets fuzzy translations with the indexes.
+
+    Raises:
+        CatalogError: A catalog cannot be read.
+    """
+    measured = measure_coverage(project)
+    kinds = {str(page.gvk): page.src_uri for page in project.outline.pages if isinstance(page, ResourcePage)}
+    files = {
+        progress_path(locale): encode_progress(Progress(locale=locale, stats=measured, kinds=kinds))
+        for locale in project.config.locale_codes
+    }
+    return plan_files(files, read_tree(project.root, FOLDER, suffixes=(".json",)), own_directories(FOLDER))
+
+
+def create_link_finder(project: ProjectState, translations: Translations, *, suggestions: bool) -> LinkFinder:
+    """Return a function that finds where a text is translated, and optionally its fuzzy translation."""
+    pattern = translation_url_pattern(project.config)
+    editable = {catalog.where for catalog in project.languages.catalogs.of(translations.locale)}
+
+    @cache
+    def find_link(text: str, context: str) -> MessageLink:
+        found, url = translations.lookup(text, context), ""
+        if pattern and (location := translations.location(text, context)) and location.where in editable:
+            url = translation_url(pattern, location, translations.locale, found.key[1])
+        show_suggestion = suggestions and found.state == "fallback"
+        return MessageLink(url=url, suggestion=translations.proposal(text, context) if show_suggestion else "")
+
+    return find_link
+
+
+def translation_url_pattern(config: ConfigFile) -> str:
+    """Return the URL pattern for editing a message, or "" if the settings give none."""
+    path = next((path for host, path in _HOSTS.items() if config.repo_url.startswith(host)), "")
+    return config.translate_uri or config.edit_uri or (config.repo_url.rstrip("/") + path if path else "")

@@ -1,0 +1,162 @@
+"""Keep docs/ and the indexes up to date during a live preview, rendering only the pages whose content changed."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from apiglot.commands.publishing.building import create_indexer
+from apiglot.commands.publishing.coverage import progress_plan
+from apiglot.commands.publishing.generating import create_writer, plan_docs
+from apiglot.document.sitemap import folder_uri
+from apiglot.file_plan import File, Plan, apply_plan, read_tree
+from apiglot.i18n.texts import UI
+from apiglot.i18n.translations import Translations
+from apiglot.indexes.records import Indexes
+from apiglot.locking import lock_project
+from apiglot.workspace.documents import build_document
+from apiglot.workspace.languages import Languages, shipped_catalogs
+from apiglot.workspace.samples import read_samples
+from apiglot.workspace.state import ProjectState
+
+
+class _LocalePages:
+    """The rendered pages and indexes of one locale, for one state of the model and the templates."""
+
+    def __init__(self, project: ProjectState, locale: str) -> None:
+        self._project = project
+        self._locale = locale
+        self._translations: Translations | None = None
+        self._rendered_from: dict[str, object] = {}
+        self._current: set[str] = set()
+        """The pages that have been compared with the current translations."""
+        self.files: dict[str, str] = {}
+        """The Markdown of pages and partials, by path relative to docs/."""
+        self.indexes: Indexes = {}
+
+    def update(self, src_uris: list[str]) -> None:
+        """Bring the partials and the given pages up to date with the project's catalogs."""
+        self._load_translations()
+        for src_uri in (each for each in src_uris if each not in self._current):
+            content = (self._document.page(src_uri), self._shared)
+            if content == self._rendered_from.get(src_uri):
+                self.indexes[src_uri] = replace(self.indexes[src_uri], coverage=self._indexer.measure_page(src_uri))
+            else:
+                self.files[f"{self._locale}/{src_uri}"] = self._writer.render_page(src_uri)
+                self.indexes[src_uri] = self._indexer.index_page(src_uri)
+            self._rendered_from[src_uri] = content
+            self._current.add(src_uri)
+
+    def _load_translations(self) -> None:
+        document = build_document(self._project, self._locale)
+        translations = document.locale.translations
+        if self._translations is not None and translations.same_as(self._translations):
+            return
+        writer = create_writer(self._project, document)
+        self.files |= {f"{self._locale}/{path}": text for path, text in writer.render_partials()}
+        self._document, self._writer, self._translations = document, writer, translations
+        self._indexer = create_indexer(self._project, document, suggestions=True)
+        self._shared = (document.partials, translations.glossary, self._read_ui_strings(translations))
+        self._current.clear()
+
+    def _read_ui_strings(self, translations: Translations) -> list[object]:
+        """Return the translations of all UI strings. Any page may use one, and its nodes do not show which."""
+        languages = self._project.languages
+        catalogs = (*languages.catalogs.of(self._locale), *shipped_catalogs(languages.targets).of(self._locale))
+        ui = [catalog for catalog in catalogs if catalog.domain == UI]
+        return [*ui, *(translations.gettext(entry.msgid, entry.msgctxt) for catalog in ui for entry in catalog.entries)]
+
+
+class Regeneration:
+    """Regenerates docs/ for `serve_site`. Its methods raise ApiglotError if a file cannot be read or written."""
+
+    def __init__(
+        self, project: ProjectState, locales: tuple[str, ...], refresh: Callable[[], None] = lambda: None
+    ) -> None:
+        """Prepare the preview. `refresh` is called before the project is read again, and may update its files."""
+        self._refresh = refresh
+        self._project = project
+        self._outline_inputs = _read_outline_inputs(project)
+        self._locales = locales
+        self._templates: tuple[Mapping[str, bytes], ...] = ()
+        self._pages: dict[str, _LocalePages] = {}
+        self._statistics_are_stale = False
+
+    def __call__(self) -> tuple[Path, ...]:
+        """Update all pages, and return the files that were written or removed."""
+        self._reload()
+        desired: dict[str, str] = {}
+        for pages in self._pages.values():
+            pages.update([page.src_uri for page in self._project.outline.pages])
+            desired |= pages.files
+        self._statistics_are_stale = True
+        with lock_project(self._project.root):
+            return self._write(plan_docs(self._project, self._locales, desired))
+
+    def update_open_pages(self, urls: Mapping[str, str]) -> tuple[Path, ...]:
+        """Update one page per locale, given by its URL, and the partials. Return the files that were written.
+
+        Does nothing after a change of the model or the templates, which can add and remove pages.
+        """
+        self._reload()
+        changed = []
+        with lock_project(self._project.root):
+            for locale, pages in self._pages.items():
+                if src_uris := [uri for uri in pages.indexes if folder_uri(uri) == urls.get(locale)]:
+                    before = dict(pages.files)
+                    pages.update(src_uris)
+                    changed += [
+                        File(path=path, content=pages.files[path].encode())
+                        for path, text in before.items()
+                        if pages.files[path] != text and self._is_on_disk(path, text)
+                    ]
+            return self._write(Plan(changed=tuple(changed)))
+
+    def get_indexes(self, locale: str) -> Indexes:
+        """Return the indexes of a locale's pages as they were last generated."""
+        return self._pages[locale].indexes
+
+    def settle(self) -> bool:
+        """Update the translation statistics, and return whether they changed."""
+        if not self._statistics_are_stale:
+            return False
+        with lock_project(self._project.root):
+            plan = progress_plan(self._project)
+            apply_plan(plan, self._project.root)
+        self._statistics_are_stale = False
+        return bool(plan)
+
+    @property
+    def _docs(self) -> Path:
+        return self._project.root / self._project.config.paths.docs
+
+    def _is_on_disk(self, path: str, text: str) -> bool:
+        """Return whether a file is as generated. Others are left to the full plan, which protects users' files."""
+        file = self._docs / path
+        return file.is_file() and file.read_bytes() == text.encode()
+
+    def _write(self, plan: Plan) -> tuple[Path, ...]:
+        apply_plan(plan, self._docs)
+        return tuple(
+            self._docs / path for path in (*(file.path for file in (*plan.added, *plan.changed)), *plan.removed)
+        )
+
+    def _reload(self) -> None:
+        """Read the project again, keeping everything that was derived from unchanged files."""
+        self._refresh()
+        current = ProjectState(self._project.root)
+        inputs = _read_outline_inputs(current)
+        if inputs != self._outline_inputs:
+            self._project, self._outline_inputs, self._templates = current, inputs, ()
+        templates = tuple(map(read_tree, self._project.template_folders))
+        if templates != self._templates:
+            self._templates = templates
+            self._pages = {locale: _LocalePages(self._project, locale) for locale in self._locales}
+            self._project.languages = Languages(self._project)
+        self._project.languages.reload_catalogs()
+
+
+def _read_outline_inputs(project: ProjectState) -> object:
+    return project.config, project.model_files, read_samples(project.root, project.config.examples).samples

@@ -1,0 +1,32 @@
+"""Read the public URL of a locale from its MkDocs configuration."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+
+from apiglot.config import load_config
+from apiglot.site.records import CONFIG_FILE, MkDocsOptions, config_path
+
+
+def read_site_url(project: Path, locale: str) -> Callable[[str], str] | None:
+    """Return a function that makes a locale's relative URLs absolute, or None if `site_url` is not set.
+
+    Raises:
+        ConfigError: The configuration is not valid YAML.
+    """
+    has_settings = (project / CONFIG_FILE).is_file() or config_path(project, locale).is_file()
+    if not has_settings or not load_config(project).site:
+        return None
+    # MkDocs takes long to load, and few commands need it.
+    from mkdocs.config.defaults import MkDocsConfig  # noqa: PLC0415
+
+    from apiglot.site.locale.config import read_locale_settings  # noqa: PLC0415
+
+    settings = read_locale_settings(project, locale, MkDocsOptions(), MkDocsConfig())
+    site_url = str(settings.get("site_url") or "")
+    if not site_url:
+        return None
+    folders = settings.get("use_directory_urls", True)
+    start = f"{site_url.rstrip('/')}/"
+    return lambda address: start + (address if folders else address.replace("/#", ".html#"))

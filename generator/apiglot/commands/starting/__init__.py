@@ -1,0 +1,1 @@
+"""The commands that create files for users to edit: `init` and `templates`."""

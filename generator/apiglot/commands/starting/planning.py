@@ -1,0 +1,138 @@
+"""Create projects, the files of new locales, and template overrides. Existing files are never replaced."""
+
+from __future__ import annotations
+
+import re
+import shlex
+from collections.abc import Iterator
+from pathlib import Path
+
+import msgspec
+
+from apiglot.bundled import bundled_path
+from apiglot.commands.checking.mkdocs_config import has_home_page, is_new_locale, needs_locale_configs
+from apiglot.commands.checking.templates import list_builtin_templates
+from apiglot.commands.starting.install_source import find_install_source
+from apiglot.commands.starting.scaffold import (
+    OF_THE_REPOSITORY,
+    NewProject,
+    project_files,
+    render_locale_config,
+    render_switcher_entry,
+)
+from apiglot.errors import ConfigError, OutputError
+from apiglot.file_plan import File, Plan, apply_plan
+from apiglot.locking import lock_project
+from apiglot.model.suggestions import suggest_name
+from apiglot.workspace.state import ProjectState, path_in_repository
+
+_SETTINGS = "mkdocs.yml"
+_ALTERNATE = re.compile(r"^ *- \{name: .*, link: /([\w-]+)/, lang: .*\}\n", re.MULTILINE)
+
+
+def create_project(folder: Path, new: NewProject) -> tuple[str, ...]:
+    """Write the missing files of a new project and return their sorted paths, relative to `folder`.
+
+    The workflow and the pre-commit hooks go to the top of the git repository, where those tools look for them.
+
+    Raises:
+        OutputError: The directory already contains a project, or cannot be written.
+    """
+    if (folder / "apiglot.yml").exists():
+        raise OutputError("Already contains a project. Choose another directory.", where=str(folder))
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        raise OutputError(
+            f"Cannot create the directory: {error.strerror}. Choose another one.", where=str(folder)
+        ) from None
+    below = path_in_repository(folder)
+    up = "../" * below.count("/")
+    package = new.package or find_install_source(folder / up)
+    written = []
+    with lock_project(folder):
+        for path, text in project_files(msgspec.structs.replace(new, below=below, package=package)):
+            place = f"{up}{path}" if path in OF_THE_REPOSITORY else path
+            if not (folder / place).exists():
+                apply_plan(
+                    Plan(added=(File(path=path, content=text.encode()),)), folder / up if place != path else folder
+                )
+                written.append(place)
+    return tuple(sorted(written))
+
+
+def list_setup_steps(folder: Path, written: tuple[str, ...], new: NewProject) -> Iterator[str]:
+    """Yield the steps that the user has to take to finish the setup."""
+    if new.site and _SETTINGS not in written:
+        yield (
+            f"{_SETTINGS} already exists and was not changed. To add the reference to that site, "
+            "put `apiglot: {project: .}` in its `plugins` and `site: false` in apiglot.yml."
+        )
+    if new.site and not new.commit_pages and ".gitignore" not in written:
+        yield ".gitignore already exists and was not changed. Add /docs/*/reference/ and /docs/*/_partials/ to it."
+    below = path_in_repository(folder)
+    up, option = "../" * below.count("/"), f" --project {shlex.quote(below)}" if below else ""
+    for path, what in zip(OF_THE_REPOSITORY, ("a step", "a local hook"), strict=True):
+        if f"{up}{path}" not in written:
+            yield f"{up}{path} already exists and was not changed. Add {what} that runs `apiglot check{option}`"
+    workflow = f"{up}{OF_THE_REPOSITORY[0]}"
+    if workflow in written:
+        package = find_install_source(folder / up)
+        if not package:
+            yield f"Set APIGLOT_PACKAGE in {workflow} to a git URL or a committed wheel of Apiglot. It is not on PyPI."
+        elif package.startswith("./"):
+            yield f"Commit {package}: {workflow} installs Apiglot from it."
+
+
+def plan_locale_files(project: ProjectState) -> Plan:
+    """Plan the missing glossary and home page of each locale, and its MkDocs settings if the project needs them."""
+    codes, has_site = project.config.locale_codes, project.config.site
+    titles = tuple((each.code, each.title) for each in project.config.languages)
+    new = NewProject(locales=codes, title=project.config.title, titles=titles)
+    scaffold = dict(project_files(new))
+    wanted = {}
+    for code in codes:
+        if needs_locale_configs(project) and not (project.root / f"mkdocs.{code}.yml").exists():
+            wanted[f"mkdocs.{code}.yml"] = render_locale_config(new, code)
+        if is_new_locale(project, code):
+            glossary = f"locales/{code}/glossary.csv"
+            place = f"{project.config.paths.locales}/{code}/glossary.csv"
+            if glossary in scaffold and not (project.root / place).exists():
+                wanted[place] = scaffold[glossary]
+        if has_site and not has_home_page(project, code):
+            wanted[f"{project.config.paths.docs}/{code}/index.md"] = scaffold[f"docs/{code}/index.md"]
+    added = tuple(File(path=path, content=wanted[path].encode()) for path in sorted(wanted))
+    return Plan(added=added, changed=_update_language_switcher(project) if has_site else ())
+
+
+def plan_template_override(project: ProjectState, name: str) -> Plan:
+    """Plan a copy of a built-in template in the project.
+
+    Raises:
+        ConfigError: The template does not exist, or the project already overrides it.
+    """
+    if name not in list_builtin_templates():
+        advice = suggest_name(name, list_builtin_templates()) or "; `apiglot templates` lists them"
+        raise ConfigError(f"unknown template {name!r}{advice}")
+    place = f"{project.config.paths.templates}/{name}"
+    if (project.root / place).exists():
+        raise ConfigError("Already exists. To start again, delete it first.", where=place)
+    return Plan(added=(File(path=place, content=bundled_path("templates", name).read_bytes()),))
+
+
+def _update_language_switcher(project: ProjectState) -> tuple[File, ...]:
+    """Add missing languages to mkdocs.yml, if its switcher has the form that Apiglot 0.1 wrote."""
+    path = project.root / _SETTINGS
+    if not path.is_file():
+        return ()
+    try:
+        text = path.read_text(encoding="utf-8")
+    except (OSError, UnicodeError) as error:
+        raise ConfigError(f"Cannot read the file: {error}. Fix it and run again.", where=_SETTINGS) from None
+    existing = list(_ALTERNATE.finditer(text))
+    listed = {match[1] for match in existing}
+    missing = "".join(render_switcher_entry(code) for code in project.config.locale_codes if code not in listed)
+    if not existing or not missing:
+        return ()
+    end = existing[-1].end()
+    return (File(path=_SETTINGS, content=f"{text[:end]}{missing}{text[end:]}".encode()),)

@@ -1,0 +1,149 @@
+"""Render the files of a new project. Nothing is written here."""
+
+from __future__ import annotations
+
+import json
+import shlex
+from importlib.metadata import version
+
+import jinja2
+import yaml
+
+from apiglot.bundled import bundled_path
+from apiglot.config import PSEUDO_LOCALE
+from apiglot.fragments.theme_strings import Translator, language_name, language_tag, load_ui_translations
+from apiglot.i18n.glossary import parse_glossary
+from apiglot.i18n.translations import pseudo
+from apiglot.record import Record
+from apiglot.site.languages import DEFAULT_TITLE, theme_language
+from apiglot.writers import markdown
+
+
+class NewProject(Record, frozen=True, kw_only=True):
+    """The options of a new project."""
+
+    locales: tuple[str, ...]
+    """The first one is the site's main language; `en` need not be among them."""
+    title: str = ""
+    """The title in every locale. Default: "API reference", translated."""
+    titles: tuple[tuple[str, str], ...] = ()
+    """Pairs of a locale and its own title."""
+    custom_dir: str = ""
+    """A folder with theme overrides."""
+    below: str = ""
+    """The project's path in its git repository, such as `website/api/`; empty at the top."""
+    package: str = ""
+    """The argument for `pip install` that installs Apiglot in CI. Defaults to the source of this installation."""
+    site: bool = True
+    """The `site` setting. Without a site there is no mkdocs.yml and no docs/."""
+    commit_pages: bool = True
+    """The `commit_pages` setting."""
+
+
+OF_THE_REPOSITORY = (".github/workflows/apiglot.yml", ".pre-commit-config.yaml")
+"""Files that GitHub and pre-commit read at the top of a repository only."""
+
+
+_COLUMNS = "en,pos,term,stems,forbidden,unless,forms,note,source\n"
+_EMPTY = _COLUMNS.count(",") - 1
+_WITH_GLOSSARY = ("uk", "ko")
+
+
+def project_files(new: NewProject) -> tuple[tuple[str, str], ...]:
+    """Return the path and text of every file of a new project, sorted by path."""
+    files = {"locales/README.md": _render("locales.md.jinja", new)}
+    for name in ("apiglot.yml", "mkdocs.yml") if new.site else ("apiglot.yml",):
+        files[name] = _render(f"{name}.jinja", new)
+    for name in ("gitattributes", "gitignore", "pre-commit-config.yaml"):
+        files[f".{name}"] = _render(f"{name}.jinja", new)
+    files[".github/workflows/apiglot.yml"] = _render("workflow.yml.jinja", new)
+    for locale in new.locales[1:]:
+        if locale != PSEUDO_LOCALE:
+            files[f"locales/{locale}/glossary.csv"] = _new_glossary(locale)
+    for locale in new.locales if new.site else ():
+        files[f"docs/{locale}/index.md"] = _render("index.md.jinja", new, locale)
+    return tuple(sorted(files.items()))
+
+
+def render_locale_config(new: NewProject, locale: str) -> str:
+    """Return mkdocs.<locale>.yml, for a project that has one such file per locale."""
+    return _render("mkdocs.locale.yml.jinja", new, locale)
+
+
+def render_switcher_entry(locale: str) -> str:
+    """Return a line for `extra.alternate`, for a project that lists its languages in mkdocs.yml."""
+    return f"    - {{name: {yaml_scalar(language_name(locale))}, link: /{locale}/, lang: {language_tag(locale)}}}\n"
+
+
+def yaml_scalar(text: str) -> str:
+    """Return a string as a YAML scalar, quoted only if necessary."""
+    try:
+        bare = yaml.safe_load(f"[{text}]") == [text] and yaml.safe_load(f"a: {text}") == {"a": text}
+    except yaml.YAMLError:
+        bare = False
+    return text if bare else json.dumps(text, ensure_ascii=False)
+
+
+def _render(template: str, new: NewProject, locale: str = "") -> str:
+    words = _load_translator(locale or new.locales[0])
+    return (
+        _create_environment()
+        .get_template(template)
+        .render(
+            _=words,
+            title=_choose_title(new, locale or new.locales[0], words),
+            custom_dir=new.custom_dir,
+            below=new.below,
+            site=new.site,
+            commit_pages=new.commit_pages,
+            titles=dict(new.titles),
+            package=new.package,
+            version=version("apiglot"),
+            locale=_describe_locale(locale or new.locales[0]),
+            locales=[_describe_locale(each) for each in new.locales],
+        )
+    )
+
+
+def _new_glossary(locale: str) -> str:
+    """Return a new glossary: the header, and suggested terms if the locale has no built-in glossary."""
+    if bundled_path("locales", locale, "glossary.csv").is_file():
+        return _COLUMNS
+    shipped = (bundled_path("locales", each, "glossary.csv").read_text(encoding="utf-8") for each in _WITH_GLOSSARY)
+    terms = dict.fromkeys((term.en, term.pos) for text in shipped for term in parse_glossary(text).terms)
+    return _COLUMNS + "".join(f"{en},{pos}{',' * _EMPTY}\n" for en, pos in terms if pos != "kind")
+
+
+def _choose_title(new: NewProject, locale: str, words: Translator) -> str:
+    title = dict(new.titles).get(locale) or new.title
+    if title and locale == PSEUDO_LOCALE:
+        return pseudo(title)
+    return words(DEFAULT_TITLE) if title in {"", DEFAULT_TITLE} else title
+
+
+def _describe_locale(code: str) -> dict[str, str]:
+    return {
+        "code": code,
+        "tag": language_tag(code),
+        "name": language_name(code),
+        "theme_language": theme_language(code),
+    }
+
+
+def _load_translator(locale: str) -> Translator:
+    return load_ui_translations(locale, bundled_path()).ui
+
+
+def _create_environment() -> jinja2.Environment:
+    environment = jinja2.Environment(
+        loader=jinja2.FileSystemLoader(bundled_path("templates", "scaffold")),
+        autoescape=False,  # noqa: S701 - YAML and Markdown, no HTML
+        undefined=jinja2.StrictUndefined,
+        trim_blocks=True,
+        lstrip_blocks=True,
+        keep_trailing_newline=True,
+    )
+    environment.filters["plain"] = yaml_scalar
+    environment.filters["quoted"] = shlex.quote
+    environment.filters["shown"] = markdown.cell
+    return environment

@@ -1,0 +1,1 @@
+"""The commands that work on catalogs: `update`, `harvest`, `translate` and `stats`."""

@@ -1,0 +1,214 @@
+"""Plan `apiglot update`: merge the current messages into locales/. Nothing is written here."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Container, Iterator
+from difflib import get_close_matches
+from fnmatch import fnmatchcase
+from functools import partial
+from pathlib import Path
+from typing import Literal
+
+from msgspec.structs import replace
+
+from apiglot.bundled import bundled_path
+from apiglot.errors import ConfigError
+from apiglot.file_plan import Plan, plan_files, read_tree
+from apiglot.i18n.catalogs import Layout, read_catalogs
+from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.formatting import apply_safe_fixes
+from apiglot.i18n.drafts import Skipped, accept_drafts, selector_names
+from apiglot.i18n.glossary_export import export_tbx
+from apiglot.i18n.merge import LocaleReport, Merged, MergeReport, merge_catalogs
+from apiglot.i18n.po import Catalog, MessageKey, format_po
+from apiglot.i18n.po_update import update_po
+from apiglot.i18n.proposals import with_proposals
+from apiglot.output import format_count
+from apiglot.record import Record
+from apiglot.workspace.state import ProjectState
+
+_FILES_SHOWN = 3
+_BUILT_IN_COMMENT = "Has a built-in translation. Fill this in only to override it."
+
+
+class UpdateOptions(Record, frozen=True, kw_only=True):
+    """The steps of an update besides the merge."""
+
+    fix: bool = False
+    """Apply safe automatic fixes to translations."""
+    proposals: str | None = None
+    """A project whose translations are entered as proposals; an empty string means the built-in ones."""
+    accept: tuple[str, ...] = ()
+    """The locales, domains, PO files or harvested pages whose drafts are accepted."""
+    unverified: bool = False
+    """Also accept proposals whose English original is unknown."""
+    offer: bool = False
+    """Count the messages that `proposals=""` would fill."""
+
+
+class Update(Record, frozen=True, kw_only=True):
+    """The planned result of an update."""
+
+    plan: Plan
+    report: MergeReport
+    offered: tuple[tuple[str, int], ...] = ()
+    """(locale, number of untranslated messages for which Apiglot has a proposal)."""
+    built_in: tuple[tuple[str, int], ...] = ()
+    """(locale, number of messages that have a built-in translation)."""
+    skipped: tuple[Skipped, ...] = ()
+    """The fuzzy entries that `accept` selected but did not accept."""
+
+
+def planned_update(project: ProjectState, options: UpdateOptions | None = None) -> Update:
+    """Plan the changes that `update` makes to the locales folder.
+
+    Raises:
+        CatalogError: A catalog cannot be read.
+        ConfigError: `proposals` is not a project, or a value of `accept` matches nothing.
+        ModelError: The model cannot be read.
+    """
+    options = options or UpdateOptions()
+    result = merge_project(project)
+    offered: tuple[tuple[str, int], ...] = ()
+    skipped: tuple[Skipped, ...] = ()
+    if options.proposals is not None:
+        result = _add_proposals(result, project, options.proposals)
+    elif options.offer and not project.is_sample:
+        offered = tuple(_count_offers(result, project))
+    if options.accept:
+        patterns = [pattern for value in options.accept for pattern in _resolve_selector(value, result, project)]
+        by_locale = {context.locale: context for context in contexts(project)}
+        catalogs, skipped = accept_drafts(result.catalogs, patterns, by_locale, unverified=options.unverified)
+        result = _replace_catalogs(result, catalogs, "accepted")
+    if options.fix:
+        catalogs = tuple(
+            catalog.mapped(partial(apply_safe_fixes, locale=catalog.locale)) for catalog in result.catalogs
+        )
+        result = replace(result, catalogs=catalogs)
+    built_in = tuple((locale, len(project.languages.built_in(locale))) for locale in project.languages.targets)
+    return Update(
+        plan=catalogs_plan(project, result), report=result.report, offered=offered, built_in=built_in, skipped=skipped
+    )
+
+
+def merge_project(project: ProjectState) -> Merged:
+    """Merge a project's messages into its catalogs, in memory."""
+    catalogs = project.languages.catalogs.readable()
+    return merge_catalogs(catalogs.pots, catalogs.catalogs, project.languages.messages, project.languages.layout)
+
+
+def catalogs_plan(project: ProjectState, result: Merged) -> Plan:
+    """Plan writing the result of a merge. A PO file whose messages did not change is left alone."""
+    stored = project.languages.catalogs
+    # A file that nothing reads, such as one of an unlisted locale, may be someone's work in progress.
+    read = {catalog.where for catalog in (*stored.pots, *stored.catalogs, *result.pots, *result.catalogs)}
+    files = read_tree(project.root, project.config.paths.locales, suffixes=(".pot", ".po"))
+    existing = {path: data for path, data in files.items() if path in read}
+    desired = {pot.where: format_po(pot).encode() for pot in result.pots}
+    for catalog in result.catalogs:
+        annotated = _annotate_built_in(catalog, project.languages.built_in(catalog.locale))
+        desired[catalog.where] = update_po(existing.get(catalog.where), annotated)
+    return plan_files(desired, existing, lambda *_: True)
+
+
+def _annotate_built_in(catalog: Catalog, built_in: Container[MessageKey]) -> Catalog:
+    """Tell translators, whose editors show these entries as untranslated, that they can skip them."""
+    return catalog.mapped(
+        lambda entry: (
+            replace(entry, comment=f"{entry.comment}\n{_BUILT_IN_COMMENT}") if entry.key in built_in else entry
+        )
+    )
+
+
+def plan_glossary_export(project: ProjectState) -> Plan:
+    """Plan writing each locale's glossary, with the built-in rows, to glossary.tbx in the locale's folder."""
+    languages, folder = project.languages, project.config.paths.locales
+    desired = {
+        f"{folder}/{code}/glossary.tbx": export_tbx(languages.glossary(code), code) for code in languages.targets
+    }
+    existing = read_tree(project.root, folder, suffixes=(".tbx",))
+    return plan_files(desired, existing, lambda path, content: path in desired and b"Exported by Apiglot" in content)
+
+
+def _add_proposals(result: Merged, project: ProjectState, folder: str) -> Merged:
+    root = Path(folder) if folder else bundled_path()
+    other = read_catalogs(root, Layout(locales=project.languages.targets)).readable()
+    if not other.pots:
+        raise ConfigError("contains no locales/*.pot; pass the directory of an Apiglot project", where=str(root))
+    catalogs = with_proposals(result.pots, result.catalogs, other.pots, other.catalogs)
+    return _replace_catalogs(result, catalogs, "proposed")
+
+
+def _resolve_selector(value: str, result: Merged, project: ProjectState) -> list[str]:
+    """Return the patterns for one value of `--accept`, which may be a path relative to the working directory."""
+    root, file = project.root.resolve(), Path(value).resolve()
+    patterns = [value, file.relative_to(root).as_posix()] if file.is_relative_to(root) else [value]
+    if file.is_dir():
+        patterns += [f"{pattern.rstrip('/')}/*" for pattern in patterns]
+    names = {name for each in result.catalogs for entry in each.entries for name in selector_names(each, entry)}
+    # A harvested page is forgotten once its proposals are accepted, and naming it again is no mistake.
+    if value == "*" or file.is_file() or any(fnmatchcase(name, pattern) for name in names for pattern in patterns):
+        return patterns
+    close = get_close_matches(value, sorted(names), n=1)
+    advice = f"Did you mean {close[0]!r}?" if close else "Use '*' to accept all drafts."
+    raise ConfigError(f"{value!r} matches no locale, domain, PO file or harvested page. {advice}", where="--accept")
+
+
+def _count_offers(result: Merged, project: ProjectState) -> Iterator[tuple[str, int]]:
+    for report in _add_proposals(result, project, "").report.locales:
+        built_in = project.languages.translations(report.locale).built_in
+        if count := sum(("", msgid) not in built_in for msgid in report.proposed):
+            yield report.locale, count
+
+
+def _replace_catalogs(result: Merged, catalogs: tuple[Catalog, ...], step: Literal["proposed", "accepted"]) -> Merged:
+    """Put the catalogs after a step into a merge, and report the messages that the step changed."""
+    changed: dict[str, list[str]] = {}
+    for before, after in zip(result.catalogs, catalogs, strict=True):
+        for old, new in zip(before.entries, after.entries, strict=True):
+            if old.state != new.state:
+                changed.setdefault(after.locale, []).append(new.msgid)
+    locales = tuple(replace(each, **{step: tuple(changed.get(each.locale, ()))}) for each in result.report.locales)
+    return replace(result, catalogs=catalogs, report=replace(result.report, locales=locales))
+
+
+def update_lines(update: Update) -> Iterator[str]:
+    """Yield the summary of an update: a line for each locale, what `--accept` skipped, and the next step."""
+    report = update.report
+    yield f"{format_count(len(report.added), 'new message')}, {len(report.removed)} removed"
+    yield from map(_summarize_locale, report.locales)
+    if report.added and (counts := ", ".join(f"{locale}: {count}" for locale, count in update.built_in if count)):
+        yield f"built-in translations cover some messages ({counts}); `apiglot stats` shows what is left"
+    groups: dict[tuple[str, str], Counter[str]] = {}
+    for entry in update.skipped:
+        groups.setdefault((entry.locale, entry.reason), Counter())[entry.file.rpartition("/")[2]] += 1
+    for (locale, reason), files in groups.items():
+        names = ", ".join(name for name, _ in files.most_common(_FILES_SHOWN))
+        more = f" and {format_count(len(files) - _FILES_SHOWN, 'more file')}" if len(files) > _FILES_SHOWN else ""
+        yield f"{locale}: skipped {files.total()} in {names}{more}: {reason}"
+    if update.offered:
+        counts = ", ".join(f"{locale}: {count}" for locale, count in update.offered)
+        advice = "`apiglot update --proposals` adds them for review"
+        yield f"Apiglot can propose translations for more messages ({counts}); {advice}"
+
+
+def _summarize_locale(report: LocaleReport) -> str:
+    outcomes = (
+        (report.kept, "kept"),
+        (report.carried, "kept after a cosmetic change"),
+        (report.fuzzy, "fuzzy because the English changed"),
+        (report.moved, "moved"),
+        (report.returned, "restored"),
+        (report.untranslated, "new"),
+        (report.archived, "archived"),
+        (report.proposed, "proposed for review"),
+        (report.accepted, "accepted"),
+    )
+    summary = ", ".join(f"{len(messages)} {label}" for messages, label in outcomes if messages)
+    return f"{report.locale}: {summary or 'no translations affected'}"
+
+
+def contexts(project: ProjectState) -> Iterator[Context]:
+    """Return the context of the translation checks for each locale."""
+    return map(project.languages.check_context, project.languages.targets)

@@ -1,0 +1,86 @@
+"""Inline Markdown to HTML.
+
+CommonMark and Python-Markdown disagree on rare input: which characters a backslash escapes, emphasis next to
+punctuation, spaces in code spans, encoding in URLs. Text goes to the native parser only if all its markup has a form on
+which they agree. Other text goes to Python-Markdown, one line at a time, so one odd sentence does not slow down a page.
+"""
+
+from __future__ import annotations
+
+import re
+from functools import cache
+
+import markdown
+import pyromark
+
+from apiglot.fragments.conversion.attributes import (
+    ATTRIBUTE_LIST,
+    UnsupportedSyntaxError,
+    format_attributes,
+    parse_attributes,
+)
+
+_MARKUP = re.compile(r"[\\`*_\[<>&]")
+_URL = r"[A-Za-z0-9._~:/?#@$+,;=%-]++"
+_CODE = r"`[^`\s][^`\n]*+(?<![\s\\])`(?!`)"
+_TEXT = (
+    r"[^\\`*_\[\]<&!]++|!(?!\[)|\\[*_\[\]()#+.!-]|\\(?=[A-Za-z0-9])|(?<=[A-Za-z0-9])_++(?=[A-Za-z0-9])"
+    r"|&(?:lt|amp);|&(?![#\w])|<(?=[ =] ?[\w ])"
+)
+_NO_LIST = r"(?!\{)"
+_OPTIONAL_LIST = rf"(?:{ATTRIBUTE_LIST}(?![^`*\[]*\}})|{_NO_LIST})"
+_LINK = rf"\[(?>(?:{_CODE}{_NO_LIST}|{_TEXT})+)\]\({_URL}\){_OPTIONAL_LIST}|<https?://{_URL}>{_NO_LIST}"
+_SPAN = rf"{_TEXT}|{_CODE}{_NO_LIST}|{_LINK}|\[(?>(?:{_TEXT})*)\](?!\()"
+_EMPHASIS = "|".join(
+    rf"(?<![^ (]){mark}(?!\s)(?>(?:{_SPAN})+)(?<![\s*]){mark}(?![^ \n{{.,:;)]){_OPTIONAL_LIST}"
+    for mark in (r"\*", r"\*\*")
+)
+_PORTABLE = re.compile(rf"{_SPAN}|{_EMPHASIS}")
+"""One piece of text or markup that both parsers read in the same way."""
+_LIST_AFTER_ELEMENT = re.compile(rf"</(a|em|strong)>({ATTRIBUTE_LIST})")
+_PLAIN_HTML = re.compile(r'&#?\w+;|</?(?:del|ins|span)>|<span lang="[\w-]+">')
+"""Entities, and the tags of a word diff: raw HTML without links or anchors."""
+_PREFIX = "x "
+"""Put before a text so that neither parser takes its start for block syntax."""
+_CONTENT = slice(len(f"<p>{_PREFIX}"), -len("</p>"))
+
+
+def convert_inline(text: str) -> str:
+    """Return the HTML for the content of one paragraph, heading, term or table cell.
+
+    Raises:
+        UnsupportedSyntaxError: The text contains raw HTML or an image, which MkDocs treats specially.
+    """
+    if not _MARKUP.search(text):
+        return text
+    if _PORTABLE.sub("", text):
+        return _convert_with_python_markdown(text)
+    html = pyromark.html(_PREFIX + text).rstrip("\n")[_CONTENT]
+    return _apply_attribute_lists(html) if ">{" in html else html
+
+
+def _apply_attribute_lists(html: str) -> str:
+    """Move each attribute list into the start tag of the element that it follows."""
+    done, *pieces = _LIST_AFTER_ELEMENT.split(html)
+    for tag, source, following in zip(pieces[::3], pieces[1::3], pieces[2::3], strict=True):
+        # Portable markup never nests an element in one of the same name.
+        before, _, element = done.rpartition(f"<{tag}")
+        existing, _, content = element.partition(">")
+        attributes = {"href": existing.split('"')[1]} if existing else {}
+        done = f"{before}<{tag}{format_attributes(attributes | parse_attributes(source))}>{content}</{tag}>{following}"
+    return done
+
+
+def _convert_with_python_markdown(text: str) -> str:
+    parser = _python_markdown().reset()
+    html = parser.convert(_PREFIX + text)
+    has_raw_html = not all(_PLAIN_HTML.fullmatch(str(block)) for block in parser.htmlStash.rawHtmlBlocks)
+    if has_raw_html or "<img" in html or not html.startswith(f"<p>{_PREFIX}"):
+        raise UnsupportedSyntaxError(text)
+    return html[_CONTENT]
+
+
+@cache
+def _python_markdown() -> markdown.Markdown:
+    # The tables extension makes `\|` an escape everywhere.
+    return markdown.Markdown(extensions=["attr_list", "tables"])

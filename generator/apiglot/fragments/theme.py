@@ -1,0 +1,26 @@
+"""Set up the Jinja environment of the theme."""
+
+from __future__ import annotations
+
+from html import escape
+
+import jinja2
+from markupsafe import Markup
+
+from apiglot.fragments.theme_strings import Translator
+from apiglot.i18n.translations import Translations
+
+
+def escaping(translate: Translator) -> Translator:
+    """Return a translator whose results are safe in HTML. MkDocs themes do not escape automatically."""
+    return lambda *args, **values: Markup(escape(translate(*args, **values)))  # noqa: S704 - escaped on this line
+
+
+def configure_environment(env: jinja2.Environment, translations: Translations) -> None:
+    """Give the theme's templates their gettext functions, and make their output smaller."""
+    env.globals["_"] = env.globals["gettext"] = escaping(translations.ui)
+    env.globals["ngettext"] = escaping(translations.ui_plural)
+    env.trim_blocks = env.lstrip_blocks = True
+    env.optimized = False  # Folding constants takes longer than it saves.
+    # Each page embeds the theme's strings as JSON, where an escaped Cyrillic letter would take six bytes.
+    env.policies["json.dumps_kwargs"] = {"ensure_ascii": False, "sort_keys": True}

@@ -1,0 +1,128 @@
+"""The UI strings of the theme and of the root pages, and the other per-locale data that the site shows."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+
+import babel
+
+from apiglot.bundled import bundled_path
+from apiglot.config import PSEUDO_LOCALE, load_config
+from apiglot.errors import ConfigError
+from apiglot.i18n.attribution import Attribution, read_attributions
+from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
+from apiglot.i18n.glossary import Glossary
+from apiglot.i18n.migrations.template_strings import add_released_wordings
+from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
+from apiglot.i18n.texts import UI
+from apiglot.i18n.translations import PseudoTranslations, Translations
+
+Translator = Callable[..., str]
+"""`translate(msgid, **values)`."""
+
+N_ = str
+"""Marks a string for extraction."""
+
+HOME = N_("Home")
+API_REFERENCE = N_("API reference")
+GUIDES = N_("Guides")
+
+PAGE_COVERAGE = N_("This page is {share}% translated. The rest is marked and shown in English.")
+PAGE_DRAFTS = N_("Reviewed translations: {share}% of this page. Unreviewed drafts: {drafts}%.")
+PAGE_UNTRANSLATED = N_("This page is not translated yet; it is shown in English.")
+TRANSLATE_REST = N_("Translate the rest")
+TRANSLATE_PAGE = N_("Translate this page")
+# Translators: a link at the end of one text, which is shown in English
+TRANSLATE_THIS = N_("Translate")
+IMPROVE = N_("Improve the translation of this page")
+
+# Translators: a share, such as 85%; with or without a space, as the language writes it
+PERCENT = N_("{share}%")
+COVERAGE = N_("Translation status")
+COVERAGE_SUMMARY = N_("Translation coverage of the reference, by English word count.")
+BY_LOCALE = N_("By language")
+BY_DOMAIN = N_("By catalog")
+BY_KIND = N_("By kind")
+LANGUAGE = N_("Language")
+TRANSLATED = N_("Translated")
+# Translators: heading of a column: translated and all messages, 12 / 34
+MESSAGES = N_("Messages")
+# Translators: heading of a column: how many translations wait until somebody confirms them
+NEEDS_REVIEW = N_("Needs review")
+# Translators: heading of a column: how many of the unreviewed translations are drafts
+DRAFTS = N_("Of which drafts")
+CATALOG = N_("Catalog")
+KIND = N_("Kind")
+SCHEMAS = N_("JSON Schemas")
+# Translators: after a link to all.json, for programs; {path} is an address
+SCHEMAS_ABOUT = N_("Types, descriptions and rules of every field. Each kind also has its own file, such as {path}.")
+
+
+def load_ui_translations(locale: str, project: Path) -> Translations:
+    """Return a locale's UI strings. The project's translations override the built-in ones.
+
+    Raises:
+        CatalogError: A catalog cannot be read.
+    """
+    if locale == PSEUDO_LOCALE:
+        return PseudoTranslations()
+    own, built_in = _read_ui_catalogs(locale, project)
+    return Translations(
+        locale, (*map(migrate_ui_strings, own.catalogs), *map(add_released_wordings, built_in.catalogs))
+    )
+
+
+def load_glossary(locale: str, project: Path) -> Glossary:
+    """Return the project's glossary merged with the built-in one.
+
+    Raises:
+        CatalogError: A glossary cannot be read.
+    """
+    own, built_in = _read_ui_catalogs(locale, project)
+    return own.glossary(locale).over(built_in.glossary(locale))
+
+
+def language_name(locale: str) -> str:
+    """Return a language's name in that language, such as `Українська`, or its code if it is unknown."""
+    try:
+        name = babel.Locale.parse(locale.replace("_", "-"), sep="-").get_display_name()
+    except (ValueError, babel.UnknownLocaleError):
+        name = None
+    return name[:1].upper() + name[1:] if name else locale
+
+
+def text_direction(locale: str) -> str:
+    """Return `rtl` or `ltr`. The theme knows the direction only of the languages that it is translated into."""
+    try:
+        return babel.Locale.parse(language_tag(locale), sep="-").text_direction
+    except (ValueError, babel.UnknownLocaleError):
+        return "ltr"
+
+
+def language_tag(locale: str) -> str:
+    """Return a locale as a BCP 47 tag: `pt-BR`."""
+    return locale.replace("_", "-")
+
+
+def load_attributions(locale: str, project: Path) -> tuple[Attribution, ...]:
+    """Return the credits for a locale's imported translations.
+
+    Raises:
+        CatalogError: The attribution file is invalid.
+    """
+    return read_attributions(project, _find_locales_folder(project), locale)
+
+
+def _read_ui_catalogs(locale: str, project: Path) -> tuple[Catalogs, Catalogs]:
+    """Return the project's UI catalog and glossary, and the built-in ones."""
+    own = read_catalogs(project, Layout(locales=(locale,), folder=_find_locales_folder(project)), UI)
+    return own.readable(), read_catalogs(bundled_path(), Layout(locales=(locale,)), UI).readable()
+
+
+def _find_locales_folder(project: Path) -> str:
+    try:
+        return load_config(project).paths.locales
+    except ConfigError:
+        # A site can use the theme without an apiglot.yml. An invalid one is reported before the build.
+        return "locales"

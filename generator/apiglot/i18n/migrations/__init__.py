@@ -1,0 +1,1 @@
+"""Carry the catalogs of earlier releases over to today's msgids and UI strings."""

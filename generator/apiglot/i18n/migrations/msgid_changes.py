@@ -1,0 +1,108 @@
+"""Find the messages that an earlier release extracted from the same description under another msgid.
+
+9a36c76 cut out sentences that became badges. 0e8087c kept them, but also kept boilerplate ("Standard object's
+metadata."), and read some notes, lists, HTML tags and reference links as part of one paragraph.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.messages import Splits, find_context
+from apiglot.i18n.migrations.msgid_cuts import find_cut_sentences, split_as_released
+from apiglot.i18n.migrations.msgid_rewrites import BLOCK_MARKUP
+from apiglot.i18n.texts import Described, find_untrimmed_descriptions, iter_descriptions
+from apiglot.model.api import Api
+from apiglot.text.blocks import EnumTable, Paragraph, iter_texts
+from apiglot.text.description import parse_description
+
+_LINK_DEFINITION = re.compile(r"^ *\[[^\[\]\n]+\]: *<?(https?://[^\s<>]+)", re.MULTILINE)
+_LAYOUT = re.compile(rf"{BLOCK_MARKUP}|(?<=\])\[[^\[\]]*\]|(?<!\S)(?:\+|[a-z]\))(?= )|\s+")
+_MAX_BLOCKS = 40
+"""The most blocks that one old paragraph is matched against; the search is quadratic in this."""
+
+
+class MsgidChange(NamedTuple):
+    """An old message and the messages that replace it."""
+
+    old: MessageKey
+    """The text is empty if the whole paragraph was cut."""
+    new: tuple[MessageKey, ...]
+    domain: str
+    cut: tuple[str, ...] = ()
+    """The sentences that the old msgid lacks."""
+    siblings: tuple[MessageKey, ...] = ()
+    """All old messages of the description, if sentences were cut."""
+    trimmed: bool = False
+    """Whether the old msgid had boilerplate that the new one lacks."""
+
+
+def find_msgid_changes(api: Api, splits: Splits, known: Collection[str]) -> Iterator[MsgidChange]:
+    """Yield the changes for an API; `known` holds the msgids of the old catalogs."""
+    untrimmed = find_untrimmed_descriptions(api)
+    by_content = {_LAYOUT.sub("", msgid): msgid for msgid in sorted(known, key=lambda text: (len(text), text)) if msgid}
+    seen = set()
+    for described in iter_descriptions(api):
+        path = described.path
+        texts = iter_texts(parse_description(described.text).blocks)
+        keys = tuple((find_context(splits, path.at(number)), text) for number, text in enumerate(texts, 1))
+        had_badges = not (path.part or path.owner.startswith("operations/"))
+        if (case := (described.text, keys, had_badges, untrimmed.get(path))) in seen:
+            continue
+        seen.add(case)
+        if had_badges:
+            yield from _find_cuts(described, keys, splits)
+        if path in untrimmed:
+            yield from _find_boilerplate(described, keys, untrimmed[path])
+        if "\n" in described.text or "<" in described.text:
+            yield from _find_splits(described, keys, by_content)
+
+
+def _find_cuts(described: Described, keys: Sequence[MessageKey], splits: Splits) -> Iterator[MsgidChange]:
+    blocks = parse_description(described.text).blocks
+    paragraphs = [block.text for block in blocks if isinstance(block, Paragraph)]
+    values = {each.value for block in blocks if isinstance(block, EnumTable) for each in block.values}
+    cut = find_cut_sentences(paragraphs, values)
+    if not cut:
+        return
+    changes: list[MsgidChange] = []
+    siblings: list[MessageKey] = []
+    for key in keys:
+        sentences = split_as_released(key[1]) if key[1] in paragraphs else []
+        removed = tuple(sentence for sentence in sentences if sentence in cut)
+        text = " ".join(sentence for sentence in sentences if sentence not in cut) if removed else key[1]
+        # A paragraph that was cut entirely had no block number, and the `split` setting addresses blocks by number.
+        old = (find_context(splits, described.path.at(len(siblings) + 1)), text)
+        if text:
+            siblings.append(old)
+        if old != key:
+            if key[0] and key[0] != old[0]:
+                # The user has already renumbered the rule.
+                changes.append(MsgidChange((key[0], text), (key,), described.place.domain, removed))
+            changes.append(MsgidChange(old, (key,), described.place.domain, removed))
+    yield from (change._replace(siblings=tuple(siblings)) for change in changes)
+
+
+def _find_boilerplate(described: Described, keys: Sequence[MessageKey], untrimmed: str) -> Iterator[MsgidChange]:
+    old_texts = list(iter_texts(parse_description(untrimmed).blocks))
+    for context, text in keys:
+        words = set(text.split())
+        if text not in old_texts and (old := next((each for each in old_texts if words <= set(each.split())), "")):
+            yield MsgidChange((context, old), ((context, text),), described.place.domain, trimmed=True)
+
+
+def _find_splits(
+    described: Described, keys: tuple[MessageKey, ...], by_content: Mapping[str, str]
+) -> Iterator[MsgidChange]:
+    """Yield each run of blocks that has the same characters as one old msgid, apart from markup."""
+    contents = [_LAYOUT.sub("", text) for _, text in keys]
+    for url in _LINK_DEFINITION.findall(described.text):
+        contents = [content.replace(f"]({url})", "]") for content in contents]
+    for start, (context, text) in enumerate(keys):
+        for end in range(start + 1, min(start + _MAX_BLOCKS, len(keys)) + 1):
+            old = by_content.get("".join(contents[start:end]), text)
+            if old != text:
+                yield MsgidChange((context, old), keys[start:end], described.place.domain)

@@ -1,0 +1,112 @@
+"""Adapt a translation to a msgid whose boundaries changed, keeping the translator's words."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+
+from apiglot.i18n.entries import Entry, MessageKey
+from apiglot.i18n.grammar import PLACEHOLDER
+from apiglot.i18n.migrations.msgid_cuts import paraphrase
+from apiglot.text.inline import split_sentence, split_sentences
+
+BLOCK_MARKUP = r"(?i:<(?:br ?/?|/?[uo]l|/?li|/?p)>)"
+_LINK_TARGET = re.compile(r"\]\((https?://[^\s)]+)\)")
+_REFERENCE_LINK = re.compile(r"(\[[^\[\]]+\])(?:\[[^\[\]]*\])?(?![(\[])")
+_LABEL = re.compile(r"(?<= )[^\s:]+ ?: ")
+
+_STOCK: Mapping[MessageKey, Mapping[str, str]] = {
+    ("", "Default: {value}"): {"uk": "Стандартне значення: {value}", "ko": "기본값: {value}"},
+    ("", "Valid values: {values}"): {"uk": "Допустимі значення: {values}", "ko": "허용 값: {values}"},
+    ("", "Feature gate: {gate}"): {
+        "uk": "Потребує функціональної можливості {gate}",
+        "ko": "{gate} 기능 게이트가 필요하다",
+    },
+    ("", "Feature gate: {gate} (alpha)"): {
+        "uk": "Потребує функціональної можливості {gate} (альфа)",
+        "ko": "{gate} 기능 게이트(알파)가 필요하다",
+    },
+    ("", "Feature gate: {gate} (beta)"): {
+        "uk": "Потребує функціональної можливості {gate} (бета)",
+        "ko": "{gate} 기능 게이트(베타)가 필요하다",
+    },
+    ("field", "immutable"): {"uk": "Це поле незмінне", "ko": "이 필드는 변경할 수 없다"},
+    ("field", "read-only"): {"uk": "Лише для читання", "ko": "읽기 전용이다"},
+    ("field", "deprecated"): {"uk": "Застаріло", "ko": "사용 중단되었다"},
+    ("", "alpha"): {"uk": "Стадія: альфа", "ko": "알파 단계이다"},
+    ("", "beta"): {"uk": "Стадія: бета", "ko": "베타 단계이다"},
+}
+"""The UI strings that 9a36c76 showed in place of cut sentences, and their built-in translations as sentences."""
+
+
+def stock_wording(locale: str, entries: Mapping[MessageKey, Entry]) -> dict[str, str]:
+    """Return a locale's wording for cut sentences: built in, or the project's own translation of the badge."""
+    own = {key[1]: entries[key].msgstr for key in _STOCK if key in entries and entries[key].translated}
+    return own | {msgid: texts[locale] for (_, msgid), texts in _STOCK.items() if locale in texts}
+
+
+def append_cut_sentences(translation: str, cut: Iterable[str], stock: Mapping[str, str]) -> tuple[str, str]:
+    """Return a translation followed by the sentences that its msgid lacked, and the part that stayed English."""
+    parts = [translation] if translation else []
+    english = []
+    for sentence in cut:
+        if parts and (parts[-1][-1].isalnum() or parts[-1][-1] in '`"'):
+            parts[-1] += "."
+        translated = _translate_sentence(sentence, stock)
+        parts.append(translated or sentence)
+        if not translated:
+            english.append(sentence)
+    return " ".join(parts), " ".join(english)
+
+
+def _translate_sentence(sentence: str, stock: Mapping[str, str]) -> str:
+    msgid, values = paraphrase(sentence) or ("", {})
+    wording = stock.get(msgid, "")
+    if not wording or {match[2] for match in PLACEHOLDER.finditer(wording)} != values.keys():
+        return ""
+    return PLACEHOLDER.sub(lambda match: values[match[2]], wording[0].upper() + wording[1:].rstrip(".")) + "."
+
+
+def drop_operation_title(translation: str) -> str:
+    """Remove the opening "watch changes to a {kind}.": the new msgid has no placeholder to fill."""
+    rest = split_sentence(translation)[1]
+    return PLACEHOLDER.sub("…", rest or translation)
+
+
+def split_translation(translation: str, msgids: Sequence[str]) -> list[str]:
+    """Split the translation of one paragraph among the blocks that replace it.
+
+    If a boundary cannot be found, the current block gets all remaining text and the result is shorter than `msgids`.
+    """
+    pieces = [piece.strip() for piece in re.split(BLOCK_MARKUP, translation) if piece.strip()]
+    if len(pieces) != len(msgids):
+        pieces = [" ".join(pieces)]
+        while len(pieces) < len(msgids) and (end := _find_boundary(pieces[-1], msgids[len(pieces) - 1 :])):
+            pieces[-1:] = pieces[-1][:end].strip(), pieces[-1][end:].strip()
+    return [_add_link_targets(piece, msgid) for piece, msgid in zip(pieces, msgids, strict=False)]
+
+
+def _find_boundary(translation: str, msgids: Sequence[str]) -> int:
+    """Return where the translation of the second block starts, or 0 if that is uncertain."""
+    opening = msgids[1].split()[0]
+    english = " ".join(msgids)
+    # List items start with a value, which translators keep; notes start with a label, which they translate.
+    patterns = [re.compile(rf"(?<= ){re.escape(opening)}(?!\w)"), *([_LABEL] if opening.endswith(":") else [])]
+    for pattern in patterns:
+        expected, found = ([match.start() for match in pattern.finditer(text)] for text in (english, translation))
+        if len(expected) == len(found) and len(msgids[0]) + 1 in expected:
+            return found[expected.index(len(msgids[0]) + 1)]
+    sentences, counts = split_sentences(translation), [len(split_sentences(msgid)) for msgid in msgids]
+    end = 0
+    if len(sentences) == sum(counts):
+        for sentence in sentences[: counts[0]]:
+            end = translation.index(sentence, end) + len(sentence)
+    return end
+
+
+def _add_link_targets(translation: str, msgid: str) -> str:
+    """Turn `[label]` into `[label](url)`; the URL used to be a message of its own."""
+    urls = [url for url in _LINK_TARGET.findall(msgid) if url not in translation]
+    if len(urls) == len(_REFERENCE_LINK.findall(translation)):
+        return _REFERENCE_LINK.sub(lambda match: f"{match[1]}({urls.pop(0)})", translation)
+    return " ".join([translation, *urls])

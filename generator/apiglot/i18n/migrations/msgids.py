@@ -1,0 +1,168 @@
+"""Carry the translations of earlier releases over to today's msgids.
+
+Catalogs are migrated in memory when they are read, so `build` publishes the same before and after `update`. Migration
+only adds translations: the old entries stay, and `update` moves them to the archive.
+
+    msgid_changes.py   which of today's messages had another msgid
+    msgid_cuts.py      the sentences that 9a36c76 cut out
+    msgid_rewrites.py  an old translation, adapted to the new msgid
+    ui_strings.py      reworded UI strings
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import cache
+
+from msgspec.structs import replace
+
+from apiglot.i18n.catalogs import Catalogs
+from apiglot.i18n.entries import PROPOSED_FROM, Catalog, Entry, MessageKey
+from apiglot.i18n.glossary import Glossary
+from apiglot.i18n.grammar import fill_placeholders
+from apiglot.i18n.messages import FLAG, FORMAT_HEADER, Splits, match_pattern
+from apiglot.i18n.migrations.msgid_changes import MsgidChange, find_msgid_changes
+from apiglot.i18n.migrations.msgid_rewrites import (
+    append_cut_sentences,
+    drop_operation_title,
+    split_translation,
+    stock_wording,
+)
+from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
+from apiglot.i18n.texts import ARCHIVE, UI
+from apiglot.model.api import Api
+
+ENGLISH_NOTE = "Added in English during an upgrade, please translate: "
+
+
+def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Splits) -> Catalogs:
+    """Return the catalogs with a translation under today's msgid for each one that has an earlier msgid.
+
+    Args:
+        catalogs: A project's catalogs, as read from disk.
+        load_api: Returns the API as the pages show it. It is called only if a locale needs migration.
+        splits: The `split` setting.
+    """
+
+    @cache
+    def find_changes() -> list[MsgidChange]:
+        known = {text for each in catalogs.catalogs for entry in each.entries for text in (entry.msgid, entry.previous)}
+        # One paragraph may have been cut differently in two places. The translation that covers the most goes first.
+        return sorted(find_msgid_changes(load_api(), splits, known), key=lambda change: len(change.cut))
+
+    migrated: list[Catalog] = []
+    for locale in dict.fromkeys(catalog.locale for catalog in catalogs.catalogs):
+        files = [migrate_ui_strings(each) if each.domain == UI else each for each in catalogs.of(locale)]
+        if _may_have_old_msgids(files, catalogs.pots):
+            files = _LocaleMigration(files, catalogs.glossary(locale)).apply(find_changes())
+        migrated += files
+    return replace(catalogs, catalogs=tuple(migrated))
+
+
+def _may_have_old_msgids(files: Iterable[Catalog], pots: Sequence[Catalog]) -> bool:
+    """Tell an upgrade from an author who adds "Defaults to 5.", which must make the translation fuzzy as usual.
+
+    The POT files state their format. A PO file can still be older, if it comes from a translator's branch: it then
+    has msgids that no POT file has.
+    """
+    current = {key for pot in pots if FORMAT_HEADER[0] in dict(pot.header) for key in pot.by_key}
+    return any(
+        entry.msgstr and key not in current
+        for catalog in files
+        if catalog.domain not in {UI, ARCHIVE}
+        for key, entry in catalog.by_key.items()
+    )
+
+
+def _rank(entry: Entry | None) -> int:
+    return bool(entry.msgstr) + entry.translated if entry else 0
+
+
+class _LocaleMigration:
+    """The migration of one locale's PO files."""
+
+    def __init__(self, files: Sequence[Catalog], glossary: Glossary) -> None:
+        self._files = files
+        self._locale = files[0].locale
+        self._glossary = glossary
+        self._live: dict[MessageKey, Entry] = {}
+        self._domains: dict[MessageKey, str] = {}
+        self._retired: dict[MessageKey, Entry] = {}
+        """Translations that an update with 9a36c76 archived or made fuzzy, by the msgid that they translate."""
+        for catalog in files:
+            for key, entry in catalog.by_key.items():
+                if catalog.domain == ARCHIVE:
+                    self._retired.setdefault(key, entry)
+                elif _rank(entry) >= _rank(self._live.get(key)):
+                    self._live[key], self._domains[key] = entry, catalog.domain
+                    if entry.state == "outdated" and entry.previous and not entry.has_note(PROPOSED_FROM):
+                        self._retired[entry.msgctxt, entry.previous] = entry.as_reviewed()
+        self._stock = stock_wording(self._locale, self._live)
+
+    def apply(self, changes: Iterable[MsgidChange]) -> list[Catalog]:
+        """Return the files with the migrated entries. An existing translation is never replaced."""
+        domains = [catalog.domain for catalog in self._files if catalog.domain not in {UI, ARCHIVE}]
+        added: dict[MessageKey, Entry] = {}
+        for change in changes:
+            for entry in self._iter_candidates(change):
+                existing = added.get(entry.key) or self._live.get(entry.key)
+                if _rank(entry) > _rank(existing) and not (existing and existing.state == "draft"):
+                    added[entry.key] = entry
+                    fallback = change.domain if change.domain in domains else domains[0]
+                    self._domains.setdefault(entry.key, self._domains.get(change.old, fallback))
+        return [self._add_entries(catalog, added) for catalog in self._files]
+
+    def _add_entries(self, catalog: Catalog, added: Mapping[MessageKey, Entry]) -> Catalog:
+        own = {key: entry for key, entry in added.items() if self._domains[key] == catalog.domain}
+        if not own:
+            return catalog
+        kept = (entry for entry in catalog.entries if entry.obsolete or entry.key not in own)
+        return replace(catalog, entries=(*kept, *own.values()))
+
+    def _iter_candidates(self, change: MsgidChange) -> Iterator[Entry]:
+        """Yield entries for the new msgids, in order of preference."""
+        old = self._find_old_entry(change)
+        if old and old.translated:
+            yield from self._rewrite(old, change)
+        for key in change.new:
+            if key in self._retired:
+                yield replace(self._retired[key], msgid=key[1])
+        if old and not old.translated:
+            yield from self._rewrite(old, change)
+        elif not change.old[1] and (not change.siblings or any(map(self._is_translated, change.siblings))):
+            # The whole paragraph was cut. Without stock wording it stays untranslated, so the page marks it as English.
+            text, english = append_cut_sentences("", change.cut, self._stock)
+            if not english:
+                yield Entry(msgctxt=change.new[0][0], msgid=change.new[0][1], msgstr=text)
+
+    def _is_translated(self, key: MessageKey) -> bool:
+        pattern = match_pattern(key[1])
+        entry = self._live.get((key[0], pattern[0]) if pattern else key)
+        return entry is not None and entry.translated
+
+    def _find_old_entry(self, change: MsgidChange) -> Entry | None:
+        context, text = change.old
+        pattern = match_pattern(text)
+        key = (context, pattern[0] if pattern else text)
+        entry = self._live.get(key) or (None if change.cut else self._retired.get(key))
+        if entry is None or not entry.msgstr:
+            return None
+        if pattern is None:
+            return entry
+        msgstr = (
+            drop_operation_title(entry.msgstr)
+            if change.trimmed
+            else fill_placeholders(entry.msgstr, pattern[1], self._locale, self._glossary)
+        )
+        return replace(entry, msgstr=msgstr, flags=tuple(flag for flag in entry.flags if flag != FLAG))
+
+    def _rewrite(self, old: Entry, change: MsgidChange) -> Iterator[Entry]:
+        texts = [old.msgstr]
+        if change.cut:
+            texts[0], english = append_cut_sentences(old.msgstr, change.cut, self._stock)
+            old = old.with_notes(english and ENGLISH_NOTE + english)
+        elif not change.trimmed:
+            texts = split_translation(old.msgstr, [msgid for _, msgid in change.new])
+        for (context, msgid), text in zip(change.new, texts, strict=False):
+            previous = msgid if old.previous == old.msgid else old.previous
+            yield replace(old, msgctxt=context, msgid=msgid, msgstr=text, previous=previous)

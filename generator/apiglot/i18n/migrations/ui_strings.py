@@ -1,0 +1,89 @@
+"""Carry a project's translations of UI strings over to their new wording.
+
+When you reword a UI string and its translations are still true, add an entry to a file in `reworded/`:
+
+    - old: "Types: {number}"
+      new: "{count} type"
+      plural: "{count} types"         # if the string became plural; the old translation fills every form
+      placeholders: {number: count}   # if placeholders were renamed
+      suffix: " ({kind})"             # appended to the translation, to show a new placeholder
+      old_context: ""                 # msgctxt, if any
+      new_context: ""
+
+Keep the entry when the string is reworded again: chains are followed.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from functools import cache
+from pathlib import Path
+
+import msgspec
+from msgspec.structs import replace
+
+from apiglot.i18n.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.plurals import plural_rule
+from apiglot.record import Record
+
+_PLACEHOLDER_NAME = re.compile(r"(?<=\{)\w+(?=[}:|])")
+
+
+class Rewording(Record, frozen=True, kw_only=True):
+    """A UI string whose wording changed while its meaning stayed."""
+
+    old: str
+    new: str
+    plural: str = ""
+    suffix: str = ""
+    old_context: str = ""
+    new_context: str = ""
+    placeholders: dict[str, str] = msgspec.field(default_factory=dict)
+
+
+@cache
+def load_rewordings() -> tuple[Rewording, ...]:
+    """Return the entries of all files in `reworded/`."""
+    files = sorted(Path(__file__).with_name("reworded").glob("*.yaml"))
+    return tuple(each for file in files for each in msgspec.yaml.decode(file.read_bytes(), type=list[Rewording]))
+
+
+def migrate_ui_strings(catalog: Catalog, rewordings: Sequence[Rewording] | None = None) -> Catalog:
+    """Return a `ui` catalog that also has each old translation under its new msgid.
+
+    The old entries stay, because a project's template overrides may still use them.
+    """
+    rewordings = load_rewordings() if rewordings is None else rewordings
+    added: dict[MessageKey, Entry] = {}
+    count = -1
+    while count != len(added):
+        count = len(added)
+        entries = catalog.by_key | added
+        for each in rewordings:
+            key = (each.new_context, each.new)
+            old, new = entries.get((each.old_context, each.old)), entries.get(key)
+            needed = new is None or not new.has_text or (new is old and each.plural != new.msgid_plural)
+            if old and old.msgstr and needed:
+                added.setdefault(key, _reword(old, each, catalog))
+    if not added:
+        return catalog
+    kept = (entry for entry in catalog.entries if entry.obsolete or entry.key not in added)
+    return replace(catalog, entries=(*kept, *added.values()))
+
+
+def _reword(entry: Entry, rewording: Rewording, catalog: Catalog) -> Entry:
+    names = rewording.placeholders
+    forms = [_PLACEHOLDER_NAME.sub(lambda match: names.get(match[0], match[0]), form) for form in entry.forms]
+    forms = [form and form + rewording.suffix for form in forms]
+    if rewording.plural and not entry.msgid_plural:
+        forms *= plural_rule(catalog.locale, catalog.header).size
+    return replace(
+        entry,
+        msgctxt=rewording.new_context,
+        msgid=rewording.new,
+        msgid_plural=rewording.plural,
+        msgstr=forms[0],
+        plurals=tuple(forms[1:]) if rewording.plural else (),
+        previous=rewording.new if entry.previous == entry.msgid else entry.previous,
+    )

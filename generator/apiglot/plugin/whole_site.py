@@ -1,0 +1,118 @@
+# ruff: noqa: ARG002 - MkDocs passes each hook its arguments by name
+"""Make `mkdocs build`, `serve` and `gh-deploy` produce the same site as `apiglot build`.
+
+MkDocs builds one language at a time. So the build that the user started renders no pages itself: it runs the builds of
+all locales, and takes their joined output as its own.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.exceptions import PluginError
+from mkdocs.plugins import EVENTS, BasePlugin, get_plugin_logger
+from mkdocs.structure.files import Files
+
+from apiglot.commands.publishing.building import create_indexer, list_inputs
+from apiglot.errors import ApiglotError
+from apiglot.indexes.records import Indexes
+from apiglot.output import format_count, sanitize_line
+from apiglot.project import Project
+from apiglot.site.locale.config import read_settings
+from apiglot.site.locale.plugin import NoSettings
+from apiglot.site.locale.private_api import remove_event_handlers
+from apiglot.site.records import CONFIG_FILE, STATE_DIR, MkDocsOptions, config_path
+from apiglot.workspace.documents import build_document
+
+_log = get_plugin_logger("apiglot")
+
+
+def prepare_build(root: Path, config: MkDocsConfig) -> Indexes | None:
+    """Prepare a build that MkDocs itself started in a project.
+
+    Returns:
+        If `docs_dir` is the folder of one locale: its indexes, after regenerating its pages. Otherwise None, after
+        handing the build over to `WholeSitePlugin`.
+
+    Raises:
+        PluginError: The project cannot be read.
+    """
+    with _convert_errors():
+        project = Project.load(root)
+        inputs = (root / name for name in list_inputs(project))
+        config.watch += [str(path) for path in (*inputs, *root.glob("mkdocs*.yml")) if path.exists()]
+        docs = Path(config.docs_dir)
+        if docs.name in project.config.locale_codes:
+            project.prepare_site((docs.name,))
+            return create_indexer(project, build_document(project, docs.name)).index_all()
+        # Other plugins and hooks run in the build of each locale. Here they would find an empty site.
+        remove_event_handlers(config.plugins, set(EVENTS) - {"shutdown"})
+        config.plugins["apiglot.site"] = WholeSitePlugin(project)
+        return None
+
+
+class WholeSitePlugin(BasePlugin[NoSettings]):
+    """Replaces the output of an MkDocs build with the site in all locales."""
+
+    def __init__(self, project: Project) -> None:
+        super().__init__()
+        self._project = project
+
+    def on_pre_build(self, *, config: MkDocsConfig) -> None:
+        """Build the site before MkDocs empties `site_dir`, so that a failure keeps the previous one."""
+        # This copy outlives `site_dir`, so that the next build can reuse the unchanged locales.
+        self._output = self._project.root / STATE_DIR / ("mkdocs-serve" if _is_served(config) else "mkdocs-build")
+        with _convert_errors():
+            report = self._project.build(site_dir=self._output, strict=config.strict, mkdocs=self._read_options(config))
+        if Path(config.docs_dir, "index.md").is_file():
+            _log.warning(
+                "Pages outside the folder of a language, such as index.md, are not published. Move them to en/, "
+                "or write `apiglot: {project: .}` to add the reference to your own site."
+            )
+        for warning in report.warnings:
+            _log.warning(sanitize_line(str(warning)))
+        if not report.published:
+            raise PluginError(f"Aborted with {format_count(len(report.warnings), 'warning')} in strict mode.")
+        for detail in report.details:
+            _log.debug(sanitize_line(detail))
+        for notice in report.notices:
+            _log.info(notice)
+        _log.info("Built %s in %s", format_count(report.pages, "page"), ", ".join(self._project.config.locale_codes))
+
+    def on_files(self, files: Files, /, *, config: MkDocsConfig) -> Files:
+        """Leave MkDocs nothing to render."""
+        config.nav, config.extra_templates = None, []
+        config.theme.static_templates.clear()
+        return Files([])
+
+    def on_post_build(self, *, config: MkDocsConfig) -> None:
+        """Copy the site to `site_dir`."""
+        shutil.copytree(self._output, config.site_dir, dirs_exist_ok=True)
+
+    def _read_options(self, config: MkDocsConfig) -> MkDocsOptions:
+        """Find out what the command line changed."""
+        path = Path(config.config_file_path)
+        is_override = any(path == config_path(path.parent, code) for code in self._project.config.locale_codes)
+        directory_urls = read_settings(path, config).get("use_directory_urls", True)
+        return MkDocsOptions(
+            config_file=CONFIG_FILE if is_override else path.name,
+            site_url=str(config.site_url) if _is_served(config) else "",
+            use_directory_urls=None if config.use_directory_urls == directory_urls else config.use_directory_urls,
+        )
+
+
+def _is_served(config: MkDocsConfig) -> bool:
+    """Return whether this is `mkdocs serve`, which replaces `site_url` with its own address."""
+    return (config.site_url or "").startswith(f"http://{config.dev_addr}/")
+
+
+@contextlib.contextmanager
+def _convert_errors() -> Iterator[None]:
+    try:
+        yield
+    except ApiglotError as error:
+        raise PluginError(sanitize_line(str(error))) from error

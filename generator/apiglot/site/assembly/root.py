@@ -1,0 +1,61 @@
+"""The files above the locales: the language chooser, the 404 page, the CSP, sitemaps and redirects."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import jinja2
+
+from apiglot.bundled import bundled_path
+from apiglot.fragments.theme_strings import language_name, language_tag, load_ui_translations
+from apiglot.site.assembly.redirects import REDIRECT_SCRIPT, write_redirect
+from apiglot.site.assembly.sitemaps import root_url, write_sitemaps
+from apiglot.site.assembly.staging import HOST_FILES
+from apiglot.site.coverage import find_hidden_locales
+from apiglot.site.csp import POLICY_FILE, format_policy, hash_scripts
+from apiglot.site.files import write_file
+from apiglot.site.records import BuiltLocale, Site
+
+
+def write_root(staged: Path, locales: tuple[BuiltLocale, ...], site: Site) -> tuple[str, ...]:
+    """Write everything that is not part of one locale's build, and return notices for the user."""
+    environment = _create_environment()
+    hidden = find_hidden_locales(site.project)
+    listed = tuple(_describe_locale(each, site) for each in locales if each.locale not in hidden)
+    base = urlsplit(root_url(locales)).path or "/"
+    hashes = [*hash_scripts(REDIRECT_SCRIPT), *(each for built in locales for each in built.scripts)]
+    for name in ("index.html", "404.html"):
+        text = environment.get_template(name).render(locales=listed, base=base, root_url=root_url(locales))
+        hashes += hash_scripts(text)
+        write_file(staged / name, text)
+    write_file(staged / ".nojekyll", "")
+    for name in HOST_FILES:
+        if (path := site.project / site.docs / name).is_file():
+            write_file(staged / name, path.read_bytes())
+    write_file(staged / POLICY_FILE, f"{format_policy(hashes)}\n")
+    for each in locales:
+        for source, target in site.redirects:
+            write_redirect(staged / each.locale, source, target, each)
+    return write_sitemaps(staged, locales, site, hidden)
+
+
+def _describe_locale(built: BuiltLocale, site: Site) -> dict[str, object]:
+    """Return the variables of one locale for the root templates."""
+    return {
+        "code": built.locale,
+        "tag": language_tag(built.locale),
+        "name": language_name(built.locale),
+        "title": built.site_name,
+        "word": load_ui_translations(built.locale, site.project).ui,
+    }
+
+
+def _create_environment() -> jinja2.Environment:
+    return jinja2.Environment(
+        loader=jinja2.FileSystemLoader(bundled_path("templates", "root")),
+        autoescape=True,
+        undefined=jinja2.StrictUndefined,
+        trim_blocks=True,
+        lstrip_blocks=True,
+    )

@@ -1,0 +1,104 @@
+"""Derive a locale's MkDocs settings from mkdocs.yml, apiglot.yml and the optional mkdocs.<locale>.yml."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import Any
+
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.exceptions import ConfigurationError
+from mkdocs.utils.yaml import get_yaml_loader, yaml_load
+
+from apiglot.config import PSEUDO_LOCALE, load_config
+from apiglot.errors import ConfigError
+from apiglot.i18n.translations import pseudo
+from apiglot.site.languages import theme_language
+from apiglot.site.records import CONFIG_FILE, CONFIG_MISSING, MkDocsOptions, config_path
+
+Settings = dict[str, Any]
+
+
+def read_locale_settings(project: Path, locale: str, options: MkDocsOptions, config: MkDocsConfig) -> Settings:
+    """Return the settings of one locale, not yet validated.
+
+    Args:
+        project: The project's directory.
+        locale: The locale.
+        options: Overrides from the command line.
+        config: The configuration that the settings are for; `!relative` tags refer to it.
+
+    Raises:
+        ConfigError: mkdocs.yml is missing, or a file is not a YAML mapping.
+    """
+    path = config_path(project, locale)
+    own = read_settings(path, config, inherit=False) if path.is_file() else {}
+    # Without INHERIT, a file is a complete configuration if it sets docs_dir or there is no mkdocs.yml to extend.
+    is_complete = "docs_dir" in own or (own and not (project / CONFIG_FILE).is_file())
+    parent = own.pop("INHERIT", None if is_complete else CONFIG_FILE)
+    if parent and Path(str(parent)) == Path(CONFIG_FILE):
+        shared = read_settings(project / options.config_file, config)
+    else:
+        shared, own = {}, read_settings(path, config)
+    settings = _merge(_localize(shared, project, locale), own)
+    if options.site_url:
+        settings["site_url"] = _append_locale(options.site_url, locale)
+    if options.use_directory_urls is not None:
+        settings["use_directory_urls"] = options.use_directory_urls
+    return settings
+
+
+def read_settings(path: Path, config: MkDocsConfig, *, inherit: bool = True) -> Settings:
+    """Read an MkDocs configuration file, by default together with the files that it inherits from.
+
+    Raises:
+        ConfigError: The file is missing, or is not a YAML mapping.
+    """
+    settings: object
+    try:
+        with path.open("rb") as file:
+            settings = yaml_load(file if inherit else _decode(file.read()), get_yaml_loader(config=config))
+    except FileNotFoundError:
+        raise ConfigError(CONFIG_MISSING, where=path.name) from None
+    except (ConfigurationError, OSError, UnicodeError) as error:
+        reason = " ".join(str(error).split())
+        raise ConfigError(f"is not a valid MkDocs configuration: {reason}", where=path.name) from None
+    except RecursionError:
+        raise ConfigError("inherits from itself; correct `INHERIT`", where=path.name) from None
+    except (TypeError, AttributeError):
+        settings = None
+    if not isinstance(settings, dict):
+        raise ConfigError("is not a valid MkDocs configuration: expected a mapping of settings", where=path.name)
+    return settings
+
+
+def _localize(shared: Settings, project: Path, locale: str) -> Settings:
+    """Return the shared settings with the name, pages, language and URL of a locale."""
+    config = load_config(project)
+    name = shared.get("site_name") or config.title
+    title = next((each.title for each in config.languages if each.code == locale), "")
+    theme = shared.get("theme", "mkdocs")
+    settings = shared | {
+        "site_name": title or (pseudo(str(name)) if locale == PSEUDO_LOCALE else name),
+        "docs_dir": f"{config.paths.docs}/{locale}",
+        "theme": (theme if isinstance(theme, dict) else {"name": theme}) | {"language": theme_language(locale)},
+    }
+    if url := shared.get("site_url"):
+        settings["site_url"] = _append_locale(str(url), locale)
+    return settings
+
+
+def _append_locale(url: str, locale: str) -> str:
+    # Apiglot 0.1 asked for a URL that already ends in the locale.
+    return f"{url.rstrip('/').removesuffix(f'/{locale}')}/{locale}/"
+
+
+def _merge(base: Settings, overrides: Settings) -> Settings:
+    """Merge mappings recursively, as `INHERIT` does."""
+    return base | {
+        key: _merge(base[key], value) if isinstance(value, dict) and isinstance(base.get(key), dict) else value
+        for key, value in overrides.items()
+    }
+
+
+def _decode(data: bytes) -> str:
+    return data.decode("utf-16" if data.startswith((b"\xff\xfe", b"\xfe\xff")) else "utf-8-sig")

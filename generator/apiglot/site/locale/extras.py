@@ -1,0 +1,159 @@
+"""Write the files beside the pages: Markdown copies, print views and llms.txt. Search and sitemaps omit them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from html import unescape
+from pathlib import Path
+from typing import Any
+from urllib.parse import urljoin
+
+import jinja2
+from mkdocs.commands.build import get_context
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.exceptions import PluginError
+from mkdocs.structure.files import Files
+from mkdocs.structure.nav import Navigation, Section
+from mkdocs.structure.pages import Page
+from mkdocs.utils import get_relative_url
+
+from apiglot.compat.theme import ReleasedPageLinks
+from apiglot.fragments import theme_strings
+from apiglot.fragments.theme_strings import Translator, language_tag
+from apiglot.indexes.records import PageIndex
+from apiglot.indexes.urls import relative_url
+from apiglot.site.coverage import COVERAGE_PAGE
+from apiglot.site.files import write_file
+from apiglot.site.locale.navigation import iter_pages
+from apiglot.site.locale.plain_copies import to_plain_markdown
+from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group
+from apiglot.site.records import SCHEMAS
+from apiglot.writers import markdown
+
+COPY = "index.md"
+LLMS = "llms.txt"
+
+
+@dataclass(frozen=True)
+class PageLinks(ReleasedPageLinks):
+    """The theme variable `page_links`: URLs relative to the page, each empty if there is no such file."""
+
+    markdown: str = ""
+    printable: str = ""
+    coverage: str = ""
+
+
+class Extras:
+    """Collects and writes the extra files of one locale."""
+
+    def __init__(self, config: MkDocsConfig, locale: str, translate: Translator) -> None:
+        self._locale = locale
+        self._translate = translate
+        self._docs = Path(config.docs_dir).parent
+        self._site = Path(config.site_dir)
+        # Without directory URLs, pages share a directory and their index.md files would collide.
+        self._enabled = config.use_directory_urls
+        self._articles: dict[str, Article] = {}
+
+    def start(self, env: jinja2.Environment, nav: Navigation, files: Files) -> None:
+        """Take the state of the build, once all pages have been read."""
+        self._env, self._nav, self._files = env, nav, files
+        self._urls = {file.url for file in files.documentation_pages()}
+        self._groups = {find_group(url) for url in self._urls if find_group(url) not in {"", url}} & self._urls
+
+    def find_links(self, page: Page) -> PageLinks:
+        """Return the links for a page's footer."""
+        if not self._enabled:
+            return PageLinks()
+        group = find_group(page.url)
+        coverage = self._files.get_file_from_path(COVERAGE_PAGE)
+        return PageLinks(
+            markdown=COPY,
+            printable=relative_url(f"{group}print/", page.url) if group in self._groups else "",
+            coverage=relative_url(coverage.url, page.url) if coverage and coverage is not page.file else "",
+        )
+
+    def add_page(self, page: Page, index: PageIndex | None, attribution: str) -> None:
+        """Write a page's Markdown copy, also at its former URLs, and keep its content for the print view.
+
+        Raises:
+            PluginError: A file that the page includes cannot be read.
+        """
+        if not self._enabled:
+            return
+        text = index.markdown + (attribution and f"\n{attribution}\n") if index else self._copy_source(page)
+        former_urls = tuple(url for url in index.former_urls if url not in self._urls) if index else ()
+        for url in (page.url, *former_urls):
+            write_file(self._site / url / COPY, text)
+        if find_group(page.url) in self._groups:
+            html = page.content or ""
+            titled = html if "<h1" in html else f"<h1>{page.title}</h1>{html}"
+            self._articles[page.url] = Article(url=page.url, html=titled, former_urls=former_urls)
+
+    def write(self, config: MkDocsConfig) -> None:
+        """Write llms.txt and the print views."""
+        if not self._enabled:
+            return
+        write_file(self._site / LLMS, "\n".join([*_list_pages(config, self._nav), *self._list_schemas(config), ""]))
+        positions = {page.url: number for number, page in enumerate(self._nav.pages)}
+        articles = sorted(self._articles.values(), key=lambda each: (positions.get(each.url, len(positions)), each.url))
+        for view in build_print_views(articles):
+            write_file(self._site / view.url / "index.html", self._render_print_view(view, config))
+
+    def _copy_source(self, page: Page) -> str:
+        try:
+            return to_plain_markdown(
+                page.markdown or "", page.file.src_uri, lambda name: (self._docs / name).read_text("utf-8")
+            )
+        except (OSError, UnicodeDecodeError) as error:
+            raise PluginError(f"{page.file.src_uri}: {error}") from error
+
+    def _list_schemas(self, config: MkDocsConfig) -> Iterator[str]:
+        if config.extra.get(SCHEMAS):
+            link = markdown.link(f"{SCHEMAS}/all.json", urljoin(config.site_url or "", f"{SCHEMAS}/all.json"))
+            about = self._translate(theme_strings.SCHEMAS_ABOUT, path=f"`{SCHEMAS}/apps/deployment_v1.json`")
+            yield from (
+                "",
+                markdown.heading(self._translate(theme_strings.SCHEMAS), 2),
+                "",
+                f"- {link}: {markdown.inline(about)}",
+            )
+
+    def _render_print_view(self, view: PrintView, config: MkDocsConfig) -> str:
+        context: dict[str, Any] = {
+            **get_context(self._nav, self._files, config, base_url=get_relative_url(".", view.url)),
+            "view": view,
+            "home": relative_url("", view.url),
+            "back": relative_url(view.back, view.url),
+            "language": language_tag(self._locale),
+            "languages": tuple(self._link_other_languages(view, config)),
+        }
+        return self._env.get_template("print.html").render(context)
+
+    def _link_other_languages(self, view: PrintView, config: MkDocsConfig) -> Iterator[dict[str, str]]:
+        """Link to the group's view in each locale. Whether a kind has a view of its own depends on the locale."""
+        group = find_group(view.url)
+        for each in config.extra.get("alternate", ()):
+            locale = str(each["link"]).strip("/")
+            if (self._docs / locale / group / "index.md").is_file():
+                href = relative_url(f"{locale}/{group}print/", f"{self._locale}/{view.url}")
+                yield {"href": href, "tag": each["lang"], "name": each["name"]}
+
+
+def _list_pages(config: MkDocsConfig, nav: Navigation) -> Iterator[str]:
+    """Yield the lines of llms.txt (llmstxt.org): the site's name, then each page's Markdown copy by section."""
+    yield markdown.heading(unescape(config.site_name), 1)
+    if summary := (nav.homepage.meta.get("description") if nav.homepage else "") or config.site_description:
+        yield from ("", f"> {markdown.inline(summary)}")
+    sections = [(config.site_name, [item for item in nav.items if isinstance(item, Page)])]
+    sections += [(str(item.title), list(iter_pages([item]))) for item in nav.items if isinstance(item, Section)]
+    for title, pages in sections:
+        if lines := [_format_page(page, config) for page in pages if page.content is not None]:
+            yield from ("", markdown.heading(unescape(title), 2), "", *lines)
+
+
+def _format_page(page: Page, config: MkDocsConfig) -> str:
+    link = markdown.link(unescape(str(page.title)), urljoin(config.site_url or "", f"{page.url}{COPY}"))
+    description = page.meta.get("description")
+    return f"- {link}: {markdown.inline(str(description))}" if description else f"- {link}"

@@ -1,0 +1,161 @@
+"""Keep a locale's MkDocs build in memory, so that the live preview can rebuild single pages."""
+
+from __future__ import annotations
+
+import functools
+import gc
+from collections.abc import Callable, Iterable
+from html import unescape
+from pathlib import Path
+
+from mkdocs.commands.build import build
+from mkdocs.plugins import PluginCollection
+from mkdocs.structure.files import Files
+from mkdocs.structure.pages import Page
+from msgspec.structs import replace
+
+from apiglot.indexes.records import Indexes, decode_indexes
+from apiglot.site.coverage import COVERAGE_PAGE
+from apiglot.site.locale.private_api import read_page, write_page
+from apiglot.site.locale.runner import BuildLog, BuildObserver, capture_build, get_plugin, load_locale_config
+from apiglot.site.records import MkDocsOptions, Rebuilt
+
+
+class LiveLocale:
+    """One locale of a live preview. After a failed build, the next one is a full build."""
+
+    def __init__(self, project: Path, locale: str, url: str) -> None:
+        self._project = project
+        self._locale = locale
+        self._url = url
+        self._needs_full_build = True
+        self._plugins: PluginCollection | None = None
+        self._unchecked: list[Page] = []
+        """Pages whose links are validated once no page is waiting, since a waiting page may add their anchors."""
+
+    def build_all(self, folder: Path, indexes: bytes | None = None) -> Rebuilt:
+        """Build every page into a new folder.
+
+        Raises:
+            ApiglotError: The configuration or a page is invalid.
+        """
+        return self._run(lambda log: self._build_all(folder, _decode(indexes), log))
+
+    def build_changed(
+        self,
+        paths: Iterable[str] = (),
+        indexes: bytes | None = None,
+        *,
+        coverage: bool = False,
+        opened: str | None = None,
+    ) -> Rebuilt:
+        """Build the pages that changed files or indexes affect.
+
+        Args:
+            paths: Pages and partials, relative to docs/.
+            indexes: The encoded indexes that changed.
+            coverage: Also build the coverage page.
+            opened: The URL of the page in the browser. If given, other pages are only reported as `waiting`.
+
+        Raises:
+            ApiglotError: A page is invalid.
+        """
+        if self._needs_full_build:
+            return Rebuilt(stale=True)
+        extra = {COVERAGE_PAGE} if coverage else set()
+        return self._run(lambda _: self._build_changed(paths, _decode(indexes), extra, opened))
+
+    def close(self) -> Rebuilt:
+        """Send MkDocs' shutdown event, if the startup event was sent."""
+        return self._run(self._shut_down)
+
+    def _shut_down(self, _: BuildLog) -> Rebuilt:
+        if self._plugins is not None:
+            self._plugins.on_shutdown()
+        return Rebuilt()
+
+    def _run(self, step: Callable[[BuildLog], Rebuilt]) -> Rebuilt:
+        self._needs_full_build = True
+        with capture_build(self._project, self._locale) as log:
+            rebuilt = step(log)
+        self._needs_full_build = rebuilt.stale
+        return replace(rebuilt, warnings=tuple(map(str, log.warnings)))
+
+    def _build_all(self, folder: Path, indexes: Indexes, log: BuildLog) -> Rebuilt:
+        config = load_locale_config(self._project, self._locale, folder, MkDocsOptions(site_url=self._url))
+        config.plugins["apiglot.observer"] = observer = BuildObserver(log)
+        config.extra["live"] = True
+        get_plugin(config).supplied_indexes = indexes
+        # As in `mkdocs serve`, this event comes once; MkDocs keeps the plugins that handle it across builds.
+        if self._plugins is None:
+            config.plugins.on_startup(command="serve", dirty=False)
+        self._plugins = config.plugins
+        build(config)
+        self._config, self._observer, self._unchecked = config, observer, []
+        # Scanning these long-lived objects for garbage would take longer than building a page.
+        gc.collect()
+        gc.freeze()
+        return Rebuilt(site_name=unescape(str(config.site_name)))
+
+    def _build_changed(self, paths: Iterable[str], indexes: Indexes, extra: set[str], opened: str | None) -> Rebuilt:
+        config, files, plugin = self._config, self._observer.files, get_plugin(self._config)
+        affected = self._find_affected(paths, files)
+        changed = {uri: index for uri, index in indexes.items() if index != plugin.indexes.get(uri)}
+        if affected is None or _changes_navigation(plugin.indexes, changed):
+            return Rebuilt(stale=True)
+        plugin.indexes.update(changed)
+        plugin.converter.clear_snippets()
+        pages = [
+            file.page
+            for uri in sorted({*affected, *changed, *extra})
+            if (file := files.src_uris.get(uri)) and file.page
+        ]
+        waiting = tuple(f"{self._locale}/{page.file.src_uri}" for page in pages if opened not in {None, page.url})
+        pages = [page for page in pages if opened in {None, page.url}]
+        for page in pages:
+            before = _navigation_state(page)
+            read_page(page, config, files)
+            if before != _navigation_state(page):
+                return Rebuilt(stale=True)
+        for page in pages:
+            write_page(page, config, files, self._observer.nav, self._observer.env)
+        self._unchecked += pages
+        while self._unchecked and opened is None:
+            self._unchecked.pop(0).validate_anchor_links(files=files, log_level=config.validation.links.anchors)
+        return Rebuilt(urls=tuple(page.url for page in pages), waiting=waiting)
+
+    def _find_affected(self, paths: Iterable[str], files: Files) -> set[str] | None:
+        """Return the pages that some files affect, or None if a file is new, deleted or not Markdown."""
+        uris: set[str] = set()
+        for path in paths:
+            uri = path.removeprefix(f"{self._locale}/")
+            if "_partials" in Path(uri).parts:
+                pages = (file.page for file in files.documentation_pages() if file.page)
+                uris.update(page.file.src_uri for page in pages if f'--8<-- "{path}' in (page.markdown or ""))
+            elif uri.endswith(".md") and uri in files.src_uris and Path(self._config.docs_dir, uri).is_file():
+                uris.add(uri)
+            else:
+                return None
+        return uris
+
+
+def _decode(indexes: bytes | None) -> Indexes:
+    return decode_indexes(indexes) if indexes else {}
+
+
+def _changes_navigation(known: Indexes, changed: Indexes) -> bool:
+    return any(
+        uri not in known or (index.position, index.nav_title) != (known[uri].position, known[uri].nav_title)
+        for uri, index in changed.items()
+    )
+
+
+def _navigation_state(page: Page) -> object:
+    """Return the parts of a page that other pages may show: its title and all front matter but the description."""
+    return page.title, {**page.meta, "description": None}
+
+
+@functools.cache
+def get_live_locale(project: Path, locale: str, url: str) -> LiveLocale:
+    """Return the locale that this process keeps in memory."""
+    return LiveLocale(project, locale, url)

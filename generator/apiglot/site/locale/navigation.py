@@ -1,0 +1,128 @@
+"""Apply the Document's page order to MkDocs' automatic navigation, and nest a page's table of contents."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from html import escape
+
+import msgspec
+from mkdocs.plugins import get_plugin_logger
+from mkdocs.structure import StructureItem
+from mkdocs.structure.nav import Navigation, Section
+from mkdocs.structure.pages import Page
+from mkdocs.structure.toc import TableOfContents
+
+from apiglot.fragments.theme_strings import HOME, Translator
+from apiglot.indexes.records import Indexes
+from apiglot.indexes.urls import REFERENCE
+from apiglot.model.suggestions import suggest_name
+from apiglot.site.coverage import COVERAGE_PAGE
+
+_log = get_plugin_logger(__name__)
+
+
+def arrange_navigation(nav: Navigation, indexes: Indexes, translate: Translator) -> None:
+    """Sort and name the navigation in place: the home page, the reference, then users' pages by title.
+
+    The groups replace the `reference` folder, which saves readers a click. The coverage page is left out, because every
+    page's footer links to it. All pages must have been read, since their titles are needed.
+    """
+    items: list[StructureItem] = []
+    for item in nav.items:
+        if isinstance(item, Section) and _first_path(item).startswith(REFERENCE):
+            items += item.children
+        elif _first_path(item) != COVERAGE_PAGE:
+            items.append(item)
+    nav.items = _arrange(items, None, indexes, translate)
+    nav.pages = pages = list(iter_pages(nav.items))
+    if nav.homepage:
+        nav.homepage.title = translate(HOME)
+    for previous, page, following in zip([None, *pages], pages, [*pages[1:], None], strict=False):
+        page.previous_page, page.next_page = previous, following
+
+
+def _arrange(
+    items: list[StructureItem], parent: Section | None, indexes: Indexes, translate: Translator
+) -> list[StructureItem]:
+    for item in items:
+        item.parent = parent
+        if isinstance(item, Section):
+            item.children = _arrange(item.children, item, indexes, translate)
+            own_page = next(filter(_is_index, item.children), None)
+            item.title = str(own_page.title) if own_page else translate(item.title)
+        elif (index := indexes.get(_first_path(item))) and index.nav_title:
+            item.title = escape(index.nav_title)
+
+    def order(item: StructureItem) -> tuple[bool, bool, int, str]:
+        path = _first_path(item)
+        is_first = _is_index(item) and (parent is not None or "/" not in path)
+        position = indexes[path].position if path in indexes else len(indexes)
+        return not is_first, not path.startswith(REFERENCE), position, "" if _is_index(item) else str(item.title)
+
+    return _group_into_sections(sorted(items, key=order), parent)
+
+
+def _group_into_sections(items: list[StructureItem], parent: Section | None) -> list[StructureItem]:
+    """Group a folder's items by the `nav_sections` in its index page's front matter. Unlisted items come last."""
+    index = items[0] if items else None
+    if not isinstance(index, Page) or not index.is_index or "nav_sections" not in index.meta:
+        return items
+    uri = index.file.src_uri
+    try:
+        layout = msgspec.convert(index.meta["nav_sections"], dict[str, list[str]])
+    except msgspec.ValidationError:
+        _log.warning("%s: nav_sections must map titles to lists of pages, such as `Basics: [install.md]`", uri)
+        return items
+    depth = uri.count("/")
+    # At the top level, the groups of the reference all have the name of their shared folder.
+    unlisted: dict[str, list[StructureItem]] = {}
+    for item in items[1:]:
+        unlisted.setdefault(_first_path(item).split("/")[depth], []).append(item)
+    known = tuple(unlisted)
+    sections = []
+    for title, entries in layout.items():
+        section = Section(escape(title), [])
+        section.parent = parent
+        for name in (entry.removeprefix("./").removesuffix("/") for entry in entries):
+            if name in unlisted:
+                section.children += unlisted.pop(name)
+            elif name in known:
+                _log.warning("%s: nav_sections lists %r twice; remove one", uri, name)
+            else:
+                hint = suggest_name(name, known) or "; list only the other pages and subfolders of this folder"
+                _log.warning("%s: unknown page %r in nav_sections%s", uri, name, hint)
+        for child in section.children:
+            child.parent = section
+        if section.children:
+            sections.append(section)
+    return [index, *sections, *(item for group in unlisted.values() for item in group)]
+
+
+def _is_index(item: StructureItem) -> bool:
+    return isinstance(item, Page) and item.is_index
+
+
+def _first_path(item: StructureItem) -> str:
+    return next((page.file.src_uri for page in iter_pages([item])), "")
+
+
+def iter_pages(items: Iterable[StructureItem]) -> Iterator[Page]:
+    """Yield the pages of a navigation in order."""
+    for item in items:
+        if isinstance(item, Page):
+            yield item
+        elif isinstance(item, Section):
+            yield from iter_pages(item.children)
+
+
+def nest_contents(contents: TableOfContents, parents: Mapping[str, str]) -> None:
+    """Move each entry of a table of contents below its parent, if the two are siblings."""
+    for siblings in (contents.items, *(top.children for top in contents.items)):
+        by_anchor = {entry.id: entry for entry in siblings}
+        for entry in tuple(siblings):
+            parent = by_anchor.get(parents.get(entry.id, ""))
+            if parent is not None and parent is not entry:
+                # A nested object is named by its path, which starts with its parent's.
+                entry.title = entry.title.removeprefix(f"{parent.title}.")
+                parent.children.append(entry)
+                siblings.remove(entry)

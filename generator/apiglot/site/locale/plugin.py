@@ -1,0 +1,186 @@
+# ruff: noqa: ARG002 - MkDocs passes each hook its arguments by name
+"""The MkDocs hooks that supply theme, navigation, field tree, search and translation notices for one locale."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from html import escape, unescape
+from pathlib import Path
+from typing import Any, cast
+from urllib.parse import urlsplit
+
+import jinja2
+import msgspec
+from mkdocs.config.base import Config
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.plugins import BasePlugin, get_plugin_logger
+from mkdocs.structure.files import File, Files
+from mkdocs.structure.nav import Navigation
+from mkdocs.structure.pages import Page
+from mkdocs.utils.templates import TemplateContext
+
+from apiglot.fragments.conversion.page import PageConverter, install_fast_pages
+from apiglot.fragments.notices import Notices, mark_untranslated
+from apiglot.fragments.theme import configure_environment, escaping
+from apiglot.fragments.theme_strings import language_tag, load_attributions, load_glossary, load_ui_translations
+from apiglot.fragments.tree import FIELDS, insert_field_tree, scope_article
+from apiglot.indexes.records import Indexes
+from apiglot.site.coverage import COVERAGE_PAGE, read_progress, render_coverage_page
+from apiglot.site.files import write_file
+from apiglot.site.locale.extras import Extras
+from apiglot.site.locale.home import home_variables
+from apiglot.site.locale.navigation import arrange_navigation, nest_contents
+from apiglot.site.locale.private_api import cache_sidebar
+from apiglot.site.locale.search import SiteSearch
+from apiglot.site.locale.settings import add_page_requirements, configure_theme
+from apiglot.writers.templates import COMPILED
+
+_HTML_LANG = re.compile(r'<html lang="[^"]*"')
+_HIGHLIGHTED_SPACE = re.compile(r'<span class="w">( +)</span>')
+"""Pygments wraps every space in code, which adds 20 kB to the page of Pod."""
+_LISTED_ANCHORS = 3
+_log = get_plugin_logger("apiglot")
+
+
+class NoSettings(Config):
+    """The plugin has no settings in mkdocs.yml."""
+
+
+class LocalePlugin(BasePlugin[NoSettings]):
+    """The hooks of one build. The locale is the name of `docs_dir`."""
+
+    supplied_indexes: Indexes | None = None
+    """Set before the build by a caller that already has the Document."""
+
+    def on_config(self, config: MkDocsConfig, /) -> MkDocsConfig:
+        """Prepare the build with the supplied indexes."""
+        return self.configure(config, self.supplied_indexes or {})
+
+    def configure(self, config: MkDocsConfig, indexes: Indexes) -> MkDocsConfig:
+        """Load the locale's data and complete the configuration."""
+        self.project = Path(config.config_file_path or "").parent
+        self.locale = Path(config.docs_dir).name
+        self.indexes = indexes
+        self.translations = load_ui_translations(self.locale, self.project)
+        self.attributions = load_attributions(self.locale, self.project)
+        add_page_requirements(config)
+        configure_theme(config, self.project, self.locale, self.translations.ui)
+        self.search = SiteSearch(config)
+        self.extras = Extras(config, self.locale, self.translations.ui)
+        self.notices = Notices(self.locale, self.translations.ui)
+        return config
+
+    def on_files(self, files: Files, /, *, config: MkDocsConfig) -> Files:
+        """Drop the partials, add the coverage page unless the project has its own, and enable the fast conversion."""
+        for file in [file for file in files if "_partials/" in file.src_uri]:
+            files.remove(file)
+        if read_progress(self.project, self.locale).stats and files.get_file_from_path(COVERAGE_PAGE) is None:
+            files.append(File.generated(config, COVERAGE_PAGE, content=""))
+        # Other plugins have added their Markdown extensions by now.
+        self.converter = PageConverter(config)
+        install_fast_pages(files, config, self.converter)
+        return files
+
+    def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> Navigation:
+        """Keep the navigation until the titles of its pages are known."""
+        self.nav = nav
+        return nav
+
+    def on_page_read_source(self, /, *, page: Page, config: MkDocsConfig) -> str | None:
+        """Supply the Markdown of the coverage page."""
+        if page.file.src_uri == COVERAGE_PAGE and page.file.generated_by:
+            return render_coverage_page(read_progress(self.project, self.locale), self.translations.ui)
+        return None
+
+    def on_page_markdown(self, markdown: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> None:
+        """Escape the title, which the theme prints as HTML, and label a draft description for llms.txt and crawlers."""
+        index = self.indexes.get(page.file.src_uri)
+        if index and index.search.draft_label and page.meta.get("description"):
+            page.meta["description"] = f"{page.meta['description']} ({index.search.draft_label})"
+        title = page.meta.get("title")
+        if title is not None:
+            page.meta["title"] = escape(str(title) if "generated_by" in page.meta else unescape(str(title)))
+
+    def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
+        """Warn if a generated page lacks an anchor that an index links to, and drop markup that has no effect."""
+        index, present = self.indexes.get(page.file.src_uri), page.present_anchor_ids or ()
+        if index and (missing := [f"#{anchor}" for anchor in index.anchors if anchor not in present]):
+            more = len(missing) - _LISTED_ANCHORS
+            _log.warning(
+                "Doc file '%s' lacks anchors that search and the field tree link to: %s. "
+                "Keep them in your template override, or run `apiglot generate` if the page is out of date.",
+                page.file.src_uri,
+                ", ".join(missing[:_LISTED_ANCHORS]) + (f" and {more} more" if more > 0 else ""),
+            )
+        return _HIGHLIGHTED_SPACE.sub(r"\1", html)
+
+    def on_env(self, env: jinja2.Environment, /, *, config: MkDocsConfig, files: Files) -> jinja2.Environment:
+        """Arrange the navigation, now that every page has its title, and set up the theme's templates."""
+        if config.nav is None:
+            arrange_navigation(self.nav, self.indexes, escaping(self.translations.ui))
+        configure_environment(env, self.translations)
+        # Compiled templates depend on the environment's filters, so only MkDocs' environments may share the theme's.
+        env.bytecode_cache = COMPILED
+        cache_sidebar(env, config)
+        titles = Counter(page.meta.get("title") for page in self.nav.pages if "api_version" in page.meta)
+        env.globals["titles_of_several"] = frozenset(title for title, count in titles.items() if count > 1)
+        env.globals.update(home_variables(self.indexes, files))
+        self.credits = env.get_template("partials/attribution.html").render(attributions=self.attributions).strip()
+        self.env = env
+        self.extras.start(env, self.nav, files)
+        return env
+
+    def on_template_context(
+        self, context: TemplateContext, /, *, template_name: str, config: MkDocsConfig
+    ) -> TemplateContext:
+        """Give the 404 page absolute URLs, since a server shows it at any depth."""
+        if template_name == "404.html":
+            context["base_url"] = f"{urlsplit(config.site_url or '').path.rstrip('/') or f'/{self.locale}'}/"
+        return context
+
+    def on_post_template(self, output_content: str, /, *, template_name: str, config: MkDocsConfig) -> str:
+        """Give the 404 page the same search as the others."""
+        return self.search.install_worker(output_content) if template_name == "404.html" else output_content
+
+    def on_page_context(
+        self, context: TemplateContext, /, *, page: Page, config: MkDocsConfig, nav: Navigation
+    ) -> TemplateContext:
+        """Index the page, then add its notices and the theme's variables."""
+        index = self.indexes.get(page.file.src_uri)
+        self.search.add_page(page, index)
+        if index:
+            nest_contents(page.toc, index.toc_parents)
+            # As part of the content, the credits also reach print views and sites that override main.html.
+            page.content = self.notices.annotate(page.content or "", index.coverage) + self.credits
+        self.extras.add_page(page, index, self.credits)
+        variables = cast("dict[str, Any]", context)
+        variables["locales_without"] = _find_locales_without(page, config)
+        variables["page_links"] = self.extras.find_links(page)
+        return context
+
+    def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
+        """Add the field tree and our search, and set `lang`, which is wrong for a language that the theme lacks."""
+        output = _HTML_LANG.sub(f'<html lang="{language_tag(self.locale)}"', scope_article(output), count=1)
+        if index := self.indexes.get(page.file.src_uri):
+            output = mark_untranslated(output, index.coverage)
+            if config.use_directory_urls:
+                # Written even if empty: the browser cannot know that a type has no fields.
+                write_file(Path(config.site_dir, page.url, FIELDS), msgspec.json.encode(index.fields))
+                output = insert_field_tree(output, index.tree, page, self.env, config) if index.tree else output
+        return self.search.install_worker(output)
+
+    def on_post_build(self, *, config: MkDocsConfig) -> None:
+        """Write the files that depend on all pages."""
+        if self.search.enabled:
+            self.search.write(Path(config.site_dir), load_glossary(self.locale, self.project))
+        self.extras.write(config)
+
+
+def _find_locales_without(page: Page, config: MkDocsConfig) -> frozenset[str]:
+    """Return the locales that lack a page. The language switcher links to their home page instead."""
+    if page.file.generated_by or "generated_by" in page.meta:  # Every locale gets these when it is built.
+        return frozenset()
+    docs = Path(config.docs_dir).parent
+    locales = [str(each["link"]).strip("/") for each in config.extra.get("alternate", ())]
+    return frozenset(locale for locale in locales if not (docs / locale / page.file.src_uri).is_file())

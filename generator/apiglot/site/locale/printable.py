@@ -1,0 +1,179 @@
+"""Join the pages of a group into a print view: numbered, expanded, and with links that stay inside the view.
+
+The view is made from the pages' HTML, so it includes template overrides and users' pages. The theme's print.html
+supplies the frame. Tags are rewritten in place: parsing and serializing each page made a build a fifth slower.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Iterator
+
+from msgspec.structs import replace
+
+from apiglot.indexes.urls import REFERENCE, relative_url
+from apiglot.record import Record
+
+MAX_BYTES = 5_000_000
+"""Above this size, a group's view has only the table of contents, and each kind gets a view of its own."""
+# Markdown escapes `<` and `>` in text, so whatever is followed by `>` before any `<` is inside a tag.
+_ID, _HREF, _SRC = (re.compile(rf' {name}="([^"<>]*)"(?=[^<>]*>)') for name in ("id", "href", "src"))
+_BARE_LINK = re.compile(r' href="(http[^"<>]*)"(?=>\1<)')
+_DETAILS = re.compile(r"<details(?![^<>]* open\b)")
+_PERMALINK = re.compile(r'<a class="headerlink"[^<>]*>[^<]*</a>')
+_TITLE = re.compile(r"<h1([^<>]*)>(.*?)</h1>", re.DOTALL)
+_SECTION = re.compile(r'<h2 id="([^"]*)"[^<>]*>(.*?)</h2>', re.DOTALL)
+
+
+class Article(Record, frozen=True, kw_only=True):
+    """The content of a page, without the theme."""
+
+    url: str
+    """Relative to the locale: `reference/storage/csi-driver-v1/`."""
+    html: str
+    former_urls: tuple[str, ...] = ()
+    """The view keeps the anchors that the page had under these URLs."""
+
+
+class Heading(Record, frozen=True, kw_only=True):
+    """An entry in the table of contents."""
+
+    number: str
+    """`1`, or `1.1` for a page below a kind's."""
+    href: str
+    title: str
+    """HTML."""
+    sections: tuple[tuple[str, str], ...]
+    """The link and HTML title of each section of the article."""
+
+
+class PrintView(Record, frozen=True, kw_only=True):
+    """One page to print."""
+
+    url: str
+    """Relative to the locale: `reference/storage/print/`."""
+    back: str
+    """The URL of the group or kind."""
+    title: str
+    """HTML."""
+    contents: tuple[Heading, ...]
+    html: str
+    """The articles; empty if the view has only the table of contents."""
+
+
+def find_group(url: str) -> str:
+    """Return the URL of a page's group, such as `reference/storage/`, or "" if the page is in none."""
+    name, slash, _ = url.removeprefix(REFERENCE).partition("/")
+    return f"{REFERENCE}{name}/" if url.startswith(REFERENCE) and slash else ""
+
+
+def build_print_views(articles: Iterable[Article], limit: int = MAX_BYTES) -> Iterator[PrintView]:
+    """Yield the views of each group that has an index and other pages. The articles must be in reading order."""
+    groups: dict[str, dict[str, Article]] = defaultdict(dict)
+    for article in articles:
+        groups[find_group(article.url)][article.url] = article
+    for group, pages in sorted(groups.items()):
+        index = pages.pop(group, None)
+        if group and index and pages:
+            yield from _build_group_views(index, _number_by_kind(pages), limit)
+
+
+def _build_group_views(index: Article, kinds: list[dict[str, Article]], limit: int) -> Iterator[PrintView]:
+    everything = {number: article for kind in kinds for number, article in kind.items()}
+    whole = _build_view(f"{index.url}print/", index, everything)
+    if len(whole.html.encode()) <= limit:
+        yield whole
+        return
+    views = []
+    for kind in kinds:
+        first = next(iter(kind.values()))
+        views.append(_build_view(f"{whole.url}{_anchor_prefix(first.url)}/", first, kind))
+    contents = [_link_to_view(each, relative_url(view.url, whole.url)) for view in views for each in view.contents]
+    yield replace(whole, contents=tuple(contents), html="")
+    yield from views
+
+
+def _number_by_kind(pages: dict[str, Article]) -> list[dict[str, Article]]:
+    """Return, for each kind, its page and the pages below it by their numbers."""
+    nested = {url: page for url, page in pages.items() if f"{posixpath.dirname(url.rstrip('/'))}/" in pages}
+    kinds = []
+    for number, url in enumerate((url for url in pages if url not in nested), 1):
+        parts = [page for page in nested.values() if page.url.startswith(url)]
+        kinds.append({str(number): pages[url]} | {f"{number}.{part}": page for part, page in enumerate(parts, 1)})
+    return kinds
+
+
+def _link_to_view(heading: Heading, url: str) -> Heading:
+    return replace(
+        heading, href=url + heading.href, sections=tuple((url + href, title) for href, title in heading.sections)
+    )
+
+
+def _build_view(url: str, subject: Article, articles: dict[str, Article]) -> PrintView:
+    prefixes = {article.url: _anchor_prefix(article.url) for article in articles.values()}
+    printed = [_print_article(number, article, url, prefixes) for number, article in articles.items()]
+    return PrintView(
+        url=url,
+        back=subject.url,
+        title=_find_title(subject.html),
+        contents=tuple(heading for heading, _ in printed),
+        html="".join(html for _, html in printed),
+    )
+
+
+def _print_article(number: str, article: Article, view_url: str, prefixes: dict[str, str]) -> tuple[Heading, str]:
+    prefix, html = prefixes[article.url], _PERMALINK.sub("", article.html)
+    aliases = "".join(
+        f'<span id="{_anchor_prefix(url)}{anchor and "--"}{anchor}"></span>'
+        for url in article.former_urls
+        for anchor in ("", *_ID.findall(html))
+    )
+    html = _rewrite_values(html, _ID, lambda anchor: f' id="{prefix}--{anchor}"')
+    html = _rewrite_values(html, _HREF, lambda url: f' href="{_rebase_link(url, article.url, view_url, prefixes)}"')
+    html = _rewrite_values(html, _SRC, lambda url: f' src="{_rebase_link(url, article.url, view_url, prefixes)}"')
+    # The style sheet prints a link's URL after it, unless the link's text is that URL.
+    html = _BARE_LINK.sub(r' href="\1" class="bare"', html)
+    html = _DETAILS.sub("<details open", html)
+    sections = tuple((f"#{anchor}", title) for anchor, title in _SECTION.findall(html))
+    for level in (5, 4, 3, 2):
+        html = html.replace(f"<h{level}", f"<h{level + 1}").replace(f"</h{level}", f"</h{level + 1}")
+    title, found = _find_title(html), _TITLE.search(html)
+    attributes, body = (found[1], html[: found.start()] + html[found.end() :]) if found else ("", html)
+    printed = (
+        f'<section class="printed" id="{prefix}">\n<h2{attributes}>{number} - {title}{aliases}</h2>\n'
+        f'<p class="source"><a href="{relative_url(article.url, view_url)}">{article.url}</a></p>{body}</section>\n'
+    )
+    return Heading(number=number, href=f"#{prefix}", title=title, sections=sections), printed
+
+
+def _rewrite_values(html: str, attribute: re.Pattern[str], rewrite: Callable[[str], str]) -> str:
+    """Replace each occurrence of an attribute, calling `rewrite` once per distinct value."""
+    pieces = attribute.split(html)
+    rewritten = {value: rewrite(value) for value in set(pieces[1::2])}
+    pieces[1::2] = [rewritten[value] for value in pieces[1::2]]
+    return "".join(pieces)
+
+
+def _rebase_link(href: str, page_url: str, view_url: str, prefixes: dict[str, str]) -> str:
+    """Return a page's link as the view needs it: an anchor if the target is in the view too."""
+    path, separator, anchor = href.partition("#")
+    if ":" in path or path.startswith("/"):
+        return href
+    target = (
+        posixpath.normpath(posixpath.join(page_url, path)) + ("/" if path.endswith("/") else "") if path else page_url
+    )
+    if target in prefixes:
+        return f"#{prefixes[target]}--{anchor}" if anchor else f"#{prefixes[target]}"
+    return f"{relative_url(target, view_url)}{separator}{anchor}"
+
+
+def _anchor_prefix(url: str) -> str:
+    """Return the text that makes a page's anchors unique within a view: `csi-driver-v1`."""
+    return url.removeprefix(find_group(url)).strip("/").replace("/", "-")
+
+
+def _find_title(html: str) -> str:
+    found = _TITLE.search(html)
+    return _PERMALINK.sub("", found[2]).strip() if found else ""

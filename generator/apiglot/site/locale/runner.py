@@ -1,0 +1,174 @@
+# ruff: noqa: ARG002 - MkDocs passes each hook its arguments by name
+"""Run MkDocs inside this process: load a locale's configuration, follow the build, and collect its warnings."""
+
+from __future__ import annotations
+
+import contextlib
+import logging
+import os
+import re
+from collections.abc import Iterator
+from html import unescape
+from pathlib import Path
+from typing import cast
+
+import jinja2
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.exceptions import Abort
+from mkdocs.plugins import BasePlugin
+from mkdocs.structure.files import Files
+from mkdocs.structure.nav import Navigation
+from mkdocs.structure.pages import Page
+
+from apiglot.config import load_config as load_project_config
+from apiglot.errors import ApiglotError, ConfigError, RenderError
+from apiglot.site.locale.config import read_locale_settings
+from apiglot.site.locale.plugin import LocalePlugin, NoSettings
+from apiglot.site.locale.versions import configure_versions
+from apiglot.site.records import CONFIG_FILE, BuildWarning, BuiltPage, MkDocsOptions, ProgressCallback, config_path
+
+_OWN_LOGGER = "mkdocs.plugins.apiglot"
+_NAMED_PAGE = re.compile(r"(?:apiglot: )?(?:Doc file|Error (?:reading|building) page) '([^']+)':?\s*(.*)", re.DOTALL)
+
+
+def load_locale_config(
+    project: Path, locale: str, site_dir: Path, options: MkDocsOptions | None = None
+) -> MkDocsConfig:
+    """Load a locale's MkDocs configuration, to be built into `site_dir`.
+
+    Raises:
+        ConfigError: The configuration is missing or invalid.
+    """
+    path = _find_config_file(project, locale)
+    config = MkDocsConfig(config_file_path=str(path.absolute()))
+    config.load_dict(read_locale_settings(project, locale, options or MkDocsOptions(), config))
+    config.load_dict({"site_dir": str(site_dir), "strict": False})
+    errors, warnings = config.validate()
+    for name, error in errors:
+        advice = "" if path.name == CONFIG_FILE else f"; fix it there or in {CONFIG_FILE}"
+        reason = " ".join(str(error).split())
+        raise ConfigError(f"`{name}` is not valid: {reason}{advice}", where=path.name)
+    for name, warning in warnings:
+        logging.getLogger("mkdocs.config").warning("Config value '%s': %s", name, warning)
+    if "apiglot" not in config.plugins:
+        message = (
+            "does not enable the Apiglot plugin; add `apiglot: {}` to `plugins`. "
+            "To add the reference to an existing site instead, write `apiglot: {project: .}` and run `mkdocs build`."
+        )
+        raise ConfigError(message, where=CONFIG_FILE)
+    if not isinstance(config.plugins["apiglot"], LocalePlugin):
+        message = "adds the reference to an existing site; run `mkdocs build`, and set `site: false` in apiglot.yml"
+        raise ConfigError(message, where=CONFIG_FILE)
+    pages = f"{load_project_config(project).paths.docs}/{locale}"
+    if Path(config.docs_dir).resolve() != (project / pages).resolve():
+        raise ConfigError(
+            f"`docs_dir` must be the folder with the pages of {locale}; set it to {pages}", where=path.name
+        )
+    configure_versions(config, locale)
+    get_plugin(config).supplied_indexes = {}
+    return config
+
+
+def get_plugin(config: MkDocsConfig) -> LocalePlugin:
+    """Return our plugin from a configuration that `load_locale_config` accepted."""
+    return cast("LocalePlugin", config.plugins["apiglot"])
+
+
+def _find_config_file(project: Path, locale: str) -> Path:
+    own = config_path(project, locale)
+    return own if own.is_file() else project / CONFIG_FILE
+
+
+class BuildLog(logging.Handler):
+    """Collects the distinct warnings and errors of MkDocs and its plugins, each with its page."""
+
+    def __init__(self, locale: str) -> None:
+        super().__init__()
+        self.locale = locale
+        self.current_page = ""
+        self.warnings: dict[BuildWarning, None] = {}
+        self.errors: list[BuildWarning] = []
+        self.details: list[str] = []
+        """Apiglot's own messages below the warning level."""
+
+    def emit(self, record: logging.LogRecord) -> None:
+        """Store one message."""
+        text = record.getMessage()
+        if record.levelno < logging.WARNING:
+            if record.name == _OWN_LOGGER:
+                self.details.append(text.removeprefix("apiglot: "))
+            return
+        named = _NAMED_PAGE.match(text)
+        page, message = named.groups() if named else (self.current_page, text)
+        warning = BuildWarning(message=" ".join(message.split()), page=page, locales=(self.locale,))
+        if record.levelno >= logging.ERROR:
+            self.errors.append(warning)
+        else:
+            self.warnings[warning] = None
+
+    def explain(self, error: Exception, project: Path) -> RenderError:
+        """Return the error that ended a build, with its page and MkDocs' own message."""
+        logged = self.errors[0] if self.errors else BuildWarning(message="", page=self.current_page)
+        reason = str(error) or type(error).__name__
+        message = (
+            logged.message if reason in logged.message or isinstance(error, Abort) else f"{logged.message} {reason}"
+        )
+        where = f"docs/{self.locale}/{logged.page}" if logged.page else _find_config_file(project, self.locale).name
+        return RenderError(f"the page cannot be built: {message}", where=where)
+
+
+@contextlib.contextmanager
+def capture_build(project: Path, locale: str) -> Iterator[BuildLog]:
+    """Change to the project's directory, where snippets are resolved, and capture MkDocs' log during the block.
+
+    Raises:
+        ApiglotError: For any exception in the block.
+    """
+    os.chdir(project)
+    # Material's notice about MkDocs 2 concerns Apiglot's maintainers, not its users.
+    os.environ.setdefault("NO_MKDOCS_2_WARNING", "1")
+    log = BuildLog(locale)
+    logger = logging.getLogger("mkdocs")
+    logger.addHandler(log)
+    logger.propagate = False
+    logging.getLogger(_OWN_LOGGER).setLevel(logging.DEBUG)
+    try:
+        yield log
+    except ApiglotError:
+        raise
+    except Exception as error:
+        raise log.explain(error, project) from error
+    finally:
+        logger.removeHandler(log)
+        logging.getLogger(_OWN_LOGGER).setLevel(logging.NOTSET)
+
+
+class BuildObserver(BasePlugin[NoSettings]):
+    """A plugin that reports progress and keeps the state that is needed after a build."""
+
+    def __init__(self, log: BuildLog, report: ProgressCallback | None = None) -> None:
+        super().__init__()
+        self._log = log
+        self._report = report
+        self.pages: dict[str, BuiltPage] = {}
+
+    def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> None:
+        """Keep the navigation."""
+        self.nav = nav
+
+    def on_env(self, env: jinja2.Environment, /, *, config: MkDocsConfig, files: Files) -> None:
+        """Keep the environment and the files."""
+        self.env, self.files = env, files
+        self._total = len(files.documentation_pages())
+
+    def on_pre_page(self, page: Page, /, *, config: MkDocsConfig, files: Files) -> None:
+        """Attribute the following messages to this page."""
+        self._log.current_page = page.file.src_uri
+
+    def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> None:
+        """Record a finished page."""
+        self._log.current_page = page.file.src_uri
+        indexed = "canonical" not in page.meta and "noindex" not in str(page.meta.get("robots", ""))
+        self.pages[page.url] = BuiltPage(url=page.url, title=unescape(str(page.title or "")), indexed=indexed)
+        if self._report:
+            self._report(self._log.locale, len(self.pages), self._total)

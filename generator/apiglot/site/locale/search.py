@@ -1,0 +1,78 @@
+"""Put our index and worker behind the theme's search box."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from html import unescape
+from pathlib import Path
+
+from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.plugins import get_plugin_logger
+from mkdocs.structure.pages import Page
+from mkdocs.structure.toc import AnchorLink
+from msgspec.structs import replace
+
+from apiglot.i18n.glossary import Glossary
+from apiglot.indexes.records import PageIndex, SearchEntry, SearchPage
+from apiglot.indexes.search_files import WORKER, build_search_files
+from apiglot.site.files import write_file
+from apiglot.site.locale.html_index import index_html
+from apiglot.site.locale.private_api import disable_theme_indexing, replace_search_worker
+
+_UNINDEXED_SECTIONS = ("Operations", "more-types", "example")
+"""Sections of a generated page for which the page itself is the search result."""
+_log = get_plugin_logger("apiglot")
+
+
+class SiteSearch:
+    """Collects the searchable pages of one locale. It does nothing if the site has no search box."""
+
+    def __init__(self, config: MkDocsConfig) -> None:
+        self.enabled = disable_theme_indexing(config.plugins)
+        self._pages: dict[str, SearchPage] = {}
+        self._warned = False
+
+    def add_page(self, page: Page, index: PageIndex | None) -> None:
+        """Index a page, unless its front matter excludes it. Only generated pages have an `index`."""
+        settings = page.meta.get("search")
+        excluded = isinstance(settings, dict) and settings.get("exclude")
+        if not self.enabled or excluded or "noindex" in str(page.meta.get("robots", "")):
+            return
+        if index is None:
+            found = replace(
+                index_html(page.content or "", unescape(str(page.title or ""))), older="canonical" in page.meta
+            )
+        else:
+            found = replace(index.search, entries=(*index.search.entries, *_index_added_sections(page, index)))
+        self._pages[page.url] = replace(found, url="" if page.is_homepage else page.url, src_uri=page.file.src_uri)
+
+    def install_worker(self, html: str) -> str:
+        """Return a page that starts our search worker instead of the theme's."""
+        replaced = replace_search_worker(html, WORKER) if self.enabled else html
+        if replaced is None and not self._warned:
+            self._warned = True
+            _log.warning("Search will find nothing: the theme's `config` block does not name Material's search worker.")
+        return replaced or html
+
+    def write(self, site_dir: Path, glossary: Glossary) -> None:
+        """Write the index of the pages added so far."""
+        for name, data in build_search_files(self._pages.values(), glossary).items():
+            write_file(site_dir / name, data)
+
+
+def _index_added_sections(page: Page, index: PageIndex) -> list[SearchEntry]:
+    """Index the headings that only a template knows, with their terms: the badge legend, or an override's own."""
+    added = set(_iter_subheadings(page.toc)).difference(index.anchors, _UNINDEXED_SECTIONS)
+    if not added:
+        return []
+    entries = index_html(page.content or "", "").entries
+    found = (each for entry in entries if entry.anchor in added for each in (entry, *entry.children))
+    indexed = set(index.anchors)
+    return [replace(entry, kind="heading", children=()) for entry in found if entry.anchor not in indexed]
+
+
+def _iter_subheadings(entries: Iterable[AnchorLink]) -> Iterator[str]:
+    for entry in entries:
+        if entry.level > 1:
+            yield entry.id
+        yield from _iter_subheadings(entry.children)

@@ -1,0 +1,83 @@
+"""Complete a site's MkDocs configuration with what the reference needs."""
+
+from __future__ import annotations
+
+from html import escape, unescape
+from pathlib import Path
+from typing import Any
+
+from markupsafe import Markup
+from mkdocs.config.defaults import MkDocsConfig
+
+from apiglot.bundled import bundled_path
+from apiglot.config import FILE_NAME, load_config
+from apiglot.fragments.theme_strings import Translator, language_name, language_tag, text_direction
+from apiglot.fragments.tree import STYLES
+from apiglot.site.coverage import find_hidden_locales
+from apiglot.site.languages import DEFAULT_TITLE
+
+_EXTENSIONS: dict[str, dict[str, Any]] = {
+    "admonition": {},
+    "attr_list": {},
+    "def_list": {},
+    "tables": {},
+    "toc": {"permalink": True, "toc_depth": 3},
+    "pymdownx.details": {},
+    "pymdownx.highlight": {"anchor_linenums": False},
+    "pymdownx.snippets": {"check_paths": True, "restrict_base_path": True},
+    "pymdownx.superfences": {},
+}
+_STYLES = "assets/reference.css"
+_SCRIPTS = ("assets/content.js", "assets/reference.js")
+
+
+def add_page_requirements(config: MkDocsConfig) -> None:
+    """Add the Markdown extensions, styles and script of generated pages, where the configuration lacks them."""
+    for name, options in _EXTENSIONS.items():
+        if name not in config.markdown_extensions:
+            config.markdown_extensions.append(name)
+        config.mdx_configs.setdefault(name, {**options})
+    snippets, docs = config.mdx_configs["pymdownx.snippets"], Path(config.docs_dir).parent
+    bases = snippets.get("base_path", [])
+    snippets["base_path"] = [str(docs), *(bases if isinstance(bases, list) else [bases])]
+    if _STYLES not in config.extra_css:
+        config.extra_css.append(_STYLES)
+    config.extra_css[:0] = [path for path in STYLES if path not in config.extra_css]
+    config.extra_javascript += [path for path in _SCRIPTS if path not in map(str, config.extra_javascript)]
+
+
+def configure_theme(config: MkDocsConfig, project: Path, locale: str, translate: Translator) -> None:
+    """Add the built-in theme below the project's own, fill the language switcher, and translate the theme's labels."""
+    if config.site_name == DEFAULT_TITLE:
+        config.site_name = translate(DEFAULT_TITLE)
+    # The theme prints the name without escaping it.
+    config.site_name = Markup(escape(unescape(config.site_name)))  # noqa: S704 - escaped on this line
+    built_in = bundled_path("templates", "theme").resolve()
+    if built_in not in (Path(path).resolve() for path in config.theme.dirs):
+        config.theme.dirs.insert(1 if config.theme.custom_dir else 0, str(built_in))
+    hidden = {f"/{each}/" for each in find_hidden_locales(project) - {locale}}
+    languages = list_languages(project, config.extra.get("alternate"))
+    config.extra["alternate"] = [each for each in languages if each.get("link") not in hidden]
+    if text_direction(locale) == "rtl" and not config.theme.get("direction"):
+        config.theme["direction"] = "rtl"
+    palettes = config.theme.get("palette")
+    for palette in palettes if isinstance(palettes, list) else ():
+        if (toggle := palette.get("toggle")) and "name" in toggle:
+            toggle["name"] = translate(toggle["name"])
+    toc = config.mdx_configs["toc"]
+    toc["permalink_title"] = translate(toc.get("permalink_title", "Link to this section"))
+
+
+def list_languages(project: Path, configured: list[dict[str, str]] | None) -> list[dict[str, str]]:
+    """Return the entries of the language switcher: those in mkdocs.yml, or else all locales of the project.
+
+    A name in apiglot.yml overrides the one in mkdocs.yml.
+    """
+    languages = load_config(project).languages if (project / FILE_NAME).is_file() else ()
+    if configured is None:
+        configured = [
+            {"name": language_name(each.code), "link": f"/{each.code}/", "lang": language_tag(each.code)}
+            for each in languages
+        ]
+    names = {f"/{each.code}/": {"name": each.name} for each in languages if each.name}
+    return [each | names.get(each.get("link", ""), {}) for each in configured]

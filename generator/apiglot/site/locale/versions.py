@@ -1,0 +1,34 @@
+"""Support for mike, which publishes each release at /<version>/<locale>/."""
+
+from __future__ import annotations
+
+import os
+from urllib.parse import urlencode
+
+from mkdocs.config.defaults import MkDocsConfig
+
+from apiglot.site.locale.private_api import remove_event_handlers
+
+
+def configure_versions(config: MkDocsConfig, locale: str) -> None:
+    """Under `mike deploy`, put the version into `site_url` and add our version switcher.
+
+    Both mike's plugin and Material's switcher take the last folder of the site for the version. Here it is the locale.
+    """
+    version, mike = os.environ.get("MIKE_DOCS_VERSION"), config.plugins.get("mike")
+    if not version:
+        return
+    options = mike.config if mike else {}
+    if config.site_url:
+        root = config.site_url.removesuffix(f"/{locale}/").rstrip("/")
+        config.site_url = f"{root}/{options.get('canonical_version') or version}/{locale}/"
+    if options.get("version_selector", True):
+        settings = config.extra.get("version")
+        query = urlencode(settings, doseq=True) if isinstance(settings, dict) else ""
+        config.extra_javascript.append(f"assets/versions.js?{query}".rstrip("?"))
+    if mike:
+        remove_event_handlers(config.plugins, ("config",), only=mike)
+        # This turns Material's switcher off, but keeps its banner for outdated versions.
+        mike.config["version_selector"] = False
+    else:
+        config.extra.pop("version", None)

@@ -1,0 +1,33 @@
+"""Build a project's Document for one locale."""
+
+from __future__ import annotations
+
+from weakref import WeakKeyDictionary
+
+from apiglot.document.localize import Document, Locale, localize
+from apiglot.workspace.state import ProjectState
+
+_documents: WeakKeyDictionary[ProjectState, dict[str, Document]] = WeakKeyDictionary()
+"""The pages, indexes and schemas of a build share one Document per locale."""
+
+
+def build_document(project: ProjectState, locale: str) -> Document:
+    """Return a project's reference in one locale.
+
+    Raises:
+        CatalogError: A catalog cannot be read.
+    """
+    current, documents = create_locale(project, locale), _documents.setdefault(project, {})
+    known = documents.get(locale)
+    if not (known and known.outline is project.outline and known.locale.translations.same_as(current.translations)):
+        documents[locale] = localize(project.outline, current)
+    return documents[locale]
+
+
+def create_locale(project: ProjectState, locale: str) -> Locale:
+    """Return a project's translations and link settings for one locale.
+
+    Raises:
+        CatalogError: a catalog cannot be read.
+    """
+    return Locale(project.languages.translations(locale), locale, project.config.address_links)

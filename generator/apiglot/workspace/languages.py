@@ -1,0 +1,215 @@
+"""The catalogs of a project, and the messages that they should contain."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import cache, cached_property
+from typing import TYPE_CHECKING
+
+from msgspec.structs import replace
+
+from apiglot.bundled import bundled_path
+from apiglot.changes.rules import RULES
+from apiglot.config import FILE_NAME, PSEUDO_LOCALE, SOURCE_LANGUAGE, language_of
+from apiglot.errors import ConfigError, ModelError
+from apiglot.file_plan import read_tree
+from apiglot.i18n.built_in import has_built_in, match_built_in
+from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
+from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.glossary import Glossary
+from apiglot.i18n.group_titles import group_title
+from apiglot.i18n.messages import (
+    FLAG,
+    Message,
+    combine_messages,
+    extract_api_messages,
+    extract_group_titles,
+    extract_ui_messages,
+)
+from apiglot.i18n.migrations.msgids import migrate_catalogs
+from apiglot.i18n.migrations.template_strings import add_released_wordings
+from apiglot.i18n.texts import UI, parse_reference
+from apiglot.i18n.texts import Path as MessagePath
+from apiglot.i18n.translations import PseudoTranslations, Translations
+from apiglot.model.api import Api
+from apiglot.model.paths import Stems
+from apiglot.workspace.decoding import decode_utf8
+
+if TYPE_CHECKING:
+    from apiglot.i18n.checks.finding import Context
+    from apiglot.workspace.state import ProjectState
+
+_MODULES = ("generator/apiglot/document/phrases.py", "generator/apiglot/fragments/theme_strings.py")
+_TEMPLATES = (".j2", ".jinja", ".html")
+
+
+class Languages:
+    """The catalogs and messages of a project. Each is read on first use, and once."""
+
+    def __init__(self, project: ProjectState) -> None:
+        self._project = project
+        config = project.config
+        self.targets = tuple(code for code in config.locale_codes if code not in {SOURCE_LANGUAGE, PSEUDO_LOCALE})
+        """The locales that have catalogs."""
+        self.layout = Layout(locales=self.targets, folder=config.paths.locales, title=config.title)
+        self._built_in: dict[str, dict[MessageKey, str]] = {}
+        self._drafts: dict[str, frozenset[MessageKey]] = {}
+
+    def require_target(self, locale: str) -> None:
+        """Raise a ConfigError unless the project has catalogs for a locale."""
+        if locale not in self.targets:
+            choice = f", or choose one of {', '.join(self.targets)}" if self.targets else ""
+            raise ConfigError(f"{locale!r} is not a translated locale; add it to `locales`{choice}", where=FILE_NAME)
+
+    def reload_catalogs(self) -> None:
+        """Read the locales folder again on next use, keeping everything that depends only on the model."""
+        vars(self).pop("catalogs", None)
+        self._drafts.clear()
+
+    @cached_property
+    def catalogs(self) -> Catalogs:
+        """The content of the locales folder, migrated in memory if an earlier release wrote it."""
+        project = self._project
+        stored = read_catalogs(project.root, self.layout)
+        try:
+            return migrate_catalogs(stored, lambda: project.visible.api, project.config.splits)
+        except ModelError:
+            # Whatever needs the model reports this error; the catalogs can be checked without it.
+            return stored
+
+    def translations(self, locale: str) -> Translations:
+        """Return the translations of one locale: the project's own, then the built-in ones.
+
+        Raises:
+            CatalogError: a catalog of the project cannot be read.
+        """
+        if locale == PSEUDO_LOCALE:
+            return PseudoTranslations()
+        own = self.catalogs.readable().of(locale)
+        ui_strings = map(add_released_wordings, shipped_catalogs(self.targets).of(locale))
+        return Translations(
+            locale,
+            (*own, *ui_strings),
+            glossary=self.glossary(locale),
+            built_in=self.built_in(locale),
+            drafts=self._published_drafts(locale),
+        )
+
+    def built_in(self, locale: str) -> dict[MessageKey, str]:
+        """Return the built-in translations that apply to the project's descriptions and group titles."""
+        if not self._project.config.translations.built_in or not has_built_in(language_of(locale)):
+            return {}
+        if locale not in self._built_in:
+            # The sample's catalogs are a source of built-in translations, so they have to be complete themselves.
+            texts = () if self._project.is_sample else self._api_messages
+            self._built_in[locale] = match_built_in(language_of(locale), (*texts, *self.group_titles))
+        return self._built_in[locale]
+
+    def _published_drafts(self, locale: str) -> frozenset[MessageKey]:
+        if not self._project.config.translations.publish_drafts or locale not in self.targets:
+            return frozenset()
+        from apiglot.i18n.drafts import publishable_drafts  # noqa: PLC0415 - most builds do not need the checks
+
+        if locale not in self._drafts:
+            self._drafts[locale] = frozenset(publishable_drafts(self.catalogs.of(locale), self.check_context(locale)))
+        return self._drafts[locale]
+
+    def check_context(self, locale: str) -> Context:
+        """Return the names, paths and glossaries that the checks of a locale's translations need."""
+        others = tuple((other, self.glossary(other)) for other in self.targets if other != locale)
+        return replace(self._shared_context, locale=locale, glossary=self.glossary(locale), others=others)
+
+    @cached_property
+    def _shared_context(self) -> Context:
+        from apiglot.i18n.checks.finding import Context  # noqa: PLC0415 - most builds do not need the checks
+        from apiglot.i18n.checks.pair import collect_api_names  # noqa: PLC0415
+
+        api = self._project.api
+        return Context(
+            locale=SOURCE_LANGUAGE,
+            names=collect_api_names(api),
+            paths={message.key: message.references for message in self.messages},
+            fillers=tuple(sorted({resource.kind for resource in api.resources})),
+            house_style=self._project.config.checks.house_style,
+            publish_drafts=self._project.config.translations.publish_drafts,
+        )
+
+    def glossary(self, locale: str) -> Glossary:
+        """Return the project's glossary for a locale, followed by the built-in rows."""
+        own = self.catalogs.glossary(locale)
+        return own if self._project.is_sample else own.over(shipped_catalogs(self.targets).glossary(locale))
+
+    @cached_property
+    def messages(self) -> tuple[Message, ...]:
+        """Every message of the project: UI strings, descriptions in model order, and group titles."""
+        if self._project.is_sample:
+            # The sample's ui.pot is offered to every project, so its own group titles stay out of it.
+            return combine_messages(self._api_messages, self._extract_ui())
+        taken = {message.key for message in self._api_messages}
+        texts = (*self._api_messages, *(title for title in self.group_titles if title.key not in taken))
+        return combine_messages(texts, self._extract_ui(), self._built_in_ui())
+
+    @cached_property
+    def _api_messages(self) -> tuple[Message, ...]:
+        return extract_api_messages(self._project.visible.api, self._project.config.splits)
+
+    @cached_property
+    def group_titles(self) -> tuple[Message, ...]:
+        """The titles of the API's groups."""
+        api, config = self._project.visible.api, self._project.config
+        stems, groups = Stems(api), {resource.group for resource in api.resources}
+        return extract_group_titles(group_title(group, stems.group(group), config) for group in groups)
+
+    def texts(self, api: Api) -> tuple[Message, ...]:
+        """Return the messages of another version of the model, without what the project hides."""
+        return extract_api_messages(self._project.visible_of(api).api, self._project.config.splits)
+
+    def _built_in_ui(self) -> Iterator[Message]:
+        """Yield Apiglot's own UI strings, for the locales that have no built-in translation of them."""
+        shipped = shipped_catalogs(self.targets)
+        translated = {catalog.locale for catalog in shipped.catalogs}
+        locales = tuple(locale for locale in self.targets if locale not in translated)
+        entries = (entry for catalog in shipped.pots for entry in catalog.entries)
+        for entry in entries:
+            yield Message(
+                msgid=entry.msgid,
+                msgctxt=entry.msgctxt,
+                msgid_plural=entry.msgid_plural,
+                domain=UI,
+                comment=entry.comment,
+                paths=tuple(map(parse_reference, entry.references)),
+                file=entry.references[0],
+                flags=entry.flags,
+                locales=locales,
+            )
+
+    def _extract_ui(self) -> tuple[Message, ...]:
+        folder = self._project.config.paths.templates
+        own = read_tree(self._project.root / folder, suffixes=_TEMPLATES)
+        templates = [(f"{folder}/{name}", decode_utf8(data, f"{folder}/{name}")) for name, data in own.items()]
+        if self._project.is_sample:
+            root = self._project.root
+            modules = [(name, (root / name).read_text(encoding="utf-8")) for name in _MODULES]
+            return (*extract_ui_messages(templates, modules), *_extract_rule_sentences())
+        return extract_ui_messages(templates)
+
+
+@cache
+def shipped_catalogs(locales: tuple[str, ...], domain: str = UI) -> Catalogs:
+    """Return the built-in glossaries of some locales, and their catalogs of one domain (`*` for all)."""
+    return read_catalogs(bundled_path(), Layout(locales=locales), domain)
+
+
+def _extract_rule_sentences() -> Iterator[Message]:
+    """Yield the sentences of the diff rules, which appear on the "What changed" page."""
+    file = "generator/apiglot/changes/rules.yaml"
+    sentences = (text for rule in RULES for text in (rule.sentence, *(each.sentence for each in rule.variants)))
+    for sentence in dict.fromkeys(filter(None, sentences)):
+        yield Message(
+            msgid=sentence,
+            domain=UI,
+            comment="On the page of changes. {label} is the changed item, {base} its old value, {revision} its new one",
+            paths=(MessagePath(owner=file),),
+            file=file,
+            flags=(FLAG,) if "{" in sentence else (),
+        )

@@ -1,0 +1,119 @@
+"""The inputs of a project: settings, model, outline and catalogs, each read on first use."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import msgspec
+
+from apiglot.bundled import bundled_path
+from apiglot.config import compile_globs, load_config
+from apiglot.file_plan import read_tree
+from apiglot.model.api import Api
+from apiglot.model.boilerplate import strip_internal_texts
+from apiglot.model.files import load_model
+from apiglot.model.hiding import Visible, apply_hide_rules, strip_request_details
+from apiglot.model.overlay import Overlay, apply_overlays, follow_renames, load_overlays
+from apiglot.workspace.decoding import decode_yaml_files
+from apiglot.workspace.languages import Languages
+
+if TYPE_CHECKING:
+    from apiglot.document.nodes import Outline
+
+
+class ProjectState:
+    """The state of a project on disk."""
+
+    def __init__(self, root: Path) -> None:
+        self.root = root
+        self.config = load_config(root)
+        self.languages = Languages(self)
+
+    def _forget_model(self) -> None:
+        """Drop everything that was read or computed, so that the next access sees the current files."""
+        for name in tuple(vars(self)):
+            if isinstance(getattr(type(self), name, None), cached_property):
+                delattr(self, name)
+        self.languages = Languages(self)
+
+    @cached_property
+    def model_files(self) -> Mapping[str, bytes]:
+        """The files of the model folder, by path relative to it; overlays and schemas included."""
+        return read_tree(self.root / self.config.paths.model, suffixes=(".yaml", ".yml", ".json"))
+
+    @cached_property
+    def model_texts(self) -> Mapping[str, str]:
+        """The YAML files among them as text."""
+        return decode_yaml_files(self.model_files, self.config.paths.model)
+
+    @cached_property
+    def overlays(self) -> tuple[Overlay, ...]:
+        """The overlays, each pointing at the current name of its page."""
+        return follow_renames(self.imported, load_overlays(self.model_texts, folder=self.config.paths.model))
+
+    @cached_property
+    def imported(self) -> Api:
+        """The model without its overlays.
+
+        Raises:
+            ModelError: A model file is invalid.
+        """
+        return load_model(self.model_texts, folder=self.config.paths.model)
+
+    @cached_property
+    def api(self) -> Api:
+        """The model with its overlays applied.
+
+        Raises:
+            ModelError: A file is invalid, or an overlay entry matches nothing.
+        """
+        return apply_overlays(self.imported, self.overlays)
+
+    @cached_property
+    def visible(self) -> Visible:
+        """The part of the model that pages show."""
+        return self.visible_of(self.api)
+
+    def readable(self, api: Api) -> Api:
+        """Apply the `texts.drop_internal` setting to a model."""
+        return strip_internal_texts(api) if self.config.texts.drop_internal else api
+
+    def visible_of(self, api: Api) -> Visible:
+        """Apply the `texts`, `hide` and `operations` settings to a model."""
+        api = self.readable(api)
+        shown = apply_hide_rules(api, compile_globs(self.config.hide)) if self.config.hide else Visible(api=api)
+        return shown if self.config.operations else msgspec.structs.replace(shown, api=strip_request_details(shown.api))
+
+    @cached_property
+    def outline(self) -> Outline:
+        """The outline of the whole reference."""
+        # Loading these takes a tenth of the time of a large import, which does not need them.
+        from apiglot.document.outline import build_outline  # noqa: PLC0415
+        from apiglot.kubernetes.samples import add_samples  # noqa: PLC0415
+        from apiglot.workspace.samples import read_samples  # noqa: PLC0415
+
+        samples = read_samples(self.root, self.config.examples).samples
+        return build_outline(add_samples(self.visible.api, samples), self.config)
+
+    @property
+    def is_sample(self) -> bool:
+        """Whether this is Apiglot's own sample project, the source of the built-in templates and catalogs."""
+        return bundled_path("templates").resolve() == (self.root / "templates").resolve()
+
+    ships = is_sample
+    """The name in 0.1.0."""
+
+    @property
+    def template_folders(self) -> tuple[Path, ...]:
+        """The template search path: the project's folder, then the built-in one."""
+        return (self.root / self.config.paths.templates, bundled_path("templates"))
+
+
+def path_in_repository(folder: Path) -> str:
+    """Return the path of a folder in its git repository (`website/api/`), or "" at the top or outside git."""
+    folder = folder.resolve()
+    top = next((each for each in (folder, *folder.parents) if (each / ".git").exists()), folder)
+    return "".join(f"{part}/" for part in folder.relative_to(top).parts)
