@@ -23,7 +23,17 @@ groups: [{name: light.example.com, title: Light, order: 1}]
 repo_url: https://example.com/r
 split: [{path: com.example.light.v1.Lamp.spec/watts, context: lamp}]
 """
+SETTINGS_0_2 = """\
+examples: [lamp.yaml]
+translations: {publish_drafts: true}
+outputs:
+- {format: markdown, folder: "exports/markdown/{locale}"}
+- {format: hugo, folder: "exports/hugo/{locale}"}
+"""
+DRAFT = "A note for the courier."
 TEMPLATE = "{% macro example(md, example) %}\n{{ md.heading(_('Our sample'), 2, example.anchor) }}\n\n{% endmacro %}\n"
+PAGES = ("*/*-v?", "*/order*")
+"""The pages of kinds, and those of the REST document."""
 REPORTS = ("diff before.yaml crd.yaml --fail-on none --format json", "stats --format json", "check --format json")
 
 
@@ -51,7 +61,7 @@ def list_api_translations(site, project):
     texts = sorted({entry.msgstr for path in catalogs for entry in polib.pofile(str(path)) if entry.msgstr})
     pages = {
         path.relative_to(site).as_posix(): read_page(path).text_content()
-        for path in sorted(site.glob("de/reference/*/*-v?/index.html"))
+        for path in sorted(path for pattern in PAGES for path in site.glob(f"de/reference/{pattern}/index.html"))
     }
     return {url: [text for text in texts if text in content] for url, content in pages.items()}
 
@@ -59,6 +69,18 @@ def list_api_translations(site, project):
 def write(path, text):
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text(text, encoding="utf-8")
+
+
+def translate_everything(project):
+    for path in project.glob("locales/de/*/*.po"):
+        catalog = polib.pofile(str(path), wrapwidth=0)
+        for entry in catalog:
+            if entry.msgid_plural:
+                entry.msgstr_plural = {0: f"Ü {entry.msgid}", 1: f"Ü {entry.msgid_plural}"}
+            else:
+                entry.msgstr = f"Ü {entry.msgid}"
+            entry.fuzzy = entry.msgid == DRAFT
+        catalog.save()
 
 
 def make_project(project, run):
@@ -83,12 +105,20 @@ def make_project(project, run):
     write(project / "model/overlay/definitions" / meta.name, "texts: {ObjectMeta.name: Our own words.}\n")
     write(project / "templates/parts/example.md.j2", TEMPLATE)
     run("update")
-    for path in project.glob("locales/de/*/*.po"):
-        catalog = polib.pofile(str(path), wrapwidth=0)
-        for entry in catalog:
-            entry.msgstr = f"Ü {entry.msgid}"
-        catalog.save()
+    translate_everything(project)
     run("update")
+    run("build --strict")
+
+
+def add_features_of_0_2(project, run):
+    """Add a REST document, an example, a published draft and exports."""
+    shutil.copytree(HERE / "inputs-0.2", project, dirs_exist_ok=True)
+    write(project / "apiglot.yml", (project / "apiglot.yml").read_text() + SETTINGS_0_2)
+    run("import shop.yaml")
+    run("update")
+    translate_everything(project)
+    run("update")
+    run("generate")
     run("build --strict")
 
 
@@ -98,6 +128,8 @@ def freeze(name, venv, checkout, project):
 
     project.mkdir()
     make_project(project, run)
+    if run("--version").split()[-1] != "0.1.0":
+        add_features_of_0_2(project, run)
     package = "apiglot" if (checkout / "generator/apiglot").is_dir() else "generator"
     record = json.loads(subprocess.check_output([venv / "bin/python", HERE / "surface.py", package]))
     record["package"] = package

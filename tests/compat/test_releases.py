@@ -66,12 +66,18 @@ def commit_sources_then_edit(project):
     subprocess.run([*git, "commit", "-qam", "Edit"], check=True)
 
 
-def test_without_history_an_import_names_a_replaced_edit_and_keeps_a_backup(project):
+def records_imports(project):
+    return (project / "model/.imported.json").exists()
+
+
+def test_an_import_names_an_edit_and_does_not_lose_it(project):
+    copy = "model/stock/bulb-v1.yaml" if records_imports(project) else "model/.backup/stock/bulb-v1.yaml"
+
     with chdir(project):
         result = CliRunner().invoke(main, ["import", "crd.yaml", "api.json"], catch_exceptions=False)
 
     assert "description of Bulb" in result.output
-    assert "An edit of the model." in (project / "model/.backup/stock/bulb-v1.yaml").read_text(encoding="utf-8")
+    assert "An edit of the model." in (project / copy).read_text(encoding="utf-8")
 
 
 def test_commands_flags_and_choices_are_kept(interface):
@@ -128,7 +134,9 @@ def test_acknowledgements_still_match(project):
 @pytest.mark.slow
 @pytest.mark.parametrize("steps", [(), ("update",), ("update", "import crd.yaml api.json", "update")], ids=len)
 def test_the_site_keeps_its_urls_translations_and_customizations(interface, project, steps):
-    if len(steps) > 1:
+    if records_imports(project):
+        steps = [f"{step} --keep-edits" if step.startswith("import") else step for step in steps]
+    elif len(steps) > 1:
         commit_sources_then_edit(project)
     for command in (*steps, "build --strict"):
         run(project, command)
@@ -155,6 +163,7 @@ def test_the_site_keeps_its_urls_translations_and_customizations(interface, proj
     for text in ("Ü An edit of the model", "Ü Our own words", "Ü Our sample", "spec.oil"):
         assert text in everything
     if steps:
+        run(project, "generate")
         run(project, "check")
 
 

@@ -47,7 +47,9 @@ def test_a_released_template_works_alone(tmp_path, release, name):
     (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
     shutil.copy(RELEASED / release / name, tmp_path / name)
 
-    assert_complete(tmp_path, name.split("/")[1].partition(".")[0] if name.startswith("formats/") else "site")
+    form = name.split("/")[1].partition(".")[0] if name.startswith("formats/") else "site"
+    for each in ("markdown", "hugo") if form == "shared" else (form,):
+        assert_complete(tmp_path, each)
 
 
 @pytest.mark.parametrize("form", ["site", "markdown", "hugo"])
