@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.once import Once, common_folder, once_in
+from tests.shared_folders import Once, common_folder, once_in
 
 ROOT = Path(__file__).parent.parent
 NEVER_SKIPPED_IN_CI = ("browser", "editor", "gettext", "server")

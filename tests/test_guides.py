@@ -16,7 +16,7 @@ from apiglot.i18n.po import read_po
 from click.testing import CliRunner
 from mkdocs.utils.meta import get_data
 
-from tests.reader import ROOT, Reader, blocks
+from tests.guide_runner import ROOT, Reader, blocks
 
 LOCALES = ("en", "uk", "ko")
 CODE = re.compile(r"```(\w+)[^\n]*\n(.*?)```", re.DOTALL)

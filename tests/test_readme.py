@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.reader import ROOT, Reader, read_blocks
+from tests.guide_runner import ROOT, Reader, read_blocks
 
 GUIDES = ROOT / "docs/en/guides"
 README = (ROOT / "README.md").read_text(encoding="utf-8")

@@ -6,11 +6,11 @@ from pathlib import Path
 
 import pytest
 
-from tests.reader import ROOT, Reader, blocks
+from tests.guide_runner import ROOT, Reader, blocks
 
 pytestmark = pytest.mark.slow
 
-GUIDE = "your-api"
+GUIDE = "tutorial"
 LOCALES = ("en", "uk", "ko")
 
 

@@ -10,8 +10,8 @@ from playwright.sync_api import expect
 from tests.browser.chromium import serving
 from tests.browser.test_accessibility import barriers
 from tests.browser.test_fields import PHONE, arrived, click_name, row
+from tests.indexes.test_site_indexes import crd
 from tests.security.hostile import done
-from tests.site.test_indexes import crd
 
 PAGE = "reference/farm/goose-v1/"
 WIDE = {"width": 1600, "height": 900}

@@ -13,8 +13,8 @@ from apiglot.site.csp import POLICY_FILE
 from playwright.sync_api import Browser, Page
 
 from tests.browser.chromium import Tab
-from tests.once import Once
 from tests.security.hostile import built_hostile_project
+from tests.shared_folders import Once
 
 KIND = "reference/hostile/hostile-v1/"
 PAGES = (

@@ -20,8 +20,8 @@ from playwright.sync_api import Browser
 
 from tests.browser.chromium import Tab, serving
 from tests.browser.search_worker import Answer, ask_worker
-from tests.once import Once
-from tests.sites import built
+from tests.real_sites import built
+from tests.shared_folders import Once
 
 ANY = "*"
 

@@ -5,8 +5,8 @@ from __future__ import annotations
 import pytest
 
 from tests.browser.chromium import serving
-from tests.commands import create_lanterns, run
-from tests.pipeline.conftest import git
+from tests.commands.conftest import git
+from tests.installed_commands import create_lanterns, run
 from tests.site.projects import write_files
 
 PAGE = "reference/light/lantern-v1/"

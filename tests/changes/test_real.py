@@ -18,7 +18,7 @@ from apiglot.sources import Document, import_documents
 
 from tests.changes.crd_mutations import walk
 from tests.changes.mutations import mutate
-from tests.changes.rawcompare import raw_differences, told_differences
+from tests.changes.raw_comparison import raw_differences, told_differences
 from tests.sources import real
 
 

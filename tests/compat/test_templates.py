@@ -12,7 +12,7 @@ from apiglot.i18n.messages import extract_ui_messages
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.po import read_po
 
-from tests.pages.builders import TEMPLATES
+from tests.document.builders import TEMPLATES
 from tests.writers.fixture import PAGE, document_of, outline, render, to_html, walk
 
 RELEASED = Path(__file__).parent / "released_templates"

@@ -11,7 +11,7 @@ from apiglot.site.assembly.build import build_site
 from apiglot.workspace.state import ProjectState
 
 from tests.conftest import ROOT
-from tests.once import Once
+from tests.shared_folders import Once
 
 
 @pytest.fixture(scope="session")

@@ -9,8 +9,8 @@ from apiglot.document.outline import build_outline
 from apiglot.kubernetes.examples import choose_example
 from apiglot.kubernetes.kinds import known_kind
 
+from tests.document.builders import definition, field, resource
 from tests.kubernetes.cases import validate
-from tests.pages.builders import definition, field, resource
 from tests.sources.real import imported
 
 

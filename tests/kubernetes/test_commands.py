@@ -15,7 +15,7 @@ from apiglot.kubernetes.rbac import rbac_rule
 from apiglot.model.api import Body, Operation, Resource
 from apiglot.model.types import parse_type
 
-from tests.pages.builders import api, definition, operation, resource
+from tests.document.builders import api, definition, operation, resource
 
 SPACE = "/api/v1/namespaces/{namespace}/pods"
 ONE = SPACE + "/{name}"

@@ -12,7 +12,7 @@ from apiglot.kubernetes.skeleton import build_skeleton
 from apiglot.model.api import Definition, Facts, RequiredSet, Resource, Union, Validation
 from apiglot.model.types import Json, parse_type
 
-from tests.pages.builders import definition, field, operation, resource
+from tests.document.builders import definition, field, operation, resource
 
 FREE = "<string>"
 

@@ -4,7 +4,7 @@ import pytest
 from apiglot.document.outline import build_outline
 from apiglot.kubernetes.references import core_kind_selected_by
 
-from tests.pages.builders import definition, field
+from tests.document.builders import definition, field
 from tests.sources.real import imported
 
 

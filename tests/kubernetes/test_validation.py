@@ -8,8 +8,8 @@ from apiglot.kubernetes.validation import Validator
 from apiglot.model.api import Facts
 from apiglot.model.types import Json, Ref, parse_type
 
+from tests.document.builders import definition, field
 from tests.kubernetes.cases import CASES, INT, array, cases_api, obj, rule, string, validate, widget
-from tests.pages.builders import definition, field
 from tests.sources import build
 
 

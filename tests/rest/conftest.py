@@ -1,1 +1,1 @@
-from tests.pipeline.conftest import apiglot, new_project, project  # noqa: F401 - shared fixtures
+from tests.commands.conftest import apiglot, new_project, project  # noqa: F401 - shared fixtures

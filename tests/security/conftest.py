@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.once import Once
 from tests.security.hostile import built_hostile_project
+from tests.shared_folders import Once
 
 
 @pytest.fixture(scope="session")

@@ -11,9 +11,9 @@ from apiglot.bundled import bundled_path
 from apiglot.cli import main
 from click.testing import CliRunner, Result
 
-from tests.once import Once
 from tests.security.documents import GROUP, crd, openapi
 from tests.security.payloads import TEXTS
+from tests.shared_folders import Once
 
 LOCALE = "uk"
 WORD = "слово <script>pwned(100)</script> | [x](javascript:pwned(101)) {{{{ 7*191 }}}} {{onclick=pwned(102) .pwned}}"

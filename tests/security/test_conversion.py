@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.site.conversion import assert_routes_agree, configured, inside
+from tests.fragments.conversion import assert_routes_agree, configured, inside
 
 
 @pytest.mark.slow

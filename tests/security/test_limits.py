@@ -18,8 +18,8 @@ from apiglot.sources import Document, ImportOptions, Limits, import_documents
 from apiglot.text.description import parse_description
 from apiglot.writers.markdown import blocks, cell, heading
 
+from tests.document.rendered_text import Reader, squeezed
 from tests.i18n.checks.examples import context, entry_findings
-from tests.pages.reading import Reader, squeezed
 from tests.security.fuzzing import bounded
 from tests.security.hostile import done, run
 

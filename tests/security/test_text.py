@@ -19,10 +19,10 @@ from apiglot.text.description import parse_description
 from apiglot.text.inline import plain_text
 from apiglot.workspace.state import ProjectState
 
-from tests.once import Once
-from tests.pages.reading import shown, squeezed
+from tests.document.rendered_text import shown, squeezed
+from tests.real_sites import LOCALES, built
 from tests.security.fuzzing import ROUNDS
-from tests.sites import LOCALES, built
+from tests.shared_folders import Once
 
 HEADS = frozenset({"h1", "h2", "h3", "dt", "td"})
 TOP = ""

@@ -9,8 +9,8 @@ from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, replace
 from apiglot.kubernetes.examples import built_in_examples
 from apiglot.kubernetes.rbac import rbac_rule
 
+from tests.commands.conftest import apiglot  # noqa: F401 - a fixture
 from tests.kubernetes.cases import CRD, resource_of, widget
-from tests.pipeline.conftest import apiglot  # noqa: F401 - a fixture
 from tests.server.cluster import wait_until
 from tests.sources import build
 

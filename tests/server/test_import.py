@@ -10,8 +10,8 @@ import pytest
 from apiglot.project import Project
 from apiglot.sources import Document
 
+from tests.commands.conftest import apiglot, new_project, project  # noqa: F401 - shared fixtures
 from tests.kubernetes.cases import read_documents
-from tests.pipeline.conftest import apiglot, new_project, project  # noqa: F401 - shared fixtures
 from tests.server.cluster import CRDS, move_to_group, wait_until
 from tests.server.launch import search_path
 from tests.sources.build import api, crd, definition, document, result

@@ -6,7 +6,7 @@ from apiglot.text.defaults import find_stated_default
 from apiglot.text.description import parse_description
 from apiglot.text.inference import Status, infer_status
 
-from tests.text.builders import infer
+from tests.kubernetes.badge_builders import infer
 
 
 def blocks(description: str) -> tuple[Block, ...]:

@@ -9,8 +9,8 @@ import pytest
 from apiglot.i18n.links import translation_url
 from apiglot.i18n.translations import Location
 
+from tests.commands.conftest import git
 from tests.i18n.projects import DESCRIPTIONS, edit_entry, make_project, read_entries, run, write_crd
-from tests.pipeline.conftest import git
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("project")]
 

@@ -38,7 +38,7 @@ from apiglot.writers.templates import create_environment
 from markdown_it import MarkdownIt
 from msgspec.structs import astuple, replace
 
-from tests.pages.builders import TEMPLATES, api, common, definition, field, operation, parameter, resource, response
+from tests.document.builders import TEMPLATES, api, common, definition, field, operation, parameter, resource, response
 
 RULE = Validation(
     rule="self != 13",

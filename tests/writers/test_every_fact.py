@@ -23,7 +23,7 @@ from apiglot.writers.json_schema import JsonSchemaWriter
 from apiglot.writers.terminal import format_answer
 from msgspec.structs import asdict, replace
 
-from tests.pages.builders import details_of
+from tests.document.builders import details_of
 from tests.writers.fixture import API, FORMATS, KETTLE, PAGE, SPEC, document_of, outline, render, to_html, walk
 
 LAYOUT = [

@@ -11,7 +11,7 @@ from apiglot.text.blocks import EnumValue, Item, Paragraph, iter_texts
 from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 
-from tests.pages.builders import TEMPLATES
+from tests.document.builders import TEMPLATES
 from tests.writers.fixture import FORMATS, PAGE, document_of, outline, render, to_html, walk
 
 

@@ -13,7 +13,7 @@ WHOLE_LOCALE = {check for title in FILES for check in CATEGORIES[title]} | {
     "reading-missing", "term-unlisted", "translation-inconsistent", "translation-ambiguous", "translation-repeated",
     "label-different", "ignore-wrong", "ignore-unused",
 }  # fmt: skip
-"""Checks that look at more than one message; tests/pipeline/test_every_check.py plants a fault for each."""
+"""Checks that look at more than one message; tests/commands/checking/test_every_check.py plants a fault for each."""
 
 
 def name(example: Example) -> str:

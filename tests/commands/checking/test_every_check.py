@@ -1,0 +1,127 @@
+"""Every check that the docs name can fire, and nothing else does."""
+
+from __future__ import annotations
+
+import ast
+import json
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.locale import check_locale_catalogs
+from apiglot.i18n.checks.registry import CHECKS
+from apiglot.i18n.glossary import parse_glossary
+from apiglot.i18n.po import Catalog, Entry
+
+from tests.commands.conftest import Apiglot
+from tests.i18n.checks.examples import EXAMPLES
+
+SINGLE = {example.check for example in EXAMPLES}
+"""Checks of one message: the tests beside EXAMPLES show that each is found there."""
+TESTED_ELSEWHERE = {"example-unchecked", "model-edited", "overlay-outdated", "type-undefined"}
+"""test_examples.py and test_model_edits.py plant these faults."""
+NEIGHBOURS = (
+    ("List of nodes.", "Список вузлів."),
+    ("list of nodes", "Перелік вузлів"),
+    ("The driver supports raw block volumes.", "Драйвер працює з блоковими томами."),
+    ("The driver supports no raw block volumes.", "Драйвер працює з блоковими томами."),
+    ("The lantern hangs in this place.", "Один і той самий переклад тут."),
+    ("How many pods may run beside it.", "Один і той самий переклад тут."),
+)
+
+
+def edit(path: Path, old: str, new: str) -> None:
+    text = path.read_text(encoding="utf-8")
+    assert old in text
+    path.write_text(text.replace(old, new, 1), encoding="utf-8")
+
+
+def ids(project: Path, apiglot: Apiglot) -> set[str]:
+    result = apiglot("--project", project, "check", "--format", "json")
+    assert result.stdout, result.stderr
+    return {finding["check"] for finding in json.loads(result.stdout)["findings"]}
+
+
+@pytest.fixture
+def faulty(repository: Path) -> Path:
+    """A project with a fault for each check of files that leaves its catalogs readable."""
+    page = repository / "docs/uk/reference/light/lantern-v1.md"
+    page.with_name("gone-v1.md").write_bytes(page.read_bytes())
+    (repository / "docs/uk/_partials/pretty.md").unlink()
+    edit(page, "\n\n", "\n\nA line by hand.\n\n")
+    (repository / "templates").mkdir()
+    (repository / "templates/nothing.md.j2").write_text("1\n", encoding="utf-8")
+    edit(repository / "docs/en/index.md", "\n", "\n[Nowhere](nowhere.md)\n")
+    with (repository / "docs/en/index.md").open("a", encoding="utf-8", newline="") as file:
+        file.write('\nThe label "Appears in".\r\n')
+    (repository / "mkdocs.fr.yml").touch()
+
+    edit(repository / "model/light/lantern-v1.yaml", "scope: Namespaced", 'scope: "Namespaced"')
+    (repository / "model/.schema/gone.json").write_text("{}\n", encoding="utf-8")
+    (repository / "model/.schema/overlay.json").unlink()
+    (repository / "model/overlay/light").mkdir(parents=True)
+    overlay = "examples: {LanternSpec.oil: much}\n"
+    (repository / "model/overlay/light/lantern-v1.yaml").write_text(overlay, encoding="utf-8")
+
+    (repository / "other.yaml").write_text("apiVersion: v1\nkind: Other\n", encoding="utf-8")
+    catalogs = repository / "locales/uk/LC_MESSAGES"
+    (repository / "locales/light.pot").unlink()
+    shutil.copytree(catalogs, repository / "locales/uk_UA/LC_MESSAGES")
+    (catalogs / "old.po").write_text((catalogs / "common.po").read_text(encoding="utf-8"), encoding="utf-8")
+    edit(catalogs / "light.po", "nplurals=3", "nplurals=1")
+    edit(catalogs / "common.po", 'msgid "Whether the answer', 'msgid "If the answer')
+    edit(catalogs / "light.po", 'msgid "The colour of the glass."', '#, fuzzy\nmsgid "The colour of the glass."')
+    with (repository / "apiglot.yml").open("a", encoding="utf-8") as file:
+        file.write(
+            "sources: {lanterns: lanterns.json}\n"
+            "examples: [other.yaml]\n"
+            "hide: [org.example.light.v1.Nothing]\n"
+            "groups: [{name: nothing.example.org}]\n"
+            "split: [{path: org.example.light.v1.Nothing/spec, context: field}]\n"
+            "checks:\n  ignore:\n"
+            "    - {id: no-check, path: '*', reason: none}\n"
+            "    - {id: length-unusual, path: nowhere, reason: none}\n"
+        )
+    return repository
+
+
+def by_neighbours() -> set[str]:
+    """What is found between messages, and in the glossary, of a catalog."""
+    entries = [Entry(msgid=msgid, msgstr=msgstr, lineno=lineno) for lineno, (msgid, msgstr) in enumerate(NEIGHBOURS, 1)]
+    entries.append(Entry(msgid="a {kind}", msgstr="{kind|이가}", flags=("apiglot-format",), lineno=9))
+    columns = "en,pos,term,stems,forbidden,unless,reading,note\n"
+    others = (("uk", parse_glossary(f"{columns}node,noun,вузол,вузол|вузл,,,,\n")),)
+    context = Context(
+        locale="ko", house_style=True, glossary=parse_glossary(columns), others=others, fillers=("Lantern",)
+    )
+    return {
+        found.check
+        for found in check_locale_catalogs([Catalog(domain="light", locale="ko", entries=tuple(entries))], context)
+    }
+
+
+def test_each_check_is_found_where_its_fault_is_planted(faulty: Path, apiglot: Apiglot):
+    found = SINGLE | by_neighbours() | ids(faulty, apiglot)
+    edit(faulty / "locales/uk/LC_MESSAGES/old.po", "msgstr", "msgstrs")
+
+    found |= ids(faulty, apiglot)
+
+    assert set(CHECKS) == found | TESTED_ELSEWHERE
+
+
+def calls(name: str, root: Path) -> Iterator[str]:
+    """The modules that make a record of a name; site/ has findings of its own, which are MkDocs' warnings."""
+    package = root / "generator/apiglot"
+    for path in sorted(package.rglob("*.py")):
+        if path.is_relative_to(package / "site"):
+            continue
+        for node in ast.walk(ast.parse(path.read_text(encoding="utf-8"))):
+            if isinstance(node, ast.Call) and isinstance(node.func, ast.Name) and node.func.id == name:
+                yield path.relative_to(package).as_posix()
+
+
+def test_a_finding_names_a_check_that_the_registry_has(root: Path):
+    assert {"i18n/checks/finding.py"} == set(calls("Finding", root))
+    assert [] == list(calls("Check", root))

@@ -1,0 +1,247 @@
+"""Pages for other docs sites say what ours say, in each engine that is to take them."""
+
+from __future__ import annotations
+
+import json
+import posixpath
+import re
+import subprocess
+import sys
+from pathlib import Path
+from typing import Any
+
+import lxml.html
+import pytest
+import yaml
+from apiglot.document.nodes import DefinitionPage, ResourcePage
+from apiglot.workspace.state import ProjectState
+from markdown_it import MarkdownIt
+from mkdocs.commands.build import build
+from mkdocs.config import load_config
+
+from tests.commands.conftest import Apiglot
+
+GFM = MarkdownIt("commonmark").enable(["table", "strikethrough"])
+FORMS = [("markdown", "kind"), ("markdown", "group"), ("markdown", "all"), ("hugo", "kind")]
+HOSTILE = """\
+Marks: *a* _b_ `c` [x](javascript:alert(1)) <script>alert(2)</script> {{< ref "no" >}} {{% no %}} {% raw %} | a bar,
+$x$, :smile:, ~~gone~~, &lt;b&gt;, www.example.org, {: #id }, --8<-- "no.md".
+
+- {{< no >}}
+- # no heading
+
+```
+{{< no >}}
+
+<b>code</b>
+```
+
+End."""
+SETTINGS = """\
+baseURL: https://example.org/
+markup: {goldmark: {renderer: {unsafe: true}}}
+disableKinds: [taxonomy, term, rss, sitemap]
+"""
+
+
+def written(apiglot: Apiglot, project: Path, folder: Path, form: str, by: str = "kind") -> dict[str, str]:
+    words = ("--format", form, "--by", by, "--output", folder, "--locale", "en")
+    result = apiglot("generate", "--project", project, *words)
+    assert 0 == result.exit_code, result.stderr
+    return {path.relative_to(folder).as_posix(): path.read_text(encoding="utf-8") for path in folder.rglob("*.md")}
+
+
+def read(text: str) -> lxml.html.HtmlElement:
+    """A page as GitHub reads it."""
+    body = text.split("---\n", 2)[2]
+    return lxml.html.document_fromstring(f"<div>{GFM.render(body)}</div>")
+
+
+def hugo(folder: Path) -> dict[str, lxml.html.HtmlElement]:
+    """The pages that Hugo makes of `content/`; a warning ends it."""
+    (folder / "hugo.yaml").write_text(SETTINGS, encoding="utf-8")
+    layouts = folder / "layouts/_default"
+    layouts.mkdir(parents=True)
+    for name in ("single", "list"):
+        (layouts / f"{name}.html").write_text("<!doctype html><body><main>{{ .Content }}</main>", encoding="utf-8")
+    done = subprocess.run(
+        [sys.executable, "-m", "hugo", "--panicOnWarning"], cwd=folder, capture_output=True, text=True, check=False
+    )
+    assert 0 == done.returncode, done.stdout + done.stderr
+    public = folder / "public"
+    return {
+        path.relative_to(public).as_posix(): lxml.html.document_fromstring(path.read_text(encoding="utf-8"))
+        for path in public.rglob("*.html")
+    }
+
+
+def names(tree: lxml.html.HtmlElement) -> set[str]:
+    return {" ".join(element.text_content().split()) for element in tree.iter("code")}
+
+
+@pytest.mark.parametrize(("form", "by"), FORMS)
+def test_every_type_field_parameter_and_response_is_there(
+    root: Path, tmp_path: Path, apiglot: Apiglot, form: str, by: str
+):
+    pages = written(apiglot, root, tmp_path, form, by)
+    shown = "\n".join(read(text).text_content() for text in pages.values())
+    codes = set().union(*(names(read(text)) for text in pages.values()))
+
+    for page in ProjectState(root).outline.pages:
+        if isinstance(page, (ResourcePage, DefinitionPage)):
+            assert {field.name for section in page.sections for field in section.fields} <= codes
+            assert all(section.title in shown for section in page.sections)
+            for operation in getattr(page, "operations", ()):
+                assert operation.path in shown
+                assert {entry.name for group in operation.groups for entry in group.entries} <= codes
+
+
+@pytest.mark.parametrize("by", ["kind", "group", "all"])
+def test_every_link_and_anchor_of_plain_markdown_resolves(root: Path, tmp_path: Path, apiglot: Apiglot, by: str):
+    check_links({path: read(text) for path, text in written(apiglot, root, tmp_path, "markdown", by).items()})
+
+
+def check_links(trees: dict[str, lxml.html.HtmlElement]) -> None:
+    ids = {path: [each.get("id") for each in tree.iter() if each.get("id")] for path, tree in trees.items()}
+
+    assert all(len(each) == len({*each}) for each in ids.values())
+    for path, tree in trees.items():
+        for link in tree.iter("a"):
+            target, _, anchor = (link.get("href") or "").partition("#")
+            if link.get("href") and ":" not in target:
+                page = posixpath.normpath(posixpath.join(posixpath.dirname(path), target)) if target else path
+                assert page in ids, (path, link.get("href"))
+                assert not anchor or anchor in ids[page], (path, link.get("href"))
+
+
+@pytest.fixture
+def heavy(imported: Path, spec: dict[str, Any], apiglot: Apiglot) -> Path:
+    """A project with a kind whose page would be too heavy: the types of two fields stand on pages of their own."""
+    for name in ("wick", "frame", "hook"):
+        parts = {f"{name}{index}": {"type": "string", "description": f"Part {index}. " * 8_000} for index in range(4)}
+        fields = spec["definitions"]["org.example.light.v1.LanternSpec"]["properties"]
+        fields[name] = {"type": "object", "properties": parts}
+    document = imported / "lanterns.json"
+    document.write_text(json.dumps(spec), encoding="utf-8")
+    assert 0 == apiglot("import", "--project", imported, document, "--source", "lanterns").exit_code
+    return imported
+
+
+@pytest.mark.parametrize("by", ["kind", "group", "all"])
+def test_a_heavy_kind_is_whole_in_plain_markdown(heavy: Path, tmp_path: Path, apiglot: Apiglot, by: str):
+    trees = {path: read(text) for path, text in written(apiglot, heavy, tmp_path / "out", "markdown", by).items()}
+
+    check_links(trees)
+    assert {"wick3", "frame3", "hook3"} <= set().union(*map(names, trees.values()))
+    kind = trees.get("light/lantern-v1/index.md")
+    assert kind is None or {"frame.md", "hook.md"} <= {link.get("href") for link in kind.iter("a")}
+
+
+@pytest.mark.slow
+def test_a_heavy_kind_is_whole_in_hugo(heavy: Path, tmp_path: Path, apiglot: Apiglot):
+    written(apiglot, heavy, tmp_path / "content", "hugo")
+
+    pages = hugo(tmp_path)
+
+    assert "frame3" in names(pages["light/lantern-v1/frame/index.html"])
+
+
+@pytest.mark.slow
+def test_mkdocs_takes_plain_markdown_without_our_plugin(root: Path, tmp_path: Path, apiglot: Apiglot):
+    written(apiglot, root, tmp_path / "docs/api", "markdown")
+    (tmp_path / "docs/index.md").write_text("# Home\n", encoding="utf-8")
+    settings = {"site_name": "Mine", "validation": {"anchors": "warn"}, "markdown_extensions": ["tables"]}
+    (tmp_path / "mkdocs.yml").write_text(yaml.safe_dump(settings), encoding="utf-8")
+
+    build(load_config(str(tmp_path / "mkdocs.yml"), strict=True))
+
+    page = (tmp_path / "site/api/storage/csi-driver-v1/index.html").read_text(encoding="utf-8")
+    assert 'href="#CSIDriverSpec"' in page
+    assert 'href="../../definitions/meta-object-meta-v1/#ObjectMeta"' in page
+
+
+@pytest.mark.slow
+def test_hugo_takes_its_pages_without_a_warning(root: Path, tmp_path: Path, apiglot: Apiglot):
+    written(apiglot, root, tmp_path / "content", "hugo")
+    pages = hugo(tmp_path)
+
+    fields = pages["storage/csi-driver-v1/index.html"]
+    links = {link.text: link.get("href") for link in fields.iter("a")}
+    assert links["CSIDriverSpec"].endswith("#CSIDriverSpec")
+    assert links["ObjectMeta"].endswith("/definitions/object-meta-v1-meta/#ObjectMeta")
+
+
+@pytest.fixture
+def hostile(imported: Path, apiglot: Apiglot) -> Path:
+    """A project in which a description holds marks of every engine."""
+    page = next((imported / "model").rglob("lantern-v1.yaml"))
+    document = yaml.safe_load(page.read_text(encoding="utf-8"))
+    document["definitions"][0]["description"] = HOSTILE
+    document["definitions"][1]["fields"][0]["description"] = HOSTILE
+    page.write_text(yaml.safe_dump(document, sort_keys=False, allow_unicode=True), encoding="utf-8")
+    assert 0 == apiglot("update", "--project", imported).exit_code
+    return imported
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("engine", ["gfm", "mkdocs", "hugo"])
+def test_a_hostile_text_stays_text_in_each_engine(hostile: Path, tmp_path: Path, apiglot: Apiglot, engine: str):
+    pages = written(apiglot, hostile, tmp_path / "content", "hugo" if engine == "hugo" else "markdown")
+    if engine == "gfm":
+        tree = read(pages["light/lantern-v1.md"])
+    elif engine == "hugo":
+        tree = hugo(tmp_path)["light/lantern-v1/index.html"]
+    else:
+        settings = {"site_name": "Mine", "docs_dir": "content", "markdown_extensions": ["tables"]}
+        (tmp_path / "mkdocs.yml").write_text(yaml.safe_dump(settings), encoding="utf-8")
+        build(load_config(str(tmp_path / "mkdocs.yml")))
+        page = (tmp_path / "site/light/lantern-v1/index.html").read_text(encoding="utf-8")
+        tree = lxml.html.document_fromstring(page).find(".//div[@role='main']")
+
+    text = "".join(tree.text_content().split())
+    for part in re.split(r"[*_`\n-]+", HOSTILE.partition("--8<")[0]):
+        assert "".join(part.replace("&lt;", "<").split()) in text.replace("&lt;", "<"), part
+    assert 2 == text.count("<b>code</b>")
+    assert [] == [each for each in tree.iter("script", "b", "h6") if each.text and "alert" in each.text]
+    assert [] == [link for link in tree.iter("a") if "javascript" in (link.get("href") or "")]
+
+
+@pytest.mark.slow
+def test_harvest_gives_every_translation_back(root: Path, tmp_path: Path, apiglot: Apiglot):
+    """What stands on the pages: those of kubernetes.io say nothing of an operation but its title."""
+    assert 0 == apiglot("generate", "--project", root, "--format", "hugo", "--output", tmp_path / "{locale}").exit_code
+    project = tmp_path / "project"
+    assert 0 == apiglot("init", project, "--locales", "en,uk,ko").exit_code
+    for path in (root / "model").rglob("*.yaml"):
+        copy = project / path.relative_to(root)
+        copy.parent.mkdir(parents=True, exist_ok=True)
+        copy.write_bytes(path.read_bytes())
+    assert 0 == apiglot("update", "--project", project).exit_code
+
+    for locale in ("uk", "ko"):
+        result = apiglot("harvest", "--project", project, "--locale", locale, "--fail-under", "100", tmp_path / locale)
+        assert 0 == result.exit_code, result.stdout
+
+
+@pytest.mark.parametrize(
+    ("words", "said"),
+    [
+        (("--format", "hugo"), "--format and --output must be used together"),
+        (("--output", "x"), "--format and --output"),
+        (("--format", "hugo", "--output", "x"), "each language needs its own folder; use --output 'x/{locale}'"),
+    ],
+)
+def test_half_a_wish_is_wrong_usage(root: Path, apiglot: Apiglot, words: tuple[str, ...], said: str):
+    result = apiglot("generate", "--project", root, *words)
+
+    assert (2, True) == (result.exit_code, said in result.stderr)
+
+
+def test_configured_pages_are_written_and_checked(repository: Path, apiglot: Apiglot):
+    with (repository / "apiglot.yml").open("a", encoding="utf-8") as file:
+        file.write("outputs: [{format: markdown, folder: 'elsewhere/{locale}', by: all}]\n")
+    assert "elsewhere/uk/reference.md: is missing" in apiglot("check", "--project", repository).stdout
+
+    assert 0 == apiglot("generate", "--project", repository).exit_code
+    assert 0 == apiglot("check", "--project", repository).exit_code
+    assert (repository / "elsewhere/uk/reference.md").is_file()

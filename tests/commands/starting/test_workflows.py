@@ -1,0 +1,312 @@
+"""The workflows and hooks that ship: least permissions, pinned actions, and steps that run as they stand."""
+
+from __future__ import annotations
+
+import os
+import re
+import shutil
+import stat
+import subprocess
+import sys
+import tomllib
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from apiglot.commands.starting.install_source import format_install_source
+from apiglot.commands.starting.scaffold import NewProject, project_files
+
+from tests.commands.conftest import edited, git
+from tests.commands.test_environments import save_as_poedit_does
+
+ROOT = Path(__file__).parents[3]
+WORKFLOWS = sorted((ROOT / ".github" / "workflows").glob("*.yml"))
+
+
+def workflow(name: str) -> dict[str, Any]:
+    return yaml.safe_load((ROOT / ".github" / "workflows" / name).read_text(encoding="utf-8"))
+
+
+def step(job: str, name: str) -> str:
+    steps = workflow("docs.yml")["jobs"][job]["steps"]
+    return next(each["run"] for each in steps if each.get("name") == name)
+
+
+@pytest.mark.parametrize("path", WORKFLOWS, ids=lambda path: path.name)
+def test_a_workflow_has_no_permission_that_a_job_does_not_ask_for(path: Path):
+    document = yaml.safe_load(path.read_text(encoding="utf-8"))
+
+    inheriting = [name for name, job in document["jobs"].items() if "permissions" not in job]
+
+    # A called workflow that requests more than its caller grants does not start, so the comment job requests nothing.
+    assert ((None, ["comment"]) if path.name == "docs.yml" else ({}, [])) == (document.get("permissions"), inheriting)
+    assert all(job.get("permissions") in (None, {"contents": "read"}) for job in document["jobs"].values())
+
+
+@pytest.mark.parametrize("path", [*WORKFLOWS, ROOT / "action.yml"], ids=lambda path: path.name)
+def test_each_action_is_pinned_to_a_commit(path: Path):
+    for used in re.findall(r"uses: (actions/\S+)", path.read_text(encoding="utf-8")):
+        assert re.fullmatch(r"[\w/-]+@[0-9a-f]{40}", used), used
+
+
+@pytest.mark.parametrize("path", WORKFLOWS, ids=lambda path: path.name)
+def test_no_script_holds_an_expression_that_a_stranger_could_fill(path: Path):
+    document = yaml.safe_load(path.read_text(encoding="utf-8"))
+
+    for job in document["jobs"].values():
+        for each in job["steps"]:
+            assert "${{" not in each.get("run", "")
+
+
+@pytest.mark.parametrize("below", ["", "website/api/"])
+def test_actionlint_finds_nothing(tmp_path: Path, below: str):
+    """It is no Python package: the test runs where somebody installed it."""
+    if not shutil.which("actionlint"):
+        pytest.skip("actionlint is not installed")
+    scaffold = dict(project_files(NewProject(locales=("en",), below=below)))[".github/workflows/apiglot.yml"]
+    (tmp_path / "apiglot.yml").write_text(scaffold, encoding="utf-8")
+
+    done = subprocess.run(
+        ["actionlint", *WORKFLOWS, tmp_path / "apiglot.yml"], capture_output=True, text=True, check=False
+    )
+
+    assert "" == done.stdout
+
+
+@pytest.mark.slow
+def test_the_container_file_builds_or_is_sound(tmp_path: Path):
+    if shutil.which("docker") and not subprocess.run(["docker", "info"], capture_output=True, check=False).returncode:
+        built = ["docker", "build", "--file", "Containerfile", "--iidfile", tmp_path / "image", "."]
+        subprocess.run(built, cwd=ROOT, check=True)
+        words = ["docker", "run", "--rm", (tmp_path / "image").read_text(), "--version"]
+        assert subprocess.run(words, capture_output=True, text=True, check=True).stdout.startswith("apiglot ")
+    elif shutil.which("hadolint"):
+        assert (
+            ""
+            == subprocess.run(["hadolint", ROOT / "Containerfile"], capture_output=True, text=True, check=False).stdout
+        )
+    else:
+        pytest.skip("neither a Docker engine nor hadolint is here")
+
+
+def run(script: str, folder: Path, **environment: str) -> subprocess.CompletedProcess[str]:
+    """A step as the runner would run it."""
+    path = f"{folder / 'bin'}:{Path(sys.executable).parent}:{os.environ['PATH']}"
+    return subprocess.run(
+        ["bash", "-e", "-o", "pipefail", "-c", script],
+        cwd=folder,
+        env=os.environ | {"PATH": path, "RUNNER_TEMP": str(folder / "runner")} | environment,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+
+
+def command(folder: Path) -> None:
+    """`apiglot` on the path, whatever environment the tests run in."""
+    script = folder / "bin" / "apiglot"
+    script.parent.mkdir()
+    script.write_text(f'#!/bin/sh\nexec "{sys.executable}" -m apiglot "$@"\n')
+    script.chmod(script.stat().st_mode | stat.S_IXUSR)
+
+
+PROJECT = "web site/api"
+PACKAGE = "git+https://example.org/apiglot@1234"
+CI_FILES = ("scaffold", "reusable", "action")
+
+
+@pytest.fixture
+def checkout(committed_project, tmp_path):
+    """A runner's checkout with a project in a subdirectory. It has no remote, so any push would fail."""
+    top = tmp_path / "checkout"
+    shutil.copytree(committed_project, top / PROJECT, ignore=shutil.ignore_patterns(".git"))
+    git(top, "init", "-q")
+    git(top, "add", "-A")
+    git(top, "commit", "-qm", "Start")
+    command(tmp_path)
+    (tmp_path / "bin/pip").write_text(f'#!/bin/sh\necho "$@" > "{tmp_path}/pip-arguments"\n')
+    (tmp_path / "bin/pip").chmod(0o755)
+    return top
+
+
+def run_job(name, top, *, only=(), ack="", package=PACKAGE):
+    """Run the shell steps of a CI file for a pull request, with their own variables and directories.
+
+    Returns the result of the first step that fails, or of the last one.
+    """
+    context = {
+        "github.action_path": str(ROOT),
+        "github.event.pull_request.base.sha": "HEAD~",
+        "inputs.base": "HEAD~",
+        "inputs.project": PROJECT,
+        "inputs.ack": ack,
+    }
+    variables = {"RUNNER_TEMP": str(top.parent), "GITHUB_STEP_SUMMARY": str(top.parent / "summary.md")}
+    variables["PATH"] = f"{top.parent / 'bin'}:{os.environ['PATH']}"
+    if name == "scaffold":
+        files = dict(project_files(NewProject(locales=("en",), below=f"{PROJECT}/", package=package)))
+        document = yaml.safe_load(files[".github/workflows/apiglot.yml"])
+        job, inputs = document["jobs"]["site"], {}
+        variables |= document["env"] | {"APIGLOT_ACK": ack}
+    elif name == "reusable":
+        document = workflow("docs.yml")
+        job, inputs = document["jobs"]["check"], document[True]["workflow_call"]["inputs"]
+        context["inputs.package"] = package
+    else:
+        document = yaml.safe_load((ROOT / "action.yml").read_text())
+        job, inputs = document["runs"], document["inputs"]
+    context = {f"inputs.{key}": value.get("default") for key, value in inputs.items()} | context
+
+    def expand(text):
+        return re.sub(
+            r"\${{ (.*?) }}", lambda match: next(filter(None, map(context.get, match[1].split(" || "))), ""), text
+        )
+
+    for each in (each for each in job["steps"] if "run" in each and (not only or each["name"] in only)):
+        folder = (job.get("defaults", {}).get("run", {}) | each).get("working-directory", ".")
+        own = {key: expand(value) for key, value in (job.get("env", {}) | each.get("env", {})).items()}
+        if (result := run(each["run"], top / expand(folder), **variables | own)).returncode:
+            break
+    return result
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", CI_FILES)
+def test_a_commit_of_one_po_file_is_checked_and_reaches_the_site(checkout, tmp_path, name):
+    save_as_poedit_does(checkout / PROJECT / "locales/uk/LC_MESSAGES/light.po")
+    git(checkout, "commit", "-qam", "Translate")
+
+    result = run_job(name, checkout)
+
+    assert 0 == result.returncode, result.stdout + result.stderr
+    assert f"install {ROOT if name == 'action' else PACKAGE}\n" == (tmp_path / "pip-arguments").read_text()
+    assert "Колір скла" in next(tmp_path.rglob("site/uk/reference/light/lantern-v1/index.html")).read_text("utf-8")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", CI_FILES)
+def test_a_breaking_change_fails_until_it_is_acknowledged(checkout, tmp_path, name):
+    model = next(checkout.rglob("lantern-v1.yaml"))
+    model.write_text(model.read_text().replace("plural: lanterns", "plural: lamps"))
+    entry = "{rule: plural-changed, path: light.example.org/v1 Lantern, reason: Planned.}"
+    (checkout / PROJECT / "known changes.yml").write_text(f"acknowledgements: [{entry}]")
+    git(checkout, "commit", "-qam", "Rename")
+
+    failed, passed = (
+        run_job(name, checkout, only=["Report API changes"], ack=ack) for ack in ("", "known changes.yml")
+    )
+
+    assert (1, 0) == (failed.returncode, passed.returncode)
+    assert f"::error title=plural-changed,file={PROJECT}/model/" in failed.stdout
+    assert "Planned." in (tmp_path / ("apiglot/comment.md" if name == "reusable" else "summary.md")).read_text()
+
+
+@pytest.mark.slow
+def test_stale_files_fail_the_check_unless_they_are_regenerated(checkout):
+    edited(checkout / PROJECT)
+
+    assert run_job("reusable", checkout, only=["Check"]).stdout.startswith("::error ")
+    assert "::warning::Translators" in run_job("reusable", checkout, only=["Regenerate catalogs and pages"]).stdout
+    assert 0 == run_job("reusable", checkout, only=["Check"]).returncode
+
+
+def test_without_a_source_the_workflow_says_what_to_fill_in(checkout, tmp_path, apiglot):
+    assert "APIGLOT_PACKAGE: Set it in" in run_job("scaffold", checkout, package="").stderr
+    assert not (tmp_path / "pip-arguments").exists()
+    assert "Set APIGLOT_PACKAGE in" in apiglot("init", tmp_path / "new", "--locales", "en").stderr
+
+
+@pytest.mark.parametrize(
+    ("origin", "expected"),
+    [
+        ({"url": "https://example.org/apiglot", "vcs_info": {"vcs": "git", "commit_id": "1234"}}, PACKAGE),
+        ({"url": "https://example.org/a.whl"}, "https://example.org/a.whl"),
+        ({"url": "https://example.org/a.whl?token=1"}, ""),
+        ({"url": "https://user:secret@example.org/a.whl"}, ""),
+        ({"url": "ssh://git@example.org/apiglot", "vcs_info": {"vcs": "git", "commit_id": "1234"}}, ""),
+        ({"url": "file:///repository/my%20tools/a.whl"}, "./my tools/a.whl"),
+        ({"url": "file:///downloads/a.whl"}, ""),
+    ],
+)
+def test_only_a_source_that_a_runner_can_use_is_recorded(origin, expected):
+    assert expected == format_install_source(origin, Path("/repository"))
+
+
+def test_nothing_installs_apiglot_by_name():
+    patterns = ("*.md", "*.yml", ".*.yaml", "docs/*/guides/*.md", "templates/scaffold/*", ".github/workflows/*")
+    by_name = re.compile(r"""(?:(?:pipx?|tool) install|pipx run|uvx|uv add|default:) ["']?apiglot(?![\w./-]| @)""")
+
+    assert [] == [path for each in patterns for path in ROOT.glob(each) if by_name.search(path.read_text("utf-8"))]
+
+
+def test_the_container_context_has_everything_that_the_wheel_needs():
+    settings = tomllib.loads((ROOT / "pyproject.toml").read_text())
+    wheel = settings["tool"]["hatch"]["build"]["targets"]["wheel"]
+    needed = [*wheel["force-include"], *wheel["sources"], settings["project"]["readme"], "pyproject.toml"]
+
+    assert {f"!{path.partition('/')[0]}" for path in needed} <= set((ROOT / ".dockerignore").read_text().split())
+
+
+@pytest.mark.slow
+def test_a_changed_source_fails_the_workflow_until_the_hooks_import_it(checkout, tmp_path, root):
+    shutil.copy(root / "tests/specs/greenhouse.yaml", checkout / "crd.yaml")
+    with (checkout / PROJECT / "apiglot.yml").open("a", encoding="utf-8") as settings:
+        settings.write("sources: {garden: ../../crd.yaml, lanterns: lanterns.json}\n")
+    files = dict(project_files(NewProject(locales=("en",), below=f"{PROJECT}/")))
+    hooks = "\n".join(each["entry"] for each in yaml.safe_load(files[".pre-commit-config.yaml"])["repos"][0]["hooks"])
+
+    assert 1 == run_job("scaffold", checkout, only=["Regenerate catalogs and pages", "Check"]).returncode
+    result = run(hooks, checkout, PATH=f"{tmp_path / 'bin'}:{os.environ['PATH']}")
+    assert 0 == result.returncode, result.stdout + result.stderr
+
+
+def test_a_missing_permission_to_comment_is_only_a_warning(tmp_path):
+    result = run("gh() { return 1; }\n" + step("comment", "Create or update the comment"), tmp_path)
+
+    assert 0 == result.returncode
+    assert "pull-requests: write" in result.stdout
+
+
+GH = """#!/bin/sh
+echo "$@" >> "$CALLS"
+case "$*" in
+  *--paginate*) printf '%s' "$STANDING" ;;
+esac
+"""
+
+
+@pytest.mark.parametrize(("standing", "method", "place"), [("", "POST", "issues/7/"), ("42\n", "PATCH", "comments/42")])
+def test_a_comment_is_written_once_and_then_updated(tmp_path: Path, standing: str, method: str, place: str):
+    gh = tmp_path / "bin" / "gh"
+    gh.parent.mkdir()
+    gh.write_text(GH)
+    gh.chmod(0o755)
+    calls = tmp_path / "calls"
+
+    done = run(
+        step("comment", "Create or update the comment"),
+        tmp_path,
+        CALLS=str(calls),
+        STANDING=standing,
+        NUMBER="7",
+        REPOSITORY="o/r",
+    )
+
+    assert 0 == done.returncode, done.stderr
+    last = calls.read_text().splitlines()[-1]
+    assert f"--method {method}" in last
+    assert place in last
+
+
+def test_the_marker_of_the_workflow_is_the_reports_own():
+    from apiglot.changes.report_markdown import MARKER  # noqa: PLC0415
+
+    assert f"marker='{MARKER}'" in step("comment", "Create or update the comment")
+
+
+def test_the_hooks_name_commands_that_there_are():
+    from apiglot.cli import main  # noqa: PLC0415
+
+    for hook in yaml.safe_load((ROOT / ".pre-commit-hooks.yaml").read_text(encoding="utf-8")):
+        assert hook["entry"].split()[1] in main.commands

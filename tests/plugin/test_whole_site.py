@@ -1,0 +1,121 @@
+"""The commands of MkDocs build the same site as `apiglot build`, from the current model and catalogs."""
+
+from __future__ import annotations
+
+import shutil
+
+import pytest
+from apiglot import Project
+from apiglot.errors import ConfigError
+from apiglot.site.locale.runner import load_locale_config
+
+from tests.commands.conftest import git
+from tests.installed_commands import ROOT, create_lanterns, run, serving, translate, wait_for_text
+from tests.site.projects import contents, new_project, with_address, write_files
+
+PAGE = "reference/light/lantern-v1/index.html"
+
+
+@pytest.fixture
+def project(tmp_path):
+    return create_lanterns(tmp_path / "project")
+
+
+@pytest.fixture
+def earlier(tmp_path):
+    return shutil.copytree(ROOT / "tests/compat/releases/9a36c76/project", tmp_path / "earlier")
+
+
+def test_locale_settings_are_derived_from_mkdocs_yml(tmp_path):
+    with_address(new_project(tmp_path), "https://example.org/api")
+    write_files(tmp_path, {"apiglot.yml": "locales: [en, {code: uk, title: Речі}]"})
+
+    english, ukrainian = (load_locale_config(tmp_path, code, tmp_path / "out") for code in ("en", "uk"))
+
+    assert ("Reference of things", "Речі") == (english.site_name, ukrainian.site_name)
+    assert ("https://example.org/api/uk/", "uk") == (ukrainian.site_url, ukrainian.theme["language"])
+
+
+@pytest.mark.parametrize("head", ["", "\ufeff", "INHERIT: mkdocs.yml\n", "INHERIT: ./mkdocs.yml\r\n"])
+def test_locale_file_overrides_single_settings(tmp_path, head):
+    new_project(tmp_path)
+    write_files(tmp_path, {"mkdocs.uk.yml": head + "theme: {logo: !ENV [NO_SUCH_LOGO, uk.svg]}"})
+
+    theme = load_locale_config(tmp_path, "uk", tmp_path / "out").theme
+
+    assert ("material", "uk", "uk.svg") == (theme.name, theme["language"], theme["logo"])
+
+
+@pytest.mark.parametrize("name", ["mkdocs.yml", "mkdocs.uk.yml"])
+@pytest.mark.parametrize("text", ["- a", "5", "a: [", "INHERIT: gone.yml", "nav: 3", "\0"])
+def test_invalid_configuration_is_one_line_that_names_the_file(tmp_path, name, text):
+    new_project(tmp_path)
+    write_files(tmp_path, {name: text})
+
+    with pytest.raises(ConfigError, match=rf"^{name}: .*\Z"):
+        load_locale_config(tmp_path, "uk", tmp_path / "out")
+
+
+@pytest.mark.slow
+def test_gh_deploy_publishes_the_same_site_as_apiglot_build(project, tmp_path):
+    git(tmp_path, "init", "--bare", "remote")
+    git(project, "remote", "add", "origin", str(tmp_path / "remote"))
+    write_files(project, {"docs/CNAME": "api.example.org\n"})
+    translate(project, "Свіже")
+
+    run("mkdocs", "gh-deploy", "--strict", "--config-file", project / "mkdocs.yml", cwd=project / "docs")
+
+    Project.load(project).build(site_dir=tmp_path / "expected")
+    expected = contents(tmp_path / "expected")
+    assert expected == contents(project / "site")
+    assert sorted(expected) == sorted(git(tmp_path / "remote", "ls-tree", "-r", "--name-only", "gh-pages").split())
+    assert "Свіже" in expected[f"uk/{PAGE}"].decode()
+    assert "CNAME" in expected
+
+
+@pytest.mark.slow
+def test_strict_build_fails_on_a_warning_of_any_locale_and_keeps_the_site(project):
+    write_files(project, {"docs/uk/extra.md": "[x](gone.md)", "docs/index.md": "", "site/index.html": "previous"})
+
+    output = run("mkdocs", "build", "--strict", cwd=project, status=1)
+
+    assert "gone.md" in output
+    assert "such as index.md, are not published" in output
+    assert {"index.html": b"previous"} == contents(project / "site")
+
+
+@pytest.mark.slow
+def test_mkdocs_serve_follows_the_catalogs(project):
+    with serving("mkdocs", "serve", "--livereload", "--dev-addr", "127.0.0.1:{port}", cwd=project) as url:
+        wait_for_text(f"{url}uk/{PAGE}", f'rel="canonical" href="{url}uk/')
+        translate(project, "Свіже")
+        wait_for_text(f"{url}uk/{PAGE}", "Свіже")
+
+
+@pytest.mark.slow
+def test_locale_file_of_an_earlier_release_publishes_current_translations(earlier):
+    translate(earlier, "Frisch")
+
+    run("mkdocs", "build", "--strict", "-f", "mkdocs.de.yml", cwd=earlier)
+
+    assert "Frisch" in (earlier / "site/de/reference/light/lamp-v1/index.html").read_text(encoding="utf-8")
+
+
+def test_project_of_an_earlier_release_keeps_its_layout_for_a_new_locale(earlier):
+    write_files(earlier, {"apiglot.yml": "locales: [en, de, fr]"})
+
+    Project.load(earlier).update_catalogs()
+
+    config = load_locale_config(earlier, "fr", earlier / "out")
+    assert 2 == len(config.theme["palette"])
+    assert ["/en/", "/de/", "/fr/"] == [each["link"] for each in config.extra["alternate"]]
+
+
+@pytest.mark.slow
+def test_a_verbose_build_names_the_pages_that_take_the_slow_conversion(project):
+    write_files(project, {"templates/resource.md.j2": (ROOT / "templates/resource.md.j2").read_text() + "\n<hr>\n"})
+
+    verbose, quiet = (run("mkdocs", "build", *flags, cwd=project) for flags in (("--verbose",), ()))
+
+    assert "reference/light/lantern-v1.md is converted by Python-Markdown because of '<hr>'" in verbose
+    assert "Python-Markdown" not in quiet

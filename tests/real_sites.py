@@ -1,0 +1,34 @@
+"""Whole sites of real documents, which several tests read: built once for a run."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from tests.security.fuzzing import ROUNDS
+from tests.security.hostile import done
+from tests.shared_folders import Once
+
+LOCALES = ("en", "uk", "ko") if ROUNDS == 1 else ("en", "uk", "ko", "xx")
+
+
+def documents(data: Path, name: str) -> list[Path]:
+    """What a site is made of."""
+    if name == "whole":
+        return [data / "openapi/kubernetes-1.36-swagger.json"]
+    # Two files have one kind in two stages, of which a project can hold one.
+    return [path for path in sorted((data / "crds").glob("*.yaml")) if "experimental" not in path.stem]
+
+
+def built(once: Once, data: Path, name: str) -> Path:
+    """A project with its site, in which nothing is translated: `whole` of Kubernetes, or `custom` resources."""
+
+    def build(folder: Path) -> None:
+        done("init", folder / "project", "--locales", ",".join(LOCALES))
+        settings = folder / "project" / "apiglot.yml"
+        # Nobody asks these sites for a schema.
+        settings.write_text(settings.read_text(encoding="utf-8").replace("schemas: true", "schemas: false"))
+        done("--project", folder / "project", "import", *documents(data, name))
+        done("--project", folder / "project", "update")
+        assert "warning" not in done("--project", folder / "project", "build", "--strict").stdout
+
+    return once(name, build)[0] / "project"

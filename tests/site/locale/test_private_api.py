@@ -1,0 +1,50 @@
+"""The undocumented parts of MkDocs and Material that site/locale/private_api.py uses still exist."""
+
+from __future__ import annotations
+
+import inspect
+from pathlib import Path
+
+from apiglot.site.locale.private_api import disable_theme_indexing, replace_search_worker
+from apiglot.site.locale.runner import load_locale_config
+from apiglot.site.locale.worker import build_locale
+from mkdocs.commands.build import _build_page, _populate_page
+from mkdocs.utils import get_theme_dir
+
+from tests.fragments.conversion import inside
+from tests.site.projects import PAGES, contents, new_project, write_files
+
+
+def test_private_names_of_mkdocs_take_what_the_preview_hands_them():
+    """Where another MkDocs has them otherwise, the preview cannot build a single page; every other command works."""
+    assert ["page", "config", "files", "dirty"] == list(inspect.signature(_populate_page).parameters)
+    assert ["page", "config", "doc_files", "nav", "env", "dirty", "excluded"] == list(
+        inspect.signature(_build_page).parameters
+    )
+
+
+def test_theme_search_stops_indexing_and_names_its_worker_where_expected(tmp_path):
+    new_project(tmp_path)
+    config = load_locale_config(tmp_path, "en", tmp_path / "site")
+    search = config.plugins["material/search"]
+    assert search.on_page_context in config.plugins.events["page_context"]
+
+    assert disable_theme_indexing(config.plugins)
+    assert search.on_page_context not in config.plugins.events["page_context"]
+    assert search.on_post_build not in config.plugins.events["post_build"]
+    assert "ours.js" in replace_search_worker(
+        Path(get_theme_dir("material"), "base.html").read_text("utf-8"), "ours.js"
+    )
+
+
+def test_cached_sidebar_is_the_one_that_the_theme_renders(tmp_path):
+    new_project(tmp_path, PAGES | {"reference/app/a-v1.md": "# A", "reference/app/b-v1/spec.md": "# B"}, ("en",))
+    settings = tmp_path / "mkdocs.yml"
+    with inside(tmp_path):
+        build_locale(tmp_path, "en", tmp_path / "cached")
+        # Any override of the navigation turns the cache off.
+        write_files(tmp_path, {"theme/partials/nav-unused.html": ""})
+        settings.write_text(settings.read_text("utf-8").replace("# custom_dir", "custom_dir"), "utf-8")
+        build_locale(tmp_path, "en", tmp_path / "plain")
+
+    assert contents(tmp_path / "plain/reference") == contents(tmp_path / "cached/reference")

@@ -1,0 +1,5 @@
+"""The real documents that the tests of writers share with those of the Document."""
+
+from tests.document.conftest import release
+
+__all__ = ["release"]
