@@ -50,7 +50,7 @@ def _list_problems(harvest: Harvest, *, verbose: bool) -> Iterator[str]:
 
 
 def format_json(harvest: Harvest) -> str:
-    """Return the JSON report that docs/en/guides/moving.md describes."""
+    """Return the JSON report that docs/en/guides/harvesting.md describes."""
     pages = [
         {
             "page": page.page,

@@ -67,6 +67,8 @@ class BuiltPage(Record, frozen=True, kw_only=True):
     title: str = ""
     indexed: bool = True
     """False if another page is canonical, or the page has `robots: noindex`."""
+    former_urls: tuple[str, ...] = ()
+    """The URLs that redirect to this page, from `redirect_from` in its front matter."""
 
 
 class BuildWarning(Record, frozen=True, kw_only=True):

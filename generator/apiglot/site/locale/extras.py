@@ -25,6 +25,7 @@ from apiglot.indexes.records import PageIndex
 from apiglot.indexes.urls import relative_url
 from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.files import write_file
+from apiglot.site.locale.former_urls import read_former_urls
 from apiglot.site.locale.navigation import iter_pages
 from apiglot.site.locale.plain_copies import to_plain_markdown
 from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group
@@ -83,7 +84,8 @@ class Extras:
         if not self._enabled:
             return
         text = index.markdown + (attribution and f"\n{attribution}\n") if index else self._copy_source(page)
-        former_urls = tuple(url for url in index.former_urls if url not in self._urls) if index else ()
+        former_urls = index.former_urls if index else read_former_urls(page)
+        former_urls = tuple(url for url in former_urls if url not in self._urls)
         for url in (page.url, *former_urls):
             write_file(self._site / url / COPY, text)
         if find_group(page.url) in self._groups:

@@ -23,6 +23,7 @@ from mkdocs.structure.pages import Page
 from apiglot.config import load_config as load_project_config
 from apiglot.errors import ApiglotError, ConfigError, RenderError
 from apiglot.site.locale.config import read_locale_settings
+from apiglot.site.locale.former_urls import read_former_urls
 from apiglot.site.locale.plugin import LocalePlugin, NoSettings
 from apiglot.site.locale.versions import configure_versions
 from apiglot.site.records import CONFIG_FILE, BuildWarning, BuiltPage, MkDocsOptions, ProgressCallback, config_path
@@ -110,9 +111,10 @@ class BuildLog(logging.Handler):
         """Return the error that ended a build, with its page and MkDocs' own message."""
         logged = self.errors[0] if self.errors else BuildWarning(message="", page=self.current_page)
         reason = str(error) or type(error).__name__
-        message = (
-            logged.message if reason in logged.message or isinstance(error, Abort) else f"{logged.message} {reason}"
-        )
+        if isinstance(error, Abort):
+            # For a plugin's error, MkDocs logs the page first and the reason afterwards.
+            reason = next((each.message for each in self.errors if each.message), "")
+        message = logged.message if reason in logged.message else f"{logged.message} {reason}".strip()
         where = f"docs/{self.locale}/{logged.page}" if logged.page else _find_config_file(project, self.locale).name
         return RenderError(f"the page cannot be built: {message}", where=where)
 
@@ -169,6 +171,11 @@ class BuildObserver(BasePlugin[NoSettings]):
         """Record a finished page."""
         self._log.current_page = page.file.src_uri
         indexed = "canonical" not in page.meta and "noindex" not in str(page.meta.get("robots", ""))
-        self.pages[page.url] = BuiltPage(url=page.url, title=unescape(str(page.title or "")), indexed=indexed)
+        self.pages[page.url] = BuiltPage(
+            url=page.url,
+            title=unescape(str(page.title or "")),
+            indexed=indexed,
+            former_urls=read_former_urls(page) if config.use_directory_urls else (),
+        )
         if self._report:
             self._report(self._log.locale, len(self.pages), self._total)

@@ -1,0 +1,28 @@
+"""The former URLs of a page that a user renamed."""
+
+from __future__ import annotations
+
+import posixpath
+
+from mkdocs.exceptions import PluginError
+from mkdocs.structure.pages import Page
+
+from apiglot.document.sitemap import folder_uri
+
+
+def read_former_urls(page: Page) -> tuple[str, ...]:
+    """Return the URLs of the files in `redirect_from`, which are relative to the page's folder.
+
+    Raises:
+        PluginError: An entry is not a Markdown file of the page's locale.
+    """
+    names = page.meta.get("redirect_from") or []
+    urls = []
+    for name in names if isinstance(names, list) else [names]:
+        path = posixpath.normpath(posixpath.join(posixpath.dirname(page.file.src_uri), str(name)))
+        if not path.endswith(".md") or path.startswith(("/", "../")) or "\\" in path:
+            raise PluginError(
+                f"`redirect_from` has {name!r}; write the page's former file name in this language, such as old.md"
+            )
+        urls.append(folder_uri(path))
+    return tuple(urls)
