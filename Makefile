@@ -24,7 +24,7 @@ PYTEST = $(BIN)/python -m pytest --numprocesses $(WORKERS) --dist loadfile --no-
 help: ## print this list
 	@echo "To get started, run: make site, make test."
 	@echo
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-14s %s\n", $$1, $$2 }' Makefile
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' Makefile
 
 setup: $(VENV)/.ready ## install the development tools into .venv; site, serve and wheel do not need them
 
@@ -75,6 +75,14 @@ docs: setup ## regenerate the manual's reference pages, and the sample project's
 	@$(BIN)/python -m tools.reference_pages
 	@$(BIN)/apiglot update
 	@$(BIN)/apiglot generate
+
+.PHONY: built-in-export built-in-import
+built-in-export: setup ## write the untranslated messages of DOCUMENT=swagger.json to build/built-in/<language>.po
+	@test -n "$(DOCUMENT)" || { echo "Name a Kubernetes OpenAPI document: make $@ DOCUMENT=swagger.json" >&2; exit 2; }
+	@$(BIN)/python -m tools.built_in export "$(DOCUMENT)" build/built-in $(ARGS)
+
+built-in-import: setup ## store the reviewed entries of those files in locales/built-in/
+	@$(BIN)/python -m tools.built_in import build/built-in
 
 golden: setup ## regenerate the golden files; review the diff afterwards
 	@$(BIN)/python -m pytest --golden $(ARGS)

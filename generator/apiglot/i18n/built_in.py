@@ -1,15 +1,16 @@
 """Match Apiglot's own translations of Kubernetes descriptions to a project's messages.
 
-locales/built-in/<language>.yaml keys each translation by its path in the API and a digest of the English that it was
-checked against. So the English does not ship, and a description that has changed is not matched.
+locales/built-in/<language>/<group>.yaml lists the passages of one API group under the path where Kubernetes first uses
+them. The paths are for maintainers: a passage matches by the digest of its English, which does not ship.
+tools/built_in.py writes these files.
 """
 
 from __future__ import annotations
 
-import hashlib
-from collections.abc import Iterable, Sequence
-from fnmatch import fnmatchcase
+import re
+from collections.abc import Iterable
 from functools import cache
+from pathlib import Path
 
 import msgspec
 
@@ -17,49 +18,102 @@ from apiglot.bundled import bundled_path
 from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
-from apiglot.i18n.predecessors import index_blocks
+from apiglot.i18n.passages import Match, find_translation, iter_matches
 from apiglot.i18n.texts import UI
-from apiglot.record import Record
+
+TITLES_FILE = "titles.yaml"
+"""The titles that Apiglot gives to the groups of Kubernetes, by their English."""
+GroupFile = dict[str, list[dict[str, str]]]
+"""The passages of each path."""
+
+_DIGEST_KEY = re.compile(rb"^[- ] '?([0-9a-f]{16})'?:", re.MULTILINE)
 
 
-class _BuiltInFile(Record, frozen=True, kw_only=True):
-    descriptions: dict[str, dict[str, tuple[str, ...]]]
-    """Path pattern -> digest -> the translation of each block."""
-    titles: dict[str, str]
-    """The titles that Apiglot gives to the groups of Kubernetes."""
+class PassageFolder:
+    """The passages of one language. A group's file is parsed only when one of its passages is needed."""
+
+    def __init__(self, folder: Path) -> None:
+        self._files_by_digest: dict[str, list[Path]] = {}
+        self._parsed: dict[Path, dict[str, Match]] = {}
+        for file in list_group_files(folder):
+            for digest in set(_DIGEST_KEY.findall(file.read_bytes())):
+                self._files_by_digest.setdefault(digest.decode(), []).append(file)
+
+    @property
+    def loaded(self) -> tuple[str, ...]:
+        """The groups that have been parsed so far."""
+        return tuple(sorted(file.stem for file in self._parsed))
+
+    def find(self, digest: str) -> Match | None:
+        """Return the translation for a digest. A whole passage is preferred to the start of a longer one."""
+        partial = None
+        for file in self._files_by_digest.get(digest, ()):
+            match = self._parse(file)[digest]
+            if match.is_whole:
+                return match
+            partial = partial or match
+        return partial
+
+    def _parse(self, file: Path) -> dict[str, Match]:
+        if file not in self._parsed:
+            matches = self._parsed[file] = {}
+            for passages in read_group_file(file).values():
+                for digest, match in (pair for passage in passages for pair in iter_matches(passage)):
+                    if match.is_whole or digest not in matches:
+                        matches[digest] = match
+        return self._parsed[file]
 
 
-def digest_description(msgids: Iterable[str]) -> str:
-    """Return the digest of a description, given the msgids of its blocks in order."""
-    return hashlib.sha256("\0".join(msgids).encode(errors="surrogatepass")).hexdigest()[:16]
+def built_in_folder(language: str) -> Path:
+    """Return the folder of a language's built-in translations, which need not exist."""
+    return bundled_path("locales", "built-in", language)
+
+
+def list_group_files(folder: Path) -> list[Path]:
+    """Return the files of passages in a language's folder, sorted by name."""
+    return sorted(file for file in folder.glob("*.yaml") if file.name != TITLES_FILE)
+
+
+def read_group_file(file: Path) -> GroupFile:
+    """Parse the passages of one API group."""
+    return msgspec.yaml.decode(file.read_bytes(), type=GroupFile)
 
 
 def has_built_in(language: str) -> bool:
     """Return whether Apiglot includes translations for a language."""
-    return bundled_path("locales", "built-in", f"{language}.yaml").is_file()
+    return (built_in_folder(language) / TITLES_FILE).is_file()
 
 
-def match_built_in(language: str, messages: Sequence[Message]) -> dict[MessageKey, str]:
-    """Return the built-in translation of each message that has one. `has_built_in(language)` must be true."""
-    by_msgid, by_digest = _load(language)
-    matches = {message.key: by_msgid[message.msgid] for message in messages if message.msgid in by_msgid}
-    for path, blocks in index_blocks(messages).items():
-        keys = [key for _, key in sorted(blocks.items())]
-        for pattern, texts in by_digest.get(digest_description(msgid for _, msgid in keys), ()):
-            if fnmatchcase(path, pattern):
-                matches.update(zip(keys, texts, strict=True))
+def match_built_in(language: str, messages: Iterable[Message], *, is_kubernetes: bool = True) -> dict[MessageKey, str]:
+    """Return the built-in translation of each message that has one.
+
+    Args:
+        language: A language for which `has_built_in` is true.
+        messages: Descriptions and group titles.
+        is_kubernetes: False for a REST API, whose "volume" or "node" may mean something else than in Kubernetes.
+    """
+    own_wordings = _read_own_wordings(language)
+    matches = {}
+    for message in messages:
+        translation = own_wordings.get(message.msgid, "")
+        if not translation and is_kubernetes and message.domain != UI:
+            translation = find_translation(message.msgid, _open_folder(language).find)
+        if translation:
+            matches[message.key] = translation
     return matches
 
 
 @cache
-def _load(language: str) -> tuple[dict[str, str], dict[str, list[tuple[str, tuple[str, ...]]]]]:
-    file = msgspec.yaml.decode(bundled_path("locales", "built-in", f"{language}.yaml").read_bytes(), type=_BuiltInFile)
-    by_digest: dict[str, list[tuple[str, tuple[str, ...]]]] = {}
-    for pattern, versions in file.descriptions.items():
-        for digest, texts in versions.items():
-            by_digest.setdefault(digest, []).append((pattern, texts))
+def _open_folder(language: str) -> PassageFolder:
+    return PassageFolder(built_in_folder(language))
+
+
+@cache
+def _read_own_wordings(language: str) -> dict[str, str]:
+    """Return the translations of the English that Apiglot itself wrote, by msgid."""
+    titles = msgspec.yaml.decode((built_in_folder(language) / TITLES_FILE).read_bytes(), type=dict[str, str])
     # An imported CRD gets its parameters and list types in the wording of the sample model. The archive has the
     # wordings that earlier releases imported.
     sample = read_catalogs(bundled_path(), Layout(locales=(language,))).catalogs
     entries = (entry for catalog in sample if catalog.domain != UI for entry in catalog.by_key.values())
-    return {entry.msgid: entry.msgstr for entry in entries if entry.translated} | file.titles, by_digest
+    return {entry.msgid: entry.msgstr for entry in entries if entry.translated} | titles

@@ -1,0 +1,175 @@
+"""Maintain the built-in translations of Kubernetes descriptions in locales/built-in/.
+
+`export` writes the messages of a document that have no built-in translation to one PO file per language. `import`
+stores the reviewed entries of those files. The PO files contain Kubernetes' English, so they are never committed.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from pathlib import Path
+
+import click
+import yaml
+from apiglot import ApiglotError, Project
+from apiglot.i18n.built_in import (
+    GroupFile,
+    built_in_folder,
+    has_built_in,
+    list_group_files,
+    match_built_in,
+    read_group_file,
+)
+from apiglot.i18n.catalogs import Layout, message_flags
+from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.drafts import find_errors
+from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.messages import Message
+from apiglot.i18n.passages import digest_text, iter_matches
+from apiglot.i18n.po import format_po, read_po
+from apiglot.i18n.texts import UI
+from apiglot.text.inline import split_sentences
+from msgspec.structs import replace
+
+_HEADER = """\
+# Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
+# Each key is a digest of the English up to the end of that sentence. See "Built-in translations" in CONTRIBUTING.md.
+"""
+_LITERAL = re.compile(r"https?://[\w./#-]*\w|\d+|[A-Za-z][a-z]+[A-Z][A-Za-z]*[^\Ws]", re.ASCII)
+"""What a translation copies: a URL, a number or a CamelCase name."""
+_LENGTH_TOLERANCE = 2.0
+"""How much a sentence's share of the translation may differ from its share of the English."""
+_SHORT_SENTENCE = 20
+
+
+def split_passage(english: str, translation: str) -> dict[str, str]:
+    """Return a translation as a passage: sentence by sentence if they clearly correspond, otherwise in one piece."""
+    sources, targets = split_sentences(english), split_sentences(translation)
+    is_rejoinable = " ".join(targets) == translation and " ".join(sources) == english
+    if not is_rejoinable or len(sources) != len(targets) or not _sentences_correspond(sources, targets):
+        return {digest_text(english): translation}
+    return {digest_text(" ".join(sources[:count])): target for count, target in enumerate(targets, 1)}
+
+
+def _sentences_correspond(sources: list[str], targets: list[str]) -> bool:
+    scale = sum(map(len, targets)) / sum(map(len, sources))
+    for source, target in zip(sources, targets, strict=True):
+        ratio = (len(target) / scale + _SHORT_SENTENCE) / (len(source) + _SHORT_SENTENCE)
+        if not 1 / _LENGTH_TOLERANCE < ratio < _LENGTH_TOLERANCE:
+            return False
+        moved = (literal for literal in _LITERAL.findall(source) if literal not in target)
+        if any(literal in other for literal in moved for other in targets):
+            return False
+    return True
+
+
+def store_entries(folder: Path, entries: Iterable[Entry]) -> None:
+    """Add translations to a language's folder, replacing those of the same English.
+
+    Args:
+        folder: Contains one file per API group.
+        entries: Each has the two references that `export` writes: its group and its path.
+    """
+    groups = {file.stem: read_group_file(file) for file in list_group_files(folder)}
+    stored = {digest: passage for group in groups.values() for digest, passage in _iter_whole_passages(group)}
+    for entry in entries:
+        new = split_passage(entry.msgid, entry.msgstr)
+        passage = stored.get(digest_text(entry.msgid))
+        if passage is None:
+            group, path = entry.references
+            passage = stored[digest_text(entry.msgid)] = {}
+            groups.setdefault(group, {}).setdefault(path, []).append(passage)
+        passage.clear()
+        passage.update(new)
+    folder.mkdir(parents=True, exist_ok=True)
+    for name, passages in groups.items():
+        text = yaml.safe_dump(dict(sorted(passages.items())), allow_unicode=True, sort_keys=False, width=10**6)
+        (folder / f"{name}.yaml").write_text(_HEADER + text, encoding="utf-8")
+
+
+def _iter_whole_passages(group: GroupFile) -> Iterator[tuple[str, dict[str, str]]]:
+    for passage in (passage for passages in group.values() for passage in passages):
+        yield from ((digest, passage) for digest, match in iter_matches(passage) if match.is_whole)
+
+
+def list_missing(language: str, messages: Iterable[Message], *, everything: bool = False) -> Iterator[Entry]:
+    """Yield a PO entry for each description without a built-in translation, or for `everything`."""
+    descriptions = [message for message in messages if message.domain != UI]
+    known = match_built_in(language, descriptions)
+    for message in descriptions:
+        if everything or message.key not in known:
+            group = "core" if message.domain.startswith("core-") else message.domain.removesuffix(".k8s.io")
+            yield Entry(
+                msgid=message.msgid,
+                msgstr=known.get(message.key, ""),
+                flags=message_flags(message),
+                comment=message.comment,
+                references=(group, message.references[0].rpartition(":")[0]),
+            )
+
+
+def _list_languages() -> list[str]:
+    return sorted(folder.name for folder in built_in_folder("").iterdir() if has_built_in(folder.name))
+
+
+def _load_project(document: str) -> Project:
+    return Project.from_sources(document, settings={"locales": ["en", *_list_languages()]})
+
+
+def _select_reviewed(catalog: Catalog, context: Context) -> list[Entry]:
+    """Return the entries to store, or stop at the first that could not be stored or published."""
+    reviewed = [entry for entry in catalog.by_key.values() if entry.translated]
+    for entry in reviewed:
+        if len(entry.references) != 2 or not re.fullmatch(r"[a-z][a-z0-9.-]*", entry.references[0]):  # noqa: PLR2004
+            raise click.ClickException(f"{catalog.where}:{entry.lineno}: the `#:` lines changed; restore them")
+        for error in find_errors(entry, context):
+            raise click.ClickException(f"{catalog.where}:{entry.lineno}: {error.advice}")
+    return reviewed
+
+
+@click.group()
+def main() -> None:
+    """Maintain the built-in translations."""
+
+
+@main.command("export")
+@click.argument("document")
+@click.argument("folder", type=click.Path(path_type=Path))
+@click.option("--all", "everything", is_flag=True, help="Include the translated messages, to correct them.")
+def export_messages(document: str, folder: Path, *, everything: bool) -> None:
+    """Write what DOCUMENT lacks to FOLDER/<language>.po."""
+    files = {language: folder / f"{language}.po" for language in _list_languages()}
+    for file in files.values():
+        if file.exists():
+            raise click.ClickException(f"{file} exists and may hold translations; import it, then delete it")
+    messages = _load_project(document).languages.messages
+    folder.mkdir(parents=True, exist_ok=True)
+    for language, file in files.items():
+        entries = list(list_missing(language, messages, everything=everything))
+        catalog = Layout(locales=(language,), title="Kubernetes").po(language, "built-in", entries)
+        file.write_text(format_po(replace(catalog, where=str(file))), encoding="utf-8")
+        click.echo(f"{file}: {sum(not entry.msgstr for entry in entries)} to translate")
+
+
+@main.command("import")
+@click.argument("folder", type=click.Path(exists=True, file_okay=False, path_type=Path))
+def import_translations(folder: Path) -> None:
+    """Store the reviewed entries of FOLDER/<language>.po."""
+    reviewed = {}
+    for language in _list_languages():
+        file = folder / f"{language}.po"
+        if file.is_file():
+            catalog = read_po(file.read_bytes(), str(file), "built-in", language)
+            reviewed[language] = _select_reviewed(catalog, Context(locale=language))
+            left = len(catalog.by_key) - len(reviewed[language])
+            click.echo(f"{file}: {len(reviewed[language])} reviewed, {left} empty or fuzzy")
+    for language, entries in reviewed.items():
+        store_entries(built_in_folder(language), entries)
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except ApiglotError as error:
+        raise SystemExit(str(error)) from None
