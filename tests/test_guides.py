@@ -125,7 +125,7 @@ def test_checks_are_real_and_the_same_in_each_language(root: Path):
 def test_settings_in_the_guide_are_valid(guide: str):
     shown = [code for kind, code in CODE.findall(guide) if kind == "yaml"]
 
-    assert 2 == len(shown)
+    assert 3 == len(shown)
     assert parse_config(shown[0]).split
     assert parse_config(shown[1]).checks.ignore
 

@@ -28,4 +28,4 @@ strict: true
 texts: {drop_internal: true}
 title: Lamp API
 translate_uri: https://github.com/example/lamps/blob/main/{path}#L{line}
-translations: {publish_drafts: true}
+translations: {shared: [../kubernetes], publish_drafts: true}

@@ -98,6 +98,9 @@ class TranslationSettings(Record, frozen=True, kw_only=True):
 
     built_in: bool = True
     """Use Apiglot's built-in translations of Kubernetes descriptions where the project has none."""
+    shared: tuple[str, ...] = ()
+    """Other Apiglot projects, or folders of PO files, whose reviewed translations apply where the project has none.
+    Paths are relative to the project. The first one that has a message wins, also over a built-in translation."""
     publish_drafts: bool = False
     """Publish unreviewed drafts, with a label and the English text one click away."""
 

@@ -136,13 +136,20 @@ class Project(ProjectState):
         return result
 
     def update_catalogs(
-        self, *, fix: bool = False, proposals: str | None = None, accept: Sequence[str] = (), unverified: bool = False
+        self,
+        *,
+        fix: bool = False,
+        proposals: str | None = None,
+        review: Sequence[str] = (),
+        accept: Sequence[str] = (),
+        unverified: bool = False,
     ) -> Update:
         """Synchronize the POT and PO files with the model, like `apiglot update`.
 
         Args:
             fix: Apply safe automatic fixes to translations.
             proposals: A project whose translations to add as suggestions; "" selects the built-in ones.
+            review: Locales, domains, kinds or PO files whose built-in translations to copy in as drafts.
             accept: Locales, domains, PO files or harvested pages whose drafts to accept.
             unverified: Also accept suggestions whose English original is unknown.
 
@@ -155,7 +162,14 @@ class Project(ProjectState):
         with self.lock():
             result = planned_update(
                 self,
-                UpdateOptions(fix=fix, proposals=proposals, accept=tuple(accept), unverified=unverified, offer=True),
+                UpdateOptions(
+                    fix=fix,
+                    proposals=proposals,
+                    review=tuple(review),
+                    accept=tuple(accept),
+                    unverified=unverified,
+                    offer=True,
+                ),
             )
             apply_plan(plan_model(self, self.imported), self.root, self.config.paths.model)
             self._scaffold_locales()

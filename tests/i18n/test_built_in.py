@@ -74,14 +74,21 @@ def test_they_pass_the_checks_against_the_real_english(kubernetes, locale):
     assert [error for entry in entries for error in find_errors(entry, context)] == []
 
 
-def test_a_changed_or_moved_description_is_not_matched(kubernetes):
+def test_a_description_matches_at_any_path_but_not_after_a_change(kubernetes):
     path = "io.k8s.api.storage.v1.StorageClass/provisioner"
     (original,) = (each for each in kubernetes.languages.messages if f"{path}:1" in each.references)
 
-    assert match_built_in("uk", [original])
-    assert not match_built_in("uk", [replace(original, msgid=f"{original.msgid} Optional.")])
-    assert not match_built_in("uk", [original, message("Another paragraph.", f"{path}:2")])
-    assert not match_built_in("uk", [message(original.msgid, "com.example.v1.Lamp/provisioner:1")])
+    assert match_built_in("uk", [message(original.msgid, "com.example.v1.Lamp/provisioner:1")])
+    assert not match_built_in("uk", [replace(original, msgid=f"{original.msgid} Ignored by lamps.")])
+    assert not match_built_in("uk", [original], is_kubernetes=False)
+
+
+@pytest.mark.parametrize("locale", ["uk", "ko"])
+def test_an_english_plural_is_not_taken_for_the_name_of_a_kind(kubernetes, locale):
+    translations = kubernetes.languages.translations(locale)
+
+    assert "StorageClass " in translations.lookup("items is the list of StorageClasses").text.replace(".", " ")
+    assert "Endpoints" in translations.lookup("items is the list of Endpoints").text
 
 
 def test_a_draft_that_equals_the_summary_of_a_built_in_text_is_not_reported_as_published(lamps):

@@ -21,6 +21,12 @@ from apiglot.cli.printing import print_plan, summarize_plan
     help="Copy another project's translations into empty entries, for review. Default: those of Apiglot's sample.",
 )
 @click.option(
+    "--review",
+    multiple=True,
+    metavar="PATTERN",
+    help="Copy the built-in translations of a locale, domain, kind or PO file into the catalogs as drafts.",
+)
+@click.option(
     "--accept",
     multiple=True,
     metavar="PATTERN",
@@ -37,6 +43,7 @@ def update(run: Run, /, *, export_glossary: bool, if_translated: bool, **options
     Example:
       apiglot update
       apiglot update --fix
+      apiglot update --review Deployment
       apiglot update --accept locales/uk/LC_MESSAGES/storage.po
     """
     from apiglot.commands.checking.catalogs import uses_catalogs

@@ -247,7 +247,7 @@ def _tabulate_values(details: Details) -> Details:
 
 def _without_state(blocks: Iterable[Block]) -> tuple[Block, ...]:
     """Drop languages and message keys, for which terminals and editors have no markup."""
-    return map_texts(tuple(blocks), lambda text: replace(text, lang="", context="", msgid="", state=""))
+    return map_texts(tuple(blocks), lambda text: replace(text, lang="", context="", msgid="", state="", origin=""))
 
 
 def _code(text: str) -> str:

@@ -78,6 +78,7 @@ class Locale:
             lang=found.language if found.state == "fallback" else "",
             msgid=source.text,
             state=found.state,
+            origin=found.origin,
         )
 
 
@@ -149,6 +150,10 @@ class Document:
                 yield from (text for _, text in iter_translatable((each,)))
             else:
                 pending += [child for name in attributes_with_text(each)[::-1] if (child := getattr(each, name))]
+
+    def shows_built_in(self, node: object) -> bool:
+        """Return whether a node has a built-in translation, which readers must be told is model-written."""
+        return any(text.origin == "built-in" for text in self.iter_texts(node))
 
     def localize_node(self, node: _T) -> _T:
         """Translate any part of the outline, such as a single section, or a tuple of such parts."""

@@ -1,4 +1,4 @@
-"""Add a page's coverage notice and its "Translate" links.
+"""Add a page's translation notices, the marks on its English text, and its "Translate" links.
 
 They are added at build time because they contain percentages and PO line numbers: in the committed Markdown, one edit
 of a catalog would change hundreds of pages. The Markdown marks each untranslated text with its message id instead.
@@ -7,6 +7,7 @@ of a catalog would change hundreds of pages. The Markdown marks each untranslate
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 from html import escape
 from typing import Any
 
@@ -20,6 +21,7 @@ from apiglot.writers.markdown import MESSAGE
 
 _MESSAGE_ATTRIBUTE = re.compile(rf' {MESSAGE}="[0-9a-f]+"(?=[^<>]*>)')
 _NESTED_BLOCKS = ("p", "ul", "ol", "dl", "div", "pre", "table", "details", "blockquote")
+_HEADINGS = ("h1", "h2", "h3", "h4")
 _COMPLETE = 100
 
 
@@ -31,31 +33,52 @@ class Notices:
         self._translate = translate
 
     def annotate(self, html: str, coverage: PageCoverage | None) -> str:
-        """Return a page's content with its notice and links, and without message ids."""
+        """Return a page's content with its notices, marks and links, and without message ids.
+
+        Args:
+            html: The content of a page, or of an excerpt.
+            coverage: None for an excerpt, and for a page with nothing to translate.
+        """
+        links = coverage.links if coverage else {}
+        needs_marks = coverage is None or (coverage.has_fallback and not coverage.is_mostly_english)
+        if (links or needs_marks) and f" {MESSAGE}=" in html:
+            root: Any = lxml.html.document_fromstring(f"<body>{html}").find("body")
+            if needs_marks:
+                _mark_english(root)
+            self._add_links(root, links)
+            html = str(lxml.html.tostring(root, encoding="unicode")).removeprefix("<body>").removesuffix("</body>")
         if coverage is not None:
-            html = self._add_notice(self._add_links(html, coverage.links) if coverage.links else html, coverage)
+            html = self._add_notices(html, coverage)
         return _MESSAGE_ATTRIBUTE.sub("", html)
 
-    def _add_notice(self, html: str, coverage: PageCoverage) -> str:
-        if coverage.percent == _COMPLETE:
-            label = theme_strings.TRANSLATE_REST if coverage.has_fallback else theme_strings.IMPROVE
-            link = self._format_link(coverage.url, label)
-            return f'{html}<p class="notice">{link}</p>\n' if link else html
-        if coverage.draft_percent:
-            text, label = theme_strings.PAGE_DRAFTS, theme_strings.IMPROVE
-        elif coverage.percent:
-            text, label = theme_strings.PAGE_COVERAGE, theme_strings.TRANSLATE_REST
-        else:
-            text, label = theme_strings.PAGE_UNTRANSLATED, theme_strings.TRANSLATE_PAGE
-        sentence = escape(self._translate(text, share=coverage.percent, drafts=coverage.draft_percent))
-        notice = f"{sentence} {self._format_link(coverage.url, label)}".rstrip()
+    def format_built_in_notice(self) -> str:
+        """Return the notice for an excerpt that shows built-in translations."""
+        return _format_notice([escape(self._translate(theme_strings.MODEL_WRITTEN))])
+
+    def _add_notices(self, html: str, coverage: PageCoverage) -> str:
+        """Add what concerns the page's own descriptions below its summary, and the rest at its end."""
+        top, bottom = list(self._describe_coverage(coverage)), list[str]()
+        if coverage.built_in:
+            (top if coverage.built_in == "own" else bottom).append(escape(self._translate(theme_strings.MODEL_WRITTEN)))
+        (top or bottom).append(self._format_link(coverage.url, _choose_link_label(coverage)))
         summary = html.find('<p class="summary')
         start, end_tag = (summary, "</p>") if summary >= 0 else (0, "</h1>")
         position = found + len(end_tag) if (found := html.find(end_tag, start)) >= 0 else 0
-        return f'{html[:position]}\n<p class="notice">{notice}</p>{html[position:]}'
+        above, below = _format_notice(top), _format_notice(bottom)
+        return "".join((html[:position], above and f"\n{above}", html[position:], below and f"{below}\n"))
 
-    def _add_links(self, html: str, links: dict[str, MessageLink]) -> str:
-        root: Any = lxml.html.document_fromstring(f"<body>{html}").find("body")
+    def _describe_coverage(self, coverage: PageCoverage) -> Iterator[str]:
+        texts = [theme_strings.PAGE_DRAFTS] if coverage.draft_percent else []
+        if not coverage.percent and not coverage.draft_percent:
+            texts.append(theme_strings.PAGE_UNTRANSLATED)
+        elif coverage.is_mostly_english:
+            texts.append(theme_strings.PAGE_MOSTLY_ENGLISH)
+        elif coverage.percent < _COMPLETE and not coverage.draft_percent:
+            texts.append(theme_strings.PAGE_COVERAGE)
+        for text in texts:
+            yield escape(self._translate(text, share=coverage.percent, drafts=coverage.draft_percent))
+
+    def _add_links(self, root: Any, links: dict[str, MessageLink]) -> None:
         seen = set()
         for element in root.xpath(f".//*[@{MESSAGE}]"):
             message = element.get(MESSAGE)
@@ -73,7 +96,6 @@ class Notices:
                 summary.addnext(lxml.html.fragment_fromstring(f'<p class="notice">{offer}</p>'))
             elif offer:
                 _append_to_text(element, list(lxml.html.fragments_fromstring(offer)))
-        return str(lxml.html.tostring(root, encoding="unicode")).removeprefix("<body>").removesuffix("</body>")
 
     def _format_offer(self, link: MessageLink, *, with_suggestion: bool) -> str:
         lang = f' lang="{escape(self._language)}"'
@@ -91,6 +113,33 @@ class Notices:
         return f'<a{attributes} href="{escape(url)}">{escape(self._translate(msgid))}</a>' if url else ""
 
 
+def _choose_link_label(coverage: PageCoverage) -> str:
+    if coverage.draft_percent or (coverage.percent == _COMPLETE and not coverage.has_fallback):
+        return theme_strings.IMPROVE
+    return theme_strings.TRANSLATE_REST if coverage.percent else theme_strings.TRANSLATE_PAGE
+
+
+def _format_notice(parts: list[str]) -> str:
+    text = " ".join(filter(None, parts))
+    return f'<p class="notice">{text}</p>' if text else ""
+
+
+def _mark_english(root: Any) -> None:
+    """Give a class to the first English text of each field, parameter or introduction of a section."""
+    marked = set()
+    section = root
+    for element in root.xpath(".//*[@lang] | .//h1 | .//h2 | .//h3 | .//h4"):
+        if element.get("lang") is None:
+            section = element
+            continue
+        # The descriptions of enum values are definitions inside that of their field.
+        entries = [each for each in (element, *element.iterancestors("dd")) if each.tag == "dd"]
+        owner = entries[-1] if entries else next(element.iterancestors("tr", "details"), section)
+        if owner not in marked and element.tag not in _HEADINGS:
+            marked.add(owner)
+            element.classes.add("english")
+
+
 def _append_to_text(element: Any, additions: list[Any]) -> None:
     """Insert elements after an element's own text, before any block that is nested in it."""
     position = next((number for number, child in enumerate(element) if child.tag in _NESTED_BLOCKS), len(element))
@@ -102,7 +151,7 @@ def _append_to_text(element: Any, additions: list[Any]) -> None:
 
 
 def mark_untranslated(html: str, coverage: PageCoverage | None) -> str:
-    """Give a wholly untranslated page the class that hides the label on each English paragraph."""
-    if coverage is None or coverage.percent or coverage.draft_percent:
+    """Give a page that is mostly English the class that hides the marks in its field tree."""
+    if coverage is None or not coverage.is_mostly_english:
         return html
     return html.replace('<article class="', '<article class="untranslated ', 1)

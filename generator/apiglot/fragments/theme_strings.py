@@ -8,13 +8,14 @@ from pathlib import Path
 import babel
 
 from apiglot.bundled import bundled_path
-from apiglot.config import PSEUDO_LOCALE, load_config
+from apiglot.config import PSEUDO_LOCALE, ConfigFile, load_config
 from apiglot.errors import ConfigError
 from apiglot.i18n.attribution import Attribution, read_attributions
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
+from apiglot.i18n.shared_catalogs import read_shared_attributions, read_shared_catalogs
 from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import PseudoTranslations, Translations
 
@@ -31,6 +32,9 @@ GUIDES = N_("Guides")
 PAGE_COVERAGE = N_("This page is {share}% translated. The rest is marked and shown in English.")
 PAGE_DRAFTS = N_("Reviewed translations: {share}% of this page. Unreviewed drafts: {drafts}%.")
 PAGE_UNTRANSLATED = N_("This page is not translated yet; it is shown in English.")
+PAGE_MOSTLY_ENGLISH = N_("Most of this page is not translated yet and is shown in English.")
+# Translators: "model-written" means written by a language model
+MODEL_WRITTEN = N_("This page includes model-written translations that have not been reviewed.")
 TRANSLATE_REST = N_("Translate the rest")
 TRANSLATE_PAGE = N_("Translate this page")
 # Translators: a link at the end of one text, which is shown in English
@@ -52,6 +56,10 @@ MESSAGES = N_("Messages")
 NEEDS_REVIEW = N_("Needs review")
 # Translators: heading of a column: how many of the unreviewed translations are drafts
 DRAFTS = N_("Of which drafts")
+# Translators: heading of a column: how many of the translated messages come with Apiglot
+BUILT_IN = N_("Built in")
+# Translators: below a table with the column "Built in"; "model-written" means written by a language model
+BUILT_IN_ABOUT = N_("Built-in translations count as translated. They are model-written and have not been reviewed.")
 CATALOG = N_("Catalog")
 KIND = N_("Kind")
 SCHEMAS = N_("JSON Schemas")
@@ -60,7 +68,7 @@ SCHEMAS_ABOUT = N_("Types, descriptions and rules of every field. Each kind also
 
 
 def load_ui_translations(locale: str, project: Path) -> Translations:
-    """Return a locale's UI strings. The project's translations override the built-in ones.
+    """Return a locale's UI strings. The project's translations override shared ones, and those the built-in ones.
 
     Raises:
         CatalogError: A catalog cannot be read.
@@ -68,9 +76,9 @@ def load_ui_translations(locale: str, project: Path) -> Translations:
     if locale == PSEUDO_LOCALE:
         return PseudoTranslations()
     own, built_in = _read_ui_catalogs(locale, project)
-    return Translations(
-        locale, (*map(migrate_ui_strings, own.catalogs), *map(add_released_wordings, built_in.catalogs))
-    )
+    shared = read_shared_catalogs(project, _load_settings(project).translations.shared, locale, UI)
+    edited = map(migrate_ui_strings, (*own.catalogs, *shared))
+    return Translations(locale, (*edited, *map(add_released_wordings, built_in.catalogs)))
 
 
 def load_glossary(locale: str, project: Path) -> Glossary:
@@ -106,23 +114,25 @@ def language_tag(locale: str) -> str:
 
 
 def load_attributions(locale: str, project: Path) -> tuple[Attribution, ...]:
-    """Return the credits for a locale's imported translations.
+    """Return the credits for a locale's imported and shared translations.
 
     Raises:
         CatalogError: The attribution file is invalid.
     """
-    return read_attributions(project, _find_locales_folder(project), locale)
+    config = _load_settings(project)
+    own = read_attributions(project, config.paths.locales, locale)
+    return tuple(dict.fromkeys((*own, *read_shared_attributions(project, config.translations.shared, locale))))
 
 
 def _read_ui_catalogs(locale: str, project: Path) -> tuple[Catalogs, Catalogs]:
     """Return the project's UI catalog and glossary, and the built-in ones."""
-    own = read_catalogs(project, Layout(locales=(locale,), folder=_find_locales_folder(project)), UI)
+    own = read_catalogs(project, Layout(locales=(locale,), folder=_load_settings(project).paths.locales), UI)
     return own.readable(), read_catalogs(bundled_path(), Layout(locales=(locale,)), UI).readable()
 
 
-def _find_locales_folder(project: Path) -> str:
+def _load_settings(project: Path) -> ConfigFile:
     try:
-        return load_config(project).paths.locales
+        return load_config(project)
     except ConfigError:
         # A site can use the theme without an apiglot.yml. An invalid one is reported before the build.
-        return "locales"
+        return ConfigFile()

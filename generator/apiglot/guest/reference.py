@@ -14,6 +14,7 @@ from apiglot.errors import ConfigError
 from apiglot.fragments.theme_strings import language_tag
 from apiglot.guest.renderer import Renderer
 from apiglot.guest.settings import GuestSettings
+from apiglot.i18n.shared_catalogs import list_shared_folders
 from apiglot.output import sanitize_line
 from apiglot.project import Project
 
@@ -39,6 +40,7 @@ class GuestReference:
         own = (FILE_NAME, paths.model, paths.locales, paths.templates) if settings.project else ()
         self._inputs = [root / source for source in settings.sources]
         self._inputs += [self.project.root / path for path in (*own, *self.project.config.examples)]
+        self._inputs += list_shared_folders(self.project.root, self.project.config.translations.shared)
         self._stamps = set(self._iter_stamps())
 
     @property
@@ -121,6 +123,9 @@ def _import_sources(root: Path, settings: GuestSettings) -> Project:
         options["examples"] = [str(root / str(path)) for path in options["examples"]]
     if options.get("source_root"):
         options["source_root"] = str(root / str(options["source_root"]))
+    translations = options.get("translations")
+    if isinstance(translations, dict) and isinstance(translations.get("shared"), list):
+        options["translations"] = {**translations, "shared": [str(root / str(path)) for path in translations["shared"]]}
     # Messages name files as they are given.
     base = root.relative_to(Path.cwd()) if root.is_relative_to(Path.cwd()) else root
     project = Project.from_sources(*(base / source for source in settings.sources), settings=options)

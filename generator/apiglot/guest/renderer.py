@@ -41,6 +41,8 @@ class Placement:
     page_url: PageUrl
     """For links in the field tree's data, which it does not."""
     has_tree: bool = False
+    has_built_in: bool = False
+    """Whether an earlier fragment has said that the page includes model-written translations."""
 
 
 class Fragment(Record, frozen=True, kw_only=True):
@@ -99,9 +101,12 @@ class Renderer:
         html = LinkResolver(page.src_uri, ids, self._pages, placement.page_href).rewrite(html, page.src_uri)
         # The notice speaks of "this page", which would be wrong in the middle of the host's own text.
         coverage = measure_page(page, self.document, self._find_link) if excerpt.is_whole_page else None
-        html = self._notices.annotate(html, coverage) + self._credits
-        is_untranslated = coverage is not None and not (coverage.percent or coverage.draft_percent)
-        classes = "apiglot untranslated" if is_untranslated else "apiglot"
+        html = self._notices.annotate(html, coverage)
+        if not placement.has_built_in and self.document.shows_built_in((page, *filter(None, [excerpt.field]))):
+            placement.has_built_in = True
+            html += "" if coverage else self._notices.format_built_in_notice()
+        html += self._credits
+        classes = "apiglot untranslated" if coverage and coverage.is_mostly_english else "apiglot"
         return Fragment(html=f'<div class="{classes}" lang="{self._language}">\n{html}\n</div>', ids=(*ids.values(),))
 
     def _build_tree(self, excerpt: Excerpt) -> FieldTree | None:

@@ -25,7 +25,8 @@ PROPOSED_FROM = "Proposed from "
 DOUBTFUL = "Doubtful: "
 DRAFT = "Unreviewed draft"
 OUTDATED = "Outdated: this was translated from a different English text."
-STATUS_NOTES = (PROPOSED_FROM, DOUBTFUL, DRAFT, OUTDATED)
+BUILT_IN_COPY = "Copy of built-in translation "
+STATUS_NOTES = (PROPOSED_FROM, DOUBTFUL, DRAFT, OUTDATED, BUILT_IN_COPY)
 
 
 class Entry(Record, frozen=True, kw_only=True, gc=False):

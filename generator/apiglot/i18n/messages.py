@@ -273,6 +273,13 @@ def find_msgid(text: str) -> str:
     return match[0] if match else text
 
 
+def map_plural_names(names: Iterable[str]) -> dict[str, str]:
+    """Map the English plurals of type names to the names, for texts such as "items is the list of StorageClasses"."""
+    known = set(names)
+    plurals = ((plural, name) for name in sorted(known) for plural in (f"{name}s", f"{name}es", f"{name[:-1]}ies"))
+    return {plural: name for plural, name in plurals if plural not in known}
+
+
 def explain_placeholders(msgid: str) -> str:
     """Return a comment that tells the translator what the placeholders mean."""
     names = dict.fromkeys(re.findall(r"\{([a-z]+)\}", msgid))

@@ -1,6 +1,7 @@
 """Look up the translations of one locale by their English text.
 
-A project's reviewed translation wins, then a built-in one, then a published draft; otherwise the text stays English.
+The project's own translation wins, if it is reviewed or a published draft. Then comes one from a shared catalog, then a
+built-in one; otherwise the text stays English.
 """
 
 from __future__ import annotations
@@ -10,16 +11,18 @@ from collections.abc import Iterable, Mapping
 from typing import Literal
 
 from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
+from apiglot.i18n.built_in_review import is_unedited_copy
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.grammar import PLACEHOLDER, fill_placeholders
 from apiglot.i18n.messages import match_pattern
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.po import Catalog, Entry, MessageKey
+from apiglot.i18n.shared_catalogs import SharedTranslations
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.record import Record
+from apiglot.text.blocks import TextOrigin
 
 TextState = Literal["translated", "draft", "fallback"]
-Origin = Literal["project", "built-in", ""]
 
 
 class Location(Record, frozen=True, kw_only=True):
@@ -42,21 +45,24 @@ class Localized(Record, frozen=True, kw_only=True, gc=False):
     """The message to edit. For a text that matches a shared pattern, the msgid is that pattern."""
     source: str
     """The English text."""
-    origin: Origin = ""
+    origin: TextOrigin = ""
     """Empty if the text is English."""
 
 
 class Translations:
     """The translations of one locale. Lookups are cached, since one text can be on a thousand pages."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0913 - one keyword for each source of translations
         self,
         locale: str,
         catalogs: Iterable[Catalog] = (),
         *,
         glossary: Glossary | None = None,
         built_in: Mapping[MessageKey, str] | None = None,
+        shared: SharedTranslations | None = None,
         drafts: Iterable[MessageKey] = (),
+        singulars: Mapping[str, str] | None = None,
+        own_origin: TextOrigin = "project",
     ) -> None:
         """Index the catalogs of a locale.
 
@@ -65,11 +71,17 @@ class Translations:
             catalogs: The catalogs, in order of precedence.
             glossary: Supplies the inflected forms of names in placeholders.
             built_in: The built-in translations that apply to the project's API.
+            shared: The shared translations that apply to it. Their labels must be among the `catalogs`.
             drafts: The messages whose drafts may be published.
+            singulars: The kind for each English plural, because `{kind}` stands for a name in a translation.
+            own_origin: The origin of reviewed entries. Those of the sample project are the built-in translations.
         """
         self.locale = locale
         self.glossary = glossary or Glossary()
         self.built_in = built_in or {}
+        self.shared = shared or SharedTranslations(texts={})
+        self._singulars = singulars or {}
+        self._own_origin = own_origin
         self._drafts = frozenset(drafts)
         self._catalogs = tuple(catalogs)
         self._entries: dict[MessageKey, tuple[Catalog, Entry]] = {}
@@ -99,7 +111,7 @@ class Translations:
         return type(self) is type(other) and self._inputs() == other._inputs()
 
     def _inputs(self) -> tuple[object, ...]:
-        return self.locale, self.glossary, self._catalogs, self.built_in, self._drafts
+        return self.locale, self.glossary, self._catalogs, self.built_in, self.shared, self._drafts, self._singulars
 
     def lookup(self, text: str, context: str = "") -> Localized:
         """Localize one block of a description. Its braces and percent signs are never read as a format."""
@@ -114,22 +126,25 @@ class Translations:
             for key in dict.fromkeys(((context, text), (context, pattern))):
                 if published := self._published(key):
                     msgstr, state, origin = published
-                    shown = self._fill(msgstr, values) if values else msgstr
+                    shown = self._fill_names(msgstr, values) if values else msgstr
                     return Localized(text=shown, language=self.locale, state=state, key=key, source=text, origin=origin)
         state = "translated" if self.locale == SOURCE_LANGUAGE else "fallback"
         return Localized(text=text, language=SOURCE_LANGUAGE, state=state, key=(context, pattern), source=text)
 
-    def _published(self, key: MessageKey) -> tuple[str, TextState, Origin] | None:
-        entry = self.entry(key[1], key[0])
+    def _published(self, key: MessageKey) -> tuple[str, TextState, TextOrigin] | None:
+        catalog, entry = self._entries.get(key, (None, None))
         if entry is not None and entry.translated:
-            return entry.msgstr, "translated", "project"
+            is_shared = any(catalog is labels for labels in self.shared.labels)
+            return entry.msgstr, "translated", "shared" if is_shared else self._own_origin
+        if entry is not None and key in self._drafts and entry.state == "draft" and not is_unedited_copy(entry):
+            return entry.msgstr, "draft", "project"
+        if key in self.shared.texts:
+            return self.shared.texts[key], "translated", "shared"
         if key in self.built_in:
             return self.built_in[key], "translated", "built-in"
-        if entry is not None and key in self._drafts and entry.state == "draft":
-            return entry.msgstr, "draft", "project"
         return None
 
-    def origin(self, key: MessageKey) -> Origin:
+    def origin(self, key: MessageKey) -> TextOrigin:
         """Return where a message's translation comes from; empty if it has none, or only a draft."""
         published = self._published(key)
         return published[2] if published and published[1] == "translated" else ""
@@ -137,10 +152,16 @@ class Translations:
     def _fill(self, text: str, values: Mapping[str, object]) -> str:
         return fill_placeholders(text, values, self.locale, self.glossary)
 
+    def _fill_names(self, text: str, names: Mapping[str, str]) -> str:
+        return self._fill(text, {placeholder: self._singulars.get(name, name) for placeholder, name in names.items()})
+
     def text(self, msgid: str, context: str = "") -> tuple[str, str]:
-        """Return (text, language) for an output that cannot label drafts, and so shows the English instead."""
+        """Return (text, language) for an output that cannot label drafts, and so ignores them."""
         localized = self.lookup(msgid, context)
-        return (msgid, SOURCE_LANGUAGE) if localized.state == "draft" else (localized.text, localized.language)
+        if localized.state != "draft":
+            return localized.text, localized.language
+        inherited = self.shared.texts.get((context, msgid)) or self.built_in.get((context, msgid))
+        return (inherited, self.locale) if inherited else (msgid, SOURCE_LANGUAGE)
 
     def proposal(self, text: str, context: str = "") -> str:
         """Return the fuzzy translation of an untranslated text, for the live preview; empty if there is none."""
@@ -148,7 +169,7 @@ class Translations:
             return ""
         pattern, values = match_pattern(text) or (text, {})
         entry = self.entry(text, context) or self.entry(pattern, context)
-        return self._fill(entry.msgstr, values) if entry is not None and entry.fuzzy else ""
+        return self._fill_names(entry.msgstr, values) if entry is not None and entry.fuzzy else ""
 
     def gettext(self, msgid: str, context: str = "") -> str:
         """Return a UI string with its placeholders unfilled; in English if it has no reviewed translation."""

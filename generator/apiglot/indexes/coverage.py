@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Iterator
+from typing import Literal
 
 from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
 from apiglot.document.localize import Document, message_id
@@ -32,12 +33,20 @@ def is_untranslated(page: Page, document: Document) -> bool:
     return next(states, "") == "fallback" and all(state == "fallback" for state in states)
 
 
+def _locate_built_in(own_texts: list[Text], all_texts: list[Text]) -> Literal["", "own", "shared"]:
+    if any(text.origin == "built-in" for text in own_texts):
+        return "own"
+    return "shared" if any(text.origin == "built-in" for text in all_texts) else ""
+
+
 def measure_page(page: Page, document: Document, find_link: LinkFinder) -> PageCoverage | None:
     """Return the coverage of a page, or None if it has nothing to translate."""
     if document.locale.translations.locale in {SOURCE_LANGUAGE, PSEUDO_LOCALE}:
         return None
-    own = {(text.msgid, text.context): text.state for text in _iter_own_texts(page, document)}
-    states = own | {(text.msgid, text.context): text.state for text in document.iter_texts(page) if text.msgid}
+    own_texts = list(_iter_own_texts(page, document))
+    all_texts = [*own_texts, *(text for text in document.iter_texts(page) if text.msgid)]
+    own = {(text.msgid, text.context): text.state for text in own_texts}
+    states = {(text.msgid, text.context): text.state for text in all_texts}
     if not states:
         return None
     words: Counter[str] = Counter()
@@ -48,6 +57,7 @@ def measure_page(page: Page, document: Document, find_link: LinkFinder) -> PageC
         percent=Coverage(words=words.total(), translated_words=words["translated"]).percent,
         draft_percent=Coverage(words=words.total() or 1, translated_words=words["draft"]).percent,
         has_fallback="fallback" in states.values(),
+        built_in=_locate_built_in(own_texts, all_texts),
         url=next((link.url for link in links.values() if link.url), "") or find_link(*next(iter(states))).url,
         links={key: link for key, link in links.items() if link.url or link.suggestion},
     )

@@ -13,6 +13,8 @@ FieldRow = tuple[str, str, str, str]
 Shape = Literal["", "[]", "{}"]
 """A single value, a list or a map."""
 
+_HALF = 50
+
 
 class SearchBadge(Record, frozen=True, kw_only=True):
     """A badge that search results show and queries can match."""
@@ -146,10 +148,17 @@ class PageCoverage(Record, frozen=True, kw_only=True):
     draft_percent: int = 0
     has_fallback: bool = False
     """Whether any text on the page is in English, shared texts included."""
+    built_in: Literal["", "own", "shared"] = ""
+    """Where the page shows built-in translations: in its own descriptions, or only in texts that pages share."""
     url: str = ""
     """Where to edit the first text that needs a translator, or else the first text."""
     links: dict[str, MessageLink] = msgspec.field(default_factory=dict)
     """By message id."""
+
+    @property
+    def is_mostly_english(self) -> bool:
+        """Whether English is the rule on the page, so that one notice replaces the marks on its fields."""
+        return self.percent + self.draft_percent < _HALF
 
 
 class PageIndex(Record, frozen=True, kw_only=True):

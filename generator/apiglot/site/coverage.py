@@ -61,6 +61,7 @@ def render_coverage_page(progress: Progress, translate: Translator) -> str:
     if not progress.stats:
         return ""
     title, summary = translate(theme_strings.COVERAGE), translate(theme_strings.COVERAGE_SUMMARY)
+    has_built_in = any(each.total.built_in for each in progress.stats)
     parts = (
         markdown.front_matter({"title": title, "description": summary}),
         # The English title was reworded; links to its released anchor keep working.
@@ -68,6 +69,7 @@ def render_coverage_page(progress: Progress, translate: Translator) -> str:
         f"{markdown.inline(summary)}\n{markdown.attr(classes=('summary',))}",
         markdown.heading(translate(theme_strings.BY_LOCALE), 2, "locales"),
         _render_totals(progress.stats, translate),
+        *([markdown.inline(translate(theme_strings.BUILT_IN_ABOUT))] if has_built_in else []),
         markdown.heading(translate(theme_strings.BY_DOMAIN), 2, "catalogs"),
         _render_parts(theme_strings.CATALOG, [each.domains for each in progress.stats], progress, translate),
         markdown.heading(translate(theme_strings.BY_KIND), 2, "kinds"),
@@ -78,16 +80,18 @@ def render_coverage_page(progress: Progress, translate: Translator) -> str:
 
 def _render_totals(stats: tuple[LocaleStats, ...], translate: Translator) -> str:
     headers = [theme_strings.LANGUAGE, theme_strings.TRANSLATED, theme_strings.MESSAGES, theme_strings.NEEDS_REVIEW]
-    if any(each.total.drafts for each in stats):
-        headers.append(theme_strings.DRAFTS)
+    has_drafts, has_built_in = any(each.total.drafts for each in stats), any(each.total.built_in for each in stats)
+    headers += [theme_strings.DRAFTS] if has_drafts else []
+    headers += [theme_strings.BUILT_IN] if has_built_in else []
     rows = (
         [
             f'<span lang="{language_tag(each.locale)}">{markdown.cell(language_name(each.locale))}</span>',
             _format_percent(each.total, translate),
             f"{each.total.translated}\N{NO-BREAK SPACE}/\N{NO-BREAK SPACE}{each.total.messages}",
             str(each.total.fuzzy),
-            str(each.total.drafts),
-        ][: len(headers)]
+            *([str(each.total.drafts)] if has_drafts else []),
+            *([str(each.total.built_in)] if has_built_in else []),
+        ]
         for each in stats
     )
     return _render_table([markdown.cell(translate(header)) for header in headers], rows)

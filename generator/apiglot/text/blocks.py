@@ -12,6 +12,7 @@ from apiglot.record import Record
 from apiglot.text.inline import split_sentence
 
 TextState = Literal["", "translated", "draft", "fallback"]
+TextOrigin = Literal["project", "shared", "built-in", ""]
 
 
 class Paragraph(Record, frozen=True, kw_only=True, tag=True):
@@ -27,6 +28,8 @@ class Paragraph(Record, frozen=True, kw_only=True, tag=True):
     """The English source of a localized text."""
     state: TextState = ""
     """The translation state of a localized text; empty in English."""
+    origin: TextOrigin = ""
+    """Where the translation comes from; empty if the text is English."""
 
 
 class Item(Record, frozen=True, kw_only=True):
@@ -38,6 +41,7 @@ class Item(Record, frozen=True, kw_only=True):
     context: str = ""
     msgid: str = ""
     state: TextState = ""
+    origin: TextOrigin = ""
     blocks: tuple[Block, ...] = ()
     """The rest of the item, including nested lists."""
 
@@ -82,6 +86,7 @@ class EnumValue(Record, frozen=True, kw_only=True):
     context: str = ""
     msgid: str = ""
     state: TextState = ""
+    origin: TextOrigin = ""
 
 
 class EnumTable(Record, frozen=True, kw_only=True, tag=True):

@@ -15,7 +15,7 @@ from apiglot.errors import ConfigError, ModelError
 from apiglot.file_plan import read_tree
 from apiglot.i18n.built_in import has_built_in, match_built_in
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
-from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.entries import Catalog, MessageKey
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.group_titles import group_title
 from apiglot.i18n.messages import (
@@ -25,9 +25,12 @@ from apiglot.i18n.messages import (
     extract_api_messages,
     extract_group_titles,
     extract_ui_messages,
+    map_plural_names,
 )
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.migrations.template_strings import add_released_wordings
+from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
+from apiglot.i18n.shared_catalogs import SharedTranslations, match_shared, read_shared_catalogs
 from apiglot.i18n.texts import UI, parse_reference
 from apiglot.i18n.texts import Path as MessagePath
 from apiglot.i18n.translations import PseudoTranslations, Translations
@@ -53,6 +56,7 @@ class Languages:
         """The locales that have catalogs."""
         self.layout = Layout(locales=self.targets, folder=config.paths.locales, title=config.title)
         self._built_in: dict[str, dict[MessageKey, str]] = {}
+        self._shared: dict[str, SharedTranslations] = {}
         self._drafts: dict[str, frozenset[MessageKey]] = {}
 
     def require_target(self, locale: str) -> None:
@@ -64,6 +68,7 @@ class Languages:
     def reload_catalogs(self) -> None:
         """Read the locales folder again on next use, keeping everything that depends only on the model."""
         vars(self).pop("catalogs", None)
+        self._shared.clear()
         self._drafts.clear()
 
     @cached_property
@@ -78,22 +83,41 @@ class Languages:
             return stored
 
     def translations(self, locale: str) -> Translations:
-        """Return the translations of one locale: the project's own, then the built-in ones.
+        """Return the translations of one locale: the project's own, then the shared ones, then the built-in ones.
 
         Raises:
-            CatalogError: a catalog of the project cannot be read.
+            CatalogError: a catalog of the project, or a shared one, cannot be read.
+            ConfigError: a source of shared catalogs is missing.
         """
         if locale == PSEUDO_LOCALE:
             return PseudoTranslations()
         own = self.catalogs.readable().of(locale)
         ui_strings = map(add_released_wordings, shipped_catalogs(self.targets).of(locale))
+        shared = self.shared(locale)
         return Translations(
             locale,
-            (*own, *ui_strings),
+            (*own, *shared.labels, *ui_strings),
             glossary=self.glossary(locale),
             built_in=self.built_in(locale),
+            shared=shared,
             drafts=self._published_drafts(locale),
+            singulars=self._singulars,
+            own_origin="built-in" if self._project.is_sample else "project",
         )
+
+    def shared(self, locale: str) -> SharedTranslations:
+        """Return the translations that the catalogs in `translations.shared` have for the project's messages."""
+        sources = self._project.config.translations.shared
+        if not sources or locale not in self.targets:
+            return SharedTranslations(texts={})
+        if locale not in self._shared:
+            catalogs = read_shared_catalogs(self._project.root, sources, locale)
+            self._shared[locale] = match_shared([_migrate_labels(each) for each in catalogs], self.messages)
+        return self._shared[locale]
+
+    def inherited(self, locale: str) -> dict[MessageKey, str]:
+        """Return the shared or built-in translation of each message that has one. Translators can skip these."""
+        return {**self.built_in(locale), **self.shared(locale).texts}
 
     def built_in(self, locale: str) -> dict[MessageKey, str]:
         """Return the built-in translations that apply to the project's descriptions and group titles."""
@@ -102,8 +126,14 @@ class Languages:
         if locale not in self._built_in:
             # The sample's catalogs are a source of built-in translations, so they have to be complete themselves.
             texts = () if self._project.is_sample else self._api_messages
-            self._built_in[locale] = match_built_in(language_of(locale), (*texts, *self.group_titles))
+            self._built_in[locale] = match_built_in(
+                language_of(locale), (*texts, *self.group_titles), is_kubernetes=bool(self._project.api.resources)
+            )
         return self._built_in[locale]
+
+    @cached_property
+    def _singulars(self) -> dict[str, str]:
+        return map_plural_names(definition.short_name for definition in self._project.api.definitions())
 
     def _published_drafts(self, locale: str) -> frozenset[MessageKey]:
         if not self._project.config.translations.publish_drafts or locale not in self.targets:
@@ -192,6 +222,10 @@ class Languages:
             modules = [(name, (root / name).read_text(encoding="utf-8")) for name in _MODULES]
             return (*extract_ui_messages(templates, modules), *_extract_rule_sentences())
         return extract_ui_messages(templates)
+
+
+def _migrate_labels(catalog: Catalog) -> Catalog:
+    return migrate_ui_strings(catalog) if catalog.domain == UI else catalog
 
 
 @cache

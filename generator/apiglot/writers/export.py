@@ -87,6 +87,7 @@ def export_files(name: FormatName, document: Document, by: By, jinja: Environmen
         context = {
             "title": _file_title(pages, document.locale),
             "parts": [(page, format_.page(page, locations, document)) for page in pages],
+            "has_built_in": document.shows_built_in(tuple(pages)),
             "whole": len(pages) == 1,
             "weight": 10 * files_in_folder[folder],
         }

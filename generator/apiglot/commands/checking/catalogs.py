@@ -43,12 +43,12 @@ def uses_catalogs(project: ProjectState) -> bool:
 
 def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
     catalogs = project.languages.catalogs.of(context.locale)
-    built_in = project.languages.built_in(context.locale)
+    inherited = project.languages.inherited(context.locale)
     covered = {
         (catalog.where, entry.lineno)
         for catalog in catalogs
         for entry in catalog.entries
-        if entry.key in built_in and not entry.has_text
+        if entry.key in inherited and not entry.has_text
     }
     for finding in check_locale_catalogs(catalogs, context):
         if finding.check != "message-untranslated" or (finding.file, finding.line) not in covered:
@@ -58,7 +58,7 @@ def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
     pages = read_tree(project.root, f"{project.config.paths.docs}/{context.locale}", suffixes=(".md",))
     committed = pages.values() if project.config.commit_pages else ()
     texts = (text.decode(errors="replace") for text in committed)
-    yield from check_published_fuzzy(catalogs, texts, context, built_in.values())
+    yield from check_published_fuzzy(catalogs, texts, context, inherited.values())
     if not project.languages.catalogs.errors:
         yield from _check_user_pages(project, context, pages)
 

@@ -7,6 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 
 import yaml
+from msgspec.structs import asdict
 
 from apiglot.commands.importing.summary import describe_import
 from apiglot.config import parse_config
@@ -48,6 +49,10 @@ def resolve_settings(settings: Mapping[str, object]) -> str:
     config = parse_config(yaml.safe_dump(dict(settings)), where="settings")
     paths = {
         "sources": {name: _absolute(path) for name, path in config.sources.items()},
+        "translations": {
+            **asdict(config.translations),
+            "shared": [_absolute(path) for path in config.translations.shared],
+        },
         "examples": [_absolute(path) for path in config.examples],
         "outputs": [
             {"format": each.format, "by": each.by, "folder": _absolute(each.folder)} for each in config.outputs

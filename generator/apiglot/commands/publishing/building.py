@@ -10,6 +10,7 @@ from apiglot.commands.publishing.schema_files import schema_files
 from apiglot.config import FILE_NAME
 from apiglot.document.localize import Document
 from apiglot.document.sitemap import folder_uri
+from apiglot.i18n.shared_catalogs import list_shared_folders
 from apiglot.indexes.coverage import is_untranslated
 from apiglot.indexes.indexer import Indexer
 from apiglot.indexes.records import Indexes, encode_indexes
@@ -54,7 +55,8 @@ def describe_site(project: ProjectState, site_dir: Path | None = None) -> Site:
 def list_inputs(project: ProjectState) -> tuple[str, ...]:
     """Return the files and folders that the pages are generated from, for a preview to watch."""
     paths, samples = project.config.paths, sample_watch_paths(project.root, project.config.examples)
-    return FILE_NAME, paths.locales, paths.model, paths.templates, *samples
+    shared = list_shared_folders(project.root, project.config.translations.shared)
+    return FILE_NAME, paths.locales, paths.model, paths.templates, *samples, *map(str, shared)
 
 
 def create_indexer(project: ProjectState, document: Document, *, suggestions: bool = False) -> Indexer:

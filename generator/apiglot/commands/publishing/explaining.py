@@ -19,6 +19,7 @@ from apiglot.config import FILE_NAME, ConfigFile
 from apiglot.document.query import Reference, build_reference
 from apiglot.errors import ApiglotError
 from apiglot.file_plan import File, Plan, apply_plan
+from apiglot.i18n.shared_catalogs import list_shared_folders
 
 _CACHE_FOLDER = Path(".apiglot", "explain")
 
@@ -55,7 +56,8 @@ def _digest_inputs(root: Path, config: ConfigFile, locale: str) -> bytes:
     """Hash the name, size and time of every file that an answer depends on, including Apiglot's code."""
     digest = blake2b(locale.encode(), digest_size=16)
     paths = (config.paths.model, config.paths.locales, config.paths.templates)
-    for folder in (*(root / path for path in paths), PACKAGE_DIR):
+    shared = list_shared_folders(root, config.translations.shared)
+    for folder in (*(root / path for path in paths), *shared, PACKAGE_DIR):
         for line in _list_file_stats(str(folder)):
             digest.update(line.encode(errors="surrogateescape"))
     for name in (FILE_NAME, "mkdocs.yml", f"mkdocs.{locale}.yml"):

@@ -65,7 +65,7 @@ class _LocalePages:
         """Return the translations of all UI strings. Any page may use one, and its nodes do not show which."""
         languages = self._project.languages
         catalogs = (*languages.catalogs.of(self._locale), *shipped_catalogs(languages.targets).of(self._locale))
-        ui = [catalog for catalog in catalogs if catalog.domain == UI]
+        ui = [catalog for catalog in (*catalogs, *translations.shared.labels) if catalog.domain == UI]
         return [*ui, *(translations.gettext(entry.msgid, entry.msgctxt) for catalog in ui for entry in catalog.entries)]
 
 

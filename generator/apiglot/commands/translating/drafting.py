@@ -54,7 +54,7 @@ class TranslationReport:
 def select_tasks(
     project: ProjectState, locale: str, domains: Sequence[str] = (), kinds: Sequence[str] = ()
 ) -> list[Task]:
-    """Return the entries that need a draft, leaving out those with a built-in translation.
+    """Return the entries that need a draft, leaving out those with a shared or built-in translation.
 
     Raises:
         ConfigError: The locale has no catalogs in this project.
@@ -65,13 +65,13 @@ def select_tasks(
     for domain in domains:
         _require_known("domain", domain, [catalog.domain for catalog in catalogs])
     keys = set(_keys_of_kinds(project, kinds)) if kinds else None
-    built_in = project.languages.built_in(locale)
+    inherited = project.languages.inherited(locale)
     return [
         Task(catalog, entry)
         for catalog in catalogs
         if not domains or catalog.domain in domains
         for entry in catalog.entries
-        if needs_draft(entry) and entry.key not in built_in and (keys is None or entry.key in keys)
+        if needs_draft(entry) and entry.key not in inherited and (keys is None or entry.key in keys)
     ]
 
 
@@ -99,7 +99,7 @@ class TranslationRun:
         self.report = TranslationReport()
         self._project, self._locale, self._endpoint = project, locale, endpoint
         self._context = project.languages.check_context(locale)
-        reviewed = {msgid: text for (_, msgid), text in project.languages.built_in(locale).items()}
+        reviewed = {msgid: text for (_, msgid), text in project.languages.inherited(locale).items()}
         for catalog in project.languages.catalogs.of(locale):
             reviewed.update((entry.msgid, entry.msgstr) for entry in catalog.entries if entry.translated)
         self._memory = TranslationMemory(reviewed)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Container, Iterator
+from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
 from fnmatch import fnmatchcase
 from functools import partial
@@ -15,9 +15,11 @@ from msgspec.structs import replace
 from apiglot.bundled import bundled_path
 from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, plan_files, read_tree
+from apiglot.i18n.built_in_review import annotate_inherited, copy_built_in
 from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
+from apiglot.i18n.coverage import kind_messages
 from apiglot.i18n.drafts import Skipped, accept_drafts, selector_names
 from apiglot.i18n.glossary_export import export_tbx
 from apiglot.i18n.merge import LocaleReport, Merged, MergeReport, merge_catalogs
@@ -29,7 +31,6 @@ from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
 
 _FILES_SHOWN = 3
-_BUILT_IN_COMMENT = "Has a built-in translation. Fill this in only to override it."
 
 
 class UpdateOptions(Record, frozen=True, kw_only=True):
@@ -39,6 +40,8 @@ class UpdateOptions(Record, frozen=True, kw_only=True):
     """Apply safe automatic fixes to translations."""
     proposals: str | None = None
     """A project whose translations are entered as proposals; an empty string means the built-in ones."""
+    review: tuple[str, ...] = ()
+    """The locales, domains, kinds or PO files whose built-in translations are copied into the catalogs as drafts."""
     accept: tuple[str, ...] = ()
     """The locales, domains, PO files or harvested pages whose drafts are accepted."""
     unverified: bool = False
@@ -72,6 +75,7 @@ def planned_update(project: ProjectState, options: UpdateOptions | None = None) 
     result = merge_project(project)
     offered: tuple[tuple[str, int], ...] = ()
     skipped: tuple[Skipped, ...] = ()
+    result = _copy_built_in(result, project, options.review)
     if options.proposals is not None:
         result = _add_proposals(result, project, options.proposals)
     elif options.offer and not project.is_sample:
@@ -107,18 +111,10 @@ def catalogs_plan(project: ProjectState, result: Merged) -> Plan:
     existing = {path: data for path, data in files.items() if path in read}
     desired = {pot.where: format_po(pot).encode() for pot in result.pots}
     for catalog in result.catalogs:
-        annotated = _annotate_built_in(catalog, project.languages.built_in(catalog.locale))
+        shared = project.languages.shared(catalog.locale).texts
+        annotated = annotate_inherited(catalog, project.languages.built_in(catalog.locale), shared)
         desired[catalog.where] = update_po(existing.get(catalog.where), annotated)
     return plan_files(desired, existing, lambda *_: True)
-
-
-def _annotate_built_in(catalog: Catalog, built_in: Container[MessageKey]) -> Catalog:
-    """Tell translators, whose editors show these entries as untranslated, that they can skip them."""
-    return catalog.mapped(
-        lambda entry: (
-            replace(entry, comment=f"{entry.comment}\n{_BUILT_IN_COMMENT}") if entry.key in built_in else entry
-        )
-    )
 
 
 def plan_glossary_export(project: ProjectState) -> Plan:
@@ -131,6 +127,35 @@ def plan_glossary_export(project: ProjectState) -> Plan:
     return plan_files(desired, existing, lambda path, content: path in desired and b"Exported by Apiglot" in content)
 
 
+def _copy_built_in(result: Merged, project: ProjectState, values: tuple[str, ...]) -> Merged:
+    """Copy the built-in translations that the values of `--review` select, and refresh earlier copies."""
+    languages = project.languages
+    keys_by_kind = _index_kinds(project) if values else {}
+    of_kinds = {key for value in values for key in keys_by_kind.get(value, ())}
+    others = [value for value in values if value not in keys_by_kind]
+    patterns = [
+        each for value in others for each in _resolve_selector(value, result, project, "--review", keys_by_kind)
+    ]
+    catalogs = []
+    for catalog in result.catalogs:
+        names = (catalog.locale, catalog.domain, catalog.where)
+        is_selected = any(fnmatchcase(name, pattern) for name in names for pattern in patterns)
+        # Readers see a shared translation instead, which is corrected in its own catalog.
+        selected = (catalog.by_key.keys() if is_selected else of_kinds) - languages.shared(catalog.locale).texts.keys()
+        catalogs.append(copy_built_in(catalog, languages.built_in(catalog.locale), selected))
+    return _replace_catalogs(result, tuple(catalogs), "proposed")
+
+
+def _index_kinds(project: ProjectState) -> dict[str, set[MessageKey]]:
+    """Return the messages of each kind's pages, in all its versions."""
+    api = project.visible.api
+    by_version = kind_messages(api, project.languages.messages)
+    keys: dict[str, set[MessageKey]] = {}
+    for resource in api.resources:
+        keys.setdefault(resource.kind, set()).update(message.key for message in by_version[str(resource.gvk)])
+    return keys
+
+
 def _add_proposals(result: Merged, project: ProjectState, folder: str) -> Merged:
     root = Path(folder) if folder else bundled_path()
     other = read_catalogs(root, Layout(locales=project.languages.targets)).readable()
@@ -140,8 +165,10 @@ def _add_proposals(result: Merged, project: ProjectState, folder: str) -> Merged
     return _replace_catalogs(result, catalogs, "proposed")
 
 
-def _resolve_selector(value: str, result: Merged, project: ProjectState) -> list[str]:
-    """Return the patterns for one value of `--accept`, which may be a path relative to the working directory."""
+def _resolve_selector(
+    value: str, result: Merged, project: ProjectState, option: str = "--accept", kinds: Iterable[str] = ()
+) -> list[str]:
+    """Return the patterns for one value of an option, which may be a path relative to the working directory."""
     root, file = project.root.resolve(), Path(value).resolve()
     patterns = [value, file.relative_to(root).as_posix()] if file.is_relative_to(root) else [value]
     if file.is_dir():
@@ -150,15 +177,16 @@ def _resolve_selector(value: str, result: Merged, project: ProjectState) -> list
     # A harvested page is forgotten once its proposals are accepted, and naming it again is no mistake.
     if value == "*" or file.is_file() or any(fnmatchcase(name, pattern) for name in names for pattern in patterns):
         return patterns
-    close = get_close_matches(value, sorted(names), n=1)
-    advice = f"Did you mean {close[0]!r}?" if close else "Use '*' to accept all drafts."
-    raise ConfigError(f"{value!r} matches no locale, domain, PO file or harvested page. {advice}", where="--accept")
+    close = get_close_matches(value, sorted({*names, *kinds}), n=1)
+    advice = f"Did you mean {close[0]!r}?" if close else "Use '*' to select everything."
+    nouns = "locale, domain, PO file or harvested page" if option == "--accept" else "locale, domain, kind or PO file"
+    raise ConfigError(f"{value!r} matches no {nouns}. {advice}", where=option)
 
 
 def _count_offers(result: Merged, project: ProjectState) -> Iterator[tuple[str, int]]:
     for report in _add_proposals(result, project, "").report.locales:
-        built_in = project.languages.translations(report.locale).built_in
-        if count := sum(("", msgid) not in built_in for msgid in report.proposed):
+        inherited = project.languages.inherited(report.locale)
+        if count := sum(("", msgid) not in inherited for msgid in report.proposed):
             yield report.locale, count
 
 
@@ -169,7 +197,9 @@ def _replace_catalogs(result: Merged, catalogs: tuple[Catalog, ...], step: Liter
         for old, new in zip(before.entries, after.entries, strict=True):
             if old.state != new.state:
                 changed.setdefault(after.locale, []).append(new.msgid)
-    locales = tuple(replace(each, **{step: tuple(changed.get(each.locale, ()))}) for each in result.report.locales)
+    locales = tuple(
+        replace(each, **{step: (*getattr(each, step), *changed.get(each.locale, ()))}) for each in result.report.locales
+    )
     return replace(result, catalogs=catalogs, report=replace(result.report, locales=locales))
 
 
@@ -179,7 +209,7 @@ def update_lines(update: Update) -> Iterator[str]:
     yield f"{format_count(len(report.added), 'new message')}, {len(report.removed)} removed"
     yield from map(_summarize_locale, report.locales)
     if report.added and (counts := ", ".join(f"{locale}: {count}" for locale, count in update.built_in if count)):
-        yield f"built-in translations cover some messages ({counts}); `apiglot stats` shows what is left"
+        yield f"messages with a built-in translation: {counts}; `apiglot stats` shows what is left"
     groups: dict[tuple[str, str], Counter[str]] = {}
     for entry in update.skipped:
         groups.setdefault((entry.locale, entry.reason), Counter())[entry.file.rpartition("/")[2]] += 1

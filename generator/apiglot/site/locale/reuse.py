@@ -20,6 +20,7 @@ from mkdocs.utils import get_build_date, markdown_extensions
 
 from apiglot.bundled import PACKAGE_DIR, bundled_path
 from apiglot.config import FILE_NAME, load_config
+from apiglot.i18n.shared_catalogs import list_shared_files
 from apiglot.site.coverage import progress_path
 from apiglot.site.records import BuiltLocale
 
@@ -69,7 +70,9 @@ def fingerprint_inputs(project: Path, locale: str, config: MkDocsConfig) -> dict
     paths = [project / FILE_NAME, project / progress_path(locale), *pages, *snippets]
     for theme in filter(None, (config.theme.custom_dir, str(bundled_path("templates", "theme")))):
         paths += _walk(Path(theme))
-    for locales in (project / load_config(project).paths.locales, bundled_path("locales")):
+    settings = load_config(project)
+    paths += list_shared_files(project, settings.translations.shared)
+    for locales in (project / settings.paths.locales, bundled_path("locales")):
         paths += (locales / locale / name for name in ("glossary.csv", "attribution.yaml", "LC_MESSAGES/ui.po"))
     return {str(path): _digest(path) for path in paths}
 

@@ -1,0 +1,125 @@
+"""Other projects and folders of PO files are a standing source of translations."""
+
+import shutil
+
+import pytest
+from apiglot import Project
+
+from tests.i18n.projects import DESCRIPTIONS, configure, edit_entry, read_entries, read_stats, render_page, run
+
+COLOUR, WATTS = DESCRIPTIONS["colour"], DESCRIPTIONS["watts"]
+LIST = "A list of {kind} objects."
+
+
+def write_po(file, texts, language="pt_BR"):
+    file.parent.mkdir(parents=True, exist_ok=True)
+    entries = {"": f"Language: {language}\\n", **texts}
+    file.write_text("".join(f'msgid "{key}"\nmsgstr "{text}"\n\n' for key, text in entries.items()), encoding="utf-8")
+
+
+@pytest.fixture
+def team(lamps):
+    """A second project, which `lamps` shares."""
+    folder = shutil.copytree(lamps, lamps.parent / "team")
+    edit_entry(folder, "pt-BR", COLOUR, msgstr="A cor da lâmpada.")
+    configure(lamps, translations={"shared": ["../team"]})
+    return folder
+
+
+def test_pages_follow_the_shared_project_without_a_copy(lamps, team):
+    assert "A cor da lâmpada." in render_page(lamps, "pt-BR")
+
+    edit_entry(team, "pt-BR", COLOUR, msgstr="A tonalidade da lâmpada.")
+    run(lamps, "update")
+
+    assert "A tonalidade da lâmpada." in render_page(lamps, "pt-BR")
+    entry = read_entries(lamps, "pt-BR")[COLOUR]
+    assert not entry.has_text
+    assert "shared catalog" in entry.comment
+
+
+def test_shared_text_counts_as_translated_and_is_not_left_to_do(lamps, team):  # noqa: ARG001
+    stats = read_stats(lamps, "pt-BR", "--next", "1000")
+
+    assert stats["total"]["translated"] == 1
+    assert COLOUR not in [message["msgid"] for message in stats["next"]]
+
+
+def test_own_text_wins_over_shared_text_and_that_over_built_in_text(lamps, team):
+    edit_entry(team, "uk", LIST, msgstr="Спільний перелік {kind}.")
+    assert "Спільний перелік Lamp." in render_page(lamps, "uk")
+
+    edit_entry(lamps, "uk", LIST, msgstr="Власний перелік {kind}.")
+
+    assert "Власний перелік Lamp." in render_page(lamps, "uk")
+
+
+def test_only_reviewed_entries_are_shared(lamps, team):
+    edit_entry(team, "pt-BR", WATTS, msgstr="A potência.", flags=("fuzzy",))
+
+    assert "A potência." not in render_page(lamps, "pt-BR")
+
+
+@pytest.mark.parametrize("file", ["pt_BR/LC_MESSAGES/api.po", "pt-BR/api.po", "pt_BR.po", "download/api-portuguese.po"])
+def test_a_folder_is_read_in_any_common_layout(lamps, file):
+    write_po(lamps.parent / "po" / file, {COLOUR.removesuffix("."): "A cor da lâmpada."})
+    write_po(lamps.parent / "po/de.po", {WATTS: "Die Leistung."}, "de")
+    configure(lamps, translations={"shared": ["../po"]})
+
+    page = render_page(lamps, "pt-BR")
+
+    assert "A cor da lâmpada." in page
+    assert "Die Leistung." not in page
+
+
+def test_the_first_source_wins(lamps, team):  # noqa: ARG001
+    write_po(lamps.parent / "po/pt_BR.po", {COLOUR: "Outra cor.", WATTS: "A potência."})
+    configure(lamps, translations={"shared": ["../team", "../po"]})
+
+    page = render_page(lamps, "pt-BR")
+
+    assert "A cor da lâmpada." in page
+    assert "A potência." in page
+
+
+@pytest.mark.parametrize(("source", "problem"), [("../missing", "does not exist"), ("model", "has no PO files")])
+def test_a_wrong_path_is_an_error_and_not_an_english_page(lamps, source, problem):
+    configure(lamps, translations={"shared": [source]})
+
+    assert f"translations.shared: {source} {problem}" in run(lamps, "generate", code=3)
+
+
+def test_a_broken_shared_catalog_is_named(lamps, team):
+    (team / "locales/pt-BR/LC_MESSAGES/light.po").write_text('msgid "a\n')
+
+    assert "../team/locales/pt-BR/LC_MESSAGES/light.po:1" in run(lamps, "generate", code=3)
+
+
+def test_explain_notices_an_edit_of_a_shared_catalog(lamps, team):
+    assert "A cor da lâmpada." in run(lamps, "explain", "Lamp.spec.colour", "--locale", "pt-BR")
+
+    edit_entry(team, "pt-BR", COLOUR, msgstr="A tonalidade da lâmpada.")
+
+    assert "A tonalidade" in run(lamps, "explain", "Lamp.spec.colour", "--locale", "pt-BR")
+
+
+def test_a_project_in_memory_finds_them_from_the_working_directory(lamps, team, monkeypatch):
+    monkeypatch.chdir(team.parent)
+    settings = {"locales": ["en", "pt-BR"], "translations": {"shared": ["team"]}}
+
+    project = Project.from_sources(lamps / "lamp.yaml", settings=settings)
+
+    assert project.languages.translations("pt-BR").lookup(COLOUR).origin == "shared"
+
+
+@pytest.mark.slow
+def test_the_site_gets_shared_labels_and_credits_and_is_rebuilt_when_they_change(lamps, team):
+    (team / "locales/pt-BR/attribution.yaml").write_text("- credit: The lamp team\n")
+    page = lamps / "site/pt-BR/reference/light/lamp-v1/index.html"
+    run(lamps, "build", "--locale", "pt-BR")
+
+    edit_entry(team, "pt-BR", "Translation status", domain="ui", msgstr="Estado da tradução")
+    run(lamps, "build", "--locale", "pt-BR")
+
+    assert "Estado da tradução" in page.read_text(encoding="utf-8")
+    assert "The lamp team" in page.read_text(encoding="utf-8")
