@@ -30,7 +30,6 @@ from apiglot.i18n.passages import digest_text, iter_matches
 from apiglot.i18n.po import format_po, read_po
 from apiglot.i18n.texts import UI
 from apiglot.text.inline import split_sentences
-from msgspec.structs import replace
 
 _HEADER = """\
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
@@ -148,13 +147,16 @@ def export_messages(document: str, folder: Path, *, everything: bool) -> None:
     for language, file in files.items():
         entries = list(list_missing(language, messages, everything=everything))
         catalog = Layout(locales=(language,), title="Kubernetes").po(language, "built-in", entries)
-        file.write_text(format_po(replace(catalog, where=str(file))), encoding="utf-8")
+        file.write_text(format_po(catalog), encoding="utf-8")
         click.echo(f"{file}: {sum(not entry.msgstr for entry in entries)} to translate")
 
 
 @main.command("import")
 @click.argument("folder", type=click.Path(exists=True, file_okay=False, path_type=Path))
-def import_translations(folder: Path) -> None:
+@click.option(
+    "--store", type=click.Path(path_type=Path), default=built_in_folder(""), help="Default: locales/built-in."
+)
+def import_translations(folder: Path, store: Path) -> None:
     """Store the reviewed entries of FOLDER/<language>.po."""
     reviewed = {}
     for language in _list_languages():
@@ -165,7 +167,7 @@ def import_translations(folder: Path) -> None:
             left = len(catalog.by_key) - len(reviewed[language])
             click.echo(f"{file}: {len(reviewed[language])} reviewed, {left} empty or fuzzy")
     for language, entries in reviewed.items():
-        store_entries(built_in_folder(language), entries)
+        store_entries(store / language, entries)
 
 
 if __name__ == "__main__":
