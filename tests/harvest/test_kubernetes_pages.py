@@ -142,7 +142,7 @@ def test_a_translation_of_a_longer_text_is_told():
         new_layout(("keeper", "Keeper наповнює ліхтар. Він приходить щовечора, коли сонце сідає за обрій."))
     )
 
-    assert found.why("LanternSpec.keeper").startswith("it has more sentences than the English")
+    assert found.why("LanternSpec.keeper").startswith("this sentence seems to have no counterpart")
 
 
 def test_a_field_that_the_api_lacks_is_an_orphan():

@@ -8,14 +8,14 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from apiglot.harvest.alignment import count_sentences, iter_sentences
+from apiglot.harvest.alignment import iter_sentences
 from apiglot.harvest.api_index import PageText
 from apiglot.harvest.markup import insert_placeholders, match_markup
 from apiglot.harvest.matching import Match, match_description
 from apiglot.harvest.results import Candidate, Outcome, PageReport
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
-from apiglot.i18n.checks.length import LengthLimits, weighted_length
+from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import MaskedText, Pair
 from apiglot.i18n.entries import Entry
@@ -26,13 +26,15 @@ from apiglot.model.api import Api
 _WORD = re.compile(r"[^\W\d_]+")
 _FUNCTION_WORD = re.compile(r"\b(?:the|is|are|of|that|be|for|this|will|to)\b(?![-/])", re.IGNORECASE)
 _LEADING_NAME = re.compile(r"`?([A-Za-z][A-Za-z0-9]*)`?(?![\w.-])")
-_QUOTED_VALUE = re.compile(r'"([A-Z][a-z]+[A-Z][A-Za-z]*)"')
 _ENGLISH_SHARE = 0.85
 """A text with this share of its words in the English is untranslated, perhaps from another release."""
 _MIN_ENGLISH_WORDS = 4
-_MAX_GROWTH, _MIN_REMAINDER, _SMOOTHING = 1.45, 0.75, 20
-"""The length ratios that confirm an extra or missing sentence, and the characters added to both lengths."""
-_BLOCKING_WARNINGS = frozenset({"negation-missing", "meaning-reversed", "stage-different", "length-unusual"})
+_BLOCKING_WARNINGS = frozenset({
+    "language-wrong", "sentence-missing", "sentence-added", "length-unusual", "negation-missing", "meaning-reversed",
+    "value-different", "default-different", "unit-different", "comparison-different", "stage-different",
+    "identifier-missing",
+})  # fmt: skip
+"""The warnings that make a text doubtful. `update --accept` holds back those with other warnings about content."""
 
 
 class Harvester:
@@ -123,7 +125,7 @@ class Harvester:
 
     def _create_candidate(self, message: Message, match: Match) -> Candidate:
         translation = match_markup(match.english, match.translation, self._context.names)
-        doubt = match.doubt or _compare_content(translation, match.english)
+        doubt = match.doubt or _find_damage(translation, match.english)
         pattern = match_pattern(match.english)
         msgstr = insert_placeholders(translation, pattern[1]) if pattern else translation
         if msgstr is None:
@@ -171,20 +173,13 @@ def _is_english_prose(text: str, english: str) -> bool:
     return bool(is_sentence) and _is_english(text, english)
 
 
-def _compare_content(translation: str, english: str) -> str:
-    """Return why a translation seems to have gained or lost text, or an empty string."""
-    sentences = list(iter_sentences(translation))
-    for sentence in sentences:
+def _find_damage(translation: str, english: str) -> str:
+    """Return why a translation seems to be incomplete or damaged by its page, or an empty string."""
+    for sentence in iter_sentences(translation):
         if len(sentence.split()) >= _MIN_ENGLISH_WORDS and _is_english_prose(sentence, english):
             return f"“{sentence}” is still English"
     if len(re.findall(r"""["'“‘«`/.]\*""", english)) > translation.count("*") and re.search(
         "\"\"|''|/[\"']", translation
     ):
         return "an asterisk of the English is missing, probably because the page read it as emphasis"
-    if lost := [value for value in _QUOTED_VALUE.findall(english) if value not in translation]:
-        return f'the value "{lost[0]}" is missing or translated'
-    ratio = (weighted_length(MaskedText(translation).prose) + _SMOOTHING) / (MaskedText(english).length + _SMOOTHING)
-    extra = len(sentences) - count_sentences(english)
-    if extra > 0 and ratio > _MAX_GROWTH:
-        return "it has more sentences than the English and is much longer"
-    return "it has fewer sentences than the English and is much shorter" if extra < 0 and ratio < _MIN_REMAINDER else ""
+    return ""

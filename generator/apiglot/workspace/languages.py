@@ -153,12 +153,14 @@ class Languages:
     def _shared_context(self) -> Context:
         from apiglot.i18n.checks.finding import Context  # noqa: PLC0415 - most builds do not need the checks
         from apiglot.i18n.checks.pair import collect_api_names  # noqa: PLC0415
+        from apiglot.i18n.checks.schemas import collect_schemas  # noqa: PLC0415
 
         api = self._project.api
         return Context(
             locale=SOURCE_LANGUAGE,
             names=collect_api_names(api),
             paths={message.key: message.references for message in self.messages},
+            schemas=collect_schemas(api, self.messages),
             fillers=tuple(sorted({resource.kind for resource in api.resources})),
             house_style=self._project.config.checks.house_style,
             publish_drafts=self._project.config.translations.publish_drafts,

@@ -254,6 +254,52 @@ EXAMPLES: tuple[Example, ...] = (
         ("목록의 종류는 기본값이 `kind`List이다.", "목록의 종류에는 기본값이 있다."),
     ),
     *both(
+        "default-different", "Must be Quiet or Boost, and defaults to Quiet.",
+        ("Повинно бути Quiet або Boost, стандартно Quiet.", "Повинно бути Boost або Quiet, стандартно Boost."),
+        ("Quiet 또는 Boost여야 하며 기본값은 Quiet이다.", "Quiet 또는 Boost여야 하며 기본값은 Boost이다."),
+    ),
+    *both(
+        "value-different", "One of Always, Never.",
+        ("Одне з Always, Never.", "Одне з Завжди, Never."),
+        ("Always, Never 중 하나이다.", "always, Never 중 하나이다."),
+    ),
+    *both(
+        "unit-different", "The pause in seconds.",
+        ("Пауза в секундах.", "Пауза у хвилинах."),
+        ("대기 시간(초)이다.", "대기 시간(분)이다."),
+    ),
+    *both(
+        "comparison-different", "It must not exceed 63.",
+        ("Повинно бути не більше 63.", "Повинно бути не менше 63."),
+        ("63보다 클 수 없다.", "63보다 작을 수 없다."),
+    ),
+    *both(
+        "language-wrong", "The colour of the light.",
+        ("Колір лампи.", "Цвет индикатора."),
+        ("표시등의 색이다.", "指示灯的颜色。"),
+    ),
+    *both(
+        "commentary-added", "The name of the room.",
+        ("Назва кімнати.", "Відповідь: Назва кімнати."),
+        ("방의 이름이다.", "죄송하지만 도와드릴 수 없습니다."),
+    ),
+    *both(
+        "sentence-missing", "The fan turns slowly. A guard covers the blades.",
+        ("Вентилятор обертається повільно, а лопаті закриває решітка.", "Вентилятор обертається повільно."),
+        ("팬은 천천히 돌고 보호망이 날개를 덮는다.", "팬은 천천히 돈다."),
+    ),
+    *both(
+        "sentence-added", "The fan turns slowly; a guard covers the blades.",
+        (
+            "Вентилятор обертається повільно. Лопаті закриває решітка.",
+            "Вентилятор повільний; лопаті закриває решітка. Чистіть її щотижня мʼякою щіткою.",
+        ),
+        (
+            "팬은 천천히 돈다. 보호망이 날개를 덮는다.",
+            "팬은 천천히 돌고 보호망이 날개를 덮는다. 매주 부드러운 솔로 청소한다.",
+        ),
+    ),
+    *both(
         "stage-different", "This is an alpha field.",
         ("Це поле рівня альфа.", "Це поле рівня бета."),
         ("알파 필드이다.", "베타 필드이다."),
@@ -317,13 +363,13 @@ EXAMPLES: tuple[Example, ...] = (
     ),
     *both(
         "length-unusual",
-        "The scheduler places the pod on a machine that has room. It looks at the zone and the taints first.",
+        "The scheduler places the pod on a machine that has room, after a look at the zone and the taints.",
         (
-            "Планувальник розміщує под на машині, де є місце. Спершу він дивиться на зону й заплямованість.",
-            "Планувальник розміщує под на машині, де є місце.",
+            "Планувальник розміщує под на машині, де є місце, зваживши на зону й заплямованість.",
+            "Планувальник розміщує под на машині.",
         ),
         (
-            "스케줄러는 공간이 있는 머신에 파드를 배치한다. 먼저 영역과 테인트를 확인한다.",
+            "스케줄러는 영역과 테인트를 확인한 뒤 공간이 있는 머신에 파드를 배치한다.",
             "스케줄러가 파드를 배치한다.",
         ),
     ),

@@ -107,7 +107,7 @@ def check_identifiers(pair: Pair, context: Context) -> Iterator[Hit]:
     if wanted == found:
         return
     for name in sorted(wanted - found):
-        if _must_keep(name, msgid, context) and not _is_mentioned(name, pair.entry.msgstr):
+        if must_keep_name(name, msgid, context) and not _is_mentioned(name, pair.entry.msgstr):
             is_typo = name not in names.identifiers and get_close_matches(name, found, 1, _TYPO_SIMILARITY)
             if not is_typo:
                 yield hit("identifier-missing", name=name)
@@ -120,7 +120,7 @@ def check_identifiers(pair: Pair, context: Context) -> Iterator[Hit]:
             yield hit("identifier-added", *_locate(name, pair), name=name)
 
 
-def _must_keep(name: str, msgid: str, context: Context) -> bool:
+def must_keep_name(name: str, msgid: str, context: Context) -> bool:
     """Return whether a name has to appear literally. Teams often translate kinds as ordinary nouns."""
     names = context.names
     # A Go comment starts with the name of its field, which the page already shows.

@@ -14,6 +14,7 @@ import msgspec
 from apiglot.config import language_of
 from apiglot.i18n.checks.pair import Names
 from apiglot.i18n.checks.registry import CHECKS, SEVERITIES, Severity
+from apiglot.i18n.checks.schemas import FieldSchema
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.glossary import Glossary
 from apiglot.record import Record
@@ -103,6 +104,8 @@ class Context(Record, frozen=True, kw_only=True, dict=True):
     """(locale, glossary) for the project's other locales."""
     paths: Mapping[MessageKey, tuple[str, ...]] = msgspec.field(default_factory=dict)
     """Every path of each message, the defining one first."""
+    schemas: Mapping[MessageKey, FieldSchema] = msgspec.field(default_factory=dict)
+    """The values and the default of the field that a message describes, if it has any."""
     fillers: tuple[str, ...] = ()
     """The kinds of the API, which fill placeholders."""
     house_style: bool = False

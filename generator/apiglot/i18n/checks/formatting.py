@@ -21,6 +21,7 @@ _COMMON = frozenset(
     "a an and are as at be by can for from has have if in is it its may must not of "  # noqa: SIM905 - words in a row
     "on or that the this to use used was when which will with".split()
 )
+_YAML_FIELD = re.compile(r"\w+: (?:[A-Z]\w+|string|integer|number|boolean|object|array)")
 _LONGEST_RUN = 4
 _BRACKETED = re.compile(r"\([^()]*\)|\"[^\"]*\"|“[^“”]*”|«[^«»]*»|'[^']*'|<[^<>]*>|\[[^\[\]]*\](?!\()")
 _PLAIN = re.compile(r"(?<![\w.-])[A-Z]?[a-z]{2,}(?![\w.-])")
@@ -77,7 +78,7 @@ def _describe_ending(text: str) -> str:
 def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
     if pair.entry.msgstr.strip() == pair.entry.msgid.strip():
         is_formula = "=" in pair.english.prose and _COMMON.isdisjoint(split_english_words(pair.entry.msgid).words)
-        if is_formula or pair.entry.msgid in _HTTP_REASONS:
+        if is_formula or pair.entry.msgid in _HTTP_REASONS or _YAML_FIELD.fullmatch(pair.entry.msgid):
             return
         prose = (
             _BRACKETED.sub(" ", pair.english.prose)
@@ -97,7 +98,8 @@ def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
         common = _COMMON.intersection(map(str.lower, words))
         # A comma-separated run is usually a list of values.
         is_prose = (common or len(words) >= _LONGEST_RUN) and 2 * match[0].count(",") < len(words)
-        if known and len(words) >= _MIN_WORDS and is_prose:
+        is_name = not common and all(word[0].isupper() for word in words[1:])
+        if known and len(words) >= _MIN_WORDS and is_prose and not is_name:
             yield hit("english-left", *match.span(), words=match[0])
 
 

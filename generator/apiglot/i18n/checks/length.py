@@ -16,6 +16,7 @@ _SCRIPT_WEIGHTS = (
     (re.compile("[가-힣]+"), 2.4),
 )
 """Roughly how many English characters one Han, kana or Hangul character replaces."""
+_SUBJECT = re.compile(r"`?(\w+)`? (?:is|are|(?:specifi|defin|indicat|describ)es|(?:represent|contain|hold)s) ")
 _BANDS = (250, 120, 60)
 """The minimum English length of each band. Long texts vary less than short ones, so each band has its own limits."""
 _MIN_SAMPLES = 30
@@ -29,6 +30,12 @@ def weighted_length(text: str) -> float:
     weights = () if text.isascii() else _SCRIPT_WEIGHTS
     extra = sum((weight - 1) * len("".join(script.findall(text))) for script, weight in weights)
     return len(text) - text.count(MASK) + extra
+
+
+def measure_dropped_subject(pair: Pair) -> int:
+    """Return the length of an opening such as "nodeName represents", if the translation leaves out the name."""
+    subject = _SUBJECT.match(pair.entry.msgid)
+    return subject.end() if subject and subject[1].lower() not in pair.entry.msgstr.lower() else 0
 
 
 class LengthLimits:
@@ -49,6 +56,11 @@ class LengthLimits:
         pooled = [ratio for ratios in samples.values() for ratio in ratios]
         self._default = median(pooled) if len(pooled) >= _MIN_SAMPLES else 0.0, math.log(_DEFAULT_FACTOR)
 
+    @property
+    def ratio(self) -> float:
+        """The usual length of a translation, relative to its English."""
+        return math.exp(self._default[0])
+
     def check(self, pair: Pair) -> Iterator[Hit]:
         """Report a translation that is outside the limits."""
         if band := _find_band(pair):
@@ -65,4 +77,5 @@ def _find_band(pair: Pair) -> int:
 def _log_ratio(pair: Pair) -> float:
     # Code that has backticks in only one of the texts must count on both sides.
     uneven = sum(map(len, pair.translation.codes - pair.english.codes))
-    return math.log(max(weighted_length(pair.translation.prose) + uneven, 1) / weighted_length(pair.english.prose))
+    expected = max(weighted_length(pair.english.prose) - measure_dropped_subject(pair), pair.english.length / 2)
+    return math.log(max(weighted_length(pair.translation.prose) + uneven, 1) / expected)

@@ -11,11 +11,13 @@ from functools import lru_cache
 from msgspec.structs import replace
 
 from apiglot.errors import CatalogError
+from apiglot.i18n.checks.claims import check_claims
 from apiglot.i18n.checks.code import check_code, check_identifiers, check_markup
 from apiglot.i18n.checks.consistency import check_consistency
 from apiglot.i18n.checks.finding import Context, Finding, Hit, create_finding, format_excerpt, hit
 from apiglot.i18n.checks.formatting import check_formatting
 from apiglot.i18n.checks.ko import check_particles
+from apiglot.i18n.checks.language import check_language
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.meaning import check_meaning
 from apiglot.i18n.checks.numbers import check_numbers
@@ -36,6 +38,7 @@ from apiglot.text.inline import split_sentences
 _PairCheck = Callable[[Pair, Context], Iterator[Hit]]
 _COMMON_CHECKS: tuple[_PairCheck, ...] = (
     check_placeholders,
+    check_language,
     check_meaning,
     check_numbers,
     check_code,
@@ -46,11 +49,12 @@ _COMMON_CHECKS: tuple[_PairCheck, ...] = (
 )
 _LANGUAGE_CHECKS: dict[str, tuple[_PairCheck, ...]] = {"uk": (check_spelling,), "ko": (check_particles,)}
 _DEFAULT_LIMITS = LengthLimits()
+_UNCHECKED = frozenset({"untranslated", "outdated"})
 _PENDING = {
     "untranslated": "not translated yet",
     "draft": "unreviewed draft; review it and remove the fuzzy flag",
     "outdated": "the English has changed; update the translation and remove the fuzzy flag",
-    "doubtful": "imported with a doubt (see its comment); correct it and remove the fuzzy flag",
+    "doubtful": "doubtful draft (see its comment); review it and remove the fuzzy flag",
     "unverified": "imported without its English source; compare it with the msgid and remove the fuzzy flag",
 }
 
@@ -61,6 +65,13 @@ def check_translation(entry: Entry, context: Context, limits: LengthLimits = _DE
     return [
         finding for pair in pairs for finding in _locate(_check_pair(pair, context, limits), "", pair.entry, context)
     ]
+
+
+def learn_length_limits(catalogs: Iterable[Catalog]) -> LengthLimits:
+    """Return the limits that `check_locale_catalogs` applies to a locale, for use with `check_translation`."""
+    entries = ((catalog, entry) for catalog in catalogs if catalog.domain != ARCHIVE for entry in catalog.entries)
+    checked = ((catalog, entry) for catalog, entry in entries if entry.state not in _UNCHECKED and not entry.obsolete)
+    return LengthLimits(pair for catalog, entry in checked for pair in _split_forms(entry, catalog))
 
 
 def check_locale_catalogs(catalogs: Iterable[Catalog], context: Context) -> Iterator[Finding]:
@@ -78,7 +89,7 @@ def check_locale_catalogs(catalogs: Iterable[Catalog], context: Context) -> Iter
         state = entry.state
         if state in _PENDING:
             yield from _locate([hit("message-untranslated", what=_PENDING[state])], catalog.where, entry, context)
-        if state not in {"untranslated", "outdated"}:
+        if state not in _UNCHECKED:
             pairs += [(catalog.where, pair) for pair in _split_forms(entry, catalog)]
         if entry.notes:
             yield from _locate(check_dismissals(entry), catalog.where, entry, context)
@@ -110,7 +121,7 @@ def _check_pairs(pairs: list[tuple[str, Pair]], context: Context) -> Iterator[Fi
 def _check_pair(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
     for check in (*_COMMON_CHECKS, *_LANGUAGE_CHECKS.get(context.language, ())):
         yield from check(pair, context)
-    yield from limits.check(pair)
+    yield from check_claims(pair, context, limits)
 
 
 def _split_forms(entry: Entry, catalog: Catalog) -> Iterator[Pair]:

@@ -23,7 +23,6 @@ MASK = "\ufffc"
 _CODE = re.compile(r"(?<!`)(`+)(?!`)(.+?)(?<!`)\1(?!`)", re.DOTALL)
 _URL = re.compile(r"https?://[^\s<>\"`\u3000-\uffef]*[^\s<>\"`.,;:!?)\]}\u3000-\uffef]")
 _TAG = re.compile(r"</?[A-Za-z][^<>\n]*/?>")
-_SENTENCE_END = re.compile(r"(?<=[.!?])\s+(?=\S)")
 _PLACEHOLDER = re.compile(r"\{[a-z_][a-z0-9_]*(?:[:|][^{}\s]*)?\}|%\(\w+\)[sd]")
 _PUNCTUATION = ".,;:!?()[]{}\"'“”‘’«»…*"
 _NONE: frozenset[str] = frozenset()
@@ -67,11 +66,6 @@ class MaskedText:
     def length(self) -> int:
         """The number of unmasked characters."""
         return len(self.prose) - self.prose.count(MASK)
-
-    @property
-    def sentences(self) -> tuple[str, ...]:
-        """The sentences of the prose, roughly: an abbreviation may end one."""
-        return tuple(_SENTENCE_END.split(self.prose)) if ". " in self.prose else (self.prose,)
 
 
 class EnglishWords(NamedTuple):

@@ -145,15 +145,71 @@ Links and site settings:
     trigger: Files have CRLF line endings. Apiglot reads them, but other tools may report changes on every line.
     fix: Add `* text=auto eol=lf` to `.gitattributes` and run `git add --renormalize .`.
 Meaning:
+  language-wrong:
+    severity: warning
+    content: true
+    message: this looks like {language}; translate it into the language of the catalog
+    trigger: The translation is in another script, or in a related language. Ukrainian is told from Russian, Japanese
+      from Chinese, and French, German, Italian, Polish, Portuguese and Spanish from each other.
+    fix: Translate the message again.
+  commentary-added:
+    severity: warning
+    content: true
+    message: “{words}” looks like a preamble or a refusal; keep only the translation
+    trigger: The text talks about the task, as in "Here is the translation:" or "Sorry, I cannot help". Checked
+      in English and in the same languages as `negation-missing`.
+    fix: Remove the remark, or translate the message again.
+  sentence-missing:
+    severity: warning
+    content: true
+    message: a sentence seems to have no translation, probably “{sentence}”; add it
+    trigger: An English sentence has no counterpart. Sentences are matched by their length and by the names and
+      numbers in them, so you can split and join them.
+    fix: Translate the missing sentence.
+  sentence-added:
+    severity: warning
+    content: true
+    message: this sentence seems to have no counterpart in the English; remove it
+    trigger: A sentence of the translation has no counterpart, often because an earlier version of the English had
+      one.
+    fix: Remove the sentence.
+  value-different:
+    severity: warning
+    content: true
+    message: '{what}; copy values from the English'
+    trigger: A value is translated, respelled or replaced by another. Values are the field's enum and default,
+      `true` and `false`, and words that the English presents as values, as in "Must be Quiet or Boost".
+    fix: Write the value as a user has to type it.
+  default-different:
+    severity: warning
+    content: true
+    message: the default is {wanted}, but the translation says {found}; correct it
+    trigger: The translation calls another value the default. Checked in Ukrainian and Korean. In other languages,
+      `value-different` and `meaning-reversed` report a sentence that has the wrong value.
+    fix: State the default that the English has.
+  unit-different:
+    severity: warning
+    content: true
+    message: the English counts in {wanted}s, but the translation has “{found}”; use the same unit
+    trigger: A unit of time or data is replaced by another, such as seconds by minutes.
+    fix: Use the unit that the English has.
+  comparison-different:
+    severity: warning
+    content: true
+    message: the English has “{wanted}”, but the translation has “{found}”; check the direction and the bound
+    trigger: A comparison is replaced by another, such as `<=` by `>=` or `<`. Words such as "at least" are checked
+      in Ukrainian and Korean only.
+    fix: Use the comparison that the English has.
   negation-missing:
     severity: warning
     content: true
-    message: the English has “{word}”, but the translation has no negation; check that the meaning is not reversed
-    trigger: A negation such as "not", "never" or "unless" has no counterpart. Checked in Chinese, French, German,
-      Italian, Japanese, Korean, Polish, Portuguese, Russian, Spanish and Ukrainian only.
+    message: the English has “{word}”, but the translation lacks a negation; check that the meaning is not reversed
+    trigger: A negation such as "not", "never" or "unless" has no counterpart in its sentence. Checked in Chinese,
+      French, German, Italian, Japanese, Korean, Polish, Portuguese, Russian, Spanish and Ukrainian only.
     fix: Restore the negation.
   negation-added:
     severity: warning
+    content: true
     message: the translation has “{word}”, but the English has no negation; check that the meaning is not reversed
     trigger: The translation negates a sentence that is affirmative in English. Checked in Ukrainian and Korean
       only.
@@ -174,6 +230,7 @@ Meaning:
     fix: Translate the missing text, or remove text that the English does not have.
   default-missing:
     severity: warning
+    content: true
     message: the English states a default ({word}); state it with the same value
     trigger: The English states a default, but the translation omits it or its value. Checked in Ukrainian and
       Korean only.

@@ -7,25 +7,20 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from typing import NamedTuple
 
 from apiglot.record import Record
 
 
 class MeaningWords(Record, frozen=True, kw_only=True):
-    """The vocabulary of one language, as substrings and regular expressions for lower-case prose."""
+    """The vocabulary of one language, as regular expressions for lower-case prose."""
 
-    negations: tuple[str, ...]
-    """Anything that can express a negation."""
-    affirmations: tuple[str, ...] = ()
-    """Prefixes that only look like a negation."""
-    match_prefixes: bool = False
-    """Whether `negations` must start a word."""
     denial: str
-    """A pattern for unambiguous negations."""
-    hints: tuple[str, ...]
-    """Substrings of `denial`, used as a quick filter."""
+    """A pattern for plain negations, such as "not" and "never"."""
+    negative: str
+    """A pattern for other words that can express a negation, such as "absent" and "unknown"."""
     idioms: str
-    """Affirmative phrases that contain a negation, such as "not only"."""
+    """Negations that may translate affirmative English, such as "not more than" for "at most"."""
     default: str
     recommends: str
     """A pattern for recommendations."""
@@ -35,37 +30,26 @@ class MeaningWords(Record, frozen=True, kw_only=True):
     """The translations of alpha and beta."""
 
 
-_NEGATIONS_UK = (
-    "не", "без", "ані", "жод", "нема", "нікол", "ніх", "ніч", "ніяк", "відсутн", "заборон", "крім", "окрім", "хіба",
-    "поза", "уник",
-)  # fmt: skip
-_AFFIRMATIONS_UK = (
-    "необхідн", "нещодавн", "незабаром", "незважа", "нехай", "неділ", "небезпе", "безпе", "безпосередн",
-)  # fmt: skip
-_NEGATIONS_KO = (
-    "않", "없", "아니", "아닌", "아닐", "아님", "안 ", "안된", "못", "말아", "말라", "말고", "말 것", "마라",
-    "불가", "불필요", "불일치", "불변", "금지", "제외", "외에", "이외", "미지정", "미설정", "미만", "비활성",
-    "비어", "빈 ", "무시", "무관", "무제한", "무효", "거부", "생략",
-)  # fmt: skip
 WORDS: Mapping[str, MeaningWords] = {
     "uk": MeaningWords(
-        negations=_NEGATIONS_UK,
-        affirmations=_AFFIRMATIONS_UK,
-        match_prefixes=True,
-        denial=r"(?<!\w)(?:не|ніколи|жоден|жодн\w+|немає)(?!\w)",
-        hints=("не ", "не\u00a0", "ніколи", "жод", "немає"),
-        idioms=r"не (?:лише|тільки|більше|менше|пізніше|раніше|довше|рідше|частіше|вище|нижче)"
-        r"|(?:поки|доки|чи|ще|допоки) не|що б не|хоч би|не раз(?!\w)",
+        # «Ніколи» and «жоден» only strengthen a «не», so they do not count.
+        denial=r"\b(?:не|немає?|без|неможливо)\b",
+        negative=r"\b(?:не(?!обхідн|щодавн|забаром|зважа|хай|діл|безпе|гайн|с[еуі])|без(?!пе|посередн)|ані\b|ні\b"
+        r"|відсутн|заборон|о?крім|хіба|поза|уник|порожн|лише|тільки|інакше|винят|брак|запобіг|відмов|в обхід)"
+        r"|\bприпин|^жодн",
+        idioms=r"не (?:лише|тільки|більше|менше|пізніше|раніше|довше|рідше|частіше|вище|нижче|раз\b)"
+        r"|(?:поки|доки|чи|ще|що б) не|без|неможливо",
         default=r"стандартн|типов|умовчан|замовчув",
         recommends=r"(?<!\w)(?:слід|варто|бажано|радимо|рекоменд\w+)(?!\w)",
         demands=r"(?<!\w)(?:повин\w+|мус\w+|зобовʼязан\w*|має\b|мають\b|потрібно|необхідно)",
         stages={"alpha": ("альф", "alpha"), "beta": ("бета", "бети", "беті", "бету", "бетою", "beta")},
     ),
     "ko": MeaningWords(
-        negations=_NEGATIONS_KO,
-        denial=r"않|없|아니|아닌|못하|못한",
-        hints=("않", "없", "아니", "아닌", "못"),
-        idioms=r"뿐(?:만)? 아니라|수밖에 없|관계없이|상관없이|틀림없|끊임없",
+        denial=r"않|없|아니|아닌|아닐|아님|아닙|못[하한할해했함합]|\b안 ?[되된됩]",
+        negative=r"\b안 |\b못|말아|말라|말고|말 것|마라|마십|마세|불가|불필요|불일치|불변|금지|제외"
+        r"|외에|이외|예외|다만|\b미(?:지정|설정|사용|지원|준비)|미만|비활성|비어|비워|비우|\b빈 |무시|무관"
+        r"|잘못|부족|무제한|무효|거부|생략|모[르른를]|(?:에|하나)만 ",
+        idioms=r"뿐(?:만)? 아니라|수밖에 없|관계없|상관없|틀림없|끊임없|안 ?[되된됩]",
         default="기본",
         recommends="(?:것이|편이) 좋|권장|바람직",
         demands="[어아여해]야 (?:한다|하며|하고|한|합)|반드시",
@@ -90,12 +74,23 @@ NEGATIONS = {
     "zh": "[不没沒无無未非否勿禁除空缺免仅僅只才]|[省忽]略|之外",
 }
 """Anything that can express a negation, for the languages that have no entry in WORDS."""
-EMPTY = re.compile(r"leer|\b(?:vací|vide|vuot|pust|vazi|пуст)|空")
-"""The words in NEGATIONS that mean "empty"."""
+NEGATIVE_COUNTERPARTS = {
+    "empty": r"leer|\b(?:vací|vide|vuot|pust|vazi|пуст|порожн|빈 )|空|비어|비워",
+    "only": r"\b(?:лише|тільки)|에만 |[仅僅只]",
+    "otherwise": r"інакше|그렇지 않|否则",
+    "optional": r"необов\w+",
+    "regardless": r"незалежн\w+|관계없|상관없|무관",
+    "except": r"о?крім|винят|제외|예외",
+    "exclu": "제외",
+    "ignor": "무시",
+    "omit": "생략",
+    "reject": "거부",
+    "disabl": "비활성",
+}
+"""The starts of English words, with the negative words that translate them."""
 
 _Word = tuple[str, str]
 """An English word and a pattern for its translation."""
-BOOLEANS = (("true", "(?<![a-z])true(?![a-z])"), ("false", "(?<![a-z])false(?![a-z])"))
 OPPOSITES: Mapping[str, tuple[tuple[_Word, _Word], ...]] = {
     "uk": (
         (("minimum", r"мінім\w+|найменш\w+"), ("maximum", r"максим\w+|найбільш\w+")),
@@ -106,3 +101,102 @@ OPPOSITES: Mapping[str, tuple[tuple[_Word, _Word], ...]] = {
         *(((f"add{end}", "더[하한해]|추가"), (f"subtract{end}", "빼|뺀|차감")) for end in ("s", "ed", "ing")),
     ),
 }
+
+
+_RELATIONS = {"at_least": ">=", "at_most": "<=", "above": ">", "below": "<"}
+
+
+class ComparisonWords:
+    """The comparisons of one language, as patterns for lower-case prose. The inclusive ones are tried first."""
+
+    def __init__(self, *, negation: str, **patterns: str) -> None:
+        self.negation = re.compile(negation)
+        """A negation that may turn a comparison in its sentence around: "must not exceed"."""
+        self.pattern = re.compile("|".join(f"(?P<{name}>{patterns[name]})" for name in _RELATIONS))
+
+    @staticmethod
+    def relation(match: re.Match[str]) -> str:
+        """Return the sign for a match of `pattern`."""
+        return _RELATIONS[match.lastgroup or ""]
+
+
+_MORE, _LESS = "(?:greater|more|larger|higher|longer|bigger)", "(?:less|fewer|smaller|lower|shorter)"
+_MORE_UK, _LESS_UK = r"(?:більш|вищ|довш)\w*", r"(?:менш|нижч|коротш)\w*"
+_OR_EQUAL_UK = r",?(?: за| ніж)?(?: \S+){0,2} (?:або|чи) (?:дорівн|рівн)\w+"
+COMPARISONS: Mapping[str, ComparisonWords] = {
+    "en": ComparisonWords(
+        at_least=rf"\b(?:at least|not? {_LESS} than|{_MORE}(?: than)? or equal|equal(?: to)? or {_MORE}|or {_MORE}"
+        r"|or above|minimum(?! value between)|non-?negative)\b",
+        at_most=rf"\b(?:at most|not? {_MORE} than|{_LESS}(?: than)? or equal|equal(?: to)? or {_LESS}|or {_LESS}"
+        r"|or below|(?<!rounding )up to|less than or|maximum)\b",
+        above=rf"\b(?:{_MORE}(?: \w+)? than|exceed\w*|(?:above|over)(?= [0-9]))\b",
+        below=rf"\b(?:{_LESS}(?: \w+)? than|(?:below|under)(?= [0-9]))\b",
+        negation=r"\b(?:not|no|cannot|never|without|unless|invalid|error)\b|n['’]t\b",
+    ),
+    "uk": ComparisonWords(
+        at_least=rf"\b(?:щонайменше|принаймні|хоча б|не {_LESS_UK}|{_MORE_UK}{_OR_EQUAL_UK}|(?:або|чи) {_MORE_UK}"
+        r"|мінім\w+)",
+        at_most=rf"\b(?:щонайбільше|не {_MORE_UK}|{_LESS_UK}{_OR_EQUAL_UK}|(?:або|чи) {_LESS_UK}|максим\w+)",
+        above=rf"\b(?:(?!більше не|більшість){_MORE_UK}|перевищ\w+|понад\b)",
+        below=rf"\b{_LESS_UK}",
+        negation=r"\b(?:не|без|немає|заборон\w+)\b",
+    ),
+    "ko": ComparisonWords(
+        at_least="(?<!더 )이상|적어도|최[소솟]|(?:크|많|높|길)거나 같|같거나 (?:더 )?[크커큰많높]",
+        at_most="이하|이내|최[대댓]|(?:작|적|낮|짧)거나 같|같거나 (?:더 )?[작적낮짧]",
+        above="초과|넘[으는을지어기]|보다 (?:더 )?[크커큰클많높길긴]",
+        below="미만|보다 (?:더 )?[작적낮짧]",
+        negation=r"않|없|아니|아닌|못|\b안 ?[되된됩]",
+    ),
+}
+
+COMMENTARY: Mapping[str, str] = {
+    "de": r"übersetzung|tut mir leid|\bich kann\b",
+    "en": r"\btranslat(?:ion|ed text)\b|\bsorry\b|\bi (?:can(?:not|['’]t)|am unable)\b|\bas an ai\b"
+    r"|^(?:sure|certainly)\b",
+    "es": r"traducción|\blo siento\b|\bno puedo\b",
+    "fr": r"traduction|\bdésolée?\b|\bje ne peux\b",
+    "it": r"traduzione|\bmi dispiace\b|\bnon posso\b",
+    "ja": "翻訳|申し訳",
+    "ko": r"번역|죄송|미안|도와 ?드|드릴 수 없|언어 모델|\b저는\b|^(?:물론|네[,.!])|^한국어",
+    "pl": r"tłumaczeni|\bprzepraszam\b|\bnie mogę\b",
+    "pt": r"tradução|\bdesculpe\b|\bnão posso\b",
+    "ru": r"\bперевод\b|\bизвините\b|\bне могу\b",
+    "uk": r"\bперекла[дс]\w*|\b(?:ви|про)бачте\b|\bперепрошую\b|\bна жаль\b|\bне з?можу\b|\bмовна модель\b"
+    r"|^(?:звісно|звичайно|гаразд)[,.!]|^українською",
+    "zh": "翻译|翻譯|译文|抱歉|我无法",
+}
+"""Words of a translator or a model who talks about the task: "translation", "sorry", "I cannot"."""
+
+
+class LanguageFamily(NamedTuple):
+    """Languages that share a script."""
+
+    markers: Mapping[str, str]
+    """Letters, spellings and common words that each language has and the others lack."""
+    minimum: int
+    """The number of different markers that identify a language."""
+
+
+LANGUAGE_MARKERS = (
+    LanguageFamily(
+        {
+            "uk": r"[іїєґ]|ння\b|ться\b|\b(?:що|як\w*|або|та|це|цей|з)\b",
+            "ru": r"[ыэъё]|\bи\w*|[иоае]и\b|и[еяюх]\w*(?<!их)\b|[ое]е\b|\w\wая\b|тся\b|[аеяу]ет\b|ост[ьи]\b(?<=ь)"
+            r"|\b(?:с|к|от|что|как|если|нет|только)\b",
+        },
+        minimum=1,
+    ),
+    LanguageFamily({"ja": "[\u3041-\u30fa]", "zh": "[这们个为该对时则从应务将不是的了]"}, minimum=3),
+    LanguageFamily(
+        {
+            "de": r"\b(?:der|die|und|ist|nicht|wird|werden|eine?[nrms]?|für|wenn|oder|von|mit|den)\b|[äöß]",
+            "es": r"\b(?:el|los|las|y|es|una|del|puede|debe|cuando|está|con)\b|ñ|ción\b",
+            "fr": r"\b(?:les?|est|une|et|pour|dans|du|pas|être|sont|cette|qui|doit)\b|[èêù]|\b[ldn]['’]",
+            "it": r"\b(?:il|di|che|della|per|è|gli|essere|viene|sono|questo|può)\b|zione\b",
+            "pl": r"\b(?:jest|nie|się|lub|dla|oraz|jeśli|w|z)\b|[ąęłśżźćń]",
+            "pt": r"\b(?:não|uma|um|é|do|em|são|pode|com|ao|dos)\b|[ãõ]",
+        },
+        minimum=3,
+    ),
+)

@@ -1,0 +1,34 @@
+"""Compare what a translation claims with the English, one passage at a time."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from apiglot.i18n.checks.finding import Context, Hit
+from apiglot.i18n.checks.length import LengthLimits
+from apiglot.i18n.checks.negation import check_negations
+from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.checks.quantities import check_quantities
+from apiglot.i18n.checks.sentences import Passage, align_sentences, check_sentences, whole_passage
+from apiglot.i18n.checks.values import check_values
+
+
+def check_claims(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
+    """Report lost and added sentences, and changed negations, values, defaults, units and comparisons."""
+    passages = align_sentences(pair, limits.ratio)
+    # A dropped or added sentence explains an unusual length.
+    yield from list(check_sentences(passages)) or limits.check(pair)
+
+    matched = [passage for passage in passages if passage.english.raw and passage.translation.raw]
+    hits = list(_check_passages(pair, matched, context))
+    if hits and any(passage.is_regrouped for passage in passages):
+        # A translator who regroups sentences may move a claim to another passage, so the whole text has to agree.
+        confirmed = {each.check for each in _check_passages(pair, [whole_passage(pair)], context)}
+        hits = [each for each in hits if each.check in confirmed]
+    yield from hits
+
+
+def _check_passages(pair: Pair, passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
+    yield from check_negations(passages, context)
+    yield from check_values(pair, passages, context)
+    yield from check_quantities(passages, context)

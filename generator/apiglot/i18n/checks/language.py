@@ -1,0 +1,108 @@
+"""Detect an answer that is not the translation: text in another language, a preamble or a refusal."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from collections import Counter
+from collections.abc import Iterator
+from functools import cache
+
+from babel import Locale
+from babel.core import get_global
+
+from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.checks.vocabulary import COMMENTARY, LANGUAGE_MARKERS
+
+_SCRIPTS = {
+    "Arab": {"ARABIC"}, "Beng": {"BENGALI"}, "Cyrl": {"CYRILLIC"}, "Deva": {"DEVANAGARI"}, "Grek": {"GREEK"},
+    "Hans": {"CJK"}, "Hant": {"CJK"}, "Hebr": {"HEBREW"}, "Jpan": {"CJK", "HIRAGANA", "KATAKANA"},
+    "Kore": {"HANGUL"}, "Latn": {"LATIN"}, "Thai": {"THAI"},
+}  # fmt: skip
+"""ISO 15924 codes, with the first word of the Unicode names of their letters."""
+_KNOWN_SCRIPTS = frozenset().union(*_SCRIPTS.values())
+_WORD = re.compile(r"[^\W\d_]+")
+_MIN_FOREIGN_LETTERS = 3
+_MIN_LATIN_WORDS = 3
+_LEAD_IN = re.compile(r"(?:[^\W\d]+,? ){0,5}[^\W\d]+:(?= )")
+_ENGLISH_LEAD_IN = re.compile(r"[^.]*:|(?:\S+ ){0,2}\S*[.,;)\]-] ")
+_ABOUT_ITSELF = re.compile(r"translat|sorry|apolog|language|\bI\b", re.IGNORECASE)
+
+
+def check_language(pair: Pair, context: Context) -> Iterator[Hit]:
+    """Report a translation that is in another language, or that talks about itself."""
+    if other := _name_other_script(pair, context.locale) or _name_other_language(pair, context.language):
+        yield hit("language-wrong", language=other)
+
+    if remark := _find_remark(pair, context.language) or _find_lead_in(pair):
+        yield hit("commentary-added", *remark.span(), words=pair.translation.prose[slice(*remark.span())])
+
+
+def _find_remark(pair: Pair, language: str) -> re.Match[str] | None:
+    if pair.ui and len(pair.entry.msgstr) < 2 * len(pair.entry.msgid):
+        # A label such as "Built-in" may need the word for "translation".
+        return None
+    for code in sorted({language, "en"} & COMMENTARY.keys()):
+        remark = re.search(COMMENTARY[code], pair.translation.lower)
+        if remark and not _ABOUT_ITSELF.search(pair.entry.msgid) and remark[0] not in pair.english.lower:
+            return remark
+    return None
+
+
+def _find_lead_in(pair: Pair) -> re.Match[str] | None:
+    """Find a few words and a colon in front of a text that starts anew, if the English has nothing like them."""
+    lead_in = _LEAD_IN.match(pair.translation.prose)
+    if pair.ui or lead_in is None or _ENGLISH_LEAD_IN.match(pair.english.prose):
+        return None
+    rest = pair.entry.msgstr[lead_in.end() :].lstrip()
+    first_word = rest.partition(" ")[0]
+    starts_anew = pair.entry.msgid.startswith(f"{first_word} ") or (first_word.istitle() and not first_word.isascii())
+    return lead_in if starts_anew else None
+
+
+@cache
+def _find_script(locale: str) -> str:
+    """Return the script of a locale: `Cyrl` for `uk`, `Latn` for `sr-Latn`."""
+    language, *subtags = re.split("[-_]", locale)
+    likely = get_global("likely_subtags").get(language, "").split("_")
+    return next((tag.title() for tag in (*subtags, *likely[1:]) if tag.title() in _SCRIPTS), "")
+
+
+@cache
+def _script_of(letter: str) -> str:
+    return unicodedata.name(letter, "").partition(" ")[0]
+
+
+def _name_other_script(pair: Pair, locale: str) -> str:
+    """Name the script of most words, if it is not the locale's. Words copied from the English do not count."""
+    own = _SCRIPTS.get(_find_script(locale))
+    if own is None:
+        return ""
+    english = pair.entry.msgid.lower()
+    words = [word for word in _WORD.findall(pair.translation.lower) if word not in english]
+    letters: Counter[str] = Counter()
+    for word in words:
+        # A Korean particle is attached to a Latin name, so the last letter decides.
+        letters[_script_of(word[-1])] += len(word)
+
+    own_letters = sum(letters.pop(script, 0) for script in own)
+    if own_letters or sum(word.isascii() for word in words) < _MIN_LATIN_WORDS:
+        # Every language uses Latin names and abbreviations.
+        del letters["LATIN"]
+    script, count = max(letters.items(), key=lambda item: item[1], default=("", 0))
+    if script in _KNOWN_SCRIPTS and count >= _MIN_FOREIGN_LETTERS and count > own_letters:
+        return "Chinese or Japanese" if script in _SCRIPTS["Jpan"] else f"a language in {script.title()} script"
+    return ""
+
+
+def _name_other_language(pair: Pair, language: str) -> str:
+    """Name another language of the same script, if the text has more of its typical features than of the locale's."""
+    family = next((family for family in LANGUAGE_MARKERS if language in family.markers), None)
+    if family is None:
+        return ""
+    counts = {code: len(set(re.findall(marker, pair.translation.lower))) for code, marker in family.markers.items()}
+    best = max(counts, key=counts.__getitem__)
+    if counts[best] >= family.minimum and counts[best] > 2 * counts[language]:
+        return Locale(best).english_name or best
+    return ""

@@ -1,0 +1,97 @@
+"""Check that each passage of a translation keeps the negations of its English, and adds none."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.sentences import Excerpt, Passage
+from apiglot.i18n.checks.vocabulary import NEGATIONS, NEGATIVE_COUNTERPARTS, WORDS, MeaningWords
+
+_NOT = re.compile(r"\b(?:not|cannot|never|neither|unless|without|none|no)\b(?!-)|\b[a-z]+n['’]t\b")
+_VALUE = re.compile(
+    r"""["'](?i:none|never|no)["']|(?<=.)\b(?:None|Never)\b(?! of)|^(?:None|Never)(?= ?[:,-]| (?:means|indicates)\b)"""
+)
+"""`None` and `Never` as values of a field, which stay in English."""
+_NEUTRAL = re.compile(
+    r"\bor not\b|\bnot only\b|\bnot just\b|\bno (?:more|less|later|fewer|earlier|longer|greater|larger) than\b"
+    r"|\bno matter\b|\bnot necessarily\b|\bif not\b(?=,)|\bnot yet\b|\bnot (?:be )?up.to.date\b"
+)
+_IMPLIED = re.compile(
+    r"(?<![\w.-])(?:(?<!be )unset|un(?:specified|defined|known|available|used|able|supported)|invalid|absent)(?![\w-])"
+)
+"""Words whose translation needs a negative word."""
+_PREFIXED = re.compile(r"\b(?:un(?!der|i[oqtx]|til|less)|non(?!e\b)|in(?=valid|active|co[mn][ps]|suff)|im(?=mut|poss))")
+"""Prefixes that a translation usually keeps."""
+_NEGATIVE = re.compile(
+    r"\b(?:only|otherwise|optional|ignor|exc|fail|reject|den[iy]|forbid|prohibit|prevent|avoid|omit|miss|disa"
+    r"|regardless|independent|un(?!der|i[oqtx]|til)|non)"
+)
+"""The starts of words whose translation is often a negative word."""
+_NEGATIVE = re.compile(
+    r"\b(?:not|no|cannot|never|neither|nor|unless|without|none|nothing|only|otherwise|until|before|rather|instead|less"
+    r"|least|most|fewer|than|within|limit\w*|exceed\w*|empty|blank|absent|absence|zero|free|fixed|constant|except\w*|exclu\w+"
+    r"|ignor\w+|fail\w*|den(?:y|ie[sd])|reject\w*|refus\w+|forbid\w*|prohibit\w*|prevent\w*|avoid\w*|omit\w*|miss\w*|lack\w*"
+    r"|skip\w*|remov\w+|regardless|reserved|beyond|optional\w*|stops?|drop\w*|bypass\w*|exempt\w*|invalid|illegal|incomplete"
+    r"|inconsisten\w+|incompatib\w+|inactive|immutable|impossible|irrelevant|independent\w*|indefinite\w*|infinite\w*|too"
+    r"|non\w*|un\w+|dis\w+|deprecated|expired?|lost|orphan\w*|stale|opaque|out of|lest|null|nil|deferr\w*|hidden"
+    r"|else|minimum|maximum|hardly|rarely|few|broken|wrong|opaquely|acyclic|insecure|as-is)\b|n['’]t\b",
+    re.IGNORECASE,
+)
+"""Words whose translation may have a negation."""
+
+
+def check_negations(passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
+    """Report negations that have no counterpart in the other text."""
+    words = WORDS.get(context.language)
+    for english, translation, _ in passages:
+        if negations := _find_negations(english):
+            if _has_lost_one(len(negations), english, translation, context.language):
+                yield hit("negation-missing", translation.start, translation.end, word=negations[0])
+        elif words and (implied := _find_implied(english, translation)):
+            if not re.search(f"{words.denial}|{words.negative}", translation.lower):
+                yield hit("negation-missing", translation.start, translation.end, word=implied[0])
+        elif words and (denial := _find_denial(translation, words)) and not _NEGATIVE.search(english.prose):
+            yield hit("negation-added", *translation.locate(denial), word=denial[0])
+
+
+def _find_negations(english: Excerpt) -> list[str]:
+    if not _NOT.search(english.lower):
+        return []
+    found = _NOT.findall(_NEUTRAL.sub(" ", _VALUE.sub(" ", english.prose).lower()))
+    # After another negation, "neither" only repeats it.
+    return found[:1] + [word for word in found[1:] if word != "neither"]
+
+
+def _find_implied(english: Excerpt, translation: Excerpt) -> list[str]:
+    # A word that the translation copies is a value, such as Unknown.
+    return [word for word in _IMPLIED.findall(english.lower) if word not in translation.lower]
+
+
+def _has_lost_one(count: int, english: Excerpt, translation: Excerpt, language: str) -> bool:
+    """Return whether a translation has too few negative words for the `count` negations of the English.
+
+    A negative word counts only if it translates nothing else. In "does not report an unknown error", the word for
+    "unknown" cannot also stand for the "not".
+    """
+    text = translation.lower
+    for source, counterpart in NEGATIVE_COUNTERPARTS.items():
+        if source in english.lower:
+            text = re.sub(counterpart, " ", text, count=english.lower.count(source))
+    words = WORDS.get(language)
+    if words is None:
+        return language in NEGATIONS and not re.search(NEGATIONS[language], text)
+
+    plain = len(re.findall(words.denial, text))
+    others = len(re.findall(words.negative, re.sub(words.denial, " ", text)))
+    implied = len(_find_implied(english, translation))
+    prefixed = len(_PREFIXED.findall(_IMPLIED.sub(" ", english.lower)))
+    spare = others if others <= implied else max(others - prefixed, implied)
+    return plain + spare < count + implied
+
+
+def _find_denial(translation: Excerpt, words: MeaningWords) -> re.Match[str] | None:
+    if not re.search(words.denial, translation.lower):
+        return None
+    return re.search(words.denial, re.sub(words.idioms, lambda match: " " * len(match[0]), translation.lower))

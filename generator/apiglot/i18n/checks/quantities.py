@@ -1,0 +1,131 @@
+"""Check that quantities keep their units and comparisons. `numbers.py` checks the digits.
+
+Only a contradiction is reported: the English has one unit or comparison, and the translation has another instead.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from functools import cache
+from typing import NamedTuple
+
+from babel import Locale, UnknownLocaleError
+from babel.units import format_unit
+
+from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.sentences import Excerpt, Passage
+from apiglot.i18n.checks.vocabulary import COMPARISONS, ComparisonWords
+
+_UNITS = (
+    *(f"duration-{name}" for name in ("nanosecond", "microsecond", "millisecond", "second", "minute", "hour")),
+    *(f"duration-{name}" for name in ("day", "week", "month", "year")),
+    *(f"digital-{name}" for name in ("bit", "byte", "kilobyte", "megabyte", "gigabyte")),
+)
+"""Their names in every language come from the Unicode CLDR."""
+_SYMBOLS = {"ns": "nanosecond", "ms": "millisecond", "s": "second", "m": "minute", "h": "hour", "d": "day"}
+_SYMBOL = re.compile(rf"(?<=[0-9])(?:{'|'.join(_SYMBOLS)})(?![a-z])")
+_ENGLISH_UNIT = re.compile(rf"\b(?<!the )(?!seconds is )({'|'.join(unit.partition('-')[2] for unit in _UNITS)})s?\b")
+_NUMBER_BEFORE = re.compile(r"([0-9]+)\W?\Z")
+_UNSPACED_SCRIPT = re.compile("[\u3040-\u30ff\u3400-\u9fff가-힣]")
+_MIN_STEM = 5
+
+_SIGN = re.compile(r"(?<![-=<>])(?:[<>]=|[≤≥]|[<>](?= ?-?[0-9])|(?<= )[<>](?= ))")
+_SIGNS = {"≤": "<=", "≥": ">="}
+_NEGATED = {">": "<=", ">=": "<", "<": ">=", "<=": ">"}
+
+
+def check_quantities(passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
+    """Report units and comparisons that were replaced by others."""
+    for english, translation, _ in passages:
+        yield from _check_units(english, translation, context.language)
+        yield from _check_comparisons(english, translation, context.language)
+
+
+def _check_units(english: Excerpt, translation: Excerpt, language: str) -> Iterator[Hit]:
+    wanted = Counter(_ENGLISH_UNIT.findall(english.lower)) + _count_symbols(english)
+    if not wanted:
+        return
+    found = list(_compile_units(language).finditer(translation.lower))
+    counts = Counter(match.lastgroup or "" for match in found) + _count_symbols(translation)
+    missing, added = wanted - counts, counts - wanted
+    for match in found if missing else ():
+        number = _NUMBER_BEFORE.search(translation.lower, 0, match.start())
+        # 60 seconds may have become 1 minute, which `number-different` reports.
+        is_converted = number and number[1] not in re.findall("[0-9]+", english.raw)
+        if match.lastgroup in added and not is_converted:
+            yield hit("unit-different", *translation.locate(match), wanted=next(iter(missing)), found=match[0].strip())
+            return
+
+
+def _count_symbols(excerpt: Excerpt) -> Counter[str]:
+    return Counter(_SYMBOLS[symbol] for symbol in _SYMBOL.findall(excerpt.raw))
+
+
+@cache
+def _compile_units(language: str) -> re.Pattern[str]:
+    """Return a pattern for the names of units in a language, with a group for each unit."""
+    try:
+        locale = Locale.parse(language)
+    except (UnknownLocaleError, ValueError):
+        return re.compile("(?!)")
+    groups = []
+    for unit in _UNITS:
+        # These counts select the different plural forms.
+        names = {format_unit(count, unit, "long", locale=locale).lower().strip("125 \u00a0") for count in (1, 2, 5)}
+        groups.append(f"(?P<{unit.partition('-')[2]}>{'|'.join(map(_match_inflected, sorted(names)))})")
+    return re.compile("|".join(groups))
+
+
+def _match_inflected(name: str) -> str:
+    if _UNSPACED_SCRIPT.match(name):
+        # 초 (second) also starts 초과 (excess), so the name has to follow a number or stand alone.
+        return rf"(?<=[0-9]) ?{re.escape(name)}|\b{re.escape(name)}\b"
+    stem = name[:-1] if len(name) > _MIN_STEM else name
+    return rf"(?<![^\W\d]){re.escape(stem)}\w{{0,3}}\b"
+
+
+class _Comparison(NamedTuple):
+    match: re.Match[str]
+    relation: str
+    is_negated: bool = False
+    """Whether the sentence has a negation, which may or may not apply to the comparison."""
+
+    @property
+    def readings(self) -> set[str]:
+        return {self.relation, _NEGATED[self.relation]} if self.is_negated else {self.relation}
+
+
+def _check_comparisons(english: Excerpt, translation: Excerpt, language: str) -> Iterator[Hit]:
+    wanted = _find_comparisons(english, COMPARISONS["en"])
+    if not wanted:
+        return
+    added = _find_comparisons(translation, COMPARISONS.get(language))
+    missing = []
+    for comparison in wanted:
+        same = next((other for other in added if other.readings & comparison.readings), None)
+        if same:
+            added.remove(same)
+        else:
+            missing.append(comparison)
+
+    # Without a number, "more than one" may well become "at least two".
+    is_exact = bool(re.search(r"\b[0-9]|\bzero\b", english.lower))
+    for ours in missing:
+        for theirs in added:
+            if is_exact or ours.relation[0] != theirs.relation[0]:
+                span = translation.locate(theirs.match)
+                yield hit("comparison-different", *span, wanted=ours.match[0], found=theirs.match[0])
+                return
+
+
+def _find_comparisons(excerpt: Excerpt, words: ComparisonWords | None) -> list[_Comparison]:
+    found = [(match, _SIGNS.get(match[0], match[0])) for match in _SIGN.finditer(excerpt.lower)]
+    if words is None:
+        return [_Comparison(match, relation) for match, relation in found]
+    found += [(match, words.relation(match)) for match in words.pattern.finditer(excerpt.lower)]
+    if not found:
+        return []
+    is_negated = bool(words.negation.search(words.pattern.sub(" ", excerpt.lower)))
+    return [_Comparison(match, relation, is_negated) for match, relation in found]

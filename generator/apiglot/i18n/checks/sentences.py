@@ -1,0 +1,208 @@
+"""Align the sentences of a translation with the English, and report those that have no counterpart.
+
+The other checks compare claims passage by passage, so a word in one sentence cannot excuse a mistake in another.
+The method follows Gale and Church (1993): find the grouping of sentences whose lengths fit best. Names and numbers
+that both texts have serve as anchors.
+"""
+
+from __future__ import annotations
+
+import math
+import re
+from collections.abc import Iterator, Sequence
+from functools import lru_cache
+from typing import NamedTuple
+
+from apiglot.i18n.checks.finding import Hit, hit
+from apiglot.i18n.checks.length import measure_dropped_subject, weighted_length
+from apiglot.i18n.checks.pair import MaskedText, Pair
+from apiglot.text.inline import split_sentences
+
+_ANCHOR = re.compile(r"[a-z0-9]{3,}|[0-9]+")
+_LINK = re.compile(r"\[[^][]*\]\(https?://\S*\)|https?://\S*")
+_LETTER = re.compile(r"[^\W\d_]")
+_PAUSE = re.compile(r"[;:；：(（]| [-—–] |(?<=[^.!?]) (?=(?:More info|Defaults?|Note|This|The|If|Must|See|For|When)\b)")
+"""A place where a translator may end a sentence, including a full stop that a Go comment lacks."""
+
+_SHAPES = ((1, 1), (1, 0), (0, 1), (2, 1), (1, 2), (3, 1), (1, 3), (2, 2), (1, 4))
+"""The numbers of English and translated sentences that a passage may have."""
+# Costs are negative log-likelihoods, fitted to Ukrainian, Korean and Chinese translations of the Kubernetes API.
+_UNMATCHED_COST, _REGROUP_COST, _REGROUP_AT_PAUSE_COST, _ANCHOR_COST = 4.5, 3.5, 1.5, 2.0
+_BASE_VARIANCE, _SHORT_TEXT_VARIANCE, _SMOOTHING = 0.008, 0.9, 10
+_MAX_LENGTH_COST = 7.0
+"""A sentence that is far too long or short is still a counterpart, and is left to `length-unusual`."""
+_MAX_DRIFT = 8
+"""How many sentences one text may be ahead of the other. This keeps the search linear."""
+_MIN_LENGTH_SHARE = 0.3
+_MIN_LETTERS = 8
+_MAX_QUOTED = 60
+
+
+class Excerpt(NamedTuple):
+    """Consecutive sentences of one text."""
+
+    start: int
+    raw: str
+    prose: str
+    """With code and URLs masked."""
+    lower: str
+
+    @property
+    def end(self) -> int:
+        """The position after the excerpt in the whole text."""
+        return self.start + len(self.raw)
+
+    def locate(self, match: re.Match[str]) -> tuple[int, int]:
+        """Return the position in the whole text of a match in this excerpt."""
+        return self.start + match.start(), self.start + match.end()
+
+
+class Passage(NamedTuple):
+    """English sentences and their translation. One side is empty if a sentence was dropped or added."""
+
+    english: Excerpt
+    translation: Excerpt
+    is_regrouped: bool = False
+    """Whether the sides have different numbers of sentences."""
+
+
+class _Sentence(NamedTuple):
+    start: int
+    end: int
+    length: float
+    anchors: frozenset[str]
+    pauses: int
+
+
+_Group = tuple[Sequence[_Sentence], Sequence[_Sentence]]
+
+
+def align_sentences(pair: Pair, ratio: float = 1.0) -> tuple[Passage, ...]:
+    """Split both texts into passages. `ratio` is the usual length of a translation relative to its English."""
+    english, translated = _split_english(pair.english), _split(pair.translation)
+    if len(english) == len(translated) == 1 or not english or not translated:
+        return (whole_passage(pair),)
+    english = (_discount_subject(english[0], pair), *english[1:])
+    groups = _find_cheapest_grouping(english, translated, ratio)
+    if not _is_length_explained(groups, ratio):
+        return (whole_passage(pair),)
+    return tuple(
+        Passage(_cut(pair.english, ours), _cut(pair.translation, theirs), len(ours) != len(theirs))
+        for ours, theirs in groups
+    )
+
+
+def whole_passage(pair: Pair) -> Passage:
+    """Return both texts as one passage."""
+    english, translation = (Excerpt(0, text.raw, text.prose, text.lower) for text in (pair.english, pair.translation))
+    return Passage(english, translation)
+
+
+def _discount_subject(first: _Sentence, pair: Pair) -> _Sentence:
+    return first._replace(length=max(first.length - measure_dropped_subject(pair), 1))
+
+
+def _is_length_explained(groups: Sequence[_Group], ratio: float) -> bool:
+    """Return whether unmatched sentences show in the total length. If they do not, they were only moved."""
+    if all(english and translated for english, translated in groups):
+        return True
+    gains = [_length(translated) - ratio * _length(english) for english, translated in groups]
+    unmatched = [gain for gain, group in zip(gains, groups, strict=True) if not all(group)]
+    return any(sum(gains) / gain >= _MIN_LENGTH_SHARE for gain in unmatched)
+
+
+def _length(sentences: Sequence[_Sentence]) -> float:
+    return sum(each.length for each in sentences)
+
+
+def check_sentences(passages: Sequence[Passage]) -> Iterator[Hit]:
+    """Report the sentences that only one of the texts has."""
+    for english, translation, _ in passages:
+        if not translation.raw and _is_prose(english):
+            yield hit("sentence-missing", sentence=_shorten(english.raw))
+        elif not english.raw and _is_prose(translation):
+            yield hit("sentence-added", translation.start, translation.end)
+
+
+def _is_prose(excerpt: Excerpt) -> bool:
+    """Tell a sentence from a stray fragment, such as the number of a list item."""
+    return weighted_length("".join(_LETTER.findall(excerpt.prose))) >= _MIN_LETTERS
+
+
+def _shorten(text: str) -> str:
+    return text if len(text) <= _MAX_QUOTED else f"{text[:_MAX_QUOTED].rstrip()}…"
+
+
+def _split(text: MaskedText) -> tuple[_Sentence, ...]:
+    sentences, end = [], 0
+    for sentence in split_sentences(text.raw):
+        start = text.raw.index(sentence, end)
+        end = start + len(sentence)
+        prose = text.prose[start:end]
+        # Code counts in full, because only one of the texts may have it in backticks.
+        length = weighted_length(_LINK.sub("", sentence).replace("`", ""))
+        anchors = frozenset(_ANCHOR.findall(sentence.lower()))
+        sentences.append(_Sentence(start, end, max(length, 1), anchors, len(_PAUSE.findall(prose))))
+    return tuple(sentences)
+
+
+_split_english = lru_cache(maxsize=65536)(_split)
+
+
+def _cut(text: MaskedText, sentences: Sequence[_Sentence]) -> Excerpt:
+    start, end = (sentences[0].start, sentences[-1].end) if sentences else (0, 0)
+    return Excerpt(start, text.raw[start:end], text.prose[start:end], text.lower[start:end])
+
+
+def _find_cheapest_grouping(
+    english: Sequence[_Sentence], translated: Sequence[_Sentence], ratio: float
+) -> list[_Group]:
+    shared = _anchors(english) & _anchors(translated)
+    if len(english) == len(translated):
+        one_to_one: list[_Group] = [((ours,), (theirs,)) for ours, theirs in zip(english, translated, strict=True)]
+        if sum(_price(group, shared, ratio) for group in one_to_one) <= 2 * _REGROUP_AT_PAUSE_COST:
+            return one_to_one
+
+    surplus = len(translated) - len(english)
+    # (English sentences used, translated sentences used) -> (cost, the position before the last group)
+    best = {(0, 0): (0.0, (0, 0))}
+    for i in range(len(english) + 1):
+        first, last = i + min(surplus, 0) - _MAX_DRIFT, i + max(surplus, 0) + _MAX_DRIFT
+        for j in range(max(first, 0 if i else 1), min(last, len(translated)) + 1):
+            origins = [origin for ours, theirs in _SHAPES if (origin := (i - ours, j - theirs)) in best]
+            best[i, j] = min(
+                (best[a, b][0] + _price((english[a:i], translated[b:j]), shared, ratio), (a, b)) for a, b in origins
+            )
+
+    groups: list[_Group] = []
+    i, j = len(english), len(translated)
+    while i or j:
+        a, b = best[i, j][1]
+        groups.append((english[a:i], translated[b:j]))
+        i, j = a, b
+    return groups[::-1]
+
+
+def _anchors(sentences: Sequence[_Sentence]) -> frozenset[str]:
+    return sentences[0].anchors.union(*(each.anchors for each in sentences[1:])) if sentences else frozenset()
+
+
+def _price(group: _Group, shared: frozenset[str], ratio: float) -> float:
+    """Return how unlikely it is that the translated sentences of a group say what its English ones say."""
+    english, translated = group
+    # English uses a name such as `pod` as an ordinary word too, so only the translation's anchors are evidence.
+    stray_anchors = len((_anchors(translated) & shared) - _anchors(english))
+    cost = _ANCHOR_COST * stray_anchors
+    if not english or not translated:
+        return cost + _UNMATCHED_COST
+
+    expected, found = ratio * _length(english), _length(translated)
+    deviation = math.log((found + _SMOOTHING) / (expected + _SMOOTHING))
+    variance = _BASE_VARIANCE + _SHORT_TEXT_VARIANCE / (expected + _SMOOTHING)
+    cost += min(deviation**2 / (2 * variance), _MAX_LENGTH_COST * max(len(english), len(translated)))
+
+    spare_pauses = sum(each.pauses for each in english) - sum(each.pauses for each in translated)
+    for breaks, pauses in ((len(translated) - 1, spare_pauses), (len(english) - 1, -spare_pauses)):
+        at_pauses = max(min(breaks, pauses), 0)
+        cost += _REGROUP_AT_PAUSE_COST * at_pauses + _REGROUP_COST * (breaks - at_pauses)
+    return cost

@@ -1,0 +1,207 @@
+"""Check that the values of a field stay literal, and that a translation states the same default.
+
+A value is a member of the field's enum, its default, `true` or `false`, or a word that the English presents as a
+value: `Must be Quiet or Boost`.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
+
+from apiglot.i18n.checks.code import must_keep_name
+from apiglot.i18n.checks.finding import Context, Hit, hit
+from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.checks.schemas import FieldSchema
+from apiglot.i18n.checks.sentences import Excerpt, Passage
+from apiglot.i18n.checks.vocabulary import WORDS
+
+_NO_SCHEMA = FieldSchema()
+_BOOLEANS = frozenset({"true", "false"})
+_NULLS = frozenset({"nil", "null"})
+
+_QUOTED = r"[`\"'“]+[\w./*:-]+[`\"'”]+"
+_CAPITALIZED = r"[A-Z][A-Za-z0-9]*(?<![A-Z]ed)(?![\w:-]|\.\w| (?!(?:or|and|if|when|by|for|to|in)\b|[A-Z(]))"
+"""A word that ends its phrase: not "ANDed", and not the "Pod" in "must be Pod labels"."""
+_ITEM = rf"(?:{_QUOTED}|{_CAPITALIZED})"
+_INTRODUCED = re.compile(
+    r"\b(?i:one of|either|(?:must|can|may|should|will)(?: only| also)? be|set(?: \w+)? to|defaults? (?:to|is)"
+    r"|(?:values?|options?|types|modes|policies|operators|effects)(?: \w+){0,3}? (?:are|is|include)|values?:|value of)"
+    rf":? \(?(?P<items>{_ITEM}(?:(?:,? (?:or|and) |, ?| ?[/|] ?){_ITEM})*)"
+)
+_QUOTED_NAME = re.compile(r"(?<!\w)[\"'“]([A-Z][A-Za-z0-9]+)[\"'”]")
+_LIST_ITEM = re.compile(rf"{_QUOTED}|[A-Z]\w*")
+_QUOTES = "`\"'“”"
+_BOOLEAN = re.compile(r"(?<![\w-])(?:true|false)(?![\w-])", re.IGNORECASE)
+_NUMBER = re.compile(r"-?[0-9]+")
+
+_STATES_DEFAULT = re.compile(r"\bdefault(?:s|ed)? (?:to|is|value|of)\b|\bby default\b|\bdefaults?:", re.IGNORECASE)
+_LITERAL = r"[`\"'“]*(?P<value>[\w/*-][\w./*:-]*(?<![.:]))[`\"'”]*"
+_DEFAULT_VALUE = (
+    re.compile(rf"\bdefault(?:s|ed)?(?: \w+)??(?: to| is| of| will be|:| =) {_LITERAL}", re.IGNORECASE),
+    re.compile(rf"{_LITERAL},? (?:\(default\)|\(the default\)|by default|(?:which )?is the default)", re.IGNORECASE),
+)
+_QUOTED_DEFAULT = re.compile(r"\bdefaults? (?:to|is) ([\"'])([^\"']+)\1", re.IGNORECASE)
+_CLAUSE_END = re.compile(r"[,;)]")
+
+
+def check_values(pair: Pair, passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
+    """Report values that were translated, respelled or exchanged, and defaults that were changed or lost."""
+    schema = context.schemas.get(pair.entry.key, _NO_SCHEMA)
+    # A quoted name may be a field, which Go comments capitalize.
+    mentioned = {
+        english: frozenset(
+            value
+            for value in _find_values(english, schema)
+            if value in schema.values or not _is_respelled_field(value, pair, context)
+        )
+        for english, *_ in passages
+    }
+    known = schema.values.union(*mentioned.values())
+
+    for passage in passages:
+        english, translation, _ = passage
+        wrong_default = next(_check_default(english, translation, known | schema.defaults, schema, context), None)
+        yield from (
+            [wrong_default] if wrong_default else _check_literals(pair, passage, mentioned[english], known, context)
+        )
+
+
+def _is_respelled_field(word: str, pair: Pair, context: Context) -> bool:
+    field = word[:1].lower() + word[1:]
+    return field in context.names.fields and field in pair.translation.codes
+
+
+@lru_cache(maxsize=65536)
+def _find_values(english: Excerpt, schema: FieldSchema) -> frozenset[str]:
+    text = english.raw
+    values = {word.lower() for word in _BOOLEAN.findall(text)}
+    values.update(_QUOTED_NAME.findall(text))
+    for match in _INTRODUCED.finditer(text):
+        values.update(item.strip(_QUOTES) for item in _LIST_ITEM.findall(match["items"]))
+    values.update(value for value in schema.values | schema.defaults if _is_used_as_value(value, text))
+    return frozenset(_fold(value) for value in values if not _NUMBER.fullmatch(value))
+
+
+def _is_used_as_value(value: str, text: str) -> bool:
+    """Tell the value `Delete` or `all` from the ordinary word."""
+    if value not in text:
+        return False
+    word = re.escape(value)
+    is_ordinary_word = value.isalpha() and value[1:].islower()
+    if not is_ordinary_word:
+        return _find(value, text) is not None
+    quoted_or_explained = rf"[{_QUOTES}]{word}[{_QUOTES}]|^{word}(?::| -| means| indicates)"
+    if value.islower():
+        in_list = rf"(?:[,:]| or) {word}(?:,| or |\.?$)"
+        return bool(re.search(f"{quoted_or_explained}|{in_list}", text))
+    return bool(re.search(rf"{quoted_or_explained}|(?<=[ (]){word}(?![\w-])", text))
+
+
+def _fold(value: str) -> str:
+    """Descriptions spell the booleans in any case."""
+    return value.lower() if value.lower() in _BOOLEANS else value
+
+
+def _compile(value: str) -> re.Pattern[str]:
+    boundary = "0-9" if _NUMBER.match(value) else "A-Za-z0-9_"
+    flags = re.IGNORECASE if value in _BOOLEANS | _NULLS else 0
+    return re.compile(rf"(?<![A-Za-z0-9_]){re.escape(value)}(?![{boundary}])", flags)
+
+
+def _find(value: str, text: str) -> re.Match[str] | None:
+    return _compile(value).search(text)
+
+
+def _find_rivals(value: str, known: Iterable[str]) -> list[str]:
+    """Return the values that could be mistaken for one."""
+    candidates = _BOOLEANS if value in _BOOLEANS else set(known) - _BOOLEANS
+    return sorted(candidates - {value})
+
+
+def _check_literals(
+    pair: Pair, passage: Passage, values: frozenset[str], known: frozenset[str], context: Context
+) -> Iterator[Hit]:
+    english, translation, _ = passage
+    for value in sorted(values):
+        if _find(value, translation.raw):
+            continue
+        rivals = (rival for rival in _find_rivals(value, known) if not _find(rival, english.raw))
+        substitute = next(filter(None, (_find(rival, translation.raw) for rival in rivals)), None)
+        if substitute and value in _BOOLEANS:
+            yield hit("meaning-reversed", *translation.locate(substitute), word=value, opposite=substitute[0])
+        elif _is_reported_elsewhere(value, pair, context):
+            continue
+        elif substitute:
+            what = f"the value {value} became {substitute[0]}"
+            yield hit("value-different", *translation.locate(substitute), what=what)
+        elif value not in _BOOLEANS or _is_boolean_value(value, english):
+            what = f"the value {value} is missing or translated"
+            yield hit("value-different", translation.start, translation.end, what=what)
+
+
+def _is_boolean_value(value: str, english: Excerpt) -> bool:
+    """Tell `set to true` from `if the condition is true`, which may be translated."""
+    return bool(
+        re.search(rf"(?:^|\b(?:if|when|or|(?<!evaluates )to) |[{_QUOTES}]){value}\b", english.raw, re.IGNORECASE)
+    )
+
+
+def _is_reported_elsewhere(value: str, pair: Pair, context: Context) -> bool:
+    """Return whether `code-different` or `identifier-missing` covers a value."""
+    msgid = pair.entry.msgid
+    if value.lower() in pair.entry.msgstr.lower():
+        return False
+    is_identifier = value in context.names.find_in_english(msgid) and must_keep_name(value, msgid, context)
+    return is_identifier or any(value == code.strip(_QUOTES) for code in pair.english.codes)
+
+
+def _check_default(
+    english: Excerpt, translation: Excerpt, known: frozenset[str], schema: FieldSchema, context: Context
+) -> Iterator[Hit]:
+    if "default" not in english.lower:
+        return
+    words = WORDS.get(context.language)
+    mentions = list(re.finditer(words.default, translation.lower)) if words else []
+    span = translation.start, translation.end
+
+    for value in _find_stated_defaults(english, known, schema):
+        # `number-different` reports a new number, but lets 0, 1 and 2 pass.
+        numbers = re.findall(r"-?\b[0-9]+", english.raw) + re.findall(r"\b[012]\b", translation.raw) * (len(value) == 1)
+        rivals = _find_rivals(value, numbers if _NUMBER.match(value) else known)
+        stated = [_find_nearest((value, *rivals), mention, translation.raw) for mention in mentions]
+        others = [match for match in stated if match and _fold(match[0]) != value]
+        if others and len(others) == len(stated):
+            yield hit("default-different", *translation.locate(others[0]), wanted=value, found=others[0][0])
+        elif value in _BOOLEANS | _NULLS and not any(_find(each, translation.raw) for each in (value, *rivals)):
+            yield hit("default-missing", *span, word=value)
+
+    quoted = _QUOTED_DEFAULT.search(english.raw)
+    if quoted and quoted[2] not in known and quoted[2].lower() not in translation.raw.lower():
+        yield hit("default-missing", *span, word=quoted[0])
+
+    statement = _STATES_DEFAULT.search(english.prose)
+    row = context.glossary.by_name.get("default")
+    # If the glossary has an enforced row for "default", the term check covers this.
+    is_term = row is not None and (context.house_style or not row.built_in)
+    if words and statement and not mentions and not is_term:
+        yield hit("default-missing", *span, word=statement[0])
+
+
+def _find_stated_defaults(english: Excerpt, known: frozenset[str], schema: FieldSchema) -> list[str]:
+    """Return the literal values that the English calls the default."""
+    stated = [_fold(match["value"]) for pattern in _DEFAULT_VALUE for match in pattern.finditer(english.raw)]
+    numbers = [match[0] for value in stated if (match := _NUMBER.match(value))]
+    literals = [value for value in stated if value in known | _NULLS]
+    return literals + numbers or sorted(schema.defaults & _find_values(english, schema))
+
+
+def _find_nearest(values: Iterable[str], mention: re.Match[str], text: str) -> re.Match[str] | None:
+    """Return the value that a word for "default" refers to: the next one in its clause, or else the previous one."""
+    matches = sorted((match for value in values for match in _compile(value).finditer(text)), key=re.Match.start)
+    before = [match for match in matches if match.end() <= mention.start()]
+    after = [match for match in matches if match.start() >= mention.end()]
+    if after and not (before and _CLAUSE_END.search(text, mention.end(), after[0].start())):
+        return after[0]
+    return before[-1] if before else None
