@@ -143,6 +143,7 @@ class Project(ProjectState):
         review: Sequence[str] = (),
         accept: Sequence[str] = (),
         unverified: bool = False,
+        doubtful: bool = False,
     ) -> Update:
         """Synchronize the POT and PO files with the model, like `apiglot update`.
 
@@ -152,6 +153,7 @@ class Project(ProjectState):
             review: Locales, domains, kinds or PO files whose built-in translations to copy in as drafts.
             accept: Locales, domains, PO files or harvested pages whose drafts to accept.
             unverified: Also accept suggestions whose English original is unknown.
+            doubtful: Also accept drafts whose content may differ from the English.
 
         Returns:
             The changed files in `plan`, and the counts per locale in `report`.
@@ -168,6 +170,7 @@ class Project(ProjectState):
                     review=tuple(review),
                     accept=tuple(accept),
                     unverified=unverified,
+                    doubtful=doubtful,
                     offer=True,
                 ),
             )

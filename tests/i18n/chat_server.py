@@ -6,7 +6,7 @@ import threading
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-_CYRILLIC = str.maketrans("abcdefghijklmnopqrstuvwxyz", "абцдефгхіжклмнопщрстувшчиз")
+_CYRILLIC = str.maketrans("abcdefghijklmnopqrstuvwxyz", "абцдефгхіжклмнопщрстувшчйз")
 _PROSE = re.compile(r"`[^`]*`|<[^<>]*>|\"[^\" ]*\"|(?<![^\s(])(NOT|NEVER|[A-Z]?[a-z]+(?:'t)?)(?=[.,;:)]*(?:\s|$))")
 _NEGATION = re.compile(r"no|not|never|none|nothing|neither|nor|cannot|without|unless|\w+n't")
 
@@ -23,8 +23,8 @@ def transliterate(text):
     return _PROSE.sub(convert, text)
 
 
-def completion(text, finish_reason="stop"):
-    choice = {"index": 0, "message": {"role": "assistant", "content": text}, "finish_reason": finish_reason}
+def completion(text, finish_reason="stop", **fields):
+    choice = {"index": 0, "message": {"role": "assistant", "content": text, **fields}, "finish_reason": finish_reason}
     return 200, json.dumps({"object": "chat.completion", "choices": [choice]})
 
 
@@ -35,7 +35,7 @@ class ChatServer(ThreadingHTTPServer):
         super().__init__(("127.0.0.1", 0), _Handler)
         self.url = f"http://127.0.0.1:{self.server_port}/v1"
         self.respond = lambda _task: None
-        self.chats, self.tasks, self.keys = [], [], set()
+        self.bodies, self.chats, self.tasks, self.keys = [], [], [], set()
         self.released = threading.Event()
 
     def hang(self):
@@ -44,7 +44,9 @@ class ChatServer(ThreadingHTTPServer):
 
 class _Handler(BaseHTTPRequestHandler):
     def do_POST(self):
-        chat = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["messages"]
+        request = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        self.server.bodies.append(request)
+        chat = request["messages"]
         task = json.loads(chat[1]["content"])
         self.server.chats.append(chat)
         self.server.tasks.append(task)

@@ -66,6 +66,37 @@ def test_accept_says_what_it_skipped_and_why(drafted, selector):
     assert "uk: skipped 1 in light.po: translated from a different English text" in output
 
 
+def test_accept_lists_a_draft_with_a_content_warning_and_takes_it_only_on_request(drafted):
+    edit_entry(drafted, "uk", WATTS, msgstr="Не потужність лампочки.")
+
+    assert f"light.po: “{WATTS}”: negation-added: " in run(drafted, "update", "--accept", "uk")
+    assert read_entries(drafted, "uk")[WATTS].state == "draft"
+
+    run(drafted, "update", "--accept", "uk", "--doubtful")
+
+    entries = read_entries(drafted, "uk")
+    assert [entries[text].state for text in (WATTS, DELAY, CHANGED)] == ["translated", "draft", "outdated"]
+
+
+@pytest.mark.parametrize("flags", [(), ("fuzzy",)])
+def test_a_content_warning_unpublishes_nothing(lamps, flags):
+    configure(lamps, translations={"publish_drafts": True})
+    edit_entry(lamps, "uk", DELAY, msgstr="Вузол чекає 30 хвилин.", flags=flags)
+
+    assert "Вузол чекає 30 хвилин." in render_page(lamps, "uk")
+    assert "warning unit-different" in run(lamps, "check", "--only", "catalogs")
+
+
+def test_the_checks_know_the_enum_of_a_field(lamps):
+    crd = write_crd(lamps, {"colour": "In Amber mode it glows."})
+    crd.write_text(crd.read_text().replace("type: string", "type: string\n                enum: [Amber, Red]"))
+    run(lamps, "import", crd)
+    run(lamps, "update")
+    edit_entry(lamps, "uk", "In Amber mode it glows.", msgstr="У бурштиновому режимі вона світиться.")
+
+    assert "the value Amber is missing or translated" in run(lamps, "check", "--only", "catalogs")
+
+
 def test_accepting_an_unknown_name_is_an_error(lamps):
     assert "Did you mean 'light'?" in run(lamps, "update", "--accept", "ligth", code=3)
 

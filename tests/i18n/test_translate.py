@@ -17,6 +17,7 @@ from tests.i18n.projects import (
     configure,
     edit_entry,
     invoke,
+    make_project,
     po_file,
     read_entries,
     read_stats,
@@ -118,6 +119,9 @@ def test_a_wrong_answer_is_retried_with_the_findings(lamps, server):
         (completion("Вузол чекає 60 секунд."), "number-different"),
         (completion("Вузол чекає 30 сек", "length"), "cut off"),
         (completion(None), "empty"),
+        (completion(None, refusal="Declined by policy."), "the model refused: Declined by policy."),
+        (completion([{"type": "refusal", "refusal": "No."}]), "the model refused: No."),
+        (completion("Вибачте, я не можу чекати 30 секунд."), "the reply starts with 'Вибачте"),
         (completion(DELAY), "still English"),
         (completion("Ось переклад:\nВузол чекає 30 секунд."), "one line"),
         (completion('{"text": "Вузол чекає 30 секунд.'), "malformed JSON"),
@@ -132,6 +136,152 @@ def test_an_answer_that_fails_twice_is_not_stored(lamps, server, response, reaso
     assert reason in translate(lamps, server, "--retries", "1", code=1)
     entries = read_entries(lamps, "uk")
     assert (entries[DELAY].msgstr, entries[WATTS].state) == ("", "draft")
+
+
+WRONG_ANSWERS = {
+    "The fan turns backwards if true and forwards if false. Defaults to false.": (
+        "Вентилятор обертається назад, якщо true, і вперед, якщо false. Стандартно — true.",
+        "default-different",
+    ),
+    "The mode of the fan. Must be Quiet or Boost. Defaults to Quiet.": (
+        "Режим вентилятора. Повинен бути Quiet або Boost. Стандартно — Boost.",
+        "default-different",
+    ),
+    "When to clean the filter. One of Always, OnAlarm, Never.": (
+        "Коли чистити фільтр. Одне зі значень: Завжди, OnAlarm, Ніколи.",
+        "value-different",
+    ),
+    "The pause between two starts. Defaults to 20 seconds.": (
+        "Пауза між двома запусками. Стандартно — 20 хвилин.",
+        "unit-different",
+    ),
+    "The fan does not report an unknown error.": ("Вентилятор повідомляє про невідому помилку.", "negation-missing"),
+    "The speed must be >0 and <=900.": ("Швидкість повинна бути >0 і >=900.", "comparison-different"),
+    "The colour of the light on the front panel of the fan.": (
+        "Цвет индикатора на передней панели вентилятора.",
+        "language-wrong",
+    ),
+    "The name of the room that the fan is in.": (
+        "Ось переклад: Назва кімнати, у якій стоїть вентилятор.",
+        "commentary-added",
+    ),
+}
+RIGHT_ANSWERS = {
+    "The socket must be one that is not in use.": "Розетка повинна бути вільною.",
+    "The timer runs for 7200 seconds (2 hours) at most.": "Таймер працює щонайбільше 7200 секунд (дві години).",
+    "The filter lasts 259200 seconds (for 3 days).": "Фільтр служить 259200 секунд (три доби).",
+    "A pointer, to tell an explicit zero from a speed that is not specified.": (
+        "Вказівник, щоб відрізняти явний нуль від пропущеної швидкості."
+    ),
+}
+BLADES = [f"The angle of blade {number} of the fan." for number in range(11, 51)]
+
+
+def project_of(folder, texts):
+    return make_project(folder, "en,uk", {f"field{number:02}": text for number, text in enumerate(texts)})
+
+
+def test_no_wrong_answer_is_accepted(tmp_path, server):
+    project = project_of(tmp_path, WRONG_ANSWERS)
+    server.respond = lambda task: completion(WRONG_ANSWERS[task["text"]][0])
+
+    output = translate(project, server, code=1)
+    listed = run(project, "update", "--accept", "uk")
+
+    entries = read_entries(project, "uk")
+    assert [entries[text].state for text in WRONG_ANSWERS] == ["doubtful"] * 6 + ["untranslated"] * 2
+    assert "6 drafts saved (6 doubtful), 2 failed" in output
+    assert [check for _, check in WRONG_ANSWERS.values() if check not in output + listed] == []
+
+
+def test_no_right_answer_is_thrown_away(tmp_path, server):
+    project = project_of(tmp_path, RIGHT_ANSWERS)
+    server.respond = lambda task: completion(RIGHT_ANSWERS[task["text"]])
+
+    translate(project, server)
+
+    assert {text: read_entries(project, "uk")[text].msgstr for text in RIGHT_ANSWERS} == RIGHT_ANSWERS
+
+
+@pytest.mark.parametrize("second", [completion("Вузол чекає 60 секунд."), completion(None), (500, "")])
+def test_a_doubtful_answer_is_kept_if_the_second_is_worse(lamps, server, second):
+    answer_delay_with(server, completion("Вузол чекає 30 хвилин."), second)
+
+    translate(lamps, server, "--retries", "0")
+
+    entry = read_entries(lamps, "uk")[DELAY]
+    assert (entry.state, entry.msgstr) == ("doubtful", "Вузол чекає 30 хвилин.")
+    assert "Doubtful: the English counts in seconds" in entry.notes
+
+
+@pytest.mark.parametrize(
+    ("response", "reason"),
+    [
+        (completion(None, "length", reasoning="Hm."), "raise --max-tokens"),
+        (completion(None, refusal="Declined by policy."), "Declined by policy."),
+        (completion("Угол лопасти этого вентилятора."), "looks like Russian"),
+        ((200, "<html>Sign in</html>"), "not a chat completion"),
+    ],
+)
+def test_a_run_stops_after_a_few_unusable_replies(tmp_path, server, response, reason):
+    server.respond = lambda _: response
+
+    output = translate(project_of(tmp_path, BLADES), server, code=3)
+
+    assert "in a row got no usable reply" in output
+    assert reason in output
+    assert len(server.tasks) <= 2 * (5 + 3)
+
+
+def test_messages_that_always_fail_do_not_block_the_rest(tmp_path, server):
+    project = project_of(tmp_path, BLADES[:12])
+    server.respond = lambda task: completion(None) if task["text"] in BLADES[:6] else None
+
+    assert "6 drafts saved, 6 failed" in translate(project, server, "--concurrency", "1", code=1)
+
+
+def test_the_text_parts_of_a_reply_are_read(lamps, server):
+    thinking = {"type": "thinking", "thinking": [{"type": "text", "text": "Hm."}]}
+    answer_delay_with(server, completion([thinking, {"type": "text", "text": "Вузол чекає 30 секунд."}]))
+
+    translate(lamps, server)
+
+    assert read_entries(lamps, "uk")[DELAY].msgstr == "Вузол чекає 30 секунд."
+
+
+def test_the_token_limit_is_renamed_for_a_server_that_asks_for_it(lamps, server):
+    error = '{"error": {"message": "Unsupported parameter: max_tokens. Use max_completion_tokens instead."}}'
+    server.respond = lambda _: (400, error) if "max_tokens" in server.bodies[-1] else None
+
+    translate(lamps, server, "--max-tokens", "2000", "--concurrency", "1")
+
+    assert [body.get("max_completion_tokens") for body in server.bodies] == [None, 2000, 2000, 2000]
+
+
+def test_the_temperature_and_other_options_are_sent(lamps, server):
+    options = ("reasoning_effort=low", 'chat_template_kwargs={"enable_thinking": false}')
+
+    translate(lamps, server, "--temperature", "0", *(f"--request-option={option}" for option in options))
+
+    sent = {name: value for name, value in server.bodies[0].items() if name not in {"model", "messages"}}
+    assert sent == {"temperature": 0, "reasoning_effort": "low", "chat_template_kwargs": {"enable_thinking": False}}
+
+
+def test_a_request_has_the_neighbouring_paragraphs_and_the_style_notes(tmp_path, server):
+    project = project_of(tmp_path, [f"{COLOUR}\n\n{DELAY}\n\n{WATTS}"])
+    edit_entry(project, "uk", COLOUR, msgstr="Колір лампочки.")
+    (project / "locales/uk/style.md").write_text("Call a bulb «жарівка».\n", encoding="utf-8")
+
+    translate(project, server, "--concurrency", "1")
+
+    delay, watts = server.tasks
+    assert (delay["before"], delay["after"]) == (
+        {"english": COLOUR, "translation": "Колір лампочки."},
+        {"english": WATTS},
+    )
+    assert "after" not in watts
+    instructions = server.chats[0][0]["content"]
+    assert instructions.index("2019 orthography") < instructions.index("«жарівка»")
 
 
 def test_a_rate_limit_is_waited_out(lamps, server):
@@ -188,6 +338,9 @@ def test_a_dry_run_counts_words_and_writes_nothing(lamps):
         (("--dry-run", "--kind", "Lamb"), 3, "Did you mean 'Lamp'?"),
         (("--dry-run", "--domain", "ligt"), 3, "Did you mean 'light'?"),
         (("--dry-run", "--locale", "en"), 3, "choose one of uk, pt-BR"),
+        (("--dry-run", "--request-option", "seed"), 2, "is not NAME=VALUE"),
+        (("--dry-run", "--request-option", "extra={a:1}"), 2, "not valid JSON"),
+        (("--base-url", "http://127.0.0.1/v1", "--model", "m", "--request-option", "stream=true"), 3, "sets stream"),
         (("--base-url", "/v1", "--model", "tiny"), 3, "must be an HTTP URL"),
     ],
 )
@@ -218,7 +371,7 @@ def interrupt_and_resume(project, server, stop):
 
     assert sent <= half + 4
     assert len(server.tasks) - sent == total - half
-    assert read_stats(project, "uk")["total"]["drafts"] == total
+    assert read_stats(project, "uk")["total"]["fuzzy"] == total
     return process.returncode, errors
 
 

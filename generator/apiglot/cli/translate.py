@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 from collections import Counter
 from itertools import count
@@ -17,6 +18,21 @@ if TYPE_CHECKING:
     from apiglot.commands.translating.drafting import Task, TranslationReport
 
 
+def _parse_request_options(_context: click.Context, _option: click.Parameter, pairs: tuple[str, ...]) -> dict[str, Any]:
+    options: dict[str, Any] = {}
+    for pair in pairs:
+        name, equals, text = pair.partition("=")
+        if not name or not equals:
+            raise click.BadParameter(f"{pair!r} is not NAME=VALUE, such as reasoning_effort=low.")
+        try:
+            options[name] = json.loads(text, parse_constant=str)
+        except ValueError:
+            if text.startswith(("{", "[")):
+                raise click.BadParameter(f"the value of {name} is not valid JSON; check its quotes.") from None
+            options[name] = text
+    return options
+
+
 @click.command(context_settings={"show_default": True})
 @click.option("--locale", required=True, metavar="CODE", help="The language to translate into.")
 @click.option("--base-url", metavar="URL", help="An OpenAI-compatible endpoint. Required unless --dry-run is given.")
@@ -29,6 +45,15 @@ if TYPE_CHECKING:
 @click.option("--timeout", type=click.FloatRange(0, min_open=True), default=120, help="Seconds to wait for a reply.")
 @click.option("--retries", type=click.IntRange(0), default=4, help="Retries after a rate limit or a failed request.")
 @click.option("--max-tokens", type=click.IntRange(1), help="The maximum length of a reply. Default: the server's.")
+@click.option("--temperature", type=click.FloatRange(0, 2), help="The sampling temperature. Default: the server's.")
+@click.option(
+    "--request-option",
+    "request_options",
+    multiple=True,
+    metavar="NAME=VALUE",
+    callback=_parse_request_options,
+    help="Add a field to each request. The value is JSON or plain text. Repeatable.",
+)
 @click.pass_obj
 def translate(
     run: Run, /, locale: str, domains: tuple[str, ...], kinds: tuple[str, ...], *, dry_run: bool, **options: Any
@@ -36,7 +61,8 @@ def translate(
     """Draft missing translations with a language model.
 
     Every answer is checked and stored as a draft that needs review. Run the command again to resume or to retry
-    failed messages. Exits with 1 if some messages got no draft.
+    failed messages. Exits with 1 if some messages got no draft. Stops early, with exit code 3, if 5 messages in a row
+    get no usable reply.
 
     \b
     Example:
@@ -92,4 +118,6 @@ def _summarize(report: TranslationReport, total: int) -> str:
         (len(report.failures), "failed"),
         (left, "left; run the command again to resume"),
     )
-    return ", ".join([f"{format_count(report.saved, 'draft')} saved", *(f"{n} {label}" for n, label in others if n)])
+    doubtful = f" ({report.doubtful} doubtful)" if report.doubtful else ""
+    saved = f"{format_count(report.saved, 'draft')} saved{doubtful}"
+    return ", ".join([saved, *(f"{n} {label}" for n, label in others if n)])

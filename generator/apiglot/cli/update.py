@@ -33,6 +33,9 @@ from apiglot.cli.printing import print_plan, summarize_plan
     help="Mark the drafts of a locale, domain, PO file or harvested page as reviewed. Wildcards work.",
 )
 @click.option("--unverified", is_flag=True, help="With --accept: include proposals whose English original is unknown.")
+@click.option(
+    "--doubtful", is_flag=True, help="With --accept: include drafts whose content may differ from the English."
+)
 @click.option("--export-glossary", is_flag=True, help="Also write each glossary as glossary.tbx, for Weblate.")
 @click.option("--if-translated", is_flag=True, help="Do nothing in an English-only project without catalogs.")
 @click.pass_obj
@@ -50,8 +53,9 @@ def update(run: Run, /, *, export_glossary: bool, if_translated: bool, **options
     from apiglot.commands.translating.updating import plan_glossary_export, update_lines
     from apiglot.file_plan import apply_plan
 
-    if options["unverified"] and not options["accept"]:
-        raise click.UsageError("--unverified needs --accept.")
+    for flag in ("unverified", "doubtful"):
+        if options[flag] and not options["accept"]:
+            raise click.UsageError(f"--{flag} needs --accept.")
     project = run.project()
     if if_translated and not uses_catalogs(project):
         run.info("The project is English only, so it needs no catalogs.")

@@ -7,15 +7,17 @@ from fnmatch import fnmatchcase
 from functools import partial
 
 from apiglot.i18n.checks.finding import Context, Finding
-from apiglot.i18n.checks.locale import check_translation
-from apiglot.i18n.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.checks.length import LengthLimits
+from apiglot.i18n.checks.locale import check_translation, learn_length_limits
+from apiglot.i18n.checks.registry import CONTENT_CHECKS
+from apiglot.i18n.entries import DOUBTFUL, Catalog, Entry, MessageKey
 from apiglot.i18n.proposals import proposal_origin
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.record import Record
 
 _REASONS = {
     "outdated": "translated from a different English text; review each in a PO editor",
-    "doubtful": "marked as doubtful in a comment; review each in a PO editor",
+    "doubtful": "the content may differ from the English; review each, or add --doubtful to accept anyway",
     "unverified": "the English original is unknown; harvest with --source-pages, or add --unverified to accept anyway",
     "untranslated": "a plural form is empty; complete it in a PO editor",
 }
@@ -28,6 +30,8 @@ class Skipped(Record, frozen=True, kw_only=True):
     file: str
     msgid: str
     reason: str
+    detail: str = ""
+    """The finding or the doubt about this entry, if that is the reason."""
 
 
 def find_errors(entry: Entry, context: Context) -> list[Finding]:
@@ -50,34 +54,53 @@ def selector_names(catalog: Catalog, entry: Entry) -> tuple[str, ...]:
 
 
 def accept_drafts(
-    catalogs: Iterable[Catalog], patterns: Sequence[str], contexts: Mapping[str, Context], *, unverified: bool = False
+    catalogs: Iterable[Catalog],
+    patterns: Sequence[str],
+    contexts: Mapping[str, Context],
+    *,
+    unverified: bool = False,
+    doubtful: bool = False,
 ) -> tuple[tuple[Catalog, ...], tuple[Skipped, ...]]:
-    """Mark the selected drafts as reviewed.
+    """Mark the selected drafts as reviewed. A draft with an error is never accepted.
 
     Args:
         catalogs: The PO files.
         patterns: Wildcard patterns, matched against `selector_names`.
         contexts: The context of the checks, by locale.
         unverified: Also accept proposals whose English original is unknown.
+        doubtful: Also accept drafts that are marked as doubtful or have a warning about their content.
 
     Returns:
         The new catalogs, and the selected fuzzy entries that were skipped.
     """
-    skipped = []
+    catalogs, skipped = tuple(catalogs), []
     acceptable = {"draft", "unverified"} if unverified else {"draft"}
+    limits = {code: learn_length_limits(each for each in catalogs if each.locale == code) for code in contexts}
 
     def accept(catalog: Catalog, entry: Entry) -> Entry:
         names = selector_names(catalog, entry) if entry.fuzzy and catalog.domain != ARCHIVE else ()
         if not any(fnmatchcase(name, pattern) for name in names for pattern in patterns):
             return entry
-        if entry.state not in acceptable:
-            reason = _REASONS[entry.state]
-        elif errors := find_errors(entry, contexts[catalog.locale]):
-            reason = f"failed the check {errors[0].check}; see `apiglot check --only catalogs`"
+        locale, state = catalog.locale, entry.without_notes(DOUBTFUL).state
+        if state in acceptable:
+            reason, detail = _find_objection(entry, contexts[locale], limits[locale], allow_doubts=doubtful)
         else:
+            reason, detail = _REASONS[state], ""
+        if not reason:
             return entry.as_reviewed()
-        skipped.append(Skipped(locale=catalog.locale, file=catalog.where, msgid=entry.msgid, reason=reason))
+        skipped.append(Skipped(locale=locale, file=catalog.where, msgid=entry.msgid, reason=reason, detail=detail))
         return entry
 
     accepted = tuple(catalog.mapped(partial(accept, catalog)) for catalog in catalogs)
     return accepted, tuple(skipped)
+
+
+def _find_objection(entry: Entry, context: Context, limits: LengthLimits, *, allow_doubts: bool) -> tuple[str, str]:
+    """Return the reason and the detail of a `Skipped` for a draft, or two empty strings."""
+    findings = check_translation(entry.as_reviewed(), context, limits)
+    if error := next((each for each in findings if each.severity == "error"), None):
+        return f"failed the check {error.check}; see `apiglot check --only catalogs`", error.advice
+
+    doubts = [f"{each.name}: {each.advice}" for each in findings if each.check in CONTENT_CHECKS]
+    doubts += [line.removeprefix(DOUBTFUL) for line in entry.notes.split("\n") if line.startswith(DOUBTFUL)]
+    return (_REASONS["doubtful"], doubts[0]) if doubts and not allow_doubts else ("", "")

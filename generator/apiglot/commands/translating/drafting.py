@@ -6,31 +6,38 @@ The PO files are the only state, so an interrupted run resumes by selecting agai
 from __future__ import annotations
 
 import asyncio
+from collections import deque
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from difflib import get_close_matches
 from typing import NamedTuple
 
+from apiglot.bundled import bundled_path
 from apiglot.commands.translating.updating import catalogs_plan, merge_project
+from apiglot.config import language_of
 from apiglot.errors import QueryError
 from apiglot.file_plan import apply_plan, plan_files
+from apiglot.i18n.checks.locale import learn_length_limits
 from apiglot.i18n.coverage import kind_messages
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.machine.client import ChatClient, Endpoint, EndpointError, RequestError
 from apiglot.i18n.machine.drafting import RejectedError, mark_draft, needs_draft, request_draft
-from apiglot.i18n.machine.prompt import TranslationMemory, build_chat
+from apiglot.i18n.machine.prompt import Prompter
 from apiglot.i18n.merge import add_to_archive
 from apiglot.i18n.po import read_po
 from apiglot.i18n.po_update import update_po
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.locking import lock_project
+from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.state import ProjectState
 
 _SAVE_INTERVAL = 1.0
 """Seconds. A killed run loses at most the answers of this period."""
 _LOCK_TIMEOUT = 60.0
-_MAX_REQUEST_ERRORS = 5
-"""This many failed requests in a row end the run."""
+_MAX_FAILURES = 5
+"""This many messages in a row without a usable reply end the run."""
+_FAILURES_BEFORE_PROBE = 2
+_STYLE_FILE = "style.md"
 
 
 class Task(NamedTuple):
@@ -45,6 +52,8 @@ class TranslationReport:
     """The progress of a run. It is also accurate after an interruption."""
 
     saved: int = 0
+    doubtful: int = 0
+    """The saved drafts that a check has doubts about."""
     edited: int = 0
     """Drafts that were discarded because someone changed the entry during the run."""
     failures: list[tuple[Task, str]] = field(default_factory=list)
@@ -92,6 +101,14 @@ def _require_known(noun: str, name: str, known: Collection[str]) -> None:
         raise QueryError(f"Unknown {noun} {name!r}. {advice}")
 
 
+def _read_style(project: ProjectState, locale: str) -> str:
+    """Return the built-in style notes of a language, followed by the project's own."""
+    own = f"{project.config.paths.locales}/{locale}/{_STYLE_FILE}"
+    files = (bundled_path("locales", language_of(locale), _STYLE_FILE), project.root / own)
+    notes = (decode_utf8(file.read_bytes(), own).strip() for file in files if file.is_file())
+    return "\n\n".join(dict.fromkeys(notes))
+
+
 class TranslationRun:
     """One run of machine translation for a locale. The project is locked only while drafts are saved."""
 
@@ -102,16 +119,18 @@ class TranslationRun:
         reviewed = {msgid: text for (_, msgid), text in project.languages.inherited(locale).items()}
         for catalog in project.languages.catalogs.of(locale):
             reviewed.update((entry.msgid, entry.msgstr) for entry in catalog.entries if entry.translated)
-        self._memory = TranslationMemory(reviewed)
+        self._prompter = Prompter(self._context, project.languages.messages, reviewed, _read_style(project, locale))
+        self._limits = learn_length_limits(project.languages.catalogs.of(locale))
         self._unsaved: dict[str, list[tuple[Entry, Entry]]] = {}
         """(original entry, draft), by domain."""
-        self._request_errors = 0
+        self._recent_failures: list[Exception] = []
+        """Since the last good answer."""
 
     def translate(self, tasks: Sequence[Task], on_done: Callable[[], None] = lambda: None) -> None:
         """Update the catalogs and fill the tasks' entries. Finished drafts are saved however the run ends.
 
         Raises:
-            EndpointError: The endpoint rejects the key or the model, or keeps failing.
+            EndpointError: The endpoint rejects the key or the model, or keeps giving unusable replies.
         """
         client = ChatClient(self._endpoint)
         with lock_project(self._project.root, _LOCK_TIMEOUT):
@@ -123,14 +142,16 @@ class TranslationRun:
             self._save()
 
     async def _run_workers(self, client: ChatClient, tasks: Sequence[Task], on_done: Callable[[], None]) -> None:
-        queue = iter(tasks)
+        queue = deque(tasks)
 
         async def work() -> None:
-            for task in queue:
-                await self._draft(client, task)
+            while queue:
+                # The messages that failed in an earlier run come first. Trying one from the other end keeps them from
+                # stopping every later run.
+                is_probe = len(self._recent_failures) >= _FAILURES_BEFORE_PROBE
+                await self._draft(client, queue.pop() if is_probe else queue.popleft())
                 on_done()
-                if self._request_errors >= min(_MAX_REQUEST_ERRORS, len(tasks)):
-                    raise EndpointError(self.report.failures[-1][1], where=self._endpoint.base_url)
+                self._stop_if_futile(len(tasks))
 
         workers = [asyncio.create_task(work()) for _ in range(self._endpoint.concurrency)]
         try:
@@ -145,16 +166,24 @@ class TranslationRun:
             await asyncio.gather(*workers, return_exceptions=True)
             await client.close()
 
+    def _stop_if_futile(self, total: int) -> None:
+        failures = self._recent_failures
+        if len(failures) == total and all(isinstance(error, RequestError) for error in failures):
+            raise EndpointError(str(failures[-1]), where=self._endpoint.base_url)
+        if len(failures) >= _MAX_FAILURES:
+            message = f"stopped after {len(failures)} messages in a row got no usable reply; the last: {failures[-1]}"
+            raise EndpointError(message, where=self._endpoint.base_url)
+
     async def _draft(self, client: ChatClient, task: Task) -> None:
         catalog, entry = task
-        chat = build_chat(entry, catalog, self._context, self._memory)
+        chat = self._prompter.build_chat(entry, catalog)
         try:
-            answer = await request_draft(client, chat, entry, self._context)
+            answer = await request_draft(client, chat, entry, self._context, self._limits)
         except (RejectedError, RequestError) as error:
-            self._request_errors = self._request_errors + 1 if isinstance(error, RequestError) else 0
+            self._recent_failures.append(error)
             self.report.failures.append((task, str(error)))
             return
-        self._request_errors = 0
+        self._recent_failures.clear()
         draft = mark_draft(answer, entry, self._endpoint.model)
         self._unsaved.setdefault(catalog.domain, []).append((entry, draft))
 
@@ -175,6 +204,7 @@ class TranslationRun:
         if drafts := {draft.key: draft for _, draft in untouched}:
             self._write(data, catalog.mapped(lambda entry: entry if entry.obsolete else drafts.get(entry.key, entry)))
         self.report.saved += len(untouched)
+        self.report.doubtful += sum(draft.state == "doubtful" for _, draft in untouched)
         self.report.edited += len(answers) - len(untouched)
 
     def _read(self, domain: str) -> tuple[bytes | None, Catalog]:

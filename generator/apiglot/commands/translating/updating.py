@@ -8,6 +8,7 @@ from difflib import get_close_matches
 from fnmatch import fnmatchcase
 from functools import partial
 from pathlib import Path
+from textwrap import shorten
 from typing import Literal
 
 from msgspec.structs import replace
@@ -26,11 +27,12 @@ from apiglot.i18n.merge import LocaleReport, Merged, MergeReport, merge_catalogs
 from apiglot.i18n.po import Catalog, MessageKey, format_po
 from apiglot.i18n.po_update import update_po
 from apiglot.i18n.proposals import with_proposals
-from apiglot.output import format_count
+from apiglot.output import format_count, sanitize_line
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
 
 _FILES_SHOWN = 3
+_MSGID_SHOWN = 60
 
 
 class UpdateOptions(Record, frozen=True, kw_only=True):
@@ -46,6 +48,8 @@ class UpdateOptions(Record, frozen=True, kw_only=True):
     """The locales, domains, PO files or harvested pages whose drafts are accepted."""
     unverified: bool = False
     """Also accept proposals whose English original is unknown."""
+    doubtful: bool = False
+    """Also accept drafts whose content may differ from the English."""
     offer: bool = False
     """Count the messages that `proposals=""` would fill."""
 
@@ -83,7 +87,9 @@ def planned_update(project: ProjectState, options: UpdateOptions | None = None) 
     if options.accept:
         patterns = [pattern for value in options.accept for pattern in _resolve_selector(value, result, project)]
         by_locale = {context.locale: context for context in contexts(project)}
-        catalogs, skipped = accept_drafts(result.catalogs, patterns, by_locale, unverified=options.unverified)
+        catalogs, skipped = accept_drafts(
+            result.catalogs, patterns, by_locale, unverified=options.unverified, doubtful=options.doubtful
+        )
         result = _replace_catalogs(result, catalogs, "accepted")
     if options.fix:
         catalogs = tuple(
@@ -210,17 +216,28 @@ def update_lines(update: Update) -> Iterator[str]:
     yield from map(_summarize_locale, report.locales)
     if report.added and (counts := ", ".join(f"{locale}: {count}" for locale, count in update.built_in if count)):
         yield f"messages with a built-in translation: {counts}; `apiglot stats` shows what is left"
-    groups: dict[tuple[str, str], Counter[str]] = {}
-    for entry in update.skipped:
-        groups.setdefault((entry.locale, entry.reason), Counter())[entry.file.rpartition("/")[2]] += 1
-    for (locale, reason), files in groups.items():
-        names = ", ".join(name for name, _ in files.most_common(_FILES_SHOWN))
-        more = f" and {format_count(len(files) - _FILES_SHOWN, 'more file')}" if len(files) > _FILES_SHOWN else ""
-        yield f"{locale}: skipped {files.total()} in {names}{more}: {reason}"
+    yield from _describe_skipped(update.skipped)
     if update.offered:
         counts = ", ".join(f"{locale}: {count}" for locale, count in update.offered)
         advice = "`apiglot update --proposals` adds them for review"
         yield f"Apiglot can propose translations for more messages ({counts}); {advice}"
+
+
+def _describe_skipped(skipped: tuple[Skipped, ...]) -> Iterator[str]:
+    """Yield a line for each locale and reason, followed by the entries that have a finding."""
+    groups: dict[tuple[str, str], list[Skipped]] = {}
+    for entry in skipped:
+        groups.setdefault((entry.locale, entry.reason), []).append(entry)
+
+    for (locale, reason), entries in groups.items():
+        files = Counter(entry.file.rpartition("/")[2] for entry in entries)
+        names = ", ".join(name for name, _ in files.most_common(_FILES_SHOWN))
+        more = f" and {format_count(len(files) - _FILES_SHOWN, 'more file')}" if len(files) > _FILES_SHOWN else ""
+        yield f"{locale}: skipped {len(entries)} in {names}{more}: {reason}"
+        for entry in entries:
+            if entry.detail:
+                english = shorten(entry.msgid, _MSGID_SHOWN, placeholder="…")
+                yield sanitize_line(f"  {entry.file.rpartition('/')[2]}: “{english}”: {entry.detail}")
 
 
 def _summarize_locale(report: LocaleReport) -> str:

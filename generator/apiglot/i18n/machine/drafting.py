@@ -1,28 +1,40 @@
-"""Turn a model's answer into a draft: check it, and retry once with the findings."""
+"""Turn a model's answer into a draft: check it, and retry once with the findings.
+
+An answer that certainly is wrong is rejected. One that only may be wrong is kept, and marked as doubtful.
+"""
 
 from __future__ import annotations
 
 import re
 from contextlib import suppress
-from typing import Any
+from typing import Any, NamedTuple
 
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.finding import Context, Finding
+from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
-from apiglot.i18n.entries import DRAFT, Entry
-from apiglot.i18n.machine.client import Chat, ChatClient, Reply
+from apiglot.i18n.entries import DOUBTFUL, DRAFT, Entry
+from apiglot.i18n.machine.client import Chat, ChatClient, Reply, RequestError
 
 _FENCE = re.compile(r"```\w*\n(.*)\n```", re.DOTALL)
 _CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f]")
 _SENTENCE = re.compile(r"\b[A-Za-z]+(?: [a-z]+){2}\b")
 _CODE = re.compile(r"`[^`]*`|\[[^\]]*\]")
+_NOT_A_TRANSLATION = frozenset({"language-wrong", "commentary-added"})
+"""Warnings that leave a reviewer nothing to correct."""
+_MAX_QUOTED = 80
 
 
 class RejectedError(Exception):
-    """An answer failed the checks. The text lists the findings."""
+    """An answer cannot be used. The text says why."""
+
+
+class _Answer(NamedTuple):
+    entry: Entry
+    doubts: list[Finding]
 
 
 def needs_draft(entry: Entry) -> bool:
@@ -30,20 +42,38 @@ def needs_draft(entry: Entry) -> bool:
     return not entry.has_text or (entry.state == "outdated" and bool(entry.previous))
 
 
-async def request_draft(client: ChatClient, chat: Chat, entry: Entry, context: Context) -> Entry:
-    """Return the entry with a translation that passed the checks.
+async def request_draft(client: ChatClient, chat: Chat, entry: Entry, context: Context, limits: LengthLimits) -> Entry:
+    """Return the entry with the better of up to two answers, and a note for each doubt about it.
 
     Raises:
-        RejectedError: The second answer failed too.
+        RejectedError: Neither answer can be used.
+        RequestError: A request failed before there was a usable answer.
     """
+    answers = []
     reply = await client.complete(chat)
     try:
-        return _check_reply(reply, entry, context)
+        answers.append(_check_reply(reply, entry, context, limits))
+        if not answers[0].doubts:
+            return answers[0].entry
+        feedback = f"A check reported: {_describe(answers[0].doubts)}\nIf the answer is right, repeat it."
     except RejectedError as error:
-        feedback = f"That answer was rejected: {error}\nReply with the corrected translation alone."
+        feedback = f"That answer was rejected: {error}"
+
     if reply.text:
-        chat = [*chat, {"role": "assistant", "content": reply.text}, {"role": "user", "content": feedback}]
-    return _check_reply(await client.complete(chat), entry, context)
+        request = f"{feedback}\nReply with the final translation alone."
+        chat = [*chat, {"role": "assistant", "content": reply.text}, {"role": "user", "content": request}]
+    try:
+        answers.append(_check_reply(await client.complete(chat), entry, context, limits))
+    except (RejectedError, RequestError):
+        if not answers:
+            raise
+
+    best = min(answers, key=lambda answer: len(answer.doubts))
+    return best.entry.with_notes(*(DOUBTFUL + " ".join(doubt.advice.split()) for doubt in best.doubts))
+
+
+def _describe(findings: list[Finding]) -> str:
+    return "; ".join(f"{finding.check}: {finding.advice}" for finding in findings)
 
 
 def mark_draft(answer: Entry, original: Entry, model: str) -> Entry:
@@ -55,7 +85,7 @@ def mark_draft(answer: Entry, original: Entry, model: str) -> Entry:
     return answer.as_fuzzy().with_notes(*(" ".join(note.split()) for note in notes))
 
 
-def _check_reply(reply: Reply, entry: Entry, context: Context) -> Entry:
+def _check_reply(reply: Reply, entry: Entry, context: Context, limits: LengthLimits) -> _Answer:
     if reply.defect:
         raise RejectedError(reply.defect)
     forms = _parse_forms(reply.text, entry)
@@ -66,10 +96,12 @@ def _check_reply(reply: Reply, entry: Entry, context: Context) -> Entry:
     answer = replace(entry.as_reviewed(), msgstr=forms[0], plurals=tuple(forms[1:]))
     # A translator's dismissals were for another text, so they must not excuse this one.
     flags = tuple(flag for flag in answer.flags if not flag.startswith("ignore-"))
-    findings = check_translation(replace(answer, notes="", flags=flags), context)
-    if failed := [each for each in findings if each.severity == "error" or each.check in CONTENT_CHECKS]:
-        raise RejectedError("; ".join(f"{finding.check}: {finding.advice}" for finding in failed))
-    return answer
+    findings = check_translation(replace(answer, notes="", flags=flags), context, limits)
+    if unusable := [each for each in findings if each.check in _NOT_A_TRANSLATION]:
+        raise RejectedError(f"{_describe(unusable)} (the reply starts with {reply.text[:_MAX_QUOTED]!r})")
+    if errors := [each for each in findings if each.severity == "error"]:
+        raise RejectedError(_describe(errors))
+    return _Answer(answer, [each for each in findings if each.check in CONTENT_CHECKS])
 
 
 def _parse_forms(text: str, entry: Entry) -> list[str]:

@@ -1,4 +1,4 @@
-"""Build the request for one message: its text, field path, glossary terms and related translations."""
+"""Build the request for one message: its text and neighbours, glossary terms, related translations and style notes."""
 
 from __future__ import annotations
 
@@ -6,18 +6,20 @@ import heapq
 import json
 import re
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from itertools import chain
 
 from babel import Locale, UnknownLocaleError
 
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.terms import find_glossary_terms
-from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.grammar import PARTICLE_PAIRS
 from apiglot.i18n.headers import language_code
 from apiglot.i18n.machine.client import Chat
+from apiglot.i18n.messages import Message
 from apiglot.i18n.plurals import plural_rule
+from apiglot.i18n.predecessors import index_blocks
 
 _INSTRUCTIONS = """\
 You translate API reference documentation from English into {language}.
@@ -26,9 +28,11 @@ Reply with the translation alone, on one line, without surrounding quotes or exp
 Add nothing and omit nothing. Keep every negation, and the strength of must, should and may.
 Copy these unchanged: code in backticks, names of fields and types, values, numbers, URLs, <tags> and placeholders.
 "path" and "context" say where the text appears. Use the terms in "glossary" and follow the wording of "similar".
+"before" and "after" are the neighbouring paragraphs. Read them to understand the text, but do not translate them.
 If "previous" is present, the English has changed: revise that translation no more than necessary.
 If "plural_forms" is present, reply with a JSON array of one translation for each of its lists of example counts."""
 _PARTICLES = "\nWrite a particle that follows a placeholder inside it, as in {kind|을를}. The pairs are: "
+_STYLE = "\n\nFollow these style notes. Where they disagree, the later one wins.\n"
 _WORD = re.compile(r"\w{4,}")
 _EXAMPLES = 3
 _MIN_SIMILARITY = 0.3
@@ -58,24 +62,57 @@ def _extract_words(text: str) -> frozenset[str]:
     return frozenset(_WORD.findall(text.lower()))
 
 
-def build_chat(entry: Entry, catalog: Catalog, context: Context, memory: TranslationMemory) -> Chat:
-    """Return the conversation that asks for the translation of an entry."""
-    terms = find_glossary_terms(entry.msgid, context)
-    request = {
-        "path": context.path(entry.key),
-        "context": "; ".join(filter(None, (entry.msgctxt, entry.comment))),
-        "glossary": {term.en: "; ".join(term.terms) for term in terms if term.terms},
-        "similar": [{"english": english, "translation": text} for english, text in memory.find_similar(entry.msgid)],
-        "previous": entry.previous and entry.msgstr and {"english": entry.previous, "translation": entry.msgstr},
-        "plural_forms": entry.msgid_plural and _example_counts(catalog),
-        "plural_text": entry.msgid_plural,
-        "text": entry.msgid,
-    }
-    instructions = _INSTRUCTIONS.format(language=_language_name(context.locale))
-    if context.language == "ko":
-        instructions += _PARTICLES + ", ".join(PARTICLE_PAIRS)
-    content = json.dumps({name: value for name, value in request.items() if value}, ensure_ascii=False)
-    return [{"role": "system", "content": instructions}, {"role": "user", "content": content}]
+class Prompter:
+    """Builds the conversations that ask for translations into one locale."""
+
+    def __init__(
+        self, context: Context, messages: Iterable[Message], translations: Mapping[str, str], style: str = ""
+    ) -> None:
+        """Prepare what all requests share.
+
+        Args:
+            context: The locale, its glossary and the paths of the messages.
+            messages: All messages of the project, among which each one's neighbours are found.
+            translations: The reviewed translations, by their English.
+            style: The language's style notes.
+        """
+        self._context = context
+        self._blocks = index_blocks(messages)
+        self._translations = translations
+        self._memory = TranslationMemory(translations)
+        self._instructions = _INSTRUCTIONS.format(language=_language_name(context.locale))
+        if context.language == "ko":
+            self._instructions += _PARTICLES + ", ".join(PARTICLE_PAIRS)
+        if style:
+            self._instructions += _STYLE + style
+
+    def build_chat(self, entry: Entry, catalog: Catalog) -> Chat:
+        """Return the conversation that asks for the translation of an entry."""
+        terms = find_glossary_terms(entry.msgid, self._context)
+        similar = self._memory.find_similar(entry.msgid)
+        request = {
+            "path": self._context.path(entry.key),
+            "context": "; ".join(filter(None, (entry.msgctxt, entry.comment))),
+            "glossary": {term.en: "; ".join(term.terms) for term in terms if term.terms},
+            "similar": [{"english": english, "translation": text} for english, text in similar],
+            "before": self._describe_neighbour(entry.key, -1),
+            "after": self._describe_neighbour(entry.key, 1),
+            "previous": entry.previous and entry.msgstr and {"english": entry.previous, "translation": entry.msgstr},
+            "plural_forms": entry.msgid_plural and _example_counts(catalog),
+            "plural_text": entry.msgid_plural,
+            "text": entry.msgid,
+        }
+        content = json.dumps({name: value for name, value in request.items() if value}, ensure_ascii=False)
+        return [{"role": "system", "content": self._instructions}, {"role": "user", "content": content}]
+
+    def _describe_neighbour(self, key: MessageKey, offset: int) -> dict[str, str]:
+        place, _, number = self._context.path(key).rpartition(":")
+        neighbour = self._blocks[place].get(int(number) + offset) if place in self._blocks else None
+        if neighbour is None:
+            return {}
+        _, english = neighbour
+        translation = self._translations.get(english)
+        return {"english": english, "translation": translation} if translation else {"english": english}
 
 
 def _example_counts(catalog: Catalog) -> list[list[int]]:
