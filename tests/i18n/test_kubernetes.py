@@ -80,14 +80,16 @@ def test_a_release_keeps_every_unchanged_text_and_pairs_every_changed_one(data: 
         if message.msgid in known:
             assert (f"«{message.msgid}»", False) == (entry.msgstr, entry.fuzzy)
         elif not before:
-            assert "" == entry.msgstr
+            assert entry.msgstr == "" or entry.fuzzy or is_cosmetic_change(entry.msgstr.strip("«»"), message.msgid)
         elif entry.fuzzy:
             assert entry.previous in before
             assert f"«{entry.previous}»" == entry.msgstr
         else:
             assert any(is_cosmetic_change(text, message.msgid, path.field) for text in before for path in message.paths)
     report = state.report.locales[0]
-    assert len(expected) == len(report.carried) + len(report.fuzzy)
+    regrouped = {change.new for change in (*report.carried, *report.fuzzy)} - expected.keys()
+    assert len(expected) + len(regrouped) == len(report.carried) + len(report.fuzzy)
+    assert any(text.startswith("TimeAdded represents") for text in regrouped)
     assert len(report.carried) > 80
     assert len(report.fuzzy) > 40
     assert format_catalogs(state) == format_catalogs(merge_catalogs(state.pots, state.catalogs, new, LAYOUT))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import pytest
 from apiglot.i18n.catalogs import Layout
 from apiglot.i18n.entries import OUTDATED
 from apiglot.i18n.merge import Merged, merge_catalogs
@@ -50,13 +51,58 @@ def test_a_block_that_was_put_in_has_no_predecessor():
     assert "2" == entry(state, "Two.").msgstr
 
 
-def test_blocks_that_differ_in_number_are_not_paired():
-    state = translated(started(message("One.", "x.A:1")), {"One.": "1"})
+SPEED, ROUNDING, NIGHT = "The speed in turns per minute.", "It is rounded down to a step.", "The fan stops at night."
 
-    state = updated(state, message("First.", "x.A:1"), message("Second.", "x.A:2"))
 
-    assert ["", ""] == [entry(state, "First.").msgstr, entry(state, "Second.").msgstr]
-    assert "1" == entry(state, "One.", "archive").msgstr
+def paragraphs(*texts: str) -> list[Message]:
+    return [message(text, f"x.A:{number}") for number, text in enumerate(texts, 1)]
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "expected"),
+    [
+        ([ROUNDING], ["It is rounded up to a step.", NIGHT], ["1", ""]),
+        ([ROUNDING], [NIGHT, "It is rounded up to a step."], ["", "1"]),
+        ([f"{SPEED} {ROUNDING}"], [SPEED, ROUNDING], ["1", "1"]),
+        ([SPEED, ROUNDING], [f"{SPEED} {ROUNDING}"], ["1 2"]),
+        ([SPEED, ROUNDING], ["It is rounded up to a step."], ["2"]),
+        ([SPEED, ROUNDING], ["It is rounded up to a step.", "Nights are quiet."], ["2", "2"]),
+        (["One."], ["First.", "Second."], ["1", ""]),
+    ],
+    ids=["added after", "added before", "split", "joined", "removed", "shifted", "rewritten"],
+)
+def test_regrouped_paragraphs_keep_their_translations_as_outdated(old, new, expected):
+    before = translated(started(*paragraphs(*old)), {text: str(number) for number, text in enumerate(old, 1)})
+
+    state = updated(before, *paragraphs(*new))
+
+    entries = [entry(state, text) for text in new]
+    assert expected == [each.msgstr for each in entries]
+    assert all(each.state == "outdated" and each.previous for each in entries if each.msgstr)
+    back = updated(state, *paragraphs(*old))
+    assert [entry(before, text) for text in old] == [entry(back, text) for text in old]
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "msgstr", "expected"),
+    [
+        ('Set it to "none".', 'Set it to "None".', 'Задайте "none".', 'Задайте "None".'),
+        ("Use `low` or `high`.", "Use `Low` or `High`.", "Nimm `low` oder `high`.", "Nimm `Low` oder `High`."),
+        ("Must be none or all.", "Must be None or All.", "none 또는 all이다.", "None 또는 All이다."),
+        ("Up to 10M.", "Up to 10m.", "Bis 10M.", "Bis 10m."),
+        ("the name", "The name.", "Der Name", "Der Name"),
+        ("Must be none or all.", "Must be None or All.", "Muss none oder all sein.", None),
+        ('Set it to "none".', 'Set it to "None".', "Задайте «немає».", None),
+        ('Use "all" for all.', 'Use "All" for all.', 'Вкажіть "all" для всіх.', None),
+        ("Ends with `a b`.", "Ends with `a  b`.", "Закінчується на `a b`.", None),
+        ("The separator is ;", "The separator is :", "Роздільник — ;", None),
+    ],
+)
+def test_a_changed_literal_is_respelled_or_outdated(old, new, msgstr, expected):
+    state = updated(translated(started(*paragraphs(old)), {old: msgstr}), *paragraphs(new))
+
+    found = entry(state, new)
+    assert ((expected, "translated") if expected else (msgstr, "outdated")) == (found.msgstr, found.state)
 
 
 def test_likeness_is_no_predecessor():

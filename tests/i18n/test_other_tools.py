@@ -11,7 +11,7 @@ from apiglot.i18n.plurals import plural_forms
 from apiglot.i18n.po import format_po, read_po
 from apiglot.i18n.translations import Location
 
-from tests.i18n.projects import DESCRIPTIONS, po_file, read_entries, render_page, run, write_crd
+from tests.i18n.projects import DESCRIPTIONS, edit_entry, po_file, read_entries, render_page, run, write_crd
 
 HEADER = 'msgid ""\nmsgstr "Content-Type: text/plain; charset=UTF-8\\n"\n\n'
 SPELLINGS = [
@@ -104,6 +104,39 @@ def test_a_new_message_only_adds_lines(lamps):
 
     assert "The plug." in read_entries(lamps, "uk")
     assert [entry for entry in file.read_bytes().split(b"\n\n") if b"The plug." not in entry] == saved
+
+
+@pytest.mark.parametrize("msgstr", ["Відтінок скла.", ""])
+def test_update_removes_the_notes_of_a_resolved_outdated_entry(lamps, msgstr):
+    edit_entry(lamps, "uk", DESCRIPTIONS["colour"], msgstr="Колір лампочки.", notes="Ask Olena.")
+    run(lamps, "import", write_crd(lamps, {**DESCRIPTIONS, "colour": "The tint of the glass."}))
+    run(lamps, "update")
+    edit_entry(lamps, "uk", "The tint of the glass.", msgstr=msgstr, flags=())
+
+    run(lamps, "check", "--only", "catalogs")
+    run(lamps, "update")
+
+    resolved = read_entries(lamps, "uk")["The tint of the glass."]
+    assert (resolved.notes, resolved.previous) == ("Ask Olena.", "")
+
+
+@pytest.mark.gettext
+def test_a_file_that_msgmerge_wrapped_stays_wrapped(lamps):
+    long = "The colour of the bulb, as the people in the room see it on a dark evening in the middle of the winter."
+    run(lamps, "import", write_crd(lamps, {**DESCRIPTIONS, "colour": long}))
+    run(lamps, "update")
+    edit_entry(lamps, "uk", long, msgstr="Колір лампочки, " * 7 + "яку добре видно.")
+    file = po_file(lamps, "uk")
+    subprocess.run(["msgmerge", "-q", "--force-po", "-o", file, file, lamps / "locales/light.pot"], check=True)
+    strings = [line for line in file.read_text(encoding="utf-8").split("\n") if line.startswith('"')]
+
+    run(lamps, "import", write_crd(lamps, {**DESCRIPTIONS, "colour": long, "plug": long.replace("colour", "plug")}))
+    run(lamps, "update")
+
+    lines = file.read_text(encoding="utf-8").split("\n")
+    assert [line for line in strings if line not in lines and "Date" not in line] == []
+    assert [line for line in lines if len(line) > 79 and line.startswith(("msg", '"'))] == []
+    assert long.replace("colour", "plug") in read_entries(lamps, "uk")
 
 
 def test_update_converts_a_declared_legacy_encoding(lamps):

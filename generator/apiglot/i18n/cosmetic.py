@@ -4,8 +4,11 @@ from __future__ import annotations
 
 import re
 
-_FINAL = re.compile(r"[\s.,;:!?]+\Z")
+_FINAL = re.compile(r"(?<![\s.,;:!?])[.,;:!?]+\s*\Z")
+"""Punctuation after a space is a value, as in `The separator is ;`."""
 _WORD = re.compile(r"[A-Za-z0-9_]+")
+_LITERAL = re.compile(r"`[^`]+`|\"[^\"]*\"|“[^“”]*”|(?<!\w)'[^']*'(?!\w)|https?://\S+")
+_NOT_LATIN = re.compile(r"[^\W\x00-\u024f\u1e00-\u1eff\u02bc]")
 
 
 def is_cosmetic_change(old: str, new: str, field: str = "") -> bool:
@@ -35,22 +38,45 @@ def carry_translation(msgstr: str, old: str, new: str, field: str = "") -> str |
     """Adapt a translation to a cosmetic change of its English. Return None for other changes, or if in doubt."""
     if not is_cosmetic_change(old, new, field):
         return None
-    result = _respell_identifiers(msgstr, old, new)
+    result = _respell(msgstr, old, new, field)
+    if result is None:
+        return None
     before, after = _leading_field(old, field), _leading_field(new, field)
     if before and after and old.startswith("`") != new.startswith("`"):
         return _add_backticks(result, after) if new.startswith("`") else result.replace(f"`{after}`", after, 1)
     return result
 
 
-def _respell_identifiers(msgstr: str, old: str, new: str) -> str:
-    """Spell identifiers as in the new text: `allowedTopologies` for `AllowedTopologies`."""
+def _respell(msgstr: str, old: str, new: str, field: str) -> str | None:
+    """Spell the words that a translation copied from the English as in the new text. Return None if in doubt.
+
+    Case matters in a value, and any word that was copied may be one.
+    """
     before, after = _WORD.findall(old), _WORD.findall(new)
-    if len(before) != len(after):
-        return msgstr
-    spelled = {a: b for a, b in zip(before, after, strict=True) if a != b and (_is_identifier(a) or _is_identifier(b))}
-    if not spelled:
-        return msgstr
-    return _WORD.sub(lambda match: spelled.get(match[0], match[0]), msgstr)
+    if len(before) != len(after) or _find_literal_spaces(old) != _find_literal_spaces(new):
+        return None
+    pairs = set(zip(before, after, strict=True))
+    copied = set(_WORD.findall(msgstr))
+    quoted = set(_WORD.findall(" ".join(_LITERAL.findall(_unquote_field(old, field)))))
+
+    changes = {}
+    for word, spelling in ((word, spelling) for word, spelling in pairs if word != spelling):
+        is_ambiguous = sum(word == other for other, _ in pairs) > 1
+        if word not in copied:
+            if word in quoted and spelling not in copied:
+                return None
+        elif is_ambiguous:
+            return None
+        elif word in quoted or _is_identifier(word) or _is_identifier(spelling) or _NOT_LATIN.search(msgstr):
+            changes[word] = spelling
+        elif word != _leading_field(old, field):
+            # In a language with Latin letters, this may be a word of its own, such as the German "Name".
+            return None
+    return _WORD.sub(lambda match: changes.get(match[0], match[0]), msgstr)
+
+
+def _find_literal_spaces(text: str) -> list[str]:
+    return re.findall(r"\s+", "_".join(_LITERAL.findall(text)))
 
 
 def _is_identifier(word: str) -> bool:

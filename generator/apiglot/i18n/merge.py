@@ -6,6 +6,7 @@ Merging the result again changes nothing. Each message takes the first of these 
 1. the translation of the same text;
 2. an earlier translation of that text, from the archive;
 3. the translation of the message that it replaced: unchanged after a cosmetic change, otherwise as outdated.
+   Each part of a split paragraph gets the whole translation, and joined paragraphs get their translations joined.
 """
 
 from __future__ import annotations
@@ -16,9 +17,10 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
+from apiglot.i18n.built_in_review import is_unedited_copy
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG, Layout, message_flags
 from apiglot.i18n.cosmetic import carry_translation
-from apiglot.i18n.entries import DRAFT, OUTDATED, Catalog, Entry, MessageKey
+from apiglot.i18n.entries import DOUBTFUL, DRAFT, OUTDATED, Catalog, Entry, MessageKey
 from apiglot.i18n.messages import FLAG, Message
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.po import format_po
@@ -175,8 +177,8 @@ class _LocaleMerge:
             self._old[entry.key] = (catalog.domain if _rank(entry) > _rank(known) else domain, _choose(known, entry))
 
     def _add_to_archive(self, entry: Entry) -> bool:
-        # An unreviewed proposal is nobody's work in this project, and can be entered again from its origin.
-        if not entry.has_text or (entry.fuzzy and entry.previous and is_proposal(entry)):
+        # An unreviewed proposal or copy is nobody's work in this project, and can be entered again from its origin.
+        if not entry.has_text or (entry.fuzzy and entry.previous and is_proposal(entry)) or is_unedited_copy(entry):
             return False
         original = _restore_original(entry)
         self._archive[original.key] = _choose(original, self._archive.get(original.key, original))
@@ -208,20 +210,28 @@ class _LocaleMerge:
         return True
 
     def _inherit_from_predecessor(self, message: Message) -> bool:
-        candidates = [
-            (self._old[key][1], field)
-            for key, field in self._new.get(message.key, ())
-            if key in self._old and self._old[key][1].msgstr
-        ]
-        for entry, field in candidates:
-            msgstr = carry_translation(entry.msgstr, entry.msgid, message.msgid, field)
+        candidates = []
+        for key, field, joined in self._new.get(message.key, ()):
+            parts = [self._old[each][1] for each in (key, *joined) if each in self._old and self._old[each][1].msgstr]
+            if parts:
+                candidates.append((parts, field))
+        for (entry, *joined), field in candidates:
+            msgstr = None if joined else carry_translation(entry.msgstr, entry.msgid, message.msgid, field)
             if msgstr is not None:
                 previous = message.msgid if entry.previous == entry.msgid else entry.previous
                 self._inherit(message, replace(entry, msgstr=msgstr, previous=previous), "carried")
                 return True
-        if candidates:
-            self._inherit(message, _mark_outdated(candidates[0][0]), "fuzzy")
-        return bool(candidates)
+        if not candidates:
+            return False
+        (entry, *joined), _ = candidates[0]
+        if joined:
+            # The parts are left to the archive, from which each returns if the paragraphs are split again.
+            whole = _join_outdated([_mark_outdated(part) for part in (entry, *joined)])
+            self._outcomes["fuzzy"].append(TextChange(whole.previous, message.msgid))
+            self._place(message, whole)
+        else:
+            self._inherit(message, _mark_outdated(entry), "fuzzy")
+        return True
 
     def _inherit(self, message: Message, entry: Entry, outcome: str) -> None:
         # Older releases of the API still show the earlier text, and the translator is about to overwrite this copy.
@@ -245,7 +255,7 @@ class _LocaleMerge:
             flags=tuple(dict.fromkeys((*(["fuzzy"] if fuzzy else []), *message_flags(message), *foreign))),
             previous=entry.previous if fuzzy else "",
             comment=message.comment,
-            notes=entry.notes,
+            notes=entry.notes if entry.has_text else entry.without_notes(OUTDATED, DOUBTFUL, DRAFT).notes,
             references=(message.file,),
         )
 
@@ -264,6 +274,16 @@ def _mark_outdated(entry: Entry) -> Entry:
         # Without this note, the draft would return as a reviewed translation if its English came back.
         entry = entry.with_notes(f"{DRAFT}.")
     return replace(entry, previous=entry.msgid).as_fuzzy().with_notes(OUTDATED)
+
+
+def _join_outdated(parts: list[Entry]) -> Entry:
+    """Return one entry for the outdated translations of consecutive paragraphs."""
+    whole = replace(
+        parts[0],
+        msgstr=" ".join(part.msgstr for part in parts),
+        previous="\n\n".join(part.previous or part.msgid for part in parts),
+    )
+    return whole.with_notes(*(line for part in parts for line in part.notes.split("\n")))
 
 
 def _restore_original(entry: Entry) -> Entry:

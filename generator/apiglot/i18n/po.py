@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import codecs
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from functools import lru_cache
 
 from apiglot.errors import CatalogError
@@ -101,8 +101,20 @@ def header_entry(catalog: Catalog) -> Entry:
     return Entry(msgid="", msgstr=fields, notes=catalog.notes)
 
 
-def format_entry(entry: Entry) -> str:
-    """Return the canonical text of one entry."""
+def format_string(keyword: str, text: str) -> list[str]:
+    """Return the canonical lines of a keyword, such as `msgid`, and its string."""
+    if "\n" not in text[:-1]:
+        return [f"{keyword} {quote(text)}"]
+    return [f'{keyword} ""', *map(quote, re.findall(r".*\n|.+", text))]
+
+
+def quote(text: str) -> str:
+    """Return a text as a PO string."""
+    return '"' + _NEEDS_ESCAPE.sub(lambda match: _ESCAPED[match[0]], text) + '"'
+
+
+def format_entry(entry: Entry, format_string: Callable[[str, str], list[str]] = format_string) -> str:
+    """Return the text of one entry, which is canonical unless another `format_string` is given."""
     lines = []
     if entry.notes:
         lines += [f"# {line}".rstrip() for line in entry.notes.split("\n")]
@@ -112,24 +124,14 @@ def format_entry(entry: Entry) -> str:
     if entry.flags:
         lines.append(f"#, {', '.join(entry.flags)}")
     if entry.previous:
-        lines += [f"{'#~|' if entry.obsolete else '#|'} {line}" for line in _format_string("msgid", entry.previous)]
-    body = _format_string("msgctxt", entry.msgctxt) if entry.msgctxt else []
-    body += _format_string("msgid", entry.msgid)
+        lines += [f"{'#~|' if entry.obsolete else '#|'} {line}" for line in format_string("msgid", entry.previous)]
+    body = format_string("msgctxt", entry.msgctxt) if entry.msgctxt else []
+    body += format_string("msgid", entry.msgid)
     if entry.msgid_plural:
-        body += _format_string("msgid_plural", entry.msgid_plural)
+        body += format_string("msgid_plural", entry.msgid_plural)
         for index, form in enumerate(entry.forms):
-            body += _format_string(f"msgstr[{index}]", form)
+            body += format_string(f"msgstr[{index}]", form)
     else:
-        body += _format_string("msgstr", entry.msgstr)
+        body += format_string("msgstr", entry.msgstr)
     lines += [f"#~ {line}" for line in body] if entry.obsolete else body
     return "\n".join(lines) + "\n"
-
-
-def _format_string(keyword: str, text: str) -> list[str]:
-    if "\n" not in text[:-1]:
-        return [f"{keyword} {_quote(text)}"]
-    return [f'{keyword} ""', *map(_quote, re.findall(r".*\n|.+", text))]
-
-
-def _quote(text: str) -> str:
-    return '"' + _NEEDS_ESCAPE.sub(lambda match: _ESCAPED[match[0]], text) + '"'

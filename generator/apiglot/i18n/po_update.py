@@ -10,13 +10,14 @@ from apiglot.i18n.entries import Catalog, Entry
 from apiglot.i18n.headers import header_problems
 from apiglot.i18n.po import format_entry, format_po, header_entry, read_po
 from apiglot.i18n.po_syntax import parse_entries
+from apiglot.i18n.po_wrapping import Wrapping
 
 
 def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     """Return the new content of a PO file.
 
     If no message changed, that is the existing content. Otherwise the header and every unchanged entry keep their
-    wrapping, and the other entries are written in canonical form.
+    text, and the other entries follow the file's line wrapping.
 
     Raises:
         CatalogError: The existing content cannot be parsed.
@@ -25,19 +26,26 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     if existing is None or existing == canonical:
         return canonical
     old = read_po(existing, catalog.where, catalog.domain, catalog.locale)
+    entries = (header_entry(catalog), *catalog.entries)
     if _needs_new_header(old):
-        return canonical
+        # The file may be in another encoding, in which case only its ASCII strings are recognised.
+        wrapping = Wrapping(existing.decode("utf-8-sig", errors="replace").replace("\r\n", "\n"))
+        return "\n".join(format_entry(entry, wrapping.format_string) for entry in entries).encode()
     if old.notes == catalog.notes and set(map(_content, old.entries)) == set(map(_content, catalog.entries)):
         return existing
-    texts = _split_entries(existing.decode("utf-8-sig").replace("\r\n", "\n"))
-    entries = (header_entry(catalog), *catalog.entries)
-    return "\n".join(texts.get(_content(entry)) or format_entry(entry) for entry in entries).encode()
+
+    text = existing.decode("utf-8-sig").replace("\r\n", "\n")
+    texts, wrapping = _split_entries(text), Wrapping(text)
+    return "\n".join(
+        texts.get(_content(each)) or format_entry(each, wrapping.format_string) for each in entries
+    ).encode()
 
 
 def differ_only_in_hints(before: bytes, after: bytes) -> bool:
-    """Return whether two versions of a PO file differ only in the header and in hints for editors."""
+    """Return whether two versions of a PO file differ only in the header, hints for editors and stale status lines."""
 
     def strip_hints(entry: Entry) -> tuple[object, ...]:
+        entry = entry if entry.has_text and entry.fuzzy else entry.as_reviewed()
         flags = tuple(flag for flag in entry.flags if flag != PLACEHOLDER_FLAG)
         return _content(replace(entry, flags=flags, comment="", references=()))
 
@@ -52,8 +60,8 @@ def _needs_new_header(catalog: Catalog) -> bool:
 
 
 def _content(entry: Entry) -> tuple[object, ...]:
-    """Return an entry's content, ignoring line wrapping and status lines left on a reviewed entry."""
-    if entry.translated or not entry.msgid:
+    """Return an entry's content, ignoring line wrapping and the fuzzy flag of the header."""
+    if not entry.msgid:
         entry = entry.as_reviewed()
     comments = ("".join(text.split()) for text in (entry.comment, "".join(entry.references)))
     state = (frozenset(entry.flags), entry.previous, entry.notes, entry.obsolete)

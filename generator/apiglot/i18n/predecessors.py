@@ -1,8 +1,9 @@
-"""Find the message that a new one replaced, by its path in the API and never by similarity."""
+"""Find the message that a new one replaced, among the paragraphs of the same description."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from difflib import SequenceMatcher
 from typing import NamedTuple
 
@@ -12,6 +13,10 @@ from apiglot.i18n.texts import parse_reference
 
 Blocks = Mapping[str, Mapping[int, MessageKey]]
 """The messages of each description, by its path and then by block number."""
+
+_WORD = re.compile(r"\w+")
+_MIN_SHARED, _MIN_JOINED = 0.5, 0.7
+"""The share of a paragraph's words that shows that it came from another one, or went into it."""
 
 
 def index_blocks(messages: Iterable[Entry | Message]) -> Blocks:
@@ -31,6 +36,8 @@ class Predecessor(NamedTuple):
     key: MessageKey
     field: str
     """The name of the field that the two texts describe; empty for other texts."""
+    joined: tuple[MessageKey, ...] = ()
+    """The following paragraphs that the new message also replaced."""
 
 
 def find_predecessors(old: Iterable[Entry], messages: Iterable[Message]) -> dict[MessageKey, tuple[Predecessor, ...]]:
@@ -41,18 +48,45 @@ def find_predecessors(old: Iterable[Entry], messages: Iterable[Message]) -> dict
     references = (reference for message in messages if message.key not in known for reference in message.references)
     found: dict[MessageKey, dict[MessageKey, Predecessor]] = {}
     for place in dict.fromkeys(reference.rpartition(":")[0] for reference in references):
-        for old_key, new_key in _pair_blocks(before.get(place, {}), now.get(place, {})):
+        for (old_key, *joined), new_key in _pair_blocks(before.get(place, {}), now.get(place, {})):
             if new_key not in known:
-                predecessor = Predecessor(old_key, parse_reference(f"{place}:1").field)
+                predecessor = Predecessor(old_key, parse_reference(f"{place}:1").field, tuple(joined))
                 found.setdefault(new_key, {}).setdefault(old_key, predecessor)
     return {key: tuple(candidates.values()) for key, candidates in found.items()}
 
 
 def _pair_blocks(
     before: Mapping[int, MessageKey], now: Mapping[int, MessageKey]
-) -> Iterator[tuple[MessageKey, MessageKey]]:
-    """Pair old and new blocks that lie between unchanged ones, if their numbers are equal."""
+) -> Iterator[tuple[Sequence[MessageKey], MessageKey]]:
+    """Pair each new block with the old ones that it replaced, among those between the same unchanged blocks."""
     old, new = ([key for _, key in sorted(each.items())] for each in (before, now))
     for tag, i1, i2, j1, j2 in SequenceMatcher(None, old, new, autojunk=False).get_opcodes():
-        if tag == "replace" and i2 - i1 == j2 - j1:
-            yield from zip(old[i1:i2], new[j1:j2], strict=True)
+        if tag == "replace":
+            yield from _pair_changed_blocks(old[i1:i2], new[j1:j2])
+
+
+def _pair_changed_blocks(
+    old: Sequence[MessageKey], new: Sequence[MessageKey]
+) -> Iterator[tuple[Sequence[MessageKey], MessageKey]]:
+    """Follow blocks through edits, splits and joins by their words. Their order decides where the words do not."""
+    words = {key: frozenset(_WORD.findall(key[1].lower())) for key in (*old, *new)}
+
+    def share(part: MessageKey, whole: MessageKey) -> float:
+        return len(words[part] & words[whole]) / max(len(words[part]), 1)
+
+    def likeness(one: MessageKey, other: MessageKey) -> float:
+        return share(one, other) + share(other, one)
+
+    def is_related(one: MessageKey, other: MessageKey) -> bool:
+        return max(share(one, other), share(other, one)) >= _MIN_SHARED
+
+    heirs = {source: max(new, key=lambda key: likeness(source, key)) for source in old}
+    for position, key in enumerate(new):
+        joined = [source for source in old if heirs[source] == key and share(source, key) >= _MIN_JOINED]
+        closest = max(old, key=lambda source: likeness(source, key))
+        if len(old) == len(new) and (is_related(old[position], key) or not is_related(closest, key)):
+            yield [old[position]], key
+        elif len(joined) > 1:
+            yield joined, key
+        elif is_related(closest, key) or heirs[closest] == key:
+            yield [closest], key
