@@ -182,6 +182,15 @@ def test_a_rule_that_the_mark_immutable_says_is_not_repeated():
     assert ["immutable"] == [badge.id for badge in details_of(field("a", validations=(rule,))).badges]
 
 
+def test_the_immutability_rule_is_shown_if_its_badge_is_turned_off():
+    rule = Validation(rule="self == oldSelf")
+
+    details = details_of(field("a", validations=(rule,), badges=BadgeOverrides(immutable=False)))
+
+    assert details.badges == ()
+    assert [each.code for each in details.rules] == ["self == oldSelf"]
+
+
 def test_the_message_of_a_rule_is_shown_whatever_the_mark_says():
     rule = Validation(rule="self == oldSelf", message="Value is immutable")
 
