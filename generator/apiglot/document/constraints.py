@@ -5,13 +5,11 @@ To show a new keyword in every output format, yield a phrase for it here.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from functools import lru_cache
 from itertools import chain
 from typing import Any
 
-import yaml
 from msgspec import UNSET
 from msgspec.structs import replace
 
@@ -19,13 +17,12 @@ from apiglot.document import phrases
 from apiglot.document.nodes import Phrase, Rule
 from apiglot.model.api import Definition, Facts, Number, Parameter, RequiredSet, Union, Validation
 from apiglot.model.types import Json
+from apiglot.model.yaml_writer import needs_quotes
 from apiglot.sources.keywords import FACTS
 from apiglot.text.blocks import Block, EnumTable, EnumValue
 from apiglot.text.description import parse_description
 
 IMMUTABLE_RULES = frozenset({"self == oldSelf", "oldSelf == self"})
-_OTHER_SCALAR = re.compile(r"[yYnN]|[-+]?(?:0o[0-7]+|(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?)")
-"""Scalars that kubectl reads as booleans or numbers, even where PyYAML reads a string."""
 _SETS = {
     "exactly-one": phrases.EXACTLY_ONE,
     "at-least-one": phrases.AT_LEAST_ONE,
@@ -201,14 +198,7 @@ def format_value(value: Json) -> str:
 def format_default(value: Json) -> str:
     """Format a value so that it can be pasted into a manifest: a string that YAML would misread gets quotes."""
     text = format_value(value)
-    if text != value.value:
-        return text
-    if text[0] in "[{!&*" or _OTHER_SCALAR.fullmatch(text):
-        return str(value)
-    try:
-        return text if yaml.safe_load(f"key: {text}") == {"key": text} else str(value)
-    except (yaml.YAMLError, ValueError):
-        return str(value)
+    return str(value) if text == value.value and needs_quotes(text) else text
 
 
 def value_phrase(phrase: Phrase, value: Json) -> Phrase:

@@ -6,6 +6,7 @@ not wrapped. PyYAML emits the text; this module chooses block, flow and quoting 
 
 from __future__ import annotations
 
+import json
 import re
 from functools import cache, lru_cache
 from typing import Any
@@ -30,8 +31,8 @@ _DEEPEST = MAX_DEPTH - 3
 """The reader would reject deeper nesting."""
 _UNPRINTABLE = re.compile("[^\t\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd\U00010000-\U0010ffff]")
 """Characters that YAML must escape or treats as line breaks."""
-_LETTERS_OF_1_1 = frozenset("yYnN")
-"""Booleans of YAML 1.1 that PyYAML does not know, and other parsers do."""
+_ONLY_OTHER_PARSERS = re.compile(r"[yYnN]|[-+]0o[0-7]+")
+"""Booleans and numbers to kubectl, but strings to both PyYAML and YAML 1.2."""
 _TEXT, _LIST, _MAP = (f"tag:yaml.org,2002:{kind}" for kind in ("str", "seq", "map"))
 
 
@@ -70,6 +71,36 @@ def dump_data(data: Any) -> str:
 def format_scalar(text: str) -> str:
     """Return a string as a one-line scalar, quoted only if a parser could misread it."""
     return _emit(_FlowMapping(a=text))[len("{a: ") : -len("}\n")]
+
+
+@lru_cache(maxsize=4096)
+def needs_quotes(text: str, *, flow: bool = False) -> bool:
+    """Return whether a parser of YAML 1.1 or 1.2 could read a string without quotes as something else.
+
+    Args:
+        text: The string.
+        flow: It may stand inside `[...]` or `{...}`, where commas and brackets end it.
+    """
+    if _is_other_scalar(text) or _UNPRINTABLE.search(text) or text.startswith(("[", "{", "!", "&", "*")):
+        return True
+    forms = [(f"a: {text}", {"a": text}), *([(f"[{text}]", [text])] if flow else [])]
+    try:
+        return any(yaml.safe_load(written) != value for written, value in forms)
+    except (yaml.YAMLError, ValueError, RecursionError):
+        return True
+
+
+def quote(text: str) -> str:
+    """Return a string in double quotes, on one line. The result is also JSON."""
+    return _UNPRINTABLE.sub(lambda match: json.dumps(match[0])[1:-1], json.dumps(text, ensure_ascii=False))
+
+
+def _is_other_scalar(text: str) -> bool:
+    """Return whether a string is a boolean or a number to some parser, even if PyYAML takes it for a string."""
+    try:
+        return bool(_ONLY_OTHER_PARSERS.fullmatch(text)) or not isinstance(parse_scalar_1_2(text), str)
+    except ValueError:
+        return True
 
 
 def _emit(data: Any) -> str:
@@ -120,7 +151,7 @@ def _choose_style(text: str) -> str | None:
         style = '"'
     elif "\n" in text or (len(text) > WIDTH and " " in text):
         style = "|"
-    elif text in _LETTERS_OF_1_1 or not isinstance(parse_scalar_1_2(text), str):
+    elif _is_other_scalar(text):
         style = "'"
     return style
 

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 import yaml
 from apiglot.commands.starting.scaffold import NewProject, project_files, theme_language, yaml_scalar
+from apiglot.config import load_config
 
 OWN = NewProject(
     locales=("en", "uk", "ko"),
@@ -66,3 +67,12 @@ def test_plain_text_stays_bare():
 
 def test_theme_language_ignores_the_case_of_the_region():
     assert "pt-BR" == theme_language("pt-br")
+
+
+@pytest.mark.parametrize(
+    "title", ["1e3", "0o17", "n", "no", "null", "1:30", "2026-13-45", "a: b", "a, b", "=", "a\x85b"]
+)
+def test_any_title_is_read_back_as_text(tmp_path, apiglot, title):
+    assert apiglot("init", tmp_path, "--title", title).exit_code == 0
+
+    assert load_config(tmp_path).title == title

@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-import json
 import shlex
 from importlib.metadata import version
 
 import jinja2
-import yaml
 
 from apiglot.bundled import bundled_path
 from apiglot.config import PSEUDO_LOCALE
 from apiglot.fragments.theme_strings import Translator, language_name, language_tag, load_ui_translations
 from apiglot.i18n.glossary import parse_glossary
 from apiglot.i18n.translations import pseudo
+from apiglot.model.yaml_writer import needs_quotes, quote
 from apiglot.record import Record
 from apiglot.site.languages import DEFAULT_TITLE, theme_language
 from apiglot.writers import markdown
@@ -77,11 +76,7 @@ def render_switcher_entry(locale: str) -> str:
 
 def yaml_scalar(text: str) -> str:
     """Return a string as a YAML scalar, quoted only if necessary."""
-    try:
-        bare = yaml.safe_load(f"[{text}]") == [text] and yaml.safe_load(f"a: {text}") == {"a": text}
-    except yaml.YAMLError:
-        bare = False
-    return text if bare else json.dumps(text, ensure_ascii=False)
+    return quote(text) if needs_quotes(text, flow=True) else text
 
 
 def _render(template: str, new: NewProject, locale: str = "") -> str:
