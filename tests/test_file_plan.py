@@ -16,7 +16,6 @@ from apiglot.file_plan import (
     apply_plan,
     convert_os_error,
     is_generated_page,
-    own_directories,
     plan_files,
     read_tree,
 )
@@ -26,13 +25,17 @@ from hypothesis import strategies as st
 
 from tests.model.apis import unhurried
 
-EVERYTHING = own_directories("")
+
+def everything(*_):
+    return True
+
+
 PAGE = b"---\ngenerated_by: apiglot\n---\n# Pod\n"
 
 
 def write(root: Path, files: dict[str, str]) -> None:
     """Bring files to disk as apiglot does when all of them are its own."""
-    apply_plan(plan_files(files, read_tree(root), EVERYTHING), root)
+    apply_plan(plan_files(files, read_tree(root), everything), root)
 
 
 def refusal(files: dict[str, str], root: Path) -> str:
@@ -42,7 +45,7 @@ def refusal(files: dict[str, str], root: Path) -> str:
 
 
 def test_a_plan_names_what_is_added_changed_and_removed():
-    found = plan_files({"a": "1", "b": "2", "c": "3"}, {"b": b"old", "c": b"3", "d": b""}, EVERYTHING)
+    found = plan_files({"a": "1", "b": "2", "c": "3"}, {"b": b"old", "c": b"3", "d": b""}, everything)
 
     assert [("a", b"1")] == [(file.path, file.content) for file in found.added]
     assert [("b", b"2")] == [(file.path, file.content) for file in found.changed]
@@ -55,19 +58,19 @@ def test_a_plan_names_what_is_added_changed_and_removed():
     st.dictionaries(st.sampled_from("abcd"), st.text(max_size=2)), st.dictionaries(st.sampled_from("abcd"), st.binary())
 )
 def test_a_plan_is_what_lies_between_two_trees(desired: dict[str, str], existing: dict[str, bytes]):
-    found = plan_files(desired, existing, EVERYTHING)
+    found = plan_files(desired, existing, everything)
     result = {path: content for path, content in existing.items() if path not in found.removed}
     result |= {file.path: file.content for file in (*found.added, *found.changed)}
 
     assert {path: text.encode() for path, text in desired.items()} == result
-    assert not plan_files(desired, result, EVERYTHING)
+    assert not plan_files(desired, result, everything)
 
 
 def test_planning_after_applying_is_empty(tmp_path: Path):
     files = {"en/reference/pod.md": "é", "en/_partials/a.md": "", "b": "x"}
     write(tmp_path, files)
 
-    assert Plan(unchanged=3) == plan_files(files, read_tree(tmp_path), EVERYTHING)
+    assert Plan(unchanged=3) == plan_files(files, read_tree(tmp_path), everything)
 
 
 def test_what_is_not_ours_is_neither_removed_nor_overwritten():
@@ -95,14 +98,6 @@ def test_a_file_of_ours_that_is_as_it_should_be_needs_no_mark():
 )
 def test_a_generated_page_says_so_in_its_front_matter(expected: bool, content: bytes):  # noqa: FBT001 - a parameter
     assert expected == is_generated_page("pod.md", content)
-
-
-def test_a_folder_that_is_ours_owns_what_lies_in_it():
-    owned = own_directories("model", "docs/en/_partials")
-
-    assert owned("model/a.yaml", b"")
-    assert owned("docs/en/_partials/a.md", b"")
-    assert not owned("models/a.yaml", b"")
 
 
 def test_a_tree_is_read_by_folder_and_suffix(tmp_path: Path):
@@ -166,7 +161,7 @@ def test_a_name_that_changes_its_case_only_survives(tmp_path: Path):
 @pytest.mark.parametrize("path", ["", "/a", "../a", "a/../b", "a//b", "./a", "a/", "a\\b", "a\0", ".", ".."])
 def test_a_path_out_of_the_project_is_refused(path: str, tmp_path: Path):
     with pytest.raises(OutputError, match="is not a path inside the project"):
-        plan_files({path: ""}, {}, EVERYTHING)
+        plan_files({path: ""}, {}, everything)
     with pytest.raises(OutputError, match="is not a path inside the project"):
         apply_plan(Plan(removed=(path,)), tmp_path)
 
@@ -208,7 +203,7 @@ def test_a_read_only_file_is_refused_before_anything_is_written(tmp_path: Path):
 
 def test_a_file_where_a_folder_must_be_is_refused_before_anything_is_written(tmp_path: Path):
     (tmp_path / "docs").write_text("mine")
-    desired = plan_files({"a": "1", "docs/en/b": "1"}, {}, EVERYTHING)
+    desired = plan_files({"a": "1", "docs/en/b": "1"}, {}, everything)
 
     with pytest.raises(OutputError, match=r"^docs: expected a folder but found a file; move or delete it"):
         apply_plan(desired, tmp_path)
@@ -219,7 +214,7 @@ def test_a_folder_where_a_file_must_be_is_refused(tmp_path: Path):
     (tmp_path / "a/b").mkdir(parents=True)
 
     with pytest.raises(OutputError, match=r"^a: expected a file but found a folder; move or delete it"):
-        apply_plan(plan_files({"a": "1"}, {}, EVERYTHING), tmp_path)
+        apply_plan(plan_files({"a": "1"}, {}, everything), tmp_path)
     assert ["a"] == [path.name for path in tmp_path.iterdir()]
 
 
@@ -269,10 +264,10 @@ def test_a_write_that_fails_halfway_leaves_the_old_file_whole(tmp_path: Path):
         import resource
         from pathlib import Path
         from apiglot.errors import OutputError
-        from apiglot.file_plan import apply_plan, own_directories, plan_files, read_tree
+        from apiglot.file_plan import apply_plan, plan_files, read_tree
         resource.setrlimit(resource.RLIMIT_FSIZE, (1000, 1000))
         try:
-            apply_plan(plan_files({"a": "x" * 100_000}, read_tree(Path()), own_directories("")), Path())
+            apply_plan(plan_files({"a": "x" * 100_000}, read_tree(Path()), lambda *_: True), Path())
         except OutputError as error:
             print(error)
     """
@@ -289,7 +284,7 @@ def test_a_killed_run_leaves_every_file_old_or_new_and_the_next_one_sweeps(tmp_p
     script = """
         import os, signal, sys
         from pathlib import Path
-        from apiglot.file_plan import apply_plan, own_directories, plan_files, read_tree
+        from apiglot.file_plan import apply_plan, plan_files, read_tree
         renames = []
         def kill(event, args):
             if event == "os.rename":
@@ -297,7 +292,7 @@ def test_a_killed_run_leaves_every_file_old_or_new_and_the_next_one_sweeps(tmp_p
                 if len(renames) == 10:
                     os.kill(os.getpid(), signal.SIGKILL)
         files = {f"a{number}": "new" * 200_000 for number in range(20)}
-        found = plan_files(files, read_tree(Path()), own_directories(""))
+        found = plan_files(files, read_tree(Path()), lambda *_: True)
         sys.addaudithook(kill)
         apply_plan(found, Path())
     """

@@ -214,7 +214,7 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     schemas: bool = False
     """Publish JSON Schemas with each locale, for editors and manifest validation."""
     source_root: str = ""
-    """The directory that a `$ref` to another file must stay inside. Default: the directory of the source."""
+    """The directory that a `$ref` or a symbolic link must stay inside. Default: the directory of the source."""
     strict: bool = False
     """Fail an import on input that would otherwise be skipped with a notice."""
     limits: Limits = Limits()

@@ -63,3 +63,12 @@ class QueryError(ApiglotError):
 
 class OutputError(ApiglotError):
     """A folder cannot be written, the disk is full, or another run holds the lock."""
+
+
+class FileChangedError(OutputError):
+    """A file changed after it was read, so writing it would lose that change."""
+
+    def __init__(
+        self, message: str = "changed while Apiglot was running and was left as it is; run again", *, where: str = ""
+    ) -> None:
+        super().__init__(message, where=where)

@@ -7,7 +7,7 @@ import shutil
 import tempfile
 import weakref
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import AbstractContextManager, nullcontext
+from contextlib import AbstractContextManager
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, Self
@@ -16,7 +16,7 @@ from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, Output, load_config
 from apiglot.errors import ConfigError
-from apiglot.file_plan import File, Plan, apply_plan, plan_files, read_tree
+from apiglot.file_plan import File, Plan, apply_plan, plan_files, read_tree, retry_if_changed
 from apiglot.locking import lock_project
 from apiglot.workspace.state import ProjectState
 
@@ -128,12 +128,20 @@ class Project(ProjectState):
             context=context,
             edits=edits,
         )
-        with nullcontext() if dry_run else self.lock():
+        if dry_run:
+            return plan_import(self, request)
+
+        def write_model() -> Import:
             result = plan_import(self, request)
-            if not dry_run:
-                apply_plan(result.plan, self.root, self.config.paths.model)
+            apply_plan(result.plan, self.root, self.config.paths.model)
+            return result
+
+        with self.lock():
+            try:
+                # Standard input cannot be read twice.
+                return write_model() if "-" in request.sources else retry_if_changed(write_model, self._forget_model)
+            finally:
                 self._forget_model()
-        return result
 
     def update_catalogs(
         self,
@@ -161,22 +169,25 @@ class Project(ProjectState):
         from apiglot.commands.translating.updating import UpdateOptions, planned_update
         from apiglot.workspace.model_writing import plan_model
 
-        with self.lock():
-            result = planned_update(
-                self,
-                UpdateOptions(
-                    fix=fix,
-                    proposals=proposals,
-                    review=tuple(review),
-                    accept=tuple(accept),
-                    unverified=unverified,
-                    doubtful=doubtful,
-                    offer=True,
-                ),
-            )
+        options = UpdateOptions(
+            fix=fix,
+            proposals=proposals,
+            review=tuple(review),
+            accept=tuple(accept),
+            unverified=unverified,
+            doubtful=doubtful,
+            offer=True,
+        )
+
+        def write_catalogs() -> Update:
+            result = planned_update(self, options)
             apply_plan(plan_model(self, self.imported), self.root, self.config.paths.model)
             self._scaffold_locales()
             apply_plan(result.plan, self.root)
+            return result
+
+        with self.lock():
+            result = retry_if_changed(write_catalogs, self._forget_model)
         self._forget_model()
         return result
 

@@ -57,7 +57,7 @@ def test_it_reads_an_inherited_mkdocs_configuration_from_elsewhere(site):
     base = "markdown_extensions:\n- toc\n- apiglot.guest: {sources: ../crds, pages: false}\n"
     write_files(site, {"web/base.yml": base, "web/mkdocs.yml": "INHERIT: base.yml\ndocs_dir: !ENV [UNSET, content]\n"})
     assert "add ../crds to `watch`" in stubs("-f", "web/mkdocs.yml").output
-    assert ["assets"] == [path.name for path in (site / "web/content").iterdir()]
+    assert {".apiglot-stubs", "assets"} == {path.name for path in (site / "web/content").iterdir()}
 
 
 @pytest.mark.parametrize(

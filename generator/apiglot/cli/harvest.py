@@ -11,10 +11,11 @@ import click
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import summarize_plan
-from apiglot.file_plan import apply_plan
+from apiglot.file_plan import Plan, apply_plan, retry_if_changed
 from apiglot.output import format_count, sanitize_json, sanitize_line
 
 if TYPE_CHECKING:
+    from apiglot.harvest.results import Harvest
     from apiglot.i18n.attribution import Attribution
 
 
@@ -80,9 +81,14 @@ def harvest(
 
     attribution = _parse_attribution(credit, source_url, license_name)
     project = run.project()
-    with project.lock():
+
+    def write_catalogs() -> tuple[Plan, Harvest]:
         plan, result = planned_harvest(project, locale, pages, source_pages=source_pages, attribution=attribution)
         apply_plan(plan, project.root)
+        return plan, result
+
+    with project.lock():
+        plan, result = retry_if_changed(write_catalogs, project.languages.reload_catalogs)
     if form == "json":
         click.echo(sanitize_json(format_json(result)))
     else:

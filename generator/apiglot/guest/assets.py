@@ -25,5 +25,10 @@ def read_assets() -> dict[str, str]:
     }
 
 
+def is_asset(content: bytes) -> bool:
+    """Return whether a file starts as the assets do."""
+    return content.startswith(_HEADER.rstrip().encode())
+
+
 def _concatenate(*names: str) -> str:
     return _HEADER + "\n".join(bundled_path("templates", name).read_text(encoding="utf-8") for name in names)

@@ -14,11 +14,12 @@ import yaml
 
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ResourcePage
-from apiglot.file_plan import Plan, is_generated_page, plan_files, read_tree
-from apiglot.guest.assets import ASSETS, read_assets
+from apiglot.file_plan import Plan, is_generated_page, read_files, read_tree
+from apiglot.guest.assets import is_asset, read_assets
 from apiglot.guest.directive import PAGE_PREFIX, page_target
 from apiglot.guest.settings import GuestSettings
 from apiglot.indexes.navigation import build_navigation
+from apiglot.ownership import plan_output
 
 
 def iter_titles(document: Document) -> Iterator[tuple[str, str]]:
@@ -57,8 +58,15 @@ def plan_stubs(document: Document, settings: GuestSettings, docs: Path) -> Plan:
     Raises:
         OutputError: An unrelated page has the path of a stub.
     """
-    existing = read_tree(docs, suffixes=(".md",)) | read_tree(docs, ASSETS)
-    assets = read_assets()
-    edited = {path for path, content in existing.items() if embeds_page(content) and not is_stub(content)}
-    stubs = {path: text for path, text in render_stubs(document, settings).items() if path not in edited}
-    return plan_files(stubs | assets, existing, lambda path, content: path in assets or is_stub(content))
+    stubs = render_stubs(document, settings)
+    edited = {
+        path for path, content in read_files(docs, stubs).items() if embeds_page(content) and not is_stub(content)
+    }
+    return plan_output(
+        docs,
+        "",
+        "stubs",
+        {path: text for path, text in stubs.items() if path not in edited} | read_assets(),
+        recognize=lambda: read_tree(docs, settings.path, suffixes=(".md",)),
+        has_marker=lambda content: is_stub(content) or is_asset(content),
+    )

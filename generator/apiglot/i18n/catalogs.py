@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path as FilePath
 
 from apiglot.errors import CatalogError
+from apiglot.file_plan import is_leftover
 from apiglot.i18n.glossary import Glossary, parse_glossary
 from apiglot.i18n.headers import make_header, merge_header
 from apiglot.i18n.messages import FLAG, FORMAT_HEADER, Message
@@ -36,6 +37,8 @@ class Catalogs(Record, frozen=True, kw_only=True):
     """(locale, glossary) of each locale that has one."""
     errors: tuple[CatalogError, ...] = ()
     """The unreadable files. Nothing may be written while there is one."""
+    contents: tuple[tuple[str, bytes], ...] = ()
+    """The path and bytes of each POT and PO file, as they were parsed."""
 
     def of(self, locale: str) -> tuple[Catalog, ...]:
         """Return the PO files of one locale."""
@@ -67,27 +70,37 @@ def read_catalogs(project: FilePath, layout: Layout, domain: str = "*") -> Catal
     pots: list[Catalog] = []
     catalogs: list[Catalog] = []
     glossaries = []
+    contents: dict[str, bytes] = {}
     for file in _list_files(project / layout.folder, f"{domain}.pot"):
-        pots += _read_catalog(file, layout.pot_path(file.stem), "", errors)
+        pots += _read_catalog(file, layout.pot_path(file.stem), "", errors, contents)
     for locale in layout.locales:
         for file in _list_files((project / layout.po_path(locale, ARCHIVE)).parent, f"{domain}.po"):
-            catalogs += _read_catalog(file, layout.po_path(locale, file.stem), locale, errors)
+            catalogs += _read_catalog(file, layout.po_path(locale, file.stem), locale, errors, contents)
         where = layout.glossary_path(locale)
         glossaries += [(locale, found) for found in _read_glossary(project / where, where, errors)]
-    return Catalogs(pots=tuple(pots), catalogs=tuple(catalogs), glossaries=tuple(glossaries), errors=tuple(errors))
+    return Catalogs(
+        pots=tuple(pots),
+        catalogs=tuple(catalogs),
+        glossaries=tuple(glossaries),
+        errors=tuple(errors),
+        contents=tuple(contents.items()),
+    )
 
 
 def _list_files(folder: FilePath, pattern: str) -> list[FilePath]:
     """Return the matching files of a folder, which need not exist."""
     try:
-        return sorted(path for path in folder.iterdir() if path.match(pattern))
+        return sorted(path for path in folder.iterdir() if path.match(pattern) and not is_leftover(path.name))
     except (FileNotFoundError, NotADirectoryError):
         return []
 
 
-def _read_catalog(file: FilePath, where: str, locale: str, errors: list[CatalogError]) -> Iterator[Catalog]:
+def _read_catalog(
+    file: FilePath, where: str, locale: str, errors: list[CatalogError], contents: dict[str, bytes]
+) -> Iterator[Catalog]:
     try:
-        yield read_po(file.read_bytes(), where, file.stem, locale)
+        contents[where] = file.read_bytes()
+        yield read_po(contents[where], where, file.stem, locale)
     except CatalogError as error:
         errors.append(error)
     except OSError as error:

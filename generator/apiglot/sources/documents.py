@@ -26,6 +26,7 @@ from apiglot.sources.xrd import is_xrd
 Format = Literal["openapi-v2", "openapi-v3", "crd", "xrd", "olm"]
 
 _SURROGATE = re.compile(r"\\u[dD][89a-fA-F]")
+_NOT_SPACE = re.compile(r"[^ \t\r\n]")
 _OPENAPI_3 = re.compile(r"^openapi:", re.MULTILINE)
 _CRD_V1 = "apiextensions.k8s.io/v1"
 _TEMPLATE = re.compile(r"^\s*(?:- +)?(?:[\w./-]+: +)?\{\{", re.MULTILINE)
@@ -34,6 +35,7 @@ _WRONG_FILE_SIGNATURES = {
     b"version https://git-lfs.github.com/": "this is a Git LFS pointer; run `git lfs pull` to fetch the file",
     b"\x1f\x8b": "the file is compressed; unpack it with `gunzip`",
     b"PK\x03\x04": "this is a ZIP archive; unpack it first",
+    b"<<<<<<< ": "the file has an unresolved merge conflict; resolve it",
     b"<": "this is a web page, not an API document; download the raw file",
 }
 """The first bytes of files that users pass by mistake, with advice."""
@@ -57,6 +59,14 @@ class Document(Record, frozen=True, kw_only=True):
     """The folder that references may not leave. Default: the folder of the file."""
     found: bool = False
     """The file was found in a folder or by a glob, so it is skipped if it describes no API."""
+    location: str = ""
+    """The file or folder after which the source is named, relative to the project. Empty if the user chose the name."""
+    member: str = ""
+    """The path inside the source's folder."""
+    is_redirected: bool = False
+    """The source is named through a link to another folder, so it may not refer to other files."""
+    error: SourceError | None = None
+    """Why a file that was found has no data, such as a link that leaves the folder."""
 
 
 class ParsedDocument(NamedTuple):
@@ -157,6 +167,8 @@ def parse_values(
         SourceError: The file is malformed or exceeds a limit.
     """
     where = document.name
+    if document.error:
+        raise document.error
     if len(document.data) > limits.size:
         raise SourceError(f"larger than {limits.size:,} bytes; split it{suggest_limit('size')}", where=where)
     for beginning, problem in _WRONG_FILE_SIGNATURES.items():
@@ -176,10 +188,10 @@ def parse_values(
 def _parse_text(text: str, where: str, limits: Limits, usage: Usage, *, yaml_1_2: bool | None) -> list[tuple[Any, int]]:
     if text.lstrip()[:1] in ("{", "["):
         try:
-            return [(_parse_json(text, where), 1)]
+            return _parse_json(text, where)
         except SourceError:
             # YAML in flow style starts like JSON.
-            if not where.endswith((".yaml", ".yml")):
+            if not where.lower().endswith((".yaml", ".yml")):
                 raise
     guess = bool(_OPENAPI_3.search(text)) if yaml_1_2 is None else yaml_1_2
     values = list(parse_source_yaml(text, where, limits, usage, yaml_1_2=guess))
@@ -190,11 +202,11 @@ def _parse_text(text: str, where: str, limits: Limits, usage: Usage, *, yaml_1_2
     return [(value, line) for value, line in values if value is not None]
 
 
-def _parse_json(text: str, where: str) -> Any:
+def _parse_json(text: str, where: str) -> list[tuple[Any, int]]:
     try:
-        value = json.loads(text, parse_constant=_reject_constant, parse_float=_parse_finite_float)
+        values = list(_iter_json_values(text))
         if _SURROGATE.search(text):
-            json.dumps(value, ensure_ascii=False).encode()
+            json.dumps(values, ensure_ascii=False).encode()
     except json.JSONDecodeError as error:
         cut = error.pos >= len(text.rstrip())
         problem = "the file ends too early" if cut or "Unterminated" in error.msg else error.msg
@@ -206,7 +218,20 @@ def _parse_json(text: str, where: str) -> Any:
     except ValueError as error:
         problem = str(error) if isinstance(error, _RefusedNumberError) else "a number has too many digits"
         raise SourceError(f"not JSON: {problem}; fix the file", where=where) from None
-    return value
+    return values
+
+
+def _iter_json_values(text: str) -> Iterator[tuple[Any, int]]:
+    """Yield each value with its first line. `jq` and `kubectl apply` accept several in one file."""
+    decoder = json.JSONDecoder(parse_constant=_reject_constant, parse_float=_parse_finite_float)
+    start, end, line = 0, 0, 1
+    while following := _NOT_SPACE.search(text, end):
+        line += text.count("\n", start, following.start())
+        start = following.start()
+        if end and following[0] not in "{[":
+            raise json.JSONDecodeError("Extra data", text, start)
+        value, end = decoder.raw_decode(text, start)
+        yield value, line
 
 
 def _parse_finite_float(text: str) -> float:
@@ -227,8 +252,13 @@ def _unwrap_list(value: Any, pointer: str) -> Iterator[tuple[Any, str]]:
         yield value, pointer
         return
     base = f"{pointer}/items" if items is not value else pointer
+    # An API server leaves the kind and the version out of the items of a typed list.
+    is_typed = items is not value and value["kind"] != "List"
+    inherited = {"kind": str(value["kind"]).removesuffix("List")} if is_typed else {}
+    if is_typed and "apiVersion" in value:
+        inherited["apiVersion"] = value["apiVersion"]
     for index, item in enumerate(items):
-        yield item, f"{base}/{index}"
+        yield inherited | item if isinstance(item, dict) else item, f"{base}/{index}"
 
 
 def _detect_format(data: Any, where: str, pointer: str) -> Format | None:

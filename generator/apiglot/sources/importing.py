@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
@@ -43,6 +43,8 @@ class ImportResult(Record, frozen=True, kw_only=True):
     """Kinds that no path serves, where the documents serve none at all; sorted."""
     unmatched: tuple[str, ...] = ()
     """The selectors that match no page."""
+    skipped_files: Mapping[str, SourceError | None] = {}
+    """The files that have an error or describe no API, by name. The latter have None."""
 
 
 def import_documents(
@@ -60,7 +62,7 @@ def import_documents(
     files = sorted(documents, key=lambda document: (document.name, document.source))
     for document in files:
         notes.source = document.source
-        with _skip_on_error(document.name, options, notes, found=document.found):
+        with _skip_on_error(document, document.name, options, notes):
             found.extend(parse_documents(document, options.limits, notes))
     if not found:
         seen = "".join(f"; left out: {line}" for line in left_out_lines(notes.left_out()))
@@ -86,7 +88,9 @@ def import_documents(
         sources = (msgspec.structs.replace(each, left_out=each.left_out + omissions) for each in api.sources)
         api = msgspec.structs.replace(api, sources=tuple(sources))
     kinds = (page.definitions[0] for page in whole.common if is_kind(page.definitions[0]))
+    without_api = {each.name for each in files} - {each.file.name for each in found}
     return ImportResult(
+        skipped_files=dict.fromkeys(sorted(without_api)) | notes.errors,
         api=api,
         warnings=tuple(notes.warnings),
         documents=len(found),
@@ -97,13 +101,14 @@ def import_documents(
 
 
 @contextmanager
-def _skip_on_error(name: str, options: ImportOptions, notes: Notes, *, found: bool) -> Iterator[None]:
+def _skip_on_error(file: Document, name: str, options: ImportOptions, notes: Notes) -> Iterator[None]:
     """Turn an error into a note if the file was only found in a folder and the import is not strict."""
     try:
         yield
     except SourceError as error:
-        if options.strict or not found:
+        if options.strict or not file.found:
             raise
+        notes.errors.setdefault(file.name, error)
         notes.add("other-file", name, error.message)
 
 
@@ -140,7 +145,7 @@ def _is_inlined(kind: Definition, parts: Parts) -> bool:
 def _read_crd(document: ParsedDocument, parts: Parts, context: ReadContext) -> None:
     crd = document._replace(format="crd")
     versions: list[CustomResource] = []
-    with _skip_on_error(document.where, context, context.notes, found=document.found):
+    with _skip_on_error(document.file, document.where, context, context.notes):
         contents = [document.data]
         if document.format == "xrd":
             contents = list(xrd.derive_crds(document.data, document.at))

@@ -17,6 +17,7 @@ from urllib.parse import unquote
 
 from apiglot.model.limits import Usage, suggest_limit
 from apiglot.sources.documents import Document, ParsedDocument, named_schemas, parse_values
+from apiglot.sources.gate import Gate, OutsideRootError
 from apiglot.sources.options import ReadContext
 from apiglot.sources.position import Position
 
@@ -55,7 +56,7 @@ class Registry:
     """The files and type names of one import."""
 
     def __init__(self, documents: Iterable[Document], apis: Iterable[ParsedDocument]) -> None:
-        self.documents = {os.path.normpath(each.name): each for each in documents}
+        self.documents = {os.path.normpath(each.name): each for each in documents if not each.error}
         self.declared: set[str] = set()
         """The names under `definitions` or `components/schemas` of any document."""
         self.api_files: set[str] = set()
@@ -207,6 +208,8 @@ class Resolver:
     def _load(self, file: str) -> Target:
         if file in self._files:
             return self._files[file]
+        if self._document.file.is_redirected:
+            raise _UnresolvedError("the source is a link to another folder; name that one, or set `source_root`")
         limits = self._context.limits
         document = self.registry.documents.get(file) or Document(name=file, source="", data=self._read(file))
         self._size += len(document.data)
@@ -229,16 +232,17 @@ class Resolver:
         main = self._document.file
         if main.path is None:
             raise _UnresolvedError
+        gate = Gate(main.root or main.path.parent)
         try:
-            path = (main.path.parent / os.path.relpath(file, PurePath(self._main).parent)).resolve()
-            if not path.is_relative_to(main.root or main.path.parent):
-                raise _UnresolvedError("outside the source's folder; set `source_root` in apiglot.yml to allow it")
+            path = gate.admit(main.path.parent / os.path.relpath(file, PurePath(self._main).parent))
             if not path.is_file():
                 raise _UnresolvedError("the file does not exist")
-            with path.open("rb") as stream:
-                return stream.read(self._context.limits.size + 1)
-        except (OSError, ValueError, RuntimeError):  # RuntimeError: a loop of symbolic links
+        except OutsideRootError as error:
+            raise _UnresolvedError(error.message) from None
+        except (OSError, ValueError):
             raise _UnresolvedError("the file cannot be read") from None
+        # A file that exists but cannot be read stops the import, or its content would be removed from the model.
+        return gate.read(path, self._context.limits.size, file)
 
 
 def _descend(start: Target, pointer: str) -> Target | None:

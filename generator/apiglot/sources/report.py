@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 from itertools import groupby
 from pathlib import PurePath
 
+from apiglot.errors import SourceError
 from apiglot.model.api import Omission
 from apiglot.output import format_list
 from apiglot.record import Record
@@ -68,6 +69,8 @@ class Notes:
         self._places: defaultdict[tuple[str, str, str], list[str]] = defaultdict(list)
         self._by_source: defaultdict[str, set[tuple[str, str, str]]] = defaultdict(set)
         self.warnings: dict[str, None] = {}
+        self.errors: dict[str, SourceError] = {}
+        """The first error of each file that was skipped in whole or in part."""
         self.source = ""
         """The source that is being read."""
 

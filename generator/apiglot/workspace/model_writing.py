@@ -46,11 +46,7 @@ def plan_model(project: ProjectState, api: Api, extra: Mapping[str, str | bytes]
         else:
             desired[path] = copy_comments(old, format_file(content, path))
     managed = {path for stem, path in paths.items() if stem in before or not find_comments(project.model_texts[path])}
-    return plan_files(
-        desired,
-        project.model_files,
-        lambda path, _: path in desired or path in managed or path.startswith(f"{FOLDER}/"),
-    )
+    return plan_files(desired, project.model_files, lambda path, _: path in desired or path in managed)
 
 
 def match_files(before: Mapping[str, Record], after: Mapping[str, Record]) -> dict[str, str]:

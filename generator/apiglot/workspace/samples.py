@@ -11,6 +11,7 @@ from pathlib import Path
 
 from apiglot.errors import ConfigError, SourceError
 from apiglot.kubernetes.samples import Sample, parse_samples
+from apiglot.sources.gate import open_gate
 
 _SUFFIXES = frozenset({".yaml", ".yml", ".json"})
 _MAX_MEBIBYTES = 16
@@ -31,13 +32,13 @@ class SampleFiles:
         return tuple(dict.fromkeys(sample for samples in self.by_entry.values() for sample in samples))
 
 
-def read_samples(root: Path, entries: Iterable[str]) -> SampleFiles:
-    """Read the files, directories and globs in `entries`, which are relative to `root`.
+def read_samples(root: Path, entries: Iterable[str], source_root: str = "") -> SampleFiles:
+    """Read the files, directories and globs in `entries`, which are relative to `root`, as is `source_root`.
 
     Raises:
         ConfigError: An entry matches no file.
     """
-    result = SampleFiles()
+    result, root = SampleFiles(), root.resolve()
     for entry in entries:
         paths = find_sample_files(root, entry)
         if not paths:
@@ -47,7 +48,8 @@ def read_samples(root: Path, entries: Iterable[str]) -> SampleFiles:
         for path in paths:
             name = Path(os.path.relpath(path, root)).as_posix()
             try:
-                samples += parse_samples(_read_text(path, name), name)
+                gate = open_gate(root / entry, root / source_root if source_root else None, name)
+                samples += parse_samples(_decode(gate.read(path, _MAX_MEBIBYTES * 2**20, name), name), name)
             except SourceError as error:
                 result.errors[name] = error
     return result
@@ -74,13 +76,10 @@ def sample_watch_paths(root: Path, entries: Iterable[str]) -> list[str]:
     return [str(path.resolve()) for paths in groups for path in paths]
 
 
-def _read_text(path: Path, name: str) -> str:
+def _decode(data: bytes, name: str) -> str:
+    if len(data) > _MAX_MEBIBYTES * 2**20:
+        raise SourceError(f"larger than {_MAX_MEBIBYTES} MiB; leave it out of the examples setting", where=name)
     try:
-        if path.stat().st_size > _MAX_MEBIBYTES * 2**20:
-            raise SourceError(f"larger than {_MAX_MEBIBYTES} MiB; leave it out of the examples setting", where=name)
-        data = path.read_bytes()
         return data.decode("utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8-sig")
-    except OSError as error:
-        raise SourceError(f"cannot be read: {error.strerror}", where=name) from None
     except UnicodeDecodeError as error:
         raise SourceError(f"byte {error.start} is not UTF-8; save the file as UTF-8", where=name) from None

@@ -12,7 +12,9 @@ from pathlib import Path
 
 from apiglot.config import ConfigFile
 from apiglot.errors import ConfigError, SourceError
+from apiglot.file_plan import is_leftover
 from apiglot.sources import Document
+from apiglot.sources.gate import OutsideRootError, open_gate
 from apiglot.workspace.state import ProjectState
 
 SUFFIXES = (".json", ".yaml", ".yml")
@@ -33,28 +35,35 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
     Raises:
         SourceError: Nothing matches, or a file is unreadable.
     """
-    folder = Path(pattern).is_dir()
-    if folder and not source:
-        source = _name_folder_source(Path(pattern).resolve(), root.resolve())
-    allowed = (
-        (root / config.source_root).resolve() if config.source_root else Path(pattern).resolve() if folder else None
-    )
-    for path in find_source_files(pattern):
-        name = _display_path(path, root)
+    named, root = Path(pattern), root.resolve()
+    source_root = (root / config.source_root).resolve() if config.source_root else None
+    paths = find_source_files(pattern)
+    gate = open_gate(named, source_root, pattern)
+    folder = named.resolve() if named.is_dir() else None
+    found = bool(folder) or not named.exists()
+    for path in paths:
+        # A link that is not followed is named for itself, not for its target.
+        unfollowed = folder / path.relative_to(named) if folder else path.parent.resolve() / path.name
+        name, real, data, error = _display_path(path, unfollowed, root), unfollowed, b"", None
         try:
-            # One byte more than allowed is enough to know that a document is too large.
-            with path.open("rb") as file:
-                data = file.read(config.limits.size + 1)
-        except OSError as error:
-            raise SourceError(f"cannot be read: {error.strerror}; check the path", where=name) from None
-        named = _find_configured_source(path, config, root) or source or path.name
+            data = gate.read(path, config.limits.size, name)
+            real = path.resolve()
+            name = _display_path(path, real, root)
+        except OutsideRootError as refusal:
+            error = refusal
+        chosen = _find_configured_source(unfollowed, config, root) or _find_configured_source(real, config, root)
+        chosen = chosen or source
         yield Document(
             name=name,
-            source=named,
+            source=chosen or (_name_folder_source(folder, root) if folder else path.name),
             data=data,
-            path=path.resolve(),
-            root=allowed,
-            found=folder or not Path(pattern).exists(),
+            path=real,
+            root=source_root or folder,
+            found=found,
+            location="" if chosen else _relative_path(folder or unfollowed, root),
+            member=path.relative_to(named).as_posix() if folder else path.name,
+            is_redirected=gate.is_redirected,
+            error=error,
         )
 
 
@@ -77,7 +86,7 @@ def find_source_files(pattern: str) -> tuple[Path, ...]:
         raise SourceError(message, where=pattern)
     path = Path(pattern)
     if path.is_dir():
-        found = sorted(each for each in path.rglob("*") if each.suffix in SUFFIXES and each.is_file())
+        found = sorted(_walk_folder(path))
         if not found:
             raise SourceError("the folder contains no .json, .yaml or .yml file; check the path", where=pattern)
         return tuple(found)
@@ -87,6 +96,17 @@ def find_source_files(pattern: str) -> tuple[Path, ...]:
     if not found:
         raise SourceError("no such file or folder; check the path", where=pattern)
     return tuple(found)
+
+
+def _walk_folder(folder: Path) -> Iterator[Path]:
+    """Yield the YAML and JSON files below a folder, without entering linked folders."""
+
+    def fail(error: OSError) -> None:
+        raise SourceError(f"cannot be read: {error.strerror}; check the path", where=str(error.filename))
+
+    for parent, _, names in os.walk(folder, onerror=fail):
+        paths = (Path(parent, name) for name in names if not is_leftover(name))
+        yield from (path for path in paths if path.suffix.lower() in SUFFIXES and path.is_file())
 
 
 def read_sources(project: ProjectState, patterns: tuple[str, ...], source: str) -> Iterator[Document]:
@@ -104,25 +124,29 @@ def read_sources(project: ProjectState, patterns: tuple[str, ...], source: str) 
                 where="apiglot.yml",
             )
         for _, path in sorted(config.sources.items()):
-            yield from read_documents(str(project.root / path), config, project.root)
+            yield from read_documents(str(project.root.resolve() / path), config, project.root)
         return
     for pattern in patterns:
         if pattern == STDIN:
             data = sys.stdin.buffer.read(config.limits.size + 1)
-            yield Document(name="<stdin>", source=source or "stdin", data=data)
+            yield Document(name="<stdin>", source=source or "stdin", data=data, location="" if source else STDIN)
         else:
             yield from read_documents(pattern, config, project.root, source)
 
 
 def _find_configured_source(path: Path, config: ConfigFile, root: Path) -> str:
     """Return the name of the source in apiglot.yml that includes a file, or ""."""
-    return next((name for name, named in sorted(config.sources.items()) if _includes(named, path.resolve(), root)), "")
+    return next((name for name, named in sorted(config.sources.items()) if _includes(named, path, root)), "")
 
 
 def _includes(named: str, path: Path, root: Path) -> bool:
     return path.is_relative_to((root / named).resolve()) or path.match(str(root.resolve() / named))
 
 
-def _display_path(path: Path, root: Path) -> str:
+def _display_path(given: Path, absolute: Path, root: Path) -> str:
     """Return a path relative to the project, or as given if that is shorter."""
-    return min(Path(os.path.relpath(path.resolve(), root.resolve())).as_posix(), str(path), key=len)
+    return min(_relative_path(absolute, root), str(given), key=len)
+
+
+def _relative_path(absolute: Path, root: Path) -> str:
+    return Path(os.path.relpath(absolute, root)).as_posix()

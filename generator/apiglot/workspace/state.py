@@ -95,7 +95,7 @@ class ProjectState:
         from apiglot.kubernetes.samples import add_samples  # noqa: PLC0415
         from apiglot.workspace.samples import read_samples  # noqa: PLC0415
 
-        samples = read_samples(self.root, self.config.examples).samples
+        samples = read_samples(self.root, self.config.examples, self.config.source_root).samples
         return build_outline(add_samples(self.visible.api, samples), self.config)
 
     @property

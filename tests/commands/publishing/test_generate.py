@@ -38,12 +38,19 @@ def test_a_fresh_project_is_up_to_date(imported: Path, apiglot: Apiglot):
     assert 0 == result.exit_code, result.stdout
 
 
+def leave_orphan(path: Path) -> None:
+    """Add a page that an earlier run wrote for a kind that is gone."""
+    path.with_name("gone-v1.md").write_bytes(path.read_bytes())
+    with (path.parents[1] / ".apiglot-pages").open("a") as record:
+        record.write(f"./{path.parent.name}/gone-v1.md\n")
+
+
 @pytest.mark.parametrize(
     ("damage", "id"),
     [
         (lambda path: path.write_text(path.read_text() + "x\n"), "page-stale"),
         (lambda path: path.unlink(), "page-missing"),
-        (lambda path: path.with_name("gone-v1.md").write_bytes(path.read_bytes()), "page-orphaned"),
+        (leave_orphan, "page-orphaned"),
     ],
 )
 def test_check_finds_what_differs_and_generate_mends_it(

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import ConfigError, OutputError, RenderError
+from apiglot.ownership import format_record
 from apiglot.site.assembly.build import build_site, merge_warnings
 from apiglot.site.records import BuildReport, BuildWarning, Site
 
@@ -47,7 +48,7 @@ def test_every_locale_stands_beside_the_root_page(built: tuple[Site, BuildReport
     site, _ = built
 
     expected = {".nojekyll", "404.html", "content-security-policy.txt", "en", "index.html", "sitemap.xml", "uk"}
-    assert expected == {path.name for path in site.site_dir.iterdir()}
+    assert expected | {".apiglot-site"} == {path.name for path in site.site_dir.iterdir()}
 
 
 def test_nothing_temporary_is_left(built: tuple[Site, BuildReport]):
@@ -81,7 +82,8 @@ def test_missing_page_of_a_locale_finds_its_style_sheets(built: tuple[Site, Buil
 
 def test_broken_page_leaves_the_former_site_and_is_named(tmp_path: Path):
     site = new_project(tmp_path)
-    write_files(site.site_dir, {"en/404.html": "former", "index.html": "former"})
+    former = {"en/404.html": "former", "index.html": "former"}
+    write_files(site.site_dir, {**former, ".apiglot-site": format_record(former).decode()})
     before = contents(site.site_dir)
     write_files(tmp_path / "docs/uk", BROKEN)
 

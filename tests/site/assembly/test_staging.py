@@ -6,20 +6,22 @@ from pathlib import Path
 
 import pytest
 from apiglot.errors import OutputError
+from apiglot.ownership import format_record
 from apiglot.site.assembly.staging import publish, staging
 
 from tests.site.projects import contents, write_files
 
 FORMER = {"index.html": "former", "en/404.html": "former"}
+RECORD = ".apiglot-site"
 
 
 def test_published_site_replaces_the_former_one(tmp_path: Path):
-    write_files(tmp_path / "site", FORMER)
+    write_files(tmp_path / "site", {**FORMER, RECORD: format_record(FORMER).decode()})
     with staging(tmp_path, tmp_path / "site") as folder:
         write_files(folder / "site", {"index.html": "new"})
         publish(folder / "site", tmp_path / "site")
 
-    assert {"index.html": b"new"} == contents(tmp_path / "site")
+    assert {"index.html": b"new", RECORD: format_record(["index.html"])} == contents(tmp_path / "site")
 
 
 def test_first_site_is_published_where_none_stood(tmp_path: Path):
@@ -27,7 +29,7 @@ def test_first_site_is_published_where_none_stood(tmp_path: Path):
         write_files(folder / "site", {"index.html": "new"})
         publish(folder / "site", tmp_path / "site")
 
-    assert {"index.html": b"new"} == contents(tmp_path / "site")
+    assert {"index.html": b"new", RECORD: format_record(["index.html"])} == contents(tmp_path / "site")
 
 
 def test_former_site_goes_back_after_a_run_that_was_killed_between_two_renames(tmp_path: Path):
@@ -45,7 +47,7 @@ def test_staging_folder_is_gone_after_an_error(tmp_path: Path):
     assert [] == list((tmp_path / ".apiglot").glob("*.staging-*"))
 
 
-@pytest.mark.parametrize("name", [".git/HEAD", "notes.txt", "src/main.py"])
+@pytest.mark.parametrize("name", ["notes.txt", "src/main.py"])
 def test_folder_that_no_build_wrote_is_not_replaced(tmp_path: Path, name: str):
     write_files(tmp_path / "site", {name: ""})
 
@@ -81,3 +83,18 @@ def test_file_in_the_place_of_the_site_is_named(tmp_path: Path):
 
     with pytest.raises(OutputError, match="is a file"), staging(tmp_path, tmp_path / "site"):
         pass
+
+
+@pytest.mark.parametrize(("mine", "new"), [("CNAME", "CNAME"), ("en", "en/index.html"), ("en/a/mine.txt", "en/a")])
+def test_a_file_in_the_way_stops_the_build_before_it_changes_anything(tmp_path: Path, mine: str, new: str):
+    write_files(
+        tmp_path / "site", {mine: "mine", "index.html": "former", RECORD: format_record(["index.html"]).decode()}
+    )
+    before = contents(tmp_path / "site")
+
+    with staging(tmp_path, tmp_path / "site") as folder:
+        write_files(folder / "site", {"index.html": "new", new: "new"})
+        with pytest.raises(OutputError, match=f"{mine}: already exists"):
+            publish(folder / "site", tmp_path / "site")
+
+    assert before == contents(tmp_path / "site")

@@ -55,7 +55,7 @@ def _check_overlay(overlay: Overlay, page: Page, validator: Validator) -> Iterat
 
 
 def _check_sample_files(project: ProjectState, validator: Validator) -> Iterator[Finding]:
-    files = read_samples(project.root, project.config.examples)
+    files = read_samples(project.root, project.config.examples, project.config.source_root)
     for name, error in files.errors.items():
         line = error.where.removeprefix(f"{name}:")
         message = error.message if line.isdigit() or line == name else str(error)

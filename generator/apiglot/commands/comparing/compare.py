@@ -74,7 +74,10 @@ def _iter_examples(base: Side, revision: Side, project: ProjectState | None) -> 
     """Yield the example manifests. Reporting the broken ones is left to `check`."""
     texts = [text for each in (*base.api.resources, *revision.api.resources) for text in (each.example, *each.samples)]
     if project:
-        texts += (sample.text for sample in read_samples(project.root, project.config.examples).samples)
+        texts += (
+            sample.text
+            for sample in read_samples(project.root, project.config.examples, project.config.source_root).samples
+        )
     for text in dict.fromkeys(filter(None, texts)):
         with suppress(ApiglotError):
             yield parse_yaml(text, where="example")

@@ -130,7 +130,7 @@ def _load_sources(project: ProjectState, tag: str) -> Side | None:
     folders += [os.path.normpath(below + config.source_root)] if config.source_root else []
     options = ImportOptions(limits=config.limits, drop_internal=config.texts.drop_internal)
     with tempfile.TemporaryDirectory(prefix="apiglot-") as folder:
-        GitRevision(top, tag).write_files(Path(folder), *folders)
+        GitRevision(top, tag, folders).write_files(Path(folder), *folders)
         present = [each for each in patterns if glob.glob(str(each), root_dir=folder, recursive=True)]  # noqa: PTH207
         try:
             documents = [

@@ -115,11 +115,11 @@ def load_git_revision(name: str, project: ProjectState) -> Side:
     if _NULL_COMMIT.fullmatch(name):
         note = f"{name} is not a commit and is treated as empty. To compare with a branch, name it: origin/main."
         return Side(name=name, api=Api(), note=note)
-    revision = GitRevision(project.root, name)
+    revision = GitRevision(project.root, name, (".", project.config.source_root))
     paths = _read_paths(revision, project.config)
     with tempfile.TemporaryDirectory(prefix="apiglot-") as folder:
         root = Path(folder)
-        revision.write_files(root, paths.model, paths.locales)
+        revision.write_files(root, paths.model, paths.locales, required=(".yaml", ".yml", ".po"))
         side = _load_model(f"{name}:{paths.model}", root / paths.model, project.config)
         catalogs = read_catalogs(root, replace(project.languages.layout, folder=paths.locales))
     if not side.texts:

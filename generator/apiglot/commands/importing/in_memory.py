@@ -53,6 +53,7 @@ def resolve_settings(settings: Mapping[str, object]) -> str:
             **asdict(config.translations),
             "shared": [_absolute(path) for path in config.translations.shared],
         },
+        "source_root": config.source_root and _absolute(config.source_root),
         "examples": [_absolute(path) for path in config.examples],
         "outputs": [
             {"format": each.format, "by": each.by, "folder": _absolute(each.folder)} for each in config.outputs

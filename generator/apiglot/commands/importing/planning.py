@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
+from apiglot.commands.importing import origins
 from apiglot.commands.importing.cluster import read_cluster
 from apiglot.commands.importing.edit_guard import EditGuard, EditPolicy, create_edit_finder
-from apiglot.commands.importing.summary import describe_import
+from apiglot.commands.importing.summary import describe_import, describe_unlisted_sources
 from apiglot.errors import SourceError
-from apiglot.file_plan import Plan
+from apiglot.file_plan import File, Plan
 from apiglot.model import baseline
 from apiglot.model.api import Api
 from apiglot.model.merging import merge_import
@@ -70,18 +71,36 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
         drop_internal=config.texts.drop_internal,
         parameters=current.parameters,
     )
+    known = origins.read_origins(project)
+    documents = origins.assign_names(documents, known)
     result = import_documents(documents, only=request.only, options=options)
+    origins.refuse_failed_reads(documents, known, result)
+    # An import with --only removes nothing.
+    renamed = {} if request.only else origins.rename_namesakes(documents, known, current, result)
+    if renamed:
+        documents = tuple(replace(each, source=renamed.get(each.source, each.source)) for each in documents)
+        result = import_documents(documents, options=options)
     if request.only and result.unmatched:
         names = ", ".join(result.unmatched)
         raise SourceError(f"--only {names} matches nothing in these documents; use GROUP[/VERSION[/KIND]]")
     sources = frozenset(document.source for document in documents)
     finder = create_edit_finder(project)
     merged = merge_import(current, result.api, frozenset() if request.only else sources, finder.is_handwritten)
+    origins.refuse_doubtful_removals(documents, result, current, merged.api)
     guard = EditGuard(project, finder, merged)
     paths = [document.path for document in documents if document.path]
     guard.protect(request.edits, paths if len(paths) == len(documents) else ())
     plan = plan_model(project, merged.api, guard.files)
+    # Like an ownership record, this file is no change of the model, so `import --check` passes without it.
+    record = File(path=origins.FILE, content=origins.format_origins(known, documents, result, merged.api).encode())
+    if record.content != project.model_files.get(record.path, b"").replace(b"\r\n", b"\n"):
+        plan = replace(plan, last=(record,))
     # If the import is interrupted, an edit must already be in its overlay, and no old value may look like an edit.
     changed = sorted(plan.changed, key=lambda file: (file.path == baseline.FILE, file.path not in guard.files))
-    notices = (*describe_import(project, result, merged.api, sources), *guard.notices)
-    return Import(api=merged.api, plan=replace(plan, changed=tuple(changed)), result=result, notices=notices)
+    notices = [f"added as {new}: the model already has a different source named {old}" for old, new in renamed.items()]
+    notices += describe_import(project, result, merged.api, sources)
+    if not request.sources and not request.cluster:
+        notices += describe_unlisted_sources(merged.api, config, sources)
+    return Import(
+        api=merged.api, plan=replace(plan, changed=tuple(changed)), result=result, notices=(*notices, *guard.notices)
+    )

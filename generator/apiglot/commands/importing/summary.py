@@ -6,13 +6,14 @@ import shlex
 from collections.abc import Iterator
 
 from apiglot.config import ConfigFile
-from apiglot.model.api import Api, Facts, Resource
+from apiglot.model.api import Api, Facts, Page, Resource
 from apiglot.output import format_count, format_list
 from apiglot.sources import ImportResult, left_out_lines
 from apiglot.workspace.state import ProjectState
 
 _NAMED_SOURCES = 3
 _NAMED_KINDS = 5
+_NAMED_REMOVALS = 50
 
 
 def describe_import(project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
@@ -22,8 +23,51 @@ def describe_import(project: ProjectState, result: ImportResult, api: Api, sourc
     yield from (f"warning: {line}" for line in result.warnings)
     yield from (f"left out: {line}" for line in left_out_lines(result.left_out))
     yield from _describe_removed_kinds(project.imported, api)
+    yield from _describe_other_removals(project.imported, api)
     yield from (f"replaced: {line}" for line in describe_takeovers(project.imported, result.api, sources))
     yield from _describe_kept_sources(project.imported, api, sources, project.config)
+
+
+def describe_unlisted_sources(api: Api, config: ConfigFile, imported: frozenset[str]) -> Iterator[str]:
+    """After an import of the `sources` setting, name the other sources, whose pages stay."""
+    for source in api.sources:
+        pages = [page.definitions[0].short_name for page in api.pages() if page.source == source.name]
+        names = [*dict.fromkeys(pages), *(each.request for each in api.discovery if each.source == source.name)]
+        if names and source.name not in imported and source.name not in config.sources:
+            yield (
+                f"kept: {format_list(names, _NAMED_KINDS)} of the source {source.name}, which apiglot.yml does not "
+                f"list; to remove them, delete what has `source: {source.name}` in {config.paths.model}/"
+            )
+
+
+def list_removals(current: Api, api: Api, source: str = "") -> tuple[list[str], list[str], list[str]]:
+    """Return the kinds, operations and types that an import removes, from one source or all.
+
+    The operations and types on the page of a removed kind are not listed with it.
+    """
+    kinds = {page.gvk for page in api.resources}
+    requests = {each.request for each in api.operations()}
+    types = {each.name for each in api.definitions()}
+    resources = [page for page in current.resources if source in {"", page.source}]
+    staying = [page for page in resources if page.gvk in kinds]
+    common = [page for page in current.common if source in {"", page.source}]
+    operations = [each for page in staying for each in page.operations]
+    operations += [each for each in current.discovery if not source or each.source in {"", source}]
+    pages: list[Page] = [*staying, *common]
+    definitions = [each for page in pages for each in page.definitions]
+    return (
+        [str(page.gvk) for page in resources if page.gvk not in kinds],
+        [each.request for each in operations if each.request not in requests],
+        [each.short_name for each in definitions if each.name not in types],
+    )
+
+
+def _describe_other_removals(current: Api, api: Api) -> Iterator[str]:
+    _, operations, types = list_removals(current, api)
+    for noun, names in (("operation", operations), ("type", types)):
+        if names:
+            listed = format_list(names, _NAMED_REMOVALS)
+            yield f"removed: {format_count(len(names), noun)} that the source no longer has: {listed}"
 
 
 def describe_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> Iterator[str]:
@@ -94,7 +138,7 @@ def _describe_removed_kinds(current: Api, api: Api) -> Iterator[str]:
     removed = {page.gvk: page.source for page in current.resources if page.gvk not in staying}
     if not removed:
         return
-    names = format_list([*map(str, sorted(removed))], _NAMED_KINDS)
+    names = format_list([*map(str, sorted(removed))], _NAMED_REMOVALS)
     # These sources lost every kind that they had.
     others = sorted({*removed.values()} - {page.source for page in current.resources if page.gvk in staying})
     advice = f"; if this is not the next version of {', '.join(others)}, import each under its own --source name"

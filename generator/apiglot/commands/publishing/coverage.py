@@ -6,12 +6,13 @@ from functools import cache
 
 from apiglot.config import ConfigFile
 from apiglot.document.nodes import ResourcePage
-from apiglot.file_plan import Plan, own_directories, plan_files, read_tree
+from apiglot.file_plan import Plan, read_tree
 from apiglot.i18n.coverage import LocaleStats, measure_locales
 from apiglot.i18n.links import translation_url
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.coverage import LinkFinder
 from apiglot.indexes.records import MessageLink
+from apiglot.ownership import plan_output
 from apiglot.site.coverage import FOLDER, Progress, encode_progress, progress_path
 from apiglot.workspace.state import ProjectState
 
@@ -52,7 +53,12 @@ def progress_plan(project: ProjectState, *, proposals: bool = False) -> Plan:  #
         progress_path(locale): encode_progress(Progress(locale=locale, stats=measured, kinds=kinds))
         for locale in project.config.locale_codes
     }
-    return plan_files(files, read_tree(project.root, FOLDER, suffixes=(".json",)), own_directories(FOLDER))
+
+    def recognize() -> list[str]:
+        existing = read_tree(project.root, FOLDER, suffixes=(".json",))
+        return [path for path, content in existing.items() if path in files or content.startswith(b'{"locale":')]
+
+    return plan_output(project.root, FOLDER, "progress", files, recognize=recognize)
 
 
 def create_link_finder(project: ProjectState, translations: Translations, *, suggestions: bool) -> LinkFinder:

@@ -2,17 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+import re
+from collections.abc import Container, Iterator, Mapping
+from functools import partial
+from pathlib import Path
 
 from apiglot.config import Output
 from apiglot.document.localize import Document
 from apiglot.document.sitemap import ROOT
-from apiglot.file_plan import Plan, is_generated_page, own_directories, plan_files, read_tree
+from apiglot.file_plan import Plan, is_generated_page, merge_plans, read_tree
+from apiglot.ownership import plan_output
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.export import export_files
 from apiglot.writers.mkdocs import PARTIALS, MkDocsWriter
 from apiglot.writers.templates import create_environment
+
+_OPERATIONS = "operations"
+_SNIPPET = re.compile(r'--8<-- "([^":\n]+)')
 
 
 def create_writer(project: ProjectState, document: Document) -> MkDocsWriter:
@@ -47,8 +54,9 @@ def plan_exports(
         for output in outputs:
             folder = output.folder.replace("{locale}", locale)
             files = export_files(output.format, document, output.by, jinja)
-            existing = read_tree(project.root / folder, suffixes=(".md",))
-            yield folder, plan_files(files, existing, is_generated_page)
+            root = project.root / folder
+            recognize = partial(_find_exported_pages, root)
+            yield folder, plan_output(root, "", "export", files, recognize=recognize, has_marker=_has_marker)
 
 
 def pages_plan(project: ProjectState, locales: tuple[str, ...]) -> Plan:
@@ -71,9 +79,41 @@ def plan_docs(project: ProjectState, locales: tuple[str, ...], desired: Mapping[
     Raises:
         OutputError: a generated page would overwrite a hand-written file.
     """
-    folders = [f"{locale}/{folder}" for locale in locales for folder in (ROOT, PARTIALS)]
-    existing = read_tree(project.root / project.config.paths.docs, *folders, suffixes=(".md",))
-    partials = own_directories(*(f"{locale}/{PARTIALS}" for locale in locales))
-    return plan_files(
-        desired, existing, lambda path, content: partials(path, content) or is_generated_page(path, content)
-    )
+    docs = project.root / project.config.paths.docs
+    plans: list[Plan] = []
+    for locale in locales:
+        pages, partials = f"{locale}/{ROOT}", f"{locale}/{PARTIALS}"
+        find_pages = partial(read_tree, docs, pages, suffixes=(".md",))
+        find_partials = partial(_find_partials, docs, locale, desired.keys())
+        plans += (
+            plan_output(docs, pages, "pages", _select(desired, pages), recognize=find_pages, has_marker=_has_marker),
+            plan_output(docs, partials, "pages", _select(desired, partials), recognize=find_partials),
+        )
+    return merge_plans(*plans)
+
+
+def _select(files: Mapping[str, str], folder: str) -> dict[str, str]:
+    return {path: text for path, text in files.items() if path.startswith(f"{folder}/")}
+
+
+def _has_marker(content: bytes) -> bool:
+    return is_generated_page("", content)
+
+
+def _find_partials(docs: Path, locale: str, desired: Container[str]) -> set[str]:
+    """Recognize partials, which cannot carry a marker, as the definitions that generated pages include."""
+    pages = read_tree(docs, f"{locale}/{ROOT}", suffixes=(".md",)).values()
+    included = {path for page in pages if _has_marker(page) for path in _SNIPPET.findall(page.decode(errors="replace"))}
+    partials = read_tree(docs, f"{locale}/{PARTIALS}", suffixes=(".md",))
+    return {path for path, text in partials.items() if path in included and (path in desired or text.startswith(b":"))}
+
+
+def _find_exported_pages(root: Path) -> list[str]:
+    """Recognize an export by its layout: pages at the top and, if it has an index, in the folders of its groups."""
+    pages = {path for path, content in read_tree(root, suffixes=(".md",)).items() if _has_marker(content)}
+    indexed = {path.rpartition("/")[0] for path in pages if path.rpartition("/")[2] in {"index.md", "_index.md"}}
+    # A folder that has its own folders of groups and operations, is the top of another export.
+    nested = (*indexed, *(path.rpartition("/")[0] for path in pages if f"/{_OPERATIONS}/" in path))
+    others = {folder.partition("/")[0] for folder in nested if "/" in folder}
+    folders = {*indexed, _OPERATIONS} - others if "" in indexed else set()
+    return [path for path in pages if "/" not in path or path.partition("/")[0] in folders]

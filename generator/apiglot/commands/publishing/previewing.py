@@ -11,7 +11,7 @@ from apiglot.commands.publishing.building import create_indexer
 from apiglot.commands.publishing.coverage import progress_plan
 from apiglot.commands.publishing.generating import create_writer, plan_docs
 from apiglot.document.sitemap import folder_uri
-from apiglot.file_plan import File, Plan, apply_plan, read_tree
+from apiglot.file_plan import Plan, apply_plan, plan_files, read_tree, retry_if_changed
 from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.records import Indexes
@@ -93,7 +93,7 @@ class Regeneration:
             desired |= pages.files
         self._statistics_are_stale = True
         with lock_project(self._project.root):
-            return self._write(plan_docs(self._project, self._locales, desired))
+            return retry_if_changed(lambda: self._write(plan_docs(self._project, self._locales, desired)))
 
     def update_open_pages(self, urls: Mapping[str, str]) -> tuple[Path, ...]:
         """Update one page per locale, given by its URL, and the partials. Return the files that were written.
@@ -101,18 +101,17 @@ class Regeneration:
         Does nothing after a change of the model or the templates, which can add and remove pages.
         """
         self._reload()
-        changed = []
+        desired: dict[str, str] = {}
+        existing: dict[str, bytes] = {}
         with lock_project(self._project.root):
             for locale, pages in self._pages.items():
                 if src_uris := [uri for uri in pages.indexes if folder_uri(uri) == urls.get(locale)]:
                     before = dict(pages.files)
                     pages.update(src_uris)
-                    changed += [
-                        File(path=path, content=pages.files[path].encode())
-                        for path, text in before.items()
-                        if pages.files[path] != text and self._is_on_disk(path, text)
-                    ]
-            return self._write(Plan(changed=tuple(changed)))
+                    for path, text in before.items():
+                        if pages.files[path] != text and self._is_on_disk(path, text):
+                            desired[path], existing[path] = pages.files[path], text.encode()
+            return self._write(plan_files(desired, existing, lambda *_: True))
 
     def get_indexes(self, locale: str) -> Indexes:
         """Return the indexes of a locale's pages as they were last generated."""
@@ -159,4 +158,8 @@ class Regeneration:
 
 
 def _read_outline_inputs(project: ProjectState) -> object:
-    return project.config, project.model_files, read_samples(project.root, project.config.examples).samples
+    return (
+        project.config,
+        project.model_files,
+        read_samples(project.root, project.config.examples, project.config.source_root).samples,
+    )

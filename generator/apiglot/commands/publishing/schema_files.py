@@ -6,19 +6,23 @@ selects the schema by kind. The `-strict.json` variants reject unknown fields.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 
 import msgspec
 
 from apiglot.commands.publishing.briefs import collect_briefs
-from apiglot.file_plan import Plan, plan_files, read_tree
+from apiglot.file_plan import Plan, is_inner_path, merge_plans, read_files
 from apiglot.model.paths import disambiguate, safe_segment
 from apiglot.model.types import GroupVersionKind
+from apiglot.ownership import plan_output
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.json_schema import JsonSchemaWriter, dispatch_schema
 
 _GENERATED_PREFIX = b'{"$schema":"http://json-schema.org/draft-07/schema#"'
+_REFERENCE = re.compile(r'"\$ref":"([^"#]+\.json)"')
 
 
 def schemas_plan(project: ProjectState, locales: tuple[str, ...], folder: Path) -> Plan:
@@ -28,9 +32,21 @@ def schemas_plan(project: ProjectState, locales: tuple[str, ...], folder: Path) 
         CatalogError: a catalog cannot be read.
         OutputError: a generated schema would overwrite a hand-written file.
     """
-    desired = {f"{locale}/{path}": data for locale in locales for path, data in schema_files(project, locale)}
-    existing = read_tree(folder, *locales, suffixes=(".json",))
-    return plan_files(desired, existing, lambda _, content: content.startswith(_GENERATED_PREFIX))
+    plans = []
+    for locale in locales:
+        desired = {f"{locale}/{path}": data for path, data in schema_files(project, locale)}
+        plans.append(plan_output(folder, locale, "schemas", desired, recognize=partial(_find_schemas, folder, locale)))
+    return merge_plans(*plans)
+
+
+def _find_schemas(folder: Path, locale: str) -> set[str]:
+    """Recognize the schemas of a locale: the two that select by kind, and the files that they refer to."""
+    found = set()
+    for path, content in read_files(folder, (f"{locale}/all.json", f"{locale}/all-strict.json")).items():
+        if content.startswith(_GENERATED_PREFIX) and b'"defaultSnippets"' in content:
+            references = filter(is_inner_path, _REFERENCE.findall(content.decode(errors="replace")))
+            found |= {path, *(f"{locale}/{each}" for each in references)}
+    return found
 
 
 def schema_files(project: ProjectState, locale: str) -> Iterator[tuple[str, bytes]]:

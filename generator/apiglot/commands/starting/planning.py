@@ -21,7 +21,7 @@ from apiglot.commands.starting.scaffold import (
     render_switcher_entry,
 )
 from apiglot.errors import ConfigError, OutputError
-from apiglot.file_plan import File, Plan, apply_plan
+from apiglot.file_plan import Plan, apply_plan, merge_plans, plan_files, plan_new_files
 from apiglot.locking import lock_project
 from apiglot.model.suggestions import suggest_name
 from apiglot.workspace.state import ProjectState, path_in_repository
@@ -54,9 +54,7 @@ def create_project(folder: Path, new: NewProject) -> tuple[str, ...]:
         for path, text in project_files(msgspec.structs.replace(new, below=below, package=package)):
             place = f"{up}{path}" if path in OF_THE_REPOSITORY else path
             if not (folder / place).exists():
-                apply_plan(
-                    Plan(added=(File(path=path, content=text.encode()),)), folder / up if place != path else folder
-                )
+                apply_plan(plan_new_files({path: text}), folder / up if place != path else folder)
                 written.append(place)
     return tuple(sorted(written))
 
@@ -101,8 +99,7 @@ def plan_locale_files(project: ProjectState) -> Plan:
                 wanted[place] = scaffold[glossary]
         if has_site and not has_home_page(project, code):
             wanted[f"{project.config.paths.docs}/{code}/index.md"] = scaffold[f"docs/{code}/index.md"]
-    added = tuple(File(path=path, content=wanted[path].encode()) for path in sorted(wanted))
-    return Plan(added=added, changed=_update_language_switcher(project) if has_site else ())
+    return merge_plans(plan_new_files(wanted), _plan_language_switcher(project) if has_site else Plan())
 
 
 def plan_template_override(project: ProjectState, name: str) -> Plan:
@@ -117,22 +114,23 @@ def plan_template_override(project: ProjectState, name: str) -> Plan:
     place = f"{project.config.paths.templates}/{name}"
     if (project.root / place).exists():
         raise ConfigError("Already exists. To start again, delete it first.", where=place)
-    return Plan(added=(File(path=place, content=bundled_path("templates", name).read_bytes()),))
+    return plan_new_files({place: bundled_path("templates", name).read_bytes()})
 
 
-def _update_language_switcher(project: ProjectState) -> tuple[File, ...]:
+def _plan_language_switcher(project: ProjectState) -> Plan:
     """Add missing languages to mkdocs.yml, if its switcher has the form that Apiglot 0.1 wrote."""
     path = project.root / _SETTINGS
     if not path.is_file():
-        return ()
+        return Plan()
     try:
-        text = path.read_text(encoding="utf-8")
+        content = path.read_bytes()
+        text = content.decode().replace("\r\n", "\n")
     except (OSError, UnicodeError) as error:
         raise ConfigError(f"Cannot read the file: {error}. Fix it and run again.", where=_SETTINGS) from None
     existing = list(_ALTERNATE.finditer(text))
     listed = {match[1] for match in existing}
     missing = "".join(render_switcher_entry(code) for code in project.config.locale_codes if code not in listed)
     if not existing or not missing:
-        return ()
+        return Plan()
     end = existing[-1].end()
-    return (File(path=_SETTINGS, content=f"{text[:end]}{missing}{text[end:]}".encode()),)
+    return plan_files({_SETTINGS: f"{text[:end]}{missing}{text[end:]}"}, {_SETTINGS: content}, lambda *_: True)

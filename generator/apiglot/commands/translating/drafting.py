@@ -10,13 +10,14 @@ from collections import deque
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from difflib import get_close_matches
+from functools import partial
 from typing import NamedTuple
 
 from apiglot.bundled import bundled_path
 from apiglot.commands.translating.updating import catalogs_plan, merge_project
 from apiglot.config import language_of
 from apiglot.errors import QueryError
-from apiglot.file_plan import apply_plan, plan_files
+from apiglot.file_plan import apply_plan, plan_files, retry_if_changed
 from apiglot.i18n.checks.locale import learn_length_limits
 from apiglot.i18n.coverage import kind_messages
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
@@ -134,12 +135,15 @@ class TranslationRun:
         """
         client = ChatClient(self._endpoint)
         with lock_project(self._project.root, _LOCK_TIMEOUT):
-            self._project.languages.reload_catalogs()
-            apply_plan(catalogs_plan(self._project, merge_project(self._project)), self._project.root)
+            retry_if_changed(self._update_catalogs)
         try:
             asyncio.run(self._run_workers(client, tasks, on_done))
         finally:
             self._save()
+
+    def _update_catalogs(self) -> None:
+        self._project.languages.reload_catalogs()
+        apply_plan(catalogs_plan(self._project, merge_project(self._project)), self._project.root)
 
     async def _run_workers(self, client: ChatClient, tasks: Sequence[Task], on_done: Callable[[], None]) -> None:
         queue = deque(tasks)
@@ -190,7 +194,7 @@ class TranslationRun:
     def _save(self) -> None:
         for domain in list(self._unsaved):
             with lock_project(self._project.root, _LOCK_TIMEOUT):
-                self._save_domain(domain, self._unsaved[domain])
+                retry_if_changed(partial(self._save_domain, domain, self._unsaved[domain]))
             del self._unsaved[domain]
 
     def _save_domain(self, domain: str, answers: list[tuple[Entry, Entry]]) -> None:

@@ -8,7 +8,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.commands.translating.updating import catalogs_plan, merge_project
-from apiglot.file_plan import Plan, plan_files
+from apiglot.file_plan import Plan, merge_plans, plan_files, read_files
 from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.files import load_pages
 from apiglot.harvest.outcomes import Harvester
@@ -59,11 +59,11 @@ def planned_harvest(
     changes = catalogs_plan(project, replace(merged, catalogs=tuple(filled.get(c.where, c) for c in merged.catalogs)))
     if candidates and attribution is not None and attribution not in credited:
         credit = _plan_attribution(project, locale, attribution)
-        changes = replace(changes, added=changes.added + credit.added, changed=changes.changed + credit.changed)
+        changes = merge_plans(changes, credit)
     return changes, Harvest(locale=locale, pages=reports)
 
 
 def _plan_attribution(project: ProjectState, locale: str, attribution: Attribution) -> Plan:
     path = attribution_path(project.config.paths.locales, locale)
-    existing = {path: (project.root / path).read_bytes()} if (project.root / path).is_file() else {}
+    existing = read_files(project.root, [path])
     return plan_files({path: add_attribution(existing.get(path, b""), attribution)}, existing, lambda *_: True)

@@ -17,16 +17,18 @@ from apiglot.bundled import bundled_path
 from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, plan_files, read_tree
 from apiglot.i18n.built_in_review import annotate_inherited, copy_built_in
-from apiglot.i18n.catalogs import Layout, read_catalogs
+from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.coverage import kind_messages
 from apiglot.i18n.drafts import Skipped, accept_drafts, selector_names
 from apiglot.i18n.glossary_export import export_tbx
 from apiglot.i18n.merge import LocaleReport, Merged, MergeReport, merge_catalogs
+from apiglot.i18n.messages import FORMAT_HEADER
 from apiglot.i18n.po import Catalog, MessageKey, format_po
 from apiglot.i18n.po_update import update_po
 from apiglot.i18n.proposals import with_proposals
+from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.output import format_count, sanitize_line
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
@@ -110,17 +112,32 @@ def merge_project(project: ProjectState) -> Merged:
 
 def catalogs_plan(project: ProjectState, result: Merged) -> Plan:
     """Plan writing the result of a merge. A PO file whose messages did not change is left alone."""
-    stored = project.languages.catalogs
-    # A file that nothing reads, such as one of an unlisted locale, may be someone's work in progress.
-    read = {catalog.where for catalog in (*stored.pots, *stored.catalogs, *result.pots, *result.catalogs)}
-    files = read_tree(project.root, project.config.paths.locales, suffixes=(".pot", ".po"))
-    existing = {path: data for path, data in files.items() if path in read}
+    # The bytes that the merge saw, so that a later save is noticed and not overwritten.
+    existing = dict(project.languages.catalogs.contents)
     desired = {pot.where: format_po(pot).encode() for pot in result.pots}
     for catalog in result.catalogs:
         shared = project.languages.shared(catalog.locale).texts
         annotated = annotate_inherited(catalog, project.languages.built_in(catalog.locale), shared)
         desired[catalog.where] = update_po(existing.get(catalog.where), annotated)
-    return plan_files(desired, existing, lambda *_: True)
+    own = {*desired, *_find_own_catalogs(project.languages.catalogs, result)}
+    return plan_files(desired, existing, lambda path, _: path in own)
+
+
+def _find_own_catalogs(stored: Catalogs, result: Merged) -> Iterator[str]:
+    """Yield the paths of Apiglot's POT and PO files. The folder may also have the catalogs of another program."""
+    # Before the format was stated, Apiglot's templates differed from those of gettext's tools by having no date.
+    has_format = any(FORMAT_HEADER[0] in dict(pot.header) for pot in stored.pots)
+    pots = [
+        pot
+        for pot in stored.pots
+        if FORMAT_HEADER[0] in dict(pot.header) or not (has_format or "POT-Creation-Date" in dict(pot.header))
+    ]
+    yield from (pot.where for pot in pots)
+    domains = {UI, ARCHIVE, *(pot.domain for pot in (*pots, *result.pots))}
+    keys = {key for pot in result.pots if pot.domain != UI for key in pot.by_key}
+    for catalog in stored.catalogs:
+        if catalog.domain in domains or 2 * len(keys & catalog.by_key.keys()) > len(catalog.by_key):
+            yield catalog.where
 
 
 def plan_glossary_export(project: ProjectState) -> Plan:

@@ -16,6 +16,7 @@ from typing import Any
 from apiglot.errors import ConfigError
 from apiglot.processes import Processes, report_step, result
 from apiglot.site.assembly.root import write_root
+from apiglot.site.assembly.site_files import SiteFiles
 from apiglot.site.assembly.staging import publish, staging
 from apiglot.site.files import write_file
 from apiglot.site.records import (
@@ -82,7 +83,7 @@ def build_site(
     Raises:
         ConfigError: A locale's MkDocs configuration is missing or invalid.
         RenderError: A page cannot be built.
-        OutputError: Another build is running, or a folder cannot be written.
+        OutputError: Another build is running, a folder cannot be written, or another file is in the way.
     """
     chosen = tuple(locale for locale in site.locales if not only or locale in only)
     _check_locales(site, only)
@@ -151,8 +152,11 @@ def _copy_skipped_locales(
     project: Path, site_dir: Path, staged: Path, locales: tuple[str, ...]
 ) -> Iterator[BuiltLocale]:
     """Copy the locales that this build skips from the previous site, and yield their records."""
+    own = SiteFiles(site_dir, locales).own if locales else ()
     for locale in locales:
         built = read_build_record(project, locale)
         if built is not None and (site_dir / locale).is_dir():
-            shutil.copytree(site_dir / locale, staged / locale)
+            for path in (each for each in own if each.startswith(f"{locale}/")):
+                (staged / path).parent.mkdir(parents=True, exist_ok=True)
+                shutil.copy2(site_dir / path, staged / path)
             yield built

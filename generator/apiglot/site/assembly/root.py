@@ -10,8 +10,8 @@ import jinja2
 from apiglot.bundled import bundled_path
 from apiglot.fragments.theme_strings import language_name, language_tag, load_ui_translations
 from apiglot.site.assembly.redirects import REDIRECT_SCRIPT, write_redirect
+from apiglot.site.assembly.site_files import HOST_FILES
 from apiglot.site.assembly.sitemaps import root_url, write_sitemaps
-from apiglot.site.assembly.staging import HOST_FILES
 from apiglot.site.coverage import find_hidden_locales
 from apiglot.site.csp import POLICY_FILE, format_policy, hash_scripts
 from apiglot.site.files import write_file

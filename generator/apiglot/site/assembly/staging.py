@@ -3,22 +3,21 @@
 from __future__ import annotations
 
 import contextlib
+import filecmp
 import os
 import shutil
 from collections.abc import Iterator
-from pathlib import Path
+from pathlib import Path, PurePosixPath
 
 from apiglot.errors import OutputError
-from apiglot.file_plan import convert_os_error
+from apiglot.file_plan import convert_os_error, is_leftover, refuse_to_overwrite, remove_empty_folders
 from apiglot.locking import lock_project
-from apiglot.site.csp import POLICY_FILE
+from apiglot.ownership import format_record, record_name
+from apiglot.site.assembly.site_files import SiteFiles, check_site_folder, list_entries
 from apiglot.site.records import STATE_DIR
 
 _PREVIOUS = "former"
-HOST_FILES = ("CNAME", "robots.txt")
-"""Files that only work at the root of a site. They are copied there from the docs folder."""
-ROOT_FILES = frozenset({*HOST_FILES, ".nojekyll", "404.html", POLICY_FILE, "index.html", "sitemap.xml"})
-"""The files that a build writes beside the locales."""
+_RECORD = record_name("site")
 
 
 @contextlib.contextmanager
@@ -30,7 +29,7 @@ def staging(project: Path, site_dir: Path) -> Iterator[Path]:
     """
     state = project / STATE_DIR
     try:
-        _check_replaceable(project, site_dir)
+        check_site_folder(project, site_dir)
         state.mkdir(exist_ok=True)
         _make_parent(site_dir)
         same = state.stat().st_dev == site_dir.parent.stat().st_dev
@@ -63,10 +62,62 @@ def _make_parent(site_dir: Path) -> None:
 
 
 def publish(staged: Path, site_dir: Path) -> None:
-    """Replace the previous site with a finished one.
+    """Replace the previous site with a finished one, and leave all other files in its folder where they are.
 
-    This takes two renames. If the process is killed between them, the next build restores the previous site.
+    Raises:
+        OutputError: The site would overwrite a file that no build wrote. Nothing was changed.
     """
+    old = SiteFiles(site_dir, (entry.name for entry in staged.iterdir()))
+    new = {path for path in list_entries(staged) if path != _RECORD and not (staged / path).is_dir()}
+    if old.present <= old.own | {_RECORD}:
+        (staged / _RECORD).write_bytes(format_record(new))
+        _swap(staged, site_dir)
+        return
+    # The content of these does not matter, so the one that is there will do.
+    new -= {path for path in old.present - old.own if path == ".nojekyll" or is_leftover(path)}
+    refuse_to_overwrite([str(site_dir / path) for path in _find_conflicts(staged, site_dir, new, old)])
+    _move_files(staged, site_dir, new, old.own - new)
+
+
+def _find_conflicts(staged: Path, site_dir: Path, new: set[str], old: SiteFiles) -> Iterator[str]:
+    """Yield the entries that are in the way of the new files."""
+    folders = {str(parent) for path in new for parent in PurePosixPath(path).parents}
+    for path in old.present - old.own:
+        entry = site_dir / path
+        if path in new:
+            is_file = entry.is_file() and not entry.is_symlink()
+            if not (is_file and (old.may_replace(path) or filecmp.cmp(staged / path, entry, shallow=False))):
+                yield path
+        elif path in folders:
+            if entry.is_symlink() or not entry.is_dir():
+                yield path
+        elif any(str(parent) in new for parent in PurePosixPath(path).parents):
+            yield path
+
+
+def _move_files(staged: Path, site_dir: Path, new: set[str], stale: frozenset[str]) -> None:
+    """Update a folder that also has other files, which must never pass through a temporary folder.
+
+    Each file is replaced atomically. If the process is killed, the record lets the next build finish the job.
+    """
+
+    def write_record(paths: set[str]) -> None:
+        (staged / _RECORD).write_bytes(format_record(paths))
+        (staged / _RECORD).replace(site_dir / _RECORD)
+
+    write_record(new | stale)
+    for path in stale:
+        (site_dir / path).unlink(missing_ok=True)
+    remove_empty_folders(site_dir, stale)
+    # Pages go last, so that they never refer to an asset that is not there yet.
+    for path in sorted(new, key=lambda path: (path.endswith(".html"), path)):
+        (site_dir / path).parent.mkdir(parents=True, exist_ok=True)
+        (staged / path).replace(site_dir / path)
+    write_record(new)
+
+
+def _swap(staged: Path, site_dir: Path) -> None:
+    """Exchange the folders. If the process is killed between the two renames, the next build restores the old one."""
     previous = staged.parent / _PREVIOUS
     if site_dir.exists():
         site_dir.rename(previous)
@@ -89,18 +140,3 @@ def _recover(parent: Path, site_dir: Path) -> None:
 
 def _staging_prefix(site_dir: Path) -> str:
     return f".{site_dir.name}.staging-"
-
-
-def _check_replaceable(project: Path, site_dir: Path) -> None:
-    """Reject an output folder with files that no build wrote, since the build would delete them."""
-    if site_dir == project or site_dir in project.parents:
-        raise OutputError("the site would replace the project; choose another folder", where=str(site_dir))
-    if site_dir.is_dir():
-        for entry in sorted(site_dir.iterdir()):
-            if entry.name not in ROOT_FILES and not (entry / "404.html").is_file():
-                raise OutputError(
-                    f"contains {entry.name}, which is not from a previous build; choose another folder or empty it",
-                    where=str(site_dir),
-                )
-    elif site_dir.exists():
-        raise OutputError("is a file; choose a folder", where=str(site_dir))

@@ -1,0 +1,173 @@
+"""Remember where each source came from, so that an import takes neither a namesake nor a broken file for a deletion."""
+
+from __future__ import annotations
+
+import zlib
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from pathlib import PurePosixPath
+
+import msgspec
+from msgspec.structs import replace
+
+from apiglot.commands.importing.summary import list_removals
+from apiglot.errors import ModelError, SourceError
+from apiglot.model.api import Api, Source
+from apiglot.record import Record
+from apiglot.sources import Document, ImportResult
+from apiglot.workspace.source_files import STDIN
+from apiglot.workspace.state import ProjectState
+
+FILE = ".sources.json"
+FORMAT = 1
+_ABOUT = "Written by `apiglot import` to recognize its sources. Commit this file, but do not edit it."
+
+
+class Origin(Record, frozen=True, kw_only=True):
+    """The last import of a source."""
+
+    location: str = ""
+    """A checksum of the path of its file or folder, if it is named after that. The path itself may be private."""
+    files: tuple[str, ...] = ()
+    """The files that were imported without an error, if they were found in a folder or by a glob."""
+
+
+class _OriginsFile(Record, frozen=True, kw_only=True):
+    about: str
+    format: int
+    sources: dict[str, Origin]
+
+
+class _Header(msgspec.Struct):
+    format: int
+
+
+def read_origins(project: ProjectState) -> dict[str, Origin]:
+    """Return the origin of each source, by name. Releases before 0.3.0 recorded none.
+
+    Raises:
+        ModelError: The file is damaged, or has a newer format.
+    """
+    data, where = project.model_files.get(FILE), f"{project.config.paths.model}/{FILE}"
+    if data is None:
+        return {}
+    try:
+        if msgspec.json.decode(data, type=_Header).format > FORMAT:
+            raise ModelError("was written by a newer release; upgrade Apiglot", where=where)
+        return msgspec.json.decode(data, type=_OriginsFile).sources
+    except (msgspec.DecodeError, UnicodeError):
+        message = "is damaged, perhaps by a merge conflict; restore it from git, or delete it and import again"
+        raise ModelError(message, where=where) from None
+
+
+def format_origins(origins: Mapping[str, Origin], documents: Sequence[Document], result: ImportResult, api: Api) -> str:
+    """Return the file's content after an import that gave the model `api`."""
+    updated = dict(origins)
+    for name in {document.source for document in documents}:
+        own = [document for document in documents if document.source == name]
+        files = sorted({each.member for each in own if each.found and each.name not in result.skipped_files})
+        updated[name] = Origin(location=_checksum(min(each.location for each in own)), files=tuple(files))
+    sources = {source.name: updated[source.name] for source in api.sources if source.name in updated}
+    encoded = msgspec.json.encode(_OriginsFile(about=_ABOUT, format=FORMAT, sources=sources), order="sorted")
+    return msgspec.json.format(encoded, indent=1).decode() + "\n"
+
+
+def _checksum(location: str) -> str:
+    return f"{zlib.crc32(location.encode(errors='replace')):08x}" if location else ""
+
+
+def assign_names(documents: Sequence[Document], origins: Mapping[str, Origin]) -> tuple[Document, ...]:
+    """Give each file or folder the name that it had before, and distinct names to namesakes within one import."""
+    defaults = {each.location: each.source for each in documents if each.location}
+    known = {origin.location: name for name, origin in origins.items()}
+    names = {
+        location: name
+        for location, default in defaults.items()
+        if (name := known.get(_checksum(location), "")) == default or name in _iter_longer_names(location, default)
+    }
+    for location, default in sorted(defaults.items()):
+        if location not in names:
+            is_free = default not in names.values()
+            names[location] = default if is_free else _qualify(location, default, {*names.values(), *origins})
+    return tuple(replace(each, source=names.get(each.location, each.source)) for each in documents)
+
+
+def rename_namesakes(
+    documents: Sequence[Document], origins: Mapping[str, Origin], current: Api, result: ImportResult
+) -> dict[str, str]:
+    """Return new names for the imported sources that share only their name with a source of the model.
+
+    A source from the same place, or with mostly the same content, is the next version and replaces the old one.
+
+    Raises:
+        SourceError: Such a source has no path from which to take another name.
+    """
+    taken = {*(source.name for source in current.sources), *(each.source for each in documents)}
+    renamed: dict[str, str] = {}
+    readable = (each for each in documents if each.location and each.name not in result.skipped_files)
+    for name, location in sorted({(each.source, each.location) for each in readable}):
+        has_moved = location == STDIN or origins.get(name, Origin()).location != _checksum(location)
+        if has_moved and not _is_next_version(name, current, result.api):
+            if location == STDIN:
+                advice = f"pass --source NAME to add this one, or --source {name} to replace it"
+                raise SourceError(f"the model has a different source named {name}; {advice}", where="<stdin>")
+            renamed[name] = _qualify(location, name, {*taken, *renamed.values()})
+    return renamed
+
+
+def _is_next_version(name: str, current: Api, imported: Api) -> bool:
+    """Return whether an import continues a source. Unrelated APIs often share `GET /health`, but never a kind."""
+    if kinds := {(page.gvk.group, page.gvk.kind) for page in current.resources if page.source == name}:
+        return any((page.gvk.group, page.gvk.kind) in kinds for page in imported.resources)
+    old = {each.request for each in current.discovery if each.source == name}
+    new = {each.request for each in imported.operations()}
+    if not old:
+        old = {page.definitions[0].name for page in current.common if page.source == name}
+        new = {each.name for each in imported.definitions()}
+    return not old or 2 * len(old & new) > len(old)
+
+
+def _qualify(location: str, default: str, taken: Collection[str]) -> str:
+    return next(name for name in _iter_longer_names(location, default) if name not in taken)
+
+
+def _iter_longer_names(location: str, default: str) -> Iterator[str]:
+    """Yield `b/openapi.yaml`, `apis/b/openapi.yaml` and so on, and last a name that only this location has."""
+    parts = [part for part in PurePosixPath(location).parts if part != ".."]
+    yield from ("/".join(parts[-length:]) for length in range(default.count("/") + 2, len(parts) + 1))
+    yield f"{default}-{_checksum(location)}"
+
+
+def refuse_failed_reads(documents: Sequence[Document], origins: Mapping[str, Origin], result: ImportResult) -> None:
+    """Raise a SourceError if a file that was imported before has now been skipped."""
+    for document in documents:
+        if document.name in result.skipped_files and document.member in origins.get(document.source, Origin()).files:
+            error = result.skipped_files[document.name]
+            raise _add_advice(
+                error or SourceError("no longer contains an API description", where=document.name),
+                "It was imported before, so nothing was changed. Fix the file, or delete it to remove its content.",
+            )
+
+
+def refuse_doubtful_removals(documents: Sequence[Document], result: ImportResult, current: Api, merged: Api) -> None:
+    """Raise a SourceError if a source loses content while one of its files has a new error.
+
+    The file may have been renamed, or imported by a release that recorded no origins.
+    """
+    sources = {source.name: source for source in current.sources}
+    for document in documents:
+        error, source = result.skipped_files.get(document.name), sources.get(document.source)
+        if error and source and _is_new(error, document, source) and any(list_removals(current, merged, source.name)):
+            advice = "The import would remove content that may be in it, so nothing was changed. Fix or move the file."
+            raise _add_advice(error, advice)
+
+
+def _add_advice(error: SourceError, advice: str) -> SourceError:
+    return SourceError(f"{error.message.rstrip('.')}. {advice}", where=error.where, pointer=error.pointer)
+
+
+def _is_new(error: SourceError, document: Document, source: Source) -> bool:
+    """Return whether the previous import of a source did not leave a file out for the same reason."""
+    name = PurePosixPath(document.member).name
+    return not any(
+        each.what.partition(":")[0] == name and each.explanation == error.message for each in source.left_out
+    )

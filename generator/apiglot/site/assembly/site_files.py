@@ -1,0 +1,121 @@
+"""Tell the files of a built site from the other files in its folder."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterable, Iterator
+from fnmatch import fnmatch
+from pathlib import Path, PurePosixPath
+
+from apiglot.errors import OutputError
+from apiglot.file_plan import is_leftover, read_files
+from apiglot.ownership import read_record
+from apiglot.site.csp import POLICY_FILE
+
+HOST_FILES = ("CNAME", "robots.txt")
+"""Files that only work at the root of a site. They are copied there from the docs folder."""
+_NEIGHBOURS = (*HOST_FILES, ".*", "_*", "*.html", "README*", "LICENSE*", "versions.json")
+"""Files that are usual in a web root."""
+
+# A site without a record is recognized by the following, which every release has written.
+_CHOOSER = re.compile(rb"var codes = \[([^\]]*)\];.*location\.replace\(codes\[", re.DOTALL)
+_PAGE = re.compile(rb"assets/reference\.css|var a=document\.links\[0\];if\(location\.protocol")
+_ROOT_FILES = ("index.html", "404.html", "sitemap.xml", POLICY_FILE)
+_LOCALE_FILES = (
+    "assets/javascripts/*.min.js*",
+    "assets/stylesheets/*.min.css*",
+    "llms.txt",
+    "schemas/*.json",
+    "search/*.json",
+    "sitemap.xml",
+)
+
+
+class SiteFiles:
+    """The content of a site's folder. Paths are relative to it.
+
+    Attributes:
+        present: Every file, symbolic link and empty folder.
+        own: The files that a build wrote, and that the next one may remove.
+    """
+
+    def __init__(self, folder: Path, locales: Iterable[str]) -> None:
+        self._folder = folder
+        self.present = frozenset(list_entries(folder))
+        chooser = _CHOOSER.search(self._read("index.html"))
+        listed = re.findall(r"[\w-]+", chooser[1].decode(errors="replace")) if chooser else []
+        # The chooser omits a locale with too few translations, and MkDocs can build one locale without a chooser.
+        self._locales = {*listed, *(code for code in locales if _PAGE.search(self._read(f"{code}/404.html")))}
+        record = read_record(folder, "site")
+        self._root_files = _ROOT_FILES if chooser and record is None else ()
+        recorded = frozenset(self._recognize()) if record is None else record
+        self._recorded_locales = {path.partition("/")[0] for path in record or () if path.endswith("/404.html")}
+        self.own = frozenset(path for path in recorded & self.present if not (folder / path).is_dir())
+
+    def may_replace(self, path: str) -> bool:
+        """Return whether a build may overwrite a file.
+
+        Without a record, the theme's assets and copies of the user's images cannot be recognized one by one. In a
+        locale that Apiglot built, a file that the new build also has is taken to be the previous build's.
+        """
+        unrecorded_locales = self._locales - self._recorded_locales
+        return path in self.own or path in self._root_files or path.partition("/")[0] in unrecorded_locales
+
+    def _recognize(self) -> Iterator[str]:
+        yield from (path for path in self._root_files if path != "sitemap.xml" or b"xmlns:xhtml" in self._read(path))
+        for path in self.present:
+            locale, _, inner = path.partition("/")
+            if locale not in self._locales:
+                continue
+            if any(fnmatch(inner, pattern) for pattern in _LOCALE_FILES):
+                yield path
+            elif path.endswith(".html") and _PAGE.search(self._read(path)):
+                page = PurePosixPath(path)
+                yield from map(str, (page, page.with_suffix(".md"), page.with_name("fields.json")))
+
+    def _read(self, path: str) -> bytes:
+        return read_files(self._folder, [path]).get(path, b"") if path in self.present else b""
+
+
+def list_entries(folder: Path, prefix: str = "") -> Iterator[str]:
+    """Yield the files, symbolic links and empty folders below a folder. `.git` counts as one entry."""
+    try:
+        entries = list(os.scandir(folder / prefix))
+    except FileNotFoundError:
+        return
+    if prefix and not entries:
+        yield prefix.removesuffix("/")
+    for entry in entries:
+        if entry.is_dir(follow_symlinks=False) and entry.name != ".git" and os.access(entry, os.R_OK | os.X_OK):
+            yield from list_entries(folder, f"{prefix}{entry.name}/")
+        else:
+            yield prefix + entry.name
+
+
+def check_site_folder(project: Path, site_dir: Path) -> None:
+    """Reject a folder that was probably chosen by mistake: it has files, but neither a site nor a web root.
+
+    Raises:
+        OutputError: The folder cannot take a site.
+    """
+    if site_dir == project or site_dir in project.parents:
+        raise OutputError("the site would replace the project; choose another folder", where=str(site_dir))
+    if not site_dir.is_dir():
+        if site_dir.exists():
+            raise OutputError("is a file; choose a folder", where=str(site_dir))
+        return
+    has_site = read_record(site_dir, "site") is not None or (site_dir / POLICY_FILE).is_file()
+    for entry in () if has_site else sorted(site_dir.iterdir()):
+        if not _belongs_in_web_root(entry):
+            message = f"contains {entry.name}, which is not from a previous build; choose another folder or empty it"
+            raise OutputError(message, where=str(site_dir))
+
+
+def _belongs_in_web_root(entry: Path) -> bool:
+    if entry.is_symlink() or is_leftover(entry.name) or any(fnmatch(entry.name, each) for each in _NEIGHBOURS):
+        return True
+    if not entry.is_dir():
+        return False
+    is_site = any(entry.glob("*.html"))
+    return is_site or all(path.is_dir() or is_leftover(path.name) for path in entry.rglob("*"))

@@ -1,0 +1,133 @@
+"""A writer replaces and removes only the files in its record."""
+
+import pytest
+from apiglot.errors import FileChangedError, OutputError
+from apiglot.file_plan import apply_plan, plan_files, plan_new_files, retry_if_changed
+from apiglot.ownership import plan_output, read_record
+
+from tests.small_sources import snapshot, write
+
+
+def plan(root, files, folder="", writer="export", recognize=tuple, **more):
+    return plan_output(root, folder, writer, files, recognize=recognize, **more)
+
+
+def publish(root, files, **more):
+    apply_plan(plan(root, files, **more), root)
+
+
+def test_only_recorded_files_are_removed(tmp_path):
+    publish(tmp_path, {"a": "1", "old/b": "1"})
+    write(tmp_path, {"mine": "1"})
+
+    publish(tmp_path, {"a": "2"})
+
+    assert {path.name for path in tmp_path.iterdir()} == {".apiglot-export", "a", "mine"}
+    assert read_record(tmp_path, "export") == {"a"}
+
+
+def test_a_removed_path_is_free_for_the_user(tmp_path):
+    publish(tmp_path, {"a": "1", "b": "1"})
+    publish(tmp_path, {"b": "1"})
+    write(tmp_path, {"a": "mine"})
+
+    assert not plan(tmp_path, {"b": "1"}, recognize=lambda: ["a"])
+
+
+def test_every_file_in_the_way_is_named(tmp_path):
+    write(tmp_path, {"a": "mine", "b": "mine"})
+
+    with pytest.raises(OutputError, match=r"^a: already exists .*\(also b\)"):
+        plan(tmp_path, {"a": "1", "b": "1"})
+
+
+def test_a_file_behind_a_linked_folder_is_not_overwritten(tmp_path):
+    write(tmp_path, {"real/a": "mine"})
+    (tmp_path / "link").symlink_to("real")
+
+    with pytest.raises(OutputError, match="already exists"):
+        plan(tmp_path, {"link/a": "1"})
+
+
+def test_a_missing_record_is_no_change_and_is_written(tmp_path):
+    write(tmp_path, {"a": "1"})
+
+    found = plan(tmp_path, {"a": "1"})
+    apply_plan(found, tmp_path)
+
+    assert not found
+    assert read_record(tmp_path, "export") == {"a"}
+
+
+def test_a_recorded_file_without_its_marker_belongs_to_the_user(tmp_path):
+    publish(tmp_path, {"a": "generated"})
+    write(tmp_path, {"a": "mine"})
+
+    assert not plan(tmp_path, {}, has_marker=lambda content: content == b"generated")
+
+
+@pytest.mark.parametrize(("first", "second"), [("", "inner"), ("inner", "")])
+def test_a_writer_does_not_take_the_files_of_a_record_above_or_below(tmp_path, first, second):
+    publish(tmp_path, {"inner/a": "1"}, folder=first)
+
+    with pytest.raises(OutputError, match="another output"):
+        plan(tmp_path, {"inner/a": "2"}, folder=second, has_marker=lambda _: True)
+    assert not plan(tmp_path, {}, folder=second, recognize=lambda: ["inner/a"])
+
+
+def test_a_record_survives_a_merge_conflict_and_crlf_but_cannot_leave_its_folder(tmp_path):
+    publish(tmp_path, {"a": "1"})
+    record = tmp_path / ".apiglot-export"
+    lines = b"<<<<<<< HEAD\n./b\n=======\n./c\n>>>>>>> other\n./../outside\n.//etc/passwd\n"
+    record.write_bytes((record.read_bytes() + lines).replace(b"\n", b"\r\n"))
+
+    assert read_record(tmp_path, "export") == {"a", "b", "c"}
+
+
+def test_a_record_in_a_newer_format_asks_for_an_upgrade(tmp_path):
+    publish(tmp_path, {"a": "1"})
+    record = tmp_path / ".apiglot-export"
+    record.write_text(record.read_text().replace("Format 1", "Format 2"))
+
+    with pytest.raises(OutputError, match="upgrade Apiglot"):
+        plan(tmp_path, {})
+
+
+@pytest.mark.parametrize("saved", ["added", "changed", "removed"])
+def test_a_plan_changes_nothing_if_one_of_its_files_was_saved_meanwhile(tmp_path, saved):
+    write(tmp_path, {"changed": "old", "removed": "old", "before": "old"})
+    desired = {"a/new": "new", "added": "new", "before": "new", "changed": "new"}
+    found = plan_files(desired, snapshot(tmp_path), lambda *_: True)
+    expected = snapshot(write(tmp_path, {saved: "saved"}))
+
+    with pytest.raises(FileChangedError, match=f"^{saved}: changed while Apiglot was running"):
+        apply_plan(found, tmp_path)
+
+    assert snapshot(tmp_path) == expected
+
+
+def test_a_file_that_appears_meanwhile_does_not_enter_the_record(tmp_path):
+    publish(tmp_path, {"a": "1"})
+    found = plan(tmp_path, {"a": "1", "b": "1"})
+    write(tmp_path, {"b": "mine"})
+
+    with pytest.raises(FileChangedError):
+        apply_plan(found, tmp_path)
+
+    assert read_record(tmp_path, "export") == {"a"}
+
+
+def test_a_plan_can_be_applied_twice(tmp_path):
+    found = plan_files({"a": "new"}, snapshot(write(tmp_path, {"a": "old", "b": "old"})), lambda *_: True)
+
+    apply_plan(found, tmp_path)
+    apply_plan(found, tmp_path)
+
+    assert snapshot(tmp_path) == {"a": b"new"}
+
+
+def test_retries_end_with_the_error(tmp_path):
+    write(tmp_path, {"a": "mine"})
+
+    with pytest.raises(FileChangedError):
+        retry_if_changed(lambda: apply_plan(plan_new_files({"a": "new"}), tmp_path))
