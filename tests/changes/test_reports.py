@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import html.parser
+import itertools
 import json
 import re
 from collections import Counter
@@ -11,11 +12,13 @@ from typing import Any
 
 import msgspec
 import pytest
-from apiglot.changes.change import Change, Level
+from apiglot.changes.acknowledgements import apply_acknowledgements, parse_acks
+from apiglot.changes.change import Change, Counterexample, Level
 from apiglot.changes.report import FailOn, Report, count_levels, group_entries, reaches_threshold
 from apiglot.changes.report_json import render_json
 from apiglot.changes.report_markdown import MARKER, render_github, render_markdown
 from apiglot.changes.report_text import render_text, strip_styles
+from apiglot.model.types import Json
 from apiglot.output import MAX_ANNOTATIONS
 
 from tests.changes.samples import HOSTILE, hostile, report, where
@@ -105,7 +108,7 @@ def test_nothing_in_a_text_acts_on_a_terminal():
     assert any("\\u{202e}" in line and "\\u{d800}" in line for line in lines)
 
 
-FENCE = re.compile(r" *(`{3,})(diff)?$")
+FENCE = re.compile(r" *(`{3,})(diff|yaml)?$")
 
 
 def outside_code(markdown: str) -> str:
@@ -186,7 +189,81 @@ def test_a_comment_keeps_within_its_limit_and_says_what_is_missing():
     comment = render_markdown(Report(base="a", revision="b", changes=many))
 
     assert len(comment) < 61_000
-    assert re.search(r"\d+ of 500 parts are left out", comment)
+    assert re.search(r"Left out to fit the size limit: \d+ errors", comment)
+
+
+def many_changes(level, count, rule="field-removed", **more):
+    return tuple(
+        Change(rule=rule, level=level, type=f"a.T{n}", page=f"a.T{n}", path=f"{level}{n}", label=f"{level}{n}", **more)
+        for n in range(count)
+    )
+
+
+def test_errors_come_first_and_open_however_many_there_are():
+    changes = many_changes("info", 40) + many_changes("warning", 40) + many_changes("error", 40)
+
+    titles = re.findall(
+        r"<details( open)?><summary>(\d+ \w+)", render_markdown(Report(base="a", revision="b", changes=changes))
+    )
+
+    assert [(" open", "40 errors"), ("", "40 warnings"), ("", "40 infos")] == titles
+
+
+@pytest.mark.parametrize("limit", range(1_000, 12_000, 700))
+def test_nothing_is_cut_for_something_less_important(limit):
+    example = Counterexample(manifest=Json({"kind": "x" * 99}), outcome="refused")
+    changes = many_changes("info", 20) + many_changes("warning", 20) + many_changes("error", 20, counterexample=example)
+
+    comment = render_markdown(Report(base="a", revision="b", changes=changes), limit=limit)
+
+    shown = [comment.count(text) for text in ("- `error", "- `warning", "# Valid before", "- `info")]
+    assert len(comment) <= limit
+    assert all(earlier == 20 or not later for earlier, later in itertools.pairwise(shown))
+    assert ("Left out" in comment) == (shown != [20] * 4)
+
+
+def test_notes_without_effect_are_a_count():
+    comment = render_markdown(Report(base="a", revision="b", changes=many_changes("note", 29, "list-type-stated")))
+
+    assert "Not listed: 29 notes without any effect." in comment
+    assert "<details" not in comment
+
+
+@pytest.mark.parametrize("fail_on", ["error", "warning"])
+@pytest.mark.parametrize("render", [as_text, render_markdown])
+def test_one_paste_acknowledges_every_member_of_a_group(render, fail_on):
+    grouped = many_changes("error", 9, field="size", base="string")
+    changes = (*grouped, *many_changes("warning", 2), Change(rule="field-removed", level="error", path=HOSTILE))
+    shown = Report(base="a", revision="b", changes=changes, fail_on=fail_on)
+
+    block = re.search(r"(?m)^acknowledgements:\n(?:  .*\n)+", render(shown))[0]
+
+    result = apply_acknowledgements(changes, parse_acks(block, where="pasted"))
+    assert not reaches_threshold(Report(base="a", revision="b", changes=result.remaining), fail_on)
+    assert (2 if fail_on == "error" else 0, ()) == (len(result.remaining), result.unused)
+
+
+@pytest.mark.parametrize(
+    ("base", "revision", "expected"),
+    [
+        ('oneOf(ref("Usage"), operations.get.usage.option2)', '[]ref("Usage")', "Usage or inline schema to []Usage"),
+        ("oneOf(A.b.option1, A.b.option2)", "string", "2 inline schemas to string"),
+        (
+            'oneOf(ref("A"), ref("B"), ref("C"))',
+            'oneOf(ref("A"), ref("B"), ref("D"))',
+            "C or 2 unchanged alternatives to D or 2 unchanged alternatives",
+        ),
+    ],
+)
+def test_a_report_has_no_internal_names(base, revision, expected):
+    name = "operations.get.option1"
+    place = {"type": name, "page": name, "path": f"{name}.usage", "label": "get.option1.usage", "field": "usage"}
+    change = Change(rule="type-changed", level="error", base=base, revision=revision, **place)
+
+    text = render_markdown(Report(base="a", revision="b", changes=(change,))).replace("`", "")
+
+    assert f"The type of get (alternative 1).usage changed from {expected}" in text
+    assert not re.search(r"option\d|operations\.|ref\(|oneOf", text)
 
 
 COMMAND = re.compile(r"::(error|warning|notice) ([^:]*)::(.*)\Z")
@@ -229,7 +306,7 @@ def test_nothing_in_a_text_is_a_command():
 def test_ten_annotations_of_a_level_are_written_and_the_summary_has_them_all():
     levels: tuple[Level, ...] = ("note", "info", "warning", "error")
     many = tuple(
-        Change(rule="field-removed", level=level, type=f"a.T{n}", page=f"a.T{n}", label=f"{level}{n}")
+        Change(rule="title-changed", level=level, type=f"a.T{n}", page=f"a.T{n}", label=f"{level}{n}")
         for level in levels
         for n in range(12)
     )

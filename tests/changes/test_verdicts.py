@@ -1,5 +1,6 @@
 """The verdict follows the effect of a change, not its spelling."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -9,7 +10,7 @@ from apiglot.changes.diff import find_changes
 from apiglot.model.types import Json
 from msgspec.structs import replace
 
-from tests.sources.build import api, crd, document, text, v3
+from tests.sources.build import api, crd, crd_data, document, text, v3
 
 PAIRS = Path(__file__).parent / "pairs"
 PAIR_LEVELS = {
@@ -183,6 +184,96 @@ def test_a_cel_change_beside_new_fields(old_rule, new_rule, expected):
     new["properties"]["mode"]["enum"].append("C")
 
     assert_verdict(expected, compare_crds(old, new))
+
+
+RESTATED = """
+properties: {a: INT}, RULE(!has(self.a) || self.a <= 5) | properties: {a: {type: integer, RULE(self <= 5)}}
+properties: {a: INT}, RULE(!has(self.a) || self.a <= 5) | properties: {a: {type: integer, maximum: 5}}
+properties: {a: {type: integer, RULE(self <= 5)}} | properties: {a: INT}, RULE(!has(self.a) || self.a + 1 <= 6)
+properties: {a: {type: string, RULE(self in ['a', 'b'])}} | properties: {a: {type: string, enum: [a, b]}}
+properties: {a: {type: string, RULE(self.startsWith('a'))}} | properties: {a: {type: string, pattern: ^a}}
+properties: {a: {type: string, pattern: ^a}} | properties: {a: {type: string, RULE(self.startsWith('a'))}}
+properties: {a: {type: string, format: date}} | properties: {a: {type: string, format: date, maxLength: 10}}
+properties: {a: STR, b: STR}, RULE(has(self.a) != has(self.b)) | properties: {a: STR, b: STR}, oneOf: [required: [a], required: [b]]
+properties: {a: {type: object, properties: {b: STR}}}, RULE(!has(self.a) || has(self.a.b)) | properties: {a: {type: object, properties: {b: STR}, required: [b]}}
+properties: {a: {type: array, items: INT, RULE(self.all(x, x > 0))}} | properties: {a: {type: array, items: {type: integer, minimum: 1}}}
+"""  # noqa: E501 - a table
+
+
+def object_with_rules(source):
+    expanded = re.sub(r"RULE\((.*)\)(?=}*$)", r'k-validations: [{rule: "\1"}]', source)
+    return schema("type: object", expanded)
+
+
+@pytest.mark.parametrize(("old", "new"), parse_table(RESTATED))
+def test_a_moved_or_restated_constraint_is_not_breaking(old, new):
+    assert "breaking" != worst_effect(compare_crds(object_with_rules(old), object_with_rules(new)))
+
+
+def test_a_constraint_that_gets_stricter_as_it_moves_is_breaking():
+    old = object_with_rules("properties: {a: INT}, RULE(!has(self.a) || self.a <= 5)")
+
+    assert_verdict("refused", compare_crds(old, object_with_rules("properties: {a: {type: integer, maximum: 4}}")))
+
+
+def test_a_total_that_the_old_limits_guaranteed_is_not_breaking():
+    assert "may-break" == worst_effect(compare_pair("rule-implied"))
+
+
+ADDRESS_RULES = """
+isURL(self) && url(self).getScheme() in ['http', 'https'] | isURL(self) && url(self).getScheme() in ['https']
+isURL(self) && url(self).getScheme() in ['oci', 's3'] | isURL(self) && url(self).getScheme() == 's3'
+isURL(self) | isURL(self) && url(self).getPort() == ''
+isURL(self) | isURL(self) && url(self).getHostname() != 'localhost'
+isURL(self) | isURL(self) && url(self).getHost() != ''
+isURL(self) | isURL(self) && url(self).getEscapedPath() == ''
+isIP(self) | isIP(self) && ip(self).family() == 4
+isCIDR(self) | isCIDR(self) && cidr(self).prefixLength() >= 16
+"""
+
+
+def string_with_rule(rule):
+    return {"type": "string", "maxLength": 60, "x-kubernetes-validations": [{"rule": rule}]}
+
+
+@pytest.mark.parametrize(("old", "new"), parse_table(ADDRESS_RULES))
+def test_a_stricter_rule_for_a_url_or_address_has_a_counterexample(old, new):
+    assert_verdict("refused", compare_crds(string_with_rule(old), string_with_rule(new)))
+
+
+def test_a_long_enum_has_a_counterexample_for_its_last_value():
+    old, new = ({"type": "string", "enum": [f"v{number}" for number in range(size)]} for size in (5000, 4999))
+
+    (change,) = compare_crds(old, new)
+
+    assert "v4999" in change.counterexample.manifest.text
+
+
+def test_many_edited_rules_are_paired_by_their_messages():
+    old, new = (
+        {
+            "type": "integer",
+            "x-kubernetes-validations": [{"rule": rule % each, "message": f"m{each}"} for each in range(120)],
+        }
+        for rule in ("self != %d", "!(self == %d)")
+    )
+
+    changes = compare_crds(old, new, search=False)
+
+    assert [(str(each), str(each)) for each in sorted(range(120), key=str)] == [
+        tuple(re.search(r"\d+", text)[0] for text in (change.base, change.revision)) for change in changes
+    ]
+
+
+@pytest.mark.parametrize(("path", "level"), [('.a[?(@.b == "c==d")]', "note"), ('.a[?(@.b=="c == d")]', "warning")])
+def test_spaces_around_a_comparison_do_not_change_a_column(path, level):
+    columns = ([{"name": "A", "type": "string", "jsonPath": each}] for each in ('.a[?(@.b=="c==d")]', path))
+
+    (change,) = find_changes(
+        *(api(document(crd_data({"type": "object"}, additionalPrinterColumns=each))) for each in columns)
+    )
+
+    assert level == change.level
 
 
 def test_a_fruitless_search_does_not_lower_the_level():

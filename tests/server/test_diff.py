@@ -15,7 +15,7 @@ from apiglot.changes.diff import find_changes
 from apiglot.changes.report_counterexample import format_counterexample
 
 from tests.changes import crd_mutations as mutations
-from tests.changes.test_verdicts import PAIRS, compare_pair, schema
+from tests.changes.test_verdicts import ADDRESS_RULES, PAIRS, compare_pair, schema, string_with_rule
 from tests.server.cluster import CRDS, wait_until
 from tests.sources.build import api, crd_data, document
 
@@ -197,3 +197,17 @@ def test_counterexamples_for_versions_and_subresources(install):
     cases.append((next(find_changes(*(api(document(crd)) for crd in crds))), *map(install, crds)))
 
     assert [] == [change.rule for change, old, new in cases if not behaves_as_claimed(change.counterexample, old, new)]
+
+
+def test_counterexamples_for_urls_and_addresses(install):
+    pairs = [line.split(" | ") for line in ADDRESS_RULES.strip().splitlines()]
+    old, new = (
+        crd_data({"type": "object", "properties": {f"f{n}": string_with_rule(rule) for n, rule in enumerate(rules)}})
+        for rules in zip(*pairs, strict=True)
+    )
+
+    examples = [each.counterexample for each in find_changes(api(document(old)), api(document(new)))]
+
+    servers, proven = (install(old), install(new)), list(filter(None, examples))
+    assert len(pairs) == len(proven)
+    assert [] == [each for each in proven if not behaves_as_claimed(each, *servers)]

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Iterable
 
@@ -10,6 +11,7 @@ from apiglot.changes.rules import RULE_IDS
 from apiglot.errors import ConfigError
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.yaml_records import locate_error, parse_record
+from apiglot.output import sanitize_value, truncate_middle
 from apiglot.record import Record
 
 _FINGERPRINT = re.compile(r"[0-9a-f]{12}\Z")
@@ -27,12 +29,6 @@ class Ack(Record, frozen=True, kw_only=True):
     def subject(self) -> str:
         """The fingerprint, or the rule and path."""
         return self.fingerprint or f"{self.rule} {self.path}"
-
-    def covers(self, change: Change) -> bool:
-        """Return whether this entry accepts a change."""
-        if self.fingerprint:
-            return self.fingerprint == change.fingerprint
-        return (self.rule, self.path) == (change.rule, change.path)
 
 
 class AckFile(Record, frozen=True, kw_only=True):
@@ -63,15 +59,22 @@ def apply_acknowledgements(changes: Iterable[Change], acks: tuple[Ack, ...]) -> 
     remaining: list[Change] = []
     acknowledged: list[Acknowledged] = []
     used: set[Ack] = set()
+    positions = {ack.subject: position for position, ack in enumerate(acks)}
     for change in changes:
-        covering = [ack for ack in acks if ack.covers(change)]
-        if covering:
+        subjects = positions.keys() & {change.fingerprint, f"{change.rule} {change.path}"}
+        if covering := [acks[position] for position in sorted(positions[each] for each in subjects)]:
             used.update(covering)
             acknowledged.append(Acknowledged(change=change, reason=covering[0].reason))
         else:
             remaining.append(change)
     unused = tuple(ack for ack in acks if ack not in used)
     return AckResult(remaining=tuple(remaining), acknowledged=tuple(acknowledged), unused=unused)
+
+
+def format_entry(fingerprint: str, subject: str) -> tuple[str, str]:
+    """Return the two YAML lines of an entry, with a provisional reason that says what it accepts."""
+    reason = json.dumps(f"Intended: {truncate_middle(sanitize_value(subject))}", ensure_ascii=False)
+    return f'  - fingerprint: "{fingerprint}"', f"    reason: {reason}"
 
 
 def parse_acks(text: str, *, where: str) -> tuple[Ack, ...]:
@@ -81,13 +84,15 @@ def parse_acks(text: str, *, where: str) -> tuple[Ack, ...]:
         ConfigError: An entry is incomplete, duplicated, or has an unknown key or rule.
     """
     acks = parse_record(text, AckFile, where=where, error=ConfigError).acknowledgements or ()
+    seen: set[str] = set()
     for number, ack in enumerate(acks):
-        if problem := _find_problem(ack, acks[:number]):
+        if problem := _find_problem(ack, seen):
             raise locate_error(problem, text, f"/acknowledgements/{number}", where=where, error=ConfigError)
+        seen.add(ack.subject)
     return acks
 
 
-def _find_problem(ack: Ack, before: tuple[Ack, ...]) -> str:
+def _find_problem(ack: Ack, seen: set[str]) -> str:
     if not ack.reason.strip():
         return "the reason is empty; say why the change is accepted"
     if bool(ack.fingerprint) == bool(ack.rule or ack.path) or bool(ack.rule) != bool(ack.path):
@@ -96,6 +101,6 @@ def _find_problem(ack: Ack, before: tuple[Ack, ...]) -> str:
         return f"{ack.fingerprint!r} is not a fingerprint; copy the 12 lowercase hex digits from the report"
     if ack.rule and ack.rule not in RULE_IDS:
         return f"unknown rule {ack.rule!r}{suggest_name(ack.rule, RULE_IDS)}"
-    if any((ack.fingerprint, ack.rule, ack.path) == (each.fingerprint, each.rule, each.path) for each in before):
+    if ack.subject in seen:
         return "the change is acknowledged twice; keep one entry"
     return ""

@@ -9,6 +9,8 @@ from __future__ import annotations
 import json
 import math
 import re
+from bisect import bisect
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 from apiglot.changes.nodes import Node
@@ -24,6 +26,7 @@ _PATH = r"\w+(?: \. \w+)*"
 _FLIPPED = {"<": ">", "<=": ">=", ">": "<", ">=": "<=", "==": "==", "!=": "!="}
 _ESCAPES = {"dash": "-", "dot": ".", "slash": "/", "underscores": "__"}
 _MAX_TOKENS = 2000
+_MAX_PREMISES = 32
 
 
 class Expression(NamedTuple):
@@ -65,8 +68,8 @@ def always_holds(rule: Validation, old: Node, new: Node) -> bool:
     scope = _Scope(dict.fromkeys(("self", "oldSelf") if only_updates else ("self",), (old, new)), frozenset())
     try:
         premises = [
-            _parse(tokenize(each.rule))
-            for each in old.facts.validations
+            _parse_rule(each.rule)
+            for each in _select_premises(old, rule.rule)
             if "oldSelf" not in each.rule or ("oldSelf" in tokens and each.optional_old_self == rule.optional_old_self)
         ]
         goal = _parse(tokens)
@@ -76,6 +79,24 @@ def always_holds(rule: Validation, old: Node, new: Node) -> bool:
         )
     except RecursionError:
         return False
+
+
+def _select_premises(node: Node, goal: str) -> list[Validation]:
+    """Return a schema's rules or, if there are very many, those that sort next to the goal."""
+    rules = _sort_rules(node)
+    start = bisect(rules, goal, key=lambda each: each.rule) - _MAX_PREMISES // 2
+    start = max(0, min(start, len(rules) - _MAX_PREMISES))
+    return rules[start : start + _MAX_PREMISES]
+
+
+@lru_cache(maxsize=8)
+def _sort_rules(node: Node) -> list[Validation]:
+    return sorted(node.facts.validations, key=lambda each: each.rule)
+
+
+@lru_cache(maxsize=1024)
+def _parse_rule(rule: str) -> Expression:
+    return _parse(tokenize(rule))
 
 
 def _list_top_level(tokens: list[str]) -> list[int]:

@@ -6,6 +6,7 @@ fails with the revision because of this change rather than another one.
 
 from __future__ import annotations
 
+import json
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
@@ -17,8 +18,10 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change, Counterexample, Outcome
 from apiglot.changes.conversion import list_lost_fields
+from apiglot.changes.effects import list_removed_rules
 from apiglot.changes.models import ModelPair
 from apiglot.changes.nodes import Node, Route
+from apiglot.changes.restatement import may_be_restated
 from apiglot.changes.rules import classify
 from apiglot.changes.sampling import BudgetError, Sampler, extract_hints
 from apiglot.kubernetes.metadata import is_custom_resource
@@ -29,6 +32,9 @@ from apiglot.model.types import AnyType, Array, GroupVersionKind, Json, Map
 STEPS_PER_CHANGE = 2_000
 STEPS_PER_RUN = 100_000
 """A step is roughly one validation of a small value."""
+_MIN_STEPS = 50
+"""What each change still gets once the steps of the run are spent."""
+_MAX_HINT_RULES = 8
 
 _UNSERVED = ("kind-removed", "version-removed", "version-unserved")
 _DEFAULTS = ("default-added", "default-changed", "default-removed")
@@ -51,7 +57,11 @@ _SEARCHED = (*_UNSERVED, *_DEFAULTS, *_PRUNING, *_KEYWORDS, "field-", "nullable-
 
 
 def attach_counterexamples(changes: Iterable[Change], models: ModelPair, examples: Iterable[Any]) -> list[Change]:
-    """Return the changes, with a counterexample wherever one is found. It turns "may break" into "breaking"."""
+    """Return the changes, with a counterexample wherever one is found.
+
+    A counterexample turns "may break" into "breaking". Without one, a constraint that the old schema may have
+    imposed in another place or form is only "may break".
+    """
     result = list(changes)
     pending = [
         (position, change, change.gvk)
@@ -64,27 +74,34 @@ def attach_counterexamples(changes: Iterable[Change], models: ModelPair, example
         if isinstance(example, dict):
             by_kind[f"{example.get('apiVersion')} {example.get('kind')}"].append(example)
     sampler, remaining = Sampler(), STEPS_PER_RUN
-    # Undecided changes go first, because their verdict depends on the search.
-    for position, change, gvk in sorted(pending, key=lambda each: each[1].effect == "breaking"):
+    validators = Validator(models.base.definitions), Validator(models.revision.definitions)
+    searches = [(position, gvk, _Search(change, gvk, models, sampler, validators)) for position, change, gvk in pending]
+    # Changes whose verdict depends on the search go first.
+    for position, gvk, search in sorted(searches, key=lambda each: each[2].is_certain):
         for example in by_kind.pop(str(gvk), ()):
             sampler.add_example(models.base.get_root(gvk), example)
-        sampler.budget = granted = min(STEPS_PER_CHANGE, remaining)
-        with suppress(BudgetError, RecursionError):
-            if found := _Search(change, gvk, models, sampler).run():
-                adjustment = "proven" if change.effect == "may-break" else change.adjustment
-                result[position] = classify(replace(change, counterexample=found), adjustment)
-        remaining -= granted - sampler.budget
+        granted = max(_MIN_STEPS, min(remaining, STEPS_PER_RUN // 4))
+        sampler.budget, sampler.work = STEPS_PER_CHANGE, granted
+        result[position] = search.judge()
+        remaining -= granted - sampler.work
     return result
 
 
 class _Search:
     """The search for one change."""
 
-    def __init__(self, change: Change, gvk: GroupVersionKind, models: ModelPair, sampler: Sampler) -> None:
-        self._change, self._sampler = change, sampler
+    def __init__(
+        self,
+        change: Change,
+        gvk: GroupVersionKind,
+        models: ModelPair,
+        sampler: Sampler,
+        validators: tuple[Validator, Validator],
+    ) -> None:
+        self._change, self._sampler, self._validators = change, sampler, validators
+        self._refuses_a_value = False
         self._root = models.base.get_root(gvk)
         self._header = {"apiVersion": gvk.api_version, "kind": gvk.kind, "metadata": {"name": "example"}}
-        self._validators = Validator(models.base.definitions), Validator(models.revision.definitions)
         self._route = _find_route(self._root, change)
         self._old = models.base.resources[gvk]
         self._new = models.revision.resources.get(gvk, self._old)
@@ -101,7 +118,23 @@ class _Search:
             change.rule == "field-added" and change.adjustment != "was-unchecked"
         )
 
-    def run(self) -> Counterexample | None:
+    @property
+    def is_certain(self) -> bool:
+        """Whether the change is known to be breaking even without a whole manifest."""
+        if self._change.effect != "breaking":
+            return False
+        return not may_be_restated(self._change, self._root, self._route, refuses_a_value=self._refuses_a_value)
+
+    def judge(self) -> Change:
+        """Search, and return the change with its final verdict."""
+        change = self._change
+        with suppress(BudgetError, RecursionError):
+            if found := self._run():
+                adjustment = "proven" if change.effect == "may-break" else change.adjustment
+                return classify(replace(change, counterexample=found), adjustment)
+        return classify(change, "unproven") if change.effect == "breaking" and not self.is_certain else change
+
+    def _run(self) -> Counterexample | None:
         for manifest, previous in self._iter_manifests():
             if manifest is not UNSET and previous is not UNSET and (found := self._confirm(manifest, previous)):
                 return found if previous else self._minimize(found)
@@ -119,8 +152,15 @@ class _Search:
                 fixed = {name: sampler.find_simplest(parent.get_child(name)) for name in list(parent.fields)[:limit]}
                 yield self._embed(sampler.complete_object(parent, fixed, omit=(change.field,)), route[:-1]), None
             return
+        if change.rule == "enum-value-removed":
+            yield self._embed(json.loads(change.base), route), None
+        else:
+            yield from self._iter_sampled_manifests()
+
+    def _iter_sampled_manifests(self) -> Iterator[tuple[Any, Any]]:
+        change, route, sampler = self._change, self._route, self._sampler
         old, new = self._root.follow(route) or Node(AnyType(), None, {}), self._new_root.follow(route)
-        replaced = [each.rule for each in old.facts.validations if new and each not in new.facts.validations]
+        replaced = list_removed_rules(old, new)[:_MAX_HINT_RULES] if new else []
         hints = extract_hints(*(text.partition("; message")[0] for text in (change.revision, change.base)), *replaced)
         if change.rule.startswith("one-of-") and new:
             hints = extract_hints(repr(old.facts.required_sets), repr(new.facts.required_sets))
@@ -130,7 +170,11 @@ class _Search:
                     yield self._embed(second, route), self._embed(first, route)
         for value in sampler.iter_valid(old, hints):
             # Building the whole manifest is the expensive part, so test the value alone first.
-            if not new or change.rule in _NEED_MANIFEST or sampler.validate(new, value).errors:
+            errors = sampler.validate(new, value).errors if new else ()
+            self._refuses_a_value |= any(
+                self._is_caused_by_change(replace(each, path=(*route, *each.path))) for each in errors
+            )
+            if errors or not new or change.rule in _NEED_MANIFEST:
                 yield self._embed(value, route), None
 
     def _embed(self, value: Any, route: Route) -> Any:
@@ -148,7 +192,7 @@ class _Search:
         return value | self._header | ({"metadata": value["metadata"]} if value.get("metadata") else {})
 
     def _confirm(self, manifest: Any, previous: Any = None) -> Counterexample | None:
-        self._sampler.charge(manifest)
+        self._sampler.charge(self._root, manifest)
         old, new = self._validators
         before = old.validate(self._old, manifest, previous)
         if not before.is_valid or before.pruned or (previous and not old.validate(self._old, previous).is_valid):

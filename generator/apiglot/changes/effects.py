@@ -10,6 +10,7 @@ import json
 import math
 import re
 from collections.abc import Callable, Iterator
+from functools import lru_cache
 from itertools import combinations, islice
 from typing import Any, NamedTuple
 
@@ -21,11 +22,12 @@ from apiglot.changes.nodes import Node
 from apiglot.changes.strings import iter_strings, list_matches, measure_pattern
 from apiglot.kubernetes.patterns import matches
 from apiglot.kubernetes.schema import is_built_in
-from apiglot.kubernetes.validation import Validator
+from apiglot.kubernetes.validation import Result, Validator
 from apiglot.model.api import Facts, RequiredSet, Validation
 from apiglot.model.types import AnyType, Array, Json, Map, Object
 
 _MAX_COMBINATIONS = 2**14
+_MAX_EVALUATIONS = 50_000
 _MAX_STRINGS = 500
 _ANNOTATIONS = frozenset(
     {"$comment", "$id", "$schema", "discriminator", "examples", "xml", "x-kubernetes-selectable-fields"}
@@ -59,16 +61,39 @@ def judge_change(change: Change, context: Context) -> str:
 
 
 def _accepts_all_old_values(context: Context) -> bool:
-    """Try every old value, if there are only a few."""
-    old, new = context.old, context.new
+    """Try every old value, if the schema lists them."""
+    return _keeps_listed_values(context.old, context.new)
+
+
+@lru_cache(maxsize=8)
+def _keeps_listed_values(old: Node, new: Node) -> bool:
     values = old.list_all_values() or (list_matches(old.facts.pattern or "") if old.scalar == "string" else [])
-    if not values:
+    if not values or len(values) * len(old.facts.validations + new.facts.validations) > _MAX_EVALUATIONS:
         return False
     if any("oldSelf" in each.rule for each in set(new.facts.validations) - set(old.facts.validations)):
         return False
-    before, after = Validator(old.definitions), Validator(new.definitions)
-    values = [value for value in values if not before.validate_value(old.type, old.facts, value).errors]
-    return bool(values) and all(after.validate_value(new.type, new.facts, value).is_valid for value in values)
+    values = [value for value in values if not _validate_beside_enum(old, value).errors]
+    if new.facts.enum and not _normalize_enum(new).issuperset(normalize_json(Json(value)) for value in values):
+        return False
+    return bool(values) and all(_validate_beside_enum(new, value).is_valid for value in values)
+
+
+def _validate_beside_enum(node: Node, value: Any) -> Result:
+    """Check all constraints but the enum, so that the cost does not depend on its length."""
+    definitions = {} if node.scalar else node.definitions
+    return Validator(definitions).validate_value(node.type, replace(node.facts, enum=()), value)
+
+
+@lru_cache(maxsize=8)
+def _normalize_enum(node: Node) -> frozenset[str]:
+    return frozenset(map(normalize_json, node.facts.enum))
+
+
+@lru_cache(maxsize=8)
+def list_removed_rules(old: Node, new: Node) -> list[str]:
+    """Return the CEL expressions that only the old schema has."""
+    kept = {each.rule for each in new.facts.validations}
+    return [each.rule for each in old.facts.validations if each.rule not in kept]
 
 
 def _judge_added_field(change: Change, context: Context) -> str:
@@ -121,15 +146,17 @@ def normalize_json(value: Json) -> str:
     return re.sub(r'("(?:\\.|[^"\\])*")|\.0\b', lambda match: match[1] or "", value.text)
 
 
-def _judge_enum_value(_change: Change, context: Context) -> str:
-    old, new = (set(map(normalize_json, node.facts.enum)) for node in (context.old, context.new))
-    return "equivalent" if old == new else ""
+def _judge_added_enum_value(change: Change, context: Context) -> str:
+    is_respelled = normalize_json(Json(json.loads(change.revision))) in _normalize_enum(context.old)
+    return "equivalent" if is_respelled else ""
 
 
 def _judge_removed_enum_value(change: Change, context: Context) -> str:
-    if adjustment := _judge_enum_value(change, context):
-        return adjustment
-    return "implied" if change.base != "null" and _accepts_all_old_values(context) else ""
+    value = json.loads(change.base)
+    if normalize_json(Json(value)) in _normalize_enum(context.new):
+        return "equivalent"
+    was_refused = value is not None and context.old.scalar and _validate_beside_enum(context.old, value).errors
+    return "implied" if was_refused else ""
 
 
 def _judge_null(_change: Change, context: Context) -> str:
@@ -241,9 +268,8 @@ def judge_validation(rule: Validation, context: Context) -> str:
     old, new = context.old, context.new
     if always_holds(rule, old, new) or _accepts_all_old_values(context):
         return "implied"
-    replaces_another = {each.rule for each in old.facts.validations} - {each.rule for each in new.facts.validations}
     words = set(map(unescape_field, tokenize(rule.rule)))
-    return "undecided" if replaces_another or _mentions_new_field(words, old, new) else ""
+    return "undecided" if list_removed_rules(old, new) or _mentions_new_field(words, old, new) else ""
 
 
 def _mentions_new_field(words: set[str], old: Node, new: Node, depth: int = 8) -> bool:
@@ -341,7 +367,7 @@ _JUDGES: dict[str, Callable[[Change, Context], str]] = {
     "field-became-required": _judge_required,
     "nullable-added": _judge_nullable,
     "nullable-removed": _judge_null,
-    "enum-value-added": _judge_enum_value,
+    "enum-value-added": _judge_added_enum_value,
     "enum-value-removed": _judge_removed_enum_value,
     "preserve-unknown-fields-removed": _judge_pruning,
     "embedded-resource-removed": _judge_embedding,

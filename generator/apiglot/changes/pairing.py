@@ -5,6 +5,9 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
+from functools import lru_cache
+from itertools import pairwise, product
+from operator import attrgetter
 from typing import NamedTuple, TypeVar
 
 from apiglot.changes.change import Change
@@ -13,6 +16,7 @@ from apiglot.changes.location import Location
 from apiglot.model.api import Facts, RequiredSet, Validation
 
 _WORD = re.compile(r"\w+|[^\w\s]")
+_MAX_PAIRS = 10_000
 _MIN_OVERLAP = 0.5
 """The fraction of words that two rules must share to count as one edited rule."""
 
@@ -20,29 +24,49 @@ T = TypeVar("T")
 
 
 def _pair_by_similarity(
-    base: Iterable[T], revision: Iterable[T], similarity: Callable[[T, T], float]
+    base: Iterable[T],
+    revision: Iterable[T],
+    similarity: Callable[[T, T], float],
+    keys: Iterable[Callable[[T], str]] = (repr,),
 ) -> Iterator[tuple[T | None, T | None]]:
-    """Yield the differing values as pairs, with None for a missing partner. Swapping the sides gives the same pairs."""
+    """Yield the differing values as pairs, with None for a missing partner. Swapping the sides gives the same pairs.
+
+    Args:
+        base: The old values.
+        revision: The new values.
+        similarity: Scores a pair. A pair that scores 0 is never chosen.
+        keys: If there are too many pairs to score, only values that are neighbors by one of these keys are tried.
+    """
     ours, theirs = {*base}, {*revision}
     old, new = sorted(ours - theirs, key=repr), sorted(theirs - ours, key=repr)
+    pairs: Iterable[tuple[int, int]] = product(range(len(old)), range(len(new)))
+    if len(old) * len(new) > _MAX_PAIRS:
+        pairs = {pair for key in keys for pair in _iter_neighbors(map(key, old), map(key, new))}
     # The two texts are sorted, so that ties are broken the same way when base and revision are swapped.
-    candidates = sorted(
-        (-similarity(before, after), sorted((repr(before), repr(after))), i, j)
-        for i, before in enumerate(old)
-        for j, after in enumerate(new)
-    )
+    candidates = sorted((-similarity(old[i], new[j]), sorted((repr(old[i]), repr(new[j]))), i, j) for i, j in pairs)
     taken: dict[int, int] = {}
+    partners: set[int] = set()
     for negative, _, i, j in candidates:
-        if negative < 0 and i not in taken and j not in taken.values():
+        if negative < 0 and i not in taken and j not in partners:
             taken[i] = j
+            partners.add(j)
     yield from ((old[i], new[j]) for i, j in sorted(taken.items()))
     yield from ((value, None) for i, value in enumerate(old) if i not in taken)
-    yield from ((None, value) for j, value in enumerate(new) if j not in taken.values())
+    yield from ((None, value) for j, value in enumerate(new) if j not in partners)
+
+
+def _iter_neighbors(old: Iterable[str], new: Iterable[str]) -> Iterator[tuple[int, int]]:
+    """Yield the positions of each old and new text that are adjacent when all are sorted together."""
+    merged = sorted((text, index, side) for side, texts in enumerate((old, new)) for index, text in enumerate(texts))
+    for (_, first, first_side), (_, second, second_side) in pairwise(merged):
+        if first_side != second_side:
+            yield (second, first) if first_side else (first, second)
 
 
 def compare_validations(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
     """Yield the added, removed and edited CEL rules."""
-    for old, new in _pair_by_similarity(base.validations, revision.validations, _rule_similarity):
+    keys = attrgetter("rule"), attrgetter("message")
+    for old, new in _pair_by_similarity(base.validations, revision.validations, _rule_similarity, keys):
         if old and new and _format_expression(old) == _format_expression(new):
             yield location.create_change("validation-message-changed", _format_message(old), _format_message(new))
             continue
@@ -85,6 +109,7 @@ def _rule_similarity(base: Validation, revision: Validation) -> float:
     return (_containment(old, new) + _containment(_count_words(base.message), _count_words(revision.message))) / 2
 
 
+@lru_cache(maxsize=512)
 def _count_words(text: str) -> Counter[str]:
     return Counter(_WORD.findall(text))
 

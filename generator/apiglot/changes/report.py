@@ -8,9 +8,10 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from typing import Literal, NamedTuple
 
-from apiglot.changes.acknowledgements import Ack, Acknowledged
+from apiglot.changes.acknowledgements import Ack, Acknowledged, format_entry
 from apiglot.changes.change import LEVELS, Change, Level
-from apiglot.changes.rules import ADJUSTMENTS, get_rule
+from apiglot.changes.rules import ADJUSTMENTS, TEXT_RULES, get_rule
+from apiglot.changes.wording import format_name, format_placeholders
 from apiglot.model.types import version_priority
 from apiglot.output import format_count, format_list
 from apiglot.record import Record
@@ -88,6 +89,8 @@ class Report(Record, frozen=True, kw_only=True):
     translations: tuple[TranslationImpact, ...] | None = None
     """Sorted by locale and domain; None when there is no project."""
     not_compared: tuple[NotCompared, ...] = ()
+    fail_on: FailOn = "error"
+    """The run's threshold. The report offers acknowledgements for the changes that reach it."""
 
 
 class ReportEntry(Record, frozen=True, kw_only=True):
@@ -132,6 +135,31 @@ def reaches_threshold(report: Report, fail_on: FailOn) -> bool:
     return fail_on != "none" and any(LEVELS.index(change.level) <= LEVELS.index(fail_on) for change in report.changes)
 
 
+def format_acknowledgements(report: Report) -> list[str]:
+    """Return the YAML lines that acknowledge every failing change, including each member of a group.
+
+    If the run already read an acknowledgement file with entries, the lines continue its list.
+    """
+    failing = [] if report.fail_on == "none" else LEVELS[: LEVELS.index(report.fail_on) + 1]
+    subjects = {
+        change.fingerprint: f"{change.rule} {format_location(change)}"
+        for change in report.changes
+        if change.level in failing
+    }
+    header = [] if report.acknowledged or report.unused or not subjects else ["acknowledgements:"]
+    return [*header, *(line for entry in subjects.items() for line in format_entry(*entry))]
+
+
+def format_location(change: Change) -> str:
+    """Return a change's full path, as people would write it."""
+    return change.path if change.gvk else format_name(change.path, change.field)
+
+
+def has_no_effect(change: Change) -> bool:
+    """Return whether a change is a note that alters neither behavior nor a text."""
+    return change.level == "note" and change.rule not in {*TEXT_RULES, "validation-message-changed"}
+
+
 def group_entries(changes: Iterable[Change]) -> tuple[ReportEntry, ...]:
     """Group the visible changes, so that the same change in several places is one entry."""
     groups: defaultdict[tuple[str, ...], list[Change]] = defaultdict(list)
@@ -159,14 +187,15 @@ def _group_key(change: Change, number: int) -> tuple[str, ...]:
 
 
 def group_sections(changes: Iterable[Change]) -> tuple[ReportSection, ...]:
-    """The entries by page: groups, then kinds by group, kind and version, then common types, then operations."""
+    """Return the entries by page, most severe first. Within a level: groups, kinds, common types, then operations."""
     found: defaultdict[tuple[object, ...], list[ReportEntry]] = defaultdict(list)
     for entry in group_entries(changes):
         found[_section_key(entry.change)].append(entry)
-    return tuple(
+    sections = (
         ReportSection(heading=format_heading(found[key][0].change), entries=tuple(sorted(found[key], key=_entry_order)))
         for key in sorted(found)
     )
+    return tuple(sorted(sections, key=lambda section: LEVELS.index(section.entries[0].change.level)))
 
 
 def _section_key(change: Change) -> tuple[object, ...]:
@@ -183,7 +212,7 @@ def format_heading(change: Change) -> str:
     if change.gvk:
         return str(change.gvk)
     if change.page:
-        return change.page
+        return format_name(change.page)
     return "Operations" if change.operations else change.path
 
 
@@ -194,13 +223,13 @@ def _entry_order(entry: ReportEntry) -> tuple[int, str, str]:
 def describe_entry(entry: ReportEntry) -> Iterator[SentencePart]:
     """Yield the sentence of an entry, with its effect, its reason and its other locations."""
     change = entry.change
+    values = format_placeholders(change)
     yield SentencePart(_EFFECT_LABELS[change.effect])
     for text, name, _, _ in string.Formatter().parse(get_rule(change.rule).text(change.variant)):
         if text:
             yield SentencePart(text)
         if name is not None:
-            value = str(getattr(change, name))
-            yield SentencePart(value, code=True) if value else SentencePart("nothing")
+            yield SentencePart(values[name], code=True) if values[name] else SentencePart("nothing")
     if change.detail:
         yield SentencePart(": ")
         yield SentencePart(change.detail, code=True)
@@ -227,7 +256,8 @@ def _describe_other_locations(entry: ReportEntry) -> Iterator[SentencePart]:
     yield SentencePart("; the same in ")
     for number, change in enumerate(entry.also[:_MAX_LISTED_LOCATIONS]):
         yield SentencePart(", " if number else "")
-        yield SentencePart(change.label if change.page == entry.change.page else change.path, code=True)
+        is_near = change.page == entry.change.page
+        yield SentencePart(format_placeholders(change)["label"] if is_near else format_location(change), code=True)
     if len(entry.also) > _MAX_LISTED_LOCATIONS:
         yield SentencePart(f" and {len(entry.also) - _MAX_LISTED_LOCATIONS} more")
 

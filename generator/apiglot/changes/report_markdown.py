@@ -5,8 +5,11 @@ API text appears only in code spans, code blocks or escaped HTML, so it cannot i
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import NamedTuple
 
 from apiglot.changes.change import LEVELS, Level
 from apiglot.changes.report import (
@@ -15,16 +18,17 @@ from apiglot.changes.report import (
     MessageImpact,
     Report,
     ReportEntry,
-    ReportSection,
     TranslationImpact,
     describe_entry,
     extract_changed_sentences,
-    format_counts,
+    format_acknowledgements,
     format_heading,
+    format_location,
     format_summary,
     group_entries,
     group_not_compared,
     group_sections,
+    has_no_effect,
     locate_nothing,
 )
 from apiglot.changes.report_counterexample import format_counterexample
@@ -33,6 +37,7 @@ from apiglot.output import (
     AnnotationLevel,
     code_span,
     format_annotation,
+    format_count,
     html_code,
     sanitize_value,
     truncate_middle,
@@ -47,36 +52,103 @@ SUMMARY_LIMIT = 1_000_000
 """Characters; GitHub refuses a job summary of more than 1 MiB."""
 _COMMANDS: dict[Level, AnnotationLevel] = {"error": "error", "warning": "warning", "info": "notice", "note": "notice"}
 _OPEN_UP_TO = 5
-"""Up to this many entries, sections start expanded."""
+"""Up to this many items, a part starts expanded. Errors always do."""
 _NAMED_MESSAGES = 10
+_RESERVE = 400
+"""Characters kept free for the line that says what was left out."""
+
+
+class _Item(NamedTuple):
+    """A list item or block of the report."""
+
+    text: str
+    heading: str = ""
+    """Printed above the first of the items that share it."""
+    counterexample: str = ""
+
+
+@dataclass
+class _Part:
+    """A part of the report, and how much of it fits."""
+
+    title: str
+    noun: str
+    """What an item is called when some are left out."""
+    items: list[_Item]
+    is_open: bool = False
+    shown_items: int = 0
+    shown_counterexamples: int = 0
+
+    def measure_items(self) -> Iterator[int]:
+        """Yield the number of characters that each item adds."""
+        for position, item in enumerate(self.items):
+            frame = 0 if position else len(self.title) + len("<details open><summary></summary></details>") + 8
+            yield frame + len(self._format_heading(position) + item.text) + 1
+
+    def measure_counterexamples(self) -> Iterator[int]:
+        """Yield the number of characters that each counterexample adds."""
+        return (len(item.counterexample) for item in self.items if item.counterexample)
+
+    def render(self) -> Iterator[str]:
+        """Yield the lines of what fits."""
+        if not self.shown_items:
+            return
+        yield from (f"<details{' open' if self.is_open else ''}><summary>{self.title}</summary>", "")
+        number = 0
+        for position, item in enumerate(self.items[: self.shown_items]):
+            number += bool(item.counterexample)
+            counterexample = item.counterexample if number <= self.shown_counterexamples else ""
+            yield self._format_heading(position) + item.text + counterexample
+        yield from ("", "</details>")
+
+    def _format_heading(self, position: int) -> str:
+        heading = self.items[position].heading
+        if not heading or (position and heading == self.items[position - 1].heading):
+            return ""
+        return "\n" * bool(position) + f"**{code_span(heading)}**\n\n"
 
 
 def render_markdown(report: Report, where: Locator = locate_nothing, *, limit: int = COMMENT_LIMIT) -> str:
-    """Return the comment. Sections that would exceed `limit` characters are left out and counted."""
-    shown = "\n".join([*_render_head(report), *_render_table(report), *_render_translation_table(report.translations)])
-    # Most severe first, because the size limit cuts off the end.
-    found = sorted(group_sections(report.changes), key=lambda section: LEVELS.index(section.entries[0].change.level))
-    few = sum(len(section.entries) for section in found) <= _OPEN_UP_TO
-    folded = ["\n".join(_render_section(section, where, unfolded=few)) for section in found]
-    folded.append("\n".join(_render_not_compared(report)))
-    folded += ["\n".join(_render_messages(report.translations or ())), "\n".join(_render_acknowledgements(report))]
-    return _join_within_limit(shown, [each for each in folded if each], limit)
+    """Return the comment. If it would exceed `limit` characters, the least important items are left out and counted."""
+    head = [*_render_head(report), *_render_table(report)]
+    tables = list(_render_translation_table(report.translations))
+    errors, warnings, infos, notes = (_list_level(report, level, where) for level in LEVELS if level != "hidden")
+    offer, omissions = _offer_acknowledgements(report), _list_not_compared(report)
+    messages, accepted = _list_messages(report.translations or ()), _list_acknowledgements(report)
+    footer = list(_count_notes_without_effect(report))
 
+    room = limit - _RESERVE - len("\n".join([*head, *tables, *footer]))
+    left_out = _fit([errors, omissions, warnings, offer], [accepted, messages, infos, notes], room)
 
-def _join_within_limit(shown: str, folded: list[str], limit: int) -> str:
-    kept = [shown]
-    size, left_out = len(shown), 0
-    for each in folded:
-        if size + len(each) + 1 > limit:
-            left_out += 1
-        else:
-            kept.append(each)
-            size += len(each) + 1
+    lines = [*head, *(line for part in (errors, offer, omissions, warnings, infos, notes) for line in part.render())]
+    lines += ["", *footer, *tables, *messages.render(), *accepted.render()]
     if left_out:
-        kept.append(
-            f"{left_out} of {len(folded)} parts are left out to fit the size limit. The JSON report is complete.\n"
-        )
-    return "\n".join(kept).rstrip("\n") + "\n"
+        lines += ["", f"Left out to fit the size limit: {', '.join(left_out)}. The JSON report is complete."]
+    return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).rstrip("\n") + "\n"
+
+
+def _fit(major: list[_Part], minor: list[_Part], room: int) -> list[str]:
+    """Give room to the major parts, their counterexamples and the minor parts in turn. Return what is left out.
+
+    Once something does not fit, nothing after it is shown.
+    """
+
+    def take(sizes: Iterator[int], noun: str) -> int:
+        nonlocal room
+        taken = 0
+        for size in sizes:
+            room -= size
+            taken += room >= 0
+            missing[noun] += room < 0
+        return taken
+
+    missing: Counter[str] = Counter()
+    for parts in (major, minor):
+        for part in parts:
+            part.shown_items = take(part.measure_items(), part.noun)
+        for part in parts:
+            part.shown_counterexamples = take(part.measure_counterexamples(), "counterexample")
+    return [format_count(number, noun) for noun, number in missing.items() if number]
 
 
 def _render_head(report: Report) -> Iterator[str]:
@@ -101,35 +173,46 @@ def _render_table(report: Report) -> Iterator[str]:
     yield ""
 
 
-def _render_section(section: ReportSection, where: Locator, *, unfolded: bool) -> Iterator[str]:
-    counts = Counter(entry.change.level for entry in section.entries)
-    short = format_counts({level: counts[level] for level in LEVELS})
-    yield f"<details{' open' if unfolded else ''}><summary>{html_code(section.heading)}: {short}</summary>"
-    yield ""
-    for entry in section.entries:
-        yield from _render_entry(entry, where)
-    yield ""
-    yield "</details>"
+def _list_level(report: Report, level: Level, where: Locator) -> _Part:
+    changes = (change for change in report.changes if change.level == level and not has_no_effect(change))
+    items = [
+        _render_entry(entry, section.heading, where) for section in group_sections(changes) for entry in section.entries
+    ]
+    is_open = level == "error" or len(items) <= _OPEN_UP_TO
+    return _Part(format_count(len(items), level), level, items, is_open)
 
 
-def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[str]:
+def _render_entry(entry: ReportEntry, heading: str, where: Locator) -> _Item:
     change = entry.change
     sentence = "".join(
         code_span(truncate_middle(part.text)) if part.code else part.text for part in describe_entry(entry)
     )
     place = where(change)
     at = f", {code_span(f'{place[0]}:{place[1]}')}" if place else ""
-    yield f"- **{change.level}** {sentence} (`{change.rule}` `{change.fingerprint}`{at})"
-    yield from _render_difference(*extract_changed_sentences(change))
-    if change.counterexample:
-        yield from ("", "  ```yaml", *(f"  {line}" for line in format_counterexample(change.counterexample)), "  ```")
+    line = f"- {sentence} (`{change.rule}` `{change.fingerprint}`{at})"
+    text = "\n".join([line, *_render_difference(*extract_changed_sentences(change))])
+    if not change.counterexample:
+        return _Item(text, heading)
+    manifest = (f"  {line}" for line in format_counterexample(change.counterexample))
+    return _Item(text, heading, "\n".join(["", "", "  ```yaml", *manifest, "  ```"]))
 
 
-def _render_not_compared(report: Report) -> Iterator[str]:
-    if report.not_compared:
-        yield from (f"<details><summary>Not compared: {len(report.not_compared)}</summary>", "")
-        yield from (f"- {code_span(items)}: {code_span(reason)}" for items, reason in group_not_compared(report))
-        yield from ("", "</details>")
+def _count_notes_without_effect(report: Report) -> Iterator[str]:
+    if count := len(group_entries(filter(has_no_effect, report.changes))):
+        yield f"Not listed: {format_count(count, 'note')} without any effect. The text and JSON reports have them."
+        yield ""
+
+
+def _offer_acknowledgements(report: Report) -> _Part:
+    lines = format_acknowledgements(report)
+    advice = "Add this to the file that you pass with `--ack`, and give your own reasons."
+    items = [_Item("\n".join([advice, "", "```yaml", *lines, "```"]))] if lines else []
+    return _Part("If these changes are intended", "block of acknowledgements", items)
+
+
+def _list_not_compared(report: Report) -> _Part:
+    items = [_Item(f"- {code_span(names)}: {code_span(reason)}") for names, reason in group_not_compared(report)]
+    return _Part(f"Not compared: {len(report.not_compared)}", "omission", items, len(items) <= _OPEN_UP_TO)
 
 
 def _render_difference(base: str, revision: str) -> Iterator[str]:
@@ -154,20 +237,13 @@ def _render_translation_table(impacts: tuple[TranslationImpact, ...] | None) -> 
     yield ""
 
 
-def _render_messages(impacts: tuple[TranslationImpact, ...]) -> Iterator[str]:
-    """The messages that became fuzzy, by locale."""
+def _list_messages(impacts: tuple[TranslationImpact, ...]) -> _Part:
+    """List the messages that became fuzzy, by locale."""
     fuzzy = [(impact, message) for impact in impacts for message in impact.messages if message.state == "fuzzy"]
-    if not fuzzy:
-        return
-    unfolded = " open" if len(fuzzy) <= _OPEN_UP_TO else ""
-    yield f"<details{unfolded}><summary>Messages that became fuzzy</summary>"
-    yield ""
-    for impact, message in fuzzy[:_NAMED_MESSAGES]:
-        yield from _render_message(impact, message)
+    items = [_Item("\n".join(_render_message(impact, message))) for impact, message in fuzzy[:_NAMED_MESSAGES]]
     if len(fuzzy) > _NAMED_MESSAGES:
-        yield f"- and {len(fuzzy) - _NAMED_MESSAGES} more"
-    yield ""
-    yield "</details>"
+        items.append(_Item(f"- and {len(fuzzy) - _NAMED_MESSAGES} more"))
+    return _Part("Messages that became fuzzy", "fuzzy message", items, len(fuzzy) <= _OPEN_UP_TO)
 
 
 def _render_message(impact: TranslationImpact, message: MessageImpact) -> Iterator[str]:
@@ -176,18 +252,14 @@ def _render_message(impact: TranslationImpact, message: MessageImpact) -> Iterat
     yield from _render_difference(message.previous, message.msgid)
 
 
-def _render_acknowledgements(report: Report) -> Iterator[str]:
-    if not report.acknowledged and not report.unused:
-        return
+def _list_acknowledgements(report: Report) -> _Part:
+    lines = [
+        f"- `{each.change.rule}` {code_span(format_location(each.change))}: {code_span(each.reason)}"
+        for each in report.acknowledged
+    ]
+    lines += (f"- **unused** {code_span(ack.subject)}: {code_span(ack.reason)}" for ack in report.unused)
     title = f"Acknowledged: {len(report.acknowledged)}; unused: {len(report.unused)}"
-    yield f"<details><summary>{title}</summary>"
-    yield ""
-    for each in report.acknowledged:
-        yield f"- `{each.change.rule}` {code_span(each.change.path)}: {code_span(each.reason)}"
-    for ack in report.unused:
-        yield f"- **unused** {code_span(ack.subject)}: {code_span(ack.reason)}"
-    yield ""
-    yield "</details>"
+    return _Part(title, "acknowledgement", list(map(_Item, lines)))
 
 
 class GithubReport(Record, frozen=True, kw_only=True):
@@ -208,7 +280,7 @@ def render_github(report: Report, where: Locator = locate_nothing) -> GithubRepo
         annotations.append(format_annotation("notice", truncate_middle(sanitize_value(omitted)), title="Not compared"))
     for entry in sorted(group_entries(report.changes), key=lambda entry: LEVELS.index(entry.change.level)):
         command = _COMMANDS[entry.change.level]
-        if shown[command] < MAX_ANNOTATIONS:
+        if shown[command] < MAX_ANNOTATIONS and not has_no_effect(entry.change):
             shown[command] += 1
             annotations.append(_render_annotation(command, entry, where))
     return GithubReport(annotations=tuple(annotations), summary=render_markdown(report, where, limit=SUMMARY_LIMIT))

@@ -14,6 +14,8 @@ from apiglot.changes.report import (
     TranslationImpact,
     describe_entry,
     extract_changed_sentences,
+    format_acknowledgements,
+    format_location,
     format_summary,
     group_not_compared,
     group_sections,
@@ -53,6 +55,10 @@ def render_text(report: Report, where: Locator = locate_nothing) -> Iterator[Lin
         yield ()
     yield from _render_acknowledgements(report)
     yield from _render_translations(report.translations or ())
+    if lines := format_acknowledgements(report):
+        yield (Styled("# If these changes are intended, add this to the file that you pass with --ack:", "faint"),)
+        yield from ((Styled(line, "code"),) for line in lines)
+        yield ()
     names = f"{sanitize_value(report.base)} to {sanitize_value(report.revision)}: "
     yield (Styled(names), Styled(format_summary(report), "heading"))
 
@@ -83,7 +89,7 @@ def _render_acknowledgements(report: Report) -> Iterator[Line]:
     if report.acknowledged:
         yield (Styled("Acknowledged", "heading"),)
         for each in report.acknowledged:
-            what = f"  {each.change.rule} {sanitize_value(each.change.path)}"
+            what = f"  {each.change.rule} {sanitize_value(format_location(each.change))}"
             yield (Styled(what), Styled(f"  {sanitize_value(each.reason)}", "faint"))
         yield ()
     if report.unused:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator
 
@@ -160,9 +161,16 @@ def _compare_columns(base: Resource, revision: Resource, location: Location) -> 
 
 def _compare_column(base: PrinterColumn, revision: PrinterColumn, location: Location) -> Iterator[Change]:
     if _format_column(base) != _format_column(revision):
-        yield location.create_change("printer-column-changed", _format_column(base), _format_column(revision))
+        old, new = _format_column(base), _format_column(revision)
+        adjustment = "respelled" if _strip_operator_spaces(old) == _strip_operator_spaces(new) else ""
+        yield location.create_change("printer-column-changed", old, new, adjustment=adjustment)
     if base.description != revision.description:
         yield from compare_descriptions(base, revision, location)
+
+
+def _strip_operator_spaces(text: str) -> str:
+    """Remove the spaces around the comparisons of a JSONPath, outside its string literals."""
+    return re.sub(r"""("[^"]*"|'[^']*')| *([=!<>]=|[<>]) *""", lambda match: match[1] or match[2], text)
 
 
 def _format_column(column: PrinterColumn) -> str:

@@ -7,9 +7,10 @@ from pathlib import Path
 from typing import Literal
 
 import msgspec
-from msgspec.structs import asdict, replace
+from msgspec.structs import replace
 
 from apiglot.changes.change import Change, Direction, Effect, Level
+from apiglot.changes.wording import format_placeholders
 from apiglot.record import Record
 
 Levels = tuple[Level, ...]
@@ -108,7 +109,7 @@ def classify(change: Change, adjustment: str) -> Change:
 
 def format_change(change: Change) -> str:
     """Return the sentence of a change as plain text."""
-    values = {name: value or "nothing" for name, value in asdict(change).items()}
+    values = {name: value or "nothing" for name, value in format_placeholders(change).items()}
     return get_rule(change.rule).text(change.variant).format_map(values)
 
 

@@ -4,6 +4,9 @@ adjustments:
 - id: equivalent
   levels: [note]
   trigger: the same values are valid as before
+- id: respelled
+  levels: [note]
+  trigger: only the spelling differs
 - id: implied
   levels: [info]
   trigger: everything that was valid still works
@@ -32,6 +35,10 @@ adjustments:
   levels: [warning, warning, info]
   may_break: true
   trigger: the effect could not be determined
+- id: unproven
+  levels: [warning, warning, info]
+  may_break: true
+  trigger: no counterexample was found, and the old schema may already require this
 - id: proven
   levels: [error, warning, info]
   trigger: a counterexample shows the effect

@@ -6,6 +6,7 @@ import math
 import re
 from collections import defaultdict
 from collections.abc import Collection, Iterator
+from functools import lru_cache
 from itertools import chain, islice, product
 from typing import Any, NamedTuple
 
@@ -22,6 +23,9 @@ _MAX_ITEMS = 300
 _MAX_REPAIRS = 6
 _MAX_ALTERNATIVES = 12
 _EMBEDDED = {"apiVersion": "v1", "kind": "Example"}
+_ADDRESSES = ("192.0.2.1", "2001:db8::1", "192.0.2.1/32", "10.0.0.0/8", "0.0.0.0/0", "2001:db8::/64")
+_ORDINARY_RULES = 20
+_ENUM_VALUES_PER_STEP = 100
 UNKNOWN_FIELD = "unlisted"
 
 
@@ -49,13 +53,30 @@ def extract_hints(*texts: str) -> Hints:
     """Collect hints from CEL rules, patterns, JSON or bounds."""
     text = "\n".join(texts)
     numbers = map(parse_literal, re.findall(r"-?\d{1,18}(?:\.\d+)?", text))
+    tokens = tokenize(text)
+    strings = [each for each in map(parse_literal, tokens) if isinstance(each, str)]
+    if "isURL" in tokens or "url" in tokens:
+        strings += _list_urls(strings)
+    if not {"isIP", "ip", "isCIDR", "cidr"}.isdisjoint(tokens):
+        strings += _ADDRESSES
     return Hints(
         tuple(dict.fromkeys(each for each in numbers if each is not None)),
-        tuple(dict.fromkeys(each for each in map(parse_literal, tokenize(text)) if isinstance(each, str))),
+        tuple(dict.fromkeys(strings)),
         frozenset(map(unescape_field, re.findall(r"\w+", text) + re.findall(r"[\w./-]+", text))),
     )
 
 
+def _list_urls(literals: list[str]) -> list[str]:
+    """Return URLs that have each literal as their scheme, host, port or path."""
+    urls = ["https://example.com", "http://example.com", "https://example.com:8443/a", "/a"]
+    for text in literals:
+        word = text.strip(":/")
+        urls += (f"{word}://example.com", f"https://{word}", f"https://a{text}", f"https://example.com/{word}")
+        urls += [f"https://example.com:{word}"] if word.isdigit() else []
+    return urls
+
+
+@lru_cache(maxsize=256)
 def _extract_own_hints(node: Node) -> Hints:
     facts = node.facts
     members = (name for choice in facts.required_sets for member in choice.members for name in member)
@@ -63,12 +84,18 @@ def _extract_own_hints(node: Node) -> Hints:
 
 
 class Sampler:
-    """Generates values within a budget of steps, so that results do not depend on the speed of the machine."""
+    """Generates values within a budget of steps, so that results do not depend on the speed of the machine.
+
+    Attributes:
+        budget: The remaining steps. A step is one validation of a small value.
+        work: The same, with extra steps for unusually long enums and lists of rules.
+    """
 
     def __init__(self) -> None:
-        self.budget = 0
+        self.budget = self.work = 0
         self._examples: defaultdict[Node, list[Any]] = defaultdict(list)
         self._simplest: dict[Node, Any] = {}
+        self._results: dict[tuple[Node, str], Result] = {}
 
     def add_example(self, node: Node, value: Any) -> None:
         """Use a value and all its parts as candidates."""
@@ -80,16 +107,26 @@ class Sampler:
             for inner in value:
                 self.add_example(node.item, inner)
 
-    def charge(self, value: Any) -> None:
-        """Spend the steps for validating a value. Raises BudgetError when none are left."""
-        self.budget -= 1 + len(repr(value)) // 200
-        if self.budget < 0:
+    def charge(self, node: Node | None, value: Any) -> None:
+        """Spend the steps for validating a value, or for recalling a result if `node` is None.
+
+        Raises:
+            BudgetError: No steps are left.
+        """
+        steps = 1 + len(repr(value)) // 200
+        self.budget -= steps
+        self.work -= steps + (_count_extra_steps(node, value) if node else 0)
+        if self.budget < 0 or self.work < 0:
             raise BudgetError
 
     def validate(self, node: Node, value: Any, old: Any = UNSET) -> Result:
         """Validate a value against one schema."""
-        self.charge(value)
-        return Validator(node.definitions).validate_value(node.declared_type, node.declared_facts, value, old)
+        key = (node, repr((value, old)))
+        self.charge(None if key in self._results else node, value)
+        if key not in self._results:
+            validator = Validator(node.definitions)
+            self._results[key] = validator.validate_value(node.declared_type, node.declared_facts, value, old)
+        return self._results[key]
 
     def iter_valid(self, node: Node, hints: Hints = NO_HINTS) -> Iterator[Any]:
         """Yield distinct valid values, simplest first."""
@@ -112,8 +149,10 @@ class Sampler:
         return self._simplest[node]
 
     def _iter_candidates(self, node: Node, hints: Hints) -> Iterator[Any]:
-        if node.facts.enum or node.scalar == "boolean":
-            yield from node.list_all_values()
+        if node.facts.enum:
+            yield from (each.value for each in node.facts.enum)
+        elif node.scalar == "boolean":
+            yield from (False, True)
         elif isinstance(node.type, Array | Map):
             yield from self._iter_collections(node, hints)
         elif isinstance(node.type, Object):
@@ -232,6 +271,17 @@ class Sampler:
             yield from (
                 {name: each} for each in islice(self.iter_valid(node.get_child(name), hints), _MAX_ALTERNATIVES)
             )
+
+
+def _count_extra_steps(node: Node, value: Any) -> int:
+    """Return what the long enums and lists of rules that apply to a value add to the cost of its validation."""
+    steps = max(0, len(node.facts.validations) - _ORDINARY_RULES) + len(node.facts.enum) // _ENUM_VALUES_PER_STEP
+    if isinstance(value, dict):
+        children = ((node.get_child(key) if key in node.fields else node.item, each) for key, each in value.items())
+        steps += sum(_count_extra_steps(child, each) for child, each in children)
+    elif isinstance(value, list) and value:
+        steps += len(value) * _count_extra_steps(node.item, value[-1])
+    return steps
 
 
 def _collect(node: Node, items: list[Any]) -> Any:

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
 import click
+from msgspec.structs import replace
 
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FINDINGS
@@ -76,13 +77,14 @@ def diff(
     for note in filter(None, (before.note, after.note, warning)):
         run.info(note)
     report = compare_sides(before, after, project, read_acknowledgements(ack), stability=stability)
+    report = replace(report, fail_on=fail_on or ("none" if record else "error"))
     written = _record(project, revision, report, record) if record else ""
     below = path_in_repository(project.root) if project and form == "github" else ""
     for line in render_report(report, form, create_locator(project, after, before, below), colorize):
         click.echo(sanitize_json(line) if form == "json" else line)
     if written:
         run.info(written)
-    if reaches_threshold(report, fail_on or ("none" if record else "error")):
+    if reaches_threshold(report, report.fail_on):
         sys.exit(FINDINGS)
 
 

@@ -18,6 +18,12 @@ from apiglot.kubernetes.formats import is_request_uri, parse_ip, parse_quantity
 _BOOL, _DYN, _INT, _LIST, _STRING = cel.Type.BOOL, cel.Type.DYN, cel.Type.INT, cel.Type.LIST, cel.Type.STRING
 # Python functions cannot return opaque CEL types. A quantity is its exact value in bytes, a type with no such methods.
 _QUANTITY = cel.Type.BYTES
+# A URL, an IP address and a CIDR range are their text. This pattern has only the URLs that Go does not rewrite.
+_URL = re.compile(
+    r"(?:(?P<scheme>[A-Za-z][A-Za-z0-9+.-]*)://(?P<host>(?P<hostname>[\w.-]*)(?::(?P<port>\d*))?)|(?!//))"
+    r"(?P<path>/[\w./~-]*)?(?:\?[\w=&.-]*)?",
+    re.ASCII,
+)
 
 
 def _is_ip(text: str) -> bool:
@@ -36,6 +42,29 @@ def _is_url(text: str) -> bool:
     if result is None:
         raise NotImplementedError("the URL has an unusual form")
     return result
+
+
+def _url(text: str) -> str:
+    if not _is_url(text) or not _URL.fullmatch(text):
+        raise NotImplementedError("the URL is invalid or has an unusual form")
+    return text
+
+
+def _get_url_part(name: str) -> Callable[[str], str]:
+    def get(url: str) -> str:
+        part = (match := _URL.fullmatch(url)) and match[name]
+        return (part or "").lower() if name == "scheme" else part or ""
+
+    return get
+
+
+def _checked(is_valid: Callable[[str], bool]) -> Callable[[str], str]:
+    def convert(text: str) -> str:
+        if not is_valid(text):
+            raise NotImplementedError("the address is invalid")
+        return text
+
+    return convert
 
 
 def _quantity(text: str) -> bytes:
@@ -58,6 +87,9 @@ _FUNCTIONS: _Signatures = {
     "isIP": ([_STRING], _BOOL, _is_ip),
     "isCIDR": ([_STRING], _BOOL, _is_cidr),
     "isURL": ([_STRING], _BOOL, _is_url),
+    "url": ([_STRING], _STRING, _url),
+    "ip": ([_STRING], _STRING, _checked(_is_ip)),
+    "cidr": ([_STRING], _STRING, _checked(_is_cidr)),
     "isQuantity": ([_STRING], _BOOL, lambda text: parse_quantity(text) is not None),
     "quantity": ([_STRING], _QUANTITY, _quantity),
     "sets.contains": ([_LIST, _LIST], _BOOL, _contains_all),
@@ -65,6 +97,13 @@ _FUNCTIONS: _Signatures = {
     "sets.intersects": ([_LIST, _LIST], _BOOL, lambda a, b: any(item in a for item in b)),
 }
 _METHODS: _Signatures = {
+    "getScheme": ([_STRING], _STRING, _get_url_part("scheme")),
+    "getHost": ([_STRING], _STRING, _get_url_part("host")),
+    "getHostname": ([_STRING], _STRING, _get_url_part("hostname")),
+    "getPort": ([_STRING], _STRING, _get_url_part("port")),
+    "getEscapedPath": ([_STRING], _STRING, _get_url_part("path")),
+    "family": ([_STRING], _INT, lambda address: 6 if ":" in address else 4),
+    "prefixLength": ([_STRING], _INT, lambda network: int(network.partition("/")[2])),
     "compareTo": ([_QUANTITY, _QUANTITY], _INT, _compare),
     "isGreaterThan": ([_QUANTITY, _QUANTITY], _BOOL, lambda a, b: _compare(a, b) > 0),
     "isLessThan": ([_QUANTITY, _QUANTITY], _BOOL, lambda a, b: _compare(a, b) < 0),

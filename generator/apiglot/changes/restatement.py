@@ -1,0 +1,64 @@
+"""Decide whether a new CRD constraint could be an old one in another place or form."""
+
+from __future__ import annotations
+
+from functools import lru_cache
+
+from apiglot.changes.cel_logic import tokenize, unescape_field
+from apiglot.changes.change import Change
+from apiglot.changes.nodes import Node, Route
+from apiglot.model.types import Array, Map
+
+_ARBITRARY = ("validation-", "pattern-", "schema-rule-")
+"""Constraints that may accept every value. Only a refused value shows that they do not."""
+_KEYWORDS = ("bound-", "enum-", "one-of-", "list-type-stated", "field-became-required")
+
+
+def may_be_restated(change: Change, root: Node, route: Route, *, refuses_a_value: bool) -> bool:
+    """Return whether the old schema may already refuse everything that a change refuses.
+
+    Args:
+        change: A change whose rule is breaking.
+        root: The old schema of the kind.
+        route: The way from the root to the changed value.
+        refuses_a_value: The change refuses a value that is valid by the old schema of that value alone.
+    """
+    is_narrowed = (change.rule, change.variant) == ("type-changed", "narrowed")
+    if not (is_narrowed or change.rule.startswith(_ARBITRARY + _KEYWORDS)):
+        return False
+    if _is_constrained_from_above(root, route):
+        return True
+    if refuses_a_value or change.rule == "field-became-required" or not (node := root.follow(route)):
+        return False
+    if change.rule.startswith(_ARBITRARY) or node.facts.validations or node.facts.other_rules:
+        return change.rule != "enum-value-removed"
+    return is_narrowed or _has_indirect_limits(change, node)
+
+
+def _is_constrained_from_above(root: Node, route: Route) -> bool:
+    """Return whether a rule of an enclosing value can reach the value, which takes naming each field on the way."""
+    for depth in range(len(route)):
+        node, names = root.follow(route[:depth]), {step for step in route[depth:] if step is not None}
+        if node and (words := _collect_words(node)) and names <= words:
+            return True
+    return False
+
+
+@lru_cache(maxsize=256)
+def _collect_words(node: Node) -> frozenset[str]:
+    facts = node.facts
+    texts = (*(each.rule for each in facts.validations), *(each.text for each in facts.other_rules))
+    members = (name for choice in facts.required_sets for member in choice.members for name in member)
+    return frozenset({unescape_field(token).strip('"') for text in texts for token in tokenize(text)}.union(members))
+
+
+def _has_indirect_limits(change: Change, node: Node) -> bool:
+    """Return whether a keyword of another kind limits the value, as a format limits a length."""
+    facts = node.facts
+    if change.rule == "enum-value-removed":
+        return False
+    if node.scalar == "string":
+        return bool(facts.pattern or node.format)
+    if isinstance(node.type, Array | Map):
+        return facts.list_type in ("set", "map")
+    return bool(facts.multiple_of or facts.required_sets) and change.rule.startswith(("bound-", "enum-"))
