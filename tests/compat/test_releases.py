@@ -80,6 +80,21 @@ def test_an_import_names_an_edit_and_does_not_lose_it(project):
     assert "An edit of the model." in (project / copy).read_text(encoding="utf-8")
 
 
+def test_the_generated_files_of_a_release_are_removed_with_their_kinds_and_others_stay(project):
+    own = {"docs/de/_partials/mine.md": ":   Mine.", "docs/de/reference/light/mine.md": "Mine."}
+    for name, text in own.items():
+        (project / name).write_text(text)
+    with (project / "apiglot.yml").open("a") as settings:
+        settings.write("operations: false\n")
+    for path in (*project.glob("model/light/*.yaml"), *project.glob("model/discovery.yaml")):
+        path.unlink()
+
+    run(project, "generate")
+
+    left = (*project.glob("docs/*/_partials/**/*.md"), *project.glob("[de]*/**/light/*.md"))
+    assert {path.relative_to(project).as_posix() for path in left} == own.keys()
+
+
 def test_commands_flags_and_choices_are_kept(interface):
     assert set(interface["flags"]) - set(list_flags(main)) == set()
 

@@ -88,7 +88,7 @@ def import_documents(
         sources = (msgspec.structs.replace(each, left_out=each.left_out + omissions) for each in api.sources)
         api = msgspec.structs.replace(api, sources=tuple(sources))
     kinds = (page.definitions[0] for page in whole.common if is_kind(page.definitions[0]))
-    without_api = {each.name for each in files} - {each.file.name for each in found}
+    without_api = {each.name for each in files} - {each.file.name for each in found} - notes.referenced_files
     return ImportResult(
         skipped_files=dict.fromkeys(sorted(without_api)) | notes.errors,
         api=api,

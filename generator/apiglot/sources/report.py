@@ -71,6 +71,7 @@ class Notes:
         self.warnings: dict[str, None] = {}
         self.errors: dict[str, SourceError] = {}
         """The first error of each file that was skipped in whole or in part."""
+        self.referenced_files: set[str] = set()
         self.source = ""
         """The source that is being read."""
 
@@ -86,6 +87,7 @@ class Notes:
 
     def retract_files(self, names: set[str]) -> None:
         """Forget that files were skipped, because a document references them."""
+        self.referenced_files |= names
         for key in [key for key in self._places if key[0] == "other-object" and key[1] in names]:
             del self._places[key]
 

@@ -101,6 +101,31 @@ def test_the_next_version_in_another_folder_replaces_the_source_and_names_the_re
     assert "removed: 1 type that the source no longer has: Old" in result.notices
 
 
+def test_a_removed_field_is_named(tmp_path, run):
+    write(tmp_path, {"crd.yaml": LAMP})
+    run("crd.yaml")
+    write(tmp_path, {"crd.yaml": LAMP.replace("watts", "volts")})
+
+    assert "removed: 1 field that the source no longer has: Lamp.spec.watts" in run("crd.yaml").notices
+
+
+def test_a_namesake_that_was_first_imported_in_part_is_still_told_apart(tmp_path, run):
+    write(tmp_path, {"a/crd.yaml": LAMP, "b/crd.yaml": FAN})
+    run("a/crd.yaml")
+    run("b/crd.yaml", only=["air.example.com"])
+
+    assert list_content(run("b/crd.yaml")) == {"Lamp", "Fan"}
+
+
+def test_a_document_may_become_a_part_of_another(tmp_path, run):
+    write(tmp_path, {"api/a.json": rest_document("/a"), "api/b.json": rest_document("/b")})
+    run("api")
+    whole = rest_document("/a", components={"schemas": {"B": {"$ref": "b.json"}}})
+    write(tmp_path, {"api/a.json": whole, "api/b.json": '{"type": "object"}'})
+
+    assert list_content(run("api")) == {"/a"}
+
+
 def test_a_file_that_is_rewritten_in_place_replaces_its_source(tmp_path, run):
     write(tmp_path, {"crd.yaml": LAMP})
     run("crd.yaml")

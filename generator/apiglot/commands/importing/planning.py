@@ -71,18 +71,20 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
         drop_internal=config.texts.drop_internal,
         parameters=current.parameters,
     )
+
     known = origins.read_origins(project)
     documents = origins.assign_names(documents, known)
     result = import_documents(documents, only=request.only, options=options)
     origins.refuse_failed_reads(documents, known, result)
-    # An import with --only removes nothing.
-    renamed = {} if request.only else origins.rename_namesakes(documents, known, current, result)
-    if renamed:
+    # Standard input has no other name to take, and needs none with --only, which removes nothing.
+    candidates = [each for each in documents if each.path or not request.only]
+    if renamed := origins.rename_namesakes(candidates, known, current, result):
         documents = tuple(replace(each, source=renamed.get(each.source, each.source)) for each in documents)
-        result = import_documents(documents, options=options)
+        result = import_documents(documents, only=request.only, options=options)
     if request.only and result.unmatched:
         names = ", ".join(result.unmatched)
         raise SourceError(f"--only {names} matches nothing in these documents; use GROUP[/VERSION[/KIND]]")
+
     sources = frozenset(document.source for document in documents)
     finder = create_edit_finder(project)
     merged = merge_import(current, result.api, frozenset() if request.only else sources, finder.is_handwritten)
@@ -90,6 +92,7 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     guard = EditGuard(project, finder, merged)
     paths = [document.path for document in documents if document.path]
     guard.protect(request.edits, paths if len(paths) == len(documents) else ())
+
     plan = plan_model(project, merged.api, guard.files)
     # Like an ownership record, this file is no change of the model, so `import --check` passes without it.
     record = File(path=origins.FILE, content=origins.format_origins(known, documents, result, merged.api).encode())
@@ -97,6 +100,7 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
         plan = replace(plan, last=(record,))
     # If the import is interrupted, an edit must already be in its overlay, and no old value may look like an edit.
     changed = sorted(plan.changed, key=lambda file: (file.path == baseline.FILE, file.path not in guard.files))
+
     notices = [f"added as {new}: the model already has a different source named {old}" for old, new in renamed.items()]
     notices += describe_import(project, result, merged.api, sources)
     if not request.sources and not request.cluster:

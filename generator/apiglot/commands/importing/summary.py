@@ -7,13 +7,13 @@ from collections.abc import Iterator
 
 from apiglot.config import ConfigFile
 from apiglot.model.api import Api, Facts, Page, Resource
+from apiglot.model.paths import operation_stem
 from apiglot.output import format_count, format_list
 from apiglot.sources import ImportResult, left_out_lines
 from apiglot.workspace.state import ProjectState
 
 _NAMED_SOURCES = 3
 _NAMED_KINDS = 5
-_NAMED_REMOVALS = 50
 
 
 def describe_import(project: ProjectState, result: ImportResult, api: Api, sources: frozenset[str]) -> Iterator[str]:
@@ -64,10 +64,17 @@ def list_removals(current: Api, api: Api, source: str = "") -> tuple[list[str], 
 
 def _describe_other_removals(current: Api, api: Api) -> Iterator[str]:
     _, operations, types = list_removals(current, api)
-    for noun, names in (("operation", operations), ("type", types)):
-        if names:
-            listed = format_list(names, _NAMED_REMOVALS)
-            yield f"removed: {format_count(len(names), noun)} that the source no longer has: {listed}"
+    staying = {each.name: {field.name for field in each.fields} for each in api.definitions()}
+    fields = [
+        f"{owner.short_name}.{field.name}"
+        for owner in current.definitions()
+        for field in owner.fields
+        if owner.name in staying and field.name not in staying[owner.name]
+    ]
+    for noun, names in (("operation", operations), ("type", types), ("field", fields)):
+        # The versions of a kind have types of the same name.
+        if distinct := dict.fromkeys(names):
+            yield f"removed: {format_count(len(distinct), noun)} that the source no longer has: {', '.join(distinct)}"
 
 
 def describe_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> Iterator[str]:
@@ -138,7 +145,7 @@ def _describe_removed_kinds(current: Api, api: Api) -> Iterator[str]:
     removed = {page.gvk: page.source for page in current.resources if page.gvk not in staying}
     if not removed:
         return
-    names = format_list([*map(str, sorted(removed))], _NAMED_REMOVALS)
+    names = ", ".join(map(str, sorted(removed)))
     # These sources lost every kind that they had.
     others = sorted({*removed.values()} - {page.source for page in current.resources if page.gvk in staying})
     advice = f"; if this is not the next version of {', '.join(others)}, import each under its own --source name"
@@ -156,6 +163,7 @@ def _describe_kept_sources(current: Api, api: Api, brought: frozenset[str], conf
     if not names:
         return
     sources = [page.source for page in api.resources] + [page.source for page in api.common]
+    sources += [source for source, _ in {(each.source, operation_stem(each)) for each in api.discovery}]
     pages = format_count(sum(map(sources.count, names)), "page")
     document = "this document" if len(new) == 1 else "one of these documents"
     again = "it" if len(new) == 1 else "that one"
