@@ -11,8 +11,8 @@ checks:
       path: templates/formats/hugo/operation.md.j2
       reason: In a table of responses, Status means the status code, which is «Код» in Ukrainian
     - id: term-missing
-      path: generator/apiglot/fragments/theme_strings.py
+      path: templates/coverage.md.j2
       reason: '"Translation status" is not the status of an object, and Korean has another word for it'
     - id: term-forbidden
-      path: generator/apiglot/fragments/theme_strings.py
+      path: templates/coverage.md.j2
       reason: '"Translation status" is not the status of an object, and Ukrainian has another word for it'

@@ -7,7 +7,7 @@ const globals = require("globals");
 
 export default [
   // These scripts predate the linter.
-  { ignores: ["**/assets/{fields,reference}.js", "**/assets/search/{index,nearest,query,results,words,worker}.js"] },
+  { ignores: ["**/assets/reference.js", "**/assets/search/{index,nearest,query,results,words,worker}.js"] },
   configs.recommended,
   {
     files: ["templates/**/*.js"],

@@ -50,7 +50,7 @@ spec:
 def farm(tmp_path_factory, root):
     """A site whose Ukrainian locale overrides the theme with the templates of 0.1."""
     folder = tmp_path_factory.mktemp("farm") / "project"
-    done("init", folder, "--locales", "en,ar,uk")
+    done("init", folder, "--locales", "en,ar,ko,uk")
     document = crd("farm", "Goose", "geese", "v1")
     document["spec"]["versions"][0] |= {
         "deprecated": True,
@@ -64,6 +64,10 @@ def farm(tmp_path_factory, root):
         settings.write("examples: [goose.yaml]\n")
     (folder / "mkdocs.uk.yml").write_text(
         "INHERIT: mkdocs.yml\nsite_name: Farm\ndocs_dir: docs/uk\nsite_dir: site/uk\ntheme: {custom_dir: theme}\n"
+    )
+    shutil.copytree(root / "tests/browser/released_script", folder / "script")
+    (folder / "mkdocs.ko.yml").write_text(
+        "INHERIT: mkdocs.yml\nsite_name: Farm\ndocs_dir: docs/ko\nsite_dir: site/ko\ntheme: {custom_dir: script}\n"
     )
     done("--project", folder, "import", folder / "crd.json")
     done("--project", folder, "build", "--strict")
@@ -159,7 +163,7 @@ def test_filter_disables_a_choice_that_matches_nothing(tab):
 
 def test_failed_download_is_reported_and_retried(tab):
     page = tab.open(f"en/{PAGE}")
-    page.route("**/fields.json", lambda route: route.abort())
+    page.route("**/tree.json", lambda route: route.abort())
     click_name(page, "spec.nests")
     expect(row(page, "spec.nests")).to_contain_text("could not be loaded")
 
@@ -189,3 +193,11 @@ def test_released_theme_overrides_keep_their_tree_styles_and_translations(tab):
     expect(page.get_by_label("Дерево полів")).to_be_visible()
     page.get_by_role("button", name="Копіювати шлях").click()
     assert page.evaluate("navigator.clipboard.readText()") == "spec.nests[].name"
+
+
+def test_a_copy_of_the_released_script_keeps_its_tree_and_yaml(tab):
+    page = tab.open(f"ko/{PAGE}#path=spec.nests.name")
+
+    expect(arrived(page, "spec.nests[].name").locator(".term > strong")).to_be_visible()
+    expect(page.locator(".fields-fragment pre")).to_contain_text("- name:")
+    assert page.evaluate("window.apiglotTree") is None

@@ -39,7 +39,8 @@ def assert_complete(folder, form):
             }
             anchors |= {link.anchor for moved in getattr(page, "moved", ()) for link in moved.types}
             assert anchors <= set(html.xpath("//@id")), page.src_uri
-            assert "{ ." not in text
+        if form in {"site", "copy"}:
+            assert not re.search(r"\{ \.|\{#|\?\?\?|8<-|^:   ", text, re.MULTILINE), page.src_uri
 
 
 @pytest.mark.parametrize(("release", "name"), FILES)
@@ -52,7 +53,7 @@ def test_a_released_template_works_alone(tmp_path, release, name):
         assert_complete(tmp_path, each)
 
 
-@pytest.mark.parametrize("form", ["site", "markdown", "hugo"])
+@pytest.mark.parametrize("form", ["site", "copy", "markdown", "hugo"])
 @pytest.mark.parametrize("release", RELEASES)
 def test_all_templates_of_a_release_work_together(release, form):
     assert_complete(RELEASED / release, form)

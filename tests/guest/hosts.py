@@ -157,9 +157,10 @@ def read_page(site, name):
 def list_links(fragment):
     """Return the internal links of a fragment and of its field tree's data, as (path, anchor)."""
     hrefs = fragment.xpath(".//a/@href")
-    for data in map(json.loads, fragment.xpath(".//@data-fields")):
-        terms = "".join(row[1] for rows in data.values() for row in rows)
-        hrefs += [*data, *lxml.html.fromstring(f"<div>{terms}</div>").xpath(".//a/@href")]
+    for data in map(json.loads, fragment.xpath(".//@data-schema")):
+        hrefs += data["types"]
+        for row in (row for rows in (data["fields"], *data["types"].values()) for row in rows):
+            hrefs += [each["url"] for each in (row, *row["type"]) if "url" in each] + row.get("targets", [])
     urls = [urlsplit(href) for href in hrefs if "#path=" not in href]
     return {(unquote(url.path), unquote(url.fragment)) for url in urls if not url.scheme}
 

@@ -26,7 +26,7 @@ from apiglot.document.nodes import (
     ReferencePage,
     SplitPage,
 )
-from apiglot.indexes.field_tree import build_field_tree
+from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.indexes.navigation import build_navigation
 from apiglot.indexes.records import encode_indexes
 from apiglot.site.locale.worker import build_locale
@@ -157,7 +157,7 @@ def test_a_skeleton_beside_the_tree_names_its_kind(original):
     document = build_document(Project.load(original), "en")
     page = document.page(PAGE)
 
-    tree = build_field_tree(replace(page, example=replace(page.example, manifest="")), document.locale)
+    tree = TreeBuilder(replace(page, example=replace(page.example, manifest="")), document.locale).build_tree()
 
     text = lxml.html.fromstring(f"<pre>{tree.example.html}</pre>").text_content()
     assert ["apiVersion", "kind", "metadata", "spec"] == list(yaml.safe_load(text))
@@ -345,4 +345,4 @@ def test_preview_follows_a_sample_manifest(project):
     write_files(project, {"samples/goose.yaml": manifest.format("second")})
 
     assert project / "docs/en" / PAGE in regenerate()
-    assert "name: second" in regenerate.get_indexes("en")[PAGE].markdown
+    assert "second" in regenerate.get_indexes("en")[PAGE].tree.example.html

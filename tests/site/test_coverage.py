@@ -5,13 +5,17 @@ from __future__ import annotations
 from pathlib import Path
 
 import pytest
+from apiglot.bundled import bundled_path
 from apiglot.i18n.coverage import Coverage, LocaleStats, Part
+from apiglot.i18n.translations import Translations
 from apiglot.site.assembly.build import build_site
 from apiglot.site.coverage import Progress, encode_progress, progress_path, read_progress, render_coverage_page
 from apiglot.site.locale.live import LiveLocale
+from apiglot.writers.templates import create_environment
 
-from tests.site.projects import new_project
+from tests.site.projects import new_project, write_files
 
+JINJA = create_environment((bundled_path("templates"),), Translations("en", ()))
 KIND = "storage.k8s.io/v1 CSIDriver"
 
 
@@ -33,9 +37,7 @@ def progress(locale: str = "uk") -> Progress:
 
 
 def rows(locale: str = "uk") -> list[str]:
-    shown = render_coverage_page(progress(locale), lambda msgid, **values: msgid.format_map(values)).replace(
-        "\N{NO-BREAK SPACE}", " "
-    )
+    shown = render_coverage_page(progress(locale), JINJA).replace("\N{NO-BREAK SPACE}", " ")
     return [line for line in shown.splitlines() if line.startswith("|")]
 
 
@@ -54,7 +56,7 @@ def test_kind_leads_to_its_page_and_is_not_rounded_up():
 
 
 def test_nothing_to_translate_into_makes_no_page():
-    assert "" == render_coverage_page(Progress(locale="en"), lambda msgid: msgid)
+    assert "" == render_coverage_page(Progress(locale="en"), JINJA)
 
 
 def test_share_of_nothing_is_the_whole():
@@ -127,3 +129,15 @@ def test_page_that_the_project_wrote_itself_stays(tmp_path: Path):
     build_site(site)
 
     assert "Ours" in (site.site_dir / "en/coverage/index.html").read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
+def test_an_override_of_the_template_shows_in_the_next_build(tmp_path: Path):
+    site = new_project(tmp_path / "project", locales=("en",))
+    write_files(site.project, {progress_path("en"): encode_progress(progress("en")).decode()})
+    build_site(site)
+    write_files(site.project, {"templates/coverage.md.j2": "# {{ locales | length }} languages"})
+
+    build_site(site)
+
+    assert "2 languages" in (site.site_dir / "en/coverage/index.html").read_text(encoding="utf-8")

@@ -32,8 +32,8 @@ from apiglot.model.api import (
 from apiglot.model.types import Json, parse_type
 from apiglot.record import Record
 from apiglot.writers.export import export_files
-from apiglot.writers.markdown_copy import render_markdown_copy
 from apiglot.writers.mkdocs import MkDocsWriter
+from apiglot.writers.plain_markdown import strip_front_matter, to_plain_markdown
 from apiglot.writers.templates import create_environment
 from markdown_it import MarkdownIt
 from msgspec.structs import astuple, replace
@@ -274,7 +274,11 @@ def render(document, form, *overrides):
     jinja = create_environment((*overrides, TEMPLATES), document.locale.translations)
     paths = [page.src_uri for page in document.pages]
     if form == "copy":
-        return {path: render_markdown_copy(document, path) for path in paths}
+        files = {f"{document.locale.folder}/{path}": text for path, text in MkDocsWriter(document, jinja).render_all()}
+        pages = {path: strip_front_matter(files[f"{document.locale.folder}/{path}"]) for path in paths}
+        return {
+            path: to_plain_markdown(pages[path], path, lambda each: each.select(files[each.path])) for path in paths
+        }
     if form != "site":
         return dict(zip(paths, export_files(form, document, "kind", jinja).values(), strict=True))
     files = dict(MkDocsWriter(document, jinja).render_all())

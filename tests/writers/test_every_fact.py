@@ -79,6 +79,10 @@ RESTATED = [
     "TextGroup.title",
     "ChangeGroup.title",
     "Value.link",
+    "TypeText.shapes",
+    "TypeText.item",
+    "TypeText.targets",
+    "TypeText.is_value",
 ]
 """Attributes that repeat another attribute or page in a different form. Facts at a path have their own tests."""
 

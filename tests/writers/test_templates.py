@@ -17,7 +17,7 @@ from tests.conftest import ROOT
 from tests.writers.fixture import PAGE, document_of, outline, render, to_html
 
 GUIDE = (ROOT / "docs/en/guides/templates.md").read_text(encoding="utf-8")
-OVERRIDE, STRINGS = re.findall(r"```jinja.*?\n(.*?)```", GUIDE, re.DOTALL)
+TERM, OVERRIDE, STRINGS = re.findall(r"```jinja.*?\n(.*?)```", GUIDE, re.DOTALL)
 CATALOG = r"""
 msgid ""
 msgstr ""
@@ -107,3 +107,26 @@ def test_the_examples_in_the_guide_work(tmp_path):
     assert "Ask the owners of Kettle.\n3 operations\nThis page has 3 types." == evaluate(
         STRINGS, page=document.page(PAGE)
     )
+
+
+def override(folder, name, source):
+    (folder / name).parent.mkdir(exist_ok=True)
+    (folder / name).write_text(source, encoding="utf-8")
+    return folder
+
+
+@pytest.mark.parametrize("form", ["site", "copy"])
+def test_the_short_override_in_the_guide_reorders_a_field(tmp_path, form):
+    page = render(document_of(outline()), form, override(tmp_path, "parts/term.md.j2", TERM))[PAGE]
+
+    assert len(TERM.splitlines()) < 10
+    assert "retries default 37 integer" in to_html(page, form).text_content()
+
+
+def test_the_copy_follows_a_page_override_and_has_no_mkdocs_syntax(tmp_path):
+    head = '{{ md.page_front_matter(page) }}\n# Ours {{ md.attr("top") }}\n\n'
+    source = head + '??? more "Title"\n\n    Text.\n    { .facts }\n'
+
+    page = render(document_of(outline()), "copy", override(tmp_path, "resource.md.j2", source))[PAGE]
+
+    assert "# Ours\n\nTitle\n\nText.\n" == page

@@ -19,5 +19,8 @@ MERGED_CHECKS = {
     "message-duplicate": MergedCheck(("catalog-broken",), (".po", ".pot"), "(?i)duplicate|keep one of the two"),
 }
 
-MOVED_PATHS = {"generator/apiglot/fragments/theme_strings.py": "generator/apiglot/site/words.py"}
+MOVED_PATHS = dict.fromkeys(
+    ("generator/apiglot/fragments/theme_strings.py", "templates/coverage.md.j2", "templates/parts/coverage.md.j2"),
+    "generator/apiglot/site/words.py",
+)
 """The current and the released source of UI strings. An entry of `checks.ignore` may name either."""

@@ -117,6 +117,14 @@ class TypeText(Record, frozen=True, kw_only=True):
     """A type as displayed, in parts that can each be a link."""
 
     parts: tuple[Link, ...]
+    shapes: tuple[Shape, ...] = ()
+    """The lists and maps around the item type, outermost first."""
+    item: str = ""
+    """The bare name of the type inside them, without its format."""
+    targets: tuple[Link, ...] = ()
+    """The sections that can have fields of the item type."""
+    is_value: bool = False
+    """Whether the text is the only valid value, shown in place of a type."""
 
     def __str__(self) -> str:
         return "".join(part.text for part in self.parts)

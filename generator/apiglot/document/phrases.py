@@ -211,21 +211,15 @@ SEE_VERSION = N_("See {version}.")
 
 FIELDS = N_("Fields")
 DESCRIPTION = N_("Description")
-TYPE_LABEL = N_("Type:")
-RESPONSE_LABEL = N_("Response:")
+# Translators: used by template overrides that were written for version 0.1.0
+RELEASED_RESPONSE_LABEL = N_("Response:")
 COLUMNS = N_("kubectl columns")
-MORE_TYPES = N_("More types")
-OPERATIONS = N_("Operations")
 DEPRECATED_OPERATION = NP_("operation", "deprecated")
 EXAMPLE_TITLE = N_("Example")
 SKELETON_TITLE = N_("Manifest skeleton")
 # Translators: used by template overrides that were written for version 0.1.0
 RELEASED_SKELETON_TITLE = N_("Fields of a manifest")
-ALL_FIELDS = N_("All fields, two levels deep")
 REPLACE_PLACEHOLDERS = N_("Replace the placeholders in angle brackets.")
-NO_CHANGES = N_("Nothing in the API changed.")
-COMPARED_WITH = N_("Compared with {base}.")
-CHANGED_TEXTS = N_("Description changes")
 
 REFERENCE_TITLE = N_("API groups")
 CONTENTS = N_("Contents")

@@ -124,7 +124,7 @@ class TypeSections:
             name=field.name,
             target=next(iter_references(field.type), ""),
             shape=_SHAPES.get(type(field.type), ""),
-            type=TypeText(parts=(Link(text=fixed),)) if fixed else self._sitemap.type_text(field.type),
+            type=TypeText(parts=(Link(text=fixed),), is_value=True) if fixed else self._sitemap.type_text(field.type),
             required=phrases.REQUIRED_FIELD if field.required else None,
             details=apply_contexts(details, self._contexts.get((owner.name, field.name), {})),
         )

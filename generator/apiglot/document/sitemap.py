@@ -6,10 +6,10 @@ import posixpath
 from collections.abc import Iterable, Mapping
 from itertools import groupby
 
-import msgspec
+from msgspec.structs import replace
 
 from apiglot.document.anchors import anchor_id, claim_anchor
-from apiglot.document.nodes import Link, TypeText
+from apiglot.document.nodes import Link, Shape, TypeText
 from apiglot.document.operation_titles import operation_anchors
 from apiglot.document.splitting import MAX_PAGE_SIZE, split_resource
 from apiglot.model.api import Api, Operation, Page, Resource
@@ -128,8 +128,32 @@ class SiteMap:
     def type_text(self, type_: Type) -> TypeText:
         """Return a type as displayed: `TokenRequest array`, `integer (int32)`, `map[string]Quantity`."""
         if (text := self._type_texts.get(type_)) is None:
-            text = self._type_texts[type_] = self._link_type(type_)
+            text = self._type_texts[type_] = self._describe_type(type_)
         return text
+
+    def _describe_type(self, type_: Type) -> TypeText:
+        shapes: list[Shape] = []
+        item = type_
+        while isinstance(item, Array | Map):
+            shapes.append("list" if isinstance(item, Array) else "map")
+            item = item.items if isinstance(item, Array) else item.values
+        links = (self.link(name) for name in dict.fromkeys(iter_references(item)) if name not in _GLOSSES)
+        targets = tuple(link for link in links if link.src_uri)
+        return replace(self._link_type(type_), shapes=tuple(shapes), item=self._name_type(item), targets=targets)
+
+    def _name_type(self, type_: Type) -> str:
+        """Return the name of a type without its format or explanation."""
+        match type_:
+            case Ref(name):
+                return self.link(name).text
+            case Scalar(name):
+                return name
+            case IntOrString():
+                return "IntOrString"
+            case OneOf(options):
+                return " | ".join(map(self._name_type, options))
+            case _:
+                return self._format_type(type_)
 
     def _link_type(self, type_: Type) -> TypeText:
         match type_:
@@ -144,7 +168,7 @@ class SiteMap:
             return TypeText(parts=tuple(parts))
         target = next(iter_references(type_), "")
         text = self._format_type(type_)
-        return TypeText(parts=(msgspec.structs.replace(self.link(target), text=text) if target else Link(text=text),))
+        return TypeText(parts=(replace(self.link(target), text=text) if target else Link(text=text),))
 
     def _format_type(self, type_: Type) -> str:
         match type_:

@@ -41,27 +41,7 @@ TRANSLATE_PAGE = N_("Translate this page")
 TRANSLATE_THIS = N_("Translate")
 IMPROVE = N_("Improve the translation of this page")
 
-# Translators: a share, such as 85%; with or without a space, as the language writes it
-PERCENT = N_("{share}%")
-COVERAGE = N_("Translation status")
-COVERAGE_SUMMARY = N_("Translation coverage of the reference, by English word count.")
-BY_LOCALE = N_("By language")
-BY_DOMAIN = N_("By catalog")
-BY_KIND = N_("By kind")
-LANGUAGE = N_("Language")
-TRANSLATED = N_("Translated")
-# Translators: heading of a column: translated and all messages, 12 / 34
-MESSAGES = N_("Messages")
-# Translators: heading of a column: how many translations wait until somebody confirms them
 NEEDS_REVIEW = N_("Needs review")
-# Translators: heading of a column: how many of the unreviewed translations are drafts
-DRAFTS = N_("Of which drafts")
-# Translators: heading of a column: how many of the translated messages come with Apiglot
-BUILT_IN = N_("Built in")
-# Translators: below a table with the column "Built in"; "model-written" means written by a language model
-BUILT_IN_ABOUT = N_("Built-in translations count as translated. They are model-written and have not been reviewed.")
-CATALOG = N_("Catalog")
-KIND = N_("Kind")
 SCHEMAS = N_("JSON Schemas")
 # Translators: after a link to all.json, for programs; {path} is an address
 SCHEMAS_ABOUT = N_("Types, descriptions and rules of every field. Each kind also has its own file, such as {path}.")

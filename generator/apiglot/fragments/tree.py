@@ -1,4 +1,4 @@
-"""Put the field tree on a kind's page."""
+"""Put a field tree on a page."""
 
 from __future__ import annotations
 
@@ -9,16 +9,27 @@ from html import escape
 import jinja2
 import msgspec
 from mkdocs.config.defaults import MkDocsConfig
+from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 from mkdocs.utils import get_relative_url
 from msgspec.structs import replace
 
 from apiglot.indexes.records import FieldTree
+from apiglot.indexes.tree_data import TreeSchema, TreeTypes, encode_tree_file
+from apiglot.indexes.tree_html import format_released_rows
 
-FIELDS = "fields.json"
+TREE_FILE = "tree.json"
+RELEASED_TREE_FILE = "fields.json"
 STYLES = ("assets/content.css", "assets/fields.css")
-SCRIPTS = ("assets/content.js", "assets/fields.js", "assets/example.js")
+TREE_SCRIPT = "assets/fields.js"
+TREE_MODULES = tuple(
+    f"assets/tree/{name}.js"
+    for name in ("dom", "schema", "labels", "nodes", "address", "rows", "filter", "path-bar", "keyboard", "main")
+)
+"""The parts of TREE_SCRIPT. Each uses only those before it."""
+SCRIPTS = ("assets/content.js", *TREE_MODULES, "assets/example.js")
 """These assets work in any theme, and affect only elements of the class `apiglot`."""
+_ROOT_CLASS = re.compile(r'class="(?:[^"]* )?fields(?: [^"]*)?"')
 _UNSCOPED_ARTICLE = re.compile(r'<article class="(?![^"]*\bapiglot\b)[^"]*')
 
 
@@ -27,26 +38,47 @@ def render_field_tree(
     title: str,
     env: jinja2.Environment,
     attributes: Mapping[str, str] | None = None,
+    schema: TreeSchema | None = None,
     **variables: object,
 ) -> str:
     """Return the HTML of a tree.
 
     Args:
-        tree: The initial rows and the example.
+        tree: The first fields and the example.
         title: The accessible name of the tree.
         env: Provides the theme's templates and `_`.
-        attributes: More attributes of the root element. assets/fields.js documents those that it reads.
+        attributes: More attributes of the root element. assets/tree/main.js documents those that it reads.
+        schema: The data for the script, if its URLs differ from those in the rows.
         variables: More template variables. The tree loads its own scripts only if they include `page`.
     """
-    return env.get_template("partials/fields.html").render(
+    path_badges, path_notes = tree.path_badges, tree.path_notes
+    html = env.get_template("partials/fields.html").render(
         rows=tree.rows,
         example=tree.example,
         title=title,
         attributes=attributes or {},
-        path_badges=msgspec.json.encode(tree.path_badges).decode() if tree.path_badges else "",
-        path_notes=msgspec.json.encode(tree.path_notes).decode() if tree.path_notes else "",
+        path_badges=msgspec.json.encode(path_badges).decode() if path_badges else "",
+        path_notes=msgspec.json.encode(path_notes).decode() if path_notes else "",
         **variables,
     )
+    # The data is added here, so that it also reaches overrides of the template. Single quotes keep the JSON short.
+    data = escape(msgspec.json.encode(schema or tree.schema).decode(), quote=False).replace("'", "&#39;")
+    return _ROOT_CLASS.sub(lambda root: f"{root[0]} data-schema='{data}'", html, count=1)
+
+
+def list_tree_files(types: TreeTypes) -> dict[str, bytes]:
+    """Return the files beside a page, by name, from which trees load the fields of its types."""
+    return {TREE_FILE: encode_tree_file(types), RELEASED_TREE_FILE: msgspec.json.encode(format_released_rows(types))}
+
+
+def join_tree_modules(files: Files, config: MkDocsConfig) -> None:
+    """Replace the modules of the tree with one script, unless the project has its own."""
+    modules = [file for name in TREE_MODULES if (file := files.get_file_from_path(name))]
+    for module in modules:
+        files.remove(module)
+    if files.get_file_from_path(TREE_SCRIPT) is None:
+        script = "\n".join(module.content_string for module in modules)
+        files.append(File.generated(config, TREE_SCRIPT, content=script))
 
 
 def insert_field_tree(html: str, tree: FieldTree, page: Page, env: jinja2.Environment, config: MkDocsConfig) -> str:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import re
-import textwrap
 from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -14,11 +13,11 @@ from pymdownx.snippets import SnippetMissingError  # type: ignore[import-untyped
 from apiglot.errors import RenderError
 from apiglot.fragments.conversion.attributes import UnsupportedSyntaxError
 from apiglot.fragments.conversion.blocks import convert_blocks
+from apiglot.writers.plain_markdown import strip_front_matter
+from apiglot.writers.snippets import Snippet, expand_snippets
 
 _SNIPPETS = "pymdownx.snippets"
 _EXTENSIONS = ("admonition", "attr_list", "def_list", "tables", "pymdownx.details", _SNIPPETS, "pymdownx.superfences")
-_FRONT_MATTER = re.compile(r"\A---\n.*?\n---\n", re.DOTALL)
-_INCLUDE = re.compile(r'^(?P<indent> *)--8<-- "(?P<path>[^":\n]+)(?P<first_line>:1:1)?"$', re.MULTILINE)
 _BLANK_LINE = re.compile(r"^ +$", re.MULTILINE)
 _NEEDS_PREPROCESSING = re.compile("8<-|[\t\r\0\x02\x03]")
 
@@ -35,12 +34,10 @@ def convert_page(source: str, partials: Mapping[str, str], docs: Path) -> str:
         RenderError: An included file is missing.
     """
 
-    def include(line: re.Match[str]) -> str:
-        if (text := partials.get(line["path"])) is None:
-            return line[0]
-        return textwrap.indent(text.partition("\n")[0] if line["first_line"] else text, line["indent"])
+    def include(snippet: Snippet) -> str | None:
+        return snippet.select(partials[snippet.path]) if snippet.path in partials else None
 
-    source = _INCLUDE.sub(include, _FRONT_MATTER.sub("", source))
+    source = expand_snippets(strip_front_matter(source), include)
     if not _NEEDS_PREPROCESSING.search(source):
         with suppress(UnsupportedSyntaxError):
             return convert_blocks(_BLANK_LINE.sub("", f"\n{source}\n"))

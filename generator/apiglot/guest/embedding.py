@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import cache, partial
 
 from apiglot.document.sitemap import ROOT
+from apiglot.guest.assets import SCRIPT
 from apiglot.guest.directive import Options
 from apiglot.guest.hosts import HostPage
 from apiglot.guest.links import PageUrl
@@ -25,6 +26,7 @@ class Embedder:
             taken_ids=taken_ids,
             page_href=cache(partial(self._link_to_page, host.href)),
             page_url=cache(partial(self._link_to_page, host.url)),
+            has_released_script=b"box.dataset.fields" in host.read(SCRIPT),
         )
         watched = host.cache_inputs
         if watched is not None and (paths := find_unwatched(reference.watch_paths, watched, host.root)):

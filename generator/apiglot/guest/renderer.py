@@ -21,8 +21,10 @@ from apiglot.guest.conversion import convert_page
 from apiglot.guest.excerpt import Excerpt, ExcerptBuilder
 from apiglot.guest.links import LinkResolver, PageUrl, claim_ids
 from apiglot.indexes.coverage import measure_page
-from apiglot.indexes.field_tree import build_field_rows, build_field_tree
-from apiglot.indexes.records import FieldRow, FieldTree, TreeRow
+from apiglot.indexes.field_tree import Locate, TreeBuilder
+from apiglot.indexes.records import FieldTree
+from apiglot.indexes.tree_data import TreeTypes
+from apiglot.indexes.tree_html import format_released_rows
 from apiglot.project import Project
 from apiglot.record import Record
 from apiglot.workspace.documents import build_document
@@ -40,6 +42,8 @@ class Placement:
     """For links in HTML, which the host may process further."""
     page_url: PageUrl
     """For links in the field tree's data, which it does not."""
+    has_released_script: bool = False
+    """Whether the host has the script that `apiglot stubs` wrote in 0.2.0, which reads rows of HTML."""
     has_tree: bool = False
     has_built_in: bool = False
     """Whether an earlier fragment has said that the page includes model-written translations."""
@@ -91,13 +95,7 @@ class Renderer:
         source = render_template(self._jinja, page.template, page.src_uri, md=md, page=page, field=excerpt.field)
         html, ids = claim_ids(convert_page(source, self._partials, self._docs), placement.taken_ids)
         if (tree := self._build_tree(excerpt)) and tree.anchor in ids:
-            data = self._collect_rows(excerpt, LinkResolver(page.src_uri, ids, self._pages, placement.page_url))
-            # A Markdown extension cannot add files to the site, so the tree carries its data.
-            attributes = {"data-fields": msgspec.json.encode(data).decode(), "data-search-exclude": ""}
-            if placement.has_tree:
-                attributes["data-tree"] = ids[tree.anchor]
-            placement.has_tree = True
-            html = _insert_after(html, ids[tree.anchor], render_field_tree(tree, page.title, self._theme, attributes))
+            html = _insert_after(html, ids[tree.anchor], self._render_tree(tree, excerpt, ids, placement))
         html = LinkResolver(page.src_uri, ids, self._pages, placement.page_href).rewrite(html, page.src_uri)
         # The notice speaks of "this page", which would be wrong in the middle of the host's own text.
         coverage = measure_page(page, self.document, self._find_link) if excerpt.is_whole_page else None
@@ -109,35 +107,41 @@ class Renderer:
         classes = "apiglot untranslated" if coverage and coverage.is_mostly_english else "apiglot"
         return Fragment(html=f'<div class="{classes}" lang="{self._language}">\n{html}\n</div>', ids=(*ids.values(),))
 
-    def _build_tree(self, excerpt: Excerpt) -> FieldTree | None:
-        page, locale = excerpt.page, self.document.locale
+    def _build_tree(self, excerpt: Excerpt, locate: Locate | None = None) -> FieldTree | None:
+        page = excerpt.page
+        builder = TreeBuilder(page, self.document.locale, locate)
         if excerpt.is_whole_page or (isinstance(page, ResourcePage) and not excerpt.field):
-            return build_field_tree(page, locale)
+            return builder.build_tree()
         assert isinstance(page, (ResourcePage, DefinitionPage))
-        if not page.sections or not (root := page.sections[0]).fields:
+        if not page.sections or not page.sections[0].fields:
             return None
-        rows = zip(root.fields, build_field_rows(page, locale)[root.anchor], strict=True)
-        # The tree of a kind knows the facts that depend on the path.
-        tree = build_field_tree(page, locale) or FieldTree(anchor=root.anchor, rows=(), path_badges={})
-        return replace(
-            tree,
-            rows=tuple(
-                TreeRow(path=".".join((*excerpt.path, field.name)), level=1, term=term, says=summary, lang=lang)
-                for field, (_, term, summary, lang) in rows
-            ),
-        )
+        return builder.build_subtree(page.sections[0], excerpt.path)
 
-    def _collect_rows(self, excerpt: Excerpt, links: LinkResolver) -> dict[str, list[FieldRow]]:
-        """Return the rows of every type that the tree can reach, by the link to that type."""
+    def _render_tree(self, tree: FieldTree, excerpt: Excerpt, ids: dict[str, str], placement: Placement) -> str:
+        """Render a tree that carries all its data, because a Markdown extension cannot add files to the site."""
+        locate = LinkResolver(excerpt.page.src_uri, ids, self._pages, placement.page_url).locate
+        types = self._collect_types(excerpt, locate)
+        located = self._build_tree(excerpt, locate) or tree
+        attributes = {"data-search-exclude": ""}
+        if placement.has_released_script:
+            attributes["data-fields"] = msgspec.json.encode(format_released_rows(types)).decode()
+        if placement.has_tree:
+            attributes["data-tree"] = ids[tree.anchor]
+        placement.has_tree = True
+        schema = replace(located.schema, types=types)
+        return render_field_tree(tree, excerpt.page.title, self._theme, attributes, schema=schema)
+
+    def _collect_types(self, excerpt: Excerpt, locate: Locate) -> TreeTypes:
+        """Return the fields of every type that the tree can reach, by the link to that type."""
         linked = (
             DefinitionPage(src_uri=src_uri, template="", title="", sections=(section,))
             for (src_uri, _), section in self.excerpts.iter_linked_types(excerpt.page)
         )
         return {
-            url: [("", links.rewrite(term, page.src_uri), summary, lang) for _, term, summary, lang in rows]
+            url: fields
             for page in (*linked, excerpt.page)
-            for anchor, rows in build_field_rows(page, self.document.locale).items()
-            if (url := links.locate(page.src_uri, anchor))
+            for anchor, fields in TreeBuilder(page, self.document.locale, locate).build_types().items()
+            if (url := locate(page.src_uri, anchor))
         }
 
 

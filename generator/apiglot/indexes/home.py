@@ -11,8 +11,9 @@ from apiglot.document.localize import Document, Locale
 from apiglot.document.nodes import GroupPage, KindRow, Page, ReferencePage
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import first_sentence
-from apiglot.indexes.field_tree import format_badges
+from apiglot.indexes.field_tree import build_badges
 from apiglot.indexes.records import Home, HomeLink
+from apiglot.indexes.tree_html import format_badges
 from apiglot.text.inline import plain_text
 
 
@@ -55,7 +56,7 @@ def _link(target: KindRow | Page, locale: Locale) -> HomeLink:
         title=target.title,
         src_uri=target.src_uri,
         anchor=_last_segment(target.src_uri),
-        badges=format_badges(target.badges, locale),
+        badges=format_badges(build_badges(target.badges, locale)),
         summary=label + plain_text(summary.text),
         lang=summary.lang,
     )

@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable
 
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ReferencePage
 from apiglot.document.sitemap import folder_uri
 from apiglot.indexes.coverage import LinkFinder, measure_page
-from apiglot.indexes.field_tree import build_field_rows, build_field_tree
+from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.indexes.home import build_home
 from apiglot.indexes.navigation import build_navigation
 from apiglot.indexes.records import Indexes, PageCoverage, PageIndex
@@ -20,10 +19,9 @@ from apiglot.indexes.urls import is_rename
 class Indexer:
     """Indexes the pages of one locale."""
 
-    def __init__(self, document: Document, render_copy: Callable[[str], str], find_link: LinkFinder) -> None:
-        """Take the Document, a function that renders a page as CommonMark, and the source of "Translate" links."""
+    def __init__(self, document: Document, find_link: LinkFinder) -> None:
+        """Take the Document and the source of "Translate" links."""
         self._document = document
-        self._render_copy = render_copy
         self._find_link = find_link
         self._titles = build_navigation(document.outline)
         self._positions = {src_uri: position for position, src_uri in enumerate(self._titles)}
@@ -38,16 +36,16 @@ class Indexer:
 
     def index_page(self, src_uri: str) -> PageIndex:
         """Return the indexes of one page, without translating any other."""
-        page, locale = self._document.page(src_uri), self._document.locale
+        page = self._document.page(src_uri)
+        trees = TreeBuilder(page, self._document.locale)
         return PageIndex(
             position=self._positions[src_uri],
             nav_title=self._titles[src_uri],
             toc_parents={each.anchor: each.under for each in getattr(page, "sections", ()) if each.under},
-            fields=build_field_rows(page, locale),
-            tree=build_field_tree(page, locale),
+            fields=trees.build_types(),
+            tree=trees.build_tree(),
             search=build_search_page(page, self._document),
             coverage=self.measure_page(src_uri),
-            markdown=self._render_copy(src_uri),
             former_urls=tuple(self._former_urls[src_uri]),
             home=build_home(page, self._document) if isinstance(page, ReferencePage) else None,
         )

@@ -6,10 +6,10 @@ from typing import Literal
 
 import msgspec
 
+from apiglot.indexes.tree_data import TreeSchema, TreeTypes
+from apiglot.indexes.tree_html import TreeRow, format_badges, format_first_rows
 from apiglot.record import Record
 
-FieldRow = tuple[str, str, str, str]
-"""A row of fields.json: anchor; name, type and badges as HTML; first sentence; its language if it is not the page's."""
 Shape = Literal["", "[]", "{}"]
 """A single value, a list or a map."""
 
@@ -64,20 +64,6 @@ class SearchPage(Record, frozen=True, kw_only=True):
     entries: tuple[SearchEntry, ...] = ()
 
 
-class TreeRow(Record, frozen=True, kw_only=True):
-    """A row of the field tree that is part of the page's HTML. Theme overrides use these attribute names."""
-
-    path: str
-    level: int
-    """1 for a field of the kind itself."""
-    term: str
-    """Name, type and badges, as HTML."""
-    says: str
-    """The first sentence, as text."""
-    lang: str = ""
-    is_open: bool = False
-
-
 class TreeExample(Record, frozen=True, kw_only=True):
     """The YAML beside a field tree."""
 
@@ -91,17 +77,28 @@ class TreeExample(Record, frozen=True, kw_only=True):
 
 
 class FieldTree(Record, frozen=True, kw_only=True):
-    """The initial state of a kind's field tree."""
+    """The initial state of a field tree."""
 
     anchor: str
     """The heading that the tree follows."""
-    rows: tuple[TreeRow, ...]
-    path_badges: dict[str, str]
-    """Badges as HTML, for the dotted paths at which they differ from those in fields.json."""
-    path_notes: dict[str, str] = msgspec.field(default_factory=dict)
-    """Text that qualifies a shared description, by dotted path."""
+    schema: TreeSchema
     kind: str = ""
     example: TreeExample | None = None
+
+    @property
+    def rows(self) -> tuple[TreeRow, ...]:
+        """The rows that are visible at the start, as HTML."""
+        return format_first_rows(self.schema)
+
+    @property
+    def path_badges(self) -> dict[str, str]:
+        """Badges as HTML, for the dotted paths at which they differ from those of the type."""
+        return {path: format_badges(each.badges) for path, each in self.schema.paths.items()}
+
+    @property
+    def path_notes(self) -> dict[str, str]:
+        """Text that qualifies a shared description, by dotted path."""
+        return {path: each.note for path, each in self.schema.paths.items() if each.note}
 
 
 class HomeLink(Record, frozen=True, kw_only=True):
@@ -170,13 +167,11 @@ class PageIndex(Record, frozen=True, kw_only=True):
     """Empty if the navigation shows the page's own title."""
     toc_parents: dict[str, str]
     """For a type's anchor, the anchor under which the table of contents lists it."""
-    fields: dict[str, list[FieldRow]]
-    """The content of fields.json, by the anchor of the type."""
+    fields: TreeTypes
+    """The content of tree.json, by the anchor of the type."""
     tree: FieldTree | None
     search: SearchPage
     coverage: PageCoverage | None
-    markdown: str
-    """The page as CommonMark."""
     former_urls: tuple[str, ...]
     """The URLs that the page had before it was renamed."""
     home: Home | None = None

@@ -2,20 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from pathlib import Path
 
 import msgspec
+from jinja2 import Environment
 
+from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
-from apiglot.fragments import theme_strings
-from apiglot.fragments.theme_strings import Translator, language_name, language_tag
+from apiglot.fragments.theme_strings import language_name, language_tag
 from apiglot.i18n.coverage import Coverage, LocaleStats, Part
 from apiglot.record import Record
 from apiglot.site.records import STATE_DIR
 from apiglot.writers import markdown
+from apiglot.writers.template_context import PageMarkdown
+from apiglot.writers.template_i18n import unescaped
+from apiglot.writers.templates import render_template
 
 COVERAGE_PAGE = "coverage.md"
+COVERAGE_TEMPLATE = "coverage.md.j2"
 FOLDER = f"{STATE_DIR}/progress"
 
 
@@ -56,64 +60,62 @@ def find_hidden_locales(project: Path) -> frozenset[str]:
     return frozenset(each.code for each in locales if percent.get(each.code, 100) < each.offered_from)
 
 
-def render_coverage_page(progress: Progress, translate: Translator) -> str:
-    """Return the page's Markdown, or an empty string if the project has no translations."""
+def render_coverage_page(progress: Progress, jinja: Environment) -> str:
+    """Return the page's Markdown, or an empty string if the project has no translations.
+
+    Raises:
+        RenderError: The template fails.
+    """
     if not progress.stats:
         return ""
-    title, summary = translate(theme_strings.COVERAGE), translate(theme_strings.COVERAGE_SUMMARY)
-    has_built_in = any(each.total.built_in for each in progress.stats)
-    parts = (
-        markdown.front_matter({"title": title, "description": summary}),
-        # The English title was reworded; links to its released anchor keep working.
-        markdown.heading(title, 1, "state-of-translation" if title == str(theme_strings.COVERAGE) else ""),
-        f"{markdown.inline(summary)}\n{markdown.attr(classes=('summary',))}",
-        markdown.heading(translate(theme_strings.BY_LOCALE), 2, "locales"),
-        _render_totals(progress.stats, translate),
-        *([markdown.inline(translate(theme_strings.BUILT_IN_ABOUT))] if has_built_in else []),
-        markdown.heading(translate(theme_strings.BY_DOMAIN), 2, "catalogs"),
-        _render_parts(theme_strings.CATALOG, [each.domains for each in progress.stats], progress, translate),
-        markdown.heading(translate(theme_strings.BY_KIND), 2, "kinds"),
-        _render_parts(theme_strings.KIND, [each.kinds for each in progress.stats], progress, translate),
+    return render_template(
+        jinja,
+        COVERAGE_TEMPLATE,
+        COVERAGE_PAGE,
+        md=_CoverageMarkdown,
+        locales=progress.stats,
+        catalogs=_list_rows([each.domains for each in progress.stats], {}),
+        kinds=_list_rows([each.kinds for each in progress.stats], progress.kinds),
     )
-    return "\n\n".join(parts) + "\n"
 
 
-def _render_totals(stats: tuple[LocaleStats, ...], translate: Translator) -> str:
-    headers = [theme_strings.LANGUAGE, theme_strings.TRANSLATED, theme_strings.MESSAGES, theme_strings.NEEDS_REVIEW]
-    has_drafts, has_built_in = any(each.total.drafts for each in stats), any(each.total.built_in for each in stats)
-    headers += [theme_strings.DRAFTS] if has_drafts else []
-    headers += [theme_strings.BUILT_IN] if has_built_in else []
-    rows = (
-        [
-            f'<span lang="{language_tag(each.locale)}">{markdown.cell(language_name(each.locale))}</span>',
-            _format_percent(each.total, translate),
-            f"{each.total.translated}\N{NO-BREAK SPACE}/\N{NO-BREAK SPACE}{each.total.messages}",
-            str(each.total.fuzzy),
-            *([str(each.total.drafts)] if has_drafts else []),
-            *([str(each.total.built_in)] if has_built_in else []),
-        ]
-        for each in stats
-    )
-    return _render_table([markdown.cell(translate(header)) for header in headers], rows)
+class CoverageRow(Record, frozen=True, kw_only=True):
+    """A catalog or kind on the coverage page."""
+
+    name: str
+    src_uri: str
+    """The page of a kind."""
+    coverage: tuple[Coverage | None, ...]
+    """For each locale; None if it lacks the catalog, as a locale with built-in UI strings lacks `ui`."""
 
 
-def _render_parts(header: str, parts: list[tuple[Part, ...]], progress: Progress, translate: Translator) -> str:
-    """Return a table with a row per catalog or kind and a column per locale."""
-    columns = [{part.name: _format_percent(part.coverage, translate) for part in each} for each in parts]
-    headers = [markdown.cell(translate(header)), *(markdown.code_span(each.locale) for each in progress.stats)]
-    # A locale with built-in UI strings has no `ui` catalog of its own.
+class _CoverageMarkdown:
+    """The `md` of the coverage page, which has no Document."""
+
+    heading = PageMarkdown.heading
+    attr = PageMarkdown.attr
+    code = PageMarkdown.code
+    code_link = PageMarkdown.code_link
+
+    @staticmethod
+    def front_matter(title: str, description: str) -> str:
+        return markdown.front_matter({"title": unescaped(title), "description": unescaped(description)})
+
+    @staticmethod
+    def language(locale: str) -> str:
+        return f'<span lang="{language_tag(locale)}">{markdown.cell(language_name(locale))}</span>'
+
+
+def _list_rows(parts_by_locale: list[tuple[Part, ...]], pages: dict[str, str]) -> list[CoverageRow]:
+    columns = [{part.name: part.coverage for part in parts} for parts in parts_by_locale]
     names = dict.fromkeys(name for column in columns for name in column)
-    rows = (
-        [markdown.code_span(name, progress.kinds.get(name, "")), *(column.get(name, "") for column in columns)]
+    return [
+        CoverageRow(name=name, src_uri=pages.get(name, ""), coverage=tuple(column.get(name) for column in columns))
         for name in names
-    )
-    return _render_table(headers, rows)
+    ]
 
 
-def _format_percent(coverage: Coverage, translate: Translator) -> str:
-    return markdown.cell(translate(theme_strings.PERCENT, share=coverage.percent))
-
-
-def _render_table(headers: list[str], rows: Iterable[list[str]]) -> str:
-    lines = [headers, ["---"] + ["---:"] * (len(headers) - 1), *rows]
-    return "\n".join(f"| {' | '.join(line)} |" for line in lines)
+def find_template_folders(project: Path) -> tuple[Path, ...]:
+    """Return the search path of the page's template. A site can use the theme without an apiglot.yml."""
+    own = (project / load_config(project).paths.templates,) if (project / FILE_NAME).is_file() else ()
+    return (*own, bundled_path("templates"))

@@ -75,8 +75,6 @@ class Prose(NamedTuple):
     """Finds the kinds to link."""
     url: Callable[[str], str] = str
     """Maps the `src_uri` of a mentioned kind to its URL."""
-    attributes: bool = True
-    """Whether to write attribute lists, which plain Markdown does not have."""
 
 
 _PROSE = Prose()
@@ -172,11 +170,9 @@ def details_title(text: str, lang: str = "") -> str:
 
 
 @lru_cache(maxsize=8192)
-def fence(code: str, language: str = "", *, snippets: bool = True) -> str:
+def fence(code: str, language: str = "") -> str:
     """Return a block of code."""
-    return "\n".join(
-        _write_fence(CodeBlock(text=normalize_text(code).strip("\n"), language=language), snippets=snippets)
-    )
+    return "\n".join(_write_fence(CodeBlock(text=normalize_text(code).strip("\n"), language=language)))
 
 
 def blocks(of: Iterable[Block], prose: Prose = _PROSE) -> str:
@@ -345,12 +341,12 @@ def _write_block(block: Block, prose: Prose) -> list[str]:
         return _write_table(block, prose)
     if isinstance(block, EnumTable):
         return [line for value in block.values for line in _indent_item("- ", _write_enum_value(value, prose))]
-    return _write_fence(block, snippets=prose.attributes)
+    return _write_fence(block)
 
 
 def _write_text(text: Text, prose: Prose, **values: str) -> list[str]:
     shown = linked(text.text, prose)
-    attributes = text_attr(text, **values) if prose.attributes else ""
+    attributes = text_attr(text, **values)
     if not shown:
         return []
     return [shown, attributes] if attributes else [shown]
@@ -375,7 +371,7 @@ def _write_table(block: Table, prose: Prose) -> list[str]:
     context = _IN_CELL._replace(prose=prose)
 
     def write_cell(text: Paragraph) -> str:
-        return _wrap_inline(text.text, text_attr(text) if text.lang and prose.attributes else "", context)
+        return _wrap_inline(text.text, text_attr(text) if text.lang else "", context)
 
     rows = [f"| {' | '.join(map(write_cell, row))} |" for row in block.rows]
     return [rows[0], f"|{'---|' * len(block.rows[0])}", *rows[1:]]
@@ -406,17 +402,17 @@ def _write_enum_value(value: EnumValue, prose: Prose) -> list[str]:
     text = _inline(_one_line(value.text), _Context(prose=prose))
     apart = " " if value.text[0].islower() else ": "
     shown = f"{code}{apart}{text}"
-    attributes = text_attr(value) if prose.attributes else ""
+    attributes = text_attr(value)
     return [shown, attributes] if attributes else [shown]
 
 
-def _write_fence(block: CodeBlock, *, snippets: bool = True) -> list[str]:
+def _write_fence(block: CodeBlock) -> list[str]:
     code = block.text.expandtabs(4)
     if not code.strip():
         return []
     size = max((len(match[1]) for match in _FENCES.finditer(code)), default=2) + 1
     language = block.language if _LANGUAGE.fullmatch(block.language) else "text"
-    lines = [_escape_snippet_line(line.rstrip()) if snippets else line.rstrip() for line in code.split("\n")]
+    lines = [_escape_snippet_line(line.rstrip()) for line in code.split("\n")]
     return [f"{'`' * size}{language}", *lines, "`" * size]
 
 
@@ -470,6 +466,17 @@ def _escape_snippet_line(line: str) -> str:
         return f"{match['space']};{line[match.end() :]}"
     if match := _SECTION.search(line):
         return f"{line[: match.start()]};{line[match.start() :]}"
+    return line
+
+
+def unescape_snippet_line(line: str) -> str:
+    """Return a line of a code block as the snippets extension shows it."""
+    if "8<-" not in line:
+        return line
+    if match := _SNIPPET.match(line):
+        return match["space"] + line[match.end() :].removeprefix(";")
+    if match := _SECTION.search(line):
+        return line[: match.start()] + line[match.start() :].removeprefix(";")
     return line
 
 

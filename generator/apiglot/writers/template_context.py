@@ -14,7 +14,6 @@ from itertools import groupby
 
 from msgspec.structs import replace
 
-from apiglot.compat.template_helpers import ReleasedHelpers
 from apiglot.document import phrases
 from apiglot.document.localize import Document
 from apiglot.document.nodes import (
@@ -26,10 +25,8 @@ from apiglot.document.nodes import (
     Entry,
     FieldPaths,
     GroupRow,
-    KindRow,
     LegendRow,
     Link,
-    MovedTypes,
     OperationSection,
     ParameterGroup,
     Phrase,
@@ -44,7 +41,6 @@ from apiglot.document.nodes import (
     TypeText,
     Uses,
     Value,
-    VersionLink,
     WholeText,
 )
 from apiglot.document.phrases import SEPARATOR
@@ -53,6 +49,7 @@ from apiglot.document.texts import draft_sources, first_sentence, source_of
 from apiglot.text.blocks import Block, Paragraph, iter_translatable, split_first_sentence
 from apiglot.text.inline import plain_text
 from apiglot.writers import markdown
+from apiglot.writers.released_layouts import ReleasedLayouts
 from apiglot.writers.template_i18n import unescaped
 
 REPEATED = "repeated"
@@ -68,7 +65,7 @@ RenderCache = dict[ParameterGroup | Phrase | Badge, str]
 """Markup that is the same on every page of one locale and format."""
 
 
-class PageMarkdown(ReleasedHelpers):
+class PageMarkdown(ReleasedLayouts):
     """Formats the nodes of one page. Every result is escaped, and links are relative to the page."""
 
     def __init__(self, src_uri: str, document: Document, cache: RenderCache | None = None) -> None:
@@ -267,8 +264,9 @@ class PageMarkdown(ReleasedHelpers):
 
     # Names and syntax
 
-    fence = staticmethod(markdown.fence)
     link_to = staticmethod(markdown.link)
+    code_link = staticmethod(markdown.code_span)
+    fence = staticmethod(markdown.fence)
 
     @staticmethod
     def text(text: str) -> str:
@@ -336,33 +334,10 @@ class PageMarkdown(ReleasedHelpers):
             text = self._reused[key] = write(self, entry)
         return text
 
-    def row_term(self, row: KindRow | MovedTypes) -> str:
-        """Format a row of an index page: the name, badges and versions of a kind or type."""
-        if isinstance(row, MovedTypes):
-            return f"{self.link(row.page)}: {self.moved(row)}"
-        name = self.link(Link(text=row.title, src_uri=row.src_uri))
-        versions = (self._row_version(version, row) for version in row.versions)
-        badges = "" if row.versions else self.badges(row.badges)
-        return " ".join(filter(None, (name, badges, *versions, self.attr(row.anchor))))
-
     def kind_links(self, row: GroupRow) -> str:
         """Format the kinds of a group, each with its badges."""
         badges = dict(row.kind_badges)
         return ", ".join(f"{self.link(kind)} {self.badges(badges.get(kind.text, ()))}".rstrip() for kind in row.kinds)
-
-    def _row_version(self, version: VersionLink, row: KindRow) -> str:
-        uri = "" if version.src_uri == row.src_uri else self.uri(version.src_uri)
-        return f"{markdown.code_span(version.version, uri)} {self.badges(version.badges)}".rstrip()
-
-    def answers(self, operation: OperationSection | tuple[ResponseRow, ...]) -> str:
-        """Format responses on one line."""
-        return SEPARATOR.join(self.responses(operation))
-
-    def responses(self, operation: OperationSection | tuple[ResponseRow, ...]) -> list[str]:
-        """Format responses, grouping statuses with the same body: `200 OK, 201 Created: Deployment`."""
-        responses = operation if isinstance(operation, tuple) else operation.responses
-        same = groupby(responses, key=lambda row: (row.type, row.blocks))
-        return [self._answer(tuple(rows)) for _, rows in same]
 
     def links(self, links: Iterable[Link]) -> str:
         """Format a comma-separated list of links."""
@@ -402,21 +377,6 @@ class PageMarkdown(ReleasedHelpers):
         kind, links = self.text(paths.kind), self.links(paths.paths)
         return self.filled(phrase, kind=kind, paths=links, count=str(paths.more))
 
-    def field_names(self, section: Section) -> str:
-        """Format links to all fields of a type."""
-        return " ".join(markdown.code_span(field.name, f"#{field.anchor}") for field in section.fields)
-
-    def term(self, entry: Entry, *classes: str) -> str:
-        """Format the name, type, badges and anchor of a field or parameter."""
-        parts = (
-            markdown.code_span(entry.name, f"#{entry.anchor}"),
-            self.type(entry.type),
-            f"**{self.phrase(entry.required)}**" if entry.required else "",
-            self.badges(entry.details.badges),
-            self.attr(entry.anchor, *classes),
-        )
-        return " ".join(filter(None, parts))
-
     def change(self, row: ChangeRow) -> str:
         """Format one change of a release, linked to the changed element."""
         sentence = self.phrase(row.sentence)
@@ -449,29 +409,24 @@ class PageMarkdown(ReleasedHelpers):
         text = " ".join(f"<{tag}>{text}</{tag}>" if tag else text for text, tag in shown)
         return text if self._locale.translations.locale == "en" else f'<span lang="en">{text}</span>'
 
-    def moved(self, moved: MovedTypes) -> str:
-        """Format links to the types on a subpage, each with the anchor that the type would have here."""
-        return " ".join(f"{self.link(link)}{self.attr(link.anchor)}" for link in moved.types)
-
-    def group_term(self, row: GroupRow) -> str:
-        """Format a group on the index of the reference."""
-        name = markdown.link(row.title, self.uri(row.src_uri))
-        return " ".join(filter(None, (name, self.code(row.group) if row.group else "", self.attr(row.anchor))))
-
-    def request(self, operation: OperationSection) -> str:
-        """Format an operation's method, path and RBAC verbs."""
-        line = f"{self.code(operation.method)} {self.code(operation.path)}"
-        if operation.rbac is None:
-            return line
-        # The table of operations has the resource, but it omits deprecated operations.
-        if operation.deprecated:
-            return f"{line} *{self.filled(phrases.RBAC, verb=self.phrase(operation.rbac))}*"
-        return f"{line} *{self._plain(phrases.RBAC.filled(verb=operation.rbac_verbs))}*"
-
     @staticmethod
     def method_attribute(operation: OperationSection) -> str:
         """Format the item of an attribute list by which the theme colours a method."""
         return f"data-method={operation.method if operation.method.isalpha() else 'OTHER'}"
+
+    def rbac_verbs(self, operation: OperationSection) -> str:
+        """Format the RBAC verbs of an operation, with a label."""
+        return self._plain(phrases.RBAC.filled(verb=operation.rbac_verbs)) if operation.rbac else ""
+
+    def rbac_rule(self, operation: OperationSection) -> str:
+        """Format the RBAC verbs and resource of an operation, with a label."""
+        return self.filled(phrases.RBAC, verb=self.phrase(operation.rbac)) if operation.rbac else ""
+
+    @staticmethod
+    def response_groups(operation: OperationSection | tuple[ResponseRow, ...]) -> list[tuple[ResponseRow, ...]]:
+        """Group consecutive responses that have the same body and description."""
+        responses = operation if isinstance(operation, tuple) else operation.responses
+        return [tuple(rows) for _, rows in groupby(responses, key=lambda row: (row.type, row.blocks))]
 
     def rbac(self, operation: OperationSection) -> str:
         """Format the whole RBAC rule of an operation, with a label."""
@@ -498,20 +453,10 @@ class PageMarkdown(ReleasedHelpers):
         taken = not slug or any(section.anchor == slug for section in page.sections)
         return f" {self.badges(page.badges)} {self.attr(f'{slug}_1' if taken else slug)}"
 
-    def operation_link(self, operation: OperationSection) -> str:
-        """Format a link to an operation. If the operation has no section, the link carries its anchor."""
-        link = markdown.link(self.title(operation.title), f"#{operation.anchor}")
-        return link if operation.responses else f"{link}{{#{operation.anchor}}}"
-
     def deprecated_operations(self, operations: Iterable[OperationSection]) -> str:
         """Format the quoted title of the collapsible section for deprecated operations."""
         titles = ", ".join(self.title(operation.title) for operation in operations)
         return self.quoted(phrases.DEPRECATED_OPERATIONS.filled(operations=titles))
-
-    def _answer(self, rows: tuple[ResponseRow, ...]) -> str:
-        codes = ", ".join(f"{markdown.link(row.status, f'#{row.anchor}')}{self.attr(row.anchor)}" for row in rows)
-        details = " ".join(filter(None, (self.type(rows[0].type), self.inline(rows[0].blocks))))
-        return f"{codes}: {details}" if details else codes
 
     def more_link(self, whole: WholeText) -> str:
         """Format the link from a parameter's first sentence to its full description."""

@@ -49,7 +49,7 @@ def create_environment(folders: tuple[Path, ...], translations: Translations) ->
     )
     jinja.policies["ext.i18n.trimmed"] = True
     jinja.globals.update(gettext_functions(translations), call_macro=call_macro, with_responses=with_responses)
-    jinja.filters["definition"] = as_definition
+    jinja.filters.update(definition=as_definition, one_line=join_lines)
     return jinja
 
 
@@ -57,6 +57,11 @@ def as_definition(body: str) -> str:
     """Indent Markdown blocks as the definition of the preceding term."""
     lines = _BLANKS.sub("\n\n", body.strip("\n")).split("\n")
     return ":   " + ("\n".join(f"    {line}" if line else "" for line in lines).lstrip() or NOTHING) + "\n"
+
+
+def join_lines(text: str) -> str:
+    """Join the lines that are not blank with spaces, so that a macro can list the parts of a line one by one."""
+    return " ".join([part for line in text.split("\n") if (part := line.strip(" "))])
 
 
 NOTHING = "<!-- -->"

@@ -1,5 +1,5 @@
 // Shows the field that is selected in the tree as a YAML fragment, and highlights it in the example.
-// fields.js defines the nodes and sends `apiglot:select`.
+// tree/nodes.js defines the nodes, and tree/main.js sends `apiglot:select`.
 "use strict";
 {
   const MAX_REQUIRED_DEPTH = 4;
@@ -7,7 +7,15 @@
 
   const span = (className, textContent) => Object.assign(document.createElement("span"), { className, textContent });
   const plainPath = (node) => node.path.replace(/\[\]|\{\}/g, "");
-  const isRequired = (node) => node.badges.some((badge) => badge.matches("strong"));
+  // With a user's copy of the fields.js of 0.2.0, a node has no `field`, and its badges are elements.
+  const readReleasedNode = ({ badges, path, type }) => ({
+    required: badges.some((badge) => badge.matches("strong")),
+    badges: badges.map((badge) => ({ warning: badge.matches(".warn") })),
+    value: ["apiVersion", "kind"].includes(path) && type !== "string" ? type : "",
+  });
+  const fieldOf = (node) => node.field ?? readReleasedNode(node);
+  const isRequired = (node) => Boolean(fieldOf(node).required);
+  const hasWarning = (node) => fieldOf(node).badges.some((badge) => badge.warning);
   const loadChildren = (node) => node.loadChildren().catch(() => []);
 
   /** Quotes a key that YAML 1.1 would not read as a string. */
@@ -26,15 +34,15 @@
   function formatScalar(node, samples) {
     const sample = samples.get(plainPath(node));
     if (sample) return span(sample.className, sample.textContent);
-    // In place of a type, these two rows show their only value.
-    if (["apiVersion", "kind"].includes(node.path) && node.type !== "string") return span("string", node.type);
-    return node.itemType === "object" ? span("", "{}") : span("placeholder", `<${node.itemType.replace(/ \(.*?\)/g, "")}>`);
+    const { value } = fieldOf(node);
+    if (value) return span("string", value);
+    return node.itemType === "object" ? span("", "{}") : span("placeholder", `<${node.itemType}>`);
   }
 
   /** Returns the stable fields that have no fields of their own. */
   async function listSimpleFields(nodes) {
     const children = await Promise.all(nodes.map(loadChildren));
-    return nodes.filter((node, index) => !children[index].length && !node.badges.some((badge) => badge.matches(".warn")));
+    return nodes.filter((node, index) => !children[index].length && !hasWarning(node));
   }
 
   /** Returns the value of a field. An object has the fields that are required or in the example, or else its simple ones. */

@@ -18,7 +18,6 @@ from apiglot.site.records import Site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.samples import sample_watch_paths
 from apiglot.workspace.state import ProjectState
-from apiglot.writers.markdown_copy import render_markdown_copy
 
 
 def describe_site(project: ProjectState, site_dir: Path | None = None) -> Site:
@@ -62,7 +61,7 @@ def list_inputs(project: ProjectState) -> tuple[str, ...]:
 def create_indexer(project: ProjectState, document: Document, *, suggestions: bool = False) -> Indexer:
     """Return the indexer of a Document. `suggestions` adds fuzzy translations, for the live preview only."""
     find_link = create_link_finder(project, document.locale.translations, suggestions=suggestions)
-    return Indexer(document, partial(render_markdown_copy, document, cache={}), find_link)
+    return Indexer(document, find_link)
 
 
 def index_project(root: Path, locale: str) -> Indexes:

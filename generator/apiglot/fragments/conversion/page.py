@@ -21,6 +21,7 @@ from mkdocs.utils import get_relative_url
 
 from apiglot.fragments.conversion.attributes import UnsupportedSyntaxError
 from apiglot.fragments.conversion.blocks import convert_blocks
+from apiglot.writers.snippets import Snippet, expand_snippets
 
 _SNIPPETS = "pymdownx.snippets"
 _SUPPORTED_OPTIONS = {
@@ -37,7 +38,6 @@ _SUPPORTED_OPTIONS = {
 }
 _INERT_EXTENSIONS = ("abbr", "footnotes", "md_in_html", "pymdownx.tabbed")
 """Extensions that act only on block syntax which the fast route rejects."""
-_SNIPPET_LINE = re.compile(r'\n( *--8<-- "[^"\n]+")(?=\n)')
 _BLANK_LINE = re.compile(r"\n +(?=\n)")
 _NEEDS_PREPROCESSING = ("8<-", "\t", "\r", "\0", "\x02", "\x03")
 # The converter escapes `<` and `>` in text and admits no raw HTML, so these match only tags that it has just written.
@@ -81,7 +81,7 @@ class PageConverter:
         Raises:
             UnsupportedSyntaxError: Python-Markdown has to convert this page. The page is unchanged.
         """
-        source = _SNIPPET_LINE.sub(self._include, f"\n{page.markdown}\n")
+        source = expand_snippets(f"\n{page.markdown}\n", self.include)
         if rejected := next((each for each in self._rejected if each in source), None):
             raise UnsupportedSyntaxError(rejected)
         html = convert_blocks(_BLANK_LINE.sub("\n", source))
@@ -103,12 +103,12 @@ class PageConverter:
     def _snippet_parser(self) -> markdown.Markdown:
         return markdown.Markdown(extensions=[_SNIPPETS], extension_configs=self._config.mdx_configs)
 
-    def _include(self, match: re.Match[str]) -> str:
-        line = match[1]
-        if line not in self._snippets:
-            lines = self._snippet_parser.preprocessors["snippet"].run([line])
-            self._snippets[line] = "".join(f"\n{each}" for each in lines)
-        return self._snippets[line]
+    def include(self, snippet: Snippet) -> str:
+        """Return the text of a snippet. The extension reads it, so that its search path and restrictions apply."""
+        if snippet.directive not in self._snippets:
+            lines = self._snippet_parser.preprocessors["snippet"].run([snippet.directive])
+            self._snippets[snippet.directive] = "\n".join(lines)
+        return self._snippets[snippet.directive]
 
     def _finish_heading(self, heading: re.Match[str], anchors: set[str], headings: list[Any]) -> str:
         """Give a heading its id and permalink, and list it in `headings`."""

@@ -27,6 +27,7 @@ from apiglot.processes import Processes, result
 from apiglot.record import Record
 from apiglot.site.assembly.preview import Preview
 from apiglot.site.assembly.root import write_root
+from apiglot.site.coverage import COVERAGE_TEMPLATE
 from apiglot.site.records import STATE_DIR, BuiltLocale, Rebuilt, Site
 
 LOOPBACK = "127.0.0.1"
@@ -301,7 +302,8 @@ class _Session:
 
     def _is_setting(self, path: Path) -> bool:
         themes = (self._project / "templates" / "theme", bundled_path("templates", "theme"))
-        return path.name.startswith(("mkdocs.", "apiglot.yml", "attribution.")) or any(map(path.is_relative_to, themes))
+        names = ("mkdocs.", "apiglot.yml", "attribution.", COVERAGE_TEMPLATE)
+        return path.name.startswith(names) or any(map(path.is_relative_to, themes))
 
 
 def _call_live_locale(project: Path, locale: str, url: str, call: Callable[[object], Rebuilt]) -> Rebuilt:

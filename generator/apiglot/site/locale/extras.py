@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from html import unescape
 from pathlib import Path
@@ -12,7 +12,6 @@ from urllib.parse import urljoin
 import jinja2
 from mkdocs.commands.build import get_context
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import Files
 from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
@@ -27,10 +26,11 @@ from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.files import write_file
 from apiglot.site.locale.former_urls import read_former_urls
 from apiglot.site.locale.navigation import iter_pages
-from apiglot.site.locale.plain_copies import to_plain_markdown
 from apiglot.site.locale.printable import Article, PrintView, build_print_views, find_group
 from apiglot.site.records import SCHEMAS
 from apiglot.writers import markdown
+from apiglot.writers.plain_markdown import to_plain_markdown
+from apiglot.writers.snippets import Snippet
 
 COPY = "index.md"
 LLMS = "llms.txt"
@@ -57,8 +57,9 @@ class Extras:
         self._enabled = config.use_directory_urls
         self._articles: dict[str, Article] = {}
 
-    def start(self, env: jinja2.Environment, nav: Navigation, files: Files) -> None:
+    def start(self, env: jinja2.Environment, nav: Navigation, files: Files, include: Callable[[Snippet], str]) -> None:
         """Take the state of the build, once all pages have been read."""
+        self._include = include
         self._env, self._nav, self._files = env, nav, files
         self._urls = {file.url for file in files.documentation_pages()}
         self._groups = {find_group(url) for url in self._urls if find_group(url) not in {"", url}} & self._urls
@@ -79,11 +80,11 @@ class Extras:
         """Write a page's Markdown copy, also at its former URLs, and keep its content for the print view.
 
         Raises:
-            PluginError: A file that the page includes cannot be read.
+            PluginError: `redirect_from` is invalid.
         """
         if not self._enabled:
             return
-        text = index.markdown + (attribution and f"\n{attribution}\n") if index else self._copy_source(page)
+        text = self._copy_page(page, index, attribution)
         former_urls = index.former_urls if index else read_former_urls(page)
         former_urls = tuple(url for url in former_urls if url not in self._urls)
         for url in (page.url, *former_urls):
@@ -103,13 +104,14 @@ class Extras:
         for view in build_print_views(articles):
             write_file(self._site / view.url / "index.html", self._render_print_view(view, config))
 
-    def _copy_source(self, page: Page) -> str:
-        try:
-            return to_plain_markdown(
-                page.markdown or "", page.file.src_uri, lambda name: (self._docs / name).read_text("utf-8")
-            )
-        except (OSError, UnicodeDecodeError) as error:
-            raise PluginError(f"{page.file.src_uri}: {error}") from error
+    def _copy_page(self, page: Page, index: PageIndex | None, attribution: str) -> str:
+        """Return a page as plain Markdown. A generated page ends with the origin of its translations."""
+        parts = [to_plain_markdown(page.markdown or "", page.file.src_uri, self._include)]
+        if index and index.coverage and index.coverage.built_in:
+            parts.append(f"*{markdown.inline(self._translate(theme_strings.MODEL_WRITTEN))}*\n")
+        if index and attribution:
+            parts.append(f"{attribution}\n")
+        return "\n".join(parts)
 
     def _list_schemas(self, config: MkDocsConfig) -> Iterator[str]:
         if config.extra.get(SCHEMAS):

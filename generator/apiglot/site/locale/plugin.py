@@ -11,7 +11,6 @@ from typing import Any, cast
 from urllib.parse import urlsplit
 
 import jinja2
-import msgspec
 from mkdocs.config.base import Config
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.plugins import BasePlugin, get_plugin_logger
@@ -24,9 +23,9 @@ from apiglot.fragments.conversion.page import PageConverter, install_fast_pages
 from apiglot.fragments.notices import Notices, mark_untranslated
 from apiglot.fragments.theme import configure_environment, escaping
 from apiglot.fragments.theme_strings import language_tag, load_attributions, load_glossary, load_ui_translations
-from apiglot.fragments.tree import FIELDS, insert_field_tree, scope_article
+from apiglot.fragments.tree import insert_field_tree, join_tree_modules, list_tree_files, scope_article
 from apiglot.indexes.records import Indexes
-from apiglot.site.coverage import COVERAGE_PAGE, read_progress, render_coverage_page
+from apiglot.site.coverage import COVERAGE_PAGE, find_template_folders, read_progress, render_coverage_page
 from apiglot.site.files import write_file
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.home import home_variables
@@ -34,7 +33,7 @@ from apiglot.site.locale.navigation import arrange_navigation, nest_contents
 from apiglot.site.locale.private_api import cache_sidebar
 from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
-from apiglot.writers.templates import COMPILED
+from apiglot.writers.templates import COMPILED, create_environment
 
 _HTML_LANG = re.compile(r'<html lang="[^"]*"')
 _HIGHLIGHTED_SPACE = re.compile(r'<span class="w">( +)</span>')
@@ -77,6 +76,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
             files.remove(file)
         if read_progress(self.project, self.locale).stats and files.get_file_from_path(COVERAGE_PAGE) is None:
             files.append(File.generated(config, COVERAGE_PAGE, content=""))
+        join_tree_modules(files, config)
         # Other plugins have added their Markdown extensions by now.
         self.converter = PageConverter(config)
         install_fast_pages(files, config, self.converter)
@@ -90,7 +90,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
     def on_page_read_source(self, /, *, page: Page, config: MkDocsConfig) -> str | None:
         """Supply the Markdown of the coverage page."""
         if page.file.src_uri == COVERAGE_PAGE and page.file.generated_by:
-            return render_coverage_page(read_progress(self.project, self.locale), self.translations.ui)
+            jinja = create_environment(find_template_folders(self.project), self.translations)
+            return render_coverage_page(read_progress(self.project, self.locale), jinja)
         return None
 
     def on_page_markdown(self, markdown: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> None:
@@ -128,7 +129,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         env.globals.update(home_variables(self.indexes, files))
         self.credits = env.get_template("partials/attribution.html").render(attributions=self.attributions).strip()
         self.env = env
-        self.extras.start(env, self.nav, files)
+        self.extras.start(env, self.nav, files, self.converter.include)
         return env
 
     def on_template_context(
@@ -166,7 +167,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
             output = mark_untranslated(output, index.coverage)
             if config.use_directory_urls:
                 # Written even if empty: the browser cannot know that a type has no fields.
-                write_file(Path(config.site_dir, page.url, FIELDS), msgspec.json.encode(index.fields))
+                for name, content in list_tree_files(index.fields).items():
+                    write_file(Path(config.site_dir, page.url, name), content)
                 output = insert_field_tree(output, index.tree, page, self.env, config) if index.tree else output
         return self.search.install_worker(output)
 

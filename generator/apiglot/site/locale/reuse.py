@@ -21,7 +21,7 @@ from mkdocs.utils import get_build_date, markdown_extensions
 from apiglot.bundled import PACKAGE_DIR, bundled_path
 from apiglot.config import FILE_NAME, load_config
 from apiglot.i18n.shared_catalogs import list_shared_files
-from apiglot.site.coverage import progress_path
+from apiglot.site.coverage import find_template_folders, progress_path
 from apiglot.site.records import BuiltLocale
 
 _KNOWN_PLUGINS = frozenset({"apiglot", "material/search"})
@@ -68,6 +68,8 @@ def fingerprint_inputs(project: Path, locale: str, config: MkDocsConfig) -> dict
     if snippets is None:
         return {}
     paths = [project / FILE_NAME, project / progress_path(locale), *pages, *snippets]
+    # The coverage page is rendered during the build.
+    paths += [path for folder in find_template_folders(project) for path in folder.rglob("*.md.j2")]
     for theme in filter(None, (config.theme.custom_dir, str(bundled_path("templates", "theme")))):
         paths += _walk(Path(theme))
     settings = load_config(project)

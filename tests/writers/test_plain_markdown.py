@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.site.locale.plain_copies import to_plain_markdown
+from apiglot.writers import markdown
+from apiglot.writers.plain_markdown import to_plain_markdown
 
 URI = "reference/app/pod-v1.md"
 
 
-def plain(markdown: str, src_uri: str = URI, **files: str) -> str:
-    return to_plain_markdown(markdown, src_uri, lambda name: files[name.removesuffix(".md")])
+def plain(source: str, src_uri: str = URI, **files: str) -> str:
+    return to_plain_markdown(source, src_uri, lambda each: each.select(files[each.path.removesuffix(".md")]))
 
 
 def test_field_is_an_item_of_a_list():
-    markdown = "[`x`](#P-x) `string` **required** {#P-x}\n:   First.\n\n    Second.\n\nText.\n"
+    source = "[`x`](#P-x) `string` **required** {#P-x}\n:   First.\n\n    Second.\n\nText.\n"
 
-    assert "- [`x`](#P-x) `string` **required**\n\n    First.\n\n    Second.\n\nText.\n" == plain(markdown)
+    assert "- [`x`](#P-x) `string` **required**\n\n    First.\n\n    Second.\n\nText.\n" == plain(source)
 
 
 def test_row_of_the_head_is_a_line():
@@ -23,10 +24,10 @@ def test_row_of_the_head_is_a_line():
 
 
 def test_shared_text_is_pasted_and_unfolded():
-    markdown = '`limit` {#l .param}\n--8<-- "limit"\n'
+    source = '`limit` {#l .param}\n--8<-- "limit"\n'
     shared = ':   ??? more "How *many*."\n\n        All about it.\n'
 
-    assert "- `limit`\n\n    How *many*.\n\n    All about it.\n" == plain(markdown, limit=shared)
+    assert "- `limit`\n\n    How *many*.\n\n    All about it.\n" == plain(source, limit=shared)
 
 
 @pytest.mark.parametrize(
@@ -98,3 +99,27 @@ def test_links_of_the_home_page_lead_below_it():
 def test_missing_file_is_an_error():
     with pytest.raises(FileNotFoundError):
         to_plain_markdown('--8<-- "gone.md"\n', URI, lambda name: (_ for _ in ()).throw(FileNotFoundError(name)))
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        'Use rate(){job="api"} or a>{b=c}.',
+        "{key=value}",
+        "A star*{a=b} and `code`{a=b} and **bold**{.c}",
+        "Not a link: x](pod.md).",
+        ":   a definition",
+        '??? more "a fold"',
+        '--8<-- "secret.md"',
+        "| a {b=c} |",
+    ],
+)
+def test_api_text_that_resembles_mkdocs_syntax_is_kept(text: str):
+    line = markdown.inline(text)
+
+    assert f"First.\n\n{line}\n" == plain(f"First.\n\n{line}\n")
+
+
+@pytest.mark.parametrize("code", ['--8<-- "secret.md"', ';--8<-- "a"', ";--8<-- text", "x # --8<-- [start:a]"])
+def test_code_that_resembles_a_snippet_is_kept(code: str):
+    assert f"```text\n{code}\n```\n" == plain(markdown.fence(code))

@@ -1,0 +1,99 @@
+"""The data that the field tree gets in the browser. It describes any schema, and contains no markup.
+
+The JSON has the attribute names in camel case, and omits attributes that have their default value.
+"""
+
+from __future__ import annotations
+
+from typing import Literal
+
+import msgspec
+
+from apiglot.record import Record
+from apiglot.text.blocks import TextOrigin, TextState
+
+FORMAT = 1
+"""The number of the format of tree.json."""
+
+
+class TreeText(Record, frozen=True, kw_only=True):
+    """The first sentence of a description, as plain text."""
+
+    text: str = ""
+    lang: str = ""
+    """Its language, if that is not the page's."""
+    state: TextState = ""
+    origin: TextOrigin = ""
+    label: str = ""
+    """The word "draft" in the page's language, if the text is one."""
+
+
+class TreeBadge(Record, frozen=True, kw_only=True):
+    """A badge beside a field."""
+
+    id: str
+    label: tuple[str, ...]
+    """Text and code in turn, starting with text: `("default ", "TCP")`."""
+    warning: bool = False
+    note: str = ""
+
+
+class TreeLink(Record, frozen=True, kw_only=True):
+    """A part of a type as displayed."""
+
+    text: str
+    url: str = ""
+
+
+class TreeField(Record, frozen=True, kw_only=True, rename="camel"):
+    """A field, which is the same at every path. Its URLs are relative to the page that the data belongs to."""
+
+    name: str
+    url: str = ""
+    """Its entry, which has the whole description."""
+    type: tuple[TreeLink, ...]
+    shapes: tuple[Literal["[]", "{}"], ...] = ()
+    """The lists and maps around the item type, outermost first."""
+    item_type: str = ""
+    """The bare name of the type inside the shapes, such as `integer`."""
+    value: str = ""
+    """The only value that the field can have, such as the name of the kind."""
+    targets: tuple[str, ...] = ()
+    """The URLs of the types whose fields are its children."""
+    required: str = ""
+    """The word "required" in the page's language, if the field is."""
+    badges: tuple[TreeBadge, ...] = ()
+    summary: TreeText = TreeText()
+    has_more: bool = False
+    """Whether its entry says more than the summary."""
+
+
+TreeTypes = dict[str, tuple[TreeField, ...]]
+"""The fields of several types."""
+
+
+class TreePath(Record, frozen=True, kw_only=True):
+    """The facts of a field at one path, which replace those of its type."""
+
+    badges: tuple[TreeBadge, ...]
+    note: str = ""
+    """Qualifies the description, which all paths share."""
+
+
+class TreeSchema(Record, frozen=True, kw_only=True):
+    """The data with which a tree starts. It is part of the page."""
+
+    fields: tuple[TreeField, ...]
+    prefix: str = ""
+    """The path above the fields, if the tree starts below the top."""
+    expanded: TreeTypes = msgspec.field(default_factory=dict)
+    """The children of the top-level fields that start open, by the field's name."""
+    paths: dict[str, TreePath] = msgspec.field(default_factory=dict)
+    """By dotted path."""
+    types: TreeTypes | None = None
+    """Every type that the tree can reach, by URL. Without them, it loads the tree.json beside each type's page."""
+
+
+def encode_tree_file(types: TreeTypes) -> bytes:
+    """Return the tree.json of a page, given its types by anchor."""
+    return msgspec.json.encode({"format": FORMAT, "types": types})

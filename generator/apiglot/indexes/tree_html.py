@@ -1,0 +1,97 @@
+"""Format tree data as HTML: for the rows that a page shows before its script runs, and for the script of 0.2.0."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from functools import lru_cache
+from html import escape
+
+from msgspec.structs import replace
+
+from apiglot.indexes.tree_data import TreeBadge, TreeField, TreeLink, TreeSchema, TreeTypes
+from apiglot.record import Record
+
+ReleasedRow = tuple[str, str, str, str]
+"""A row of fields.json: anchor; name, type and badges as HTML; first sentence; its language if it is not the page's."""
+_STYLED_BADGES = frozenset({"since", "deprecated", "alpha"})
+
+
+class TreeRow(Record, frozen=True, kw_only=True):
+    """A row of the field tree that is part of the page's HTML. Theme overrides use these attribute names."""
+
+    path: str
+    level: int
+    """1 for a field of the kind itself."""
+    term: str
+    """Name, type and badges, as HTML."""
+    says: str
+    """The first sentence, as text."""
+    lang: str = ""
+    is_open: bool = False
+
+
+def format_first_rows(schema: TreeSchema) -> tuple[TreeRow, ...]:
+    """Return the rows that are visible at the start."""
+
+    def format_row(field: TreeField, above: str, level: int) -> TreeRow:
+        path = f"{above}.{field.name}" if above else field.name
+        if path in schema.paths:
+            field = replace(field, badges=schema.paths[path].badges)
+        return TreeRow(
+            path=path,
+            level=level,
+            term=_format_term(field),
+            says=field.summary.text,
+            lang=field.summary.lang,
+            is_open=level == 1 and field.name in schema.expanded,
+        )
+
+    rows = []
+    for field in schema.fields:
+        rows.append(parent := format_row(field, schema.prefix, 1))
+        rows += [format_row(child, parent.path, 2) for child in schema.expanded.get(field.name, ())]
+    return tuple(rows)
+
+
+def format_released_rows(types: TreeTypes) -> dict[str, list[ReleasedRow]]:
+    """Return the content of fields.json, which a user's copy of the released fields.js loads."""
+    return {
+        key: [(each.url.partition("#")[2], _format_term(each), each.summary.text, each.summary.lang) for each in fields]
+        for key, fields in types.items()
+    }
+
+
+def format_badges(badges: Iterable[TreeBadge]) -> str:
+    """Return badges as HTML."""
+    return " ".join(map(_format_badge, badges))
+
+
+def _format_term(field: TreeField) -> str:
+    parts = [
+        f'<a href="{escape(field.url)}"{" data-more" if field.has_more else ""}>{_format_code(field.name)}</a>',
+        "".join(map(_format_link, field.type)),
+    ]
+    if field.required:
+        parts.append(f"<strong>{escape(field.required, quote=False)}</strong>")
+    parts += map(_format_badge, field.badges)
+    if field.summary.label:
+        parts.append(f'<em class="draft">{escape(field.summary.label, quote=False)}</em>')
+    return " ".join(filter(None, parts))
+
+
+def _format_link(link: TreeLink) -> str:
+    return f'<a href="{escape(link.url)}">{_format_code(link.text)}</a>' if link.url else _format_code(link.text)
+
+
+@lru_cache(maxsize=4096)
+def _format_badge(badge: TreeBadge) -> str:
+    classes = " ".join((*(["warn"] if badge.warning else []), *_STYLED_BADGES & {badge.id}))
+    attributes = {"class": classes, "title": badge.note}
+    start = "".join(f' {name}="{escape(value)}"' for name, value in attributes.items() if value)
+    parts = (_format_code(part) if index % 2 else escape(part, quote=False) for index, part in enumerate(badge.label))
+    return f"<em{start}>{''.join(parts)}</em>"
+
+
+@lru_cache(maxsize=16_384)
+def _format_code(text: str) -> str:
+    return f"<code>{escape(text, quote=False)}</code>"

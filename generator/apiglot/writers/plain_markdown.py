@@ -1,0 +1,174 @@
+"""Convert a page from the Markdown of MkDocs to plain Markdown, for the copy that the site publishes beside it.
+
+The text stays as written, except for MkDocs syntax: snippets are expanded, collapsible sections opened, definition
+lists turned into lists, attribute lists removed, and links pointed to the site's URLs. Generated pages and users' pages
+take the same route, so a copy follows every template override. markdown.py escapes API text that resembles this syntax.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Callable
+from functools import lru_cache
+from itertools import takewhile
+
+from apiglot.document.sitemap import folder_uri
+from apiglot.writers.markdown import APART, unescape_snippet_line
+from apiglot.writers.snippets import Snippet, expand_snippets
+
+_ATTRIBUTE = r"(?:#[^\s{}]+|\.[\w-]+|[\w-]+=(?:\"[^\"]*\"|[^\s{}\"]+))"
+_LIST = rf"\{{:?[ ]*{_ATTRIBUTE}(?:\s+{_ATTRIBUTE})*[ ]*\}}"
+_ONLY_ATTRIBUTES = re.compile(_LIST)
+_CODE = r"(?P<ticks>`+)(?!`).*?(?<!`)(?P=ticks)(?!`)"
+# Escapes and code come first, so that what only looks like an attribute list or a link stays as it is.
+_TRAILING_ATTRIBUTES = re.compile(rf"(?P<kept>\\.|{_CODE})| {_LIST}(?=$| \|)")
+_SPANS = re.compile(
+    rf"(?P<escape>\\.)|(?:(?P<kept>{_CODE}|\*(?=\{{))|\]\((?P<target>[^()\s]+)\)|(?P<url><https?:[^<>\s]+>))(?:{_LIST})?"
+)
+_INLINE_LIST = re.compile(r"\{(?<=[`*)>]\{)")
+_LINK_DEFINITION = re.compile(r"(\[[^\]]+\]:\s+)(\S+)(.*)")
+_FENCE = re.compile(r"`{3,}(?!.*`)|~{3,}")
+_FOLD = re.compile(r'(?:\?\?\?\+?|!!!) [\w -]*?(?:"(.*)")?$')
+_FRONT_MATTER = re.compile(r"\A---\n.*?\n---\n", re.DOTALL)
+_DEFINITION = ":   "
+_INDENT = "    "
+_SYNTAX_STARTS = frozenset("`~:?!{-#|")
+
+
+def strip_front_matter(page: str) -> str:
+    """Return a page without its YAML front matter."""
+    return _FRONT_MATTER.sub("", page)
+
+
+def to_plain_markdown(markdown: str, src_uri: str, include: Callable[[Snippet], str]) -> str:
+    """Return a page's Markdown without MkDocs syntax.
+
+    Args:
+        markdown: The page, without its front matter.
+        src_uri: Its path in the locale's folder.
+        include: Returns the text of a snippet, with any snippets inside it expanded. Its errors are passed on.
+    """
+    return _Converter(src_uri, include).convert(markdown)
+
+
+class _Converter:
+    """Converts one page, line by line."""
+
+    def __init__(self, src_uri: str, include: Callable[[Snippet], str]) -> None:
+        self._src_uri = src_uri
+        self._include = include
+        self._lines: list[str] = []
+        self._folds: list[int] = []
+        """The indentation of the content of each open collapsible section."""
+        self._labels: set[int] = set()
+        """The positions of the terms that may share a line with their definition."""
+        self._fence = ""
+        self._is_included = False
+
+    def convert(self, markdown: str) -> str:
+        self._add_lines(markdown)
+        for position in sorted(self._labels, reverse=True):
+            self._join_definition(position)
+        return "\n".join(self._lines).strip("\n") + "\n"
+
+    def _add_lines(self, markdown: str) -> None:
+        lines, folds = self._lines, self._folds
+        for line in markdown.split("\n"):
+            text = line.lstrip(" ")
+            if self._fence:
+                self._add_code(line, text)
+            elif not text:
+                if lines and lines[-1]:
+                    lines.append("")
+            elif folds or text[0] in _SYNTAX_STARTS:
+                self._add_syntax(len(line) - len(text), text.rstrip())
+            else:
+                lines.append(self._convert_text(line.rstrip()))
+
+    def _add_code(self, line: str, text: str) -> None:
+        dedent = min(len(_INDENT) * len(self._folds), len(line) - len(text))
+        self._lines.append(line[dedent:] if self._is_included else unescape_snippet_line(line[dedent:]))
+        if text.rstrip() == self._fence:
+            self._fence = ""
+
+    def _add_syntax(self, indent: int, text: str) -> None:
+        while self._folds and indent < self._folds[-1]:
+            self._folds.pop()
+        margin = " " * (indent - len(_INDENT) * len(self._folds))
+        follows_text = bool(self._lines and self._lines[-1])
+        first = text[:1]
+        if first == ":" and follows_text and f"{text}   ".startswith(_DEFINITION):
+            self._start_definition(margin)
+            if (body := text[len(_DEFINITION) :].lstrip()) not in {"", APART}:
+                self._add_syntax(indent + len(_INDENT), body)
+        elif first in "`~" and (fence := _FENCE.match(text)):
+            self._fence = fence[0]
+            self._lines.append(margin + text)
+        elif first in "?!" and (fold := _FOLD.match(text)):
+            self._folds.append(indent + len(_INDENT))
+            self._lines += [margin + self._convert_text(fold[1]), ""] if fold[1] else []
+        elif first == "{" and follows_text and _ONLY_ATTRIBUTES.fullmatch(text):
+            return
+        elif not (first == "-" and "8<-" in text and self._add_snippet(" " * indent + text)):
+            self._lines.append(
+                margin
+                + self._convert_text(_strip_attributes(text) if first == "#" or self._is_table_row(text) else text)
+            )
+
+    def _is_table_row(self, text: str) -> bool:
+        return text.startswith("|") and bool(self._lines) and self._lines[-1].endswith("|")
+
+    def _start_definition(self, margin: str) -> None:
+        """Turn the previous line, which is the term, into a list item."""
+        term = self._lines.pop().lstrip()
+        if "{#" not in term and "](" not in term:
+            self._labels.add(len(self._lines))
+        self._lines += [f"{margin}- {_strip_attributes(term)}", ""]
+
+    def _join_definition(self, position: int) -> None:
+        """Put a label and its definition on one line, if the definition has only one."""
+        term, _, *following = self._lines[position : position + 5]
+        inside = " " * term.index("-") + _INDENT
+        body = list(takewhile(lambda line: line.startswith(inside), filter(None, following)))
+        if len(body) != 1 or following[0] != body[0]:
+            self._labels.remove(position)
+            return
+        # Consecutive labels form a tight list.
+        end = position + 4 if position + 4 in self._labels else position + 3
+        self._lines[position:end] = [f"{term}: {body[0].lstrip()}"]
+
+    def _add_snippet(self, line: str) -> bool:
+        """Add the text that a line includes, and return whether it is a snippet."""
+        if self._is_included or (text := expand_snippets(line, self._include)) == line:
+            return False
+        self._is_included = True
+        self._add_lines(text)
+        self._is_included = False
+        return True
+
+    def _convert_text(self, line: str) -> str:
+        """Remove inline attribute lists, and rewrite links."""
+        if ".md" in line and (definition := _LINK_DEFINITION.fullmatch(line)):
+            return f"{definition[1]}{_find_url(definition[2], self._src_uri)}{definition[3]}"
+        return _SPANS.sub(self._convert_span, line) if ".md" in line or _INLINE_LIST.search(line) else line
+
+    def _convert_span(self, span: re.Match[str]) -> str:
+        if span["target"]:
+            return f"]({_find_url(span['target'], self._src_uri)})"
+        return span["escape"] or span["kept"] or span["url"]
+
+
+@lru_cache(maxsize=16_384)
+def _find_url(target: str, src_uri: str) -> str:
+    """Turn a link to a Markdown file into a link to its page."""
+    path, hash_, anchor = target.partition("#")
+    if not path.endswith(".md") or ":" in path:
+        return target
+    url = folder_uri(posixpath.normpath(posixpath.join(posixpath.dirname(src_uri), path)))
+    return f"{posixpath.relpath(f'/{url}', f'/{folder_uri(src_uri)}')}/{hash_}{anchor}"
+
+
+def _strip_attributes(line: str) -> str:
+    """Remove the attribute lists that end a heading, a term or table cells."""
+    return _TRAILING_ATTRIBUTES.sub(lambda match: match["kept"] or "", line) if " {" in line else line

@@ -1,0 +1,43 @@
+"""Expand the lines by which a Markdown page includes a file, in the syntax of pymdownx.snippets."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable
+from typing import NamedTuple
+
+_SNIPPET_LINE = re.compile(
+    r'^(?P<indent> *)(?P<directive>-+8<-+ "(?P<path>[^":\n]+)(?::(?P<first>\d*))?(?::(?P<last>\d*))?")(?P<end>\n|\Z)',
+    re.MULTILINE,
+)
+
+
+class Snippet(NamedTuple):
+    """A request for a file, or for a range of its lines."""
+
+    directive: str
+    """The line as written, without its indentation."""
+    path: str
+    lines: slice
+
+    def select(self, text: str) -> str:
+        """Return the requested lines of the file's text."""
+        return "\n".join(text.split("\n")[self.lines])
+
+
+def expand_snippets(source: str, include: Callable[[Snippet], str | None]) -> str:
+    """Replace each snippet line with the text that `include` returns, at the line's indentation.
+
+    A line stays as it is if `include` returns None. Included text is not searched for further snippets.
+    """
+
+    def expand(line: re.Match[str]) -> str:
+        first, last = int(line["first"] or 1), int(line["last"]) if line["last"] else None
+        text = include(Snippet(line["directive"], line["path"], slice(max(first - 1, 0), last)))
+        if text is None:
+            return line[0]
+        if indent := line["indent"]:
+            text = "\n".join(each and indent + each for each in text.split("\n"))
+        return text and text + line["end"]
+
+    return _SNIPPET_LINE.sub(expand, source) if "8<-" in source else source

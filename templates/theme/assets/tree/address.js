@@ -1,0 +1,33 @@
+// The state of a tree in the URL: #path=spec.containers[].image&filter=image&only=required&tree=NAME.
+"use strict";
+{
+  const encode = (value) => encodeURIComponent(value).replace(/%[57][BD]/g, decodeURIComponent);
+
+  class Address {
+    #tree;
+
+    /** Takes the name of the tree, which the first tree of a page does not need. */
+    constructor(tree = "") {
+      this.#tree = tree;
+    }
+
+    format(state) {
+      const pairs = Object.entries({ ...state, tree: this.#tree }).filter(([, value]) => value);
+      return pairs.map(([name, value], index) => `${index ? "&" : "#"}${name}=${encode(value)}`).join("");
+    }
+
+    save(state) {
+      history.replaceState(history.state, "", location.pathname + location.search + this.format(state));
+    }
+
+    /** Returns the state in the URL, or null if the URL points at something else on the page. */
+    read() {
+      const state = { path: "", filter: "", only: "", tree: "" };
+      if (!location.hash) return state;
+      Object.assign(state, Object.fromEntries(new URLSearchParams(location.hash.slice(1))));
+      return /^#(path|filter|only|tree)=/.test(location.hash) && state.tree === this.#tree ? state : null;
+    }
+  }
+
+  Object.assign(window.apiglotTree, { Address });
+}

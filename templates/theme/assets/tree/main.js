@@ -1,0 +1,151 @@
+// Connects the parts of each field tree on the page. partials/fields.html has the markup.
+//
+// The root's `data-schema` has the first fields, and `data-tree` names one of several trees on a page. Selecting a row
+// sends the event `apiglot:select` from the root, with the row in `detail.item`.
+"use strict";
+{
+  const { Address, Filter, PathBar, Rows, Schema } = window.apiglotTree;
+  const { anchorOf, consume, copyOnClick, createRoots, findNode, hasModifier, listenToKeys, plainPath } = window.apiglotTree;
+
+  class FieldTree {
+    #selected = null;
+
+    constructor(box) {
+      this.box = box;
+      this.roots = createRoots(new Schema(JSON.parse(box.dataset.schema)));
+      this.address = new Address(box.dataset.tree);
+      this.rows = new Rows(box, this.address);
+      this.filter = new Filter(box.querySelector("form"), this.roots, this.rows);
+      this.pathBar = new PathBar(box, this.rows, this.address);
+    }
+
+    start() {
+      const { list } = this.rows;
+      listenToKeys(this.rows, (row) => this.#moveTo(row));
+      list.addEventListener("click", (event) => this.#onClick(event));
+      this.#listenToFilter();
+      this.#listenToLinks();
+      for (const panel of this.box.querySelectorAll(".fields-yaml")) {
+        const getYaml = () => `${panel.querySelector("pre").textContent.trimEnd()}\n`;
+        copyOnClick(panel.querySelector("button"), getYaml, this.box.dataset.copied);
+      }
+      this.rows.showRoots(this.roots);
+      this.#setTabStop(list.querySelector("[aria-expanded=true]") ?? list.firstElementChild);
+      if (location.hash) this.#restoreState();
+    }
+
+    /** Selects a row, or none. */
+    select(row) {
+      const top = row?.getBoundingClientRect().top;
+      this.#selected?.removeAttribute("aria-selected");
+      this.#selected = row;
+      this.box.dispatchEvent(new CustomEvent("apiglot:select", { bubbles: true, detail: { item: row } }));
+      if (!row) return;
+      row.ariaSelected = "true";
+      this.#setTabStop(row);
+      // The path and the previous row can change their height. Keep this row under the pointer.
+      scrollBy({ top: row.getBoundingClientRect().top - top, behavior: "instant" });
+    }
+
+    #setTabStop(row) {
+      for (const each of this.rows.list.querySelectorAll(":scope > [tabindex='0']")) each.tabIndex = -1;
+      row.tabIndex = 0;
+      this.pathBar.show(row.node);
+    }
+
+    #moveTo(row, focusOptions) {
+      this.select(row);
+      row.focus(focusOptions);
+      this.#saveState();
+    }
+
+    #onClick(event) {
+      const row = event.target.closest("[role=treeitem]");
+      if (!row || event.target.closest(".text") || hasModifier(event)) return;
+      consume(event);
+      const isOnChevron = event.target === row.firstElementChild;
+      if (isOnChevron && row.ariaExpanded === "true") this.rows.close(row);
+      else this.rows.toggle(row);
+      this.#moveTo(row, { preventScroll: true });
+    }
+
+    #listenToFilter() {
+      const { input, select } = this.filter;
+      const { list } = this.rows;
+      input.addEventListener("input", () => this.#onFilter());
+      select.addEventListener("change", () => this.#onFilter());
+      input.addEventListener("keydown", (event) => {
+        if (!["ArrowDown", "Enter"].includes(event.key) || event.isComposing || list.hidden) return;
+        event.preventDefault();
+        if (event.key === "Enter") this.rows.describe(list.firstElementChild);
+        this.#moveTo(list.firstElementChild);
+      });
+    }
+
+    async #applyFilter() {
+      if (!(await this.filter.apply())) return false;
+      const { hidden, firstElementChild } = this.rows.list;
+      this.pathBar.bar.hidden = hidden;
+      this.box.querySelector(".fields-empty")?.toggleAttribute("hidden", !hidden);
+      if (!hidden) this.#setTabStop(firstElementChild);
+      return true;
+    }
+
+    async #onFilter() {
+      const node = this.#selected?.node;
+      if (!(await this.#applyFilter())) return;
+      this.select(node && (this.filter.isActive ? this.rows.find(node) : this.rows.reveal(node)));
+      this.filter.input.scrollIntoView({ block: "nearest" });
+      this.#saveState();
+    }
+
+    /** Points the paths elsewhere on the page at the tree. Without it, they lead to the entries of their fields. */
+    #listenToLinks() {
+      const scope = this.box.closest(".apiglot") ?? this.box.parentElement;
+      for (const link of scope.querySelectorAll(".paths a")) link.href = this.address.format({ path: link.textContent });
+      for (const link of this.box.querySelectorAll(".fields-example a")) {
+        link.href = this.address.format({ path: anchorOf(link.href).replace("path=", "") });
+      }
+      // There is no hashchange for a link to the current URL, nor with a theme's instant navigation.
+      scope.addEventListener("click", (event) => {
+        const link = event.target.closest("a[href^='#path=']");
+        if (!link || hasModifier(event)) return;
+        consume(event);
+        if (link.href !== location.href) history.pushState(history.state, "", link.href);
+        this.#restoreState();
+      });
+      addEventListener("hashchange", () => this.#restoreState());
+    }
+
+    #saveState() {
+      this.address.save({ path: this.#selected?.isConnected && this.#selected.node.path, ...this.filter.state });
+    }
+
+    async #restoreState() {
+      const { hash } = location;
+      const state = this.address.read();
+      if (!state || !this.box.isConnected) return;
+      this.filter.state = state;
+      const path = plainPath(state.path).replace(/^\./, "");
+      const [node] = await Promise.all([findNode(this.roots, path), this.#applyFilter()]);
+      if (hash !== location.hash) return;
+      const row = node && this.rows.reveal(node);
+      if (row) await this.rows.open(row);
+      if (hash !== location.hash) return;
+      this.select(row);
+      if (hash) (row?.firstElementChild ?? this.filter.input).scrollIntoView();
+      row?.focus({ preventScroll: true });
+    }
+  }
+
+  function startTrees() {
+    for (const box of document.querySelectorAll(".fields[data-schema]:has(.fields-path):not([data-ready])")) {
+      box.dataset.ready = "";
+      new FieldTree(box).start();
+    }
+  }
+
+  if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", startTrees);
+  else startTrees();
+  window.document$?.subscribe(startTrees);
+}

@@ -1,0 +1,109 @@
+// The nodes of a tree, without any display. A node is a field at one path, and loads its children on demand.
+"use strict";
+{
+  const { createLabels } = window.apiglotTree;
+  const MAX_NODES = 20000;
+
+  /** Returns a path as `kubectl explain` takes it: `containers[].image` becomes `containers.image`. */
+  const plainPath = (path) => path.replace(/\[\d*\]|\{\}/g, "");
+
+  class TreeNode {
+    #schema;
+
+    constructor(schema, field, parent = null) {
+      const above = parent ? `${parent.path}${parent.shapes.join("")}` : schema.prefix;
+      this.#schema = schema;
+      this.parent = parent;
+      this.ancestors = parent ? [...parent.ancestors, parent] : [];
+      this.path = above ? `${above}.${field.name}` : field.name;
+      /** The field's data, with the badges and the note of this path. */
+      this.field = { ...field, ...schema.paths.get(plainPath(this.path)) };
+      /** Undefined until they are loaded. */
+      this.children = undefined;
+    }
+
+    get name() {
+      return this.field.name;
+    }
+
+    get type() {
+      return this.field.type.map((part) => part.text).join("");
+    }
+
+    /** The lists (`[]`) and maps (`{}`) around the item type, outermost first. */
+    get shapes() {
+      return this.field.shapes;
+    }
+
+    get itemType() {
+      return this.field.itemType ?? this.type;
+    }
+
+    /** The types whose fields are this node's children. */
+    get typeUrls() {
+      return this.field.targets;
+    }
+
+    /** The badges that advise against using the field. */
+    get cautions() {
+      return this.field.badges.filter((badge) => ["alpha", "deprecated"].includes(badge.id));
+    }
+
+    /** The labels as elements, for copies of the example.js of 0.2.0. */
+    get badges() {
+      return createLabels(this.field);
+    }
+
+    get isRecursive() {
+      return this.ancestors.some((above) => above.typeUrls.join() === this.typeUrls.join());
+    }
+
+    setChildren(fields) {
+      this.children ??= fields?.map((field) => new TreeNode(this.#schema, field, this));
+    }
+
+    async loadChildren() {
+      if (!this.children) {
+        const types = await Promise.all(this.typeUrls.map((url) => this.#schema.loadFields(url)));
+        this.setChildren(types.flat());
+      }
+      return this.children;
+    }
+  }
+
+  function createRoots(schema) {
+    const roots = schema.fields.map((field) => new TreeNode(schema, field));
+    for (const root of roots) root.setChildren(schema.expanded.get(root.name));
+    return roots;
+  }
+
+  /** Returns the deepest node on a plain path. A path from a manifest also has the keys of maps, which are skipped. */
+  async function findNode(nodes, path, parent = null) {
+    const nameOf = (node) => (parent ? node.name : plainPath(node.path));
+    const candidates = nodes.filter((each) => `${path}.`.startsWith(`${nameOf(each)}.`));
+    const [node] = candidates.sort((a, b) => b.name.length - a.name.length);
+    if (!node) {
+      const startsWithKey = parent?.shapes.includes("{}") && path.includes(".");
+      return startsWithKey ? findNode(nodes, path.slice(path.indexOf(".") + 1), parent) : parent;
+    }
+    const rest = path.slice(nameOf(node).length + 1);
+    return rest ? findNode(await node.loadChildren().catch(() => []), rest, node) : node;
+  }
+
+  /** Returns the nodes at every depth, nearest first. A type within itself is not opened again. */
+  async function listNodes(roots) {
+    let nodes = [];
+    let layer = roots;
+    let isComplete = true;
+    while (layer.length && nodes.length < MAX_NODES) {
+      nodes = nodes.concat(layer);
+      const parents = layer.filter((node) => node.typeUrls.length && !node.isRecursive);
+      const loaded = await Promise.allSettled(parents.map((node) => node.loadChildren()));
+      isComplete &&= loaded.every((each) => each.value);
+      layer = loaded.flatMap((each) => each.value ?? []);
+    }
+    return { nodes, isComplete: isComplete && !layer.length };
+  }
+
+  Object.assign(window.apiglotTree, { plainPath, createRoots, findNode, listNodes });
+}

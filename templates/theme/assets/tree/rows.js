@@ -1,0 +1,139 @@
+// The rows of a tree. They form one flat list, in which `aria-level` gives the nesting. Each row has its `node`.
+"use strict";
+{
+  const { element, link, anchorOf, loadDescription, badgeText, createLabels, createTypeLinks } = window.apiglotTree;
+
+  const levelOf = (row) => Number(row.ariaLevel);
+  const detailsOf = (row) => row.querySelector(":scope > .text");
+
+  /** Returns the path above a field, which may wrap after each dot. */
+  function createPrefix(node) {
+    const steps = node.path.slice(0, -node.name.length).split(/(?<=\.)/);
+    return element("span", "above", ...steps.flatMap((step) => [step, element("wbr")]));
+  }
+
+  function createInheritedCautions(node) {
+    return node.ancestors.flatMap((above) =>
+      above.cautions.map((badge) => element("em", "warn", `${above.name}: ${badgeText(badge)}`)),
+    );
+  }
+
+  class Rows {
+    #blank;
+    #strings;
+    #address;
+
+    constructor(box, address) {
+      this.list = box.querySelector("[role=tree]");
+      this.#blank = box.querySelector("template").content.querySelector("li");
+      this.#strings = box.dataset;
+      this.#address = address;
+    }
+
+    get all() {
+      return [...this.list.children];
+    }
+
+    find(node) {
+      return this.all.find((row) => row.node === node);
+    }
+
+    parentOf(row) {
+      const { all } = this;
+      return all.slice(0, all.indexOf(row)).findLast((each) => levelOf(each) < levelOf(row));
+    }
+
+    /** Creates a row. A result of the filter also shows its path, and the cautions of the fields above it. */
+    create(node, level, { isResult = false } = {}) {
+      const row = Object.assign(this.#blank.cloneNode(true), { node, ariaLevel: level });
+      const [term, says] = row.querySelectorAll(".term, .says");
+      const { summary, hasMore } = node.field;
+      const code = element("code", "", isResult ? createPrefix(node) : "", node.name);
+      const name = Object.assign(link(this.#address.format({ path: node.path }), code), { tabIndex: -1 });
+      const parts = [name, element("code", "", node.type), ...createLabels(node.field)];
+      if (isResult) parts.push(...createInheritedCautions(node));
+      term.replaceChildren(...parts.flatMap((part) => [part, " "]));
+      says.textContent = summary.text;
+      says.classList.toggle("has-more", Boolean(hasMore));
+      if (summary.lang) says.lang = summary.lang;
+      row.dataset.path = node.path;
+      row.style.setProperty("--level", level);
+      row.ariaLabel = term.textContent + summary.text;
+      if ((node.children ?? node.typeUrls).length) row.ariaExpanded = "false";
+      return row;
+    }
+
+    /** Shows the top-level nodes, and the children of those that have them already. */
+    showRoots(roots) {
+      this.list.replaceChildren(...roots.map((node) => this.create(node, 1)));
+      for (const row of this.all.filter(({ node }) => node.children)) this.#showChildren(row);
+    }
+
+    /** Shows the whole description of a row's field. */
+    async describe(row) {
+      if (detailsOf(row)) return;
+      const { field } = row.node;
+      const preview = element("p", "", field.summary.text);
+      if (field.summary.lang) preview.lang = field.summary.lang;
+      const details = row.appendChild(element("div", "text", preview));
+      if (field.note) details.append(element("p", "path-note", field.note));
+      if (field.type.some((part) => part.url)) {
+        details.append(element("p", "facts", this.#strings.typeLabel ?? "", " ", ...createTypeLinks(field)));
+      }
+      if (!field.url) return;
+      try {
+        preview.replaceWith((await loadDescription(field.url)) ?? field.summary.text);
+      } catch {
+        this.#showFailure(row, field.url);
+      }
+    }
+
+    async expand(row) {
+      row.wantsChildren = true;
+      try {
+        await row.node.loadChildren();
+        if (row.wantsChildren && row.isConnected) this.#showChildren(row);
+      } catch {
+        await this.describe(row);
+        this.#showFailure(row, row.node.typeUrls[0]);
+      }
+    }
+
+    open(row) {
+      return Promise.all([this.describe(row), this.expand(row)]);
+    }
+
+    close(row) {
+      row.wantsChildren = false;
+      while (row.nextElementSibling && levelOf(row.nextElementSibling) > levelOf(row)) row.nextElementSibling.remove();
+      if (row.ariaExpanded) row.ariaExpanded = "false";
+      detailsOf(row)?.remove();
+    }
+
+    toggle(row) {
+      if (detailsOf(row)) this.close(row);
+      else this.open(row);
+    }
+
+    /** Expands the rows above a node. Returns its row, unless the filter hides it. */
+    reveal(node) {
+      const above = !this.find(node) && node.parent && this.reveal(node.parent);
+      if (above) this.#showChildren(above);
+      return this.find(node);
+    }
+
+    #showChildren(row) {
+      if (row.ariaExpanded !== "false") return;
+      const { children } = row.node;
+      // A type may turn out to have no fields.
+      row.ariaExpanded = children.length ? "true" : null;
+      row.after(...children.map((node) => this.create(node, levelOf(row) + 1)));
+    }
+
+    #showFailure(row, url) {
+      detailsOf(row)?.append(element("p", "facts", this.#strings.failed ?? "", " ", link(url, anchorOf(url))));
+    }
+  }
+
+  Object.assign(window.apiglotTree, { Rows });
+}

@@ -1,0 +1,92 @@
+// Loads the data of a tree. The records are defined in indexes/tree_data.py.
+"use strict";
+{
+  const { element } = window.apiglotTree;
+  const downloads = new Map();
+
+  const anchorOf = (url) => decodeURIComponent(new URL(url).hash.slice(1));
+  const pageOf = (url) => url.split(/[?#]/)[0];
+
+  async function fetchText(url) {
+    const response = await fetch(url);
+    if (!response.ok) throw new Error(`${response.status}: ${url}`);
+    return response.text();
+  }
+
+  /** Fetches and parses a file once. After a failure, the next call tries again. */
+  async function download(url, parse) {
+    if (!downloads.has(url)) downloads.set(url, fetchText(url).then(parse));
+    try {
+      return await downloads.get(url);
+    } catch (error) {
+      downloads.delete(url);
+      throw error;
+    }
+  }
+
+  /** Fills in the defaults that the JSON omits, and makes the URLs of a field absolute. */
+  function readField(field, base) {
+    const absolute = (url) => (url ? new URL(url, base).href : "");
+    return {
+      shapes: [],
+      badges: [],
+      ...field,
+      url: absolute(field.url),
+      type: field.type.map(({ text, url }) => ({ text, url: absolute(url) })),
+      targets: (field.targets ?? []).map(absolute),
+      summary: { text: "", ...field.summary },
+    };
+  }
+
+  /** The fields that one tree can show: those of a kind, of a type, or of any other schema. */
+  class Schema {
+    #embedded = null;
+    #types = new Map();
+
+    constructor({ fields, prefix = "", expanded = {}, paths = {}, types }) {
+      const readAll = (list) => list.map((field) => readField(field, location.href));
+      /** The top-level fields, and the path above them. */
+      this.fields = readAll(fields);
+      this.prefix = prefix;
+      /** The children of the top-level fields that start open, by name. */
+      this.expanded = new Map(Object.entries(expanded).map(([name, children]) => [name, readAll(children)]));
+      /** The badges and notes that depend on the path. */
+      this.paths = new Map(Object.entries(paths));
+      if (types) {
+        this.#embedded = new Map(Object.entries(types).map(([url, list]) => [new URL(url, location.href).href, list]));
+      }
+    }
+
+    /** Returns the fields of the type at a URL. Unless they are embedded, they are in tree.json beside its page. */
+    async loadFields(url) {
+      if (!this.#types.has(url)) {
+        const fields = this.#embedded ? this.#embedded.get(url) : await downloadFields(url);
+        const base = this.#embedded ? location.href : url;
+        this.#types.set(url, (fields ?? []).map((field) => readField(field, base)));
+      }
+      return this.#types.get(url);
+    }
+  }
+
+  async function downloadFields(url) {
+    const parse = (json) => new Map(Object.entries(JSON.parse(json).types));
+    const types = await download(new URL("tree.json", url).href, parse);
+    return types.get(anchorOf(url));
+  }
+
+  /** Returns a copy of a field's entry on its page, so that the tree shows it as the templates lay it out. */
+  async function loadDescription(url) {
+    const parse = (html) => new DOMParser().parseFromString(html, "text/html");
+    const page = pageOf(url) === pageOf(location.href) ? document : await download(pageOf(url), parse);
+    const entry = page.getElementById(anchorOf(url))?.nextElementSibling?.cloneNode(true);
+    if (!entry?.textContent.trim()) return null;
+    for (const extra of entry.querySelectorAll(".notice, .md-code__nav")) extra.remove();
+    for (const named of entry.querySelectorAll("[id]")) named.removeAttribute("id");
+    for (const link of entry.querySelectorAll("a")) link.href = new URL(link.getAttribute("href"), url);
+    const description = element(entry.querySelector("p, details") ? "div" : "p", "", ...entry.childNodes);
+    if (entry.lang) description.lang = entry.lang;
+    return description;
+  }
+
+  Object.assign(window.apiglotTree, { Schema, anchorOf, loadDescription });
+}
