@@ -1,0 +1,124 @@
+"""The built-in translations cover all of Kubernetes, and the Kubernetes types that real CRDs embed."""
+
+import re
+from pathlib import Path
+
+import pytest
+import yaml
+from apiglot import Project
+from apiglot.i18n.built_in import built_in_folder, match_built_in
+from apiglot.i18n.checks.length import LengthLimits
+from apiglot.i18n.checks.locale import check_translation
+from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.entries import Entry
+from apiglot.i18n.passages import digest_text
+from apiglot.workspace.documents import build_document
+from msgspec.structs import replace
+
+from tests.i18n.builders import message
+from tests.i18n.projects import invoke, read_stats, run
+
+RELEASES = ("1.35", "1.36")
+LOCALES = ("uk", "ko")
+EXPLAINED = yaml.safe_load((Path(__file__).parent / "built_in_warnings.yaml").read_bytes())
+
+
+def load(source):
+    return Project.from_sources(source, settings={"locales": ["en", *LOCALES]})
+
+
+@pytest.fixture(scope="module")
+def releases(data):
+    return {release: load(data / f"openapi/kubernetes-{release}-swagger.json") for release in RELEASES}
+
+
+@pytest.fixture(scope="module")
+def kubernetes(releases):
+    return releases[RELEASES[-1]]
+
+
+@pytest.fixture(scope="module")
+def cnpg(data):
+    return load(data / "cnpg/crds")
+
+
+@pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.parametrize("locale", LOCALES)
+def test_no_page_has_english_left(releases, release, locale):
+    languages = releases[release].languages
+    document = build_document(releases[release], locale)
+
+    texts = document.iter_texts((document.pages, document.partials))
+
+    assert {text.text for text in texts if text.text and text.state != "translated"} == set()
+    assert {title.key for title in languages.group_titles} <= languages.built_in(locale).keys()
+
+
+def test_stats_of_a_project_say_100_percent(data, tmp_path):
+    invoke("init", tmp_path / "project", "--locales", "en,uk,ko")
+    run(tmp_path / "project", "import", data / f"openapi/kubernetes-{RELEASES[-1]}-swagger.json")
+
+    for locale in LOCALES:
+        total = read_stats(tmp_path / "project", locale)["total"]
+        assert total["built_in_words"] == total["translated_words"] == total["words"] > 80_000
+
+
+def find_problems(project, locale):
+    languages = project.languages
+    built_in, context = languages.built_in(locale), languages.check_context(locale)
+    matched = [each for each in languages.messages if each.key in built_in]
+    entries = [Entry(msgid=each.msgid, msgstr=built_in[each.key], flags=each.flags) for each in matched]
+    limits = LengthLimits(map(Pair, entries))
+    return [finding for entry in entries for finding in check_translation(entry, context, limits)]
+
+
+@pytest.mark.parametrize("locale", LOCALES)
+def test_the_checks_find_no_error_and_no_unexplained_warning(releases, cnpg, locale):
+    findings = [finding for project in (*releases.values(), cnpg) for finding in find_problems(project, locale)]
+    warnings = {f"{digest_text(each.msgid)} {each.check}": each for each in findings if each.severity == "warning"}
+    explained = {key for keys in EXPLAINED[locale].values() for key in keys}
+
+    assert [finding for finding in findings if finding.severity == "error"] == []
+    assert {key: (each.path, each.advice) for key, each in warnings.items() if key not in explained} == {}
+    assert explained - warnings.keys() == set()
+
+
+@pytest.mark.parametrize("locale", LOCALES)
+def test_no_english_description_ships(kubernetes, locale):
+    stored = "".join(file.read_text(encoding="utf-8") for file in built_in_folder(locale).iterdir())
+    sentences = (
+        each.msgid for each in kubernetes.languages.messages if len(re.findall(r" [a-z]+(?= )", each.msgid)) > 5
+    )
+
+    assert [sentence for sentence in sentences if sentence in stored] == []
+
+
+@pytest.mark.parametrize("locale", LOCALES)
+def test_a_real_operator_gets_its_embedded_types_translated(cnpg, locale):
+    languages = cnpg.languages
+    built_in = languages.built_in(locale)
+    messages = [each for each in languages.messages if each.concerns(locale)]
+    pod_spec = [each for each in messages if any(".Pooler.spec.template.spec" in path for path in each.references)]
+
+    translated = sum(len(each.msgid.split()) for each in messages if each.key in built_in)
+
+    assert translated / sum(len(each.msgid.split()) for each in messages) >= 0.55
+    assert len(pod_spec) > 300
+    assert [each.comment for each in pod_spec if each.key not in built_in] == []
+
+
+def test_a_description_matches_at_any_path_but_not_after_a_change(kubernetes):
+    path = "io.k8s.api.storage.v1.StorageClass/provisioner"
+    (original,) = (each for each in kubernetes.languages.messages if f"{path}:1" in each.references)
+
+    assert match_built_in("uk", [message(original.msgid, "com.example.v1.Lamp/provisioner:1")])
+    assert not match_built_in("uk", [replace(original, msgid=f"{original.msgid} Ignored by lamps.")])
+    assert not match_built_in("uk", [original], is_kubernetes=False)
+
+
+@pytest.mark.parametrize("locale", ["uk", "ko"])
+def test_an_english_plural_is_not_taken_for_the_name_of_a_kind(kubernetes, locale):
+    translations = kubernetes.languages.translations(locale)
+
+    assert re.search("StorageClass(?!es)", translations.lookup("items is the list of StorageClasses").text)
+    assert "Endpoints" in translations.lookup("items is the list of Endpoints").text
