@@ -34,6 +34,14 @@ def test_a_removed_path_is_free_for_the_user(tmp_path):
     assert not plan(tmp_path, {"b": "1"}, recognize=lambda: ["a"])
 
 
+def test_a_file_can_change_the_case_of_its_name(tmp_path):
+    publish(tmp_path, {"Limit": "1"})
+
+    publish(tmp_path, {"limit": "2"})
+
+    assert snapshot(tmp_path).keys() == {".apiglot-export", "limit"}
+
+
 def test_every_file_in_the_way_is_named(tmp_path):
     write(tmp_path, {"a": "mine", "b": "mine"})
 

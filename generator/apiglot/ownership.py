@@ -11,7 +11,8 @@ from __future__ import annotations
 
 import os
 import re
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from contextlib import suppress
 from functools import cache
 from pathlib import Path, PurePosixPath
 from typing import Literal, get_args
@@ -72,10 +73,10 @@ def plan_output(  # noqa: PLR0913 - the last two say how to tell the writer's fi
         folder: The folder that holds the files and their record; "" is `root` itself.
         writer: The kind of output.
         desired: The content of each file.
-        recognize: Finds the writer's files without a record. They may always be replaced, but they are removed only if
-            the folder has no record.
-        has_marker: For files that say that they are generated. One without the marker is the user's, even if it is
-            recorded. One with the marker may be replaced, even if it is not.
+        recognize: Finds the writer's files by their content. They are removed only if the folder has no record.
+        has_marker: For files that say that they are generated. A file without the marker is the user's, even if it is
+            recorded. One with the marker may be replaced, even if it is not. Default: a file may be replaced if it is
+            recorded or recognized.
 
     Raises:
         OutputError: A desired file would overwrite a file of the user or of another writer.
@@ -84,9 +85,7 @@ def plan_output(  # noqa: PLR0913 - the last two say how to tell the writer's fi
     record = read_record(root / folder, writer)
     recorded = {prefix + path for path in record or ()}
     stale = set(recognize() if record is None else recorded) - desired.keys()
-    # Where the file system ignores case, the old spelling of a renamed file also answers to the new one.
-    respelled = {path.casefold() for path in stale}
-    existing = read_files(root, [*stale, *(path for path in desired if path.casefold() not in respelled)])
+    existing = read_files(root, stale | (desired.keys() - _find_respelled(root, desired, stale)))
     claimed = _find_claimed(root, existing.keys() - recorded)
     refuse_to_overwrite(claimed & desired.keys(), "belongs to another output of Apiglot; choose another folder")
 
@@ -108,6 +107,15 @@ def plan_output(  # noqa: PLR0913 - the last two say how to tell the writer's fi
         first=list_files(*desired, *plan.removed),
         last=list_files(*desired) if plan.removed or not desired else (),
     )
+
+
+def _find_respelled(root: Path, desired: Iterable[str], stale: Iterable[str]) -> Iterator[str]:
+    """Yield the desired paths that only seem to exist, because the file system ignores the case of a stale one."""
+    spellings = {path.casefold(): path for path in stale}
+    for path in desired:
+        with suppress(KeyError, OSError):
+            if (root / spellings[path.casefold()]).samefile(root / path):
+                yield path
 
 
 def _find_claimed(root: Path, paths: Iterable[str]) -> set[str]:

@@ -7,6 +7,7 @@ from collections.abc import Iterable
 
 from apiglot.document.nodes import Link, Page, Phrase
 from apiglot.document.texts import first_sentence
+from apiglot.model.yaml_writer import quote
 from apiglot.text.inline import plain_text
 from apiglot.writers.commonmark import CommonMarkPage, escape_text
 
@@ -66,4 +67,4 @@ class HugoPage(CommonMarkPage):
 def _yaml(value: object) -> str:
     if isinstance(value, dict):
         return "".join(f"\n  {key}:{_yaml(each)}" for key, each in value.items())
-    return f" {json.dumps(value, ensure_ascii=False)}"
+    return f" {quote(value) if isinstance(value, str) else json.dumps(value)}"

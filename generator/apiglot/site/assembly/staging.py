@@ -67,14 +67,18 @@ def publish(staged: Path, site_dir: Path) -> None:
     Raises:
         OutputError: The site would overwrite a file that no build wrote. Nothing was changed.
     """
+    # MkDocs copies a Thumbs.db from the docs folder.
+    for path in filter(is_leftover, list(list_entries(staged))):
+        if (staged / path).is_file():
+            (staged / path).unlink()
     old = SiteFiles(site_dir, (entry.name for entry in staged.iterdir()))
     new = {path for path in list_entries(staged) if path != _RECORD and not (staged / path).is_dir()}
     if old.present <= old.own | {_RECORD}:
         (staged / _RECORD).write_bytes(format_record(new))
         _swap(staged, site_dir)
         return
-    # The content of these does not matter, so the one that is there will do.
-    new -= {path for path in old.present - old.own if path == ".nojekyll" or is_leftover(path)}
+    # The content of this file does not matter, so the user's own will do.
+    new -= {".nojekyll"} & (old.present - old.own)
     refuse_to_overwrite([str(site_dir / path) for path in _find_conflicts(staged, site_dir, new, old)])
     _move_files(staged, site_dir, new, old.own - new)
 
