@@ -87,3 +87,35 @@ def test_reload_sees_edited_files(project):
 def test_an_invalid_argument_is_an_error(project, call):
     with pytest.raises(ConfigError):
         call(project)
+
+
+def test_the_smaller_commands_have_methods_that_see_each_other():
+    project = Project.create("new", locales=("en", "uk"), title="Lamps")
+    project.import_sources("crd.yaml")
+
+    assert "The power." in str(project.explain("lamp.spec.watts"))
+    assert "uk/all.json" in {file.path for file in project.write_schemas("schemas", locales=["uk"]).added}
+    assert project.copy_template("parts/term.md.j2").added
+    assert Path("new/templates/parts/term.md.j2").is_file()
+
+    release = project.record_release("2.0", project.diff("before.yaml"))
+
+    assert release.changes
+    assert (release,) == project.imported.releases == Project.load("new").imported.releases
+
+
+def test_bad_arguments_of_the_smaller_commands_write_nothing(project):
+    with pytest.raises(ConfigError, match="locales"):
+        Project.create("new", locales=("../x",))
+    with pytest.raises(ConfigError, match="credit"):
+        project.harvest("crd.yaml", locale="uk", license_name="CC-BY-4.0")
+
+    assert not Path("new").exists()
+
+
+def test_the_command_line_neither_locks_nor_writes(root):
+    writing = re.compile(r"apply_plan|lock_project|\.lock\(|write_(text|bytes)")
+
+    assert [] == [
+        path.name for path in (root / "generator/apiglot/cli").glob("*.py") if writing.search(path.read_text())
+    ]

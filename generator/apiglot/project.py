@@ -3,20 +3,23 @@
 
 from __future__ import annotations
 
+import json
 import shutil
 import tempfile
 import weakref
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from functools import cached_property
+from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, Self
 
 from msgspec.structs import replace
 
-from apiglot.config import FILE_NAME, Output, load_config
+from apiglot.config import FILE_NAME, Output, load_config, parse_config
 from apiglot.errors import ConfigError
 from apiglot.file_plan import File, Plan, apply_plan, plan_files, read_tree, retry_if_changed
+from apiglot.file_stamps import stamp_files
 from apiglot.locking import lock_project
 from apiglot.workspace.state import ProjectState
 
@@ -27,8 +30,11 @@ if TYPE_CHECKING:
     from apiglot.commands.importing.edit_guard import EditPolicy
     from apiglot.commands.importing.planning import Import
     from apiglot.commands.publishing.previewing import Regeneration
+    from apiglot.commands.translating.drafting import TranslationReport
     from apiglot.commands.translating.updating import Update
+    from apiglot.harvest.results import Harvest
     from apiglot.i18n.checks.finding import Finding
+    from apiglot.model.api import Release
     from apiglot.site.records import BuildReport, MkDocsOptions, Site
     from apiglot.sources import Selector
 
@@ -59,6 +65,37 @@ class Project(ProjectState):
         project = cls(Path(path))
         project._on_scaffold = on_scaffold
         return project
+
+    @classmethod
+    def create(
+        cls,
+        path: str | Path,
+        *,
+        locales: Sequence[str] = ("en", "uk", "ko"),
+        title: str = "",
+        site: bool = True,
+        commit_pages: bool = True,
+        on_created: Callable[[Sequence[str], Sequence[str]], None] | None = None,
+    ) -> Self:
+        """Create a project and open it, like `apiglot init`. Existing files are never overwritten.
+
+        Args:
+            path: The directory of the project.
+            locales: The locale codes, the main one first.
+            title: The title of the site.
+            site: False if the project only feeds exports or an existing site.
+            commit_pages: False keeps the generated pages out of git.
+            on_created: Called with the paths of the new files, and the steps that are left to do by hand.
+        """
+        from apiglot.commands.starting.planning import create_project, list_setup_steps
+        from apiglot.commands.starting.scaffold import NewProject
+
+        parse_config(json.dumps({"locales": list(locales)}), where="locales")
+        new = NewProject(locales=tuple(locales), title=title, site=site, commit_pages=commit_pages)
+        written = create_project(Path(path), new)
+        if on_created:
+            on_created(written, tuple(list_setup_steps(Path(path), written, new)))
+        return cls.load(path)
 
     @staticmethod
     def from_sources(*sources: str | Path, settings: Mapping[str, object] | None = None) -> Project:
@@ -191,6 +228,100 @@ class Project(ProjectState):
         self._forget_model()
         return result
 
+    def export_glossaries(self) -> Plan:
+        """Write each glossary in the format of translation tools, like `apiglot update --export-glossary`."""
+        from apiglot.commands.translating.updating import plan_glossary_export
+
+        with self.lock():
+            plan = plan_glossary_export(self)
+            apply_plan(plan, self.root)
+        return plan
+
+    def harvest(
+        self,
+        *pages: str | Path,
+        locale: str,
+        source_pages: Sequence[str | Path] = (),
+        credit: str = "",
+        source_url: str = "",
+        license_name: str = "",
+    ) -> tuple[Plan, Harvest]:
+        """Import translations from existing pages for review, like `apiglot harvest`.
+
+        Args:
+            *pages: Pages of kubernetes.io, print views, translated CRDs, or folders of them.
+            locale: The language of the pages.
+            source_pages: The English pages that they were translated from.
+            credit: The authors to credit on the site.
+            source_url: Where the pages are published. Needs `credit`.
+            license_name: Their license, such as CC-BY-4.0. Needs `credit`.
+
+        Returns:
+            The changed files, and the report with the `percent` imported and the outcome of each of the `pages`.
+        """
+        from apiglot.commands.translating.harvesting import create_attribution, planned_harvest
+
+        attribution = create_attribution(credit, source_url, license_name)
+        translated, english = tuple(map(Path, pages)), tuple(map(Path, source_pages))
+
+        def write_catalogs() -> tuple[Plan, Harvest]:
+            plan, result = planned_harvest(self, locale, translated, source_pages=english, attribution=attribution)
+            apply_plan(plan, self.root)
+            return plan, result
+
+        with self.lock():
+            written = retry_if_changed(write_catalogs, self.languages.reload_catalogs)
+        self.languages.reload_catalogs()
+        return written
+
+    def translate(
+        self,
+        locale: str,
+        *,
+        base_url: str,
+        model: str,
+        domains: Sequence[str] = (),
+        kinds: Sequence[str] = (),
+        progress: Callable[[str, int, int], None] | None = None,
+        on_stopped: Callable[[TranslationReport, int], None] | None = None,
+        **endpoint: Any,
+    ) -> TranslationReport:
+        """Draft missing translations with a language model, like `apiglot translate`.
+
+        Args:
+            locale: The language to translate into.
+            base_url: An OpenAI-compatible endpoint.
+            model: The model to use.
+            domains: Translate only these catalogs.
+            kinds: Translate only the pages of these kinds.
+            progress: Called with the locale, the finished messages and their total.
+            on_stopped: Called with the report and the total when the run ends, even by an error or an interrupt.
+            **endpoint: `api_key`, `concurrency`, `timeout`, `retries`, `max_tokens`, `temperature`, `request_options`.
+
+        Returns:
+            The number of drafts `saved`, and the `failures`.
+        """
+        from apiglot.commands.translating.drafting import TranslationRun, select_tasks
+        from apiglot.i18n.machine.client import Endpoint
+
+        tasks = select_tasks(self, locale, tuple(domains), tuple(kinds))
+        run = TranslationRun(self, locale, Endpoint(base_url=base_url, model=model, **endpoint))
+        done = count()
+
+        def report_progress() -> None:
+            if progress:
+                progress(locale, next(done), len(tasks))
+
+        try:
+            if tasks:
+                report_progress()
+                run.translate(tasks, report_progress)
+        finally:
+            self._forget_model()
+            if on_stopped:
+                on_stopped(run.report, len(tasks))
+        return run.report
+
     def generate(self, *, locales: Sequence[str] = (), output: Output | None = None) -> dict[str, Plan]:
         """Write the Markdown pages, like `apiglot generate`.
 
@@ -249,15 +380,28 @@ class Project(ProjectState):
         Returns:
             The report, with the classified changes in `changes`.
         """
-        from apiglot.commands.comparing.compare import compare_sides, read_acknowledgements
-        from apiglot.commands.comparing.loading import load_sides
+        from apiglot.commands.comparing.comparison import DiffRequest, run_comparison
 
-        if "" in (base, revision):
-            raise ConfigError("a side of the diff is empty; pass a git revision or a path")
-        before, after = load_sides(self, str(base), None if revision is None else str(revision))
-        return compare_sides(
-            before, after, self, read_acknowledgements(Path(ack) if ack else None), stability=stability
+        request = DiffRequest(
+            base=str(base),
+            revision=None if revision is None else str(revision),
+            ack=Path(ack) if ack else None,
+            stability=stability,
         )
+        return run_comparison(self, request, None).report
+
+    def record_release(self, name: str, report: Report) -> Release:
+        """Save a report of `diff` in the model for the "What changed" page, like `apiglot diff --record NAME`."""
+        from apiglot.commands.comparing.releases import record_release, shorten_base_name
+        from apiglot.workspace.model_writing import plan_model
+
+        # Readers need to know about an acknowledged change as much as about any other.
+        changes = (*report.changes, *(each.change for each in report.acknowledged))
+        with self.lock():
+            api = record_release(self.imported, changes, name, shorten_base_name(report.base))
+            apply_plan(plan_model(self, api), self.root, self.config.paths.model)
+        self._forget_model()
+        return next(release for release in api.releases if release.name == name)
 
     def record_history(self, *tags: str, match: str = "*") -> History:
         """Record the API changes between git tags for the "What changed" page, like `apiglot history`.
@@ -336,6 +480,40 @@ class Project(ProjectState):
         with self.lock():
             self._scaffold_locales()
         serve_site(*self._create_preview(selected), Settings(host=host, port=port, locales=selected), say=log)
+
+    def write_schemas(self, folder: str | Path, *, locales: Sequence[str] = ()) -> Plan:
+        """Write translated JSON Schemas into one directory per locale, like `apiglot schemas`."""
+        from apiglot.commands.publishing.schema_files import schemas_plan
+
+        plan = schemas_plan(self, self.config.select_locales(locales), Path(folder))
+        apply_plan(plan, Path(folder))
+        return plan
+
+    def explain(self, query: str, *, locale: str = "", api_version: str = "", recursive: bool = False) -> Any:
+        """Return the documentation of a kind or field, as the parsed JSON of `apiglot explain -o json`.
+
+        Args:
+            query: A kind or field, such as `pod.spec.containers`.
+            locale: Default: the project's first.
+            api_version: Selects a version of the kind.
+            recursive: List all nested fields.
+        """
+        from apiglot.commands.publishing.explaining import collect_reference
+        from apiglot.document.query import resolve_query
+        from apiglot.writers.explain import format_json
+
+        reference = collect_reference(self, self.config.select_locales((locale,) if locale else ())[0])
+        return json.loads(format_json(reference, resolve_query(reference, query, api_version), recursive=recursive))
+
+    def copy_template(self, name: str) -> Plan:
+        """Copy a built-in template into the project to override it, like `apiglot templates --copy NAME`."""
+        from apiglot.commands.starting.planning import plan_template_override
+
+        with self.lock():
+            plan = plan_template_override(self, name)
+            apply_plan(plan, self.root)
+        self._forget_model()
+        return plan
 
     def prepare_site(self, locales: Sequence[str] = ()) -> Plan:
         """Write the pages and statistics that MkDocs reads, and return the changes to the pages. `build` calls this."""
@@ -417,7 +595,6 @@ class MemoryProject(Project):
         return super().build(site_dir=Path(site_dir or "site").absolute(), **options)
 
     def _create_preview(self, locales: tuple[str, ...]) -> tuple[Site, Regeneration]:
-        from apiglot.commands.importing.in_memory import stat_files
         from apiglot.commands.publishing.building import describe_site
         from apiglot.commands.publishing.previewing import Regeneration
         from apiglot.workspace.samples import sample_watch_paths
@@ -425,11 +602,11 @@ class MemoryProject(Project):
         self._write_model()
         patterns = (*(self._sources or self.config.sources.values()), *self.config.examples)
         watched = tuple(sample_watch_paths(Path.cwd(), patterns))
-        imported = stat_files(watched)
+        imported = stamp_files(watched)
 
         def import_changes() -> None:
             nonlocal imported
-            if (current := stat_files(watched)) != imported:
+            if (current := stamp_files(watched)) != imported:
                 files, folder = MemoryProject(self._sources, self._settings).model_files, self.config.paths.model
                 apply_plan(plan_files(files, read_tree(self.root / folder), lambda *_: True), self.root, folder)
                 imported = current

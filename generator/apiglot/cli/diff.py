@@ -7,12 +7,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Literal
 
 import click
-from msgspec.structs import replace
 
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import colorize
-from apiglot.file_plan import apply_plan
 from apiglot.output import format_count, sanitize_json
 
 if TYPE_CHECKING:
@@ -61,8 +59,7 @@ def diff(
       apiglot diff v1.35 --record 1.36
     """
     from apiglot.changes.report import reaches_threshold
-    from apiglot.commands.comparing.compare import compare_sides, read_acknowledgements
-    from apiglot.commands.comparing.loading import check_model_is_current, load_sides
+    from apiglot.commands.comparing.comparison import DiffRequest, run_comparison
     from apiglot.commands.comparing.locations import create_locator
     from apiglot.commands.comparing.output import render_report
     from apiglot.workspace.state import path_in_repository
@@ -72,13 +69,12 @@ def diff(
             # An unset shell variable must not pass for "no changes".
             raise click.UsageError(f"{name} is empty. If it comes from a variable, check that the variable is set.")
     project = run.project_if_any()
-    before, after = load_sides(project, base, revision)
-    warning = check_model_is_current(project) if project and revision is None else ""
-    for note in filter(None, (before.note, after.note, warning)):
-        run.info(note)
-    report = compare_sides(before, after, project, read_acknowledgements(ack), stability=stability)
-    report = replace(report, fail_on=fail_on or ("none" if record else "error"))
-    written = _record(project, revision, report, record) if record else ""
+    if record and (project is None or revision is not None):
+        raise click.UsageError("--record writes to the project's model. Run it in a project and give BASE alone.")
+    threshold = fail_on or ("none" if record else "error")
+    request = DiffRequest(base=base, revision=revision, ack=ack, stability=stability, fail_on=threshold)
+    report, before, after = run_comparison(project, request, run.info)
+    written = _record(project, report, record) if project and record else ""
     below = path_in_repository(project.root) if project and form == "github" else ""
     for line in render_report(report, form, create_locator(project, after, before, below), colorize):
         click.echo(sanitize_json(line) if form == "json" else line)
@@ -88,17 +84,7 @@ def diff(
         sys.exit(FINDINGS)
 
 
-def _record(project: Project | None, revision: str | None, report: Report, release: str) -> str:
+def _record(project: Project, report: Report, name: str) -> str:
     """Save the release in the model, and return the message for the user."""
-    if project is None or revision is not None:
-        raise click.UsageError("--record writes to the project's model. Run it in a project and give BASE alone.")
-    from apiglot.commands.comparing.releases import record_release, shorten_base_name
-    from apiglot.workspace.model_writing import plan_model
-
-    # Readers need to know about an acknowledged change as much as about any other.
-    found = (*report.changes, *(each.change for each in report.acknowledged))
-    with project.lock():
-        api = record_release(project.imported, found, release, shorten_base_name(report.base))
-        apply_plan(plan_model(project, api), project.root, project.config.paths.model)
-    changes = format_count(len(api.releases[0].changes), "change")
-    return f"recorded {changes} as {release} in {project.config.paths.model}/changes.yaml; next: apiglot generate"
+    changes = format_count(len(project.record_release(name, report).changes), "change")
+    return f"recorded {changes} as {name} in {project.config.paths.model}/changes.yaml; next: apiglot generate"

@@ -4,19 +4,14 @@ from __future__ import annotations
 
 import sys
 from pathlib import Path
-from typing import TYPE_CHECKING
 
 import click
 
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import summarize_plan
-from apiglot.file_plan import Plan, apply_plan, retry_if_changed
+from apiglot.errors import ConfigError
 from apiglot.output import format_count, sanitize_json, sanitize_line
-
-if TYPE_CHECKING:
-    from apiglot.harvest.results import Harvest
-    from apiglot.i18n.attribution import Attribution
 
 
 @click.command()
@@ -74,21 +69,26 @@ def harvest(
       apiglot harvest --locale uk pages/uk --source-pages pages/en
       apiglot update --accept lease-v1.md
     """
-    from apiglot.commands.translating.harvesting import planned_harvest
+    from apiglot.commands.translating.harvesting import create_attribution
     from apiglot.harvest.report import format_json, format_lines
     from apiglot.harvest.results import summarize
     from apiglot.i18n.attribution import read_attributions
 
-    attribution = _parse_attribution(credit, source_url, license_name)
+    if (source_url or license_name) and not credit.strip():
+        raise click.UsageError("--source-url and --license need --credit")
+    try:
+        create_attribution(credit, source_url, license_name)
+    except ConfigError as error:
+        raise click.BadParameter(error.message, param_hint="--source-url") from None
     project = run.project()
-
-    def write_catalogs() -> tuple[Plan, Harvest]:
-        plan, result = planned_harvest(project, locale, pages, source_pages=source_pages, attribution=attribution)
-        apply_plan(plan, project.root)
-        return plan, result
-
-    with project.lock():
-        plan, result = retry_if_changed(write_catalogs, project.languages.reload_catalogs)
+    plan, result = project.harvest(
+        *pages,
+        locale=locale,
+        source_pages=source_pages,
+        credit=credit,
+        source_url=source_url,
+        license_name=license_name,
+    )
     if form == "json":
         click.echo(sanitize_json(format_json(result)))
     else:
@@ -108,16 +108,3 @@ def harvest(
     if result.percent < fail_under:
         run.info(f"{result.percent}% imported, which is below --fail-under {fail_under}")
         sys.exit(FINDINGS)
-
-
-def _parse_attribution(credit: str, url: str, license_name: str) -> Attribution | None:
-    from apiglot.i18n.attribution import Attribution, find_license_url
-
-    if not credit.strip():
-        if url or license_name:
-            raise click.UsageError("--source-url and --license need --credit")
-        return None
-    try:
-        return Attribution(credit=credit, url=url, license=license_name, license_url=find_license_url(license_name))
-    except ValueError as error:
-        raise click.BadParameter(str(error), param_hint="--source-url") from None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import shlex
+from collections.abc import Sequence
 from pathlib import Path
 
 import click
@@ -28,15 +29,22 @@ def init(run: Run, folder: Path, locales: str, title: str, *, no_site: bool, no_
     """
     codes = tuple(dict.fromkeys(code.strip() for code in locales.split(",") if code.strip()))
     check_locales(codes, "--locales")
-    from apiglot.commands.starting.planning import create_project, list_setup_steps
-    from apiglot.commands.starting.scaffold import NewProject
+    from apiglot.project import Project
 
-    new = NewProject(locales=codes, title=_decode_title(title), site=not no_site, commit_pages=not no_commit_pages)
-    written = create_project(folder, new)
-    for line in (*(f"added {path}" for path in written), *list_setup_steps(folder, written, new)):
-        run.info(line)
-    option = f"--project {shlex.quote(str(folder))}"
-    run.info(f"{format_count(len(written), 'file')} in {folder}; next: apiglot {option} import DOCUMENT")
+    def print_files(written: Sequence[str], steps: Sequence[str]) -> None:
+        for line in (*(f"added {path}" for path in written), *steps):
+            run.info(line)
+        option = f"--project {shlex.quote(str(folder))}"
+        run.info(f"{format_count(len(written), 'file')} in {folder}; next: apiglot {option} import DOCUMENT")
+
+    Project.create(
+        folder,
+        locales=codes,
+        title=_decode_title(title),
+        site=not no_site,
+        commit_pages=not no_commit_pages,
+        on_created=print_files,
+    )
 
 
 def _decode_title(title: str) -> str:

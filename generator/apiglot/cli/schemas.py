@@ -8,7 +8,6 @@ import click
 
 from apiglot.cli.context import Run
 from apiglot.cli.printing import summarize_plan
-from apiglot.file_plan import apply_plan
 
 
 @click.command()
@@ -25,9 +24,4 @@ def schemas(run: Run, folder: Path, locales: tuple[str, ...]) -> None:
       apiglot schemas schemas --locale uk
       check-jsonschema --schemafile schemas/uk/all.json manifests/*.yaml
     """
-    from apiglot.commands.publishing.schema_files import schemas_plan
-
-    project = run.project()
-    plan = schemas_plan(project, project.config.select_locales(locales), folder)
-    apply_plan(plan, folder)
-    run.info(summarize_plan(plan))
+    run.info(summarize_plan(run.project().write_schemas(folder, locales=locales)))

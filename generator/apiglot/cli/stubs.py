@@ -32,19 +32,17 @@ def stubs(run: Run, config_file: Path | None, *, check: bool) -> None:
       apiglot stubs
       apiglot stubs --config-file website/zensical.toml --check
     """
-    from apiglot.file_plan import apply_plan
     from apiglot.guest.reference import load_reference
     from apiglot.guest.site_config import SiteConfig
-    from apiglot.guest.stubs import plan_stubs
+    from apiglot.guest.stubs import update_stubs
 
     site = SiteConfig(config_file)
     reference = load_reference(site.settings, site.root)
-    plan = plan_stubs(reference.select_renderer(site.language).document, site.settings, site.root / site.docs_dir)
+    plan = update_stubs(site, reference.select_renderer(site.language).document, dry_run=check)
     if check and plan:
         for path in sorted((*(file.path for file in (*plan.added, *plan.changed)), *plan.removed)):
             click.echo(sanitize_line(f"{site.docs_dir}/{path}: out of date; run `apiglot stubs`"))
         click.get_current_context().exit(exit_codes.FINDINGS)
-    apply_plan(plan, site.root, site.docs_dir)
     if not run.quiet:
         print_plan(plan, site.docs_dir, limit=20)
     run.info(summarize_plan(plan))

@@ -5,7 +5,6 @@ from __future__ import annotations
 import click
 
 from apiglot.cli.context import Run
-from apiglot.file_plan import apply_plan
 
 
 @click.command()
@@ -20,12 +19,10 @@ def templates(run: Run, name: str) -> None:
       apiglot templates --copy parts/example.md.j2
     """
     from apiglot.commands.checking.templates import list_builtin_templates
-    from apiglot.commands.starting.planning import plan_template_override
 
     if not name:
         click.echo("\n".join(list_builtin_templates()))
         return
     project = run.project()
-    with project.lock():
-        apply_plan(plan_template_override(project, name), project.root)
+    project.copy_template(name)
     run.info(f"added {project.config.paths.templates}/{name}; delete it to use the built-in template again")

@@ -5,7 +5,6 @@ from __future__ import annotations
 import json
 import os
 from collections import Counter
-from itertools import count
 from typing import TYPE_CHECKING, Any
 
 import click
@@ -69,32 +68,32 @@ def translate(
       apiglot translate --locale uk --dry-run
       apiglot translate --locale uk --base-url http://localhost:8000/v1 --model NAME
     """
-    from apiglot.commands.translating.drafting import TranslationRun, select_tasks
-    from apiglot.i18n.machine.client import Endpoint
+    from apiglot.commands.translating.drafting import select_tasks
 
     if not dry_run and not (options["base_url"] and options["model"]):
         raise click.UsageError("--base-url and --model are required; there is no default endpoint.")
     project = run.project()
-    tasks = select_tasks(project, locale, domains, kinds)
     if dry_run:
-        _print_counts(locale, tasks)
+        _print_counts(locale, select_tasks(project, locale, domains, kinds))
         return
-    api_key = os.environ.get(options.pop("api_key_env"), "").strip()
-    endpoint = Endpoint(api_key=api_key, **options)
-    if not tasks:
-        run.info(f"{locale}: nothing to translate")
-        return
-    translation, done = TranslationRun(project, locale, endpoint), count(1)
+    options["api_key"] = os.environ.get(options.pop("api_key_env"), "").strip()
+    summaries: list[str] = []
     try:
         with progress_bars(quiet=run.quiet) as show:
-            if show:
-                show(locale, 0, len(tasks))
-            translation.translate(tasks, lambda: show(locale, next(done), len(tasks)) if show else None)
+            report = project.translate(
+                locale,
+                domains=domains,
+                kinds=kinds,
+                progress=show,
+                on_stopped=lambda report, total: summaries.append(_summarize(report, total)),
+                **options,
+            )
     finally:
-        run.info(f"{locale}: {_summarize(translation.report, len(tasks))}")
-    for (catalog, entry), reason in translation.report.failures:
+        for summary in summaries:
+            run.info(f"{locale}: {summary}")
+    for (catalog, entry), reason in report.failures:
         click.echo(sanitize_line(f"{catalog.where}: no draft for {entry.msgid[:60]!r}: {reason}"))
-    if translation.report.failures:
+    if report.failures:
         click.get_current_context().exit(1)
 
 
@@ -112,6 +111,8 @@ def _print_counts(locale: str, tasks: list[Task]) -> None:
 
 
 def _summarize(report: TranslationReport, total: int) -> str:
+    if not total:
+        return "nothing to translate"
     left = total - report.saved - report.edited - len(report.failures)
     others = (
         (report.edited, "discarded because the entry was edited meanwhile"),

@@ -50,8 +50,7 @@ def update(run: Run, /, *, export_glossary: bool, if_translated: bool, **options
       apiglot update --accept locales/uk/LC_MESSAGES/storage.po
     """
     from apiglot.commands.checking.catalogs import uses_catalogs
-    from apiglot.commands.translating.updating import plan_glossary_export, update_lines
-    from apiglot.file_plan import apply_plan
+    from apiglot.commands.translating.updating import update_lines
 
     for flag in ("unverified", "doubtful"):
         if options[flag] and not options["accept"]:
@@ -65,7 +64,4 @@ def update(run: Run, /, *, export_glossary: bool, if_translated: bool, **options
         run.info(line)
     run.info(summarize_plan(result.plan))
     if export_glossary:
-        with project.lock():
-            glossaries = plan_glossary_export(project)
-            apply_plan(glossaries, project.root)
-        print_plan(glossaries, "")
+        print_plan(project.export_glossaries(), "")

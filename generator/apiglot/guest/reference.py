@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import glob
 import logging
-from collections.abc import Iterator
 from itertools import takewhile
 from pathlib import Path
 
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, language_of
 from apiglot.errors import ConfigError
+from apiglot.file_stamps import Stamp, stamp_files
 from apiglot.fragments.theme_strings import language_tag
 from apiglot.guest.renderer import Renderer
 from apiglot.guest.settings import GuestSettings
@@ -41,7 +41,7 @@ class GuestReference:
         self._inputs = [root / source for source in settings.sources]
         self._inputs += [self.project.root / path for path in (*own, *self.project.config.examples)]
         self._inputs += list_shared_folders(self.project.root, self.project.config.translations.shared)
-        self._stamps = set(self._iter_stamps())
+        self._stamps = self._stamp_inputs()
 
     @property
     def watch_paths(self) -> list[Path]:
@@ -54,7 +54,7 @@ class GuestReference:
 
     def is_current(self) -> bool:
         """Return whether the inputs are unchanged since they were loaded."""
-        return self._stamps == set(self._iter_stamps())
+        return self._stamps == self._stamp_inputs()
 
     def select_renderer(self, language: str, override: str = "") -> Renderer:
         """Return the renderer for a page's language, or the English one if the API is not available in it.
@@ -80,12 +80,10 @@ class GuestReference:
             self._warnings.add(message)
             _log.warning("apiglot: %s", message)
 
-    def _iter_stamps(self) -> Iterator[tuple[Path, int, int]]:
-        for pattern in self._inputs:
-            matches = [pattern] if pattern.exists() else map(Path, glob.glob(str(pattern), recursive=True))  # noqa: PTH207
-            for file in (file for match in matches for file in (match, *match.rglob("*")) if file.is_file()):
-                status = file.stat()
-                yield file, status.st_mtime_ns, status.st_size
+    def _stamp_inputs(self) -> dict[str, Stamp]:
+        patterns = (str(path) for path in self._inputs if not path.exists())
+        matches = (match for pattern in patterns for match in glob.glob(pattern, recursive=True))  # noqa: PTH207
+        return stamp_files((*self._inputs, *matches))
 
 
 _loaded: dict[Path, GuestReference] = {}

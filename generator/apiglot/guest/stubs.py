@@ -14,10 +14,11 @@ import yaml
 
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ResourcePage
-from apiglot.file_plan import Plan, is_generated_page, read_files, read_tree
+from apiglot.file_plan import Plan, apply_plan, is_generated_page, read_files, read_tree
 from apiglot.guest.assets import is_asset, read_assets
 from apiglot.guest.directive import PAGE_PREFIX, page_target
 from apiglot.guest.settings import GuestSettings
+from apiglot.guest.site_config import SiteConfig
 from apiglot.indexes.navigation import build_navigation
 from apiglot.ownership import plan_output
 
@@ -70,3 +71,15 @@ def plan_stubs(document: Document, settings: GuestSettings, docs: Path) -> Plan:
         recognize=lambda: read_tree(docs, settings.path, suffixes=(".md",)),
         has_marker=lambda content: is_stub(content) or is_asset(content),
     )
+
+
+def update_stubs(site: SiteConfig, document: Document, *, dry_run: bool = False) -> Plan:
+    """Bring the stubs and assets of a host site up to date, and return the changes.
+
+    Raises:
+        OutputError: An unrelated page has the path of a stub, or a file cannot be written.
+    """
+    plan = plan_stubs(document, site.settings, site.root / site.docs_dir)
+    if not dry_run:
+        apply_plan(plan, site.root, site.docs_dir)
+    return plan

@@ -8,7 +8,8 @@ from typing import Any
 
 from msgspec import UNSET
 
-from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.api import Definition, Facts
+from apiglot.model.resolution import ResolvedType
 from apiglot.model.types import AnyType, Array, Map, Ref, Type
 
 Path = tuple[str | int, ...]
@@ -25,38 +26,24 @@ def is_built_in(definition_name: str) -> bool:
     return definition_name.startswith(_BUILT_IN)
 
 
-class Schema:
-    """A type together with the facts of the field and of each definition that it refers to.
+class Schema(ResolvedType):
+    """A resolved type as the API server sees it. An undefined or circular reference becomes `any`.
 
     Attributes:
-        type: The type, never a reference. An undefined or circular reference becomes `any`.
-        layers: The facts that apply to the value, starting with those of the field.
-        names: The full names of the definitions among the layers.
         built_in: Whether the value is, or is part of, a built-in type.
     """
 
     def __init__(
         self, type_: Type, facts: Facts, definitions: Mapping[str, Definition], *, built_in: bool = False
     ) -> None:
-        self._definitions = definitions
+        super().__init__(type_, facts, definitions)
         self._children: dict[str, Schema] = {}
-        self.layers = [facts]
-        self.names = [facts.name] if isinstance(facts, Definition) else []
-        while isinstance(type_, Ref) and type_.name in definitions and type_.name not in self.names:
-            self.names.append(type_.name)
-            self.layers.append(definitions[type_.name])
-            type_ = definitions[type_.name].type
-        self.type = AnyType() if isinstance(type_, Ref) else type_
+        if isinstance(self.type, Ref):
+            self.type = AnyType()
         self.built_in = built_in or any(map(is_built_in, self.names))
         self.nullable = any(layer.nullable for layer in self.layers)
         self.embedded = any(layer.embedded_resource for layer in self.layers)
         self.list_type = next((layer.list_type for layer in self.layers if layer.list_type), None)
-
-    @cached_property
-    def fields(self) -> dict[str, Field]:
-        """The fields of an object by name, including inherited ones."""
-        owners = (layer for layer in reversed(self.layers) if isinstance(layer, Definition))
-        return {field.name: field for owner in owners for field in owner.fields}
 
     @cached_property
     def items(self) -> Schema | None:
@@ -89,7 +76,7 @@ class Schema:
 
     def nested(self, type_: Type, facts: Facts = NO_FACTS) -> Schema:
         """Return the schema of a value inside this one."""
-        return Schema(type_, facts, self._definitions, built_in=self.built_in)
+        return Schema(type_, facts, self.definitions, built_in=self.built_in)
 
     def item_key(self, item: Any) -> Any:
         """Return the identity of a list item: its keys in a list of type `map`, otherwise the item itself."""

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Mapping
 from pathlib import Path
 
 import yaml
@@ -26,15 +25,6 @@ def import_in_memory(empty: ProjectState, sources: tuple[str, ...]) -> tuple[Api
     result, names = import_documents(documents, options=options), frozenset(each.source for each in documents)
     api = merge_import(empty.imported, result.api, names, lambda _: False).api
     return api, tuple(describe_import(empty, result, api, names))
-
-
-def stat_files(paths: Sequence[str]) -> dict[Path, int]:
-    """Return the modification time of each file at or below the paths."""
-    times = {}
-    for file in (file for path in map(Path, paths) for file in (path, *path.rglob("*"))):
-        with suppress(OSError):
-            times[file] = file.stat().st_mtime_ns
-    return times
 
 
 def _absolute(path: str | Path) -> str:

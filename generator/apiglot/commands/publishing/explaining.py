@@ -2,15 +2,15 @@
 
 Loading all of Kubernetes takes seconds, so the result is cached in `.apiglot/explain/` with a digest of its inputs.
 """
-# ruff: noqa: PLC0415 - a cached answer must not pay for importing the pipeline
+# ruff: noqa: PLC0415 - a cached answer must not pay for importing the model
 
 from __future__ import annotations
 
 import contextlib
-import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from hashlib import blake2b
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import msgspec
 
@@ -19,9 +19,14 @@ from apiglot.config import FILE_NAME, ConfigFile
 from apiglot.document.query import Reference, build_reference
 from apiglot.errors import ApiglotError
 from apiglot.file_plan import File, Plan, apply_plan
+from apiglot.file_stamps import stamp_files
 from apiglot.i18n.shared_catalogs import list_shared_folders
 
+if TYPE_CHECKING:
+    from apiglot.workspace.state import ProjectState
+
 _CACHE_FOLDER = Path(".apiglot", "explain")
+_INPUT_SUFFIXES = (".yaml", ".yml", ".po", ".pot", ".csv", ".py", ".j2")
 
 
 def load_reference(root: Path, config: ConfigFile, locale: str) -> Reference:
@@ -36,7 +41,9 @@ def load_reference(root: Path, config: ConfigFile, locale: str) -> Reference:
         data = cache.read_bytes()
         if data.startswith(digest):
             return msgspec.msgpack.decode(data[len(digest) :], type=Reference)
-    built = _build_reference(root, locale)
+    from apiglot.workspace.state import ProjectState
+
+    built = collect_reference(ProjectState(root), locale)
     with contextlib.suppress(ApiglotError):
         apply_plan(
             Plan(added=(File(path=locale, content=digest + msgspec.msgpack.encode(built)),)), root / _CACHE_FOLDER
@@ -44,11 +51,10 @@ def load_reference(root: Path, config: ConfigFile, locale: str) -> Reference:
     return built
 
 
-def _build_reference(root: Path, locale: str) -> Reference:
+def collect_reference(project: ProjectState, locale: str) -> Reference:
+    """Return the reference of a loaded project, without the cache."""
     from apiglot.commands.publishing.briefs import collect_briefs
-    from apiglot.workspace.state import ProjectState
 
-    project = ProjectState(root)
     return build_reference(*collect_briefs(project, locale), project.languages.translations(locale))
 
 
@@ -57,23 +63,12 @@ def _digest_inputs(root: Path, config: ConfigFile, locale: str) -> bytes:
     digest = blake2b(locale.encode(), digest_size=16)
     paths = (config.paths.model, config.paths.locales, config.paths.templates)
     shared = list_shared_folders(root, config.translations.shared)
-    for folder in (*(root / path for path in paths), *shared, PACKAGE_DIR):
-        for line in _list_file_stats(str(folder)):
-            digest.update(line.encode(errors="surrogateescape"))
+    stamps = stamp_files((*(root / path for path in paths), *shared, PACKAGE_DIR), _INPUT_SUFFIXES)
+    digest.update(ascii(stamps).encode())
     for name in (FILE_NAME, "mkdocs.yml", f"mkdocs.{locale}.yml"):
         with contextlib.suppress(OSError):
             digest.update((root / name).read_bytes())
     return digest.digest()
-
-
-def _list_file_stats(folder: str) -> Iterator[str]:
-    with contextlib.suppress(OSError):
-        for entry in sorted(os.scandir(folder), key=lambda entry: entry.name):
-            if entry.is_dir(follow_symlinks=False):
-                yield from _list_file_stats(entry.path)
-            elif entry.name.endswith((".yaml", ".yml", ".po", ".pot", ".csv", ".py", ".j2")):
-                found = entry.stat()
-                yield f"{entry.path} {found.st_size} {found.st_mtime_ns}\n"
 
 
 def choose_terminal_locale(locales: tuple[str, ...], environment: Mapping[str, str]) -> str:

@@ -8,15 +8,32 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.commands.translating.updating import catalogs_plan, merge_project
+from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, merge_plans, plan_files, read_files
 from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.files import load_pages
 from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.results import Harvest
 from apiglot.harvest.storing import mark_kept, rank_candidates, store_candidates
-from apiglot.i18n.attribution import Attribution, add_attribution, attribution_path, read_attributions
+from apiglot.i18n.attribution import Attribution, add_attribution, attribution_path, find_license_url, read_attributions
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.workspace.state import ProjectState
+
+
+def create_attribution(credit: str, url: str, license_name: str) -> Attribution | None:
+    """Return the credit for harvested pages, or None if there is none.
+
+    Raises:
+        ConfigError: The URL is invalid, or the URL or the license comes without a credit.
+    """
+    if not credit.strip():
+        if url or license_name:
+            raise ConfigError("is missing; a source URL or a license needs the authors to credit", where="credit")
+        return None
+    try:
+        return Attribution(credit=credit, url=url, license=license_name, license_url=find_license_url(license_name))
+    except ValueError as error:
+        raise ConfigError(str(error), where="source_url") from None
 
 
 def planned_harvest(

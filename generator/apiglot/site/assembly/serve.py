@@ -21,6 +21,7 @@ import watchfiles
 
 from apiglot.bundled import bundled_path
 from apiglot.errors import ApiglotError
+from apiglot.file_stamps import Stamp, stamp_file
 from apiglot.indexes.records import Indexes, encode_indexes
 from apiglot.output import format_count
 from apiglot.processes import Processes, result
@@ -131,7 +132,7 @@ class _Session:
         self.workers: dict[str, Processes] = {}
         self._running: list[Future[Rebuilt]] = []
         self._build_count = 0
-        self._modified: dict[Path, int] = {}
+        self._stamps: dict[Path, Stamp | None] = {}
         self._sent_indexes: dict[str, Indexes] = {}
         self._pending: dict[str, set[str]] = {}
         """By locale, the changed files of docs/ whose pages have not been built yet."""
@@ -202,9 +203,10 @@ class _Session:
     def _queue(self, paths: Iterable[Path]) -> None:
         """Queue changed files of docs/. The watcher reports generated files again, so known versions are skipped."""
         for path in (path.resolve() if not path.is_relative_to(self._docs) else path for path in paths):
-            modified = _modification_time(path)
-            if self._modified.get(path) != modified and path.is_relative_to(self._docs):
-                self._modified[path] = modified
+            stamp = stamp_file(path)
+            is_known = path in self._stamps and self._stamps[path] == stamp
+            if not is_known and path.is_relative_to(self._docs):
+                self._stamps[path] = stamp
                 name = path.relative_to(self._docs).as_posix()
                 self._pending.setdefault(name.partition("/")[0], set()).add(name)
 
@@ -318,7 +320,7 @@ def _watch(site: Site, stop: threading.Event) -> Iterator[frozenset[Path]]:
     names = [*site.sources, site.docs, *(path.name for path in project.glob("mkdocs*.yml"))]
     watched = {path for name in names if (path := project / name).exists()} | {bundled_path("templates").resolve()}
     # A watch on a single file ends when an editor replaces the file, so these are polled instead.
-    files = {path: _modification_time(path) for path in watched if path.is_file()}
+    files = {path: stamp_file(path) for path in watched if path.is_file()}
     # If watchfiles caught the interrupt itself, it would log a warning.
     with contextlib.suppress(KeyboardInterrupt):
         for changes in watchfiles.watch(
@@ -330,13 +332,6 @@ def _watch(site: Site, stop: threading.Event) -> Iterator[frozenset[Path]]:
             yield_on_timeout=True,
             raise_interrupt=True,
         ):
-            before, files = files, {path: _modification_time(path) for path in files}
+            before, files = files, {path: stamp_file(path) for path in files}
             saved = {path for path in files if files[path] != before[path]}
             yield frozenset(Path(path) for _, path in changes if not path.endswith(".apiglot-tmp")) | saved
-
-
-def _modification_time(path: Path) -> int:
-    try:
-        return path.stat().st_mtime_ns
-    except FileNotFoundError:
-        return 0

@@ -20,6 +20,7 @@ from mkdocs.utils import get_build_date, markdown_extensions
 
 from apiglot.bundled import PACKAGE_DIR, bundled_path
 from apiglot.config import FILE_NAME, load_config
+from apiglot.file_stamps import stamp_file, stamp_files
 from apiglot.i18n.shared_catalogs import list_shared_files
 from apiglot.site.coverage import find_template_folders, progress_path
 from apiglot.site.records import BuiltLocale
@@ -57,7 +58,7 @@ def fingerprint_settings(config: MkDocsConfig, indexes: bytes) -> str:
 def _installed_code() -> list[str]:
     """Identify installed packages by their versioned directory names, and Apiglot, which may be a checkout, by time."""
     packages = {path.name for folder in sys.path for path in Path(folder).glob("*.dist-info")}
-    sources = {f"{path} {path.stat().st_mtime_ns}" for path in PACKAGE_DIR.rglob("*.py")}
+    sources = set(map(str, stamp_files((PACKAGE_DIR,), (".py",)).items()))
     return sorted(packages | sources)
 
 
@@ -101,10 +102,8 @@ def _find_snippets(pages: list[Path], config: MkDocsConfig) -> set[Path] | None:
 
 def was_modified(inputs: dict[str, str], since: float) -> bool:
     """Return whether an input was saved or deleted during a build, which may then have read either version."""
-    try:
-        return any(digest and Path(path).stat().st_mtime > since for path, digest in inputs.items())
-    except OSError:
-        return True
+    stamps = (stamp_file(path) for path, digest in inputs.items() if digest)
+    return any(stamp is None or stamp.modified_ns > since * 1e9 for stamp in stamps)
 
 
 def fingerprint_outputs(folder: Path) -> dict[str, str]:

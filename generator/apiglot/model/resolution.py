@@ -1,0 +1,62 @@
+"""Resolve the references of a type, so that a schema means the same inline, named and inherited."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from msgspec.structs import replace
+
+from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.types import Json, Ref, Type
+
+
+class ResolvedType:
+    """A type together with each definition that it refers to or inherits from.
+
+    Attributes:
+        type: The type behind all references. It is a `Ref` only if the definition is missing or circular.
+        layers: The facts that apply to the value, starting with those written beside the type.
+        names: The full names of the definitions among the layers.
+        fields: The fields of an object by name, including inherited ones.
+        definitions: All definitions of the API, by full name.
+    """
+
+    def __init__(self, type_: Type, facts: Facts, definitions: Mapping[str, Definition]) -> None:
+        self.type = type_
+        self.definitions = definitions
+        self.layers: list[Facts] = []
+        self.names: list[str] = []
+        self.fields: dict[str, Field] = {}
+        self._add_layer(type_, facts)
+
+    def _add_layer(self, type_: Type, facts: Facts) -> None:
+        self.type = type_
+        self.layers.append(facts)
+        if isinstance(facts, Definition):
+            self.names.append(facts.name)
+            self.fields = {field.name: field for field in facts.fields} | self.fields
+        parents = [*map(_find_parent_name, facts.other_rules), type_.name if isinstance(type_, Ref) else None]
+        for name in filter(None, parents):
+            if name in self.definitions and name not in self.names:
+                self._add_layer(self.definitions[name].type, self.definitions[name])
+        for name in (name for rule in facts.other_rules for name in self._list_required_fields(rule)):
+            self.fields[name] = replace(self.fields[name], required=True)
+
+    def has_applied(self, rule: Json) -> bool:
+        """Return whether the layers and fields already express a raw JSON Schema rule."""
+        return _find_parent_name(rule) in self.names or bool(self._list_required_fields(rule))
+
+    def _list_required_fields(self, rule: Json) -> list[str]:
+        """Return the inherited fields that a rule requires, if that is all it does."""
+        match rule.value:
+            case {"required": list(names), **rest} if not rest and all(str(name) in self.fields for name in names):
+                return list(map(str, names))
+        return []
+
+
+def _find_parent_name(rule: Json) -> str | None:
+    """Return the type that a rule inherits from. The model keeps a second `allOf` reference as raw JSON Schema."""
+    match rule.value:
+        case {"allOf": [{"$ref": str(ref), **rest}]} if not rest:
+            return ref.rpartition("/")[2]
+    return None
