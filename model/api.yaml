@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=.schema/api.json
-format: 2
+format: 3
 title: Kubernetes
 sources:
 - name: kubernetes

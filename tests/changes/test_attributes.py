@@ -12,6 +12,8 @@ from apiglot.model.api import (
     Body,
     Credential,
     Definition,
+    Discriminator,
+    DocumentedValue,
     Example,
     Facts,
     Field,
@@ -37,6 +39,8 @@ FACTS: dict[str, Any] = {
     "example": Json(0),
     "examples": (Example(value=Json(0)),),
     "enum": (Json("A"),),
+    "values": (DocumentedValue(value=Json("A"), description="D"),),
+    "discriminator": Discriminator(field="kind"),
     "nullable": True,
     "read_only": True,
     "deprecated": True,
@@ -68,13 +72,13 @@ FACTS: dict[str, Any] = {
 EDGES = {"exclusive_minimum", "exclusive_maximum"}
 """They mean something only beside a bound, and have a test of their own."""
 NO_MEANING: dict[type[Record], set[str]] = {
-    Field: {"since", "badges"},
-    Definition: {"since", "heading", "bases", "badges"},
-    Parameter: {"badges"},
-    Operation: {"tag", "badges", "source"},
+    Field: {"since", "badges", "any_of"},
+    Definition: {"since", "heading", "label", "former_headings", "bases", "badges", "any_of"},
+    Parameter: {"badges", "any_of", "allow_reserved"},
+    Operation: {"tag", "badges", "source", "server_defaults"},
     Resource: {"source", "go_import", "since", "example", "links", "samples", "path_badges", "unserved_versions"},
-    Response: set(),
-    Body: set(),
+    Response: {"content"},
+    Body: {"content"},
 }
 """Where a page came from and what it is on, what was written for it by hand, versions without a page: no difference."""
 IDENTITY: dict[type[Record], set[str]] = {

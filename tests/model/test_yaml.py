@@ -164,7 +164,7 @@ def test_every_value_has_the_line_on_which_it_begins():
         ("name: a\ntpye: any", "model/a.yaml:2#/tpye: unknown key 'tpye'; did you mean type?"),
         (
             "name: a\nqq: any",
-            "model/a.yaml:2#/qq: unknown key 'qq'; remove it, or use one of badges, bases, default, ",
+            "model/a.yaml:2#/qq: unknown key 'qq'; remove it, or use one of any_of, badges, bases, ",
         ),
         ("fields: []", "model/a.yaml:1: the key 'name' is missing; add it"),
         ("name: a\nsince: 1.30", "model/a.yaml:2#/since: expected text, found a number; put it in quotes"),

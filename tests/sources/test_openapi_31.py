@@ -39,7 +39,7 @@ def fields(model, name):
         ({"type": ["string", "null"]}, {"type": "string", "nullable": True}),
         ({"anyOf": [{"const": 1}, {"type": "null"}]}, {"enum": [1], "nullable": True}),
         ({"const": "cat"}, {"type": "string", "enum": ["cat"]}),
-        ({"type": ["string", "boolean"]}, {"oneOf": [{"type": "string"}, {"type": "boolean"}]}),
+        ({"type": ["string", "boolean"]}, {"anyOf": [{"type": "string"}, {"type": "boolean"}]}),
         ({"exclusiveMinimum": 0}, {"minimum": 0, "exclusiveMinimum": True}),
         ({"exclusiveMaximum": 9, "maximum": 5}, {"maximum": 5}),
         ({"type": "string", "contentEncoding": "base64"}, {"type": "string", "format": "byte"}),
@@ -72,7 +72,7 @@ def test_the_additions_of_3_2_are_named():
 @pytest.mark.parametrize("key", ["openapi", '"openapi"'])
 def test_openapi_3_is_yaml_1_2(key):
     found = result(text(spec("rest/openapi3-on-off.yaml").data.decode().replace("openapi", key)))
-    country, state = definition(found.api, "Switch").fields
+    country, state = (fields(found.api, "Switch")[name] for name in ("country", "state"))
 
     assert (["DK", "NO", "SE"], "OFF", ()) == (
         [each.value for each in country.enum],
@@ -111,7 +111,7 @@ def test_inherited_fields_are_refined_by_the_child():
 def test_a_type_can_extend_its_container():
     node = {"properties": {"next": {"allOf": [ref("Node"), {"properties": {"depth": {"type": "integer"}}}]}}}
 
-    assert ["depth", "next"] == list(fields(api(v3({"Node": node})), "Node.next"))
+    assert ["next", "depth"] == list(fields(api(v3({"Node": node})), "Node.next"))
 
 
 def test_alternatives_keep_their_own_fields_and_constraints():

@@ -171,8 +171,8 @@ def test_a_field_may_have_any_name(name: str):
     assert [(name, "D.")] == [(field.name, field.description) for field in definition(found, "Owner").fields]
 
 
-def test_fields_are_sorted_by_name_in_byte_order():
-    found = api(v2({"io.example.Owner": {"properties": {"b": {}, "aZ": {}, "ab": {}, "A": {}}}}))
+def test_fields_of_kubernetes_types_are_sorted_by_name_in_byte_order():
+    found = api(v2({"io.k8s.example.Owner": {"properties": {"b": {}, "aZ": {}, "ab": {}, "A": {}}}}))
 
     assert ["A", "aZ", "ab", "b"] == [field.name for field in definition(found, "Owner").fields]
 

@@ -14,6 +14,8 @@ from apiglot.model.api import (
     BadgeOverrides,
     Body,
     Credential,
+    Discriminator,
+    DocumentedValue,
     Example,
     Facts,
     Link,
@@ -52,6 +54,12 @@ SPEC = definition(
     "g.v1.KettleSpec",
     field("base", "shared.v1.Base", required=True, description="Where it sits."),
     field("colour", enum=(Json("crimson"), Json("teal")), default=Json("teal"), example=Json("crimson"), nullable=True),
+    field(
+        "descaler",
+        enum=(Json("citric"), Json("acetic")),
+        values=(DocumentedValue(value=Json("citric"), title="Lemon", description="Smells better."),),
+        discriminator=Discriminator(field="acid", mapping=(("weak", "shared.v1.Base"),)),
+    ),
     field(
         "extras",
         "map[string]any",

@@ -16,6 +16,7 @@ from apiglot.changes.pairing import compare_choices, compare_validations
 from apiglot.changes.rules import classify
 from apiglot.changes.tables import Comparison, compare_records, flag_row, format_value, optional_row, value_row
 from apiglot.model.api import Facts, Number
+from apiglot.model.idioms import write_discriminator
 from apiglot.model.types import Json
 from apiglot.text.blocks import EnumTable
 from apiglot.text.description import parse_description
@@ -126,6 +127,21 @@ def _compare_other_rules(base: Facts, revision: Facts, location: Location) -> It
         yield location.compare_optional("schema-rule", *operands, variant="write-only")
 
 
+def _compare_discriminators(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+    old, new = ([write_discriminator(each.discriminator)] if each.discriminator else [] for each in (base, revision))
+    yield from location.compare_sets("schema-rule", old, new)
+
+
+def _compare_documented_values(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
+    """Compare the meanings of values as one description. `enum` decides which values are valid."""
+    old, new = (
+        Facts(description="\n\n".join(sorted(f"{each.value}: {each.title} {each.description}" for each in of.values)))
+        for of in (base, revision)
+    )
+    changes = tuple(compare_descriptions(old, new, location)) if old != new else ()
+    yield from changes or (replace(location.create_change("description-changed"), level="hidden"),)
+
+
 def _compare_read_only(_base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
     if revision.read_only:
         yield location.create_change("read-only-added")
@@ -224,7 +240,9 @@ FACTS: tuple[Comparison, ...] = (
     (("validations",), compare_validations),
     (("unions", "required_sets"), compare_choices),
     (("other_rules",), _compare_other_rules),
-    (("badges",), None),
+    (("discriminator",), _compare_discriminators),
+    (("values",), _compare_documented_values),
+    (("badges", "any_of"), None),
     (("items",), _compare_items),
 )
 """How each attribute of Facts is compared."""

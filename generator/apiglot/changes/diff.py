@@ -17,6 +17,7 @@ from apiglot.changes.operations import compare_operations
 from apiglot.changes.resources import compare_resources
 from apiglot.changes.schemas import compare_definitions
 from apiglot.model.api import Api
+from apiglot.model.idioms import resolve_idioms
 
 
 def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), search: bool = True) -> Iterator[Change]:
@@ -30,6 +31,7 @@ def find_changes(base: Api, revision: Api, *, examples: Iterable[Any] = (), sear
     """
     if base == revision:
         return
+    base, revision = resolve_idioms(base), resolve_idioms(revision)
     models = ModelPair(align_alternatives(base, revision), revision)
     steps = (
         compare_resources,

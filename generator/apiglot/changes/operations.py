@@ -234,7 +234,7 @@ def _normalize_media_type(name: str) -> str:
 PARAMETER: tuple[Comparison, ...] = (
     flag_row("required", "parameter-became-required", "parameter-became-optional"),
     (("style", "explode"), _compare_serialization),
-    (("key", "name", "location", "type"), None),
+    (("key", "name", "location", "type", "allow_reserved"), None),
 )
 """The attributes that a parameter adds to `Facts`."""
 
@@ -246,7 +246,7 @@ OPERATION: tuple[Comparison, ...] = (
     flag_row("deprecated", "deprecation-added", "deprecation-removed"),
     _media_type_row("consumes"),
     _media_type_row("produces"),
-    (("servers", "security"), None),
+    (("servers", "server_defaults", "security"), None),
     (("method", "path", "parameters", "body", "responses", "tag", "badges", "source"), None),
 )
 """How each attribute of an operation is compared."""

@@ -32,7 +32,10 @@ def compare_definitions(base: Definition, revision: Definition, models: ModelPai
     if base.name.startswith("operations.") and not (base.fields or location.direction or location.used_by):
         return  # It only heads the page of an operation's inline types. The operation reports the change.
     old, new = location.context.old, location.context.new
-    rows = ((("kinds",), models.compare_registrations), (("name", "type", "bases", "heading", "since", "fields"), None))
+    rows = (
+        (("kinds",), models.compare_registrations),
+        (("name", "type", "bases", "heading", "label", "former_headings", "since", "fields"), None),
+    )
     comparer = SchemaComparer()
     names = {field.name for field in (*base.fields, *revision.fields)}
     if old.names != new.names and isinstance(old.type, Object) and isinstance(new.type, Object):

@@ -23,6 +23,7 @@ from apiglot.document.constraints import (
 )
 from apiglot.document.examples import described_examples, plain_examples
 from apiglot.document.nodes import Badge, Details
+from apiglot.document.values import describe_discriminator, tabulate_values
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
 from apiglot.model.api import Definition, Facts, Field, Parameter
 from apiglot.model.types import Map
@@ -42,20 +43,23 @@ def build_details(of: Field | Definition | Parameter, resolved: tuple[ResolvedBa
     immutable = any(badge.id == "immutable" for badge in badges)
     blocks, values = split_values(parse_description(of.description).blocks, of)
     items = tuple(_items(of))
+    documented = next((each for each in (of, *items) if each.values), None)
+    if documented:
+        blocks, values = parse_description(of.description).blocks, tabulate_values(documented)
     item_texts = (text for each in items for text in (each.title, each.description))
     item_blocks = tuple(block for text in item_texts for block in parse_description(text).blocks)
     # If the description has a table of values, it already covers the items' enum.
-    item_constraints = tuple(
-        fact for each in items for fact in list_constraints(each, listed=values is None or each is not of.items)
-    )
-    item_constraints += tuple(fact for each in items for fact in plain_examples(each))
+    tabulated = (documented,) if documented else (of, of.items) if values else ()
+    item_constraints = tuple(fact for each in items for fact in list_constraints(each, listed=each not in tabulated))
+    item_constraints += tuple(fact for each in items for fact in (*describe_discriminator(each), *plain_examples(each)))
     item_label = phrases.VALUES_OF_MAP_LABEL if isinstance(of.type, Map) else phrases.ITEMS_LABEL
     return Details(
         title=parse_description(of.title).blocks if of.title else (),
         blocks=blocks + described_examples(of),
         values=values,
         constraints=(
-            *list_constraints(of, listed=values is None),
+            *list_constraints(of, listed=of not in tabulated),
+            *describe_discriminator(of),
             *plain_examples(of),
             *describe_feature_gate(resolved),
         ),

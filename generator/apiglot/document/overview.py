@@ -26,7 +26,7 @@ def locate_overviews(api: Api) -> dict[str, str]:
             source.description
             or source.servers
             or source.security_schemes
-            or source.tags
+            or any(tag.description for tag in source.tags)
             or any(_list_properties(source))
         ):
             stem = "operations/" + safe_segment("-".join(("about", *re.findall(r"\w+", source.title.lower()))))
@@ -59,7 +59,7 @@ def build_overviews(api: Api) -> Iterator[DiscoveryPage]:
         tags = (
             _entry(f"tag-{anchor_id(tag.name)}", tag.name, "", tag.description)
             for tag in source.tags
-            if tag.name not in with_page
+            if tag.description and tag.name not in with_page
         )
         topics = (
             Topic(anchor="Servers", title=phrases.SERVERS, entries=tuple(_list_servers(source))),

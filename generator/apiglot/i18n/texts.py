@@ -144,6 +144,11 @@ def _iter_schema_texts(facts: Facts, where: Path, place: TextPlace, label: str) 
         part = _append_part(where, f"validation.{number}")
         yield Described(validation.message, part, place, f"{label}, message of validation rule {number}")
     yield from _iter_example_texts(facts.examples, where, place, label)
+    for each in facts.values:
+        name = each.value.text.strip('"')
+        part = _append_part(where, f"value.{name}")
+        yield Described(each.title, _append_part(part, "title"), place, f"{label}, title of the value {name}")
+        yield Described(each.description, part, place, f"{label}, value {name}")
     if facts.items is not None:
         part = _append_part(where, "items")
         yield Described(facts.items.description, part, place, f"{label}, each item")

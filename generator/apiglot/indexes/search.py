@@ -212,7 +212,9 @@ def _iter_plain(blocks: Iterable[Block]) -> Iterator[str]:
         elif isinstance(block, CodeBlock):
             yield block.text
         elif isinstance(block, EnumTable):
-            yield from (f"{value.value} {plain_text(value.text)}" for value in block.values)
+            for value in block.values:
+                yield f"{value.value} {plain_text(value.text)}"
+                yield from _iter_plain(value.blocks)
         elif isinstance(block, ListBlock):
             for item in block.items:
                 yield plain_text(item.text)

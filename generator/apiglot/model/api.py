@@ -77,6 +77,26 @@ class Example(Record, frozen=True, kw_only=True):
     """The location of an example that is not part of the document."""
 
 
+class DocumentedValue(Record, frozen=True, kw_only=True):
+    """The meaning of one valid value."""
+
+    value: Json
+    title: str = ""
+    description: str = ""
+
+
+class Discriminator(Record, frozen=True, kw_only=True):
+    """The field whose value selects the type of an object."""
+
+    field: str
+    mapping: tuple[tuple[str, str], ...] = ()
+    """(value, full name of a type), sorted by value. A type that is not listed is selected by its name."""
+
+    def list_values(self, type_name: str) -> tuple[str, ...]:
+        """Return the values that select a type."""
+        return tuple(value for value, name in self.mapping if name == type_name) or (type_name,)
+
+
 class Facts(Record, frozen=True, kw_only=True):
     """The constraints and annotations of a value. An attribute at its default is not specified."""
 
@@ -88,6 +108,8 @@ class Facts(Record, frozen=True, kw_only=True):
     examples: tuple[Example, ...] = ()
     enum: tuple[Json, ...] = ()
     """In the document's order."""
+    values: tuple[DocumentedValue, ...] = ()
+    """The meanings of values. Only `enum` restricts the value."""
     nullable: bool = False
     read_only: bool = False
     """The server sets the value and ignores one sent by a client."""
@@ -120,6 +142,9 @@ class Facts(Record, frozen=True, kw_only=True):
     validations: tuple[Validation, ...] = ()
     unions: tuple[Union, ...] = ()
     required_sets: tuple[RequiredSet, ...] = ()
+    discriminator: Discriminator | None = None
+    any_of: bool = False
+    """A value may match several of the types in `oneOf(...)`: the source says `anyOf`."""
     other_rules: tuple[Json, ...] = ()
     """JSON Schema that has no attribute of its own (`not`, `oneOf` over values), kept whole and shown as code."""
     badges: BadgeOverrides | None = None
@@ -130,7 +155,7 @@ class Facts(Record, frozen=True, kw_only=True):
 
 OBJECT_FACTS = (
     "validations", "unions", "required_sets", "other_rules", "min_properties", "max_properties",
-    "preserve_unknown_fields", "embedded_resource",
+    "preserve_unknown_fields", "embedded_resource", "discriminator", "any_of",
 )  # fmt: skip
 """Constraints on the fields of an inline object. They belong to its definition, not to the containing field."""
 
@@ -153,6 +178,10 @@ class Definition(Facts, frozen=True, kw_only=True):
     """The full name, which is its identity: `io.k8s.api.storage.v1.CSIDriver`."""
     heading: str = ""
     """Its heading on a page where that is not the last segment of the name: `Issuer.spec.acme.solvers`."""
+    label: str = ""
+    """The name that pages show in place of the heading. Anchors and overlays keep using the heading."""
+    former_headings: tuple[str, ...] = ()
+    """The headings of types that were merged into this one. Their anchors lead here."""
     kinds: tuple[GroupVersionKind, ...] = ()
     """x-kubernetes-group-version-kind, sorted. DeleteOptions and WatchEvent have dozens."""
     type: Type = msgspec.field(default_factory=Object)
@@ -160,13 +189,18 @@ class Definition(Facts, frozen=True, kw_only=True):
     """Types that it extends with `allOf`, besides `type`. `fields` includes the inherited fields."""
     description: str = ""
     fields: tuple[Field, ...] = ()
-    """Sorted by name, in byte order."""
+    """In the author's order for a REST API; otherwise sorted by name, in byte order."""
     since: str = ""
 
     @property
     def short_name(self) -> str:
         """`CSIDriver`: how a page calls the definition. Not unique over an API."""
         return self.heading or self.name.rpartition(".")[2]
+
+    @property
+    def display_name(self) -> str:
+        """The name that readers see: `Payment (card)` for the alternative `Payment.option2`."""
+        return self.label or self.short_name
 
 
 class Parameter(Facts, frozen=True, kw_only=True):
@@ -183,12 +217,25 @@ class Parameter(Facts, frozen=True, kw_only=True):
     """The serialization: an OpenAPI style such as `deepObject`, or a media type. Empty for the location's default."""
     explode: bool | None = None
     """Whether each item of a list or object is a parameter of its own. Null for the style's default."""
+    allow_reserved: bool = False
+    """Whether characters such as `/` and `%` are sent without percent-encoding."""
 
     @property
     def serialization(self) -> tuple[str, bool]:
         """The style and the explode flag, with the defaults of OpenAPI filled in."""
         style = self.style or ("form" if self.location in ("query", "cookie") else "simple")
         return style, style in ("form", "deepObject") if self.explode is None else self.explode
+
+
+class MediaType(Record, frozen=True, kw_only=True):
+    """One format of a request or response body."""
+
+    name: str
+    """`application/json`."""
+    type: Type | None = None
+    """The type in this format, if the formats differ. Otherwise the type and constraints of the body apply."""
+    facts: Facts | None = None
+    """Constraints on the whole body in this format. They need `type`."""
 
 
 class Body(Record, frozen=True, kw_only=True):
@@ -199,6 +246,8 @@ class Body(Record, frozen=True, kw_only=True):
     description: str = ""
     facts: Facts | None = None
     """Constraints on the whole body, such as `max_items` of an array."""
+    content: tuple[MediaType, ...] = ()
+    """The formats that a REST operation accepts, sorted by name."""
     examples: tuple[Example, ...] = ()
 
 
@@ -212,6 +261,8 @@ class Response(Record, frozen=True, kw_only=True):
     """None when the response has no schema (401)."""
     facts: Facts | None = None
     """Constraints on the whole response body."""
+    content: tuple[MediaType, ...] = ()
+    """The formats of this response of a REST operation, sorted by name."""
     headers: tuple[Field, ...] = ()
     examples: tuple[Example, ...] = ()
 
@@ -249,6 +300,8 @@ class Operation(Record, frozen=True, kw_only=True):
     deprecated: bool = False
     servers: tuple[str, ...] = ()
     """The base URLs of a REST operation. The source's `servers` describe them."""
+    server_defaults: tuple[tuple[str, str], ...] = ()
+    """(variable, default) of its first server, if they differ from those of the source's first server with that URL."""
     security: tuple[tuple[Credential, ...], ...] = ()
     """The alternative ways to authenticate. Each needs all of its credentials; an empty one is anonymous access."""
     parameters: tuple[str, ...] = ()
@@ -259,6 +312,7 @@ class Operation(Record, frozen=True, kw_only=True):
     """Sorted by code."""
     consumes: tuple[str, ...] = ()
     produces: tuple[str, ...] = ()
+    """The media types of all responses together."""
     badges: BadgeOverrides | None = None
     """Corrections to the badges, usually from an overlay."""
     source: str = ""
@@ -275,6 +329,20 @@ class Operation(Record, frozen=True, kw_only=True):
     def is_rest(self) -> bool:
         """Whether it belongs to an ordinary HTTP API, and not to a Kubernetes API server."""
         return bool(self.tag) and not _GROUP_PATH.match(self.path)
+
+    def list_content(self, payload: Body | Response) -> tuple[MediaType, ...]:
+        """Return the formats of the body or of one response, each with its type and constraints filled in.
+
+        Kubernetes operations and models before format 3 only have `consumes` and `produces`. Those are assumed for
+        every payload that has a type; `payload.content` is then empty.
+        """
+        content = payload.content
+        if not content and payload.type:
+            names = self.consumes if isinstance(payload, Body) else self.produces
+            content = tuple(MediaType(name=name) for name in names)
+        return tuple(
+            each if each.type else MediaType(name=each.name, type=payload.type, facts=payload.facts) for each in content
+        )
 
     def used_types(self) -> Iterator[str]:
         """Yield the full names of the types in its request and responses."""
@@ -428,10 +496,28 @@ class Omission(Record, frozen=True, kw_only=True):
 
 
 class NamedText(Record, frozen=True, kw_only=True):
-    """A tag or an OAuth scope."""
+    """An OAuth scope."""
 
     name: str
     description: str = ""
+
+
+class Tag(Record, frozen=True, kw_only=True):
+    """A set of REST operations that share a page."""
+
+    name: str
+    title: str = ""
+    """The title of the page, if it is not the name (x-displayName)."""
+    description: str = ""
+    operations: tuple[str, ...] = ()
+    """The order of its operations on the page, such as `GET /pets`. Others follow, sorted by path."""
+
+
+class TagGroup(Record, frozen=True, kw_only=True):
+    """A heading above several tags (x-tagGroups)."""
+
+    name: str
+    tags: tuple[str, ...] = ()
 
 
 class ServerVariable(Record, frozen=True, kw_only=True):
@@ -496,7 +582,9 @@ class Source(Record, frozen=True, kw_only=True):
     terms_of_service: str = ""
     servers: tuple[Server, ...] = ()
     security_schemes: tuple[SecurityScheme, ...] = ()
-    tags: tuple[NamedText, ...] = ()
+    tags: tuple[Tag, ...] = ()
+    """In the author's order."""
+    tag_groups: tuple[TagGroup, ...] = ()
     left_out: tuple[Omission, ...] = ()
     """The parts of the API that the last import left out."""
 

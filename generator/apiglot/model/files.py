@@ -8,7 +8,7 @@ A path without its extension, which can be `.yaml` or `.yml`, is a stem.
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from itertools import filterfalse
+from itertools import filterfalse, pairwise
 from typing import TypeVar
 
 import msgspec
@@ -29,6 +29,7 @@ from apiglot.model.api import (
 )
 from apiglot.model.order import sort_for_reading
 from apiglot.model.paths import Stems
+from apiglot.model.rest import find_rest_pages
 from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import version_priority
 from apiglot.model.yaml_reader import parse_yaml
@@ -36,16 +37,16 @@ from apiglot.model.yaml_records import locate_error, parse_record
 from apiglot.model.yaml_writer import dump_record
 from apiglot.record import Record
 
-FORMAT = 2
-"""The version of the file format. Format 2 only adds keys and files, so format 1 loads unchanged, and the next command
-that writes the model raises the number."""
+FORMAT = 3
+"""The version of the file format. Formats 2 and 3 add keys and files and rename nothing, so earlier models load
+unchanged, and the next command that writes the model raises the number. `idioms` gives all formats the same meaning."""
 
 
 class ApiFile(Record, frozen=True, kw_only=True):
     """api.yaml: information about the model as a whole."""
 
     format: int
-    """The version of the file format: 2."""
+    """The version of the file format: 3."""
     title: str = ""
     sources: tuple[Source, ...] = ()
     """The documents that the model was imported from."""
@@ -86,6 +87,7 @@ SCHEMAS: Mapping[type[Record], str] = {
 
 _SHARED = ("api", "changes", "discovery", "parameters")
 _File = TypeVar("_File", bound=Record)
+_Page = TypeVar("_Page", Resource, CommonDefinition)
 
 
 def split_into_files(api: Api) -> dict[str, Record]:
@@ -261,10 +263,7 @@ class _ModelLoader:
                     f"/definitions/{index}/name",
                 )
             self._check_distinct(stem, f"/definitions/{index}/fields", [field.name for field in definition.fields])
-        return sort_for_reading(
-            msgspec.structs.replace(each, fields=tuple(sorted(each.fields, key=lambda field: field.name)))
-            for each in definitions
-        )
+        return sort_for_reading(definitions)
 
     def _check_operations(self, stem: str, operations: tuple[Operation, ...]) -> None:
         """Reject duplicates, which would share an anchor, and undefined parameters."""
@@ -284,17 +283,18 @@ class _ModelLoader:
             raise self._error(f"{names[place]!r} appears twice; remove one", stem, f"{pointer}/{place}")
 
     def _check_names(self, api: Api, pages: Mapping[str, Page]) -> None:
-        right = {id(page): stem for stem, page in Stems(api).pages(api)}
+        stems = Stems(api)
         for stem, page in pages.items():
-            if right[id(page)] != stem:
+            if stems.of(page) != stem:
                 raise ModelError(
-                    f"the file name does not match its content; rename it to {self._where(right[id(page)])}",
+                    f"the file name does not match its content; rename it to {self._where(stems.of(page))}",
                     where=self._where(stem),
                 )
 
 
 def sort_model(api: Api) -> Api:
     """Return the model with each list in its documented order."""
+    api = sort_fields(api)
     resources = sorted(api.resources, key=lambda item: version_priority(item.version), reverse=True)
     resources.sort(key=lambda item: (item.group, item.kind))
     return msgspec.structs.replace(
@@ -307,6 +307,26 @@ def sort_model(api: Api) -> Api:
         discovery=_sorted_operations(api.discovery),
         parameters=tuple(sorted(api.parameters, key=lambda parameter: parameter.key)),
     )
+
+
+def sort_fields(api: Api) -> Api:
+    """Sort the fields of each type by name, except on the pages of a REST API, which keep the author's order."""
+    rest = {id(page) for page in find_rest_pages(api)}
+    return msgspec.structs.replace(
+        api,
+        resources=tuple(map(_sort_page_fields, api.resources)),
+        common=tuple(page if id(page) in rest else _sort_page_fields(page) for page in api.common),
+    )
+
+
+def _sort_page_fields(page: _Page) -> _Page:
+    if all(first.name <= second.name for each in page.definitions for first, second in pairwise(each.fields)):
+        return page
+    definitions = (
+        msgspec.structs.replace(each, fields=tuple(sorted(each.fields, key=lambda field: field.name)))
+        for each in page.definitions
+    )
+    return msgspec.structs.replace(page, definitions=sort_for_reading(definitions))
 
 
 def _sorted_operations(operations: tuple[Operation, ...]) -> tuple[Operation, ...]:

@@ -26,7 +26,7 @@ from apiglot.model.api import (
     Resource,
     Source,
 )
-from apiglot.model.files import DiscoveryFile, ParametersFile
+from apiglot.model.files import DiscoveryFile, ParametersFile, sort_fields
 from apiglot.model.order import sort_for_reading
 from apiglot.model.patches import apply_patch
 from apiglot.model.paths import Stems
@@ -171,7 +171,7 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
         parameters=next(file.parameters for file in files if isinstance(file, ParametersFile)),
     )
     _check_parameter_keys(result, contents, [overlay for overlay in overlays if overlay.file.patch])
-    return result
+    return sort_fields(result)
 
 
 def index_types(definitions: tuple[Definition, ...]) -> Mapping[str, tuple[tuple[str, str], ...]]:

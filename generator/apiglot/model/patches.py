@@ -89,7 +89,7 @@ def _merge_entries(entries: Any, patch: Any, section: str, pointer: str) -> list
         _merge(by_name[name], changes, section, below)
     if section == "definitions" and entries and entry_name(section, entries[0]) not in by_name:
         raise ConversionError("a patch cannot remove the type that names the page; use `hide` in apiglot.yml", pointer)
-    return [by_name[name] for name in (sorted(by_name) if section == "fields" else by_name)]
+    return list(by_name.values())
 
 
 def _require_mapping(value: Any, pointer: str) -> Mapping[str, Any]:

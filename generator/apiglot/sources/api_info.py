@@ -8,7 +8,17 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.model.api import Credential, NamedText, OAuthFlow, SecurityScheme, Server, ServerVariable, Source
+from apiglot.model.api import (
+    Credential,
+    NamedText,
+    OAuthFlow,
+    SecurityScheme,
+    Server,
+    ServerVariable,
+    Source,
+    Tag,
+    TagGroup,
+)
 from apiglot.sources.documents import ParsedDocument
 from apiglot.sources.keywords import join_paragraphs
 from apiglot.sources.options import ReadContext
@@ -35,8 +45,8 @@ class InfoReader:
         self.default_servers = self.read_servers(self._data, self._at)
         self.default_security = self.read_security(self._data, self._at)
 
-    def read_servers(self, owner: dict[str, Any], at: Position) -> tuple[str, ...]:
-        """Record the servers of a document, path or operation, and return their URLs."""
+    def read_servers(self, owner: dict[str, Any], at: Position) -> tuple[Server, ...]:
+        """Record and return the servers of a document, path or operation."""
         servers = [self._read_server(*each) for each in at.read_items(owner, "servers")]
         host, base = _string(self._data, "host"), _string(self._data, "basePath").rstrip("/")
         if (host or base) and (owner is self._data or "schemes" in owner):
@@ -45,7 +55,13 @@ class InfoReader:
             servers += [Server(url=prefix + host + base) for prefix in (prefixes if host else [""])]
         if servers:
             self.source = replace(self.source, servers=tuple(dict.fromkeys((*self.source.servers, *servers))))
-        return tuple(server.url for server in servers)
+        return tuple(servers)
+
+    def list_own_defaults(self, server: Server) -> tuple[tuple[str, str], ...]:
+        """Return the defaults of a server's variables, unless its URL is enough to find them in the source."""
+        first = next(each for each in self.source.servers if each.url == server.url)
+        own, shared = (tuple((each.name, each.default) for each in of.variables) for of in (server, first))
+        return () if own == shared else own
 
     def read_security(self, owner: dict[str, Any], at: Position) -> tuple[tuple[Credential, ...], ...]:
         """Return the security requirements of a document or operation."""
@@ -61,20 +77,35 @@ class InfoReader:
         info, at = self._data.get("info"), self._at.child("info")
         info = info if isinstance(info, dict) else {}
         self._context.omit_keys(info.keys() - _INFO_KEYS, at)
-        tags = {tag.name: tag.description for tag in self.source.tags}
+        tags = {tag.name: tag for tag in self.source.tags}
         for tag, here in self._at.read_items(self._data, "tags"):
-            self._context.omit_keys(tag.keys() - {"name", "description", "externalDocs"}, here)
+            self._context.omit_keys(tag.keys() - {"name", "description", "externalDocs", "x-displayName"}, here)
             name = _string(tag, "name")
-            tags[name] = join_paragraphs(tags.get(name), here.read_text(tag), here.read_link(tag))
+            known = tags.get(name) or Tag(name=name)
+            title = known.title or _string(tag, "x-displayName")
+            description = join_paragraphs(known.description, here.read_text(tag), here.read_link(tag))
+            tags[name] = Tag(name=name, title="" if title == name else title, description=description)
         text = join_paragraphs(at.read_text(info, "summary"), at.read_text(info), self._at.read_link(self._data))
         self.source = replace(
             self.source,
             description=join_paragraphs(self.source.description, "" if text in self.source.description else text),
-            tags=tuple(NamedText(name=name, description=text) for name, text in tags.items() if text),
+            tags=tuple(tags.values()),
+            tag_groups=self._read_tag_groups(),
             license=self.source.license or _list_values(info.get("license"), "name", "identifier", "url"),
             contact=self.source.contact or _list_values(info.get("contact"), "name", "email", "url"),
             terms_of_service=self.source.terms_of_service or _string(info, "termsOfService"),
         )
+
+    def _read_tag_groups(self) -> tuple[TagGroup, ...]:
+        groups = {group.name: group.tags for group in self.source.tag_groups}
+        stated = self._data.get("x-tagGroups") or []
+        for group in stated if isinstance(stated, list) else [None]:
+            if isinstance(group, dict) and (name := _string(group, "name")):
+                groups[name] = tuple(dict.fromkeys((*groups.get(name, ()), *_strings(group.get("tags")))))
+            else:
+                explanation = "not a list of groups, each with a name and tags"
+                self._context.omit("operation-keyword", "x-tagGroups", explanation, self._at.child("x-tagGroups"))
+        return tuple(TagGroup(name=name, tags=tags) for name, tags in groups.items())
 
     def _read_server(self, server: dict[str, Any], at: Position) -> Server:
         self._context.omit_keys(server.keys() - {"url", "description", "variables"}, at)

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Mapping
 from msgspec.structs import replace
 
 from apiglot.errors import SourceError
-from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource, Source
+from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource, Source, Tag
 from apiglot.model.files import sort_model
 from apiglot.model.types import GroupVersionKind, version_priority
 from apiglot.sources.crd import CustomResource
@@ -61,7 +61,8 @@ class Parts:
 
     def _resolve_conflict(self, definition: Definition, document: ParsedDocument) -> None:
         known, first = self.definitions[definition.name], self.origins[definition.name].where
-        if replace(definition, kinds=known.kinds) == known:
+        is_reordered = set(definition.fields) == set(known.fields)
+        if is_reordered and replace(definition, kinds=known.kinds, fields=known.fields) == known:
             # Each document of a server lists its own groups on shared types such as DeleteOptions.
             self.definitions[known.name] = replace(known, kinds=tuple(sorted({*known.kinds, *definition.kinds})))
             return
@@ -132,7 +133,8 @@ def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> Api:
         keys[parameter] = parameter.key
         parameters.setdefault(parameter.key, known.get(parameter.key, parameter))
     operations = [
-        replace(operation, parameters=tuple(map(keys.__getitem__, taken))) for operation, taken in (*stated, *derived)
+        replace(found.operation, parameters=tuple(map(keys.__getitem__, found.parameters)))
+        for found in (*stated, *derived)
     ]
     pages, others = _assign_operations(operations, parts)
     owners = assign_pages(parts.definitions, [page.definition for page in pages], parts.roots)
@@ -141,6 +143,8 @@ def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> Api:
     kubernetes |= {name for name, source in parts.sources.items() if source.title == "Kubernetes"}
     others = [replace(each, tag=choose_tag(each, kubernetes=each.source in kubernetes)) for each in others]
     kubernetes -= {each.source for each in others if each.is_rest}
+    in_order = sorted(others, key=lambda each: parts.operations[each.path, each.method].position)
+    parts.sources = {name: _complete_tags(source, in_order) for name, source in parts.sources.items()}
     # The pages of kinds explain how to connect to a cluster.
     sources = (
         replace(each, servers=(), security_schemes=()) if each.name in kubernetes else each
@@ -161,10 +165,33 @@ def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> Api:
     )
 
 
+def _complete_tags(source: Source, operations: Iterable[Operation]) -> Source:
+    """Record the order of each tag's operations. Tags that the document does not declare follow in order of use."""
+    requests: defaultdict[str, list[str]] = defaultdict(list)
+    for operation in operations:
+        if operation.is_rest and operation.source == source.name:
+            requests[operation.tag].append(operation.request)
+    tags = {tag.name: tag for tag in source.tags if tag.description or tag.name in requests}
+    for name, listed in requests.items():
+        tags[name] = replace(tags.get(name) or Tag(name=name), operations=tuple(listed))
+    return replace(source, tags=tuple(tags.values()))
+
+
 def _as_kubernetes(operation: Operation) -> Operation:
     """Remove the attributes that only REST pages show. The summary becomes the first paragraph."""
     description = join_paragraphs(operation.summary, operation.description)
-    return replace(operation, summary="", description=description, servers=(), security=(), source="", tag="")
+    return replace(
+        operation,
+        summary="",
+        description=description,
+        servers=(),
+        server_defaults=(),
+        security=(),
+        source="",
+        tag="",
+        body=operation.body and replace(operation.body, content=()),
+        responses=tuple(replace(each, content=()) for each in operation.responses),
+    )
 
 
 def _assign_operations(operations: list[Operation], parts: Parts) -> tuple[list[_Page], list[Operation]]:

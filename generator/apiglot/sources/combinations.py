@@ -105,7 +105,7 @@ class _Merger:
                 self.flat[key] = [*old, *(name for name in value if name not in old)]
             case "properties", dict(), dict():
                 both = {name: {"allOf": [old[name], value[name]]} for name in old.keys() & value.keys()}
-                self.flat[key] = value | old | ({} if self._structural else both)
+                self.flat[key] = old | value | old | ({} if self._structural else both)
                 return not self._structural or all(old[name] == value[name] for name in both)
             case "enum", list(), list():
                 return set(map(Json, old)) == set(map(Json, value))

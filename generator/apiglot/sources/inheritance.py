@@ -64,9 +64,7 @@ def _extend(child: Definition, parents: list[Definition]) -> Definition:
     others = [parent for parent in parents if parent.name in child.bases]
     return replace(
         child,
-        fields=tuple(
-            replace(field, required=field.required or name in required) for name, field in sorted(fields.items())
-        ),
+        fields=tuple(replace(field, required=field.required or name in required) for name, field in fields.items()),
         other_rules=tuple(rules),
         required_sets=tuple(dict.fromkeys(rule for owner in (child, *others) for rule in owner.required_sets)),
         validations=tuple(dict.fromkeys(rule for owner in (child, *others) for rule in owner.validations)),

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
-from apiglot.model.api import Body, Definition, Operation, Parameter, Source
+from msgspec.structs import replace
+
+from apiglot.model.api import Body, Definition, MediaType, Operation, Parameter, Response, Server, Source
 from apiglot.sources.api_info import InfoReader
 from apiglot.sources.documents import ParsedDocument, named_schemas
 from apiglot.sources.keywords import join_paragraphs, read_kinds
@@ -22,7 +24,7 @@ _DOCUMENT_KEYS = frozenset(
     {
         "swagger", "openapi", "info", "externalDocs", "tags", "servers", "host", "basePath", "schemes", "consumes",
         "produces", "security", "securityDefinitions", "paths", "webhooks", "x-webhooks", "components", "definitions",
-        "parameters", "responses",
+        "parameters", "responses", "x-tagGroups",
     },
 )  # fmt: skip
 _PATH_KEYS = frozenset({*METHODS, "parameters", "servers", "summary", "description"})
@@ -34,6 +36,7 @@ _OPERATION_KEYS = frozenset(
     },
 )  # fmt: skip
 
+_Payload = TypeVar("_Payload", Body, Response)
 _Input = Parameter | Target
 """An entry of `parameters`. The body and form fields of Swagger 2 stay unread until their operation is known."""
 
@@ -44,6 +47,8 @@ class ParsedOperation(NamedTuple):
     operation: Operation
     parameters: tuple[Parameter, ...]
     """In page order."""
+    position: tuple[int, ...] = ()
+    """A sort key for the author's order."""
 
 
 class Contents(NamedTuple):
@@ -61,7 +66,7 @@ class _PathItem(NamedTuple):
     path: str
     webhook: bool
     inputs: list[_Input]
-    servers: tuple[str, ...]
+    servers: tuple[Server, ...]
     description: str
 
 
@@ -76,7 +81,8 @@ class OpenApiReader:
         zeros = ZeroPolicy.DROP if is_generated_from_go(named_schemas(document)) else ZeroPolicy.DROP_UNUSABLE
         # Titles in older documents may already be translated, so they stay.
         is_3_1 = not str(document.data.get("openapi", "3.0")).startswith("3.0")
-        self._schemas = SchemaReader(context, self._resolver, zeros, drop_name_titles=is_3_1)
+        is_rest = zeros is not ZeroPolicy.DROP and not any(map(_is_kind, named_schemas(document).values()))
+        self._schemas = SchemaReader(context, self._resolver, zeros, drop_name_titles=is_3_1, is_rest=is_rest)
         self._payloads = PayloadReader(self._schemas, self._resolver, context)
         self._body_owners: dict[Position, str] = {}
         self._inputs: dict[tuple[str, str], _Input | None] = {}
@@ -121,7 +127,7 @@ class OpenApiReader:
 
     def _read_paths(self, key: str) -> Iterator[ParsedOperation]:
         paths, base = self._resolver.follow(self._document.data.get(key) or {}, self._document.at.child(key))
-        for path, stated in sorted((paths or {}).items()):
+        for path, number, stated in sorted((path, index, paths[path]) for index, path in enumerate(paths or {})):
             if key == "paths" and path.startswith("x-"):
                 self._context.omit_keys([path], base)
                 continue
@@ -137,7 +143,8 @@ class OpenApiReader:
             )
             for method in filter(data.__contains__, METHODS):
                 operation, here = self._resolver.follow(data[method], at.child(method))
-                yield self._read_operation(operation or {}, here, method, item)
+                parsed = self._read_operation(operation or {}, here, method, item)
+                yield parsed._replace(position=(item.webhook, number, list(data).index(method)))
 
     def _read_operation(self, data: dict[str, Any], at: Position, method: str, item: _PathItem) -> ParsedOperation:
         self._context.omit_keys(data.keys() - _OPERATION_KEYS, at)
@@ -149,12 +156,14 @@ class OpenApiReader:
             for code, response in sorted(at.read_mapping(data, "responses").items())
             if not code.startswith("x-")
         ]
+        produces = self._media_types(data, "produces")
         tags = [tag for tag in data["tags"] if isinstance(tag, str)] if isinstance(data.get("tags"), list) else []
         for tag in tags[1:]:
             self._context.omit("extra-tag", tag, "an operation is listed under its first tag only", at.child("tags"))
         summary, text = at.read_text(data, "summary"), at.read_text(data)
         # The document's servers and credentials are for calls to the API, not for calls that it makes.
         servers, security = ((), ()) if item.webhook else (item.servers, self._info.default_security)
+        servers = self._info.read_servers(data, at) or servers
         operation = Operation(
             id=id_,
             action=str(data.get("x-kubernetes-action") or ""),
@@ -165,13 +174,13 @@ class OpenApiReader:
             summary=summary,
             description=join_paragraphs("" if text == summary else text, item.description, at.read_link(data)),
             deprecated=at.is_set(data, "deprecated"),
-            servers=self._info.read_servers(data, at) or servers,
+            servers=tuple(server.url for server in servers),
+            server_defaults=self._info.list_own_defaults(servers[0]) if servers else (),
             security=self._info.read_security(data, at) if "security" in data else security,
-            body=body,
-            responses=tuple(response for response, _ in responses),
+            body=body and _with_content(body, consumes),
+            responses=tuple(_with_content(response, produces) for response in responses),
             consumes=consumes,
-            produces=self._media_types(data, "produces")
-            or tuple(sorted({each for _, media in responses for each in media})),
+            produces=produces or tuple(sorted({each.name for response in responses for each in response.content})),
             source=self._document.source,
             tag=next(iter(tags), ""),
         )
@@ -181,13 +190,14 @@ class OpenApiReader:
         self, data: dict[str, Any], at: Position, id_: str, inputs: list[Target]
     ) -> tuple[Body | None, tuple[str, ...]]:
         if "requestBody" in data:
-            body, here = self._resolver.follow(data["requestBody"], at.child("requestBody"))
-            return self._payloads.read_body(body or {}, here, id_)
+            stated, here = self._resolver.follow(data["requestBody"], at.child("requestBody"))
+            found = self._payloads.read_body(stated or {}, here, id_)
+            return found, tuple(each.name for each in found.content)
         consumes = self._media_types(data, "consumes")
         for body, here in reversed(inputs):
             if body["in"] == "body":
                 # A shared body is named after the first operation that uses it.
-                return self._payloads.read_body(body, here, self._body_owners.setdefault(here, id_))[0], consumes
+                return self._payloads.read_body(body, here, self._body_owners.setdefault(here, id_)), consumes
         if not inputs:
             return None, ()
         has_file = any(each.value.get("type") == "file" for each in inputs)
@@ -217,6 +227,17 @@ class OpenApiReader:
         if data.get("in") != "body" and not isinstance(data.get("name"), str):
             raise at.error("a parameter has no name")
         return target if data.get("in") in ("body", "formData") else self._payloads.read_parameter(data, at, owner)
+
+
+def _is_kind(schema: Any) -> bool:
+    return isinstance(schema, dict) and "x-kubernetes-group-version-kind" in schema
+
+
+def _with_content(payload: _Payload, media_types: tuple[str, ...]) -> _Payload:
+    """Apply the `consumes` or `produces` of Swagger 2 to a payload that has a schema."""
+    if payload.content or not payload.type:
+        return payload
+    return replace(payload, content=tuple(MediaType(name=name) for name in media_types))
 
 
 def _sort_parameters(inputs: list[_Input], path: str) -> tuple[Parameter, ...]:

@@ -25,7 +25,7 @@ _UNSAFE = re.compile(r"[^A-Za-z0-9_.$~-]+")
 def assign_keys(found: Iterable[ParsedOperation]) -> dict[Parameter, str]:
     """Return the key of each distinct parameter of some operations."""
     users: defaultdict[Parameter, list[Operation]] = defaultdict(list)
-    for operation, parameters in found:
+    for operation, parameters, _ in found:
         for parameter in parameters:
             users[parameter].append(operation)
     by_name: defaultdict[str, list[Parameter]] = defaultdict(list)

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from msgspec import UNSET
 
-from apiglot.model.api import Body, Definition, Example, Facts, Field, Parameter, Response
+from apiglot.model.api import Body, Definition, Example, Facts, Field, MediaType, Parameter, Response
 from apiglot.model.types import AnyType, Json, OneOf, Type
 from apiglot.sources.keywords import join_paragraphs
 from apiglot.sources.options import ReadContext
@@ -20,7 +20,7 @@ INLINE_PREFIX = "operations."
 
 _LOCATIONS = ("path", "query", "header", "cookie")
 _NOT_SCHEMA = frozenset(
-    {"name", "in", "required", "schema", "content", "examples", "style", "explode", "collectionFormat"}
+    {"name", "in", "required", "schema", "content", "examples", "style", "explode", "collectionFormat", "allowReserved"}
 )
 _COLLECTION_STYLES = {"ssv": "spaceDelimited", "pipes": "pipeDelimited", "tsv": "tabDelimited"}
 _MAY_NEST = frozenset({"properties", "items", "additionalProperties", "allOf", "oneOf", "anyOf"})
@@ -33,7 +33,7 @@ class _Content(NamedTuple):
     facts: Facts | None
     description: str
     examples: tuple[Example, ...]
-    media_types: tuple[str, ...]
+    media_types: tuple[MediaType, ...]
 
 
 class PayloadReader:
@@ -66,21 +66,22 @@ class PayloadReader:
             required=at.is_set(data, "required"),
             style=min(at.read_mapping(data, "content"), default=style),
             explode=explode,
+            allow_reserved=location == "query" and at.is_set(data, "allowReserved"),
             **facts,
         )
 
-    def read_body(self, data: dict[str, Any], at: Position, owner: str) -> tuple[Body, tuple[str, ...]]:
-        """Return a `requestBody`, or a body parameter of Swagger 2, with its media types."""
+    def read_body(self, data: dict[str, Any], at: Position, owner: str) -> Body:
+        """Return a `requestBody`, or a body parameter of Swagger 2."""
         self._context.omit_keys(data.keys() - {"description", "required", "content", "schema", "name", "in"}, at)
         type_, facts, text, examples, media_types = self._read_content(data, at, f"{owner}.body")
-        body = Body(
+        return Body(
             type=type_ or AnyType(),
             required=at.is_set(data, "required"),
             description=text,
             facts=facts,
+            content=media_types,
             examples=examples,
         )
-        return body, media_types
 
     def read_form(self, parameters: list[Target], at: Position, owner: str) -> Body:
         """Return the formData parameters of Swagger 2 as one object, as OpenAPI 3 describes a form."""
@@ -93,8 +94,8 @@ class PayloadReader:
         type_, _ = self._read_schema({"properties": properties, "required": required}, at, f"{owner}.body")
         return Body(type=type_, required=bool(required))
 
-    def read_response(self, code: str, stated: Any, position: Position, owner: str) -> tuple[Response, tuple[str, ...]]:
-        """Return a response with its media types."""
+    def read_response(self, code: str, stated: Any, position: Position, owner: str) -> Response:
+        """Return the response for one status code."""
         data, at = self._resolver.follow(stated, position)
         data, label = data or {}, f"{owner}.response.{code}"
         self._context.omit_keys(data.keys() - {"description", "schema", "content", "headers", "examples"}, at)
@@ -105,10 +106,15 @@ class PayloadReader:
         for name, header, here in self._follow_entries(data, "headers", at):
             header_type, own = self._read_value(header, here, f"{label}.headers.{name}")
             headers.append(Field(name=name, type=header_type, required=here.is_set(header, "required"), **own))
-        response = Response(
-            code=code, description=text, type=type_, facts=facts, headers=tuple(headers), examples=examples
+        return Response(
+            code=code,
+            description=text,
+            type=type_,
+            facts=facts,
+            content=media_types,
+            headers=tuple(headers),
+            examples=examples,
         )
-        return response, media_types
 
     def _follow_entries(self, data: dict[str, Any], key: str, at: Position) -> Iterator[tuple[str, Any, Position]]:
         for name, stated in sorted(at.read_mapping(data, key).items()):
@@ -135,8 +141,10 @@ class PayloadReader:
     def _read_content(self, data: dict[str, Any], at: Position, label: str) -> _Content:
         schemas = [Target(data["schema"], at.child("schema"))] if "schema" in data else []
         examples: list[Example] = []
+        stated = {}
         for media, content, here in self._follow_entries(data, "content", at):
             self._context.omit_keys(content.keys() - {"schema", "example", "examples"}, here)
+            stated[media] = content.get("schema")
             if "example" in content:
                 examples.append(Example(media_type=media, value=Json(content["example"])))
             examples += self._read_examples(content, here, media)
@@ -145,15 +153,17 @@ class PayloadReader:
         types: dict[Type, None] = {}
         texts = [at.read_text(data)]
         facts: Attributes = {}
+        media_types = {name: MediaType(name=name) for name in stated}
         for number, (schema, here) in enumerate(schemas, 1):
             type_, facts = self._read_schema(schema, here, label if number == 1 else f"{label}.{number}")
             types[type_] = None
             if len(schemas) > 1:
                 texts.append(facts.pop("description", ""))
-                while facts:
-                    self._context.omit("message-fact", facts.popitem()[0], "differs between media types", here)
-        if len(types) > 1:
-            self._context.omit("message-fact", "the media type of each schema", "listed as alternatives instead", at)
+                for name in (name for name in stated if stated[name] == schema):
+                    media_types[name] = MediaType(name=name, type=type_, facts=Facts(**facts) if facts else None)
+                facts = {}
+        for name in (name for name in stated if schemas and stated[name] is None):
+            media_types[name] = MediaType(name=name, type=AnyType())
         if not any(texts):
             texts.append(facts.pop("description", ""))
         return _Content(
@@ -161,7 +171,7 @@ class PayloadReader:
             Facts(**facts) if facts else None,
             join_paragraphs(*texts),
             tuple(examples),
-            tuple(sorted(at.read_mapping(data, "content"))),
+            tuple(media_types.values()),
         )
 
     def _read_examples(self, data: dict[str, Any], at: Position, media_type: str) -> Iterator[Example]:

@@ -12,7 +12,8 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.model.api import OBJECT_FACTS, Definition, Example, Facts, Field
+from apiglot.model.api import OBJECT_FACTS, Definition, DocumentedValue, Example, Facts, Field
+from apiglot.model.idioms import read_discriminator
 from apiglot.model.limits import suggest_limit
 from apiglot.model.types import SCALARS, AnyType, Array, IntOrString, Json, Map, Object, OneOf, Ref, Scalar, Type
 from apiglot.sources import keywords
@@ -43,6 +44,7 @@ _APPLIES_TO = {
 _COMMENT = re.compile(r"\n|\s\S+\.\Z|\A(?:\S+ ){6}|\A\S+ (?:is|are|holds|contains|specifies|defines) |\A\+[a-z]")
 """A `title` that is a sentence. Generators for Protocol Buffers put the first paragraph of a comment there."""
 _MAX_LABEL_LENGTH = 40
+_VALUE_DESCRIPTIONS = ("x-enumDescriptions", "x-enum-descriptions")
 
 
 class SchemaPath(NamedTuple):
@@ -54,6 +56,8 @@ class SchemaPath(NamedTuple):
     """`Issuer.spec`."""
     at: Position
     depth: int = 0
+    is_alternative: bool = False
+    """Whether the schema is a branch of oneOf or anyOf, whose name may have been made from its title."""
 
     def append(self, name: str) -> SchemaPath:
         r"""Add a segment to the name. A dot in it becomes `\.`, so that paths stay unique."""
@@ -78,6 +82,7 @@ class SchemaReader:
         zeros: ZeroPolicy = ZeroPolicy.KEEP,
         *,
         drop_name_titles: bool = False,
+        is_rest: bool = False,
     ) -> None:
         """Create a reader.
 
@@ -86,11 +91,13 @@ class SchemaReader:
             resolver: Resolves `$ref`. None for a CRD, which has no references.
             zeros: Which zero defaults to drop.
             drop_name_titles: Drop a `title` that repeats the name, as Pydantic writes for every field.
+            is_rest: The document describes an ordinary HTTP API. Its fields keep the author's order.
         """
         self._context = context
         self._resolver = resolver
         self._document_zeros = self._zeros = zeros
         self._drop_name_titles = drop_name_titles
+        self._is_rest = is_rest
         self._nested: list[Definition] = []
 
     def read_named(self, schema: Any, path: SchemaPath) -> tuple[Definition, ...]:
@@ -157,6 +164,8 @@ class SchemaReader:
         facts = self._read_facts(combined.schema, path)
         if combined.required_sets:
             facts["required_sets"] = combined.required_sets
+        if self._is_rest and combined.keyword == "anyOf":
+            facts["any_of"] = True
         for rule in combined.other_rules:
             self._add_rule(facts, rule.value, path)
         return combined, facts
@@ -169,6 +178,8 @@ class SchemaReader:
         for key, value in schema.items():
             if known := keywords.FACTS.get(key):
                 facts[known[0]] = path.at.read(schema, key, known[1])
+            elif key in _VALUE_DESCRIPTIONS and (values := _read_value_descriptions(value, schema.get("enum"))):
+                facts["values"] = values
             elif key not in keywords.STRUCTURE:
                 self._read_other_keyword(key, value, facts, path)
         self._finish_description(schema, facts, path)
@@ -182,7 +193,7 @@ class SchemaReader:
 
     def _finish_description(self, schema: dict[str, Any], facts: Attributes, path: SchemaPath) -> None:
         if title := facts.get("title"):
-            if self._drop_name_titles and _letters(title) == _letters(path.heading.rpartition(".")[2]):
+            if self._drop_name_titles and _repeats_name(title, schema, path):
                 del facts["title"]
             elif self._zeros is ZeroPolicy.DROP or _COMMENT.search(title):
                 facts["description"] = keywords.join_paragraphs(facts.pop("title"), facts.get("description"))
@@ -207,7 +218,9 @@ class SchemaReader:
                 mapping = path.at.child(key).read_mapping(value, "mapping")
                 self._context.omit_keys(value.keys() - {"propertyName", "mapping"}, path.at.child(key))
                 names = {choice: self._name_variant(ref, path) for choice, ref in mapping.items()}
-                self._add_rule(facts, {key: {"propertyName": name, "mapping": names}}, path)
+                facts["discriminator"] = read_discriminator({"propertyName": name, "mapping": names})
+            case "discriminator", _ if discriminator := read_discriminator(value):
+                facts["discriminator"] = discriminator
             case ("$id" | "$anchor" | "$schema", _) | ("writeOnly", False):
                 pass
             case _ if key in keywords.ANNOTATIONS:
@@ -263,8 +276,10 @@ class SchemaReader:
             while label in taken:
                 label += "_"
             taken.add(label)
-            definition = self._define(option, path.append(label).descend(combined.keyword, index))
-            if definition == Definition(name=definition.name, heading=definition.heading, type=definition.type):
+            inner = path.append(label).descend(combined.keyword, index)
+            definition = self._define(option, inner._replace(is_alternative=True))
+            bare = Definition(name=inner.name, heading=inner.heading, type=definition.type, any_of=definition.any_of)
+            if definition == bare:
                 options.append(definition.type)
             else:
                 self._nested.append(definition)
@@ -305,7 +320,9 @@ class SchemaReader:
         schema = combined.schema
         required = self._read_required(schema, facts, path)
         fields = []
-        for name, stated in sorted(path.at.read_mapping(schema, "properties").items()):
+        properties = path.at.read_mapping(schema, "properties")
+        for name in properties if self._is_rest else sorted(properties):
+            stated = properties[name]
             is_metadata = name == "metadata" and facts.get("embedded_resource") and isinstance(stated, dict)
             inner = path.append(name).descend("properties", name)
             field_type, own = self._read_value(as_object_meta(stated) if is_metadata else stated, inner)
@@ -369,6 +386,29 @@ def _find_inapplicable(schema: dict[str, Any]) -> list[str]:
     if not isinstance(declared, str) or "$ref" in schema or _is_int_or_string(schema):
         return []
     return [f"{key} of {declared}" for key, types in _APPLIES_TO.items() if schema.get(key) and declared not in types]
+
+
+def _read_value_descriptions(texts: Any, enum: Any) -> tuple[DocumentedValue, ...]:
+    """Read the meanings of enum values: a mapping by value, or a list in the order of the enum."""
+    if not isinstance(enum, list):
+        return ()
+    if isinstance(texts, dict):
+        texts = [texts.get(value if isinstance(value, str) else Json(value).text) for value in enum]
+    if not isinstance(texts, list) or len(texts) != len(enum):
+        return ()
+    return tuple(
+        DocumentedValue(value=Json(value), description=keywords.read_description(text))
+        for value, text in zip(enum, texts, strict=True)
+        if isinstance(text, str) and text.strip()
+    )
+
+
+def _repeats_name(title: str, schema: dict[str, Any], path: SchemaPath) -> bool:
+    """Return whether pages would show a title twice. They do not show the name of a constant, or a mangled title."""
+    name = path.heading.rpartition(".")[2]
+    if path.is_alternative:
+        return title == name and "enum" not in schema
+    return _letters(title) == _letters(name)
 
 
 def _letters(text: str) -> str:

@@ -87,6 +87,8 @@ class EnumValue(Record, frozen=True, kw_only=True):
     msgid: str = ""
     state: TextState = ""
     origin: TextOrigin = ""
+    blocks: tuple[Block, ...] = ()
+    """The rest of a description that is longer than one paragraph."""
 
 
 class EnumTable(Record, frozen=True, kw_only=True, tag=True):
@@ -124,7 +126,10 @@ def iter_translatable(blocks: tuple[Block, ...]) -> Iterator[tuple[str, Paragrap
             case Table():
                 yield from (("cell", cell) for cell in block.cells)
             case EnumTable():
-                yield from ((f"value {value.value}", value) for value in block.values if value.text)
+                for value in block.values:
+                    if value.text:
+                        yield f"value {value.value}", value
+                    yield from iter_translatable(value.blocks)
 
 
 def iter_texts(blocks: tuple[Block, ...]) -> Iterator[str]:
@@ -168,7 +173,8 @@ def _map_block(block: Block, change: Callable[[Any], Any]) -> Block:
             rows = (tuple(change(cell) if has_words(cell.text) else cell for cell in row) for row in block.rows)
             return Table(rows=tuple(rows))
         case EnumTable():
-            return replace(block, values=tuple(map(change, block.values)))
+            values = (replace(change(value), blocks=map_texts(value.blocks, change)) for value in block.values)
+            return replace(block, values=tuple(values))
     return block
 
 

@@ -16,6 +16,7 @@ from apiglot.model.api import Api
 from apiglot.model.boilerplate import strip_internal_texts
 from apiglot.model.files import load_model
 from apiglot.model.hiding import Visible, apply_hide_rules, strip_request_details
+from apiglot.model.idioms import resolve_idioms
 from apiglot.model.overlay import Overlay, apply_overlays, follow_renames, load_overlays
 from apiglot.workspace.decoding import decode_yaml_files
 from apiglot.workspace.languages import Languages
@@ -82,10 +83,11 @@ class ProjectState:
         return strip_internal_texts(api) if self.config.texts.drop_internal else api
 
     def visible_of(self, api: Api) -> Visible:
-        """Apply the `texts`, `hide` and `operations` settings to a model."""
+        """Apply the `texts`, `hide` and `operations` settings to a model, and resolve its idioms."""
         api = self.readable(api)
         shown = apply_hide_rules(api, compile_globs(self.config.hide)) if self.config.hide else Visible(api=api)
-        return shown if self.config.operations else msgspec.structs.replace(shown, api=strip_request_details(shown.api))
+        api = resolve_idioms(shown.api)
+        return msgspec.structs.replace(shown, api=api if self.config.operations else strip_request_details(api))
 
     @cached_property
     def outline(self) -> Outline:

@@ -171,7 +171,8 @@ class CommonMarkPage(PageMarkdown):
 
     def _value(self, value: EnumValue) -> str:
         meaning = f": {self.html(value.text)}" if value.text else ""
-        return f"<li>{self.code(value.value or EMPTY_STRING)}{meaning}</li>"
+        rest = "".join(map(self._block, value.blocks))
+        return f"<li>{self.code(value.value or EMPTY_STRING)}{meaning}{rest}</li>"
 
     def sentence(self, blocks: tuple[Block, ...]) -> str:
         """Format the first sentence of a description."""

@@ -12,7 +12,7 @@ from apiglot.document.phrases import SEPARATOR
 from apiglot.document.query import Answer, FieldTree, Reference, list_fields
 from apiglot.document.texts import first_sentence
 from apiglot.output import sanitize_value
-from apiglot.text.blocks import Block, Paragraph
+from apiglot.text.blocks import Block, EnumValue, Paragraph
 from apiglot.writers import markdown
 from apiglot.writers.plain_text import as_typed, plain_lines
 
@@ -104,6 +104,10 @@ def _to_lines(blocks: Iterable[Block]) -> list[str]:
     return list(filter(None, plain_lines(blocks)))
 
 
+def _describe_value(value: EnumValue) -> str:
+    return "\n".join(filter(None, (as_typed(value.text), *plain_lines(value.blocks))))
+
+
 def _to_json(field: FieldTree) -> dict[str, Any]:
     brief = field.brief
     values = brief.values.values if brief.values else ()
@@ -114,7 +118,7 @@ def _to_json(field: FieldTree) -> dict[str, Any]:
         "deprecated": brief.deprecated,
         "marks": list(map(as_typed, brief.marks)),
         "description": "\n".join(plain_lines(brief.text)),
-        "values": [{"value": value.value, "description": as_typed(value.text)} for value in values],
+        "values": [{"value": value.value, "description": _describe_value(value)} for value in values],
         "facts": _to_lines(brief.more),
         "url": brief.address,
         **({} if field.children is None else {"fields": list(map(_to_json, field.children))}),

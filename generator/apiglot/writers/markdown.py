@@ -340,7 +340,7 @@ def _write_block(block: Block, prose: Prose) -> list[str]:
     if isinstance(block, Table):
         return _write_table(block, prose)
     if isinstance(block, EnumTable):
-        return [line for value in block.values for line in _indent_item("- ", _write_enum_value(value, prose))]
+        return _write_enum_table(block, prose)
     return _write_fence(block)
 
 
@@ -393,6 +393,17 @@ def _write_item(item: Item, prose: Prose, *, loose: bool, **values: str) -> list
     if lines and below and loose:
         lines.append("")
     return lines + below
+
+
+def _write_enum_table(table: EnumTable, prose: Prose) -> list[str]:
+    loose = any(value.blocks for value in table.values)
+    lines: list[str] = []
+    for value in table.values:
+        below = ["", *_write_blocks(value.blocks, prose)] if value.blocks else []
+        if lines and loose:
+            lines.append("")
+        lines += _indent_item("- ", _write_enum_value(value, prose) + below)
+    return lines
 
 
 def _write_enum_value(value: EnumValue, prose: Prose) -> list[str]:

@@ -59,6 +59,7 @@ def _layout_block(block: Block) -> Iterator[Row]:
             # As on a page: a value may begin the sentence that says what it does.
             apart = " " if value.text[:1].islower() else ": "
             yield Row("- ", "  ", f"{shown}{apart}{value.text}" if value.text else shown)
+            yield from layout_blocks(value.blocks, "  ", "  ")
     else:
         for index, item in enumerate(block.items, block.start):
             mark = f"{index}. " if block.ordered else "- "

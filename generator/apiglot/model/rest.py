@@ -1,0 +1,19 @@
+"""Tell the types of REST APIs from those of Kubernetes, which follow other conventions."""
+
+from __future__ import annotations
+
+from apiglot.model.api import Api, CommonDefinition
+
+_KUBERNETES_PACKAGES = ("io.k8s.", "k8s.io.")
+
+
+def find_rest_pages(api: Api) -> tuple[CommonDefinition, ...]:
+    """Return the pages of types that were imported from OpenAPI documents without Kubernetes kinds."""
+    sources = {source.name for source in api.sources if source.format != "crd"}
+    sources -= {page.source for page in api.resources}
+    sources -= {page.source for page in api.common if page.definitions[0].kinds}
+    return tuple(
+        page
+        for page in api.common
+        if page.source in sources and not page.definitions[0].name.startswith(_KUBERNETES_PACKAGES)
+    )
