@@ -203,7 +203,7 @@ class Project(ProjectState):
         Returns:
             The changed files in `plan`, and the counts per locale in `report`.
         """
-        from apiglot.commands.translating.updating import UpdateOptions, planned_update
+        from apiglot.commands.translating.updating import UpdateOptions, plan_update
         from apiglot.workspace.model_writing import plan_model
 
         options = UpdateOptions(
@@ -217,7 +217,7 @@ class Project(ProjectState):
         )
 
         def write_catalogs() -> Update:
-            result = planned_update(self, options)
+            result = plan_update(self, options)
             apply_plan(plan_model(self, self.imported), self.root, self.config.paths.model)
             self._scaffold_locales()
             apply_plan(result.plan, self.root)
@@ -259,13 +259,13 @@ class Project(ProjectState):
         Returns:
             The changed files, and the report with the `percent` imported and the outcome of each of the `pages`.
         """
-        from apiglot.commands.translating.harvesting import create_attribution, planned_harvest
+        from apiglot.commands.translating.harvesting import create_attribution, plan_harvest
 
         attribution = create_attribution(credit, source_url, license_name)
         translated, english = tuple(map(Path, pages)), tuple(map(Path, source_pages))
 
         def write_catalogs() -> tuple[Plan, Harvest]:
-            plan, result = planned_harvest(self, locale, translated, source_pages=english, attribution=attribution)
+            plan, result = plan_harvest(self, locale, translated, source_pages=english, attribution=attribution)
             apply_plan(plan, self.root)
             return plan, result
 
@@ -332,12 +332,12 @@ class Project(ProjectState):
         Returns:
             The changed files, by output directory.
         """
-        from apiglot.commands.publishing.generating import pages_plan, plan_exports
+        from apiglot.commands.publishing.generating import plan_exports, plan_pages
 
         selected = self.config.select_locales(locales)
         with self.lock():
             with_site = self.config.site and not output
-            plans = [(self.config.paths.docs, pages_plan(self, selected))] if with_site else []
+            plans = [(self.config.paths.docs, plan_pages(self, selected))] if with_site else []
             plans += plan_exports(self, selected, (output,) if output else self.config.outputs)
             if with_site:
                 self._scaffold_locales()
@@ -483,9 +483,9 @@ class Project(ProjectState):
 
     def write_schemas(self, folder: str | Path, *, locales: Sequence[str] = ()) -> Plan:
         """Write translated JSON Schemas into one directory per locale, like `apiglot schemas`."""
-        from apiglot.commands.publishing.schema_files import schemas_plan
+        from apiglot.commands.publishing.schema_files import plan_schemas
 
-        plan = schemas_plan(self, self.config.select_locales(locales), Path(folder))
+        plan = plan_schemas(self, self.config.select_locales(locales), Path(folder))
         apply_plan(plan, Path(folder))
         return plan
 
@@ -518,11 +518,11 @@ class Project(ProjectState):
     def prepare_site(self, locales: Sequence[str] = ()) -> Plan:
         """Write the pages and statistics that MkDocs reads, and return the changes to the pages. `build` calls this."""
         from apiglot.commands.publishing.coverage import progress_plan
-        from apiglot.commands.publishing.generating import pages_plan
+        from apiglot.commands.publishing.generating import plan_pages
 
         self._require_site()
         with self.lock():
-            plan = pages_plan(self, self.config.select_locales(locales))
+            plan = plan_pages(self, self.config.select_locales(locales))
             self._scaffold_locales()
             apply_plan(plan, self.root, self.config.paths.docs)
             apply_plan(progress_plan(self), self.root)

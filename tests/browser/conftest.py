@@ -12,7 +12,7 @@ import polib
 import pytest
 from apiglot.commands.publishing.building import describe_site
 from apiglot.commands.publishing.coverage import progress_plan
-from apiglot.commands.publishing.generating import pages_plan
+from apiglot.commands.publishing.generating import plan_pages
 from apiglot.file_plan import apply_plan
 from apiglot.site.assembly.build import build_site
 from apiglot.site.records import BuildReport
@@ -56,7 +56,7 @@ def _build(root: Path, copy: Path) -> BuildReport:
     for locale in LOCALES[1:]:
         _add_group_titles(root, copy, locale)
     bundled = ProjectState(copy)
-    apply_plan(pages_plan(bundled, LOCALES), copy / "docs")
+    apply_plan(plan_pages(bundled, LOCALES), copy / "docs")
     apply_plan(progress_plan(bundled), copy)
     return build_site(describe_site(bundled), strict=False)
 

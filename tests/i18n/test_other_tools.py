@@ -9,7 +9,7 @@ import pytest
 from apiglot.i18n.links import translation_url
 from apiglot.i18n.plurals import plural_forms
 from apiglot.i18n.po import format_po, read_po
-from apiglot.i18n.translations import Location
+from apiglot.i18n.translations import PoPosition
 
 from tests.i18n.projects import DESCRIPTIONS, edit_entry, po_file, read_entries, render_page, run, write_crd
 
@@ -185,7 +185,7 @@ def test_the_exported_glossary_includes_the_built_in_terms(lamps):
     ],
 )
 def test_only_a_weblate_query_quotes_the_text(pattern, url):
-    assert translation_url(pattern, Location(where="uk/a.po", lineno=7), "uk", 'A "b') == url
+    assert translation_url(pattern, PoPosition(where="uk/a.po", lineno=7), "uk", 'A "b') == url
 
 
 def test_an_older_catalog_with_an_unspaced_comment_passes_and_keeps_the_comment(lamps, root):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from apiglot.i18n.glossary import Glossary, Term
 from apiglot.i18n.po import Catalog, Entry
-from apiglot.i18n.translations import Location, PseudoTranslations, Translations
+from apiglot.i18n.translations import PoPosition, PseudoTranslations, Translations
 
 
 def translations(*entries: Entry, locale: str = "uk", glossary: Glossary | None = None) -> Translations:
@@ -118,6 +118,6 @@ def test_a_translate_link_leads_to_the_line_of_the_text_or_its_pattern():
     found = translations(Entry(msgid="A volume.", lineno=7), Entry(msgid="name of the {kind}", lineno=12))
     where = "locales/uk/LC_MESSAGES/storage.po"
 
-    assert Location(where=where, lineno=7) == found.location("A volume.")
-    assert Location(where=where, lineno=12) == found.location("name of the Pod")
+    assert PoPosition(where=where, lineno=7) == found.location("A volume.")
+    assert PoPosition(where=where, lineno=12) == found.location("name of the Pod")
     assert found.location("Unknown.") is None

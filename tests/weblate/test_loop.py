@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 
 import pytest
 from apiglot.i18n.links import translation_url
-from apiglot.i18n.translations import Location
+from apiglot.i18n.translations import PoPosition
 
 from tests.commands.conftest import git
 from tests.i18n.projects import DESCRIPTIONS, edit_entry, make_project, read_entries, run, write_crd
@@ -86,7 +86,7 @@ def test_weblate_checks_placeholders(weblate, target, fails):
 def test_a_translate_link_finds_its_message(weblate, project, query):
     pattern = "/translate/lamps/{domain}/{locale}/?q=" + query
     for msgid in read_entries(project, "uk"):
-        url = translation_url(pattern, Location(where="light.po", lineno=1), "uk", msgid)
+        url = translation_url(pattern, PoPosition(where="light.po", lineno=1), "uk", msgid)
 
         found = weblate("GET", f"translations/{SLUG}/light/uk/units/?{urlsplit(url).query}")["results"]
 
@@ -98,7 +98,7 @@ def test_a_translate_link_is_redirected_to_weblates_language_code(port, locale, 
     with closing(HTTPConnection("127.0.0.1", port)) as connection:
         connection.request("GET", f"/translate/{SLUG}/light/{locale}/?q=bulb")
 
-        assert connection.getresponse().getheader("Location") == f"/translate/{SLUG}/light/{language}/?q=bulb"
+        assert connection.getresponse().getheader("PoPosition") == f"/translate/{SLUG}/light/{language}/?q=bulb"
 
 
 def test_the_loop_ends_without_a_conflict(weblate, project):

@@ -126,6 +126,8 @@ _DIRECTIONS = {
     "responses": " In a REST API, this is breaking in responses and harmless in requests.",
     "strict-readers": " In a REST API, this may break clients in responses and is harmless in requests.",
 }
+_ONLY_IN_REQUESTS = {"parameter-became-optional", "security-loosened", "body-became-optional"}
+_HARMLESS = " In a REST API, this is harmless to the clients that send the request."
 
 
 def render_rules_page() -> str:
@@ -148,7 +150,8 @@ def render_rules_page() -> str:
 
 
 def _describe_rule(rule: ChangeRule) -> Iterator[str]:
-    yield from ("", f"### {rule.id} {{#{rule.id}}}", "", rule.trigger + _DIRECTIONS[rule.affects], "")
+    direction = _HARMLESS if rule.id in _ONLY_IN_REQUESTS else _DIRECTIONS[rule.affects]
+    yield from ("", f"### {rule.id} {{#{rule.id}}}", "", rule.trigger + direction, "")
     if rule.variants:
         yield from (f"- *{each.id}*: {each.trigger}.{_DIRECTIONS[each.affects]}" for each in rule.variants)
         yield ""

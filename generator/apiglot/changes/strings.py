@@ -6,12 +6,11 @@ import math
 import re
 import warnings
 from collections.abc import Iterable, Iterator
-from re import _constants, _parser  # type: ignore[attr-defined] # Python has no public API for a pattern's syntax tree
 from typing import Any
 
 from apiglot.changes.nodes import Node
 from apiglot.kubernetes.formats import SAMPLES
-from apiglot.kubernetes.patterns import sample_string
+from apiglot.kubernetes.patterns import OPCODES, parse_pattern, sample_string
 
 MAX_LENGTH = 10_000
 _MAX_MATCHES = 256
@@ -22,7 +21,7 @@ _CHARACTERS = "bzAZ019-._/: *@+%\u00e9\n"
 
 def _parse_pattern(pattern: str) -> Any:
     with warnings.catch_warnings(action="ignore"):
-        return _parser.parse(pattern)
+        return parse_pattern(pattern)
 
 
 def measure_pattern(pattern: str) -> tuple[float, float]:
@@ -34,7 +33,7 @@ def measure_pattern(pattern: str) -> tuple[float, float]:
     except (re.error, OverflowError, RecursionError):
         return 0, math.inf
     low, high = tree.getwidth()
-    anchored = len(tree) and (tree[0][1] is _constants.AT_BEGINNING and tree[-1][1] is _constants.AT_END)
+    anchored = len(tree) and (tree[0][1] is OPCODES.AT_BEGINNING and tree[-1][1] is OPCODES.AT_END)
     return low, high if anchored and high < MAX_LENGTH else math.inf
 
 
@@ -55,19 +54,19 @@ def _expand(tree: Any) -> list[str]:
     texts = [""]
     for opcode, argument in tree:
         parts: list[list[str]] = []
-        if opcode is _constants.LITERAL:
+        if opcode is OPCODES.LITERAL:
             parts = [[chr(argument)]]
-        elif opcode is _constants.AT:
-            parts = [["^" if argument is _constants.AT_BEGINNING else "$"]]
-        elif opcode is _constants.RANGE:
+        elif opcode is OPCODES.AT:
+            parts = [["^" if argument is OPCODES.AT_BEGINNING else "$"]]
+        elif opcode is OPCODES.RANGE:
             parts = [[chr(code) for code in range(argument[0], argument[1] + 1)]]
-        elif opcode is _constants.IN:
+        elif opcode is OPCODES.IN:
             parts = [[] if {"^", "$"} & set(each) else each for each in (_expand([member]) for member in argument)]
-        elif opcode is _constants.BRANCH:
+        elif opcode is OPCODES.BRANCH:
             parts = [_expand(branch) for branch in argument[1]]
-        elif opcode is _constants.SUBPATTERN:
+        elif opcode is OPCODES.SUBPATTERN:
             parts = [_expand(argument[-1])]
-        elif opcode is _constants.MAX_REPEAT:
+        elif opcode is OPCODES.MAX_REPEAT:
             parts = [[""], _expand(argument[2])]
         if not all(parts) or len(texts) * sum(map(len, parts)) > _MAX_MATCHES:
             return []

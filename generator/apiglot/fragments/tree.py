@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from html import escape
+from pathlib import Path
 
 import jinja2
 import msgspec
@@ -14,6 +15,7 @@ from mkdocs.structure.pages import Page
 from mkdocs.utils import get_relative_url
 from msgspec.structs import replace
 
+from apiglot.bundled import bundled_path
 from apiglot.indexes.records import FieldTree
 from apiglot.indexes.tree_data import TreeSchema, TreeTypes, encode_tree_file
 from apiglot.indexes.tree_html import format_released_rows
@@ -29,6 +31,7 @@ TREE_MODULES = tuple(
 """The parts of TREE_SCRIPT. Each uses only those before it."""
 SCRIPTS = ("assets/content.js", *TREE_MODULES, "assets/example.js")
 """These assets work in any theme, and affect only elements of the class `apiglot`."""
+_TEMPLATE = "partials/fields.html"
 _ROOT_CLASS = re.compile(r'class="(?:[^"]* )?fields(?: [^"]*)?"')
 _UNSCOPED_ARTICLE = re.compile(r'<article class="(?![^"]*\bapiglot\b)[^"]*')
 
@@ -51,12 +54,15 @@ def render_field_tree(
         schema: The data for the script, if its URLs differ from those in the rows.
         variables: More template variables. The tree loads its own scripts only if they include `page`.
     """
-    path_badges, path_notes = tree.path_badges, tree.path_notes
-    html = env.get_template("partials/fields.html").render(
+    attributes = attributes or {}
+    # These repeat the data in the form that the script of 0.2.0 reads, which adds much to a large page.
+    may_be_released = "data-fields" in attributes or _is_overridden(env)
+    path_badges, path_notes = (tree.path_badges, tree.path_notes) if may_be_released else ({}, {})
+    html = env.get_template(_TEMPLATE).render(
         rows=tree.rows,
         example=tree.example,
         title=title,
-        attributes=attributes or {},
+        attributes=attributes,
         path_badges=msgspec.json.encode(path_badges).decode() if path_badges else "",
         path_notes=msgspec.json.encode(path_notes).decode() if path_notes else "",
         **variables,
@@ -64,6 +70,13 @@ def render_field_tree(
     # The data is added here, so that it also reaches overrides of the template. Single quotes keep the JSON short.
     data = escape(msgspec.json.encode(schema or tree.schema).decode(), quote=False).replace("'", "&#39;")
     return _ROOT_CLASS.sub(lambda root: f"{root[0]} data-schema='{data}'", html, count=1)
+
+
+def _is_overridden(env: jinja2.Environment) -> bool:
+    """Return whether a theme has its own template or script for the tree."""
+    built_in = bundled_path("templates", "theme").resolve()
+    folders = (Path(each) for each in getattr(env.loader, "searchpath", ()) if Path(each).resolve() != built_in)
+    return any((folder / name).is_file() for folder in folders for name in (_TEMPLATE, TREE_SCRIPT))
 
 
 def list_tree_files(types: TreeTypes) -> dict[str, bytes]:

@@ -19,7 +19,7 @@ from apiglot.model.api import Api
 from apiglot.output import format_list
 from apiglot.record import Record
 
-Location = tuple[str, str]
+PageAnchor = tuple[str, str]
 """A page's `src_uri` and an anchor."""
 _TEMPLATE = "excerpt.md.j2"
 _MAX_LISTED = 20
@@ -44,7 +44,7 @@ class ExcerptBuilder:
         self._document = document
         self._api = api
         self._pages = {page_target(page.src_uri): page for page in document.pages}
-        self._sections: dict[Location, Section] = {
+        self._sections: dict[PageAnchor, Section] = {
             (page.src_uri, section.anchor): section
             for page in document.pages
             for section in getattr(page, "sections", ())
@@ -86,7 +86,7 @@ class ExcerptBuilder:
             sections[root] = replace(sections[root], fields=fields)
         return _gather(Excerpt(page=page, field=field, path=tuple(path)), sections)
 
-    def iter_types(self, roots: Iterable[Location]) -> Iterator[tuple[Location, Section]]:
+    def iter_types(self, roots: Iterable[PageAnchor]) -> Iterator[tuple[PageAnchor, Section]]:
         """Yield some types and all that they contain, depth first and each once."""
         pending, seen = list(roots)[::-1], set()
         while pending:
@@ -97,12 +97,12 @@ class ExcerptBuilder:
                 nodes: tuple[Section | Entry, ...] = (section, *section.fields)
                 pending += [each for node in nodes for each in self._find_types(node)][::-1]
 
-    def iter_linked_types(self, page: Page) -> Iterator[tuple[Location, Section]]:
+    def iter_linked_types(self, page: Page) -> Iterator[tuple[PageAnchor, Section]]:
         """Yield the types that a page's field tree reaches through links to other pages."""
         nodes = (node for section in getattr(page, "sections", ()) for node in (section, *section.fields))
         return self.iter_types(each for node in nodes for each in self._find_types(node) if each[0] != page.src_uri)
 
-    def _find_types(self, node: Section | Entry) -> Iterator[Location]:
+    def _find_types(self, node: Section | Entry) -> Iterator[PageAnchor]:
         locations = ((link.src_uri, link.anchor) for link in (node.type.parts if node.type else ()))
         return (location for location in locations if location in self._sections)
 
@@ -135,10 +135,10 @@ def _apply_path_facts(field: Entry, path: tuple[str, ...], page: Page, *, with_n
     return field
 
 
-def _gather(excerpt: Excerpt, sections: Mapping[Location, Section]) -> Excerpt:
+def _gather(excerpt: Excerpt, sections: Mapping[PageAnchor, Section]) -> Excerpt:
     """Move sections to an excerpt's page. Their anchors are unique only on the pages that they come from."""
     home = excerpt.page.src_uri
-    anchors: dict[Location, str] = {}
+    anchors: dict[PageAnchor, str] = {}
     taken: set[str] = set()
     moved = []
 

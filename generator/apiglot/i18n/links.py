@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from urllib.parse import quote
 
-from apiglot.i18n.translations import Location
+from apiglot.i18n.translations import PoPosition
 
 _PLACEHOLDER = re.compile(r"\{(path|line|locale|domain|text)\}")
 # Weblate's editor and search pages. Their `q` is a query language, in which a bare sentence is not a phrase.
@@ -13,7 +13,7 @@ _WEBLATE_QUERY = re.compile(r'(/(?:translate|search|zen|browse)/[^?]+/\?(?:[^#]*
 _MAX_PHRASE = 200
 
 
-def translation_url(pattern: str, location: Location, locale: str, msgid: str) -> str:
+def translation_url(pattern: str, location: PoPosition, locale: str, msgid: str) -> str:
     """Return the URL of one message. In a Weblate query, `{text}` becomes a quoted phrase."""
 
     def quote_phrase(query: re.Match[str]) -> str:

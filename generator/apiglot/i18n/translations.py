@@ -25,7 +25,7 @@ from apiglot.text.blocks import TextOrigin
 TextState = Literal["translated", "draft", "fallback"]
 
 
-class Location(Record, frozen=True, kw_only=True):
+class PoPosition(Record, frozen=True, kw_only=True):
     """The position of a message in the PO files."""
 
     where: str
@@ -197,10 +197,10 @@ class Translations:
         found = self._entries.get((context, msgid))
         return found[1] if found else None
 
-    def location(self, msgid: str, context: str = "") -> Location | None:
+    def location(self, msgid: str, context: str = "") -> PoPosition | None:
         """Return the position of a text, or of the pattern that it matches, in the locale's PO files."""
         found = self._entries.get((context, msgid)) or self._entries.get(self.lookup(msgid, context).key)
-        return Location(where=found[0].where, lineno=found[1].lineno) if found else None
+        return PoPosition(where=found[0].where, lineno=found[1].lineno) if found else None
 
 
 _KEPT = re.compile(

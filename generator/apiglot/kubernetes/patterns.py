@@ -37,12 +37,21 @@ def matches(pattern: str, text: str) -> bool | None:
         return None
 
 
+OPCODES = code
+"""The kinds of nodes in a pattern's syntax tree."""
+
+
+def parse_pattern(pattern: str) -> Any:
+    """Return the syntax tree of a regular expression. Only this module imports Python's private parser."""
+    return _parser.parse(pattern)
+
+
 def sample_string(pattern: str) -> str:
     """Return a short string that probably matches a pattern, or an empty one. Confirm it with `matches`."""
     try:
         # Unlike Python, RE2 has \z and allows flags anywhere.
         with warnings.catch_warnings(action="ignore"):
-            tree = _parser.parse(re.sub(r"\(\?[a-zA-Z]+\)", "", pattern.replace("\\z", "$")))
+            tree = parse_pattern(re.sub(r"\(\?[a-zA-Z]+\)", "", pattern.replace("\\z", "$")))
     except (re.error, OverflowError, RecursionError):
         return ""
     return "".join(_generate(tree, [_MAX_SAMPLE_LENGTH]))

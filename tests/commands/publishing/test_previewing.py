@@ -9,7 +9,7 @@ from pathlib import Path
 
 import polib
 import pytest
-from apiglot.commands.publishing.generating import pages_plan
+from apiglot.commands.publishing.generating import plan_pages
 from apiglot.commands.publishing.previewing import Regeneration
 from apiglot.errors import CatalogError, RenderError
 from apiglot.workspace.state import ProjectState
@@ -43,7 +43,7 @@ def translate(root: Path, msgid: str, msgstr: str) -> None:
 def settled(root: Path, locales: tuple[str, ...] = ("en", "uk")) -> bool:
     """Whether the pages stand as a run that knows nothing would write them."""
     project = ProjectState(root)
-    return not pages_plan(project, locales)
+    return not plan_pages(project, locales)
 
 
 @pytest.fixture
@@ -163,7 +163,7 @@ def test_whatever_a_translator_does_gives_the_pages_of_a_new_process(bundled: Pa
     for locale, name, step in (*steps, *again):
         step()
         changed += bool(running())
-        assert not pages_plan(project, (locale,)), f"{locale}: {name}"
+        assert not plan_pages(project, (locale,)), f"{locale}: {name}"
     assert settled(bundled, locales)
     assert len(steps) <= changed
 

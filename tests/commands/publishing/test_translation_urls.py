@@ -7,9 +7,9 @@ from apiglot.commands.publishing.coverage import translation_url_pattern
 from apiglot.config import parse_config
 from apiglot.errors import ConfigError
 from apiglot.i18n.links import translation_url
-from apiglot.i18n.translations import Location
+from apiglot.i18n.translations import PoPosition
 
-PO = Location(where="locales/uk/LC_MESSAGES/storage.po", lineno=42)
+PO = PoPosition(where="locales/uk/LC_MESSAGES/storage.po", lineno=42)
 WEBLATE = "https://weblate.example.org/translate/api/{domain}/{locale}/?q=source:={text}"
 
 

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from apiglot.commands.checking.drift import report_drift
 from apiglot.commands.checking.locale_folders import check_locale_folders
-from apiglot.commands.translating.updating import contexts, planned_update
+from apiglot.commands.translating.updating import contexts, plan_update
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
 from apiglot.file_plan import is_generated_page, read_tree
 from apiglot.i18n.checks.finding import Context, Finding, create_finding
@@ -27,7 +27,7 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
     yield from map(report_catalog_error, errors)
     yield from check_locale_folders(project)
     if not errors and uses_catalogs(project):
-        yield from report_drift(planned_update(project).plan, project, "", "catalog")
+        yield from report_drift(plan_update(project).plan, project, "", "catalog")
     for context in contexts(project):
         yield from _check_locale(project, context)
     for path in unused_splits(project.readable(project.api), project.config.splits):

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from functools import cache
 from itertools import count
 
-from apiglot.commands.publishing.generating import pages_plan
+from apiglot.commands.publishing.generating import plan_pages
 from apiglot.file_plan import is_generated_page, read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.workspace.state import ProjectState
@@ -47,7 +47,7 @@ def _read_pages(project: ProjectState, locale: str) -> Mapping[str, bytes]:
     files = read_tree(project.root / project.config.paths.docs, locale)
     if project.config.commit_pages:
         return files
-    plan = pages_plan(project, (locale,))
+    plan = plan_pages(project, (locale,))
     kept = {path: content for path, content in files.items() if path not in plan.removed}
     return kept | {file.path: file.content for file in (*plan.added, *plan.changed)}
 

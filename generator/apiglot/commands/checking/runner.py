@@ -15,7 +15,7 @@ from apiglot.commands.checking.mkdocs_config import check_mkdocs_config
 from apiglot.commands.checking.model import check_model, check_sources
 from apiglot.commands.checking.settings import find_unused_settings
 from apiglot.commands.checking.templates import check_templates
-from apiglot.commands.publishing.generating import pages_plan, plan_exports
+from apiglot.commands.publishing.generating import plan_exports, plan_pages
 from apiglot.config import FILE_NAME
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.registry import CHECKS
@@ -87,7 +87,7 @@ def _check_pages(project: ProjectState, parts: tuple[CheckPart, ...]) -> Iterato
         locales = project.config.locale_codes
         if project.config.site:
             # Uncommitted pages are rendered too, since that finds broken templates.
-            plan = pages_plan(project, locales)
+            plan = plan_pages(project, locales)
             if project.config.commit_pages:
                 yield from report_drift(plan, project, project.config.paths.docs, "page")
         for folder, other in plan_exports(project, locales, project.config.outputs):

@@ -59,7 +59,7 @@ def plan_exports(
             yield folder, plan_output(root, "", "export", files, recognize=recognize, has_marker=_has_marker)
 
 
-def pages_plan(project: ProjectState, locales: tuple[str, ...]) -> Plan:
+def plan_pages(project: ProjectState, locales: tuple[str, ...]) -> Plan:
     """Plan the changes that `generate` makes to docs/. Only generated files are changed or removed.
 
     Raises:

@@ -25,7 +25,7 @@ _GENERATED_PREFIX = b'{"$schema":"http://json-schema.org/draft-07/schema#"'
 _REFERENCE = re.compile(r'"\$ref":"([^"#]+\.json)"')
 
 
-def schemas_plan(project: ProjectState, locales: tuple[str, ...], folder: Path) -> Plan:
+def plan_schemas(project: ProjectState, locales: tuple[str, ...], folder: Path) -> Plan:
     """Plan the schema files of the given locales, each in its own subfolder.
 
     Raises:

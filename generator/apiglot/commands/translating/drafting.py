@@ -14,7 +14,7 @@ from functools import partial
 from typing import NamedTuple
 
 from apiglot.bundled import bundled_path
-from apiglot.commands.translating.updating import catalogs_plan, merge_project
+from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.config import language_of
 from apiglot.errors import QueryError
 from apiglot.file_plan import apply_plan, plan_files, retry_if_changed
@@ -143,7 +143,7 @@ class TranslationRun:
 
     def _update_catalogs(self) -> None:
         self._project.languages.reload_catalogs()
-        apply_plan(catalogs_plan(self._project, merge_project(self._project)), self._project.root)
+        apply_plan(plan_catalogs(self._project, merge_project(self._project)), self._project.root)
 
     async def _run_workers(self, client: ChatClient, tasks: Sequence[Task], on_done: Callable[[], None]) -> None:
         queue = deque(tasks)

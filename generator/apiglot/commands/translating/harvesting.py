@@ -7,7 +7,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from apiglot.commands.translating.updating import catalogs_plan, merge_project
+from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, merge_plans, plan_files, read_files
 from apiglot.harvest.api_index import ApiIndex
@@ -36,7 +36,7 @@ def create_attribution(credit: str, url: str, license_name: str) -> Attribution 
         raise ConfigError(str(error), where="source_url") from None
 
 
-def planned_harvest(
+def plan_harvest(
     project: ProjectState,
     locale: str,
     pages: Iterable[Path],
@@ -73,7 +73,7 @@ def planned_harvest(
     }
     entries = {entry.key: entry for catalog in filled.values() for entry in catalog.entries}
     reports = tuple(replace(page, texts=tuple(mark_kept(text, entries) for text in page.texts)) for page in reports)
-    changes = catalogs_plan(project, replace(merged, catalogs=tuple(filled.get(c.where, c) for c in merged.catalogs)))
+    changes = plan_catalogs(project, replace(merged, catalogs=tuple(filled.get(c.where, c) for c in merged.catalogs)))
     if candidates and attribution is not None and attribution not in credited:
         credit = _plan_attribution(project, locale, attribution)
         changes = merge_plans(changes, credit)

@@ -69,7 +69,7 @@ class Update(Record, frozen=True, kw_only=True):
     """The fuzzy entries that `accept` selected but did not accept."""
 
 
-def planned_update(project: ProjectState, options: UpdateOptions | None = None) -> Update:
+def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> Update:
     """Plan the changes that `update` makes to the locales folder.
 
     Raises:
@@ -100,7 +100,7 @@ def planned_update(project: ProjectState, options: UpdateOptions | None = None) 
         result = replace(result, catalogs=catalogs)
     built_in = tuple((locale, len(project.languages.built_in(locale))) for locale in project.languages.targets)
     return Update(
-        plan=catalogs_plan(project, result), report=result.report, offered=offered, built_in=built_in, skipped=skipped
+        plan=plan_catalogs(project, result), report=result.report, offered=offered, built_in=built_in, skipped=skipped
     )
 
 
@@ -110,7 +110,7 @@ def merge_project(project: ProjectState) -> Merged:
     return merge_catalogs(catalogs.pots, catalogs.catalogs, project.languages.messages, project.languages.layout)
 
 
-def catalogs_plan(project: ProjectState, result: Merged) -> Plan:
+def plan_catalogs(project: ProjectState, result: Merged) -> Plan:
     """Plan writing the result of a merge. A PO file whose messages did not change is left alone."""
     # The bytes that the merge saw, so that a later save is noticed and not overwritten.
     existing = dict(project.languages.catalogs.contents)
