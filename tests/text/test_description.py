@@ -96,6 +96,23 @@ def test_a_line_that_would_be_structure_is_text_of_its_own(line: str):
 
 
 @pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("> Wait for\n> 30 seconds,\n>then retry\nonce.", ["> Wait for 30 seconds, then retry once."]),
+        ("> One\n> two.\n>\n> Three\n> four.", ["> One two.", ">", "> Three four."]),
+        ("> Either:\n> - a long\n>   item\n> - another", ["> Either:", "> - a long item", "> - another"]),
+        ("> Outer\n> > inner\n> > too", ["> Outer", "> > inner too"]),
+        ("> [!NOTE]\n> Be\n> careful.", ["> [!NOTE]", "> Be careful."]),
+        ("> ```\n> one\n> two\n> ```", ["> ```", "> one", "> two", "> ```"]),
+        ("> 0 enables it\n> 10 is slow", ["> 0 enables it", "> 10 is slow"]),
+        (">>> one()\n>>> two()", [">>> one()", ">>> two()"]),
+    ],
+)
+def test_the_wrapped_lines_of_a_block_quote_are_one_paragraph(text: str, expected: list[str]):
+    assert tuple(map(paragraph, expected)) == blocks(text)
+
+
+@pytest.mark.parametrize(
     "text", ["1986. A year", "+ plus", "-securityContext.windowsOptions", "2. second", "* * *", "- "]
 )
 def test_what_only_resembles_a_list_is_text(text: str):

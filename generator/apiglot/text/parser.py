@@ -39,6 +39,10 @@ _RULER = re.compile(r" *\|?(?: *:?-+:? *\|)+(?: *:?-+:? *)?$")
 _BAR = re.compile(r"(?<!\\)\|")
 # `## Heading`, `---`, `+kubebuilder:...`, `TODO: x`, `> quote`.
 _STANDALONE = re.compile(r"#{1,6} |-{3,}$|={3,}$|\+[a-z][\w.:-]*(?:=|$)|TODO\b|>")
+# `> text`, `> > text`.
+_QUOTE = re.compile(r"((?:> ?)+)(.*)")
+# `> 0`, `>= 5` and `>>> code` start no quotation; a fence, a heading, a table row and `[!NOTE]` are not continued.
+_UNWRAPPED = re.compile(r"> ?(?:=|\d++(?![.)] ))|>>>|(?:> ?)+(?:$|```|~~~|#{1,6} |\||\[!\w+\]$)")
 # These start a paragraph if the line above lacks a full stop.
 _NOTE_LABEL = re.compile(r"D(?:eprecated|EPRECATED)\b|(?:Note|NOTE|Warning|WARNING|Important|IMPORTANT): ")
 # White space that a browser would show as one space.
@@ -67,6 +71,7 @@ class Parser:
         self.blocks: list[Block] = []
         self.pending: list[str] = []
         self.blank = True
+        self.in_quoted_code = False
         self.number = 1
         self.attempts = _MAX_UNCLOSED
 
@@ -162,12 +167,25 @@ class Parser:
         """Read a line that starts its own paragraph: a heading, a generator marker or a quotation."""
         if not _STANDALONE.match(body):
             return False
+        self.index += 1
+        if body[0] == ">":
+            self.add_quoted_line(body)
+        else:
+            self.end_paragraph()
+            self.blocks.append(Paragraph(text=join_lines([body])))
+        return True
+
+    def add_quoted_line(self, body: str) -> None:
+        """Add a line of a block quote. A wrapped paragraph keeps only its first marker."""
+        marker, text = split_quote(body)
+        if self.pending and not self.in_quoted_code and continues_quote(self.pending[0], body):
+            self.taken.append(marker)
+            self.pending.append(text)
+            return
         self.end_paragraph()
         self.pending.append(body)
-        self.index += 1
-        if body[0] != ">":
-            self.end_paragraph()
-        return True
+        if text.startswith(("```", "~~~")):
+            self.in_quoted_code = not self.in_quoted_code
 
     def read_enum(self) -> bool:
         """Read the enum table that kube-openapi appends to a description. A meaning may span several lines."""
@@ -350,6 +368,20 @@ class Parser:
             if found and not found[1] and found[2][-1] == mark[-1]:
                 return True
         return last.rstrip()[-1] not in ".:;!?)" and len(last.rstrip()) >= _WRAPPED_LENGTH
+
+
+def split_quote(line: str) -> tuple[str, str]:
+    """Return the markers of a quoted line without spaces, and its text. Any other line has no markers."""
+    match = _QUOTE.match(line)
+    return (match[1].replace(" ", ""), match[2].strip()) if match else ("", line)
+
+
+def continues_quote(first: str, line: str) -> bool:
+    """Return whether a quoted line belongs to the paragraph that starts with the line `first`."""
+    marker, text = split_quote(line)
+    if not text or split_quote(first)[0] != marker or _UNWRAPPED.match(first) or MARKER.match(text):
+        return False
+    return text[0].isdigit() or not _UNWRAPPED.match(line)
 
 
 def ends_unmarked_list(before: str, line: str) -> bool:

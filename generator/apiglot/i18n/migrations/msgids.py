@@ -5,6 +5,7 @@ only adds translations: the old entries stay, and `update` moves them to the arc
 
     msgid_changes.py   which of today's messages had another msgid
     msgid_cuts.py      the sentences that 9a36c76 cut out
+    msgid_quotes.py    block quotes, which had a message for each line before format 3
     msgid_rewrites.py  an old translation, adapted to the new msgid
     ui_strings.py      reworded UI strings
 """
@@ -22,6 +23,7 @@ from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.grammar import fill_placeholders
 from apiglot.i18n.messages import FLAG, FORMAT_HEADER, Splits, match_pattern
 from apiglot.i18n.migrations.msgid_changes import MsgidChange, find_msgid_changes
+from apiglot.i18n.migrations.msgid_quotes import JoinedQuote, find_joined_quotes, has_quoted_lines, join_translations
 from apiglot.i18n.migrations.msgid_rewrites import (
     append_cut_sentences,
     drop_operation_title,
@@ -50,11 +52,17 @@ def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Sp
         # One paragraph may have been cut differently in two places. The translation that covers the most goes first.
         return sorted(find_msgid_changes(load_api(), splits, known), key=lambda change: len(change.cut))
 
+    @cache
+    def find_quotes() -> list[JoinedQuote]:
+        return list(find_joined_quotes(load_api(), splits))
+
     migrated: list[Catalog] = []
     for locale in dict.fromkeys(catalog.locale for catalog in catalogs.catalogs):
         files = [migrate_ui_strings(each) if each.domain == UI else each for each in catalogs.of(locale)]
         if _may_have_old_msgids(files, catalogs.pots):
             files = _LocaleMigration(files, catalogs.glossary(locale)).apply(find_changes())
+        if has_quoted_lines(files, catalogs.pots):
+            files = _LocaleMigration(files, catalogs.glossary(locale)).join_quotes(find_quotes())
         migrated += files
     return replace(catalogs, catalogs=tuple(migrated))
 
@@ -101,15 +109,23 @@ class _LocaleMigration:
 
     def apply(self, changes: Iterable[MsgidChange]) -> list[Catalog]:
         """Return the files with the migrated entries. An existing translation is never replaced."""
+        return self._adopt((entry, each.old, each.domain) for each in changes for entry in self._iter_candidates(each))
+
+    def join_quotes(self, quotes: Iterable[JoinedQuote]) -> list[Catalog]:
+        """Return the files with an entry for each block quote of which a line was translated."""
+        joined = ((join_translations(quote, self._live, ENGLISH_NOTE), quote) for quote in quotes)
+        return self._adopt((entry, quote.old[0], quote.domain) for entry, quote in joined if entry)
+
+    def _adopt(self, candidates: Iterable[tuple[Entry, MessageKey, str]]) -> list[Catalog]:
+        """Add entries to the files. Each comes with its old key, and with the domain to use if no file has that key."""
         domains = [catalog.domain for catalog in self._files if catalog.domain not in {UI, ARCHIVE}]
         added: dict[MessageKey, Entry] = {}
-        for change in changes:
-            for entry in self._iter_candidates(change):
-                existing = added.get(entry.key) or self._live.get(entry.key)
-                if _rank(entry) > _rank(existing) and not (existing and existing.state == "draft"):
-                    added[entry.key] = entry
-                    fallback = change.domain if change.domain in domains else domains[0]
-                    self._domains.setdefault(entry.key, self._domains.get(change.old, fallback))
+        for entry, old, domain in candidates:
+            existing = added.get(entry.key) or self._live.get(entry.key)
+            if _rank(entry) > _rank(existing) and not (existing and existing.state == "draft"):
+                added[entry.key] = entry
+                fallback = domain if domain in domains else domains[0]
+                self._domains.setdefault(entry.key, self._domains.get(old, fallback))
         return [self._add_entries(catalog, added) for catalog in self._files]
 
     def _add_entries(self, catalog: Catalog, added: Mapping[MessageKey, Entry]) -> Catalog:
