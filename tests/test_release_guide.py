@@ -63,14 +63,14 @@ def page(project: Path) -> str:
     return (project / "docs/en/reference/changes.md").read_text(encoding="utf-8")
 
 
-def test_a_field_that_came_and_went_is_told_twice_and_linked_to_what_is_left(page: str):
+def test_a_field_that_came_and_went_is_listed_twice_and_linked_to_what_is_left(page: str):
     newest, older = page.split("## 1.1 ")
 
     assert "`Greenhouse.spec.shade`](garden/greenhouse-v1.md#Greenhouse.spec) was removed" in newest
     assert "`Greenhouse.spec.shade`](garden/greenhouse-v1.md#Greenhouse.spec) is new" in older
 
 
-def test_what_is_hidden_is_told_nowhere_but_kept(project: Path):
+def test_what_is_hidden_is_shown_nowhere_but_kept(project: Path):
     pages = [path for path in (project / "docs").rglob("*.md") if "secretCode" in path.read_text(encoding="utf-8")]
 
     assert [] == pages

@@ -107,7 +107,7 @@ def _served(document: Json) -> set[str]:
 
 def told_differences(changes: Iterable[Change]) -> set[Difference]:
     """What the changes say, in the same words."""
-    return {difference for change in changes for difference in _told(change)}
+    return {difference for change in changes for difference in _list_differences(change)}
 
 
 _FACT_KEYWORDS = {
@@ -125,7 +125,7 @@ _FACT_KEYWORDS = {
 }
 
 
-def _told(change: Change) -> Iterator[Difference]:
+def _list_differences(change: Change) -> Iterator[Difference]:
     noun, _, verb = change.rule.rpartition("-")
     if noun in {"kind", "version"}:
         yield ("kind", str(change.gvk), verb)

@@ -316,7 +316,7 @@ def test_the_stored_version_is_one_change_for_all_versions():
     assert ("storage-version-changed", "v1beta1", "v1") == (change.rule, change.base, change.revision)
 
 
-def test_a_version_that_is_named_and_not_served_is_told_from_one_that_is_gone():
+def test_a_version_that_is_named_and_not_served_is_distinguished_from_one_that_is_gone():
     base = api(resource(version="v1"), resource(version="v1beta1"))
 
     assert ["version-removed"] == visible(base, api(resource(version="v1")))

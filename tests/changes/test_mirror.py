@@ -26,11 +26,11 @@ thorough = settings(
 )
 
 
-def told(change: Change) -> tuple[object, ...]:
+def describe(change: Change) -> tuple[object, ...]:
     return (change.rule, change.type, change.field, change.path, change.base, change.revision, change.used_by)
 
 
-def turned(change: Change) -> tuple[object, ...]:
+def describe_reversed(change: Change) -> tuple[object, ...]:
     mirror = get_rule(change.rule).mirror
     return (mirror, change.type, change.field, change.path, change.revision, change.base, change.used_by)
 
@@ -50,7 +50,7 @@ def shuffled(record: Any, order: random.Random) -> Any:
 
 @given(pairs())
 @thorough
-def test_a_comparison_turned_round_is_its_mirror(pair: tuple[Api, Api]):
+def test_a_reversed_comparison_is_its_mirror(pair: tuple[Api, Api]):
     base, revision = pair
     shared = {each.gvk for each in base.resources} & {each.gvk for each in revision.resources}
 
@@ -60,13 +60,13 @@ def test_a_comparison_turned_round_is_its_mirror(pair: tuple[Api, Api]):
         for sides in (pair, pair[::-1])
     )
 
-    assert Counter(map(turned, forward)) == Counter(map(told, backward))
+    assert Counter(map(describe_reversed, forward)) == Counter(map(describe, backward))
 
 
 @given(apis(), st.randoms(use_true_random=False))
 @thorough
 def test_another_order_is_no_change(model: Api, order: random.Random):
-    assert [] == [told(change) for change in find_changes(model, shuffled(model, order))]
+    assert [] == [describe(change) for change in find_changes(model, shuffled(model, order))]
 
 
 @given(pairs())

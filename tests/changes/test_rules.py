@@ -45,7 +45,7 @@ def test_the_example_of_a_rule_shows_it_and_nothing_else(rule_id: str):
 
 
 @pytest.mark.parametrize("rule_id", IDS)
-def test_turned_round_the_example_shows_the_mirror(rule_id: str):
+def test_the_reversed_example_shows_the_mirror(rule_id: str):
     base, revision = EXAMPLES[rule_id]
 
     assert Counter(get_rule(each).mirror for each in rules(base, revision)) == Counter(rules(revision, base))

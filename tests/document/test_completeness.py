@@ -100,14 +100,14 @@ def test_every_parameter_stands_at_its_operation_with_its_text(release: Release)
     def shared(name: str) -> str:
         return letters("".join(_texts(texts[name])))
 
-    def said(entry: Entry) -> str:
+    def entry_letters(entry: Entry) -> str:
         return shared(entry.partial) if entry.partial else letters("".join(_texts(entry)))
 
     for _, operation in operations(release.outline):
         raw = release.raw.parameters(operation.path, operation.method)
         expected = Counter((place, name, squeezed(text)) for place, name, text in raw.elements())
         found = Counter(
-            (place, entry.name, said(entry))
+            (place, entry.name, entry_letters(entry))
             for place, label in (("path", PATH_PARAMETERS), ("query", QUERY_PARAMETERS))
             for entry in entries(operation, label)
         )

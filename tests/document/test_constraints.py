@@ -14,7 +14,7 @@ from apiglot.text.blocks import EnumTable, EnumValue, Paragraph
 from tests.document.builders import details_of, field
 
 
-def said(badges: BadgeOverrides | None = None, **stated: Any) -> list[str]:
+def constraint_texts(badges: BadgeOverrides | None = None, **stated: Any) -> list[str]:
     return list(map(str, details_of(field("a", badges=badges, **stated)).constraints))
 
 
@@ -90,13 +90,13 @@ def said(badges: BadgeOverrides | None = None, **stated: Any) -> list[str]:
     ],
 )
 def test_a_fact_is_said_in_words(expected: str, stated: dict[str, Any]):
-    assert [expected] == said(**stated)
+    assert [expected] == constraint_texts(**stated)
 
 
 def test_a_discriminator_says_which_value_means_which_type():
     rule = {"propertyName": "type", "mapping": {"round": "#/components/schemas/io.example.Circle", "even": "Square"}}
 
-    assert ["Type selected by type", "even is Square", "round is Circle"] == said(
+    assert ["Type selected by type", "even is Square", "round is Circle"] == constraint_texts(
         other_rules=(Json({"discriminator": rule}),)
     )
 
@@ -107,8 +107,8 @@ def test_an_address_that_another_field_asks_for_is_said_in_words():
     kind = {"enum": ["IPAddress"]}
     rule = {"oneOf": [{"properties": {"type": kind, "value": address}}, {"properties": {"type": {"not": kind}}}]}
 
-    assert ["If type is IPAddress, value is an IPv4 or IPv6 address"] == said(other_rules=(Json(rule),))
-    assert [] == said(other_rules=(Json({"oneOf": [*rule["oneOf"], {}]}),))
+    assert ["If type is IPAddress, value is an IPv4 or IPv6 address"] == constraint_texts(other_rules=(Json(rule),))
+    assert [] == constraint_texts(other_rules=(Json({"oneOf": [*rule["oneOf"], {}]}),))
 
 
 def test_schema_with_words_is_not_shown_as_code():
@@ -118,13 +118,13 @@ def test_schema_with_words_is_not_shown_as_code():
 
 
 def test_nothing_is_said_of_a_schema_that_states_nothing():
-    assert [] == said()
+    assert [] == constraint_texts()
 
 
 def test_facts_stand_in_one_order():
     expected = ["Default: 1", "Minimum: 0", "List type: set, unique values", "Feature gate: Grow (alpha)"]
 
-    assert expected == said(
+    assert expected == constraint_texts(
         BadgeOverrides(feature_gate="Grow", stage="alpha"), list_type="set", minimum=0, default=Json(1)
     )
 
@@ -138,7 +138,7 @@ def test_facts_stand_in_one_order():
     ],
 )
 def test_a_feature_gate_names_its_stage(expected: str, marks: BadgeOverrides):
-    assert [expected] == said(marks)
+    assert [expected] == constraint_texts(marks)
 
 
 def test_values_of_an_enum_stay_what_they_are():
@@ -218,7 +218,7 @@ def test_the_table_of_a_text_has_every_value_of_the_schema():
     assert [("A", "is first"), ("B", "")] == [(value.value, value.text) for value in table.values]
 
 
-def test_values_told_of_a_list_are_those_of_its_items():
+def test_values_stated_for_a_list_are_those_of_its_items():
     blocks = (EnumTable(values=(EnumValue(value="A"),)),)
 
     _, table = split_values(blocks, Facts(items=Facts(enum=(Json("A"), Json("B")))))

@@ -102,7 +102,7 @@ def test_an_anchor_is_the_english_title_with_hyphens():
     assert expected == [section.anchor for section in found]
 
 
-def test_a_second_operation_with_the_same_title_is_told_by_its_path():
+def test_a_second_operation_with_the_same_title_is_identified_by_its_path():
     found = sections(operation("list", "GET", SPACE), operation("list", "GET", SPACE.replace("v1", "v1/old")))
 
     assert ["List", f"GET {SPACE.replace('v1', 'v1/old')}"] == [str(section.title) for section in found]

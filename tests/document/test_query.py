@@ -51,7 +51,7 @@ REAL = """
 @cache
 def bundled(locale: str) -> Reference:
     project = ProjectState(ROOT)
-    return said(project.api, project.outline, project.languages.translations(locale))
+    return reference_of(project.api, project.outline, project.languages.translations(locale))
 
 
 @cache
@@ -63,10 +63,10 @@ def kubernetes(locale: str) -> Reference:
         "crds/cert-manager_issuers.yaml",
     )
     of = import_documents([document(name) for name in names]).api
-    return said(of, build_outline(of), ProjectState(ROOT).languages.translations(locale))
+    return reference_of(of, build_outline(of), ProjectState(ROOT).languages.translations(locale))
 
 
-def said(of: Api, laid_out: Outline, translations: Translations) -> Reference:
+def reference_of(of: Api, laid_out: Outline, translations: Translations) -> Reference:
     return build_reference(
         of, build_briefs(localize(laid_out, Locale(translations, translations.locale))), translations
     )
@@ -137,7 +137,7 @@ def test_a_field_that_stands_deeper_is_found():
 
 def test_all_fields_below_end_where_a_type_leads_to_itself():
     given = api(resource("Thing", definition("g.v1.Thing", field("inner", "[]g.v1.Thing"), field("size", "integer"))))
-    reference = said(given, build_outline(given), Translations("en"))
+    reference = reference_of(given, build_outline(given), Translations("en"))
     lines = [strip_styles(line) for line in format_answer(reference, resolve_query(reference, "thing"), recursive=True)]
 
     assert ["  inner  Thing array", "    inner  Thing array", "    size  integer", "  size  integer"] == lines[6:10]

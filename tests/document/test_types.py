@@ -112,7 +112,7 @@ def test_a_type_and_its_fields_have_anchors_of_their_names():
     assert ["Leaf-area", "Leaf-x~20y"] == [row.anchor for row in section.fields]
 
 
-def test_a_short_name_that_stands_twice_on_a_page_is_told_by_its_full_name():
+def test_a_short_name_that_stands_twice_on_a_page_is_identified_by_its_full_name():
     page = kind_page(resource("Tree", definition("g.v1.Tree"), definition("a.v1.Leaf"), definition("b.v1.Leaf")))
 
     assert ["Tree", "Leaf", "b.v1.Leaf"] == [section.anchor for section in page.sections]

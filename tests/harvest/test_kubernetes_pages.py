@@ -131,13 +131,13 @@ def test_english_is_no_translation():
     assert ({}, {"english"}) == (found.taken, {*found.states.values()})
 
 
-def test_english_beside_its_translation_is_told():
+def test_warns_when_translation_repeats_the_english():
     found = Harvested(new_layout(("keeper", "Keeper наповнює ліхтар. Keeper fills the lantern.")))
 
     assert "still English" in found.why("LanternSpec.keeper")
 
 
-def test_a_translation_of_a_longer_text_is_told():
+def test_a_translation_of_a_longer_text_is_reported():
     found = Harvested(
         new_layout(("keeper", "Keeper наповнює ліхтар. Він приходить щовечора, коли сонце сідає за обрій."))
     )

@@ -34,7 +34,7 @@ def translated(text: str) -> str:
     )
 
 
-def said(description: str) -> str:
+def translated_html(description: str) -> str:
     """A description as a translator writes it."""
     return html(parse_description(description).blocks)
 
@@ -64,19 +64,19 @@ def _html(block: Block) -> str:
 
 def with_tables(definition: Definition) -> str:
     rows = "".join(
-        f"<tr><td><code>{field.name}</code><br/><em>{field.type}</em></td>\n<td>{said(field.description)}</td></tr>\n"
+        f"<tr><td><code>{field.name}</code><br/><em>{field.type}</em></td>\n<td>{translated_html(field.description)}</td></tr>\n"
         for field in definition.fields
     )
-    return f"<div>{said(definition.description)}</div>\n\n---\n\n<table>\n{rows}</table>\n"
+    return f"<div>{translated_html(definition.description)}</div>\n\n---\n\n<table>\n{rows}</table>\n"
 
 
 def with_lists(definition: Definition) -> str:
     entries = "".join(
         f"- **{field.name}** ({definition.short_name}), обовʼязково\n\n  *Atomic: замінюється*\n\n"
-        f"  <div>{said(field.description).replace(chr(10), chr(10) + '  ')}</div>\n\n"
+        f"  <div>{translated_html(field.description).replace(chr(10), chr(10) + '  ')}</div>\n\n"
         for field in definition.fields
     )
-    return f"<div>{said(definition.description)}</div>\n\n---\n\n{entries}"
+    return f"<div>{translated_html(definition.description)}</div>\n\n---\n\n{entries}"
 
 
 def pages(api: Api, layout: Callable[..., str]) -> Iterator[tuple[str, str]]:

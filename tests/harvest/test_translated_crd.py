@@ -82,7 +82,7 @@ def test_the_definition_is_found_by_the_name_of_the_twin():
     ]
 
 
-def test_broken_yaml_is_told_in_one_line():
+def test_broken_yaml_is_reported_in_one_line():
     found, problem = texts(f"{TWIN}\n  - {{", "doc-ru-widgets.yaml")
 
     assert {} == found

@@ -8,7 +8,7 @@ from apiglot.i18n.proposals import PROPOSED, with_proposals
 from tests.i18n.builders import entry, message, started, texts, translated, updated
 
 
-def proposed(own: Merged, other: Merged) -> Merged:
+def add_proposals(own: Merged, other: Merged) -> Merged:
     return Merged(
         pots=own.pots, catalogs=with_proposals(own.pots, own.catalogs, other.pots, other.catalogs), report=own.report
     )
@@ -17,7 +17,7 @@ def proposed(own: Merged, other: Merged) -> Merged:
 def test_a_translation_of_the_same_place_comes_as_fuzzy_with_its_english():
     other = translated(started(message("A disk.", "x.A/size:1")), {"A disk.": "Диск."})
 
-    found = entry(proposed(started(message("size is a disk.", "x.A/size:1")), other), "size is a disk.")
+    found = entry(add_proposals(started(message("size is a disk.", "x.A/size:1")), other), "size is a disk.")
 
     assert ("Диск.", ("fuzzy",), "A disk.", PROPOSED) == (found.msgstr, found.flags, found.previous, found.notes)
 
@@ -25,7 +25,7 @@ def test_a_translation_of_the_same_place_comes_as_fuzzy_with_its_english():
 def test_the_same_english_is_a_proposal_too():
     other = translated(started(message("A disk.", "y.B:1")), {"A disk.": "Диск."})
 
-    found = entry(proposed(started(message("A disk.", "x.A:1")), other), "A disk.")
+    found = entry(add_proposals(started(message("A disk.", "x.A:1")), other), "A disk.")
 
     assert (True, "Диск.") == (found.fuzzy, found.msgstr)
 
@@ -34,13 +34,13 @@ def test_a_translation_that_stands_is_left_alone():
     own = translated(started(message("One.", "x.A:1")), {"One.": "Раз."})
     other = translated(started(message("Two.", "x.A:1")), {"Two.": "Два."})
 
-    assert texts(own) == texts(proposed(own, other))
+    assert texts(own) == texts(add_proposals(own, other))
 
 
 def test_one_paragraph_here_takes_all_paragraphs_there():
     other = translated(started(message("One.", "x.A:1"), message("Two.", "x.A:2")), {"One.": "Раз.", "Two.": "Два."})
 
-    found = entry(proposed(started(message("Both.", "x.A:1")), other), "Both.")
+    found = entry(add_proposals(started(message("Both.", "x.A:1")), other), "Both.")
 
     assert ("Раз. Два.", "One. Two.") == (found.msgstr, found.previous)
 
@@ -48,7 +48,7 @@ def test_one_paragraph_here_takes_all_paragraphs_there():
 def test_paragraphs_that_differ_in_number_are_not_paired():
     other = translated(started(message("One.", "x.A:1")), {"One.": "Раз."})
 
-    state = proposed(started(message("First.", "x.A:1"), message("Second.", "x.A:2")), other)
+    state = add_proposals(started(message("First.", "x.A:1"), message("Second.", "x.A:2")), other)
 
     assert ["", ""] == [entry(state, "First.").msgstr, entry(state, "Second.").msgstr]
 
@@ -56,7 +56,7 @@ def test_paragraphs_that_differ_in_number_are_not_paired():
 def test_fuzzy_translations_are_no_proposals():
     other = updated(translated(started(message("One.", "x.A:1")), {"One.": "Раз."}), message("Other.", "x.A:1"))
 
-    assert "" == entry(proposed(started(message("Mine.", "x.A:1")), other), "Mine.").msgstr
+    assert "" == entry(add_proposals(started(message("Mine.", "x.A:1")), other), "Mine.").msgstr
 
 
 def test_a_sentence_with_placeholders_is_no_proposal_for_one_without():
@@ -65,11 +65,11 @@ def test_a_sentence_with_placeholders_is_no_proposal_for_one_without():
         {"name of the {kind}": "назва {kind}"},
     )
 
-    assert "" == entry(proposed(started(message("Mine.", "x.A:1")), other), "Mine.").msgstr
+    assert "" == entry(add_proposals(started(message("Mine.", "x.A:1")), other), "Mine.").msgstr
 
 
 def test_an_update_keeps_proposals_as_they_are():
     own = (message("Mine.", "x.A:1"),)
-    state = proposed(started(*own), translated(started(message("One.", "x.A:1")), {"One.": "Раз."}))
+    state = add_proposals(started(*own), translated(started(message("One.", "x.A:1")), {"One.": "Раз."}))
 
     assert texts(state) == texts(updated(state, *own))

@@ -51,7 +51,7 @@ def test_anchors_that_follow_from_names_are_left_out():
     assert [[URL, "Driver", "", [], (), 0, [[1, "Driver", 0, ["spec"]]]]] == index(page)["pages"]
 
 
-def test_anchor_that_does_not_follow_from_its_name_is_told():
+def test_anchor_that_does_not_follow_from_its_name_is_stored():
     odd = SearchEntry(kind="field", name="a b", anchor="Driver-a~20b")
     page = SearchPage(url=URL, name="Driver", entries=(section("Driver", odd),))
 

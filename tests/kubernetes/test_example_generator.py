@@ -17,12 +17,12 @@ from tests.document.builders import definition, field, operation, resource
 FREE = "<string>"
 
 
-def made(of: Resource, *others: Definition) -> str:
+def example_of(of: Resource, *others: Definition) -> str:
     return generate_example(of, {each.name: each for each in (*of.definitions, *others)})
 
 
 def parsed(*definitions: Definition) -> Any:
-    return yaml.safe_load(made(resource("Tree", *definitions)))
+    return yaml.safe_load(example_of(resource("Tree", *definitions)))
 
 
 def spec(*fields: Any, **stated: Any) -> tuple[Definition, ...]:
@@ -50,7 +50,7 @@ def test_a_review_that_is_only_created_has_no_name():
         operations=(operation("post", "POST", "/apis/g.example.org/v1/reviews"),),
     )
 
-    assert "metadata" not in yaml.safe_load(made(review))
+    assert "metadata" not in yaml.safe_load(example_of(review))
 
 
 def test_only_what_has_to_be_there_is_there():
@@ -59,7 +59,7 @@ def test_only_what_has_to_be_there_is_there():
 
 @pytest.mark.parametrize("kind", [(definition("g.v1.Tree"),), spec(field("a")), spec()])
 def test_a_kind_that_asks_for_nothing_has_no_example(kind: tuple[Definition, ...]):
-    assert "" == made(resource("Tree", *kind))
+    assert "" == example_of(resource("Tree", *kind))
 
 
 @pytest.mark.parametrize(
@@ -132,7 +132,7 @@ def test_a_value_is_one_that_all_facts_accept(expected: Any, type_: str, stated:
 
 
 def test_a_number_says_that_it_is_to_be_replaced():
-    assert "  a: 8  # integer (int32)" in made(
+    assert "  a: 8  # integer (int32)" in example_of(
         resource("Tree", *spec(field("a", "integer(int32)", required=True, minimum=8)))
     )
 
@@ -146,7 +146,7 @@ def test_types_of_kubernetes_that_are_texts_have_their_form():
 def test_a_type_that_needs_itself_has_no_example():
     branch = definition("g.v1.Branch", field("next", "g.v1.Branch", required=True))
 
-    assert "" == made(resource("Tree", *spec(field("b", "g.v1.Branch", required=True)), branch))
+    assert "" == example_of(resource("Tree", *spec(field("b", "g.v1.Branch", required=True)), branch))
 
 
 def test_a_list_of_the_type_itself_ends():

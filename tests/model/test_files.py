@@ -151,7 +151,7 @@ def test_a_second_home_of_a_definition_is_refused():
     ) == refusal(texts_of(common=(double,)))
 
 
-def test_a_file_with_the_wrong_name_is_told_the_right_one():
+def test_a_file_with_the_wrong_name_gets_the_right_name_in_the_error():
     texts = texts_of()
     texts["storage/driver.yaml"] = texts.pop(CSI_DRIVER)
 
@@ -166,7 +166,7 @@ def test_a_file_elsewhere_is_refused():
     assert "model/storage/notes.txt: not a model file" in refusal(texts_of() | {"storage/notes.txt": ""})
 
 
-def test_an_operation_with_an_unknown_parameter_is_told_the_nearest():
+def test_an_operation_with_an_unknown_parameter_gets_the_nearest_as_a_suggestion():
     operation = Operation(id="x", method="GET", path="/x", parameters=("a", "b:c"))
 
     assert (

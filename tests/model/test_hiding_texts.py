@@ -11,7 +11,7 @@ MORE = "More info: https://git.k8s.io/community/contributors/devel/sig-architect
 KIND = Definition(name="a.v1.Tree", kinds=(GroupVersionKind(group="a", version="v1", kind="Tree"),))
 
 
-def said(description: str, name: str = "metadata", owner: Definition = KIND) -> str:
+def trim(description: str, name: str = "metadata", owner: Definition = KIND) -> str:
     return trim_field_description(Field(name=name, type=Scalar("string"), description=description), owner)
 
 
@@ -28,21 +28,21 @@ def said(description: str, name: str = "metadata", owner: Definition = KIND) -> 
     ],
 )
 def test_metadata_says_nothing_that_its_type_says(text: str):
-    assert "" == said(text)
+    assert "" == trim(text)
 
 
 def test_metadata_keeps_what_only_this_kind_says():
-    assert "The name is that of the node." == said(f"Standard object's metadata. The name is that of the node. {MORE}")
-    assert "ObjectMeta describes the pod that is evicted." == said("ObjectMeta describes the pod that is evicted.")
+    assert "The name is that of the node." == trim(f"Standard object's metadata. The name is that of the node. {MORE}")
+    assert "ObjectMeta describes the pod that is evicted." == trim("ObjectMeta describes the pod that is evicted.")
 
 
 def test_version_and_kind_of_a_kind_are_values():
-    assert "" == said("The version of the schema.", "apiVersion")
-    assert "" == said("A string value.", "kind")
+    assert "" == trim("The version of the schema.", "apiVersion")
+    assert "" == trim("A string value.", "kind")
 
 
 def test_other_types_keep_their_texts():
     other = Definition(name="a.v1.Template")
 
-    assert "Standard object's metadata." == said("Standard object's metadata.", owner=other)
-    assert "A string value." == said("A string value.", "kind", other)
+    assert "Standard object's metadata." == trim("Standard object's metadata.", owner=other)
+    assert "A string value." == trim("A string value.", "kind", other)

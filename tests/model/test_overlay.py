@@ -15,14 +15,14 @@ CSI_DRIVER = "overlay/storage/csi-driver-v1.yaml"
 MANIFEST = "apiVersion: storage.k8s.io/v1\nkind: CSIDriver\n"
 
 
-def laid(path: str, text: str, api: Api | None = None) -> Api:
+def with_overlay(path: str, text: str, api: Api | None = None) -> Api:
     """The small Api, or another, with one overlay."""
     return apply_overlays(api or small_api(), load_overlays({path: text, "api.yaml": "format: 1"}))
 
 
 def refusal(path: str, text: str, api: Api | None = None) -> str:
     with pytest.raises(ModelError) as refused:
-        laid(path, text, api)
+        with_overlay(path, text, api)
     return str(refused.value)
 
 
@@ -34,7 +34,7 @@ def test_without_overlays_the_api_is_the_same():
 
 @pytest.mark.parametrize("name", ["CSIDriverSpec", "io.k8s.api.storage.v1.CSIDriverSpec"])
 def test_types_and_fields_are_addressed_by_short_or_full_name(name: str):
-    api = laid(CSI_DRIVER, f"texts:\n  {name}: A spec.\n  {name}.attachRequired: Attach it.\n")
+    api = with_overlay(CSI_DRIVER, f"texts:\n  {name}: A spec.\n  {name}.attachRequired: Attach it.\n")
     driver, spec = api.resources[0].definitions
 
     assert "A driver." == driver.description
@@ -48,20 +48,22 @@ def test_the_path_of_a_nested_object_means_the_field_that_holds_it():
     page = msgspec.structs.replace(small_api().resources[0], definitions=(spec, inner))
     api = msgspec.structs.replace(small_api(), resources=(page,))
 
-    outer, nested = laid(CSI_DRIVER, "texts: {B.spec.c: Says c., B.spec.c.d: Says d.}", api).resources[0].definitions
+    outer, nested = (
+        with_overlay(CSI_DRIVER, "texts: {B.spec.c: Says c., B.spec.c.d: Says d.}", api).resources[0].definitions
+    )
 
     assert ["Says c.", "", "Says d."] == [outer.fields[0].description, nested.description, nested.fields[0].description]
 
 
 def test_an_operation_is_addressed_by_its_id():
-    api = laid(CSI_DRIVER, "texts: {readStorageV1CSIDriver: Read it.}")
+    api = with_overlay(CSI_DRIVER, "texts: {readStorageV1CSIDriver: Read it.}")
 
     assert "Read it." == api.resources[0].operations[0].description
 
 
 def test_parameters_and_discovery_have_overlays_of_their_own():
-    assert "A." == laid("overlay/parameters.yaml", "texts: {a: A.}").parameters[0].description
-    assert "V." == laid("overlay/discovery.yaml", "texts: {getCodeVersion: V.}").discovery[0].description
+    assert "A." == with_overlay("overlay/parameters.yaml", "texts: {a: A.}").parameters[0].description
+    assert "V." == with_overlay("overlay/discovery.yaml", "texts: {getCodeVersion: V.}").discovery[0].description
 
 
 def test_a_field_gets_an_example_and_a_page_a_manifest_and_links():
@@ -70,7 +72,7 @@ def test_a_field_gets_an_example_and_a_page_a_manifest_and_links():
         "example: |\n  apiVersion: storage.k8s.io/v1\n  kind: CSIDriver\n"
         "links: [{text: More, url: https://example.com}]\n"
     )
-    page = laid(CSI_DRIVER, text).resources[0]
+    page = with_overlay(CSI_DRIVER, text).resources[0]
 
     assert Json(False) == page.definitions[1].fields[0].example
     assert MANIFEST == page.example
@@ -79,7 +81,7 @@ def test_a_field_gets_an_example_and_a_page_a_manifest_and_links():
 
 def test_a_common_definition_gets_a_text_and_links():
     text = "texts: {Quantity: A number.}\nlinks: [{text: More, url: https://example.com}]"
-    page = laid("overlay/definitions/quantity.yaml", text).common[0]
+    page = with_overlay("overlay/definitions/quantity.yaml", text).common[0]
 
     assert "A number." == page.definitions[0].description
     assert 1 == len(page.links)
@@ -88,7 +90,7 @@ def test_a_common_definition_gets_a_text_and_links():
 def test_what_no_overlay_names_is_the_same_record():
     api = small_api()
 
-    assert laid("overlay/parameters.yaml", "texts: {a: A.}", api).resources[0] is api.resources[0]
+    assert with_overlay("overlay/parameters.yaml", "texts: {a: A.}", api).resources[0] is api.resources[0]
 
 
 @pytest.mark.parametrize(
@@ -141,4 +143,6 @@ def test_an_address_that_two_types_share_needs_the_full_name():
     api = Api(resources=(csi_driver(definitions=twins, operations=()),), common=(quantity(),))
 
     assert "'Spec.x' is ambiguous; use the full name" in refusal(CSI_DRIVER, "texts: {Spec.x: t}", api)
-    assert "t" == laid(CSI_DRIVER, "texts: {b.Spec.x: t}", api).resources[0].definitions[1].fields[0].description
+    assert (
+        "t" == with_overlay(CSI_DRIVER, "texts: {b.Spec.x: t}", api).resources[0].definitions[1].fields[0].description
+    )

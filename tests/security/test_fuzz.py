@@ -109,7 +109,7 @@ schemas = st.recursive(
 )
 
 
-def settled(text: str) -> ConfigFile | None:
+def try_parse_config(text: str) -> ConfigFile | None:
     """The settings that a text states; None when it is refused."""
     try:
         return parse_config(text)
@@ -232,14 +232,14 @@ def test_edited_catalog_is_read_or_refused(number: int, at: float, size: int, ju
 )
 def test_settings_are_read_or_refused(stated: dict[str, Any]):
     with bounded():
-        settled(json.dumps(stated))
+        try_parse_config(json.dumps(stated))
 
 
 @fuzzed(200)
 @given(text=st.text(alphabet=st.sampled_from(list("ab:-[]{}#&*!|>'\"%@`,? \n\t\x00\x1b\u2028~<=")), max_size=40))
 def test_settings_of_any_characters_are_read_or_refused(text: str):
     with bounded():
-        settled(text)
+        try_parse_config(text)
 
 
 @pytest.mark.skipif(ROUNDS == 1, reason="make fuzz runs it")

@@ -133,7 +133,7 @@ def _wrong_section(
                 yield f"{definition.name}.{field.name}: {piece[:80]}"
 
 
-def _unsaid(expected: Expected, blocks: tuple[Block, ...], anchor: str, regions: Regions) -> Iterator[str]:
+def _find_missing_texts(expected: Expected, blocks: tuple[Block, ...], anchor: str, regions: Regions) -> Iterator[str]:
     """What is said neither under the anchor of a parameter nor where that leads; the first sentence is under each."""
     above = regions.again.get(anchor)
     if above is None:
@@ -162,7 +162,9 @@ def _wrong_operation(expected: Expected, section: OperationSection, regions: Reg
             parameter = parameters.pop((location, entry.name))
             yield from (
                 f"{operation.id} {entry.name}: {piece[:80]}"
-                for piece in _unsaid(expected, expected.blocks(parameter.description), entry.anchor, regions)
+                for piece in _find_missing_texts(
+                    expected, expected.blocks(parameter.description), entry.anchor, regions
+                )
             )
     yield from (f"{operation.id}: no {name}" for _, name in parameters)
     # Codes that give the same stand together before it; HTTP's own phrases say nothing more than they.

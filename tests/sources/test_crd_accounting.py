@@ -85,7 +85,7 @@ def keywords(schema: dict[str, Any]) -> set[tuple[str, str]]:
     return found
 
 
-def stated(facts: Facts | None) -> set[tuple[str, str]]:
+def list_keywords(facts: Facts | None) -> set[tuple[str, str]]:
     found: set[tuple[str, str]] = set()
     while facts is not None:
         for attribute, keyword in NAMES.items():
@@ -153,7 +153,7 @@ def _check(definitions: dict[str, Definition], path: str, name: str, raw: tuple[
     section = definitions.get(f"{path}.{segment}")
     where = (path, name)
     assert required == field.required, where
-    assert set().union(*map(keywords, chain)) == stated(field) | stated(section), where
+    assert set().union(*map(keywords, chain)) == list_keywords(field) | list_keywords(section), where
     texts = {words(schema["description"]) for schema in chain if schema.get("description")}
     metadata = {"Standard"} if name == "metadata" and path.count(".") == 0 else set()
     found = {*descriptions(field), *descriptions(section)} - {""}

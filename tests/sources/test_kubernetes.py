@@ -64,12 +64,12 @@ def test_every_keyword_of_every_schema_is_stated(relative: str, raw: RawDocument
     for definition in imported(relative).api.definitions():
         schema = raw.definitions[definition.name]
         stated = constraints(schema) - {item for item in constraints(schema) if item[0].endswith("version-kind")}
-        assert stated == _stated(definition), definition.name
+        assert stated == _list_keywords(definition), definition.name
         for field in definition.fields:
-            assert constraints(schema["properties"][field.name]) == _stated(field), (definition.name, field.name)
+            assert constraints(schema["properties"][field.name]) == _list_keywords(field), (definition.name, field.name)
 
 
-def _stated(facts: Facts) -> set[tuple[str, str]]:
+def _list_keywords(facts: Facts) -> set[tuple[str, str]]:
     """The keywords behind the attributes that the documents use."""
     stated: dict[str, Any] = {
         "enum": [value.value for value in facts.enum],

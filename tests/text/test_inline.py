@@ -176,7 +176,7 @@ CONVENTIONS = "https://git.k8s.io/community/contributors/devel/sig-architecture/
         ("More info: https://git.k8s.io/enhancements/keps/sig-node/585-runtime-class", "runtime class"),
     ],
 )
-def test_a_long_address_of_further_reading_is_told_in_words(text: str, words: str):
+def test_a_long_address_of_further_reading_is_shown_as_words(text: str, words: str):
     link = next(span for span in parse_spans(text) if span.kind == "link")
 
     assert words == link.text

@@ -25,7 +25,7 @@ LOCALES = ("en", "uk", "ko")
 _ONE_VALUE = ("apiVersion", "kind")
 
 
-def made(folder: Path, sources: list[Path], apiglot: Apiglot) -> Path:
+def build_project(folder: Path, sources: list[Path], apiglot: Apiglot) -> Path:
     """A project with a reference of some files in three languages."""
     for words in (
         ("init", folder, "--locales", ",".join(LOCALES)),
@@ -49,7 +49,7 @@ def reference(source: Path, once: Once, tmp_path_factory: pytest.TempPathFactory
     """A project that has the reference of a file."""
     if source in documents(DATA, "custom"):
         return built(once, DATA, "custom")
-    return made(tmp_path_factory.mktemp("crd") / "project", [source], apiglot)
+    return build_project(tmp_path_factory.mktemp("crd") / "project", [source], apiglot)
 
 
 @pytest.mark.data
@@ -109,7 +109,7 @@ def _pages(version: Version, reference: Path) -> list[str]:
 
 def test_the_pages_of_the_example(tmp_path: Path, apiglot: Apiglot, golden: Golden):
     """Every trait of a CRD that a page can show."""
-    folder = made(tmp_path / "project", [EXAMPLE], apiglot) / "docs" / "en" / "reference" / "garden"
+    folder = build_project(tmp_path / "project", [EXAMPLE], apiglot) / "docs" / "en" / "reference" / "garden"
 
     names = sorted(path.name for path in folder.glob("*.md"))
     assert ["greenhouse-v1.md", "greenhouse-v1beta1.md", "index.md", "plant-v1.md"] == names
@@ -118,7 +118,7 @@ def test_the_pages_of_the_example(tmp_path: Path, apiglot: Apiglot, golden: Gold
 
 
 def test_pages_have_the_same_anchors_in_every_language(tmp_path: Path, apiglot: Apiglot):
-    docs = made(tmp_path / "project", [EXAMPLE], apiglot) / "docs"
+    docs = build_project(tmp_path / "project", [EXAMPLE], apiglot) / "docs"
     english, *others = (
         list(places([(docs / locale / "reference/garden/greenhouse-v1.md").read_text(encoding="utf-8")]))
         for locale in LOCALES
@@ -129,7 +129,7 @@ def test_pages_have_the_same_anchors_in_every_language(tmp_path: Path, apiglot: 
 
 
 def test_versions_share_the_messages_of_what_they_have_in_common(tmp_path: Path, apiglot: Apiglot):
-    project = made(tmp_path / "project", [EXAMPLE], apiglot)
+    project = build_project(tmp_path / "project", [EXAMPLE], apiglot)
 
     catalog = (project / "locales" / "garden.pot").read_text(encoding="utf-8")
 

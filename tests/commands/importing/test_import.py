@@ -73,7 +73,7 @@ def next_version(imported: Path, spec: dict[str, Any]) -> Path:
     return document
 
 
-def kept(result: Result) -> list[str]:
+def kept_lines(result: Result) -> list[str]:
     assert 0 == result.exit_code, result.stderr
     return [line for line in result.stderr.splitlines() if line.startswith("kept: ")]
 
@@ -83,9 +83,9 @@ def test_a_document_under_a_new_name_says_what_it_does_not_replace(
 ):
     line = "kept: 1 page of the source lanterns; if this document replaces it, import it with --source lanterns"
 
-    assert [line] == kept(apiglot("--project", imported, "import", next_version))
+    assert [line] == kept_lines(apiglot("--project", imported, "import", next_version))
     assert list((imported / "model").rglob("lantern-*.yaml"))
-    assert [] == kept(apiglot("--project", imported, "import", next_version, "--source", "lanterns"))
+    assert [] == kept_lines(apiglot("--project", imported, "import", next_version, "--source", "lanterns"))
     assert not list((imported / "model").rglob("lantern-*.yaml"))
 
 
@@ -102,7 +102,7 @@ def test_documents_under_new_names_name_the_sources_that_stay_in_one_line(
         "kept: 2 pages of the sources lanterns, lanterns-2.json; "
         "if one of these documents replaces one of them, import that one with --source NAME"
     )
-    assert [line] == kept(apiglot("--project", imported, "import", *documents))
+    assert [line] == kept_lines(apiglot("--project", imported, "import", *documents))
 
 
 def removed(result: Result) -> list[str]:
@@ -152,17 +152,17 @@ def test_a_source_that_apiglot_yml_names_is_no_accident(imported: Path, next_ver
     settings = imported / "apiglot.yml"
     settings.write_text(settings.read_text() + f"sources: {{gadgets: {next_version.name}}}\n")
 
-    assert [] == kept(apiglot("--project", imported, "import", next_version))
+    assert [] == kept_lines(apiglot("--project", imported, "import", next_version))
 
 
 def test_a_document_of_another_format_replaces_nothing(imported: Path, root: Path, apiglot: Apiglot):
-    assert [] == kept(apiglot("--project", imported, "import", root / "tests/specs/greenhouse.yaml"))
+    assert [] == kept_lines(apiglot("--project", imported, "import", root / "tests/specs/greenhouse.yaml"))
 
 
 def test_a_source_that_the_model_has_is_itself(imported: Path, next_version: Path, apiglot: Apiglot):
     apiglot("--project", imported, "import", next_version)
 
-    assert [] == kept(apiglot("--project", imported, "import", next_version))
+    assert [] == kept_lines(apiglot("--project", imported, "import", next_version))
 
 
 def test_overlays_stay_and_show(imported: Path, apiglot: Apiglot):

@@ -173,7 +173,7 @@ def test_an_unwritable_folder_is_named(imported: Path, apiglot: Apiglot):
 def test_the_same_input_gives_the_same_bytes_whatever_the_hash_seed_and_key_order(
     tmp_path: Path, root: Path, spec: dict[str, object]
 ):
-    def made(name: str, seed: str, document: str) -> dict[str, bytes]:
+    def generate_with_seed(name: str, seed: str, document: str) -> dict[str, bytes]:
         folder = tmp_path / name
         environment = os.environ | {"PYTHONHASHSEED": seed}
         (tmp_path / f"{name}.json").write_text(document)
@@ -189,4 +189,4 @@ def test_the_same_input_gives_the_same_bytes_whatever_the_hash_seed_and_key_orde
         return read_tree(folder)
 
     shuffled = json.dumps(spec, sort_keys=True)
-    assert made("one", "1", json.dumps(spec)) == made("two", "2", shuffled)
+    assert generate_with_seed("one", "1", json.dumps(spec)) == generate_with_seed("two", "2", shuffled)

@@ -40,7 +40,7 @@ def translate(root: Path, msgid: str, msgstr: str) -> None:
     raise AssertionError(msgid)
 
 
-def settled(root: Path, locales: tuple[str, ...] = ("en", "uk")) -> bool:
+def is_up_to_date(root: Path, locales: tuple[str, ...] = ("en", "uk")) -> bool:
     """Whether the pages stand as a run that knows nothing would write them."""
     project = ProjectState(root)
     return not plan_pages(project, locales)
@@ -59,7 +59,7 @@ def bundled(root: Path, tmp_path: Path) -> Path:
 
 def test_nothing_new_changes_nothing(imported: Path, regeneration: Regeneration):
     assert () == regeneration()
-    assert settled(imported)
+    assert is_up_to_date(imported)
 
 
 def test_translated_text_changes_the_pages_of_its_locale_that_show_it(imported: Path, regeneration: Regeneration):
@@ -69,7 +69,7 @@ def test_translated_text_changes_the_pages_of_its_locale_that_show_it(imported: 
 
     assert first == uris(imported, regeneration())
     assert ["uk"] == sorted({uri.partition("/")[0] for uri in first})
-    assert settled(imported)
+    assert is_up_to_date(imported)
 
 
 def test_changed_model_changes_every_locale(imported: Path, regeneration: Regeneration):
@@ -79,7 +79,7 @@ def test_changed_model_changes_every_locale(imported: Path, regeneration: Regene
     changed = uris(imported, regeneration())
 
     assert {"en", "uk"} == {uri.partition("/")[0] for uri in changed}
-    assert settled(imported)
+    assert is_up_to_date(imported)
 
 
 def test_settings_are_read_again(imported: Path, regeneration: Regeneration):
@@ -88,7 +88,7 @@ def test_settings_are_read_again(imported: Path, regeneration: Regeneration):
     settings.write_text(f"{text}hide: ['*.Lantern.*']\n", encoding="utf-8")
 
     assert () != regeneration()
-    assert settled(imported)
+    assert is_up_to_date(imported)
 
 
 def test_mistake_is_said_and_its_mending_seen(imported: Path, regeneration: Regeneration):
@@ -138,7 +138,7 @@ def test_failing_template_is_said_and_its_mending_seen(imported: Path, regenerat
     own.unlink()
 
     assert () != regeneration()
-    assert settled(imported)
+    assert is_up_to_date(imported)
 
 
 def test_page_edited_by_hand_is_put_right(imported: Path, regeneration: Regeneration):
@@ -147,7 +147,7 @@ def test_page_edited_by_hand_is_put_right(imported: Path, regeneration: Regenera
     page.write_text(f"{text}By hand.\n", encoding="utf-8")
 
     assert (page,) == regeneration()
-    assert settled(imported)
+    assert is_up_to_date(imported)
 
 
 @pytest.mark.slow
@@ -164,7 +164,7 @@ def test_whatever_a_translator_does_gives_the_pages_of_a_new_process(bundled: Pa
         step()
         changed += bool(running())
         assert not plan_pages(project, (locale,)), f"{locale}: {name}"
-    assert settled(bundled, locales)
+    assert is_up_to_date(bundled, locales)
     assert len(steps) <= changed
 
 

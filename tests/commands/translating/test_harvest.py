@@ -86,7 +86,7 @@ def test_proposals_are_counted_as_fuzzy_and_shown_on_no_page(lanterns: Path, api
 
 
 @pytest.mark.parametrize("proposals", [True, False])
-def test_only_a_live_preview_is_told_of_proposals(lanterns: Path, apiglot: Apiglot, proposals: bool):  # noqa: FBT001
+def test_only_a_live_preview_gets_proposals(lanterns: Path, apiglot: Apiglot, proposals: bool):  # noqa: FBT001
     apiglot("--project", lanterns, "harvest", "--locale", "uk", lanterns.parent / "pages")
     project = ProjectState(lanterns)
     indexes = create_indexer(project, build_document(project, "uk"), suggestions=proposals).index_all()
@@ -219,7 +219,7 @@ def test_the_guide_shows_the_report_as_it_is(lanterns: Path, apiglot: Apiglot, r
         assert told["pages"][0]["texts"][0].keys() == shown["pages"][0]["texts"][0].keys()
 
 
-def test_a_page_in_another_encoding_is_read_and_told_in_one_line(lanterns: Path, apiglot: Apiglot):
+def test_a_page_in_another_encoding_is_read_and_reported_in_one_line(lanterns: Path, apiglot: Apiglot):
     (lanterns.parent / "pages" / "lantern-v1.md").write_bytes(PAGE.replace("—", "-").encode("cp1251"))
     done = apiglot("--project", lanterns, "harvest", "--locale", "uk", lanterns.parent / "pages")
 
@@ -227,7 +227,7 @@ def test_a_page_in_another_encoding_is_read_and_told_in_one_line(lanterns: Path,
     assert 1 == done.stdout.count("is not UTF-8; read as ")
 
 
-def test_what_is_no_text_is_told_in_one_line(lanterns: Path, apiglot: Apiglot):
+def test_what_is_no_text_is_reported_in_one_line(lanterns: Path, apiglot: Apiglot):
     (lanterns.parent / "pages" / "lantern-v1.md").write_bytes(bytes(range(256)) * 40)
     done = apiglot("--project", lanterns, "harvest", "--locale", "uk", lanterns.parent / "pages")
 
@@ -235,7 +235,7 @@ def test_what_is_no_text_is_told_in_one_line(lanterns: Path, apiglot: Apiglot):
     assert 1 == done.stdout.count("lantern-v1.md: ")
 
 
-def test_a_page_that_is_not_there_and_a_strange_locale_are_told(lanterns: Path, apiglot: Apiglot):
+def test_a_page_that_is_not_there_and_a_strange_locale_are_reported(lanterns: Path, apiglot: Apiglot):
     page = apiglot("--project", lanterns, "harvest", "--locale", "uk", lanterns / "none.md")
     locale = apiglot("--project", lanterns, "harvest", "--locale", "de", lanterns.parent / "pages")
 

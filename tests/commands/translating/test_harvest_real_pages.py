@@ -101,7 +101,7 @@ def test_no_translation_stands_under_a_wrong_message(
 
 
 @pytest.mark.parametrize("locale", PAGES)
-def test_nearly_every_text_of_a_page_is_taken_or_told(
+def test_nearly_every_text_of_a_page_is_imported_or_reported(
     kubernetes: Path, data: Path, documents: tuple[Document, ...], locale: str
 ):
     for told in report(kubernetes, locale)["pages"]:

@@ -148,7 +148,7 @@ def test_page_that_waits_is_reloaded_by_the_event_of_the_first_build(unbuilt: Pr
         assert {"pages": None, "error": ""} == json.loads(response.readline().removeprefix(b"data: "))
 
 
-def test_page_that_waits_for_what_is_built_already_is_told_at_once(unbuilt: Preview):
+def test_page_that_waits_for_what_is_built_already_is_notified_at_once(unbuilt: Preview):
     address = events_of(unbuilt, "/")
     unbuilt.folders[""] = Path()
     unbuilt.notify()
@@ -156,7 +156,7 @@ def test_page_that_waits_for_what_is_built_already_is_told_at_once(unbuilt: Prev
         assert {"pages": None, "error": ""} == json.loads(response.readline().removeprefix(b"data: "))
 
 
-def test_page_that_is_built_is_not_told_until_something_changes(preview: Preview):
+def test_page_that_is_built_is_not_notified_until_something_changes(preview: Preview):
     preview.notify()
     with stream(preview, events_of(preview, "/uk/")) as response:
         preview.notify(pages=("/uk/a/",))

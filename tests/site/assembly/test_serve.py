@@ -64,7 +64,7 @@ class Watched:
         target.write_text(text, encoding="utf-8")
         return (target,)
 
-    def told(self) -> dict[str, object]:
+    def next_event(self) -> dict[str, object]:
         """The next event."""
         for _ in range(PULSES):
             line = self.events.readline()
@@ -114,7 +114,7 @@ def test_the_wait_is_announced(watched: Watched):
 def test_saved_page_reloads_itself_alone(watched: Watched):
     write_files(watched.site.project, {"docs/uk/guides/start.md": "# Start\n\nPLAIN\n"})
 
-    assert {"pages": ["/uk/guides/start/"], "error": ""} == watched.told()
+    assert {"pages": ["/uk/guides/start/"], "error": ""} == watched.next_event()
     assert "PLAIN" in watched.page("/uk/guides/start/")
     assert "PLAIN" in watched.page("/uk/guides/start/index.md")
     assert "PLAIN" not in watched.page("/en/guides/start/")
@@ -123,7 +123,7 @@ def test_saved_page_reloads_itself_alone(watched: Watched):
 def test_saved_source_is_regenerated_and_shown(watched: Watched):
     write_files(watched.site.project, {"model/page.md": "# Driver\n\nREGENERATED\n"})
 
-    assert {"pages": ["/uk/reference/storage/driver-v1/"], "error": ""} == watched.told()
+    assert {"pages": ["/uk/reference/storage/driver-v1/"], "error": ""} == watched.next_event()
     assert "REGENERATED" in watched.page("/uk/reference/storage/driver-v1/")
 
 
@@ -131,10 +131,10 @@ def test_saved_partial_reloads_the_pages_that_include_it(watched: Watched):
     project = watched.site.project
     write_files(project, {"docs/uk/_partials/p.md": "FIRST\n"})
     write_files(project, {"docs/uk/guides/start.md": '# Start\n\n--8<-- "uk/_partials/p.md"\n'})
-    watched.told()
+    watched.next_event()
     write_files(project, {"docs/uk/_partials/p.md": "SECOND\n"})
 
-    assert {"pages": ["/uk/guides/start/"], "error": ""} == watched.told()
+    assert {"pages": ["/uk/guides/start/"], "error": ""} == watched.next_event()
     assert "SECOND" in watched.page("/uk/guides/start/")
 
 
@@ -144,10 +144,10 @@ def test_saved_partial_shows_on_a_generated_page(watched: Watched):
     page = f"---\ntitle: Node\ngenerated_by: apiglot\n---\n\n# Node\n\n{parameter}"
     write_files(project, {"docs/uk/_partials/d.md": ":   FIRST\n"})
     write_files(project, {"docs/uk/reference/storage/node-v1.md": page})
-    watched.told()
+    watched.next_event()
     write_files(project, {"docs/uk/_partials/d.md": ":   SECOND\n"})
 
-    assert {"pages": ["/uk/reference/storage/node-v1/"], "error": ""} == watched.told()
+    assert {"pages": ["/uk/reference/storage/node-v1/"], "error": ""} == watched.next_event()
     assert "SECOND" in watched.page("/uk/reference/storage/node-v1/")
 
 
@@ -156,13 +156,13 @@ def test_of_the_pages_that_share_a_text_the_open_one_is_shown_first(watched: Wat
     write_files(project, {"docs/uk/_partials/shared.md": "FIRST\n"})
     for path, title in (("guides/start", "Start"), ("reference/storage/driver-v1", "Driver")):
         write_files(project, {f"docs/uk/{path}.md": f'# {title}\n\n--8<-- "uk/_partials/shared.md"\n'})
-        watched.told()
+        watched.next_event()
     watched.page("/uk/reference/storage/driver-v1/")
     watched.page("/uk/no-such-picture.png")
     write_files(project, {"docs/uk/_partials/shared.md": "SECOND\n"})
 
     for page in ("/uk/reference/storage/driver-v1/", "/uk/guides/start/"):
-        assert {"pages": [page], "error": ""} == watched.told()
+        assert {"pages": [page], "error": ""} == watched.next_event()
         assert "SECOND" in watched.page(page)
 
 
@@ -172,11 +172,11 @@ def test_links_of_the_open_page_are_checked_against_the_others_as_they_are_now(w
     write_files(project, {"docs/uk/_partials/anchor.md": "None yet.\n"})
     for path, title in (("guides/start", "Start"), ("reference/storage/driver-v1", "Driver")):
         write_files(project, {f"docs/uk/{path}.md": f'# {title}\n\n--8<-- "uk/_partials/anchor.md"\n'})
-        watched.told()
+        watched.next_event()
     watched.page("/uk/reference/storage/driver-v1/")
     write_files(project, {"docs/uk/_partials/anchor.md": f"## Added\n\n{links}\n"})
-    watched.told()
-    watched.told()
+    watched.next_event()
+    watched.next_event()
 
     said = [watched.said.get() for _ in range(watched.said.qsize())]
     of_the_open_page = " ".join(line for line in said if "driver-v1" in line)
@@ -187,23 +187,23 @@ def test_links_of_the_open_page_are_checked_against_the_others_as_they_are_now(w
 def test_new_description_reloads_its_page_alone(watched: Watched):
     write_files(watched.site.project, {"docs/uk/guides/start.md": "---\ndescription: SHORT\n---\n\n# Start\n"})
 
-    assert {"pages": ["/uk/guides/start/"], "error": ""} == watched.told()
+    assert {"pages": ["/uk/guides/start/"], "error": ""} == watched.next_event()
     assert 'content="SHORT"' in watched.page("/uk/guides/start/")
 
 
 def test_new_page_reloads_everything_and_is_in_the_navigation(watched: Watched):
     write_files(watched.site.project, {"docs/en/guides/more.md": "# More things\n"})
 
-    assert {"pages": None, "error": ""} == watched.told()
+    assert {"pages": None, "error": ""} == watched.next_event()
     assert "More things" in watched.page("/en/guides/start/")
 
 
 def test_mistake_is_said_and_mended(watched: Watched):
     write_files(watched.site.project, {"model/page.md": "mistake"})
-    assert {"pages": None, "error": "model/page.md: a mistake"} == watched.told()
+    assert {"pages": None, "error": "model/page.md: a mistake"} == watched.next_event()
 
     write_files(watched.site.project, {"model/page.md": "# Driver\n\nMENDED\n"})
-    watched.told()
+    watched.next_event()
     assert "MENDED" in watched.page("/uk/reference/storage/driver-v1/")
     assert ["model/page.md: a mistake", "fixed: model/page.md"] == watched.heard("fixed: model/page.md")
 
@@ -211,21 +211,21 @@ def test_mistake_is_said_and_mended(watched: Watched):
 def test_mistake_that_is_taken_back_is_mended(watched: Watched):
     before = (watched.site.project / "model/page.md").read_text(encoding="utf-8")
     write_files(watched.site.project, {"model/page.md": "mistake"})
-    watched.told()
+    watched.next_event()
     write_files(watched.site.project, {"docs/en/guides/start.md": "# Start\n\nMEANWHILE\n"})
-    assert {"pages": ["/en/guides/start/"], "error": ""} == watched.told()
+    assert {"pages": ["/en/guides/start/"], "error": ""} == watched.next_event()
 
     write_files(watched.site.project, {"model/page.md": before})
-    assert {"pages": [], "error": ""} == watched.told()
+    assert {"pages": [], "error": ""} == watched.next_event()
     assert ["model/page.md: a mistake", "fixed: model/page.md"] == watched.heard("fixed: model/page.md")
 
 
 def test_broken_page_is_said_and_mended(watched: Watched):
     write_files(watched.site.project, {"docs/en/guides/start.md": '# Start\n\n--8<-- "en/_partials/none.md"\n'})
-    assert "docs/en/guides/start.md" in str(watched.told()["error"])
+    assert "docs/en/guides/start.md" in str(watched.next_event()["error"])
 
     write_files(watched.site.project, {"docs/en/guides/start.md": "# Start\n\nWHOLE\n"})
-    watched.told()
+    watched.next_event()
     assert "WHOLE" in watched.page("/en/guides/start/")
 
 
@@ -294,12 +294,12 @@ def test_numbers_of_the_coverage_follow_when_it_is_quiet_and_nothing_is_wrong(tm
         assert "901" in watched.page("/uk/coverage/")
         assert counting.quiet.acquire(timeout=PATIENCE)
         write_files(site.project, {"model/page.md": "mistake"})
-        assert "a mistake" in str(watched.told()["error"])
+        assert "a mistake" in str(watched.next_event()["error"])
         assert counting.quiet.acquire(timeout=PATIENCE)
 
         write_files(site.project, {"model/page.md": "# Driver, mended\n"})
-        assert {"pages": [], "error": ""} == watched.told()
-        assert {"pages": ["/en/coverage/", "/uk/coverage/"], "error": ""} == watched.told()
+        assert {"pages": [], "error": ""} == watched.next_event()
+        assert {"pages": ["/en/coverage/", "/uk/coverage/"], "error": ""} == watched.next_event()
         assert "903" in watched.page("/uk/coverage/")
 
 
@@ -325,7 +325,7 @@ def test_build_and_preview_send_startup_and_shutdown_once(tmp_path):
     build_site(site)
     with contextlib.closing(Watched(site, tuple)) as watched:
         write_files(tmp_path, {"docs/en/new.md": "# New\n"})
-        watched.told()
+        watched.next_event()
 
     events = (tmp_path / "events.txt").read_text().split()
     assert ["build", "built", "shutdown", "serve", "built", "built", "shutdown"] == events
