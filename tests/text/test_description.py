@@ -100,7 +100,7 @@ def test_a_line_that_would_be_structure_is_text_of_its_own(line: str):
     [
         ("> Wait for\n> 30 seconds,\n>then retry\nonce.", ["> Wait for 30 seconds, then retry once."]),
         ("> One\n> two.\n>\n> Three\n> four.", ["> One two.", ">", "> Three four."]),
-        ("> Either:\n> - a long\n>   item\n> - another", ["> Either:", "> - a long item", "> - another"]),
+        ("> Steps:\n> 1. a long\n>    item\n> 2. another", ["> Steps:", "> 1. a long item", "> 2. another"]),
         ("> Outer\n> > inner\n> > too", ["> Outer", "> > inner too"]),
         ("> [!NOTE]\n> Be\n> careful.", ["> [!NOTE]", "> Be careful."]),
         ("> ```\n> one\n> two\n> ```", ["> ```", "> one", "> two", "> ```"]),
