@@ -8,8 +8,8 @@ def test_a_new_language_starts_with_a_small_part_of_the_words(lamps):
     words = {step["name"]: step["words"] for step in stats["steps"]}
 
     assert list(words) == ["labels", "summaries", "fields", "theme", "operations", "unused"]
-    assert sum(words.values()) == stats["total"]["words"]
-    assert words["labels"] + words["summaries"] < stats["total"]["words"] / 5
+    assert sum(words.values()) - words["unused"] == stats["total"]["words"]
+    assert words["labels"] + words["summaries"] < stats["total"]["words"] / 4
 
 
 def test_next_gives_the_lines_of_the_remaining_messages(lamps):

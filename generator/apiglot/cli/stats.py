@@ -23,6 +23,7 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
       apiglot stats --locale uk --next 20
       apiglot stats --format json
     """
+    from apiglot.commands.publishing.labels import find_shown_messages
     from apiglot.commands.translating.prioritizing import plan_translation_work
     from apiglot.i18n.coverage import measure_locales
     from apiglot.i18n.stats_report import format_next, format_stats, format_stats_json
@@ -32,7 +33,7 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
     for locale in locales:
         languages.require_target(locale)
     selected = locales or languages.targets
-    coverage = measure_locales(project.visible.api, languages.messages, map(languages.translations, selected))
+    coverage = measure_locales(project.visible.api, find_shown_messages(project), map(languages.translations, selected))
     steps = plan_translation_work(project, selected)
     if form == "json":
         click.echo(sanitize_json(format_stats_json(coverage, steps, limit or 0)))

@@ -13,6 +13,9 @@ from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.record import Record
 
+_INHERITED = {"built-in": "built_in", "shared": "shared"}
+"""The origins that `Coverage` counts separately, with their attributes."""
+
 
 class Coverage(Record, frozen=True, kw_only=True):
     """The translation status of a set of messages."""
@@ -29,6 +32,9 @@ class Coverage(Record, frozen=True, kw_only=True):
     built_in: int = 0
     """The translated messages whose translation comes with Apiglot."""
     built_in_words: int = 0
+    shared: int = 0
+    """The translated messages whose translation is in a shared catalog."""
+    shared_words: int = 0
 
     @property
     def percent(self) -> int:
@@ -56,7 +62,7 @@ class LocaleStats(Record, frozen=True, kw_only=True):
 
 
 def measure_locales(api: Api, messages: Iterable[Message], locales: Iterable[Translations]) -> tuple[LocaleStats, ...]:
-    """Return the coverage of each locale, given all messages of the project."""
+    """Return the coverage of each locale, given the messages that the site shows."""
     messages = tuple(messages)
     kinds = kind_messages(api, messages)
     return tuple(_measure_locale(translations, messages, kinds) for translations in locales)
@@ -103,9 +109,9 @@ def _measure(messages: Iterable[Message], translations: Translations) -> Coverag
         if origin := translations.origin(message.key):
             counts["translated"] += 1
             counts["translated_words"] += words
-        if origin == "built-in":
-            counts["built_in"] += 1
-            counts["built_in_words"] += words
+        if name := _INHERITED.get(origin):
+            counts[name] += 1
+            counts[f"{name}_words"] += words
         entry = translations.entry(message.msgid, message.msgctxt)
         if entry is not None and entry.has_text and entry.fuzzy:
             counts["fuzzy"] += 1

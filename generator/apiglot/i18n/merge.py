@@ -211,8 +211,8 @@ class _LocaleMerge:
 
     def _inherit_from_predecessor(self, message: Message) -> bool:
         candidates = []
-        for key, field, joined in self._new.get(message.key, ()):
-            parts = [self._old[each][1] for each in (key, *joined) if each in self._old and self._old[each][1].msgstr]
+        for key, field, others in self._new.get(message.key, ()):
+            parts = [self._old[each][1] for each in (key, *others) if each in self._old and self._old[each][1].msgstr]
             if parts:
                 candidates.append((parts, field))
         for (entry, *joined), field in candidates:

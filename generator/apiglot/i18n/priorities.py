@@ -20,10 +20,10 @@ STEP_TITLES = {
     "fields": "Nested fields and shared types",
     "theme": "Navigation, search and notices",
     "operations": "Operations and parameters (collapsed)",
-    "unused": "Labels that your pages do not use",
+    "unused": "Labels that your pages do not use (not counted)",
 }
 """The steps, in order."""
-_THEME_SOURCES = ("/theme/", "/root/", "/scaffold/", "/site/", "/indexes/")
+_THEME_SOURCES = ("/theme/", "/root/", "/scaffold/", "/site/", "/fragments/", "/indexes/")
 
 
 class Pending(Record, frozen=True, kw_only=True):
@@ -88,10 +88,15 @@ def group_into_steps(
     return tuple(Step(name=name, messages=tuple(members)) for name, members in groups.items() if members)
 
 
+def is_theme_string(message: Message) -> bool:
+    """Return whether a UI string belongs to the navigation, the search or the notices, which every site has."""
+    return any(folder in path.owner for path in message.paths for folder in _THEME_SOURCES)
+
+
 def _choose_step(message: Message, top_types: set[str]) -> str:
     owners = {path.owner for path in message.paths}
     if message.domain == UI:
-        return "theme" if any(folder in owner for owner in owners for folder in _THEME_SOURCES) else "unused"
+        return "theme" if is_theme_string(message) else "unused"
     if owners & top_types:
         return "summaries"
     return "operations" if all(owner.startswith(("operations/", "parameters/")) for owner in owners) else "fields"

@@ -50,9 +50,13 @@ def format_stats(stats: Iterable[LocaleStats], steps: Steps | None = None, *, ve
 
 
 def _format_origins(total: Coverage) -> Iterator[str]:
+    if total.built_in or total.shared:
+        own = total.translated - total.built_in - total.shared
+        own_words = total.translated_words - total.built_in_words - total.shared_words
+        yield f"Translated in this project: {_format_size(own, own_words)}"
+    if total.shared:
+        yield f"From shared catalogs: {_format_size(total.shared, total.shared_words)}"
     if total.built_in:
-        own = _format_size(total.translated - total.built_in, total.translated_words - total.built_in_words)
-        yield f"Translated in this project: {own}"
         yield f"Built-in translations (model-written): {_format_size(total.built_in, total.built_in_words)}"
     if total.drafts:
         yield f"Drafts that need review: {_format_size(total.drafts, total.draft_words)}"

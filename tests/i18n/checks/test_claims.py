@@ -85,6 +85,8 @@ def test_a_changed_claim_is_a_warning(locale, english, text, expected):
         ("uk", "The type of resource.", "Тип ресурсу."),
         ("sr-Latn", "The name of the room.", "Naziv sobe u kojoj je."),
         ("uk", "Cannot be updated. The fan has a name.", "Вентилятор має імʼя, і оновити його не можна."),
+        ("uk", "It lasts 259200 seconds (for 3 days).", "Служить 259200 секунд (три доби)."),
+        ("uk", "If unset, it defaults to the local zone.", "Якщо не задано, діє місцевий пояс."),
         ("uk", "The speed Defaults to 5", "Швидкість. Стандартно 5."),
         ("zh-cn", "The fan turns. It is not loud.", "风扇转动。它不吵。"),
     ],

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from functools import cache
 
+from apiglot.commands.publishing.labels import find_shown_messages
 from apiglot.config import ConfigFile
 from apiglot.document.nodes import ResourcePage
 from apiglot.file_plan import Plan, read_tree
@@ -23,7 +24,7 @@ _HOSTS = {
 
 
 def measure_coverage(project: ProjectState) -> tuple[LocaleStats, ...]:
-    """Return the coverage of each locale that has catalogs.
+    """Return the coverage of each locale that has catalogs, counting the messages that the site shows.
 
     Raises:
         CatalogError: A catalog cannot be read.
@@ -32,7 +33,7 @@ def measure_coverage(project: ProjectState) -> tuple[LocaleStats, ...]:
         return ()
     return measure_locales(
         project.visible.api,
-        project.languages.messages,
+        find_shown_messages(project),
         tuple(map(project.languages.translations, project.languages.targets)),
     )
 

@@ -97,6 +97,8 @@ def _normalize_url(url: str, context: Context) -> str:
     languages = f"(?:en|{re.escape(context.language)})(?:-[a-z]+)?"
     if re.match(rf"https?://{languages}\.wikipedia\.org/", url):
         return "wikipedia"
+    # A text fragment quotes the English page, so a translation has reason to drop it.
+    url = url.partition("#:~:")[0]
     return re.sub(rf"/{languages}(?=/)", "", url.partition("://")[2] or url).replace("/#", "#").rstrip("/")
 
 
@@ -107,7 +109,7 @@ def check_identifiers(pair: Pair, context: Context) -> Iterator[Hit]:
     if wanted == found:
         return
     for name in sorted(wanted - found):
-        if must_keep_name(name, msgid, context) and not _is_mentioned(name, pair.entry.msgstr):
+        if must_keep_name(name, msgid, context) and not _is_identified(name, pair, context):
             is_typo = name not in names.identifiers and get_close_matches(name, found, 1, _TYPO_SIMILARITY)
             if not is_typo:
                 yield hit("identifier-missing", name=name)
@@ -128,6 +130,16 @@ def must_keep_name(name: str, msgid: str, context: Context) -> bool:
     if context.house_style:
         return not (is_subject and name[0].lower() + name[1:] in names.fields and name not in names.kinds)
     return not is_subject and (name in names.fields or name in names.gates or "." in name or f'"{name}"' in msgid)
+
+
+def _is_identified(name: str, pair: Pair, context: Context) -> bool:
+    """Return whether readers can tell which name is meant, even if the translation lacks part of it."""
+    if _is_mentioned(name, pair.entry.msgstr):
+        return True
+    last = name.rpartition(".")[2]
+    is_own_field = f"/{name}:" in context.path(pair.entry.key)
+    has_last_field = last in context.names.identifiers and _is_mentioned(last, pair.entry.msgstr)
+    return not context.house_style and (is_own_field or has_last_field)
 
 
 def _is_mentioned(name: str, text: str) -> bool:

@@ -78,7 +78,7 @@ def _describe_ending(text: str) -> str:
 def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
     if pair.entry.msgstr.strip() == pair.entry.msgid.strip():
         is_formula = "=" in pair.english.prose and _COMMON.isdisjoint(split_english_words(pair.entry.msgid).words)
-        if is_formula or pair.entry.msgid in _HTTP_REASONS or _YAML_FIELD.fullmatch(pair.entry.msgid):
+        if is_formula or _is_literal(pair, context):
             return
         prose = (
             _BRACKETED.sub(" ", pair.english.prose)
@@ -101,6 +101,14 @@ def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
         is_name = not common and all(word[0].isupper() for word in words[1:])
         if known and len(words) >= _MIN_WORDS and is_prose and not is_name:
             yield hit("english-left", *match.span(), words=match[0])
+
+
+def _is_literal(pair: Pair, context: Context) -> bool:
+    """Return whether a whole message is an HTTP reason phrase, a line of YAML, or a value in a list."""
+    msgid = pair.entry.msgid
+    block = context.path(pair.entry.key).rpartition(":")[2]
+    is_listed_value = msgid.isalpha() and msgid.istitle() and block.isdecimal() and int(block) > 1
+    return is_listed_value or msgid in _HTTP_REASONS or bool(_YAML_FIELD.fullmatch(msgid))
 
 
 def _check_spaces(pair: Pair) -> Iterator[Hit]:

@@ -76,6 +76,7 @@ def _find_band(pair: Pair) -> int:
 
 def _log_ratio(pair: Pair) -> float:
     # Code that has backticks in only one of the texts must count on both sides.
-    uneven = sum(map(len, pair.translation.codes - pair.english.codes))
+    ours, theirs = pair.english.codes, pair.translation.codes
+    found = weighted_length(pair.translation.prose) + sum(map(len, theirs - ours))
     expected = max(weighted_length(pair.english.prose) - measure_dropped_subject(pair), pair.english.length / 2)
-    return math.log(max(weighted_length(pair.translation.prose) + uneven, 1) / expected)
+    return math.log(max(found, 1) / (expected + sum(map(len, ours - theirs))))

@@ -23,7 +23,7 @@ from apiglot.i18n.checks.meaning import check_meaning
 from apiglot.i18n.checks.numbers import check_numbers
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar, check_placeholders
-from apiglot.i18n.checks.registry import CATEGORIES
+from apiglot.i18n.checks.registry import CATEGORIES, CONTENT_CHECKS
 from apiglot.i18n.checks.suppression import check_dismissals, remove_dismissed
 from apiglot.i18n.checks.terms import check_forbidden_terms, check_terms, check_unlisted_terms
 from apiglot.i18n.checks.uk import check_spelling
@@ -49,6 +49,7 @@ _COMMON_CHECKS: tuple[_PairCheck, ...] = (
 )
 _LANGUAGE_CHECKS: dict[str, tuple[_PairCheck, ...]] = {"uk": (check_spelling,), "ko": (check_particles,)}
 _DEFAULT_LIMITS = LengthLimits()
+_SERIOUS_CHECKS = CONTENT_CHECKS | CATEGORIES["Meaning"].keys()
 _UNCHECKED = frozenset({"untranslated", "outdated"})
 _PENDING = {
     "untranslated": "not translated yet",
@@ -111,7 +112,7 @@ def _check_pairs(pairs: list[tuple[str, Pair]], context: Context) -> Iterator[Fi
         state = pair.entry.state
         if state == "doubtful":
             # The entry is already marked for correction, so smaller findings would only be noise.
-            hits = (each for each in hits if each.check in CATEGORIES["Meaning"] or each.severity == "error")
+            hits = (each for each in hits if each.check in _SERIOUS_CHECKS or each.severity == "error")
         is_published = state == "translated" or (state == "draft" and context.publish_drafts)
         yield from _locate(hits if is_published else map(Hit.as_warning, hits), file, pair.entry, context)
     for file, pair, found in check_consistency(each for each in pairs if not each[1].entry.msgid_plural):

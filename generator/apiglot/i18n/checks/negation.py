@@ -15,13 +15,15 @@ _VALUE = re.compile(
 )
 """`None` and `Never` as values of a field, which stay in English."""
 _NEUTRAL = re.compile(
-    r"\bor not\b|\bnot only\b|\bnot just\b|\bno (?:more|less|later|fewer|earlier|longer|greater|larger) than\b"
+    r"\bor not\b|\bnot only\b|\bnot just\b|\bno (?:more|less|later|fewer|earlier|sooner|longer|greater|larger) than\b"
     r"|\bno matter\b|\bnot necessarily\b|\bif not\b(?=,)|\bnot yet\b|\bnot (?:be )?up.to.date\b"
 )
 _IMPLIED = re.compile(
-    r"(?<![\w.-])(?:(?<!be )unset|un(?:specified|defined|known|available|used|able|supported)|invalid|absent)(?![\w-])"
+    r"(?<![\w.-])(?:(?<!be )unset|un(?:specified|defined|known|available|used|able|supported)|invalid|absent"
+    r"|immutable)(?![\w-])"
 )
 """Words whose translation needs a negative word."""
+_NAME = re.compile(r"\w*[a-z][A-Z]\w*")
 _PREFIXED = re.compile(r"\b(?:un(?!der|i[oqtx]|til|less)|non(?!e\b)|in(?=valid|active|co[mn][ps]|suff)|im(?=mut|poss))")
 """Prefixes that a translation usually keeps."""
 _NEGATIVE = re.compile(
@@ -35,7 +37,7 @@ _NEGATIVE = re.compile(
     r"|ignor\w+|fail\w*|den(?:y|ie[sd])|reject\w*|refus\w+|forbid\w*|prohibit\w*|prevent\w*|avoid\w*|omit\w*|miss\w*|lack\w*"
     r"|skip\w*|remov\w+|regardless|reserved|beyond|optional\w*|stops?|drop\w*|bypass\w*|exempt\w*|invalid|illegal|incomplete"
     r"|inconsisten\w+|incompatib\w+|inactive|immutable|impossible|irrelevant|independent\w*|indefinite\w*|infinite\w*|too"
-    r"|non\w*|un\w+|dis\w+|deprecated|expired?|lost|orphan\w*|stale|opaque|out of|lest|null|nil|deferr\w*|hidden"
+    r"|non\w*|un-?\w+|dis\w+|deprecated|expired?|lost|orphan\w*|stale|opaque|out of|lest|null|nil|deferr\w*|hidden"
     r"|else|minimum|maximum|hardly|rarely|few|broken|wrong|opaquely|acyclic|insecure|as-is)\b|n['’]t\b",
     re.IGNORECASE,
 )
@@ -75,7 +77,8 @@ def _has_lost_one(count: int, english: Excerpt, translation: Excerpt, language: 
     A negative word counts only if it translates nothing else. In "does not report an unknown error", the word for
     "unknown" cannot also stand for the "not".
     """
-    text = translation.lower
+    # An underscore for emphasis would hide the start of a word.
+    text = translation.lower.replace("_", " ")
     for source, counterpart in NEGATIVE_COUNTERPARTS.items():
         if source in english.lower:
             text = re.sub(counterpart, " ", text, count=english.lower.count(source))
@@ -86,7 +89,7 @@ def _has_lost_one(count: int, english: Excerpt, translation: Excerpt, language: 
     plain = len(re.findall(words.denial, text))
     others = len(re.findall(words.negative, re.sub(words.denial, " ", text)))
     implied = len(_find_implied(english, translation))
-    prefixed = len(_PREFIXED.findall(_IMPLIED.sub(" ", english.lower)))
+    prefixed = len(_PREFIXED.findall(_IMPLIED.sub(" ", _NAME.sub(" ", english.prose).lower())))
     spare = others if others <= implied else max(others - prefixed, implied)
     return plain + spare < count + implied
 

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.checks.vocabulary import NUMBER_WORDS
 
 _DIGIT = re.compile(r"\d")
 _NUMBER = re.compile(
@@ -65,7 +66,7 @@ class _Number(NamedTuple):
         return len(units) <= 1 and not self.readings.isdisjoint(other.readings)
 
 
-def check_numbers(pair: Pair, _context: Context) -> Iterator[Hit]:
+def check_numbers(pair: Pair, context: Context) -> Iterator[Hit]:
     """Report a replaced number as an error, and a missing or added number or version as a warning."""
     if not _DIGIT.search(pair.english.prose) and not _DIGIT.search(pair.translation.prose):
         return
@@ -84,11 +85,17 @@ def check_numbers(pair: Pair, _context: Context) -> Iterator[Hit]:
     elif added and not pair.implies_count:
         what = f"the English has no {_join(added)}; check the number"
         yield hit("number-different", *added[0].span, what=what).as_warning()
-    elif missing := [number for number in missing if number.digits not in _OFTEN_WORDS]:
+    elif missing := [number for number in missing if not _may_be_spelled(number, pair, context.language)]:
         yield hit("number-different", what=f"{_join(missing)} is missing; add it").as_warning()
     for version in sorted(set(_VERSION.findall(pair.english.prose))):
         if not re.search(rf"(?<![0-9.]){re.escape(version[1:])}(?![0-9])", msgstr):
             yield hit("version-missing", version=version)
+
+
+def _may_be_spelled(number: _Number, pair: Pair, language: str) -> bool:
+    """Return whether a translation may have a number in words."""
+    word = NUMBER_WORDS.get(language, {}).get(number.digits)
+    return number.digits in _OFTEN_WORDS or bool(word and re.search(rf"\b(?:{word})\b", pair.translation.lower))
 
 
 def _is_converted(english: _Number, translated: _Number, msgid: str) -> bool:

@@ -274,7 +274,8 @@ Code, names and numbers:
     content: true
     trigger: A number or its unit was replaced by another, such as `30s` by `30m`. A number that is only missing
       or only added is a warning, and so is a duration that may be converted, such as 60 seconds to 1 minute.
-      Translated units, local digits and separators, and 0, 1 or 2 in words are accepted.
+      Translated units, local digits and separators, and 0, 1 or 2 in words are accepted (up to 5 in Ukrainian and
+      Korean).
     fix: Use the number that the English has.
   code-different:
     severity: error

@@ -21,7 +21,8 @@ from apiglot.text.inline import split_sentences
 _ANCHOR = re.compile(r"[a-z0-9]{3,}|[0-9]+")
 _LINK = re.compile(r"\[[^][]*\]\(https?://\S*\)|https?://\S*")
 _LETTER = re.compile(r"[^\W\d_]")
-_PAUSE = re.compile(r"[;:；：(（]| [-—–] |(?<=[^.!?]) (?=(?:More info|Defaults?|Note|This|The|If|Must|See|For|When)\b)")
+_MISSING_STOP = re.compile(r"(?<=[a-z])(?<!\bthe)(?<!\band) (?=Defaults? (?:to|is) |More info:)")
+_PAUSE = re.compile(r"[;:；：(（]| [-—–] |(?<=[^.!?]) (?=(?:Defaults?|Note|This|The|If|Must|See|For|When)\b)")
 """A place where a translator may end a sentence, including a full stop that a Go comment lacks."""
 
 _SHAPES = ((1, 1), (1, 0), (0, 1), (2, 1), (1, 2), (3, 1), (1, 3), (2, 2), (1, 4))
@@ -135,7 +136,7 @@ def _shorten(text: str) -> str:
 
 def _split(text: MaskedText) -> tuple[_Sentence, ...]:
     sentences, end = [], 0
-    for sentence in split_sentences(text.raw):
+    for sentence in (part for whole in split_sentences(text.raw) for part in _MISSING_STOP.split(whole)):
         start = text.raw.index(sentence, end)
         end = start + len(sentence)
         prose = text.prose[start:end]

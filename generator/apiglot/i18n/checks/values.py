@@ -185,7 +185,11 @@ def _check_default(
     row = context.glossary.by_name.get("default")
     # If the glossary has an enforced row for "default", the term check covers this.
     is_term = row is not None and (context.house_style or not row.built_in)
-    if words and statement and not mentions and not is_term:
+    # In "the Default value is used", the word is the name of a field.
+    is_name = "Default" in translation.raw
+    # "If it is not set, X is used" needs no word for "default".
+    is_conditional = english.lower.startswith(("if ", "when "))
+    if words and statement and not (mentions or is_term or is_name or is_conditional):
         yield hit("default-missing", *span, word=statement[0])
 
 

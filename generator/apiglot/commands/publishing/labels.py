@@ -1,0 +1,52 @@
+"""Find the UI strings that a project's site shows. Apiglot has many more, for APIs with other features."""
+
+from __future__ import annotations
+
+from collections import deque
+from weakref import WeakKeyDictionary
+
+from apiglot.commands.publishing.generating import create_writer
+from apiglot.config import SOURCE_LANGUAGE
+from apiglot.document.localize import Locale, localize
+from apiglot.document.nodes import ResourcePage
+from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.messages import Message
+from apiglot.i18n.priorities import LabelRecorder, is_theme_string
+from apiglot.i18n.texts import UI
+from apiglot.workspace.languages import Languages
+from apiglot.workspace.state import ProjectState
+
+_labels: WeakKeyDictionary[Languages, tuple[MessageKey, ...]] = WeakKeyDictionary()
+"""The live preview measures coverage after each edit of a catalog, which does not change the labels in use."""
+
+
+def find_labels(project: ProjectState) -> tuple[MessageKey, ...]:
+    """Return the group titles and the UI strings on the project's pages, in reading order.
+
+    Pages are rendered only if a locale has UI strings to translate; otherwise the titles are returned alone.
+    """
+    languages = project.languages
+    if languages not in _labels:
+        titles = tuple(message.key for message in languages.group_titles)
+        ui_strings = (each for each in languages.messages if each.domain == UI and each.key not in titles)
+        is_needed = any(message.concerns(locale) for message in ui_strings for locale in languages.targets)
+        _labels[languages] = (*titles, *_record_labels(project)) if is_needed else titles
+    return _labels[languages]
+
+
+def find_shown_messages(project: ProjectState) -> list[Message]:
+    """Return the project's messages without the UI strings that its site does not show."""
+    labels = frozenset(find_labels(project))
+    return [
+        each for each in project.languages.messages if each.domain != UI or each.key in labels or is_theme_string(each)
+    ]
+
+
+def _record_labels(project: ProjectState) -> list[MessageKey]:
+    """Render every page, since the labels in use depend on the API and on template overrides."""
+    recorder = LabelRecorder()
+    writer = create_writer(project, localize(project.outline, Locale(recorder, SOURCE_LANGUAGE)))
+    for page in sorted(project.outline.pages, key=lambda page: not isinstance(page, ResourcePage)):
+        writer.render_page(page.src_uri)
+    deque(writer.render_partials(), maxlen=0)
+    return list(recorder.keys)
