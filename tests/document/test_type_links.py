@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.document.nodes import Link, TypeText
+from apiglot.document.nodes import Link
 from apiglot.document.sitemap import SiteMap
 from apiglot.model.types import parse_type
 
@@ -48,14 +48,14 @@ def test_a_type_is_written_as_people_say_it(expected: str, type_: str):
 def test_a_type_leads_to_its_section():
     link = Link(text="Pod array", src_uri="reference/core/pod-v1.md", anchor="Pod")
 
-    assert TypeText(parts=(link,)) == PLACES.type_text(parse_type("[]a.v1.Pod"))
+    assert (link,) == PLACES.type_text(parse_type("[]a.v1.Pod")).parts
 
 
 def test_each_choice_of_several_types_leads_to_its_own_section():
     parts = PLACES.type_text(parse_type("oneOf(a.v1.Pod, string, b.v1.Outer)")).parts
 
-    assert ["Pod", " | ", "string", " | ", "Outer"] == [part.text for part in parts]
-    assert ["Pod", "", "", "", ""] == [part.anchor for part in parts]
+    assert ["Pod", " | string | ", "Outer"] == [part.text for part in parts]
+    assert ["Pod", "", ""] == [part.anchor for part in parts]
     assert "https://example.org/outer" == parts[-1].url
 
 

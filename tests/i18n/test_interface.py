@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 from apiglot.errors import RenderError
 from apiglot.i18n.messages import Message, combine_messages, extract_ui_messages
+from apiglot.i18n.po import read_po
 from msgspec.structs import replace
 
 
@@ -33,6 +34,12 @@ def test_a_comment_for_translators_goes_with_its_word():
     found = extract_ui_messages([("a.j2", "{# Translators: a verb #}{{ _('Watch') }}")])
 
     assert "a verb" == found[0].comment
+
+
+def test_every_short_ui_string_has_a_comment(root):
+    messages = read_po((root / "locales/ui.pot").read_bytes(), "ui.pot", "ui").entries
+
+    assert [] == [each.msgid for each in messages if len(each.msgid.split()) <= 3 and not each.comment]
 
 
 def test_words_of_python_modules_are_messages():

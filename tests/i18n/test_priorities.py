@@ -1,6 +1,13 @@
 """`stats` orders the work by what readers see."""
 
-from tests.i18n.projects import DESCRIPTIONS, edit_entry, read_stats, run
+from apiglot import Project
+from apiglot.commands.publishing.coverage import progress_plan
+from apiglot.file_plan import apply_plan
+from apiglot.i18n.po import format_po, read_po
+from apiglot.site.coverage import find_hidden_locales
+from msgspec.structs import replace
+
+from tests.i18n.projects import DESCRIPTIONS, configure, edit_entry, invoke, read_stats, render_page, run, write_crd
 
 
 def test_a_new_language_starts_with_a_small_part_of_the_words(lamps):
@@ -19,3 +26,37 @@ def test_next_gives_the_lines_of_the_remaining_messages(lamps):
 
     lines = [(lamps / file).read_text(encoding="utf-8").split("\n")[int(line) - 1] for file, line, _ in rows]
     assert lines == ['msgid "Light"', f'msgid "{DESCRIPTIONS["delay"]}"']
+
+
+def test_a_language_is_finished_without_the_labels_that_its_site_does_not_show(tmp_path, root):
+    project = tmp_path / "project"
+    invoke("init", project, "--locales", "en,ja")
+    run(project, "import", root / "docs/en/guides/greenhouse.yaml")
+    run(project, "update")
+    configure(project, locales=[{"code": "en"}, {"code": "ja", "min_coverage": 100}])
+    stats = read_stats(project, "ja", "--next", "9999")
+    needed = {(each["msgctxt"], each["msgid"]) for each in stats["next"][: stats["total"]["messages"]]}
+
+    def fill(entry):
+        return replace(entry, msgstr=f"訳{entry.msgid_plural or entry.msgid}") if entry.key in needed else entry
+
+    for file in project.glob("locales/ja/LC_MESSAGES/*.po"):
+        file.write_bytes(format_po(read_po(file.read_bytes(), "", "").mapped(fill)).encode())
+    apply_plan(progress_plan(Project.load(project)), project)
+
+    stats = read_stats(project, "ja")
+    assert [step["name"] for step in stats["steps"]] == ["unused"]
+    assert stats["total"]["translated_words"] == stats["total"]["words"]
+    assert find_hidden_locales(project) == frozenset()
+
+
+def test_the_words_of_a_type_can_be_translated(lamps):
+    crd = write_crd(lamps, {"colour": "The colours."})
+    indent = "\n" + " " * 16
+    items = f"type: array{indent}items: {{x-kubernetes-int-or-string: true}}"
+    crd.write_text(crd.read_text().replace("type: string", items))
+    run(lamps, "import", crd)
+    run(lamps, "update")
+
+    assert "`IntOrString (integer or string) array`" in render_page(lamps, "pt-BR")
+    assert "`масив IntOrString (ціле число або рядок)`" in render_page(lamps, "uk")

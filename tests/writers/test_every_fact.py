@@ -79,6 +79,7 @@ RESTATED = [
     "TextGroup.title",
     "ChangeGroup.title",
     "Value.link",
+    "TypeText.words",
     "TypeText.shapes",
     "TypeText.item",
     "TypeText.targets",

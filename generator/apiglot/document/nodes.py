@@ -113,10 +113,23 @@ class Notice(Record, frozen=True, kw_only=True):
     see_also: Value | None = None
 
 
+class TypeWord(Record, frozen=True, kw_only=True):
+    """A translatable part of a type, such as `array`."""
+
+    phrase: Phrase
+    link: Link
+    """Where the word links to."""
+    is_suffix: bool = False
+    """Whether this is what follows the phrase's placeholder `{type}`, rather than what precedes it."""
+
+
 class TypeText(Record, frozen=True, kw_only=True):
     """A type as displayed, in parts that can each be a link."""
 
     parts: tuple[Link, ...]
+    """In English. `spell_type` gives them in another language."""
+    words: tuple[Link | TypeWord, ...] = ()
+    """The names and words that the parts consist of; empty for a text that is the same in every language."""
     shapes: tuple[Shape, ...] = ()
     """The lists and maps around the item type, outermost first."""
     item: str = ""

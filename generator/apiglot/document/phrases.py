@@ -29,62 +29,126 @@ def NN_(singular: str, plural: str) -> Phrase:  # noqa: N802 - follows gettext's
 SEPARATOR = " · "
 """Separates constraints or badges on one line."""
 
+# Translators: a badge on a field that must be set
 REQUIRED_FIELD = NP_("field", "required")
+# Translators: a badge on a parameter that must be given
 REQUIRED_PARAMETER = NP_("parameter", "required")
+# Translators: a badge on a field that cannot be changed after the object is created
 IMMUTABLE = NP_("field", "immutable")
+# Translators: a badge on a field that the server sets
 READ_ONLY = NP_("field", "read-only")
+# Translators: a badge on a field that should no longer be used
 DEPRECATED_FIELD = NP_("field", "deprecated")
+# Translators: a badge on a parameter that should no longer be used
 DEPRECATED_PARAMETER = NP_("parameter", "deprecated")
+# Translators: a badge with the stage of a feature: experimental
 ALPHA = N_("alpha")
+# Translators: a badge with the stage of a feature: not yet stable
 BETA = N_("beta")
+# Translators: follows an API version, such as v1
 STABLE_VERSION = NP_("version", "stable")
+# Translators: follows an API version, such as v1alpha1
 ALPHA_VERSION = NP_("version", "alpha")
+# Translators: follows an API version, such as v1beta1
 BETA_VERSION = NP_("version", "beta")
+# Translators: follows an API version that should no longer be used
 DEPRECATED_VERSION = NP_("version", "deprecated")
+# Translators: in a list of API versions, marks the one that this page describes
 THIS_PAGE = NP_("version", "this page")
+# Translators: how objects are converted between API versions: by a webhook
 BY_WEBHOOK = N_("Webhook")
+# Translators: a badge with the release that added a field, such as 1.36
 SINCE = N_("since {release}")
 
+# Translators: a field's type; {type} is the type of the items, such as Container or string
+ARRAY = NP_("type", "{type} array")
+# Translators: follows the type IntOrString in brackets
+INTEGER_OR_STRING = NP_("type", "integer or string")
+# Translators: the type of a field that accepts any value
+ANY_JSON = NP_("type", "any JSON")
+# Translators: a field's type, as JSON Schema and kubectl call it; may stay English
+OBJECT = NP_("type", "object")
+SCALAR_TYPES = {
+    # Translators: a field's type, as JSON Schema and kubectl call it; may stay English
+    "boolean": NP_("type", "boolean"),
+    # Translators: a field's type, as JSON Schema and kubectl call it; may stay English
+    "integer": NP_("type", "integer"),
+    # Translators: a field's type, as JSON Schema and kubectl call it; may stay English
+    "number": NP_("type", "number"),
+    # Translators: a field's type, as JSON Schema and kubectl call it; may stay English
+    "string": NP_("type", "string"),
+}
+
+# Translators: the value that applies if a field is not set
 DEFAULT = N_("Default: {value}")
 # Translators: beside a field's name: the value that it has where none is set
 DEFAULT_IN_TEXT = N_("default {value}")
 # Translators: the tooltip of a default that was inferred from the description
 STATED_IN_TEXT = N_("Stated in the description")
+# Translators: a sample value of a field
 EXAMPLE = N_("Example: {value}")
+# Translators: the only values that a field accepts
 VALID_VALUES = N_("Valid values: {values}")
+# Translators: a label before a CEL expression that a value must satisfy
 VALIDATION_RULE = N_("Validation rule")
+# Translators: a CEL expression follows, which computes the error message of a rule
 COMPUTED_MESSAGE = N_("Message expression:")
+# Translators: a constraint: the field accepts the JSON value null
 NULLABLE = N_("May be null")
+# Translators: the smallest number that a field accepts, inclusive
 MINIMUM = N_("Minimum: {value}")
+# Translators: the largest number that a field accepts, inclusive
 MAXIMUM = N_("Maximum: {value}")
+# Translators: a constraint on a number; {value} itself is not allowed
 ABOVE = N_("Greater than {value}")
+# Translators: a constraint on a number; {value} itself is not allowed
 BELOW = N_("Less than {value}")
+# Translators: a constraint: the number must be divisible by {value}
 MULTIPLE_OF = N_("Multiple of {value}")
+# Translators: of a string, in characters
 MIN_LENGTH = N_("Minimum length: {value}")
+# Translators: of a string, in characters
 MAX_LENGTH = N_("Maximum length: {value}")
+# Translators: a regular expression that a string must match
 PATTERN = N_("Pattern: {value}")
+# Translators: of a list
 MIN_ITEMS = N_("Minimum number of items: {value}")
+# Translators: of a list
 MAX_ITEMS = N_("Maximum number of items: {value}")
 IP_ADDRESS = N_("An IPv4 or IPv6 address")
 # Translators: {field} and {other} are names of fields, {value} is one or several words
 IP_ADDRESS_IF = N_("If {field} is {value}, {other} is an IPv4 or IPv6 address")
 # Translators: {formats} are formats of OpenAPI, such as `ipv4`
 FORMATS = N_("One of the formats {formats}")
+# Translators: a constraint: a list must not contain a value twice
 UNIQUE_ITEMS = N_("Unique items")
+# Translators: of a map
 MIN_PROPERTIES = N_("Minimum number of keys: {value}")
+# Translators: of a map
 MAX_PROPERTIES = N_("Maximum number of keys: {value}")
+# Translators: how server-side apply merges a list; {type} is `atomic`
 LIST_ATOMIC = N_("List type: {type}, replaced as a whole")
+# Translators: how server-side apply merges a list; {type} is `set`
 LIST_SET = N_("List type: {type}, unique values")
+# Translators: how server-side apply merges a list; {type} is `map`, {keys} are fields of its items
 LIST_MAP = N_("List type: {type}, merged by the key {keys}")
+# Translators: how server-side apply merges a list; "list" is a noun, and {type} is `map`
 LIST_MAP_KEYLESS = N_("List type: {type}")
+# Translators: how server-side apply merges a map of keys to values; {type} is `atomic`
 MAP_ATOMIC = N_("Map type: {type}, replaced as a whole")
+# Translators: how server-side apply merges a map of keys to values; {type} is `granular`
 MAP_GRANULAR = N_("Map type: {type}, merged key by key")
+# Translators: how a strategic merge patch changes a list: it merges the items
 PATCH_MERGE = N_("patch strategy: merge")
+# Translators: how a strategic merge patch changes a list; items are matched by their field {key}
 PATCH_MERGE_ON = N_("patch strategy: merge on key {key}")
 # Translators: {strategy} is code, such as `retainKeys`
 PATCH_MERGE_AND = N_("patch strategy: merge on key {key}, {strategy}")
+# Translators: how a strategic merge patch changes a field; {strategy} is code, such as `replace`
 PATCH_STRATEGY = N_("patch strategy: {strategy}")
+# Translators: the field by which a strategic merge patch matches the items of a list
 PATCH_MERGE_KEY = N_("patch merge key: {key}")
+# Translators: a constraint: clients send the field, but responses never contain it
 WRITE_ONLY = N_("Write-only")
 # Translators: {fields} are names of fields that the schema requires and does not describe
 ALSO_REQUIRED = N_("Also required: {fields}")
@@ -93,22 +157,37 @@ CLOSED = N_("No other fields are allowed")
 DISCRIMINATOR = N_("Type selected by {field}")
 # Translators: {value} is what the field before holds, {type} the type that it means
 DISCRIMINATOR_VALUE = N_("{value} is {type}")
+# Translators: a constraint: the server stores fields that the schema does not describe
 PRESERVE_UNKNOWN = N_("Unknown fields are preserved")
 EMBEDDED_RESOURCE = N_("Holds a complete object with its own apiVersion, kind and metadata")
+# Translators: the Kubernetes switch that must be on for a field to work
 FEATURE_GATE = N_("Feature gate: {gate}")
+# Translators: the Kubernetes switch that must be on for a field to work, and its stage
 FEATURE_GATE_ALPHA = N_("Feature gate: {gate} (alpha)")
+# Translators: the Kubernetes switch that must be on for a field to work, and its stage
 FEATURE_GATE_BETA = N_("Feature gate: {gate} (beta)")
+# Translators: a requirement; {fields} is a list of field names
 EXACTLY_ONE = N_("Exactly one of {fields} is set")
+# Translators: a requirement; {fields} is a list of field names
 AT_LEAST_ONE = N_("At least one of {fields} is set")
+# Translators: a requirement; {fields} is a list of field names
 AT_MOST_ONE = N_("At most one of {fields} is set")
+# Translators: a requirement; {fields} is a list of field names
 NONE_OF = N_("None of {fields} is set")
 UNION = N_("At most one of {fields} is set")
+# Translators: a requirement; the field {discriminator} says which of the {fields} is in use
 UNION_BY = N_("At most one of {fields} is set, selected by {discriminator}")
+# Translators: a list of a type's fields follows
 FIELDS_LABEL = N_("Fields:")
+# Translators: a list of values follows; the field may accept others too
 KNOWN_VALUES = N_("Known values:")
+# Translators: a list of the only accepted values follows
 VALUES_LABEL = N_("Valid values:")
+# Translators: constraints on every item of a list follow
 ITEMS_LABEL = N_("Each item:")
+# Translators: constraints on every value of a map follow
 VALUES_OF_MAP_LABEL = N_("Each value:")
+# Translators: the code that the server returns if a rule fails, such as FieldValueInvalid
 RULE_REASON = N_("Reason: {reason}")
 # Translators: a failed rule is reported at the field {path}
 RULE_FIELD = N_("Reported at: {path}")
@@ -122,6 +201,7 @@ DEPRECATED_OPERATIONS = N_("Deprecated: {operations}")
 CONTENT_TYPES = N_("Content types: {types}")
 # Translators: {verb} is what a role of RBAC allows, such as create
 RBAC = N_("RBAC: {verb}")
+# Translators: a list of the types that contain this type follows
 APPEARS_IN = N_("Appears in:")
 # Translators: a list of kinds such as Pod follows, which contain a type
 IN_KINDS = N_("Used in:")
@@ -136,6 +216,7 @@ IN_KIND_MORE = N_("In {kind}: {paths} and {count} more")
 # Translators: the value of a field is the name of an object of the kind {kind}; the second one is for English words
 # that begin with a vowel
 NAMES_A = N_("References a {kind}")
+# Translators: a verb: the field holds the name of an object of the kind {kind}, which starts with a vowel
 NAMES_AN = N_("References an {kind}")
 # Translators: what follows is a list of fields that hold the name of such an object
 NAMED_BY = N_("Referenced by:")
@@ -159,29 +240,41 @@ REMOVED_IN = N_("Removed in {release}: {fields}")
 USED_BY = NN_("used in {count} place", "used in {count} places")
 # Translators: a link to the changes that a release, such as 1.36, made to a kind
 CHANGES_IN = NN_("{count} change in {release}", "{count} changes in {release}")
+# Translators: a change of the API that breaks existing clients or objects
 COUNT_BREAKING = NN_("{count} breaking change", "{count} breaking changes")
+# Translators: a change of the API that may break existing clients or objects
 COUNT_MAY_BREAK = NN_("{count} potentially breaking change", "{count} potentially breaking changes")
+# Translators: a kind is a type of Kubernetes object, such as Pod
 COUNT_NEW_KINDS = NN_("{count} new kind", "{count} new kinds")
+# Translators: in the summary of a release
 COUNT_NEW_FIELDS = NN_("{count} new field", "{count} new fields")
 # Translators: how many changes are neither breaking nor new kinds or fields
 COUNT_OTHERS = NN_("{count} other change", "{count} other changes")
+# Translators: how many descriptions a release reworded
 COUNT_TEXTS = NN_("{count} description change", "{count} description changes")
+# Translators: a badge on a change that breaks existing clients or objects
 CHANGE_BREAKS = NP_("change", "breaking")
+# Translators: a badge on a change that may break existing clients or objects
 CHANGE_MAY_BREAK = NP_("change", "may break")
 
 # Translators: a badge that holds in one kind only, such as Pod
 DEFAULT_IN = N_("default {value} in {kind}")
+# Translators: a badge that holds in one kind only, such as Pod
 IMMUTABLE_IN = N_("immutable in {kind}")
+# Translators: a badge that holds in one kind only, such as Pod
 READ_ONLY_IN = N_("read-only in {kind}")
 # Translators: a badge that does not hold inside a template, such as the pod template of a Deployment
 IMMUTABLE_OUTSIDE = N_("immutable outside templates")
+# Translators: a badge that does not hold inside a template, such as the pod template of a Deployment
 READ_ONLY_OUTSIDE = N_("read-only outside templates")
 # Translators: follows a description that several kinds share; {kind} is one of them, such as Pod
 UPDATES_ELSEWHERE = N_("The restriction on updates in this description is about {kind}, not this path.")
 UPDATES_OUTSIDE = N_("The restriction on updates in this description is not about templates such as this one.")
+# Translators: follows a description that several kinds share; "path" is the field's place in a manifest
 DEFAULT_ELSEWHERE = N_("The default in this description is about {kind}, not this path.")
 # Translators: a permission, such as "get on pods/log"
 RBAC_RULE = N_("{verbs} on {resource}")
+# Translators: a permission, such as "list on pods", and the one that watching needs
 RBAC_RULE_WATCHABLE = N_("{verbs} on {resource}; `watch` with `?watch=true`")
 REPLACES_LISTS = N_("This merge patch replaces each list that it contains. Include the items that you want to keep.")
 SETUP_TITLE = N_("Before you run the commands")
@@ -193,41 +286,67 @@ GENERATED_EXAMPLE = N_("Generated from the schema. A controller may require more
 NO_EXAMPLE = N_("No example is available. This skeleton lists the fields and their types; it is not a valid manifest.")
 INCOMPLETE = N_("This list may be incomplete.")
 
+# Translators: a label; its value is Cluster or Namespaced
 SCOPE = N_("Scope")
+# Translators: a noun: the API group of a kind, such as storage.k8s.io
 GROUP = N_("Group")
+# Translators: a noun: the path by which a program in the Go language imports a type
 GO_IMPORT = N_("Go import")
+# Translators: a label for the API versions of a kind, such as v1 and v1beta1
 VERSIONS = N_("Versions")
+# Translators: the API version in which the server stores objects
 STORAGE_VERSION = N_("Storage version")
+# Translators: a label for how objects are converted between API versions
 CONVERSION = N_("Conversion between versions")
+# Translators: API versions that are defined, but that the server does not offer
 UNSERVED_VERSIONS = N_("Versions not served")
+# Translators: abbreviations that kubectl accepts for a kind, such as pvc
 SHORT_NAMES = N_("Short names")
+# Translators: names that select several kinds in kubectl, such as all
 CATEGORIES = N_("Categories")
+# Translators: the fields by which a field selector can filter objects
 SELECTABLE_FIELDS = N_("Selectable fields")
+# Translators: the parts of an object that have their own URL, such as status
 SUBRESOURCES = N_("Subresources")
+# Translators: a label for links to other documentation
 FURTHER_READING = N_("Further reading")
+# Translators: a notice about the API version on a kind's page
 VERSION_IS_DEPRECATED = N_("This version is deprecated.")
 VERSION_IS_NOT_PREFERRED = N_("This is not the preferred version of the kind.")
+# Translators: {version} is a link to another API version of the kind, such as v1
 SEE_VERSION = N_("See {version}.")
 
+# Translators: a heading above the fields of a type
 FIELDS = N_("Fields")
+# Translators: a heading or column for the text about a field
 DESCRIPTION = N_("Description")
 # Translators: used by template overrides that were written for version 0.1.0
 RELEASED_RESPONSE_LABEL = N_("Response:")
+# Translators: a heading: the columns that `kubectl get` prints for a kind
 COLUMNS = N_("kubectl columns")
+# Translators: a badge on an operation that should no longer be used
 DEPRECATED_OPERATION = NP_("operation", "deprecated")
+# Translators: a heading above a sample manifest
 EXAMPLE_TITLE = N_("Example")
+# Translators: a heading above YAML that has the fields of a kind, but no real values
 SKELETON_TITLE = N_("Manifest skeleton")
 # Translators: used by template overrides that were written for version 0.1.0
 RELEASED_SKELETON_TITLE = N_("Fields of a manifest")
 REPLACE_PLACEHOLDERS = N_("Replace the placeholders in angle brackets.")
 
+# Translators: the title of the page that lists groups of kinds, such as apps and batch
 REFERENCE_TITLE = N_("API groups")
+# Translators: a heading above a table of contents
 CONTENTS = N_("Contents")
 REFERENCE_INTRO = N_("All API groups and their kinds.")
+# Translators: the title of the page of types that several kinds use
 DEFINITIONS_TITLE = N_("Common definitions")
+# Translators: the summary of the page of types that belong to several kinds or to none
 DEFINITIONS_INTRO = N_("Shared and standalone types.")
+# Translators: the title of the page of operations by which clients learn what a server offers
 DISCOVERY_TITLE = N_("Discovery")
 DISCOVERY_INTRO = N_("Server-level operations: API discovery, version and logs.")
+# Translators: the title of the page that lists the changes of each release
 CHANGES_TITLE = N_("What changed")
 CHANGES_INTRO = N_("What each release added, changed and removed, by kind.")
 
@@ -236,6 +355,7 @@ DRAFT = NP_("translation", "draft")
 # Translators: the title of a collapsed section that contains the English text
 DRAFT_SOURCE = N_("Draft translation, not reviewed. English original")
 
+# Translators: a heading above the explanations of badges such as "required"
 LEGEND = N_("Badge legend")
 REQUIRED_MEANING = N_("The field must be set whenever its parent is set.")
 DEFAULT_MEANING = N_("The value that applies if the field is omitted.")
@@ -247,7 +367,9 @@ BETA_MEANING = N_("Not yet stable. Details may change.")
 SINCE_MEANING = N_("The release that added the field.")
 CHANGED_MEANING = N_("A release that changed the field.")
 
+# Translators: the scope of a kind whose objects belong to no namespace
 CLUSTER = N_("Cluster")
+# Translators: the scope of a kind whose objects each belong to a namespace
 NAMESPACED = N_("Namespaced")
 
 # Translators: the title of the operation that creates an object of the kind
@@ -305,57 +427,100 @@ OPTIONS_CONNECT = N_("Options Connect {subresource}")
 
 # REST APIs and composed schemas
 WEBHOOK = N_("Webhook: the API sends this request to you")
+# Translators: the operationId of OpenAPI
 OPERATION_ID = N_("Operation ID: {id}")
+# Translators: the start of an operation's URL
 BASE_URL = N_("Base URL: {urls}")
+# Translators: formats of a response, such as `application/json`
 RESPONSE_TYPES = N_("Response types: {types}")
+# Translators: {scheme} is a way to authenticate that an operation requires
 AUTHENTICATED_BY = N_("Authentication: {scheme}")
+# Translators: continues "Authentication:" with a scheme that is needed too
 AND_SCHEME = N_("and {scheme}")
+# Translators: continues "Authentication:" with an alternative scheme
 OR_SCHEME = N_("or {scheme}")
+# Translators: the OAuth permissions that an operation needs
 WITH_SCOPES = N_("scopes: {scopes}")
+# Translators: the operation also accepts anonymous requests
 OPTIONAL_AUTHENTICATION = N_("Authentication is optional")
+# Translators: a heading; "request" is a noun: an HTTP request
 REQUEST_EXAMPLES = N_("Request examples")
+# Translators: a heading; {code} is an HTTP status, such as 200
 RESPONSE_HEADERS = N_("Headers of response {code}")
+# Translators: a heading; {code} is an HTTP status, such as 200
 RESPONSE_BODY = N_("Body of response {code}")
+# Translators: a heading; {code} is an HTTP status, such as 200
 RESPONSE_EXAMPLES = N_("Examples of response {code}")
+# Translators: a heading above the base URLs of an API
 SERVERS = N_("Servers")
+# Translators: a heading above the ways to authenticate to an API
 AUTHENTICATION = N_("Authentication")
+# Translators: a heading above the permissions that a token can have
 SCOPES = N_("OAuth scopes")
+# Translators: a heading; a tag is a named group of operations in OpenAPI
 OTHER_TAGS = N_("Other tags")
+# Translators: a label for the release of a REST API, such as 2.1.0
 API_VERSION = N_("API version")
+# Translators: a noun: the license of the API
 LICENSE = N_("License")
+# Translators: a noun: who to ask about the API
 CONTACT = N_("Contact")
+# Translators: a link to the legal terms of an API
 TERMS_OF_SERVICE = N_("Terms of service")
+# Translators: the HTTP header in which an API key is sent
 KEY_IN_HEADER = N_("Header: {value}")
+# Translators: the URL parameter in which an API key is sent
 KEY_IN_QUERY = N_("Query parameter: {value}")
+# Translators: the cookie in which an API key is sent
 KEY_IN_COOKIE = N_("Cookie name: {value}")
+# Translators: the format of a bearer token, such as JWT
 TOKEN_FORMAT = N_("Token format: {value}")
+# Translators: the discovery document of OpenID Connect
 DISCOVERY_URL = N_("Configuration URL: {value}")
+# Translators: a way to obtain a token, such as clientCredentials
 OAUTH_FLOW = N_("OAuth flow: {value}")
+# Translators: where a user signs in during an OAuth flow
 AUTHORIZATION_URL = N_("Authorization URL: {value}")
+# Translators: where a client obtains an OAuth token
 TOKEN_URL = N_("Token URL: {value}")
+# Translators: where a client renews an OAuth token; not a command
 REFRESH_URL = N_("Refresh URL: {value}")
+# Translators: how a parameter is written in a request, such as deepObject
 SERIALIZATION = N_("Serialization: {style}")
+# Translators: this type has all the fields of {type}, and its own
 EXTENDS = N_("Extends {type}")
+# Translators: a noun: the package that a shared type comes from
 PACKAGE = N_("Package")
 ONE_ALTERNATIVE = N_("Exactly one alternative must match")
 ANY_ALTERNATIVE = N_("At least one alternative must match")
+# Translators: a noun: one of several schemas that a value may match
 ALTERNATIVE = N_("Alternative {number}")
+# Translators: the constraints that follow apply to the field {field}
 IN_FIELD = N_("In the field {field}")
 
 VERBATIM = Phrase(msgid="{text}")
 OTHER_OPERATION = Phrase(msgid="{method} {path}")
 """Method and path are code: no message."""
 
+# Translators: a heading: parameters that are part of a URL's path
 PATH_PARAMETERS = N_("Path Parameters")
+# Translators: a heading: parameters after the ? of a URL
 QUERY_PARAMETERS = N_("Query Parameters")
+# Translators: a heading: parameters that are sent as HTTP headers
 HEADER_PARAMETERS = N_("Header Parameters")
+# Translators: a heading: parameters that are sent as cookies
 COOKIE_PARAMETERS = N_("Cookie Parameters")
+# Translators: a heading: what is sent in the body of a request
 BODY_PARAMETERS = N_("Body Parameters")
 
+# Translators: describes the body of a request
 BODY_CREATE = N_("The object to create.")
+# Translators: describes the body of a request that replaces an object
 BODY_REPLACE = N_("The replacement object.")
 BODY_PATCH = N_("The changes, in the format given by the Content-Type header.")
+# Translators: describes the body of a request: options for the deletion; not a command
 BODY_DELETE = N_("Delete options.")
+# Translators: describes the body of an HTTP request
 BODY_OTHER = N_("The request body.")
 
 

@@ -3,19 +3,20 @@
 from __future__ import annotations
 
 import posixpath
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import groupby
 
 from msgspec.structs import replace
 
+from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
-from apiglot.document.nodes import Link, Shape, TypeText
+from apiglot.document.nodes import Link, Phrase, Shape, TypeText, TypeWord
 from apiglot.document.operation_titles import operation_anchors
 from apiglot.document.splitting import MAX_PAGE_SIZE, split_resource
+from apiglot.document.type_words import join_words
 from apiglot.model.api import Api, Operation, Page, Resource
 from apiglot.model.paths import Stems, operation_stem
 from apiglot.model.types import (
-    AnyType,
     Array,
     IntOrString,
     Map,
@@ -40,15 +41,11 @@ EXAMPLE_ANCHOR = "example"
 MORE_ANCHOR = "more-types"
 # Neither the names nor the schemas of these types explain which values they accept.
 _GLOSSES = {
-    "io.k8s.apimachinery.pkg.util.intstr.IntOrString": "integer or string",
-    "io.k8s.apimachinery.pkg.runtime.RawExtension": "any JSON",
-    "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON": "any JSON",
+    "io.k8s.apimachinery.pkg.util.intstr.IntOrString": phrases.INTEGER_OR_STRING,
+    "io.k8s.apimachinery.pkg.runtime.RawExtension": phrases.ANY_JSON,
+    "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON": phrases.ANY_JSON,
 }
-_TYPE_NAMES: dict[type[Type], str] = {
-    IntOrString: "IntOrString (integer or string)",
-    Object: "object",
-    AnyType: "any JSON",
-}
+_NO_LINK = Link(text="")
 
 
 def group_versions(api: Api) -> tuple[Family, ...]:
@@ -139,7 +136,10 @@ class SiteMap:
             item = item.items if isinstance(item, Array) else item.values
         links = (self.link(name) for name in dict.fromkeys(iter_references(item)) if name not in _GLOSSES)
         targets = tuple(link for link in links if link.src_uri)
-        return replace(self._link_type(type_), shapes=tuple(shapes), item=self._name_type(item), targets=targets)
+        words = tuple(self._iter_words(type_))
+        return TypeText(
+            parts=join_words(words), words=words, shapes=tuple(shapes), item=self._name_type(item), targets=targets
+        )
 
     def _name_type(self, type_: Type) -> str:
         """Return the name of a type without its format or explanation."""
@@ -153,41 +153,48 @@ class SiteMap:
             case OneOf(options):
                 return " | ".join(map(self._name_type, options))
             case _:
-                return self._format_type(type_)
+                return "".join(part.text for part in join_words(self._iter_words(type_)))
 
-    def _link_type(self, type_: Type) -> TypeText:
-        match type_:
-            case Array(OneOf() as inner):
-                return TypeText(parts=(Link(text="("), *self.type_text(inner).parts, Link(text=") array")))
-            case Map(OneOf() as inner):
-                return TypeText(parts=(Link(text="map[string]("), *self.type_text(inner).parts, Link(text=")")))
-        if isinstance(type_, OneOf):
-            parts: list[Link] = []
-            for option in type_.options:
-                parts += [*([Link(text=" | ")] if parts else []), *self.type_text(option).parts]
-            return TypeText(parts=tuple(parts))
-        target = next(iter_references(type_), "")
-        text = self._format_type(type_)
-        return TypeText(parts=(replace(self.link(target), text=text) if target else Link(text=text),))
+    def _iter_words(self, type_: Type) -> Iterator[Link | TypeWord]:
+        link = self._link_item(type_)
 
-    def _format_type(self, type_: Type) -> str:
+        def text(value: str) -> Link:
+            return replace(link, text=value)
+
+        def in_brackets(inner: Type) -> tuple[Link | TypeWord, ...]:
+            return text("("), *self._iter_words(inner), text(")")
+
         match type_:
             case Ref(name):
-                gloss = _GLOSSES.get(name)
-                short = self.link(name).text
-                return f"{short} ({gloss})" if gloss else short
+                yield from (link, *(_gloss(_GLOSSES[name], link) if name in _GLOSSES else ()))
+            case IntOrString():
+                yield from (text("IntOrString"), *_gloss(phrases.INTEGER_OR_STRING, link))
             case Scalar(name, format_):
-                return f"{name} ({format_})" if format_ else name
+                yield TypeWord(phrase=phrases.SCALAR_TYPES[name], link=link)
+                yield text(f" ({format_})" if format_ else "")
             case Array(items):
-                return f"{self._format_type(items)} array"
+                yield TypeWord(phrase=phrases.ARRAY, link=link)
+                yield from in_brackets(items) if isinstance(items, OneOf) else self._iter_words(items)
+                yield TypeWord(phrase=phrases.ARRAY, link=link, is_suffix=True)
             case Map(values):
+                yield text("map[string]")
                 # Brackets tell a map of arrays from an array of maps.
-                inner = self._format_type(values)
-                return f"map[string]({inner})" if isinstance(values, Array | OneOf) else f"map[string]{inner}"
+                yield from in_brackets(values) if isinstance(values, Array | OneOf) else self._iter_words(values)
             case OneOf(options):
-                return " | ".join(map(self._format_type, options))
+                for number, option in enumerate(options):
+                    yield from (text(" | " if number else ""), *self._iter_words(option))
             case _:
-                return _TYPE_NAMES.get(type(type_), str(type_))
+                yield TypeWord(phrase=phrases.OBJECT if isinstance(type_, Object) else phrases.ANY_JSON, link=link)
+
+    def _link_item(self, type_: Type) -> Link:
+        """Return the link of a named type, which a list or map of it shares."""
+        while isinstance(type_, Array | Map):
+            type_ = type_.items if isinstance(type_, Array) else type_.values
+        return self.link(type_.name) if isinstance(type_, Ref) else _NO_LINK
+
+
+def _gloss(phrase: Phrase, link: Link) -> tuple[Link | TypeWord, ...]:
+    return replace(link, text=" ("), TypeWord(phrase=phrase, link=link), replace(link, text=")")
 
 
 def folder_uri(src_uri: str) -> str:

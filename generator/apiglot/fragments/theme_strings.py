@@ -25,8 +25,11 @@ Translator = Callable[..., str]
 N_ = str
 """Marks a string for extraction."""
 
+# Translators: a navigation link to the first page of the site
 HOME = N_("Home")
+# Translators: a navigation label: the documentation of every kind and field
 API_REFERENCE = N_("API reference")
+# Translators: a navigation label for pages with instructions
 GUIDES = N_("Guides")
 
 PAGE_COVERAGE = N_("This page is {share}% translated. The rest is marked and shown in English.")
@@ -35,13 +38,16 @@ PAGE_UNTRANSLATED = N_("This page is not translated yet; it is shown in English.
 PAGE_MOSTLY_ENGLISH = N_("Most of this page is not translated yet and is shown in English.")
 # Translators: "model-written" means written by a language model
 MODEL_WRITTEN = N_("This page includes model-written translations that have not been reviewed.")
+# Translators: a link on a partly translated page
 TRANSLATE_REST = N_("Translate the rest")
+# Translators: a link on a page that is shown in English
 TRANSLATE_PAGE = N_("Translate this page")
 # Translators: a link at the end of one text, which is shown in English
 TRANSLATE_THIS = N_("Translate")
 IMPROVE = N_("Improve the translation of this page")
 
 NEEDS_REVIEW = N_("Needs review")
+# Translators: a link to schema files for editors and other programs
 SCHEMAS = N_("JSON Schemas")
 # Translators: after a link to all.json, for programs; {path} is an address
 SCHEMAS_ABOUT = N_("Types, descriptions and rules of every field. Each kind also has its own file, such as {path}.")

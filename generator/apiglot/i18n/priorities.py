@@ -23,7 +23,7 @@ STEP_TITLES = {
     "unused": "Labels that your pages do not use (not counted)",
 }
 """The steps, in order."""
-_THEME_SOURCES = ("/theme/", "/root/", "/scaffold/", "/site/", "/fragments/", "/indexes/")
+_THEME_SOURCES = ("/theme/", "/root/", "/scaffold/", "/site/", "/fragments/", "/indexes/", "/coverage.md.j2")
 
 
 class Pending(Record, frozen=True, kw_only=True):

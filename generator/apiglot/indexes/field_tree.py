@@ -16,6 +16,7 @@ from apiglot.document.localize import Locale
 from apiglot.document.nodes import Badge, Details, Entry, Link, Page, PathFacts, Phrase, ResourcePage, Section
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import first_sentence
+from apiglot.document.type_words import spell_type
 from apiglot.indexes.example import link_example
 from apiglot.indexes.records import FieldTree, TreeExample
 from apiglot.indexes.tree_data import TreeBadge, TreeField, TreeLink, TreePath, TreeSchema, TreeText, TreeTypes
@@ -76,10 +77,11 @@ class TreeBuilder:
     def _build_field(self, entry: Entry) -> TreeField:
         details, type_ = entry.details, entry.type
         summary = first_sentence(details.blocks or details.title)
+        parts, inline = spell_type(type_, self._locale.phrase), self._locale.phrase(phrases.OBJECT)
         return TreeField(
             name=entry.name,
             url=self._locate(self._page.src_uri, entry.anchor),
-            type=tuple(TreeLink(text=_shorten_type(part, entry), url=self._find_url(part)) for part in type_.parts),
+            type=tuple(TreeLink(text=_shorten_type(part, entry, inline), url=self._find_url(part)) for part in parts),
             shapes=tuple("[]" if shape == "list" else "{}" for shape in type_.shapes),
             item_type=_hide_inline_name(type_.item, entry) if type_.targets else type_.item,
             value=str(type_) if type_.is_value else "",
@@ -153,14 +155,14 @@ def _split_label(phrase: Phrase, locale: Locale) -> tuple[str, ...]:
     return tuple(parts if parts[-1] else parts[:-1])
 
 
-def _shorten_type(part: Link, entry: Entry) -> str:
-    return _hide_inline_name(part.text, entry) if part.src_uri else part.text
+def _shorten_type(part: Link, entry: Entry, word: str) -> str:
+    return _hide_inline_name(part.text, entry, word) if part.src_uri else part.text
 
 
-def _hide_inline_name(text: str, entry: Entry) -> str:
+def _hide_inline_name(text: str, entry: Entry, word: str = "object") -> str:
     """Call an inline type `object`. It is named after its path, which the tree already shows."""
     name = _INLINE_TYPE.search(text) if "." in text else None
-    return text.replace(name[0], "object") if name and name[1] == entry.name else text
+    return text.replace(name[0], word) if name and name[1] == entry.name else text
 
 
 def _locate_on_site(start: str, src_uri: str, anchor: str) -> str:

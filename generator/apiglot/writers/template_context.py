@@ -46,6 +46,7 @@ from apiglot.document.nodes import (
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import draft_sources, first_sentence, source_of
+from apiglot.document.type_words import spell_type
 from apiglot.text.blocks import Block, Paragraph, iter_translatable, split_first_sentence
 from apiglot.text.inline import plain_text
 from apiglot.writers import markdown
@@ -347,7 +348,7 @@ class PageMarkdown(ReleasedLayouts):
         """Format a type as code, linked to its section."""
         pieces: list[str] = []
         # Adjacent code spans would merge their backticks, so parts without a link share one span.
-        for _, group in groupby(type_text.parts if type_text else (), self.href):
+        for _, group in groupby(spell_type(type_text, self._locale.phrase) if type_text else (), self.href):
             parts = list(group)
             text = "".join(part.text for part in parts)
             linked = self.link(replace(parts[0], text=text.strip()))

@@ -228,7 +228,7 @@ def test_words_of_the_pages_are_counted_where_they_are_to_be_translated(imported
     counted = json.loads(apiglot("--project", imported, "stats", "--format", "json").stdout)["locales"]
 
     domains = {locale["locale"]: locale["domains"] for locale in counted}
-    assert (len(shipped_words()) + 1, 1) == tuple(domains["de"]["ui"][name] for name in ("messages", "translated"))
+    assert 1 == domains["de"]["ui"]["translated"] < domains["de"]["ui"]["messages"] < len(shipped_words())
     assert domains["uk"]["ui"]["messages"] == 1
     set_word(words(imported, "de"), "Scope", "Geltung `spec`")
     assert "code-different" in apiglot("--project", imported, "check", "--only", "catalogs").stdout

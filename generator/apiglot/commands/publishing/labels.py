@@ -13,6 +13,7 @@ from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
 from apiglot.i18n.priorities import LabelRecorder, is_theme_string
 from apiglot.i18n.texts import UI
+from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import ProjectState
 
@@ -45,8 +46,16 @@ def find_shown_messages(project: ProjectState) -> list[Message]:
 def _record_labels(project: ProjectState) -> list[MessageKey]:
     """Render every page, since the labels in use depend on the API and on template overrides."""
     recorder = LabelRecorder()
-    writer = create_writer(project, localize(project.outline, Locale(recorder, SOURCE_LANGUAGE)))
+    locale = Locale(recorder, SOURCE_LANGUAGE)
+    writer = create_writer(project, localize(project.outline, locale))
     for page in sorted(project.outline.pages, key=lambda page: not isinstance(page, ResourcePage)):
         writer.render_page(page.src_uri)
+        # The field tree has badges and notes of its own.
+        trees = TreeBuilder(page, locale)
+        trees.build_types()
+        trees.build_tree()
     deque(writer.render_partials(), maxlen=0)
-    return list(recorder.keys)
+    # A description that equals a UI string, such as "Accepted", is translated as that string.
+    descriptions = {message.key for message in project.languages.texts(project.api)}
+    shared = (each.key for each in project.languages.messages if each.domain == UI and each.key in descriptions)
+    return [*recorder.keys, *shared]

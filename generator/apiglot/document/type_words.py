@@ -1,0 +1,30 @@
+"""Spell a type in a language: `Container array`, «масив Container»."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable
+from itertools import groupby
+
+from msgspec.structs import replace
+
+from apiglot.document.nodes import Link, Phrase, TypeText, TypeWord
+
+_MARKER = "\ue000"
+"""Holds the place of the item type while a phrase is translated."""
+
+
+def spell_type(type_text: TypeText, translate: Callable[[Phrase], str]) -> tuple[Link, ...]:
+    """Return the parts of a type in the language of `translate`."""
+    return join_words(type_text.words, translate) if type_text.words else type_text.parts
+
+
+def join_words(words: Iterable[Link | TypeWord], translate: Callable[[Phrase], str] = str) -> tuple[Link, ...]:
+    """Translate the words of a type, and join the neighbours that have the same link."""
+    links = [_spell(word, translate) if isinstance(word, TypeWord) else word for word in words]
+    groups = groupby((link for link in links if link.text), lambda link: replace(link, text=""))
+    return tuple(replace(target, text="".join(link.text for link in group)) for target, group in groups)
+
+
+def _spell(word: TypeWord, translate: Callable[[Phrase], str]) -> Link:
+    before, _, after = translate(word.phrase.filled(type=_MARKER)).partition(_MARKER)
+    return replace(word.link, text=after if word.is_suffix else before)
