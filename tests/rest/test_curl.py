@@ -4,17 +4,18 @@ import shutil
 import subprocess
 
 import pytest
+from apiglot.document.bodies.samples import BodySamples
 from apiglot.document.curl import CurlCommand
 
-from tests.sources.build import api, document
+from tests.sources.build import api, document, spec
 
 pytestmark = pytest.mark.skipif(not shutil.which("sh"), reason="needs a POSIX shell")
 
 
 def expand(operation, path="/a", **top):
     model = api(document({"openapi": "3.1.0", "paths": {path: {"post": operation}}, **top}))
-    definitions = {each.name: each for each in model.definitions()}
-    command = CurlCommand(model.discovery[0], model.sources[0], definitions).build(model.parameters)
+    samples = BodySamples({each.name: each for each in model.definitions()})
+    command = CurlCommand(model.discovery[0], model.sources[0], samples).build(model.parameters)
     script = f'APISERVER=HOST; ID=7; curl() {{ printf "%s\\n" "$@"; }}\n{command}'
     return subprocess.run(["sh", "-c", script], capture_output=True, text=True, check=True).stdout.splitlines()[2:]
 
@@ -57,3 +58,80 @@ def test_shell_syntax_in_a_document_stays_text():
 
     assert ["--data-raw", text] == arguments[-2:]
     assert not any("42" in each or each.startswith("@") for each in arguments[:-1])
+
+
+def build_commands(source):
+    model = api(source)
+    samples, parameters = BodySamples({each.name: each for each in model.definitions()}), model.parameters
+    return {
+        each.path: CurlCommand(each, model.sources[0], samples).build(p for p in parameters if p.key in each.parameters)
+        for each in model.discovery
+    }
+
+
+@pytest.mark.parametrize(
+    ("path", "expected"),
+    [
+        ("/reset/{token}", '/reset/$PATH_TOKEN" \\\n  -H "Authorization: Bearer $TOKEN"'),
+        ("/nested-deep-object", "page%5Btoken%5D=$PAGE_TOKEN"),
+        ("/own-server-default", "https://us.example.com/"),
+        ("/key-and-body", """--data-raw '{"a":1}\n{"a":2}\n'"""),
+        ("/form-empty-schema", '-F "file=@$FILE"'),
+        ("/form-nested", '-F "file=@$FILE"'),
+        ("/styles/{a}/{b}/{c}/{d}", "/styles/.x,y/;b=x;b=y/;G=2;R=1/true?"),
+        ("/styles/{a}/{b}/{c}/{d}", "r=a/b%20c"),
+    ],
+)
+def test_a_command_follows_the_specification(path, expected):
+    assert expected in build_commands(spec("rest/curl-cases.yaml"))[path]
+
+
+def test_a_header_is_sent_once():
+    command = build_commands(spec("rest/curl-cases.yaml"))["/reserved-headers"]
+
+    assert (1, 1) == (command.count("Authorization"), command.count("Content-Type"))
+
+
+def test_inputs_with_the_same_name_get_different_variables():
+    parameters = [{"name": "id", "in": place, "required": True} for place in ("path", "query")]
+
+    assert ["HOST/7?id="] == expand({"parameters": parameters}, "/{id}")
+
+
+@pytest.mark.parametrize(
+    ("path", "body"),
+    [
+        ("/boats", '{"name": "Tern"}'),
+        ("/boats/berths", '{"note": "shady", "pier": "east"}'),
+        ("/boats/craft", '{"kind": "yacht", "masts": 2}'),
+        ("/boats/orders", '{"card": "c1", "desk": "d1"}'),
+        ("/boats/state", '"moored"'),
+    ],
+)
+def test_a_command_sends_a_body_that_the_schema_accepts(path, body):
+    assert build_commands(spec("rest/curl-bodies.yaml"))[path].endswith(f"--data-raw '{body}'")
+
+
+SCHEMES = {
+    "query": {"type": "apiKey", "in": "query", "name": "token"},
+    "header": {"type": "apiKey", "in": "header", "name": "Key"},
+    "bearer": {"type": "http", "scheme": "bearer"},
+}
+
+
+@pytest.mark.parametrize(
+    ("path", "security", "expected"),
+    [
+        ("/{key}/{token}", [], '/$PATH_KEY/$PATH_TOKEN"'),
+        ("/a", [{"query": []}], '/a?token=$QUERY_TOKEN"'),
+        ("/a", [{"query": []}, {"header": []}], '/a" \\\n  -H "Key: $KEY"'),
+    ],
+)
+def test_a_credential_reaches_the_url_only_if_the_api_asks_for_that(path, security, expected):
+    paths = {path: {"get": {"security": security}}}
+
+    commands = build_commands(
+        document({"openapi": "3.1.0", "paths": paths, "components": {"securitySchemes": SCHEMES}})
+    )
+
+    assert commands[path].endswith(expected)

@@ -126,6 +126,7 @@ def test_the_printed_commands_succeed(project, running_app):
         "LAMP_ID": "7",
         "PHOTO": "photo.png",
         "API_USER": "a&b",
+        "FORM_USER": "a&b",
     }
 
     responses = [

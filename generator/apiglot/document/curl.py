@@ -1,11 +1,13 @@
 """Write the curl command of a REST operation.
 
-Values come from the author's examples, defaults and enums. Any other value is a shell variable and is never invented.
-Text from the document is quoted or percent-encoded, so it cannot run a command or make curl read a file.
+Values come from the author's examples, defaults and enums, if the schema accepts them. Any other value is a shell
+variable or a file, and is never invented. Text from the document is quoted or percent-encoded, so it cannot run a
+command or make curl read a file.
 """
 
 from __future__ import annotations
 
+import json
 import re
 import shlex
 from collections.abc import Iterable, Iterator, Mapping
@@ -14,52 +16,59 @@ from urllib.parse import quote
 
 from msgspec import UNSET
 
-from apiglot.model.api import Body, Definition, Facts, Field, Operation, Parameter, SecurityScheme, Source
-from apiglot.model.types import Array, Json, OneOf, Ref, Scalar, Type
+from apiglot.document.bodies.samples import (
+    MULTIPART,
+    BodySample,
+    BodySamples,
+    choose_media_type,
+    format_plain,
+    is_form,
+)
+from apiglot.document.shell_variables import ShellVariables
+from apiglot.kubernetes.schema import NO_FACTS
+from apiglot.model.api import Body, Field, MediaType, Operation, Parameter, SecurityScheme, Source
+from apiglot.model.types import AnyType
 
 _PLACEHOLDER = re.compile(r"\{([^{}]+)\}")
-_SHELL_VARIABLES = frozenset(
-    {"APISERVER", "DISPLAY", "EDITOR", "GROUPS", "HOME", "HOST", "HOSTNAME", "LANG", "LANGUAGE", "LINES", "MAIL",
-     "PATH", "PWD", "RANDOM", "SECONDS", "SHELL", "TERM", "TZ", "UID", "USER", "USERNAME"}
-)  # fmt: skip
-"""Usually set already, so a command would silently send the wrong value."""
-_FORM, _MULTIPART = "application/x-www-form-urlencoded", "multipart/form-data"
-_FILE = Scalar("string", "binary")
 _DELIMITERS = {"spaceDelimited": "%20", "pipeDelimited": "%7C", "tabDelimited": "%09"}
-_MAX_VALUES = 200
-"""Bounds the search for example values in recursive or very large types."""
+_RESERVED = ":/?@%,;=*()"
+"""The characters that `allowReserved` leaves as they are. Those that would end the value or reach the shell are not."""
+_MAX_ONE_LINE_BODY = 72
 
 
 class CurlCommand:
     """Builds the command for one operation."""
 
-    def __init__(self, operation: Operation, source: Source | None, definitions: Mapping[str, Definition]) -> None:
+    def __init__(self, operation: Operation, source: Source | None, samples: BodySamples) -> None:
         self._operation = operation
         self._source = source or Source(name="", format="openapi-v3")
-        self._definitions = definitions
-        self._budget = _MAX_VALUES
+        self._samples = samples
+        self._variables = ShellVariables(self._source.security_schemes)
         self._query: list[str] = []
         self._cookies: list[str] = []
         self._options: list[str] = []
+        self._sent: set[tuple[str, str]] = set()
+        """The location and name of the inputs that a credential or the body supplies."""
 
     def build(self, parameters: Iterable[Parameter]) -> str:
-        """Return the command with the first server, the first way to authenticate, and all required inputs."""
+        """Return the command with the first server, one way to authenticate, and all required inputs."""
         operation = self._operation
-        schemes = {scheme.name: scheme for scheme in self._source.security_schemes}
-        for credential in next(filter(None, operation.security), ()):
-            if credential.scheme in schemes:
-                self._authenticate(schemes[credential.scheme])
+        for scheme in self._choose_schemes():
+            self._authenticate(scheme)
+        body = None if operation.method == "HEAD" else operation.body
+        if body:
+            self._sent.add(("header", "content-type"))
         in_path = {}
         for parameter in parameters:
             if parameter.location == "path":
                 in_path[parameter.name] = self._format_segment(parameter)
-            elif parameter.required:
+            elif parameter.required and _identify(parameter.location, parameter.name) not in self._sent:
                 self._add_parameter(parameter)
         if self._cookies:
             self._options.append(f'-b "{"; ".join(self._cookies)}"')
-        if operation.body and operation.method != "HEAD":
-            self._add_body(operation.body)
-        url = self._format_server() + _fill(operation.path, in_path)
+        if body:
+            self._add_body(body)
+        url = self._format_server() + self._fill(operation.path, "path", in_path)
         if self._query:
             url += ("&" if "?" in url else "?") + "&".join(self._query)
         implied = {"HEAD": "--head "} | ({} if operation.body else {"GET": ""})
@@ -71,20 +80,47 @@ class CurlCommand:
     def _format_server(self) -> str:
         url = next(iter(self._operation.servers), "")
         variables = next((server.variables for server in self._source.servers if server.url == url), ())
-        url = _fill(url, {each.name: quote(each.default, safe=":/") for each in variables if each.default}).rstrip("/")
+        defaults = self._operation.server_defaults or ((each.name, each.default) for each in variables)
+        values = {name: quote(default, safe=":/") for name, default in defaults if default}
+        url = self._fill(url, "server", values).rstrip("/")
         if url.startswith(("http://", "https://", "$")):
             return url
         return f"https:{url}" if url.startswith("//") else f"$APISERVER/{url.lstrip('./')}".rstrip("/")
 
+    def _fill(self, template: str, location: str, values: Mapping[str, str]) -> str:
+        """Escape a URL template for double quotes, and replace its placeholders with values or variables."""
+        parts = []
+        for index, part in enumerate(_PLACEHOLDER.split(template)):
+            if index % 2 == 0:
+                parts.append(quote(part, safe="/:@%?&=;,+*()$").replace("$", "\\$"))
+            else:
+                parts.append(values[part] if part in values else self._variables.name_in_braces(location, part))
+        return "".join(parts)
+
+    def _choose_schemes(self) -> list[SecurityScheme]:
+        """Return the first way to authenticate that keeps credentials out of the URL, or else the first."""
+        known = {scheme.name: scheme for scheme in self._source.security_schemes}
+        ways = (
+            [known[each.scheme] for each in credentials if each.scheme in known]
+            for credentials in self._operation.security
+        )
+        return min(filter(None, ways), key=lambda way: any(each.location == "query" for each in way), default=[])
+
     def _authenticate(self, scheme: SecurityScheme) -> None:
-        if scheme.type == "apiKey":
-            name, value = _encode(scheme.parameter), _variable(scheme.parameter)
+        if scheme.type == "mutualTLS":
+            self._options.append('--cert "$CLIENT_CERT" --key "$CLIENT_KEY"')
+            return
+        is_key = scheme.type == "apiKey"
+        sent = _identify(scheme.location, scheme.parameter) if is_key else ("header", "authorization")
+        if sent in self._sent:
+            return
+        self._sent.add(sent)
+        if is_key:
+            name, value = _encode(scheme.parameter), self._variables.name(scheme.location, scheme.parameter)
             if scheme.location == "header":
                 self._options.append(f'-H "{name}: {value}"')
             else:
                 (self._query if scheme.location == "query" else self._cookies).append(f"{name}={value}")
-        elif scheme.type == "mutualTLS":
-            self._options.append('--cert "$CLIENT_CERT" --key "$CLIENT_KEY"')
         elif scheme.scheme in ("basic", "digest"):
             self._options.append(f'{"--digest " if scheme.scheme == "digest" else ""}-u "$API_USER:$API_PASSWORD"')
         else:
@@ -94,146 +130,107 @@ class CurlCommand:
         header = f"{_encode(name)}: {' '.join(value.split())}"
         self._options.append(f"-H {shlex.quote(header)}" if re.search(r'[$`"\\!]', header) else f'-H "{header}"')
 
+    def _find_value(self, of: Parameter | Field) -> Any:
+        return self._samples.find_stated_value(of.type, of)
+
     def _format_segment(self, parameter: Parameter) -> str:
-        value, (style, explode) = self._find_value(parameter.type, parameter), parameter.serialization
+        value, (style, explode) = self._find_value(parameter), parameter.serialization
         prefix = {"label": ".", "matrix": f";{_encode(parameter.name)}="}.get(style, "")
-        if value is UNSET or isinstance(value, dict):
-            return prefix + _variable(parameter.name, braces=True)
-        return prefix + (prefix if prefix and explode else ",").join(map(_encode, _as_list(value)))
+        if value is UNSET:
+            return prefix + self._variables.name_in_braces("path", parameter.name)
+        if isinstance(value, dict) and explode:
+            pairs = (f"{_encode(key)}={_encode(item)}" for key, item in value.items())
+            return prefix[:1] + (prefix[:1] or ",").join(pairs)
+        return prefix + (prefix if prefix and explode else ",").join(map(_encode, _flatten(value)))
 
     def _add_parameter(self, parameter: Parameter) -> None:
-        value, (style, explode) = self._find_value(parameter.type, parameter), parameter.serialization
+        value, (style, explode) = self._find_value(parameter), parameter.serialization
         if "/" in style and value is not UNSET:
-            value = Json(value).text if "json" in style else _text(value)
+            value = json.dumps(value, ensure_ascii=False) if "json" in style else format_plain(value)
         if parameter.location != "header":
             pairs = self._serialize(parameter, value, style, explode=explode)
             (self._query if parameter.location == "query" else self._cookies).extend(pairs)
-        elif value is UNSET or isinstance(value, dict):
-            self._options.append(f'-H "{_encode(parameter.name)}: {_variable(parameter.name)}"')
+        elif value is UNSET:
+            self._options.append(f'-H "{_encode(parameter.name)}: {self._variables.name("header", parameter.name)}"')
+        elif isinstance(value, dict) and explode:
+            self._add_header(parameter.name, ",".join(f"{key}={format_plain(item)}" for key, item in value.items()))
         else:
-            self._add_header(parameter.name, ",".join(map(_text, _as_list(value))))
+            self._add_header(parameter.name, ",".join(map(format_plain, _flatten(value))))
 
     def _serialize(self, parameter: Parameter, value: Any, style: str, *, explode: bool) -> Iterator[str]:
-        name, fields = _encode(parameter.name), self._list_fields(parameter.type)
-        if (explode or style == "deepObject") and "/" not in style and (isinstance(value, dict) or fields):
-            for key, item in (value if isinstance(value, dict) and value else self._fill_fields(fields)).items():
-                label = f"{name}%5B{_encode(key)}%5D" if style == "deepObject" else _encode(key)
-                yield from (f"{label}={_variable(key) if each is UNSET else _encode(each)}" for each in _as_list(item))
-        elif value is UNSET:
-            yield f"{name}={_variable(parameter.name)}"
-        else:
-            items = [part for pair in value.items() for part in pair] if isinstance(value, dict) else _as_list(value)
-            yield f"{name}=" + (f"&{name}=" if explode else _DELIMITERS.get(style, ",")).join(map(_encode, items))
+        name, safe = _encode(parameter.name), _RESERVED if parameter.allow_reserved else ""
+        if (explode or style == "deepObject") and "/" not in style:
+            fields = self._samples.list_needed_fields(parameter.type, parameter)
+            entries = value if isinstance(value, dict) else {each.name: self._find_value(each) for each in fields}
+            if entries:
+                for key, item in entries.items():
+                    label = f"{name}%5B{_encode(key)}%5D" if style == "deepObject" else _encode(key)
+                    yield from (f"{label}={self._format_item(parameter, key, each, safe)}" for each in _as_list(item))
+                return
+        items = (self._format_item(parameter, parameter.name, each, safe) for each in _flatten(value))
+        yield f"{name}=" + (f"&{name}=" if explode else _DELIMITERS.get(style, ",")).join(items)
+
+    def _format_item(self, parameter: Parameter, name: str, value: Any, safe: str) -> str:
+        if value is not UNSET:
+            # A cookie is not percent-decoded by every server, and `=` ends many encoded values.
+            return _encode(value, "=" if parameter.location == "cookie" else safe)
+        # A field of an object must not take the variable of a parameter with the same name.
+        return self._variables.name(parameter.location if name == parameter.name else parameter.name, name)
 
     def _add_body(self, body: Body) -> None:
-        media = _prefer(self._operation.consumes or ("application/json",))
-        examples = (
-            each.value.value for each in body.examples if each.value is not UNSET and each.media_type in (media, "")
-        )
-        value = next(examples, UNSET)
-        if value is UNSET:
-            value = self._find_value(body.type, body.facts or Facts())
-        fields = self._list_fields(body.type)
-        if media.startswith((_FORM, _MULTIPART)) and (fields or isinstance(value, dict)):
-            files = {field.name for field in fields if field.type in (_FILE, Array(_FILE))}
-            values = value if isinstance(value, dict) and value else self._fill_fields(fields)
-            values |= {field.name: UNSET for field in fields if field.required and field.name in files}
-            self._options += _format_form(values, files, multipart=media.startswith(_MULTIPART))
+        media = choose_media_type(self._operation, body)
+        sample = self._samples.build(self._operation, body, media)
+        if is_form(media.name) and (options := list(self._format_form(media, sample))):
+            self._options += options
             return
-        if "*" in media:
-            media = "application/octet-stream" if body.type == _FILE else "application/json"
-        self._add_header("Content-Type", media)
-        if value is not UNSET and ("json" in media or (isinstance(value, str) and body.type != _FILE)):
-            is_serialized = isinstance(value, str) and ("json" not in media or not isinstance(body.type, Scalar))
-            self._options.append(f"--data-raw {shlex.quote(value if is_serialized else Json(value).text)}")
+        name = media.name
+        if "*" in name:
+            is_file = self._samples.is_file(body.type, NO_FACTS)
+            name = "application/octet-stream" if is_file else "application/json"
+        self._add_header("Content-Type", name)
+        if sample and sample.origin != "skeleton" and not sample.has_placeholders:
+            self._options.append(f"--data-raw {shlex.quote(_format_body(sample))}")
         else:
-            extension = next((each for each in ("json", "xml", "yaml", "csv") if each in media), "bin")
+            extension = next((each for each in ("ndjson", "json", "xml", "yaml", "csv") if each in name), "bin")
             self._options.append(f"--data-binary @body.{extension}")
 
-    def _list_fields(self, type_: Type) -> list[Field]:
-        """Return the writable fields of an object, taking the first of any alternatives."""
-        fields: dict[str, Field] = {}
-        for owner in self._follow(type_):
-            fields = {field.name: field for field in owner.fields} | fields
-        return [field for field in fields.values() if not field.read_only]
-
-    def _follow(self, type_: Type) -> list[Definition]:
-        found: dict[str, Definition] = {}
-        while True:
-            if isinstance(type_, OneOf):
-                type_ = type_.options[0]
-            elif isinstance(type_, Ref) and type_.name in self._definitions and type_.name not in found:
-                found[type_.name] = self._definitions[type_.name]
-                type_ = found[type_.name].type
+    def _format_form(self, media: MediaType, sample: BodySample | None) -> Iterator[str]:
+        type_, facts = media.type or AnyType(), media.facts or NO_FACTS
+        fields = self._samples.list_fields(type_, facts)
+        needed = self._samples.list_needed_fields(type_, facts)
+        values = sample.value if sample and isinstance(sample.value, dict) else {each.name: UNSET for each in needed}
+        if sample and (sample.has_placeholders or sample.origin == "skeleton"):
+            values = {name: self._find_value(fields[name]) if name in fields else UNSET for name in values}
+        is_multipart = media.name.lower().startswith(MULTIPART)
+        option = "--form-string" if is_multipart else "--data-urlencode"
+        for key, value in values.items():
+            name = quote(key, safe="[]")
+            if is_multipart and key in fields and self._samples.is_file(fields[key].type, fields[key]):
+                yield f'-F "{name}=@{self._variables.name("form", key)}"'
+            elif value is UNSET:
+                yield f'{option} "{name}={self._variables.name("form", key)}"'
             else:
-                return list(found.values())
-
-    def _fill_fields(self, fields: list[Field]) -> dict[str, Any]:
-        """Return a value or UNSET for each required field, or for the first field if none is required."""
-        chosen = [field for field in fields if field.required] or fields[:1]
-        return {field.name: self._find_value(field.type, field) for field in chosen}
-
-    def _find_value(self, type_: Type, facts: Facts) -> Any:
-        """Return a value that the document itself provides, or UNSET."""
-        self._budget -= 1
-        owners = self._follow(type_)
-        for each in (facts, *owners):
-            for value in (each.example, *(example.value for example in each.examples), each.default, *each.enum):
-                if value is not UNSET and value.value is not None:
-                    return value.value
-        if self._budget < 0 or any(owner.required_sets for owner in owners):
-            return UNSET
-        if owners:
-            fields, type_, facts = self._list_fields(type_), owners[-1].type, owners[-1]
-            if values := self._fill_fields(fields):
-                return UNSET if any(value is UNSET for value in values.values()) else values
-        if isinstance(type_, Array) and (facts.min_items or 1) == 1:
-            item = self._find_value(type_.items, facts.items or Facts())
-            return UNSET if item is UNSET else [item]
-        return UNSET
+                yield from (f"{option} {shlex.quote(f'{name}={format_plain(item)}')}" for item in _as_list(value))
 
 
-def _format_form(values: Mapping[str, Any], files: set[str], *, multipart: bool) -> Iterator[str]:
-    option = "--form-string" if multipart else "--data-urlencode"
-    for key, value in values.items():
-        name = quote(key, safe="[]")
-        if multipart and key in files:
-            yield f'-F "{name}=@{_variable(key)}"'
-        elif value is UNSET:
-            yield f'{option} "{name}={_variable(key)}"'
-        else:
-            yield from (f"{option} {shlex.quote(f'{name}={_text(item)}')}" for item in _as_list(value))
+def _identify(location: str, name: str) -> tuple[str, str]:
+    return location, name.lower() if location == "header" else name
 
 
-def _prefer(media_types: tuple[str, ...]) -> str:
-    """Choose JSON, then a form."""
-    return min(media_types, key=lambda each: ("*" in each, "json" not in each, "form" not in each, len(each)))
-
-
-def _fill(template: str, values: Mapping[str, str]) -> str:
-    """Escape a URL template for double quotes, and replace its placeholders with values or variables."""
-    return "".join(
-        values.get(part, _variable(part, braces=True))
-        if index % 2
-        else quote(part, safe="/:@%?&=;,+*()$").replace("$", "\\$")
-        for index, part in enumerate(_PLACEHOLDER.split(template))
-    )
-
-
-def _variable(name: str, *, braces: bool = False) -> str:
-    word = "_".join(re.findall(r"[A-Z0-9]+", re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "_", name).upper()))
-    if word in _SHELL_VARIABLES or not word[:1].isalpha():
-        word = f"API_{word or 'VALUE'}"
-    return f"${{{word}}}" if braces else f"${word}"
+def _format_body(sample: BodySample) -> str:
+    """Put short JSON on one line."""
+    one_line = json.dumps(sample.value, ensure_ascii=False)
+    return one_line if sample.language == "json" and len(one_line) <= _MAX_ONE_LINE_BODY else sample.text
 
 
 def _as_list(value: Any) -> list[Any]:
     return value if isinstance(value, list) else [value]
 
 
-def _text(value: Any) -> str:
-    return value if isinstance(value, str) else Json(value).text
+def _flatten(value: Any) -> list[Any]:
+    """Return the items of a list, or the keys and values of an object in turn."""
+    return [part for pair in value.items() for part in pair] if isinstance(value, dict) else _as_list(value)
 
 
-def _encode(value: Any) -> str:
-    return quote(_text(value), safe="")
+def _encode(value: Any, safe: str = "") -> str:
+    return quote(format_plain(value), safe=safe)

@@ -8,6 +8,7 @@ from msgspec.structs import asdict, replace
 
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
+from apiglot.document.bodies.samples import BodySamples
 from apiglot.document.curl import CurlCommand
 from apiglot.document.details import build_details
 from apiglot.document.examples import example_blocks
@@ -36,7 +37,7 @@ class RestSections:
         self._sources = {source.name: source for source in api.sources}
         self._overviews = locate_overviews(api)
         self._parameters = {parameter.key: parameter for parameter in api.parameters}
-        self._definitions = {definition.name: definition for definition in api.definitions()}
+        self._samples = BodySamples({definition.name: definition for definition in api.definitions()})
 
     def complete(self, section: OperationSection, operation: Operation) -> OperationSection:
         """Return a section with the operation's summary, examples and response headers, and its REST command."""
@@ -52,7 +53,7 @@ class RestSections:
             query = [each.name for each in parameters if each.required and each.location == "query"]
             return replace(section, commands=commands_with_query(operation, query)) if query else section
         source = self._sources.get(operation.source)
-        command = CurlCommand(operation, source, self._definitions).build(parameters)
+        command = CurlCommand(operation, source, self._samples).build(parameters)
         return replace(
             section,
             facts=tuple(self._list_facts(operation)),

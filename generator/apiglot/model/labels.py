@@ -25,12 +25,10 @@ def label_alternatives(definitions: tuple[Definition, ...]) -> tuple[Definition,
     inline = {each.name: each for each in definitions[1:] if each.heading}
     qualifiers: dict[str, str] = {}
     for owner in definitions:
-        for value in (owner, *owner.fields):
-            for choice in _iter_choices(value.type):
-                names = (name for option in choice.options if isinstance(option, Ref) for name in [option.name])
+        for type_ in (owner.type, *(field.type for field in owner.fields)):
+            for choice in _iter_choices(type_):
+                names = (option.name for option in choice.options if isinstance(option, Ref))
                 qualifiers |= _choose_qualifiers([inline[name] for name in names if name in inline], inline)
-    if not inline:
-        return definitions
     return (definitions[0], *(_apply_label(each, qualifiers) for each in definitions[1:]))
 
 

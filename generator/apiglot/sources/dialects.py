@@ -28,13 +28,25 @@ def normalize_schema(schema: dict[str, Any]) -> dict[str, Any]:
         schema.setdefault("nullable", schema.pop("x-nullable"))
     for (key, value), format_ in _FORMATS.items():
         if schema.get(key) == value and schema.setdefault("format", format_) == format_:
+            schema.setdefault("type", "string")
             del schema[key]
+    if _is_file(schema):
+        schema |= {"type": "string", "format": "binary"}
     _rewrite_bounds(schema)
     if type_ == "file":
         schema |= {"type": "string", "format": "binary"}
     elif type_ == "null" or isinstance(type_, list):
         _rewrite_type_list(schema, type_ if isinstance(type_, list) else [type_])
     return schema
+
+
+def _is_file(schema: dict[str, Any]) -> bool:
+    """OpenAPI 3.1 declares raw bytes by their media type. Text in that media type can be a JSON string as well."""
+    media_type = schema.get("contentMediaType")
+    if not isinstance(media_type, str) or "contentEncoding" in schema or schema.get("format", "binary") != "binary":
+        return False
+    is_text = media_type.startswith("text/") or media_type.endswith(("json", "xml", "yaml", "jwt"))
+    return "type" not in schema or (schema["type"] == "string" and not is_text)
 
 
 def _rewrite_bounds(schema: dict[str, Any]) -> None:

@@ -1,0 +1,1 @@
+"""Samples of the request and response bodies of REST operations. `samples.BodySamples` is the entry point."""

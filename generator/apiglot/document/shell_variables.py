@@ -1,0 +1,50 @@
+"""Name the shell variables of a curl command, so that no two inputs share one."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from itertools import chain, count
+
+from apiglot.model.api import SecurityScheme
+
+_ALREADY_SET = frozenset(
+    {"APISERVER", "DISPLAY", "EDITOR", "GROUPS", "HOME", "HOST", "HOSTNAME", "LANG", "LANGUAGE", "LINES", "MAIL",
+     "PATH", "PWD", "RANDOM", "SECONDS", "SHELL", "TERM", "TZ", "UID", "USER", "USERNAME"}
+)  # fmt: skip
+"""Usually set already, so a command would silently send the wrong value."""
+
+
+class ShellVariables:
+    """The variables of one command.
+
+    The variables of every credential of the API are reserved, even if this command uses none: a reader who has set
+    `$TOKEN` for another command must not send it as the path parameter `token`.
+    """
+
+    def __init__(self, schemes: Sequence[SecurityScheme]) -> None:
+        self._names: dict[tuple[str, str], str] = {}
+        self._taken = {"TOKEN", "CLIENT_CERT", "CLIENT_KEY"}
+        if any(scheme.scheme in ("basic", "digest") for scheme in schemes):
+            self._taken |= {"API_USER", "API_PASSWORD"}
+        for scheme in schemes:
+            if scheme.type == "apiKey":
+                self.name(scheme.location, scheme.parameter)
+
+    def name(self, location: str, name: str) -> str:
+        """Return the variable for an input: `$ID`, or `$QUERY_ID` if another input has that one."""
+        if (location, name) not in self._names:
+            word, qualified = _to_identifier(name), _to_identifier(f"{location} {name}")
+            candidates = chain((word, qualified), (f"{qualified}_{number}" for number in count(2)))
+            self._names[location, name] = free = next(each for each in candidates if each not in self._taken)
+            self._taken.add(free)
+        return f"${self._names[location, name]}"
+
+    def name_in_braces(self, location: str, name: str) -> str:
+        """Return the variable as `${ID}`, which other text can follow."""
+        return f"${{{self.name(location, name)[1:]}}}"
+
+
+def _to_identifier(name: str) -> str:
+    word = "_".join(re.findall(r"[A-Z0-9]+", re.sub(r"(?<=[a-z0-9])(?=[A-Z])", "_", name).upper()))
+    return f"API_{word or 'VALUE'}" if word in _ALREADY_SET or not word[:1].isalpha() else word

@@ -1,0 +1,161 @@
+"""Samples of request and response bodies are valid, or are skeletons."""
+
+import pytest
+from apiglot.document.bodies.samples import BodySamples, is_json
+from apiglot.model.idioms import resolve_idioms
+from apiglot.sources import Document
+
+from tests.rest import oracle
+from tests.sources.build import SPECS, api, document
+
+STRING = {"type": "string"}
+REAL_DOCUMENTS = (
+    "rest/museum.yaml",
+    "rest/petstore.yaml",
+    "rest/starter/openapi.yaml",
+    "rest-large/docker.yaml",
+    "rest-large/harbor.yaml",
+    "rest-large/openai.yaml",
+    "rest-large/qdrant.json",
+    "rest-large/qdrant-1.15.json",
+    "rest-large/qdrant-1.16.json",
+)
+
+
+def ref(name):
+    return {"$ref": f"#/components/schemas/{name}"}
+
+
+def requiring(**fields):
+    return {"type": "object", "required": list(fields), "properties": fields}
+
+
+def build_samples(schema, media_type="application/json", schemas=None, **media):
+    """Return the samples of a request and of a response with the same content."""
+    payload = {"content": {media_type: {"schema": schema, **media}}}
+    paths = {"/a": {"post": {"requestBody": payload, "responses": {"200": payload}}}}
+    model = resolve_idioms(api(document({"openapi": "3.1.0", "paths": paths, "components": {"schemas": schemas}})))
+    samples, (operation,) = BodySamples({each.name: each for each in model.definitions()}), model.discovery
+    return samples.build(operation, operation.body), samples.build(operation, operation.responses[0])
+
+
+def check_every_body(path):
+    """Validate each sample of a document against the document itself, and return the origins of the JSON ones."""
+    model = resolve_idioms(api(Document(name=path.name, source="test", data=path.read_bytes(), path=path)))
+    samples = BodySamples({each.name: each for each in model.definitions()})
+    origins = []
+    for operation in model.discovery:
+        for code, payload in ((None, operation.body), *((each.code, each) for each in operation.responses)):
+            for media in operation.list_content(payload) if payload else ():
+                sample = samples.build(operation, payload, media)
+                origins += [sample.origin] if sample and is_json(media.name) else []
+                if sample and sample.origin != "skeleton" and (sample.language or not isinstance(sample.value, str)):
+                    schema = oracle.find_schema(path, operation, code, media.name) or {}
+                    errors = oracle.find_errors(schema, sample.value, is_request=code is None)
+                    assert [] == errors, (operation.request, code)
+    return origins
+
+
+@pytest.mark.slow
+@pytest.mark.data
+@pytest.mark.parametrize("name", REAL_DOCUMENTS)
+def test_an_independent_validator_accepts_every_body_of_a_real_document(data, name):
+    origins = check_every_body(data / name)
+
+    assert origins
+    assert "skeleton" not in origins
+
+
+def test_an_independent_validator_accepts_composed_and_inherited_bodies():
+    assert ["generated", "generated", "generated", "generated"] == [
+        each for each in check_every_body(SPECS / "rest/curl-bodies.yaml") if each != "author"
+    ]
+
+
+def test_the_independent_validator_finds_mistakes():
+    schema = requiring(id={"readOnly": True}, name=STRING, size={"minimum": 1, "exclusiveMinimum": True})
+
+    assert 3 == len(oracle.find_errors(schema, {"id": 1, "size": 1}, is_request=True))
+
+
+@pytest.mark.parametrize(
+    "schema",
+    [
+        {"type": "integer", "exclusiveMinimum": 10, "multipleOf": 7},
+        {"type": "number", "exclusiveMinimum": 0, "exclusiveMaximum": 1},
+        {"type": "integer", "maximum": -3},
+        {"type": "string", "minLength": 12},
+        {"type": "string", "maxLength": 2},
+        {"type": "string", "pattern": "^[A-Z]{3}-\\d{2}$"},
+        {"type": "string", "format": "uuid"},
+        {"type": "string", "enum": ["a", "b"], "not": {"const": "a"}},
+        {"type": "integer", "example": "seven", "default": 7},
+        {"type": "array", "items": STRING, "minItems": 3},
+        {"type": "array", "items": STRING, "maxItems": 0},
+        {"type": "object", "additionalProperties": {"type": "integer", "minimum": 5}, "minProperties": 1},
+        {"type": "object", "required": ["unlisted"]},
+        {"properties": {"a": STRING, "b": STRING}, "oneOf": [{"required": ["a"]}, {"required": ["b"]}]},
+        {"properties": {"a": STRING, "b": STRING}, "required": ["a"], "dependentRequired": {"a": ["b"]}},
+        {"oneOf": [requiring(a=STRING), requiring(a=STRING, b=STRING)]},
+        {"anyOf": [STRING, {"type": "string", "enum": ["a"]}]},
+        requiring(a=STRING) | {"additionalProperties": False, "example": {"a": "x", "b": "y"}},
+    ],
+)
+def test_a_generated_body_satisfies_its_constraints(schema):
+    for sample in build_samples(schema):
+        assert "generated" == sample.origin
+        assert [] == oracle.find_errors(schema, sample.value, is_request=True)
+
+
+@pytest.mark.parametrize(
+    "field",
+    [
+        {"type": "integer", "minimum": 2, "maximum": 1},
+        {"type": "integer", "if": {"minimum": 0}, "then": False, "else": False},
+        {"oneOf": [{"type": "integer"}, {"type": "integer", "title": "Again"}]},
+    ],
+)
+def test_a_schema_without_a_known_valid_value_gets_a_skeleton(field):
+    request, _ = build_samples(requiring(size=field))
+
+    assert ("skeleton", '{\n  "size": <integer>\n}') == (request.origin, request.text)
+
+
+def test_a_type_that_requires_itself_gets_a_skeleton():
+    request, _ = build_samples(ref("Node"), schemas={"Node": requiring(next=ref("Node"))})
+
+    assert "skeleton" == request.origin
+
+
+def test_each_side_leaves_out_the_fields_of_the_other_and_keeps_the_authors_order():
+    schema = requiring(name=STRING, id=ref("Id"), password={"type": "string", "writeOnly": True})
+    example = {"id": 7, "name": "Tern", "password": "secret"}
+
+    samples = build_samples(schema, schemas={"Id": {"type": "integer", "readOnly": True}}, example=example)
+
+    assert [("author", ["name", "password"]), ("author", ["name", "id"])] == [
+        (each.origin, list(each.value)) for each in samples
+    ]
+
+
+def test_json_written_as_a_string_is_parsed():
+    request, _ = build_samples(requiring(a=STRING), example='{"a": "x"}')
+
+    assert ("author", {"a": "x"}) == (request.origin, request.value)
+
+
+def test_invented_values_are_flagged():
+    assert [True, False] == [
+        build_samples(requiring(a=field))[0].has_placeholders for field in (STRING, {"type": "string", "example": "x"})
+    ]
+
+
+def test_a_discriminator_without_a_mapping_uses_the_name_of_the_type():
+    schema = {"oneOf": [ref("Cat"), ref("Dog")], "discriminator": {"propertyName": "kind"}}
+    schemas = {"Cat": requiring(kind=STRING, lives={"type": "integer"}), "Dog": requiring(kind=STRING, breed=STRING)}
+
+    assert {"kind": "Cat", "lives": 0} == build_samples(schema, schemas=schemas)[0].value
+
+
+def test_a_file_has_no_sample():
+    assert (None, None) == build_samples({"type": "string", "format": "binary"}, "image/png")
