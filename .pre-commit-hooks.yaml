@@ -2,7 +2,7 @@
 # A project in a subfolder adds `args: [--project, website/api]`.
 - id: apiglot-import
   name: apiglot import
-  description: Import the sources listed in apiglot.yml, if they are present.
+  description: Import the project's sources again, if they are present.
   entry: apiglot import --if-present
   language: python
   pass_filenames: false

@@ -7,6 +7,8 @@ schemas: true
 checks:
   house_style: true
   ignore:
+    - id: source-unchecked
+      reason: The model is a part of the Kubernetes API, whose document is not in this repository
     - id: term-missing
       path: templates/formats/hugo/operation.md.j2
       reason: In a table of responses, Status means the status code, which is «Код» in Ukrainian

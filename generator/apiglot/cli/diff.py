@@ -50,11 +50,11 @@ def diff(
     """Report breaking changes and affected translations.
 
     BASE and REVISION can be a git revision, a source document, a model directory or a project. REVISION defaults to
-    the project's current model.
+    the project's current model. With three dots, BASE...REVISION compares from the merge base.
 
     \b
     Example:
-      apiglot diff main
+      apiglot diff main...
       apiglot diff swagger-1.35.json swagger-1.36.json --format markdown
       apiglot diff v1.35 --record 1.36
     """

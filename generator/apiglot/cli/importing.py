@@ -38,7 +38,7 @@ if TYPE_CHECKING:
 @click.option(
     "--if-present",
     is_flag=True,
-    help="Do nothing if apiglot.yml lists no sources or one of them is missing. Meant for hooks and CI.",
+    help="Do nothing if no source is known, or one that apiglot.yml lists is missing. Meant for hooks and CI.",
 )
 @click.pass_obj
 def import_(
@@ -57,8 +57,9 @@ def import_(
 ) -> None:
     """Import OpenAPI documents, CRDs or a cluster into the model.
 
-    SOURCE is a file, a directory, a glob, or - for stdin. The default is the `sources` setting. If you delete a file
-    from a source directory, the next import removes its kinds. An import stops if it would drop a manual edit.
+    SOURCE is a file, a directory, a glob, or - for stdin. The default is the `sources` setting, and whatever you
+    imported from inside the repository before. If you delete a file from a source directory, the next import removes
+    its kinds. An import stops if it would drop a manual edit.
 
     \b
     Example:
@@ -68,14 +69,14 @@ def import_(
     """
     from apiglot.commands.importing.edit_guard import EditedModelError
     from apiglot.commands.importing.summary import format_counts
-    from apiglot.workspace.source_files import sources_present
+    from apiglot.commands.importing.tracking import can_import
 
     if context and not cluster:
         raise click.UsageError("--context needs --cluster.")
     if keep_edits and discard_edits:
         raise click.UsageError("Use either --keep-edits or --discard-edits.")
     project = run.project()
-    if if_present and not (sources or cluster) and not sources_present(project):
+    if if_present and not (sources or cluster) and not can_import(project):
         run.info("nothing imported: apiglot.yml lists no sources, or one of them is missing")
         return
     try:

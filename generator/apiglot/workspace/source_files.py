@@ -11,7 +11,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from apiglot.config import ConfigFile
-from apiglot.errors import ConfigError, SourceError
+from apiglot.errors import SourceError
 from apiglot.file_plan import is_leftover
 from apiglot.sources import Document
 from apiglot.sources.gate import OutsideRootError, open_gate
@@ -19,12 +19,6 @@ from apiglot.workspace.state import ProjectState
 
 SUFFIXES = (".json", ".yaml", ".yml")
 STDIN = "-"
-
-
-def sources_present(project: ProjectState) -> bool:
-    """Return whether apiglot.yml lists sources and all of them exist. Some projects keep theirs elsewhere."""
-    paths = [str(project.root / path) for path in project.config.sources.values()]
-    return bool(paths) and all(glob.glob(path, recursive=True) for path in paths)  # noqa: PTH207
 
 
 def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "") -> Iterator[Document]:
@@ -110,22 +104,12 @@ def _walk_folder(folder: Path) -> Iterator[Path]:
 
 
 def read_sources(project: ProjectState, patterns: tuple[str, ...], source: str) -> Iterator[Document]:
-    """Read the files, folders or globs that a user named (`-` is stdin), or else the `sources` of apiglot.yml.
+    """Read the files, folders or globs that a user named. `-` is stdin.
 
     Raises:
-        ConfigError: No source is named anywhere.
         SourceError: A file is missing or unreadable.
     """
     config = project.config
-    if not patterns:
-        if not config.sources:
-            raise ConfigError(
-                "no sources are configured; pass a document to `apiglot import`, or add `sources: {NAME: PATH}`",
-                where="apiglot.yml",
-            )
-        for _, path in sorted(config.sources.items()):
-            yield from read_documents(str(project.root.resolve() / path), config, project.root)
-        return
     for pattern in patterns:
         if pattern == STDIN:
             data = sys.stdin.buffer.read(config.limits.size + 1)

@@ -6,9 +6,13 @@ import re
 from collections.abc import Iterator
 from difflib import get_close_matches
 
+from msgspec.structs import replace
+
 from apiglot.commands.checking.drift import report_drift
 from apiglot.commands.importing.edit_guard import ADVICE, BACKUP_FOLDER, EditedModelError
 from apiglot.commands.importing.planning import ImportRequest, plan_import
+from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources, list_tracked_sources
+from apiglot.config import FILE_NAME
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.model.baseline import FILE
 from apiglot.model.files import index_files
@@ -18,7 +22,6 @@ from apiglot.model.suggestions import suggest_name
 from apiglot.model.types import iter_references
 from apiglot.model.yaml_reader import escape_pointer, index_lines
 from apiglot.workspace.model_writing import plan_model
-from apiglot.workspace.source_files import sources_present
 from apiglot.workspace.state import ProjectState
 
 
@@ -30,21 +33,28 @@ def check_model(project: ProjectState) -> Iterator[Finding]:
 
 
 def check_sources(project: ProjectState) -> Iterator[Finding]:
-    """Report model files that an import would change, or that would stop it. Skipped unless every source is present."""
-    if not sources_present(project):
+    """Report model files that an import would change or that would stop it, and the sources that cannot be read."""
+    for name, reason in iter_unchecked_sources(project):
+        yield create_finding("source-unchecked", FILE_NAME, f"the source {name} was not checked: {reason}")
+    if not list_tracked_sources(project).keys() - list_missing_sources(project).keys():
         return
     edited: dict[str, str] = {}
     try:
-        plan = plan_import(project, ImportRequest()).plan
+        plan = plan_import(project, ImportRequest(skip_missing=True)).plan
     except EditedModelError as error:
         edited.update(error.edits)
-        plan = plan_import(project, ImportRequest(edits="discard")).plan
+        plan = plan_import(project, ImportRequest(skip_missing=True, edits="discard")).plan
+
+    folder, is_configured = project.config.paths.model, bool(project.config.sources)
     for where, edits in edited.items():
-        yield create_finding("model-edited", where, f"has manual edits ({edits}); {ADVICE}")
-    for path in (*(file.path for file in (*plan.added, *plan.changed)), *plan.removed):
-        where = f"{project.config.paths.model}/{path}"
-        if where not in edited and not path.startswith((FILE, BACKUP_FOLDER, FOLDER)):
-            yield create_finding("source-changed", where)
+        finding = create_finding("model-edited", where, f"has manual edits ({edits}); {ADVICE}")
+        yield finding if is_configured else replace(finding, severity="warning")
+    paths = [*(file.path for file in (*plan.added, *plan.changed)), *plan.removed]
+    changed = [f"{folder}/{path}" for path in paths if not path.startswith((FILE, BACKUP_FOLDER, FOLDER))]
+    unedited = [where for where in changed if where not in edited]
+    # The baseline holds what the sources said last, so it shows a change that hides behind a mere warning.
+    is_hidden = not is_configured and not unedited and FILE in paths
+    yield from (create_finding("source-changed", where) for where in (changed if is_hidden else unedited))
 
 
 def _check_types(project: ProjectState) -> Iterator[Finding]:

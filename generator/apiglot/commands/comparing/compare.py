@@ -66,7 +66,7 @@ def compare_sides(
         acknowledged=result.acknowledged,
         unused=result.unused,
         translations=tuple(find_side_impacts(base, revision, project.languages)) if project else None,
-        not_compared=_list_not_compared(base.api, revision.api),
+        not_compared=_list_not_compared(base.api, revision.api, revision.unread),
     )
 
 
@@ -83,8 +83,9 @@ def _iter_examples(base: Side, revision: Side, project: ProjectState | None) -> 
             yield parse_yaml(text, where="example")
 
 
-def _list_not_compared(base: Api, revision: Api) -> tuple[NotCompared, ...]:
+def _list_not_compared(base: Api, revision: Api, unread: tuple[Omission, ...]) -> tuple[NotCompared, ...]:
     old, new = ({each for source in api.sources for each in source.left_out} for api in (base, revision))
+    new.update(unread)
     for api, omissions in ((base, old), (revision, new)):
         if api.sources and any(each.is_rest and not each.source for each in api.discovery):
             omissions.add(_OLD_IMPORT)

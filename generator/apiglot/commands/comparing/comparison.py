@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.report import FailOn, Report
 from apiglot.commands.comparing.compare import compare_sides, read_acknowledgements
-from apiglot.commands.comparing.loading import Side, check_model_is_current, load_sides
+from apiglot.commands.comparing.loading import Side, load_sides
 from apiglot.errors import ConfigError
 from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
@@ -44,8 +44,7 @@ def run_comparison(project: ProjectState | None, request: DiffRequest, log: Call
         raise ConfigError("a side of the diff is empty; pass a git revision or a path")
     before, after = load_sides(project, request.base, request.revision)
     if log:
-        warning = check_model_is_current(project) if project and request.revision is None else ""
-        for note in filter(None, (before.note, after.note, warning)):
+        for note in filter(None, (before.note, after.note)):
             log(note)
     report = compare_sides(before, after, project, read_acknowledgements(request.ack), stability=request.stability)
     return Comparison(replace(report, fail_on=request.fail_on), before, after)

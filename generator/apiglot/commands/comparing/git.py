@@ -60,6 +60,24 @@ class GitRevision:
                 raise ConfigError(f"Git cannot read {name}. Compare with a checked-out directory.", where=self._name)
         return files
 
+    def find_merge_base(self, other: GitRevision) -> str:
+        """Return the latest commit that both revisions descend from. Raises ConfigError if there is none."""
+        if commit := self._run("merge-base", self._commit, other._commit).stdout.decode().strip():
+            return commit
+        message = f"No common ancestor with {other._name}. In a shallow clone, run `git fetch --unshallow`."
+        raise ConfigError(message, where=self._name)
+
+    def count_commits_missing_from(self, name: str) -> int:
+        """Return how many commits of this revision another one lacks, or 0 if they are not known to be related."""
+        other = self._resolve(name)
+        if not other or self._run("merge-base", self._commit, other).returncode:
+            return 0
+        return int(self._read("rev-list", "--count", f"{other}..{self._commit}"))
+
+    def is_checked_out(self) -> bool:
+        """Return whether this is the commit of the working tree."""
+        return self._commit == self._resolve("HEAD")
+
     def list_tags(self, pattern: str) -> list[str]:
         """Return the repository's tags that match a glob, including those on other branches."""
         return self._read("tag", "--list", "--no-column", "--", pattern).decode(errors="replace").splitlines()

@@ -5,19 +5,21 @@ from __future__ import annotations
 import contextlib
 import re
 import tempfile
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 
 from msgspec.structs import replace
 
 from apiglot.commands.checking.model import check_sources
+from apiglot.commands.comparing.baseline import resolve_range, warn_if_behind
 from apiglot.commands.comparing.git import GitRevision
+from apiglot.commands.importing.tracking import iter_unchecked_sources
 from apiglot.config import FILE_NAME, ConfigFile, Paths, parse_config
 from apiglot.errors import ApiglotError, CatalogError, ConfigError
 from apiglot.file_plan import read_tree
 from apiglot.i18n.catalogs import Catalogs, read_catalogs
 from apiglot.i18n.migrations.msgids import migrate_catalogs
-from apiglot.model.api import Api
+from apiglot.model.api import Api, Omission
 from apiglot.model.files import load_model
 from apiglot.model.overlay import apply_overlays, follow_renames, load_overlays
 from apiglot.record import Record
@@ -28,6 +30,7 @@ from apiglot.workspace.state import ProjectState
 
 _NULL_COMMIT = re.compile(r"0{40}|0{64}")
 """GitHub reports this as the previous commit of a new branch."""
+_UNCHECKED = "source-unchecked"
 
 
 class Side(Record, frozen=True, kw_only=True):
@@ -42,34 +45,55 @@ class Side(Record, frozen=True, kw_only=True):
     texts: Mapping[str, str] = {}
     """The model files by path, for line numbers. Empty for a source document."""
     note: str = ""
-    """Why the side is treated as empty, if it is."""
+    """A line for the user: why the side is treated as empty, or may mislead."""
+    unread: tuple[Omission, ...] = ()
+    """The sources whose current content may not be in the model."""
     imported: Api | None = None
     """The model without overlays. None if there are no overlays."""
 
 
 def load_sides(project: ProjectState | None, base: str, revision: str | None) -> tuple[Side, Side]:
-    """Load both sides. The revision defaults to the project's current model.
+    """Load both sides. The revision defaults to the project's current model, and `base` can be a range.
 
     Raises:
         ConfigError: A side does not exist.
         ModelError: A model is invalid or has a newer format.
         SourceError: A document cannot be imported.
     """
-    before = load_side(base, project)
-    if revision is not None:
-        return before, load_side(revision, project)
     if project is None:
-        raise ConfigError("There is no project here to compare with. Give a REVISION too.", where=base)
-    return before, _load_project(project.config.paths.model, project)
+        before = load_side(base, project)
+        if revision is None:
+            raise ConfigError("There is no project here to compare with. Give a REVISION too.", where=base)
+        return before, load_side(revision, project)
+
+    base, revision, name = resolve_range(project.root, base, revision)
+    before = replace(load_side(base, project), name=name)
+    after = _load_project(project.config.paths.model, project) if revision is None else load_side(revision, project)
+    if _is_commit(base) and (revision is None or _is_commit(revision)) and not before.note:
+        before = replace(before, note=warn_if_behind(project.root, base, revision))
+    if revision is None or (_is_commit(revision) and GitRevision(project.root, revision).is_checked_out()):
+        unread = tuple(_iter_unread_sources(project))
+        warnings = (f"warning: {each.what}: {each.explanation}" for each in unread if each.reason != _UNCHECKED)
+        after = replace(after, unread=unread, note=next(warnings, after.note))
+    return before, after
 
 
-def check_model_is_current(project: ProjectState) -> str:
-    """Return a warning if the configured sources have changes that the model lacks. This runs a trial import."""
+def _is_commit(name: str) -> bool:
+    """Return whether a side that could be loaded came from git."""
+    return not Path(name).exists() and not _NULL_COMMIT.fullmatch(name)
+
+
+def _iter_unread_sources(project: ProjectState) -> Iterator[Omission]:
+    """Yield the sources whose current content may not be in the model. This runs a trial import."""
     try:
-        is_stale = any(finding.check == "source-changed" for finding in check_sources(project))
+        if any(finding.check == "source-changed" for finding in check_sources(project)):
+            explanation = "they have changes that were not compared; run `apiglot import` first"
+            yield Omission(reason="source-changed", what="the sources", explanation=explanation)
     except ApiglotError as error:
-        return f"warning: the sources were not compared, because they cannot be imported: {error}"
-    return "warning: the sources have changes that were not compared; run `apiglot import` first" if is_stale else ""
+        yield Omission(reason="source-broken", what="the sources", explanation=f"they cannot be imported: {error}")
+    if not any(each.id == _UNCHECKED for each in project.config.checks.ignore):
+        for name, reason in iter_unchecked_sources(project):
+            yield Omission(reason=_UNCHECKED, what=f"changes to {name} since its import", explanation=reason)
 
 
 def load_side(name: str, project: ProjectState | None) -> Side:

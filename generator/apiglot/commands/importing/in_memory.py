@@ -9,6 +9,7 @@ import yaml
 from msgspec.structs import asdict
 
 from apiglot.commands.importing.summary import describe_import
+from apiglot.commands.importing.tracking import read_tracked_sources
 from apiglot.config import parse_config
 from apiglot.errors import ConfigError
 from apiglot.model.api import Api
@@ -20,7 +21,8 @@ from apiglot.workspace.state import ProjectState
 
 def import_in_memory(empty: ProjectState, sources: tuple[str, ...]) -> tuple[Api, tuple[str, ...]]:
     """Return the model and the notices of a first import, which has no files to plan and no edits to protect."""
-    config, documents = empty.config, tuple(read_sources(empty, sources, ""))
+    config = empty.config
+    documents = tuple(read_sources(empty, sources, "") if sources else read_tracked_sources(empty, skip_missing=False))
     options = ImportOptions(limits=config.limits, strict=config.strict, drop_internal=config.texts.drop_internal)
     result, names = import_documents(documents, options=options), frozenset(each.source for each in documents)
     api = merge_import(empty.imported, result.api, names, lambda _: False).api

@@ -29,6 +29,8 @@ class Origin(Record, frozen=True, kw_only=True):
     """A checksum of the path of its file or folder, if it is named after that. The path itself may be private."""
     files: tuple[str, ...] = ()
     """The files that were imported without an error, if they were found in a folder or by a glob."""
+    paths: tuple[str, ...] = ()
+    """Where to read the whole source again, relative to the project. Only paths in the repository are recorded."""
 
 
 class _OriginsFile(Record, frozen=True, kw_only=True):
@@ -59,13 +61,23 @@ def read_origins(project: ProjectState) -> dict[str, Origin]:
         raise ModelError(message, where=where) from None
 
 
-def format_origins(origins: Mapping[str, Origin], documents: Sequence[Document], result: ImportResult, api: Api) -> str:
-    """Return the file's content after an import that gave the model `api`."""
+def format_origins(
+    origins: Mapping[str, Origin],
+    documents: Sequence[Document],
+    result: ImportResult,
+    api: Api,
+    paths: Mapping[str, tuple[str, ...]],
+) -> str:
+    """Return the file's content after an import that gave the model `api` and changed the `paths` of some sources."""
     updated = dict(origins)
     for name in {document.source for document in documents}:
         own = [document for document in documents if document.source == name]
         files = sorted({each.member for each in own if each.found and each.name not in result.skipped_files})
-        updated[name] = Origin(location=_checksum(min(each.location for each in own)), files=tuple(files))
+        previous, location = origins.get(name, Origin()), _checksum(min(each.location for each in own))
+        if not location and previous.paths and paths.get(name, previous.paths) == previous.paths:
+            location, files = previous.location, files or list(previous.files)
+        updated[name] = replace(previous, location=location, files=tuple(files))
+    updated |= {name: replace(updated[name], paths=paths[name]) for name in paths.keys() & updated.keys()}
     sources = {source.name: updated[source.name] for source in api.sources if source.name in updated}
     encoded = msgspec.json.encode(_OriginsFile(about=_ABOUT, format=FORMAT, sources=sources), order="sorted")
     return msgspec.json.format(encoded, indent=1).decode() + "\n"

@@ -4,17 +4,17 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from apiglot.commands.importing import origins
+from apiglot.commands.importing import origins, tracking
 from apiglot.commands.importing.cluster import read_cluster
 from apiglot.commands.importing.edit_guard import EditGuard, EditPolicy, create_edit_finder
-from apiglot.commands.importing.summary import describe_import, describe_unlisted_sources
+from apiglot.commands.importing.summary import describe_import, describe_unlisted_sources, find_takeovers
 from apiglot.errors import SourceError
 from apiglot.file_plan import File, Plan
 from apiglot.model import baseline
 from apiglot.model.api import Api
 from apiglot.model.merging import merge_import
 from apiglot.record import Record
-from apiglot.sources import ImportOptions, ImportResult, Selector, import_documents
+from apiglot.sources import Document, ImportOptions, ImportResult, Selector, import_documents
 from apiglot.workspace.model_writing import plan_model
 from apiglot.workspace.source_files import read_sources
 from apiglot.workspace.state import ProjectState
@@ -24,7 +24,7 @@ class ImportRequest(Record, frozen=True, kw_only=True):
     """The arguments of an import."""
 
     sources: tuple[str, ...] = ()
-    """Files, folders, globs or `-`. Default: the `sources` of apiglot.yml."""
+    """Files, folders, globs or `-`. Default: the `sources` of apiglot.yml and those that an import recorded."""
     only: tuple[Selector, ...] = ()
     source: str = ""
     """The source name for documents that apiglot.yml does not list. Default: the name of their file or folder."""
@@ -36,6 +36,8 @@ class ImportRequest(Record, frozen=True, kw_only=True):
     """The kubeconfig context of that cluster. Default: the current one."""
     edits: EditPolicy = "stop"
     """What to do with manual edits that the import would drop: fail, move them to overlays, or drop them."""
+    skip_missing: bool = False
+    """Without `sources`, leave out those of apiglot.yml that do not exist."""
 
 
 class Import(Record, frozen=True, kw_only=True):
@@ -60,11 +62,7 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
         ConfigError: No source is named, in the request or in apiglot.yml.
     """
     config, current = project.config, project.imported
-    documents = (
-        tuple(read_cluster(request.context, request.source or "cluster", request.only)) if request.cluster else ()
-    )
-    if request.sources or not request.cluster:
-        documents += tuple(read_sources(project, request.sources, request.source))
+    documents = _read_documents(project, request)
     options = ImportOptions(
         limits=config.limits,
         strict=request.strict or config.strict,
@@ -95,7 +93,9 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
 
     plan = plan_model(project, merged.api, guard.files)
     # Like an ownership record, this file is no change of the model, so `import --check` passes without it.
-    record = File(path=origins.FILE, content=origins.format_origins(known, documents, result, merged.api).encode())
+    tracked = _choose_tracked_paths(project, request, documents, result)
+    content = origins.format_origins(known, documents, result, merged.api, tracked)
+    record = File(path=origins.FILE, content=content.encode())
     if record.content != project.model_files.get(record.path, b"").replace(b"\r\n", b"\n"):
         plan = replace(plan, last=(record,))
     # If the import is interrupted, an edit must already be in its overlay, and no old value may look like an edit.
@@ -108,3 +108,26 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     return Import(
         api=merged.api, plan=replace(plan, changed=tuple(changed)), result=result, notices=(*notices, *guard.notices)
     )
+
+
+def _read_documents(project: ProjectState, request: ImportRequest) -> tuple[Document, ...]:
+    if request.sources or request.cluster:
+        cluster = read_cluster(request.context, request.source or "cluster", request.only) if request.cluster else ()
+        return (*cluster, *read_sources(project, request.sources, request.source))
+    return tuple(tracking.read_tracked_sources(project, skip_missing=request.skip_missing))
+
+
+def _choose_tracked_paths(
+    project: ProjectState, request: ImportRequest, documents: tuple[Document, ...], result: ImportResult
+) -> dict[str, tuple[str, ...]]:
+    """Return the paths that change in the record. Empty paths mean that the source is no longer tracked."""
+    if not (request.sources or request.cluster):
+        return {}
+    paths = dict(tracking.find_trackable_paths(project, request.sources, documents))
+    if request.only:
+        # Reading such a source again would import all of it.
+        known = tracking.list_tracked_sources(project)
+        paths = {name: () for name in paths if paths[name] != known.get(name)}
+    # Reading an overwritten source again would undo this import.
+    sources = frozenset(document.source for document in documents)
+    return paths | dict.fromkeys(find_takeovers(project.imported, result.api, sources), ())

@@ -78,7 +78,13 @@ def _describe_other_removals(current: Api, api: Api) -> Iterator[str]:
 
 
 def describe_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> Iterator[str]:
-    """Yield one line for each other source whose kinds, or differing types and operations, an import overwrites."""
+    """Yield one line for each other source that an import overwrites."""
+    for source, names in find_takeovers(current, imported, sources).items():
+        yield f"{format_list(names, _NAMED_KINDS)} of the source {source}"
+
+
+def find_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> dict[str, list[str]]:
+    """Return the kinds, and the differing types and operations, that an import takes from each other source."""
     kinds = {page.gvk for page in imported.resources}
     types = {each.name: each for each in imported.definitions()}
     requests = {each.request for each in imported.operations()}
@@ -92,9 +98,7 @@ def describe_takeovers(current: Api, imported: Api, sources: frozenset[str]) -> 
     for operation in current.discovery:
         if operation.request in requests and operation.tag:
             taken.setdefault(operation.source, []).append(operation.request)
-    for source, names in sorted(taken.items()):
-        if names and source and source not in sources:
-            yield f"{format_list(names, _NAMED_KINDS)} of the source {source}"
+    return {source: names for source, names in sorted(taken.items()) if names and source and source not in sources}
 
 
 def format_counts(api: Api) -> str:

@@ -3,9 +3,15 @@ Model:
   source-changed:
     severity: error
     message: differs from the sources; run `apiglot import` and commit the result
-    trigger: Importing the `sources` of apiglot.yml again would change the model. Sources that are not in the
-      repository are skipped.
+    trigger: Importing again would change the model. This covers the `sources` of apiglot.yml and everything that
+      was imported from inside the repository.
     fix: Run `apiglot import` and commit the result.
+  source-unchecked:
+    severity: warning
+    trigger: A source cannot be compared with the model, so a change to it would go unnoticed. Its files are missing,
+      or it was imported with `--only`, from outside the repository, or by a release before 0.3.0.
+    fix: Import it from inside the repository, or list it under `sources`. If the API lives elsewhere, add this check
+      to `checks.ignore`.
   model-missing:
     severity: error
     message: is missing; run `apiglot update` and commit the result
@@ -23,7 +29,8 @@ Model:
     fix: Run `apiglot update` to remove it.
   model-edited:
     severity: error
-    trigger: A model file has a manual edit that the next import of the `sources` would drop.
+    trigger: A model file has a manual edit that the next import would drop. Without the `sources` setting, this
+      is a warning.
     fix: Run `apiglot import --keep-edits` to move it to an overlay, or `apiglot import --discard-edits`.
   type-undefined:
     severity: warning

@@ -1,0 +1,97 @@
+"""The sources that Apiglot can read again: those in apiglot.yml, and those imported from inside the repository."""
+
+from __future__ import annotations
+
+import glob
+import os
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+
+from apiglot.commands.importing.origins import read_origins
+from apiglot.config import FILE_NAME
+from apiglot.errors import ConfigError
+from apiglot.sources import Document
+from apiglot.workspace.source_files import read_documents
+from apiglot.workspace.state import ProjectState, path_in_repository
+
+
+def list_tracked_sources(project: ProjectState) -> dict[str, tuple[str, ...]]:
+    """Return the paths of each source, by name and relative to the project. The setting wins over a record."""
+    in_model = {source.name for source in project.imported.sources}
+    recorded = {
+        name: origin.paths
+        for name, origin in read_origins(project).items()
+        if name in in_model and origin.paths and all(_is_in_repository(project, each) for each in origin.paths)
+    }
+    return dict(sorted((recorded | {name: (path,) for name, path in project.config.sources.items()}).items()))
+
+
+def list_missing_sources(project: ProjectState) -> dict[str, str]:
+    """Return the first missing path of each tracked source that has one."""
+    return {
+        name: missing[0]
+        for name, paths in list_tracked_sources(project).items()
+        if (missing := [each for each in paths if not _exists(project.root, each)])
+    }
+
+
+def can_import(project: ProjectState) -> bool:
+    """Return whether an import without arguments has something to read, and misses nothing that apiglot.yml lists."""
+    missing = list_missing_sources(project).keys()
+    return bool(list_tracked_sources(project).keys() - missing) and missing.isdisjoint(project.config.sources)
+
+
+def iter_unchecked_sources(project: ProjectState) -> Iterator[tuple[str, str]]:
+    """Yield the name of each source that cannot be compared with the model, and the reason with its remedy."""
+    tracked = list_tracked_sources(project)
+    for name, path in list_missing_sources(project).items():
+        yield name, f"{path} does not exist; restore it, or import it from its new place"
+    for source in project.imported.sources:
+        if source.name and source.name not in tracked:
+            yield source.name, f"its files are unknown; import all of it from the repository, or list it in {FILE_NAME}"
+
+
+def read_tracked_sources(project: ProjectState, *, skip_missing: bool) -> Iterator[Document]:
+    """Read the tracked sources. A missing one is an error only if apiglot.yml lists it and `skip_missing` is false.
+
+    Raises:
+        ConfigError: There is nothing to read.
+        SourceError: A file is missing or unreadable.
+    """
+    config, root, tracked = project.config, project.root.resolve(), list_tracked_sources(project)
+    skipped = [name for name in list_missing_sources(project) if skip_missing or name not in config.sources]
+    if len(skipped) == len(tracked):
+        advice = "pass a document to `apiglot import`, or add `sources: {NAME: PATH}`"
+        raise ConfigError(f"no sources are configured; {advice}", where=FILE_NAME)
+    for name, paths in tracked.items():
+        for path in () if name in skipped else paths:
+            yield from read_documents(str(root / path), config, root, "" if name in config.sources else name)
+
+
+def find_trackable_paths(
+    project: ProjectState, patterns: Sequence[str], documents: Sequence[Document]
+) -> Mapping[str, tuple[str, ...]]:
+    """Return the paths to record for each imported source. They are empty unless all are in the repository."""
+    folders = [Path(each).resolve() for each in patterns if Path(each).is_dir()]
+    found: dict[str, set[str]] = {}
+    for document in documents:
+        owners = (
+            each for each in folders if document.path in (each / document.member, (each / document.member).resolve())
+        )
+        path = next(owners, document.path)
+        relative = Path(os.path.relpath(path, project.root.resolve())).as_posix() if path else ""
+        found.setdefault(document.source, set()).add(relative)
+    return {
+        name: tuple(sorted(paths)) if all(_is_in_repository(project, each) for each in paths) else ()
+        for name, paths in found.items()
+        if name not in project.config.sources
+    }
+
+
+def _is_in_repository(project: ProjectState, path: str) -> bool:
+    top = project.root.resolve().joinpath(*[".."] * path_in_repository(project.root).count("/")).resolve()
+    return bool(path) and Path(os.path.realpath(project.root / path)).is_relative_to(top)
+
+
+def _exists(root: Path, pattern: str) -> bool:
+    return (root / pattern).exists() or bool(glob.glob(pattern, root_dir=root, recursive=True))  # noqa: PTH207
