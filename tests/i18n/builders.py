@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.merge import Merged, format_catalogs, merge_catalogs
-from apiglot.i18n.messages import Message
-from apiglot.i18n.po import Catalog, Entry
+from apiglot.i18n.merge import Merged, merge_catalogs
+from apiglot.i18n.messages import Message, match_pattern
+from apiglot.i18n.po import Catalog, Entry, format_po
 from apiglot.i18n.texts import Path
 
 LAYOUT = Layout(locales=("uk",), title="Tests")
@@ -75,3 +75,14 @@ def entry(state: Merged, msgid: str, domain: str = "") -> Entry:
 def texts(state: Merged) -> dict[str, str]:
     """The files that the catalogs are written to."""
     return format_catalogs(state)
+
+
+def format_catalogs(result: Merged) -> dict[str, str]:
+    """Return the canonical text of every catalog, sorted by its path in the project."""
+    return dict(sorted((catalog.where, format_po(catalog)) for catalog in (*result.pots, *result.catalogs)))
+
+
+def find_msgid(text: str) -> str:
+    """Return the msgid under which a text is translated."""
+    match = match_pattern(text)
+    return match[0] if match else text

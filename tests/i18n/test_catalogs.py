@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
-from apiglot.i18n.merge import format_catalogs, merge_catalogs
+from apiglot.i18n.merge import merge_catalogs
 from apiglot.i18n.plurals import plural_forms
 from apiglot.i18n.translations import Translations
 
-from tests.i18n.builders import LAYOUT, message, started, translated
+from tests.i18n.builders import LAYOUT, format_catalogs, message, started, translated
 
 PO = "locales/uk/LC_MESSAGES/storage.po"
 

@@ -10,10 +10,10 @@ from pathlib import Path
 
 import pytest
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG, read_catalogs
-from apiglot.i18n.merge import format_catalogs, merge_catalogs
+from apiglot.i18n.merge import merge_catalogs
 from apiglot.i18n.po_update import update_po
 
-from tests.i18n.builders import LAYOUT, message, started, texts, translated
+from tests.i18n.builders import LAYOUT, format_catalogs, message, started, texts, translated
 
 pytestmark = [
     pytest.mark.gettext,

@@ -8,15 +8,15 @@ from pathlib import Path
 
 from apiglot.i18n.catalogs import Layout
 from apiglot.i18n.cosmetic import is_cosmetic_change
-from apiglot.i18n.merge import Merged, format_catalogs, merge_catalogs
-from apiglot.i18n.messages import Message, extract_api_messages, find_msgid
+from apiglot.i18n.merge import Merged, merge_catalogs
+from apiglot.i18n.messages import Message, extract_api_messages
 from apiglot.i18n.po import read_po
 from apiglot.i18n.texts import iter_descriptions
 from apiglot.model.api import Api
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
 
-from tests.i18n.builders import translated
+from tests.i18n.builders import find_msgid, format_catalogs, translated
 from tests.sources.real import imported
 
 LAYOUT = Layout(locales=("uk",), title="Kubernetes")

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import pytest
-from apiglot.i18n.messages import PATTERNS, explain_placeholders, find_msgid, match_pattern
+from apiglot.i18n.messages import PATTERNS, explain_placeholders, match_pattern
+
+from tests.i18n.builders import find_msgid
 
 
 @pytest.mark.parametrize(

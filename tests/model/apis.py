@@ -19,6 +19,7 @@ from apiglot.model.api import (
     Union,
     Validation,
 )
+from apiglot.model.files import format_file, split_into_files
 from apiglot.model.order import sort_for_reading
 from apiglot.model.types import GroupVersionKind, Json, parse_type
 from hypothesis import settings
@@ -182,3 +183,9 @@ def small_api() -> Api:
         discovery=(discovery,),
         parameters=parameters,
     )
+
+
+def dump_model(api: Api) -> tuple[tuple[str, str], ...]:
+    """Return the path and canonical text of every file of a model, sorted by path."""
+    records = {f"{stem}.yaml": file for stem, file in split_into_files(api).items()}
+    return tuple((path, format_file(file, path)) for path, file in sorted(records.items()))

@@ -5,9 +5,8 @@ import random
 import pytest
 import yaml
 from apiglot.model.comments import copy_comments, find_comments
-from apiglot.model.files import dump_model
 
-from tests.model.apis import small_api
+from tests.model.apis import dump_model, small_api
 
 
 def test_a_hash_inside_a_scalar_is_not_a_comment():

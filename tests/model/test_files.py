@@ -11,11 +11,11 @@ import msgspec
 import pytest
 from apiglot.errors import ModelError
 from apiglot.model.api import Api, Definition, Field, Operation
-from apiglot.model.files import FORMAT, dump_model, load_model
+from apiglot.model.files import FORMAT, load_model
 from apiglot.model.types import parse_type
 from hypothesis import given
 
-from tests.model.apis import apis, csi_driver, few, quantity, small_api
+from tests.model.apis import apis, csi_driver, dump_model, few, quantity, small_api
 
 CSI_DRIVER = "storage/csi-driver-v1.yaml"
 
@@ -101,10 +101,7 @@ def test_what_a_person_adds_in_any_order_is_sorted():
 
 
 def test_the_same_bytes_come_out_whatever_the_hash_seed(tmp_path: Path):
-    script = (
-        "from apiglot.model.files import dump_model; "
-        "from tests.model.apis import small_api; print(dump_model(small_api()))"
-    )
+    script = "from tests.model.apis import dump_model, small_api; print(dump_model(small_api()))"
     outputs = {
         subprocess.run(
             [sys.executable, "-c", script],

@@ -6,10 +6,9 @@ import json
 import re
 from pathlib import PurePosixPath
 
-from apiglot.model.files import dump_model
 from apiglot.model.jsonschema import build_model_schemas
 
-from tests.model.apis import small_api
+from tests.model.apis import dump_model, small_api
 
 SCHEMAS = {path: json.loads(text) for path, text in build_model_schemas()}
 

@@ -21,16 +21,19 @@ from apiglot.document.nodes import Outline
 from apiglot.document.outline import build_outline
 from apiglot.errors import ApiglotError
 from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.merge import format_catalogs, merge_catalogs
+from apiglot.i18n.merge import merge_catalogs
 from apiglot.i18n.messages import extract_api_messages
 from apiglot.i18n.po import read_po
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
-from apiglot.model.files import dump_model, load_model
+from apiglot.model.files import load_model
 from apiglot.sources import Document, ImportOptions, Limits, import_documents
 from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 from hypothesis import HealthCheck, settings
+
+from tests.i18n.builders import format_catalogs
+from tests.model.apis import dump_model
 
 ROUNDS = int(os.environ.get("APIGLOT_FUZZ", "1"))
 """How many times as long as in CI; `make fuzz` says it."""

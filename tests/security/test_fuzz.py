@@ -14,14 +14,15 @@ import yaml
 from apiglot.config import ConfigFile, parse_config
 from apiglot.errors import ApiglotError
 from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.merge import format_catalogs, merge_catalogs
+from apiglot.i18n.merge import merge_catalogs
 from apiglot.i18n.messages import extract_api_messages
 from apiglot.model.api import Api
-from apiglot.model.files import dump_model
 from apiglot.sources import Document, import_documents
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tests.i18n.builders import format_catalogs
+from tests.model.apis import dump_model
 from tests.security import documents
 from tests.security.fuzzing import (
     ROUNDS,

@@ -5,12 +5,13 @@ from __future__ import annotations
 from typing import Any
 
 from apiglot.errors import SourceError
-from apiglot.model.files import dump_model, load_model
+from apiglot.model.files import load_model
 from apiglot.sources.combinations import KEYWORDS
 from apiglot.sources.keywords import FACTS, STRUCTURE
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
+from tests.model.apis import dump_model
 from tests.sources.build import api, crd, document, v2, v3
 
 NAMES = st.text(alphabet=st.characters(codec="utf-8", exclude_categories=["Cc"]), max_size=4)

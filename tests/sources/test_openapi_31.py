@@ -3,11 +3,11 @@
 import json
 
 import pytest
-from apiglot.model.files import dump_model
 from apiglot.model.types import Json, parse_type
 from apiglot.sources.report import left_out_lines
 from msgspec import UNSET
 
+from tests.model.apis import dump_model
 from tests.sources.build import (
     KIND,
     api,

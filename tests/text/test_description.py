@@ -283,7 +283,7 @@ INTERNAL = "Shown.\n+kubebuilder:validation:Enum=A\nTODO(x): mend\n```\n---\n```
 
 
 def test_internal_lines_are_shown_unless_dropped():
-    assert visible(INTERNAL) == visible("".join((*characters(blocks(INTERNAL)), *parse_description(INTERNAL).taken)))
+    assert visible(INTERNAL) == visible("".join((*characters(blocks(INTERNAL)), *parse_description(INTERNAL).consumed)))
 
 
 def test_internal_lines_can_be_dropped():
@@ -358,18 +358,18 @@ def test_blocks_hold_every_character_but_the_marks_taken(description: str):
     parsed = parse_description(description)
     written = Counter({key: count for key, count in visible(description).items() if key.isprintable()})
 
-    assert written == visible("".join((*characters(parsed.blocks), *parsed.taken)))
+    assert written == visible("".join((*characters(parsed.blocks), *parsed.consumed)))
 
 
 def test_blocks_hold_every_character_of_the_real_descriptions(data: Path):
     for description in descriptions(data):
         parsed = parse_description(description)
 
-        assert visible(description) == visible("".join((*characters(parsed.blocks), *parsed.taken))), description
+        assert visible(description) == visible("".join((*characters(parsed.blocks), *parsed.consumed))), description
 
 
 def test_what_is_taken_from_the_real_descriptions_is_marks_only(data: Path):
-    taken = {mark for description in descriptions(data) for mark in parse_description(description).taken}
+    taken = {mark for description in descriptions(data) for mark in parse_description(description).consumed}
 
     assert {mark for mark in taken if not mark.rstrip(".)").isdigit()} <= {
         "-",
@@ -388,14 +388,14 @@ def test_a_very_long_description_is_parsed(repeated: str):
     description = repeated * (200_000 // len(repeated))
     parsed = parse_description(description)
 
-    assert visible(description) == visible("".join((*characters(parsed.blocks), *parsed.taken)))
+    assert visible(description) == visible("".join((*characters(parsed.blocks), *parsed.consumed)))
 
 
 def test_deep_lists_end_as_text():
     description = "\n".join(f"{'  ' * depth}- a" for depth in range(500))
 
     assert visible(description) == visible(
-        "".join((*characters(blocks(description)), *parse_description(description).taken))
+        "".join((*characters(blocks(description)), *parse_description(description).consumed))
     )
 
 

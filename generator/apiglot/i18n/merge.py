@@ -23,7 +23,6 @@ from apiglot.i18n.cosmetic import carry_translation
 from apiglot.i18n.entries import DOUBTFUL, DRAFT, OUTDATED, Catalog, Entry, MessageKey
 from apiglot.i18n.messages import FLAG, Message
 from apiglot.i18n.plurals import plural_rule
-from apiglot.i18n.po import format_po
 from apiglot.i18n.predecessors import Predecessor, find_predecessors
 from apiglot.i18n.proposals import is_proposal
 from apiglot.i18n.texts import ARCHIVE
@@ -101,11 +100,6 @@ def merge_catalogs(
             locales=tuple(merge.build_report() for merge in merges),
         ),
     )
-
-
-def format_catalogs(result: Merged) -> dict[str, str]:
-    """Return the canonical text of every catalog, sorted by its path in the project."""
-    return dict(sorted((catalog.where, format_po(catalog)) for catalog in (*result.pots, *result.catalogs)))
 
 
 def add_to_archive(archive: Catalog, outdated: Iterable[Entry]) -> Catalog:

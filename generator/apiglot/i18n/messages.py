@@ -270,12 +270,6 @@ def _names_agree(values: Mapping[str, str]) -> bool:
     return item is None or any(values["kind"] == item + suffix for suffix in _SUFFIXES)
 
 
-def find_msgid(text: str) -> str:
-    """Return the msgid under which a text is translated."""
-    match = match_pattern(text)
-    return match[0] if match else text
-
-
 def map_plural_names(names: Iterable[str]) -> dict[str, str]:
     """Map the English plurals of type names to the names, for texts such as "items is the list of StorageClasses"."""
     known = set(names)

@@ -103,12 +103,6 @@ def split_into_files(api: Api) -> dict[str, Record]:
     return found | dict(Stems(api).pages(api))
 
 
-def dump_model(api: Api) -> tuple[tuple[str, str], ...]:
-    """Return the path and canonical text of every file of a model, sorted by path."""
-    records = {f"{stem}.yaml": file for stem, file in split_into_files(api).items()}
-    return tuple((path, format_file(file, path)) for path, file in sorted(records.items()))
-
-
 def format_file(file: Record, path: str) -> str:
     """Return the canonical text of one model file.
 

@@ -54,7 +54,7 @@ class Code(Record, frozen=True, kw_only=True):
     """Text in the code's first line."""
     after: str = ""
     """Text in the code's last line."""
-    taken: tuple[str, ...] = ()
+    consumed: tuple[str, ...] = ()
     """Its fences."""
 
 
@@ -74,7 +74,7 @@ def find_fenced_code(lines: Sequence[str], index: int) -> Code | None:
         end=close + 1,
         lines=(*(() if language else (info,)), *lines[index + 1 : close], last),
         language=language,
-        taken=(mark, language, closing[len(last) :]),
+        consumed=(mark, language, closing[len(last) :]),
     )
 
 
@@ -85,7 +85,7 @@ def _find_unclosed_fence(lines: Sequence[str], index: int, fence: re.Match[str])
         return None
     ends = (i for i in range(index + 1, len(lines)) if not lines[i - 1].strip() and is_prose(take_paragraph(lines, i)))
     end = next(ends, len(lines))
-    return Code(end=end, lines=tuple(lines[index + 1 : end]), language=info, taken=(mark, info))
+    return Code(end=end, lines=tuple(lines[index + 1 : end]), language=info, consumed=(mark, info))
 
 
 def find_json(lines: Sequence[str], index: int) -> Code | None:

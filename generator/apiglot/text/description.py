@@ -25,7 +25,7 @@ class Description(Record, frozen=True, kw_only=True):
     """A parsed description."""
 
     blocks: tuple[Block, ...] = ()
-    taken: tuple[str, ...] = ()
+    consumed: tuple[str, ...] = ()
     """The syntax that the parser consumed, in reading order: list markers, fences, the quotes of enum values."""
 
 
@@ -41,21 +41,21 @@ def parse_description(description: str) -> Description:
     text = normalize_text(description).strip(" \n")
     if not text:
         return Description()
-    blocks, taken = _parse_blocks(convert_markup(text)) or _parse_blocks(Markup(text)) or ((), ())
-    return Description(blocks=blocks, taken=taken)
+    blocks, consumed = _parse_blocks(convert_markup(text)) or _parse_blocks(Markup(text)) or ((), ())
+    return Description(blocks=blocks, consumed=consumed)
 
 
 def _parse_blocks(markup: Markup) -> tuple[tuple[Block, ...], tuple[str, ...]] | None:
     """Return the blocks and the consumed syntax; None if a list marker that replaced a tag would be shown as text."""
     if not any(mark in markup.text for mark in _COMPLEX):
-        return (Paragraph(text=join_lines([markup.text])),), markup.taken
-    taken: list[str] = []
-    blocks = _mark_open_enums(Parser(list(split_joined_lists(markup.text.split("\n"))), taken).parse())
+        return (Paragraph(text=join_lines([markup.text])),), markup.consumed
+    consumed: list[str] = []
+    blocks = _mark_open_enums(Parser(list(split_joined_lists(markup.text.split("\n"))), consumed).parse())
     for mark in markup.given:
-        if mark not in taken:
+        if mark not in consumed:
             return None
-        taken.remove(mark)
-    return blocks, (*markup.taken, *taken)
+        consumed.remove(mark)
+    return blocks, (*markup.consumed, *consumed)
 
 
 def _mark_open_enums(blocks: tuple[Block, ...]) -> tuple[Block, ...]:

@@ -84,7 +84,7 @@ class Markup(NamedTuple):
     """A description after `convert_markup`."""
 
     text: str
-    taken: tuple[str, ...] = ()
+    consumed: tuple[str, ...] = ()
     """The removed tags and link definitions."""
     given: tuple[str, ...] = ()
     """The list markers that replace them."""
@@ -92,12 +92,12 @@ class Markup(NamedTuple):
 
 def convert_markup(text: str) -> Markup:
     """Replace HTML block tags and reference links with the Markdown that the parser reads."""
-    taken: list[str] = []
+    consumed: list[str] = []
     given: list[str] = []
     if "]: " in text and _DEFINITION.search(text):
-        text = _inline_reference_links(text, taken)
+        text = _inline_reference_links(text, consumed)
     if not _TAG_HINT.search(text):
-        return Markup(text, tuple(taken))
+        return Markup(text, tuple(consumed))
     numbered: list[bool] = []
     parts: list[str] = []
     in_item = False
@@ -111,7 +111,7 @@ def convert_markup(text: str) -> Markup:
             continue
         tag = match["tag"].lower().strip("<>/ ")
         closes = match["tag"].startswith("</")
-        taken.append(match["tag"])
+        consumed.append(match["tag"])
         if tag in {"ul", "ol"}:
             numbered = numbered[:-1] if closes else [*numbered, tag == "ol"]
         in_item = tag == "li" and not closes
@@ -121,10 +121,10 @@ def convert_markup(text: str) -> Markup:
         elif tag != "li":
             parts.append("\n" if numbered else "\n\n")
     parts.append(text[end:])
-    return Markup("".join(parts), tuple(taken), tuple(given))
+    return Markup("".join(parts), tuple(consumed), tuple(given))
 
 
-def _inline_reference_links(text: str, taken: list[str]) -> str:
+def _inline_reference_links(text: str, consumed: list[str]) -> str:
     """Turn reference links into inline links. An unused definition becomes a link of its own."""
     targets = {_normalize_label(match[1]): match[2] for match in _DEFINITION.finditer(text)}
     used: set[str] = set()
@@ -138,7 +138,7 @@ def _inline_reference_links(text: str, taken: list[str]) -> str:
 
     def replace_definition(match: re.Match[str]) -> str:
         name = _normalize_label(match[1])
-        taken.append(f"[{match[1]}]:" if name in used else "")
+        consumed.append(f"[{match[1]}]:" if name in used else "")
         return "" if name in used else f"[{match[1]}]({match[2]})\n"
 
     prose = _REFERENCE.sub(replace_reference, text)

@@ -63,9 +63,9 @@ _WRAPPED_LENGTH = 60
 class Parser:
     """A line-based parser. Each `read_` method consumes one block and returns False if none starts here."""
 
-    def __init__(self, lines: Sequence[str], taken: list[str], depth: int = 0) -> None:
+    def __init__(self, lines: Sequence[str], consumed: list[str], depth: int = 0) -> None:
         self.lines = lines
-        self.taken = taken
+        self.consumed = consumed
         self.depth = depth
         self.index = 0
         self.blocks: list[Block] = []
@@ -120,12 +120,12 @@ class Parser:
         if code.before:
             self.pending.append(code.before)
         self.end_paragraph()
-        self.taken += code.taken
-        entries = [] if code.taken or line[0] != " " or line.startswith("    ") else [*map(str.strip, code.lines)]
+        self.consumed += code.consumed
+        entries = [] if code.consumed or line[0] != " " or line.startswith("    ") else [*map(str.strip, code.lines)]
         if entries and any(all(map(shape.match, entries)) for shape in (_DEFINED, _MEANING)):
             self.blocks.append(ListBlock(items=tuple(Item(text=join_lines([entry])) for entry in entries)))
-        elif not code.taken and line[0] == " " and is_prose(code.lines):
-            self.blocks += Parser(dedent_lines(code.lines), self.taken, self.depth + 1).parse()
+        elif not code.consumed and line[0] == " " and is_prose(code.lines):
+            self.blocks += Parser(dedent_lines(code.lines), self.consumed, self.depth + 1).parse()
         elif text := join_code_lines(code.lines):
             self.blocks.append(CodeBlock(text=text, language=code.language))
         if code.after:
@@ -179,7 +179,7 @@ class Parser:
         """Add a line of a block quote. A wrapped paragraph keeps only its first marker."""
         marker, text = split_quote(body)
         if self.pending and not self.in_quoted_code and continues_quote(self.pending[0], body):
-            self.taken.append(marker)
+            self.consumed.append(marker)
             self.pending.append(text)
             return
         self.end_paragraph()
@@ -205,7 +205,7 @@ class Parser:
         self.end_paragraph()
         table = tuple(EnumValue(value=value, text=join_lines(lines).strip()) for value, lines in values)
         self.blocks.append(EnumTable(values=table))
-        self.taken += [ENUM_TITLE, *['-`""`'] * len(values)]
+        self.consumed += [ENUM_TITLE, *['-`""`'] * len(values)]
         self.index = index
         return True
 
@@ -266,7 +266,7 @@ class Parser:
         self.end_paragraph()
         shown = tuple(tuple(Paragraph(text=text) for text in split_cells(row)) for row in rows)
         self.blocks.append(Table(rows=tuple((*row, *[Paragraph(text="")] * (width - len(row))) for row in shown)))
-        self.taken += [
+        self.consumed += [
             ruler,
             *(
                 "|" * (row.count("|") - text.count("|")) + "\\" * text.count("|")
@@ -300,8 +300,8 @@ class Parser:
         items: list[Item] = []
         marker: re.Match[str] | None = first
         while marker is not None:
-            self.taken.append(marker[2])
-            blocks = Parser(self.take_item_lines(marker), self.taken, self.depth + 1).parse()
+            self.consumed.append(marker[2])
+            blocks = Parser(self.take_item_lines(marker), self.consumed, self.depth + 1).parse()
             if blocks and isinstance(blocks[0], Paragraph):
                 items.append(Item(text=blocks[0].text, blocks=blocks[1:]))
             else:

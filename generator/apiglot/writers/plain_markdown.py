@@ -22,7 +22,7 @@ _LIST = rf"\{{:?[ ]*{_ATTRIBUTE}(?:\s+{_ATTRIBUTE})*[ ]*\}}"
 _ONLY_ATTRIBUTES = re.compile(_LIST)
 _CODE = r"(?P<ticks>`+)(?!`).*?(?<!`)(?P=ticks)(?!`)"
 # Escapes and code come first, so that what only looks like an attribute list or a link stays as it is.
-_TRAILING_ATTRIBUTES = re.compile(rf"(?P<kept>\\.|{_CODE})| {_LIST}(?=$| \|)")
+_CELL_ATTRIBUTES = re.compile(rf"(?P<kept>\\.|{_CODE})| {_LIST}(?= \|)")
 _SPANS = re.compile(
     rf"(?P<escape>\\.)|(?:(?P<kept>{_CODE}|\*(?=\{{))|\]\((?P<target>[^()\s]+)\)|(?P<url><https?:[^<>\s]+>))(?:{_LIST})?"
 )
@@ -110,14 +110,12 @@ class _Converter:
             self._lines += [margin + self._convert_text(fold[1]), ""] if fold[1] else []
         elif first == "{" and follows_text and _ONLY_ATTRIBUTES.fullmatch(text):
             return
+        elif first == "#":
+            self._lines.append(margin + self._convert_text(_strip_attributes(text)))
+        elif first == "|" and follows_text and self._lines[-1].endswith("|"):
+            self._lines.append(margin + self._convert_text(_strip_cell_attributes(text)))
         elif not (first == "-" and "8<-" in text and self._add_snippet(" " * indent + text)):
-            self._lines.append(
-                margin
-                + self._convert_text(_strip_attributes(text) if first == "#" or self._is_table_row(text) else text)
-            )
-
-    def _is_table_row(self, text: str) -> bool:
-        return text.startswith("|") and bool(self._lines) and self._lines[-1].endswith("|")
+            self._lines.append(margin + self._convert_text(text))
 
     def _start_definition(self, margin: str) -> None:
         """Turn the previous line, which is the term, into a list item."""
@@ -149,9 +147,12 @@ class _Converter:
 
     def _convert_text(self, line: str) -> str:
         """Remove inline attribute lists, and rewrite links."""
-        if ".md" in line and (definition := _LINK_DEFINITION.fullmatch(line)):
+        has_link = ".md" in line
+        if not has_link and not ("{" in line and _INLINE_LIST.search(line)):
+            return line
+        if has_link and (definition := _LINK_DEFINITION.fullmatch(line)):
             return f"{definition[1]}{_find_url(definition[2], self._src_uri)}{definition[3]}"
-        return _SPANS.sub(self._convert_span, line) if ".md" in line or _INLINE_LIST.search(line) else line
+        return _SPANS.sub(self._convert_span, line)
 
     def _convert_span(self, span: re.Match[str]) -> str:
         if span["target"]:
@@ -170,5 +171,10 @@ def _find_url(target: str, src_uri: str) -> str:
 
 
 def _strip_attributes(line: str) -> str:
-    """Remove the attribute lists that end a heading, a term or table cells."""
-    return _TRAILING_ATTRIBUTES.sub(lambda match: match["kept"] or "", line) if " {" in line else line
+    """Remove the attribute list that ends a heading or a term."""
+    text, _, attributes = line.rpartition(" {")
+    return text if text and _ONLY_ATTRIBUTES.fullmatch(f"{{{attributes}") else line
+
+
+def _strip_cell_attributes(row: str) -> str:
+    return _CELL_ATTRIBUTES.sub(lambda match: match["kept"] or "", row) if " {" in row else row

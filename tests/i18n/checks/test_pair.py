@@ -25,7 +25,7 @@ from tests.i18n.checks.examples import NAMES
         ("Обʼєкти CSIDriver, metadata.name.", {"CSIDriver", "metadata.name"}),
     ],
 )
-def test_an_identifier_is_told_from_prose(prose: str, expected: set[str]):
+def test_an_identifier_is_distinguished_from_prose(prose: str, expected: set[str]):
     assert expected == NAMES.find_in_prose(MaskedText(prose))
     assert expected == NAMES.find_in_english(prose)
 

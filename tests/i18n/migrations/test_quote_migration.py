@@ -36,7 +36,7 @@ def test_a_file_from_a_translators_branch_is_migrated_after_the_upgrade():
     assert entries["", JOINED].translated
 
 
-def test_an_untranslated_line_stays_english_and_the_translator_is_told():
+def test_an_untranslated_line_stays_english_and_the_translator_is_reported():
     entry = migrate(po({**LINES, "> before you leave.": ""}))["", JOINED]
 
     assert entry.msgstr == "> Schalte sie aus, before you leave."
