@@ -85,10 +85,12 @@ def sanitize_json(text: str) -> str:
 
 def sanitize_value(text: str) -> str:
     """Collapse whitespace, and escape control codes, invisible characters and workflow commands."""
-    line = " ".join(text.split())
-    if not (line.isascii() and line.isprintable()):
-        line = "".join(map(_escape_character, line))
-    return _escape_workflow_commands(line)
+    return _escape_workflow_commands(reveal_hidden_characters(" ".join(text.split())))
+
+
+def reveal_hidden_characters(line: str) -> str:
+    """Escape control codes, and the characters that hide or reorder text."""
+    return line if line.isascii() and line.isprintable() else "".join(map(_escape_character, line))
 
 
 def _escape_character(letter: str) -> str:

@@ -7,6 +7,7 @@ import re
 from collections.abc import Iterable
 
 from apiglot.changes.change import Change
+from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.rules import RULE_IDS
 from apiglot.errors import ConfigError
 from apiglot.model.suggestions import suggest_name
@@ -99,8 +100,8 @@ def _find_problem(ack: Ack, seen: set[str]) -> str:
         return "an entry needs either a fingerprint, or a rule and a path"
     if ack.fingerprint and not _FINGERPRINT.match(ack.fingerprint):
         return f"{ack.fingerprint!r} is not a fingerprint; copy the 12 lowercase hex digits from the report"
-    if ack.rule and ack.rule not in RULE_IDS:
-        return f"unknown rule {ack.rule!r}{suggest_name(ack.rule, RULE_IDS)}"
+    if ack.rule and ack.rule not in (known := (*RULE_IDS, *PAGE_RULES)):
+        return f"unknown rule {ack.rule!r}{suggest_name(ack.rule, known)}"
     if ack.subject in seen:
         return "the change is acknowledged twice; keep one entry"
     return ""

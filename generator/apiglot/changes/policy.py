@@ -7,6 +7,7 @@ from collections.abc import Iterable
 from msgspec.structs import replace
 
 from apiglot.changes.change import Change
+from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.rules import RULE_IDS, classify
 from apiglot.config import FILE_NAME, Diff
 from apiglot.errors import ConfigError
@@ -19,9 +20,10 @@ def apply_policy(changes: Iterable[Change], policy: Diff) -> list[Change]:
     Raises:
         ConfigError: The policy names an unknown rule.
     """
+    known = (*RULE_IDS, *PAGE_RULES)
     for rule in policy.levels:
-        if rule not in RULE_IDS:
-            hint = suggest_name(rule, RULE_IDS) or "; reports show each rule id in brackets"
+        if rule not in known:
+            hint = suggest_name(rule, known) or "; reports show each rule id in brackets"
             raise ConfigError(f"Unknown rule {rule!r} in diff.levels{hint}", where=FILE_NAME)
     return [_apply(change, policy) for change in changes]
 
@@ -31,6 +33,6 @@ def _apply(change: Change, policy: Diff) -> Change:
         return change
     if policy.stability == "stable":
         change = classify(replace(change, stage=0), change.adjustment)
-    has_no_effect = change.adjustment in ("equivalent", "implied") or change.variant == "same-shape"
+    has_no_effect = change.adjustment in ("equivalent", "respelled", "implied") or change.variant == "same-shape"
     level = policy.levels.get(change.rule, change.level)
     return change if has_no_effect and level != "hidden" else replace(change, level=level)

@@ -10,6 +10,7 @@ from typing import Literal, NamedTuple
 
 from apiglot.changes.acknowledgements import Ack, Acknowledged, format_entry
 from apiglot.changes.change import LEVELS, Change, Level
+from apiglot.changes.pages import PageDiff
 from apiglot.changes.rules import ADJUSTMENTS, TEXT_RULES, get_rule
 from apiglot.changes.wording import format_name, format_placeholders
 from apiglot.model.types import version_priority
@@ -89,6 +90,8 @@ class Report(Record, frozen=True, kw_only=True):
     translations: tuple[TranslationImpact, ...] | None = None
     """Sorted by locale and domain; None when there is no project."""
     not_compared: tuple[NotCompared, ...] = ()
+    pages: PageDiff | None = None
+    """None unless both sides are projects."""
     fail_on: FailOn = "error"
     """The run's threshold. The report offers acknowledgements for the changes that reach it."""
 
@@ -131,8 +134,10 @@ def count_levels(changes: Iterable[Change]) -> dict[Level, int]:
 
 
 def reaches_threshold(report: Report, fail_on: FailOn) -> bool:
-    """Return whether an unacknowledged change has at least the given level."""
-    return fail_on != "none" and any(LEVELS.index(change.level) <= LEVELS.index(fail_on) for change in report.changes)
+    """Return whether an unacknowledged change or page problem has at least the given level."""
+    levels = {change.level for change in report.changes}
+    levels |= {problem.level for problem in report.pages.open_problems} if report.pages else set()
+    return fail_on != "none" and any(LEVELS.index(level) <= LEVELS.index(fail_on) for level in levels)
 
 
 def format_acknowledgements(report: Report) -> list[str]:
@@ -146,7 +151,10 @@ def format_acknowledgements(report: Report) -> list[str]:
         for change in report.changes
         if change.level in failing
     }
-    header = [] if report.acknowledged or report.unused or not subjects else ["acknowledgements:"]
+    problems = report.pages.problems if report.pages else ()
+    subjects |= dict(each.subjects for each in problems if each.level in failing and not each.reason)
+    has_entries = report.acknowledged or report.unused or any(each.reason for each in problems)
+    header = [] if has_entries or not subjects else ["acknowledgements:"]
     return [*header, *(line for entry in subjects.items() for line in format_entry(*entry))]
 
 

@@ -11,6 +11,7 @@ from msgspec.structs import asdict
 
 from apiglot.changes.change import LEVELS, Change
 from apiglot.changes.report import Locator, Report, count_levels, locate_nothing
+from apiglot.changes.report_pages import convert_pages
 
 SCHEMA_VERSION = 1
 """Raised when a key changes its meaning or goes away."""
@@ -38,6 +39,8 @@ def render_json(report: Report, where: Locator = locate_nothing) -> str:
     }
     if report.translations is not None:
         whole["translations"] = msgspec.to_builtins(report.translations)
+    if report.pages is not None:
+        whole["page_diff"] = convert_pages(report.pages)
     text = json.dumps(whole, ensure_ascii=False, indent=2)
     # A document may hold half a surrogate pair, which no encoding takes.
     return text.encode("utf-8", "replace").decode() + "\n"

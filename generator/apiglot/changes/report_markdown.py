@@ -7,11 +7,12 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import NamedTuple
 
 from apiglot.changes.change import LEVELS, Level
+from apiglot.changes.pages import PageDiff
 from apiglot.changes.report import (
     MESSAGE_STATES,
     Locator,
@@ -32,6 +33,13 @@ from apiglot.changes.report import (
     locate_nothing,
 )
 from apiglot.changes.report_counterexample import format_counterexample
+from apiglot.changes.report_pages import (
+    PageList,
+    list_page_annotations,
+    list_page_details,
+    list_page_problems,
+    render_pages_head,
+)
 from apiglot.output import (
     MAX_ANNOTATIONS,
     AnnotationLevel,
@@ -114,17 +122,28 @@ def render_markdown(report: Report, where: Locator = locate_nothing, *, limit: i
     tables = list(_render_translation_table(report.translations))
     errors, warnings, infos, notes = (_list_level(report, level, where) for level in LEVELS if level != "hidden")
     offer, omissions = _offer_acknowledgements(report), _list_not_compared(report)
-    messages, accepted = _list_messages(report.translations or ()), _list_acknowledgements(report)
+    # The page diff lists outdated translations itself.
+    impacts = () if report.pages and report.pages.translations else report.translations or ()
+    messages, accepted = _list_messages(impacts), _list_acknowledgements(report)
     footer = list(_count_notes_without_effect(report))
+    pages_head = list(render_pages_head(report.pages))
+    problems, details = (_convert_lists(find, report) for find in (list_page_problems, list_page_details))
 
-    room = limit - _RESERVE - len("\n".join([*head, *tables, *footer]))
-    left_out = _fit([errors, omissions, warnings, offer], [accepted, messages, infos, notes], room)
+    room = limit - _RESERVE - len("\n".join([*head, *tables, *footer, *pages_head]))
+    major, minor = [errors, omissions, *problems, warnings, offer], [*details, accepted, messages, infos, notes]
+    left_out = _fit(major, minor, room)
 
     lines = [*head, *(line for part in (errors, offer, omissions, warnings, infos, notes) for line in part.render())]
     lines += ["", *footer, *tables, *messages.render(), *accepted.render()]
+    lines += [*pages_head, *(line for part in (*problems, *details) for line in part.render())]
     if left_out:
         lines += ["", f"Left out to fit the size limit: {', '.join(left_out)}. The JSON report is complete."]
     return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).rstrip("\n") + "\n"
+
+
+def _convert_lists(find: Callable[[PageDiff], list[PageList]], report: Report) -> list[_Part]:
+    lists = find(report.pages) if report.pages else []
+    return [_Part(each.title, each.noun, list(map(_Item, each.lines)), each.is_open) for each in lists]
 
 
 def _fit(major: list[_Part], minor: list[_Part], room: int) -> list[str]:
@@ -278,6 +297,9 @@ def render_github(report: Report, where: Locator = locate_nothing) -> GithubRepo
         shown["notice"] += 1
         omitted = "; ".join(items for items, _ in group_not_compared(report))
         annotations.append(format_annotation("notice", truncate_middle(sanitize_value(omitted)), title="Not compared"))
+    for level, annotation in list_page_annotations(report.pages):
+        shown[level] += 1
+        annotations.append(annotation)
     for entry in sorted(group_entries(report.changes), key=lambda entry: LEVELS.index(entry.change.level)):
         command = _COMMANDS[entry.change.level]
         if shown[command] < MAX_ANNOTATIONS and not has_no_effect(entry.change):

@@ -22,6 +22,7 @@ from apiglot.changes.report import (
     locate_nothing,
 )
 from apiglot.changes.report_counterexample import format_counterexample
+from apiglot.changes.report_pages import add_page_summary, render_pages_text
 from apiglot.output import format_count, sanitize_value, truncate_middle
 
 
@@ -55,12 +56,13 @@ def render_text(report: Report, where: Locator = locate_nothing) -> Iterator[Lin
         yield ()
     yield from _render_acknowledgements(report)
     yield from _render_translations(report.translations or ())
+    yield from (tuple(Styled(*span) for span in line) for line in render_pages_text(report.pages))
     if lines := format_acknowledgements(report):
         yield (Styled("# If these changes are intended, add this to the file that you pass with --ack:", "faint"),)
         yield from ((Styled(line, "code"),) for line in lines)
         yield ()
     names = f"{sanitize_value(report.base)} to {sanitize_value(report.revision)}: "
-    yield (Styled(names), Styled(format_summary(report), "heading"))
+    yield (Styled(names), Styled(add_page_summary(format_summary(report), report.pages), "heading"))
 
 
 def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import cache, cached_property
 from typing import TYPE_CHECKING
 
@@ -118,6 +118,14 @@ class Languages:
     def inherited(self, locale: str) -> dict[MessageKey, str]:
         """Return the shared or built-in translation of each message that has one. Translators can skip these."""
         return {**self.built_in(locale), **self.shared(locale).texts}
+
+    def find_inherited(self, locale: str, messages: Sequence[Message], api: Api) -> set[MessageKey]:
+        """Return the messages of another version of the model that have a shared or built-in translation."""
+        settings, language = self._project.config.translations, language_of(locale)
+        found = set(match_shared(read_shared_catalogs(self._project.root, settings.shared, locale), messages).texts)
+        if settings.built_in and has_built_in(language) and not self._project.is_sample:
+            found |= match_built_in(language, messages, is_kubernetes=bool(api.resources)).keys()
+        return found
 
     def built_in(self, locale: str) -> dict[MessageKey, str]:
         """Return the built-in translations that apply to the project's descriptions and group titles."""

@@ -14,7 +14,7 @@ from apiglot.i18n.translations import Translations
 from apiglot.writers.template_i18n import gettext_functions
 
 
-class _MemoryBytecodeCache(BytecodeCache):
+class MemoryBytecodeCache(BytecodeCache):
     """Shares compiled templates between locales and between rebuilds of the preview."""
 
     def __init__(self) -> None:
@@ -30,16 +30,21 @@ class _MemoryBytecodeCache(BytecodeCache):
         self._bytecode[bucket.key] = bucket.bytecode_to_string()
 
 
-COMPILED = _MemoryBytecodeCache()
+COMPILED = MemoryBytecodeCache()
 
 
-def create_environment(folders: tuple[Path, ...], translations: Translations) -> Environment:
-    """Create the Jinja environment of one locale. Templates in earlier folders override those in later ones."""
-    jinja = Environment(
+def create_environment(
+    folders: tuple[Path, ...], translations: Translations, kind: type[Environment] = Environment
+) -> Environment:
+    """Create the Jinja environment of one locale. Templates in earlier folders override those in later ones.
+
+    `kind` is `Sandbox` for templates that cannot be trusted.
+    """
+    jinja = kind(
         loader=FileSystemLoader([str(folder) for folder in folders]),
         extensions=["jinja2.ext.i18n"],
         undefined=StrictUndefined,
-        autoescape=False,  # noqa: S701 - the output is Markdown, which markdown.py escapes
+        autoescape=False,  # The output is Markdown, which markdown.py escapes
         trim_blocks=True,
         lstrip_blocks=True,
         keep_trailing_newline=False,

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 
 from apiglot.changes.report import Locator, Report
+from apiglot.changes.report_html import render_html
 from apiglot.changes.report_json import render_json
 from apiglot.changes.report_markdown import render_github, render_markdown
 from apiglot.changes.report_text import Line, render_text, strip_styles
@@ -16,12 +17,14 @@ from apiglot.file_plan import convert_os_error
 def render_report(
     report: Report, form: str, where: Locator, paint: Callable[[Line], str] = strip_styles
 ) -> Iterator[str]:
-    """Yield the report as `text`, `markdown`, `github` or `json`. `paint` colors a line of text.
+    """Yield the report as `text`, `markdown`, `github`, `json` or `html`. `paint` colors a line of text.
 
     The `github` format also appends to the job summary file, if the runner provides one.
     """
     if form == "json":
         yield render_json(report, where)
+    elif form == "html":
+        yield render_html(report)
     elif form == "markdown":
         yield render_markdown(report, where)
     elif form == "github":

@@ -9,44 +9,56 @@ from apiglot.commands.comparing.loading import Side
 from apiglot.i18n.catalogs import Layout
 from apiglot.i18n.merge import merge_catalogs
 from apiglot.i18n.messages import Message
-from apiglot.i18n.po import Catalog
+from apiglot.i18n.po import Catalog, MessageKey
 from apiglot.workspace.languages import Languages
 
 _MAX_LISTED_MESSAGES = 20
 
 
 def find_side_impacts(base: Side, revision: Side, languages: Languages) -> Iterator[TranslationImpact]:
-    # An unreadable catalog on either side is an error, because the counts would be wrong.
     """Yield the impact on the base's catalogs, or on the project's if the base has none."""
+    # An unreadable catalog on either side is an error, because the counts would be wrong.
     current = languages.catalogs.readable()
     catalogs = (base.catalogs or current).readable()
+    if base.api == revision.api:
+        return
     before, after = (languages.texts(each.api) for each in (base, revision))
-    yield from find_translation_impacts(before, after, catalogs.catalogs, languages.layout)
+    known = {message.key for message in before}
+    added = [message for message in after if message.key not in known]
+    inherited = {locale: languages.find_inherited(locale, added, revision.api) for locale in languages.targets}
+    yield from find_translation_impacts(before, after, catalogs.catalogs, languages.layout, inherited)
 
 
 def find_translation_impacts(
-    base: Iterable[Message], revision: Iterable[Message], catalogs: Iterable[Catalog], layout: Layout
+    base: Iterable[Message],
+    revision: Iterable[Message],
+    catalogs: Iterable[Catalog],
+    layout: Layout,
+    inherited: Mapping[str, Iterable[MessageKey]] | None = None,
 ) -> Iterator[TranslationImpact]:
     """Yield the impact on each affected locale and domain.
 
     This runs the merge of `apiglot update` twice in memory: with the base's messages, to bring the catalogs up to
-    date, and then with the revision's.
+    date, and then with the revision's. New messages that are in `inherited` for a locale have a shared or built-in
+    translation, so they are neither untranslated nor in need of review.
     """
     old, new = ({message.msgid: message for message in messages} for messages in (base, revision))
     up_to_date = merge_catalogs((), tuple(catalogs), tuple(base), layout)
     keys = {message.key for message in revision}
     gone = [message.msgid for message in base if message.key not in keys]
     for locale in merge_catalogs(up_to_date.pots, up_to_date.catalogs, tuple(revision), layout).report.locales:
-        replaced = {change.old for change in (*locale.fuzzy, *locale.carried)}
+        covered = {msgid for _, msgid in (inherited or {}).get(locale.locale, ())}
+        outdated = [change for change in locale.fuzzy if change.new not in covered]
+        replaced = {change.old for change in (*outdated, *locale.carried)}
         costs = {
-            "fuzzy": _sum_costs((change.new for change in locale.fuzzy), new),
-            "new": _sum_costs(locale.untranslated, new),
+            "fuzzy": _sum_costs((change.new for change in outdated), new),
+            "new": _sum_costs((msgid for msgid in locale.untranslated if msgid not in covered), new),
             "gone": _sum_costs((msgid for msgid in gone if msgid not in replaced), old),
             "kept": _sum_costs((change.new for change in locale.carried), new),
         }
         fuzzy = [
             (new[change.new].domain, _message_impact(new[change.new], change.old))
-            for change in locale.fuzzy[:_MAX_LISTED_MESSAGES]
+            for change in outdated[:_MAX_LISTED_MESSAGES]
         ]
         for domain in sorted({domain for found in costs.values() for domain in found}):
             yield TranslationImpact(

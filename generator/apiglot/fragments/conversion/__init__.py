@@ -8,4 +8,5 @@ tests/fragments/test_conversion.py compares the two routes.
     blocks.py       the indented containers that CommonMark lacks or nests differently; code highlighting
     attributes.py   attribute lists such as `{#id .class}`
     page.py         snippets, links and the table of contents; the MkDocs page class
+    standalone.py   a page outside an MkDocs build
 """

@@ -1,0 +1,203 @@
+"""The wording and grouping that every report of the page diff shares."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator
+from typing import NamedTuple
+
+from apiglot.changes.change import LEVELS
+from apiglot.changes.pages import (
+    PAGE_STATES,
+    TRANSLATION_STATES,
+    Cause,
+    PageChange,
+    PageDiff,
+    PassageChange,
+    Problem,
+    Run,
+    Runs,
+    TranslationChange,
+    Wording,
+    join_runs,
+)
+from apiglot.changes.words import Segment, compare_words
+from apiglot.output import format_count
+
+PROBLEM_TITLES = {
+    "url-removed": "URL removed without a redirect",
+    "translation-lost": "Translation lost; readers see English",
+    "page-edited": "Generated page edited by hand, or generated from other inputs",
+}
+_CONTEXT = 40
+"""The characters to keep on each side of a change in a short report."""
+_LONGEST_CHANGE = 240
+
+
+class LocaleCounts(NamedTuple):
+    """One row of the overview."""
+
+    locale: str
+    pages: Counter[str]
+    translations: Counter[str]
+    causes: Counter[Cause]
+    """The number of pages with each cause."""
+
+
+class Passages(NamedTuple):
+    """Passages in which the same words changed for the same reason, such as a label on every field."""
+
+    first: PassageChange
+    others: tuple[PassageChange, ...]
+
+    @property
+    def src_uris(self) -> tuple[str, ...]:
+        """The pages that show any of the passages."""
+        return tuple(self.anchors)
+
+    @property
+    def anchors(self) -> dict[str, str]:
+        """The anchor of the first passage on each page."""
+        found: dict[str, str] = {}
+        for place in (place for each in (self.first, *self.others) for place in each.places):
+            found.setdefault(place.src_uri, place.anchor)
+        return found
+
+
+def name_causes(causes: Iterable[Cause]) -> str:
+    """Return causes as a comma-separated list."""
+    return ", ".join("API" if cause == "api" else cause for cause in causes)
+
+
+def count_by_locale(diff: PageDiff) -> Iterator[LocaleCounts]:
+    """Yield the counts of each locale, including those without a change."""
+    for locale in diff.locales:
+        pages = [page for page in diff.pages if page.locale == locale]
+        yield LocaleCounts(
+            locale,
+            Counter(page.state for page in pages),
+            Counter(change.state for change in diff.translations if change.locale == locale),
+            Counter(cause for page in pages for cause in page.causes),
+        )
+
+
+def format_page_counts(counts: Counter[str]) -> str:
+    """Format counts as `2 pages changed, 1 added`; empty if there are none."""
+    return _format_states(counts, PAGE_STATES, "page")
+
+
+def format_translation_counts(counts: Counter[str]) -> str:
+    """Format counts as `1 translation lost, 2 added`; empty if there are none."""
+    return _format_states(counts, TRANSLATION_STATES, "translation")
+
+
+def _format_states(counts: Counter[str], states: Iterable[str], noun: str) -> str:
+    found = [state for state in states if counts[state]]
+    first = [f"{format_count(counts[state], noun)} {state}" for state in found[:1]]
+    return ", ".join((*first, *(f"{counts[state]} {state}" for state in found[1:])))
+
+
+def format_page_summary(diff: PageDiff) -> str:
+    """Return the counts over all locales; empty if everything was compared and nothing differs."""
+    if not diff.locales:
+        return "pages not compared"
+    lost_urls = sum(problem.rule == "url-removed" for problem in diff.problems)
+    errors = sum(problem.level == "error" for problem in diff.open_problems)
+    parts = (
+        errors and format_count(errors, "page error"),
+        format_page_counts(Counter(page.state for page in diff.pages)),
+        lost_urls and f"{format_count(lost_urls, 'URL')} without a redirect",
+        format_translation_counts(Counter(change.state for change in diff.translations)),
+        diff.edited and f"{format_count(len(diff.edited), 'generated file')} edited",
+        diff.not_compared and f"{format_count(len(diff.not_compared), 'item')} outside the page diff",
+    )
+    return "; ".join(str(part) for part in parts if part)
+
+
+def list_problems(diff: PageDiff) -> list[Problem]:
+    """Return the problems to show: the most severe first, and acknowledged ones last.
+
+    A lost translation that cannot fail a run is left to the list of translations.
+    """
+    shown = (each for each in diff.problems if each.level != "hidden")
+    shown = (each for each in shown if (each.rule, each.level) != ("translation-lost", "note"))
+    return sorted(shown, key=lambda problem: (bool(problem.reason), LEVELS.index(problem.level)))
+
+
+def sort_pages(pages: Iterable[PageChange]) -> list[PageChange]:
+    """Return the removed pages first, then the added, changed and restyled ones."""
+    order = ("removed", "added", "changed", "restyled")
+    return sorted(pages, key=lambda page: order.index(page.state))
+
+
+def sort_translations(changes: Iterable[TranslationChange]) -> list[TranslationChange]:
+    """Return the lost translations of every locale first, then the outdated, changed and added ones."""
+    return sorted(changes, key=lambda change: TRANSLATION_STATES.index(change.state))
+
+
+def group_passages(passages: Iterable[PassageChange]) -> list[Passages]:
+    """Group the passages that have the same edit, those on the most pages first. Partials stay apart."""
+    groups: defaultdict[object, list[PassageChange]] = defaultdict(list)
+    for passage in passages:
+        changed = (each for each in compare_words(passage.before, passage.after) if each.is_changed)
+        edits = tuple(join_runs(side).strip() for segment in changed for side in segment)
+        groups[passage.locale, passage.causes, bool(passage.partial), edits].append(passage)
+    found = [Passages(first, tuple(others)) for first, *others in groups.values()]
+    return sorted(found, key=lambda group: -len(group.src_uris))
+
+
+def index_pages(diff: PageDiff) -> dict[tuple[str, str], PageChange]:
+    """Return the pages by locale and `src_uri`."""
+    return {(page.locale, page.src_uri): page for page in diff.pages}
+
+
+def describe_origins(change: TranslationChange) -> str:
+    """Say where a translation comes from, unless it is a reviewed one of the project on both sides."""
+    before, after = (_name_origin(wording) for wording in (change.before, change.after))
+    if before and after and before != after:
+        return f"was {before}, now {after}"
+    return "" if (after or before) == "the project's own" else after or f"was {before}"
+
+
+def _name_origin(wording: Wording | None) -> str:
+    if wording is None:
+        return ""
+    if wording.is_draft:
+        return "a draft"
+    return "the project's own" if wording.origin == "project" else wording.origin
+
+
+def to_runs(text: str | Wording | None) -> Runs:
+    """Return a text of a catalog, with its markup as typed."""
+    plain = text.text if isinstance(text, Wording) else text
+    return (Run(plain),) if plain else ()
+
+
+def excerpt_changes(before: Runs, after: Runs) -> Iterator[tuple[str, str]]:
+    """Yield the state (`removed`, `added` or empty) and the text of each part of a short, one-line word diff."""
+    segments = compare_words(before, after)
+    if before == after:
+        yield "", _shorten(join_runs(after), _LONGEST_CHANGE - _CONTEXT, _CONTEXT)
+        return
+    for index, segment in enumerate(segments):
+        if segment.is_changed:
+            yield from _excerpt_change(segment)
+        else:
+            head, tail = _CONTEXT * (index > 0), _CONTEXT * (index < len(segments) - 1)
+            yield "", _shorten(join_runs(segment.before), head, tail)
+
+
+def _excerpt_change(segment: Segment) -> Iterator[tuple[str, str]]:
+    for state, runs in (("removed", segment.before), ("added", segment.after)):
+        if runs:
+            yield state, _shorten(join_runs(runs), _LONGEST_CHANGE - _CONTEXT, _CONTEXT)
+
+
+def _shorten(text: str, head: int, tail: int) -> str:
+    """Keep about `head` characters at the start and `tail` at the end, cutting at spaces."""
+    line = text.replace("\n", " ¶ ")
+    if len(line) <= head + tail + _CONTEXT // 2:
+        return line
+    start, end = line[:head], line[len(line) - tail :]
+    kept = (start.rpartition(" ")[0] or start, "…", end.partition(" ")[2] or end)
+    return " ".join(filter(None, kept))

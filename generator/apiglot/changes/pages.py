@@ -1,0 +1,170 @@
+"""The result of the page diff: changed pages, passages and translations, and the problems among them."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable
+from typing import Literal, NamedTuple
+
+from apiglot.changes.change import Level
+from apiglot.record import Record
+
+Cause = Literal["api", "translation", "overlay", "example", "template", "setting"]
+CAUSES: tuple[Cause, ...] = ("api", "translation", "overlay", "example", "template", "setting")
+PageState = Literal["changed", "added", "removed", "restyled"]
+PAGE_STATES: tuple[PageState, ...] = ("changed", "added", "removed", "restyled")
+TranslationState = Literal["lost", "outdated", "changed", "added"]
+TRANSLATION_STATES: tuple[TranslationState, ...] = ("lost", "outdated", "changed", "added")
+PageRule = Literal["url-removed", "translation-lost", "page-edited"]
+PAGE_RULES: tuple[PageRule, ...] = ("url-removed", "translation-lost", "page-edited")
+"""The ids that `diff.levels` and acknowledgements accept besides those of the API rules."""
+
+
+class Run(NamedTuple):
+    """Text in one style."""
+
+    text: str
+    is_code: bool = False
+
+
+Runs = tuple[Run, ...]
+"""A text as readers see it. Paragraphs are separated by a newline."""
+
+
+def sort_causes(causes: Iterable[Cause]) -> tuple[Cause, ...]:
+    """Return each cause once, in the order of `CAUSES`."""
+    return tuple(sorted(set(causes), key=CAUSES.index))
+
+
+def join_runs(runs: Runs) -> str:
+    """Return a text without its styles."""
+    return "".join(run.text for run in runs)
+
+
+class PageChange(Record, frozen=True, kw_only=True):
+    """A page that differs in one locale."""
+
+    locale: str
+    src_uri: str
+    """Relative to the locale's folder: `reference/storage/csi-driver-v1.md`."""
+    url: str
+    """Relative to the site: `uk/reference/storage/csi-driver-v1/`."""
+    title: str
+    state: PageState
+    """A `restyled` page has the same text in different markup."""
+    causes: tuple[Cause, ...]
+    redirect: str = ""
+    """The URL to which a removed page redirects."""
+
+
+class Place(Record, frozen=True, kw_only=True):
+    """The position of a passage."""
+
+    src_uri: str
+    anchor: str = ""
+    label: str = ""
+    """The section and the field: `StorageClass > provisioner`."""
+
+
+class PassageChange(Record, frozen=True, kw_only=True):
+    """A passage that differs in one locale, with every place that shows it."""
+
+    locale: str
+    before: Runs
+    after: Runs
+    causes: tuple[Cause, ...]
+    places: tuple[Place, ...]
+    partial: str = ""
+    """The name of the shared partial that contains the passage, if one does."""
+
+
+class Wording(Record, frozen=True, kw_only=True):
+    """A published translation."""
+
+    text: str
+    origin: str
+    """`project`, `shared` or `built-in`."""
+    is_draft: bool = False
+
+
+class TranslationChange(Record, frozen=True, kw_only=True):
+    """A message that readers of one locale see differently."""
+
+    locale: str
+    state: TranslationState
+    english: str
+    context: str = ""
+    previous_english: str = ""
+    """Set if the English changed."""
+    before: Wording | None
+    """None if readers saw English."""
+    after: Wording | None
+    causes: tuple[Cause, ...]
+    reference: str = ""
+    """The text's place in the API, such as `storage/v1 CSIDriverSpec.attachRequired (boolean)`."""
+    file: str = ""
+    """The PO file of the revision that has the message, if one does."""
+    line: int = 0
+    src_uris: tuple[str, ...] = ()
+    """The pages that show it. Empty for a UI string, which any template may use."""
+
+
+class EditedPage(Record, frozen=True, kw_only=True):
+    """A generated file that the revision changed to something that Apiglot does not generate."""
+
+    locale: str
+    file: str
+    """Relative to the project."""
+    passages: tuple[tuple[Runs, Runs], ...] = ()
+    """Pairs of generated and committed text. Empty if only the markup differs."""
+
+
+class Problem(Record, frozen=True, kw_only=True):
+    """A finding that the policy can turn into a failure."""
+
+    rule: PageRule
+    path: str
+    """The URL without its locale, the locale and the English of a message, or the file."""
+    locales: tuple[str, ...]
+    level: Level = "note"
+    reason: str = ""
+    """Why the problem is accepted, if it is acknowledged."""
+
+    @property
+    def fingerprint(self) -> str:
+        """A short hash that identifies the problem. Acknowledgement files store it, so its inputs must not change."""
+        return hashlib.sha256(f"{self.rule}\0{self.path}".encode(errors="surrogatepass")).hexdigest()[:12]
+
+    @property
+    def subjects(self) -> tuple[str, str]:
+        """The two ways in which an acknowledgement can name the problem."""
+        return self.fingerprint, f"{self.rule} {self.path}"
+
+
+class Skipped(Record, frozen=True, kw_only=True):
+    """Something that may change the site, but that the page diff could not compare."""
+
+    reason: str
+    """A stable id, such as `theme`."""
+    what: str
+    explanation: str
+
+
+class PageDiff(Record, frozen=True, kw_only=True):
+    """The differences between the reference pages of two projects."""
+
+    locales: tuple[str, ...] = ()
+    """The locales of either side, in the order of the settings. Empty if no page could be compared."""
+    pages: tuple[PageChange, ...] = ()
+    passages: tuple[PassageChange, ...] = ()
+    translations: tuple[TranslationChange, ...] = ()
+    edited: tuple[EditedPage, ...] = ()
+    problems: tuple[Problem, ...] = ()
+    not_compared: tuple[Skipped, ...] = ()
+    site_url: str = ""
+    """The start of links to pages: the public URL, or else the folder of the built site. Empty without a site."""
+
+    @property
+    def open_problems(self) -> tuple[Problem, ...]:
+        """The problems that are neither acknowledged nor hidden."""
+        return tuple(each for each in self.problems if not each.reason and each.level != "hidden")

@@ -1,0 +1,83 @@
+"""The report as one HTML file, without scripts or other resources. report.html.j2 lays it out."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from pathlib import Path
+from urllib.parse import quote
+
+from jinja2 import Environment, FileSystemLoader, StrictUndefined
+from markupsafe import Markup, escape
+
+from apiglot.changes import page_summary
+from apiglot.changes.pages import CAUSES, PageChange, PageDiff, Run, Runs
+from apiglot.changes.report import Report, describe_entry, format_summary, group_not_compared, group_sections
+from apiglot.changes.words import compare_words
+from apiglot.output import format_count, reveal_hidden_characters
+
+
+def render_html(report: Report) -> str:
+    """Return the whole report. Every value is escaped, and the file's own policy forbids scripts."""
+    jinja = Environment(
+        loader=FileSystemLoader(Path(__file__).parent),
+        autoescape=True,
+        finalize=_escape_value,
+        undefined=StrictUndefined,
+        trim_blocks=True,
+        lstrip_blocks=True,
+    )
+    diff = report.pages or PageDiff()
+    used = {cause for page in diff.pages for cause in page.causes}
+    used |= {cause for change in diff.translations for cause in change.causes}
+    used |= {"api"} if report.changes else set()
+    return jinja.get_template("report.html.j2").render(
+        report=report,
+        diff=diff,
+        summary=page_summary,
+        api_summary=format_summary(report),
+        api_sections=group_sections(report.changes),
+        api_not_compared=group_not_compared(report),
+        causes=[cause for cause in CAUSES if cause in used],
+        pages=page_summary.index_pages(diff),
+        describe_entry=describe_entry,
+        format_count=format_count,
+        link=lambda page, anchor="": _link_page(diff.site_url, page, anchor),
+        mark_words=_mark_words,
+    )
+
+
+def _link_page(site_url: str, page: PageChange, anchor: str) -> str:
+    """Return the URL of a page; empty if there is no site. A browser does not open a local folder's index itself."""
+    if not site_url:
+        return ""
+    path = quote(site_url + page.url + "index.html") if site_url.startswith(".") else site_url + quote(page.url)
+    return f"{path}#{quote(anchor)}" if anchor else path
+
+
+def _mark_words(before: Runs, after: Runs) -> dict[str, Markup]:
+    """Return the old text with its removed words marked, the new one with its added words, and both in one."""
+    old, new, both = [], [], []
+    for segment in compare_words(before, after):
+        removed, added = _format_runs(segment.before), _format_runs(segment.after)
+        if segment.is_changed:
+            removed, added = removed and Markup("<del>%s</del>") % removed, added and Markup("<ins>%s</ins>") % added
+        old.append(removed)
+        new.append(added)
+        both.append(removed + added if segment.is_changed else added)
+    return {"before": Markup().join(old), "after": Markup().join(new), "both": Markup().join(both)}
+
+
+def _format_runs(runs: Iterable[Run]) -> Markup:
+    return Markup().join(
+        Markup("<code>%s</code>") % _escape_text(text) if is_code else _escape_text(text) for text, is_code in runs
+    )
+
+
+def _escape_value(value: object) -> object:
+    return _escape_text(value) if isinstance(value, str) and not isinstance(value, Markup) else value
+
+
+def _escape_text(text: str) -> Markup:
+    """Escape text for HTML, and for the log of a workflow, where `::` at the start of a line or `##[` is a command."""
+    lines = (escape(reveal_hidden_characters(line)).replace("[", Markup("&#91;")) for line in text.split("\n"))
+    return Markup("&#10;").join(lines)

@@ -1,0 +1,33 @@
+"""A Jinja environment for templates that nobody has reviewed, such as those of a pull request."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from jinja2 import Environment, FileSystemLoader
+from jinja2.exceptions import SecurityError
+from jinja2.sandbox import SandboxedEnvironment
+
+from apiglot.writers.templates import MemoryBytecodeCache
+
+_COMPILED = MemoryBytecodeCache()
+"""The checks are compiled into a template, so bytecode from another environment would run without them."""
+
+
+class _ConfinedLoader(FileSystemLoader):
+    """Refuses symbolic links that leave the template folders, through which a template could print any file."""
+
+    def get_source(self, environment: Environment, template: str) -> tuple[str, str, Callable[[], bool]]:
+        for folder in map(Path, self.searchpath):
+            if not (folder / template).resolve().is_relative_to(folder.resolve()):
+                raise SecurityError(f"{template} is outside the templates folder")
+        return super().get_source(environment, template)
+
+
+class Sandbox(SandboxedEnvironment):
+    """Keeps templates away from Python's internals, and from files other than templates."""
+
+    def __init__(self, *, loader: FileSystemLoader, **options: Any) -> None:
+        super().__init__(loader=_ConfinedLoader(loader.searchpath), **options | {"bytecode_cache": _COMPILED})
