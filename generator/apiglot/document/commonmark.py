@@ -9,13 +9,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
-from functools import lru_cache
 from typing import Any
 from urllib.parse import quote
 
 import pyromark
 from msgspec.structs import replace
 
+from apiglot.document.links import Targets, resolve_link
 from apiglot.document.nodes import Text
 from apiglot.i18n.texts import iter_descriptions
 from apiglot.model.api import Api
@@ -27,6 +27,8 @@ _MARKUP = re.compile(r"[*_\\]|&#?\w+;|\]\(|^[>#=-]")
 _EVIDENCE = re.compile(r"</(?:p|li)>|\]\((?:\.\.?/|#|mailto:)|\n\n> \*\*")
 """Shows that a description in a Kubernetes API was written as Markdown or HTML."""
 _RULE = re.compile(r">|([-=*_])\1{2,}")
+_QUOTE = re.compile(r"\A(?:> )+(?=\D)")
+"""The markers of a block quote. "> 0" is a comparison, whatever CommonMark says."""
 _LOCAL_TARGET = re.compile(r"mailto:|[^:]*\Z")
 _TAGS = {"Strong": "b", "Emphasis": "i"}
 
@@ -61,13 +63,19 @@ def find_commonmark_texts(api: Api) -> frozenset[str]:
 
 
 def translate_commonmark(
-    blocks: tuple[Block, ...], translate: Callable[[Text], Text], texts: frozenset[str]
+    blocks: tuple[Block, ...], translate: Callable[[Text], Text], texts: frozenset[str], targets: Targets
 ) -> tuple[Block, ...]:
     """Translate blocks, and rewrite the markup of those whose English is among `texts`."""
 
     def convert(source: Text) -> Text:
         result = translate(source)
-        return replace(result, text=simplify_markup(result.text)) if source.text in texts else result
+        if source.text not in texts:
+            return result
+        if isinstance(result, Paragraph) and result.level:
+            result = replace(result, text=result.text.strip("# "))
+        elif isinstance(result, Paragraph) and _QUOTE.match(source.text):
+            result = replace(result, quoted=True)
+        return replace(result, text=simplify_markup(result.text, targets))
 
     kept = (
         each
@@ -77,23 +85,22 @@ def translate_commonmark(
     return map_texts(tuple(kept), convert)
 
 
-@lru_cache(maxsize=4096)
-def simplify_markup(text: str) -> str:
-    """Rewrite one paragraph of CommonMark so that `parse_spans` reads it correctly."""
-    text = re.sub(r"\A(?:> )+(?=\D)", "", text)  # "> 0" is a comparison, whatever CommonMark says.
+def simplify_markup(text: str, targets: Targets | None = None) -> str:
+    """Rewrite one paragraph of CommonMark so that `parse_spans` reads it correctly, and resolve its links."""
+    text = _QUOTE.sub("", text)
     if (heading := re.fullmatch(r"#{2,6} +([^<>#]+)#*", text)) and parse_spans(text)[0].kind != "strong":
         text = f"<b>{heading[1]}</b>"
     data = text.encode()
     parts: list[str] = []
     done = 0
-    for start, end, new in _find_edits(text, data):
+    for start, end, new in _find_edits(text, data, targets or {}):
         if start >= done:
             parts += (data[done:start].decode(), new)
             done = end
     return "".join((*parts, data[done:].decode())).strip() or text
 
 
-def _find_edits(text: str, data: bytes) -> Iterator[_Edit]:
+def _find_edits(text: str, data: bytes, targets: Targets) -> Iterator[_Edit]:
     """Yield replacements for byte ranges, in order."""
     spans = parse_spans(text)
     understood = {span.typed for span in spans}
@@ -116,14 +123,16 @@ def _find_edits(text: str, data: bytes) -> Iterator[_Edit]:
                     yield start, end, f"<{tag}>{typed[width:-width]}</{tag}>"
             case {"Start": {"Link": link} | {"Image": link}} if link["link_type"] == "Inline":
                 label = typed.removeprefix("!")[1 : typed.removeprefix("!").rindex("](")]
-                yield start, end, _rewrite_link(label, link["dest_url"]) or typed
+                yield start, end, _rewrite_link(label, link["dest_url"], targets) or typed
 
 
-def _rewrite_link(label: str, target: str) -> str:
-    """Return a web link without its title. A relative target would break on this site, so it is only shown."""
+def _rewrite_link(label: str, target: str, targets: Targets) -> str:
+    """Return a link without its title. An unknown relative target would break on this site, so it is only shown."""
     label = re.sub(r"!\[([^\[\]]*)\]\([^()]*\)", r"\1", label)
     if target.startswith(("http://", "https://")):
         return f"[{label or target}]({quote(target, safe=':/?#@!$&()*+,;=%')})"
+    if label.strip() and not re.search(r"[\[\]]", label) and (page := resolve_link(target, targets)):
+        return f"[{label}]({page})"
     if not _LOCAL_TARGET.match(target) or "`" in target:
         return ""
     target = target.removeprefix("mailto:")

@@ -104,6 +104,10 @@ class Document:
         """Every page, sorted by `src_uri`."""
         return tuple(map(self.page, self._sources))
 
+    def has_page(self, src_uri: str) -> bool:
+        """Return whether the reference has a page."""
+        return src_uri in self._sources
+
     def page(self, src_uri: str) -> Page:
         """Return one page.
 
@@ -165,7 +169,7 @@ class Document:
             if isinstance(node[0], BLOCK_TYPES):
                 if (blocks := self._blocks.get(node)) is None:
                     blocks = self._blocks[node] = translate_commonmark(
-                        node, self.locale.translate, self.outline.commonmark
+                        node, self.locale.translate, self.outline.commonmark, self.outline.link_targets
                     )
                 return blocks
             return tuple(map(self._localize, node))

@@ -10,6 +10,7 @@ from __future__ import annotations
 from http import HTTPStatus
 from typing import Literal
 
+import msgspec
 from msgspec.structs import replace
 
 from apiglot.compat.template_nodes import with_released_attributes
@@ -130,6 +131,8 @@ class TypeText(Record, frozen=True, kw_only=True):
     """In English. `spell_type` gives them in another language."""
     words: tuple[Link | TypeWord, ...] = ()
     """The names and words that the parts consist of; empty for a text that is the same in every language."""
+    brief: tuple[Link | TypeWord, ...] = ()
+    """The same words for a place that shows the field's path: an inline type is `object`. Empty if they are equal."""
     shapes: tuple[Shape, ...] = ()
     """The lists and maps around the item type, outermost first."""
     item: str = ""
@@ -207,6 +210,10 @@ class Entry(Record, frozen=True, kw_only=True):
     """The name of the partial that contains the description, if it is shared. See `Document.details`."""
     whole: WholeText | None = None
     """Where the full description is, if only its first sentence is shown here."""
+    only_in: Literal["", "request", "response"] = ""
+    """Set if the schema marks a field as write-only or read-only."""
+    responses: tuple[Link, ...] = ()
+    """The other responses that have the same header: each status, with the anchor that the header has for it."""
 
 
 class FieldPaths(Record, frozen=True, kw_only=True):
@@ -279,6 +286,17 @@ class ResponseRow(Record, frozen=True, kw_only=True):
         return f"{self.code} {_STATUS_NAMES.get(self.code, '')}".rstrip()
 
 
+class BodyFields(Record, frozen=True, kw_only=True):
+    """The first level of fields of a request or response body, or of one of its alternatives."""
+
+    anchor: str
+    """The prefix of the fields' anchors, and the name of their tree."""
+    title: Phrase | None = None
+    """The title of the collapsible section, if they are in one."""
+    is_open: bool = True
+    entries: tuple[Entry, ...]
+
+
 class ParameterGroup(Record, frozen=True, kw_only=True, cache_hash=True):
     """The parameters in one location of a request, such as the query."""
 
@@ -286,6 +304,14 @@ class ParameterGroup(Record, frozen=True, kw_only=True, cache_hash=True):
     entries: tuple[Entry, ...]
     of_response: bool = False
     """Whether it has the headers, body or examples of a response."""
+    role: Literal["", "parameters", "body", "examples"] = ""
+    """What a group of a REST operation contains. Response headers are `parameters`."""
+    fields: tuple[BodyFields, ...] = ()
+    """The fields of a body."""
+    title: Phrase | None = None
+    """The title of each example's panel."""
+    is_open: bool = False
+    """Whether the first example starts expanded."""
 
 
 class Topic(Record, frozen=True, kw_only=True):
@@ -334,6 +360,8 @@ class OperationSection(Record, frozen=True, kw_only=True):
     notes: tuple[Phrase, ...] = ()
     """Cautions about the commands."""
     setup: Setup | None = None
+    is_rest: bool = False
+    """Whether it belongs to an ordinary HTTP API, and not to a Kubernetes API server."""
 
 
 class VersionLink(Record, frozen=True, kw_only=True):
@@ -656,3 +684,5 @@ class Outline(Record, frozen=True, kw_only=True):
     redirects: tuple[Redirect, ...] = ()
     commonmark: frozenset[str] = frozenset()
     """The English texts whose markup, and that of their translations, is CommonMark."""
+    link_targets: dict[str, str] = msgspec.field(default_factory=dict)
+    """The places that those texts can link to. See `links.resolve_link`."""

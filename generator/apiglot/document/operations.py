@@ -139,6 +139,7 @@ class OperationSections:
         badges = label_badges(self._badges.for_operation(operation), OPERATION_LABELS)
         section = OperationSection(
             id=operation.id,
+            is_rest=operation.is_rest,
             anchor=anchor,
             title=phrase,
             rbac_verbs=rule.verbs if rule else (),

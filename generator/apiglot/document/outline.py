@@ -16,6 +16,7 @@ from apiglot.document.commonmark import find_commonmark_texts
 from apiglot.document.details import apply_contexts
 from apiglot.document.header import add_header
 from apiglot.document.home import choose_featured, name_release
+from apiglot.document.links import find_link_targets
 from apiglot.document.nodes import (
     Badge,
     Column,
@@ -110,6 +111,7 @@ class _OutlineBuilder:
             partials=tuple(sorted(self._build_partials(pages), key=lambda partial: partial.name)),
             kinds=tuple(self._references.words()),
             commonmark=find_commonmark_texts(self._api),
+            link_targets=find_link_targets(self._api, pages),
             redirects=build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)),
         )
 

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator
 
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
+from apiglot.document.links import mark_headings
 from apiglot.document.nodes import Details, DiscoveryPage, Entry, Link, Phrase, Property, Topic, TypeText, Value
 from apiglot.document.sitemap import ROOT
 from apiglot.model.api import Api, Operation, SecurityScheme, Source
@@ -48,7 +49,7 @@ def describe_tags(api: Api, operations: Iterable[Operation]) -> tuple[Block, ...
     texts = dict.fromkeys(
         tag.description for source in api.sources for tag in source.tags if (source.name, tag.name) in used
     )
-    return tuple(block for text in texts for block in parse_description(text).blocks)
+    return mark_headings(tuple(block for text in texts for block in parse_description(text).blocks))
 
 
 def build_overviews(api: Api) -> Iterator[DiscoveryPage]:
@@ -76,7 +77,7 @@ def build_overviews(api: Api) -> Iterator[DiscoveryPage]:
             src_uri=pages[source.name],
             template="overview.md.j2",
             title=" ".join(source.title.split()) or source.name,
-            blocks=parse_description(source.description).blocks,
+            blocks=mark_headings(parse_description(source.description).blocks),
             properties=(*([version] if source.version else ()), *_list_properties(source)),
             topics=tuple(topic for topic in topics if topic.entries),
         )

@@ -47,6 +47,7 @@ class Indexer:
             search=build_search_page(page, self._document),
             coverage=self.measure_page(src_uri),
             former_urls=tuple(self._former_urls[src_uri]),
+            methods={each.anchor: each.method for each in getattr(page, "operations", ()) if each.is_rest},
             home=build_home(page, self._document) if isinstance(page, ReferencePage) else None,
         )
 

@@ -176,6 +176,10 @@ class PageIndex(Record, frozen=True, kw_only=True):
     """The URLs that the page had before it was renamed."""
     home: Home | None = None
     """Set for the index of the reference."""
+    nav_group: str = ""
+    """The title of the group that a tag's page belongs to."""
+    methods: dict[str, str] = msgspec.field(default_factory=dict)
+    """The method of each REST operation, by its anchor."""
 
     @property
     def anchors(self) -> list[str]:

@@ -6,6 +6,7 @@ import posixpath
 from functools import lru_cache
 
 REFERENCE = "reference/"
+OPERATIONS = f"{REFERENCE}operations/"
 
 
 @lru_cache(maxsize=4096)

@@ -30,6 +30,12 @@ class Paragraph(Record, frozen=True, kw_only=True, tag=True):
     """The translation state of a localized text; empty in English."""
     origin: TextOrigin = ""
     """Where the translation comes from; empty if the text is English."""
+    level: int = 0
+    """The level of a heading in a page's introduction; 0 for any other text."""
+    anchor: str = ""
+    """The anchor of such a heading."""
+    quoted: bool = False
+    """Whether a localized text is part of a block quote."""
 
 
 class Item(Record, frozen=True, kw_only=True):

@@ -16,13 +16,14 @@ from apiglot.record import Record
 
 _URL = r"https?://[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?(?::[0-9]+)?(?:[/?#][A-Za-z0-9\-._~:/?#@!$&()*+,;=%]*)?"
 _TARGET = r"https?://[^\s()<>\"`\\]+(?:\([^\s()<>\"`\\]*\)[^\s()<>\"`\\]*)*"
+_PAGE_SCHEME = "apiglot:"
 _OUTSIDE = r"(?<![A-Za-z0-9_*/\\.'\"$%{-])"
 """Before the first mark of emphasis: neither a word nor a path, a quote or a variable."""
 _MARKUP = re.compile(
     r"(?=[`\[hl<*_])(?:"
     # `` `code` ``, `[text](https://host/x)`, `https://host/a_(b)`; `[a](javascript:x)` is none.
     r"(?<!`)(?P<fence>`+)(?!`)(?P<code>.{1,1000}?)(?<!`)(?P=fence)(?!`)"
-    rf"|\[(?P<label>[^\[\]]*[^\[\]\s][^\[\]]*)\]\((?P<target>{_TARGET})\)"
+    rf"|\[(?P<label>[^\[\]]*[^\[\]\s][^\[\]]*)\]\((?P<target>{_TARGET}|{_PAGE_SCHEME}[^\s()]+)\)"
     rf"|(?<![A-Za-z0-9])(?P<address>{_URL})"
     # `<https://host/x>`, and AsciiDoc's `link:https://host/x[text]`.
     rf"|<(?P<automatic>{_URL})>"
@@ -43,7 +44,7 @@ _MARKUP = re.compile(
 _KINDS: dict[str, Literal["strong", "emphasis", "code"]] = {
     "b": "strong", "strong": "strong", "i": "emphasis", "em": "emphasis", "code": "code", "tt": "code",
 }  # fmt: skip
-_HINTS = re.compile(r"[`*<]|://|(?<!\w)_|^#|\\[*_<>#|`\[\]~]|\]\[")
+_HINTS = re.compile(r"[`*<]|://|\(apiglot:|(?<!\w)_|^#|\\[*_<>#|`\[\]~]|\]\[")
 # `matches *foo*`, `e.g. *foo* or *bar*`: patterns for names.
 _PATTERN = re.compile(r"(?:\b(?:globs?|wildcards?|patterns?|match(?:es|ing)?|like)|e\.g\.),?[ :(]+\*\w", re.IGNORECASE)
 # `## Known limits`; `# of nodes` is a number.
@@ -74,9 +75,20 @@ class Span(Record, frozen=True, kw_only=True):
     text: str
     """The content. In links, bold and emphasis it may contain further markup."""
     href: str = ""
-    """The http or https URL of a link."""
+    """The http or https URL of a link, or the result of `page_target`."""
     typed: str = ""
     """The source text of bold, emphasis or a bare URL."""
+
+    @property
+    def page(self) -> tuple[str, str] | None:
+        """The `src_uri` and the anchor of a link to a page of the reference."""
+        src_uri, _, anchor = self.href.removeprefix(_PAGE_SCHEME).partition("#")
+        return (src_uri, anchor) if self.href.startswith(_PAGE_SCHEME) else None
+
+
+def page_target(src_uri: str, anchor: str) -> str:
+    """Return the target that makes `[label](target)` a link to a page. Each writer turns it into its own URL."""
+    return f"{_PAGE_SCHEME}{src_uri}#{anchor}"
 
 
 @lru_cache(maxsize=16_384)

@@ -19,7 +19,7 @@ from apiglot.document.nodes import Badge, Details, Entry, GroupRow, KindRow, Lin
 from apiglot.document.texts import draft_sources, first_sentence
 from apiglot.record import Record
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
-from apiglot.text.inline import Span, parse_spans
+from apiglot.text.inline import Span, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
 from apiglot.writers.markdown import safe_uri
 from apiglot.writers.plain_text import EMPTY_STRING
@@ -29,6 +29,8 @@ from apiglot.writers.template_context import PageMarkdown
 _ACTIVE = re.compile(r"[\\`*_{}\[\]#|~$]|^[-+=](?=\s|$)|(?<=^\d)[.)]|(?<=:)//|(?<=www)\.|(?<=\w)@(?=\w)|:(?=[\w+-]+:)")
 _TEMPLATE_SYNTAX = re.compile(r"\{[{%#]|8<")
 _BREAKING_SPACE = re.compile(r"[^\S\xa0\u2007\u202f]+")
+_MARKDOWN_LINK = re.compile(r"\[([^\[\]]*)\]\([^()]*\)")
+"""Brackets in text are entities, so this matches only links."""
 _TAGS = {"strong": "strong", "emphasis": "em"}
 _BREAK = "<br/>"
 _BLOCK_BEGINS, _BLOCK_ENDS = ("<ul", "<ol", "<pre", "<table"), ("</ul>", "</ol>", "</pre>", "</table>")
@@ -76,6 +78,8 @@ class CommonMarkPage(PageMarkdown):
     def _span(self, span: Span) -> str:
         if span.kind == "code":
             return self.code(span.text)
+        if span.page:
+            return self.link(Link(text=plain_text(span.text), src_uri=span.page[0], anchor=span.page[1]))
         if span.kind == "link":
             return _external_link(span.text if self.is_brief else span.typed or span.text, span.href)
         if span.kind in _TAGS:
@@ -110,7 +114,14 @@ class CommonMarkPage(PageMarkdown):
     def paragraphs(self, blocks: Iterable[Block]) -> str:
         """Format a description as separate blocks."""
         blocks = tuple(blocks)
-        return "\n\n".join(filter(None, (*map(self._block, blocks), self.draft_source(blocks))))
+        return "\n\n".join(filter(None, (*map(self._separate_block, blocks), self.draft_source(blocks))))
+
+    def _separate_block(self, block: Block) -> str:
+        if not isinstance(block, Paragraph):
+            return _unlink(self._block(block))
+        if block.level:
+            return self.titled(block.level, self.html(block.text), block.anchor)
+        return f"{'> ' * block.quoted}{self.html(block.text)}"
 
     def draft_source(self, blocks: tuple[Block, ...], *, expanded: bool = False) -> str:
         """Format the label and the collapsible English original that follow draft translations, if there are any."""
@@ -194,7 +205,9 @@ class CommonMarkPage(PageMarkdown):
         # A Markdown link is not parsed inside an HTML block, so linked constraints get their own paragraph.
         linked = self.constraints(each for each in details.constraints if each.link)
         others = replace(details, constraints=tuple(each for each in details.constraints if not each.link))
-        return "\n\n".join(filter(None, (linked and f'<span class="facts">{linked}</span>', self.facts_of(others))))
+        return "\n\n".join(
+            filter(None, (linked and f'<span class="facts">{linked}</span>', _unlink(self.facts_of(others))))
+        )
 
     def _list_facts(self, details: Details) -> Iterator[str]:
         if details.title:
@@ -270,6 +283,11 @@ class CommonMarkPage(PageMarkdown):
 def _wrap_facts(text: str) -> str:
     """Wrap markup in the element that `apiglot harvest` skips."""
     return f'<div class="facts">{text}</div>' if text else ""
+
+
+def _unlink(markup: str) -> str:
+    """Keep only the labels of Markdown links, which are not parsed inside an HTML block."""
+    return _MARKDOWN_LINK.sub(r"\1", markup)
 
 
 def _external_link(text: str, address: str) -> str:

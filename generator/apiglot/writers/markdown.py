@@ -75,6 +75,8 @@ class Prose(NamedTuple):
     """Finds the kinds to link."""
     url: Callable[[str], str] = str
     """Maps the `src_uri` of a mentioned kind to its URL."""
+    link: Callable[[str, str], str] | None = None
+    """Maps the `src_uri` and anchor of a link within the reference to its URL, or to "" if there is no such page."""
 
 
 _PROSE = Prose()
@@ -87,8 +89,8 @@ def inline(text: str) -> str:
 
 
 def linked(text: str, prose: Prose) -> str:
-    """Return a text like `inline`, with links to the kinds that it mentions."""
-    if prose.mentions and prose.mentions.may_occur(text):
+    """Return a text like `inline`, with its links to other pages and links to the kinds that it mentions."""
+    if "](" in text or (prose.mentions and prose.mentions.may_occur(text)):
         return escape_line_start(_inline(_one_line(text), _Context(prose=prose)))
     return inline(text)
 
@@ -102,9 +104,9 @@ def text_attr(text: Text, *classes: str, **values: str) -> str:
     return attr("", (*classes, "draft") if text.state == "draft" else classes, lang=text.lang, **values)
 
 
-def embedded(text: Text, *, in_cell: bool = False, verbatim: bool = False) -> str:
+def embedded(text: Text, *, in_cell: bool = False, verbatim: bool = False, prose: Prose = _PROSE) -> str:
     """Return a text for use inside another line, marked with its language. `verbatim` shows emphasis as typed."""
-    context = _IN_CELL if in_cell else _IN_TEXT
+    context = (_IN_CELL if in_cell else _IN_LINE)._replace(prose=prose)
     if verbatim:
         context = context._replace(emphasis="typed")
     return _wrap_inline(text.text, text_attr(text) if text.lang else "", context)
@@ -112,7 +114,7 @@ def embedded(text: Text, *, in_cell: bool = False, verbatim: bool = False) -> st
 
 def fallback(text: str, lang: str) -> str:
     """Return a text inside another line; text in another language than the page's is marked as such."""
-    return _wrap_inline(text, lang and attr(lang=lang), _IN_TEXT) if lang else inline(text)
+    return _wrap_inline(text, lang and attr(lang=lang), _IN_LINE)
 
 
 @lru_cache(maxsize=8192)
@@ -205,6 +207,8 @@ class _Context(NamedTuple):
     """Bars end a cell of a table."""
     braces: bool = True
     """Braces begin the attribute list of a heading or a cell."""
+    closing_braces: bool = True
+    """An attribute list earlier on the line extends to the last closing brace."""
     emphasis: Literal["shown", "plain", "typed"] = "shown"
     """Whether emphasis is rendered, dropped, or shown with its markers as typed."""
     prose: Prose = _PROSE
@@ -212,7 +216,8 @@ class _Context(NamedTuple):
 
 _IN_TEXT, _IN_HEADING = _Context(), _Context(braces=False)
 _IN_LINK = _Context(links=False, emphasis="typed")
-_IN_CELL = _Context(bars=False, braces=False)
+_IN_LINE = _Context(closing_braces=False)
+_IN_CELL = _Context(bars=False, braces=False, closing_braces=False)
 
 
 def _inline(text: str, context: _Context = _IN_TEXT) -> str:
@@ -261,6 +266,8 @@ def _literal(text: str, context: _Context) -> str:
         shown = _escape_unpaired_brackets(shown)
     if not context.bars:
         shown = shown.replace("|", "\\|")
+    if not context.closing_braces:
+        shown = shown.replace("}", "\\}")
     return shown if context.braces else shown.replace(" {", " \\{")
 
 
@@ -276,7 +283,10 @@ def _escape_unpaired_brackets(label: str) -> str:
 def _link(span: Span, context: _Context) -> str:
     if span.text != span.href:
         label = _inline(span.text, context._replace(links=False))
-        return f"[{label}]({safe_uri(span.href)})" if context.links else label
+        href = span.href
+        if span.page:
+            href = context.prose.link(*span.page) if context.prose.link else ""
+        return f"[{label}]({safe_uri(href)})" if context.links and href else label
     shown = _literal(span.text, context)
     if not context.links:
         return shown
@@ -334,7 +344,7 @@ def _list_marker(block: Block | None) -> str:
 
 def _write_block(block: Block, prose: Prose) -> list[str]:
     if isinstance(block, Paragraph):
-        return _write_text(block, prose)
+        return _write_heading(block) if block.level else _write_text(block, prose, *["quote"] * block.quoted)
     if isinstance(block, ListBlock):
         return _write_list(block, prose)
     if isinstance(block, Table):
@@ -344,9 +354,17 @@ def _write_block(block: Block, prose: Prose) -> list[str]:
     return _write_fence(block)
 
 
-def _write_text(text: Text, prose: Prose, **values: str) -> list[str]:
+def _write_heading(text: Paragraph) -> list[str]:
+    title = _inline(_one_line(text.text), _IN_HEADING._replace(emphasis="plain", links=False))
+    if text.state == "draft":  # A heading cannot have the draft label.
+        return [f"**{title}**", attr(text.anchor, ["draft"])]
+    title = _TRAILING_HASHES.sub(r"\\\g<0>", title)
+    return [f"{'#' * text.level} {title} {attr(text.anchor, lang=text.lang)}"]
+
+
+def _write_text(text: Text, prose: Prose, *classes: str, **values: str) -> list[str]:
     shown = linked(text.text, prose)
-    attributes = text_attr(text, **values)
+    attributes = text_attr(text, *classes, **values)
     if not shown:
         return []
     return [shown, attributes] if attributes else [shown]

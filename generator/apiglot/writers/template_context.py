@@ -8,7 +8,7 @@ from __future__ import annotations
 import posixpath
 import re
 import textwrap
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from functools import lru_cache
 from itertools import groupby
 
@@ -47,7 +47,7 @@ from apiglot.document.phrases import SEPARATOR
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import draft_sources, first_sentence, source_of
 from apiglot.document.type_words import spell_type
-from apiglot.text.blocks import Block, Paragraph, iter_translatable, split_first_sentence
+from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph, Table, split_first_sentence
 from apiglot.text.inline import plain_text
 from apiglot.writers import markdown
 from apiglot.writers.released_layouts import ReleasedLayouts
@@ -113,11 +113,11 @@ class PageMarkdown(ReleasedLayouts):
 
     def inline(self, blocks: tuple[Block, ...]) -> str:
         """Format a title or warning on one line. Emphasis markers are shown as typed."""
-        return " ".join(self._with_source(text, verbatim=True) for _, text in iter_translatable(blocks))
+        return " ".join(self._flatten(blocks, verbatim=True))
 
     def cell(self, blocks: tuple[Block, ...]) -> str:
         """Format a description for a table cell."""
-        return " ".join(self._with_source(text, in_cell=True) for _, text in iter_translatable(blocks))
+        return " ".join(self._flatten(blocks, in_cell=True))
 
     def draft_source(self, blocks: tuple[Block, ...], *, expanded: bool = False) -> str:
         """Format the label and the collapsible English original that follow draft translations, if there are any."""
@@ -134,7 +134,32 @@ class PageMarkdown(ReleasedLayouts):
         return markdown.front_matter({name: value for name, value in values.items() if value})
 
     def _prose(self) -> markdown.Prose:
-        return markdown.Prose(self._document.mentions(self.src_uri), self.uri)
+        return markdown.Prose(self._document.mentions(self.src_uri), self.uri, self._link_to_page)
+
+    def _link_to_page(self, src_uri: str, anchor: str) -> str:
+        """Return the URL of a link in a description. A partial has no folder of its own, and so no such links."""
+        if not (self._document.has_page(src_uri) and self._document.has_page(self.src_uri)):
+            return ""
+        return self.href(Link(text="", src_uri=src_uri, anchor=anchor)) or self.uri(src_uri)
+
+    def _flatten(self, blocks: Iterable[Block], **options: bool) -> Iterator[str]:
+        """Yield everything in a description as parts of one line."""
+        for block in blocks:
+            match block:
+                case Paragraph():
+                    yield self._with_source(block, **options)
+                case CodeBlock(text=text):
+                    yield markdown.code_span(text)
+                case Table(rows=rows):
+                    yield "; ".join(", ".join(self._flatten(row, **options)) for row in rows)
+                case ListBlock(items=items):
+                    for item in items:
+                        yield from filter(None, [self._with_source(item, **options)])
+                        yield from self._flatten(item.blocks, **options)
+                case EnumTable(values=values):
+                    for value in values:
+                        yield f"{markdown.code_span(value.value)} {self._with_source(value, **options)}".strip()
+                        yield from self._flatten(value.blocks, **options)
 
     def _schema_title(self, details: Details) -> str:
         return f"**{self.inline(details.title)}**\n\n" if details.title else ""
@@ -143,7 +168,8 @@ class PageMarkdown(ReleasedLayouts):
         return " " + self._badge(Badge(id="draft", label=phrases.DRAFT)) if text.state == "draft" else ""
 
     def _embedded(self, text: Text, **options: bool) -> str:
-        return markdown.embedded(text, **options) + self._draft_badge(text)
+        prose = markdown.Prose(link=self._link_to_page)
+        return markdown.embedded(text, prose=prose, **options) + self._draft_badge(text)
 
     def _with_source(self, text: Text, **options: bool) -> str:
         """Format a text where no collapsible section fits: the English of a draft follows in parentheses."""

@@ -101,7 +101,7 @@ def _split_words(text: str) -> Iterator[list[Styled]]:
     word: list[Styled] = []
     for span in iter_leaf_spans(text):
         shown = span.typed or span.text
-        if span.href and span.href != shown:
+        if span.href not in {"", shown} and not span.page:
             shown = f"{shown} ({span.href})"
         for part in _PARTS.findall(_replace_controls(shown)):
             if part.isspace():

@@ -12,13 +12,31 @@ from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
 from mkdocs.structure.toc import TableOfContents
 
+from apiglot.document.sitemap import DEFINITIONS
 from apiglot.fragments.theme_strings import HOME, Translator
 from apiglot.indexes.records import Indexes
-from apiglot.indexes.urls import REFERENCE
+from apiglot.indexes.urls import OPERATIONS, REFERENCE
 from apiglot.model.suggestions import suggest_name
 from apiglot.site.coverage import COVERAGE_PAGE
 
 _log = get_plugin_logger(__name__)
+MAX_LISTED = 50
+"""The sidebar is part of every page. It lists no more types than this, and no more tags at its top level."""
+
+
+class _TagGroup(Section):
+    """A section whose title is already translated."""
+
+
+class _IndexedSection(Section):
+    """A section of which the sidebar shows only the index page, which links to the others."""
+
+    def __init__(self, section: Section) -> None:
+        super().__init__(section.title, section.children[:1])
+        self.parent = section.parent
+        self.all_children = section.children
+        for child in self.all_children:
+            child.parent = self
 
 
 def arrange_navigation(nav: Navigation, indexes: Indexes, translate: Translator) -> None:
@@ -30,15 +48,41 @@ def arrange_navigation(nav: Navigation, indexes: Indexes, translate: Translator)
     items: list[StructureItem] = []
     for item in nav.items:
         if isinstance(item, Section) and _first_path(item).startswith(REFERENCE):
-            items += item.children
+            items += _lift_tags(item.children, indexes)
         elif _first_path(item) != COVERAGE_PAGE:
             items.append(item)
-    nav.items = _arrange(items, None, indexes, translate)
+    nav.items = [_shorten(item) for item in _arrange(items, None, indexes, translate)]
     nav.pages = pages = list(iter_pages(nav.items))
     if nav.homepage:
         nav.homepage.title = translate(HOME)
     for previous, page, following in zip([None, *pages], pages, [*pages[1:], None], strict=False):
         page.previous_page, page.next_page = previous, following
+
+
+def _lift_tags(items: list[StructureItem], indexes: Indexes) -> Iterator[StructureItem]:
+    """Yield the items of the reference, with the tags of a REST API and their groups in place of their folder."""
+    for item in items:
+        if not isinstance(item, Section) or not _first_path(item).startswith(OPERATIONS):
+            yield item
+            continue
+        lifted: list[StructureItem] = []
+        groups: dict[str, Section] = {}
+        for child in item.children:
+            index = indexes.get(_first_path(child))
+            if index is None or not index.nav_group:
+                lifted.append(child)
+            else:
+                groups.setdefault(index.nav_group, _TagGroup(escape(index.nav_group), [])).children.append(child)
+        item.children = [*lifted, *groups.values()]
+        # A user's own index page makes the folder a section.
+        is_kept = len(item.children) > MAX_LISTED or any(map(_is_index, lifted))
+        yield from [item] if is_kept else item.children
+
+
+def _shorten(item: StructureItem) -> StructureItem:
+    if isinstance(item, Section) and len(item.children) > MAX_LISTED and _first_path(item) == DEFINITIONS:
+        return _IndexedSection(item)
+    return item
 
 
 def _arrange(
@@ -48,8 +92,10 @@ def _arrange(
         item.parent = parent
         if isinstance(item, Section):
             item.children = _arrange(item.children, item, indexes, translate)
-            own_page = next(filter(_is_index, item.children), None)
-            item.title = str(own_page.title) if own_page else translate(item.title)
+            if own_page := next(filter(_is_index, item.children), None):
+                item.title = str(own_page.title)
+            elif not isinstance(item, _TagGroup):
+                item.title = translate(item.title)
         elif (index := indexes.get(_first_path(item))) and index.nav_title:
             item.title = escape(index.nav_title)
 
@@ -112,7 +158,21 @@ def iter_pages(items: Iterable[StructureItem]) -> Iterator[Page]:
         if isinstance(item, Page):
             yield item
         elif isinstance(item, Section):
-            yield from iter_pages(item.children)
+            yield from iter_pages(item.all_children if isinstance(item, _IndexedSection) else item.children)
+
+
+def label_operations(page: Page, methods: Mapping[str, str]) -> None:
+    """Put each operation's method before its title in a page's table of contents.
+
+    operations.css shows that table below the page's entry in the sidebar, which leaves its column to the samples.
+    """
+    pending = list(page.toc)
+    while pending:
+        entry = pending.pop()
+        pending += entry.children
+        if (method := methods.get(entry.id)) and not entry.title.startswith("<b "):
+            label = escape(method)
+            entry.title = f'<b data-method="{label}">{label}</b> <span>{entry.title.removeprefix(f"{label} ")}</span>'
 
 
 def nest_contents(contents: TableOfContents, parents: Mapping[str, str]) -> None:

@@ -29,7 +29,7 @@ from apiglot.site.coverage import COVERAGE_PAGE, find_template_folders, read_pro
 from apiglot.site.files import write_file
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.home import home_variables
-from apiglot.site.locale.navigation import arrange_navigation, nest_contents
+from apiglot.site.locale.navigation import arrange_navigation, label_operations, nest_contents
 from apiglot.site.locale.private_api import cache_sidebar
 from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
@@ -152,6 +152,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         self.search.add_page(page, index)
         if index:
             nest_contents(page.toc, index.toc_parents)
+            label_operations(page, index.methods)
             # As part of the content, the credits also reach print views and sites that override main.html.
             page.content = self.notices.annotate(page.content or "", index.coverage) + self.credits
         self.extras.add_page(page, index, self.credits)

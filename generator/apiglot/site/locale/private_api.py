@@ -21,7 +21,7 @@ from mkdocs.structure.files import Files
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 
-from apiglot.indexes.urls import REFERENCE
+from apiglot.indexes.urls import OPERATIONS, REFERENCE
 
 _THEME_WORKER = re.compile(r"assets/javascripts/workers/search\.\w+\.min\.js")
 _NAV_ITEM = "partials/nav-item.html"
@@ -91,14 +91,18 @@ def cache_sidebar(env: jinja2.Environment, config: MkDocsConfig) -> None:
     rendered: dict[tuple[object, ...], str] = {}
 
     def cache_nav_item(render: Callable[..., str], page: Page | None) -> Callable[..., str]:
-        if not page or not page.url.startswith(REFERENCE) or page.parent is None:
+        if not page or not page.url.startswith(REFERENCE):
+            return render
+        is_tag = page.url.startswith(OPERATIONS)
+        if page.parent is None and not is_tag:
             return render
 
         def render_once(item: StructureItem, *arguments: object) -> str:
             if getattr(item, "active", True):
                 return render(item, *arguments)
             # An inactive item is outside the page's group, so its relative links depend only on the page's depth.
-            key = (id(item), page.url.count("/"))
+            # The tags of a REST API share a folder.
+            key = (id(item), page.url.count("/"), is_tag)
             if key not in rendered:
                 rendered[key] = render(item, *arguments)
             return rendered[key]

@@ -1,0 +1,111 @@
+"""Resolve the links by which the descriptions of a REST API refer to its own operations, tags, schemas and headings.
+
+Authors write the URL fragments of the viewer that they use, such as Redoc's `#operation/listRoutes`.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from urllib.parse import unquote
+
+from msgspec.structs import replace
+
+from apiglot.document.anchors import anchor_id, claim_anchor
+from apiglot.document.nodes import DefinitionPage, DiscoveryPage, Page
+from apiglot.model.api import Api
+from apiglot.text.blocks import Block, Paragraph
+from apiglot.text.inline import page_target, plain_text
+
+Targets = Mapping[str, str]
+"""The link target of each place, by a key such as `operation/listRoutes`."""
+
+_HEADING = re.compile(r"(#{1,6}) +(?!of )(\S.{0,119}?)(?: +#+)?")
+_FRAGMENTS = (
+    # Redoc, Scalar and JSON pointers
+    ("operation", r"(?:tag/.+/)?operations?/(.+)"),
+    ("request", r"(?:tag/[^/]+)?/?paths/([^/]+)/(\w+)"),
+    ("section", r"(?:tag/.+/)?(?:section|description)/(?:.+/)?(.+)"),
+    ("tag", r"tag/(.+)"),
+    ("schema", r"/?(?:components/schemas|definitions|schemas?|model)/([^/]+)"),
+    # Swagger UI
+    ("schema", r"model-(.+)"),
+    ("operation", r"/[^/]+/([^/]+)"),
+    ("operation", r"operations-[^-]+-(.+)"),
+    ("tag", r"/([^/]+)"),
+    # Markdown
+    ("section", r"([^/]+)"),
+    ("operation", r"([^/]+)"),
+    ("schema", r"([^/]+)"),
+)
+_TOP_LEVEL, _MAX_LEVEL = 2, 6
+
+
+def mark_headings(blocks: tuple[Block, ...]) -> tuple[Block, ...]:
+    """Give each Markdown heading in a page's introduction an anchor, and a level below the page's title."""
+    found = [_HEADING.fullmatch(each.text) if isinstance(each, Paragraph) else None for each in blocks]
+    levels = sorted({len(heading[1]) for heading in found if heading})
+    anchors: set[str] = set()
+    marked = list(blocks)
+    for index, (block, heading) in enumerate(zip(blocks, found, strict=True)):
+        if heading and isinstance(block, Paragraph):
+            words = re.findall(r"\w+", plain_text(heading[2]).lower())
+            anchor = claim_anchor(anchors, anchor_id("-".join(("section", *words))))
+            level = min(_TOP_LEVEL + levels.index(len(heading[1])), _MAX_LEVEL)
+            marked[index] = replace(block, level=level, anchor=anchor)
+    return tuple(marked)
+
+
+def find_link_targets(api: Api, pages: Iterable[Page]) -> Targets:
+    """Return the places that descriptions can link to. A name that several places share leads to none."""
+    tags = {operation.request: operation.tag for operation in api.discovery if operation.is_rest}
+    if not tags:
+        return {}
+    found: defaultdict[str, set[str]] = defaultdict(set)
+    for page in pages:
+        for key, anchor in _list_places(page, tags):
+            found[key].add(page_target(page.src_uri, anchor))
+    return {key: min(targets) for key, targets in found.items() if len(targets) == 1}
+
+
+def resolve_link(url: str, targets: Targets) -> str:
+    """Return the target of a link within the document, or "" if it is another link or its place is unknown."""
+    if not url.startswith("#"):
+        return ""
+    fragment = unquote(url[1:])
+    for kind, pattern in _FRAGMENTS:
+        if (match := re.fullmatch(pattern, fragment)) and (target := targets.get(_make_key(kind, *match.groups()))):
+            return target
+    return ""
+
+
+def _make_key(kind: str, name: str, method: str = "") -> str:
+    if kind == "request":
+        name = f"{method.upper()} {name.replace('~1', '/').replace('~0', '~')}"
+    elif kind in {"section", "tag"}:  # Each viewer has its own rules for the slug of a title.
+        name = "".join(filter(str.isalnum, name.casefold()))
+    return f"{kind}/{name}"
+
+
+def _list_places(page: Page, tags: Mapping[str, str]) -> Iterator[tuple[str, str]]:
+    """Yield the key and the anchor of each place on a page. `tags` has the tag of each method and path."""
+    if isinstance(page, DefinitionPage):
+        yield _make_key("schema", page.sections[0].definition), page.sections[0].anchor
+    if not isinstance(page, DiscoveryPage):
+        return
+    # The author's first heading of a name wins over later ones, and over a generated one such as Authentication.
+    headings = [
+        (plain_text(each.text), each.anchor) for each in page.blocks if isinstance(each, Paragraph) and each.anchor
+    ]
+    headings += [(topic.anchor, topic.anchor) for topic in page.topics]
+    yield from {_make_key("section", title): anchor for title, anchor in reversed(headings)}.items()
+    for topic in page.topics:
+        if topic.anchor == "Tags":
+            yield from ((_make_key("tag", each.name), each.anchor) for each in topic.entries)
+    for operation in page.operations:
+        request = f"{operation.method} {operation.path}"
+        if request in tags:
+            yield _make_key("tag", tags[request]), ""
+            yield _make_key("operation", operation.id), operation.anchor
+            yield _make_key("request", operation.path, operation.method), operation.anchor
