@@ -7,7 +7,6 @@ supports that and as an entity otherwise.
 
 from __future__ import annotations
 
-import json
 import re
 from collections.abc import Callable, Iterable, Mapping
 from functools import lru_cache
@@ -20,6 +19,7 @@ from apiglot.document.anchors import escape_id
 from apiglot.document.localize import message_id
 from apiglot.document.mentions import Mentions
 from apiglot.document.nodes import Text
+from apiglot.model.yaml_writer import needs_quotes, quote
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
 from apiglot.text.inline import Span, parse_spans
 from apiglot.text.lines import normalize_text
@@ -35,8 +35,6 @@ _ENTITY = re.compile(r"&(#?\w+)(;|$)")
 _LAST_AMPERSAND = re.compile(r"&(?=#?\w+$)")
 _PLAIN_VALUE = re.compile(r"[A-Za-z0-9_.:/-]+")
 _PLAIN_YAML = re.compile(r"[A-Za-z][A-Za-z0-9_ .-]*(?<! )")
-_RESERVED_YAML = frozenset({"y", "n", "yes", "no", "on", "off", "true", "false", "null"})
-_UNPRINTABLE = re.compile(r"[^\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd\U00010000-\U0010ffff]")
 
 APART = "<!-- -->"
 """Keeps two lists from merging, and lets a leading code fence start on its own line."""
@@ -456,10 +454,8 @@ def _attr_value(value: str) -> str:
 
 
 def _yaml(value: str) -> str:
-    if _PLAIN_YAML.fullmatch(value) and value.lower() not in _RESERVED_YAML:
-        return value
-    quoted = json.dumps(value, ensure_ascii=False)
-    return _UNPRINTABLE.sub(lambda match: json.dumps(match[0])[1:-1], quoted)
+    """Format a value of the front matter. Other tools parse it too, so only simple words go without quotes."""
+    return value if _PLAIN_YAML.fullmatch(value) and not needs_quotes(value) else quote(value)
 
 
 def escape_text(text: str) -> str:
