@@ -11,8 +11,9 @@ from msgspec import UNSET
 from msgspec.structs import replace
 
 from apiglot.kubernetes.schema import NO_FACTS
-from apiglot.model.api import Definition, Facts, Field
-from apiglot.model.types import AnyType, Array, Json, Map, Object, OneOf, Ref, Scalar, Type
+from apiglot.model.api import Definition, Facts
+from apiglot.model.resolution import ResolvedType
+from apiglot.model.types import AnyType, Array, Map, Object, OneOf, Ref, Scalar, Type
 
 Route = tuple[str | None, ...]
 """The field names that lead to a value. None stands for any list item or map value."""
@@ -23,27 +24,20 @@ _CUMULATIVE = ("validations", "unions", "required_sets", "other_rules")
 _MAX_LISTED_INTEGERS = 256
 
 
-class Node:
+class Node(ResolvedType):
     """The schema of one value.
 
     Attributes:
         declared_type: The type as written.
         declared_facts: The constraints written beside it.
-        type: The type behind all references. It is a `Ref` only if the definition is missing.
         facts: The declared constraints plus those of the referenced definitions.
-        fields: Own and inherited fields.
-        names: The referenced definitions.
     """
 
     def __init__(self, type_: Type, facts: Facts | None, definitions: Mapping[str, Definition]) -> None:
-        self.declared_type = self.type = type_
+        self.declared_type = type_
         self.declared_facts = facts or NO_FACTS
-        self.definitions = definitions
-        self.fields: dict[str, Field] = {}
-        self.names: list[str] = []
+        super().__init__(type_, self.declared_facts, definitions)
         self._children: dict[str, Node] = {}
-        self._layers = [self.declared_facts]
-        self._inherit(type_, self.declared_facts)
         if isinstance(self.type, OneOf | AnyType):
             self._normalize_enum()
 
@@ -51,51 +45,27 @@ class Node:
         """Read a choice between string constants, or an enum of strings without a type, as an enum of strings."""
         if isinstance(self.type, OneOf):
             options = [self.definitions.get(each.name) if isinstance(each, Ref) else None for each in self.type.options]
-            if not all(map(_is_plain_enum, options)) or any(layer.enum for layer in self._layers):
+            if not all(map(_is_plain_enum, options)) or any(layer.enum for layer in self.layers):
                 return
             enum = tuple(value for each in options if each for value in each.enum)
         else:
-            enum = next((layer.enum for layer in self._layers if layer.enum), ())
+            enum = next((layer.enum for layer in self.layers if layer.enum), ())
         if enum and all(isinstance(each.value, str) for each in enum):
             self.type = Scalar("string")
-            self._layers.append(Facts(enum=enum))
-
-    def _inherit(self, type_: Type, facts: Facts) -> None:
-        self.type = type_
-        parents = [type_.name] if isinstance(type_, Ref) else []
-        for name in (*map(_find_parent_name, facts.other_rules), *parents):
-            if name in self.definitions and name not in self.names:
-                definition = self.definitions[name]
-                self.names.append(name)
-                self._layers.append(definition)
-                self.fields = {field.name: field for field in definition.fields} | self.fields
-                self._inherit(definition.type, definition)
-        for name in (name for rule in facts.other_rules for name in self._list_required_fields(rule)):
-            self.fields[name] = replace(self.fields[name], required=True)
-
-    def _list_required_fields(self, rule: Json) -> list[str]:
-        """Return the inherited fields that a rule requires, if that is all it does."""
-        match rule.value:
-            case {"required": list(names), **rest} if not rest and all(str(name) in self.fields for name in names):
-                return list(map(str, names))
-        return []
+            self.layers.append(Facts(enum=enum))
 
     @cached_property
     def facts(self) -> Facts:
         """The merged constraints. Texts are not inherited."""
         merged: dict[str, Any] = {}
-        for layer in self._layers:
+        for layer in self.layers:
             for name in Facts.__struct_fields__:
                 value = getattr(layer, name)
                 if name in _CUMULATIVE:
                     merged[name] = merged.get(name, ()) + value
                 elif name in _TEXTS or value != getattr(NO_FACTS, name):
                     merged.setdefault(name, value)
-        merged["other_rules"] = tuple(
-            rule
-            for rule in merged["other_rules"]
-            if _find_parent_name(rule) not in self.names and not self._list_required_fields(rule)
-        )
+        merged["other_rules"] = tuple(rule for rule in merged["other_rules"] if not self.has_applied(rule))
         return Facts(**merged)
 
     @cached_property
@@ -194,14 +164,6 @@ def _is_plain_enum(definition: Definition | None) -> bool:
         return False
     constraints = set(Facts.__struct_fields__) - {"enum", *_TEXTS}
     return all(getattr(definition, name) == getattr(NO_FACTS, name) for name in constraints)
-
-
-def _find_parent_name(rule: Json) -> str:
-    """Return the type that a rule inherits from. The model keeps a second `allOf` reference as raw JSON Schema."""
-    match rule.value:
-        case {"allOf": [{"$ref": str(ref), **rest}]} if not rest:
-            return ref.rpartition("/")[2]
-    return ""
 
 
 def iter_json_leaves(value: Any) -> Iterator[Any]:
