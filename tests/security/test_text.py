@@ -14,10 +14,11 @@ from apiglot.document.nodes import OperationSection, Page, Section
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api, Definition, Parameter
 from apiglot.model.boilerplate import trim_field_description, trim_operation_description
-from apiglot.text.blocks import Block, EnumTable, iter_texts, split_first_sentence, translate_blocks
+from apiglot.text.blocks import Block, EnumTable, iter_texts, map_texts, split_first_sentence
 from apiglot.text.description import parse_description
 from apiglot.text.inline import plain_text
 from apiglot.workspace.state import ProjectState
+from msgspec.structs import replace
 
 from tests.document.rendered_text import shown, squeezed
 from tests.real_sites import LOCALES, built
@@ -83,7 +84,10 @@ class Expected:
 
     def blocks(self, description: str) -> tuple[Block, ...]:
         """A description in this locale."""
-        return translate_blocks(parse_description(description).blocks, self._translations.text)
+        return map_texts(
+            parse_description(description).blocks,
+            lambda each: replace(each, text=each.text and self._translations.text(each.text)[0]),
+        )
 
     def pieces(self, blocks: Iterable[Block]) -> Iterator[str]:
         """What must stand together, without white space: the prose as a whole, and each meaning of an enum value."""

@@ -14,12 +14,13 @@ from apiglot.text.blocks import (
     Paragraph,
     Table,
     iter_texts,
-    translate_blocks,
+    map_texts,
 )
 from apiglot.text.description import parse_description, strip_internal_notes
 from apiglot.text.lines import split_internal_lines
 from hypothesis import given, settings
 from hypothesis import strategies as st
+from msgspec.structs import replace
 
 from tests.model.descriptions import characters, descriptions
 
@@ -308,11 +309,12 @@ def test_texts_come_in_reading_order_without_code():
 def test_mapped_replaces_each_text_and_nothing_else():
     seen: list[str] = []
 
-    def translated(text: str) -> tuple[str, str]:
-        seen.append(text)
-        return text.upper(), "en"
+    def translated(each):
+        if each.text:  # An enum value may have no meaning.
+            seen.append(each.text)
+        return replace(each, text=each.text.upper(), lang="en")
 
-    result = translate_blocks(blocks(NESTED), translated)
+    result = map_texts(blocks(NESTED), translated)
 
     assert list(iter_texts(blocks(NESTED))) == seen
     assert [text.upper() for text in seen] == list(iter_texts(result))
@@ -322,7 +324,7 @@ def test_mapped_replaces_each_text_and_nothing_else():
 
 
 def test_mapping_to_itself_changes_nothing():
-    assert blocks(NESTED) == translate_blocks(blocks(NESTED), lambda text: (text, ""))
+    assert blocks(NESTED) == map_texts(blocks(NESTED), lambda each: each)
 
 
 # Nothing is lost

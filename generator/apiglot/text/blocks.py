@@ -148,21 +148,6 @@ def with_contexts(blocks: tuple[Block, ...], contexts: Mapping[str, str]) -> tup
     return map_texts(blocks, lambda each: replace(each, context=contexts.get(each.text, "")))
 
 
-Translate = Callable[..., tuple[str, str]]
-"""Takes a text, and its context if it has one; returns the translation and its language."""
-
-
-def translate_blocks(blocks: tuple[Block, ...], translate: Translate) -> tuple[Block, ...]:
-    """Return the blocks with each text and its language replaced by the result of the callback."""
-
-    def translate_node(each: Any) -> Any:
-        known = (each.text, each.context) if each.context else (each.text,)
-        text, lang = translate(*known) if each.text else ("", "")
-        return replace(each, text=text, lang=lang, context="")
-
-    return map_texts(blocks, translate_node)
-
-
 def map_texts(blocks: tuple[Block, ...], change: Callable[[Any], Any]) -> tuple[Block, ...]:
     """Return the blocks with `change` applied to each paragraph, item, enum value and cell that contains words."""
     return tuple(_map_block(block, change) for block in blocks)
