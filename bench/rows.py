@@ -8,7 +8,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 from bench.edits import find_edits
-from bench.measure import BenchError, Run, measure_peak_memory
+from bench.measure import BenchError, Run, measure_peak_memory, run
 from bench.preview import serve, time_edit
 from bench.project import CURRENT, LOCALES, BenchProject, Workspace
 from bench.report import Figure, compare
@@ -52,8 +52,8 @@ def measure_scale(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     runs = [
         [_build_from_files(workspace.new_project(CURRENT), each) for each in folders.values()] for _ in range(rounds)
     ]
-    yield compare("200 CRDs relative to 20, time", [[run.cpu_seconds for run in pair] for pair in runs], 10)
-    peaks = [[run.peak_bytes / _MIB for run in pair] for pair in runs]
+    yield compare("200 CRDs relative to 20, time", [[each.cpu_seconds for each in pair] for pair in runs], 10)
+    peaks = [[each.peak_bytes / _MIB for each in pair] for pair in runs]
     yield compare("200 CRDs relative to 20, largest process", peaks, 10, "MiB")
 
 
@@ -84,6 +84,22 @@ def measure_edit(workspace: Workspace, rounds: int) -> Iterator[Figure]:
             return project.run("build")
 
     yield compare("Build after one edit, relative to the baseline", _alternate(workspace, rounds, build), 0.6)
+
+
+def measure_diff(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Time `diff` of the whole API after one Ukrainian message has changed, against a cold build."""
+    project = workspace.whole_api
+    project.run("generate")
+    identity = ("-c", "user.name=Bench", "-c", "user.email=bench@example.org", "-c", "commit.gpgsign=false")
+    for words in (("init", "--quiet"), ("add", "--all"), ("commit", "--quiet", "--message", "Base")):
+        run(("git", *identity, *words), project.root, project.log)
+    pairs = []
+    for number, edit in enumerate(find_edits(project.root, rounds)):
+        with edit.apply(f"Виправлений переклад, {number}."):
+            diff = project.run("diff", "HEAD")
+        project.remove_build()
+        pairs.append((diff.cpu_seconds, project.run("build").cpu_seconds))
+    yield compare("Diff of one message, relative to a cold build", pairs, 0.25)
 
 
 def measure_preview(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -133,6 +149,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "check": measure_check,
     "cold": measure_cold,
     "edit": measure_edit,
+    "diff": measure_diff,
     "preview": measure_preview,
     "size": measure_size,
 }

@@ -111,7 +111,8 @@ class Diff(Record, frozen=True, kw_only=True):
     stability: Literal["by-version", "stable"] = "by-version"
     """`stable` treats alpha and beta versions, and fields behind feature gates, as stable."""
     levels: dict[str, Literal["error", "warning", "info", "note", "hidden"]] = msgspec.field(default_factory=dict)
-    """Overrides the level of diff rules, by rule id."""
+    """Overrides the level of diff rules, by rule id. The page diff's rules are `translation-lost`, `url-removed`
+    and `page-edited`."""
 
 
 class Paths(Record, frozen=True, kw_only=True):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
+from itertools import groupby
 from typing import Any, NamedTuple, TypeVar
 
 import msgspec
@@ -53,6 +54,8 @@ Span = tuple[str, str]
 _LISTED = 10
 """The entries of each list in a summary."""
 _OPEN_UP_TO = 5
+_NAMED_PAGES = 6
+_LONGEST_TITLE = 60
 _ANNOTATED = 5
 """GitHub shows ten annotations of a level, and API changes need some."""
 _WORD_MARKS = {"": "{}", "removed": "[-{}-]", "added": "{{+{}+}}"}
@@ -145,7 +148,11 @@ class PageList(NamedTuple):
 def render_pages_head(diff: PageDiff | None) -> Iterator[str]:
     """Yield the Markdown heading of the part about pages, and its table."""
     if diff is not None:
-        yield from ("", f"### Pages: {format_page_summary(diff) or 'no changes'}", "", *_render_overview(diff))
+        yield from (
+            "",
+            f"### Documentation: {format_page_summary(diff) or 'no changes to pages'}",
+            *_render_overview(diff),
+        )
 
 
 def list_page_problems(diff: PageDiff) -> list[PageList]:
@@ -161,13 +168,14 @@ def list_page_problems(diff: PageDiff) -> list[PageList]:
 
 
 def list_page_details(diff: PageDiff) -> list[PageList]:
-    """Return the Markdown lists of the first translations, passages and pages."""
+    """Return the Markdown lists of the first translations, and of the passages that no other list explains."""
     translations, pages = sort_translations(diff.translations), index_pages(diff)
     has_lost = any(change.state == "lost" for change in translations)
+    explained = {"api", "translation"} if translations else {"api"}
+    groups = group_passages(each for each in diff.passages if not explained.issuperset(each.causes))
     return [
         _list_first("translation", translations, _render_translation, is_open=has_lost),
-        _list_first("passage", group_passages(diff.passages), lambda group: _render_passages(group, pages)),
-        _list_first("page", _group_pages(diff.pages), _render_page),
+        _list_first("passage", groups, lambda group: _render_passages(group, pages)),
     ]
 
 
@@ -184,7 +192,8 @@ def _render_overview(diff: PageDiff) -> Iterator[str]:
         yield from ("| locale | pages | causes | translations |", "|---|---|---|---|")
         for counts in rows:
             causes = name_causes(cause for cause in CAUSES if counts.causes[cause])
-            cells = (format_page_counts(counts.pages), causes, format_translation_counts(counts.translations))
+            pages = "<br>".join(_name_pages([page for page in diff.pages if page.locale == counts.locale]))
+            cells = (pages, causes, format_translation_counts(counts.translations))
             yield f"| {html_code(counts.locale)} | {' | '.join(cells)} |"
         yield ""
 
@@ -196,7 +205,8 @@ def _list_first(noun: str, entries: Sequence[_T], render: Callable[[_T], str], *
 
 def _render_translation(change: TranslationChange) -> str:
     position = _format_position(change.file, change.line)
-    notes = ", ".join(filter(None, (describe_origins(change), position and code_span(position))))
+    extent = f"on {len(change.src_uris)} pages" if len(change.src_uris) > 1 else ""
+    notes = ", ".join(filter(None, (describe_origins(change), extent, position and code_span(position))))
     head = f"**{change.state}** {code_span(f'{change.locale} {change.reference}')}{notes and f' ({notes})'}"
     texts = (f"{language}: {_tag_words(before, after)}" for language, before, after in _pair_texts(change))
     return "<br>".join((head, *texts))
@@ -209,11 +219,10 @@ def _render_passages(group: Passages, pages: dict[tuple[str, str], PageChange]) 
     )
 
 
-def _render_page(pages: Sequence[PageChange]) -> str:
-    page = pages[0]
-    locales = ", ".join(html_code(each.locale) for each in pages)
-    redirect = f"; redirects to {code_span(page.redirect.partition('/')[2])}" if page.redirect else ""
-    return f"{page.state} {code_span(page.url.partition('/')[2])} in {locales} ({name_causes(page.causes)}{redirect})"
+def _name_pages(pages: Sequence[PageChange]) -> Iterator[str]:
+    for state, group in groupby(sort_pages(pages), lambda page: page.state):
+        titles = [html_code(truncate_middle(page.title, _LONGEST_TITLE)) for page in group]
+        yield f"{len(titles)} {state}: {format_list(titles, _NAMED_PAGES)}"
 
 
 def _tag_words(before: Runs, after: Runs) -> str:
@@ -280,14 +289,6 @@ def _limit_problems(problems: Sequence[Problem]) -> Sequence[Problem]:
 
 def _list_edits(problem: Problem, diff: PageDiff) -> list[tuple[Runs, Runs]]:
     return [pair for page in diff.edited if page.file == problem.path for pair in page.passages[:3]]
-
-
-def _group_pages(pages: Sequence[PageChange]) -> list[list[PageChange]]:
-    """Group the locales in which a page differs in the same way."""
-    groups: dict[object, list[PageChange]] = {}
-    for page in sort_pages(pages):
-        groups.setdefault((page.src_uri, page.state, page.causes), []).append(page)
-    return list(groups.values())
 
 
 def _pair_texts(change: TranslationChange) -> Iterator[tuple[str, Runs, Runs]]:

@@ -22,7 +22,11 @@ if TYPE_CHECKING:
 @click.argument("base")
 @click.argument("revision", required=False)
 @click.option(
-    "--format", "form", type=click.Choice(("text", "markdown", "github", "json")), default="text", show_default=True
+    "--format",
+    "form",
+    type=click.Choice(("text", "markdown", "github", "json", "html")),
+    default="text",
+    show_default=True,
 )
 @click.option(
     "--fail-on",
@@ -47,7 +51,7 @@ def diff(
     record: str | None,
     ack: Path | None,
 ) -> None:
-    """Report breaking changes and affected translations.
+    """Report breaking changes, changed pages and affected translations.
 
     BASE and REVISION can be a git revision, a source document, a model directory or a project. REVISION defaults to
     the project's current model. With three dots, BASE...REVISION compares from the merge base.
@@ -55,6 +59,7 @@ def diff(
     \b
     Example:
       apiglot diff main...
+      apiglot diff main... --format html > diff.html
       apiglot diff swagger-1.35.json swagger-1.36.json --format markdown
       apiglot diff v1.35 --record 1.36
     """
@@ -77,7 +82,8 @@ def diff(
     written = _record(project, report, record) if project and record else ""
     below = path_in_repository(project.root) if project and form == "github" else ""
     for line in render_report(report, form, create_locator(project, after, before, below), colorize):
-        click.echo(sanitize_json(line) if form == "json" else line)
+        # The HTML file declares UTF-8, whatever the encoding of the terminal.
+        click.echo(line.encode() if form == "html" else sanitize_json(line) if form == "json" else line)
     if written:
         run.info(written)
     if reaches_threshold(report, report.fail_on):

@@ -36,6 +36,11 @@ class GitRevision:
         if not self._commit:
             raise ConfigError(self._explain_missing(), where=name)
 
+    @property
+    def commit(self) -> str:
+        """The id of the commit."""
+        return self._commit
+
     def read_files(self, *paths: str, required: tuple[str, ...] = ()) -> dict[str, bytes]:
         """Return the files at or below the given paths, which are relative to the project.
 

@@ -50,6 +50,10 @@ class Side(Record, frozen=True, kw_only=True):
     """The sources whose current content may not be in the model."""
     imported: Api | None = None
     """The model without overlays. None if there are no overlays."""
+    project: ProjectState | None = None
+    """Set if the side is a project's folder."""
+    commit: str = ""
+    """Set if the side is a git revision that has a model."""
 
 
 def load_sides(project: ProjectState | None, base: str, revision: str | None) -> tuple[Side, Side]:
@@ -124,11 +128,15 @@ def _is_model_directory(path: Path) -> bool:
 
 def _load_project(name: str, project: ProjectState) -> Side:
     imported = project.imported if project.overlays else None
-    return Side(name=name, api=project.api, texts=project.model_texts, imported=imported)
+    return Side(name=name, api=project.api, texts=project.model_texts, imported=imported, project=project)
 
 
-def _load_model(name: str, folder: Path, config: ConfigFile) -> Side:
+def _load_model(name: str, folder: Path, config: ConfigFile, current: ProjectState | None = None) -> Side:
+    """Parse a model folder, unless its files are those of the `current` project, as in a translator's branch."""
     texts = decode_yaml_files(read_tree(folder, suffixes=(".yaml", ".yml")), name)
+    with contextlib.suppress(ApiglotError):
+        if current and texts == current.model_texts:
+            return replace(_load_project(name, current), project=None)
     imported = load_model(texts, folder=name)
     overlays = follow_renames(imported, load_overlays(texts, folder=config.paths.model))
     return Side(name=name, api=apply_overlays(imported, overlays), texts=texts, imported=imported if overlays else None)
@@ -144,14 +152,14 @@ def load_git_revision(name: str, project: ProjectState) -> Side:
     with tempfile.TemporaryDirectory(prefix="apiglot-") as folder:
         root = Path(folder)
         revision.write_files(root, paths.model, paths.locales, required=(".yaml", ".yml", ".po"))
-        side = _load_model(f"{name}:{paths.model}", root / paths.model, project.config)
+        side = _load_model(f"{name}:{paths.model}", root / paths.model, project.config, project)
         catalogs = read_catalogs(root, replace(project.languages.layout, folder=paths.locales))
     if not side.texts:
         return Side(name=name, api=Api(), note=f"{name} does not contain this project's model and is treated as empty")
     catalogs = migrate_catalogs(catalogs, lambda: project.visible_of(side.api).api, project.config.splits)
     # Name the revision, because the same catalog may be valid in the working tree.
     errors = tuple(CatalogError(error.message, where=f"{name}:{error.where}") for error in catalogs.errors)
-    return replace(side, name=name, catalogs=replace(catalogs, errors=errors))
+    return replace(side, name=name, commit=revision.commit, catalogs=replace(catalogs, errors=errors))
 
 
 def _read_paths(revision: GitRevision, config: ConfigFile) -> Paths:

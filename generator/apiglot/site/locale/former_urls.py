@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import posixpath
+from collections.abc import Mapping
 
 from mkdocs.exceptions import PluginError
 from mkdocs.structure.pages import Page
@@ -16,10 +17,15 @@ def read_former_urls(page: Page) -> tuple[str, ...]:
     Raises:
         PluginError: An entry is not a Markdown file of the page's locale.
     """
-    names = page.meta.get("redirect_from") or []
+    return resolve_former_urls(page.file.src_uri, page.meta)
+
+
+def resolve_former_urls(src_uri: str, meta: Mapping[str, object]) -> tuple[str, ...]:
+    """Do the same as `read_former_urls` for a page's path and front matter."""
+    names = meta.get("redirect_from") or []
     urls = []
     for name in names if isinstance(names, list) else [names]:
-        path = posixpath.normpath(posixpath.join(posixpath.dirname(page.file.src_uri), str(name)))
+        path = posixpath.normpath(posixpath.join(posixpath.dirname(src_uri), str(name)))
         if not path.endswith(".md") or path.startswith(("/", "../")) or "\\" in path:
             raise PluginError(
                 f"`redirect_from` has {name!r}; write the page's former file name in this language, such as old.md"

@@ -1,0 +1,135 @@
+"""Step from the base to the revision, replacing one kind of input at a time.
+
+The cause of a change is the step in which it appears. This needs no knowledge of what a template or a setting does.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
+from itertools import pairwise
+from pathlib import Path
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.bundled import bundled_path
+from apiglot.changes.pages import CAUSES, Cause, sort_causes
+from apiglot.commands.comparing.pages.snapshots import Snapshot
+from apiglot.document.nodes import Outline
+from apiglot.document.outline import build_outline
+from apiglot.document.usage import Usage, map_usage
+from apiglot.errors import ApiglotError
+from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.messages import Message
+from apiglot.kubernetes.samples import add_samples
+from apiglot.workspace.languages import Languages
+from apiglot.workspace.state import ProjectState
+
+_ORDER: tuple[Cause, ...] = ("setting", "api", "overlay", "example", "translation", "template")
+"""Translations follow the English, so that catalogs which only keep up with the API are not a cause."""
+_OUTLINE_CAUSES = frozenset({"setting", "api", "overlay", "example"})
+
+
+class Edition(ProjectState):
+    """A project whose inputs each come from either side. It is never written to.
+
+    Attributes:
+        sources: The side that supplies each kind of input.
+    """
+
+    def __init__(self, sources: Mapping[Cause, Snapshot], *, is_sample: bool) -> None:
+        self.sources = sources
+        self._is_sample = is_sample
+        settings, catalogs = sources["setting"], sources["translation"]
+        has_same_shared = settings.config.translations.shared == catalogs.config.translations.shared
+        translations = replace(settings.config.translations, shared=(catalogs if has_same_shared else settings).shared)
+        self.root = catalogs.root
+        self.config = replace(settings.config, paths=catalogs.config.paths, translations=translations)
+        self.imported = sources["api"].imported
+        self.model_texts = sources["overlay"].model_texts
+        self.languages = Languages(self)
+        self._same_outline = self
+
+    def with_input(self, cause: Cause, side: Snapshot) -> Edition:
+        """Return the edition that takes one kind of input from another side, sharing what does not depend on it."""
+        edition = Edition({**self.sources, cause: side}, is_sample=self._is_sample)
+        if cause not in _OUTLINE_CAUSES:
+            edition.api, edition.visible, edition.outline = self.api, self.visible, self.outline
+            edition._same_outline = self._same_outline
+        if cause == "template":
+            edition.languages = self.languages
+        return edition
+
+    @cached_property
+    def outline(self) -> Outline:
+        """The outline, with the examples of the side that supplies them."""
+        return build_outline(add_samples(self.visible.api, self.sources["example"].samples), self.config)
+
+    @cached_property
+    def usage(self) -> Usage:
+        """The pages that use each text and partial."""
+        return map_usage(self.outline) if self._same_outline is self else self._same_outline.usage
+
+    @cached_property
+    def api_messages(self) -> tuple[Message, ...]:
+        """The messages of the model's descriptions."""
+        return self.languages.texts(self.api) if self._same_outline is self else self._same_outline.api_messages
+
+    @cached_property
+    def message_keys(self) -> frozenset[MessageKey]:
+        """The context and the English of every description and group title."""
+        return frozenset((*(message.key for message in self.api_messages), *self.usage.texts))
+
+    @property
+    def is_sample(self) -> bool:
+        """Whether a side is Apiglot's own sample project, in which case the other side is a version of it."""
+        return self._is_sample
+
+    @property
+    def template_folders(self) -> tuple[Path, ...]:
+        """The template search path of the side that supplies the templates."""
+        side = self.sources["template"]
+        return (side.root / side.config.paths.templates, bundled_path("templates"))
+
+
+class Step(NamedTuple):
+    """An edition, and the inputs in which it differs from the previous one."""
+
+    causes: tuple[Cause, ...]
+    edition: Edition
+
+
+def plan_steps(base: Snapshot, revision: Snapshot) -> list[Step]:
+    """Return the base, followed by one step for each kind of input that differs. The last equals the revision.
+
+    Raises:
+        ApiglotError: An input of either side is invalid.
+    """
+    pending = [cause for cause in _ORDER if base.read_input(cause) != revision.read_input(cause)]
+    is_sample = bundled_path().resolve() in {base.root.resolve(), revision.root.resolve()}
+    steps = [Step((), Edition(dict.fromkeys(CAUSES, base), is_sample=is_sample))]
+    while pending:
+        step = next(_iter_valid_steps(steps[-1].edition, pending, revision), None)
+        steps.append(step or Step(tuple(pending), Edition(dict.fromkeys(CAUSES, revision), is_sample=is_sample)))
+        pending = [cause for cause in pending if cause not in steps[-1].causes]
+    return steps
+
+
+def blame_steps(steps: Sequence[Step], values: Sequence[object]) -> tuple[Cause, ...]:
+    """Return the causes of the steps that changed a value, given what it is at each. None, if it ends as it began."""
+    if values[0] == values[-1]:
+        return ()
+    changes = zip(steps[1:], pairwise(values), strict=True)
+    return sort_causes(cause for step, (old, new) in changes if old != new for cause in step.causes)
+
+
+def _iter_valid_steps(current: Edition, pending: list[Cause], revision: Snapshot) -> Iterator[Step]:
+    """Yield the possible next steps. The new model may lack a field that the old overlays describe, for example."""
+    for cause in pending:
+        try:
+            edition = current.with_input(cause, revision)
+            _ = edition.outline
+        except ApiglotError:
+            continue
+        yield Step((cause,), edition)

@@ -1,0 +1,163 @@
+"""Find the pages and passages that differ in one locale, and the step that caused each difference."""
+
+from __future__ import annotations
+
+import posixpath
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import pairwise
+from typing import NamedTuple
+
+from apiglot.changes.pages import Cause, PageChange, PageState, PassageChange, Place, Runs, sort_causes
+from apiglot.commands.comparing.pages.editions import Step, blame_steps
+from apiglot.commands.comparing.pages.passages import Hunk, find_hunks
+from apiglot.commands.comparing.pages.reading import Content, PageReader, list_includes, read_partial
+from apiglot.document.nodes import Outline
+from apiglot.document.sitemap import folder_uri
+from apiglot.document.usage import find_affected_pages
+from apiglot.writers.mkdocs import FIRST
+
+
+class _Edit(NamedTuple):
+    """A changed passage without its place. Equal ones are reported once."""
+
+    before: Runs
+    after: Runs
+    causes: tuple[Cause, ...]
+    partial: str = ""
+
+
+class LocaleComparison:
+    """Compares the pages of one locale that both sides have.
+
+    Attributes:
+        readers: One for each step, from the base to the revision.
+    """
+
+    def __init__(self, steps: Sequence[Step], locale: str, *, use_overrides: bool) -> None:
+        self.readers = [PageReader(step.edition, locale, use_overrides=use_overrides) for step in steps]
+        self._steps = steps
+        self._locale = locale
+        self._src_uris = [{page.src_uri for page in step.edition.outline.pages} for step in steps]
+        self._places: defaultdict[_Edit, list[Place]] = defaultdict(list)
+        self._partial_edits: dict[str, _Edit | None] = {}
+
+    def compare(self) -> tuple[list[PageChange], list[PassageChange]]:
+        """Return the pages that differ, and their changed passages.
+
+        Raises:
+            RenderError: A template fails.
+        """
+        old, new = self._src_uris[0], self._src_uris[-1]
+        pages = [page for src_uri in sorted(self._find_candidates() & old & new) if (page := self._compare(src_uri))]
+        for src_uri in sorted(old ^ new):
+            causes = self._blame([src_uri in each for each in self._src_uris])
+            pages.append(self._describe_page(src_uri, "added" if src_uri in new else "removed", causes))
+        places = self._places.items()
+        return pages, [PassageChange(locale=self._locale, places=tuple(at), **edit._asdict()) for edit, at in places]
+
+    def _find_candidates(self) -> set[str]:
+        """Return the pages that can differ, without rendering any."""
+        base, revision = self.readers[0], self.readers[-1]
+        if base.layout != revision.layout:
+            return self._src_uris[-1]
+        return find_affected_pages(base.document, revision.document, revision.edition.usage)
+
+    def _compare(self, src_uri: str) -> PageChange | None:
+        base, revision = self.readers[0], self.readers[-1]
+        old, new = base.render_page(src_uri), revision.render_page(src_uri)
+        # A partial is compared once, so on the page both sides get its new text.
+        included = sorted(list_includes(old) & list_includes(new) & base.partials.keys() & revision.partials.keys())
+        partials = {path: revision.partials[path] for path in included}
+        text_causes = self._record_partials(src_uri, included)
+        markup_causes = [
+            cause for path in included for cause in self._blame([each.partials.get(path) for each in self.readers])
+        ]
+        sources = base.expand(old, partials), revision.expand(new, partials)
+        if sources[0] != sources[1] or base.render_notices(src_uri) != revision.render_notices(src_uri):
+            between = (self._read_between(index, src_uri, partials) for index in range(1, len(self.readers) - 1))
+            contents = [base.read_page(src_uri, sources[0]), *between, revision.read_page(src_uri, sources[1])]
+            text_causes += self._record_passages(src_uri, contents)
+            if contents[0].html != contents[-1].html:
+                markup_causes += self._blame([content.html for content in contents])
+        if text_causes:
+            return self._describe_page(src_uri, "changed", text_causes)
+        return self._describe_page(src_uri, "restyled", markup_causes) if markup_causes else None
+
+    def _read_between(self, index: int, src_uri: str, partials: dict[str, str]) -> Content:
+        if src_uri not in self._src_uris[index]:
+            return Content("", [])
+        reader = self.readers[index]
+        return reader.read_page(src_uri, reader.expand(reader.render_page(src_uri), partials))
+
+    def _record_passages(self, src_uri: str, contents: Sequence[Content]) -> list[Cause]:
+        """Record the changed passages of a page, given its content at each step. Return their causes."""
+        counts = [Counter(passage.key for passage in content.passages) for content in contents]
+        page_causes = self._blame([[passage.runs for passage in content.passages] for content in contents])
+        found: list[Cause] = []
+        for hunk in find_hunks(contents[0].passages, contents[-1].passages):
+            # A passage that only moved is on the page at every step.
+            causes = sort_causes(self._blame_hunk(hunk, counts)) or page_causes
+            first = (hunk.after or hunk.before)[0]
+            place = Place(src_uri=src_uri, anchor=first.anchor, label=first.label)
+            self._places[_Edit(*hunk.texts, causes)].append(place)
+            found += causes
+        return found
+
+    def _blame_hunk(self, hunk: Hunk, counts: Sequence[Counter[tuple[str, Runs]]]) -> Iterator[Cause]:
+        """Yield the causes of the steps that removed one of a hunk's old passages or added one of its new ones."""
+        for step, (old, new) in zip(self._steps[1:], pairwise(counts), strict=True):
+            has_removed = any(new[passage.key] < old[passage.key] for passage in hunk.before)
+            if has_removed or any(new[passage.key] > old[passage.key] for passage in hunk.after):
+                yield from step.causes
+
+    def _record_partials(self, src_uri: str, paths: Sequence[str]) -> list[Cause]:
+        """Record the page under each changed partial that it includes. Return the causes."""
+        edits = {path: edit for path in paths if (edit := self._compare_partial(path))}
+        for path, edit in edits.items():
+            # The file with the first sentence repeats the change of the whole one, unless its template changed.
+            is_repeat = f"/{FIRST}/" in path and path.replace(f"/{FIRST}/", "/") in edits
+            if not is_repeat or "template" in edit.causes:
+                self._places[edit].append(Place(src_uri=src_uri, label=edit.partial))
+        return [cause for edit in edits.values() for cause in edit.causes]
+
+    def _compare_partial(self, path: str) -> _Edit | None:
+        if path not in self._partial_edits:
+            self._partial_edits[path] = None
+            if self.readers[0].partials[path] != self.readers[-1].partials[path]:
+                passages = [read_partial(reader.partials.get(path, "")).passages for reader in self.readers]
+                if hunks := list(find_hunks(passages[0], passages[-1])):
+                    whole = Hunk(*([each for part in side for each in part] for side in zip(*hunks, strict=True)))
+                    name = posixpath.basename(path).removesuffix(".md")
+                    self._partial_edits[path] = _Edit(*whole.texts, self._blame(passages), name)
+        return self._partial_edits[path]
+
+    def _blame(self, values: Sequence[object]) -> tuple[Cause, ...]:
+        return blame_steps(self._steps, values)
+
+    def _describe_page(self, src_uri: str, state: PageState, causes: Iterable[Cause]) -> PageChange:
+        reader = self.readers[0 if state == "removed" else -1]
+        redirect = _find_redirect(self._steps[-1].edition.outline, src_uri) if state == "removed" else ""
+        return describe_page(reader, src_uri, state, sort_causes(causes), redirect)
+
+
+def describe_page(
+    reader: PageReader, src_uri: str, state: PageState, causes: tuple[Cause, ...], redirect: str = ""
+) -> PageChange:
+    """Return the record of a page. `redirect` is the `src_uri` of the page that replaces a removed one."""
+    locale, page = reader.document.locale.folder, reader.document.page(src_uri)
+    gvk = getattr(page, "gvk", None)
+    return PageChange(
+        locale=locale,
+        src_uri=src_uri,
+        url=f"{locale}/{folder_uri(src_uri)}",
+        title=f"{page.title} {gvk.version}" if gvk else page.title,
+        state=state,
+        causes=causes,
+        redirect=redirect and f"{locale}/{folder_uri(redirect)}",
+    )
+
+
+def _find_redirect(outline: Outline, src_uri: str) -> str:
+    """Return the page to which the URL of a former page redirects, or an empty string."""
+    return next((each.target for each in outline.redirects if each.uri == folder_uri(src_uri)), "")

@@ -1,0 +1,149 @@
+"""Split a rendered page into the passages that a reader sees, and find those that differ between two pages."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from difflib import SequenceMatcher
+from itertools import groupby
+from typing import Any, NamedTuple
+
+import lxml.html
+
+from apiglot.changes.pages import Run, Runs, join_runs
+from apiglot.changes.words import merge_runs
+
+_HEADINGS = frozenset({"h1", "h2", "h3", "h4", "h5", "h6"})
+_INLINE = frozenset({"a", "abbr", "b", "br", "code", "del", "em", "i", "img", "ins", "kbd", "mark", "small", "span"})
+_INLINE |= {"s", "strong", "sub", "sup", "td", "th", "u"}
+_INVISIBLE = frozenset({"script", "style", "template"})
+_SPACES = re.compile(r"[ \t\r\n]+")
+"""What browsers collapse. A no-break space is text."""
+_CELL_SEPARATOR = " | "
+_LABEL_SEPARATOR = " > "
+
+
+class Passage(NamedTuple):
+    """A heading, term, paragraph, list item, table row or code block."""
+
+    runs: Runs
+    anchor: str
+    """The nearest anchor at or before the passage."""
+    label: str
+    """The heading and the term that the passage is under."""
+
+    @property
+    def key(self) -> tuple[str, Runs]:
+        """What identifies the passage on its page."""
+        return self.anchor, self.runs
+
+
+class Hunk(NamedTuple):
+    """Consecutive passages, and those that replace them. One of the two may be empty."""
+
+    before: Sequence[Passage]
+    after: Sequence[Passage]
+
+    @property
+    def texts(self) -> tuple[Runs, Runs]:
+        """The old and the new text."""
+        return join_passages(self.before), join_passages(self.after)
+
+
+def split_passages(html: str) -> list[Passage]:
+    """Return the passages of a page's content in reading order, including those in collapsed sections."""
+    reader = _Reader()
+    reader.read(lxml.html.document_fromstring(f"<body>{html}").find("body"))
+    return reader.passages
+
+
+def join_passages(passages: Sequence[Passage]) -> Runs:
+    """Return passages as one text, each on its own line."""
+    return merge_runs(tuple(run for passage in passages for run in (Run("\n"), *passage.runs))[1:])
+
+
+def find_hunks(before: Sequence[Passage], after: Sequence[Passage]) -> Iterator[Hunk]:
+    """Yield the differences in reading order, one for each changed field or section."""
+    if [each.runs for each in before] == [each.runs for each in after]:
+        return
+    matcher = SequenceMatcher(None, [each.key for each in before], [each.key for each in after], autojunk=False)
+    for tag, i1, i2, j1, j2 in matcher.get_opcodes():
+        if tag != "equal":
+            yield from _split_by_anchor(before[i1:i2], after[j1:j2])
+
+
+def _split_by_anchor(before: Sequence[Passage], after: Sequence[Passage]) -> Iterator[Hunk]:
+    old, new = ([list(group) for _, group in groupby(side, lambda each: each.anchor)] for side in (before, after))
+    matcher = SequenceMatcher(None, [each[0].anchor for each in old], [each[0].anchor for each in new], autojunk=False)
+    for _, i1, i2, j1, j2 in matcher.get_opcodes():
+        if i2 - i1 == j2 - j1:
+            hunks = list(map(Hunk, old[i1:i2], new[j1:j2]))
+        else:
+            hunks = [Hunk([each for group in old[i1:i2] for each in group], [e for group in new[j1:j2] for e in group])]
+        # Passages whose anchor alone changed read the same.
+        yield from (hunk for hunk in hunks if hunk.texts[0] != hunk.texts[1])
+
+
+class _Reader:
+    """Collects inline text until a block starts or ends."""
+
+    def __init__(self) -> None:
+        self.passages: list[Passage] = []
+        self._runs: list[Run] = []
+        self._anchor = self._heading = self._term = ""
+
+    def read(self, element: Any, *, is_code: bool = False) -> None:
+        tag = element.tag
+        if not isinstance(tag, str) or tag in _INVISIBLE:
+            return
+        if tag not in _INLINE:
+            self._end_passage()
+        self._anchor = element.get("id") or self._anchor
+        if tag == "pre":
+            self._add_passage((Run(element.text_content().strip("\n"), is_code=True),))
+            return
+        is_code = is_code or tag == "code"
+        self._add_text(_describe_start(element))
+        self._add_text(element.text, is_code=is_code)
+        for child in element:
+            self.read(child, is_code=is_code)
+            self._add_text(child.tail, is_code=is_code)
+        self._add_text(_describe_target(element))
+        if tag not in _INLINE:
+            self._name_position(element)
+            self._end_passage()
+
+    def _name_position(self, element: Any) -> None:
+        if element.tag in _HEADINGS:
+            self._heading, self._term = "" if element.tag == "h1" else join_runs(tuple(self._runs)).strip(), ""
+        elif element.tag == "dt" and element.get("id") and self._runs:
+            self._term = self._runs[0].text.strip()
+
+    def _add_text(self, text: str | None, *, is_code: bool = False) -> None:
+        text = _SPACES.sub(" ", text or "")
+        if not self._runs or self._runs[-1].text.endswith(" "):
+            text = text.lstrip(" ")
+        if text:
+            self._runs.append(Run(text, is_code))
+
+    def _end_passage(self) -> None:
+        if self._runs:
+            last = self._runs.pop()
+            self._add_passage(merge_runs((*self._runs, Run(last.text.rstrip(" "), last.is_code))))
+            self._runs = []
+
+    def _add_passage(self, runs: Runs) -> None:
+        label = _LABEL_SEPARATOR.join(filter(None, (self._heading, self._term)))
+        self.passages.append(Passage(runs, self._anchor, label))
+
+
+def _describe_start(element: Any) -> str:
+    if element.tag in {"td", "th"} and element.getprevious() is not None:
+        return _CELL_SEPARATOR
+    return " " if element.tag == "br" else element.get("alt", "")
+
+
+def _describe_target(element: Any) -> str:
+    """Return the URL of a link to another site, which a translation can change without changing a word."""
+    url = element.get("href", "")
+    return f" <{url}>" if "//" in url and url != element.text_content() else ""

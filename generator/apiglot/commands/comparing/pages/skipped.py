@@ -1,0 +1,69 @@
+"""Name the changed files that can alter the site in ways that the page diff does not see."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from apiglot.changes.pages import Skipped
+from apiglot.commands.comparing.pages.hand_edits import list_changed_files
+from apiglot.commands.comparing.pages.snapshots import OTHER_TEMPLATES, Snapshot
+from apiglot.config import ConfigFile
+from apiglot.output import format_list
+
+_NAMED_FILES = 5
+
+
+def list_skipped(base: Snapshot, revision: Snapshot) -> Iterator[Skipped]:
+    """Yield what differs between two sides outside the content of reference pages."""
+    yield from (*base.skipped, *revision.skipped)
+    paths = revision.config.paths
+    templates = [
+        path for path in _list_differences(base.templates, revision.templates) if path.startswith(OTHER_TEMPLATES)
+    ]
+    old, new = _read_site_settings(base.config), _read_site_settings(revision.config)
+    found = (
+        (
+            "theme",
+            [f"{paths.templates}/{path}" for path in templates],
+            "changed, but the theme and the exports are not compared",
+        ),
+        (
+            "mkdocs-config",
+            _list_differences(base.mkdocs_files, revision.mkdocs_files),
+            "changed, but MkDocs and its plugins are not run",
+        ),
+        (
+            "handwritten",
+            [f"{paths.docs}/{path}" for path in _list_differences(base.handwritten, revision.handwritten)],
+            "changed, but only generated pages are compared",
+        ),
+        (
+            "site-settings",
+            [name for name in new if old[name] != new[name]],
+            "changed in apiglot.yml, with effects outside the content of reference pages",
+        ),
+    )
+    for reason, names, explanation in found:
+        if names:
+            yield Skipped(reason=reason, what=format_list(names, _NAMED_FILES), explanation=explanation)
+
+
+def _list_differences(before: Mapping[str, bytes], after: Mapping[str, bytes]) -> list[str]:
+    return sorted({*list_changed_files(before, after), *(before.keys() - after.keys())})
+
+
+def _read_site_settings(config: ConfigFile) -> dict[str, object]:
+    """Return the settings that affect the navigation, the home page, the links for translators or other outputs."""
+    names = (
+        "title",
+        "release",
+        "featured_kinds",
+        "repo_url",
+        "edit_uri",
+        "translate_uri",
+        "schemas",
+        "outputs",
+        "site",
+    )
+    labels = {each.code: (each.name, each.title, each.min_coverage) for each in config.languages}
+    return {name: getattr(config, name) for name in names} | {"locales": {k: v for k, v in labels.items() if any(v)}}
