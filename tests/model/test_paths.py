@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 
 import pytest
-from apiglot.model.api import Api, CommonDefinition, Definition
-from apiglot.model.paths import RESERVED, Stems, group_slugs, safe_segment, to_kebab_case
+from apiglot.model.api import Api, CommonDefinition, Definition, Operation
+from apiglot.model.paths import RESERVED, Stems, group_slugs, operation_stem, safe_segment, to_kebab_case
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -145,3 +145,23 @@ def test_any_definitions_have_distinct_pages(found: list[tuple[str | None, str, 
     stems = Stems(Api(common=tuple(pages)))
 
     assert len(pages) == len({stems.of(page).casefold() for page in pages})
+
+
+@pytest.mark.parametrize(
+    ("tag", "slug"),
+    [
+        ("Floating IPs", "floating-ips"),
+        ("VPCs", "vpcs"),
+        ("GitHub Apps (beta)", "github-apps-beta"),
+        ("PetStore", "pet-store"),
+        ("DNSRecords", "dns-records"),
+        ("OAuth2", "oauth2"),
+        ("core_v1", "core_v1"),
+        ("Café & Bar's", "cafe-bars"),
+        ("C++", "c~2b~2b"),
+        ("..", "~2e~2e"),
+        ("Index", "index~"),
+    ],
+)
+def test_a_tag_gets_a_readable_stem(tag, slug):
+    assert f"operations/{slug}" == operation_stem(Operation(id="a", method="GET", path="/a", tag=tag))

@@ -62,7 +62,7 @@ def _direct_users(api: Api, sitemap: SiteMap) -> Mapping[str, tuple[Link, ...]]:
             ]
             for name, field in named:
                 if name != user.name and not (name in definitions and is_list(user, definitions[name])):
-                    text = f"{user.short_name}.{field}"
+                    text = f"{user.display_name}.{field}"
                     link = sitemap.field_link(user.name, field, text) if field else sitemap.link(user.name)
                     found.setdefault(name, {}).setdefault((versionless, field), link)
     for resource in api.resources:
@@ -70,10 +70,12 @@ def _direct_users(api: Api, sitemap: SiteMap) -> Mapping[str, tuple[Link, ...]]:
         link = Link(text=resource.kind, src_uri=sitemap.page(resource), anchor=OPERATIONS_ANCHOR)
         for name in sorted(_payload_types(resource.operations) - own):
             found.setdefault(name, {}).setdefault((resource.group, resource.kind), link)
+    parameters = {parameter.key: parameter for parameter in api.parameters}
     for src_uri, operations in group_operations_by_page(api).items():
         for operation, _, anchor in title_operations_by_path(operations):
             link = Link(text=operation.request, src_uri=src_uri, anchor=anchor)
-            for name in sorted(_payload_types((operation,))):
+            inputs = (parameters[key].type for key in operation.parameters)
+            for name in sorted(_payload_types((operation,)).union(*map(iter_references, inputs))):
                 found.setdefault(name, {})[link] = link
     return {name: tuple(links.values()) for name, links in found.items()}
 

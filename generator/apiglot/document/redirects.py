@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator
 from apiglot.document.nodes import Redirect
 from apiglot.document.sitemap import INDEX, ROOT, SiteMap, folder_uri
 from apiglot.model.api import Api, Page, Resource
-from apiglot.model.paths import RESERVED, operation_stem, safe_segment, to_kebab_case
+from apiglot.model.paths import RESERVED, former_operation_stem, operation_stem, safe_segment, to_kebab_case
 from apiglot.model.types import strip_version
 
 _META = "io.k8s.apimachinery.pkg.apis.meta."
@@ -20,6 +20,7 @@ def build_redirects(api: Api, sitemap: SiteMap, src_uris: Iterable[str]) -> tupl
         _from_unversioned_urls,
         _from_short_group_names,
         _from_old_meta_urls,
+        _from_old_tag_urls,
         _from_removed_pages,
         _from_removed_subpages,
     ):
@@ -71,6 +72,11 @@ def _from_old_meta_urls(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]
             short = to_kebab_case(name.rpartition(".")[2])
             for stem in (f"core-{short}-{common.version.lower()}", short):
                 yield f"{ROOT}/definitions/{safe_segment(stem)}/", sitemap.page(common)
+
+
+def _from_old_tag_urls(api: Api, _: SiteMap) -> Iterator[tuple[str, str]]:
+    for operation in api.discovery:
+        yield f"{ROOT}/{former_operation_stem(operation)}/", f"{ROOT}/{operation_stem(operation)}.md"
 
 
 def _from_removed_pages(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]:

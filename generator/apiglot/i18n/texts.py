@@ -81,9 +81,17 @@ def _iter_api_texts(api: Api) -> Iterator[Described]:
     for operation in api.discovery:
         yield from _iter_operation_texts(operation, places.discovery)
     for source in api.sources:
-        for part, text in _iter_source_texts(source):
+        for part, text in (*_iter_source_texts(source), *_iter_tag_titles(source, api.discovery)):
             label = f"{source.title or source.name}, {part or 'overview'}"
             yield Described(text, Path(owner=f"sources/{source.name}", part=part), places.sources, label)
+
+
+def _iter_tag_titles(source: Source, operations: tuple[Operation, ...]) -> Iterator[tuple[str, str]]:
+    """Yield the titles of the pages of REST operations, and the headings above them."""
+    titles = {tag.name: tag.title for tag in source.tags}
+    for name in dict.fromkeys(each.tag for each in operations if each.is_rest and each.source == source.name):
+        yield f"tag.{name}.title", titles.get(name) or name
+    yield from ((f"tag-group.{group.name}", group.name) for group in source.tag_groups)
 
 
 def _iter_source_texts(source: Source) -> Iterator[tuple[str, str]]:

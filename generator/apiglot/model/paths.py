@@ -7,8 +7,10 @@ from __future__ import annotations
 
 import hashlib
 import re
+import unicodedata
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator, Mapping
+from functools import lru_cache
 from typing import TypeVar
 
 import msgspec
@@ -21,6 +23,9 @@ RESERVED = frozenset({"changes", "core", "definitions", "discovery", "operations
 _Key = TypeVar("_Key", bound=Hashable)
 _LONGEST = 100
 _HYPHENS = re.compile(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])")
+_LATIN_ACCENT = re.compile(r"(?<=[A-Za-z])[\u0300-\u036f]+")
+_TITLE_WORD = re.compile(r"[\w.+#]+(?:-+[\w.+#]+)*")
+_NAME_BOUNDARY = re.compile(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z]{2})(?=[A-Z][a-z]{2})")
 _UNSAFE = re.compile(r"[^a-z0-9._-]|\A[.-]|\.\Z")
 # Windows opens a device for the first ones, whatever their extension; MkDocs takes the last ones for a folder's index.
 _TAKEN = re.compile(r"(?:con|prn|aux|nul|com[0-9]|lpt[0-9])(?=\.|\Z)|(?:index|readme|print)\Z")
@@ -112,7 +117,23 @@ def _identity(page: Page) -> Hashable:
 
 def operation_stem(operation: Operation) -> str:
     """Return the stem of the page of an operation without a kind."""
+    return f"operations/{_slugify_tag(operation.tag)}" if operation.tag else "discovery"
+
+
+def former_operation_stem(operation: Operation) -> str:
+    """Return the stem that the page of an operation had up to version 0.2, which treated a tag as an identifier."""
     return f"operations/{safe_segment(to_kebab_case(operation.tag))}" if operation.tag else "discovery"
+
+
+@lru_cache(maxsize=1024)
+def _slugify_tag(tag: str) -> str:
+    """Convert a title or a name: `Floating IPs` becomes `floating-ips`, and `PetStore` becomes `pet-store`."""
+    # Only Latin letters lose their accents: in other scripts, the result would be a different word.
+    plain = _LATIN_ACCENT.sub("", unicodedata.normalize("NFD", tag))
+    words = _TITLE_WORD.findall(re.sub(r"['\u2019]", "", unicodedata.normalize("NFC", plain)))
+    if len(words) == 1:
+        words = _NAME_BOUNDARY.split(words[0])
+    return safe_segment("-".join(words).lower() or tag)
 
 
 def record_urls(api: Api, before: Api) -> Api:

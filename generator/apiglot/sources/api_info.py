@@ -88,6 +88,8 @@ class InfoReader:
         text = join_paragraphs(at.read_text(info, "summary"), at.read_text(info), self._at.read_link(self._data))
         self.source = replace(
             self.source,
+            title=self.source.title or _string(info, "title"),
+            version=self.source.version or _string(info, "version").removeprefix("unversioned"),
             description=join_paragraphs(self.source.description, "" if text in self.source.description else text),
             tags=tuple(tags.values()),
             tag_groups=self._read_tag_groups(),

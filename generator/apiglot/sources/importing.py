@@ -148,7 +148,7 @@ def _read_crd(document: ParsedDocument, parts: Parts, context: ReadContext) -> N
     with _skip_on_error(document.file, document.where, context, context.notes):
         contents = [document.data]
         if document.format == "xrd":
-            contents = list(xrd.derive_crds(document.data, document.at))
+            contents = list(xrd.derive_crds(document.data, document.at, context))
             context.omit_keys(document.data["spec"].keys() - xrd.READ_KEYS, document.at.child("spec"))
         versions = [each for data in contents for each in read_crd(crd._replace(data=data), context)]
         parts.sources.setdefault(document.source, Source(name=document.source, format="crd"))

@@ -77,8 +77,10 @@ class OpenApiReader:
         self._document = document
         self._context = context
         self._resolver = Resolver(document, registry, context)
-        self._info = InfoReader(document, source, self._resolver, context)
         zeros = ZeroPolicy.DROP if is_generated_from_go(named_schemas(document)) else ZeroPolicy.DROP_UNUSABLE
+        if zeros is not ZeroPolicy.DROP:  # Generated documents are large and have no such references.
+            self._resolver.inline_loose_references()
+        self._info = InfoReader(document, source, self._resolver, context)
         # Titles in older documents may already be translated, so they stay.
         is_3_1 = not str(document.data.get("openapi", "3.0")).startswith("3.0")
         is_rest = zeros is not ZeroPolicy.DROP and not any(map(_is_kind, named_schemas(document).values()))

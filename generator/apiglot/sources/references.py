@@ -18,11 +18,13 @@ from urllib.parse import unquote
 from apiglot.model.limits import Usage, suggest_limit
 from apiglot.sources.documents import Document, ParsedDocument, named_schemas, parse_values
 from apiglot.sources.gate import Gate, OutsideRootError
+from apiglot.sources.loose_references import LooseReferences
 from apiglot.sources.options import ReadContext
 from apiglot.sources.position import Position
 
 _URL = re.compile(r"[a-z][a-z0-9+.-]*:|[/\\]{2}", re.IGNORECASE)
 _EXTENSION = re.compile(r"(?<=.)\.(?:json|ya?ml)#?\Z")
+_TEXT_FILES = (".md", ".markdown", ".txt")
 _NAMED = re.compile(r"/(?:definitions|components/schemas)/(.*)", re.DOTALL)
 _COLLECTIONS = ("definitions", "schemas", "$defs")
 _NOT_IN_NAMES = frozenset({*_COLLECTIONS, "components", "properties", "paths", "content", "schema"})
@@ -90,6 +92,29 @@ class Resolver:
         self._identifiers: dict[str, dict[str, Target]] = {}
         self._size = len(document.file.data)
         self._usage = Usage(document.usage.nodes, document.usage.aliases)
+        self._loose = LooseReferences(self._fetch_value, self._report_loose, self._count_copy)
+
+    def inline_loose_references(self) -> None:
+        """Resolve the references in the document itself that OpenAPI does not allow. Call this before reading it."""
+        self._loose.inline(self._document.data, self._document.at)
+
+    def _fetch_value(self, ref: str) -> Any:
+        target = self._try_find(ref)
+        return target.value if target else None
+
+    def _report_loose(self, ref: str, at: Position) -> None:
+        try:
+            self._find(ref)
+        except _UnresolvedError as error:
+            self._report(ref, at, error)
+        else:
+            self._report(ref, at, _UnresolvedError("it is empty or circular; write the value there instead"))
+
+    def _count_copy(self) -> None:
+        self._usage.aliases += 1
+        if self._usage.aliases > (limit := self._context.limits.aliases):
+            message = f"references copy more than {limit:,} values; refer to whole schemas instead"
+            raise self._document.at.error(message + suggest_limit("aliases"))
 
     def follow(self, value: Any, at: Position) -> Target:
         """Resolve a path item, parameter, response or the like. Siblings of `$ref` override the target's keys.
@@ -216,17 +241,27 @@ class Resolver:
         if self._size > limits.size:
             message = f"larger than {limits.size:,} bytes with the files that it references; split the API"
             raise self._document.at.error(message + suggest_limit("size"))
-        values = parse_values(document, limits, self._usage, yaml_1_2=self._document.format == "openapi-v3")
-        if len(values) != 1:
-            raise Position(file).error("a referenced file must contain exactly one document")
-        self._files[file] = target = Target(values[0][0], Position(file))
+        self._files[file] = target = Target(self._parse(document, Position(file)), Position(file))
         self.registry.referenced_files.add(document.name)
         for value, at in _walk(target):
             for key in value if at.pointer.endswith("/discriminator/mapping") else ("$ref",):
                 if isinstance(value.get(key), str):
                     value[key] = _FileRef(value[key])
                     value[key].file = file
+        self._loose.inline(*target)
         return target
+
+    def _parse(self, document: Document, at: Position) -> Any:
+        if at.where.lower().endswith(_TEXT_FILES):
+            try:
+                return document.data.decode("utf-8-sig")
+            except UnicodeError:
+                raise at.error("a referenced text must be UTF-8; convert the file") from None
+        yaml_1_2 = self._document.format == "openapi-v3"
+        values = parse_values(document, self._context.limits, self._usage, yaml_1_2=yaml_1_2)
+        if len(values) != 1:
+            raise at.error("a referenced file must contain exactly one document")
+        return values[0][0]
 
     def _read(self, file: str) -> bytes:
         main = self._document.file

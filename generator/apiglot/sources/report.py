@@ -32,6 +32,7 @@ _NAMED = 8
 _HARMLESS = frozenset(
     {
         "bad-sample",
+        "crossplane-discards",
         "extra-tag",
         "unused-component",
         "idle-keyword",

@@ -1,7 +1,8 @@
 """Derive the CRDs that Crossplane creates from a CompositeResourceDefinition (XRD).
 
-Crossplane adds fields of its own to the author's schema. Those that do not depend on its version are added here too,
-so that manifests that use them pass validation.
+Crossplane copies only some keywords of the author's schema, and adds fields of its own. This module follows
+`genCrdVersion` of Crossplane 2.0, and adds the fields that do not depend on the version, so that manifests that use
+them pass validation.
 """
 
 from __future__ import annotations
@@ -9,6 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from apiglot.sources.options import ReadContext
 from apiglot.sources.position import Position
 
 _VERSIONS = {"apiextensions.crossplane.io/v1": "LegacyCluster", "apiextensions.crossplane.io/v2": "Namespaced"}
@@ -25,6 +27,15 @@ READ_KEYS = frozenset(
         "defaultCompositeDeletePolicy",
     }
 )
+_COPIED = {
+    "status": ("description", "properties", "required", "oneOf", "x-kubernetes-validations"),
+    "spec": (
+        "description", "properties", "required", "oneOf", "x-kubernetes-validations",
+        "x-kubernetes-preserve-unknown-fields",
+    ),
+}  # fmt: skip
+"""The keywords that Crossplane copies from the schemas of `spec` and `status`. It keeps their fields whole."""
+_MAX_NAME_LENGTH = 63
 _STRING = {"type": "string"}
 _Schema = dict[str, Any]
 
@@ -37,7 +48,7 @@ def is_xrd(data: Any) -> bool:
     return False
 
 
-def derive_crds(xrd: dict[str, Any], at: Position) -> Iterator[dict[str, Any]]:
+def derive_crds(xrd: dict[str, Any], at: Position, context: ReadContext) -> Iterator[dict[str, Any]]:
     """Yield the CRD of the composite resource, then that of its claim if it has one.
 
     Raises:
@@ -47,6 +58,9 @@ def derive_crds(xrd: dict[str, Any], at: Position) -> Iterator[dict[str, Any]]:
     for key in ("group", "names", "versions"):
         if not spec.get(key):
             raise here.error(f"the XRD has no {key}; add it")
+    for version, position in here.read_items(spec, "versions"):
+        schema = position.child("schema").read_mapping(position.read_mapping(version, "schema"), "openAPIV3Schema")
+        _note_discarded(schema, position.child("schema").child("openAPIV3Schema"), context)
     scope = spec.get("scope") or _VERSIONS[xrd["apiVersion"]]
     yield _derive_crd(spec, here, scope, claim=False)
     if spec.get("claimNames"):
@@ -79,9 +93,40 @@ def _derive_crd(spec: dict[str, Any], at: Position, scope: str, *, claim: bool) 
     return {"spec": derived | {"group": spec["group"], "conversion": spec.get("conversion")}}
 
 
+def _note_discarded(schema: _Schema, at: Position, context: ReadContext) -> None:
+    def note(what: str, where: Position, explanation: str = "Crossplane does not copy it to the CRD") -> None:
+        context.omit("crossplane-discards", what, explanation, where)
+
+    for key in sorted(schema.keys() - {"type", "description", "properties"}):
+        if key == "x-kubernetes-validations":
+            note(f"{key} at the root", at.child(key), "Crossplane 2.0 does not copy it to the CRD")
+        elif (key, schema[key]) != ("required", ["spec"]):
+            note(f"{key} at the root", at.child(key))
+    properties, at = at.read_mapping(schema, "properties"), at.child("properties")
+    for name in sorted(properties.keys() - {"apiVersion", "kind", "metadata", *_COPIED}):
+        note(f"the field {name}", at.child(name))
+    for name, copied in _COPIED.items():
+        for key in sorted(at.read_mapping(properties, name).keys() - {"type", *copied}):
+            note(f"{key} of {name}", at.child(name).child(key))
+    for name, rules in at.child("metadata").read_mapping(at.read_mapping(properties, "metadata"), "properties").items():
+        kept = {"type", "maxLength"} if name == "name" else {"type"}
+        for key in sorted(rules.keys() - kept if isinstance(rules, dict) else ()):
+            note(f"{key} of metadata.{name}", at.child("metadata").child("properties").child(name).child(key))
+
+
+def _limit_name(properties: _Schema) -> _Schema:
+    """Return the schema of `metadata`. Crossplane limits names because it uses them as the values of labels."""
+    limit = _MAX_NAME_LENGTH
+    match properties:
+        case {"metadata": {"properties": {"name": {"maxLength": int(own)}}}}:
+            limit = min(limit, own)
+    return {"type": "object", "properties": {"name": _STRING | {"maxLength": limit}}}
+
+
 def _extend_schema(holder: _Schema, at: Position, spec_fields: _Schema) -> _Schema:
     schema, at = at.read_mapping(holder, "openAPIV3Schema"), at.child("openAPIV3Schema")
-    properties, at = dict(at.read_mapping(schema, "properties")), at.child("properties")
+    stated, at = at.read_mapping(schema, "properties"), at.child("properties")
+    properties = {"metadata": _limit_name(stated)}
     condition = _strings("", "type", "status", "reason", "lastTransitionTime")
     condition["properties"] |= {"message": _STRING, "observedGeneration": {"type": "integer", "format": "int64"}}
     condition["properties"]["lastTransitionTime"] = _STRING | {"format": "date-time"}
@@ -91,12 +136,13 @@ def _extend_schema(holder: _Schema, at: Position, spec_fields: _Schema) -> _Sche
         "items": condition,
     }
     for name, added in (("spec", spec_fields), ("status", {"conditions": conditions})):
-        own = at.read_mapping(properties, name)
+        own = {key: value for key, value in at.read_mapping(stated, name).items() if key in _COPIED[name]}
         properties[name] = own | {
             "type": "object",
             "properties": at.child(name).read_mapping(own, "properties") | added,
         }
-    return schema | {"type": "object", "properties": properties, "required": ["spec"]}
+    described = {"description": schema["description"]} if "description" in schema else {}
+    return described | {"type": "object", "properties": properties, "required": ["spec"]}
 
 
 def _composite_fields(spec: dict[str, Any], scope: str) -> _Schema:

@@ -1,0 +1,107 @@
+"""Replace each `$ref` that stands where OpenAPI allows none, such as a description or the whole of `properties`.
+
+Bundlers resolve a `$ref` anywhere, so documents that were written for one rely on that. The readers then see only
+references to schemas and other objects, whose names they keep.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from apiglot.sources.position import Position
+
+Fetch = Callable[[str], Any]
+"""Returns the value that a reference points to, or None."""
+
+_TEXTS = ("description", "summary", "title", "termsOfService", "pattern")
+_LISTS = ("allOf", "anyOf", "enum", "oneOf", "parameters", "required", "security", "servers", "tags", "x-tagGroups")
+_NAME_MAPS = (
+    "$defs", "content", "definitions", "examples", "headers", "parameters", "patternProperties", "properties",
+    "requestBodies", "responses", "schemas", "securityDefinitions", "securitySchemes", "variables",
+)  # fmt: skip
+"""Mappings whose keys are the author's names. A field called `description` is a schema, not a text."""
+_OBJECTS = ("components", "contact", "externalDocs", "info", "license", "x-enumDescriptions")
+_LISTED_OBJECTS = ("servers", "tags")
+_EXAMPLES = ("example", "value")
+_DATA = frozenset({*_EXAMPLES, "const", "default", "enum", "x-examples"})
+_KEYS = frozenset({*_TEXTS, *_LISTS, *_NAME_MAPS, *_OBJECTS, *_EXAMPLES})
+_MAX_HOPS = 16
+
+
+class LooseReferences:
+    """Rewrites the data of files in place."""
+
+    def __init__(self, fetch: Fetch, report: Callable[[str, Position], None], count_copy: Callable[[], None]) -> None:
+        """Create a rewriter.
+
+        Args:
+            fetch: Resolves a reference.
+            report: Notes a reference that leads nowhere, which is then left out.
+            count_copy: Is called for each value that a reference repeats. It raises an error above the import's limit.
+        """
+        self._fetch = fetch
+        self._report = report
+        self._count_copy = count_copy
+
+    def inline(self, data: Any, at: Position, *, has_names: bool = False) -> None:
+        """Rewrite a value and everything in it. With `has_names`, its own keys are names and not keywords."""
+        children = data.items() if isinstance(data, dict) else enumerate(data) if isinstance(data, list) else ()
+        for key, value in list(children):
+            if not isinstance(value, dict | list):
+                continue
+            is_keyword = isinstance(key, str) and not has_names
+            if is_keyword and key in _KEYS and _is_reference(value):
+                self._replace(data, key, at.child(key))
+            elif not (is_keyword and (key in _DATA or (key == "examples" and isinstance(value, list)))):
+                if is_keyword and key in _LISTED_OBJECTS and isinstance(value, list):
+                    value[:] = (self._follow_item(each, value) for each in list(value))
+                self.inline(value, at.child(key), has_names=is_keyword and key in _NAME_MAPS)
+
+    def _replace(self, holder: dict[str, Any], key: str, at: Position) -> None:
+        stated = holder[key]
+        ref, siblings = stated["$ref"], {name: each for name, each in stated.items() if name != "$ref"}
+        if key in _EXAMPLES and (siblings or (ref.startswith("#") and "/examples/" not in ref)):
+            return  # The example is itself a schema.
+        found = self._follow(ref, holder)
+        if found is None and key not in _EXAMPLES:
+            self._report(ref, at)
+            holder[key] = siblings if key in _NAME_MAPS else None
+            if not holder[key]:
+                del holder[key]
+        elif found is not None and _fits(key, found):
+            holder[key] = found | siblings if isinstance(found, dict) and siblings else found
+
+    def _follow_item(self, item: Any, holder: list[Any]) -> Any:
+        found = self._follow(item["$ref"], holder) if _is_reference(item) else None
+        return found if isinstance(found, dict) else item
+
+    def _follow(self, ref: str, holder: object) -> Any:
+        """Return the end of a chain of references, or None if there is none or it contains the reference itself."""
+        for _ in range(_MAX_HOPS):
+            found = self._fetch(ref)
+            if not (_is_reference(found) and len(found) == 1):
+                return None if self._contains(found, holder) else found
+            ref = found["$ref"]
+        return None
+
+    def _contains(self, value: Any, holder: object) -> bool:
+        waiting = [value]
+        while waiting:
+            self._count_copy()
+            if (each := waiting.pop()) is holder:
+                return True
+            waiting += each.values() if isinstance(each, dict) else each if isinstance(each, list) else ()
+        return False
+
+
+def _is_reference(value: Any) -> bool:
+    return isinstance(value, dict) and isinstance(value.get("$ref"), str)
+
+
+def _fits(key: str, value: Any) -> bool:
+    """Return whether a value can be that of a keyword. In a file of named schemas, the key may be a name instead."""
+    if isinstance(value, dict) and key in _NAME_MAPS:
+        return key == "examples" or all(isinstance(each, dict | bool) for each in value.values())
+    expected = ((str, _TEXTS), (list, _LISTS), (dict, _OBJECTS), (object, _EXAMPLES))
+    return any(isinstance(value, type_) and key in keys for type_, keys in expected)
