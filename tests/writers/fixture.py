@@ -19,7 +19,6 @@ from apiglot.model.api import (
     Example,
     Facts,
     Link,
-    NamedText,
     PrinterColumn,
     Release,
     ReleaseChange,
@@ -28,6 +27,7 @@ from apiglot.model.api import (
     SecurityScheme,
     Server,
     Source,
+    Tag,
     Union,
     Validation,
 )
@@ -203,7 +203,7 @@ API = api(
             license=("MIT",),
             servers=(Server(url="https://tea.example.org", description="The counter."),),
             security_schemes=(SecurityScheme(name="caddy", type="apiKey", location="header", parameter="X-Caddy"),),
-            tags=(NamedText(name="Brewing", description="Leaves and water."),),
+            tags=(Tag(name="Brewing", description="Leaves and water."),),
         ),
     ),
     releases=(

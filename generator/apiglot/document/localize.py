@@ -18,14 +18,17 @@ from apiglot.document.commonmark import translate_commonmark
 from apiglot.document.mentions import Mentions
 from apiglot.document.nodes import (
     Details,
+    DiscoveryPage,
     Entry,
     GroupPage,
     GroupRow,
+    Link,
     OperationSection,
     Outline,
     Page,
     Partial,
     Phrase,
+    ReferencePage,
     Text,
 )
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
@@ -181,6 +184,8 @@ class Document:
         if isinstance(node, (GroupPage, GroupRow)):
             # `text` ignores drafts, which could not be labelled in the navigation.
             changes["title"] = self.locale.translations.text(node.title)[0]
+        elif isinstance(node, (DiscoveryPage, ReferencePage)):
+            changes |= self._translate_tags(node)
         elif isinstance(node, OperationSection) and changes.get("summary"):
             (summary,) = changes["summary"]
             if summary.state != "draft":
@@ -188,6 +193,29 @@ class Document:
             else:  # A heading cannot have the draft label.
                 changes |= {"summary": (), "blocks": (summary, *changes.get("blocks", ()))}
         return replace(node, **changes) if changes else node
+
+    def _translate_tags(self, page: DiscoveryPage | ReferencePage) -> dict[str, Any]:
+        """Return the attributes of a page that have the titles of tags or of their groups, translated."""
+
+        def translate(title: str) -> str:
+            return title and self.locale.translations.text(title)[0]
+
+        def translate_links(links: tuple[Link, ...]) -> tuple[Link, ...]:
+            pages = ((link, self._sources[link.src_uri]) for link in links)
+            return tuple(replace(link, text=translate(link.text)) if _has_tag_title(of) else link for link, of in pages)
+
+        if isinstance(page, DiscoveryPage):
+            return (
+                {"title": translate(page.title), "tag_group": translate(page.tag_group)} if page.has_tag_title else {}
+            )
+        groups = (
+            replace(each, title=translate(each.title), tags=translate_links(each.tags)) for each in page.tag_groups
+        )
+        return {"tags": translate_links(page.tags), "tag_groups": tuple(groups)}
+
+
+def _has_tag_title(page: Page) -> bool:
+    return isinstance(page, DiscoveryPage) and page.has_tag_title
 
 
 def localize(outline: Outline, locale: Locale) -> Document:

@@ -249,6 +249,8 @@ class Section(Record, frozen=True, kw_only=True):
     title: str
     definition: str
     """The full name."""
+    former_anchors: tuple[str, ...] = ()
+    """The anchors of alternatives that no longer have a section, because this one describes them."""
     details: Details = Details()
     paths: FieldPaths | None = None
     """None for a type that no single kind owns, and for a kind."""
@@ -539,6 +541,10 @@ class DefinitionsPage(Page, frozen=True, kw_only=True):
 class DiscoveryPage(Page, frozen=True, kw_only=True):
     """Operations that belong to no kind: those of one tag, or the server's discovery endpoints."""
 
+    has_tag_title: bool = False
+    """Whether the title is that of a tag, which is translated."""
+    tag_group: str = ""
+    """The heading above the page in the navigation."""
     topics: tuple[Topic, ...] = ()
     """The sections of a REST API's overview, which has no operations."""
     operations: tuple[OperationSection, ...] = ()
@@ -625,6 +631,13 @@ class LegendRow(Record, frozen=True, kw_only=True):
     meaning: Phrase
 
 
+class TagGroupRow(Record, frozen=True, kw_only=True):
+    """The pages of operations below one heading."""
+
+    title: str
+    tags: tuple[Link, ...]
+
+
 class ReferencePage(Page, frozen=True, kw_only=True):
     """The index of the reference."""
 
@@ -633,7 +646,9 @@ class ReferencePage(Page, frozen=True, kw_only=True):
     """src_uri of the index of definitions; empty when there is none."""
     discovery: str = ""
     tags: tuple[Link, ...] = ()
-    """The pages of other operations that belong to no kind."""
+    """The pages of other operations that belong to no kind, in the author's order."""
+    tag_groups: tuple[TagGroupRow, ...] = ()
+    """The author's groups of those pages."""
     changes: str = ""
     """src_uri of the page of changes; empty when no release is recorded."""
     release: str = ""

@@ -34,6 +34,7 @@ from apiglot.document.operation_titles import (
 )
 from apiglot.document.rest import RestSections
 from apiglot.document.sitemap import SiteMap
+from apiglot.document.tags import Tags
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, raw_commands, replaces_lists, resource_commands
 from apiglot.kubernetes.rbac import RbacRule, rbac_rule
@@ -67,6 +68,7 @@ class OperationSections:
         self._rest = RestSections(api, sitemap, badges)
         self._parameters = {parameter.key: parameter for parameter in api.parameters}
         self._sitemap = sitemap
+        self._tags = Tags(api)
         self._names = kubectl_names(sitemap.families)
         shared = {each.key: each for each in api.parameters if not is_inline(each)}
         self._partials = {key: partial_name(parameter) for key, parameter in shared.items()}
@@ -84,10 +86,9 @@ class OperationSections:
         )
 
     def discovery(self, operations: Iterable[Operation]) -> tuple[OperationSection, ...]:
-        """Return operations that belong to no kind, sorted by path and method."""
-        return self._shorten_repeats(
-            self._build_section(*each, raw_commands(each[0])) for each in title_operations_by_path(operations)
-        )
+        """Return operations that belong to no kind, in the author's order, or else sorted by path and method."""
+        titled = sorted(title_operations_by_path(operations), key=lambda each: self._tags.rank_operation(each[0]))
+        return self._shorten_repeats(self._build_section(*each, raw_commands(each[0])) for each in titled)
 
     def _shorten_repeats(self, sections: Iterable[OperationSection]) -> tuple[OperationSection, ...]:
         """Put deprecated operations last, and replace repeated descriptions with links where that is shorter."""

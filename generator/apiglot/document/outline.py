@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain, groupby
 
 from msgspec.structs import replace
@@ -35,6 +35,7 @@ from apiglot.document.nodes import (
     ReferencePage,
     ResourcePage,
     SplitPage,
+    TagGroupRow,
     VersionLink,
 )
 from apiglot.document.object_references import ObjectReferences
@@ -54,13 +55,15 @@ from apiglot.document.sitemap import (
     group_operations_by_page,
 )
 from apiglot.document.splitting import MAX_PAGE_SIZE, Part
+from apiglot.document.tags import Tags
 from apiglot.i18n.group_titles import group_title
 from apiglot.i18n.messages import split_texts
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.examples import choose_example
 from apiglot.kubernetes.kinds import known_kind
 from apiglot.kubernetes.skeleton import build_skeleton
-from apiglot.model.api import Api, CommonDefinition, PrinterColumn, Resource
+from apiglot.model.api import Api, CommonDefinition, Operation, PrinterColumn, Resource
+from apiglot.model.named_values import copy_named_values
 from apiglot.model.paths import RESERVED
 from apiglot.model.types import has_stage, stability
 from apiglot.sources.assembly import go_import
@@ -77,7 +80,7 @@ def build_outline(api: Api, settings: ConfigFile | None = None, *, max_page_size
         settings: The project's settings.
         max_page_size: The estimated bytes of HTML above which a kind is split into subpages.
     """
-    return _OutlineBuilder(api, settings or ConfigFile(), max_page_size).build()
+    return _OutlineBuilder(copy_named_values(api), settings or ConfigFile(), max_page_size).build()
 
 
 class _OutlineBuilder:
@@ -87,6 +90,7 @@ class _OutlineBuilder:
         self._common_names = Counter(page.definitions[0].short_name for page in api.common)
         self._contexts = split_texts(api, settings.splits)
         self._settings = settings
+        self._tags = Tags(api)
         self._groups = {group.name: group for group in settings.groups}
         self._sitemap = SiteMap(api, max_page_size=max_page_size, external_urls=settings.definition_links)
         self._references = ObjectReferences(api, self._sitemap, settings.names)
@@ -260,7 +264,9 @@ class _OutlineBuilder:
             yield DiscoveryPage(
                 src_uri=page,
                 template="discovery.md.j2" if page == DISCOVERY else "operations.md.j2",
-                title=operations[0].tag or "Discovery",
+                title=self._tags.find_title(operations[0]) or "Discovery",
+                has_tag_title=operations[0].is_rest,
+                tag_group=self._tags.find_group(operations[0]),
                 label=phrases.DISCOVERY_TITLE if page == DISCOVERY else None,
                 intro=phrases.DISCOVERY_INTRO if page == DISCOVERY else None,
                 blocks=describe_tags(self._api, operations),
@@ -274,6 +280,8 @@ class _OutlineBuilder:
         if self._api.common:
             yield self._definitions_page()
         others = group_operations_by_page(self._api)
+        tagged = sorted(others.keys() - {DISCOVERY}, key=lambda page: (self._tags.rank_page(others[page]), page))
+        tags = {Link(text=self._tags.find_title(others[page][0]), src_uri=page): others[page][0] for page in tagged}
         yield ReferencePage(
             src_uri=INDEX,
             template="reference.md.j2",
@@ -283,13 +291,19 @@ class _OutlineBuilder:
             groups=tuple(map(_group_row, sorted(groups, key=self._rank))),
             definitions=DEFINITIONS if self._api.common else "",
             discovery=DISCOVERY if DISCOVERY in others else "",
-            tags=tuple(Link(text=page.title, src_uri=page.src_uri) for page in self._overviews)
-            + tuple(Link(text=rows[0].tag, src_uri=page) for page, rows in others.items() if page != DISCOVERY),
+            tags=(*(Link(text=page.title, src_uri=page.src_uri) for page in self._overviews), *tags),
+            tag_groups=self._group_tags(tags),
             changes=CHANGES if self._api.releases else "",
             release=name_release(self._api, self._settings.release),
             featured=choose_featured(sorted(groups, key=self._rank), self._settings.featured_kinds),
             legend=LEGEND,
         )
+
+    def _group_tags(self, tags: Mapping[Link, Operation]) -> tuple[TagGroupRow, ...]:
+        groups: dict[str, list[Link]] = {}
+        for link, operation in tags.items():
+            groups.setdefault(self._tags.find_group(operation), []).append(link)
+        return tuple(TagGroupRow(title=title, tags=tuple(links)) for title, links in groups.items() if title)
 
     def _rank(self, page: GroupPage) -> tuple[int, str, str]:
         settings = self._groups.get(page.group)

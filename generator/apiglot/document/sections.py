@@ -58,7 +58,8 @@ class TypeSections:
         return tuple(
             Section(
                 anchor=anchors[each.name],
-                title=each.short_name,
+                title=each.display_name,
+                former_anchors=tuple(dict.fromkeys(map(anchor_id, each.former_headings))),
                 definition=each.name,
                 target=next(iter_references(each.type), ""),
                 details=self._type_details(each),

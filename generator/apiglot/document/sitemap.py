@@ -15,7 +15,9 @@ from apiglot.document.operation_titles import operation_anchors
 from apiglot.document.splitting import MAX_PAGE_SIZE, split_resource
 from apiglot.document.type_words import join_words
 from apiglot.model.api import Api, Operation, Page, Resource
+from apiglot.model.named_values import find_base_type
 from apiglot.model.paths import Stems, operation_stem
+from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import (
     Array,
     IntOrString,
@@ -46,6 +48,7 @@ _GLOSSES = {
     "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON": phrases.ANY_JSON,
 }
 _NO_LINK = Link(text="")
+_MAX_VALUES = 3
 
 
 def group_versions(api: Api) -> tuple[Family, ...]:
@@ -83,6 +86,10 @@ class SiteMap:
         self._external_urls = external_urls or {}
         self._type_texts: dict[Type, TypeText] = {}
         self._links: dict[str, Link] = {}
+        rest = {each.name: each for page in find_rest_pages(api) for each in page.definitions}
+        self._base_types = {name: base for name in rest if (base := find_base_type(name, rest))}
+        """The type behind each named scalar of a REST API."""
+        self._scalar_alternatives = {name: rest[name] for name in self._base_types if rest[name].label}
         for resource in api.resources:
             parts = self.splits[resource.gvk].parts
             moved = {each.name: self.part(resource, part.slug) for part in parts for each in part.definitions}
@@ -96,7 +103,7 @@ class SiteMap:
         for each in page.definitions:
             src_uri = moved.get(each.name) or self.page(page)
             anchor = claim_anchor(anchors, anchor_id(each.short_name), anchor_id(each.name))
-            self._links[each.name] = Link(text=each.short_name or each.name, src_uri=src_uri, anchor=anchor)
+            self._links[each.name] = Link(text=each.display_name or each.name, src_uri=src_uri, anchor=anchor)
 
     def page(self, page: Page) -> str:
         """Return a page's path, such as `reference/storage/csi-driver-v1.md`. A split kind gets an `index.md`."""
@@ -166,7 +173,7 @@ class SiteMap:
 
         match type_:
             case Ref(name):
-                yield from (link, *(_gloss(_GLOSSES[name], link) if name in _GLOSSES else ()))
+                yield from self._describe_reference(name, link)
             case IntOrString():
                 yield from (text("IntOrString"), *_gloss(phrases.INTEGER_OR_STRING, link))
             case Scalar(name, format_):
@@ -185,6 +192,21 @@ class SiteMap:
                     yield from (text(" | " if number else ""), *self._iter_words(option))
             case _:
                 yield TypeWord(phrase=phrases.OBJECT if isinstance(type_, Object) else phrases.ANY_JSON, link=link)
+
+    def _describe_reference(self, name: str, link: Link) -> tuple[Link | TypeWord, ...]:
+        """Return a type's name, with its base type if it is a scalar. An unnamed scalar is shown as what it accepts."""
+        base, alternative = self._base_types.get(name), self._scalar_alternatives.get(name)
+        if alternative and alternative.enum:
+            values = [each.text for each in alternative.enum]
+            shown = [*values[:_MAX_VALUES], "…"] if values[_MAX_VALUES:] else values
+            return (replace(link, text=" | ".join(shown)),)
+        if alternative and base:
+            return tuple(
+                replace(word, link=link) if isinstance(word, TypeWord) else replace(link, text=word.text)
+                for word in self._iter_words(base)
+            )
+        gloss = phrases.SCALAR_TYPES[base.type] if isinstance(base, Scalar) else _GLOSSES.get(name)
+        return (link, *(_gloss(gloss, link) if gloss else ()))
 
     def _link_item(self, type_: Type) -> Link:
         """Return the link of a named type, which a list or map of it shares."""

@@ -41,6 +41,7 @@ class Indexer:
         return PageIndex(
             position=self._positions[src_uri],
             nav_title=self._titles[src_uri],
+            nav_group=getattr(page, "tag_group", ""),
             toc_parents={each.anchor: each.under for each in getattr(page, "sections", ()) if each.under},
             fields=trees.build_types(),
             tree=trees.build_tree(),

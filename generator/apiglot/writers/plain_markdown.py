@@ -20,6 +20,7 @@ from apiglot.writers.snippets import Snippet, expand_snippets
 _ATTRIBUTE = r"(?:#[^\s{}]+|\.[\w-]+|[\w-]+=(?:\"[^\"]*\"|[^\s{}\"]+))"
 _LIST = rf"\{{:?[ ]*{_ATTRIBUTE}(?:\s+{_ATTRIBUTE})*[ ]*\}}"
 _ONLY_ATTRIBUTES = re.compile(_LIST)
+_ONLY_ANCHORS = re.compile(r'(?:<span id="[^"]*"></span>)+')
 _CODE = r"(?P<ticks>`+)(?!`).*?(?<!`)(?P=ticks)(?!`)"
 # Escapes and code come first, so that what only looks like an attribute list or a link stays as it is.
 _CELL_ATTRIBUTES = re.compile(rf"(?P<kept>\\.|{_CODE})| {_LIST}(?= \|)")
@@ -108,7 +109,7 @@ class _Converter:
         elif first in "?!" and (fold := _FOLD.match(text)):
             self._folds.append(indent + len(_INDENT))
             self._lines += [margin + self._convert_text(fold[1]), ""] if fold[1] else []
-        elif first == "{" and follows_text and _ONLY_ATTRIBUTES.fullmatch(text):
+        elif (follows_text and _ONLY_ATTRIBUTES.fullmatch(text)) or _ONLY_ANCHORS.fullmatch(text):
             return
         elif first == "#":
             self._lines.append(margin + self._convert_text(_strip_attributes(text)))

@@ -38,7 +38,7 @@ _EMPHASIS = "|".join(
 _PORTABLE = re.compile(rf"{_SPAN}|{_EMPHASIS}")
 """One piece of text or markup that both parsers read in the same way."""
 _LIST_AFTER_ELEMENT = re.compile(rf"</(a|em|strong)>({ATTRIBUTE_LIST})")
-_PLAIN_HTML = re.compile(r'&#?\w+;|</?(?:del|ins|span)>|<span lang="[\w-]+">')
+_PLAIN_HTML = re.compile(r'&#?\w+;|</?(?:del|ins|span)>|<span (?:lang="[\w-]+"|id="[\w.~$-]+")>')
 """Entities, and the tags of a word diff: raw HTML without links or anchors."""
 _PREFIX = "x "
 """Put before a text so that neither parser takes its start for block syntax."""
