@@ -77,7 +77,7 @@ class OperationSections:
             for key, parameter in shared.items()
         }
 
-    def of(self, resource: Resource) -> tuple[OperationSection, ...]:
+    def build(self, resource: Resource) -> tuple[OperationSection, ...]:
         """Return a kind's operations in page order."""
         name = self._names[resource.gvk]
         return self._shorten_repeats(

@@ -140,7 +140,7 @@ class _OutlineBuilder:
         versions = self._link_versions(family)
         layout = self._sitemap.splits[resource.gvk]
         known = known_kind(resource)
-        sections = self._types.of(layout.kept, self._sitemap.taken[resource.gvk])
+        sections = self._types.build(layout.kept, self._sitemap.taken[resource.gvk])
         return ResourcePage(
             src_uri=self._sitemap.page(resource),
             template="resource.md.j2",
@@ -170,7 +170,7 @@ class _OutlineBuilder:
             moved=tuple(self._link_moved_types(resource, part) for part in layout.parts),
             path_facts=tuple(self._types.path_facts(resource)),
             example=self._build_example(resource),
-            operations=self._operations.of(resource),
+            operations=self._operations.build(resource),
         )
 
     def _link_moved_types(self, resource: Resource, part: Part) -> MovedTypes:
@@ -192,7 +192,7 @@ class _OutlineBuilder:
                 kind=Link(text=resource.kind, src_uri=self._sitemap.page(resource)),
                 summary=phrases.SPLIT_SUMMARY.filled(field=part.title, kind=resource.kind),
                 back=phrases.SPLIT_BACK,
-                sections=self._types.of(part.definitions),
+                sections=self._types.build(part.definitions),
                 moved=tuple(self._link_moved_types(resource, inner) for inner in parts if inner.is_below(part)),
             )
 
@@ -242,7 +242,7 @@ class _OutlineBuilder:
 
     def _definition_pages(self) -> Iterator[DefinitionPage]:
         for common in self._api.common:
-            sections = self._types.of(common.definitions)
+            sections = self._types.build(common.definitions)
             yield DefinitionPage(
                 src_uri=self._sitemap.page(common),
                 template="definition.md.j2",

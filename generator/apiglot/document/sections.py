@@ -49,7 +49,7 @@ class TypeSections:
         self._uses = find_back_references(api, sitemap, references, self._paths)
         self._changed, self._removed = find_changed_fields(api), find_removed_fields(api)
 
-    def of(self, definitions: Iterable[Definition], taken: Iterable[str] = ()) -> tuple[Section, ...]:
+    def build(self, definitions: Iterable[Definition], taken: Iterable[str] = ()) -> tuple[Section, ...]:
         """Return the sections of one page, avoiding the anchors in `taken`."""
         definitions = tuple(definitions)
         anchors = {definition.name: self._sitemap.link(definition.name).anchor for definition in definitions}
