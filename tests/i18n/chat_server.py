@@ -6,7 +6,7 @@ import threading
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
-_CYRILLIC = str.maketrans("abcdefghijklmnopqrstuvwxyz", "абцдефгхіжклмнопщрстувшчйз")
+_CYRILLIC = str.maketrans("abcdefghijklmnopqrstuvwxyz", "абцдєфгхіжклмнопщрстувшчйз")
 _PROSE = re.compile(r"`[^`]*`|<[^<>]*>|\"[^\" ]*\"|(?<![^\s(])(NOT|NEVER|[A-Z]?[a-z]+(?:'t)?)(?=[.,;:)]*(?:\s|$))")
 _NEGATION = re.compile(r"no|not|never|none|nothing|neither|nor|cannot|without|unless|\w+n't")
 

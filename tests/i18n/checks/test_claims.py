@@ -5,6 +5,8 @@ from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.schemas import FieldSchema
 from apiglot.i18n.entries import Entry
+from hypothesis import given, settings
+from hypothesis import strategies as st
 
 MODES = FieldSchema(values=frozenset({"Quiet", "Boost", "off"}), defaults=frozenset({"Quiet"}))
 
@@ -111,3 +113,32 @@ def test_one_wrong_sentence_is_found_among_hundreds():
     (finding,) = check_translation(Entry(msgid=english, msgstr=text), Context(locale="uk"))
 
     assert "150 ⟦хвилин⟧" in finding.text
+
+
+def test_a_dismissal_of_the_length_covers_the_sentence_that_explains_it():
+    english, text = "The fan turns slowly. A guard of steel covers all of the blades.", "Вентилятор повільний."
+
+    assert ["sentence-missing"] == check("uk", english, text)
+    assert [] == check_translation(
+        Entry(msgid=english, msgstr=text, flags=("ignore-length-unusual",)), Context(locale="uk")
+    )
+
+
+@pytest.mark.parametrize("locale", ["ar", "eo", "he", "kw", "sr-Latn", "tlh", "x-made-up", "zh-tw"])
+def test_any_locale_can_be_checked(locale):
+    assert "unit-different" not in check(locale, "Waits 5 seconds. Defaults to 5.", "5 ... 5.")
+
+
+FRAGMENTS = (
+    ". ", " ", "`", '"', ":", "(", ")", "\n", "İ", "。", "5", "-1", "<=", "not", "не", "않", "true", "Quiet", "default",
+    "Defaults to ", "стандартно", "기본", "seconds", "хвилин", "at least", "https://a.b/", "One of ", "{kind}",
+)  # fmt: skip
+TEXTS = st.lists(st.sampled_from(FRAGMENTS), min_size=1, max_size=25).map("".join)
+
+
+@given(TEXTS, TEXTS, st.sampled_from(["uk", "ko", "de"]))
+@settings(max_examples=200, deadline=None, derandomize=True)
+def test_any_texts_can_be_compared(english, text, locale):
+    context = Context(locale=locale, schemas={("", english): MODES})
+
+    assert all(finding.advice for finding in check_translation(Entry(msgid=english, msgstr=text), context))

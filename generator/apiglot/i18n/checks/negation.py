@@ -23,7 +23,7 @@ _IMPLIED = re.compile(
     r"|immutable)(?![\w-])"
 )
 """Words whose translation needs a negative word."""
-_NAME = re.compile(r"\w*[a-z][A-Z]\w*")
+_NAME = re.compile(r"\b\w*[a-z][A-Z]\w*")
 _PREFIXED = re.compile(r"\b(?:un(?!der|i[oqtx]|til|less)|non(?!e\b)|in(?=valid|active|co[mn][ps]|suff)|im(?=mut|poss))")
 """Prefixes that a translation usually keeps."""
 _NEGATIVE = re.compile(

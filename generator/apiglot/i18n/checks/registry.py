@@ -43,6 +43,8 @@ CONTENT_CHECKS = frozenset(id_ for id_, check in CHECKS.items() if check.content
 IDS_BY_NAME: Mapping[str, tuple[str, ...]] = {
     **{name: (id_,) for id_, check in CHECKS.items() for name in (id_, check.name) if name},
     **{name: merged.ids for name, merged in MERGED_CHECKS.items()},
+    # A dropped or added sentence is reported in place of the unusual length that it causes.
+    "length-unusual": ("length-unusual", "sentence-missing", "sentence-added"),
 }
 """Every name that a user may write, with the checks that it selects."""
 

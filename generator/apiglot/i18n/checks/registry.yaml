@@ -233,7 +233,7 @@ Meaning:
     message: the translation has {percent}% of the expected length; check for missing or extra text
     trigger: A translation of 60 or more English characters is much shorter or longer than expected. The limits
       are learned from the locale's own translations once it has 30 of a similar length; until then, defaults
-      that allow for the script apply.
+      that allow for the script apply. Dismissing it also dismisses `sentence-missing` and `sentence-added`.
     fix: Translate the missing text, or remove text that the English does not have.
   default-missing:
     severity: warning

@@ -27,14 +27,17 @@ _PAUSE = re.compile(r"[;:；：(（]| [-—–] |(?<=[^.!?]) (?=(?:Defaults?|Not
 
 _SHAPES = ((1, 1), (1, 0), (0, 1), (2, 1), (1, 2), (3, 1), (1, 3), (2, 2), (1, 4))
 """The numbers of English and translated sentences that a passage may have."""
-# Costs are negative log-likelihoods, fitted to Ukrainian, Korean and Chinese translations of the Kubernetes API.
+# Costs act as negative log-likelihoods. test_corruptions.py measures what they find and what they let pass.
 _UNMATCHED_COST, _REGROUP_COST, _REGROUP_AT_PAUSE_COST, _ANCHOR_COST = 4.5, 3.5, 1.5, 2.0
 _BASE_VARIANCE, _SHORT_TEXT_VARIANCE, _SMOOTHING = 0.008, 0.9, 10
 _MAX_LENGTH_COST = 7.0
 """A sentence that is far too long or short is still a counterpart, and is left to `length-unusual`."""
 _MAX_DRIFT = 8
 """How many sentences one text may be ahead of the other. This keeps the search linear."""
+_MAX_SURPLUS = 40
+"""Texts that differ by more sentences have no useful alignment."""
 _MIN_LENGTH_SHARE = 0.3
+"""How much of an unmatched sentence has to show in the total length."""
 _MIN_LETTERS = 8
 _MAX_QUOTED = 60
 
@@ -81,7 +84,8 @@ _Group = tuple[Sequence[_Sentence], Sequence[_Sentence]]
 def align_sentences(pair: Pair, ratio: float = 1.0) -> tuple[Passage, ...]:
     """Split both texts into passages. `ratio` is the usual length of a translation relative to its English."""
     english, translated = _split_english(pair.english), _split(pair.translation)
-    if len(english) == len(translated) == 1 or not english or not translated:
+    surplus = len(translated) - len(english)
+    if len(english) == len(translated) == 1 or not english or not translated or abs(surplus) > _MAX_SURPLUS:
         return (whole_passage(pair),)
     english = (_discount_subject(english[0], pair), *english[1:])
     groups = _find_cheapest_grouping(english, translated, ratio)

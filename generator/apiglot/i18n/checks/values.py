@@ -40,7 +40,9 @@ _STATES_DEFAULT = re.compile(r"\bdefault(?:s|ed)? (?:to|is|value|of)\b|\bby defa
 _LITERAL = r"[`\"'“]*(?P<value>[\w/*-][\w./*:-]*(?<![.:]))[`\"'”]*"
 _DEFAULT_VALUE = (
     re.compile(rf"\bdefault(?:s|ed)?(?: \w+)??(?: to| is| of| will be|:| =) {_LITERAL}", re.IGNORECASE),
-    re.compile(rf"{_LITERAL},? (?:\(default\)|\(the default\)|by default|(?:which )?is the default)", re.IGNORECASE),
+    re.compile(
+        rf"(?<![^\s(]){_LITERAL},? (?:\(default\)|\(the default\)|by default|(?:which )?is the default)", re.IGNORECASE
+    ),
 )
 _QUOTED_DEFAULT = re.compile(r"\bdefaults? (?:to|is) ([\"'])([^\"']+)\1", re.IGNORECASE)
 _CLAUSE_END = re.compile(r"[,;)]")
@@ -49,28 +51,24 @@ _CLAUSE_END = re.compile(r"[,;)]")
 def check_values(pair: Pair, passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
     """Report values that were translated, respelled or exchanged, and defaults that were changed or lost."""
     schema = context.schemas.get(pair.entry.key, _NO_SCHEMA)
-    # A quoted name may be a field, which Go comments capitalize.
-    mentioned = {
-        english: frozenset(
-            value
-            for value in _find_values(english, schema)
-            if value in schema.values or not _is_respelled_field(value, pair, context)
-        )
-        for english, *_ in passages
-    }
-    known = schema.values.union(*mentioned.values())
+    mentioned = [_find_values(passage.english, schema) for passage in passages]
+    mentioned = [
+        frozenset(each for each in values if not _is_field(each, pair, schema, context)) for values in mentioned
+    ]
+    known = schema.values.union(*mentioned)
 
-    for passage in passages:
+    for passage, values in zip(passages, mentioned, strict=True):
         english, translation, _ = passage
-        wrong_default = next(_check_default(english, translation, known | schema.defaults, schema, context), None)
-        yield from (
-            [wrong_default] if wrong_default else _check_literals(pair, passage, mentioned[english], known, context)
-        )
+        if wrong_default := next(_check_default(english, translation, known | schema.defaults, schema, context), None):
+            yield wrong_default
+        else:
+            yield from _check_literals(pair, passage, values, known, context)
 
 
-def _is_respelled_field(word: str, pair: Pair, context: Context) -> bool:
+def _is_field(word: str, pair: Pair, schema: FieldSchema, context: Context) -> bool:
+    """Return whether a quoted word is a field, which Go comments capitalize and the translation spells as in JSON."""
     field = word[:1].lower() + word[1:]
-    return field in context.names.fields and field in pair.translation.codes
+    return word not in schema.values and field in context.names.fields and field in pair.translation.codes
 
 
 @lru_cache(maxsize=65536)
