@@ -16,13 +16,17 @@ _VALUE = re.compile(
 """`None` and `Never` as values of a field, which stay in English."""
 _NEUTRAL = re.compile(
     r"\bor not\b|\bnot only\b|\bnot just\b|\bno (?:more|less|later|fewer|earlier|sooner|longer|greater|larger) than\b"
-    r"|\bno matter\b|\bnot necessarily\b|\bif not\b(?=,)|\bnot yet\b|\bnot (?:be )?up.to.date\b"
+    r"|\bno matter\b|\bnot necessarily\b|\bif not\b(?=,)|\bnot (?:be )?up.to.date\b"
 )
 _IMPLIED = re.compile(
     r"(?<![\w.-])(?:(?<!be )unset|un(?:specified|defined|known|available|used|able|supported)|invalid|absent"
     r"|immutable)(?![\w-])"
 )
 """Words whose translation needs a negative word."""
+_NEGATED_VERB = re.compile(
+    r"\b(?:cannot|(?:can|do|does|may|must|should|will) not|(?:do|does|wo)n't|never) "
+    r"(?:be \w+ed\b|(?!be |exist|have|need)\w+)"
+)
 _NAME = re.compile(r"\b\w*[a-z][A-Z]\w*")
 _PREFIXED = re.compile(r"\b(?:un(?!der|i[oqtx]|til|less)|non(?!e\b)|in(?=valid|active|co[mn][ps]|suff)|im(?=mut|poss))")
 """Prefixes that a translation usually keeps."""
@@ -68,7 +72,7 @@ def _find_negations(english: Excerpt) -> list[str]:
 
 def _find_implied(english: Excerpt, translation: Excerpt) -> list[str]:
     # A word that the translation copies is a value, such as Unknown.
-    return [word for word in _IMPLIED.findall(english.lower) if word not in translation.lower]
+    return [word for word in _IMPLIED.findall(english.lower) if word not in translation.raw.lower()]
 
 
 def _has_lost_one(count: int, english: Excerpt, translation: Excerpt, language: str) -> bool:
@@ -91,7 +95,12 @@ def _has_lost_one(count: int, english: Excerpt, translation: Excerpt, language: 
     implied = len(_find_implied(english, translation))
     prefixed = len(_PREFIXED.findall(_IMPLIED.sub(" ", _NAME.sub(" ", english.prose).lower())))
     spare = others if others <= implied else max(others - prefixed, implied)
-    return plain + spare < count + implied
+    if plain + spare < count + implied:
+        return True
+    # "Cannot be updated" needs a plain negation or a prohibition; an adjective with a prefix does not negate a verb.
+    return plain + len(re.findall(words.prohibition, text)) < len(
+        _NEGATED_VERB.findall(_VALUE.sub(" ", english.prose).lower())
+    )
 
 
 def _find_denial(translation: Excerpt, words: MeaningWords) -> re.Match[str] | None:

@@ -89,12 +89,14 @@ def _match_inflected(name: str) -> str:
 class _Comparison(NamedTuple):
     match: re.Match[str]
     relation: str
-    is_negated: bool = False
-    """Whether the sentence has a negation, which may or may not apply to the comparison."""
+    negations: int = 0
+    """The number of negations in its passage, which may or may not apply to it."""
 
-    @property
-    def readings(self) -> set[str]:
-        return {self.relation, _NEGATED[self.relation]} if self.is_negated else {self.relation}
+    def agrees_with(self, other: _Comparison) -> bool:
+        """Return whether both can mean the same, as "must not exceed" and "at most" do."""
+        if self.relation == other.relation:
+            return True
+        return self.negations != other.negations and _NEGATED[self.relation] == other.relation
 
 
 def _check_comparisons(english: Excerpt, translation: Excerpt, language: str) -> Iterator[Hit]:
@@ -104,7 +106,7 @@ def _check_comparisons(english: Excerpt, translation: Excerpt, language: str) ->
     added = _find_comparisons(translation, COMPARISONS.get(language))
     missing = []
     for comparison in wanted:
-        same = next((other for other in added if other.readings & comparison.readings), None)
+        same = next((other for other in added if other.agrees_with(comparison)), None)
         if same:
             added.remove(same)
         else:
@@ -127,5 +129,5 @@ def _find_comparisons(excerpt: Excerpt, words: ComparisonWords | None) -> list[_
     found += [(match, words.relation(match)) for match in words.pattern.finditer(excerpt.lower)]
     if not found:
         return []
-    is_negated = bool(words.negation.search(words.pattern.sub(" ", excerpt.lower)))
-    return [_Comparison(match, relation, is_negated) for match, relation in found]
+    negations = len(words.negation.findall(words.pattern.sub(" ", excerpt.lower)))
+    return [_Comparison(match, relation, negations) for match, relation in found]

@@ -19,6 +19,8 @@ class MeaningWords(Record, frozen=True, kw_only=True):
     """A pattern for plain negations, such as "not" and "never"."""
     negative: str
     """A pattern for other words that can express a negation, such as "absent" and "unknown"."""
+    prohibition: str
+    """The negative words that can negate a verb, such as "forbidden"."""
     idioms: str
     """Negations that may translate affirmative English, such as "not more than" for "at most"."""
     default: str
@@ -37,6 +39,7 @@ WORDS: Mapping[str, MeaningWords] = {
         negative=r"\b(?:не(?!обхідн|щодавн|забаром|зважа|хай|діл|безпе|гайн|с[еуі])|без(?!пе|посередн)|ані\b|ні\b"
         r"|відсутн|заборон|о?крім|хіба|поза|уник|порожн|лише|тільки|інакше|винят|брак|запобіг|відмов|в обхід)"
         r"|\bприпин|(?:^|«)жодн",
+        prohibition=r"\b(?:заборон|уник|неможлив|недопуст|неприпуст|незмінн(?!ість)|лише|тільки)",
         idioms=r"не (?:лише|тільки|більше|менше|пізніше|раніше|довше|рідше|частіше|вище|нижче|раз\b)"
         r"|(?:поки|доки|чи|ще|що б) не|без|неможливо",
         default=r"стандартн|типов|умовчан|замовчув",
@@ -49,6 +52,7 @@ WORDS: Mapping[str, MeaningWords] = {
         negative=r"\b안 |\b못|말아|말라|말고|말 것|마라|마십|마세|불가|불필요|불일치|불변|금지|제외"
         r"|외에|이외|예외|다만|\b미(?:지정|설정|사용|지원|준비)|미만|비활성|비어|비워|비우|\b빈 |무시|무관"
         r"|잘못|부족|무제한|무효|거부|생략|모[르른를]|(?:에|하나)만 ",
+        prohibition=r"\b안 |\b못|말아|말라|말고|말 것|마라|마십|마세|불가|불변|금지|(?:에|하나)만 ",
         idioms=r"뿐(?:만)? 아니라|수밖에 없|관계없|상관없|틀림없|끊임없|안 ?[되된됩]",
         default="기본",
         recommends="(?:것이|편이) 좋|권장|바람직",
@@ -92,7 +96,7 @@ NEGATIVE_COUNTERPARTS = {
     "missing": "відсутн",
     "no-op": "효과가 없",
     "ignor": "무시",
-    "omit": "생략",
+    "omit": "відсутн|생략",
     "reject": "거부",
     "disabl": "비활성",
 }
