@@ -8,6 +8,7 @@ from apiglot.changes.rules import RULES
 from apiglot.model.api import (
     Api,
     Credential,
+    Discriminator,
     Facts,
     Field,
     PrinterColumn,
@@ -153,6 +154,11 @@ GIVEN: dict[str, Example] = {
     "one-of-added": (of_unions(), of_unions("a", "b")),
     "one-of-member-added": (of_unions("a", "b"), of_unions("a", "b", "c")),
     "schema-rule-added": of_facts({}, {"other_rules": (Json({"not": {"const": 1}}),)}),
+    "discriminator-added": of_facts({}, {"discriminator": Discriminator(field="kind")}),
+    "discriminator-changed": of_facts(*({"discriminator": Discriminator(field=each)} for each in ("kind", "type"))),
+    "discriminator-value-added": of_facts(
+        *({"discriminator": Discriminator(field="kind", mapping=each)} for each in ((), (("van", "Van"),)))
+    ),
     "operation-added": (of_resource(), of_operation()),
     "operation-id-changed": of_operations({"id": "a"}, {"id": "b"}),
     "operation-action-changed": of_operations({"action": "get"}, {"action": "list"}),

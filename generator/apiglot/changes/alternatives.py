@@ -14,6 +14,7 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import asdict
 
+from apiglot.changes.media_types import find_inline_renames
 from apiglot.model.api import Api, Definition
 from apiglot.model.types import Array, Map, OneOf, Ref
 
@@ -21,7 +22,9 @@ _NUMBERED = re.compile(r"(.+)\.option\d+")
 
 
 def align_alternatives(base: Api, revision: Api) -> Api:
-    """Return the base with its alternatives renumbered after their counterparts in the revision."""
+    """Return the base with its alternatives and inline payloads renumbered after their counterparts in the revision."""
+    if renames := find_inline_renames(base, revision):
+        base = _rename(base, dict(sorted(renames.items(), key=lambda each: -len(each[0]))))
     old, new = _group_alternatives(base), _group_alternatives(revision)
     for owner in sorted(new):
         if renames := _match(owner, old[owner], new[owner]):

@@ -13,10 +13,10 @@ from apiglot.changes.change import Change
 from apiglot.changes.effects import find_refused_string
 from apiglot.changes.location import WRITE_ONLY, Location
 from apiglot.changes.pairing import compare_choices, compare_validations
+from apiglot.changes.raw_rules import judge_raw_rules
 from apiglot.changes.rules import classify
 from apiglot.changes.tables import Comparison, compare_records, flag_row, format_value, optional_row, value_row
 from apiglot.model.api import Facts, Number
-from apiglot.model.idioms import write_discriminator
 from apiglot.model.types import Json
 from apiglot.text.blocks import EnumTable
 from apiglot.text.description import parse_description
@@ -37,7 +37,14 @@ def _compare_enums(base: Facts, revision: Facts, location: Location) -> Iterator
         while not field.name and field.parent:
             field = field.parent
         variant = "open-set" if _is_open_set(base.description or field.old.facts.description) else ""
-        yield from location.compare_sets("enum-value", base.enum, revision.enum, variant=variant)
+        is_disjoint = set(base.enum).isdisjoint(revision.enum)
+        for change in location.compare_sets("enum-value", base.enum, revision.enum, variant=variant):
+            yield _escalate(change) if is_disjoint else change
+
+
+def _escalate(change: Change) -> Change:
+    """Judge a change after which no value is one that was valid before. Every such response is a surprise."""
+    return classify(change, "all-values-new") if change.adjustment == "surprises-readers" else change
 
 
 def _format_enum(enum: tuple[Json, ...]) -> str:
@@ -82,7 +89,13 @@ def _bound_change(location: Location, keyword: str, tighter: bool, base: str, re
     change = _locate_bound(location, keyword).create_change(
         rule, base, revision, variant="" if base and revision else "alone"
     )
-    return replace(change, variant="redundant") if change.adjustment in ("equivalent", "implied") else change
+    if change.adjustment in ("equivalent", "implied"):
+        return replace(change, variant="redundant")
+    nodes = location.context.old, location.context.new
+    lows, highs = zip(
+        *(each.value_range if keyword.endswith("imum") else each.size_range for each in nodes), strict=True
+    )
+    return _escalate(change) if max(lows) > min(highs) else change
 
 
 def _locate_bound(location: Location, keyword: str) -> Location:
@@ -121,15 +134,11 @@ def _compare_patterns(base: Facts, revision: Facts, location: Location) -> Itera
 def _compare_other_rules(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
     """Compare raw JSON Schema. `writeOnly` restricts responses, unlike every other keyword."""
     old, new = set(base.other_rules), set(revision.other_rules)
-    yield from location.compare_sets("schema-rule", old - {WRITE_ONLY}, new - {WRITE_ONLY})
+    changes = list(location.compare_sets("schema-rule", old - {WRITE_ONLY}, new - {WRITE_ONLY}))
+    yield from judge_raw_rules(changes, location) if location.direction and not location.is_unused else changes
     if WRITE_ONLY in old ^ new:
         operands = (WRITE_ONLY if WRITE_ONLY in each else None for each in (old, new))
         yield location.compare_optional("schema-rule", *operands, variant="write-only")
-
-
-def _compare_discriminators(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
-    old, new = ([write_discriminator(each.discriminator)] if each.discriminator else [] for each in (base, revision))
-    yield from location.compare_sets("schema-rule", old, new)
 
 
 def _compare_documented_values(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
@@ -240,7 +249,7 @@ FACTS: tuple[Comparison, ...] = (
     (("validations",), compare_validations),
     (("unions", "required_sets"), compare_choices),
     (("other_rules",), _compare_other_rules),
-    (("discriminator",), _compare_discriminators),
+    (("discriminator",), None),  # `SchemaComparer` compares it, because its values depend on the type.
     (("values",), _compare_documented_values),
     (("badges", "any_of"), None),
     (("items",), _compare_items),

@@ -14,11 +14,13 @@ from functools import lru_cache
 from itertools import combinations, islice
 from typing import Any, NamedTuple
 
+from msgspec import UNSET
 from msgspec.structs import replace
 
 from apiglot.changes.cel_logic import always_holds, tokenize, unescape_field
 from apiglot.changes.change import Change
 from apiglot.changes.nodes import Node
+from apiglot.changes.strictness import is_stricter
 from apiglot.changes.strings import iter_strings, list_matches, measure_pattern
 from apiglot.kubernetes.patterns import matches
 from apiglot.kubernetes.schema import is_built_in
@@ -135,6 +137,8 @@ def _judge_default(change: Change, context: Context) -> str:
     old, new = context.old.facts.default, context.new.facts.default
     if isinstance(old, Json) and isinstance(new, Json) and normalize_json(old) == normalize_json(new):
         return "equivalent"
+    if all(each in (UNSET, Json(None)) for each in (old, new)):
+        return "equivalent"
     if is_built_in(change.type) and not any(each.value for each in (old, new) if isinstance(each, Json)):
         return "equivalent"  # Only some Kubernetes documents state Go's zero values.
     was_required = getattr(context.old.declared_facts, "required", False)
@@ -185,6 +189,8 @@ def _judge_nullable(change: Change, context: Context) -> str:
 
 def _judge_bound(change: Change, context: Context) -> str:
     keyword, old, new = change.path.rpartition(" ")[2], context.old, context.new
+    if change.direction and not any(_is_limited_by(node, keyword) for node in (old, new)):
+        return "equivalent"
     if keyword == "multipleOf":
         trivial = old.scalar == "integer" and {old.facts.multiple_of, new.facts.multiple_of} <= {None, 1}
         return "equivalent" if trivial else ""
@@ -198,6 +204,13 @@ def _judge_bound(change: Change, context: Context) -> str:
     term = "self" if keyword in ("minimum", "maximum") else "self.size()"
     rule = Validation(rule=f"{term} {'>=' if keyword.startswith('min') else '<='} {after}")
     return "implied" if old.facts.validations and always_holds(rule, old, new) else ""
+
+
+def _is_limited_by(node: Node, keyword: str) -> bool:
+    """Return whether a limit can apply to a value. `minimum` says nothing about a string."""
+    if node.scalar in ("integer", "number"):
+        return keyword in ("minimum", "maximum", "multipleOf")
+    return keyword.endswith("Length") if node.scalar == "string" else True
 
 
 def _find_effective_bound(node: Node, keyword: str, *, is_crd: bool) -> float:
@@ -326,37 +339,9 @@ def _judge_schema_rule(change: Change, context: Context) -> str:
         return ""
     removed = (each.value for each in set(context.old.facts.other_rules) - set(context.new.facts.other_rules))
     replaced = [each for each in removed if isinstance(each, dict) and each.keys() == rule.keys()]
-    if any(_is_stricter(each, rule) for each in replaced):
+    if any(is_stricter(each, rule) for each in (True, *replaced)):
         return "implied"
-    return "undecided" if replaced and not any(_is_stricter(rule, each) for each in replaced) else ""
-
-
-def _is_stricter(first: Any, second: Any) -> bool:
-    """Return whether one raw JSON Schema certainly accepts nothing that another one refuses."""
-    if not (isinstance(first, dict) and isinstance(second, dict)):
-        return bool(first == second)
-    return all(
-        key in ("description", "title", "example") or (key in first and _is_stricter_keyword(key, first[key], value))
-        for key, value in second.items()
-    )
-
-
-def _is_stricter_keyword(key: str, first: Any, second: Any) -> bool:
-    result: bool = first == second
-    match key, first, second:
-        case "enum", list(), list():
-            result = all(each in second for each in first)
-        case "anyOf", list(), list():
-            result = all(any(_is_stricter(each, other) for other in second) for each in first)
-        case "allOf" | "required", list(), list():
-            result = all(any(_is_stricter(each, other) for each in first) for other in second)
-        case "properties", dict(), dict():
-            result = all(_is_stricter(first.get(name, {}), each) for name, each in second.items())
-        case "not", _, _:
-            result = _is_stricter(second, first)
-        case _, int() | float(), int() | float() if key.startswith(("min", "max")):
-            result = first >= second if key.startswith("min") else first <= second
-    return result
+    return "undecided" if replaced and not any(is_stricter(rule, each) for each in replaced) else ""
 
 
 _JUDGES: dict[str, Callable[[Change, Context], str]] = {

@@ -129,11 +129,12 @@ def get_facts(part: Part) -> Facts:
 
 
 def _iter_references(type_: Type | None, facts: Facts | None) -> Iterator[str]:
-    """Yield the definitions that a value refers to, also from inside raw JSON Schema."""
+    """Yield the definitions that a value refers to, also from inside raw JSON Schema and its discriminator."""
     yield from iter_references(type_) if type_ else ()
     while facts:
         leaves = iter_json_leaves([rule.value for rule in facts.other_rules])
         yield from (leaf.rpartition("/")[2] for leaf in leaves if isinstance(leaf, str) and "#/" in leaf)
+        yield from (name for _, name in facts.discriminator.mapping) if facts.discriminator else ()
         facts = facts.items
 
 

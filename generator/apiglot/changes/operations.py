@@ -13,6 +13,12 @@ from apiglot.changes.access import compare_access
 from apiglot.changes.change import Change, severity_order
 from apiglot.changes.constraints import compare_descriptions
 from apiglot.changes.location import Location
+from apiglot.changes.media_types import (
+    compare_response_media_types,
+    knows_each_response,
+    media_type_row,
+    pair_by_media_type,
+)
 from apiglot.changes.models import Index, ModelPair, Part, get_facts
 from apiglot.changes.nodes import Node
 from apiglot.changes.rules import classify
@@ -75,6 +81,9 @@ def _compare_operation(base: Operation, revision: Operation, location: Location,
         base = replace(base, id=revision.id)  # The importer derived both ids from the path.
     if bool(base.source) != bool(revision.source):
         base, revision = _strip_to_format_1(base), _strip_to_format_1(revision)
+    if location.direction and knows_each_response(base) and knows_each_response(revision):
+        yield from compare_response_media_types(base, revision, location)
+        base = replace(base, produces=revision.produces)
     yield from compare_records(_join_texts(base), _join_texts(revision), location, OPERATION)
     request = response = location
     if location.direction:
@@ -149,7 +158,8 @@ def _compare_bodies(
         return
     if base.required != revision.required:
         yield location.create_change("body-became-required" if revision.required else "body-became-optional")
-    yield from _compare_schemas(base, revision, location.extend(" body"), models)
+    for suffix, old, new in pair_by_media_type(base, revision):
+        yield from _compare_schemas(old, new, location.extend(f" body{suffix}"), models)
 
 
 def _compare_responses(base: Operation, revision: Operation, location: Location, models: ModelPair) -> Iterator[Change]:
@@ -161,7 +171,8 @@ def _compare_responses(base: Operation, revision: Operation, location: Location,
             is_success = location.direction and code.startswith("2") and "2XX" not in new
             yield location.compare_optional("response", code, None, variant="success" if is_success else "")
         else:
-            yield from _compare_schemas(old[code], new[code], location.extend(f" response {code}"), models)
+            for suffix, before, after in pair_by_media_type(old[code], new[code]):
+                yield from _compare_schemas(before, after, location.extend(f" response {code}{suffix}"), models)
             yield from _compare_headers(old[code], new[code], location.extend(f" response {code} header "), models)
 
 
@@ -214,23 +225,6 @@ def _compare_serialization(base: Parameter, revision: Parameter, location: Locat
     yield replace(change, level="hidden") if old == new else change
 
 
-def _media_type_row(attribute: str) -> Comparison:
-    def compare(base: Operation, revision: Operation, location: Location) -> Iterator[Change]:
-        old, new = getattr(base, attribute), getattr(revision, attribute)
-        inner, accepted = location.extend(f" {attribute}"), set(map(_normalize_media_type, new))
-        for name in sorted(set(old) - set(new)):
-            is_covered = accepted & {_normalize_media_type(name), f"{name.partition('/')[0]}/*", "*/*"}
-            adjustment = "implied" if is_covered else "undecided" if "*" in name or not new else ""
-            yield inner.compare_optional("media-type", name, None, adjustment=adjustment)
-        yield from inner.compare_sets("media-type", (), set(new) - set(old))
-
-    return (attribute,), compare
-
-
-def _normalize_media_type(name: str) -> str:
-    return name.lower().replace(" ", "").removesuffix(";charset=utf-8")
-
-
 PARAMETER: tuple[Comparison, ...] = (
     flag_row("required", "parameter-became-required", "parameter-became-optional"),
     (("style", "explode"), _compare_serialization),
@@ -244,8 +238,8 @@ OPERATION: tuple[Comparison, ...] = (
     value_row("kind", "operation-kind-changed"),
     (("description",), compare_descriptions),
     flag_row("deprecated", "deprecation-added", "deprecation-removed"),
-    _media_type_row("consumes"),
-    _media_type_row("produces"),
+    media_type_row("consumes"),
+    media_type_row("produces"),
     (("servers", "server_defaults", "security"), None),
     (("method", "path", "parameters", "body", "responses", "tag", "badges", "source"), None),
 )

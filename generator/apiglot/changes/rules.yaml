@@ -55,6 +55,9 @@ adjustments:
   levels: [warning, warning, info]
   may_break: true
   trigger: responses may contain values that clients do not expect
+- id: all-values-new
+  levels: [error, warning, info]
+  trigger: no value that a response can now have was valid before
 - id: under-overlay
   levels: [note]
   trigger: an overlay replaces this text and may need the same update
@@ -540,6 +543,36 @@ rules:
     sentence: '{label} can no longer be {base}'
     trigger: A choice between fields has lost a member.
     fix: Keep the member, or make the change in a new API version.
+  - id: discriminator-added
+    levels: [warning, warning, info]
+    may_break: true
+    affects: requests
+    sentence: '{label} now selects its type by the field {revision}'
+    trigger: A choice between types has a new discriminator, so requests must name their type in that field.
+    fix: Keep accepting requests without the field.
+  - id: discriminator-removed
+    levels: [info]
+    affects: strict-readers
+    sentence: '{label} no longer selects its type by the field {base}'
+    trigger: A choice between types has lost its discriminator.
+    fix: If clients read the field, keep sending it.
+  - id: discriminator-changed
+    levels: [error, warning, info]
+    sentence: The field that selects the type of {label} changed from {base} to {revision}
+    trigger: Another field is the discriminator, so old requests select no type and old clients cannot read responses.
+    fix: Restore `propertyName`.
+  - id: discriminator-value-removed
+    levels: [error, warning, info]
+    affects: requests
+    sentence: The value {base} no longer selects a type of {label}
+    trigger: A key of the mapping is gone, or a member that was selected by its name was removed or renamed.
+    fix: Keep the old value in `mapping`.
+  - id: discriminator-value-added
+    levels: [info]
+    affects: strict-readers
+    sentence: The value {revision} now selects a type of {label}
+    trigger: A discriminator has a new value. If it replaces the old value of the same type, it breaks readers.
+    fix: Check that clients handle unknown values.
   - id: schema-rule-added
     levels: [error, warning, info]
     affects: requests

@@ -9,14 +9,16 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change, severity_order
 from apiglot.changes.constraints import FACTS
+from apiglot.changes.discriminators import compare_discriminators, map_values
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
 from apiglot.changes.nodes import INTEGER_LIMITS, Node
+from apiglot.changes.raw_rules import doubt_unproven_break
 from apiglot.changes.rules import TEXT_RULES, classify, format_change
 from apiglot.changes.tables import Comparison, compare_records, flag_row, normalize_type
 from apiglot.kubernetes.formats import matches_format
-from apiglot.model.api import Definition
-from apiglot.model.types import AnyType, Array, IntOrString, Map, Object, OneOf, Scalar
+from apiglot.model.api import Definition, Facts
+from apiglot.model.types import AnyType, Array, IntOrString, Map, Object, OneOf, Ref, Scalar
 from apiglot.text.inference import infer_status
 
 FIELD: tuple[Comparison, ...] = (
@@ -82,19 +84,46 @@ class SchemaComparer:
         self, base: Any, revision: Any, location: Location, rows: tuple[Comparison, ...]
     ) -> list[Change]:
         """Return the changes to a value's type and constraints. `rows` compare the records' other attributes."""
+        return [doubt_unproven_break(each, location) for each in self._compare_values(base, revision, location, rows)]
+
+    def _compare_values(
+        self, base: Any, revision: Any, location: Location, rows: tuple[Comparison, ...]
+    ) -> list[Change]:
         old, new = location.context.old, location.context.new
         types = getattr(base, "type", old.declared_type), getattr(revision, "type", new.declared_type)
         written = list(compare_records(base, revision, location, (*FACTS, *rows)))
+        selections = list(self._compare_selections(base, revision, location))
         if normalize_type(types[0]) == normalize_type(types[1]):
-            return written
+            return [*written, *selections]
         # A constraint that only moved into or out of a named type is not a change.
         effective = self.compare_structure(location)
         others = list(compare_records(base, revision, location, (*((names, None) for names, _ in FACTS), *rows)))
         kept = [each for each in written if each in effective or each in others or each.rule in TEXT_RULES]
         return [
             *kept,
+            *selections,
             _summarize(location, str(types[0]), str(types[1]), [each for each in effective if each not in kept]),
         ]
+
+    def _compare_selections(self, base: Facts | None, revision: Facts | None, location: Location) -> Iterator[Change]:
+        """Yield the changes to the discriminator of a value or its items. A shared definition reports its own."""
+        old, new = location.context.old, location.context.new
+        if any(each and each.discriminator for each in (base, revision)) or old.names != new.names:
+            yield from compare_discriminators(location)
+            before, after = map_values(old), map_values(new)
+            for value in (each for each in before if after.get(each, before[each]) != before[each]):
+                nodes = Node(Ref(before[value]), None, old.definitions), Node(Ref(after[value]), None, new.definitions)
+                inner = location.with_schemas(*nodes).extend(f" ({value})")
+                yield _summarize(
+                    inner, str(nodes[0].declared_type), str(nodes[1].declared_type), self.compare_structure(inner)
+                )
+        if all(
+            isinstance(getattr(each, "type", node.declared_type), Array | Map)
+            for each, node in ((base, old), (revision, new))
+        ):
+            yield from self._compare_selections(
+                base and base.items, revision and revision.items, location.enter_items()
+            )
 
     def compare_structure(self, location: Location) -> list[Change]:
         """Return the differences between two resolved schemas, except texts and changes of spelling."""
@@ -201,5 +230,8 @@ def _summarize(location: Location, base: str, revision: str, differences: list[C
     if worst.rule == "type-changed" and worst.path.rstrip("[]") == location.path:
         return classify(replace(change, variant=worst.variant), worst.adjustment)
     variant = "compatible" if worst.effect == "compatible" else ""
-    change = replace(change, variant=variant, detail=worst.detail or format_change(worst))
+    # A label that starts at the field lets reports group the same replacement in many places.
+    owner = location.label.rpartition(f".{location.field}")[0] if location.field else ""
+    inner = replace(worst, label=worst.label.removeprefix(f"{owner}."))
+    change = replace(change, variant=variant, detail=worst.detail or format_change(inner))
     return classify(change, "undecided" if worst.effect == "may-break" else "")

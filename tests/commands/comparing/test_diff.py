@@ -38,17 +38,6 @@ def test_changes_that_were_not_imported_do_not_pass_in_silence(tmp_path: Path, r
     assert "cannot be imported: lights.yaml" in warn()
 
 
-def test_a_schema_that_differs_by_media_type_is_listed_as_not_compared(tmp_path: Path, apiglot: Apiglot):
-    for name, xml in (("a", "string"), ("b", "integer")):
-        content = {"application/json": {"schema": {"type": "string"}}, "text/xml": {"schema": {"type": xml}}}
-        paths = {"/pots": {"post": {"requestBody": {"content": content}, "responses": {}}}}
-        (tmp_path / f"{name}.json").write_text(json.dumps({"openapi": "3.1.0", "paths": paths}), encoding="utf-8")
-
-    report = json.loads(apiglot("diff", tmp_path / "a.json", tmp_path / "b.json", "--format", "json").stdout)
-
-    assert ["the media type of each schema"] == [each["what"] for each in report["not_compared"]]
-
-
 def test_settings_that_cannot_be_read_are_the_reason_that_is_given(
     repository: Path, monkeypatch: pytest.MonkeyPatch, apiglot: Apiglot
 ):

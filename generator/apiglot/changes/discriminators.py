@@ -1,0 +1,71 @@
+"""Compare discriminators by the values that select a type, whether a mapping states them or not."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from apiglot.changes.change import Change
+from apiglot.changes.location import Location
+from apiglot.changes.nodes import Node
+from apiglot.changes.rules import classify
+from apiglot.model.types import Json, OneOf, Ref
+
+
+def compare_discriminators(location: Location) -> Iterator[Change]:
+    """Yield the changes to the discriminating field and to its values."""
+    old, new = location.context.old, location.context.new
+    before, after = (node.facts.discriminator and node.facts.discriminator.field for node in (old, new))
+    if before != after:
+        is_idle = None in (before, after) and _members_identify_themselves(old if before else new)
+        yield location.compare_optional("discriminator", before, after, adjustment="implied" if is_idle else "")
+        return
+
+    selected, selectable = map_values(old), map_values(new)
+    removed = [value for value in selected if value not in selectable and not _selects_subtype(value, new)]
+    added = [value for value in selectable if value not in selected and not _selects_subtype(value, old)]
+    for value in removed:
+        yield location.compare_optional("discriminator-value", Json(value), None)
+    for value in added:
+        change = location.compare_optional("discriminator-value", None, Json(value))
+        is_renamed = any(selected[each] == selectable[value] for each in removed)
+        yield classify(change, "breaks-readers") if is_renamed and change.effect == "may-break" else change
+
+
+def map_values(node: Node) -> dict[str, str]:
+    """Return the name of the type that each value selects.
+
+    A member that the mapping leaves out is selected by the enum of its discriminating field, or else by its name.
+    """
+    if not (discriminator := node.facts.discriminator):
+        return {}
+    values = dict(discriminator.mapping)
+    mapped = set(values.values())
+    for member in _list_members(node):
+        if (name := member.names[0]) not in mapped:
+            values |= dict.fromkeys(_list_own_values(member, discriminator.field) or [name], name)
+    return dict(sorted(values.items()))
+
+
+def _list_members(node: Node) -> list[Node]:
+    options = node.type.options if isinstance(node.type, OneOf) else ()
+    members = (Node(each, None, node.definitions) for each in options if isinstance(each, Ref))
+    return [each for each in members if each.names]
+
+
+def _list_own_values(member: Node, field: str) -> list[str]:
+    return [str(each.value) for each in member.get_child(field).facts.enum] if field in member.fields else []
+
+
+def _members_identify_themselves(node: Node) -> bool:
+    """Return whether a discriminator only repeats what the schemas of its members require."""
+    field = node.facts.discriminator.field if node.facts.discriminator else ""
+    return all(_list_own_values(each, field) and each.fields[field].required for each in _list_members(node))
+
+
+def _selects_subtype(value: str, parent: Node) -> bool:
+    """Return whether a value is the name of a type that extends the discriminator's own."""
+    if isinstance(parent.type, OneOf) or not parent.names or value not in parent.definitions:
+        return False
+    return parent.names[0] in Node(Ref(value), None, parent.definitions).names or (
+        parent.names[0] in map(str, parent.definitions[value].bases)
+    )

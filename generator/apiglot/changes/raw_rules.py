@@ -1,0 +1,153 @@
+"""Judge the JSON Schema keywords that the model keeps verbatim, such as `prefixItems` and `dependentRequired`."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from functools import lru_cache
+from itertools import islice
+from typing import Any, NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change
+from apiglot.changes.json_schema import SIBLINGS, UndecidedError, convert_node, convert_rule, is_valid, iter_errors
+from apiglot.changes.json_values import ValueSampler, exceeds_sampled_sizes
+from apiglot.changes.location import WRITE_ONLY, Location
+from apiglot.changes.nodes import Node
+from apiglot.changes.rules import classify
+from apiglot.changes.sampling import BudgetError
+from apiglot.changes.strictness import is_implied
+from apiglot.model.types import Array, Json
+
+_STEPS = 2_000
+_ENOUGH_WITNESSES = 8
+_CONSTRAINTS = ("bound-", "enum-added", "pattern-added", "schema-rule-", "one-of-", "field-became-", "type-changed")
+_GUARANTEES = frozenset({"type", "required", "dependentRequired", "dependencies"})
+"""The keywords that a reader relies on. Other limits only surprise a client that validates responses."""
+
+
+class Witness(NamedTuple):
+    """A value that one schema accepts and the other refuses."""
+
+    value: Json
+    keywords: set[str]
+    """The keywords of the outermost schema that may be the reason."""
+    breaks_guarantee: bool
+
+
+def judge_raw_rules(changes: list[Change], location: Location) -> Iterator[Change]:
+    """Yield the added and removed raw rules of a REST value, with the verdict that a proof or a witness gives."""
+    old, new = location.context.old, location.context.new
+    rules = [Json(json.loads(each.base or each.revision)) for each in changes if each.adjustment != "equivalent"]
+    refused = _find_witnesses(old, new, rules) if location.direction != "response" else []
+    unexpected = _find_witnesses(new, old, rules) if location.direction != "request" else []
+    added = {keyword for each in changes if each.revision for keyword in _list_keywords(each.revision)}
+    removed = {keyword for each in changes if each.base for keyword in _list_keywords(each.base)}
+
+    for change in changes:
+        keywords = _list_keywords(change.base or change.revision) if change.adjustment != "equivalent" else set()
+        # A replaced keyword is two changes. The new half answers for requests, and the old half for responses.
+        in_request = _select(refused, keywords if change.revision else keywords - added)
+        in_response = _select(unexpected, keywords if change.base else keywords - removed)
+        if in_request:
+            yield classify(replace(change, detail=f"{in_request.value} is now refused"), "proven")
+        elif in_response:
+            adjustment = "breaks-readers" if in_response.breaks_guarantee else "surprises-readers"
+            yield classify(replace(change, detail=f"{in_response.value} is now possible"), adjustment)
+        elif change.base and change.effect != "compatible" and is_implied(json.loads(change.base), new):
+            yield classify(change, "implied")
+        else:
+            yield change
+
+
+def _list_keywords(rule: str) -> set[str]:
+    """Return the keywords of a rule, and those whose meaning depends on them."""
+    value = json.loads(rule)
+    own = set(value) if isinstance(value, dict) else {"allOf"}
+    return own.union(*(group for group in SIBLINGS if group & own))
+
+
+def _select(witnesses: list[Witness], keywords: set[str]) -> Witness | None:
+    own = (each for each in witnesses if each.keywords & keywords)
+    return min(own, key=lambda each: (not each.breaks_guarantee, len(each.value.text)), default=None)
+
+
+def _find_witnesses(source: Node, target: Node, rules: list[Json]) -> list[Witness]:
+    """Return a few values that `source` accepts and `target` refuses, unless the changed `rules` allow none."""
+    open_rules = (
+        rule
+        for rule in rules
+        if (rule in target.facts.other_rules and not is_implied(rule.value, source)) or _exempts_values(rule)
+    )
+    keywords = {keyword for rule in open_rules for keyword in _list_keywords(rule.text)}
+    witnesses = (each for each in _iter_witnesses(source, target, rules) if each.keywords & keywords)
+    return list(islice(witnesses, _ENOUGH_WITNESSES)) if keywords else []
+
+
+def _exempts_values(rule: Json) -> bool:
+    """Return whether a rule decides what another keyword applies to, so that even a looser one can refuse more."""
+    return rule.text.startswith(('{"prefixItems":', '{"patternProperties":', '{"if":', '{"contains":'))
+
+
+def _iter_witnesses(source: Node, target: Node, rules: list[Json]) -> Iterator[Witness]:
+    with suppress(RecursionError, UndecidedError):
+        for value in _iter_valid_values(source, target, rules):
+            with suppress(UndecidedError):
+                yield from (_describe(error, value) for error in iter_errors(convert_node(target), value))
+
+
+def _iter_valid_values(source: Node, target: Node, rules: Iterable[Json]) -> Iterator[Any]:
+    """Yield distinct values that `source` accepts, drawn near the limits of `target` and the changed `rules`."""
+    # A client of one schema does not know the fields that only the other has.
+    sampler = ValueSampler(_STEPS, excluded=target.fields.keys() - source.fields.keys())
+    accepting = convert_node(source)
+    hints = [convert_rule(each, source if each in source.facts.other_rules else target) for each in rules]
+    seen: set[Json] = set()
+    with suppress(BudgetError):
+        while True:
+            value = sampler.draw([accepting], [*hints, convert_node(target)])
+            if Json(value) not in seen and is_valid(accepting, value):
+                yield value
+            seen.add(Json(value))
+
+
+def doubt_unproven_break(change: Change, location: Location) -> Change:
+    """Lower a broken constraint to "may break" if raw rules could imply it, and sampled values show no break."""
+    context = location.context
+    if change.rule.startswith("field-became-") and context.parent:
+        context = context.parent
+    old, new = context.old, context.new
+    is_open = change.effect == "breaking" and change.adjustment != "proven" and change.rule.startswith(_CONSTRAINTS)
+    if not (is_open and location.direction) or change.variant == "write-only" or change.detail:
+        return change
+    if not any(each != WRITE_ONLY for each in (*old.facts.other_rules, *new.facts.other_rules)):
+        return change
+    if change.rule == "type-changed" and not (isinstance(old.type, Array) and isinstance(new.type, Array)):
+        return change
+    pairs = {"request": [(old, new)], "response": [(new, old)]}.get(location.direction, [(old, new), (new, old)])
+    return classify(change, "unproven") if all(_accepts_all_samples(*pair) for pair in pairs) else change
+
+
+@lru_cache(maxsize=16)
+def _accepts_all_samples(source: Node, target: Node) -> bool:
+    changed = sorted(set(source.facts.other_rules) ^ set(target.facts.other_rules), key=str)
+    has_samples = False
+    try:
+        if exceeds_sampled_sizes(convert_node(target)):
+            return False
+        for value in _iter_valid_values(source, target, changed):
+            has_samples = True
+            if not is_valid(convert_node(target), value):
+                return False
+    except (RecursionError, UndecidedError):
+        return False
+    return has_samples
+
+
+def _describe(error: Any, value: Any) -> Witness:
+    keyword, *rest = error.absolute_schema_path or ["allOf"]
+    # `convert_node` moves a rule into `allOf` if its keyword is taken.
+    keywords = set(rest[1:2] or [keyword]) if keyword == "allOf" else {keyword}
+    return Witness(Json(value), keywords, error.validator in _GUARANTEES)

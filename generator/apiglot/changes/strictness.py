@@ -1,0 +1,91 @@
+"""Prove that one raw JSON Schema accepts nothing that another refuses. "Not proven" does not mean the opposite."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from apiglot.changes.nodes import Node
+
+_TEXTS = frozenset({"description", "title", "example", "examples", "default", "deprecated", "$comment"})
+_NEEDS_EQUAL = {
+    "then": ("if",),
+    "else": ("if",),
+    "minContains": ("contains",),
+    "maxContains": ("contains",),
+    "minimum": ("exclusiveMinimum",),
+    "maximum": ("exclusiveMaximum",),
+}
+"""The siblings that must be the same for a keyword to be comparable."""
+_COVERED_BY = {"items": ("prefixItems",), "additionalProperties": ("properties", "patternProperties")}
+"""The siblings that exempt some items or properties from a keyword."""
+_SUBSCHEMAS = frozenset({"items", "additionalProperties", "propertyNames", "then", "else"})
+
+
+def is_implied(rule: Any, node: Node) -> bool:
+    """Return whether the raw rules of a schema guarantee another rule."""
+    own = (each.value for each in node.facts.other_rules)
+    return any(is_stricter(each, rule) for each in (True, *own))
+
+
+def is_stricter(first: Any, second: Any) -> bool:
+    """Return whether the first schema certainly accepts nothing that the second refuses."""
+    if first is False or second is True:
+        return True
+    first = {} if first is True else first
+    if not (isinstance(first, dict) and isinstance(second, dict)):
+        return bool(first == second)
+    first, second = _spell_const_as_enum(first), _spell_const_as_enum(second)
+    if first.get("nullable") and not second.get("nullable") and "type" in second:
+        return False
+    return all(_is_guaranteed(key, value, first, second) for key, value in second.items())
+
+
+def _spell_const_as_enum(schema: dict[str, Any]) -> dict[str, Any]:
+    if "const" not in schema or "enum" in schema:
+        return schema
+    return {key: value for key, value in schema.items() if key != "const"} | {"enum": [schema["const"]]}
+
+
+def _is_guaranteed(key: str, value: Any, first: dict[str, Any], second: dict[str, Any]) -> bool:
+    if key in _TEXTS or key == "nullable" or (key in _SUBSCHEMAS and is_stricter(True, value)):
+        return True
+    if key not in first or any(first.get(each) != second.get(each) for each in _NEEDS_EQUAL.get(key, ())):
+        return False
+    if any(_list_covered(first.get(each)) != _list_covered(second.get(each)) for each in _COVERED_BY.get(key, ())):
+        return False
+    if key in _SUBSCHEMAS:
+        return is_stricter(first[key], value)
+    return bool(first[key] == value) or _is_stricter_keyword(key, first[key], value)
+
+
+def _list_covered(value: Any) -> set[Any]:
+    return set(value if isinstance(value, dict) else range(len(value)) if isinstance(value, list) else ())
+
+
+def _is_stricter_keyword(key: str, first: Any, second: Any) -> bool:
+    result = False
+    match key, first, second:
+        case "enum", list(), list():
+            result = all(each in second for each in first)
+        case "type", str() | list(), str() | list():
+            result = _list_types(first) <= _list_types(second)
+        case "anyOf", list(), list():
+            result = all(any(is_stricter(each, other) for other in second) for each in first)
+        case "allOf" | "required", list(), list():
+            result = all(any(is_stricter(each, other) for each in first) for other in second)
+        case "prefixItems", list(), list():
+            result = all(map(is_stricter, [*first, *[True] * len(second)], second))
+        case "dependentRequired", dict(), dict():
+            result = all(_is_stricter_keyword("required", first.get(name, []), each) for name, each in second.items())
+        case "properties" | "patternProperties" | "dependentSchemas", dict(), dict():
+            result = all(is_stricter(first.get(name, True), each) for name, each in second.items())
+        case "not", _, _:
+            result = is_stricter(second, first)
+        case _, int() | float(), int() | float() if key.startswith(("min", "max")):
+            result = first >= second if key.startswith("min") else first <= second
+    return result
+
+
+def _list_types(stated: str | list[Any]) -> set[str]:
+    names = {stated} if isinstance(stated, str) else set(map(str, stated))
+    return names | ({"integer"} if "number" in names else set())

@@ -1,0 +1,129 @@
+"""A differential test: `diff` and jsonschema judge the same random changes to request and response schemas.
+
+APIGLOT_DIFF_CHANGES sets the number of changes, and APIGLOT_DIFF_SEED the seed. `-s` prints the counts.
+"""
+
+import json
+import os
+from collections import Counter
+from itertools import product
+from random import Random
+
+import pytest
+from apiglot.changes.diff import find_changes
+from jsonschema import Draft202012Validator
+
+from tests.changes.test_verdicts import schema, worst_effect
+from tests.sources.build import api, document
+
+COUNT = int(os.environ.get("APIGLOT_DIFF_CHANGES", "80"))
+SEED = int(os.environ.get("APIGLOT_DIFF_SEED", "1"))
+
+KEYWORDS = {
+    "string": """
+        minLength: 1 | minLength: 2
+        maxLength: 2 | maxLength: 3
+        enum: [a, ab] | enum: [a, ab, b] | const: a | const: b | type: [string, 'null'] | type: [string, integer]
+        not: {const: a} | not: {enum: [a, b]}""",
+    "integer": """
+        minimum: 0 | minimum: 2 | exclusiveMinimum: 1
+        maximum: 4 | maximum: 6 | exclusiveMaximum: 5
+        multipleOf: 2 | multipleOf: 4
+        type: number | type: [integer, 'null'] | type: string""",
+    "array": """
+        prefixItems: [STR] | prefixItems: [INT] | prefixItems: [STR, INT] | prefixItems: [{type: number}]
+        items: STR | items: INT | items: {type: number} | items: {type: string, maxLength: 1}
+        minItems: 1 | minItems: 2
+        maxItems: 2 | uniqueItems: true
+        contains: STR | contains: {const: a}""",
+    "object": """
+        required: [a] | required: [a, b] | required: [c]
+        dependentRequired: {a: [b]} | dependentRequired: {a: [b, c]} | dependentRequired: {b: [c]}
+        patternProperties: {^x: STR} | patternProperties: {^x: INT} | patternProperties: {^x: {type: number}}
+        propertyNames: {maxLength: 1} | propertyNames: {maxLength: 2} | propertyNames: {pattern: '^[a-c]$'}
+        IF, then: {required: [b]} | IF, then: {required: [b, c]} | IF, then: {properties: {b: {minimum: 2}}}
+        dependentSchemas: {c: {required: [a]}} | dependentSchemas: {c: {properties: {a: {maxLength: 1}}}}
+        additionalProperties: false""",
+}
+"""For each type, a line per keyword with the forms that it can take."""
+SCALARS = [None, True, "", "a", "b", "c", "ab", "abc", "abcd", -4, -1, *range(9), 0.5, 1.5, 2.5, 4.5, 6.5]
+ITEMS = ["a", "b", "ab", 1, 2, 1.5, None]
+FIELDS = {"a": ["a", "ab"], "b": [1, 2], "c": ["a"], "x": ["a", 1, 1.5, None], "x1": ["a", 1], "other": [1]}
+VALUES = {
+    "string": SCALARS,
+    "integer": SCALARS,
+    "array": [None, *(list(items) for size in range(4) for items in product(ITEMS, repeat=size))],
+    "object": [
+        None,
+        *(
+            {name: value for name, value in zip(FIELDS, values, strict=True) if value is not ...}
+            for values in product(*([..., *each] for each in FIELDS.values()))
+        ),
+    ],
+}
+GUARANTEES = {"type", "required", "dependentRequired"}
+
+
+def draw_pair(random):
+    """Return a type and two schemas of it that differ in one keyword, or in whether they allow null."""
+    kind = random.choice([*KEYWORDS, "array", "object"])
+    lines = [line.strip().split(" | ") for line in KEYWORDS[kind].strip().splitlines()]
+    old = [random.choice(forms) if random.random() < 0.3 else "-" for forms in lines]
+    new, position = list(old), random.randrange(len(lines) + 1)
+    is_nullable = [random.random() < 0.2] * 2
+    if position == len(lines):
+        is_nullable[1] = not is_nullable[0]
+    else:
+        new[position] = random.choice([each for each in ("-", *lines[position]) if each != old[position]])
+    base = f"type: {kind}" + (", properties: {a: STR, b: INT, c: STR}" if kind == "object" else "")
+    condition = "if: {required: [a], properties: {a: {const: a}}}"
+    schemas = (schema(base, *(each.replace("IF", condition) for each in forms)) for forms in (old, new))
+    return kind, list(zip(schemas, is_nullable, strict=True))
+
+
+def build_api(value, is_nullable, direction, random):
+    """Write a schema as a field of a payload: inline or named, and with any idiom for null."""
+    types = {}
+    if random.random() < 0.3:
+        types["Value"], value = value, {"$ref": "#/components/schemas/Value"}
+    if is_nullable:
+        value = {"anyOf": [value, random.choice([{"type": "null"}, {"nullable": True}, {"enum": [None]}])]}
+    message = {"description": "OK", "content": {"application/json": {"schema": {"properties": {"x": value}}}}}
+    operation = {"requestBody": message} if direction == "request" else {"responses": {"200": message}}
+    return api(document({"openapi": "3.1.0", "paths": {"/x": {"post": operation}}, "components": {"schemas": types}}))
+
+
+def list_failures(kind, source, target):
+    """Return the keywords by which the target refuses sampled values that the source accepts."""
+    (accepting, had_null), (refusing, has_null) = (
+        (Draft202012Validator(each), null) for each, null in (source, target)
+    )
+    values = [each for each in VALUES[kind] if accepting.is_valid(each) or (each is None and had_null)]
+    errors = (error for each in values if each is not None or not has_null for error in refusing.iter_errors(each))
+    return {error.validator for error in errors}, bool(values)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("direction", ["request", "response"])
+def test_verdicts_agree_with_jsonschema(direction):
+    random, counts, faults = Random(SEED), Counter(), []
+    while counts.total() < COUNT:
+        kind, (old, new) = draw_pair(random)
+        (refused, had_values), (unexpected, has_values) = list_failures(kind, old, new), list_failures(kind, new, old)
+        if not (had_values and has_values):
+            continue
+        effect = worst_effect(find_changes(*(build_api(*each, direction, random) for each in (old, new))))
+        failures = refused if direction == "request" else unexpected
+        if not failures:
+            expected = {"compatible", "may-break"}
+        elif direction == "request" or failures & GUARANTEES:
+            expected = {"breaking"}
+        else:
+            expected = {"breaking", "may-break"}
+        counts["harmless" if not failures else "harmful", effect] += 1
+        if effect not in expected:
+            faults.append(f"{effect} {sorted(failures)}: {json.dumps(old)} to {json.dumps(new)}".replace('"', ""))
+
+    print(direction, sorted(counts.items()))  # noqa: T201
+    assert not faults, "\n".join(faults)
+    assert counts["harmless", "compatible"] > 4 * counts["harmless", "may-break"]
