@@ -50,17 +50,18 @@ jobs:
         shell: bash
         working-directory: ${{ inputs.project }}
     env:
-      BASE: ${{ github.event.pull_request.base.sha || github.event.merge_group.base_sha || github.event.before }}
+      # A pull request is checked out as a merge commit. Its first parent is the base branch as it was merged.
+      BASE: ${{ github.event_name == 'pull_request' && 'HEAD^1' || github.event.merge_group.base_sha || github.event.before }}
       ACK: ${{ inputs.ack }}
       FAIL_ON: ${{ inputs.fail-on }}
       PACKAGE: ${{ inputs.package }}
     steps:
-      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           # The diff reads the model of the base branch out of git.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-python@0b93645e9fea7318ecaed2b359559ac225c90a2b # v5.3.0
+      - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
           python-version: ${{ inputs.python }}
       - name: Install Apiglot
@@ -82,21 +83,32 @@ jobs:
         if: ${{ !cancelled() && env.BASE != '' }}
         run: |
           mkdir -p "$RUNNER_TEMP/apiglot"
-          apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format markdown --fail-on none > "$RUNNER_TEMP/apiglot/comment.md"
+          # The second command fails the step for the same reasons as the first.
+          apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format markdown --fail-on "$FAIL_ON" > "$RUNNER_TEMP/apiglot/comment.md" || true
           apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format github --fail-on "$FAIL_ON"
+      - name: Render the page diff
+        id: pages
+        if: ${{ !cancelled() && env.BASE != '' }}
+        run: apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format html --fail-on none > "$RUNNER_TEMP/apiglot-diff.html"
+      - name: Upload the page diff
+        if: ${{ !cancelled() && steps.pages.outcome == 'success' }}
+        uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+        with:
+          name: apiglot-diff
+          path: ${{ runner.temp }}/apiglot-diff.html
       - name: Build the site
         if: ${{ !cancelled() && inputs.build }}
         run: apiglot build --strict --site "$RUNNER_TEMP/apiglot/site"
       - name: Upload the comment
         if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@b4b15b8c7c6ac21ea08fcf65892d2ee8f75cf882 # v4.4.3
+        uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: apiglot-comment
           path: ${{ runner.temp }}/apiglot/comment.md
           if-no-files-found: ignore
       - name: Upload the site
         if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@b4b15b8c7c6ac21ea08fcf65892d2ee8f75cf882 # v4.4.3
+        uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: apiglot-pages
           path: ${{ runner.temp }}/apiglot/site
@@ -115,7 +127,7 @@ jobs:
       NUMBER: ${{ github.event.pull_request.number }}
       REPOSITORY: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@fa0a91b85d4f404e444e00e005971372dc801d16 # v4.1.8
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
           name: apiglot-comment
           path: comment

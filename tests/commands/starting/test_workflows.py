@@ -137,7 +137,7 @@ def run_job(name, top, *, only=(), ack="", package=PACKAGE):
     """
     context = {
         "github.action_path": str(ROOT),
-        "github.event.pull_request.base.sha": "HEAD~",
+        "github.event_name == 'pull_request' && 'HEAD^1'": "HEAD^1",
         "inputs.base": "HEAD~",
         "inputs.project": PROJECT,
         "inputs.ack": ack,
@@ -182,6 +182,32 @@ def test_a_commit_of_one_po_file_is_checked_and_reaches_the_site(checkout, tmp_p
     assert 0 == result.returncode, result.stdout + result.stderr
     assert f"install {ROOT if name == 'action' else PACKAGE}\n" == (tmp_path / "pip-arguments").read_text()
     assert "Колір скла" in next(tmp_path.rglob("site/uk/reference/light/lantern-v1/index.html")).read_text("utf-8")
+    assert "Колір" in (tmp_path / "apiglot-diff.html").read_text("utf-8")
+
+
+def load_job(name):
+    if name == "scaffold":
+        files = dict(project_files(NewProject(locales=("en",))))
+        return yaml.safe_load(files[".github/workflows/apiglot.yml"])["jobs"]["site"]
+    if name == "reusable":
+        return workflow("docs.yml")["jobs"]["check"]
+    return yaml.safe_load((ROOT / "action.yml").read_text())["runs"]
+
+
+@pytest.mark.parametrize("name", CI_FILES)
+def test_a_failed_check_does_not_skip_the_reports(name):
+    conditions = {each.get("name"): each.get("if", "") for each in load_job(name)["steps"]}
+
+    for title in ("Report API changes", "Render the page diff", "Upload the page diff"):
+        assert "!cancelled()" in conditions[title]
+
+
+def test_the_required_check_runs_in_a_merge_queue_and_not_for_a_push():
+    document = yaml.safe_load(dict(project_files(NewProject(locales=("en",))))[".github/workflows/apiglot.yml"])
+
+    assert "merge_group" in document[True]
+    assert "merge_group.base_sha" in document["jobs"]["site"]["env"]["BASE"]
+    assert "${{ github.event_name == 'push' && 'site (push)' || 'site' }}" == document["jobs"]["site"]["name"]
 
 
 @pytest.mark.slow
