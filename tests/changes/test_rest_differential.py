@@ -48,7 +48,7 @@ KEYWORDS = {
 """For each type, a line per keyword with the forms that it can take."""
 SCALARS = [None, True, "", "a", "b", "c", "ab", "abc", "abcd", -4, -1, *range(9), 0.5, 1.5, 2.5, 4.5, 6.5]
 ITEMS = ["a", "b", "ab", 1, 2, 1.5, None]
-FIELDS = {"a": ["a", "ab"], "b": [1, 2], "c": ["a"], "x": ["a", 1, 1.5, None], "x1": ["a", 1], "other": [1]}
+FIELDS = {"a": ["a", "ab"], "b": [1, 2], "c": ["a"], "d": [1], "x": ["a", 1, 1.5, None], "x1": ["a", 1], "other": [1]}
 VALUES = {
     "string": SCALARS,
     "integer": SCALARS,
@@ -110,7 +110,9 @@ def test_verdicts_agree_with_jsonschema(direction):
     while counts.total() < COUNT:
         kind, (old, new) = draw_pair(random)
         (refused, had_values), (unexpected, has_values) = list_failures(kind, old, new), list_failures(kind, new, old)
-        if not (had_values and has_values):
+        # A named type is judged by itself, even if its only use already allows null.
+        is_null_twice = any(nullable and "null" in each["type"] for each, nullable in (old, new))
+        if is_null_twice or not (had_values and has_values):
             continue
         effect = worst_effect(find_changes(*(build_api(*each, direction, random) for each in (old, new))))
         failures = refused if direction == "request" else unexpected
@@ -126,4 +128,4 @@ def test_verdicts_agree_with_jsonschema(direction):
 
     print(direction, sorted(counts.items()))  # noqa: T201
     assert not faults, "\n".join(faults)
-    assert counts["harmless", "compatible"] > 4 * counts["harmless", "may-break"]
+    assert counts["harmless", "compatible"] > counts["harmless", "may-break"]

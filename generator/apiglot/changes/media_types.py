@@ -119,7 +119,8 @@ def _align_roots(old: dict[str, re.Match[str]], new: dict[str, re.Match[str]]) -
     labels = {root[1] for root in (*old.values(), *new.values())}
     if len(labels) != 1 or len({root[0] for root in (*old.values(), *new.values())}) == 1:
         return {}
-    label, names = labels.pop(), {}
+    label = labels.pop()
+    names: dict[str, str] = {}
     for media in sorted(old.keys() & new.keys()):
         if old[media][0] not in names and new[media][0] not in names.values():
             names[old[media][0]] = new[media][0]

@@ -113,21 +113,27 @@ def _iter_valid_values(source: Node, target: Node, rules: Iterable[Json]) -> Ite
             seen.add(Json(value))
 
 
-def doubt_unproven_break(change: Change, location: Location) -> Change:
-    """Lower a broken constraint to "may break" if raw rules could imply it, and sampled values show no break."""
+def doubt_unproven_breaks(changes: Iterable[Change], location: Location) -> list[Change]:
+    """Lower a breaking REST constraint to "may break" if raw rules could imply it and no sample shows a break."""
+    return [classify(each, "unproven") if _is_unproven(each, location) else each for each in changes]
+
+
+def _is_unproven(change: Change, location: Location) -> bool:
+    is_open = change.effect == "breaking" and not change.detail and change.variant != "write-only"
+    if not (is_open and location.direction and change.rule.startswith(_CONSTRAINTS)):
+        return False
+    if change.path.removeprefix(location.path).startswith("."):
+        return False  # A field's changes were judged with that field.
     context = location.context
     if change.rule.startswith("field-became-") and context.parent:
         context = context.parent
     old, new = context.old, context.new
-    is_open = change.effect == "breaking" and change.adjustment != "proven" and change.rule.startswith(_CONSTRAINTS)
-    if not (is_open and location.direction) or change.variant == "write-only" or change.detail:
-        return change
-    if not any(each != WRITE_ONLY for each in (*old.facts.other_rules, *new.facts.other_rules)):
-        return change
+    if all(each == WRITE_ONLY for each in (*old.facts.other_rules, *new.facts.other_rules)):
+        return False
     if change.rule == "type-changed" and not (isinstance(old.type, Array) and isinstance(new.type, Array)):
-        return change
+        return False
     pairs = {"request": [(old, new)], "response": [(new, old)]}.get(location.direction, [(old, new), (new, old)])
-    return classify(change, "unproven") if all(_accepts_all_samples(*pair) for pair in pairs) else change
+    return all(_accepts_all_samples(*pair) for pair in pairs)
 
 
 @lru_cache(maxsize=16)

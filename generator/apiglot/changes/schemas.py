@@ -13,7 +13,7 @@ from apiglot.changes.discriminators import compare_discriminators, map_values
 from apiglot.changes.location import Location
 from apiglot.changes.models import ModelPair
 from apiglot.changes.nodes import INTEGER_LIMITS, Node
-from apiglot.changes.raw_rules import doubt_unproven_break
+from apiglot.changes.raw_rules import doubt_unproven_breaks
 from apiglot.changes.rules import TEXT_RULES, classify, format_change
 from apiglot.changes.tables import Comparison, compare_records, flag_row, normalize_type
 from apiglot.kubernetes.formats import matches_format
@@ -84,20 +84,16 @@ class SchemaComparer:
         self, base: Any, revision: Any, location: Location, rows: tuple[Comparison, ...]
     ) -> list[Change]:
         """Return the changes to a value's type and constraints. `rows` compare the records' other attributes."""
-        return [doubt_unproven_break(each, location) for each in self._compare_values(base, revision, location, rows)]
-
-    def _compare_values(
-        self, base: Any, revision: Any, location: Location, rows: tuple[Comparison, ...]
-    ) -> list[Change]:
         old, new = location.context.old, location.context.new
         types = getattr(base, "type", old.declared_type), getattr(revision, "type", new.declared_type)
-        written = list(compare_records(base, revision, location, (*FACTS, *rows)))
+        written = doubt_unproven_breaks(compare_records(base, revision, location, (*FACTS, *rows)), location)
         selections = list(self._compare_selections(base, revision, location))
         if normalize_type(types[0]) == normalize_type(types[1]):
             return [*written, *selections]
         # A constraint that only moved into or out of a named type is not a change.
         effective = self.compare_structure(location)
-        others = list(compare_records(base, revision, location, (*((names, None) for names, _ in FACTS), *rows)))
+        own_rows = (*((names, None) for names, _ in FACTS), *rows)
+        others = doubt_unproven_breaks(compare_records(base, revision, location, own_rows), location)
         kept = [each for each in written if each in effective or each in others or each.rule in TEXT_RULES]
         return [
             *kept,
@@ -132,7 +128,8 @@ class SchemaComparer:
             *self._compare_types(location),
             *compare_records(old.inline_facts(), new.inline_facts(), location, FACTS),
         )
-        return [each for each in found if each.level not in ("note", "hidden") and each.variant != "same-shape"]
+        effective = (each for each in found if each.level not in ("note", "hidden") and each.variant != "same-shape")
+        return doubt_unproven_breaks(effective, location)
 
     def _compare_types(self, location: Location) -> list[Change]:
         old, new = location.context.old, location.context.new

@@ -1,0 +1,115 @@
+"""Verdicts on REST media types, discriminators, idioms and raw keywords."""
+
+import pytest
+from apiglot.changes.diff import find_changes
+from apiglot.changes.report import group_entries
+
+from tests.changes.test_verdicts import compare_pair, parse_table, schema, worst_effect
+from tests.sources import real
+from tests.sources.build import api, document
+
+BREAKING = """dependent-required discriminator-member-removed discriminator-renamed media-dropped media-swapped
+    nullable-ref-swapped response-const tuple-retyped"""
+COMPATIBLE = "default-null error-response-removed media-added nullable-moved"
+TYPES = """
+    Van: {properties: {kind: STR, plate: STR}}, Truck: {properties: {kind: STR, plate: STR}},
+    Bike: {properties: {kind: STR, gears: INT}}, Word: STR, Count: INT,
+    Cat: {required: [kind], properties: {kind: {enum: [cat]}}}, Feline: {required: [kind], properties: {kind: {enum: [cat]}}},
+    Dog: {required: [kind], properties: {kind: {enum: [dog]}}}
+"""  # noqa: E501 - a table
+
+
+@pytest.mark.parametrize("name", [*BREAKING.split(), *COMPATIBLE.split()])
+def test_a_pair(name):
+    assert ("breaking" if name in BREAKING.split() else "compatible") == worst_effect(compare_pair(f"rest-{name}"))
+
+
+def judge_in_each_direction(*contents):
+    def build(content, direction):
+        for name in schema(TYPES):
+            content = content.replace(f"@{name}", f"{{$ref: '#/components/schemas/{name}'}}")
+        message = {"description": "OK", "content": schema(content)}
+        operation = {"requestBody": message} if direction == "request" else {"responses": {"200": message}}
+        paths = {"/lamps": {"post": operation}}
+        return api(document({"openapi": "3.1.0", "paths": paths, "components": {"schemas": schema(TYPES)}}))
+
+    return [
+        worst_effect(find_changes(*(build(each, direction) for each in contents)))
+        for direction in ("request", "response")
+    ]
+
+
+MEDIA_CHANGES = """
+b/json: A | a/csv: B, b/json: A | compatible | compatible
+a/csv: B, b/json: A | b/json: A | breaking | breaking
+a/csv: B, b/json: A | a/csv: A, b/json: B | breaking | breaking
+a/csv: A, b/json: A | a/csv: B, b/json: A | breaking | breaking
+a/csv: {schema: STR}, b/json: {schema: INT} | a/csv: {schema: INT}, b/json: {schema: STR} | breaking | breaking
+a/csv: A, b/json: {schema: STR} | a/csv: A, b/json: {schema: {type: string, maxLength: 3}} | breaking | compatible
+b/json: {} | a/csv: B, b/json: {} | compatible | compatible
+a/csv: B, b/json: A | a/csv: B, b/*: A | compatible | compatible
+b/json: A | b/json; charset=utf-8: A | compatible | compatible
+"""
+
+
+@pytest.mark.parametrize(("old", "new", "in_request", "in_response"), parse_table(MEDIA_CHANGES))
+def test_each_media_type_is_compared_with_its_own_schema(old, new, in_request, in_response):
+    contents = (
+        each.replace(": A", ": {schema: {properties: {a: STR}}}").replace(": B", ": {schema: {properties: {b: INT}}}")
+        for each in (old, new)
+    )
+
+    assert [in_request, in_response] == judge_in_each_direction(*contents)
+
+
+SCHEMA_CHANGES = """
+oneOf: [@Van, @Bike], KIND} | oneOf: [@Van, @Bike], KIND, mapping: {Van: Van}} | compatible | compatible
+oneOf: [@Van, @Bike], KIND} | oneOf: [@Van, @Bike], KIND, mapping: {van: Van}} | breaking | breaking
+oneOf: [@Van, @Bike], KIND} | oneOf: [@Truck, @Bike], KIND} | breaking | may-break
+oneOf: [@Van, @Bike], KIND} | oneOf: [@Truck, @Bike], KIND, mapping: {Van: Truck}} | compatible | compatible
+oneOf: [@Van, @Bike], KIND} | oneOf: [@Van, @Bike], KIND, mapping: {Van: Bike, Bike: Van}} | breaking | breaking
+oneOf: [@Van, @Bike], KIND} | oneOf: [@Van, @Truck, @Bike], KIND} | compatible | may-break
+oneOf: [@Van, @Bike], KIND} | oneOf: [@Van, @Bike], discriminator: {propertyName: type} | breaking | breaking
+oneOf: [@Van, @Bike] | oneOf: [@Van, @Bike], KIND} | may-break | compatible
+oneOf: [@Cat, @Dog] | oneOf: [@Cat, @Dog], KIND} | compatible | compatible
+oneOf: [@Cat, @Dog], KIND} | oneOf: [@Feline, @Dog], KIND} | compatible | compatible
+items: {oneOf: [@Van, @Truck], KIND}} | items: {oneOf: [@Van, @Truck], KIND, mapping: {t: Truck}}} | breaking | breaking
+type: array, prefixItems: [@Word] | type: array, prefixItems: [@Count] | breaking | breaking
+type: array, prefixItems: [INT] | type: array, prefixItems: [{type: number}] | compatible | breaking
+type: array, prefixItems: [STR] | type: array, prefixItems: [{type: string, title: Name}] | compatible | compatible
+type: array, prefixItems: [STR] | type: array, prefixItems: [{type: string, maxLength: 999}] | breaking | compatible
+type: string, not: {const: a} | type: string, not: {const: a}, maxLength: 99999 | breaking | compatible
+type: object, propertyNames: {pattern: '^[a-z]+$'} | type: object, propertyNames: {pattern: '^[a-c]+$'} | breaking | may-break
+properties: {a: STR} | properties: {a: STR, b: STR}, dependentRequired: {b: [a]} | may-break | compatible
+properties: {a: STR} | properties: {a: STR}, unevaluatedProperties: false | breaking | compatible
+type: integer, minimum: 1, maximum: 5 | type: integer, minimum: 10, maximum: 50 | breaking | breaking
+type: string, nullable: true | type: string, nullable: true, default: null | compatible | compatible
+type: string, nullable: true, default: a | type: string, nullable: true, default: null | breaking | compatible
+"""  # noqa: E501 - a table
+
+
+@pytest.mark.parametrize(("old", "new", "in_request", "in_response"), parse_table(SCHEMA_CHANGES))
+def test_a_discriminator_or_raw_keyword(old, new, in_request, in_response):
+    sources = (each.replace("KIND", "discriminator: {propertyName: kind") for each in (old, new))
+
+    assert [in_request, in_response] == judge_in_each_direction(
+        *(f"a/json: {{schema: {{{each}}}}}" for each in sources)
+    )
+
+
+@pytest.mark.usefixtures("data")
+def test_qdrant_has_no_false_error_and_one_entry_for_its_usage():
+    old, new = (real.imported(f"rest-large/qdrant-{version}.json").api for version in ("1.15", "1.16"))
+
+    errors = [entry for entry in group_entries(find_changes(old, new)) if entry.change.level == "error"]
+
+    assert [
+        ("GET /locks", 0),
+        ("POST /locks", 0),
+        ("deleted_threshold", 0),
+        ("deleted_threshold", 0),
+        ("init_from", 0),
+        ("usage", 48),
+        ("vacuum_min_vector_number", 0),
+        ("vectors_count", 0),
+    ] == sorted((entry.change.field or entry.change.path, len(entry.also)) for entry in errors)
