@@ -311,6 +311,14 @@ def convert_os_error(error: OSError, root: Path) -> OutputError:
     return OutputError(_ADVICE.get(error.errno or 0, error.strerror or str(error)), where=where)
 
 
+def relative_path(path: str | Path, start: str | Path = ".") -> str:
+    """Return a POSIX path relative to a folder, or an absolute one if it is on another Windows drive."""
+    try:
+        return Path(os.path.relpath(path, start)).as_posix()
+    except ValueError:
+        return Path(path).absolute().as_posix()
+
+
 def is_inner_path(path: str) -> bool:
     """Return whether a path is relative, normalized and POSIX, and stays inside its directory."""
     return not ({"", ".", ".."} & set(path.split("/")) or "\\" in path or "\0" in path)

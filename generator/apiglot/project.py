@@ -17,16 +17,19 @@ from typing import TYPE_CHECKING, Any, Literal, Self
 from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, Output, load_config, parse_config
-from apiglot.errors import ConfigError
-from apiglot.file_plan import File, Plan, apply_plan, plan_files, read_tree, retry_if_changed
+from apiglot.errors import ConfigError, ModelError
+from apiglot.file_plan import File, Plan, apply_plan, plan_files, read_files, read_tree, retry_if_changed
 from apiglot.file_stamps import stamp_files
 from apiglot.locking import lock_project
+from apiglot.model.adoption import IN_MODEL, STANDALONE
+from apiglot.model.encoding import decode_unicode
 from apiglot.workspace.state import ProjectState
 
 if TYPE_CHECKING:
     from apiglot.changes.report import Report
     from apiglot.commands.checking.runner import CheckPart
     from apiglot.commands.comparing.history import History
+    from apiglot.commands.importing.adopting import Adopted
     from apiglot.commands.importing.edit_guard import EditPolicy
     from apiglot.commands.importing.planning import Import
     from apiglot.commands.publishing.previewing import Regeneration
@@ -98,7 +101,9 @@ class Project(ProjectState):
         return cls.load(path)
 
     @staticmethod
-    def from_sources(*sources: str | Path, settings: Mapping[str, object] | None = None) -> Project:
+    def from_sources(
+        *sources: str | Path, settings: Mapping[str, object] | None = None, adopted: str | Path = STANDALONE
+    ) -> Project:
         """Create a project in memory, without a project directory.
 
         It writes only to the directories that you pass to `generate` and `build`. Steps that need files, such as the
@@ -107,12 +112,13 @@ class Project(ProjectState):
         Args:
             *sources: Files, directories or globs of OpenAPI documents or CRDs.
             settings: Any settings of apiglot.yml. Paths are relative to the working directory.
+            adopted: The file that `adopt` writes, which is read if it exists.
 
         Raises:
             ConfigError: A setting is invalid.
             SourceError: A source cannot be imported.
         """
-        return MemoryProject(sources, settings or {})
+        return MemoryProject(sources, settings or {}, adopted)
 
     def reload(self) -> None:
         """Read the settings, the model and the catalogs again."""
@@ -179,6 +185,28 @@ class Project(ProjectState):
                 return write_model() if "-" in request.sources else retry_if_changed(write_model, self._forget_model)
             finally:
                 self._forget_model()
+
+    def adopt(self, page: str | Path, *, path: str = "") -> Adopted:
+        """Take the anchors, Go type names and enum descriptions of an old API page, like `apiglot adopt`.
+
+        Args:
+            page: The output of crd-ref-docs or gen-crd-api-reference-docs.
+            path: Its path in the old site, such as `api/spec.md`. Default: its path in the docs folder.
+
+        Returns:
+            The `file` that was written, the number of `matched` types, and the `unmatched` ones.
+        """
+        from apiglot.commands.importing.adopting import plan_adoption
+
+        def write_file() -> Adopted:
+            result = plan_adoption(self, Path(page), path)
+            apply_plan(result.plan, result.file.parent)
+            return result
+
+        with self.lock():
+            result = retry_if_changed(write_file)
+        self._forget_model()
+        return result
 
     def update_catalogs(
         self,
@@ -556,7 +584,9 @@ class Project(ProjectState):
 class MemoryProject(Project):
     """Keeps the model in memory until a step needs files, then writes it to a temporary directory."""
 
-    def __init__(self, sources: Sequence[str | Path], settings: Mapping[str, object]) -> None:
+    def __init__(
+        self, sources: Sequence[str | Path], settings: Mapping[str, object], adopted: str | Path = STANDALONE
+    ) -> None:
         from apiglot.commands.importing.in_memory import import_in_memory, resolve_settings
 
         text = resolve_settings(settings)
@@ -565,10 +595,27 @@ class MemoryProject(Project):
         (root / FILE_NAME).write_text(text, encoding="utf-8")
         super().__init__(root)
         self._sources, self._settings = tuple(map(str, sources)), settings
+        self._adoption_name, self._adoption_file = str(adopted), Path(adopted).absolute()
         self.imported, self.notices = import_in_memory(ProjectState(root), self._sources)
         """The model, and one line for each input that the import skipped."""
         self.overlays = ()
         self._is_model_written = False
+
+    @property
+    def adoption_file(self) -> Path:
+        """The file that `adopt` writes, which outlives the temporary directory."""
+        return self._adoption_file
+
+    @property
+    def adoption_name(self) -> str:
+        """The name of that file in messages."""
+        return self._adoption_name
+
+    def read_adoption_text(self) -> str:
+        """Return the text of that file, or "" if there is none."""
+        file = self.adoption_file
+        content = read_files(file.parent, [file.name]).get(file.name, b"")
+        return decode_unicode(content, where=self.adoption_name, error=ModelError)
 
     @cached_property
     def model_files(self) -> Mapping[str, bytes]:
@@ -601,13 +648,15 @@ class MemoryProject(Project):
 
         self._write_model()
         patterns = (*(self._sources or self.config.sources.values()), *self.config.examples)
+        patterns += (str(self.adoption_file),) if self.adoption_file.is_file() else ()
         watched = tuple(sample_watch_paths(Path.cwd(), patterns))
         imported = stamp_files(watched)
 
         def import_changes() -> None:
             nonlocal imported
             if (current := stamp_files(watched)) != imported:
-                files, folder = MemoryProject(self._sources, self._settings).model_files, self.config.paths.model
+                files = MemoryProject(self._sources, self._settings, self.adoption_name).model_files
+                folder = self.config.paths.model
                 apply_plan(plan_files(files, read_tree(self.root / folder), lambda *_: True), self.root, folder)
                 imported = current
 
@@ -619,6 +668,10 @@ class MemoryProject(Project):
         if not self._is_model_written:
             apply_plan(plan_model(ProjectState(self.root), self.imported), self.root, self.config.paths.model)
             self._is_model_written = True
+            # The live preview reads the temporary directory like any project.
+            if self.adoption.types or self.adoption.pages:
+                copy = File(path=IN_MODEL, content=self.read_adoption_text().encode())
+                apply_plan(Plan(added=(copy,)), self.root, self.config.paths.model)
 
     def _scaffold_locales(self) -> None:
         from apiglot.commands.starting.scaffold import NewProject, project_files

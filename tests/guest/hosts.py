@@ -14,6 +14,7 @@ import yaml
 from apiglot import Project
 
 CRDS = Path(__file__).with_name("lights.yaml")
+OLD_PAGE, OLD_ANCHOR = CRDS.parents[1] / "harvest/lamps/gen-crd.md", "lights.example.org/v1.TLSConfig"
 ENGLISH, UKRAINIAN = "The digest of the certificate.", "Відбиток сертифіката."
 GUIDE = """# Securing a lamp
 
@@ -146,6 +147,29 @@ def build_host(host, root, *, guest=True):
 def built_site(once, name):
     """Return a host's site with Apiglot in it, built once for all tests."""
     return once(f"guest-{name}", lambda root: build_host(HOSTS[name], root))[1]
+
+
+def adopt_old_page(host, root):
+    """Write a site with an old API page and a link to it, run `apiglot adopt`, and return the page."""
+    write_host(host, root)
+    files = {"api/spec.md": OLD_PAGE.read_text(encoding="utf-8"), "index.md": f"[TLS](api/spec.md#{OLD_ANCHOR})\n"}
+    write_files(root / host.docs, files)
+    if (navigation := root / "docs/.nav.yml").exists():
+        navigation.write_text(navigation.read_text().replace("client.md", "client.md, api/spec.md"))
+    run(root, "apiglot", "adopt", f"{host.docs}/api/spec.md")
+    return root / host.docs / "api/spec.md"
+
+
+def built_site_with_old_page(once, name):
+    def build(root):
+        host = HOSTS[name]
+        page = adopt_old_page(host, root)
+        if host.program == "zensical":
+            page.unlink()
+            run(root, "apiglot", "stubs")
+        run(root, host.program, "build", "--strict", "-f", "mkdocs.yml")
+
+    return once(f"adopted-{name}", build)[0] / "site"
 
 
 def read_page(site, name):

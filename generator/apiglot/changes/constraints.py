@@ -251,7 +251,7 @@ FACTS: tuple[Comparison, ...] = (
     (("other_rules",), _compare_other_rules),
     (("discriminator",), None),  # `SchemaComparer` compares it, because its values depend on the type.
     (("values",), _compare_documented_values),
-    (("badges", "any_of"), None),
+    (("badges", "any_of", "go_type"), None),
     (("items",), _compare_items),
 )
 """How each attribute of Facts is compared."""

@@ -12,6 +12,7 @@ from pathlib import Path
 import click
 
 from apiglot.cli import (
+    adopt,
     build,
     check,
     diff,
@@ -62,6 +63,7 @@ def main(ctx: click.Context, project: Path | None, *, quiet: bool) -> None:
 
 
 for command in (
+    adopt.adopt,
     build.build,
     check.check,
     diff.diff,

@@ -38,7 +38,7 @@ def stubs(run: Run, config_file: Path | None, *, check: bool) -> None:
 
     site = SiteConfig(config_file)
     reference = load_reference(site.settings, site.root)
-    plan = update_stubs(site, reference.select_renderer(site.language).document, dry_run=check)
+    plan = update_stubs(site, reference.select_renderer(site.language), dry_run=check)
     if check and plan:
         for path in sorted((*(file.path for file in (*plan.added, *plan.changed)), *plan.removed)):
             click.echo(sanitize_line(f"{site.docs_dir}/{path}: out of date; run `apiglot stubs`"))

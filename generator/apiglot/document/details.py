@@ -22,7 +22,7 @@ from apiglot.document.constraints import (
     split_values,
 )
 from apiglot.document.examples import described_examples, plain_examples
-from apiglot.document.nodes import Badge, Details
+from apiglot.document.nodes import Badge, Details, Phrase
 from apiglot.document.values import describe_discriminator, tabulate_values
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
 from apiglot.model.api import Definition, Facts, Field, Parameter
@@ -51,7 +51,7 @@ def build_details(of: Field | Definition | Parameter, resolved: tuple[ResolvedBa
     # If the description has a table of values, it already covers the items' enum.
     tabulated = (documented,) if documented else (of, of.items) if values else ()
     item_constraints = tuple(fact for each in items for fact in list_constraints(each, listed=each not in tabulated))
-    item_constraints += tuple(fact for each in items for fact in (*describe_discriminator(each), *plain_examples(each)))
+    item_constraints += tuple(fact for each in items for fact in _annotate(each))
     item_label = phrases.VALUES_OF_MAP_LABEL if isinstance(of.type, Map) else phrases.ITEMS_LABEL
     return Details(
         title=parse_description(of.title).blocks if of.title else (),
@@ -59,8 +59,7 @@ def build_details(of: Field | Definition | Parameter, resolved: tuple[ResolvedBa
         values=values,
         constraints=(
             *list_constraints(of, listed=of not in tabulated),
-            *describe_discriminator(of),
-            *plain_examples(of),
+            *_annotate(of),
             *describe_feature_gate(resolved),
         ),
         item_label=item_label if item_constraints or item_blocks else None,
@@ -70,6 +69,12 @@ def build_details(of: Field | Definition | Parameter, resolved: tuple[ResolvedBa
         badges=badges,
         default_json=next((str(each.value) for each in resolved if each.name == "default" and not each.only_in), ""),
     )
+
+
+def _annotate(of: Facts) -> Iterator[Phrase]:
+    """Yield the facts that follow the constraints."""
+    yield from describe_discriminator(of)
+    yield from plain_examples(of)
 
 
 def _items(of: Facts) -> Iterator[Facts]:

@@ -132,6 +132,11 @@ def site_language(config: MkDocsConfig) -> str:
     return str(current or config.theme.get("language") or config.theme.get("locale") or SOURCE_LANGUAGE)
 
 
+def uses_static_i18n(config: MkDocsConfig) -> bool:
+    """Return whether the site has mkdocs-static-i18n, and not another plugin of the same name."""
+    return hasattr(config.plugins.get("i18n"), "i18n_files_per_language")
+
+
 def create_page_file(config: MkDocsConfig, src_uri: str, content: str, inclusion: InclusionLevel) -> File:
     """Create a page that has no file on disk.
 
@@ -139,7 +144,7 @@ def create_page_file(config: MkDocsConfig, src_uri: str, content: str, inclusion
     set for its language switcher and sitemap.
     """
     i18n: Any = config.plugins.get("i18n")
-    if not hasattr(i18n, "i18n_files_per_language"):
+    if not uses_static_i18n(config):
         return File.generated(config, src_uri, content=content, inclusion=inclusion)
     alternates: dict[str, File] = {}
     for language in i18n.build_languages:

@@ -10,21 +10,22 @@ from typing import Any
 from mkdocs.config.base import Config, ConfigErrors, ConfigWarnings, ValidationError
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
-from mkdocs.plugins import BasePlugin, event_priority
+from mkdocs.plugins import BasePlugin, CombinedEvent, event_priority
 from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
+from mkdocs.structure.pages import Page
 
 from apiglot.errors import ApiglotError
 from apiglot.fragments.theme_strings import API_REFERENCE
 from apiglot.guest.assets import SCRIPT, STYLES, read_assets
 from apiglot.guest.extension import ApiglotExtension
-from apiglot.guest.hosts import create_page_file, label_search_entries, site_language, site_root
+from apiglot.guest.hosts import create_page_file, label_search_entries, site_language, site_root, uses_static_i18n
 from apiglot.guest.navigation import insert_reference
 from apiglot.guest.reference import load_reference
 from apiglot.guest.settings import parse_settings
 from apiglot.guest.stubs import embeds_page, iter_titles, render_stubs
 
-_AFTER_STATIC_I18N = -101
+_BEFORE_OTHER_PLUGINS, _BEFORE_STATIC_I18N, _AFTER_STATIC_I18N = 50, -99, -101
 
 
 class _NoOptions(Config):
@@ -58,29 +59,66 @@ class GuestPlugin(BasePlugin[_NoOptions]):
             config.extra_javascript = [*config.extra_javascript, SCRIPT]
         config.watch = list(dict.fromkeys([*config.watch, *map(str, self._reference.watch_paths)]))
 
+    @event_priority(_BEFORE_OTHER_PLUGINS)
+    def _announce_pages(self, files: Files, /, *, config: MkDocsConfig) -> None:
+        """Show the pages to the plugins that list the site's files, such as mkdocs-redirects."""
+        with _reporting_errors():
+            renderer = self._reference.select_renderer(site_language(config))
+            self._document = renderer.document
+            self._stubs = render_stubs(self._document, self._settings)
+            self._forwarding = renderer.render_forwarding_pages(self._settings)
+        self._announced = {
+            src_uri: File.generated(config, src_uri, content=content, inclusion=self._choose_inclusion(src_uri, config))
+            for src_uri, content in (self._stubs | self._forwarding).items()
+            if files.get_file_from_path(src_uri) is None
+        }
+        for file in self._announced.values():
+            files.append(file)
+
+    @event_priority(_BEFORE_STATIC_I18N)
+    def _withdraw_pages(self, files: Files, /, *, config: MkDocsConfig) -> None:
+        """Hide the pages from mkdocs-static-i18n, which rejects pages that have no file on disk."""
+        if uses_static_i18n(config):
+            for src_uri, file in self._announced.items():
+                if files.get_file_from_path(src_uri) is file:
+                    files.remove(file)
+
     @event_priority(_AFTER_STATIC_I18N)
-    def on_files(self, files: Files, /, *, config: MkDocsConfig) -> None:
-        """Add the assets and the stub pages."""
+    def _add_files(self, files: Files, /, *, config: MkDocsConfig) -> None:
+        """Add the assets, and the pages that are not there yet."""
         for src_uri, content in read_assets().items():
             if copy := files.get_file_from_path(src_uri):
                 files.remove(copy)
             files.append(File.generated(config, src_uri, content=content, inclusion=InclusionLevel.INCLUDED))
-        with _reporting_errors():
-            self._document = self._reference.select_renderer(site_language(config)).document
-            stubs = render_stubs(self._document, self._settings)
-        by_destination = {file.dest_uri: file for file in files.documentation_pages()}
-        for src_uri, content in stubs.items():
-            own = files.get_file_from_path(src_uri)
-            if own and embeds_page(own.content_bytes):
-                own.inclusion = self._choose_inclusion(src_uri, config)
-                continue
-            file = create_page_file(config, src_uri, content, self._choose_inclusion(src_uri, config))
-            if own := own or by_destination.get(file.dest_uri):
+        self._replaced: dict[str, str] = {}
+        others = (file for file in files.documentation_pages() if file is not self._announced.get(file.src_uri))
+        by_destination = {file.dest_uri: file for file in others}
+        for src_uri, content in (self._stubs | self._forwarding).items():
+            file = files.get_file_from_path(src_uri)
+            if file is None:
+                file = create_page_file(config, src_uri, content, self._choose_inclusion(src_uri, config))
+                files.append(file)
+            own = by_destination.get(file.dest_uri)
+            if own is file and src_uri in self._forwarding:
+                self._replaced[file.src_uri] = content
+            elif own is file and embeds_page(file.content_bytes):
+                file.inclusion = self._choose_inclusion(src_uri, config)
+            elif own and src_uri in self._forwarding:
+                raise PluginError(
+                    f"apiglot: {own.src_uri} has the same URL as the adopted page {src_uri}. "
+                    f"Correct the path under `pages` in {self._reference.project.adoption_name}."
+                )
+            elif own:
                 raise PluginError(
                     f"apiglot: {own.src_uri} has the same URL as a page of the API reference. "
                     "Set the plugin's `path` to another directory."
                 )
-            files.append(file)
+
+    on_files = CombinedEvent(_announce_pages, _withdraw_pages, _add_files)
+
+    def on_page_read_source(self, /, *, page: Page, **_: Any) -> str | None:
+        """Publish a forwarding page in place of an adopted page that is still on disk."""
+        return self._replaced.get(page.file.src_uri)
 
     @event_priority(_AFTER_STATIC_I18N)
     def on_nav(self, nav: Navigation, /, *, files: Files, **_: Any) -> None:

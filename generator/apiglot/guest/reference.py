@@ -15,6 +15,7 @@ from apiglot.fragments.theme_strings import language_tag
 from apiglot.guest.renderer import Renderer
 from apiglot.guest.settings import GuestSettings
 from apiglot.i18n.shared_catalogs import list_shared_folders
+from apiglot.model.adoption import STANDALONE, find_stale_paths
 from apiglot.output import sanitize_line
 from apiglot.project import Project
 
@@ -42,6 +43,8 @@ class GuestReference:
         self._inputs += [self.project.root / path for path in (*own, *self.project.config.examples)]
         self._inputs += list_shared_folders(self.project.root, self.project.config.translations.shared)
         self._stamps = self._stamp_inputs()
+        for _, path in find_stale_paths(self.project.adoption, self.project.api):
+            _log.info("apiglot: %s", sanitize_line(f"{self.project.adoption_name}: the API has no {path}"))
 
     @property
     def watch_paths(self) -> list[Path]:
@@ -50,7 +53,8 @@ class GuestReference:
             path if path.exists() else Path(*takewhile(lambda part: glob.escape(part) == part, path.parts))
             for path in self._inputs
         )
-        return list(dict.fromkeys(path.resolve() for path in paths if path.exists()))
+        adopted = [self.project.adoption_file] if self.settings.sources else []
+        return list(dict.fromkeys(path.resolve() for path in (*paths, *adopted) if path.exists()))
 
     def is_current(self) -> bool:
         """Return whether the inputs are unchanged since they were loaded."""
@@ -83,7 +87,7 @@ class GuestReference:
     def _stamp_inputs(self) -> dict[str, Stamp]:
         patterns = (str(path) for path in self._inputs if not path.exists())
         matches = (match for pattern in patterns for match in glob.glob(pattern, recursive=True))  # noqa: PTH207
-        return stamp_files((*self._inputs, *matches))
+        return stamp_files((*self._inputs, *matches, self.project.adoption_file))
 
 
 _loaded: dict[Path, GuestReference] = {}
@@ -126,7 +130,9 @@ def _import_sources(root: Path, settings: GuestSettings) -> Project:
         options["translations"] = {**translations, "shared": [str(root / str(path)) for path in translations["shared"]]}
     # Messages name files as they are given.
     base = root.relative_to(Path.cwd()) if root.is_relative_to(Path.cwd()) else root
-    project = Project.from_sources(*(base / source for source in settings.sources), settings=options)
+    project = Project.from_sources(
+        *(base / source for source in settings.sources), settings=options, adopted=base / STANDALONE
+    )
     for notice in getattr(project, "notices", ()):
         _log.info("apiglot: %s", sanitize_line(str(notice)))
     return project

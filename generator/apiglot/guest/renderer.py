@@ -11,6 +11,7 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.commands.publishing.coverage import create_link_finder
+from apiglot.document.forwarding import refuse_shared_urls
 from apiglot.document.nodes import DefinitionPage, ResourcePage
 from apiglot.document.sitemap import folder_uri
 from apiglot.fragments.notices import Notices
@@ -20,6 +21,7 @@ from apiglot.fragments.tree import render_field_tree
 from apiglot.guest.conversion import convert_page
 from apiglot.guest.excerpt import Excerpt, ExcerptBuilder
 from apiglot.guest.links import LinkResolver, PageUrl, claim_ids
+from apiglot.guest.settings import GuestSettings
 from apiglot.indexes.coverage import measure_page
 from apiglot.indexes.field_tree import Locate, TreeBuilder
 from apiglot.indexes.records import FieldTree
@@ -28,6 +30,7 @@ from apiglot.indexes.tree_html import format_released_rows
 from apiglot.project import Project
 from apiglot.record import Record
 from apiglot.workspace.documents import build_document
+from apiglot.writers.forwarding import render_forwarding_page
 from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.template_context import PageMarkdown, RenderCache
 from apiglot.writers.templates import create_environment, render_template
@@ -72,6 +75,7 @@ class Renderer:
         self._docs = project.root / project.config.paths.docs
         self._jinja = create_environment(project.template_folders, translations)
         self._cache: RenderCache = {}
+        self._forwarding_pages = project.forwarding_pages
         partials = MkDocsWriter(self.document, self._jinja).render_partials()
         self._partials = {f"{locale}/{path}": text for path, text in partials}
         uris = [page.src_uri for page in self.document.outline.pages]
@@ -106,6 +110,17 @@ class Renderer:
         html += self._credits
         classes = "apiglot untranslated" if coverage and coverage.is_mostly_english else "apiglot"
         return Fragment(html=f'<div class="{classes}" lang="{self._language}">\n{html}\n</div>', ids=(*ids.values(),))
+
+    def render_forwarding_pages(self, settings: GuestSettings) -> dict[str, str]:
+        """Return the Markdown of the pages that take the place of adopted ones, by their path in `docs_dir`.
+
+        Raises:
+            ApiglotError: One has the URL of a page of the reference, or the template fails.
+        """
+        pages = self._forwarding_pages if settings.pages else ()
+        taken = (settings.host_uri(page.src_uri) for page in self.document.outline.pages)
+        refuse_shared_urls(pages, taken, "set the plugin's `path` to another directory")
+        return {page.src_uri: render_forwarding_page(page, self._jinja, settings.host_uri) for page in pages}
 
     def _build_tree(self, excerpt: Excerpt, locate: Locate | None = None) -> FieldTree | None:
         page = excerpt.page

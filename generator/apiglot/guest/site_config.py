@@ -1,10 +1,10 @@
-"""Read the Markdown extension's settings from mkdocs.yml or zensical.toml."""
+"""Read the settings of the Markdown extension or the plugin from mkdocs.yml or zensical.toml."""
 
 from __future__ import annotations
 
-import os
 import tomllib
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -15,10 +15,12 @@ from mkdocs.utils.yaml import get_yaml_loader, yaml_load
 
 from apiglot.config import SOURCE_LANGUAGE
 from apiglot.errors import ConfigError
+from apiglot.file_plan import relative_path
 from apiglot.guest.assets import SCRIPT, STYLES
-from apiglot.guest.settings import parse_settings
+from apiglot.guest.settings import parse_settings, selects_guest_mode
 
 _EXTENSION = "apiglot.guest"
+_PLUGIN = "apiglot"
 _FILE_NAMES = ("zensical.toml", "mkdocs.yml", "mkdocs.yaml")
 
 
@@ -28,6 +30,7 @@ class _Values(msgspec.Struct, frozen=True):
     docs_dir: str = "docs"
     theme: str | dict[str, Any] = ""
     markdown_extensions: tuple[str | dict[str, Any], ...] | dict[str, Any] = ()
+    plugins: tuple[str | dict[str, Any], ...] | dict[str, Any] = ()
     extra_css: tuple[Any, ...] = ()
     extra_javascript: tuple[Any, ...] = ()
     watch: tuple[str, ...] = ()
@@ -36,22 +39,20 @@ class _Values(msgspec.Struct, frozen=True):
 class SiteConfig:
     """A host's configuration file."""
 
-    def __init__(self, path: Path | None = None) -> None:
-        """Read a file, by default the one in the working directory.
+    def __init__(self, path: Path | None = None, *, with_plugin: bool = False) -> None:
+        """Read a file, by default the one in the working directory. `with_plugin` accepts the plugin's options too.
 
         Raises:
             ConfigError: The file is missing or invalid, or it does not enable the extension.
         """
-        path = path or next((Path(name) for name in _FILE_NAMES if Path(name).is_file()), None)
+        path = path or _find_file()
         if path is None:
             raise ConfigError("No zensical.toml or mkdocs.yml in this directory. Give its path with --config-file.")
         self.path = path
         self.root = path.parent.resolve()
-        try:
+        with _locating_errors(path):
             self._values = _read_values(path)
-            self.settings = parse_settings(self._find_options())
-        except (ConfigError, ConfigurationError, OSError, TypeError, ValueError, msgspec.ValidationError) as error:
-            raise ConfigError(str(error), where=str(path)) from None
+            self.settings = parse_settings(self._find_options(with_plugin=with_plugin))
         self.docs_dir = self._values.docs_dir
         theme = self._values.theme if isinstance(self._values.theme, dict) else {}
         self.language = str(theme.get("language") or theme.get("locale") or SOURCE_LANGUAGE)
@@ -67,11 +68,22 @@ class SiteConfig:
         }
         return {name: entries for name, entries in missing.items() if entries}
 
-    def _find_options(self) -> dict[str, object]:
-        extensions = self._values.markdown_extensions
-        for entry in extensions if isinstance(extensions, tuple) else (extensions,):
-            if isinstance(entry, dict) and isinstance(options := entry.get(_EXTENSION), dict):
-                return options
+    def locate_page(self, file: Path) -> str:
+        """Return the path by which the site's pages link to a file, or "" if it is outside `docs_dir`."""
+        docs, file = (self.root / self.docs_dir).resolve(), file.resolve().with_suffix(".md")
+        if not file.is_relative_to(docs):
+            return ""
+        parts = file.relative_to(docs).parts
+        has_language_folders = (_find_entry(self._values.plugins, "i18n") or {}).get("docs_structure") == "folder"
+        return "/".join(parts[1:] if has_language_folders and len(parts) > 1 else parts)
+
+    def _find_options(self, *, with_plugin: bool) -> dict[str, object]:
+        if (options := _find_entry(self._values.markdown_extensions, _EXTENSION)) is not None:
+            return options
+        if with_plugin and (options := _find_entry(self._values.plugins, _PLUGIN)):
+            return options
+        if with_plugin and self.path.suffix != ".toml":
+            raise ConfigError(f"The plugin is not configured. Add `{_PLUGIN}: {{sources: [crds/]}}` to plugins.")
         if self.path.suffix == ".toml":
             example = f'[project.markdown_extensions."{_EXTENSION}"] with sources = ["crds/"]'
         else:
@@ -79,11 +91,44 @@ class SiteConfig:
         raise ConfigError(f"The Markdown extension is not configured. Add {example}.")
 
 
+def find_site_config() -> Path | None:
+    """Return the configuration file in the working directory, if its site embeds the reference.
+
+    Raises:
+        ConfigError: The file is invalid.
+    """
+    path = _find_file()
+    if path is None:
+        return None
+    with _locating_errors(path):
+        values = _read_values(path)
+    options = _find_entry(values.markdown_extensions, _EXTENSION) or _find_entry(values.plugins, _PLUGIN)
+    return path if selects_guest_mode(options or {}) else None
+
+
+def _find_file() -> Path | None:
+    return next((Path(name) for name in _FILE_NAMES if Path(name).is_file()), None)
+
+
+def _find_entry(entries: tuple[str | dict[str, Any], ...] | dict[str, Any], name: str) -> dict[str, object] | None:
+    """Return the options of an extension or a plugin. MkDocs takes a list of them, or a mapping."""
+    for entry in entries if isinstance(entries, tuple) else (entries,):
+        if isinstance(entry, dict) and isinstance(options := entry.get(name), dict):
+            return options
+    return None
+
+
+@contextmanager
+def _locating_errors(path: Path) -> Iterator[None]:
+    try:
+        yield
+    except (ConfigError, ConfigurationError, OSError, TypeError, ValueError, msgspec.ValidationError) as error:
+        raise ConfigError(str(error), where=str(path)) from None
+
+
 def find_unwatched(inputs: Iterable[Path], watched: list[Path], root: Path) -> list[str]:
     """Return the inputs that no watched path contains, relative to `root`."""
-    return [
-        Path(os.path.relpath(path, root)).as_posix() for path in inputs if not any(map(path.is_relative_to, watched))
-    ]
+    return [relative_path(path, root) for path in inputs if not any(map(path.is_relative_to, watched))]
 
 
 def _read_values(path: Path) -> _Values:

@@ -17,10 +17,12 @@ from apiglot.document.nodes import ResourcePage
 from apiglot.file_plan import Plan, apply_plan, is_generated_page, read_files, read_tree
 from apiglot.guest.assets import is_asset, read_assets
 from apiglot.guest.directive import PAGE_PREFIX, page_target
+from apiglot.guest.renderer import Renderer
 from apiglot.guest.settings import GuestSettings
 from apiglot.guest.site_config import SiteConfig
 from apiglot.indexes.navigation import build_navigation
 from apiglot.ownership import plan_output
+from apiglot.writers.forwarding import is_forwarding_page
 
 
 def iter_titles(document: Document) -> Iterator[tuple[str, str]]:
@@ -53,13 +55,13 @@ def is_stub(content: bytes) -> bool:
     return is_generated_page("", content) and embeds_page(body) and b"\n" not in body
 
 
-def plan_stubs(document: Document, settings: GuestSettings, docs: Path) -> Plan:
-    """Plan the changes that bring the stubs and assets in `docs_dir` up to date. Edited stubs are kept.
+def plan_stubs(renderer: Renderer, settings: GuestSettings, docs: Path) -> Plan:
+    """Plan the update of the stubs, forwarding pages and assets in `docs_dir`. Edited stubs are kept.
 
     Raises:
         OutputError: An unrelated page has the path of a stub.
     """
-    stubs = render_stubs(document, settings)
+    stubs = render_stubs(renderer.document, settings) | renderer.render_forwarding_pages(settings)
     edited = {
         path for path, content in read_files(docs, stubs).items() if embeds_page(content) and not is_stub(content)
     }
@@ -69,17 +71,17 @@ def plan_stubs(document: Document, settings: GuestSettings, docs: Path) -> Plan:
         "stubs",
         {path: text for path, text in stubs.items() if path not in edited} | read_assets(),
         recognize=lambda: read_tree(docs, settings.path, suffixes=(".md",)),
-        has_marker=lambda content: is_stub(content) or is_asset(content),
+        has_marker=lambda content: is_stub(content) or is_asset(content) or is_forwarding_page(content),
     )
 
 
-def update_stubs(site: SiteConfig, document: Document, *, dry_run: bool = False) -> Plan:
+def update_stubs(site: SiteConfig, renderer: Renderer, *, dry_run: bool = False) -> Plan:
     """Bring the stubs and assets of a host site up to date, and return the changes.
 
     Raises:
         OutputError: An unrelated page has the path of a stub, or a file cannot be written.
     """
-    plan = plan_stubs(document, site.settings, site.root / site.docs_dir)
+    plan = plan_stubs(renderer, site.settings, site.root / site.docs_dir)
     if not dry_run:
         apply_plan(plan, site.root, site.docs_dir)
     return plan

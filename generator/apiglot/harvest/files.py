@@ -68,15 +68,15 @@ def _find_files(paths: Iterable[Path]) -> Iterator[tuple[str, Path]]:
 
 
 def _load(name: str, file: Path, index: ApiIndex) -> Page:
-    content, file_problem = _read_text(file)
+    content, file_problem = read_text(file)
     crd = file.with_name(original_file_name(file.name))
-    original = _read_text(crd)[0] if crd != file and crd.is_file() else ""
+    original = read_text(crd)[0] if crd != file and crd.is_file() else ""
     texts, problem = read_page(content.replace("\r\n", "\n").replace("\r", "\n"), file.name, index, original=original)
     # A section index is not expected to describe anything.
     return Page(name, texts, file_problem or ("" if file.name == "_index.md" else problem))
 
 
-def _read_text(file: Path) -> tuple[str, str]:
+def read_text(file: Path) -> tuple[str, str]:
     """Return the content of a file in any encoding, and a note if it is not plain UTF-8."""
     if file.stat().st_size > _MAX_BYTES:
         return "", f"larger than {_MAX_BYTES:,} bytes; split it"

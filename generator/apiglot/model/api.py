@@ -110,6 +110,8 @@ class Facts(Record, frozen=True, kw_only=True):
     """In the document's order."""
     values: tuple[DocumentedValue, ...] = ()
     """The meanings of values. Only `enum` restricts the value."""
+    go_type: str = ""
+    """The name of its type in the Go source, if that is known."""
     nullable: bool = False
     read_only: bool = False
     """The server sets the value and ignores one sent by a client."""

@@ -13,6 +13,7 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.errors import ModelError
+from apiglot.model import adoption
 from apiglot.model.api import (
     Api,
     BadgeOverrides,
@@ -99,7 +100,7 @@ def load_overlays(texts: Mapping[str, str], *, folder: str = "model") -> tuple[O
     """
     overlays: dict[str, Overlay] = {}
     for path, text in sorted(texts.items()):
-        if not path.startswith(FOLDER):
+        if not path.startswith(FOLDER) or path == adoption.IN_MODEL:
             continue
         where = f"{folder}/{path}" if folder else path
         page, _, extension = path.removeprefix(FOLDER).rpartition(".")

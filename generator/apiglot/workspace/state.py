@@ -12,6 +12,7 @@ import msgspec
 from apiglot.bundled import bundled_path
 from apiglot.config import compile_globs, load_config
 from apiglot.file_plan import read_tree
+from apiglot.model.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
 from apiglot.model.api import Api
 from apiglot.model.boilerplate import strip_internal_texts
 from apiglot.model.files import load_model
@@ -22,6 +23,7 @@ from apiglot.workspace.decoding import decode_yaml_files
 from apiglot.workspace.languages import Languages
 
 if TYPE_CHECKING:
+    from apiglot.document.forwarding import ForwardingPage
     from apiglot.document.nodes import Outline
 
 
@@ -73,6 +75,29 @@ class ProjectState:
         """
         return apply_overlays(self.imported, self.overlays)
 
+    @property
+    def adoption_file(self) -> Path:
+        """The file that `apiglot adopt` writes. It need not exist."""
+        return self.root / self.adoption_name
+
+    @property
+    def adoption_name(self) -> str:
+        """The name of that file in messages."""
+        return f"{self.config.paths.model}/{IN_MODEL}"
+
+    def read_adoption_text(self) -> str:
+        """Return the text of that file, or "" if there is none."""
+        return self.model_texts.get(IN_MODEL, "")
+
+    @cached_property
+    def adoption(self) -> Adoption:
+        """What the project took from the pages of another generator.
+
+        Raises:
+            ModelError: The file is invalid.
+        """
+        return parse_adoption(self.read_adoption_text(), self.adoption_name)
+
     @cached_property
     def visible(self) -> Visible:
         """The part of the model that pages show."""
@@ -83,8 +108,8 @@ class ProjectState:
         return strip_internal_texts(api) if self.config.texts.drop_internal else api
 
     def visible_of(self, api: Api) -> Visible:
-        """Apply the `texts`, `hide` and `operations` settings to a model, and resolve its idioms."""
-        api = self.readable(api)
+        """Apply the adopted pages and the `texts`, `hide` and `operations` settings, and resolve the idioms."""
+        api = self.readable(apply_adoption(api, self.adoption))
         shown = apply_hide_rules(api, compile_globs(self.config.hide)) if self.config.hide else Visible(api=api)
         api = resolve_idioms(shown.api)
         return msgspec.structs.replace(shown, api=api if self.config.operations else strip_request_details(api))
@@ -99,6 +124,13 @@ class ProjectState:
 
         samples = read_samples(self.root, self.config.examples, self.config.source_root).samples
         return build_outline(add_samples(self.visible.api, samples), self.config)
+
+    @cached_property
+    def forwarding_pages(self) -> tuple[ForwardingPage, ...]:
+        """The pages that take the place of adopted ones."""
+        from apiglot.document.forwarding import build_forwarding_pages  # noqa: PLC0415
+
+        return build_forwarding_pages(self.adoption, self.visible.api, self.outline)
 
     @property
     def is_sample(self) -> bool:

@@ -23,8 +23,14 @@
     }
     return "";
   };
+  // The page that replaces another generator's has a link for each old anchor. The first link leads to the index.
+  const forwarded = () => {
+    const first = document.querySelector("a[data-apiglot-forward]");
+    const anchor = first && (named(document, location.hash) ?? first);
+    return anchor?.matches("[data-apiglot-forward]") ? anchor.nextElementSibling.href : "";
+  };
   const follow = () => {
-    const elsewhere = moved();
+    const elsewhere = forwarded() || moved();
     if (elsewhere) return location.replace(elsewhere);
     const target = named(document, location.hash);
     if (!target?.closest(".apiglot")) return;

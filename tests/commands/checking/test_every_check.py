@@ -20,8 +20,15 @@ from tests.i18n.checks.examples import EXAMPLES
 
 SINGLE = {example.check for example in EXAMPLES}
 """Checks of one message: the tests beside EXAMPLES show that each is found there."""
-TESTED_ELSEWHERE = {"example-unchecked", "model-edited", "overlay-outdated", "source-unchecked", "type-undefined"}
-"""test_examples.py, test_gate.py and test_model_edits.py plant these faults."""
+TESTED_ELSEWHERE = {
+    "adopted-path-unknown",
+    "example-unchecked",
+    "model-edited",
+    "overlay-outdated",
+    "source-unchecked",
+    "type-undefined",
+}
+"""test_adopt.py, test_examples.py, test_gate.py and test_model_edits.py plant these faults."""
 NEIGHBOURS = (
     ("List of nodes.", "Список вузлів."),
     ("list of nodes", "Перелік вузлів"),

@@ -15,6 +15,8 @@ from apiglot.workspace.state import ProjectState
 
 _LINK = re.compile(r"\](?<!\\\])\((?!<)([^()\s]+)\)")
 _ANCHOR = re.compile(r"\{(?:[^{}]*\s)?#([^\s}]+)[^{}]*\}")
+_HTML_ANCHOR = re.compile(r'^- <a id="([^"]+)"', re.MULTILINE)
+"""An anchor of a forwarding page."""
 _EXTERNAL = re.compile(r"[a-z][a-z0-9+.-]*:", re.IGNORECASE)
 _EXTENSIONS = (
     "admonition",
@@ -58,7 +60,9 @@ class _LocalePages:
     def __init__(self, files: Mapping[str, bytes]) -> None:
         self._files = files
         self.texts = {path: data.decode(errors="replace") for path, data in files.items() if path.endswith(".md")}
-        self._anchors = {path: frozenset(_ANCHOR.findall(text)) for path, text in self.texts.items()}
+        self._anchors = {
+            path: {*_ANCHOR.findall(text), *_HTML_ANCHOR.findall(text)} for path, text in self.texts.items()
+        }
 
     def fault(self, path: str, link: str) -> str:
         """Return why a link is broken, or an empty string if it is valid or external."""

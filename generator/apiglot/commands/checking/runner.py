@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Literal
 
+from apiglot.commands.checking.adoption import check_adoption
 from apiglot.commands.checking.catalogs import check_catalogs
 from apiglot.commands.checking.drift import check_line_endings, report_drift
 from apiglot.commands.checking.examples import check_examples
@@ -68,6 +69,7 @@ def _check_inputs(project: ProjectState, parts: tuple[CheckPart, ...]) -> Iterat
     if "model" in parts:
         yield from check_sources(project)
         yield from check_model(project)
+        yield from check_adoption(project)
         yield from (create_finding(check, FILE_NAME, line) for check, line in find_unused_settings(project))
         yield from check_examples(project)
     if "catalogs" in parts:

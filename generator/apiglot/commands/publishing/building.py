@@ -39,6 +39,7 @@ def describe_site(project: ProjectState, site_dir: Path | None = None) -> Site:
         docs=paths.docs,
         sources=list_inputs(project),
         redirects=tuple((each.uri, folder_uri(each.target)) for each in project.outline.redirects),
+        root_redirects=tuple(map(folder_uri, project.adoption.pages)),
         schemas=partial(schema_files, project) if project.config.schemas else None,
         indexes=lambda locale: encode_indexes(create_indexer(project, document(locale)).index_all()),
         reload_indexes=lambda locale: encode_indexes(index_project(project.root, locale)),

@@ -8,6 +8,7 @@ from functools import partial
 from pathlib import Path
 
 from apiglot.config import Output
+from apiglot.document.forwarding import refuse_shared_urls
 from apiglot.document.localize import Document
 from apiglot.document.sitemap import ROOT
 from apiglot.file_plan import Plan, is_generated_page, merge_plans, read_tree
@@ -15,6 +16,7 @@ from apiglot.ownership import plan_output
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.export import export_files
+from apiglot.writers.forwarding import render_forwarding_page
 from apiglot.writers.mkdocs import PARTIALS, MkDocsWriter
 from apiglot.writers.templates import create_environment
 
@@ -74,7 +76,7 @@ def plan_pages(project: ProjectState, locales: tuple[str, ...]) -> Plan:
 
 
 def plan_docs(project: ProjectState, locales: tuple[str, ...], desired: Mapping[str, str]) -> Plan:
-    """Plan the changes that make `desired` the only generated pages of the given locales.
+    """Plan the changes that make `desired` and the forwarding pages the only generated pages of the given locales.
 
     Raises:
         OutputError: a generated page would overwrite a hand-written file.
@@ -85,11 +87,24 @@ def plan_docs(project: ProjectState, locales: tuple[str, ...], desired: Mapping[
         pages, partials = f"{locale}/{ROOT}", f"{locale}/{PARTIALS}"
         find_pages = partial(read_tree, docs, pages, suffixes=(".md",))
         find_partials = partial(_find_partials, docs, locale, desired.keys())
+        forwarding = _render_forwarding_pages(project, locale)
+        inside = _select({**desired, **forwarding}, pages)
+        outside = {path: text for path, text in forwarding.items() if path not in inside}
         plans += (
-            plan_output(docs, pages, "pages", _select(desired, pages), recognize=find_pages, has_marker=_has_marker),
+            plan_output(docs, pages, "pages", inside, recognize=find_pages, has_marker=_has_marker),
+            plan_output(docs, locale, "pages", outside, recognize=tuple, has_marker=_has_marker),
             plan_output(docs, partials, "pages", _select(desired, partials), recognize=find_partials),
         )
     return merge_plans(*plans)
+
+
+def _render_forwarding_pages(project: ProjectState, locale: str) -> dict[str, str]:
+    if not project.adoption.pages:
+        return {}
+    taken = (page.src_uri for page in project.outline.pages)
+    refuse_shared_urls(project.forwarding_pages, taken, f"rename it under `pages` in {project.adoption_name}")
+    jinja = create_environment(project.template_folders, project.languages.translations(locale))
+    return {f"{locale}/{page.src_uri}": render_forwarding_page(page, jinja) for page in project.forwarding_pages}
 
 
 def _select(files: Mapping[str, str], folder: str) -> dict[str, str]:

@@ -40,6 +40,10 @@ Model:
     severity: warning
     trigger: An import changed a source description that an overlay overrides.
     fix: Review the text in the overlay, then remove its entry under `based_on`.
+  adopted-path-unknown:
+    severity: warning
+    trigger: The file that `apiglot adopt` wrote names a field that the model lacks.
+    fix: Correct or remove the path. Until then, its old anchor leads to the closest parent.
   hide-unused:
     severity: error
     trigger: A `hide` pattern in apiglot.yml matches nothing, so the content that it should hide may be published.

@@ -19,10 +19,15 @@ REDIRECT_SCRIPT = (
 )
 
 
-def render_redirect(source: str, target: str, locale: BuiltLocale) -> str:
-    """Return a page that redirects between two URLs of a locale. With JavaScript, it keeps the anchor."""
+def render_redirect(source: str, target: str, locale: BuiltLocale, *, from_root: bool = False) -> str:
+    """Return a page that redirects between two URLs of a locale. With JavaScript, it keeps the anchor.
+
+    With `from_root`, the source is relative to the root of the site instead.
+    """
     path, _, anchor = target.partition("#")
-    href = quote(relative_url(path, source)) + (f"#{anchor}" if anchor else "")
+    href = quote(relative_url(f"{locale.locale}/{path}" if from_root else path, source)) + (
+        f"#{anchor}" if anchor else ""
+    )
     link = escape(href)
     canonical = absolute_url(locale, path) if locale.site_url else href
     title = next((page.title for page in locale.pages if page.url == path), "") or target
@@ -36,8 +41,8 @@ def render_redirect(source: str, target: str, locale: BuiltLocale) -> str:
     )
 
 
-def write_redirect(folder: Path, source: str, target: str, locale: BuiltLocale) -> None:
-    """Write a redirect into a locale's folder, unless a page exists at its URL."""
+def write_redirect(folder: Path, source: str, target: str, locale: BuiltLocale, *, from_root: bool = False) -> None:
+    """Write a redirect into the folder of a locale or of the site, unless a page exists at its URL."""
     path = folder / source / "index.html"
     if not path.exists():
-        write_file(path, render_redirect(source, target, locale))
+        write_file(path, render_redirect(source, target, locale, from_root=from_root))

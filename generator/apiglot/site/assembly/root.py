@@ -38,6 +38,8 @@ def write_root(staged: Path, locales: tuple[BuiltLocale, ...], site: Site) -> tu
         renamed = ((url, page.url) for page in each.pages for url in page.former_urls)
         for source, target in (*site.redirects, *renamed):
             write_redirect(staged / each.locale, source, target, each)
+    for url in site.root_redirects if locales else ():
+        write_redirect(staged, url, url, locales[0], from_root=True)
     return write_sitemaps(staged, locales, site, hidden)
 
 

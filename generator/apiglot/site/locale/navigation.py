@@ -46,7 +46,7 @@ def arrange_navigation(nav: Navigation, indexes: Indexes, translate: Translator)
     page's footer links to it. All pages must have been read, since their titles are needed.
     """
     items: list[StructureItem] = []
-    for item in nav.items:
+    for item in _drop_forwarding_pages(nav.items):
         if isinstance(item, Section) and _first_path(item).startswith(REFERENCE):
             items += _lift_tags(item.children, indexes)
         elif _first_path(item) != COVERAGE_PAGE:
@@ -83,6 +83,19 @@ def _shorten(item: StructureItem) -> StructureItem:
     if isinstance(item, Section) and len(item.children) > MAX_LISTED and _first_path(item) == DEFINITIONS:
         return _IndexedSection(item)
     return item
+
+
+def _drop_forwarding_pages(items: list[StructureItem]) -> list[StructureItem]:
+    """Remove the pages that only forward old links, and the folders that have no other page."""
+    kept = []
+    for item in items:
+        if isinstance(item, Section):
+            item.children = _drop_forwarding_pages(item.children)
+            if not item.children:
+                continue
+        if not (isinstance(item, Page) and "forwards_anchors" in item.meta):
+            kept.append(item)
+    return kept
 
 
 def _arrange(

@@ -77,4 +77,5 @@ def _iter_handwritten_urls(files: Snapshot) -> Iterator[str]:
 
 def _list_urls(edition: Edition) -> set[str]:
     outline = edition.outline
-    return {folder_uri(page.src_uri) for page in outline.pages} | {redirect.uri for redirect in outline.redirects}
+    src_uris = (*(page.src_uri for page in outline.pages), *edition.adoption.pages)
+    return set(map(folder_uri, src_uris)) | {redirect.uri for redirect in outline.redirects}

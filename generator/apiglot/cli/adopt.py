@@ -1,0 +1,78 @@
+"""The `apiglot adopt` command."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import click
+
+from apiglot.cli.context import Run
+from apiglot.cli.printing import print_plan
+from apiglot.output import format_count, sanitize_line
+
+if TYPE_CHECKING:
+    from apiglot.commands.importing.adopting import Adopted
+
+
+@click.command()
+@click.argument("page", type=click.Path(path_type=Path, dir_okay=False))
+@click.argument("sources", metavar="[SOURCE]...", nargs=-1)
+@click.option(
+    "--path",
+    default="",
+    metavar="PATH",
+    help="The page's path in the old site, such as api/spec.md. Default: its path in the docs folder.",
+)
+@click.option(
+    "-f",
+    "--config-file",
+    type=click.Path(path_type=Path, dir_okay=False, exists=True),
+    help="The configuration of a site that embeds the reference. Default: zensical.toml or mkdocs.yml.",
+)
+@click.pass_obj
+def adopt(run: Run, page: Path, sources: tuple[str, ...], path: str, config_file: Path | None) -> None:
+    """Keep the links, type names and enum texts of an old API page.
+
+    PAGE is the output of crd-ref-docs or gen-crd-api-reference-docs. Its types are matched with the project's model,
+    with the CRDs of a site that embeds the reference, or with SOURCE. The result is one YAML file for you to edit and
+    commit. Builds then forward each anchor of the old page to its new place.
+
+    \b
+    Example:
+      apiglot adopt docs/api/spec.md
+      apiglot adopt old.md crds/ --path api/spec.md
+    """
+    from apiglot.guest.reference import load_reference
+    from apiglot.guest.site_config import SiteConfig, find_site_config
+
+    if config_file and (sources or run.options["project"]):
+        raise click.UsageError("Give only one of SOURCE, --project and --config-file.")
+    if not (config_file or sources or run.options["project"]):
+        config_file = find_site_config()
+    if config_file:
+        site = SiteConfig(config_file, with_plugin=True)
+        result = load_reference(site.settings, site.root).project.adopt(page, path=path or site.locate_page(page))
+    else:
+        result = run.project_or_sources(sources, ()).adopt(page, path=path)
+    _print_result(run, result)
+
+
+def _print_result(run: Run, result: Adopted) -> None:
+    from apiglot.file_plan import relative_path
+
+    for each in result.unmatched:
+        lost = f", with {format_count(each.descriptions, 'enum description')}" if each.descriptions else ""
+        click.echo(sanitize_line(f"not matched: {each.name}{lost}: {each.reason}"))
+    if not run.quiet:
+        folder = relative_path(result.file.parent)
+        print_plan(result.plan, "" if folder == "." else folder)
+    total = result.matched + result.superseded + len(result.unmatched)
+    descriptions = format_count(result.descriptions, "enum description")
+    run.info(f"matched {result.matched} of {format_count(total, 'type')}, with {descriptions}")
+    if result.superseded:
+        types = format_count(result.superseded, "type")
+        run.info(f"{types} of versions that the model lacks: their anchors lead to the preferred version")
+    for file in result.blocking:
+        run.info(f"next: move or delete {relative_path(file)}, which the forwarding page replaces")
+    run.info(f"next: build the site, in which {result.path} will forward the old anchors")

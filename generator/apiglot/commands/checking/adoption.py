@@ -1,0 +1,19 @@
+"""Check the file that `apiglot adopt` wrote against the model."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.model.adoption import find_stale_paths
+from apiglot.model.yaml_reader import index_lines
+from apiglot.workspace.state import ProjectState
+
+
+def check_adoption(project: ProjectState) -> Iterator[Finding]:
+    """Report each path that is misspelled, or whose field was removed."""
+    if stale := find_stale_paths(project.adoption, project.api):
+        lines = index_lines(project.read_adoption_text())
+        for pointer, path in stale:
+            message = f"the model has no {path}; correct or remove the path"
+            yield create_finding("adopted-path-unknown", project.adoption_name, message, line=lines.get(pointer, 0))

@@ -1,0 +1,127 @@
+"""Find the Go types of an old page in the model, by walking the fields of both from each kind."""
+
+from __future__ import annotations
+
+from collections import defaultdict, deque
+from collections.abc import Iterator
+from functools import partial
+from typing import Literal
+
+from msgspec.structs import replace
+
+from apiglot.harvest.go_types import GoType, Mention
+from apiglot.model.api import Api, Definition
+from apiglot.model.field_paths import FieldPath, FieldPathResolver
+from apiglot.model.types import GroupVersionKind
+from apiglot.record import Record
+
+Role = Literal["own", "key", "part", "successor"]
+
+
+class Match(Record, frozen=True, kw_only=True):
+    """One place at which the model has a Go type."""
+
+    path: FieldPath
+    role: Role
+    """`own`: the value at the path has this type. `key`: the keys of the map there have it. `part`: the type is
+    embedded there, or names the collection. `successor`: the model lacks the type's version, and the path is in the
+    kind's preferred version."""
+
+
+def match_go_types(types: tuple[GoType, ...], api: Api) -> dict[str, list[Match]]:
+    """Return the places of each type that a kind reaches, by full name. The best target for a link is first."""
+    return _Matcher(types, api).match_all()
+
+
+class _Matcher:
+    def __init__(self, types: tuple[GoType, ...], api: Api) -> None:
+        self._types = types
+        self._resolver = FieldPathResolver(api)
+        self._by_anchor = {anchor: each for each in types for anchor in each.anchors}
+        self._by_slug = {(each.package, each.name.lower()): each for each in types}
+        self._inlined: defaultdict[str, list[GoType]] = defaultdict(list)
+        for each in types:
+            for owner in filter(None, (self._follow(mention, each) for mention in each.appears_in)):
+                if self._is_inlined(each, owner):
+                    self._inlined[owner.full_name].append(each)
+
+    def match_all(self) -> dict[str, list[Match]]:
+        found: defaultdict[str, list[Match]] = defaultdict(list)
+        for root in self._types:
+            for go_type, match in self._walk_kind(root):
+                found[go_type.full_name].append(match)
+        matched = (each for each in self._types if each.full_name in found)
+        return {each.full_name: sorted(found[each.full_name], key=partial(_rank, each)) for each in matched}
+
+    def _walk_kind(self, root: GoType) -> Iterator[tuple[GoType, Match]]:
+        """Yield the types that a kind contains, or nothing if the type is not a kind."""
+        group, _, version = root.package.partition("/")
+        wanted = GroupVersionKind(group=group, version=version, kind=root.name)
+        kind = self._resolver.find_kind(wanted)
+        if kind is None:
+            return
+        pending = deque([(root, Match(path=FieldPath(kind=kind), role="own"))])
+        seen: set[tuple[str, str, str]] = set()
+        while pending:
+            go_type, match = pending.popleft()
+            place = self._resolver.resolve(match.path)
+            assert place
+            # Types can be recursive, so a field is visited once, whichever path leads to it.
+            key = (go_type.full_name, place.owner.name, place.field.name if place.field else "")
+            if key in seen or (place.field and not _has_same_shape(go_type, place.target)):
+                continue
+            seen.add(key)
+            role: Role = "part" if go_type.is_collection else match.role
+            yield go_type, replace(match, role=role if kind == wanted else "successor")
+            pending += self._iter_contained(go_type, match.path, place.target)
+
+    def _iter_contained(
+        self, owner: GoType, path: FieldPath, definition: Definition | None
+    ) -> Iterator[tuple[GoType, Match]]:
+        def mentioned(mentions: tuple[Mention, ...], at: FieldPath, role: Role) -> Iterator[tuple[GoType, Match]]:
+            for mention in mentions:
+                if go_type := self._follow(mention, owner):
+                    yield go_type, Match(path=at, role="key" if mention.is_key else role)
+
+        yield from mentioned(owner.underlying, path, "own" if owner.is_collection else "part")
+        yield from ((each, Match(path=path, role="part")) for each in self._inlined[owner.full_name])
+        names = {field.name for field in definition.fields} if definition else set()
+        for name, mentions in owner.fields:
+            if name in names:
+                yield from mentioned(mentions, path.child(name), "own")
+            elif not name[:1].islower():
+                # gen-crd-api-reference-docs lists an embedded struct as a field, under its Go name.
+                embedded = mentioned(mentions, path, "part")
+                yield from (each for each in embedded if any(field in names for field, _ in each[0].fields))
+
+    def _follow(self, mention: Mention, owner: GoType) -> GoType | None:
+        """Prefer the owner's package: crd-ref-docs links all versions of a type to the same anchor."""
+        return self._by_slug.get((owner.package, mention.anchor)) or self._by_anchor.get(mention.anchor)
+
+    def _is_inlined(self, inner: GoType, owner: GoType) -> bool:
+        """Return whether a type is embedded. crd-ref-docs then copies its fields, and only links back to the owner."""
+        is_linked = any(self._follow(each, owner) is inner for _, mentions in owner.fields for each in mentions)
+        return bool(inner.fields) and not is_linked and dict(inner.fields).keys() <= dict(owner.fields).keys()
+
+
+def _has_same_shape(go_type: GoType, definition: Definition | None) -> bool:
+    """Reject a field whose type was replaced after the page was generated."""
+    names = {field.name for field in definition.fields} if definition else set()
+    own = {name for name, _ in go_type.fields if name[:1].islower()}
+    if not names or go_type.is_collection:
+        return True  # A struct can have a schema without properties.
+    return bool(own & names) if own else not go_type.values
+
+
+def _rank(go_type: GoType, match: Match) -> tuple[bool, bool, bool, int, bool, int, str]:
+    """Prefer the type's own version and package, then a short path, then the kind that the type is named after."""
+    kind = match.path.kind
+    return (
+        match.role == "successor",
+        match.role != "own",
+        kind.api_version != go_type.package,
+        len(match.path.fields),
+        not go_type.name.startswith(kind.kind),
+        len(kind.kind),
+        str(match.path),
+    )

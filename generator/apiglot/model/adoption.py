@@ -1,0 +1,201 @@
+"""The file that `apiglot adopt` writes: Go type names, descriptions of enum values, and the anchors of old pages.
+
+It has thousands of entries that nobody wrote. Unlike an entry of an overlay, one that no longer matches is therefore
+skipped, and `apiglot check` reports it.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections import defaultdict
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import TypeVar
+
+import msgspec
+from msgspec.structs import replace
+
+from apiglot.errors import ModelError
+from apiglot.model.api import Api, CommonDefinition, Definition, DocumentedValue, Facts, Field, Resource
+from apiglot.model.field_paths import FieldPathResolver, Place, parse_field_path
+from apiglot.model.files import read_format
+from apiglot.model.types import Array, Json, Map, Scalar, Type
+from apiglot.model.yaml_reader import escape_pointer, parse_yaml
+from apiglot.model.yaml_records import ConversionError, convert_data, locate_error
+from apiglot.record import Record
+
+FORMAT = 1
+IN_MODEL = "overlay/adopted.yaml"
+"""The file's path in the model folder of a project."""
+STANDALONE = "apiglot-adopted.yaml"
+"""Its name where there is no project."""
+INDEX = "index"
+"""The target that means the index of the reference."""
+ANCHOR = re.compile(r"[\w./:~+-]+")
+_PAGE = re.compile(r"(?:\w[\w. -]*/)*\w[\w. -]*\.md")
+_EXAMPLE = "such as lights.example.org/v1/Lamp.spec.tls"
+
+_Facts = TypeVar("_Facts", bound=Facts)
+_Page = TypeVar("_Page", Resource, CommonDefinition)
+
+
+class AdoptedType(Record, frozen=True, kw_only=True):
+    """One Go type."""
+
+    paths: tuple[str, ...] = ()
+    """The fields that have this type, or whose items have it: `lights.example.org/v1/Lamp.spec.tls`."""
+    key_paths: tuple[str, ...] = ()
+    """The maps whose keys have this type."""
+    values: dict[str, str] = msgspec.field(default_factory=dict)
+    """The description of each value."""
+
+
+class Adoption(Record, frozen=True, kw_only=True):
+    """What `apiglot adopt` took from the pages of another generator."""
+
+    format: int
+    """The version of this file's format: 1."""
+    types: dict[str, AdoptedType] = msgspec.field(default_factory=dict)
+    """The Go types, by package and name: `lights.example.org/v1.TLSConfig`. Pages show the part after the last dot."""
+    pages: dict[str, dict[str, str | None]] = msgspec.field(default_factory=dict)
+    """For each old page, such as `api/spec.md`, the new place of each anchor: a kind or field path, `index`, or null if
+    the reference has no counterpart."""
+
+
+NO_ADOPTION = Adoption(format=FORMAT)
+
+
+def is_page_path(path: str) -> bool:
+    """Return whether a path names a Markdown file inside a docs folder."""
+    return _PAGE.fullmatch(path) is not None
+
+
+def parse_adoption(text: str, where: str) -> Adoption:
+    """Parse the file, which can be empty.
+
+    Raises:
+        ModelError: It is invalid, or has a newer format.
+    """
+    data = parse_yaml(text, where=where)
+    if data is None:
+        return NO_ADOPTION
+    if (read_format(text, where) or 0) > FORMAT:
+        raise ModelError("was written by a newer release; upgrade Apiglot", where=where)
+    try:
+        adoption = convert_data(_drop_empty_sections(data), Adoption)
+        _validate(adoption)
+    except ConversionError as error:
+        raise locate_error(error.message, text, error.pointer, where=where, error=ModelError) from None
+    return adoption
+
+
+def _drop_empty_sections(data: object, depth: int = 3) -> object:
+    """Remove the keys whose last entry was deleted. Only the target of an anchor may be null."""
+    if not isinstance(data, dict) or not depth:
+        return data
+    return {
+        key: _drop_empty_sections(value, 1 if key == "pages" else depth - 1)
+        for key, value in data.items()
+        if value is not None
+    }
+
+
+def _validate(adoption: Adoption) -> None:
+    for pointer, path in iter_paths(adoption):
+        if parse_field_path(path) is None:
+            raise ConversionError(f"{path!r} is not a path; write GROUP/VERSION/Kind.field, {_EXAMPLE}", pointer)
+    for page, anchors in adoption.pages.items():
+        pointer = f"/pages/{escape_pointer(page)}"
+        if not is_page_path(page):
+            raise ConversionError("expected a page's path in the docs folder, such as api/spec.md", pointer)
+        for anchor in anchors:
+            if not ANCHOR.fullmatch(anchor):
+                message = "an anchor can have only letters, digits and _./:~+-; write it without `#`"
+                raise ConversionError(message, f"{pointer}/{escape_pointer(anchor)}")
+
+
+def iter_paths(adoption: Adoption) -> Iterator[tuple[str, str]]:
+    """Yield the JSON Pointer and the text of every field path in the file."""
+    for name, adopted in adoption.types.items():
+        for key, paths in (("paths", adopted.paths), ("key_paths", adopted.key_paths)):
+            yield from ((f"/types/{escape_pointer(name)}/{key}/{index}", path) for index, path in enumerate(paths))
+    for page, anchors in adoption.pages.items():
+        for anchor, target in anchors.items():
+            if target not in (None, INDEX):
+                yield f"/pages/{escape_pointer(page)}/{escape_pointer(anchor)}", str(target)
+
+
+def find_stale_paths(adoption: Adoption, api: Api) -> list[tuple[str, str]]:
+    """Return the JSON Pointer and the text of each path that the model lacks."""
+    resolver = FieldPathResolver(api)
+    return [(pointer, path) for pointer, path in iter_paths(adoption) if _resolve(path, resolver) is None]
+
+
+def apply_adoption(api: Api, adoption: Adoption) -> Api:
+    """Return the model with Go type names and the descriptions of values. Whatever it states already is kept."""
+    if not adoption.types:
+        return api
+    resolver = FieldPathResolver(api)
+    names: dict[str, str] = {}
+    fields: defaultdict[str, dict[str, Field]] = defaultdict(dict)
+    for full_name, adopted in adoption.types.items():
+        name = full_name.rpartition(".")[2]
+        for path in (*adopted.paths, *adopted.key_paths):
+            place = _resolve(path, resolver)
+            if place is None or place.field is None:
+                continue
+            field = fields[place.owner.name].get(place.field.name, place.field)
+            if path in adopted.key_paths:
+                field = _describe_keys(field, adopted)
+            elif place.target:
+                names.setdefault(place.target.name, name)
+            else:
+                field = _describe_scalar(field, field.type, name, adopted)
+            fields[place.owner.name][field.name] = field
+
+    def change_type(owner: Definition) -> Definition:
+        name = names.get(owner.name, "")
+        return replace(
+            owner,
+            go_type=owner.go_type or ("" if name == owner.short_name else name),
+            fields=tuple(fields[owner.name].get(field.name, field) for field in owner.fields),
+        )
+
+    def change_page(page: _Page) -> _Page:
+        return replace(page, definitions=tuple(map(change_type, page.definitions)))
+
+    return replace(api, resources=tuple(map(change_page, api.resources)), common=tuple(map(change_page, api.common)))
+
+
+def _resolve(text: str, resolver: FieldPathResolver) -> Place | None:
+    path = parse_field_path(text)
+    return resolver.resolve(path) if path else None
+
+
+def _describe_scalar(facts: _Facts, type_: Type, name: str, adopted: AdoptedType) -> _Facts:
+    """Add a type's name and values to a field, or to its items if it is a list or a map."""
+    match type_:
+        case Array(inner) | Map(inner):
+            return replace(facts, items=_describe_scalar(facts.items or Facts(), inner, name, adopted))
+    stated = {each.value for each in facts.values}
+    values = (
+        DocumentedValue(value=_convert_value(key, type_), description=text) for key, text in adopted.values.items()
+    )
+    added = [each for each in values if each.value not in stated and (not facts.enum or each.value in facts.enum)]
+    has_text = any(each.description for each in added)
+    return replace(facts, go_type=facts.go_type or name, values=(*facts.values, *added) if has_text else facts.values)
+
+
+def _convert_value(key: str, type_: Type) -> Json:
+    """Return the value that a key of `values` means in a field of a type."""
+    if isinstance(type_, Scalar) and type_.type != "string":
+        with suppress(ValueError):
+            return Json(json.loads(key))
+    return Json(key)
+
+
+def _describe_keys(field: Field, adopted: AdoptedType) -> Field:
+    """List the keys of a map below its description. A schema has no other place for them."""
+    items = "\n".join(f"* `{key}`: {' '.join(text.split())}" for key, text in adopted.values.items() if text)
+    return replace(field, description="\n\n".join(filter(None, (field.description, items))))

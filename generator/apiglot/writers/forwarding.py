@@ -1,0 +1,36 @@
+"""Write a forwarding page as Markdown that needs no extension, so that any MkDocs site can check links to it."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Callable
+from urllib.parse import quote
+
+from jinja2 import Environment
+
+from apiglot.document.forwarding import ForwardingPage
+from apiglot.document.sitemap import INDEX
+from apiglot.file_plan import is_generated_page
+from apiglot.writers.templates import render_template
+
+
+def is_forwarding_page(content: bytes) -> bool:
+    """Return whether a Markdown file is a generated forwarding page."""
+    return is_generated_page("", content) and b"\nforwards_anchors: true" in content
+
+
+def render_forwarding_page(page: ForwardingPage, jinja: Environment, relocate: Callable[[str], str] = str) -> str:
+    """Return the page's Markdown. `relocate` returns the path that a page of the reference has in the site.
+
+    Raises:
+        RenderError: The template fails.
+    """
+    folder = f"/{posixpath.dirname(page.src_uri)}"
+
+    def href(src_uri: str, anchor: str = "") -> str:
+        return quote(posixpath.relpath(f"/{relocate(src_uri)}", folder)) + (f"#{anchor}" if anchor else "")
+
+    links = [(link.text, href(link.src_uri, link.anchor)) for link in page.links]
+    return render_template(
+        jinja, "forwarding.md.j2", page.src_uri, index=href(INDEX), links=links, missing=page.missing
+    )

@@ -1,0 +1,48 @@
+"""A link to the page of another generator arrives at its type."""
+
+import pytest
+from apiglot import Project
+from playwright.sync_api import expect
+
+from tests.browser.chromium import serving
+from tests.guest.hosts import CRDS, OLD_ANCHOR, OLD_PAGE, built_site_with_old_page
+
+LAMP = "reference/lights/lamp-v1/"
+
+
+def build_own_site(root):
+    project = Project.from_sources(CRDS, adopted=root / "adopted.yaml")
+    project.adopt(OLD_PAGE, path="api/spec.md")
+    project.build(site_dir=root / "site", strict=True)
+
+
+@pytest.fixture(params=["material", "zensical", "own"])
+def tab(request, once, tabs):
+    is_own = request.param == "own"
+    site = once("adopted-own", build_own_site)[0] / "site" if is_own else built_site_with_old_page(once, request.param)
+    with serving(site) as address, tabs.lent(address) as lent:
+        lent.page.route(lambda url: not url.startswith(address), lambda route: route.abort())
+        yield lent
+
+
+@pytest.mark.parametrize(
+    ("anchor", "target"),
+    [
+        (f"#{OLD_ANCHOR}", f"{LAMP}#Lamp.spec.tls"),
+        (f"#{OLD_ANCHOR.replace('/', '%2f')}", f"{LAMP}#Lamp.spec.tls"),
+        ("#unknown", "reference/"),
+        ("", "reference/"),
+    ],
+)
+def test_the_old_url_forwards(tab, anchor, target):
+    tab.page.goto(f"{tab.host}api/spec/{anchor}", wait_until="commit")
+
+    tab.page.wait_for_url(lambda url: url.endswith(target))
+
+
+def test_a_type_without_a_counterpart_stays_on_the_list(tab):
+    tab.page.goto(f"{tab.host}api/spec/#lights.example.org/v1.Switch", wait_until="commit")
+
+    expect(tab.page.get_by_text("These types are not part of the reference")).to_be_visible()
+    tab.page.wait_for_load_state("networkidle")
+    assert "api/spec/" in tab.page.url

@@ -1,0 +1,39 @@
+"""A site that embeds the reference keeps the URL and the anchors of its old API page."""
+
+import pytest
+
+from tests.guest.hosts import HOSTS, OLD_ANCHOR, adopt_old_page, built_site_with_old_page, read_page, run
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.mark.parametrize("name", ["material", "i18n", "i18n-folders", "flat", "zensical"])
+def test_links_to_the_old_page_pass_a_strict_build(name, once):
+    site = built_site_with_old_page(once, name)
+
+    for prefix in ("", "uk/") if HOSTS[name].translated else ("",):
+        page = read_page(site, f"{prefix}api/spec")
+        (link,) = page.xpath(f"//a[@id='{OLD_ANCHOR}']/following-sibling::a/@href")
+        assert link.endswith("#Lamp.spec.tls")
+        folder = site / prefix / ("api" if name == "flat" else "api/spec")
+        assert (folder / link.partition("#")[0]).resolve().is_relative_to((site / prefix / "reference").resolve())
+        assert "Appears on" not in page.text_content()
+
+
+@pytest.mark.parametrize("name", ["bare", "i18n"])
+def test_the_old_page_can_be_deleted(name, tmp_path):
+    adopt_old_page(HOSTS[name], tmp_path).unlink()
+
+    run(tmp_path, "mkdocs", "build", "--strict")
+
+    assert read_page(tmp_path / "site", "api/spec").get_element_by_id(OLD_ANCHOR) is not None
+
+
+def test_an_old_page_at_the_url_of_the_reference_needs_another_path(tmp_path):
+    adopt_old_page(HOSTS["bare"], tmp_path).unlink()
+    file = tmp_path / "apiglot-adopted.yaml"
+    file.write_text(file.read_text().replace("api/spec.md", "reference.md"))
+
+    result = run(tmp_path, "mkdocs", "build", check=False)
+
+    assert "reference.md: the adopted page has the same URL as a page of the reference; set the" in result.stderr
