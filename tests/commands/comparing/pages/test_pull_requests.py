@@ -305,6 +305,21 @@ def test_shared_catalog_outside_the_repository_serves_both_sides(lamps):
     assert [("shared-catalogs", "../../common")] == [(each["reason"], each["what"]) for each in diff["not_compared"]]
 
 
+def test_shared_catalog_in_a_submodule_serves_both_sides(lamps):
+    common = lamps.parent / "common"
+    write_catalog(common / "ko.po", {"The fuel.": "연료이다."})
+    git(common, "init", "-q")
+    commit(common)
+    configure(lamps, "translations: {shared: [../common]}")
+    commit(lamps)
+    translate(lamps, "uk", OFFSET, "Секунди після заходу сонця.")
+
+    diff = read_diff(lamps)
+
+    assert {("uk", TIMER, "changed", "translation")} == list_pages(diff)
+    assert ["shared-catalogs"] == [each["reason"] for each in diff["not_compared"]]
+
+
 def test_new_text_that_a_shared_catalog_covers_is_not_counted_as_untranslated(lamps):
     write_catalog(lamps / "../common/ko.po", {"The light output in lumens.": "루멘 단위의 광량이다."})
     configure(lamps, "translations: {shared: [../common]}")

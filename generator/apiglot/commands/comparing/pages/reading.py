@@ -59,8 +59,10 @@ class PageReader:
     def layout(self) -> object:
         """The inputs that any page may depend on without its nodes showing it: templates, UI strings and glossary."""
         templates = self.edition.sources["template"].read_input("template") if self._use_overrides else None
-        ui_strings = [(catalog.header, catalog.entries) for catalog in self.ui_catalogs]
-        return templates, ui_strings, self.document.locale.translations.glossary
+        entries = (entry for catalog in self.ui_catalogs for entry in catalog.by_key.values())
+        ui_strings = [(entry.key, entry.forms) for entry in entries if entry.translated]
+        plural_rules = [dict(catalog.header).get("Plural-Forms") for catalog in self.ui_catalogs]
+        return templates, ui_strings, plural_rules, self.document.locale.translations.glossary
 
     @cached_property
     def ui_catalogs(self) -> list[Catalog]:

@@ -153,6 +153,7 @@ class _Checkout:
         self._root = self._target / below
 
     def extract(self, side: Side) -> Snapshot | None:
+        self._root.mkdir(parents=True, exist_ok=True)
         self._copy(FILE_NAME)
         if not (self._root / FILE_NAME).is_file():
             return None
@@ -178,29 +179,39 @@ class _Checkout:
 
     def _copy_shared(self, source: str) -> bool:
         """Copy a folder of catalogs, or only the settings and the catalogs of a project."""
-        if not self._copy(f"{source}/{FILE_NAME}"):
+        if not self._try_copy(f"{source}/{FILE_NAME}"):
             return False
         is_project = (self._root / source / FILE_NAME).is_file()
-        return self._copy(f"{source}/{load_config(self._root / source).paths.locales}" if is_project else source)
+        return self._try_copy(f"{source}/{load_config(self._root / source).paths.locales}" if is_project else source)
 
     def _locate_examples(self, snapshot: Snapshot) -> Iterator[tuple[str, Path]]:
         for entry in snapshot.config.examples:
             folder = Path(*takewhile(lambda part: not _GLOB.search(part), Path(entry).parts))
-            if self._copy(str(folder)) and find_sample_files(self._root, entry):
+            if self._try_copy(str(folder)) and find_sample_files(self._root, entry):
                 yield entry, self._root
             else:
                 exists = bool(find_sample_files(self._project, entry))
                 snapshot.skipped.append(_skip_untracked("examples", entry, snapshot.name, exists=exists))
                 yield from [(entry, self._project)] if exists else []
 
-    def _copy(self, *paths: str) -> bool:
-        """Copy files and folders, given relative to the project. Return False if one is outside the repository."""
-        located = [Path(os.path.normpath(self._project / path)) for path in paths]
-        if any(Path(path).is_absolute() for path in paths) or not all(at.is_relative_to(self._top) for at in located):
+    def _try_copy(self, path: str) -> bool:
+        """Copy a file or folder, unless it is outside the repository or in a submodule."""
+        if Path(path).is_absolute() or not self._locate(path).is_relative_to(self._top):
             return False
-        self._root.mkdir(parents=True, exist_ok=True)
-        self._revision.write_files(self._target, *(each.relative_to(self._top).as_posix() for each in located))
+        try:
+            self._copy(path)
+        except ConfigError:
+            return False
         return True
+
+    def _copy(self, *paths: str) -> None:
+        """Copy files and folders, given relative to the project."""
+        self._revision.write_files(
+            self._target, *(self._locate(path).relative_to(self._top).as_posix() for path in paths)
+        )
+
+    def _locate(self, path: str) -> Path:
+        return Path(os.path.normpath(self._project / path))
 
 
 def _list_mkdocs_files(config: ConfigFile) -> list[str]:

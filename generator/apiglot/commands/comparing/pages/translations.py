@@ -94,7 +94,7 @@ class _Comparison:
         context, english = key
         state: TranslationState = "changed" if before else "added"
         if not after:
-            state = "lost" if previous == key else "outdated"
+            state = "lost" if previous[1] == english else "outdated"
         own = self._revision.edition.languages.catalogs.of(self._new.locale)
         catalog = next((each for each in own if key in each.by_key), None)
         return TranslationChange(
