@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 
+from msgspec.structs import replace
+
 from apiglot.document.localize import Document, Locale
 from apiglot.document.nodes import Entry, Outline
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
@@ -67,7 +69,7 @@ def find_affected_pages(before: Document, after: Document, usage: Usage) -> set[
         usage: The map of the new outline.
     """
     old, new = before.outline, after.outline
-    if (old.kinds, old.commonmark, before.locale.url_map) != (new.kinds, new.commonmark, after.locale.url_map):
+    if _read_common_inputs(before) != _read_common_inputs(after):
         return {page.src_uri for page in new.pages}
     old_pages = {page.src_uri: page for page in old.pages}
     affected = {page.src_uri for page in new.pages if page != old_pages.get(page.src_uri)}
@@ -77,6 +79,13 @@ def find_affected_pages(before: Document, after: Document, usage: Usage) -> set[
         if _read_text(before, text, context) != _read_text(after, text, context):
             affected |= pages
     return affected
+
+
+def _read_common_inputs(document: Document) -> object:
+    """Return what the descriptions on any page can depend on, such as the kinds and pages that they may link to."""
+    outline = document.outline
+    rest = replace(outline, pages=(), partials=(), redirects=())
+    return rest, [page.src_uri for page in outline.pages], document.locale.url_map
 
 
 def _read_text(document: Document, text: str, context: str) -> object:

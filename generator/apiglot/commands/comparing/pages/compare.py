@@ -72,12 +72,13 @@ def _compare_locales(
     diff: PageDiff, steps: Sequence[Step], sides: tuple[Snapshot, Snapshot], *, use_overrides: bool
 ) -> PageDiff:
     base, revision = sides
+    affects_all = any(step.causes != ("translation",) for step in steps[1:])
     for locale in diff.locales:
         if locale not in _list_locales(base):
             diff = replace(diff, pages=(*diff.pages, *_list_all_pages(steps[-1].edition, locale, "added")))
         elif locale not in _list_locales(revision):
             diff = replace(diff, pages=(*diff.pages, *_list_all_pages(steps[0].edition, locale, "removed")))
-        elif steps[1:]:
+        elif affects_all or base.read_translation_input(locale) != revision.read_translation_input(locale):
             comparison = LocaleComparison(steps, locale, use_overrides=use_overrides)
             pages, passages = comparison.compare()
             diff = replace(diff, pages=(*diff.pages, *pages), passages=(*diff.passages, *passages))

@@ -36,6 +36,7 @@ class LocaleComparison:
 
     def __init__(self, steps: Sequence[Step], locale: str, *, use_overrides: bool) -> None:
         self.readers = [PageReader(step.edition, locale, use_overrides=use_overrides) for step in steps]
+        self._has_same_layout = self.readers[0].layout == self.readers[-1].layout
         self._steps = steps
         self._locale = locale
         self._src_uris = [{page.src_uri for page in step.edition.outline.pages} for step in steps]
@@ -59,15 +60,16 @@ class LocaleComparison:
     def _find_candidates(self) -> set[str]:
         """Return the pages that can differ, without rendering any."""
         base, revision = self.readers[0], self.readers[-1]
-        if base.layout != revision.layout:
+        if not self._has_same_layout:
             return self._src_uris[-1]
         return find_affected_pages(base.document, revision.document, revision.edition.usage)
 
     def _compare(self, src_uri: str) -> PageChange | None:
         base, revision = self.readers[0], self.readers[-1]
-        old, new = base.render_page(src_uri), revision.render_page(src_uri)
+        new = revision.render_page(src_uri)
+        old = new if self._has_same_source(src_uri) else base.render_page(src_uri)
         # A partial is compared once, so on the page both sides get its new text.
-        included = sorted(list_includes(old) & list_includes(new) & base.partials.keys() & revision.partials.keys())
+        included = sorted(set(base.partials).intersection(revision.partials, *map(list_includes, {old, new})))
         partials = {path: revision.partials[path] for path in included}
         text_causes = self._record_partials(src_uri, included)
         markup_causes = [
@@ -83,6 +85,11 @@ class LocaleComparison:
         if text_causes:
             return self._describe_page(src_uri, "changed", text_causes)
         return self._describe_page(src_uri, "restyled", markup_causes) if markup_causes else None
+
+    def _has_same_source(self, src_uri: str) -> bool:
+        """Return whether a page's own Markdown is the same on both sides, as when only a partial changed."""
+        old, new = self.readers[0].document, self.readers[-1].document
+        return self._has_same_layout and old.outline is new.outline and old.page(src_uri) == new.page(src_uri)
 
     def _read_between(self, index: int, src_uri: str, partials: dict[str, str]) -> Content:
         if src_uri not in self._src_uris[index]:

@@ -66,12 +66,25 @@ class Snapshot:
             case "example":
                 return self.samples
             case "translation":
-                shared = [file.read_bytes() for file in list_shared_files(self.root, self.shared)]
-                return read_tree(self.root / self.config.paths.locales), shared
+                return self._locale_files, self._shared_files
             case "template":
                 return self.page_templates, self.includes
             case "setting":
                 return self.config
+
+    def read_translation_input(self, locale: str) -> object:
+        """Return the same as `read_input("translation")`, without the PO files of other locales."""
+        files = self._locale_files.items()
+        own = {path: data for path, data in files if path.startswith(f"{locale}/") or not path.endswith(".po")}
+        return own, self._shared_files
+
+    @cached_property
+    def _locale_files(self) -> Mapping[str, bytes]:
+        return read_tree(self.root / self.config.paths.locales)
+
+    @cached_property
+    def _shared_files(self) -> list[bytes]:
+        return [file.read_bytes() for file in list_shared_files(self.root, self.shared)]
 
     @cached_property
     def samples(self) -> tuple[Sample, ...]:
