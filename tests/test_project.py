@@ -95,6 +95,7 @@ def test_the_smaller_commands_have_methods_that_see_each_other():
 
     assert "The power." in str(project.explain("lamp.spec.watts"))
     assert "uk/all.json" in {file.path for file in project.write_schemas("schemas", locales=["uk"]).added}
+    assert ["uk"] == [each.locale for each in project.stats().coverage]
     assert project.copy_template("parts/term.md.j2").added
     assert Path("new/templates/parts/term.md.j2").is_file()
 

@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from apiglot.commands.importing.planning import Import
     from apiglot.commands.publishing.previewing import Regeneration
     from apiglot.commands.translating.drafting import TranslationReport
+    from apiglot.commands.translating.prioritizing import Stats
     from apiglot.commands.translating.updating import Update
     from apiglot.harvest.results import Harvest
     from apiglot.i18n.checks.finding import Finding
@@ -350,6 +351,12 @@ class Project(ProjectState):
                 on_stopped(run.report, len(tasks))
         return run.report
 
+    def stats(self, *, locales: Sequence[str] = ()) -> Stats:
+        """Return the translation `coverage` of each locale and its remaining `steps`, like `apiglot stats`."""
+        from apiglot.commands.translating.prioritizing import collect_stats
+
+        return collect_stats(self, locales)
+
     def generate(self, *, locales: Sequence[str] = (), output: Output | None = None) -> dict[str, Plan]:
         """Write the Markdown pages, like `apiglot generate`.
 
@@ -545,7 +552,7 @@ class Project(ProjectState):
 
     def prepare_site(self, locales: Sequence[str] = ()) -> Plan:
         """Write the pages and statistics that MkDocs reads, and return the changes to the pages. `build` calls this."""
-        from apiglot.commands.publishing.coverage import progress_plan
+        from apiglot.commands.publishing.coverage import plan_progress
         from apiglot.commands.publishing.generating import plan_pages
 
         self._require_site()
@@ -553,7 +560,7 @@ class Project(ProjectState):
             plan = plan_pages(self, self.config.select_locales(locales))
             self._scaffold_locales()
             apply_plan(plan, self.root, self.config.paths.docs)
-            apply_plan(progress_plan(self), self.root)
+            apply_plan(plan_progress(self), self.root)
         return plan
 
     def _create_preview(self, locales: tuple[str, ...]) -> tuple[Site, Regeneration]:

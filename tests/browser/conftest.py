@@ -11,7 +11,7 @@ from pathlib import Path
 import polib
 import pytest
 from apiglot.commands.publishing.building import describe_site
-from apiglot.commands.publishing.coverage import progress_plan
+from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.generating import plan_pages
 from apiglot.file_plan import apply_plan
 from apiglot.site.assembly.build import build_site
@@ -57,7 +57,7 @@ def _build(root: Path, copy: Path) -> BuildReport:
         _add_group_titles(root, copy, locale)
     bundled = ProjectState(copy)
     apply_plan(plan_pages(bundled, LOCALES), copy / "docs")
-    apply_plan(progress_plan(bundled), copy)
+    apply_plan(plan_progress(bundled), copy)
     return build_site(describe_site(bundled), strict=False)
 
 

@@ -1,7 +1,7 @@
 """`stats` orders the work by what readers see."""
 
 from apiglot import Project
-from apiglot.commands.publishing.coverage import progress_plan
+from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.file_plan import apply_plan
 from apiglot.i18n.po import format_po, read_po
 from apiglot.site.coverage import find_hidden_locales
@@ -42,7 +42,7 @@ def test_a_language_is_finished_without_the_labels_that_its_site_does_not_show(t
 
     for file in project.glob("locales/ja/LC_MESSAGES/*.po"):
         file.write_bytes(format_po(read_po(file.read_bytes(), "", "").mapped(fill)).encode())
-    apply_plan(progress_plan(Project.load(project)), project)
+    apply_plan(plan_progress(Project.load(project)), project)
 
     stats = read_stats(project, "ja")
     assert [step["name"] for step in stats["steps"]] == ["unused"]

@@ -23,18 +23,9 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
       apiglot stats --locale uk --next 20
       apiglot stats --format json
     """
-    from apiglot.commands.publishing.labels import find_shown_messages
-    from apiglot.commands.translating.prioritizing import plan_translation_work
-    from apiglot.i18n.coverage import measure_locales
     from apiglot.i18n.stats_report import format_next, format_stats, format_stats_json
 
-    project = run.project()
-    languages = project.languages
-    for locale in locales:
-        languages.require_target(locale)
-    selected = locales or languages.targets
-    coverage = measure_locales(project.visible.api, find_shown_messages(project), map(languages.translations, selected))
-    steps = plan_translation_work(project, selected)
+    coverage, steps = run.project().stats(locales=locales)
     if form == "json":
         click.echo(sanitize_json(format_stats_json(coverage, steps, limit or 0)))
         return

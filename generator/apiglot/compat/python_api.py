@@ -24,7 +24,7 @@ ALIASES = {
     "planned_harvest": "apiglot.commands.translating.harvesting:plan_harvest",
     "planned_import": "apiglot.commands.importing.planning:plan_import",
     "planned_update": "apiglot.commands.translating.updating:plan_update",
-    "progress_plan": "apiglot.commands.publishing.coverage:progress_plan",
+    "progress_plan": "apiglot.commands.publishing.coverage:plan_progress",
     "reference": "apiglot.commands.publishing.explaining:load_reference",
     "schemas_plan": "apiglot.commands.publishing.schema_files:plan_schemas",
     "serve_site": "apiglot.site.assembly.serve:serve_site",

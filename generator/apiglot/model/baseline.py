@@ -14,7 +14,7 @@ import msgspec
 
 from apiglot.errors import ModelError
 from apiglot.model.api import Api, Page
-from apiglot.model.overlay import Location, split_model
+from apiglot.model.overlay import EntryPath, split_model
 from apiglot.model.patches import CHILDREN, IDENTITY, entry_name, to_data
 from apiglot.record import Record
 
@@ -27,13 +27,13 @@ class ModelEntry(NamedTuple):
 
     stem: str
     """The file that contains it, without the extension."""
-    page: Location
+    page: EntryPath
     """The location of its page; empty in the shared files."""
     source: str
     attributes: dict[str, Any]
 
 
-Entries = Mapping[Location, ModelEntry]
+Entries = Mapping[EntryPath, ModelEntry]
 
 
 class Baseline(Record, frozen=True, kw_only=True):
@@ -41,7 +41,7 @@ class Baseline(Record, frozen=True, kw_only=True):
 
     sources: frozenset[str] = frozenset()
     """The sources whose entries are all recorded."""
-    digests: Mapping[Location, Mapping[str, str]] = {}
+    digests: Mapping[EntryPath, Mapping[str, str]] = {}
     """The digest of each attribute of each entry."""
 
 
@@ -52,9 +52,9 @@ class _BaselineFile(Record, frozen=True, kw_only=True):
     fields: dict[str, dict[str, str]]
 
 
-def flatten_model(api: Api) -> dict[Location, ModelEntry]:
+def flatten_model(api: Api) -> dict[EntryPath, ModelEntry]:
     """Return every entry of a model, parents first. A page is located at `("pages", name of its first type)`."""
-    entries: dict[Location, ModelEntry] = {}
+    entries: dict[EntryPath, ModelEntry] = {}
     for stem, content in split_model(api).items():
         data = to_data(content)
         source = data.pop("source", "")
@@ -66,7 +66,7 @@ def flatten_model(api: Api) -> dict[Location, ModelEntry]:
     return entries
 
 
-def _pop_children(data: dict[str, Any], section: str, parent: Location) -> Iterator[tuple[Location, dict[str, Any]]]:
+def _pop_children(data: dict[str, Any], section: str, parent: EntryPath) -> Iterator[tuple[EntryPath, dict[str, Any]]]:
     for key in CHILDREN.get(section, ()):
         for child in data.pop(key, ()):
             location = (*parent, key, entry_name(key, child))
@@ -96,7 +96,7 @@ def parse_baseline(data: bytes | None, *, where: str) -> Baseline:
     except (msgspec.DecodeError, UnicodeError):
         message = "is damaged, perhaps by a merge conflict; restore it from git, or delete it and import again"
         raise ModelError(message, where=where) from None
-    groups: dict[Location, dict[str, str]] = {(section,): lines for section, lines in file.entries.items()}
+    groups: dict[EntryPath, dict[str, str]] = {(section,): lines for section, lines in file.entries.items()}
     groups |= {("definitions", name, "fields"): lines for name, lines in file.fields.items()}
     digests = {
         (*parent, name): dict(pair.partition("=")[::2] for pair in line.split())

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Literal, NamedTuple
 
 from apiglot.model.baseline import Baseline, Entries, digest_attributes
-from apiglot.model.overlay import Location
+from apiglot.model.overlay import EntryPath
 
 
 class Edit(NamedTuple):
@@ -14,7 +14,7 @@ class Edit(NamedTuple):
 
     stem: str
     """The model file, without the extension."""
-    location: Location
+    location: EntryPath
     action: Literal["changed", "added", "removed"]
     attribute: str = ""
     """The attribute that was changed."""
@@ -38,7 +38,7 @@ class EditFinder:
         self.baseline = baseline
         self._unrecorded = {name for section, name, *_ in entries if section == "sources"} - baseline.sources
 
-    def is_handwritten(self, location: Location) -> bool:
+    def is_handwritten(self, location: EntryPath) -> bool:
         """Return whether an entry of the model is known not to come from an import."""
         entry = self.entries[location]
         if entry.page and not entry.source:
@@ -60,7 +60,7 @@ class EditFinder:
             if result[location].stem in stems and (location == location[:2] or location[:2] in self.entries):
                 yield Edit(result[location].stem, location, "removed")
 
-    def _compare(self, location: Location, result: Entries) -> Iterator[Edit]:
+    def _compare(self, location: EntryPath, result: Entries) -> Iterator[Edit]:
         entry = self.entries[location]
         handwritten = self.is_handwritten(location)
         recorded = {} if handwritten else self.baseline.digests.get(location, {})

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource
 from apiglot.model.files import sort_model
-from apiglot.model.overlay import Location
+from apiglot.model.overlay import EntryPath
 from apiglot.model.paths import Stems, record_urls
 
 _Page = TypeVar("_Page", Resource, CommonDefinition)
@@ -27,7 +27,7 @@ class MergedModel(NamedTuple):
 
 
 def merge_import(
-    current: Api, imported: Api, replaced_sources: frozenset[str], is_handwritten: Callable[[Location], bool]
+    current: Api, imported: Api, replaced_sources: frozenset[str], is_handwritten: Callable[[EntryPath], bool]
 ) -> MergedModel:
     """Return the model after an import.
 
@@ -77,7 +77,7 @@ def _keep_pages(pages: Iterable[_Page], replaced_sources: frozenset[str], import
 
 
 def _keep_operations(
-    current: Api, imported: Api, replaced_sources: frozenset[str], is_handwritten: Callable[[Location], bool]
+    current: Api, imported: Api, replaced_sources: frozenset[str], is_handwritten: Callable[[EntryPath], bool]
 ) -> Iterator[Operation]:
     """Yield the operations without a kind that the import neither replaces nor removes."""
     requests = {operation.request for operation in imported.operations()}

@@ -192,18 +192,18 @@ def index_types(definitions: tuple[Definition, ...]) -> Mapping[str, tuple[tuple
     return types | fields
 
 
-Location = tuple[str, ...]
+EntryPath = tuple[str, ...]
 """Where an entry is in its file, as a patch names it: `("definitions", "com.example.v1.Lamp", "fields", "watts")`."""
 
 
-def index_targets(content: Content) -> dict[str, dict[Location, Target]]:
+def index_targets(content: Content) -> dict[str, dict[EntryPath, Target]]:
     """Map each overlay key of a model file to the records that it can mean. A usable key means exactly one."""
     if isinstance(content, SourceList):
         return {}
     if isinstance(content, ParametersFile):
         return {each.key: {("parameters", each.key): each} for each in content.parameters}
     definitions = () if isinstance(content, DiscoveryFile) else content.definitions
-    records: dict[tuple[str, str], tuple[Location, Target]] = {}
+    records: dict[tuple[str, str], tuple[EntryPath, Target]] = {}
     for owner in definitions:
         location = ("definitions", owner.name)
         records[owner.name, ""] = (location, owner)
@@ -233,7 +233,7 @@ def _apply(overlay: Overlay, content: Content, api: Api) -> Content:
     at_paths = {
         key: badges for key, badges in overlay.file.badges.items() if key not in targets and _is_path(key, content, api)
     }
-    changes: dict[Location, dict[str, Any]] = {}
+    changes: dict[EntryPath, dict[str, Any]] = {}
     for section, attribute in (("texts", "description"), ("examples", "example"), ("badges", "badges")):
         for key, value in getattr(overlay.file, section).items():
             if section != "badges" or key not in at_paths:
@@ -245,7 +245,7 @@ def _apply(overlay: Overlay, content: Content, api: Api) -> Content:
     return replace(content, links=content.links + overlay.file.links) if isinstance(content, Page) else content
 
 
-def _change_entries(content: Content, changes: Mapping[Location, dict[str, Any]]) -> Content:
+def _change_entries(content: Content, changes: Mapping[EntryPath, dict[str, Any]]) -> Content:
     def change(target: _Target, *location: str) -> _Target:
         attributes = changes.get(location, {})
         if "badges" in attributes and attributes["badges"].required is not None and hasattr(target, "required"):
@@ -283,7 +283,7 @@ def _is_path(key: str, content: Content, api: Api) -> bool:
     return True
 
 
-def _locate(overlay: Overlay, section: str, key: str, targets: Mapping[str, Mapping[Location, Target]]) -> Location:
+def _locate(overlay: Overlay, section: str, key: str, targets: Mapping[str, Mapping[EntryPath, Target]]) -> EntryPath:
     found = [each for each in targets.get(key, ()) if section != "examples" or each[0] == "definitions"]
     if len(found) == 1:
         return found[0]

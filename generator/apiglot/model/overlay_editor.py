@@ -13,7 +13,7 @@ from apiglot.model.api import Api
 from apiglot.model.baseline import Entries
 from apiglot.model.comments import copy_comments
 from apiglot.model.edits import Edit
-from apiglot.model.overlay import FOLDER, Location, Overlay, follow_renames, index_targets, read_sections, split_model
+from apiglot.model.overlay import FOLDER, EntryPath, Overlay, follow_renames, index_targets, read_sections, split_model
 from apiglot.model.yaml_reader import parse_yaml
 from apiglot.model.yaml_writer import dump_data
 
@@ -58,7 +58,7 @@ class OverlayEditor:
         expressible &= steps != ("patch",) or edit.attribute not in ("group", "version", "kind")
         return self._add(stem, (*steps, edit.attribute), value) if expressible else ""
 
-    def flag_outdated(self, previous_text: Callable[[Location], str | None]) -> Iterator[tuple[str, str]]:
+    def flag_outdated(self, previous_text: Callable[[EntryPath], str | None]) -> Iterator[tuple[str, str]]:
         """Add `based_on` to each text whose source description changes, and yield its path and key.
 
         Args:

@@ -15,7 +15,7 @@ from apiglot.model.comments import find_comments
 from apiglot.model.edits import Edit, EditFinder
 from apiglot.model.files import index_files, split_into_files
 from apiglot.model.merging import MergedModel
-from apiglot.model.overlay import Location, apply_overlays, load_overlays
+from apiglot.model.overlay import EntryPath, apply_overlays, load_overlays
 from apiglot.model.overlay_editor import OverlayEditor
 from apiglot.output import format_list
 from apiglot.workspace.model_writing import match_files
@@ -61,7 +61,7 @@ class EditGuard:
         self._overlays = OverlayEditor(
             merged.api, load_overlays(project.model_texts, folder=self._folder), self._folder
         )
-        self._kept_texts: set[Location] = set()
+        self._kept_texts: set[EntryPath] = set()
 
     def protect(self, policy: EditPolicy, source_files: Sequence[Path]) -> None:
         """Fill `files` and `notices`.
@@ -142,7 +142,7 @@ class EditGuard:
         except ModelError as error:
             self.notices.append(f"review: {error}")
 
-    def _previous_text(self, location: Location) -> str | None:
+    def _previous_text(self, location: EntryPath) -> str | None:
         entry, incoming = self._finder.entries.get(location), self._result[location]
         if entry is None or entry.attributes.get("description") == incoming.attributes.get("description"):
             return None

@@ -38,7 +38,7 @@ def measure_coverage(project: ProjectState) -> tuple[LocaleStats, ...]:
     )
 
 
-def progress_plan(project: ProjectState, *, proposals: bool = False) -> Plan:  # noqa: ARG001 - a released argument
+def plan_progress(project: ProjectState, *, proposals: bool = False) -> Plan:  # noqa: ARG001 - a released argument
     """Plan the statistics files in `.apiglot/progress/`, from which the site makes its coverage page.
 
     Args:

@@ -8,7 +8,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.commands.publishing.building import create_indexer
-from apiglot.commands.publishing.coverage import progress_plan
+from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
 from apiglot.document.sitemap import folder_uri
 from apiglot.file_plan import Plan, apply_plan, plan_files, read_tree, retry_if_changed
@@ -122,7 +122,7 @@ class Regeneration:
         if not self._statistics_are_stale:
             return False
         with lock_project(self._project.root):
-            plan = progress_plan(self._project)
+            plan = plan_progress(self._project)
             apply_plan(plan, self._project.root)
         self._statistics_are_stale = False
         return bool(plan)

@@ -2,11 +2,35 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from typing import NamedTuple
 
-from apiglot.commands.publishing.labels import find_labels
+from apiglot.commands.publishing.labels import find_labels, find_shown_messages
+from apiglot.i18n.coverage import LocaleStats, measure_locales
 from apiglot.i18n.priorities import Step, group_into_steps
 from apiglot.workspace.state import ProjectState
+
+
+class Stats(NamedTuple):
+    """The result of `apiglot stats`."""
+
+    coverage: tuple[LocaleStats, ...]
+    steps: dict[str, tuple[Step, ...]]
+    """The remaining work of each locale, most visible first."""
+
+
+def collect_stats(project: ProjectState, locales: Sequence[str]) -> Stats:
+    """Return the coverage and the remaining work of some locales, by default of all that have catalogs.
+
+    Raises:
+        ConfigError: A locale has no catalogs.
+    """
+    languages = project.languages
+    for locale in locales:
+        languages.require_target(locale)
+    selected = locales or languages.targets
+    coverage = measure_locales(project.visible.api, find_shown_messages(project), map(languages.translations, selected))
+    return Stats(coverage, plan_translation_work(project, selected))
 
 
 def plan_translation_work(project: ProjectState, locales: Iterable[str]) -> dict[str, tuple[Step, ...]]:
