@@ -3,10 +3,14 @@
 import pytest
 from apiglot.changes.diff import find_changes
 from apiglot.changes.report import group_entries
+from apiglot.model.api import Discriminator
+from apiglot.model.types import Json
+from msgspec.structs import replace
 
-from tests.changes.test_verdicts import compare_pair, parse_table, schema, worst_effect
+from tests.changes.builders import of_field
+from tests.changes.test_verdicts import PAIRS, compare_pair, parse_table, schema, worst_effect
 from tests.sources import real
-from tests.sources.build import api, document
+from tests.sources.build import api, document, text
 
 BREAKING = """dependent-required discriminator-member-removed discriminator-renamed media-dropped media-swapped
     nullable-ref-swapped response-const tuple-retyped"""
@@ -71,6 +75,7 @@ oneOf: [@Van, @Bike], KIND} | oneOf: [@Van, @Bike], KIND, mapping: {Van: Bike, B
 oneOf: [@Van, @Bike], KIND} | oneOf: [@Van, @Truck, @Bike], KIND} | compatible | may-break
 oneOf: [@Van, @Bike], KIND} | oneOf: [@Van, @Bike], discriminator: {propertyName: type} | breaking | breaking
 oneOf: [@Van, @Bike] | oneOf: [@Van, @Bike], KIND} | may-break | compatible
+oneOf: [@Van, @Bike], KIND} | oneOf: [{allOf: [@Van], title: A}, @Bike], KIND} | compatible | compatible
 oneOf: [@Cat, @Dog] | oneOf: [@Cat, @Dog], KIND} | compatible | compatible
 oneOf: [@Cat, @Dog], KIND} | oneOf: [@Feline, @Dog], KIND} | compatible | compatible
 items: {oneOf: [@Van, @Truck], KIND}} | items: {oneOf: [@Van, @Truck], KIND, mapping: {t: Truck}}} | breaking | breaking
@@ -95,6 +100,27 @@ def test_a_discriminator_or_raw_keyword(old, new, in_request, in_response):
     assert [in_request, in_response] == judge_in_each_direction(
         *(f"a/json: {{schema: {{{each}}}}}" for each in sources)
     )
+
+
+@pytest.mark.parametrize("path", sorted(PAIRS.glob("rest-*.yaml")), ids=lambda path: path.stem)
+def test_pooled_media_types_of_an_older_model_are_no_change(path):
+    def pool(payload):
+        return payload and replace(payload, content=())
+
+    new = api(text(path.read_bytes()))
+    operations = (
+        replace(each, body=pool(each.body), responses=tuple(map(pool, each.responses))) for each in new.discovery
+    )
+    old = replace(new, discovery=tuple(operations))
+
+    assert [] == [*find_changes(old, new), *find_changes(new, old)]
+
+
+def test_a_discriminator_that_format_2_stored_as_a_raw_rule_is_no_change():
+    old = of_field(other_rules=(Json({"discriminator": {"propertyName": "kind", "mapping": {"van": "Van"}}}),))
+    new = of_field(discriminator=Discriminator(field="kind", mapping=(("van", "Van"),)))
+
+    assert {"note"} >= {each.level for each in find_changes(old, new)}
 
 
 @pytest.mark.usefixtures("data")

@@ -8,13 +8,15 @@ from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.nodes import Node
 from apiglot.changes.rules import classify
+from apiglot.model.api import Discriminator
+from apiglot.model.idioms import read_discriminator
 from apiglot.model.types import Json, OneOf, Ref
 
 
 def compare_discriminators(location: Location) -> Iterator[Change]:
     """Yield the changes to the discriminating field and to its values."""
     old, new = location.context.old, location.context.new
-    before, after = (node.facts.discriminator and node.facts.discriminator.field for node in (old, new))
+    before, after = (each and each.field for each in map(_find_discriminator, (old, new)))
     if before != after:
         is_idle = None in (before, after) and _members_identify_themselves(old if before else new)
         yield location.compare_optional("discriminator", before, after, adjustment="implied" if is_idle else "")
@@ -36,14 +38,22 @@ def map_values(node: Node) -> dict[str, str]:
 
     A member that the mapping leaves out is selected by the enum of its discriminating field, or else by its name.
     """
-    if not (discriminator := node.facts.discriminator):
+    if not (discriminator := _find_discriminator(node)):
         return {}
     values = dict(discriminator.mapping)
     mapped = set(values.values())
     for member in _list_members(node):
-        if (name := member.names[0]) not in mapped:
-            values |= dict.fromkeys(_list_own_values(member, discriminator.field) or [name], name)
+        # An inline member has a heading, and no name that a client could send.
+        named = [name for name in member.names if not node.definitions[name].heading][:1]
+        if mapped.isdisjoint([member.names[0], *named]):
+            values |= dict.fromkeys(_list_own_values(member, discriminator.field) or named, member.names[0])
     return dict(sorted(values.items()))
+
+
+def _find_discriminator(node: Node) -> Discriminator | None:
+    """On the page of a Kubernetes kind, a model of format 1 or 2 still has the discriminator as a raw rule."""
+    rules = (each.value for each in node.facts.other_rules if each.text.startswith('{"discriminator":'))
+    return node.facts.discriminator or next((read_discriminator(each["discriminator"]) for each in rules), None)
 
 
 def _list_members(node: Node) -> list[Node]:
@@ -58,7 +68,7 @@ def _list_own_values(member: Node, field: str) -> list[str]:
 
 def _members_identify_themselves(node: Node) -> bool:
     """Return whether a discriminator only repeats what the schemas of its members require."""
-    field = node.facts.discriminator.field if node.facts.discriminator else ""
+    field = found.field if (found := _find_discriminator(node)) else ""
     return all(_list_own_values(each, field) and each.fields[field].required for each in _list_members(node))
 
 
