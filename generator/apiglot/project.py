@@ -591,6 +591,8 @@ class Project(ProjectState):
 class MemoryProject(Project):
     """Keeps the model in memory until a step needs files, then writes it to a temporary directory."""
 
+    reads_sources_directly = True
+
     def __init__(
         self, sources: Sequence[str | Path], settings: Mapping[str, object], adopted: str | Path = STANDALONE
     ) -> None:

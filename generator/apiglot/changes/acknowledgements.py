@@ -31,6 +31,14 @@ class Ack(Record, frozen=True, kw_only=True):
         """The fingerprint, or the rule and path."""
         return self.fingerprint or f"{self.rule} {self.path}"
 
+    def covers(self, change: Change) -> bool:
+        """Return whether this entry accepts a change."""
+        return self.subject in _list_subjects(change)
+
+
+def _list_subjects(change: Change) -> set[str]:
+    return {change.fingerprint, f"{change.rule} {change.path}"}
+
 
 class AckFile(Record, frozen=True, kw_only=True):
     """An acknowledgement file."""
@@ -62,7 +70,7 @@ def apply_acknowledgements(changes: Iterable[Change], acks: tuple[Ack, ...]) -> 
     used: set[Ack] = set()
     positions = {ack.subject: position for position, ack in enumerate(acks)}
     for change in changes:
-        subjects = positions.keys() & {change.fingerprint, f"{change.rule} {change.path}"}
+        subjects = positions.keys() & _list_subjects(change)
         if covering := [acks[position] for position in sorted(positions[each] for each in subjects)]:
             used.update(covering)
             acknowledged.append(Acknowledged(change=change, reason=covering[0].reason))

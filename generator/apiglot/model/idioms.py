@@ -68,12 +68,6 @@ def read_discriminator(value: Any) -> Discriminator | None:
     return None
 
 
-def write_discriminator(discriminator: Discriminator) -> Json:
-    """Return a discriminator as the JSON Schema fragment that formats 1 and 2 kept in `other_rules`."""
-    targets = {value: f"#/components/schemas/{name}" for value, name in discriminator.mapping}
-    return Json({"discriminator": {"propertyName": discriminator.field} | ({"mapping": targets} if targets else {})})
-
-
 class _Resolver:
     """Rewrites each value whose type has alternatives."""
 

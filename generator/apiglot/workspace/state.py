@@ -30,6 +30,9 @@ if TYPE_CHECKING:
 class ProjectState:
     """The state of a project on disk."""
 
+    reads_sources_directly = False
+    """The model is imported anew whenever the project is opened, so it cannot be behind its sources."""
+
     def __init__(self, root: Path) -> None:
         self.root = root
         self.config = load_config(root)

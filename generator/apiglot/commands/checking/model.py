@@ -12,7 +12,6 @@ from apiglot.commands.checking.drift import report_drift
 from apiglot.commands.importing.edit_guard import ADVICE, BACKUP_FOLDER, EditedModelError
 from apiglot.commands.importing.planning import ImportRequest, plan_import
 from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources, list_tracked_sources
-from apiglot.config import FILE_NAME
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.model.baseline import FILE
 from apiglot.model.files import index_files
@@ -35,7 +34,8 @@ def check_model(project: ProjectState) -> Iterator[Finding]:
 def check_sources(project: ProjectState) -> Iterator[Finding]:
     """Report model files that an import would change or that would stop it, and the sources that cannot be read."""
     for name, reason in iter_unchecked_sources(project):
-        yield create_finding("source-unchecked", FILE_NAME, f"the source {name} was not checked: {reason}")
+        where = f"{project.config.paths.model}/api.yaml"
+        yield create_finding("source-unchecked", where, f"the source {name} was not checked: {reason}")
     if not list_tracked_sources(project).keys() - list_missing_sources(project).keys():
         return
     edited: dict[str, str] = {}

@@ -43,6 +43,8 @@ def can_import(project: ProjectState) -> bool:
 
 def iter_unchecked_sources(project: ProjectState) -> Iterator[tuple[str, str]]:
     """Yield the name of each source that cannot be compared with the model, and the reason with its remedy."""
+    if project.reads_sources_directly:
+        return
     tracked = list_tracked_sources(project)
     for name, path in list_missing_sources(project).items():
         yield name, f"{path} does not exist; restore it, or import it from its new place"
