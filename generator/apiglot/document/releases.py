@@ -64,6 +64,7 @@ class Releases:
         self._releases = tuple((release, _assign_anchors(release)) for release in api.releases)
         self._sitemap = sitemap
         self._shared = {each.definitions[0].name: each.group_version for each in api.common}
+        self._labelled = {each.name: each for each in api.definitions() if each.label}
         self._fields = {(each.name, field.name) for each in api.definitions() for field in each.fields}
 
     def pages(self) -> Iterator[ChangesPage]:
@@ -126,7 +127,15 @@ class Releases:
         text = change.kind or f"{self._shared.get(change.page) or package} {name}"
         return Link(text=text, src_uri=link.src_uri, anchor=link.anchor if link.src_uri else "")
 
+    def _relabel(self, change: ReleaseChange) -> ReleaseChange:
+        """Name an alternative as its page does. A release records the name by which the diff identifies it."""
+        owner = self._labelled.get(change.type)
+        if owner is None or not change.label.startswith(owner.short_name):
+            return change
+        return replace(change, label=owner.label + change.label.removeprefix(owner.short_name))
+
     def _build_row(self, change: ReleaseChange) -> ChangeRow:
+        change = self._relabel(change)
         sentence = get_rule(change.rule).text(change.variant)
         base, revision = change.base, change.revision
         if change.rule in _TYPED:
