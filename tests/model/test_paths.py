@@ -151,6 +151,7 @@ def test_any_definitions_have_distinct_pages(found: list[tuple[str | None, str, 
     ("tag", "slug"),
     [
         ("Floating IPs", "floating-ips"),
+        ("1. Getting started", "1-getting-started"),
         ("VPCs", "vpcs"),
         ("GitHub Apps (beta)", "github-apps-beta"),
         ("PetStore", "pet-store"),

@@ -157,5 +157,16 @@ def test_a_discriminator_without_a_mapping_uses_the_name_of_the_type():
     assert {"kind": "Cat", "lives": 0} == build_samples(schema, schemas=schemas)[0].value
 
 
+def test_a_parent_type_with_a_discriminator_is_shown_as_a_subtype():
+    pet = requiring(kind=STRING) | {"discriminator": {"propertyName": "kind", "mapping": {"cat": "Cat"}}}
+    schemas = {"Pet": pet, "Cat": {"allOf": [ref("Pet"), requiring(lives={"type": "integer"})]}}
+
+    assert {"kind": "cat", "lives": 0} == build_samples(ref("Pet"), schemas=schemas)[0].value
+
+
+def test_a_required_field_of_an_undefined_type_gives_a_skeleton():
+    assert "skeleton" == build_samples(requiring(a=ref("Missing")))[0].origin
+
+
 def test_a_file_has_no_sample():
     assert (None, None) == build_samples({"type": "string", "format": "binary"}, "image/png")

@@ -24,9 +24,9 @@ def pages(project):
 def test_tags_and_operations_have_the_authors_order_titles_and_groups(pages):
     index, routes = pages("uk", "index"), pages("en", "operations/routes")
 
-    assert "[Routes](operations/routes.md), [Бронювання](operations/bookings.md)" in index.partition("Подорожі")[2]
+    assert "[Routes](operations/routes.md), [1. Бронювання](operations/bookings.md)" in index.partition("Подорожі")[2]
     assert "[Floating IPs](operations/floating-ips.md)" in index
-    assert "# Бронювання\n" in pages("uk", "operations/bookings")
+    assert "# 1. Бронювання\n" in pages("uk", "operations/bookings")
     assert routes.index("Add a route") < routes.index("List routes")
 
 

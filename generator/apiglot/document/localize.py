@@ -33,7 +33,8 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.i18n.translations import Translations
-from apiglot.text.blocks import Block, iter_translatable, map_texts
+from apiglot.text.blocks import Block, iter_texts, iter_translatable, map_texts
+from apiglot.text.description import parse_description
 from apiglot.text.inline import iter_leaf_spans, plain_text
 
 _T = TypeVar("_T")
@@ -198,7 +199,10 @@ class Document:
         """Return the attributes of a page that have the titles of tags or of their groups, translated."""
 
         def translate(title: str) -> str:
-            return title and self.locale.translations.text(title)[0]
+            # The message of `1. Basics` is `Basics`, as in any description.
+            for text in iter_texts(parse_description(title).blocks):
+                title = title.replace(text, self.locale.translations.text(text)[0], 1)
+            return title
 
         def translate_links(links: tuple[Link, ...]) -> tuple[Link, ...]:
             pages = ((link, self._sources[link.src_uri]) for link in links)

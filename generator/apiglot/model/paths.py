@@ -24,7 +24,7 @@ _Key = TypeVar("_Key", bound=Hashable)
 _LONGEST = 100
 _HYPHENS = re.compile(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z])(?=[A-Z][a-z])")
 _LATIN_ACCENT = re.compile(r"(?<=[A-Za-z])[\u0300-\u036f]+")
-_TITLE_WORD = re.compile(r"[\w.+#]+(?:-+[\w.+#]+)*")
+_TITLE_WORD = re.compile(r"[\w+#]+(?:[-.]+[\w+#]+)*")
 _NAME_BOUNDARY = re.compile(r"(?<=[a-z0-9])(?=[A-Z])|(?<=[A-Z]{2})(?=[A-Z][a-z]{2})")
 _UNSAFE = re.compile(r"[^a-z0-9._-]|\A[.-]|\.\Z")
 # Windows opens a device for the first ones, whatever their extension; MkDocs takes the last ones for a folder's index.

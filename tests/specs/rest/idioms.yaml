@@ -5,7 +5,7 @@ x-tagGroups:
 tags:
 - {name: Routes, description: Start here.}
 - {name: Floating IPs}
-- {name: Bookings, x-displayName: Your bookings}
+- {name: Bookings, x-displayName: 1. Your bookings}
 paths:
   /routes:
     post: {tags: [Routes], summary: Add a route, responses: {"204": {description: Added.}}}

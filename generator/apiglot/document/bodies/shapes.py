@@ -69,7 +69,17 @@ class Shape(NamedTuple):
 def list_shapes(type_: Type, facts: Facts, definitions: Mapping[str, Definition]) -> tuple[Shape, ...]:
     """Return the first few shapes of a value, in the order of its alternatives."""
     start = Shape(AnyType(), (facts,))
-    return tuple(islice(_expand(start, (type_, *_list_raw_types(facts)), definitions), _MAX_SHAPES))
+    types = (_choose_subtypes(type_, definitions), *_list_raw_types(facts))
+    return tuple(islice(_expand(start, types, definitions), _MAX_SHAPES))
+
+
+def _choose_subtypes(type_: Type, definitions: Mapping[str, Definition]) -> Type:
+    """Put the subtypes that a parent type's discriminator lists before the parent, which is seldom sent itself."""
+    parent = definitions.get(type_.name) if isinstance(type_, Ref) else None
+    if parent is None or parent.discriminator is None or isinstance(parent.type, OneOf):
+        return type_
+    subtypes = [Ref(name) for _, name in parent.discriminator.mapping if name in definitions]
+    return OneOf(tuple(dict.fromkeys((*subtypes, type_))))
 
 
 def _expand(shape: Shape, pending: tuple[Type, ...], definitions: Mapping[str, Definition]) -> Iterator[Shape]:

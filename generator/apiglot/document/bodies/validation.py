@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Iterator, Mapping
 from typing import Any, Literal
 
@@ -64,7 +65,7 @@ class BodyValidator:
     def _accepts(self, type_: Type, facts: Facts, value: Any, absent: frozenset[str]) -> bool:
         """`absent` names the fields of the other side, which this object need not have even if they are required."""
         self._steps += 1
-        if self._steps > _MAX_STEPS:
+        if self._steps > _MAX_STEPS or (isinstance(value, float) and not math.isfinite(value)):
             raise _UndecidedError
         if value is None and facts.nullable:
             return True
@@ -83,8 +84,9 @@ class BodyValidator:
     def _matches_type(self, type_: Type, facts: Facts, value: Any, absent: frozenset[str]) -> bool:
         match type_:
             case Ref(name):
-                found = self._definitions.get(name)
-                return found is None or self._accepts(found.type, found, value, absent)
+                if (found := self._definitions.get(name)) is None:
+                    raise _UndecidedError
+                return self._accepts(found.type, found, value, absent)
             case OneOf(options):
                 matching = [each for each in options if self._accepts(each, NO_FACTS, value, absent)]
                 is_unique = len(matching) == 1 or (facts.any_of and bool(matching))
@@ -134,10 +136,7 @@ class BodyValidator:
         """Evaluate a keyword whose subschemas describe the value itself. Return None for any other keyword."""
         match keyword, content:
             case "$ref", str():
-                name = content.rpartition("/")[2]
-                if name not in self._definitions:
-                    raise _UndecidedError
-                return self._accepts(Ref(name), NO_FACTS, value, absent)
+                return self._accepts(Ref(content.rpartition("/")[2]), NO_FACTS, value, absent)
             case "allOf" | "anyOf" | "oneOf", list():
                 count = sum(self._matches_raw(each, value, absent) for each in content)
                 return {"allOf": count == len(content), "anyOf": count > 0, "oneOf": count == 1}[keyword]
