@@ -132,7 +132,8 @@ def test_two_builds_give_the_same_bytes(built: tuple[Site, BuildReport], tmp_pat
 
 def test_killed_build_leaves_the_former_site_and_the_next_one_tidies_up(tmp_path: Path):
     site = new_project(tmp_path)
-    write_files(site.site_dir, {"en/404.html": "former", "index.html": "former"})
+    former = {"en/404.html": "former", "index.html": "former"}
+    write_files(site.site_dir, {**former, ".apiglot-site": format_record(former).decode()})
     before = contents(site.site_dir)
     with subprocess.Popen([sys.executable, "-c", BUILD, str(tmp_path)], stdout=subprocess.PIPE) as process:
         assert process.stdout

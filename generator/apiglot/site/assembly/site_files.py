@@ -22,6 +22,7 @@ _NEIGHBOURS = (*HOST_FILES, ".*", "_*", "*.html", "README*", "LICENSE*", "versio
 _CHOOSER = re.compile(rb"var codes = \[([^\]]*)\];.*location\.replace\(codes\[", re.DOTALL)
 _PAGE = re.compile(rb"assets/reference\.css|var a=document\.links\[0\];if\(location\.protocol")
 _ROOT_FILES = ("index.html", "404.html", "sitemap.xml", POLICY_FILE)
+_PAGE_DATA = ("fields.json", "tree.json")
 _LOCALE_FILES = (
     "assets/javascripts/*.min.js*",
     "assets/stylesheets/*.min.css*",
@@ -72,7 +73,7 @@ class SiteFiles:
                 yield path
             elif path.endswith(".html") and _PAGE.search(self._read(path)):
                 page = PurePosixPath(path)
-                yield from map(str, (page, page.with_suffix(".md"), page.with_name("fields.json")))
+                yield from map(str, (page, page.with_suffix(".md"), *map(page.with_name, _PAGE_DATA)))
 
     def _read(self, path: str) -> bytes:
         return read_files(self._folder, [path]).get(path, b"") if path in self.present else b""
