@@ -216,6 +216,18 @@ def test_a_constraint_that_gets_stricter_as_it_moves_is_breaking():
     assert_verdict("refused", compare_crds(old, object_with_rules("properties: {a: {type: integer, maximum: 4}}")))
 
 
+@pytest.mark.parametrize(
+    ("rule", "expected"),
+    [("self.filter(x, x == 7777).size() <= 1", "breaking"), ("self.size() + 0 <= 400", "may-break")],
+)
+def test_a_lower_limit_on_a_list_that_is_too_long_to_build(rule, expected):
+    old, new = (
+        schema(f"type: array, items: INT, maxItems: {size}, k-validations: [rule: '{rule}']") for size in (900, 500)
+    )
+
+    assert expected == worst_effect(compare_crds(old, new))
+
+
 def test_a_total_that_the_old_limits_guaranteed_is_not_breaking():
     assert "may-break" == worst_effect(compare_pair("rule-implied"))
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from functools import lru_cache
 
 from apiglot.changes.cel_logic import tokenize, unescape_field
@@ -11,6 +12,7 @@ from apiglot.model.types import Array, Map
 
 _ARBITRARY = ("validation-", "pattern-", "schema-rule-")
 """Constraints that may accept every value. Only a refused value shows that they do not."""
+_SMALL_LIMIT = 2
 _KEYWORDS = ("bound-", "enum-", "one-of-", "list-type-stated", "field-became-required")
 
 
@@ -26,7 +28,9 @@ def may_be_restated(change: Change, root: Node, route: Route, *, refuses_a_value
     is_narrowed = (change.rule, change.variant) == ("type-changed", "narrowed")
     if not (is_narrowed or change.rule.startswith(_ARBITRARY + _KEYWORDS)):
         return False
-    if _is_constrained_from_above(root, route):
+    if _tightens_the_only_limit(change, root, route):
+        return False
+    if any(_iter_words_from_above(root, route)):
         return True
     if refuses_a_value or change.rule == "field-became-required" or not (node := root.follow(route)):
         return False
@@ -35,13 +39,29 @@ def may_be_restated(change: Change, root: Node, route: Route, *, refuses_a_value
     return is_narrowed or _has_indirect_limits(change, node)
 
 
-def _is_constrained_from_above(root: Node, route: Route) -> bool:
-    """Return whether a rule of an enclosing value can reach the value, which takes naming each field on the way."""
+def _tightens_the_only_limit(change: Change, root: Node, route: Route) -> bool:
+    """Return whether an existing `maxItems` or `maxProperties` shrinks, and no old rule has a number that could be it.
+
+    Lists that are long enough to show this are often too hard to build. Rules compare counts with 0 and 1 to say "none"
+    and "at most once", so those two only count against a limit that is as small.
+    """
+    keyword, _, limit = change.revision.partition(" ")
+    node = root.follow(route)
+    if change.rule != "bound-tightened" or not change.base or keyword not in ("maxItems", "maxProperties") or not node:
+        return False
+    if node.item.list_all_values() or node.facts.list_type == "map" or node.fields:
+        return False  # Distinct items or declared fields may run out.
+    words = _collect_words(node).union(*_iter_words_from_above(root, route))
+    numbers = {int(word) for word in words if word.isdecimal()}
+    return not any(number <= int(limit) + 1 and (number > 1 or int(limit) <= _SMALL_LIMIT) for number in numbers)
+
+
+def _iter_words_from_above(root: Node, route: Route) -> Iterator[frozenset[str]]:
+    """Yield the words of each enclosing schema whose rules can reach the value, by naming every field on the way."""
     for depth in range(len(route)):
         node, names = root.follow(route[:depth]), {step for step in route[depth:] if step is not None}
         if node and (words := _collect_words(node)) and names <= words:
-            return True
-    return False
+            yield words
 
 
 @lru_cache(maxsize=256)

@@ -94,6 +94,7 @@ def iter_strings(node: Node, literals: Iterable[str], lengths: Iterable[int]) ->
     for character in dict.fromkeys(_CHARACTERS + pattern):
         yield from (padded[:-1] + character, character + padded[1:], padded + character, padded + character + seed)
     yield from SAMPLES.values()
+    yield from dict.fromkeys(pattern)
 
 
 def _stretch(seed: str, length: int) -> Iterator[str]:
