@@ -150,7 +150,7 @@ def test_a_page_shows_the_summary_server_and_authentication(project):
     assert ['curl "https://api.example.com/v2/lamps?room=$ROOM" \\\n  -H "X-Key: $X_KEY"'] == find_commands(pages)
     assert all(
         each in pages["lamps"]
-        for each in ("### List lamps", "`listLamps`", "All that shines.", "about-lamps.md#scheme-key")
+        for each in ("## List lamps", "`listLamps`", "All that shines.", "about-lamps.md#scheme-key")
     )
     assert "Header: `X-Key`" in pages["about-lamps"]
 

@@ -92,6 +92,7 @@ RESTATED = [
     "ParameterGroup.fields",
     "ParameterGroup.title",
     "TypeText.brief",
+    "TypeText.options",
     "TypeText.words",
     "TypeText.shapes",
     "TypeText.item",
@@ -115,6 +116,8 @@ def facts(node):
     elif isinstance(node, Paragraph | Item | EnumValue):
         # The first sentence of a paragraph can be shown apart from the others.
         yield from (*node.text.split(". "), getattr(node, "value", ""), *facts(getattr(node, "blocks", ())))
+    elif isinstance(node, nodes.ParameterGroup) and node.title:
+        yield from facts(node.entries)  # A page shows the title in place of the label.
     elif isinstance(node, Record):
         yield from facts(tuple(content_attributes(node).values()))
     elif isinstance(node, tuple):

@@ -139,6 +139,8 @@ class TypeText(Record, frozen=True, kw_only=True):
     """The bare name of the type inside them, without its format."""
     targets: tuple[Link, ...] = ()
     """The sections that can have fields of the item type."""
+    options: tuple[TypeText, ...] = ()
+    """The alternatives of the item type, if it has any."""
     is_value: bool = False
     """Whether the text is the only valid value, shown in place of a type."""
 

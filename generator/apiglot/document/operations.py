@@ -15,7 +15,7 @@ from msgspec.structs import replace
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
 from apiglot.document.badges import OPERATION_LABELS, label_badges
-from apiglot.document.details import build_details
+from apiglot.document.details import apply_contexts, build_details
 from apiglot.document.nodes import (
     Details,
     Entry,
@@ -33,8 +33,10 @@ from apiglot.document.operation_titles import (
     title_operations_by_path,
 )
 from apiglot.document.rest import RestSections
+from apiglot.document.sections import Contexts, TypeSections
 from apiglot.document.sitemap import SiteMap
 from apiglot.document.tags import Tags
+from apiglot.document.type_words import abbreviate
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, raw_commands, replaces_lists, resource_commands
 from apiglot.kubernetes.rbac import RbacRule, rbac_rule
@@ -63,9 +65,12 @@ _SETUP = Setup(title=phrases.SETUP_TITLE, text=phrases.SETUP_TEXT, script=CONNEC
 class OperationSections:
     """Builds the operations of one API."""
 
-    def __init__(self, api: Api, sitemap: SiteMap, badges: BadgeResolver) -> None:
+    def __init__(
+        self, api: Api, sitemap: SiteMap, badges: BadgeResolver, types: TypeSections, contexts: Contexts
+    ) -> None:
+        self._contexts = contexts
         self._badges = badges
-        self._rest = RestSections(api, sitemap, badges)
+        self._rest = RestSections(api, sitemap, badges, types)
         self._parameters = {parameter.key: parameter for parameter in api.parameters}
         self._sitemap = sitemap
         self._tags = Tags(api)
@@ -88,7 +93,9 @@ class OperationSections:
     def discovery(self, operations: Iterable[Operation]) -> tuple[OperationSection, ...]:
         """Return operations that belong to no kind, in the author's order, or else sorted by path and method."""
         titled = sorted(title_operations_by_path(operations), key=lambda each: self._tags.rank_operation(each[0]))
-        return self._shorten_repeats(self._build_section(*each, raw_commands(each[0])) for each in titled)
+        sections = tuple(self._build_section(*each, raw_commands(each[0])) for each in titled)
+        # A REST operation is read on its own, so it repeats what others say.
+        return sections if all(each.is_rest for each in sections) else self._shorten_repeats(sections)
 
     def _shorten_repeats(self, sections: Iterable[OperationSection]) -> tuple[OperationSection, ...]:
         """Put deprecated operations last, and replace repeated descriptions with links where that is shorter."""
@@ -124,12 +131,15 @@ class OperationSections:
         parameters = [self._parameters[key] for key in operation.parameters]
         for location, label in _GROUPS.items():
             rows = [row for row in parameters if row.location == location]
-            if rows:
-                entries = (
+            if rows and operation.is_rest:
+                entries = tuple(self._build_rest_parameter(row, parameter_anchor(anchor, row)) for row in rows)
+                yield ParameterGroup(label=label, role="parameters", entries=entries)
+            elif rows:
+                entries = tuple(
                     self.entry(row, anchor=parameter_anchor(anchor, row), shared=not is_inline(row)) for row in rows
                 )
-                yield ParameterGroup(label=label, entries=tuple(entries))
-        if operation.body:
+                yield ParameterGroup(label=label, entries=entries)
+        if operation.body and not operation.is_rest:
             body = self._build_body(operation.body, operation, f"{anchor}-body")
             yield ParameterGroup(label=phrases.BODY_PARAMETERS, entries=(body,))
 
@@ -171,6 +181,11 @@ class OperationSections:
             details=Details(badges=details.badges) if shared else details,
             partial=partial,
         )
+
+    def _build_rest_parameter(self, parameter: Parameter, anchor: str) -> Entry:
+        entry = self.entry(parameter, anchor=anchor)
+        contexts = self._contexts.get((f"parameters/{partial_name(parameter)}", ""), {})
+        return replace(entry, type=abbreviate(entry.type), details=apply_contexts(entry.details, contexts))
 
     def _build_body(self, body: Body, operation: Operation, anchor: str) -> Entry:
         blocks = parse_description(body.description).blocks

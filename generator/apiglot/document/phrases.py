@@ -451,6 +451,27 @@ RESPONSE_HEADERS = N_("Headers of response {code}")
 RESPONSE_BODY = N_("Body of response {code}")
 # Translators: a heading; {code} is an HTTP status, such as 200
 RESPONSE_EXAMPLES = N_("Examples of response {code}")
+# Translators: {codes} are several HTTP statuses, such as `400, 404`
+RESPONSES_HEADERS = N_("Headers of responses {codes}")
+# Translators: {codes} are several HTTP statuses that return the same body, such as `400, 404`
+RESPONSES_BODY = N_("Body of responses {codes}")
+# Translators: a label above the fields, or the example, of the data that an HTTP request sends
+REQUEST_BODY = N_("Request body")
+# Translators: the title of an example; {code} is an HTTP status, such as 200
+RESPONSE_SAMPLE = N_("Response {code}")
+# Translators: the title of a collapsed list of the fields of a response
+BODY_FIELDS = NP_("body", "Fields")
+# Translators: the sidebar's name for the page with an API's introduction, servers and authentication
+OVERVIEW = N_("Overview")
+# Translators: the type of a field that has one of several types, shown where `object` or `string` would be
+ONE_OF = NP_("type", "alternatives")
+# Translators: the title of a list of types; a request or response has one of them
+ALTERNATIVES = N_("Alternatives")
+# Translators: the title above the fields of one of several types that a request or response can have
+ALTERNATIVE = N_("Alternative: {name}")
+GENERATED_SAMPLE = N_("Generated from the examples and defaults in the schema.")
+INVENTED_SAMPLE = N_("Generated from the schema, with placeholder values.")
+SKELETON_SAMPLE = N_("A skeleton, not a valid body: it shows the fields and their types.")
 # Translators: a heading above the base URLs of an API
 SERVERS = N_("Servers")
 # Translators: a heading above the ways to authenticate to an API

@@ -1,47 +1,45 @@
-"""Add the facts of REST APIs to operations: summary, authentication, servers, response headers and examples."""
+"""Add the facts of REST APIs to operations: summary, authentication, servers, payloads and the command."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator
 
-from msgspec.structs import asdict, replace
+from msgspec.structs import replace
 
 from apiglot.document import phrases
-from apiglot.document.anchors import anchor_id
 from apiglot.document.bodies.samples import BodySamples
+from apiglot.document.body_fields import BodyFieldFinder
 from apiglot.document.curl import CurlCommand
-from apiglot.document.details import build_details
-from apiglot.document.examples import example_blocks
-from apiglot.document.nodes import Details, Entry, Link, OperationSection, ParameterGroup, Phrase, TypeText
-from apiglot.document.operation_titles import response_anchor
+from apiglot.document.nodes import Details, Link, OperationSection, Phrase
 from apiglot.document.overview import locate_overviews, scheme_anchor
+from apiglot.document.payloads import PayloadGroups
+from apiglot.document.sections import TypeSections
 from apiglot.document.sitemap import SiteMap
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.commands import commands_with_query
-from apiglot.model.api import Api, Body, Definition, Example, Field, Operation, Response
-from apiglot.model.types import AnyType
+from apiglot.model.api import Api, Body, Operation, Response
 from apiglot.text.blocks import Paragraph
 from apiglot.text.description import parse_description
 from apiglot.text.inline import plain_text
 
 _MAX_HEADING_LENGTH = 100
-_NO_OWNER = Definition(name="")
 
 
 class RestSections:
     """Completes the operation sections of one API."""
 
-    def __init__(self, api: Api, sitemap: SiteMap, badges: BadgeResolver) -> None:
-        self._sitemap = sitemap
-        self._badges = badges
+    def __init__(self, api: Api, sitemap: SiteMap, badges: BadgeResolver, types: TypeSections) -> None:
         self._sources = {source.name: source for source in api.sources}
         self._overviews = locate_overviews(api)
         self._parameters = {parameter.key: parameter for parameter in api.parameters}
-        self._samples = BodySamples({definition.name: definition for definition in api.definitions()})
+        definitions = {definition.name: definition for definition in api.definitions()}
+        self._samples = BodySamples(definitions)
+        fields = BodyFieldFinder(definitions, sitemap, lambda definition: types.build([definition])[0])
+        self._payloads = PayloadGroups(sitemap, badges, fields, self._samples)
 
     def complete(self, section: OperationSection, operation: Operation) -> OperationSection:
-        """Return a section with the operation's summary, examples and response headers, and its REST command."""
-        if groups := tuple(self._build_groups(operation, section.anchor)):
+        """Return a section with the operation's summary, bodies, headers and samples, and its REST command."""
+        if groups := tuple(self._payloads.build(operation, section.anchor)):
             section = replace(section, groups=section.groups + groups)
         match summary := parse_description(operation.summary).blocks:
             case [Paragraph(text=text)] if text == plain_text(text) and len(text) <= _MAX_HEADING_LENGTH:
@@ -64,12 +62,7 @@ class RestSections:
 
     def describe_payload(self, payload: Body | Response) -> Details:
         """Return the constraints and schema description of a whole request or response body."""
-        if payload.facts is None:
-            return Details()
-        return self._describe(Field(name="body", type=payload.type or AnyType(), **asdict(payload.facts)))
-
-    def _describe(self, field: Field) -> Details:
-        return build_details(field, self._badges.for_field(field, _NO_OWNER))
+        return self._payloads.describe_schema(payload.type, payload.facts)
 
     def _list_facts(self, operation: Operation) -> Iterator[Phrase]:
         if operation.webhook:
@@ -78,7 +71,7 @@ class RestSections:
             yield phrases.OPERATION_ID.filled(id=operation.id)
         if operation.servers:
             yield phrases.BASE_URL.filled(urls=operation.servers)
-        if operation.produces:
+        if operation.produces and not any(each.type or each.content for each in operation.responses):
             yield phrases.RESPONSE_TYPES.filled(types=operation.produces)
         yield from self._describe_security(operation)
 
@@ -100,46 +93,3 @@ class RestSections:
                     yield phrases.WITH_SCOPES.filled(scopes=credential.scopes)
         if alternatives and not all(operation.security):
             yield phrases.OPTIONAL_AUTHENTICATION
-
-    def _build_groups(self, operation: Operation, anchor: str) -> Iterator[ParameterGroup]:
-        if operation.body and operation.body.examples:
-            yield ParameterGroup(
-                label=phrases.REQUEST_EXAMPLES, entries=_build_examples(operation.body.examples, f"{anchor}-body")
-            )
-        for response in operation.responses:
-            if response.facts or response.headers or response.examples:
-                yield from self._build_response_groups(response, response_anchor(anchor, response))
-
-    def _build_response_groups(self, response: Response, anchor: str) -> Iterator[ParameterGroup]:
-        headers = tuple(
-            Entry(
-                anchor=f"{anchor}-header-{anchor_id(header.name)}",
-                name=header.name,
-                type=self._sitemap.type_text(header.type),
-                required=phrases.REQUIRED_PARAMETER if header.required else None,
-                details=self._describe(header),
-            )
-            for header in response.headers
-        )
-        type_ = self._sitemap.type_text(response.type or AnyType())
-        body = Entry(anchor=f"{anchor}-body", name="body", type=type_, details=self.describe_payload(response))
-        for label, entries in (
-            (phrases.RESPONSE_HEADERS, headers),
-            (phrases.RESPONSE_BODY, (body,) if response.facts else ()),
-            (phrases.RESPONSE_EXAMPLES, _build_examples(response.examples, anchor)),
-        ):
-            if entries:
-                yield ParameterGroup(label=label.filled(code=response.code), entries=entries, of_response=True)
-
-
-def _build_examples(examples: tuple[Example, ...], anchor: str) -> tuple[Entry, ...]:
-    return tuple(
-        Entry(
-            anchor=f"{anchor}-example-{number}",
-            name=example.name or "example",
-            type=TypeText(parts=(Link(text=example.media_type),)),
-            details=Details(blocks=tuple(example_blocks(example))),
-            body_text=None if example.description else phrases.EXAMPLE_TITLE,
-        )
-        for number, example in enumerate(examples, 1)
-    )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from typing import Literal
 
 from msgspec.structs import replace
 
@@ -24,8 +25,11 @@ from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.model.api import Api, Definition, Field, Resource
 from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.order import group_by_branch, is_list
-from apiglot.model.types import Array, Map, Object, Scalar, Type, iter_references
+from apiglot.model.rest import find_rest_pages
+from apiglot.model.types import Array, Json, Map, Object, Ref, Scalar, Type, iter_references
+from apiglot.text.description import parse_description
 
+_WRITE_ONLY = Json({"writeOnly": True})
 _STRING = Scalar("string")
 _SHAPES: dict[type[Type], Shape] = {Array: "list", Map: "map"}
 
@@ -41,6 +45,7 @@ class TypeSections:
     ) -> None:
         self._badges = badges
         self._definitions = {each.name: each for each in api.definitions()}
+        self._rest_types = {each.name for page in find_rest_pages(api) for each in page.definitions}
         self._sitemap = sitemap
         self._path_details: dict[tuple[str, str, tuple[ResolvedBadge, ...]], Details] = {}
         self._references = references
@@ -111,6 +116,10 @@ class TypeSections:
 
     def _field_details(self, field: Field, owner: Definition, badges: tuple[ResolvedBadge, ...]) -> Details:
         details = build_details(replace(field, description=trim_field_description(field, owner)), badges)
+        if not field.description and isinstance(field.type, Ref) and field.type.name in self._rest_types:
+            # Before OpenAPI 3.1 a reference cannot have a description, so authors rely on that of the type.
+            described = parse_description(self._definitions[field.type.name].description).blocks
+            details = replace(details, blocks=described + details.blocks)
         for label in self._changed.get((owner.name, field.name), ()):
             details = replace(details, badges=(*details.badges, Badge(id="changed", label=label)))
         if kind := self._references.kind(owner, field):
@@ -128,7 +137,16 @@ class TypeSections:
             type=TypeText(parts=(Link(text=fixed),), is_value=True) if fixed else self._sitemap.type_text(field.type),
             required=phrases.REQUIRED_FIELD if field.required else None,
             details=apply_contexts(details, self._contexts.get((owner.name, field.name), {})),
+            only_in=self._find_side(field),
         )
+
+    def _find_side(self, field: Field) -> Literal["", "request", "response"]:
+        """Return the only side of an operation that has a field, going by the field and by its named type."""
+        named = self._definitions.get(field.type.name) if isinstance(field.type, Ref) else None
+        layers = (field, named) if named else (field,)
+        if any(each.read_only for each in layers):
+            return "response"
+        return "request" if any(_WRITE_ONLY in each.other_rules for each in layers) else ""
 
 
 def _add_caveat(line: Uses) -> Uses:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterable, Iterator, Mapping
+from functools import partial
 from itertools import groupby
 
 from msgspec.structs import replace
@@ -86,7 +87,9 @@ class SiteMap:
         self._external_urls = external_urls or {}
         self._type_texts: dict[Type, TypeText] = {}
         self._links: dict[str, Link] = {}
-        rest = {each.name: each for page in find_rest_pages(api) for each in page.definitions}
+        self._rest = rest = {each.name: each for page in find_rest_pages(api) for each in page.definitions}
+        self._inline = {name: each for name, each in rest.items() if each.heading or "/" in name}
+        """The types of a REST API that its author did not name."""
         self._base_types = {name: base for name in rest if (base := find_base_type(name, rest))}
         """The type behind each named scalar of a REST API."""
         self._scalar_alternatives = {name: rest[name] for name in self._base_types if rest[name].label}
@@ -141,12 +144,51 @@ class SiteMap:
         while isinstance(item, Array | Map):
             shapes.append("list" if isinstance(item, Array) else "map")
             item = item.items if isinstance(item, Array) else item.values
-        links = (self.link(name) for name in dict.fromkeys(iter_references(item)) if name not in _GLOSSES)
-        targets = tuple(link for link in links if link.src_uri)
+        names = (name for name in dict.fromkeys(iter_references(item)) if self._may_have_fields(name))
+        targets = tuple(link for link in map(self.link, names) if link.src_uri)
         words = tuple(self._iter_words(type_))
+        brief = tuple(self._iter_words(type_, is_brief=True)) if self._rest else words
         return TypeText(
-            parts=join_words(words), words=words, shapes=tuple(shapes), item=self._name_type(item), targets=targets
+            parts=join_words(words),
+            words=words,
+            brief=() if brief == words else brief,
+            shapes=tuple(shapes),
+            item=self._name_type(item),
+            targets=targets,
+            options=tuple(map(self.type_text, item.options)) if isinstance(item, OneOf) else (),
         )
+
+    def _may_have_fields(self, name: str) -> bool:
+        """Return False for a type that is known to contain nothing but scalars."""
+        pending, seen = [name], {name}
+        while pending:
+            definition = self._rest.get(current := pending.pop())
+            if definition is None or definition.fields:
+                return current not in _GLOSSES
+            found = set(iter_references(definition.type)) - seen
+            pending += found
+            seen |= found
+        return False
+
+    def name_alternative(self, name: str) -> str:
+        """Return what tells a type from the other alternatives of a field: `card` for `Payment (card)`."""
+        text = self.link(name).text
+        is_labelled = name in self._inline and text.endswith(")")
+        return text[:-1].rpartition(" (")[2] if is_labelled else text
+
+    def _abbreviate(self, name: str, link: Link) -> tuple[Link | TypeWord, ...]:
+        """Return what an inline type or a named list is, in place of its name."""
+        definition = self._rest.get(name)
+        is_list = definition is not None and isinstance(definition.type, Array)
+        if definition is None or not (is_list or name in self._inline) or name in self._scalar_alternatives:
+            return self._describe_reference(name, link)
+        if name in self._inline and link.text.endswith(")"):
+            return (replace(link, text=self.name_alternative(name)),)
+        if definition.fields:
+            return (TypeWord(phrase=phrases.OBJECT, link=link),)
+        if any(each in self._inline for each in iter_references(definition.type)):
+            return (TypeWord(phrase=phrases.ONE_OF, link=link) if isinstance(definition.type, OneOf) else link,)
+        return _relink(self._iter_words(definition.type), link)
 
     def _name_type(self, type_: Type) -> str:
         """Return the name of a type without its format or explanation."""
@@ -162,18 +204,18 @@ class SiteMap:
             case _:
                 return "".join(part.text for part in join_words(self._iter_words(type_)))
 
-    def _iter_words(self, type_: Type) -> Iterator[Link | TypeWord]:
-        link = self._link_item(type_)
+    def _iter_words(self, type_: Type, *, is_brief: bool = False) -> Iterator[Link | TypeWord]:
+        link, words = self._link_item(type_), partial(self._iter_words, is_brief=is_brief)
 
         def text(value: str) -> Link:
             return replace(link, text=value)
 
         def in_brackets(inner: Type) -> tuple[Link | TypeWord, ...]:
-            return text("("), *self._iter_words(inner), text(")")
+            return text("("), *words(inner), text(")")
 
         match type_:
             case Ref(name):
-                yield from self._describe_reference(name, link)
+                yield from (self._abbreviate if is_brief else self._describe_reference)(name, link)
             case IntOrString():
                 yield from (text("IntOrString"), *_gloss(phrases.INTEGER_OR_STRING, link))
             case Scalar(name, format_):
@@ -181,15 +223,15 @@ class SiteMap:
                 yield text(f" ({format_})" if format_ else "")
             case Array(items):
                 yield TypeWord(phrase=phrases.ARRAY, link=link)
-                yield from in_brackets(items) if isinstance(items, OneOf) else self._iter_words(items)
+                yield from in_brackets(items) if isinstance(items, OneOf) else words(items)
                 yield TypeWord(phrase=phrases.ARRAY, link=link, is_suffix=True)
             case Map(values):
                 yield text("map[string]")
                 # Brackets tell a map of arrays from an array of maps.
-                yield from in_brackets(values) if isinstance(values, Array | OneOf) else self._iter_words(values)
+                yield from in_brackets(values) if isinstance(values, Array | OneOf) else words(values)
             case OneOf(options):
                 for number, option in enumerate(options):
-                    yield from (text(" | " if number else ""), *self._iter_words(option))
+                    yield from (text(" | " if number else ""), *words(option))
             case _:
                 yield TypeWord(phrase=phrases.OBJECT if isinstance(type_, Object) else phrases.ANY_JSON, link=link)
 
@@ -201,10 +243,7 @@ class SiteMap:
             shown = [*values[:_MAX_VALUES], "…"] if values[_MAX_VALUES:] else values
             return (replace(link, text=" | ".join(shown)),)
         if alternative and base:
-            return tuple(
-                replace(word, link=link) if isinstance(word, TypeWord) else replace(link, text=word.text)
-                for word in self._iter_words(base)
-            )
+            return _relink(self._iter_words(base), link)
         gloss = phrases.SCALAR_TYPES[base.type] if isinstance(base, Scalar) else _GLOSSES.get(name)
         return (link, *(_gloss(gloss, link) if gloss else ()))
 
@@ -213,6 +252,12 @@ class SiteMap:
         while isinstance(type_, Array | Map):
             type_ = type_.items if isinstance(type_, Array) else type_.values
         return self.link(type_.name) if isinstance(type_, Ref) else _NO_LINK
+
+
+def _relink(words: Iterable[Link | TypeWord], link: Link) -> tuple[Link | TypeWord, ...]:
+    return tuple(
+        replace(word, link=link) if isinstance(word, TypeWord) else replace(link, text=word.text) for word in words
+    )
 
 
 def _gloss(phrase: Phrase, link: Link) -> tuple[Link | TypeWord, ...]:

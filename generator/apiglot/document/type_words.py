@@ -18,6 +18,12 @@ def spell_type(type_text: TypeText, translate: Callable[[Phrase], str]) -> tuple
     return join_words(type_text.words, translate) if type_text.words else type_text.parts
 
 
+def abbreviate(type_text: TypeText) -> TypeText:
+    """Return a type for a place that shows the path of its field, and so does not need the names of inline types."""
+    brief = type_text.brief
+    return replace(type_text, parts=join_words(brief), words=brief, brief=()) if brief else type_text
+
+
 def join_words(words: Iterable[Link | TypeWord], translate: Callable[[Phrase], str] = str) -> tuple[Link, ...]:
     """Translate the words of a type, and join the neighbours that have the same link."""
     links = [_spell(word, translate) if isinstance(word, TypeWord) else word for word in words]

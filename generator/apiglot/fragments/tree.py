@@ -22,12 +22,10 @@ from apiglot.indexes.tree_html import format_released_rows
 
 TREE_FILE = "tree.json"
 RELEASED_TREE_FILE = "fields.json"
-STYLES = ("assets/content.css", "assets/fields.css")
+STYLES = ("assets/content.css", "assets/fields.css", "assets/operations.css")
 TREE_SCRIPT = "assets/fields.js"
-TREE_MODULES = tuple(
-    f"assets/tree/{name}.js"
-    for name in ("dom", "schema", "labels", "nodes", "address", "rows", "filter", "path-bar", "keyboard", "main")
-)
+_MODULE_NAMES = "dom schema labels nodes address rows filter path-bar keyboard main bodies"
+TREE_MODULES = tuple(f"assets/tree/{name}.js" for name in _MODULE_NAMES.split())
 """The parts of TREE_SCRIPT. Each uses only those before it."""
 SCRIPTS = ("assets/content.js", *TREE_MODULES, "assets/example.js")
 """These assets work in any theme, and affect only elements of the class `apiglot`."""
@@ -109,6 +107,14 @@ def insert_field_tree(html: str, tree: FieldTree, page: Page, env: jinja2.Enviro
     shortcuts = env.get_template("partials/shortcuts.html").render(tree=tree, anchors=anchors)
     header = html[article:attribute].replace("</h1>", f"</h1>{shortcuts}", 1)
     return f"{html[:article]}{header}{element}{end_tag}\n{markup}{rest}"
+
+
+def insert_body_trees(html: str, page: Page, env: jinja2.Environment) -> str:
+    """Return a page of REST operations with the script, and the empty tree, for the fields of their bodies."""
+    tree = render_field_tree(FieldTree(anchor="", schema=TreeSchema(fields=())), "", env)
+    script = f'<script src="{get_relative_url(TREE_SCRIPT, page.url)}" defer></script>'
+    before, end, after = html.rpartition("</article>")
+    return f'{before}<template class="body-trees">{tree}</template>{script}{end}{after}' if end else html
 
 
 def scope_article(html: str) -> str:

@@ -13,10 +13,10 @@ from functools import lru_cache, partial
 from apiglot.document import phrases
 from apiglot.document.badges import add_short_default
 from apiglot.document.localize import Locale
-from apiglot.document.nodes import Badge, Details, Entry, Link, Page, PathFacts, Phrase, ResourcePage, Section
+from apiglot.document.nodes import Badge, Details, Entry, Link, Page, PathFacts, Phrase, ResourcePage, Section, TypeText
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import first_sentence
-from apiglot.document.type_words import spell_type
+from apiglot.document.type_words import abbreviate, spell_type
 from apiglot.indexes.example import link_example
 from apiglot.indexes.records import FieldTree, TreeExample
 from apiglot.indexes.tree_data import TreeBadge, TreeField, TreeLink, TreePath, TreeSchema, TreeText, TreeTypes
@@ -45,9 +45,28 @@ class TreeBuilder:
         self._locate = locate or partial(_locate_on_site, page.src_uri)
 
     def build_types(self) -> TreeTypes:
-        """Return the fields of each type on the page, by the anchor of the type."""
-        sections = getattr(self._page, "sections", ())
-        return {section.anchor: self.build_fields(section.fields) for section in sections if section.fields}
+        """Return the fields of each type on the page, and of each body of an operation, by their anchor."""
+        types = {section.anchor: self._list_rows(section) for section in getattr(self._page, "sections", ())}
+        groups = (group for operation in getattr(self._page, "operations", ()) for group in operation.groups)
+        types |= {body.anchor: self.build_fields(body.entries) for group in groups for body in group.fields}
+        return {anchor: fields for anchor, fields in types.items() if fields}
+
+    def _list_rows(self, section: Section) -> tuple[TreeField, ...]:
+        """Return a type's fields and alternatives. A named list or an alias leads to the type that it stands for."""
+        fields, type_ = self.build_fields(section.fields), section.type
+        if type_ is None or not type_.targets:
+            return fields
+        if type_.options:
+            return (*fields, *map(self._build_choice, type_.options))
+        return fields or (self._build_choice(type_),)
+
+    def _build_choice(self, type_: TypeText) -> TreeField:
+        name = "".join(part.text for part in spell_type(abbreviate(type_), self._locale.phrase))
+        targets = tuple(filter(None, map(self._find_url, type_.targets)))
+        return TreeField(name=name, type=(), targets=targets, choices=self._build_choices(type_), is_choice=True)
+
+    def _build_choices(self, type_: TypeText) -> tuple[TreeField, ...]:
+        return tuple(map(self._build_choice, type_.options)) if type_.targets else ()
 
     def build_tree(self) -> FieldTree | None:
         """Return the tree of a kind, with `spec` expanded; None for other pages and for a kind without fields."""
@@ -75,7 +94,7 @@ class TreeBuilder:
         return tuple(map(self._build_field, entries))
 
     def _build_field(self, entry: Entry) -> TreeField:
-        details, type_ = entry.details, entry.type
+        details, type_ = entry.details, abbreviate(entry.type)
         summary = first_sentence(details.blocks or details.title)
         parts, inline = spell_type(type_, self._locale.phrase), self._locale.phrase(phrases.OBJECT)
         return TreeField(
@@ -96,6 +115,8 @@ class TreeBuilder:
                 label=self._locale.phrase(phrases.DRAFT) if summary.state == "draft" else "",
             ),
             has_more=details.has_more or details.blocks not in ((), (summary,)),
+            only_in=entry.only_in,
+            choices=self._build_choices(type_),
         )
 
     def _find_url(self, link: Link) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 
+from apiglot.document import phrases
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ReferencePage
 from apiglot.document.sitemap import folder_uri
@@ -25,6 +26,9 @@ class Indexer:
         self._find_link = find_link
         self._titles = build_navigation(document.outline)
         self._positions = {src_uri: position for position, src_uri in enumerate(self._titles)}
+        overviews = [page.src_uri for page in document.outline.pages if page.template == "overview.md.j2"]
+        self._overview = "" if overviews[1:] else "".join(overviews)
+        """The only overview, whose title would repeat the name of the site."""
         self._former_urls = defaultdict(list)
         for redirect in document.outline.redirects:
             if is_rename(redirect.uri, folder_uri(redirect.target)):
@@ -40,7 +44,9 @@ class Indexer:
         trees = TreeBuilder(page, self._document.locale)
         return PageIndex(
             position=self._positions[src_uri],
-            nav_title=self._titles[src_uri],
+            nav_title=self._document.locale.phrase(phrases.OVERVIEW)
+            if src_uri == self._overview
+            else self._titles[src_uri],
             nav_group=getattr(page, "tag_group", ""),
             toc_parents={each.anchor: each.under for each in getattr(page, "sections", ()) if each.under},
             fields=trees.build_types(),

@@ -66,6 +66,12 @@ class TreeField(Record, frozen=True, kw_only=True, rename="camel"):
     summary: TreeText = TreeText()
     has_more: bool = False
     """Whether its entry says more than the summary."""
+    only_in: Literal["", "request", "response"] = ""
+    """The tree of the other side of an operation leaves the field out."""
+    choices: tuple[TreeField, ...] = ()
+    """The alternatives of its type, which are its children if any of them has fields."""
+    is_choice: bool = False
+    """Whether it is an alternative and not a field. A type whose only row is one has the fields of that row."""
 
 
 TreeTypes = dict[str, tuple[TreeField, ...]]

@@ -56,7 +56,11 @@ def format_first_rows(schema: TreeSchema) -> tuple[TreeRow, ...]:
 def format_released_rows(types: TreeTypes) -> dict[str, list[ReleasedRow]]:
     """Return the content of fields.json, which a user's copy of the released fields.js loads."""
     return {
-        key: [(each.url.partition("#")[2], _format_term(each), each.summary.text, each.summary.lang) for each in fields]
+        key: [
+            (each.url.partition("#")[2], _format_term(each), each.summary.text, each.summary.lang)
+            for each in fields
+            if not each.is_choice
+        ]
         for key, fields in types.items()
     }
 

@@ -214,6 +214,11 @@ class PageMarkdown(ReleasedLayouts):
         """Format a UI string as a quoted title."""
         return markdown.details_title(self.title(phrase))
 
+    def sample_title(self, group: ParameterGroup, example: Entry) -> str:
+        """Format the quoted title of an example's panel, which ends with the example's name."""
+        name = phrases.EXAMPLE_TITLE if example.name == "example" else example.name
+        return markdown.details_title(SEPARATOR.join(map(self.title, (group.title or group.label, name))))
+
     def _parameter_summary(self, entry: Entry) -> Paragraph:
         return first_sentence(entry.details.blocks, self.title(entry.body_text or entry.name))
 
@@ -324,6 +329,10 @@ class PageMarkdown(ReleasedLayouts):
     def heading(text: str, level: int, anchor: str = "", under: str = "") -> str:
         """Format a heading. `under` is the anchor of its parent in the table of contents."""
         return markdown.heading(unescaped(text), level, anchor, under)
+
+    def operation_heading(self, operation: OperationSection) -> str:
+        """Format the heading of a REST operation, which is directly below the title of its page."""
+        return f"{self.heading(self.title(operation.title), 2)} {self.attr(operation.anchor, 'operation')}"
 
     # Links and rows
 

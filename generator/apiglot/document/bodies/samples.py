@@ -85,6 +85,12 @@ class BodySamples:
             return sample
         return self._build_skeleton(media.name, shapes[0], composer)
 
+    def order_keys(self, payload: Body | Response, value: Any) -> Any:
+        """Return an example with its keys in the schema's order. Nothing is left out."""
+        composer = self._composers["request" if isinstance(payload, Body) else "response"]
+        adapted = composer.adapt(payload.type or AnyType(), payload.facts or NO_FACTS, value)
+        return adapted if adapted == value else value
+
     def find_stated_value(self, type_: Type, facts: Facts) -> Any:
         """Return a valid value for a request that has no invented parts, or UNSET."""
         found = self._composers["request"].compose(type_, facts, depth=1)

@@ -26,7 +26,7 @@ _FENCE = r"(?P<fence>`{3,})(?P<language>[A-Za-z0-9+-]*)\n(?P<code>(?:(?! *(?P=fe
 _BLOCK = re.compile(rf"{_FENCE}|.+(?:\n.+|\n\n+ .+)*")
 """A code block, or lines that start at the margin with everything that is indented below them."""
 _HEADING = re.compile(r"(#{1,6}) (\S.*)")
-_CONTAINER = re.compile(r'(\?\?\?\+?|!!!) ([a-z][a-z-]*(?: [a-z][a-z-]*)*) "([^\s#](?:.*\S)?)"(?=\n\n|\Z)')
+_CONTAINER = re.compile(r'(\?\?\?\+?|!!!) ([a-z][a-z-]*(?: [a-z][a-z-]*)*) "([^\s#](?:.*\S)?|)"(?=\n\n|\Z)')
 _LIST_MARKER = re.compile(r"(?:-|[0-9]+\.) (?=\S)")
 _LIST_ITEM = re.compile(r"\n(?=\S)")
 _NESTED_LIST = re.compile(rf"\n(?={_LIST_MARKER.pattern})")
@@ -122,7 +122,10 @@ def _convert_container(header: re.Match[str], body: str) -> str:
     marker, classes, title = header.groups()
     title, content = convert_inline(title), convert_blocks(body)
     if marker == "!!!":
-        return f'<div class="admonition {classes}">\n<p class="admonition-title">{title}</p>\n{content}\n</div>'
+        heading = title and f'<p class="admonition-title">{title}</p>\n'
+        return f'<div class="admonition {classes}">\n{heading}{content}\n</div>'
+    if not title:
+        raise UnsupportedSyntaxError(header[0])
     is_open = ' open="open"' if marker.endswith("+") else ""
     return f'<details class="{classes}"{is_open}>\n<summary>{title}</summary>\n{content}\n</details>'
 

@@ -23,7 +23,13 @@ from apiglot.fragments.conversion.page import PageConverter, install_fast_pages
 from apiglot.fragments.notices import Notices, mark_untranslated
 from apiglot.fragments.theme import configure_environment, escaping
 from apiglot.fragments.theme_strings import language_tag, load_attributions, load_glossary, load_ui_translations
-from apiglot.fragments.tree import insert_field_tree, join_tree_modules, list_tree_files, scope_article
+from apiglot.fragments.tree import (
+    insert_body_trees,
+    insert_field_tree,
+    join_tree_modules,
+    list_tree_files,
+    scope_article,
+)
 from apiglot.indexes.records import Indexes
 from apiglot.site.coverage import COVERAGE_PAGE, find_template_folders, read_progress, render_coverage_page
 from apiglot.site.files import write_file
@@ -171,6 +177,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
                 for name, content in list_tree_files(index.fields).items():
                     write_file(Path(config.site_dir, page.url, name), content)
                 output = insert_field_tree(output, index.tree, page, self.env, config) if index.tree else output
+                output = insert_body_trees(output, page, self.env) if index.methods and index.fields else output
         return self.search.install_worker(output)
 
     def on_post_build(self, *, config: MkDocsConfig) -> None:

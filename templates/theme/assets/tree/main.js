@@ -10,11 +10,11 @@
   class FieldTree {
     #selected = null;
 
-    constructor(box) {
+    constructor(box, schema = new Schema(JSON.parse(box.dataset.schema)), RowList = Rows) {
       this.box = box;
-      this.roots = createRoots(new Schema(JSON.parse(box.dataset.schema)));
+      this.roots = createRoots(schema);
       this.address = new Address(box.dataset.tree);
-      this.rows = new Rows(box, this.address);
+      this.rows = new RowList(box, this.address);
       this.filter = new Filter(box.querySelector("form"), this.roots, this.rows);
       this.pathBar = new PathBar(box, this.rows, this.address);
     }
@@ -125,6 +125,7 @@
       const { hash } = location;
       const state = this.address.read();
       if (!state || !this.box.isConnected) return;
+      if (hash) this.box.closest("details")?.setAttribute("open", "");
       this.filter.state = state;
       const path = plainPath(state.path).replace(/^\./, "");
       const [node] = await Promise.all([findNode(this.roots, path), this.#applyFilter()]);
@@ -148,4 +149,6 @@
   if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", startTrees);
   else startTrees();
   window.document$?.subscribe(startTrees);
+
+  Object.assign(window.apiglotTree, { FieldTree });
 }

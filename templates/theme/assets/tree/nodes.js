@@ -55,7 +55,8 @@
     }
 
     get isRecursive() {
-      return this.ancestors.some((above) => above.typeUrls.join() === this.typeUrls.join());
+      const isSame = (above) => !above.field.choices.length && above.typeUrls.join() === this.typeUrls.join();
+      return this.ancestors.some(isSame);
     }
 
     setChildren(fields) {
@@ -63,10 +64,7 @@
     }
 
     async loadChildren() {
-      if (!this.children) {
-        const types = await Promise.all(this.typeUrls.map((url) => this.#schema.loadFields(url)));
-        this.setChildren(types.flat());
-      }
+      if (!this.children) this.setChildren(await this.#schema.loadChildren(this.field));
       return this.children;
     }
   }

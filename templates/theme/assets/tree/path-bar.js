@@ -41,6 +41,7 @@
     /** Names the current row or, when that has scrolled out of sight, the first row in sight. */
     #follow() {
       const { bar } = this;
+      if (!bar.offsetParent) return;
       const edges = bar.getBoundingClientRect();
       const isInSight = (row) => {
         const { top, bottom } = row.getBoundingClientRect();

@@ -56,6 +56,7 @@
       says.textContent = summary.text;
       says.classList.toggle("has-more", Boolean(hasMore));
       if (summary.lang) says.lang = summary.lang;
+      if (node.field.isChoice) row.classList.add("choice");
       row.dataset.path = node.path;
       row.style.setProperty("--level", level);
       row.ariaLabel = term.textContent + summary.text;
@@ -70,14 +71,14 @@
     }
 
     /** Shows the whole description of a row's field. */
-    async describe(row) {
+    async describe(row, { withType = true } = {}) {
       if (detailsOf(row)) return;
       const { field } = row.node;
       const preview = element("p", "", field.summary.text);
       if (field.summary.lang) preview.lang = field.summary.lang;
       const details = row.appendChild(element("div", "text", preview));
       if (field.note) details.append(element("p", "path-note", field.note));
-      if (field.type.some((part) => part.url)) {
+      if (withType && field.type.some((part) => part.url)) {
         details.append(element("p", "facts", this.#strings.typeLabel ?? "", " ", ...createTypeLinks(field)));
       }
       if (!field.url) return;
@@ -103,10 +104,14 @@
       return Promise.all([this.describe(row), this.expand(row)]);
     }
 
-    close(row) {
+    collapse(row) {
       row.wantsChildren = false;
       while (row.nextElementSibling && levelOf(row.nextElementSibling) > levelOf(row)) row.nextElementSibling.remove();
       if (row.ariaExpanded) row.ariaExpanded = "false";
+    }
+
+    close(row) {
+      this.collapse(row);
       detailsOf(row)?.remove();
     }
 

@@ -34,6 +34,7 @@
       url: absolute(field.url),
       type: field.type.map(({ text, url }) => ({ text, url: absolute(url) })),
       targets: (field.targets ?? []).map(absolute),
+      choices: (field.choices ?? []).map((choice) => readField(choice, base)),
       summary: { text: "", ...field.summary },
     };
   }
@@ -42,9 +43,11 @@
   class Schema {
     #embedded = null;
     #types = new Map();
+    #side;
 
-    constructor({ fields, prefix = "", expanded = {}, paths = {}, types }) {
+    constructor({ fields, prefix = "", expanded = {}, paths = {}, types, side }) {
       const readAll = (list) => list.map((field) => readField(field, location.href));
+      this.#side = side;
       /** The top-level fields, and the path above them. */
       this.fields = readAll(fields);
       this.prefix = prefix;
@@ -60,18 +63,26 @@
     /** Returns the fields of the type at a URL. Unless they are embedded, they are in tree.json beside its page. */
     async loadFields(url) {
       if (!this.#types.has(url)) {
-        const fields = this.#embedded ? this.#embedded.get(url) : await downloadFields(url);
+        const fields = this.#embedded ? this.#embedded.get(url) : (await loadTypes(url)).get(anchorOf(url));
         const base = this.#embedded ? location.href : url;
         this.#types.set(url, (fields ?? []).map((field) => readField(field, base)));
       }
       return this.#types.get(url);
     }
+
+    /** Returns the alternatives of a field, or else the fields of its type that this tree shows. */
+    async loadChildren({ targets, choices }, seen = []) {
+      if (choices.length) return choices;
+      const unseen = targets.filter((url) => !seen.includes(url));
+      const fields = (await Promise.all(unseen.map((url) => this.loadFields(url)))).flat();
+      if (fields.length === 1 && fields[0].isChoice) return this.loadChildren(fields[0], [...seen, ...unseen]);
+      return fields.filter(({ onlyIn }) => !this.#side || !onlyIn || onlyIn === this.#side);
+    }
   }
 
-  async function downloadFields(url) {
-    const parse = (json) => new Map(Object.entries(JSON.parse(json).types));
-    const types = await download(new URL("tree.json", url).href, parse);
-    return types.get(anchorOf(url));
+  /** Returns the fields of the types and bodies on a page, by anchor. */
+  function loadTypes(url) {
+    return download(new URL("tree.json", url).href, (json) => new Map(Object.entries(JSON.parse(json).types)));
   }
 
   /** Returns a copy of a field's entry on its page, so that the tree shows it as the templates lay it out. */
@@ -88,5 +99,5 @@
     return description;
   }
 
-  Object.assign(window.apiglotTree, { Schema, anchorOf, loadDescription });
+  Object.assign(window.apiglotTree, { Schema, anchorOf, loadDescription, loadTypes });
 }

@@ -1,0 +1,82 @@
+// Turns the fields of request and response bodies into trees. The page has their first level as a list of entries,
+// which stays if the data cannot be loaded. tree.json beside the page has the data of each body, by its name.
+"use strict";
+{
+  const { FieldTree, Rows, Schema, createTypeLinks, element, loadTypes } = window.apiglotTree;
+  /** A body with more fields, or with nested ones, gets a filter. */
+  const FEW_FIELDS = 12;
+
+  const findEntry = (field) => document.getElementById(decodeURIComponent(new URL(field.url, location.href).hash.slice(1)));
+
+  /** Rows that always show their whole description. The results of the filter behave as in any other tree. */
+  class BodyRows extends Rows {
+    create(node, level, options = {}) {
+      const row = super.create(node, level, options);
+      if (options.isResult) return row;
+      const type = element("span", "type", ...createTypeLinks(node.field));
+      for (const link of type.querySelectorAll("a")) {
+        link.tabIndex = -1;
+        link.addEventListener("click", (event) => event.stopPropagation());
+      }
+      row.querySelector(".term > code").replaceWith(type);
+      row.classList.add("described");
+      const entry = !node.parent && findEntry(node.field);
+      if (entry) this.#adopt(row, entry);
+      else this.describe(row, { withType: false });
+      return row;
+    }
+
+    /** Moves the anchor and the description of an entry into its row. */
+    #adopt(row, entry) {
+      row.id = entry.id;
+      entry.removeAttribute("id");
+      const definition = entry.nextElementSibling;
+      const text = element("div", definition.className, ...definition.childNodes);
+      if (definition.lang) text.lang = definition.lang;
+      row.append(element("div", "text", text));
+    }
+
+    close(row) {
+      if (row.matches(".described")) this.collapse(row);
+      else super.close(row);
+    }
+
+    toggle(row) {
+      if (!row.matches(".described")) super.toggle(row);
+      else if (row.ariaExpanded === "true") this.collapse(row);
+      else this.expand(row);
+    }
+  }
+
+  function startTree(template, name, fields) {
+    const list = findEntry(fields[0])?.closest(".body-fields > dl");
+    if (!list || !fields.every(findEntry)) return;
+    const box = document.importNode(template.content.querySelector(".fields"), true);
+    Object.assign(box.dataset, { tree: name, ready: "" });
+    box.classList.add("body-tree");
+    box.classList.toggle("small", fields.length <= FEW_FIELDS && !fields.some((field) => field.targets));
+    // Dozens of regions with one name would not help anyone to navigate.
+    box.querySelector("[role=tree]").ariaLabel = box.ariaLabel;
+    box.ariaLabel = null;
+    list.after(box);
+    const side = list.closest(".request") ? "request" : "response";
+    new FieldTree(box, new Schema({ fields, side }), BodyRows).start();
+    list.remove();
+  }
+
+  async function startBodies() {
+    const template = document.querySelector("template.body-trees:not([data-ready])");
+    if (!template || !location.protocol.startsWith("http")) return;
+    template.dataset.ready = "";
+    const types = await loadTypes(location.href).catch(() => []);
+    const target = document.querySelector(":target");
+    const anchor = target && Math.abs(target.getBoundingClientRect().top) < innerHeight && target.id;
+    for (const [name, fields] of types) startTree(template, name, fields);
+    // The trees have another height than the lists.
+    if (anchor) document.getElementById(anchor)?.scrollIntoView();
+  }
+
+  if (document.readyState === "loading") document.addEventListener("DOMContentLoaded", startBodies);
+  else startBodies();
+  window.document$?.subscribe(startBodies);
+}
