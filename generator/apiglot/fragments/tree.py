@@ -18,7 +18,7 @@ from msgspec.structs import replace
 from apiglot.bundled import bundled_path
 from apiglot.indexes.records import FieldTree
 from apiglot.indexes.tree_data import TreeSchema, TreeTypes, encode_tree_file
-from apiglot.indexes.tree_html import format_released_rows
+from apiglot.indexes.tree_html import format_first_rows, format_released_rows
 
 TREE_FILE = "tree.json"
 RELEASED_TREE_FILE = "fields.json"
@@ -57,7 +57,7 @@ def render_field_tree(
     may_be_released = "data-fields" in attributes or _is_overridden(env)
     path_badges, path_notes = (tree.path_badges, tree.path_notes) if may_be_released else ({}, {})
     html = env.get_template(_TEMPLATE).render(
-        rows=tree.rows,
+        rows=format_first_rows(tree.schema, released=may_be_released),
         example=tree.example,
         title=title,
         attributes=attributes,

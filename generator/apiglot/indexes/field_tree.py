@@ -101,6 +101,7 @@ class TreeBuilder:
             name=entry.name,
             url=self._locate(self._page.src_uri, entry.anchor),
             type=tuple(TreeLink(text=_shorten_type(part, entry, inline), url=self._find_url(part)) for part in parts),
+            english_type=self._build_english_type(entry, type_) if parts != type_.parts else (),
             shapes=tuple("[]" if shape == "list" else "{}" for shape in type_.shapes),
             item_type=_hide_inline_name(type_.item, entry) if type_.targets else type_.item,
             value=str(type_) if type_.is_value else "",
@@ -118,6 +119,12 @@ class TreeBuilder:
             only_in=entry.only_in,
             choices=self._build_choices(type_),
         )
+
+    def _build_english_type(self, entry: Entry, type_: TypeText) -> tuple[TreeLink, ...]:
+        parts = type_.parts
+        if not type_.shapes and not any(part.src_uri for part in parts):
+            return ()
+        return tuple(TreeLink(text=_shorten_type(part, entry, "object"), url=self._find_url(part)) for part in parts)
 
     def _find_url(self, link: Link) -> str:
         return link.url or (link.src_uri and self._locate(link.src_uri, link.anchor))

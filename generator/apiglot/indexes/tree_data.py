@@ -52,6 +52,8 @@ class TreeField(Record, frozen=True, kw_only=True, rename="camel"):
     url: str = ""
     """Its entry, which has the whole description."""
     type: tuple[TreeLink, ...]
+    english_type: tuple[TreeLink, ...] = ()
+    """The type in English, if it is translated and has shapes or links. Only the script of 0.2.0 needs it."""
     shapes: tuple[Literal["[]", "{}"], ...] = ()
     """The lists and maps around the item type, outermost first."""
     item_type: str = ""

@@ -30,8 +30,8 @@ class TreeRow(Record, frozen=True, kw_only=True):
     is_open: bool = False
 
 
-def format_first_rows(schema: TreeSchema) -> tuple[TreeRow, ...]:
-    """Return the rows that are visible at the start."""
+def format_first_rows(schema: TreeSchema, *, released: bool = False) -> tuple[TreeRow, ...]:
+    """Return the rows that are visible at the start; `released` if the script of 0.2.0 may read them."""
 
     def format_row(field: TreeField, above: str, level: int) -> TreeRow:
         path = f"{above}.{field.name}" if above else field.name
@@ -40,7 +40,7 @@ def format_first_rows(schema: TreeSchema) -> tuple[TreeRow, ...]:
         return TreeRow(
             path=path,
             level=level,
-            term=_format_term(field),
+            term=_format_term(field, released=released),
             says=field.summary.text,
             lang=field.summary.lang,
             is_open=level == 1 and field.name in schema.expanded,
@@ -57,7 +57,7 @@ def format_released_rows(types: TreeTypes) -> dict[str, list[ReleasedRow]]:
     """Return the content of fields.json, which a user's copy of the released fields.js loads."""
     return {
         key: [
-            (each.url.partition("#")[2], _format_term(each), each.summary.text, each.summary.lang)
+            (each.url.partition("#")[2], _format_term(each, released=True), each.summary.text, each.summary.lang)
             for each in fields
             if not each.is_choice
         ]
@@ -70,10 +70,12 @@ def format_badges(badges: Iterable[TreeBadge]) -> str:
     return " ".join(map(_format_badge, badges))
 
 
-def _format_term(field: TreeField) -> str:
+def _format_term(field: TreeField, *, released: bool) -> str:
+    # The released script finds lists, maps and scalars by the English words of their types.
+    type_ = (released and field.english_type) or field.type
     parts = [
         f'<a href="{escape(field.url)}"{" data-more" if field.has_more else ""}>{_format_code(field.name)}</a>',
-        "".join(map(_format_link, field.type)),
+        "".join(map(_format_link, type_)),
     ]
     if field.required:
         parts.append(f"<strong>{escape(field.required, quote=False)}</strong>")
