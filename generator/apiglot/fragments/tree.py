@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from contextlib import suppress
 from html import escape
 from pathlib import Path
 
@@ -72,9 +73,12 @@ def render_field_tree(
 
 def _is_overridden(env: jinja2.Environment) -> bool:
     """Return whether a theme has its own template or script for the tree."""
-    built_in = bundled_path("templates", "theme").resolve()
-    folders = (Path(each) for each in getattr(env.loader, "searchpath", ()) if Path(each).resolve() != built_in)
-    return any((folder / name).is_file() for folder in folders for name in (_TEMPLATE, TREE_SCRIPT))
+    assert env.loader is not None
+    with suppress(jinja2.TemplateNotFound):
+        env.loader.get_source(env, TREE_SCRIPT)
+        return True
+    template = Path(env.get_template(_TEMPLATE).filename or "")
+    return template.resolve() != bundled_path("templates", "theme", _TEMPLATE).resolve()
 
 
 def list_tree_files(types: TreeTypes) -> dict[str, bytes]:
