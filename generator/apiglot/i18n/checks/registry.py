@@ -61,6 +61,16 @@ The report lists possible changes of meaning before other translation warnings, 
 term. `--verbose` and `--format json` list every finding. Some checks have a name that differs from their id. You can
 write either; JSON has the id in `check` and the name in `name`.
 
+## How reliable the checks of meaning are {#reliability}
+
+They compare the texts sentence by sentence, using the field's enum and default. They work from patterns, so they miss
+some mistakes, report some correct translations, and cannot judge a choice of words.
+
+A seeded test plants mistakes of ten kinds in the Ukrainian reference of kubernetes.io and in the built-in Ukrainian
+and Korean. The checks find 94% to 96% in each, and at least 88% of each kind. The unchanged pages of kubernetes.io
+get 52 warnings; 39 of a random 50 mark a real mistake (model-labelled). The checks were developed on these same
+texts, so expect less on others. The test is `tests/i18n/checks/test_corruptions.py`.
+
 ## Dismiss a finding {#dismiss}
 
 If a translation is correct, add a comment to its PO entry. Separate several checks with commas. The reason is optional.
