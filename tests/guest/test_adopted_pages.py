@@ -18,6 +18,7 @@ def test_links_to_the_old_page_pass_a_strict_build(name, once):
         folder = site / prefix / ("api" if name == "flat" else "api/spec")
         assert (folder / link.partition("#")[0]).resolve().is_relative_to((site / prefix / "reference").resolve())
         assert "Appears on" not in page.text_content()
+    assert "Go type: TLSConfig" in read_page(site, "reference/lights/lamp-v1").text_content()
 
 
 @pytest.mark.parametrize("name", ["bare", "i18n"])

@@ -79,6 +79,7 @@ SPEC = definition(
         maximum=97,
         exclusive_maximum=True,
         multiple_of=3,
+        go_type="Wattage",
         validations=(RULE,),
     ),
     field("label", min_length=4, max_length=61, pattern="^kx+$", read_only=True, deprecated=True, since="2.0"),

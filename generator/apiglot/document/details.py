@@ -75,6 +75,8 @@ def _annotate(of: Facts) -> Iterator[Phrase]:
     """Yield the facts that follow the constraints."""
     yield from describe_discriminator(of)
     yield from plain_examples(of)
+    if of.go_type:
+        yield phrases.GO_TYPE.filled(name=of.go_type)
 
 
 def _items(of: Facts) -> Iterator[Facts]:

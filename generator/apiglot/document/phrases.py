@@ -510,6 +510,8 @@ REFRESH_URL = N_("Refresh URL: {value}")
 SERIALIZATION = N_("Serialization: {style}")
 # Translators: this type has all the fields of {type}, and its own
 EXTENDS = N_("Extends {type}")
+# Translators: {name} is the name of the type in the source code; Go is the programming language
+GO_TYPE = N_("Go type: {name}")
 # Translators: a noun: the package that a shared type comes from
 PACKAGE = N_("Package")
 ONE_ALTERNATIVE = N_("Exactly one alternative must match")

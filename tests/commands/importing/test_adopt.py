@@ -107,6 +107,8 @@ def test_pages_and_catalogs_get_the_names_and_descriptions(lamps, page):
     project.update_catalogs()
 
     text = render_lamp(lamps)
+    names = [name for name in re.findall(r"Go type: `(\w+)`", text) if name != "LampStatus"]
+    assert ["LampSpec", "Mode", "Level", "Mode", "TLSConfig"] == names
     messages = {entry.msgid for entry in polib.pofile(str(lamps / "locales/uk/LC_MESSAGES/lights.po"))}
     for description in ("Yellow light for the evening.", "Blue light.", "The lamp is dark."):
         assert description in text
@@ -146,14 +148,14 @@ def test_a_second_run_keeps_edits_and_comments(adopted):
 
 
 def test_an_overlay_wins(adopted):
-    values = {"values": [{"value": "Cold", "description": "My own words."}]}
+    values = {"values": [{"value": "Cold", "description": "My own words."}], "go_type": "Colour"}
     overlay = {"patch": {"definitions": {"org.example.lights.v1.Lamp.spec": {"fields": {"mode": values}}}}}
     (adopted / "model/overlay/lights").mkdir()
     (adopted / "model/overlay/lights/lamp-v1.yaml").write_text(yaml.safe_dump(overlay))
 
     mode = render_lamp(adopted).partition("The colour of the light.")[2].partition("Secures")[0]
 
-    assert all(text in mode for text in ("My own words.", "Yellow light"))
+    assert all(text in mode for text in ("My own words.", "Yellow light", "`Colour`"))
     assert "Blue light." not in mode
 
 
