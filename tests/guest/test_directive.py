@@ -42,6 +42,31 @@ def test_a_kind_has_its_tree_and_example_but_no_operations():
     assert_self_contained(page)
 
 
+@pytest.mark.parametrize(
+    ("target", "depth", "shown", "omitted"),
+    [
+        ("Lamp", 1, "The desired state", "The light output"),
+        ("Lamp", 2, "Secures the connection", "Skips verification"),
+        ("Lamp.spec.tls", 1, "The trusted authorities", ENGLISH),
+    ],
+)
+def test_depth_limits_the_sections_and_the_tree(target, depth, shown, omitted):
+    page = convert(f"::: apiglot {target}\n    depth: {depth}")
+    assert shown in page.text_content()
+    assert omitted not in lxml.html.tostring(page, encoding="unicode")
+    assert_self_contained(page)
+
+
+def test_a_large_depth_omits_nothing():
+    assert convert("::: apiglot Lamp").text_content() == convert("::: apiglot Lamp\n    depth: 99").text_content()
+
+
+@pytest.mark.parametrize("directive", ["Lamp\n    depth: 0", "page:lights/lamp-v1\n    depth: 1"])
+def test_a_depth_that_cannot_apply_is_an_error(directive):
+    with pytest.raises(ConfigError, match="depth"):
+        convert(f"::: apiglot {directive}")
+
+
 def test_options_choose_the_parts_of_a_kind():
     page = convert("::: apiglot Lamp\n    operations: true\n    example: false\n    heading_level: 3")
     headings = page.xpath(".//h4/text()")

@@ -24,6 +24,8 @@ class Options(Record, frozen=True, kw_only=True):
 
     heading_level: Annotated[int, msgspec.Meta(ge=1, le=DEEPEST_HEADING)] | None = None
     """Default: one level below the preceding heading."""
+    depth: Annotated[int, msgspec.Meta(ge=1)] | None = None
+    """The number of levels of fields to show. Default: all."""
     example: bool = True
     operations: bool = False
     locale: str = ""

@@ -35,6 +35,8 @@ class Excerpt(Record, frozen=True, kw_only=True):
     """The field that the directive names. The page's first section, if any, is then its type."""
     path: tuple[str, ...] = ()
     """The path of that field: `("spec", "containers[]")`."""
+    linked: tuple[tuple[PageAnchor, Section], ...] | None = None
+    """The types on other pages that its field tree can open. None for all that the page links to."""
 
 
 class ExcerptBuilder:
@@ -60,6 +62,8 @@ class ExcerptBuilder:
         if target.startswith(PAGE_PREFIX):
             if target not in self._pages:
                 raise QueryError(f"The reference has no {target!r}. Correct the name, or run `apiglot stubs`.")
+            if options.depth:
+                raise QueryError("`depth` does not apply to a whole page. Name a kind or a field instead.")
             return Excerpt(page=self._pages[target], is_whole_page=True)
         definition, names = self._resolve(target)
         start = self._locations[definition]
@@ -80,11 +84,13 @@ class ExcerptBuilder:
         elif isinstance(page, ResourcePage) and page.operations:
             roots += [(page.src_uri, section.anchor) for section in page.sections if section.is_list]
         own = {page.src_uri, *(src_uri for src_uri, _ in roots)}
-        sections = {place: section for place, section in self.iter_types(roots) if standalone or place[0] in own}
+        reached = self._limit_depth(roots, options.depth) if options.depth else dict(self.iter_types(roots))
+        sections = {place: section for place, section in reached.items() if standalone or place[0] in own}
+        linked = tuple(each for each in reached.items() if each[0] not in sections) if options.depth else None
         for root in roots if field else ():
             fields = tuple(_apply_path_facts(each, (*names, each.name), page) for each in sections[root].fields)
             sections[root] = replace(sections[root], fields=fields)
-        return _gather(Excerpt(page=page, field=field, path=tuple(path)), sections)
+        return _gather(Excerpt(page=page, field=field, path=tuple(path), linked=linked), sections)
 
     def iter_types(self, roots: Iterable[PageAnchor]) -> Iterator[tuple[PageAnchor, Section]]:
         """Yield some types and all that they contain, depth first and each once."""
@@ -92,13 +98,35 @@ class ExcerptBuilder:
         while pending:
             if (location := pending.pop()) not in seen:
                 seen.add(location)
-                section = self._sections[location]
-                yield location, section
-                nodes: tuple[Section | Entry, ...] = (section, *section.fields)
-                pending += [each for node in nodes for each in self._find_types(node)][::-1]
+                yield location, self._sections[location]
+                pending += [each for node in self._list_nodes(location) for each in self._find_types(node)][::-1]
 
-    def iter_linked_types(self, page: Page) -> Iterator[tuple[PageAnchor, Section]]:
-        """Yield the types that a page's field tree reaches through links to other pages."""
+    def _limit_depth(self, roots: list[PageAnchor], depth: int) -> dict[PageAnchor, Section]:
+        """Return the types within a number of levels, in the order of `iter_types`. The tree opens no others."""
+        kept, level = set(roots), set(roots)
+        while level and (depth := depth - 1):
+            nodes = (node for place in level for node in self._list_nodes(place))
+            level = {place for node in nodes for place in self._find_types(node)} - kept
+            kept |= level
+
+        def close(field: Entry) -> Entry:
+            targets = tuple(link for link in field.type.targets if (link.src_uri, link.anchor) in kept)
+            return replace(field, type=replace(field.type, targets=targets))
+
+        return {
+            place: replace(section, fields=tuple(map(close, section.fields)))
+            for place, section in self.iter_types(roots)
+            if place in kept
+        }
+
+    def _list_nodes(self, place: PageAnchor) -> tuple[Section | Entry, ...]:
+        return (self._sections[place], *self._sections[place].fields)
+
+    def iter_linked_types(self, excerpt: Excerpt) -> Iterator[tuple[PageAnchor, Section]]:
+        """Yield the types that an excerpt's field tree reaches through links to other pages."""
+        if excerpt.linked is not None:
+            return iter(excerpt.linked)
+        page = excerpt.page
         nodes = (node for section in getattr(page, "sections", ()) for node in (section, *section.fields))
         return self.iter_types(each for node in nodes for each in self._find_types(node) if each[0] != page.src_uri)
 

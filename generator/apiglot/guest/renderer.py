@@ -150,7 +150,7 @@ class Renderer:
         """Return the fields of every type that the tree can reach, by the link to that type."""
         linked = (
             DefinitionPage(src_uri=src_uri, template="", title="", sections=(section,))
-            for (src_uri, _), section in self.excerpts.iter_linked_types(excerpt.page)
+            for (src_uri, _), section in self.excerpts.iter_linked_types(excerpt)
         )
         return {
             url: fields
