@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-import os
 import shlex
+from pathlib import Path
 from typing import TYPE_CHECKING
 
 import click
@@ -45,7 +45,9 @@ def generate(
       apiglot generate crds/ --format markdown --output docs/api
       apiglot generate --format markdown --output ../docs/api.{locale} --single-file
     """
+    from apiglot.commands.publishing.generating import find_misplaced_exports
     from apiglot.config import FILE_NAME, Output
+    from apiglot.file_plan import relative_path
 
     if bool(form) != bool(folder):
         raise click.UsageError("--format and --output must be used together")
@@ -59,9 +61,12 @@ def generate(
     output = Output(format=form, folder=folder, by=by) if form and folder else None
     plans = project.generate(locales=chosen, output=output).items()
     for place, plan in () if run.quiet else plans:
-        print_plan(plan, os.path.relpath(place) if sources else place, limit=20)
+        print_plan(plan, relative_path(place) if sources else place, limit=20)
     if not plans:
         run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no `outputs`.")
+    outputs = (output,) if output else project.config.outputs
+    for warning in find_misplaced_exports(Path() if sources else project.root, outputs):
+        click.echo(sanitize_line(f"warning: {warning}"), err=True)
     _print_notices(run, project)
     for _, plan in plans:
         run.info(summarize_plan(plan))

@@ -69,6 +69,10 @@ class CommonMarkPage(PageMarkdown):
         self._locations = locations
         self._location = locations[page.src_uri]
 
+    def front_matter(self, title: str, blocks: tuple[Block, ...], **more: str) -> str:
+        """Format the front matter. Docusaurus counts `<a id>` as an anchor only in a page that it reads as Markdown."""
+        return super().front_matter(title, blocks, **more).removesuffix("---\n") + "mdx:\n  format: md\n---\n"
+
     # Texts
 
     def html(self, text: str) -> str:

@@ -245,3 +245,30 @@ def test_configured_pages_are_written_and_checked(repository: Path, apiglot: Api
     assert 0 == apiglot("generate", "--project", repository).exit_code
     assert 0 == apiglot("check", "--project", repository).exit_code
     assert (repository / "elsewhere/uk/reference.md").is_file()
+
+
+@pytest.mark.slow
+def test_hugo_publishes_a_single_markdown_file_with_working_links(imported, tmp_path, apiglot):
+    written(apiglot, imported, tmp_path / "content/api", "markdown", "all")
+
+    page = hugo(tmp_path)["api/reference/index.html"]
+
+    links = {href for href in page.xpath("//a/@href") if not href.startswith("https://")}
+    assert links
+    assert links <= {f"#{anchor}" for anchor in page.xpath("//@id")}
+
+
+@pytest.mark.parametrize(("form", "by"), FORMS)
+def test_warns_of_a_layout_that_hugo_cannot_publish(imported, apiglot, form, by):
+    (imported / "hugo.yaml").touch()
+    words = ("--format", form, "--by", by, "--output", "content/api", "--locale", "en")
+
+    result = apiglot("generate", "--project", imported, *words)
+
+    assert (form == "markdown" and by != "all") == ("warning: content/api: Hugo drops" in result.stderr)
+
+
+def test_markdown_pages_ask_docusaurus_to_read_them_as_markdown(imported, tmp_path, apiglot):
+    pages = written(apiglot, imported, tmp_path / "api", "markdown")
+
+    assert {"md"} == {yaml.safe_load(text.split("---\n")[1])["mdx"]["format"] for text in pages.values()}

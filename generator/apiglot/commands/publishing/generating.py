@@ -21,6 +21,7 @@ from apiglot.writers.mkdocs import PARTIALS, MkDocsWriter
 from apiglot.writers.templates import create_environment
 
 _OPERATIONS = "operations"
+_HUGO_SETTINGS = ("hugo.*", "config.toml", "config/_default")
 _SNIPPET = re.compile(r'--8<-- "([^":\n]+)')
 
 
@@ -59,6 +60,15 @@ def plan_exports(
             root = project.root / folder
             recognize = partial(_find_exported_pages, root)
             yield folder, plan_output(root, "", "export", files, recognize=recognize, has_marker=_has_marker)
+
+
+def find_misplaced_exports(root: Path, outputs: tuple[Output, ...]) -> Iterator[str]:
+    """Yield a warning for each export that is in a Hugo site, but in a layout that Hugo cannot publish."""
+    for output in (each for each in outputs if each.format == "markdown" and each.by != "all"):
+        folder = (root / output.folder).resolve()
+        sites = (each.parent for each in (folder, *folder.parents) if each.name == "content")
+        if any(any(site.glob(pattern)) for site in sites for pattern in _HUGO_SETTINGS):
+            yield f"{output.folder}: Hugo drops pages or links of this format; use the format hugo, or a single file"
 
 
 def plan_pages(project: ProjectState, locales: tuple[str, ...]) -> Plan:
