@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import sys
+
 
 class ApiglotError(Exception):
     """The base class. Its text is one line with the location, the cause and the fix."""
@@ -72,3 +74,15 @@ class FileChangedError(OutputError):
         self, message: str = "changed while Apiglot was running and was left as it is; run again", *, where: str = ""
     ) -> None:
         super().__init__(message, where=where)
+
+
+def explain_encoding_error(error: BaseException) -> str:
+    """Return the cause and the fix if the locale could not decode or encode a name, or else ""."""
+    if not isinstance(error, UnicodeEncodeError):
+        return ""
+    encoding = sys.getfilesystemencoding()
+    is_undecoded_byte = "\udc80" <= error.object[error.start] <= "\udcff"
+    if not is_undecoded_byte and (encoding == "utf-8" or error.encoding != encoding):
+        return ""
+    advice = "rename it" if encoding == "utf-8" else "set PYTHONUTF8=1, or use a UTF-8 locale"
+    return f"a file name or argument is not valid in the encoding {encoding}; {advice}"

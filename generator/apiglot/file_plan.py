@@ -12,7 +12,7 @@ import os
 import re
 import stat
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
-from pathlib import Path, PurePosixPath
+from pathlib import Path, PurePath, PurePosixPath
 from typing import TypeVar
 
 from apiglot.errors import FileChangedError, OutputError
@@ -311,7 +311,7 @@ def convert_os_error(error: OSError, root: Path) -> OutputError:
     return OutputError(_ADVICE.get(error.errno or 0, error.strerror or str(error)), where=where)
 
 
-def relative_path(path: str | Path, start: str | Path = ".") -> str:
+def relative_path(path: str | PurePath, start: str | PurePath = ".") -> str:
     """Return a POSIX path relative to a folder, or an absolute one if it is on another Windows drive."""
     try:
         return Path(os.path.relpath(path, start)).as_posix()

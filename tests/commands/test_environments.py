@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import ntpath
 import os
 import re
 import shutil
@@ -10,8 +11,10 @@ import subprocess
 import sys
 import threading
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
+from apiglot import file_plan
 from apiglot.locking import lock_project
 
 from tests.commands.conftest import Apiglot, copied, git
@@ -50,6 +53,32 @@ def test_a_title_is_taken_as_it_was_typed_where_the_locale_has_no_letters_for_it
 
     assert 0 == run(tmp_path, "init", "site", "--title", "Довідник", **plain).returncode
     assert "title: Довідник\n" in (tmp_path / "site/apiglot.yml").read_text(encoding="utf-8")
+
+
+@pytest.mark.slow
+def test_a_project_with_its_own_template_builds_in_a_folder_that_the_locale_cannot_spell(imported, tmp_path):
+    project = imported.rename(tmp_path / "Довідник")
+    plain = {"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0"}
+
+    for command in (("templates", "--copy", "group.md.j2"), ("build", "--strict"), ("check",)):
+        done = run(project, *command, **plain)
+        assert 0 == done.returncode, done.stderr
+
+
+def test_a_source_that_the_locale_cannot_spell_names_the_cause(project):
+    shutil.copy(ROOT / "tests/specs/one-kind.json", project / "ліхтарі.json")
+
+    done = run(project, "import", "ліхтарі.json", LC_ALL="C", PYTHONUTF8="0", PYTHONCOERCECLOCALE="0")
+
+    assert (3, 1) == (done.returncode, done.stderr.count(b"\n"))
+    assert b"not valid in the encoding ascii; set PYTHONUTF8=1" in done.stderr
+
+
+def test_a_path_on_another_windows_drive_is_shown_whole(monkeypatch):
+    monkeypatch.setattr(file_plan, "os", SimpleNamespace(path=ntpath))
+
+    assert file_plan.relative_path("D:/crds", "C:/project").endswith("D:/crds")
+    assert "crds" == file_plan.relative_path("C:/project/crds", "C:/project")
 
 
 def test_a_checkout_with_windows_line_ends_is_what_was_committed(repository: Path, tmp_path: Path, apiglot: Apiglot):

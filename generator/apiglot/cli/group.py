@@ -15,7 +15,7 @@ from typing import Any
 import click
 
 from apiglot.cli.exit_codes import BROKEN_PIPE, FAILED, INTERRUPTED
-from apiglot.errors import ApiglotError
+from apiglot.errors import ApiglotError, explain_encoding_error
 from apiglot.file_plan import convert_os_error
 from apiglot.output import sanitize_line
 
@@ -45,6 +45,11 @@ class Commands(click.Group):
         except OSError as error:
             # A file was deleted or became unreadable during the run.
             click.echo(f"apiglot: {sanitize_line(str(convert_os_error(error, Path.cwd())))}", err=True)
+            ctx.exit(FAILED)
+        except UnicodeEncodeError as error:
+            if not (cause := explain_encoding_error(error)):
+                raise
+            click.echo(f"apiglot: {cause}", err=True)
             ctx.exit(FAILED)
         except KeyboardInterrupt:
             # Click would exit with 1, which here means that there are findings.

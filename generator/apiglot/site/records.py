@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import json
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
@@ -143,12 +144,14 @@ def config_path(project: Path, locale: str) -> Path:
 def read_build_record(project: Path, locale: str) -> BuiltLocale | None:
     """Return the record of a locale's last published build, or None if it is missing or damaged."""
     try:
-        return msgspec.json.decode((project / _RECORDS / locale).read_bytes(), type=BuiltLocale)
-    except (OSError, msgspec.MsgspecError):
+        return msgspec.convert(json.loads((project / _RECORDS / locale).read_bytes()), BuiltLocale)
+    except (OSError, ValueError, msgspec.MsgspecError):
         return None
 
 
 def write_build_record(project: Path, built: BuiltLocale) -> None:
     """Store the record of a published build. A failure only means that the locale is not reused."""
+    # Unlike msgspec, json can write a path that the locale's encoding could not decode.
+    content = json.dumps(msgspec.to_builtins(built)).encode()
     with contextlib.suppress(OutputError):
-        apply_plan(Plan(added=(File(path=built.locale, content=msgspec.json.encode(built)),)), project / _RECORDS)
+        apply_plan(Plan(added=(File(path=built.locale, content=content),)), project / _RECORDS)

@@ -15,6 +15,7 @@ from pathlib import PurePath
 from typing import Any, NamedTuple
 from urllib.parse import unquote
 
+from apiglot.file_plan import relative_path
 from apiglot.model.limits import Usage, suggest_limit
 from apiglot.sources.documents import Document, ParsedDocument, named_schemas, parse_values
 from apiglot.sources.gate import Gate, OutsideRootError
@@ -269,7 +270,7 @@ class Resolver:
             raise _UnresolvedError
         gate = Gate(main.root or main.path.parent)
         try:
-            path = gate.admit(main.path.parent / os.path.relpath(file, PurePath(self._main).parent))
+            path = gate.admit(main.path.parent / relative_path(file, PurePath(self._main).parent))
             if not path.is_file():
                 raise _UnresolvedError("the file does not exist")
         except OutsideRootError as error:

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from apiglot.errors import ConfigError, SourceError
+from apiglot.file_plan import relative_path
 from apiglot.kubernetes.samples import Sample, parse_samples
 from apiglot.sources.gate import open_gate
 
@@ -46,7 +47,7 @@ def read_samples(root: Path, entries: Iterable[str], source_root: str = "") -> S
             raise ConfigError(message, where="apiglot.yml")
         samples = result.by_entry[entry] = []
         for path in paths:
-            name = Path(os.path.relpath(path, root)).as_posix()
+            name = relative_path(path, root)
             try:
                 gate = open_gate(root / entry, root / source_root if source_root else None, name)
                 samples += parse_samples(_decode(gate.read(path, _MAX_MEBIBYTES * 2**20, name), name), name)

@@ -12,7 +12,7 @@ from pathlib import Path
 
 from apiglot.config import ConfigFile
 from apiglot.errors import SourceError
-from apiglot.file_plan import is_leftover
+from apiglot.file_plan import is_leftover, relative_path
 from apiglot.sources import Document
 from apiglot.sources.gate import OutsideRootError, open_gate
 from apiglot.workspace.state import ProjectState
@@ -54,7 +54,7 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
             path=real,
             root=source_root or folder,
             found=found,
-            location="" if chosen else _relative_path(folder or unfollowed, root),
+            location="" if chosen else relative_path(folder or unfollowed, root),
             member=path.relative_to(named).as_posix() if folder else path.name,
             is_redirected=gate.is_redirected,
             error=error,
@@ -129,8 +129,4 @@ def _includes(named: str, path: Path, root: Path) -> bool:
 
 def _display_path(given: Path, absolute: Path, root: Path) -> str:
     """Return a path relative to the project, or as given if that is shorter."""
-    return min(_relative_path(absolute, root), str(given), key=len)
-
-
-def _relative_path(absolute: Path, root: Path) -> str:
-    return Path(os.path.relpath(absolute, root)).as_posix()
+    return min(relative_path(absolute, root), str(given), key=len)

@@ -20,6 +20,10 @@ class MemoryBytecodeCache(BytecodeCache):
     def __init__(self) -> None:
         self._bytecode: dict[str, bytes] = {}
 
+    def get_cache_key(self, name: str, filename: str | None = None) -> str:
+        """Return the key of a template. Jinja's own fails for a path that the locale's encoding could not decode."""
+        return f"{name}|{filename}"
+
     def load_bytecode(self, bucket: Bucket) -> None:
         """Load a cached template. Jinja discards it if the source has changed."""
         if bucket.key in self._bytecode:

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import contextlib
 import gc
-import os
 import shutil
 import threading
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -21,6 +20,7 @@ import watchfiles
 
 from apiglot.bundled import bundled_path
 from apiglot.errors import ApiglotError
+from apiglot.file_plan import relative_path
 from apiglot.file_stamps import Stamp, stamp_file
 from apiglot.indexes.records import Indexes, encode_indexes
 from apiglot.output import format_count
@@ -163,7 +163,7 @@ class _Session:
             return
         if fixed := sorted(changes & self._failing):
             self._failing = frozenset()
-            self._log(f"fixed: {', '.join(os.path.relpath(path, self._project) for path in fixed)}")
+            self._log(f"fixed: {', '.join(relative_path(path, self._project) for path in fixed)}")
 
     def run_idle_work(self) -> None:
         """Update the coverage pages, which nobody is waiting for."""

@@ -21,7 +21,7 @@ from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 
 from apiglot.config import load_config as load_project_config
-from apiglot.errors import ApiglotError, ConfigError, RenderError
+from apiglot.errors import ApiglotError, ConfigError, RenderError, explain_encoding_error
 from apiglot.site.locale.config import read_locale_settings
 from apiglot.site.locale.former_urls import read_former_urls
 from apiglot.site.locale.plugin import LocalePlugin, NoSettings
@@ -110,7 +110,7 @@ class BuildLog(logging.Handler):
     def explain(self, error: Exception, project: Path) -> RenderError:
         """Return the error that ended a build, with its page and MkDocs' own message."""
         logged = self.errors[0] if self.errors else BuildWarning(message="", page=self.current_page)
-        reason = str(error) or type(error).__name__
+        reason = explain_encoding_error(error) or str(error) or type(error).__name__
         if isinstance(error, Abort):
             # For a plugin's error, MkDocs logs the page first and the reason afterwards.
             reason = next((each.message for each in self.errors if each.message), "")
