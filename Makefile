@@ -13,6 +13,7 @@ ARGS ?=
 NEW_ENOUGH = "$(PYTHON)" -c 'import sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null
 LOCK = $(TOOLS)/bin/uv pip compile pyproject.toml --universal --python-version 3.11 --generate-hashes \
 	--no-emit-index-url --no-emit-find-links --custom-compile-command "make lock" --quiet
+LOWEST = $(TOOLS)/bin/uv pip install --quiet --resolution lowest-direct --requirement pyproject.toml --editable .
 PIP = -m pip --disable-pip-version-check --quiet
 # Each test file goes to one worker, so that its fixtures are built once. tests/conftest.py orders the files.
 PYTEST = $(BIN)/python -m pytest --numprocesses $(WORKERS) --dist loadfile --no-loadscope-reorder
@@ -52,6 +53,9 @@ test-all: setup ## run every test
 
 test-weblate: setup build/weblate/.ready ## run the translation loop against a real Weblate; needs PostgreSQL
 	@APIGLOT_WEBLATE=build/weblate $(BIN)/python -m pytest tests/weblate $(ARGS)
+
+.PHONY: lowest
+lowest: build/lowest/.ready ## install the lowest allowed dependencies, for the tests that are marked `lowest`
 
 test-quick: test ## an alias of make test
 
@@ -128,6 +132,14 @@ $(VENV)/.locked: requirements-runtime.lock
 	@$(BIN)/python -c 'import pip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null || "$(PYTHON)" -m venv --clear $(VENV)
 	@echo "Installing Apiglot's dependencies into $(VENV) ..."
 	@$(BIN)/python $(PIP) install --no-compile --require-hashes --requirement requirements-runtime.lock
+	@touch $@
+
+# `site` has the oldest Material that Apiglot's own sites accept. `guest` has the oldest of all, and no CEL library.
+build/lowest/.ready: pyproject.toml $(TOOLS)/.ready
+	@for each in site guest; do $(TOOLS)/bin/uv venv --quiet --clear --python "$(PYTHON)" $(@D)/$$each || exit; done
+	@$(LOWEST) --python $(@D)/site 'mkdocs-material==9.7.7'
+	@$(LOWEST) --python $(@D)/guest
+	@$(TOOLS)/bin/uv pip uninstall --quiet --python $(@D)/guest cel-expr-python
 	@touch $@
 
 # borgbackup is only for backups, and needs C headers to build.

@@ -12,8 +12,8 @@ import pytest
 from tests.shared_folders import Once, common_folder, once_in
 
 ROOT = Path(__file__).parent.parent
-NEVER_SKIPPED_IN_CI = ("browser", "editor", "gettext", "server")
-EXTENDED = ("browser", "server", "data", "fuzz", "slow", "editor", "gettext")
+NEVER_SKIPPED_IN_CI = ("browser", "editor", "gettext", "lowest", "server")
+EXTENDED = ("browser", "server", "data", "fuzz", "slow", "lowest", "editor", "gettext")
 """The markers of the tests that `make test` leaves out, slowest first."""
 NO_DATA = "no real documents"
 BUILT = {"hostile", "half"}

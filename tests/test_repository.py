@@ -171,7 +171,7 @@ def test_ci_runs_what_a_person_runs():
     script = text(".ci/run")
 
     subprocess.run(["bash", "-n", ROOT / ".ci/run"], check=True)
-    assert ["check", "lint-js", "setup", "test", "test-extended"] == sorted(
+    assert ["check", "lint-js", "lowest", "setup", "test", "test-extended"] == sorted(
         re.findall(r"^make ([a-z-]+)", script, re.MULTILINE)
     )
 

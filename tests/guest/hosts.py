@@ -10,9 +10,11 @@ from urllib.parse import unquote, urlsplit
 
 import lxml.html
 import polib
+import pytest
 import yaml
 from apiglot import Project
 
+ROOT = Path(__file__).parents[2]
 CRDS = Path(__file__).with_name("lights.yaml")
 OLD_PAGE, OLD_ANCHOR = CRDS.parents[1] / "harvest/lamps/gen-crd.md", "lights.example.org/v1.TLSConfig"
 ENGLISH, UKRAINIAN = "The digest of the certificate.", "Відбиток сертифіката."
@@ -33,6 +35,7 @@ Restart the bridge.
 HOME = "# Lights\n\nThe *lights* operator.\n\n## Install\n\nTerm\n:   Not a definition list\n"
 MATERIAL = {"name": "material", "font": False}
 I18N = {"languages": [{"locale": "en", "name": "English", "default": True}, {"locale": "uk", "name": "Українська"}]}
+REDIRECTS = {"redirects": {"redirect_maps": {"old/lamp.md": "reference/lights/lamp-v1.md"}}}
 
 
 @dataclass(frozen=True)
@@ -42,6 +45,8 @@ class Host:
     files: dict = field(default_factory=dict)
     translated: bool = False
     docs: str = "docs"
+    is_lowest: bool = False
+    """Whether it has the lowest allowed dependencies, with Material 9.5 and without the CEL library."""
 
 
 HOSTS = {
@@ -74,6 +79,9 @@ HOSTS = {
     "i18n-folders": Host(
         config={"plugins": ["search", {"i18n": I18N | {"docs_structure": "folder"}}]}, translated=True, docs="docs/en"
     ),
+    "redirects": Host(config={"plugins": ["search", REDIRECTS]}),
+    "redirects-i18n": Host(config={"plugins": ["search", {"i18n": I18N}, REDIRECTS]}, translated=True),
+    "material-9.5": Host(is_lowest=True),
     "flat": Host(config={"use_directory_urls": False}),
     "mike": Host(program="mike", config={"strict": True}),
     "properdocs": Host(program="properdocs"),
@@ -94,6 +102,14 @@ def run(root, *command, check=True):
     result = subprocess.run(command, cwd=root, env=environment, capture_output=True, text=True, check=False)
     assert not (check and result.returncode), result.stdout + result.stderr
     return result
+
+
+def find_lowest(environment, program):
+    """Return a program of an environment that `make lowest` installed, or skip the test."""
+    path = ROOT / "build/lowest" / environment / "bin" / program
+    if not path.is_file():
+        pytest.skip("no environment with the lowest versions; run `make lowest`")
+    return path
 
 
 def create_project(root):
@@ -119,6 +135,7 @@ def write_host(host, root, *, guest=True):
     options = {"project": "api"} if host.translated else {"sources": ["crds/"]}
     if not guest:
         files = {name: text.replace("Resources: reference, ", "") for name, text in files.items()}
+        config["plugins"] = [each for each in config["plugins"] if each is not REDIRECTS]
     elif host.program == "zensical":
         config["markdown_extensions"] = [*config["markdown_extensions"], {"apiglot.guest": options}]
         config |= {"extra_css": ["assets/apiglot/apiglot.css"], "extra_javascript": ["assets/apiglot/apiglot.js"]}
@@ -140,7 +157,8 @@ def build_host(host, root, *, guest=True):
         run(root, "mike", "deploy", "1.0")
         run(root, "git", "clone", "--quiet", "--branch", "gh-pages", ".", "published")
         return root / "published/1.0"
-    run(root, host.program, "build", "--strict", "-f", "mkdocs.yml")
+    program = find_lowest("guest", host.program) if host.is_lowest else host.program
+    run(root, program, "build", "--strict", "-f", "mkdocs.yml")
     return root / "site"
 
 

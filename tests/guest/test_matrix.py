@@ -11,7 +11,9 @@ import pytest
 from tests.guest.hosts import ENGLISH, HOSTS, UKRAINIAN, build_host, built_site, find_broken_links, read_page, run
 
 pytestmark = pytest.mark.slow
-each_host = pytest.mark.parametrize("name", HOSTS)
+each_host = pytest.mark.parametrize(
+    "name", [pytest.param(name, marks=[pytest.mark.lowest] * host.is_lowest) for name, host in HOSTS.items()]
+)
 LAMP = "reference/lights/lamp-v1"
 
 
@@ -44,7 +46,7 @@ def test_the_hosts_own_files_are_unchanged(name, once, tmp_path):
         else:
             assert (before / path).read_bytes() == (site / path).read_bytes(), path
     added = {path.relative_to(site) for path in site.rglob("*") if path.is_file()} - set(files)
-    assert [] == [path for path in added if not {"reference", "apiglot"} & set(path.parts)]
+    assert [] == [path for path in added if not {"reference", "apiglot", "old"} & set(path.parts)]
 
 
 @each_host
@@ -71,6 +73,11 @@ def test_an_embedded_field_is_in_the_contents_and_the_search_index(name, once):
     entries = index.get("docs") or index["items"]
     found = {re.split(r"/?#|\.html", entry["location"])[0] for entry in entries if ENGLISH in entry["text"]}
     assert {"guides/tls", LAMP} <= found
+
+
+@pytest.mark.parametrize("name", ["redirects", "redirects-i18n"])
+def test_mkdocs_redirects_can_target_a_generated_page(name, once):
+    assert [f"../../{LAMP}/"] == read_page(built_site(once, name), "old/lamp").xpath("//link[@rel='canonical']/@href")
 
 
 def test_awesome_nav_decides_the_position_and_title(once):

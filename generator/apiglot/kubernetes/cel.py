@@ -6,11 +6,13 @@ import json
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cache, lru_cache
+from importlib.util import find_spec
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from cel_expr_python.cel import Env, Expression  # type: ignore[import-untyped]
 
+NOT_INSTALLED = "cel-expr-python is not installed"
 _MAX_LENGTH = 100_000
 _SERVER_ERRORS = (
     "Key not found in map",
@@ -41,13 +43,21 @@ class Call:
     arguments: tuple[Any, ...] = ()
 
 
+@cache
+def is_installed() -> bool:
+    """Return whether the library is there. It has no wheel for some platforms, where Apiglot installs without it."""
+    return find_spec("cel_expr_python") is not None
+
+
 def evaluate(expression: str, variables: Mapping[str, Any]) -> Any:
     """Return the value of an expression over the variables `self`, `oldSelf` and `pattern`.
 
     Raises:
         EvaluationError: The expression fails for these values.
-        UnsupportedError: It uses unknown syntax or functions, or exceeds the library's iteration budget.
+        UnsupportedError: It uses unknown syntax or functions, exceeds the iteration budget, or the library is missing.
     """
+    if not is_installed():
+        raise UnsupportedError(NOT_INSTALLED)
     data = {}
     for name, value in variables.items():
         if _needs_literal(value):

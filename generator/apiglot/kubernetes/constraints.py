@@ -10,6 +10,7 @@ from typing import Any
 
 from msgspec import UNSET
 
+from apiglot.kubernetes import cel
 from apiglot.kubernetes.formats import matches_format, parse_quantity
 from apiglot.kubernetes.patterns import matches
 from apiglot.kubernetes.problem import Problem
@@ -127,7 +128,8 @@ def _check_bounds(facts: Facts, value: Any) -> Iterator[Problem]:
 def _check_pattern(pattern: str, text: str) -> Iterator[Problem]:
     result = matches(pattern, text)
     if result is None:
-        message = f"the pattern {pattern} was not checked: it is not valid RE2"
+        reason = "it is not valid RE2" if cel.is_installed() else cel.NOT_INSTALLED
+        message = f"the pattern {pattern} was not checked: {reason}"
         yield Problem(keyword="pattern", rule=pattern, message=message, unchecked=True)
     elif not result:
         yield Problem(keyword="pattern", rule=pattern, message=f"{text!r} does not match {pattern}")

@@ -14,6 +14,7 @@ from apiglot.i18n.shared_catalogs import list_shared_folders
 from apiglot.indexes.coverage import is_untranslated
 from apiglot.indexes.indexer import Indexer
 from apiglot.indexes.records import Indexes, encode_indexes
+from apiglot.site.old_packages import require_safe_theme
 from apiglot.site.records import Site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.samples import sample_watch_paths
@@ -28,8 +29,9 @@ def describe_site(project: ProjectState, site_dir: Path | None = None) -> Site:
         site_dir: The output directory. Default: the `paths.site` setting.
 
     Raises:
-        ApiglotError: The model or a catalog cannot be read.
+        ApiglotError: The model or a catalog cannot be read, or the installed theme is unsafe.
     """
+    require_safe_theme()
     paths = project.config.paths
     document = cache(partial(build_document, project))
     return Site(

@@ -39,6 +39,7 @@ from apiglot.site.locale.navigation import arrange_navigation, label_operations,
 from apiglot.site.locale.private_api import cache_sidebar
 from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
+from apiglot.site.old_packages import adapt_snippet_ranges
 from apiglot.writers.templates import COMPILED, create_environment
 
 _HTML_LANG = re.compile(r'<html lang="[^"]*"')
@@ -100,7 +101,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
             return render_coverage_page(read_progress(self.project, self.locale), jinja)
         return None
 
-    def on_page_markdown(self, markdown: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> None:
+    def on_page_markdown(self, markdown: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
         """Escape the title, which the theme prints as HTML, and label a draft description for llms.txt and crawlers."""
         index = self.indexes.get(page.file.src_uri)
         if index and index.search.draft_label and page.meta.get("description"):
@@ -108,6 +109,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         title = page.meta.get("title")
         if title is not None:
             page.meta["title"] = escape(str(title) if "generated_by" in page.meta else unescape(str(title)))
+        return adapt_snippet_ranges(markdown)
 
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> str:
         """Warn if a generated page lacks an anchor that an index links to, and drop markup that has no effect."""

@@ -15,6 +15,7 @@ from apiglot.fragments.theme_strings import Translator, language_name, language_
 from apiglot.fragments.tree import STYLES
 from apiglot.site.coverage import find_hidden_locales
 from apiglot.site.languages import DEFAULT_TITLE
+from apiglot.site.old_packages import require_safe_theme
 
 _EXTENSIONS: dict[str, dict[str, Any]] = {
     "admonition": {},
@@ -48,6 +49,7 @@ def add_page_requirements(config: MkDocsConfig) -> None:
 
 def configure_theme(config: MkDocsConfig, project: Path, locale: str, translate: Translator) -> None:
     """Add the built-in theme below the project's own, fill the language switcher, and translate the theme's labels."""
+    require_safe_theme()
     if config.site_name == DEFAULT_TITLE:
         config.site_name = translate(DEFAULT_TITLE)
     # The theme prints the name without escaping it.

@@ -1,0 +1,97 @@
+"""Apiglot works with the lowest versions that it allows, and without the CEL library."""
+
+import json
+import tomllib
+
+import pytest
+from packaging.requirements import Requirement
+
+from tests.guest.hosts import CRDS, ROOT, find_lowest, run, write_files
+
+RULES = """\
+patch:
+  definitions:
+    org.example.lights.v1.Lamp.spec:
+      validations: [{rule: self.brightness > 10}]
+      fields: {timer: {pattern: '^[a-z]+$'}}
+example: |
+  apiVersion: lights.example.org/v1
+  kind: Lamp
+  metadata: {name: desk}
+  spec: {brightness: 5, timer: DUSK}
+"""
+
+
+def create_project(root, apiglot):
+    run(root, apiglot, "init", ".", "--locales", "en,uk")
+    for command in (("import", CRDS), ("update",), ("generate",)):
+        run(root, apiglot, *command)
+
+
+def read_files(root, *folders):
+    return {path.relative_to(root): path.read_bytes() for each in folders for path in root.glob(f"{each}/**/*.*")}
+
+
+@pytest.mark.lowest
+def test_the_lowest_versions_write_the_same_files_and_build_a_strict_site(tmp_path):
+    apiglot = find_lowest("site", "apiglot")
+    lowest, locked = tmp_path / "lowest", tmp_path / "locked"
+    for root, program in ((lowest, apiglot), (locked, "apiglot")):
+        root.mkdir()
+        create_project(root, program)
+
+    run(lowest, apiglot, "check")
+    run(lowest, apiglot, "build", "--strict")
+    run(lowest, apiglot, "diff", CRDS, CRDS)
+    run(lowest, apiglot, "explain", "Lamp.spec")
+
+    assert read_files(locked, "model", "locales", "docs") == read_files(lowest, "model", "locales", "docs")
+
+
+@pytest.mark.lowest
+@pytest.mark.parametrize("command", [("apiglot", "build"), ("apiglot", "serve", "--port", "0"), ("mkdocs", "build")])
+def test_an_own_site_refuses_a_material_with_the_search_injection(tmp_path, command):
+    create_project(tmp_path, "apiglot")
+
+    result = run(tmp_path, find_lowest("guest", command[0]), *command[1:], check=False)
+
+    assert result.returncode
+    assert 1 == result.stderr.count('run `pip install "mkdocs-material>=9.7.7"`')
+    assert "Traceback" not in result.stderr
+    assert not (tmp_path / "site").exists()
+
+
+@pytest.mark.lowest
+def test_rules_and_patterns_are_unchecked_without_the_cel_library(tmp_path):
+    without_cel = find_lowest("guest", "apiglot")
+    create_project(tmp_path, without_cel)
+    write_files(tmp_path, {"model/overlay/lights/lamp-v1.yaml": RULES})
+
+    def check(apiglot):
+        report = run(tmp_path, apiglot, "check", "--only", "model", "--format", "json", check=False).stdout
+        return [each for each in json.loads(report)["findings"] if each["check"].startswith("example-")]
+
+    assert {"example-invalid"} == {each["check"] for each in check("apiglot")}
+    findings = check(without_cel)
+    assert ["example-unchecked"] * 2 == [each["check"] for each in findings]
+    assert all("was not checked: cel-expr-python is not installed" in json.dumps(each) for each in findings)
+
+
+@pytest.mark.parametrize(
+    ("python", "system", "machine", "is_installed"),
+    [
+        ("3.11", "linux", "x86_64", True),
+        ("3.14", "linux", "aarch64", True),
+        ("3.14", "darwin", "arm64", True),
+        ("3.14", "win32", "AMD64", True),
+        ("3.14", "win32", "ARM64", False),
+        ("3.14", "linux", "ppc64le", False),
+        ("3.15", "linux", "x86_64", False),
+    ],
+)
+def test_the_cel_library_is_required_only_where_it_has_a_wheel(python, system, machine, is_installed):
+    dependencies = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]["dependencies"]
+    (cel,) = (each for each in map(Requirement, dependencies) if each.name == "cel-expr-python")
+
+    platform = {"python_version": python, "sys_platform": system, "platform_machine": machine}
+    assert is_installed == cel.marker.evaluate(platform)
