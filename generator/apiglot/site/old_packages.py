@@ -21,8 +21,8 @@ def require_safe_theme() -> None:
 
 
 def adapt_snippet_ranges(markdown: str) -> str:
-    """Keep the first line of a partial with pymdown-extensions before 10.8.1, which drops the last line of `:1:1`."""
-    return markdown.replace('.md:1:1"\n', '.md:1:2"\n') if _is_older("pymdown-extensions", "10.8.1") else markdown
+    """Keep the first line of a partial with pymdown-extensions before 10.8.1, which starts a range at line 2."""
+    return markdown.replace('.md:1:1"\n', '.md::1"\n') if _is_older("pymdown-extensions", "10.8.1") else markdown
 
 
 @cache
