@@ -29,7 +29,8 @@ def create_project(root, apiglot):
 
 
 def read_files(root, *folders):
-    return {path.relative_to(root): path.read_bytes() for each in folders for path in root.glob(f"{each}/**/*.*")}
+    paths = (path for each in folders for path in (root / each).rglob("*") if path.is_file())
+    return {path.relative_to(root): path.read_bytes() for path in paths}
 
 
 @pytest.mark.lowest
