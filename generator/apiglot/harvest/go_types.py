@@ -159,6 +159,10 @@ def _read_value(cell: HtmlElement) -> str:
 
 
 def _read_description(cell: HtmlElement) -> str:
+    code = cell.find("pre")
+    if code is not None and code.text_content().strip() == cell.text_content().strip():
+        # An indented block comment is prose, although Markdown took it for code.
+        return " ".join(code.text_content().split())
     return extract_text(iter_nodes(cell))
 
 

@@ -90,8 +90,8 @@ def parse_adoption(text: str, where: str) -> Adoption:
     return adoption
 
 
-def _drop_empty_sections(data: object, depth: int = 3) -> object:
-    """Remove the keys whose last entry was deleted. Only the target of an anchor may be null."""
+def _drop_empty_sections(data: object, depth: int = 4) -> object:
+    """Remove the keys that have no value. Only the target of an anchor may be null."""
     if not isinstance(data, dict) or not depth:
         return data
     return {

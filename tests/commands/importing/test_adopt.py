@@ -147,6 +147,15 @@ def test_a_second_run_keeps_edits_and_comments(adopted):
     assert all(line in read(adopted) for line in before.splitlines())
 
 
+def test_a_value_can_be_left_without_a_description(adopted):
+    edit(adopted, "Cold: Blue light.", "Cold:")
+    edit(adopted, "'0':", "0:")
+
+    text = render_lamp(adopted)
+
+    assert ("Blue light." in text, "The lamp is dark." in text) == (False, True)
+
+
 def test_an_overlay_wins(adopted):
     values = {"values": [{"value": "Cold", "description": "My own words."}], "go_type": "Colour"}
     overlay = {"patch": {"definitions": {"org.example.lights.v1.Lamp.spec": {"fields": {"mode": values}}}}}
