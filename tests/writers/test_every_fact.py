@@ -36,6 +36,7 @@ LAYOUT = [
     "commonmark",
     "link_targets",
     "is_rest",
+    "KindRow.section",
     "is_open",
     "role",
     "only_in",

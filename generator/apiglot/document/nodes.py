@@ -405,6 +405,8 @@ class KindRow(Record, frozen=True, kw_only=True):
     anchor: str
     title: str
     src_uri: str
+    section: str = ""
+    """The anchor of a type that shares its page with others."""
     badges: tuple[Badge, ...] = ()
     versions: tuple[VersionLink, ...] = ()
     package: str = ""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain, groupby
 
@@ -16,6 +16,7 @@ from apiglot.document.commonmark import find_commonmark_texts
 from apiglot.document.details import apply_contexts
 from apiglot.document.header import add_header
 from apiglot.document.home import choose_featured, name_release
+from apiglot.document.inline_types import SharedPage
 from apiglot.document.links import find_link_targets
 from apiglot.document.nodes import (
     Badge,
@@ -34,6 +35,7 @@ from apiglot.document.nodes import (
     Partial,
     ReferencePage,
     ResourcePage,
+    Section,
     SplitPage,
     TagGroupRow,
     VersionLink,
@@ -241,8 +243,13 @@ class _OutlineBuilder:
         )
 
     def _definition_pages(self) -> Iterator[DefinitionPage]:
+        shared: defaultdict[SharedPage, list[Section]] = defaultdict(list)
         for common in self._api.common:
             sections = self._types.build(common.definitions)
+            if page := self._sitemap.shared_pages.get(common.definitions[0].name):
+                first, *nested = sections
+                shared[page] += (first, *(replace(each, under=each.under or first.anchor) for each in nested))
+                continue
             yield DefinitionPage(
                 src_uri=self._sitemap.page(common),
                 template="definition.md.j2",
@@ -257,6 +264,15 @@ class _OutlineBuilder:
                 go_import=go_import(common.definitions[0].name),
                 further=common.links,
                 sections=sections,
+            )
+        for page, types in shared.items():
+            label = phrases.INLINE_TYPES.filled(tag=page.tag)
+            yield DefinitionPage(
+                src_uri=f"{ROOT}/{page.stem}.md",
+                template="inline_types.md.j2",
+                title=str(label),
+                label=label,
+                sections=tuple(types),
             )
 
     def _discovery_pages(self) -> Iterator[DiscoveryPage]:
@@ -350,6 +366,7 @@ class _OutlineBuilder:
             package=common.package,
             badges=self._common_badges(common),
             src_uri=self._sitemap.page(common),
+            section=self._sitemap.link(first.name).anchor if first.name in self._sitemap.shared_pages else "",
             blocks=parse_description(first.description).blocks,
         )
 

@@ -461,6 +461,8 @@ REQUEST_BODY = N_("Request body")
 RESPONSE_SAMPLE = N_("Response {code}")
 # Translators: the title of a collapsed list of the fields of a response
 BODY_FIELDS = NP_("body", "Fields")
+# Translators: the title of a page of types that have no name of their own; {tag} is a group of operations
+INLINE_TYPES = N_("Inline types: {tag}")
 # Translators: the sidebar's name for the page with an API's introduction, servers and authentication
 OVERVIEW = N_("Overview")
 # Translators: the type of a field that has one of several types, shown where `object` or `string` would be

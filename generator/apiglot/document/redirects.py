@@ -21,6 +21,7 @@ def build_redirects(api: Api, sitemap: SiteMap, src_uris: Iterable[str]) -> tupl
         _from_short_group_names,
         _from_old_meta_urls,
         _from_old_tag_urls,
+        _from_own_pages,
         _from_removed_pages,
         _from_removed_subpages,
     ):
@@ -77,6 +78,13 @@ def _from_old_meta_urls(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]
 def _from_old_tag_urls(api: Api, _: SiteMap) -> Iterator[tuple[str, str]]:
     for operation in api.discovery:
         yield f"{ROOT}/{former_operation_stem(operation)}/", f"{ROOT}/{operation_stem(operation)}.md"
+
+
+def _from_own_pages(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]:
+    """Redirect the URL of each inline type that is on a shared page."""
+    for common in api.common:
+        if common.definitions[0].name in sitemap.shared_pages:
+            yield folder_uri(sitemap.own_page(common)), sitemap.page(common)
 
 
 def _from_removed_pages(api: Api, sitemap: SiteMap) -> Iterator[tuple[str, str]]:

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id, claim_anchor
+from apiglot.document.inline_types import find_shared_pages
 from apiglot.document.nodes import Link, Phrase, Shape, TypeText, TypeWord
 from apiglot.document.operation_titles import operation_anchors
 from apiglot.document.splitting import MAX_PAGE_SIZE, split_resource
@@ -84,11 +85,13 @@ class SiteMap:
         self.taken = {resource.gvk: tuple(operation_anchors(resource, parameters)) for resource in api.resources}
         """The anchors that the operations of each kind have on its page."""
         self._stems = Stems(api)
+        self.shared_pages = find_shared_pages(api, self._stems)
+        """The page of each type that has none of its own, by the full name of the type."""
         self._external_urls = external_urls or {}
         self._type_texts: dict[Type, TypeText] = {}
         self._links: dict[str, Link] = {}
         self._rest = rest = {each.name: each for page in find_rest_pages(api) for each in page.definitions}
-        self._inline = {name: each for name, each in rest.items() if each.heading or "/" in name}
+        self._inline = {name: each for name, each in rest.items() if each.heading}
         """The types of a REST API that its author did not name."""
         self._base_types = {name: base for name in rest if (base := find_base_type(name, rest))}
         """The type behind each named scalar of a REST API."""
@@ -110,6 +113,11 @@ class SiteMap:
 
     def page(self, page: Page) -> str:
         """Return a page's path, such as `reference/storage/csi-driver-v1.md`. A split kind gets an `index.md`."""
+        shared = self.shared_pages.get(page.definitions[0].name)
+        return f"{ROOT}/{shared.stem}.md" if shared else self.own_page(page)
+
+    def own_page(self, page: Page) -> str:
+        """Return the path that a page has unless its types are on a shared page."""
         in_parts = isinstance(page, Resource) and self.splits[page.gvk].parts
         return f"{ROOT}/{self._stems.of(page)}{'/index' if in_parts else ''}.md"
 

@@ -46,6 +46,8 @@ class ExcerptBuilder:
         self._document = document
         self._api = api
         self._pages = {page_target(page.src_uri): page for page in document.pages}
+        for redirect in document.outline.redirects:  # A stub keeps working after its page has moved.
+            self._pages.setdefault(page_target(redirect.uri.rstrip("/")), document.page(redirect.target))
         self._sections: dict[PageAnchor, Section] = {
             (page.src_uri, section.anchor): section
             for page in document.pages

@@ -18,6 +18,7 @@ from apiglot.record import Record
 
 MAX_BYTES = 5_000_000
 """Above this size, a group's view has only the table of contents, and each kind gets a view of its own."""
+_MAX_RENAMES = 4
 # Markdown escapes `<` and `>` in text, so whatever is followed by `>` before any `<` is inside a tag.
 _ID, _HREF, _SRC = (re.compile(rf' {name}="([^"<>]*)"(?=[^<>]*>)') for name in ("id", "href", "src"))
 _BARE_LINK = re.compile(r' href="(http[^"<>]*)"(?=>\1<)')
@@ -128,7 +129,7 @@ def _print_article(number: str, article: Article, view_url: str, prefixes: dict[
     aliases = "".join(
         f'<span id="{_anchor_prefix(url)}{anchor and "--"}{anchor}"></span>'
         for url in article.former_urls
-        for anchor in ("", *_ID.findall(html))
+        for anchor in ("", *_list_former_anchors(html, article))
     )
     html = _rewrite_values(html, _ID, lambda anchor: f' id="{prefix}--{anchor}"')
     html = _rewrite_values(html, _HREF, lambda url: f' href="{_rebase_link(url, article.url, view_url, prefixes)}"')
@@ -146,6 +147,11 @@ def _print_article(number: str, article: Article, view_url: str, prefixes: dict[
         f'<p class="source"><a href="{relative_url(article.url, view_url)}">{article.url}</a></p>{body}</section>\n'
     )
     return Heading(number=number, href=f"#{prefix}", title=title, sections=sections), printed
+
+
+def _list_former_anchors(html: str, article: Article) -> list[str]:
+    """Return no anchors for a page that merges many others: each of their URLs would repeat all of its anchors."""
+    return _ID.findall(html) if len(article.former_urls) <= _MAX_RENAMES else []
 
 
 def _rewrite_values(html: str, attribute: re.Pattern[str], rewrite: Callable[[str], str]) -> str:

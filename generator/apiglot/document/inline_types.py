@@ -1,0 +1,56 @@
+"""Collect the small inline types of a tag's operations, such as `post/bookings.body`, on one page.
+
+The operations show their fields, so readers seldom need these types by themselves.
+"""
+
+from __future__ import annotations
+
+import posixpath
+from collections import Counter
+
+from apiglot.model.api import Api, CommonDefinition
+from apiglot.model.paths import Stems, operation_stem
+from apiglot.model.rest import find_rest_pages
+from apiglot.model.types import iter_references
+from apiglot.record import Record
+
+_INLINE = "operations."
+"""The import names an inline type after its operation, with this prefix."""
+_SMALL = 40
+"""A type with more fields, counting those of its nested types, has a page of its own."""
+_MAX_PAGE = 600
+"""The most fields and types on a shared page."""
+
+
+class SharedPage(Record, frozen=True, kw_only=True):
+    """The page of a tag's inline types."""
+
+    stem: str
+    """Its path below the reference, without a suffix."""
+    tag: str
+
+
+def find_shared_pages(api: Api, stems: Stems) -> dict[str, SharedPage]:
+    """Return the page of each small inline type, by its full name."""
+    candidates = {
+        page.definitions[0].name: page
+        for page in find_rest_pages(api)
+        if page.definitions[0].name.startswith(_INLINE) and _measure(page) <= _SMALL and not page.links
+    }
+    taken = {stems.of(page) for page in api.common} if candidates else set()
+    parameters = {parameter.key: parameter for parameter in api.parameters}
+    sizes: Counter[str] = Counter()
+    pages: dict[str, SharedPage] = {}
+    found = {}
+    for operation in (each for each in api.discovery if each.is_rest):
+        stem = f"definitions/{posixpath.basename(operation_stem(operation))}-inline-types"
+        inputs = (name for key in operation.parameters for name in iter_references(parameters[key].type))
+        for name in (*operation.used_types(), *inputs):
+            if (page := candidates.pop(name, None)) and stem not in taken and sizes[stem] < _MAX_PAGE:
+                sizes[stem] += _measure(page)
+                found[name] = pages.setdefault(stem, SharedPage(stem=stem, tag=operation.tag))
+    return found
+
+
+def _measure(page: CommonDefinition) -> int:
+    return sum(1 + len(each.fields) for each in page.definitions)
