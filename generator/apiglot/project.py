@@ -678,8 +678,8 @@ class MemoryProject(Project):
             apply_plan(plan_model(ProjectState(self.root), self.imported), self.root, self.config.paths.model)
             self._is_model_written = True
             # The live preview reads the temporary directory like any project.
-            if self.adoption.types or self.adoption.pages:
-                copy = File(path=IN_MODEL, content=self.read_adoption_text().encode())
+            if text := self.read_adoption_text():
+                copy = File(path=IN_MODEL, content=text.encode())
                 apply_plan(Plan(added=(copy,)), self.root, self.config.paths.model)
 
     def _scaffold_locales(self) -> None:

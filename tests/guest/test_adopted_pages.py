@@ -30,6 +30,16 @@ def test_the_old_page_can_be_deleted(name, tmp_path):
     assert read_page(tmp_path / "site", "api/spec").get_element_by_id(OLD_ANCHOR) is not None
 
 
+def test_an_outdated_path_is_logged_and_passes_a_strict_build(tmp_path):
+    adopt_old_page(HOSTS["bare"], tmp_path)
+    file = tmp_path / "apiglot-adopted.yaml"
+    file.write_text(file.read_text().replace("spec.tls", "spec.ssl"))
+
+    result = run(tmp_path, "mkdocs", "build", "--strict")
+
+    assert "apiglot-adopted.yaml: the API has no lights.example.org/v1/Lamp.spec.ssl; correct" in result.stderr
+
+
 def test_an_old_page_at_the_url_of_the_reference_needs_another_path(tmp_path):
     adopt_old_page(HOSTS["bare"], tmp_path).unlink()
     file = tmp_path / "apiglot-adopted.yaml"

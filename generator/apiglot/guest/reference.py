@@ -16,11 +16,12 @@ from apiglot.guest.renderer import Renderer
 from apiglot.guest.settings import GuestSettings
 from apiglot.i18n.shared_catalogs import list_shared_folders
 from apiglot.model.adoption import STANDALONE, find_stale_paths
-from apiglot.output import sanitize_line
+from apiglot.output import format_list, sanitize_line
 from apiglot.project import Project
 
 # MkDocs counts this logger's warnings for --strict. Elsewhere, Python prints them to stderr.
 _log = logging.getLogger("mkdocs.plugins.apiglot")
+_LISTED_PATHS = 3
 
 
 class GuestReference:
@@ -43,8 +44,9 @@ class GuestReference:
         self._inputs += [self.project.root / path for path in (*own, *self.project.config.examples)]
         self._inputs += list_shared_folders(self.project.root, self.project.config.translations.shared)
         self._stamps = self._stamp_inputs()
-        for _, path in find_stale_paths(self.project.adoption, self.project.api):
-            _log.info("apiglot: %s", sanitize_line(f"{self.project.adoption_name}: the API has no {path}"))
+        if stale := dict.fromkeys(path for _, path in find_stale_paths(self.project.adoption, self.project.api)):
+            message = f"the API has no {format_list(stale, _LISTED_PATHS)}; correct or remove these paths"
+            _log.info("apiglot: %s: %s", self.project.adoption_name, sanitize_line(message))
 
     @property
     def watch_paths(self) -> list[Path]:

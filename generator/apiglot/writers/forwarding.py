@@ -11,6 +11,7 @@ from jinja2 import Environment
 from apiglot.document.forwarding import ForwardingPage
 from apiglot.document.sitemap import INDEX
 from apiglot.file_plan import is_generated_page
+from apiglot.model.yaml_writer import format_scalar
 from apiglot.writers.templates import render_template
 
 
@@ -32,5 +33,11 @@ def render_forwarding_page(page: ForwardingPage, jinja: Environment, relocate: C
 
     links = [(link.text, href(link.src_uri, link.anchor)) for link in page.links]
     return render_template(
-        jinja, "forwarding.md.j2", page.src_uri, index=href(INDEX), links=links, missing=page.missing
+        jinja,
+        "forwarding.md.j2",
+        page.src_uri,
+        index=href(INDEX),
+        links=links,
+        missing=page.missing,
+        yaml=format_scalar,
     )
