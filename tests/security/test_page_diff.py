@@ -1,0 +1,28 @@
+"""The page diff quotes every text of the hostile project, and none of them becomes markup or a command."""
+
+from __future__ import annotations
+
+import shutil
+
+import lxml.html
+import pytest
+from markdown_it import MarkdownIt
+
+from tests.security.hostile import done
+from tests.security.test_reports import COMMAND, acting
+
+pytestmark = pytest.mark.slow
+
+
+def test_reports_of_lost_translations_contain_only_our_markup(hostile, tmp_path):
+    other = shutil.copytree(hostile, tmp_path / "other", ignore=shutil.ignore_patterns("site", "*.po"))
+
+    reports = {form: done("diff", hostile, other, "--format", form).stdout for form in ("text", "markdown", "html")}
+
+    assert [] == [form for form, text in reports.items() if acting(text) or COMMAND.search(text)]
+    page = lxml.html.fromstring(reports["html"])
+    assert "pwned" in page.text_content()
+    assert [] == page.xpath("//script | //img | //iframe | //svg | //body//style | //@*[starts-with(name(), 'on')]")
+    assert [] == [url for url in page.xpath("//@href") if not url.startswith(("#", "./site/", "https://"))]
+    comment = lxml.html.fromstring(MarkdownIt("commonmark").enable("table").render(reports["markdown"]))
+    assert [] == comment.xpath("//a | //img | //script | //text()[contains(., 'pwned') and not(ancestor::code)]")
