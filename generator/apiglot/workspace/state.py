@@ -25,6 +25,7 @@ from apiglot.workspace.languages import Languages
 if TYPE_CHECKING:
     from apiglot.document.forwarding import ForwardingPage
     from apiglot.document.nodes import Outline
+    from apiglot.kubernetes.samples import Sample
 
 
 class ProjectState:
@@ -118,15 +119,20 @@ class ProjectState:
         return msgspec.structs.replace(shown, api=api if self.config.operations else strip_request_details(api))
 
     @cached_property
+    def samples(self) -> tuple[Sample, ...]:
+        """The manifests of the `examples` setting."""
+        from apiglot.workspace.samples import read_samples  # noqa: PLC0415 - as in `outline`
+
+        return read_samples(self.root, self.config.examples, self.config.source_root).samples
+
+    @cached_property
     def outline(self) -> Outline:
         """The outline of the whole reference."""
         # Loading these takes a tenth of the time of a large import, which does not need them.
         from apiglot.document.outline import build_outline  # noqa: PLC0415
         from apiglot.kubernetes.samples import add_samples  # noqa: PLC0415
-        from apiglot.workspace.samples import read_samples  # noqa: PLC0415
 
-        samples = read_samples(self.root, self.config.examples, self.config.source_root).samples
-        return build_outline(add_samples(self.visible.api, samples), self.config)
+        return build_outline(add_samples(self.visible.api, self.samples), self.config)
 
     @cached_property
     def forwarding_pages(self) -> tuple[ForwardingPage, ...]:

@@ -16,13 +16,10 @@ from msgspec.structs import replace
 from apiglot.bundled import bundled_path
 from apiglot.changes.pages import CAUSES, Cause, sort_causes
 from apiglot.commands.comparing.pages.snapshots import Snapshot
-from apiglot.document.nodes import Outline
-from apiglot.document.outline import build_outline
 from apiglot.document.usage import Usage, map_usage
 from apiglot.errors import ApiglotError
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
-from apiglot.kubernetes.samples import add_samples
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.state import ProjectState
 
@@ -48,6 +45,7 @@ class Edition(ProjectState):
         self.config = replace(settings.config, paths=catalogs.config.paths, translations=translations)
         self.imported = sources["api"].imported
         self.model_texts = sources["overlay"].model_texts
+        self.samples = sources["example"].samples
         self.languages = Languages(self)
         self._same_outline = self
 
@@ -60,11 +58,6 @@ class Edition(ProjectState):
         if cause == "template":
             edition.languages = self.languages
         return edition
-
-    @cached_property
-    def outline(self) -> Outline:
-        """The outline, with the examples of the side that supplies them."""
-        return build_outline(add_samples(self.visible.api, self.sources["example"].samples), self.config)
 
     @cached_property
     def usage(self) -> Usage:

@@ -120,7 +120,9 @@ class _Reader:
             self._term = self._runs[0].text.strip()
 
     def _add_text(self, text: str | None, *, is_code: bool = False) -> None:
-        text = _SPACES.sub(" ", text or "")
+        if not text:
+            return
+        text = _SPACES.sub(" ", text)
         if not self._runs or self._runs[-1].text.endswith(" "):
             text = text.lstrip(" ")
         if text:
