@@ -51,7 +51,7 @@ def diff(
     record: str | None,
     ack: Path | None,
 ) -> None:
-    """Report breaking changes, changed pages and affected translations.
+    """Report breaking changes, changed pages and translations.
 
     BASE and REVISION can be a git revision, a source document, a model directory or a project. REVISION defaults to
     the project's current model. With three dots, BASE...REVISION compares from the merge base.
