@@ -143,7 +143,9 @@ def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> Api:
     kubernetes |= {name for name, source in parts.sources.items() if source.title == "Kubernetes"}
     others = [replace(each, tag=choose_tag(each, kubernetes=each.source in kubernetes)) for each in others]
     kubernetes -= {each.source for each in others if each.is_rest}
-    in_order = sorted(others, key=lambda each: parts.operations[each.path, each.method].position)
+    # An operation that was derived from a CRD has no position in a document.
+    written = (each for each in others if (each.path, each.method) in parts.operations)
+    in_order = sorted(written, key=lambda each: parts.operations[each.path, each.method].position)
     parts.sources = {name: _complete_tags(source, in_order) for name, source in parts.sources.items()}
     # The pages of kinds explain how to connect to a cluster.
     sources = (
