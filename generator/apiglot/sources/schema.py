@@ -218,9 +218,9 @@ class SchemaReader:
                 mapping = path.at.child(key).read_mapping(value, "mapping")
                 self._context.omit_keys(value.keys() - {"propertyName", "mapping"}, path.at.child(key))
                 names = {choice: self._name_variant(ref, path) for choice, ref in mapping.items()}
-                facts["discriminator"] = read_discriminator({"propertyName": name, "mapping": names})
-            case "discriminator", _ if discriminator := read_discriminator(value):
-                facts["discriminator"] = discriminator
+                self._add_discriminator(facts, {"propertyName": name, "mapping": names}, path)
+            case "discriminator", _:
+                self._add_discriminator(facts, value, path)
             case ("$id" | "$anchor" | "$schema", _) | ("writeOnly", False):
                 pass
             case _ if key in keywords.ANNOTATIONS:
@@ -229,6 +229,13 @@ class SchemaReader:
                 self._add_rule(facts, {key: value}, path)
             case _:
                 self._context.omit("vendor-extension", key, "a vendor extension", path.at)
+
+    def _add_discriminator(self, facts: Attributes, value: Any, path: SchemaPath) -> None:
+        """Keep it as a rule in a Kubernetes type, where `unions` serve that purpose, and if it is malformed."""
+        if self._is_rest and (discriminator := read_discriminator(value)):
+            facts["discriminator"] = discriminator
+        else:
+            self._add_rule(facts, {"discriminator": value}, path)
 
     def _name_variant(self, ref: Any, path: SchemaPath) -> str:
         """Spell an entry of a discriminator mapping the same way whether or not the document is split."""
