@@ -70,7 +70,7 @@ class PayloadGroups:
             details = entry.details
             if number == 1 and description != details.blocks:
                 details = replace(details, blocks=description + details.blocks)
-            required = phrases.REQUIRED_PARAMETER if body.required else None
+            required = phrases.REQUIRED_BODY if body.required else None
             yield replace(group, entries=(replace(entry, details=details, required=required),))
 
     def _build_response_bodies(self, operation: Operation, anchor: str) -> Iterator[ParameterGroup]:

@@ -467,6 +467,10 @@ INLINE_TYPES = N_("Inline types: {tag}")
 OVERVIEW = N_("Overview")
 # Translators: the type of a field that has one of several types, shown where `object` or `string` would be
 ONE_OF = NP_("type", "alternatives")
+# Translators: follows the name of one of several types that a field can have
+CHOICE = NP_("type", "alternative")
+# Translators: a badge after "Request body"
+REQUIRED_BODY = NP_("body", "required")
 # Translators: the title of a list of types; a request or response has one of them
 ALTERNATIVES = N_("Alternatives")
 # Translators: the title above the fields of one of several types that a request or response can have

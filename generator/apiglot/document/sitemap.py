@@ -21,6 +21,7 @@ from apiglot.model.named_values import find_base_type
 from apiglot.model.paths import Stems, operation_stem
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import (
+    AnyType,
     Array,
     IntOrString,
     Map,
@@ -185,18 +186,26 @@ class SiteMap:
         return text[:-1].rpartition(" (")[2] if is_labelled else text
 
     def _abbreviate(self, name: str, link: Link) -> tuple[Link | TypeWord, ...]:
-        """Return what an inline type or a named list is, in place of its name."""
+        """Return what an inline type, a named list or a named scalar is, in place of its name."""
         definition = self._rest.get(name)
-        is_list = definition is not None and isinstance(definition.type, Array)
-        if definition is None or not (is_list or name in self._inline) or name in self._scalar_alternatives:
+        if definition is None or name in self._scalar_alternatives:
             return self._describe_reference(name, link)
-        if name in self._inline and link.text.endswith(")"):
+        is_inline = name in self._inline
+        if is_inline and link.text.endswith(")"):
             return (replace(link, text=self.name_alternative(name)),)
         if definition.fields:
-            return (TypeWord(phrase=phrases.OBJECT, link=link),)
-        if any(each in self._inline for each in iter_references(definition.type)):
-            return (TypeWord(phrase=phrases.ONE_OF, link=link) if isinstance(definition.type, OneOf) else link,)
-        return _relink(self._iter_words(definition.type), link)
+            return (TypeWord(phrase=phrases.OBJECT, link=link) if is_inline else link,)
+        if not (is_inline or isinstance(definition.type, Array)) and self._may_have_fields(name):
+            return (link,)
+        if any(
+            each in self._inline and each not in self._scalar_alternatives for each in iter_references(definition.type)
+        ):
+            is_choice = is_inline and isinstance(definition.type, OneOf)
+            return (TypeWord(phrase=phrases.ONE_OF, link=link) if is_choice else link,)
+        is_named_object = not is_inline and isinstance(definition.type, Object | AnyType)
+        return (
+            (link,) if is_named_object else _relink(self._iter_words(self._base_types.get(name, definition.type)), link)
+        )
 
     def _name_type(self, type_: Type) -> str:
         """Return the name of a type without its format or explanation."""
@@ -231,7 +240,7 @@ class SiteMap:
                 yield text(f" ({format_})" if format_ else "")
             case Array(items):
                 yield TypeWord(phrase=phrases.ARRAY, link=link)
-                yield from in_brackets(items) if isinstance(items, OneOf) else words(items)
+                yield from in_brackets(items) if self._is_choice(items, is_brief=is_brief) else words(items)
                 yield TypeWord(phrase=phrases.ARRAY, link=link, is_suffix=True)
             case Map(values):
                 yield text("map[string]")
@@ -242,6 +251,13 @@ class SiteMap:
                     yield from (text(" | " if number else ""), *words(option))
             case _:
                 yield TypeWord(phrase=phrases.OBJECT if isinstance(type_, Object) else phrases.ANY_JSON, link=link)
+
+    def _is_choice(self, type_: Type, *, is_brief: bool) -> bool:
+        """Return whether the words of a type may be a list of alternatives."""
+        if is_brief and isinstance(type_, Ref) and type_.name in self._rest:
+            words = self._abbreviate(type_.name, _NO_LINK)
+            return any(isinstance(word, Link) and " | " in word.text for word in words)
+        return isinstance(type_, OneOf)
 
     def _describe_reference(self, name: str, link: Link) -> tuple[Link | TypeWord, ...]:
         """Return a type's name, with its base type if it is a scalar. An unnamed scalar is shown as what it accepts."""

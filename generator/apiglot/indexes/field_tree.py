@@ -63,7 +63,10 @@ class TreeBuilder:
     def _build_choice(self, type_: TypeText) -> TreeField:
         name = "".join(part.text for part in spell_type(abbreviate(type_), self._locale.phrase))
         targets = tuple(filter(None, map(self._find_url, type_.targets)))
-        return TreeField(name=name, type=(), targets=targets, choices=self._build_choices(type_), is_choice=True)
+        label = TreeLink(
+            text=self._locale.phrase(phrases.CHOICE), url=next(filter(None, map(self._find_url, type_.parts)), "")
+        )
+        return TreeField(name=name, type=(label,), targets=targets, choices=self._build_choices(type_), is_choice=True)
 
     def _build_choices(self, type_: TypeText) -> tuple[TreeField, ...]:
         return tuple(map(self._build_choice, type_.options)) if type_.targets else ()

@@ -19,6 +19,9 @@
         link.addEventListener("click", (event) => event.stopPropagation());
       }
       row.querySelector(".term > code").replaceWith(type);
+      // The description has the schema's default too. One that is inferred from the text has a note.
+      const repeated = node.field.badges.findIndex((badge) => badge.id === "default" && !badge.note);
+      row.querySelectorAll(".term > em")[repeated]?.remove();
       row.classList.add("described");
       const entry = !node.parent && findEntry(node.field);
       if (entry) this.#adopt(row, entry);

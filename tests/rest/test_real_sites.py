@@ -1,0 +1,24 @@
+"""The sites of real REST documents."""
+
+import pytest
+
+from tests.rest.walk import walk_site
+
+SMALL = ["rest/museum.yaml", "rest/petstore.yaml", "rest/starter/openapi.yaml"]
+LARGE = ["docker.yaml", "harbor.yaml", "qdrant.json", "qdrant-1.15.json", "qdrant-1.16.json", "openai.yaml"]
+MAX_PAGE, MAX_SITE = 800_000, 100_000_000
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", [*SMALL, *(f"rest-large/{name}" for name in LARGE)])
+def test_every_description_is_intact_at_its_own_place(apiglot, data, tmp_path, name):
+    site = tmp_path / "site"
+    assert apiglot("build", data / name, "--site", site, "--strict").exit_code == 0
+
+    walk = walk_site(data / name, site)
+
+    assert walk.checked > 50
+    assert walk.missing == []
+    sizes = {path: path.stat().st_size for path in site.rglob("*") if path.is_file()}
+    assert sum(sizes.values()) < MAX_SITE
+    assert max(size for path, size in sizes.items() if path.suffix == ".html" and "print" not in path.parts) < MAX_PAGE
