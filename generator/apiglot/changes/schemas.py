@@ -94,7 +94,9 @@ class SchemaComparer:
         effective = self.compare_structure(location)
         own_rows = (*((names, None) for names, _ in FACTS), *rows)
         others = doubt_unproven_breaks(compare_records(base, revision, location, own_rows), location)
-        kept = [each for each in written if each in effective or each in others or each.rule in TEXT_RULES]
+        resolved = list(compare_records(old.inline_facts(), new.inline_facts(), location, FACTS)) if written else []
+        real = [*effective, *others, *(each for each in resolved if each.level == "note")]
+        kept = [each for each in written if each in real or each.rule in TEXT_RULES]
         return [
             *kept,
             *selections,
