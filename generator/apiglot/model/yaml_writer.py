@@ -29,6 +29,8 @@ _LAST = ("items", "printer_columns", "fields", "definitions", "operations", "par
 """Attributes that take many lines, and so come last."""
 _DEEPEST = MAX_DEPTH - 3
 """The reader would reject deeper nesting."""
+_SENTENCE = re.compile(r"(?=.{6})[A-Za-z][A-Za-z0-9_.,()`/'-]*(?: [A-Za-z0-9_.,()`/'-]+)*")
+"""Text that has no indicators and is longer than any keyword. It needs no parser to check it."""
 _UNPRINTABLE = re.compile("[^\t\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd\U00010000-\U0010ffff]")
 """Characters that YAML must escape or treats as line breaks."""
 _ONLY_OTHER_PARSERS = re.compile(r"[yYnN]|[-+]0o[0-7]+")
@@ -83,6 +85,8 @@ def needs_quotes(text: str, *, flow: bool = False) -> bool:
     """
     if _is_other_scalar(text) or _UNPRINTABLE.search(text) or text.startswith(("[", "{", "!", "&", "*")):
         return True
+    if not flow and _SENTENCE.fullmatch(text):
+        return False
     forms = [(f"a: {text}", {"a": text}), *([(f"[{text}]", [text])] if flow else [])]
     try:
         return any(yaml.safe_load(written) != value for written, value in forms)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shlex
+from functools import cache
 from importlib.metadata import version
 
 import jinja2
@@ -129,6 +130,7 @@ def _load_translator(locale: str) -> Translator:
     return load_ui_translations(locale, bundled_path()).ui
 
 
+@cache
 def _create_environment() -> jinja2.Environment:
     environment = jinja2.Environment(
         loader=jinja2.FileSystemLoader(bundled_path("templates", "scaffold")),
@@ -137,6 +139,7 @@ def _create_environment() -> jinja2.Environment:
         trim_blocks=True,
         lstrip_blocks=True,
         keep_trailing_newline=True,
+        optimized=False,
     )
     environment.filters["plain"] = yaml_scalar
     environment.filters["quoted"] = shlex.quote

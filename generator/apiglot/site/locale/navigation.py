@@ -98,6 +98,11 @@ def _drop_forwarding_pages(items: list[StructureItem]) -> list[StructureItem]:
     return kept
 
 
+def find_unlisting_section(page: Page) -> Section | None:
+    """Return a page's section if the sidebar does not list the page, and so is the same for all its siblings."""
+    return page.parent if isinstance(page.parent, _IndexedSection) and not page.is_index else None
+
+
 def _arrange(
     items: list[StructureItem], parent: Section | None, indexes: Indexes, translate: Translator
 ) -> list[StructureItem]:

@@ -36,7 +36,7 @@ from apiglot.site.files import write_file
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.home import home_variables
 from apiglot.site.locale.navigation import arrange_navigation, label_operations, nest_contents
-from apiglot.site.locale.private_api import cache_sidebar
+from apiglot.site.locale.private_api import cache_frame, cache_sidebar
 from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
 from apiglot.site.old_packages import adapt_snippet_ranges
@@ -135,6 +135,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         titles = Counter(page.meta.get("title") for page in self.nav.pages if "api_version" in page.meta)
         env.globals["titles_of_several"] = frozenset(title for title, count in titles.items() if count > 1)
         env.globals.update(home_variables(self.indexes, files))
+        cache_frame(env, config)
         self.credits = env.get_template("partials/attribution.html").render(attributions=self.attributions).strip()
         self.env = env
         self.extras.start(env, self.nav, files, self.converter.include)

@@ -9,10 +9,13 @@ see templates/theme/assets/search/worker.js, which tests/browser/test_search.py 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
+from functools import cache
 from pathlib import Path
+from types import SimpleNamespace
 
 import jinja2
+from jinja2.runtime import Context
 from mkdocs.commands import build
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.plugins import PluginCollection
@@ -21,9 +24,12 @@ from mkdocs.structure.files import Files
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
 
+from apiglot.bundled import bundled_path
 from apiglot.indexes.urls import OPERATIONS, REFERENCE
+from apiglot.site.locale.navigation import find_unlisting_section
 
 _THEME_WORKER = re.compile(r"assets/javascripts/workers/search\.\w+\.min\.js")
+_SHARED_PARTIALS = ("palette", "search", "logo", "top", "copyright", "javascripts/base", "javascripts/palette")
 _NAV_ITEM = "partials/nav-item.html"
 _CACHED_NAV_ITEM = """{% import "uncached/partials/nav-item.html" as item with context %}
 {% set render = cache_nav_item(item.render, page) %}"""
@@ -112,3 +118,41 @@ def cache_sidebar(env: jinja2.Environment, config: MkDocsConfig) -> None:
     env.globals["cache_nav_item"] = cache_nav_item
     wrapper, original = jinja2.DictLoader({_NAV_ITEM: _CACHED_NAV_ITEM}), jinja2.PrefixLoader({"uncached": env.loader})
     env.loader = jinja2.ChoiceLoader([wrapper, original, env.loader])
+
+
+def cache_frame(env: jinja2.Environment, config: MkDocsConfig) -> None:
+    """Render the parts of the frame that pages share once per depth of page (Material 9).
+
+    A REST API has hundreds of small pages, which consist mostly of the frame. This applies only if the project
+    overrides none of the theme's partials, since an override may print anything about the page.
+    """
+    custom = Path(config.theme.custom_dir or bundled_path("templates", "theme")).resolve()
+    is_overridden = custom != bundled_path("templates", "theme").resolve() and (custom / "partials").exists()
+    if config.theme.name != "material" or config.nav or is_overridden:
+        return
+    for name in _SHARED_PARTIALS:
+        _cache_output(env.get_template(f"partials/{name}.html"), lambda _: True)
+    for name in ("nav", "path"):
+        _cache_output(env.get_template(f"partials/{name}.html"), find_unlisting_section)
+    words = env.get_template("partials/language.html")
+    module = SimpleNamespace(t=cache(words.make_module({"config": config}).t))  # type: ignore[attr-defined]
+    words.make_module = lambda *_, **__: module  # type: ignore[method-assign, assignment, return-value]
+
+
+def _cache_output(template: jinja2.Template, find_group: Callable[[Page], object]) -> None:
+    """Reuse a template's output for pages of the same depth and group. A page without a group is always rendered."""
+    render = template.root_render_func
+    rendered: dict[tuple[int, int], str] = {}
+
+    def render_once(context: Context) -> Iterator[str]:
+        page = context.get("page")
+        group = page and page.url.startswith(REFERENCE) and "generated_by" in page.meta and find_group(page)
+        if not group:
+            yield from render(context)
+            return
+        key = (id(group), page.url.count("/"))
+        if key not in rendered:
+            rendered[key] = "".join(render(context))
+        yield rendered[key]
+
+    template.root_render_func = render_once
