@@ -88,10 +88,11 @@ def test_parameters_whose_names_are_alike_keep_their_own_texts(tmp_path: Path, f
     done("--project", project, "import", project / "x.json")
     done("--project", project, "generate")
     written = [path.relative_to(project).as_posix() for path in (project / "docs").rglob("*.md")]
-    text = "".join(path.read_text(encoding="utf-8") for path in (project / "docs").rglob("*.md"))
 
     assert len(written) == len({path.casefold() for path in written})
-    assert text.count("First one.") == text.count("Second one.") == 1
+    for folder in ("_partials", "reference"):
+        text = "".join(path.read_text(encoding="utf-8") for path in (project / "docs/en" / folder).rglob("*.md"))
+        assert text.count("First one.") == text.count("Second one.") == 1
     assert max(len(PurePosixPath(path).name) for path in written) <= LONGEST
 
 

@@ -57,7 +57,7 @@ def mark_headings(blocks: tuple[Block, ...]) -> tuple[Block, ...]:
     return tuple(marked)
 
 
-def find_link_targets(api: Api, pages: Iterable[Page]) -> Targets:
+def find_link_targets(api: Api, pages: Iterable[Page]) -> dict[str, str]:
     """Return the places that descriptions can link to. A name that several places share leads to none."""
     tags = {operation.request: operation.tag for operation in api.discovery if operation.is_rest}
     if not tags:

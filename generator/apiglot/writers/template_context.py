@@ -173,7 +173,11 @@ class PageMarkdown(ReleasedLayouts):
 
     def _with_source(self, text: Text, **options: bool) -> str:
         """Format a text where no collapsible section fits: the English of a draft follows in parentheses."""
-        source = f" ({markdown.embedded(source_of(text), **options)})" if text.state == "draft" else ""
+        source = (
+            f" ({markdown.embedded(source_of(text), prose=markdown.Prose(), **options)})"
+            if text.state == "draft"
+            else ""
+        )
         return self._embedded(text, **options) + source
 
     # Collapsible sections

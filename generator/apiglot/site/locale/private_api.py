@@ -136,7 +136,7 @@ def cache_frame(env: jinja2.Environment, config: MkDocsConfig) -> None:
         _cache_output(env.get_template(f"partials/{name}.html"), find_unlisting_section)
     words = env.get_template("partials/language.html")
     module = SimpleNamespace(t=cache(words.make_module({"config": config}).t))  # type: ignore[attr-defined]
-    words.make_module = lambda *_, **__: module  # type: ignore[method-assign, assignment, return-value]
+    words.make_module = lambda *_, **__: module  # type: ignore[method-assign, assignment]
 
 
 def _cache_output(template: jinja2.Template, find_group: Callable[[Page], object]) -> None:
