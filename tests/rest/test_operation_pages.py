@@ -67,6 +67,18 @@ def test_each_alternative_has_its_own_fields():
     page = render(describe_pets({"oneOf": [ref("Problem"), ref("Pet"), {"type": "string"}]}), PAGE)
 
     assert list_fields(page, "request") == [["detail"], ["name", "secret", "owner"]]
+    assert page.xpath("//details[contains(@class, 'body-fields')]/summary/text()") == [
+        "Alternative: Problem",
+        "Alternative: Pet",
+    ]
+
+
+def test_a_body_with_many_alternatives_lists_them():
+    options = [{"title": f"Kind{number}", "properties": {f"field{number}": {}}} for number in range(9)]
+
+    page = render(describe_pets({"oneOf": options}), PAGE)
+
+    assert list_fields(page, "request") == [[f"Kind{number}" for number in range(9)]]
 
 
 def test_each_media_type_with_another_schema_has_its_own_fields():
@@ -176,4 +188,4 @@ def test_small_inline_types_share_a_page_to_which_their_urls_redirect():
         "reference/definitions/add-pet-response-200/",
     }
     anchors = render(document, "definitions/pets-inline-types").xpath("//@id")
-    assert {"addPet.body", "addPet.body-name", "addPet.response.200"} <= set(anchors)
+    assert {"addpetbody", "addPet.body", "addPet.body-name", "addPet.response.200"} <= set(anchors)

@@ -69,7 +69,7 @@ class BodyFieldFinder:
     ) -> Iterator[BodyFields]:
         for number, option in enumerate(options, 1):
             fields = self._collect(self._follow(option, set())[0], side, f"{anchor}-option-{number}", taken)
-            title = phrases.ALTERNATIVE.filled(name=self._sitemap.name_alternative(option.name))
+            title = phrases.BODY_ALTERNATIVE.filled(name=self._sitemap.name_alternative(option.name))
             yield replace(fields, title=title, is_open=is_open and number == 1)
 
     def _follow(self, type_: Type, seen: set[str]) -> tuple[list[str], list[Ref]]:

@@ -6,8 +6,12 @@ The operations show their fields, so readers seldom need these types by themselv
 from __future__ import annotations
 
 import posixpath
+import re
 from collections import Counter
 
+from msgspec.structs import replace
+
+from apiglot.document.nodes import Section
 from apiglot.model.api import Api, CommonDefinition
 from apiglot.model.paths import Stems, operation_stem
 from apiglot.model.rest import find_rest_pages
@@ -50,6 +54,14 @@ def find_shared_pages(api: Api, stems: Stems) -> dict[str, SharedPage]:
                 sizes[stem] += _measure(page)
                 found[name] = pages.setdefault(stem, SharedPage(stem=stem, tag=operation.tag))
     return found
+
+
+def nest_sections(sections: tuple[Section, ...]) -> tuple[Section, ...]:
+    """Return the sections of one type for a shared page. The first keeps the anchor that its page's title had."""
+    first, *nested = sections
+    slug = re.sub(r"[-\s]+", "-", re.sub(r"[^a-z0-9_\s-]", "", first.title.lower()).strip())
+    former = (*first.former_anchors, slug) if slug not in {"", first.anchor} else first.former_anchors
+    return replace(first, former_anchors=former), *(replace(each, under=each.under or first.anchor) for each in nested)
 
 
 def _measure(page: CommonDefinition) -> int:

@@ -16,7 +16,7 @@ from apiglot.document.commonmark import find_commonmark_texts
 from apiglot.document.details import apply_contexts
 from apiglot.document.header import add_header
 from apiglot.document.home import choose_featured, name_release
-from apiglot.document.inline_types import SharedPage
+from apiglot.document.inline_types import SharedPage, nest_sections
 from apiglot.document.links import find_link_targets
 from apiglot.document.nodes import (
     Badge,
@@ -247,8 +247,7 @@ class _OutlineBuilder:
         for common in self._api.common:
             sections = self._types.build(common.definitions)
             if page := self._sitemap.shared_pages.get(common.definitions[0].name):
-                first, *nested = sections
-                shared[page] += (first, *(replace(each, under=each.under or first.anchor) for each in nested))
+                shared[page] += nest_sections(sections)
                 continue
             yield DefinitionPage(
                 src_uri=self._sitemap.page(common),

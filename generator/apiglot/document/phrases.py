@@ -474,7 +474,7 @@ REQUIRED_BODY = NP_("body", "required")
 # Translators: the title of a list of types; a request or response has one of them
 ALTERNATIVES = N_("Alternatives")
 # Translators: the title above the fields of one of several types that a request or response can have
-ALTERNATIVE = N_("Alternative: {name}")
+BODY_ALTERNATIVE = N_("Alternative: {name}")
 GENERATED_SAMPLE = N_("Generated from the examples and defaults in the schema.")
 INVENTED_SAMPLE = N_("Generated from the schema, with placeholder values.")
 SKELETON_SAMPLE = N_("A skeleton, not a valid body: it shows the fields and their types.")

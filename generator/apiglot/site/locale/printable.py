@@ -10,6 +10,7 @@ import posixpath
 import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
+from functools import lru_cache
 
 from msgspec.structs import replace
 
@@ -126,10 +127,11 @@ def _build_view(url: str, subject: Article, articles: dict[str, Article]) -> Pri
 
 def _print_article(number: str, article: Article, view_url: str, prefixes: dict[str, str]) -> tuple[Heading, str]:
     prefix, html = prefixes[article.url], _PERMALINK.sub("", article.html)
+    anchors = _ID.findall(html) if article.former_urls else []
     aliases = "".join(
         f'<span id="{_anchor_prefix(url)}{anchor and "--"}{anchor}"></span>'
         for url in article.former_urls
-        for anchor in ("", *_list_former_anchors(html, article))
+        for anchor in ("", *_list_former_anchors(anchors, url, article))
     )
     html = _rewrite_values(html, _ID, lambda anchor: f' id="{prefix}--{anchor}"')
     html = _rewrite_values(html, _HREF, lambda url: f' href="{_rebase_link(url, article.url, view_url, prefixes)}"')
@@ -149,9 +151,17 @@ def _print_article(number: str, article: Article, view_url: str, prefixes: dict[
     return Heading(number=number, href=f"#{prefix}", title=title, sections=sections), printed
 
 
-def _list_former_anchors(html: str, article: Article) -> list[str]:
-    """Return no anchors for a page that merges many others: each of their URLs would repeat all of its anchors."""
-    return _ID.findall(html) if len(article.former_urls) <= _MAX_RENAMES else []
+def _list_former_anchors(anchors: list[str], url: str, article: Article) -> list[str]:
+    """Return the anchors that a former URL had. Where many pages were merged, these start with the page's name."""
+    if len(article.former_urls) <= _MAX_RENAMES:
+        return anchors
+    name = _keep_letters(posixpath.basename(url.rstrip("/")))
+    return [anchor for anchor in anchors if _keep_letters(anchor).startswith(name)]
+
+
+@lru_cache(maxsize=4096)
+def _keep_letters(name: str) -> str:
+    return re.sub(r"~[0-9a-f]{2}|[\W_]", "", name).lower()
 
 
 def _rewrite_values(html: str, attribute: re.Pattern[str], rewrite: Callable[[str], str]) -> str:
