@@ -11,6 +11,8 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from apiglot.changes.change import LEVELS, Level
 from apiglot.changes.pages import PageDiff
 from apiglot.changes.report import (
@@ -31,6 +33,7 @@ from apiglot.changes.report import (
     group_sections,
     has_no_effect,
     locate_nothing,
+    reaches_threshold,
 )
 from apiglot.changes.report_counterexample import format_counterexample
 from apiglot.changes.report_pages import (
@@ -133,9 +136,12 @@ def render_markdown(report: Report, where: Locator = locate_nothing, *, limit: i
     major, minor = [errors, omissions, *problems, warnings, offer], [*details, accepted, messages, infos, notes]
     left_out = _fit(major, minor, room)
 
-    lines = [*head, *(line for part in (errors, offer, omissions, warnings, infos, notes) for line in part.render())]
+    # The offer follows what it would acknowledge.
+    offers = ([offer], []) if reaches_threshold(replace(report, pages=None), report.fail_on) else ([], [offer])
+    api_parts, page_parts = (errors, *offers[0], omissions, warnings, infos, notes), (*problems, *offers[1], *details)
+    lines = [*head, *(line for part in api_parts for line in part.render())]
     lines += ["", *footer, *tables, *messages.render(), *accepted.render()]
-    lines += [*pages_head, *(line for part in (*problems, *details) for line in part.render())]
+    lines += [*pages_head, *(line for part in page_parts for line in part.render())]
     if left_out:
         lines += ["", f"Left out to fit the size limit: {', '.join(left_out)}. The JSON report is complete."]
     return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).rstrip("\n") + "\n"

@@ -232,7 +232,7 @@ def _tag_words(before: Runs, after: Runs) -> str:
         # The exclamation marks keep the spaces at both ends.
         escaped = html_code(f"!{text}!").removeprefix("<code>!").removesuffix("!</code>")
         parts.append(_WORD_TAGS[state].format(escaped))
-    return f"<code>{''.join(parts)}</code>"
+    return f"<code>{''.join(parts).replace('</del><ins>', '</del> <ins>')}</code>"
 
 
 def list_page_annotations(diff: PageDiff | None) -> Iterator[tuple[AnnotationLevel, str]]:

@@ -44,6 +44,8 @@ def test_rule_fails_the_run_once_it_has_a_level_and_until_it_is_acknowledged(lam
     assert 1 == result.exit_code
     assert f"[{rule} {problem['fingerprint']}]" in result.stdout
     assert f"::error title={rule}::" in run(lamps, "diff", "HEAD", "--format", "github").stdout
+    comment = run(lamps, "diff", "HEAD", "--format", "markdown").stdout
+    assert comment.index("**error**") < comment.index(f'fingerprint: "{problem["fingerprint"]}"')
     assert 0 == run(lamps, "diff", "HEAD", "--fail-on", "none").exit_code
 
     for entry in (f"fingerprint: '{problem['fingerprint']}'", f"rule: {rule}, path: '{problem['path']}'"):
