@@ -5,6 +5,7 @@ import subprocess
 import sys
 import threading
 import time
+from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from itertools import count
 
@@ -352,8 +353,19 @@ def interrupt_and_resume(project, server, stop):
     """Stop a run halfway, while its four workers wait for replies, and check that the next run sends only the rest."""
     configure(project, translations={"built_in": False})
     total = read_stats(project, "uk")["total"]["messages"]
-    half, numbers = total // 2, count()
-    server.respond = lambda _: server.hang() if next(numbers) >= half else None
+    half, numbers, order = total // 2, count(), defaultdict(lambda: next(numbers))
+    lock = threading.Lock()
+
+    def respond(task):
+        # The imitated translation gets warnings, and so second requests, which must not count as further messages.
+        with lock:
+            number = order[task["path"], task["text"]]
+        return server.hang() if number >= half else None
+
+    def count_messages():
+        return sum(len(chat) == 2 for chat in server.chats)
+
+    server.respond = respond
     command = [sys.executable, "-c", "from apiglot.cli import main; main()", *arguments(server)]
     with subprocess.Popen(command, cwd=project, stderr=subprocess.PIPE, text=True) as process:
         deadline = time.monotonic() + 100
@@ -363,14 +375,14 @@ def interrupt_and_resume(project, server, stop):
                 break
         process.send_signal(stop)
         errors = process.communicate()[1]
-    sent = len(server.tasks)
+    sent = count_messages()
     server.released.set()
 
     run(project, *arguments(server))
     run(project, *arguments(server))
 
     assert sent <= half + 4
-    assert len(server.tasks) - sent == total - half
+    assert count_messages() - sent == total - half
     assert read_stats(project, "uk")["total"]["fuzzy"] == total
     return process.returncode, errors
 
