@@ -126,8 +126,9 @@ def test_settings_in_the_guide_are_valid(guide: str):
     shown = [code for kind, code in CODE.findall(guide) if kind == "yaml"]
 
     assert 3 == len(shown)
-    assert parse_config(shown[0]).split
-    assert parse_config(shown[1]).checks.ignore
+    assert parse_config(shown[0]).translations.shared
+    assert parse_config(shown[1]).split
+    assert parse_config(shown[2]).checks.ignore
 
 
 def test_messages_in_the_guide_are_valid(guide: str):
