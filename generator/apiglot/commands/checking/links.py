@@ -15,7 +15,7 @@ from apiglot.workspace.state import ProjectState
 
 _LINK = re.compile(r"\](?<!\\\])\((?!<)([^()\s]+)\)")
 _ANCHOR = re.compile(r"\{(?:[^{}]*\s)?#([^\s}]+)[^{}]*\}")
-_HTML_ANCHOR = re.compile(r'^- <a id="([^"]+)"', re.MULTILINE)
+_HTML_ANCHOR = re.compile(r'^(?:- )?<a id="([^"]+)"', re.MULTILINE)
 """An anchor of a forwarding page."""
 _EXTERNAL = re.compile(r"[a-z][a-z0-9+.-]*:", re.IGNORECASE)
 _EXTENSIONS = (
