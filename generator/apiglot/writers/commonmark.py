@@ -260,7 +260,8 @@ class CommonMarkPage(PageMarkdown):
 
     def titled(self, level: int, title: str, anchor: str) -> str:
         """Format a heading with an anchor, one level deeper if the file has several pages."""
-        return f'{"#" * (level + bool(self._location.prefix))} <a id="{self.anchor(anchor)}"></a>{title}'
+        # Docusaurus copies a heading into a link, which ends where the anchor starts.
+        return f'{"#" * (level + bool(self._location.prefix))} {title}<a id="{self.anchor(anchor)}"></a>'
 
     def row_link(self, row: KindRow | GroupRow) -> str:
         """Format the link of an index row."""
