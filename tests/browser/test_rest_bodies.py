@@ -8,6 +8,7 @@ from click.testing import CliRunner
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
+from tests.browser.test_accessibility import barriers
 from tests.rest.pages import describe_api, json_body, ref
 
 PAGE = "en/reference/operations/pets/"
@@ -93,3 +94,14 @@ def test_the_samples_are_beside_the_fields_on_a_wide_screen(page, width, is_besi
 
     assert (samples["x"] >= fields["x"] + fields["width"]) == is_beside
     assert page.evaluate("document.documentElement.scrollWidth") <= width
+
+
+@pytest.mark.parametrize(("scheme", "width"), [("light", 1280), ("dark", 1280), ("light", 360)])
+def test_an_operation_has_no_barrier(opened, address, scheme, width):
+    page = opened(color_scheme=scheme, viewport={"width": width, "height": 800}).page
+    page.goto(address + PAGE)
+    expand(page, "request", "owner")
+    expand(page, "request", "owner.home")
+    expect(page.locator(".choice")).to_have_count(2)
+
+    assert barriers(page) == []

@@ -1,7 +1,10 @@
 """The sites of real REST documents."""
 
+import json
+
 import pytest
 
+from tests.rest.pages import OK, describe_api, json_body
 from tests.rest.walk import walk_site
 
 SMALL = ["rest/museum.yaml", "rest/petstore.yaml", "rest/starter/openapi.yaml"]
@@ -22,3 +25,17 @@ def test_every_description_is_intact_at_its_own_place(apiglot, data, tmp_path, n
     sizes = {path: path.stat().st_size for path in site.rglob("*") if path.is_file()}
     assert sum(sizes.values()) < MAX_SITE
     assert max(size for path, size in sizes.items() if path.suffix == ".html" and "print" not in path.parts) < MAX_PAGE
+
+
+@pytest.mark.slow
+def test_the_walk_notices_descriptions_that_changed_places(apiglot, tmp_path):
+    def write(first, second):
+        fields = {"a": {"description": first}, "b": {"properties": {"a": {"description": second}}}}
+        operation = {"requestBody": json_body({"properties": fields}), "responses": OK}
+        (tmp_path / "api.json").write_text(json.dumps(describe_api({"/pets": {"post": operation}})))
+        return tmp_path / "api.json"
+
+    apiglot("build", write("One.", "Two."), "--site", tmp_path / "site")
+
+    assert walk_site(write("One.", "Two."), tmp_path / "site").missing == []
+    assert len(walk_site(write("Two.", "One."), tmp_path / "site").missing) == 2

@@ -17,8 +17,8 @@ METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace")
 SAME_VALUE = ("allOf", "anyOf", "oneOf", "prefixItems", "items", "additionalProperties")
 IGNORED = re.compile(r"[\s*_`\\#>|~+•-]")
 """White space, and characters that are markup to one parser and text to another."""
-BREAKS = re.compile(r"https?://\S+|(?<!\S)\d+[.)] ")
-"""A page may shorten a URL, and may read a numbered list where CommonMark does not."""
+BREAKS = re.compile(r"https?://\S+|(?<!\S)\d+[.)] |(?<=[.!?]) ")
+"""A page may shorten a URL, read a numbered list where CommonMark does not, and set the first sentence apart."""
 MARKDOWN = MarkdownIt("commonmark").enable("table")
 
 
