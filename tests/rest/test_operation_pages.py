@@ -63,6 +63,16 @@ def test_a_list_has_the_fields_of_its_items():
     assert list_fields(page, "request") == [["detail"]]
 
 
+def test_a_parameter_that_is_an_object_shows_its_fields():
+    parameter = {"name": "like", "in": "query", "style": "deepObject", "schema": ref("Pet")}
+    document = describe_api({"/pets": {"get": {"parameters": [parameter], "responses": {}}}}, SCHEMAS)
+
+    page = render(document, PAGE)
+
+    assert list_fields(page, "request") == [["name", "secret", "owner"]]
+    assert page.xpath("//details[contains(@class, 'body-fields')]/summary/text()") == ["like"]
+
+
 def test_each_alternative_has_its_own_fields():
     page = render(describe_pets({"oneOf": [ref("Problem"), ref("Pet"), {"type": "string"}]}), PAGE)
 

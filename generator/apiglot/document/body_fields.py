@@ -13,7 +13,7 @@ from apiglot.document.anchors import anchor_id, claim_anchor
 from apiglot.document.nodes import BodyFields, Details, Entry, Section
 from apiglot.document.sitemap import SiteMap
 from apiglot.document.type_words import abbreviate
-from apiglot.model.api import Definition
+from apiglot.model.api import Definition, Parameter
 from apiglot.model.types import Array, Map, OneOf, Ref, Type
 
 Side = Literal["request", "response"]
@@ -63,6 +63,11 @@ class BodyFieldFinder:
         else:
             found += self._expand_options(options, side, anchor, taken, is_open=is_open)
         return tuple(each for each in found if each.entries)
+
+    def find_in_parameter(self, parameter: Parameter, anchor: str) -> tuple[BodyFields, ...]:
+        """Return the fields that the value of a parameter always has, if it is an object."""
+        found = self._collect(self._follow(parameter.type, set())[0], "request", f"{anchor}-fields", set())
+        return (replace(found, title=phrases.VERBATIM.filled(text=parameter.name)),) if found.entries else ()
 
     def _expand_options(
         self, options: list[Ref], side: Side, anchor: str, taken: set[str], *, is_open: bool

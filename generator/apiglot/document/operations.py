@@ -133,7 +133,8 @@ class OperationSections:
             rows = [row for row in parameters if row.location == location]
             if rows and operation.is_rest:
                 entries = tuple(self._build_rest_parameter(row, parameter_anchor(anchor, row)) for row in rows)
-                yield ParameterGroup(label=label, role="parameters", entries=entries)
+                nested = (self._rest.fields.find_in_parameter(row, parameter_anchor(anchor, row)) for row in rows)
+                yield ParameterGroup(label=label, role="parameters", entries=entries, fields=tuple(chain(*nested)))
             elif rows:
                 entries = tuple(
                     self.entry(row, anchor=parameter_anchor(anchor, row), shared=not is_inline(row)) for row in rows

@@ -34,8 +34,8 @@ class RestSections:
         self._parameters = {parameter.key: parameter for parameter in api.parameters}
         definitions = {definition.name: definition for definition in api.definitions()}
         self._samples = BodySamples(definitions)
-        fields = BodyFieldFinder(definitions, sitemap, lambda definition: types.build([definition])[0])
-        self._payloads = PayloadGroups(sitemap, badges, fields, self._samples)
+        self.fields = BodyFieldFinder(definitions, sitemap, lambda definition: types.build([definition])[0])
+        self._payloads = PayloadGroups(sitemap, badges, self.fields, self._samples)
 
     def complete(self, section: OperationSection, operation: Operation) -> OperationSection:
         """Return a section with the operation's summary, bodies, headers and samples, and its REST command."""

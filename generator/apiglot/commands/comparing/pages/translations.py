@@ -57,7 +57,9 @@ class _Comparison:
             is_supplied = is_new and not before and after and after.origin == "built-in"
             if before != after and not is_supplied:
                 history = [_read_message(reader, key, previous) for reader in self._readers]
-                reference = self._messages[key].comment.partition("\n")[0] if key in self._messages else "Navigation title"
+                reference = (
+                    self._messages[key].comment.partition("\n")[0] if key in self._messages else "Navigation title"
+                )
                 yield self._describe(history, reference, tuple(sorted(src_uris)))
 
     def compare_ui_strings(self) -> Iterator[TranslationChange]:
