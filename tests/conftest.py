@@ -7,6 +7,7 @@ import signal
 from collections.abc import Callable, Generator, Iterator
 from pathlib import Path
 
+import hypothesis
 import pytest
 
 from tests.shared_folders import Once, common_folder, once_in
@@ -20,6 +21,10 @@ BUILT = {"hostile", "half"}
 """Fixtures that build a large site."""
 
 Golden = Callable[[str, str], None]
+
+# A property test tries the same cases on every run, unless it asks for others as `make fuzz` does.
+hypothesis.settings.register_profile("seeded", derandomize=True, deadline=None)
+hypothesis.settings.load_profile("seeded")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
