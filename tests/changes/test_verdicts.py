@@ -72,6 +72,8 @@ type: integer | maximum: 9 | maximum: 10, exclusiveMaximum: true | compatible
 type: integer | minimum: 0, exclusiveMinimum: true | minimum: 1 | compatible
 type: number | minimum: 0, exclusiveMinimum: true | minimum: 1 | refused
 type: integer | - | multipleOf: 1 | compatible
+type: integer, multipleOf: 4 | minimum: 1, maximum: 11 | minimum: 4, maximum: 8 | compatible
+type: integer, multipleOf: 4 | minimum: 1 | minimum: 5 | refused
 type: number | multipleOf: 0.3 | multipleOf: 0.1 | compatible
 type: integer, format: int32 | - | maximum: 2147483647 | compatible
 type: integer, minimum: 0, maximum: 999 | - | format: int32 | compatible
@@ -319,6 +321,7 @@ properties: {a: STR, b: {type: string, writeOnly: true}} | properties: {a: STR} 
 properties: {a: STR} | properties: {a: {type: string, writeOnly: true}} | compatible | breaking
 properties: {a: {type: string, writeOnly: true}} | properties: {a: STR} | compatible | compatible
 type: integer | type: number | compatible | breaking
+type: integer, multipleOf: 4 | type: number, multipleOf: 4 | compatible | compatible
 type: number | type: integer | breaking | compatible
 oneOf: [STR, {type: boolean}] | oneOf: [STR, INT, {type: boolean}] | compatible | breaking
 properties: {a: STR} | properties: {a: STR}, required: [a] | breaking | compatible

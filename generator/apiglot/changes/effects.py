@@ -218,6 +218,9 @@ def _find_effective_bound(node: Node, keyword: str, *, is_crd: bool) -> float:
     facts, low, high = node.facts, 0.0, math.inf
     if keyword in ("minimum", "maximum"):
         low, high = node.value_range
+        if isinstance(step := facts.multiple_of, int) and step > 0:
+            low, high = (each if math.isinf(each) else each // step * step for each in (-low, high))
+            low = -low
     elif keyword.endswith("Length"):
         low, high = measure_pattern(facts.pattern or "")
     elif keyword.endswith("Properties"):

@@ -194,7 +194,8 @@ def _includes(outer: Node, inner: Node, *, is_crd: bool) -> bool:
         is_free_form = isinstance(outer.type, Object) and not outer.fields and not (is_crd and outer.prunes)
         return is_free_form or outer.type == Map(AnyType())
     if not inner.scalar or outer.scalar != inner.scalar:
-        return (inner.scalar, outer.scalar) == ("integer", "number")
+        is_whole = inner.scalar == "number" and isinstance(inner.facts.multiple_of, int) and not is_crd
+        return (inner.scalar, outer.scalar) == ("integer", "number") or (is_whole and outer.type == Scalar("integer"))
     if outer.format in ("", _IMPLIED_FORMATS.get(outer.scalar)):
         return True
     return _includes_format(outer.format, inner, is_crd=is_crd)
