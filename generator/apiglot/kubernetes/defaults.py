@@ -24,6 +24,8 @@ _LITERAL = re.compile(
     rf"(?:[0-9]+(?:\.[0-9]+)?(?:[num]?s|m|h))+|(?![0-9]+$){_QUANTITY}|[0-9]+%|v?[0-9]+(?:\.[0-9]+)+|v[0-9]\w*"
     r"|/\S*|https?://\S+|[Tt]rue|[Ff]alse|TCP|UDP|HTTPS?"
 )
+_CONSTANT = re.compile(r"(?:[A-Z]+[a-z]+){4,}")
+"""Such as ReadWriteOnceWithFSType. A shorter word in this style often names a type or a field."""
 # Quoted words that stand for a value without being one: `<name>-tls`, `spec.host`, `nil`, "10 minutes".
 _NOT_LITERAL = re.compile(
     r"[<{$\[]|(?:^|\.)(?:spec|metadata|status)\.|^--|^(?:nil|null)$|^[0-9.]+ [a-z]+$", re.IGNORECASE
@@ -107,7 +109,10 @@ def _is_string_value(
     if _is_listed(text, subject.description):
         return True
     names_field = text.partition(".")[0].lower() in {name.lower() for name in siblings}
-    return not names_field and bool(not _NOT_LITERAL.search(text) if stated.quoted else _LITERAL.fullmatch(text))
+    is_literal = (
+        not _NOT_LITERAL.search(text) if stated.quoted else _LITERAL.fullmatch(text) or _CONSTANT.fullmatch(text)
+    )
+    return not names_field and bool(is_literal)
 
 
 def _is_listed(word: str, description: str) -> bool:

@@ -28,7 +28,8 @@ _STATEMENTS = tuple(
         (
             rf"\W?(?:optional[:.,] )?(?:{_IF_UNSET},? )?"
             rf"(?:(?:{_SUBJECT} )?(?:will )?(?:defaults? to|(?:be|is) defaulted to|has a default value of)"
-            rf"|(?:the )?defaults?(?: value)?(?: of this field)?(?: is|:| =)) {_VALUE}{_TAIL}(?:,? {_IF_UNSET})?[.\]]*"
+            rf"|(?:the )?defaults?(?: value)?(?: of this field)?(?: is|:| =)) {_VALUE}{_TAIL}(?:,? {_IF_UNSET})?"
+            r"(?:, which (?P<explanation>.*)|[.\]]*)"
         ),
         # Without "value" or "of", the word is a noun: "the default Room is used".
         rf"{_IF_UNSET}, the default (?:value of|value|of|(?=[`\"'])) ?{_VALUE}{_TAIL} (?:will be|is) used\.?",
@@ -95,6 +96,8 @@ def _parse_statement(sentence: str) -> StatedDefault | None:
         return None
     parts = match.groupdict("")
     if _CONDITIONAL_LEAD.search(parts.get("lead", "")) or _CONDITIONAL_REMARK.search(parts["remark"]):
+        return None
+    if re.search(r"\b(?:unless|except|otherwise|default)", parts.get("explanation", ""), re.IGNORECASE):
         return None
     text = parts["value"]
     for quote in "`\"'":
