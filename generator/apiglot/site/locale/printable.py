@@ -9,8 +9,9 @@ from __future__ import annotations
 import posixpath
 import re
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import lru_cache
+from html import escape
 
 from msgspec.structs import replace
 
@@ -27,6 +28,9 @@ _DETAILS = re.compile(r"<details(?![^<>]* open\b)")
 _PERMALINK = re.compile(r'<a class="headerlink"[^<>]*>[^<]*</a>')
 _TITLE = re.compile(r"<h1([^<>]*)>(.*?)</h1>", re.DOTALL)
 _SECTION = re.compile(r'<h2 id="([^"]*)"[^<>]*>(.*?)</h2>', re.DOTALL)
+_UNDESCRIBED = re.compile(
+    r'<dt id="(?P<type>[^"]*)-(?P<name>apiVersion|kind|metadata)">.*</dt>\s*<dd>(?=(?:<!-- -->)?</dd>)'
+)
 
 
 class Article(Record, frozen=True, kw_only=True):
@@ -63,6 +67,18 @@ class PrintView(Record, frozen=True, kw_only=True):
     contents: tuple[Heading, ...]
     html: str
     """The articles; empty if the view has only the table of contents."""
+
+    def describe_header_fields(self, descriptions: Mapping[str, str]) -> str:
+        """Return `html` with plain-text descriptions, by name, for `apiVersion`, `kind` and `metadata`.
+
+        Pages omit the text that every kind repeats there, but paper has no tree or example beside those fields.
+        """
+        kinds = {found["type"] for found in _UNDESCRIBED.finditer(self.html) if found["name"] == "apiVersion"}
+
+        def describe(found: re.Match[str]) -> str:
+            return found[0] + escape(descriptions[found["name"]]) if found["type"] in kinds else found[0]
+
+        return _UNDESCRIBED.sub(describe, self.html)
 
 
 def find_group(url: str) -> str:
