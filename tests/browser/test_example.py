@@ -22,16 +22,21 @@ def obj(description="", required=(), **properties):
     return {"type": "object", "description": description, "required": list(required), "properties": properties}
 
 
+NESTS = "Made of straw. 둥지 재료. Із соломи."
 SPEC = obj(
     "The desired state.",
-    nests={"type": "array", "items": obj(required=["name"], name=TEXT, eggs=obj(limit={"type": "integer"}))},
+    nests={
+        "type": "array",
+        "description": NESTS,
+        "items": obj(required=["name"], name=TEXT, eggs=obj(limit={"type": "integer"})),
+    },
     ponds={"type": "object", "additionalProperties": obj(depth={"type": "integer"})},
-    grid={"type": "array", "items": {"type": "array", "items": TEXT}},
+    grid={"type": "array", "description": "A floor. It has straw.", "items": {"type": "array", "items": TEXT}},
     flight=obj("This is an alpha field.", limit=TEXT),
     cage=obj("Deprecated: use nests.", limit=TEXT),
     limitless={"type": "boolean"},
     **{"on": {"type": "boolean"}, "a.b/c&d": TEXT},
-)
+) | {"x-kubernetes-validations": [{"rule": "!has(self.cage) || has(self.flight.limit)"}]}
 EXAMPLE = """\
 apiVersion: farm.example.com/v1
 kind: Goose
@@ -154,11 +159,68 @@ def test_filter_marks_alpha_and_deprecated_paths_and_ranks_them_last(tab):
     expect(page.get_by_text("No matching fields.")).to_be_visible()
 
 
-def test_filter_disables_a_choice_that_matches_nothing(tab):
+def test_a_choice_that_matches_nothing_is_hidden_from_the_start(tab):
     page = tab.open(f"en/{PAGE}")
-    page.get_by_label("Fields to show").focus()
 
-    expect(page.locator("option[disabled]")).to_have_text(["New only"])
+    expect(page.locator("option[hidden][disabled]")).to_have_text(["New only"])
+
+
+@pytest.mark.parametrize(
+    ("query", "paths"),
+    [
+        ("straw", ["spec.nests", "spec.grid"]),
+        ("traw", []),
+        ("둥지재료", ["spec.nests"]),
+        ("солома", ["spec.nests"]),
+    ],
+)
+def test_filter_falls_back_to_descriptions(tab, query, paths):
+    page = tab.open(f"en/{PAGE}#filter={query}")
+
+    expect(page.locator(".fields output")).to_have_text(str(len(paths)))
+    expect(page.locator(".found .term > a")).to_have_text(paths)
+    expect(page.locator("[aria-description^='No name matches']")).to_have_count(min(len(paths), 1))
+
+
+def test_required_only_starts_with_a_minimal_manifest(tab):
+    page = tab.open(f"en/{PAGE}#only=required")
+    first = ["apiVersion", "kind", "metadata", "metadata.name", "spec", "spec.nests[].name"]
+
+    expect(row(page, "spec.nests[].name")).to_have_attribute("aria-description", "Required if the parent field is set")
+    assert first == page.locator(".found .term > a").all_inner_texts()[: len(first)]
+    assert barriers(page, ".fields") == []
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+def test_compact_view_has_one_line_per_field_and_is_remembered(tab, scheme):
+    tab.page.emulate_media(color_scheme=scheme)
+    page = tab.open(f"en/{PAGE}")
+    page.get_by_role("button", name="Compact").press("Enter")
+    page.reload()
+    types = [row(page, f"spec.{name}").locator(".term > code") for name in ("grid", "limitless", "nests")]
+
+    expect(page.get_by_role("button", name="Compact", pressed=True)).to_be_visible()
+    assert row(page, "spec.nests").bounding_box()["height"] <= 25
+    assert len({each.evaluate("type => getComputedStyle(type).color") for each in types}) == len(types)
+    assert barriers(page, ".fields") == []
+
+
+def test_escape_returns_from_search_to_the_row(tab):
+    page = tab.open(f"en/{PAGE}")
+    row(page, "spec.grid").press("/")
+    expect(page.locator(".md-search__input")).to_be_focused()
+    page.keyboard.press("Escape")
+
+    expect(row(page, "spec.grid")).to_be_focused()
+
+
+def test_a_fragment_is_labelled_only_if_it_may_be_incomplete(tab):
+    page = tab.open(f"en/{PAGE}#path=spec.cage.limit")
+    expect(page.locator(".fields-fragment .incomplete")).to_be_visible()
+    assert barriers(page, ".fields") == []
+
+    click_name(page, "spec.grid")
+    expect(page.locator(".fields-fragment .incomplete")).to_be_hidden()
 
 
 def test_failed_download_is_reported_and_retried(tab):

@@ -170,7 +170,8 @@ def test_fields_are_filtered_by_their_marks(opened: Opener):
     shown.get_by_label("Fields to show").select_option("Required only")
     row(shown, "metadata.ownerReferences[].uid").wait_for()
 
-    assert shown.locator("[role=treeitem]").count() == shown.locator("[role=treeitem] .term > strong").count()
+    optional = shown.locator("[role=treeitem]:not(:has(.term > strong)) .term > a")
+    assert ["apiVersion", "kind", "metadata", "metadata.name"] == optional.all_inner_texts()
     shown.get_by_label("Fields to show").select_option("All fields")
     expect(row(shown, "spec.attachRequired")).to_be_visible()
 

@@ -14,6 +14,7 @@ import msgspec
 from msgspec.structs import replace
 
 from apiglot.compat.template_nodes import with_released_attributes
+from apiglot.kubernetes.requirements import FieldRequirements
 from apiglot.model.api import Link as WebLink
 from apiglot.model.types import GroupVersionKind
 from apiglot.record import Record
@@ -214,6 +215,8 @@ class Entry(Record, frozen=True, kw_only=True):
     """Where the full description is, if only its first sentence is shown here."""
     only_in: Literal["", "request", "response"] = ""
     """Set if the schema marks a field as write-only or read-only."""
+    requirements: FieldRequirements | None = None
+    """What a YAML fragment with this field must respect."""
     responses: tuple[Link, ...] = ()
     """The other responses that have the same header: each status, with the anchor that the header has for it."""
 

@@ -22,6 +22,7 @@ from apiglot.document.releases import find_changed_fields, find_removed_fields
 from apiglot.document.sitemap import SiteMap
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
 from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.kubernetes.requirements import FieldRequirements, find_requirements, is_required
 from apiglot.model.api import Api, Definition, Field, Resource
 from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.order import group_by_branch, is_list
@@ -72,10 +73,7 @@ class TypeSections:
                 under=under.get(each.name, ""),
                 uses=tuple(map(_add_caveat, self._uses[each.name])),
                 type=None if isinstance(each.type, Object) else self._sitemap.type_text(each.type),
-                fields=tuple(
-                    self._build_entry(field, each, claim_anchor(used, f"{anchors[each.name]}-{anchor_id(field.name)}"))
-                    for field in each.fields
-                ),
+                fields=tuple(self._build_entries(each, anchors[each.name], used)),
                 is_list=is_list(each, definitions[0]),
             )
             for each in definitions
@@ -126,7 +124,15 @@ class TypeSections:
             details = replace(details, constraints=(phrases.names_kind(kind), *details.constraints))
         return details
 
-    def _build_entry(self, field: Field, owner: Definition, anchor: str) -> Entry:
+    def _build_entries(self, owner: Definition, type_anchor: str, used: set[str]) -> Iterator[Entry]:
+        requirements = find_requirements(owner, self._definitions)
+        for field in owner.fields:
+            anchor = claim_anchor(used, f"{type_anchor}-{anchor_id(field.name)}")
+            yield self._build_entry(field, owner, anchor, requirements.get(field.name))
+
+    def _build_entry(
+        self, field: Field, owner: Definition, anchor: str, requirements: FieldRequirements | None
+    ) -> Entry:
         details = self._field_details(field, owner, self._badges.for_field(field, owner))
         fixed = fixed_values(owner).get(field.name, "") if field.type == _STRING else ""
         return Entry(
@@ -135,9 +141,10 @@ class TypeSections:
             target=next(iter_references(field.type), ""),
             shape=_SHAPES.get(type(field.type), ""),
             type=TypeText(parts=(Link(text=fixed),), is_value=True) if fixed else self._sitemap.type_text(field.type),
-            required=phrases.REQUIRED_FIELD if field.required else None,
+            required=phrases.REQUIRED_FIELD if is_required(field, owner) else None,
             details=apply_contexts(details, self._contexts.get((owner.name, field.name), {})),
             only_in=self._find_side(field),
+            requirements=requirements,
         )
 
     def _find_side(self, field: Field) -> Literal["", "request", "response"]:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from html import escape
 from pathlib import Path
@@ -17,6 +17,7 @@ from mkdocs.utils import get_relative_url
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
+from apiglot.fragments.long_pages import batch_sections
 from apiglot.indexes.records import FieldTree
 from apiglot.indexes.tree_data import TreeSchema, TreeTypes, encode_tree_file
 from apiglot.indexes.tree_html import format_first_rows, format_released_rows
@@ -25,10 +26,13 @@ TREE_FILE = "tree.json"
 RELEASED_TREE_FILE = "fields.json"
 STYLES = ("assets/content.css", "assets/fields.css", "assets/operations.css")
 TREE_SCRIPT = "assets/fields.js"
-_MODULE_NAMES = "dom schema labels nodes address rows filter path-bar keyboard main bodies"
+_MODULE_NAMES = "dom schema labels nodes address rows matching filter compact path-bar keyboard main bodies"
 TREE_MODULES = tuple(f"assets/tree/{name}.js" for name in _MODULE_NAMES.split())
 """The parts of TREE_SCRIPT. Each uses only those before it."""
-SCRIPTS = ("assets/content.js", *TREE_MODULES, "assets/example.js")
+EXAMPLE_SCRIPT = "assets/example.js"
+EXAMPLE_MODULES = ("assets/example/rules.js", "assets/example/fragment.js")
+"""The build puts these at the start of EXAMPLE_SCRIPT, which also runs beside a project's own TREE_SCRIPT."""
+SCRIPTS = ("assets/content.js", *TREE_MODULES, *EXAMPLE_MODULES, EXAMPLE_SCRIPT)
 """These assets work in any theme, and affect only elements of the class `apiglot`."""
 _TEMPLATE = "partials/fields.html"
 _ROOT_CLASS = re.compile(r'class="(?:[^"]* )?fields(?: [^"]*)?"')
@@ -87,13 +91,20 @@ def list_tree_files(types: TreeTypes) -> dict[str, bytes]:
 
 
 def join_tree_modules(files: Files, config: MkDocsConfig) -> None:
-    """Replace the modules of the tree with one script, unless the project has its own."""
-    modules = [file for name in TREE_MODULES if (file := files.get_file_from_path(name))]
-    for module in modules:
-        files.remove(module)
+    """Replace the modules of the tree and of the example with one script each. A project's own tree script stays."""
+    tree = _take_scripts(files, TREE_MODULES)
     if files.get_file_from_path(TREE_SCRIPT) is None:
-        script = "\n".join(module.content_string for module in modules)
-        files.append(File.generated(config, TREE_SCRIPT, content=script))
+        files.append(File.generated(config, TREE_SCRIPT, content=tree))
+    example = _take_scripts(files, (*EXAMPLE_MODULES, EXAMPLE_SCRIPT))
+    files.append(File.generated(config, EXAMPLE_SCRIPT, content=example))
+
+
+def _take_scripts(files: Files, names: Iterable[str]) -> str:
+    """Remove scripts from the site, and return their joined text."""
+    scripts = [file for name in names if (file := files.get_file_from_path(name))]
+    for script in scripts:
+        files.remove(script)
+    return "\n".join(script.content_string for script in scripts)
 
 
 def insert_field_tree(html: str, tree: FieldTree, page: Page, env: jinja2.Environment, config: MkDocsConfig) -> str:
@@ -110,7 +121,7 @@ def insert_field_tree(html: str, tree: FieldTree, page: Page, env: jinja2.Enviro
     markup = render_field_tree(tree, tree.kind, env, page=page, config=config, base_url=get_relative_url(".", page.url))
     shortcuts = env.get_template("partials/shortcuts.html").render(tree=tree, anchors=anchors)
     header = html[article:attribute].replace("</h1>", f"</h1>{shortcuts}", 1)
-    return f"{html[:article]}{header}{element}{end_tag}\n{markup}{rest}"
+    return f"{html[:article]}{header}{element}{end_tag}\n{markup}{batch_sections(rest, env)}"
 
 
 def insert_body_trees(html: str, page: Page, env: jinja2.Environment) -> str:

@@ -6,6 +6,7 @@ their type, which is much smaller than that page.
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Callable, Iterable
 from functools import lru_cache, partial
@@ -20,7 +21,10 @@ from apiglot.document.type_words import abbreviate, spell_type
 from apiglot.indexes.example import link_example
 from apiglot.indexes.records import FieldTree, TreeExample
 from apiglot.indexes.tree_data import TreeBadge, TreeField, TreeLink, TreePath, TreeSchema, TreeText, TreeTypes
+from apiglot.indexes.tree_filters import TreeFilters
 from apiglot.indexes.urls import relative_url
+from apiglot.kubernetes.requirements import format_inline
+from apiglot.model.types import Json
 from apiglot.model.yaml_writer import format_scalar
 from apiglot.text.inline import plain_text
 
@@ -71,7 +75,7 @@ class TreeBuilder:
     def _build_choices(self, type_: TypeText) -> tuple[TreeField, ...]:
         return tuple(map(self._build_choice, type_.options)) if type_.targets else ()
 
-    def build_tree(self) -> FieldTree | None:
+    def build_tree(self, filters: TreeFilters | None = None) -> FieldTree | None:
         """Return the tree of a kind, with `spec` expanded; None for other pages and for a kind without fields."""
         page = self._page
         if not isinstance(page, ResourcePage) or not page.sections[0].fields:
@@ -84,7 +88,12 @@ class TreeBuilder:
             for entry in entries
             if entry.name == _EXPANDED_FIELD and not entry.shape and types.get(entry.target)
         }
-        schema = TreeSchema(fields=self.build_fields(entries), expanded=expanded, paths=self._build_paths())
+        schema = TreeSchema(
+            fields=self.build_fields(entries),
+            expanded=expanded,
+            paths=self._build_paths(),
+            absent=filters.list_absent_badges(page) if filters else (),
+        )
         return FieldTree(anchor=root.anchor, schema=schema, kind=page.title, example=self._build_example())
 
     def build_subtree(self, section: Section, path: tuple[str, ...] = ()) -> FieldTree:
@@ -110,6 +119,8 @@ class TreeBuilder:
             value=str(type_) if type_.is_value else "",
             targets=tuple(filter(None, map(self._find_url, type_.targets))),
             required=self._locale.phrase(entry.required or ""),
+            default=_format_default(details.default_json),
+            requirements=entry.requirements,
             badges=self._build_badges(details),
             summary=TreeText(
                 text=plain_text(summary.text),
@@ -184,6 +195,11 @@ def _split_label(phrase: Phrase, locale: Locale) -> tuple[str, ...]:
             parts[-1] += ", " if index else ""
             parts += [value, ""]
     return tuple(parts if parts[-1] else parts[:-1])
+
+
+def _format_default(default_json: str) -> str:
+    is_scalar = default_json not in {"", "null"} and not default_json.startswith(("[", "{"))
+    return format_inline(Json(json.loads(default_json))) if is_scalar else ""
 
 
 def _shorten_type(part: Link, entry: Entry, word: str) -> str:

@@ -14,6 +14,7 @@ from apiglot.indexes.home import build_home
 from apiglot.indexes.navigation import build_navigation
 from apiglot.indexes.records import Indexes, PageCoverage, PageIndex
 from apiglot.indexes.search import build_search_page
+from apiglot.indexes.tree_filters import TreeFilters
 from apiglot.indexes.urls import is_rename
 
 
@@ -24,6 +25,7 @@ class Indexer:
         """Take the Document and the source of "Translate" links."""
         self._document = document
         self._find_link = find_link
+        self._filters = TreeFilters(document.outline)
         self._titles = build_navigation(document.outline)
         self._positions = {src_uri: position for position, src_uri in enumerate(self._titles)}
         overviews = [page.src_uri for page in document.outline.pages if page.template == "overview.md.j2"]
@@ -50,7 +52,7 @@ class Indexer:
             nav_group=getattr(page, "tag_group", ""),
             toc_parents={each.anchor: each.under for each in getattr(page, "sections", ()) if each.under},
             fields=trees.build_types(),
-            tree=trees.build_tree(),
+            tree=trees.build_tree(self._filters),
             search=build_search_page(page, self._document),
             coverage=self.measure_page(src_uri),
             former_urls=tuple(self._former_urls[src_uri]),

@@ -9,6 +9,7 @@ from typing import Literal
 
 import msgspec
 
+from apiglot.kubernetes.requirements import FieldRequirements
 from apiglot.record import Record
 from apiglot.text.blocks import TextOrigin, TextState
 
@@ -64,6 +65,9 @@ class TreeField(Record, frozen=True, kw_only=True, rename="camel"):
     """The URLs of the types whose fields are its children."""
     required: str = ""
     """The word "required" in the page's language, if the field is."""
+    default: str = ""
+    """As YAML, if it is a scalar."""
+    requirements: FieldRequirements | None = None
     badges: tuple[TreeBadge, ...] = ()
     summary: TreeText = TreeText()
     has_more: bool = False
@@ -98,6 +102,8 @@ class TreeSchema(Record, frozen=True, kw_only=True):
     """The children of the top-level fields that start open, by the field's name."""
     paths: dict[str, TreePath] = msgspec.field(default_factory=dict)
     """By dotted path."""
+    absent: tuple[str, ...] = ()
+    """The ids of badges that no field has, if that is known."""
     types: TreeTypes | None = None
     """Every type that the tree can reach, by URL. Without them, it loads the tree.json beside each type's page."""
 

@@ -112,7 +112,7 @@
     for (let next = heading.nextElementSibling; next && !/^H[1-6]$/.test(next.tagName); next = next.nextElementSibling) {
       section.push(next);
     }
-    const first = heading === heading.parentElement.querySelector("h2");
+    const first = heading.matches(":not(.batch) > *") && heading === heading.parentElement.querySelector("h2");
     const says = (first && heading.parentElement.querySelector(".summary")) || section.find((each) => each.matches("p:not([class])"));
     const parts = [element("p", "preview-name", ownText(first ? heading.parentElement.querySelector("h1") : heading).trim())];
     if (says) {

@@ -62,6 +62,6 @@
 
   // The theme puts each copy button into a landmark for navigation, which leads nowhere, when its code comes into view.
   new MutationObserver(() => {
-    for (const buttons of document.querySelectorAll(".md-code__nav:not([role])")) buttons.role = "group";
+    for (const buttons of document.querySelectorAll(".md-code__nav:not([role])")) buttons.role = "none";
   }).observe(document.querySelector("article") ?? document.body, { childList: true, subtree: true });
 }

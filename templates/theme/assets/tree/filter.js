@@ -1,55 +1,26 @@
 // The filter of a tree, which replaces its rows with the matching fields at any depth.
 "use strict";
 {
-  const { plainPath, listNodes } = window.apiglotTree;
+  const { listNodes, matchNodes, meetsOption } = window.apiglotTree;
   const MAX_RESULTS = 200;
   /** The value of each option in partials/fields.html, by its name in the URL. */
   const OPTIONS = new Map([["required", "strong"], ["deprecated", ".deprecated"], ["new", ".since"]]);
-
-  /** Returns whether a field meets an option: `strong` if it is required, or a dot and the id of a badge. */
-  function meetsOption({ field }, option) {
-    if (!option) return true;
-    if (option === OPTIONS.get("required")) return Boolean(field.required);
-    return field.badges.some((badge) => option === `.${badge.id}` || (option === ".warn" && badge.warning));
-  }
-
-  /** All words must be in the path, and one of them in the name. */
-  function hasWords(node, words) {
-    const path = plainPath(node.path).toLowerCase();
-    const isInName = (word) => word.includes(".") || node.name.toLowerCase().includes(word);
-    return !words.length || (words.every((word) => path.includes(word)) && words.some(isInName));
-  }
-
-  /** Lower is better. Paths through alpha or deprecated fields come last, and exact names first. */
-  function rank(node, words) {
-    const path = `.${plainPath(node.path).toLowerCase()}`;
-    const isDiscouraged = [...node.ancestors, node].some((each) => each.cautions.length);
-    const isPartial = !words.some((word) => path.endsWith(`.${word}`));
-    return 4 * isDiscouraged + 2 * isPartial + node.path.startsWith("status.");
-  }
-
-  function matchNodes(nodes, query, option) {
-    const typed = plainPath(query).toLowerCase().split(/\s+/);
-    const words = typed.map((word) => word.replace(/^\./, "")).filter(Boolean);
-    return nodes
-      .filter((node) => hasWords(node, words) && meetsOption(node, option))
-      .map((node) => ({ node, rank: rank(node, words) }))
-      .sort((a, b) => a.rank - b.rank)
-      .map(({ node }) => node);
-  }
 
   class Filter {
     #roots;
     #rows;
     #count;
+    #headings;
     #unfiltered = null;
 
-    constructor(form, roots, rows) {
+    constructor(form, roots, rows, absentBadges = []) {
       [this.input, this.select, this.#count] = form.elements;
       this.#roots = roots;
       this.#rows = rows;
+      this.#headings = form.closest(".fields").dataset;
+      this.#hideOptions((option) => absentBadges.includes(option.slice(1)));
       form.addEventListener("submit", (event) => event.preventDefault());
-      this.select.addEventListener("focus", () => this.#disableEmptyOptions());
+      for (const type of ["pointerenter", "focus"]) this.select.addEventListener(type, () => this.#hideEmptyOptions());
     }
 
     get isActive() {
@@ -73,8 +44,9 @@
       const [query, option] = [this.input.value.trim(), this.select.value];
       if (query || option) {
         const { nodes, isComplete } = await listNodes(this.#roots);
+        const groups = await matchNodes(nodes, query, option);
         if (query !== this.input.value.trim() || option !== this.select.value) return false;
-        this.#showResults(matchNodes(nodes, query, option), isComplete);
+        this.#showResults(groups, isComplete);
       } else if (this.#unfiltered) {
         list.replaceChildren(...this.#unfiltered);
         this.#unfiltered = null;
@@ -85,19 +57,27 @@
       return true;
     }
 
-    #showResults(nodes, isComplete) {
+    #showResults(groups, isComplete) {
+      const nodes = groups.flatMap((group) => group.nodes);
       const results = nodes.slice(0, MAX_RESULTS).map((node) => this.#rows.create(node, 1, { isResult: true }));
+      for (const group of groups) {
+        const [first, heading] = [results[nodes.indexOf(group.nodes[0])], this.#headings[group.heading]];
+        if (first && heading) first.ariaDescription = heading;
+      }
       const total = isComplete ? `${nodes.length}` : `${nodes.length}+`;
       this.#unfiltered ??= this.#rows.all;
       this.#rows.list.replaceChildren(...results);
       this.#count.value = nodes.length > MAX_RESULTS ? `${MAX_RESULTS} / ${total}` : total;
     }
 
-    async #disableEmptyOptions() {
+    async #hideEmptyOptions() {
       const { nodes, isComplete } = await listNodes(this.#roots);
-      for (const option of this.select.options) {
-        option.disabled = isComplete && !nodes.some((node) => meetsOption(node, option.value));
-      }
+      if (isComplete) this.#hideOptions((option) => !nodes.some((node) => meetsOption(node, option)));
+    }
+
+    /** Safari shows hidden options, so they are disabled too. */
+    #hideOptions(isEmpty) {
+      for (const option of this.select.options) option.hidden = option.disabled = isEmpty(option.value);
     }
   }
 

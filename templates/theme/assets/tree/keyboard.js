@@ -37,11 +37,24 @@
     };
   }
 
+  /** The theme moves the focus to its search on "/", and drops it on Escape. This returns it to the row. */
+  function refocusAfterSearch(row) {
+    const listening = new AbortController();
+    const options = { capture: true, signal: listening.signal };
+    const onKey = ({ key }) => {
+      if (["Escape", "Enter", "Tab"].includes(key)) listening.abort();
+      if (key === "Escape") setTimeout(() => document.activeElement === document.body && row.focus());
+    };
+    addEventListener("keydown", onKey, options);
+    addEventListener("pointerdown", () => listening.abort(), options);
+  }
+
   function listenToKeys(rows, moveTo) {
     const actions = createActions(rows);
     const typeAhead = createTypeAhead(rows);
     rows.list.addEventListener("keydown", (event) => {
       const row = event.target;
+      if (event.key === "/") refocusAfterSearch(row);
       const action = NAME_CHARACTER.test(event.key) ? typeAhead : actions[event.key];
       if (!row.node || !action || event.ctrlKey || event.altKey || event.metaKey) return;
       consume(event);

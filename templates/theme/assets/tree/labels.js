@@ -3,6 +3,9 @@
 {
   const { element, link } = window.apiglotTree;
   const STYLED_BADGES = ["since", "deprecated", "alpha"];
+  const FAMILIES = new Map(
+    Object.entries({ string: "string", integer: "number", number: "number", boolean: "boolean", object: "object" }),
+  );
 
   const badgeText = (badge) => badge.label.join("");
 
@@ -23,10 +26,17 @@
     return labels;
   }
 
+  /** Returns a type as text. The style sheet gives each family of types a colour. */
+  function createType({ type, itemType, field }) {
+    const created = element("code", "", type);
+    created.dataset.family = field.value ? "string" : (FAMILIES.get(itemType) ?? (field.targets.length ? "object" : "other"));
+    return created;
+  }
+
   /** Returns the parts of a type, linked where they have a section. */
   function createTypeLinks({ type }) {
     return type.map(({ text, url }) => (url ? link(url, element("code", "", text)) : element("code", "", text)));
   }
 
-  Object.assign(window.apiglotTree, { badgeText, createLabels, createTypeLinks });
+  Object.assign(window.apiglotTree, { badgeText, createLabels, createType, createTypeLinks });
 }

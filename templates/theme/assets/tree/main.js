@@ -4,7 +4,7 @@
 // sends the event `apiglot:select` from the root, with the row in `detail.item`.
 "use strict";
 {
-  const { Address, Filter, PathBar, Rows, Schema } = window.apiglotTree;
+  const { Address, Filter, PathBar, Rows, Schema, listenToCompactButton } = window.apiglotTree;
   const { anchorOf, consume, copyOnClick, createRoots, findNode, hasModifier, listenToKeys, plainPath } = window.apiglotTree;
 
   class FieldTree {
@@ -15,7 +15,7 @@
       this.roots = createRoots(schema);
       this.address = new Address(box.dataset.tree);
       this.rows = new RowList(box, this.address);
-      this.filter = new Filter(box.querySelector("form"), this.roots, this.rows);
+      this.filter = new Filter(box.querySelector("form"), this.roots, this.rows, schema.absent);
       this.pathBar = new PathBar(box, this.rows, this.address);
     }
 
@@ -25,6 +25,7 @@
       list.addEventListener("click", (event) => this.#onClick(event));
       this.#listenToFilter();
       this.#listenToLinks();
+      listenToCompactButton(this.box);
       for (const panel of this.box.querySelectorAll(".fields-yaml")) {
         const getYaml = () => `${panel.querySelector("pre").textContent.trimEnd()}\n`;
         copyOnClick(panel.querySelector("button"), getYaml, this.box.dataset.copied);

@@ -6,6 +6,7 @@
 
   /** Returns a path as `kubectl explain` takes it: `containers[].image` becomes `containers.image`. */
   const plainPath = (path) => path.replace(/\[\d*\]|\{\}/g, "");
+  const hasDefaultBadge = (field) => field.badges.some((badge) => badge.id === "default");
 
   class TreeNode {
     #schema;
@@ -18,8 +19,12 @@
       this.path = above ? `${above}.${field.name}` : field.name;
       /** The field's data, with the badges and the note of this path. */
       this.field = { ...field, ...schema.paths.get(plainPath(this.path)) };
+      // A default that does not hold at this path loses its badge.
+      if (hasDefaultBadge(field) && !hasDefaultBadge(this.field)) delete this.field.default;
       /** Undefined until they are loaded. */
       this.children = undefined;
+      /** The nodes of the same object, including this one. */
+      this.siblings = [];
     }
 
     get name() {
@@ -60,7 +65,7 @@
     }
 
     setChildren(fields) {
-      this.children ??= fields?.map((field) => new TreeNode(this.#schema, field, this));
+      this.children ??= fields && createNodes(this.#schema, fields, this);
     }
 
     async loadChildren() {
@@ -69,8 +74,14 @@
     }
   }
 
+  function createNodes(schema, fields, parent = null) {
+    const nodes = fields.map((field) => new TreeNode(schema, field, parent));
+    for (const node of nodes) node.siblings = nodes;
+    return nodes;
+  }
+
   function createRoots(schema) {
-    const roots = schema.fields.map((field) => new TreeNode(schema, field));
+    const roots = createNodes(schema, schema.fields);
     for (const root of roots) root.setChildren(schema.expanded.get(root.name));
     return roots;
   }

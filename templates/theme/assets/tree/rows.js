@@ -1,7 +1,7 @@
 // The rows of a tree. They form one flat list, in which `aria-level` gives the nesting. Each row has its `node`.
 "use strict";
 {
-  const { element, link, anchorOf, loadDescription, badgeText, createLabels, createTypeLinks } = window.apiglotTree;
+  const { element, link, anchorOf, loadDescription, badgeText, createLabels, createType, createTypeLinks } = window.apiglotTree;
 
   const levelOf = (row) => Number(row.ariaLevel);
   const detailsOf = (row) => row.querySelector(":scope > .text");
@@ -50,7 +50,7 @@
       const { summary, hasMore } = node.field;
       const code = element("code", "", isResult ? createPrefix(node) : "", node.name);
       const name = Object.assign(link(this.#address.format({ path: node.path }), code), { tabIndex: -1 });
-      const parts = [name, element("code", "", node.type), ...createLabels(node.field)];
+      const parts = [name, createType(node), ...createLabels(node.field)];
       if (isResult) parts.push(...createInheritedCautions(node));
       term.replaceChildren(...parts.flatMap((part) => [part, " "]));
       says.textContent = summary.text;

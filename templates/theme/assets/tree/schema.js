@@ -45,7 +45,7 @@
     #types = new Map();
     #side;
 
-    constructor({ fields, prefix = "", expanded = {}, paths = {}, types, side }) {
+    constructor({ fields, prefix = "", expanded = {}, paths = {}, absent = [], types, side }) {
       const readAll = (list) => list.map((field) => readField(field, location.href));
       this.#side = side;
       /** The top-level fields, and the path above them. */
@@ -55,6 +55,8 @@
       this.expanded = new Map(Object.entries(expanded).map(([name, children]) => [name, readAll(children)]));
       /** The badges and notes that depend on the path. */
       this.paths = new Map(Object.entries(paths));
+      /** The ids of badges that no field has. */
+      this.absent = absent;
       if (types) {
         this.#embedded = new Map(Object.entries(types).map(([url, list]) => [new URL(url, location.href).href, list]));
       }
@@ -85,11 +87,22 @@
     return download(new URL("tree.json", url).href, (json) => new Map(Object.entries(JSON.parse(json).types)));
   }
 
-  /** Returns a copy of a field's entry on its page, so that the tree shows it as the templates lay it out. */
-  async function loadDescription(url) {
+  /** Returns the element that describes a field on its page. */
+  async function loadEntry(url) {
     const parse = (html) => new DOMParser().parseFromString(html, "text/html");
     const page = pageOf(url) === pageOf(location.href) ? document : await download(pageOf(url), parse);
-    const entry = page.getElementById(anchorOf(url))?.nextElementSibling?.cloneNode(true);
+    const anchor = page.getElementById(anchorOf(url));
+    // The row of a body tree has taken over its entry.
+    return anchor?.node ? anchor.querySelector(".text > div") : anchor?.nextElementSibling;
+  }
+
+  async function loadText(url) {
+    return (await loadEntry(url))?.textContent ?? "";
+  }
+
+  /** Returns a copy of a field's entry, so that the tree shows it as the templates lay it out. */
+  async function loadDescription(url) {
+    const entry = (await loadEntry(url))?.cloneNode(true);
     if (!entry?.textContent.trim()) return null;
     for (const extra of entry.querySelectorAll(".notice, .md-code__nav")) extra.remove();
     for (const named of entry.querySelectorAll("[id]")) named.removeAttribute("id");
@@ -99,5 +112,5 @@
     return description;
   }
 
-  Object.assign(window.apiglotTree, { Schema, anchorOf, loadDescription, loadTypes });
+  Object.assign(window.apiglotTree, { Schema, anchorOf, loadDescription, loadText, loadTypes });
 }

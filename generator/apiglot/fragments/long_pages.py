@@ -1,0 +1,45 @@
+"""Divide the sections of a long page into batches, which the browser lays out one at a time.
+
+The theme measures every heading and code block when it starts. On the page of a Pod, that alone would block a phone
+for seconds. assets/batches.js hides the batches until then.
+"""
+
+from __future__ import annotations
+
+import re
+from itertools import pairwise
+
+import jinja2
+
+LONG_PAGE = 100_000
+"""In characters of HTML, like the next one."""
+_BATCH_SIZE = 20_000
+_SCRIPT = "assets/batches.js"
+_COMMENT = re.compile(r"^\s*//.*\n|^ +", re.MULTILINE)
+# Markdown escapes `<` in text, so these are always tags.
+_TAG = re.compile(r"<(?P<heading>h[23]) |<(?P<end>/?)(?:div|details|section|aside|blockquote|dl|ul|ol|table|article)\b")
+
+
+def batch_sections(html: str, env: jinja2.Environment) -> str:
+    """Return the rest of a page, from some point inside its article, with the sections in batches if it is long."""
+    bounds = _find_bounds(html) if len(html) > LONG_PAGE else []
+    if not bounds or bounds[-1] - bounds[0] < LONG_PAGE:
+        return html
+    assert env.loader is not None
+    script = _COMMENT.sub("", env.loader.get_source(env, _SCRIPT)[0])
+    batches = "".join(f'<div class="batch">{html[start:end]}</div>' for start, end in pairwise(bounds))
+    return f"{html[: bounds[0]]}<script>{script}</script>{batches}{html[bounds[-1] :]}"
+
+
+def _find_bounds(html: str) -> list[int]:
+    """Return where each batch starts, and where the last one ends. A heading inside another element starts none."""
+    bounds: list[int] = []
+    depth = 0
+    for tag in _TAG.finditer(html):
+        if not tag["heading"]:
+            depth += -1 if tag["end"] else 1
+        elif depth == 0 and (not bounds or tag.start() - bounds[-1] > _BATCH_SIZE):
+            bounds.append(tag.start())
+        if depth < 0:
+            return [*bounds, tag.start()] if bounds else []
+    return []

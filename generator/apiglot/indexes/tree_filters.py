@@ -1,0 +1,36 @@
+"""Find the options of a tree's menu that match no field, which the browser could only tell by loading them all."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from apiglot.document.nodes import Outline, ResourcePage, Section
+
+_FILTERED_BADGES = ("deprecated", "since")
+
+
+class TreeFilters:
+    """Follows the types of a kind across the pages of an outline."""
+
+    def __init__(self, outline: Outline) -> None:
+        self._sections: dict[tuple[str, str], Section] = {
+            (page.src_uri, section.anchor): section
+            for page in outline.pages
+            for section in getattr(page, "sections", ())
+        }
+
+    def list_absent_badges(self, page: ResourcePage) -> tuple[str, ...]:
+        """Return the ids of the badges in the menu that no field of a kind has, at any depth."""
+        details = (entry.details for section in self._iter_sections(page.sections[:1]) for entry in section.fields)
+        present = {badge.id for each in details for badge in each.badges}
+        present |= {badge.id for each in page.path_facts for badge in each.badges}
+        return tuple(name for name in _FILTERED_BADGES if name not in present)
+
+    def _iter_sections(self, roots: Iterable[Section]) -> Iterator[Section]:
+        pending, seen = list(roots), set()
+        while pending:
+            yield (section := pending.pop())
+            types = filter(None, (section.type, *(entry.type for entry in section.fields)))
+            reached = {(link.src_uri, link.anchor) for each in types for link in each.targets} - seen
+            seen |= reached
+            pending += (self._sections[key] for key in reached if key in self._sections)

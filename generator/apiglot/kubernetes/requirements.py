@@ -1,0 +1,181 @@
+"""What the API server needs in an object besides its required fields. YAML fragments are completed from this."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from functools import cache
+from itertools import islice, product
+from pathlib import Path
+
+import msgspec
+from msgspec.structs import replace
+
+from apiglot.kubernetes.clauses import Clause, Condition, parse_clauses, require_any
+from apiglot.kubernetes.rules import is_transition_rule
+from apiglot.kubernetes.schema import RESOURCE_FIELDS, is_built_in
+from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.types import Json, iter_references
+from apiglot.model.yaml_writer import needs_quotes
+from apiglot.record import Record
+
+_MAX_SETS = 16
+_UNKNOWN = "?"
+
+
+class FieldRequirements(Record, frozen=True, kw_only=True):
+    """The part of an object's requirements that is stored with one of its fields."""
+
+    values: tuple[str, ...] = ()
+    """The valid values of the field, or of its items, as YAML. The first is the one to suggest."""
+    key: str = ""
+    """The key to suggest, if the field is a map."""
+    groups: tuple[int, ...] = ()
+    """Fields that share one of these numbers exclude each other."""
+    clauses: tuple[Clause, ...] = ()
+    """Those that name this field first. Their values are YAML too."""
+
+
+_NONE = FieldRequirements()
+
+
+class _KnownType(Record, frozen=True, kw_only=True):
+    """An entry of requirements.yaml, which explains the keys."""
+
+    required: tuple[str, ...] = ()
+    always: tuple[str, ...] = ()
+    one_of: tuple[str, ...] = ()
+    exclusive: tuple[str, ...] = ()
+    when: dict[str, tuple[str, ...]] = msgspec.field(default_factory=dict)
+    union: dict[str, dict[str, str]] = msgspec.field(default_factory=dict)
+    values: dict[str, tuple[str, ...]] = msgspec.field(default_factory=dict)
+    keys: dict[str, str] = msgspec.field(default_factory=dict)
+
+
+@cache
+def _load_known_types() -> Mapping[str, _KnownType]:
+    return msgspec.yaml.decode(Path(__file__).with_suffix(".yaml").read_bytes(), type=dict[str, _KnownType])
+
+
+def _find_known_type(name: str) -> _KnownType | None:
+    return _load_known_types().get(".".join(name.split(".")[-3:])) if is_built_in(name) else None
+
+
+def has_known_requirements(kind_definition: str) -> bool:
+    """Return whether a kind is validated by its schema, or is a built-in one that requirements.yaml describes."""
+    return not is_built_in(kind_definition) or _find_known_type(kind_definition) is not None
+
+
+def is_required(field: Field, owner: Definition) -> bool:
+    """Return whether the schema or the server requires a field. An overlay has the last word."""
+    if field.required or (field.badges and field.badges.required is not None):
+        return field.required
+    known = _find_known_type(owner.name)
+    return known is not None and field.name in known.required
+
+
+def find_requirements(owner: Definition, definitions: Mapping[str, Definition]) -> dict[str, FieldRequirements]:
+    """Return the requirements of an object by field name, for the fields that have any."""
+    known = _find_known_type(owner.name)
+    names = {field.name for field in owner.fields}
+    stored: dict[str, list[Clause]] = {}
+    for clause in dict.fromkeys((*_iter_known_clauses(owner, known), *_iter_schema_clauses(owner))):
+        if names and (adapted := _adapt_clause(clause, names)):
+            holder = adapted.conditions[0].field if adapted.conditions else owner.fields[0].name
+            stored.setdefault(holder, []).append(adapted)
+    groups = [*_iter_exclusive_groups(owner), *filter(None, (known.one_of, known.exclusive) if known else ())]
+    found = {
+        field.name: FieldRequirements(
+            values=_list_values(field, known, definitions),
+            key=known.keys.get(field.name, "") if known else "",
+            groups=tuple(number for number, group in enumerate(groups) if field.name in group),
+            clauses=tuple(stored.get(field.name, ())),
+        )
+        for field in owner.fields
+    }
+    return {name: each for name, each in found.items() if each != _NONE}
+
+
+def format_inline(value: Json) -> str:
+    """Return a value as YAML on one line."""
+    plain = value.value
+    is_bare = isinstance(plain, str) and plain.isprintable() and not needs_quotes(plain)
+    return plain if is_bare else value.text
+
+
+def _list_values(field: Field, known: _KnownType | None, definitions: Mapping[str, Definition]) -> tuple[str, ...]:
+    layers: list[Facts | None] = [field, field.items, *map(definitions.get, iter_references(field.type))]
+    stated = next((each.enum for each in layers if each and each.enum), ())
+    usual = tuple(map(Json, known.values.get(field.name, ()))) if known else ()
+    values = dict.fromkeys((*(each for each in usual if not stated or each in stated), *stated))
+    return tuple(map(format_inline, sorted(values, key=lambda each: each.value in (None, ""))))
+
+
+def _adapt_clause(clause: Clause, names: set[str]) -> Clause | None:
+    """Return a clause without the fields that the type lacks, as in an older release; None if it then always holds."""
+
+    def adapt(each: Condition) -> Condition:
+        name = each.field if each.field in names else each.field.strip("_")  # CEL writes `__namespace__`.
+        return replace(each, field=name, value=None if each.value is None else format_inline(Json(each.value)))
+
+    conditions = tuple(map(adapt, clause.conditions))
+    if any(each.negated and each.field not in names for each in conditions):
+        return None
+    return replace(clause, conditions=tuple(each for each in conditions if each.field in names))
+
+
+def _iter_schema_clauses(owner: Definition) -> Iterator[Clause]:
+    for validation in owner.validations:
+        if not is_transition_rule(validation.rule):
+            yield from parse_clauses(validation.rule)
+    for choice in owner.required_sets:
+        if choice.rule in {"exactly-one", "at-least-one"}:
+            sets = [require_any(*names) for names in islice(product(*choice.members), _MAX_SETS)]
+            yield from sets if len(sets) < _MAX_SETS else [Clause(needs_unknown_fields=True)]
+    for union in owner.unions:
+        for name, value in union.fields if union.discriminator and not is_built_in(owner.name) else ():
+            yield _parse_implication(name, f"{union.discriminator}={value}")
+    if owner.min_properties:
+        yield require_any(*(field.name for field in owner.fields))
+    if (owner.min_properties or 0) > 1 or any('"required":' in rule.text for rule in owner.other_rules):
+        yield Clause(needs_unknown_fields=True)
+
+
+def _iter_exclusive_groups(owner: Definition) -> Iterator[tuple[str, ...]]:
+    for union in owner.unions:
+        yield tuple(name for name, _ in union.fields)
+    for choice in owner.required_sets:
+        if choice.rule in {"exactly-one", "at-most-one"}:
+            yield tuple(member[0] for member in choice.members if len(member) == 1)
+
+
+def _iter_known_clauses(owner: Definition, known: _KnownType | None) -> Iterator[Clause]:
+    if known is None:
+        if len(owner.kinds) == 1 and not has_known_requirements(owner.name):
+            yield from (_parse_implication(each.name, _UNKNOWN) for each in owner.fields if _is_content(each))
+        return
+    yield from (_parse_implication("", needed) for needed in known.always)
+    if known.one_of:
+        yield require_any(*known.one_of)
+    for cause, effects in known.when.items():
+        yield from (_parse_implication(each, effect) for each in cause.split("|") for effect in effects)
+    for discriminator, members in known.union.items():
+        for value, name in members.items():
+            yield _parse_implication(name, f"{discriminator}={value}")
+            yield _parse_implication(f"{discriminator}={value}", name)
+
+
+def _is_content(field: Field) -> bool:
+    return field.name not in (*RESOURCE_FIELDS, "status")
+
+
+def _parse_implication(cause: str, effect: str) -> Clause:
+    """Parse the notation of requirements.yaml."""
+    parent, _, trigger = cause.partition(" > ")
+    causes = [replace(_parse_condition(parent), negated=True)] if parent else []
+    effects = [_parse_condition(each) for each in effect.split("|") if each != _UNKNOWN]
+    return Clause(conditions=(*causes, *effects), trigger=trigger, needs_unknown_fields=effect == _UNKNOWN)
+
+
+def _parse_condition(text: str) -> Condition:
+    name, equals, value = text.removeprefix("!").partition("=")
+    return Condition(field=name, value=value if equals else None, negated=text.startswith("!"))
