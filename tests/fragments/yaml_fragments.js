@@ -13,8 +13,8 @@ async function describeTree({ schema, samples, paths }) {
   if (!paths) return (await listNodes(roots)).nodes.map((node) => plainPath(node.path));
   const tokens = new Map(Object.entries(samples).map(([path, text]) => [path, { text }]));
   const fragments = paths.map(async (path) => {
-    const { lines, isComplete } = await window.apiglotExample.buildFragment(await findNode(roots, path), tokens);
-    return [lines.map((line) => `${line.map((token) => token.text).join("")}\n`).join(""), isComplete];
+    const { lines, isComplete, conflicts } = await window.apiglotExample.buildFragment(await findNode(roots, path), tokens);
+    return [lines.map((line) => `${line.map((token) => token.text).join("")}\n`).join(""), isComplete, conflicts];
   });
   return Promise.all(fragments);
 }

@@ -21,6 +21,7 @@ _SCRIPTS = (*TREE_MODULES[: TREE_MODULES.index("assets/tree/nodes.js") + 1], *EX
 class Fragment(NamedTuple):
     text: str
     is_complete: bool
+    conflicts: list[str]
 
 
 class Trees:

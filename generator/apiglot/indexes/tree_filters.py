@@ -27,7 +27,8 @@ class TreeFilters:
         return tuple(name for name in _FILTERED_BADGES if name not in present)
 
     def _iter_sections(self, roots: Iterable[Section]) -> Iterator[Section]:
-        pending, seen = list(roots), set()
+        pending = list(roots)
+        seen: set[tuple[str, str]] = set()
         while pending:
             yield (section := pending.pop())
             types = filter(None, (section.type, *(entry.type for entry in section.fields)))

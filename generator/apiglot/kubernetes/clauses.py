@@ -18,6 +18,7 @@ from apiglot.record import Record
 _MAX_CLAUSES = 64
 _MAX_NESTING = 24
 _STRING = r"""'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*\""""
+_STRING_LIST = rf"\[(?:\s*(?:{_STRING})\s*,)*\s*(?:{_STRING})\s*\]"
 _TOKEN = re.compile(rf"""{_STRING}|\|\||&&|[=!<>]=|[.\[]\?|\S""")
 _HAS = re.compile(r"has\(self\.(\w+)\)")
 _NESTED_HAS = re.compile(r"(!?)\s*has\([^()]*\.(\w+)\)")
@@ -27,7 +28,7 @@ _EXISTS_ONE = re.compile(r"\[(?:\s*has\(self\.\w+\)\s*,?)+\]\.exists_one\((\w+),
 _DIFFERENT = re.compile(r"has\(self\.\w+\)\s*!=\s*has\(self\.\w+\)")
 _COMPARISON = re.compile(
     rf"(?:self\.(?P<field>\w+)|\(has\(self\.(?P<guarded>\w+)\)\s*\?\s*self\.(?P=guarded)\s*:\s*(?P<fallback>{_STRING})\))"
-    rf"\s*(?P<relation>==|!=|in)\s*(?P<values>{_STRING}|\[(?:\s*(?:{_STRING})\s*,?)+\s*\])"
+    rf"\s*(?P<relation>==|!=|in)\s*(?P<values>{_STRING}|{_STRING_LIST})"
 )
 
 
@@ -45,6 +46,8 @@ class Clause(Record, frozen=True, kw_only=True, rename="camel"):
     conditions: tuple[Condition, ...] = ()
     trigger: str = ""
     """The name of a field further down. Without that field, the clause does not apply."""
+    within: str = ""
+    """The name of a field further up, to which the clause is restricted."""
     needs_unknown_fields: bool = False
     """Whether fields that no condition names can satisfy it."""
     tests_values: bool = False
@@ -59,6 +62,12 @@ _Formula = list[Clause]
 def parse_clauses(rule: str) -> tuple[Clause, ...]:
     """Return the clauses of a rule that can make a field necessary, or fix its value."""
     return tuple(filter(_is_about_fields, _parse(rule, negated=False, depth=0)))
+
+
+def parse_allowed_values(rule: str) -> tuple[str, ...]:
+    """Return the strings in a rule such as `self in ['a', 'b']`, and nothing for any other rule."""
+    found = re.fullmatch(rf"self in {_STRING_LIST}", rule.strip())
+    return tuple(each[1:-1] for each in re.findall(_STRING, rule)) if found else ()
 
 
 def require_any(*names: str) -> Clause:
@@ -134,6 +143,8 @@ def _parse_comparison(found: re.Match[str], *, negated: bool) -> _Formula:
         conditions.append(Condition(field=name, negated=True))
     if (found["relation"] == "!=") == negated:
         return [Clause(conditions=tuple(conditions))]
+    if literals == [""] and found["field"]:  # Reading a field that is not set is an error.
+        return [require_any(name)]
     return [Clause(conditions=(replace(each, negated=not each.negated),)) for each in conditions]
 
 

@@ -10,7 +10,7 @@ from pathlib import Path
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.kubernetes.clauses import Clause, Condition, parse_clauses, require_any
+from apiglot.kubernetes.clauses import Clause, Condition, parse_allowed_values, parse_clauses, require_any
 from apiglot.kubernetes.rules import is_transition_rule
 from apiglot.kubernetes.schema import RESOURCE_FIELDS, is_built_in
 from apiglot.model.api import Definition, Facts, Field
@@ -46,6 +46,7 @@ class _KnownType(Record, frozen=True, kw_only=True):
     one_of: tuple[str, ...] = ()
     exclusive: tuple[str, ...] = ()
     when: dict[str, tuple[str, ...]] = msgspec.field(default_factory=dict)
+    within: dict[str, dict[str, tuple[str, ...]]] = msgspec.field(default_factory=dict)
     union: dict[str, dict[str, str]] = msgspec.field(default_factory=dict)
     values: dict[str, tuple[str, ...]] = msgspec.field(default_factory=dict)
     keys: dict[str, str] = msgspec.field(default_factory=dict)
@@ -78,7 +79,8 @@ def find_requirements(owner: Definition, definitions: Mapping[str, Definition]) 
     known = _find_known_type(owner.name)
     names = {field.name for field in owner.fields}
     stored: dict[str, list[Clause]] = {}
-    for clause in dict.fromkeys((*_iter_known_clauses(owner, known), *_iter_schema_clauses(owner))):
+    clauses = (*_iter_known_clauses(owner, known), *_iter_schema_clauses(owner), *_iter_embedding_clauses(owner))
+    for clause in dict.fromkeys(clauses):
         if names and (adapted := _adapt_clause(clause, names)):
             holder = adapted.conditions[0].field if adapted.conditions else owner.fields[0].name
             stored.setdefault(holder, []).append(adapted)
@@ -105,6 +107,7 @@ def format_inline(value: Json) -> str:
 def _list_values(field: Field, known: _KnownType | None, definitions: Mapping[str, Definition]) -> tuple[str, ...]:
     layers: list[Facts | None] = [field, field.items, *map(definitions.get, iter_references(field.type))]
     stated = next((each.enum for each in layers if each and each.enum), ())
+    stated = stated or tuple(Json(each) for rule in field.validations for each in parse_allowed_values(rule.rule))
     usual = tuple(map(Json, known.values.get(field.name, ()))) if known else ()
     values = dict.fromkeys((*(each for each in usual if not stated or each in stated), *stated))
     return tuple(map(format_inline, sorted(values, key=lambda each: each.value in (None, ""))))
@@ -140,6 +143,16 @@ def _iter_schema_clauses(owner: Definition) -> Iterator[Clause]:
         yield Clause(needs_unknown_fields=True)
 
 
+def _iter_embedding_clauses(owner: Definition) -> Iterator[Clause]:
+    """An embedded resource needs `apiVersion` and `kind`, which its schema need not list."""
+    names = {field.name for field in owner.fields}
+    if owner.embedded_resource:
+        yield from (_parse_implication("", name if name in names else _UNKNOWN) for name in ("apiVersion", "kind"))
+    for field in owner.fields:
+        if field.embedded_resource or (field.items and field.items.embedded_resource):
+            yield Clause(conditions=(Condition(field=field.name, negated=True),), needs_unknown_fields=True)
+
+
 def _iter_exclusive_groups(owner: Definition) -> Iterator[tuple[str, ...]]:
     for union in owner.unions:
         yield tuple(name for name, _ in union.fields)
@@ -156,8 +169,11 @@ def _iter_known_clauses(owner: Definition, known: _KnownType | None) -> Iterator
     yield from (_parse_implication("", needed) for needed in known.always)
     if known.one_of:
         yield require_any(*known.one_of)
-    for cause, effects in known.when.items():
-        yield from (_parse_implication(each, effect) for each in cause.split("|") for effect in effects)
+    for above, implications in {"": known.when, **known.within}.items():
+        for causes, effects in implications.items():
+            yield from (
+                replace(_parse_implication(*pair), within=above) for pair in product(causes.split("|"), effects)
+            )
     for discriminator, members in known.union.items():
         for value, name in members.items():
             yield _parse_implication(name, f"{discriminator}={value}")

@@ -7,6 +7,7 @@
 #   one_of:    exactly one of these fields is set; the first is the one to suggest
 #   exclusive: at most one of them is set
 #   when:      the conditions that follow from another one
+#   within:    more of those, for the type below a field of a certain name
 #   union:     a discriminator's values, each with the field that goes with it
 #   values:    valid values; the first is the one to suggest
 #   keys:      the key to suggest for a map
@@ -42,7 +43,10 @@ rbac.v1.RoleBinding: {}
 meta.v1.LabelSelectorRequirement:
   values: {operator: [In, NotIn, Exists, DoesNotExist]}
   when: &values {operator=In|operator=NotIn: [values]}
-core.v1.NodeSelectorRequirement: {values: {operator: [In]}, when: *values}
+core.v1.NodeSelectorRequirement:
+  values: {operator: [In]}
+  when: *values
+  within: {matchFields: {key: [key=metadata.name]}}
 
 # Workloads
 apps.v1.DaemonSetUpdateStrategy: &strategy
@@ -75,6 +79,10 @@ core.v1.Container:
   always: [image]
   values: {restartPolicy: [Always, OnFailure, Never]}
   when: {restartPolicyRules: [restartPolicy], volumeDevices: ['?']}
+  within:
+    initContainers:
+      lifecycle|livenessProbe|readinessProbe|startupProbe: [restartPolicy=Always]
+      restartPolicyRules: [restartPolicy=Never]
 core.v1.ResourceRequirements: {keys: {requests: memory, limits: memory}}
 core.v1.ContainerResizePolicy: {values: {resourceName: [cpu, memory], restartPolicy: [NotRequired, RestartContainer]}}
 core.v1.ContainerRestartRule: {always: [exitCodes], values: {action: [Restart]}}
@@ -128,6 +136,7 @@ core.v1.VolumeMount:
 core.v1.VolumeProjection:
   one_of: [configMap, secret, downwardAPI, serviceAccountToken, clusterTrustBundle, podCertificate]
   when: {serviceAccountToken: ['?']}
+core.v1.AzureDiskVolumeSource: {values: {diskURI: ['https://example.blob.core.windows.net/disks/data.vhd']}}
 core.v1.ClusterTrustBundleProjection: {one_of: [name, signerName], when: {labelSelector: [signerName]}}
 core.v1.PodCertificateProjection:
   always: [credentialBundlePath|keyPath|certificateChainPath]
@@ -144,6 +153,8 @@ core.v1.StorageOSVolumeSource: {required: [volumeName]}
 core.v1.PersistentVolumeClaimSpec:
   always: [accessModes, resources]
   values: {accessModes: [ReadWriteOnce, ReadOnlyMany, ReadWriteMany, ReadWriteOncePod]}
+core.v1.TypedLocalObjectReference: {within: {dataSource: {kind: [apiGroup|kind=PersistentVolumeClaim]}}}
+core.v1.TypedObjectReference: {within: {dataSourceRef: {kind: [apiGroup|kind=PersistentVolumeClaim]}}}
 core.v1.VolumeResourceRequirements: {always: [requests], keys: {requests: storage, limits: storage}}
 
 # Networking
@@ -177,6 +188,14 @@ autoscaling.v2.MetricTarget:
   exclusive: [averageValue, averageUtilization, value]
   union: {type: {AverageValue: averageValue, Utilization: averageUtilization, Value: value}}
   values: {type: [AverageValue, Utilization, Value]}
+  within:
+    containerResource: {value: ['?']}
+    external: {averageUtilization: ['?']}
+    object: {averageUtilization: ['?']}
+    pods: {averageUtilization|value: ['?']}
+    resource: {value: ['?']}
+autoscaling.v2.ContainerResourceMetricSource: &measured {values: {name: [cpu, memory]}}
+autoscaling.v2.ResourceMetricSource: *measured
 autoscaling.v2.HPAScalingRules: {values: {selectPolicy: [Max, Min, Disabled]}}
 autoscaling.v2.HPAScalingPolicy: {values: {type: [Pods, Percent]}}
 policy.v1.PodDisruptionBudgetSpec: {exclusive: [minAvailable, maxUnavailable]}
@@ -186,4 +205,6 @@ rbac.v1.PolicyRule:
   one_of: [resources, nonResourceURLs]
   when: {resources: [apiGroups], apiGroups|resourceNames: [resources]}
 rbac.v1.AggregationRule: {required: [clusterRoleSelectors]}
-rbac.v1.Subject: {values: {kind: [ServiceAccount, User, Group]}}
+rbac.v1.Subject:
+  values: {kind: [ServiceAccount, User, Group], apiGroup: [rbac.authorization.k8s.io]}
+  when: {apiGroup: [kind=User|kind=Group], kind=ServiceAccount: [namespace], namespace: [kind=ServiceAccount]}

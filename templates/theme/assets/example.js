@@ -22,6 +22,13 @@
     label.hidden = isComplete;
   }
 
+  function listConflicts(fragment, paths) {
+    const note = fragment.querySelector(".conflicts");
+    if (!note) return;
+    note.lastElementChild.textContent = paths.join(", ");
+    note.hidden = !paths.length;
+  }
+
   const fragments = new WeakMap();
 
   /** Puts the fragment below the example if that is beside the tree, and otherwise into the opened row. */
@@ -45,10 +52,11 @@
       key.classList.toggle("current", new URLSearchParams(key.hash.slice(1)).get("path") === path);
     }
     if (!item) return;
-    const { lines, isComplete } = await buildFragment(item.node, readSamples(box));
+    const { lines, isComplete, conflicts } = await buildFragment(item.node, readSamples(box));
     if (!item.ariaSelected) return;
     fragment.querySelector("pre").replaceChildren(...lines.flatMap((line) => [...line.map(createToken), "\n"]));
     labelFragment(fragment, isComplete);
+    listConflicts(fragment, conflicts);
     fragment.hidden = false;
     placeFragment(box);
   });

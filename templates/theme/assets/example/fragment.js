@@ -63,6 +63,8 @@
 
   class FragmentBuilder {
     isComplete = true;
+    /** The paths of the example's fields that cannot stand beside the fragment. */
+    conflicts = [];
     #selected;
     #route;
     #objects = 0;
@@ -123,14 +125,20 @@
         return children.length ? this.#formatObject(children, samples, alternative) : EMPTY;
       }
       const fields = nodes.filter((node) => !fieldOf(node).isChoice);
-      const { choice, isComplete, contradictsExample } = await this.#choose(fields, samples, owner, next);
-      // This is another item than the example's, so it must not have the same name.
-      if (contradictsExample && owner?.shapes.length) return this.#formatObject(nodes, new Map(), owner);
+      const { choice, isComplete, conflicts } = await this.#choose(fields, samples, owner, next);
+      const earlierConflicts = this.conflicts.length;
+      this.conflicts.push(...fields.filter((node) => conflicts.includes(node.name)).map((node) => node.path));
       this.isComplete &&= isComplete;
       const place = (node) => (node === next ? 2 : Number(node.name !== "name"));
       const shown = fields.filter((node) => choice.has(node.name)).sort((a, b) => place(a) - place(b));
       const lines = [];
-      for (const node of shown) lines.push(...(await this.#formatField(node, choice.get(node.name), samples)));
+      for (const node of shown) {
+        // A volume belongs to its mount: both are the example's, or neither is.
+        const isNew = choice.get(node.name).trigger && !enter(samples, next.name).size;
+        lines.push(...(await this.#formatField(node, choice.get(node.name), isNew ? new Map() : samples)));
+      }
+      // In a list, the fragment can be another item than the example's, without its name and its other values.
+      if (owner?.shapes.length && this.conflicts.splice(earlierConflicts).length) return this.#formatObject(nodes, new Map(), owner);
       return lines.length ? { lines } : EMPTY;
     }
 
@@ -140,7 +148,7 @@
       const inExample = nodes.filter(({ name }) => samples.has(name) || enter(samples, name).size);
       const values = new Map(inExample.map(({ name }) => [name, samples.get(name)?.text]));
       const namesBelow = next ? namesOf(this.#route.slice(this.#route.indexOf(next))) : [];
-      const rules = new ObjectRules(nodes.map(fieldOf), values, namesBelow);
+      const rules = new ObjectRules(nodes.map(fieldOf), values, plainPath(owner?.path ?? "").split("."), namesBelow);
       const needed = namesOf(nodes.filter((node) => node === next || fieldOf(node).required));
       const isSelected = owner === this.#selected;
       let result = rules.complete(isSelected ? [...needed, ...values.keys()] : needed);
@@ -149,7 +157,7 @@
         const illustrated = rules.complete(namesOf(await this.#listSimpleFields(nodes)));
         if (illustrated.isComplete) result = illustrated;
       }
-      return { ...result, contradictsExample: rules.contradictsExample(result.choice) };
+      return { ...result, conflicts: rules.listConflicts(result.choice) };
     }
 
     /** Returns the stable fields that have no fields of their own, and exclude no others. */
@@ -161,13 +169,13 @@
   }
 
   /**
-   * Returns the `lines` of a field's fragment, and `isComplete` unless the server may need more.
+   * Returns the `lines` of a field's fragment, `isComplete` unless the server may need more, and its `conflicts`.
    * `samples` has the example's values as tokens, by their dotted paths.
    */
   async function buildFragment(selected, samples) {
     const builder = new FragmentBuilder(selected);
     const lines = await builder.build(samples);
-    return { lines, isComplete: builder.isComplete };
+    return { lines, isComplete: builder.isComplete, conflicts: builder.conflicts };
   }
 
   Object.assign(window.apiglotExample, { buildFragment, plainPath });

@@ -15,7 +15,7 @@
     return first !== second && groupsOf(first).some((group) => groupsOf(second).includes(group));
   }
 
-  /** The rules of one object. A choice maps the name of each field that is set to `{ value, isFixed }`. */
+  /** The rules of one object. A choice maps the name of each field that is set to `{ value, isFixed, trigger }`. */
   class ObjectRules {
     #fields;
     #samples;
@@ -25,13 +25,15 @@
     /**
      * @param fields The fields of the object.
      * @param samples The fields that the example sets there, by name, with their values if those are scalars.
+     * @param namesAbove The names on the way from the top to the object.
      * @param namesBelow The names on the way from the object to the selected field.
      */
-    constructor(fields, samples, namesBelow) {
+    constructor(fields, samples, namesAbove, namesBelow) {
       this.#fields = new Map(fields.map((field) => [field.name, field]));
       this.#samples = samples;
       const clauses = fields.flatMap((field) => field.requirements?.clauses ?? []);
-      this.#clauses = clauses.filter(({ trigger }) => !trigger || namesBelow.includes(trigger));
+      const applies = ({ trigger, within }) => (!trigger || namesBelow.includes(trigger)) && (!within || namesAbove.includes(within));
+      this.#clauses = clauses.filter(applies);
     }
 
     /** Returns a choice with the named fields and all that they need, and whether it is known to be enough. */
@@ -49,13 +51,15 @@
       return { choice: start, isComplete: false };
     }
 
-    /** Returns whether a choice contradicts what the example has in the same place. */
-    contradictsExample(choice) {
-      const inExample = [...this.#samples.keys()].flatMap((name) => this.#fields.get(name) ?? []);
-      return [...choice].some(([name, { value }]) => {
-        const sample = this.#samples.get(name);
-        return (sample && sample !== value) || inExample.some((other) => areExclusive(other, this.#fields.get(name)));
-      });
+    /** Returns the names of the example's fields that cannot stand beside a choice. */
+    listConflicts(choice) {
+      const isPair = (names) => (clause) =>
+        conditionsOf(clause).length === 2 &&
+        conditionsOf(clause).every(({ field, value, negated }) => negated && value === undefined && names.includes(field));
+      const excludes = (first, second) =>
+        areExclusive(this.#fields.get(first), this.#fields.get(second)) || this.#clauses.some(isPair([first, second]));
+      const others = [...this.#samples.keys()].filter((name) => !choice.has(name));
+      return others.filter((other) => [...choice.keys()].some((name) => excludes(other, name)));
     }
 
     #suggest(name) {
@@ -94,7 +98,7 @@
         const field = this.#fields.get(name);
         const isExcluded = (other) => areExclusive(field, this.#fields.get(other));
         if (!field || choice.get(name)?.isFixed || [...choice.keys()].some(isExcluded)) return [];
-        if (value === undefined) return negated ? [] : [[name, { value: this.#suggest(name) }]];
+        if (value === undefined) return negated ? [] : [[name, { value: this.#suggest(name), trigger: clause.trigger }]];
         const values = negated ? valuesOf(field).filter((each) => each !== value) : [value];
         return values.map((each) => [name, { value: each, isFixed: true }]);
       });

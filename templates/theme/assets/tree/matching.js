@@ -20,7 +20,7 @@
   function isMinimal(node) {
     const { field, parent, path } = node;
     if (isInManifest(node) && ["apiVersion", "kind", "metadata", "metadata.name", "spec"].includes(path)) return true;
-    const isUnconditional = ({ conditions, trigger }) => conditions && !trigger && !conditions.some((each) => each.negated);
+    const isUnconditional = ({ conditions, trigger, within }) => conditions && !trigger && !within && !conditions.some((each) => each.negated);
     const isNeeded = Boolean(field.required) || (field.requirements?.clauses ?? []).some(isUnconditional);
     return isNeeded && (!parent || isMinimal(parent));
   }
@@ -76,11 +76,20 @@
   async function matchDescriptions(nodes, words) {
     const test = createTextTest(words);
     const briefOf = ({ summary, requirements = {} }) => [summary.text, requirements.key, ...(requirements.values ?? [])].join(" ");
+    // The shorter a text is, the more it is about the words.
+    const weigh = ({ field }) => (test(field.requirements?.key ?? "") ? 0 : field.summary.text.length);
     const urls = [...new Set(nodes.map((node) => node.field.url))].filter(Boolean);
     const texts = await Promise.all(urls.map((url) => loadText(url).catch(() => "")));
     const mentioning = new Set(urls.filter((url, index) => test(texts[index])));
-    const first = nodes.filter((node) => test(briefOf(node.field)));
+    const first = nodes.filter((node) => test(briefOf(node.field))).sort((a, b) => weigh(a) - weigh(b));
     return [...new Set([...first, ...nodes.filter((node) => mentioning.has(node.field.url))])];
+  }
+
+  /** Moves a field's other paths, such as those through `initContainers`, behind the first path of every field. */
+  function putRepeatsLast(nodes) {
+    const seen = new Set();
+    const first = nodes.filter(({ field }) => !seen.has(field.url) && seen.add(field.url));
+    return [...new Set([...first, ...nodes])];
   }
 
   /** Returns the groups of nodes that match a query and an option. Descriptions count only if no name matches. */
@@ -90,7 +99,7 @@
     const nodes = all.filter((node) => meetsOption(node, option));
     const named = sortByRank(nodes.filter((node) => hasWords(node, words)), words);
     if (named.length || !words.length) return option === REQUIRED ? groupRequired(named) : [{ heading: "", nodes: named }];
-    return [{ heading: "described", nodes: await matchDescriptions(sortByRank(nodes), words) }];
+    return [{ heading: "described", nodes: putRepeatsLast(await matchDescriptions(sortByRank(nodes), words)) }];
   }
 
   Object.assign(window.apiglotTree, { matchNodes, meetsOption });
