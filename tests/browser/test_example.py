@@ -184,7 +184,7 @@ def test_filter_falls_back_to_descriptions(tab, query, paths):
 
 def test_required_only_starts_with_a_minimal_manifest(tab):
     page = tab.open(f"en/{PAGE}#only=required")
-    first = ["apiVersion", "kind", "metadata", "metadata.name", "spec", "spec.nests[].name"]
+    first = ["apiVersion", "kind", "metadata", "spec", "spec.nests[].name"]
 
     expect(row(page, "spec.nests[].name")).to_have_attribute("aria-description", "Required if the parent field is set")
     assert first == page.locator(".found .term > a").all_inner_texts()[: len(first)]

@@ -1,7 +1,7 @@
 // Finds the nodes for a filter, as groups of `{ heading, nodes }`. A heading is the name of a string in the root's dataset.
 "use strict";
 {
-  const { loadText, plainPath } = window.apiglotTree;
+  const { loadText, plainPath, searchFields } = window.apiglotTree;
   const REQUIRED = "strong";
   const WITHOUT_SPACES = /[\p{sc=Hangul}\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/u;
   const CYRILLIC_ENDING = /(?<=[\p{sc=Cyrillic}']{3})(?:ами|ями|ого|ому|ів|ах|ях|ам|ям|ою|ею|ом|ем|их|ий|ій|ої|[аеиіїоуюяь])$/u;
@@ -92,14 +92,17 @@
     return [...new Set([...first, ...nodes])];
   }
 
-  /** Returns the groups of nodes that match a query and an option. Descriptions count only if no name matches. */
+  /** Returns the groups of nodes that match a query and an option. Terms and descriptions count if no name matches. */
   async function matchNodes(all, query, option) {
     const typed = plainPath(query).toLowerCase().split(/\s+/);
     const words = typed.map((word) => word.replace(/^\./, "")).filter(Boolean);
     const nodes = all.filter((node) => meetsOption(node, option));
     const named = sortByRank(nodes.filter((node) => hasWords(node, words)), words);
     if (named.length || !words.length) return option === REQUIRED ? groupRequired(named) : [{ heading: "", nodes: named }];
-    return [{ heading: "described", nodes: putRepeatsLast(await matchDescriptions(sortByRank(nodes), words)) }];
+    const ranked = sortByRank(nodes);
+    const [urls, described] = await Promise.all([searchFields(query), matchDescriptions(ranked, words)]);
+    const searched = urls.flatMap((url) => ranked.filter((node) => node.field.url === url));
+    return [{ heading: "described", nodes: putRepeatsLast([...searched, ...described]) }];
   }
 
   Object.assign(window.apiglotTree, { matchNodes, meetsOption });
