@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from functools import cached_property, lru_cache
 from hashlib import blake2b
+from pathlib import PurePosixPath
 from typing import Any, TypeVar
 
 from msgspec.structs import replace
@@ -32,6 +33,7 @@ from apiglot.document.nodes import (
     Text,
 )
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
+from apiglot.i18n.group_titles import translate_group_title
 from apiglot.i18n.translations import Translations
 from apiglot.text.blocks import Block, iter_texts, iter_translatable, map_texts
 from apiglot.text.description import parse_description
@@ -183,8 +185,7 @@ class Document:
             return map_texts((node,), self.locale.translate)[0]
         changes = {name: self._localize(child) for name in attributes_with_text(node) if (child := getattr(node, name))}
         if isinstance(node, (GroupPage, GroupRow)):
-            # `text` ignores drafts, which could not be labelled in the navigation.
-            changes["title"] = self.locale.translations.text(node.title)[0]
+            changes["title"] = self._translate_group_title(node)
         elif isinstance(node, (DiscoveryPage, ReferencePage)):
             changes |= self._translate_tags(node)
         elif isinstance(node, OperationSection) and changes.get("summary"):
@@ -194,6 +195,13 @@ class Document:
             else:  # A heading cannot have the draft label.
                 changes |= {"summary": (), "blocks": (summary, *changes.get("blocks", ()))}
         return replace(node, **changes) if changes else node
+
+    def _translate_group_title(self, node: GroupPage | GroupRow) -> str:
+        folder = PurePosixPath(node.src_uri).parent.name
+        # `text` ignores drafts, which could not be labelled in the navigation.
+        return translate_group_title(
+            node.title, node.group, folder, lambda text: self.locale.translations.text(text)[0]
+        )
 
     def _translate_tags(self, page: DiscoveryPage | ReferencePage) -> dict[str, Any]:
         """Return the attributes of a page that have the titles of tags or of their groups, translated."""

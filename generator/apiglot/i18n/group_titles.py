@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+
 from apiglot.config import ConfigFile
 
 _WELL_KNOWN = {
@@ -16,9 +18,64 @@ _WELL_KNOWN = {
     "storagemigration.k8s.io": "Storage migration",
 }
 """The groups of Kubernetes whose names are not plain words."""
+_PUBLIC_LABELS = frozenset({"co", "com", "net", "org", "ac", "gov", "edu", "github", "gitlab", "x-k8s"})
+"""Labels below a top-level domain that many owners share."""
+_NO_PRODUCTS = frozenset({"example", "k8s", "kubernetes"})
+_RESERVED_DOMAINS = frozenset({"example", "test", "invalid", "local", "localhost", "internal"})
 
 
 def group_title(group: str, folder: str, config: ConfigFile) -> str:
-    """Return a group's configured or well-known title, or else its folder's name, capitalized if it is one word."""
-    configured = next((each.title for each in config.groups if each.name == group), "")
-    return configured or _WELL_KNOWN.get(group) or (folder[:1].upper() + folder[1:] if folder.isalnum() else folder)
+    """Return a group's configured or well-known title, or else one that names its product: `Istio networking`."""
+    return _find_given_title(group, config) or _name_product(group)[1] or _format_label(folder)
+
+
+def group_title_message(group: str, folder: str, config: ConfigFile) -> str:
+    """Return the part of a group's title that catalogs translate, which leaves out the product: `Networking`."""
+    return _find_given_title(group, config) or _format_label(folder)
+
+
+def translate_group_title(title: str, group: str, folder: str, translate: Callable[[str], str]) -> str:
+    """Return a group's title in a locale. The product follows the translation, unless that names it already.
+
+    Args:
+        title: The result of `group_title`.
+        group: The name of the API group.
+        folder: The folder of its pages.
+        translate: Returns the translation of a message, or the message if it has none.
+    """
+    product, default = _name_product(group)
+    if title != default or translate(title) != title:
+        return translate(title)
+    message = _format_label(folder)
+    translation = translate(message)
+    if translation == message:
+        return title
+    is_named = product.casefold() in translation.casefold() or product.casefold() == message.casefold()
+    return translation if is_named else f"{translation} ({product})"
+
+
+def _find_given_title(group: str, config: ConfigFile) -> str:
+    return next((each.title for each in config.groups if each.name == group), "") or _WELL_KNOWN.get(group, "")
+
+
+def _name_product(group: str) -> tuple[str, str]:
+    """Return the product that owns a group and the title with it; both are empty if the name adds no product."""
+    *labels, top_level = group.split(".")
+    if group.endswith(".k8s.io") and len(labels) > len(("area", "k8s")):
+        # An add-on in an area of Kubernetes, such as gateway.networking.k8s.io.
+        title = f"{_format_label(labels[0])} API"
+        return title, title
+    if labels and labels[-1] in _PUBLIC_LABELS:
+        labels.pop()
+    if not labels or labels[-1] in _NO_PRODUCTS or top_level in _RESERVED_DOMAINS:
+        return "", ""
+    owner, *topics = dict.fromkeys(reversed(labels))
+    if not topics:
+        return "", ""
+    words = ("API extensions" if topic == "apiextensions" else topic for topic in topics)
+    return _format_label(owner), " ".join((_format_label(owner), *words))
+
+
+def _format_label(label: str) -> str:
+    """Capitalize a plain word. A name such as `cert-manager` keeps its spelling."""
+    return label[:1].upper() + label[1:] if label.isalnum() else label

@@ -17,7 +17,7 @@ from apiglot.i18n.built_in import has_built_in, match_built_in
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.entries import Catalog, MessageKey
 from apiglot.i18n.glossary import Glossary
-from apiglot.i18n.group_titles import group_title
+from apiglot.i18n.group_titles import group_title_message
 from apiglot.i18n.messages import (
     FLAG,
     Message,
@@ -198,7 +198,7 @@ class Languages:
         """The titles of the API's groups."""
         api, config = self._project.visible.api, self._project.config
         stems, groups = Stems(api), {resource.group for resource in api.resources}
-        return extract_group_titles(group_title(group, stems.group(group), config) for group in groups)
+        return extract_group_titles(group_title_message(group, stems.group(group), config) for group in groups)
 
     def texts(self, api: Api) -> tuple[Message, ...]:
         """Return the messages of another version of the model, without what the project hides."""

@@ -1,0 +1,44 @@
+"""Default group titles name the product, and the messages that catalogs translate do not."""
+
+import pytest
+from apiglot.config import ConfigFile
+from apiglot.i18n.group_titles import group_title, group_title_message, translate_group_title
+
+
+@pytest.mark.parametrize(
+    ("group", "title", "message"),
+    [
+        ("networking.istio.io", "Istio networking", "Networking"),
+        ("apiextensions.crossplane.io", "Crossplane API extensions", "Apiextensions"),
+        ("gateway.networking.k8s.io", "Gateway API", "Gateway"),
+        ("ec2.aws.upbound.io", "Upbound aws ec2", "Ec2"),
+        ("billing.acme.co.uk", "Acme billing", "Billing"),
+        ("cert-manager.io", "cert-manager", "cert-manager"),
+        ("kueue.x-k8s.io", "Kueue", "Kueue"),
+        ("networking.k8s.io", "Networking", "Networking"),
+        ("rbac.authorization.k8s.io", "RBAC", "RBAC"),
+        ("garden.example.com", "Garden", "Garden"),
+        ("apps", "Apps", "Apps"),
+    ],
+)
+def test_default_title_names_the_product(group, title, message):
+    folder = group.partition(".")[0]
+
+    assert group_title(group, folder, ConfigFile()) == title
+    assert group_title_message(group, folder, ConfigFile()) == message
+
+
+@pytest.mark.parametrize(
+    ("title", "catalog", "shown"),
+    [
+        ("Istio networking", {"Networking": "Netzwerk"}, "Netzwerk (Istio)"),
+        ("Istio networking", {"Networking": "Istio-Netzwerk"}, "Istio-Netzwerk"),
+        ("Istio networking", {}, "Istio networking"),
+        ("Traffic", {"Traffic": "Verkehr", "Networking": "Netzwerk"}, "Verkehr"),
+        ("Traffic", {"Networking": "Netzwerk"}, "Traffic"),
+    ],
+)
+def test_translation_of_a_title_is_kept(title, catalog, shown):
+    translated = translate_group_title(title, "networking.istio.io", "networking", lambda text: catalog.get(text, text))
+
+    assert translated == shown
