@@ -23,7 +23,8 @@ _ASK = """async (queries) => {
     await send({ type: SETUP }, READY);
     // The theme folds what scores less than the first, but never the page itself.
     const shown = (page) => page.filter((each) => each.score >= page[0].score || !each.location.includes("#"));
-    const row = ({ location, title, text, score }) => [location, plain(title), plain(text), score];
+    const row = ({ location, title, text, score, terms }) =>
+      [location, plain(title), plain(text), score, Object.keys(terms).filter((word) => !terms[word])];
     answers.push(items.map((page) => shown(page).map(row)));
   }
   worker.terminate();
@@ -36,6 +37,7 @@ class Row(NamedTuple):
     title: str
     text: str
     score: float
+    missing: list[str]
 
 
 class Answer(NamedTuple):

@@ -11,6 +11,8 @@ Queries go straight to the worker, because typing them all would take minutes. t
 from __future__ import annotations
 
 import csv
+import shutil
+import subprocess
 from collections import defaultdict
 from pathlib import Path
 from typing import NamedTuple
@@ -24,6 +26,8 @@ from tests.real_sites import built
 from tests.shared_folders import Once
 
 ANY = "*"
+LEAST_RATE = 85
+"""The percentage of sentences.tsv, per language, whose first result must be right."""
 
 
 class Query(NamedTuple):
@@ -83,3 +87,15 @@ def check_queries(browser: Browser, site: str, address: str) -> None:
         f"{query.site} {query.locale} | {query.text} | {' or '.join(query.expected)} in {query.first} | {titles}"
         for query, titles in short
     )
+
+
+@pytest.mark.skipif(not shutil.which("node"), reason="needs Node.js")
+def test_sentences_on_kubernetes(data: Path, once: Once):
+    table = Path(__file__).with_name("sentences.tsv")
+    command = ["node", table.parents[2] / "tools/score_search.mjs", built(once, data, "whole") / "site", table]
+
+    report = subprocess.run(command, capture_output=True, encoding="utf-8", check=True).stdout
+
+    rates = {line[:2]: int(line.rpartition("(")[2].rstrip("%)")) for line in report.splitlines()[-3:]}
+    assert rates.keys() == {"en", "uk", "ko"}
+    assert min(rates.values()) >= LEAST_RATE, report

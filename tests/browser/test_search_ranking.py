@@ -7,6 +7,7 @@ from apiglot.bundled import bundled_path
 from apiglot.i18n.glossary import parse_glossary
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
 from apiglot.indexes.search_files import build_search_files
+from msgspec.structs import replace
 
 from tests.browser.chromium import Tab, serving
 from tests.browser.search_worker import ask_worker
@@ -14,7 +15,7 @@ from tests.browser.search_worker import ask_worker
 FLEET, SHIP, GUIDE = "reference/sea/fleet-v1/", "reference/sea/ship-v1/", "guides/sailing/"
 ALPHA = (SearchBadge(name="alpha", warning=True),)
 DEPRECATED = (SearchBadge(name="deprecated", warning=True),)
-GLOSSARY = "en,pos,term,search_synonyms\nFleet,kind,,Flotte\npower,noun,Leistung,Kraft\nrope,noun,Seil,Tau\n"
+GLOSSARY = "en,pos,term,search_synonyms\nFleet,kind,,Flotte\npower,noun,Leistung,Kraft\nrope,noun,Seil,Tau\nthrust,search,,Schub*;추진력\n"
 
 
 def section(name, /, **fields):
@@ -52,6 +53,16 @@ PAGES = [
         section("Sail", colour={}),
         section("Deck", engine=of("Engine"), colour={}, **{"r&d+": {"text": "The laboratory."}}),
         section("Engine", power={"text": "The amount of thrust."}, starter={"text": "Ein Seil."}),
+    ),
+    *(
+        replace(kind("Buoy", f"reference/sea/buoy-{version}/", section("Buoy", beacon={})), **more, version=version)
+        for version, more in (("v2", {"apis": ("sea.io/v2",)}), ("v1", {"apis": ("sea.io/v1",), "older": True}))
+    ),
+    SearchPage(name="BookCabin", url="reference/definitions/book-cabin/"),
+    SearchPage(
+        name="Voyages",
+        url="reference/operations/voyages/",
+        entries=(SearchEntry(kind="operation", name="Book one cabin", anchor="post-cabins", text="POST /cabins"),),
     ),
     SearchPage(
         name="Thrust",
@@ -136,3 +147,31 @@ def test_guide_follows_the_api_even_if_its_title_matches(search):
 @pytest.mark.parametrize("query", ["alpha", "knots"])
 def test_guide_comes_first_for_a_badge_or_if_the_api_has_no_match(search, query):
     assert search(query).url == f"{GUIDE}#{query}"
+
+
+@pytest.mark.parametrize(
+    "query", ["how can I set the thrust of my engine", "Schubkraft engine", "engine 추진력을설정하기"]
+)
+def test_sentence_is_read_without_its_filler_words_and_through_everyday_words(search, query):
+    first = search(query).rows[0]
+
+    assert (first.title, first.missing) == ("Engine.power", [])
+
+
+def test_partial_match_names_the_missing_words(search):
+    first = search("engine thrust underwater").rows[0]
+
+    assert (first.title, first.missing) == ("Engine.power", ["underwater"])
+
+
+@pytest.mark.parametrize("query", ["buoy", "beacon", "buoy.beacon"])
+def test_kind_is_one_result_with_its_group_and_other_versions(search, query):
+    [rows] = search(query).groups
+
+    assert all("buoy-v2" in row.url for row in rows)
+    assert any(row.text.startswith("sea.io/v2, v1") for row in rows)
+
+
+@pytest.mark.parametrize("query", ["book cabin", "book a cabin", "I want to book cabins"])
+def test_rest_operation_ranks_above_its_schema(search, query):
+    assert search(query).url == "reference/operations/voyages/#post-cabins"

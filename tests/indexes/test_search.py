@@ -71,7 +71,24 @@ def test_rest_of_the_texts_is_a_file_of_its_own():
     files = build_search_files([node], parse_glossary(COLUMNS))
 
     assert "Second." not in files[INDEX].decode()
-    assert {"texts": ["Second."], "says": [0]} == json.loads(files[TEXTS])
+    assert ["Second."] == json.loads(files[TEXTS])["texts"]
+
+
+def test_everyday_words_are_downloaded_with_the_texts_and_are_not_terms():
+    glossary = parse_glossary("en,pos,term,search_synonyms\ndelete,search,,lösch*;entfern*\n")
+    files = build_search_files([SearchPage(url=NODE, name="Node")], glossary)
+
+    assert glossary.terms == ()
+    assert json.loads(files[INDEX])["glossary"] == []
+    assert json.loads(files[TEXTS])["words"] == {"synonyms": [], "translations": [["delete", "lösch*", "entfern*"]]}
+
+
+@pytest.mark.parametrize(("api", "is_known"), [("apps/v1", True), ("fleet.example.com/v1", False)])
+def test_only_a_built_in_kind_gets_the_words_of_a_kubernetes_concept(api, is_known):
+    page = SearchPage(url=NODE, name="DaemonSet", aliases=("daemonsets",), apis=(api,))
+    words = json.loads(build_search_files([page], parse_glossary(COLUMNS))[TEXTS])["words"]
+
+    assert any("every node" in row for row in words["synonyms"]) == is_known
 
 
 def test_field_knows_the_entry_of_its_type_and_its_shape():

@@ -33,7 +33,7 @@ class Term(Record, frozen=True, kw_only=True):
     en: str
     """The English term; empty in a row that forbids a phrase in every translation."""
     pos: str = ""
-    """The part of speech (noun, verb, adj, phrase), or `kind` for the name of an API type."""
+    """The part of speech (noun, verb, adj, phrase), `kind` for the name of an API type, or `search`."""
     terms: tuple[str, ...] = ()
     """The recommended translations."""
     stems: str = ""
@@ -66,13 +66,18 @@ class Glossary(Record, frozen=True, kw_only=True, dict=True):
     terms: tuple[Term, ...] = ()
     phrases: tuple[Term, ...] = ()
     """The rows without an English term."""
+    everyday_words: tuple[Term, ...] = ()
+    """The rows whose `pos` is `search`. They are not terminology, so only the search reads them."""
 
     def over(self, built_in: Glossary) -> Glossary:
         """Return this glossary plus the built-in rows that it does not override."""
         terms = (replace(term, built_in=True) for term in built_in.terms if term.en not in self.by_name)
         phrases = (replace(row, built_in=True) for row in built_in.phrases if row not in self.phrases)
         return Glossary(
-            where=self.where or built_in.where, terms=(*self.terms, *terms), phrases=(*self.phrases, *phrases)
+            where=self.where or built_in.where,
+            terms=(*self.terms, *terms),
+            phrases=(*self.phrases, *phrases),
+            everyday_words=tuple(dict.fromkeys((*self.everyday_words, *built_in.everyday_words))),
         )
 
     @cached_property
@@ -89,7 +94,10 @@ def parse_glossary(data: bytes | str, where: str = "") -> Glossary:
     """
     rows = [_parse_row(cells, where, lineno) for lineno, cells in read_table(data, REQUIRED_COLUMNS, where)]
     return Glossary(
-        where=where, terms=tuple(row for row in rows if row.en), phrases=tuple(row for row in rows if not row.en)
+        where=where,
+        terms=tuple(row for row in rows if row.en and row.pos != "search"),
+        phrases=tuple(row for row in rows if not row.en),
+        everyday_words=tuple(row for row in rows if row.en and row.pos == "search"),
     )
 
 

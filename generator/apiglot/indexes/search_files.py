@@ -9,11 +9,12 @@ import msgspec
 
 from apiglot.i18n.glossary import Glossary
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage
+from apiglot.indexes.search_words import encode_synonyms, encode_translations
 from apiglot.indexes.urls import REFERENCE
 
 INDEX = "search/index.json"
 TEXTS = "search/texts.json"
-"""Loaded only when names and summaries give too few results."""
+"""Loaded only for a sentence, or when names and summaries give too few results."""
 THEME_INDEX = "search/search_index.json"
 FIRST_QUERY = "search/first-query.json"
 """Lists the files that the first query downloads."""
@@ -26,12 +27,12 @@ _SHAPES = ("", "[]", "{}")
 
 def build_search_files(pages: Iterable[SearchPage], glossary: Glossary) -> dict[str, bytes]:
     """Return the data files of one locale's search, by path."""
-    index, texts = encode_pages(
-        sorted(pages, key=lambda page: (page.older, not page.url.startswith(REFERENCE), page.url))
-    )
+    ordered = sorted(pages, key=lambda page: (page.older, not page.url.startswith(REFERENCE), page.url))
+    index, texts = encode_pages(ordered)
+    words = {"synonyms": encode_synonyms(ordered), "translations": encode_translations(glossary, ordered)}
     files = {
         INDEX: index | {"glossary": encode_glossary(glossary)},
-        TEXTS: texts,
+        TEXTS: texts | {"words": words},
         # The theme downloads this on every page, so it stays empty.
         THEME_INDEX: {"config": {"lang": ["en"], "separator": "[\\s\\-]+"}, "docs": []},
         FIRST_QUERY: [INDEX, WORKER, *SCRIPTS],

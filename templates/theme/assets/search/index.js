@@ -54,6 +54,7 @@ class SearchIndex {
     this.#say(rest, "rest");
     this.answered.clear();
     this.whole = true;
+    this.sentences = new SentenceSearch(this, rest.words);
   }
 
   #say({ texts, says }, where) {
@@ -69,9 +70,12 @@ class SearchIndex {
     const letters = aliases.length ? wordsOf(title).flatMap(({ parts }) => parts.map((part) => part[0])).join("") : "";
     const initials = letters.length > 1 && !aliases.includes(letters.toLowerCase()) ? [letters] : [];
     const page = { url, version, older, place: this.#string(url), kind: aliases.length > 0, usual: aliases.length > 1 };
+    page.rest = url.startsWith(`${REFERENCE}operations/`);
     page.guide = !url.startsWith(REFERENCE);
     page.entry = this.#add(PAGE, page, title, "", null, [...aliases, ...initials]);
     page.guess = initials.length ? page.entry.names.at(-1) : -1;
+    page.family = page.kind ? `${url.replace(/[^/]+\/$/, "")}${title}` : url;
+    page.apiVersion = page.kind ? (apis.find((api) => api.endsWith(`/${version}`) && api.split("/").length === 2) ?? version) : "";
     page.apis = apis.map((api) => this.#string(api));
     page.sections = sections.map(([kind, name, anchor, names = [], types = []]) => {
       const id = anchor || (kind === OPERATION ? name.toLowerCase().replaceAll(" ", "-") : name);
@@ -111,6 +115,8 @@ class SearchIndex {
       if (field.type && this.textOf(field.section) === `${this.textOf(field.type)}List`) field.type = null;
     }
     this.fieldNames = new Set(this.fields.map(({ name }) => name));
+    this.fieldKeys = new Set(this.fields.map((field) => this.keyOf(field)));
+    this.permissionNames = ["Role"].flatMap((name) => this.numbers.get(name) ?? []);
     this.leading = this.fields.filter(({ type }) => type);
     this.kinds = this.pages.filter((page) => page.kind && (page.root = page.sections.find(({ kind, name }) => kind === TYPE && name === page.entry.name)));
     for (const field of this.leading) (field.type.leading ??= []).push(field);
@@ -169,14 +175,14 @@ class SearchIndex {
 
   // The fields from a kind to a field or type; none if it is not below the kind. Of several paths, this is the cheapest of
   // those that match the most terms: `init container image` goes through `initContainers`.
-  wayTo(page, entry, terms = []) {
+  wayTo(page, entry, terms = [], isSentence = false) {
     const type = entry.section ?? entry;
     let best = page.ways?.get(type);
     if (!best) return [];
     const wanted = terms.filter((term) => !matches(term, entry) && !matches(term, page.entry)).slice(0, MOST_PATH_WORDS);
     const count = ({ fields }) => wanted.filter((term) => fields.some((field) => matches(term, field))).length;
     if (count(best) < wanted.length) {
-      for (const path of this.pathsFrom(page.root, wanted)) if (path.type === type && count(path) > count(best)) best = path;
+      for (const path of this.pathsFrom(page.root, wanted)) if (path.type === type && count(path) > count(best) && !(isSentence && path.cost > best.cost + 1)) best = path;
     }
     return entry === type ? best.fields : [...best.fields, entry];
   }
@@ -225,10 +231,13 @@ class SearchIndex {
     const stem = this.language.stem(word);
     const joined = JOINED.test(word);
     const qualities = new Float32Array(this.tokens.size);
+    // A known term is complete: `под` does not begin `подія`, nor `port` `portworx`.
+    const complete = !joined && (this.language.forms.has(word) || this.fieldKeys.has(word));
     let at = 0;
     for (const token of this.tokens.keys()) {
       if (token === word) qualities[at] = 1;
       else if (this.stems[at] === stem) qualities[at] = 0.9;
+      else if (complete && token !== `${word}s`) qualities[at] = 0;
       else if (token.startsWith(word)) qualities[at] = 0.5 + (0.3 * word.length) / token.length;
       else if (joined && (token.includes(word) || (stem.length > 1 && token.includes(stem)))) qualities[at] = 0.45;
       // Names join words (`portforward`); in prose, `mount` is no part of `amount`.

@@ -13,8 +13,10 @@ const WORTH = {
   // what lies below a kind that the query names, at most; what decides between others
   below: 420, kind: [6, 5, 2, 3, 3, -8], owned: 8, missing: -30,
   // a word in the summary of the parent field; an operation, if the query is a kubectl command; a field named after a kind in it
-  parent: 30, command: 1000, reference: 40,
+  parent: 30, command: 1000, reference: 40, restOperation: 1050,
 };
+// The least score of an entry that the whole query names.
+const EXACT = 450;
 const TRANSLATED = 0.55;
 const FURTHER = 0.9;
 const ENOUGH_PAGES = 5;
@@ -47,6 +49,7 @@ class Query {
     this.words = words.filter(({ word }) => !words.some((other) => other.word === MEANT[word]));
     // A single glossary term is a topic, and its kinds matter more than a field of that very name.
     const isTerm = index.language.toEnglish(this.words.map(({ word }) => word)).length > 0;
+    this.isTerm = isTerm;
     this.names = this.#names(this.words, !isTerm);
     this.isCommand = /^kubectl\s+(?!explain\b)/i.test(this.text);
   }
@@ -89,12 +92,41 @@ class Query {
     if (!this.words.length) return { groups: [], certain: true };
     this.terms = this.#terms();
     let groups = this.#groups(0);
+    if (!this.#isPrecise(groups[0])) {
+      if (!this.index.whole) return { groups, certain: false, known: false };
+      const isOneTerm = this.isTerm || this.terms.filter(({ optional }) => !optional).length <= 1;
+      const isSentence = !isOneTerm || !groups.length || this.index.sentences.isEverydayWord(this.text);
+      const found = isSentence && this.index.sentences.search(this.text);
+      if (found && found.groups.length) return { groups: found.groups, certain: true, sentence: found.terms };
+    }
     const complete = groups.filter(({ last, partial }) => !last && !partial);
     const named = !groups[0]?.partial && (complete.length >= ENOUGH_PAGES || complete[0]?.best > WORTH.name);
     const known = this.terms.every((term) => term.known);
     const certain = this.index.whole || (named && known);
     for (let missing = 1; certain && !groups.length && missing < this.terms.length; missing += 1) groups = this.#groups(missing);
     return { groups, certain, known };
+  }
+
+  // Whether the words name something in the first group of results. Otherwise they are read as a sentence.
+  #isPrecise(group) {
+    if (!group) return false;
+    const asked = this.terms.filter(({ optional }) => !optional);
+    const hits = [...group.hits].sort(([, one], [, other]) => other - one).map(([entry]) => entry);
+    const [best] = hits;
+    // `patch deployment image`: the last word says what is patched.
+    if (best.anchor === "patch" && group.scoped && asked[0].word === "patch") return true;
+    if (group.partial) return false;
+    const hasMark = (term, entry) => entry.marks.some((mark) => term.answers[mark] === 1);
+    const isNamed = (entry) => asked.every((term) => hasMark(term, entry) || [entry, entry.section ?? entry, group.page.entry].some((each) => matches(term, each)));
+    // `load balancer service` spells a field of the status, but asks for something to write.
+    const isStatus = best.kind === FIELD && this.index.textOf(best.section).endsWith("Status") && asked.some((term) => !matches(term, best)) && !asked.some(({ word }) => word === "status");
+    if (group.best >= EXACT && !isStatus) return true;
+    if (asked.length === 1) return hits.some((entry) => matches(asked[0], entry) || hasMark(asked[0], entry));
+    // Within a kind: a request, the permission for an operation, a badge or a parameter.
+    const isRequest = best.kind === OPERATION && /^(GET|PUT|POST|PATCH|DELETE) /.test(this.text);
+    const isPermission = best.kind === OPERATION && asked.length > 2 && [best.page.entry, { names: this.index.permissionNames }].every((entry) => asked.some((term) => matches(term, entry)));
+    const isWithin = group.scoped && ((best.loud && isNamed(best)) || hits.some((entry) => entry.kind === PARAMETER && isNamed(entry) && asked.some((term) => term.parts.length && matches(term, entry))));
+    return isRequest || isPermission || isWithin || (group.scoped && best.kind === PARAMETER && isNamed(best)) || this.holding.has(best);
   }
 
   // The words, each with what every string is worth for it, and what a type inherits from the way that leads to it.
@@ -291,8 +323,10 @@ class Query {
     const [{ answers }] = terms;
     const owned = terms.length === 1 && named && section && answers[section.name] >= answers[name] ? WORTH.owned * (sure ? 1 : 0.2) : 0;
     const command = this.isCommand && kind === OPERATION && page.kind ? WORTH.command : 0;
+    // A REST operation whose title has all the words ranks above the schema that they name.
+    const action = kind === OPERATION && page.rest && counted > 1 && named === counted ? WORTH.restOperation : 0;
     // Among descriptions that mention a word, that of a widely used type is the likeliest answer.
-    const rank = entry.rank * (sure || (kind === OPERATION && entry.loud) ? 1 : named ? 0.02 : 0.3) + owned + last + command;
+    const rank = entry.rank * (sure || (kind === OPERATION && entry.loud) ? 1 : named ? 0.02 : 0.3) + owned + last + command + action;
     return Math.max(1, sum / Math.max(1, counted) + exact + close + (named || exact ? WORTH.kind[kind] : Math.min(WORTH.kind[kind], WORTH.kind[FIELD])) + rank + WORTH.missing * missed);
   }
 

@@ -13,11 +13,13 @@ class Results {
   constructor(index, query) {
     this.index = index;
     this.query = new Query(index, query);
-    const { groups, certain, known } = this.query.answer();
+    const { groups: found, certain, known, sentence } = this.query.answer();
+    const groups = mergeVersions(found);
     // Whether more texts could change the answer, and whether it is worth to be shown until they are here.
     this.certain = certain;
     this.useful = known && groups.length > 0;
     this.terms = this.query.words.filter(({ word }) => !OPTIONAL.has(word) || this.query.words.length === 1);
+    if (sentence) this.terms = sentence.flatMap(({ words, meanings }) => [...words, ...meanings.flat()].map((word) => ({ word })));
     this.items = groups.map((group, at) => {
       const most = MOST_PLACES[at < FIRST_PAGES ? 0 : at < LATER_PAGES ? 1 : 2];
       // Enter opens the highest score in the whole list, so the scores must follow the order of the groups.
@@ -27,7 +29,7 @@ class Results {
   }
 
   // A page over its places.
-  #page({ page, hits, head, ways, paths, scoped }, most, top) {
+  #page({ page, hits, head, ways, paths, scoped, missing, partial }, most, top) {
     const way = ways?.find((each) => each.page === page);
     const rows = head ? [[head, 1]] : [...hits].sort(([, one], [, other]) => other - one);
     const terms = this.query.terms?.filter(({ optional }) => !optional) ?? [];
@@ -38,26 +40,40 @@ class Results {
       if (items.length === most) break;
       // The type that a page is named after is the page.
       const isPage = entry.kind === PAGE || (entry.kind === TYPE && entry.page === page && entry.name === page.entry.name);
-      const fields = way?.fields ?? paths?.get(entry) ?? this.index.wayTo(page, entry, terms);
+      const fields = way?.fields ?? paths?.get(entry) ?? this.index.wayTo(page, entry, terms, Boolean(missing));
       // A type with several uses has one section for all of them, so only the tree can show the path that was found.
       const inTree = scoped || (entry.kind === FIELD && fields.some(({ section }) => section.leading?.length > 1) && terms.some((term) => matches(term, entry)));
       const shown = isPage ? this.#head(page, entry) : this.#place(entry, fields, inTree && page);
       if (items.some(({ location }) => location === shown.location)) continue;
+      // The theme lists the words that a result lacks.
+      for (const word of missing?.get(entry) ?? (partial ? this.#lacking(entry, fields, page, terms) : [])) shown.terms[escaped(word)] = false;
       items.push({ ...shown, score: items.length < MOST_UNFOLDED && score > least ? top : 0 });
     }
     // The theme shows the page over its places, and folds what scores less than the first; Enter opens the best one.
     const self = items.findIndex(({ location }) => location === page.url);
-    if (self < 0) items.push({ ...this.#head(page), text: "", score: 0 });
+    if (self < 0) items.push({ ...this.#head(page), text: this.#versions(page), score: 0 });
     else if (self > 0) items[self].score = 0;
     return items;
   }
 
+  #lacking(entry, fields, page, terms) {
+    const strings = [entry, entry.section ?? entry, page.entry, ...fields].flatMap(({ names }) => names).concat(entry.text, entry.rest ?? []);
+    return terms.filter(({ answers }) => !strings.some((string) => answers[string])).map(({ word }) => word);
+  }
+
+  // The group and version of a kind, and then its other versions.
+  #versions(page) {
+    if (!page.kind) return "";
+    const others = this.index.kinds.filter((other) => other !== page && other.family === page.family);
+    return [page.apiVersion, ...others.map(({ version }) => version)].map((each) => `<code>${escaped(each)}</code>`).join(", ");
+  }
+
   // What an address leads to over the kinds in which it lies: without a page among them, the theme shows the last one first.
   #address({ head, ways }, most, top) {
-    const kinds = ways.slice(0, most).map(({ page, fields }, at) => ({
+    const kinds = ways.filter(({ page }, at) => ways.findIndex((way) => way.page.family === page.family) === at).slice(0, most).map(({ page, fields }, at) => ({
       ...this.#head(page),
       location: this.#treeUrl(page, fields),
-      text: this.#path(fields, head),
+      text: `${this.#versions(page)} · ${this.#path(fields, head)}`,
       score: at < MOST_UNFOLDED ? 1 : 0,
     }));
     if (!kinds.length) kinds.push({ ...this.#head(head.page), location: `${head.page.url}#${head.page.sections[0]?.anchor ?? ""}`, score: 1 });
@@ -66,7 +82,7 @@ class Results {
 
   #head(page, entry = page.entry) {
     const title = this.#marked(this.index.textOf(page.entry)) + (page.version ? ` ${escaped(page.version)}` : "");
-    return this.#item(page.url, title + badgesOf(page.entry), this.#text(entry));
+    return this.#item(page.url, title + badgesOf(page.entry), [this.#versions(page), this.#text(entry)].filter(Boolean).join(" · "));
   }
 
   // A result below a page. It opens the field tree of `kindPage`, if one is given and `fields` is a path in it.
@@ -149,6 +165,19 @@ class Results {
     return last && name ? last + name.slice(last.length) : "";
   }
 }
+
+// One result for all versions of a kind. Another version keeps its result only for a best match that the first one lacks.
+const mergeVersions = (groups) => {
+  const shown = new Map();
+  return groups.filter(({ page, head, hits }) => {
+    const earlier = shown.get(page.family) ?? [];
+    const best = head ?? [...hits].reduce((one, other) => (other[1] > one[1] ? other : one))[0];
+    const has = (other) => best.kind === PAGE || best.page !== page || other.sections.some((section) => [section, ...section.inner].some(({ anchor }) => anchor === best.anchor));
+    if (earlier.some((other) => other !== page && has(other))) return false;
+    shown.set(page.family, [...earlier, page]);
+    return true;
+  });
+};
 
 // `spec.template.spec.containers[].image`
 const pathOf = (index, fields) =>

@@ -108,6 +108,7 @@ class Language {
     this.meanings = new Map();
     this.englishTerms = new Set(terms.map(([en]) => keyOf(en)));
     this.known = new Map();
+    this.joinedTerms = [];
     this.stems = new Map();
     // What a mistyped word may have been, beside the words of the texts.
     this.words = new Set(terms.flatMap(([, local]) => wordsOf(local).map(({ word }) => word)));
@@ -124,6 +125,7 @@ class Language {
       const names = wordsOf(en).map(({ word }) => word);
       const words = wordsOf(local).map(({ word }) => word);
       if (names.length && words.length) {
+        if (JOINED.test(local)) this.joinedTerms.push([local.replace(/\(.*/, ""), names]);
         this.#mean(names, words);
         this.#mean(words, names);
       }

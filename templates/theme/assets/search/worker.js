@@ -27,6 +27,26 @@ const opened = async () => {
   return new SearchIndex(await data);
 };
 
+const addTexts = (index) =>
+  once(TEXTS, async () => {
+    const texts = fetched(TEXTS);
+    importScripts("vocabulary.js", "sentences.js");
+    index.add(await texts);
+  });
+
+// For the filter of a field tree.
+const tellFields = async (query) => {
+  let urls = [];
+  try {
+    const index = await once(INDEX, opened);
+    await addTexts(index);
+    urls = index.sentences.listFields(query);
+  } catch (error) {
+    console.error(`The search index cannot be had: ${error.message}`);
+  }
+  postMessage({ type: "fields", data: { query, urls } });
+};
+
 const tell = (query, results) => {
   const suggest = results?.suggestion(query);
   postMessage({ type: RESULT, data: { items: results?.items ?? [], suggest: suggest ? [suggest] : [] } });
@@ -43,7 +63,7 @@ const answer = async (query) => {
     results = new Results(index, query);
     if (!results.certain) {
       if (results.useful) tell(query, results);
-      await once(TEXTS, async () => index.add(await fetched(TEXTS)));
+      await addTexts(index);
       if (turn !== latest) return;
       results = new Results(index, query);
     }
@@ -56,4 +76,5 @@ const answer = async (query) => {
 onmessage = ({ data: { type, data } }) => {
   if (type === SETUP) postMessage({ type: READY });
   if (type === QUERY) answer(data);
+  if (type === "fields") tellFields(data);
 };

@@ -1,0 +1,55 @@
+"""Encode the everyday words with which templates/theme/assets/search/sentences.js reads a sentence."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from functools import cache
+from importlib.resources import files
+
+from apiglot.i18n.glossary import Glossary, Term, parse_glossary
+from apiglot.indexes.records import SearchPage
+
+
+def encode_synonyms(pages: Sequence[SearchPage]) -> list[list[object]]:
+    """Return rows of [entry numbers, English phrase...] for the Kubernetes concepts that a site has."""
+    if not _has_kinds(pages):
+        return []
+    numbers: dict[str, list[int]] = {}
+    for number, name in enumerate(_iter_names(pages)):
+        numbers.setdefault(name, []).append(number)
+    return [[numbers[row.en], *row.search_synonyms] for row in _load_concepts() if row.en in numbers]
+
+
+def encode_translations(glossary: Glossary, pages: Sequence[SearchPage]) -> list[list[str]]:
+    """Return rows of [English, other word...] for the words that the first query does not download."""
+    paraphrases = [row for row in _load_concepts() if row.en.islower()] if _has_kinds(pages) else []
+    rows = [[row.en, *row.terms, *row.search_synonyms] for row in (*glossary.everyday_words, *paraphrases)]
+    for term in glossary.terms:
+        # The index has a term's reading, or else its first translation.
+        others = [word.partition("(")[0].strip() for word in term.terms[0 if term.reading else 1 :]]
+        rows.append([term.en, *(word for word in others if word and word != term.reading)])
+    return [row for row in rows if len(row) > 1]
+
+
+def _has_kinds(pages: Sequence[SearchPage]) -> bool:
+    """Whether the API is in the style of Kubernetes. In any other, `Service` or `node` means something else."""
+    return any(page.aliases for page in pages)
+
+
+@cache
+def _load_concepts() -> tuple[Term, ...]:
+    """Read the English synonyms of kinds (`Pod`), fields (`PodSpec.nodeName`), operations (`Pod#list`) and words."""
+    return parse_glossary((files("apiglot.kubernetes") / "everyday_words.csv").read_bytes()).everyday_words
+
+
+def _iter_names(pages: Sequence[SearchPage]) -> Iterator[str]:
+    """Yield a name for each entry, in the order of the index. It is empty unless the entry may be a concept."""
+    for page in pages:
+        api = page.apis[0] if page.apis else ""
+        group = api.partition("/")[0]
+        # A custom resource can have the name of a built-in kind.
+        is_built_in = "." not in group or f".{group}".endswith(".k8s.io")
+        yield page.name if is_built_in and page.aliases else ""
+        for entry in page.entries:
+            yield f"{page.name}#{entry.anchor}" if is_built_in and entry.kind == "operation" else ""
+            yield from (f"{entry.name}.{child.name}" if is_built_in else "" for child in entry.children)
