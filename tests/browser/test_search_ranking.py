@@ -15,7 +15,13 @@ from tests.browser.search_worker import ask_worker
 FLEET, SHIP, GUIDE = "reference/sea/fleet-v1/", "reference/sea/ship-v1/", "guides/sailing/"
 ALPHA = (SearchBadge(name="alpha", warning=True),)
 DEPRECATED = (SearchBadge(name="deprecated", warning=True),)
-GLOSSARY = "en,pos,term,search_synonyms\nFleet,kind,,Flotte\npower,noun,Leistung,Kraft\nrope,noun,Seil,Tau\nthrust,search,,Schub*;추진력\n"
+GLOSSARY = """\
+en,pos,term,search_synonyms
+Fleet,kind,,Flotte
+power,noun,Leistung,Kraft
+rope,noun,Seil,Tau
+thrust,search,,Schub*;추진력
+"""
 
 
 def section(name, /, **fields):

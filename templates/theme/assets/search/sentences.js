@@ -18,7 +18,7 @@ globalThis.SentenceSearch = (() => {
   const MOST_FIELDS = 200;
   const MOST_RESULTS = 60;
   // Of the best score.
-  const LEAST_SHARE = 0.55;
+  const LEAST_SHARE = 0.3;
 
   return class {
     /** @param words the glossary's everyday words: `synonyms` by entry number, and `translations` into English. */
