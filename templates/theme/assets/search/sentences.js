@@ -8,7 +8,7 @@ globalThis.SentenceSearch = (() => {
   const PLACE = { name: 1, pageName: 0.89, synonym: 0.73, inPhrase: 0.58, owner: 0.95, kind: 0.91, kindAbove: 0.5, above: 0.14, text: 0.51, rest: 0.44 };
   // What is added to the weighted share of the query that an entry matches.
   const BONUS = { name: 0.1, synonym: 0.32, phrase: 0.51, longName: 0.19, ownKind: 0.08, everyday: 0.03, usage: 0.003, usualKind: 0.15 };
-  const PENALTY = { partOfName: 0.06, missing: 0.05, status: 0.16, unstable: 0.3, type: 0.37, page: 0.01, parameter: 0.32, operation: 0.02, depth: 0.015 };
+  const PENALTY = { partOfName: 0.06, missing: 0.1, status: 0.16, unstable: 0.3, type: 0.37, page: 0.01, parameter: 0.32, operation: 0.02, depth: 0.015 };
   // How a word that is not the one typed counts, and how much more a rare word counts than a common one.
   const WORD = { prefix: 0.7, paraphrase: 0.86, contrast: 0.85 };
   const [REST_OPERATION, OTHER_PAGE, SUPERSEDED] = [0.25, 0.1, 0.3];
@@ -100,7 +100,7 @@ globalThis.SentenceSearch = (() => {
       if (kind === PARAMETER) worth -= PENALTY.parameter;
       if (kind === OPERATION) worth += page.rest ? REST_OPERATION : -PENALTY.operation;
       if (!page.kind && kind !== FIELD && kind !== OPERATION) worth -= OTHER_PAGE;
-      if (kinds.includes(page)) worth += BONUS.ownKind;
+      if (kind !== PAGE && kinds.includes(page)) worth += BONUS.ownKind;
       return worth;
     }
 
