@@ -28,6 +28,7 @@ def run(*words: str, cwd: Path | None = None) -> subprocess.CompletedProcess[str
 
 def test_the_commands_are_those_of_the_contract():
     assert [
+        "adopt",
         "build",
         "check",
         "diff",

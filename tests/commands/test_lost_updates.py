@@ -2,7 +2,7 @@
 
 import polib
 import pytest
-from apiglot import OutputError, Project, apply, plan_harvest, plan_update
+from apiglot import OutputError, Project, apply, planned_harvest, planned_update
 
 from tests.small_sources import FAN, LAMP, snapshot, write
 
@@ -19,7 +19,7 @@ def loaded(project):
     result.update_catalogs()
     write(project, {"crds/lamp.yaml": LAMP.replace("The power", "The strength")})
     result.import_sources(project / "crds")
-    assert plan_update(result).plan
+    assert planned_update(result).plan
     return result
 
 
@@ -44,7 +44,7 @@ def test_a_plan_from_before_a_save_is_refused(project, loaded, command):
     save_translation(project)
     before = snapshot(project)
     is_update = command == "update"
-    plan = plan_update(loaded).plan if is_update else plan_harvest(loaded, "uk", [project / "crds"])[0]
+    plan = planned_update(loaded).plan if is_update else planned_harvest(loaded, "uk", [project / "crds"])[0]
 
     with pytest.raises(OutputError, match=f"^{CATALOG}: changed while Apiglot was running"):
         apply(plan, project)

@@ -34,7 +34,7 @@ def test_a_rest_description_is_commonmark(project):
 
     page = generate(project, project / "api.json")["lamps"].replace("<em>", "*").replace("</em>", "*")
 
-    assert "Takes *1* lamp.\n\nBe careful." in page
+    assert "Takes *1* lamp.\n\nBe careful.\n{ .quote }" in page.replace("    ", "")
 
 
 def test_a_crd_description_is_commonmark_only_with_evidence(project):

@@ -33,7 +33,8 @@ def test_every_text_is_translated_and_keeps_its_key():
         for each in (outline(), document)
     )
 
-    assert [(each.text, "translated") for each in sources] == [(each.msgid, each.state) for each in results]
+    expected = [(each.text, "translated" if each.text else "") for each in sources]
+    assert expected == [(each.msgid, each.state) for each in results]
 
 
 def test_a_page_rendered_alone_is_the_same_as_in_a_full_run():
