@@ -1,4 +1,4 @@
-"""Worker processes for `build`, `serve` and `check`.
+"""Worker processes for `build` and `serve`.
 
 Each worker watches a pipe to its parent and exits when that closes, so none outlives a run, however the run ends.
 """
@@ -35,6 +35,7 @@ class Processes:
 
     def __init__(self, count: int, module: str) -> None:
         """Start the workers. Each imports `module` while it waits for work."""
+        self.count = count
         context = multiprocessing.get_context("spawn")
         theirs, self._ours = context.Pipe(duplex=False)
         self._steps: SimpleQueue[Step] = context.SimpleQueue()

@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from apiglot.commands.importing.adopting import Adopted
     from apiglot.commands.importing.edit_guard import EditPolicy
     from apiglot.commands.importing.planning import Import
+    from apiglot.commands.publishing.generated import GeneratedFiles
     from apiglot.commands.publishing.previewing import Regeneration
     from apiglot.commands.translating.drafting import TranslationReport
     from apiglot.commands.translating.prioritizing import Stats
@@ -389,12 +390,12 @@ class Project(ProjectState):
         Returns:
             The findings. The command fails if one has the severity "error".
         """
-        from apiglot.commands.checking.runner import PARTS, run_checks, should_check_in_parallel
+        from apiglot.commands.checking.runner import PARTS, run_checks
 
         for part in only:
             if part not in PARTS:
                 raise ConfigError(f"unknown group of checks {part!r}; choose from {', '.join(PARTS)}", where="only")
-        return run_checks(self, tuple(only) or PARTS, parallel=should_check_in_parallel(self))
+        return run_checks(self, tuple(only) or PARTS)
 
     def diff(
         self,
@@ -480,13 +481,16 @@ class Project(ProjectState):
         Returns:
             The number of `pages`, the `warnings`, and whether the site was `published`.
         """
-        from apiglot.commands.publishing.building import describe_site
+        from apiglot.commands.publishing.generated import GeneratedFiles
         from apiglot.site.assembly.build import build_site, start_workers
 
         selected = self.config.select_locales(locales)
-        with start_workers(selected) as workers:
-            plan = self.prepare_site(selected)
-            whole = describe_site(self, Path(site_dir) if site_dir else None)
+        self._require_site()
+        generated = GeneratedFiles(self)
+        # Starting a worker takes longer than updating a locale with few changes.
+        with start_workers(selected[:1] if generated.is_model_unchanged else selected) as workers:
+            plan = self._write_site_inputs(generated, selected)
+            whole = generated.describe_site(Path(site_dir) if site_dir else None)
             whole = replace(whole, options=mkdocs or whole.options)
             if on_generated:
                 on_generated(plan)
@@ -551,17 +555,19 @@ class Project(ProjectState):
         return plan
 
     def prepare_site(self, locales: Sequence[str] = ()) -> Plan:
-        """Write the pages and statistics that MkDocs reads, and return the changes to the pages. `build` calls this."""
-        from apiglot.commands.publishing.coverage import plan_progress
-        from apiglot.commands.publishing.generating import plan_pages
+        """Write the pages and statistics that MkDocs reads, and return the changes to the pages, as `build` does."""
+        from apiglot.commands.publishing.generated import GeneratedFiles
 
         self._require_site()
+        return self._write_site_inputs(GeneratedFiles(self), self.config.select_locales(locales))
+
+    def _write_site_inputs(self, generated: GeneratedFiles, locales: tuple[str, ...]) -> Plan:
         with self.lock():
-            plan = plan_pages(self, self.config.select_locales(locales))
+            pages, statistics = generated.plan_files(locales)
             self._scaffold_locales()
-            apply_plan(plan, self.root, self.config.paths.docs)
-            apply_plan(plan_progress(self), self.root)
-        return plan
+            apply_plan(pages, self.root, self.config.paths.docs)
+            apply_plan(statistics, self.root)
+        return pages
 
     def _create_preview(self, locales: tuple[str, ...]) -> tuple[Site, Regeneration]:
         from apiglot.commands.publishing.building import describe_site

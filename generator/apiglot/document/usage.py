@@ -47,7 +47,7 @@ def map_usage(outline: Outline) -> Usage:
     for page in outline.pages:
         for key in _record_lookups(outline, page):
             texts[key].add(page.src_uri)
-        for name in _iter_partial_names(page):
+        for name in iter_partial_names(page):
             partials[name].add(page.src_uri)
     for partial in outline.partials:
         for key in _record_lookups(outline, partial):
@@ -101,13 +101,14 @@ def _record_lookups(outline: Outline, node: object) -> set[MessageKey]:
     return recorder.keys
 
 
-def _iter_partial_names(node: object) -> Iterator[str]:
+def iter_partial_names(node: object) -> Iterator[str]:
+    """Yield the name of each partial that a node includes, once per use."""
     if isinstance(node, tuple):
         for each in node:
-            yield from _iter_partial_names(each)
+            yield from iter_partial_names(each)
     elif isinstance(node, Entry):
         if node.partial:
             yield node.partial
     elif node and not isinstance(node, BLOCK_TYPES):
         for name in attributes_with_text(node):
-            yield from _iter_partial_names(getattr(node, name))
+            yield from iter_partial_names(getattr(node, name))

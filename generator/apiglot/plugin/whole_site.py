@@ -64,7 +64,7 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
 
     def on_pre_build(self, *, config: MkDocsConfig) -> None:
         """Build the site before MkDocs empties `site_dir`, so that a failure keeps the previous one."""
-        # This copy outlives `site_dir`, so that the next build can reuse the unchanged locales.
+        # This copy outlives `site_dir`, so that the next build can reuse the unchanged pages.
         self._output = self._project.root / STATE_DIR / ("mkdocs-serve" if _is_served(config) else "mkdocs-build")
         with _convert_errors():
             report = self._project.build(site_dir=self._output, strict=config.strict, mkdocs=self._read_options(config))

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import msgspec
 
-from apiglot.errors import OutputError
+from apiglot.errors import ApiglotError, OutputError
 from apiglot.file_plan import File, Plan, apply_plan
 from apiglot.record import Record
 
@@ -23,6 +23,10 @@ _RECORDS = f"{STATE_DIR}/built"
 
 ProgressCallback = Callable[[str, int, int], None]
 """Called with a locale, its number of finished pages and its total."""
+
+
+class SlowBuildError(ApiglotError):
+    """A worker that updates several locales declines one that needs a full build, and so a process of its own."""
 
 
 class MkDocsOptions(Record, frozen=True, kw_only=True):
@@ -87,8 +91,11 @@ class BuildWarning(Record, frozen=True, kw_only=True):
         return f"{location}{self.message} ({', '.join(self.locales)})"
 
 
-class BuiltLocale(Record, frozen=True, kw_only=True):
-    """The result of building one locale. It is stored for later builds that skip or reuse the locale."""
+class BuiltLocale(Record, frozen=True, kw_only=True, forbid_unknown_fields=False):
+    """The result of building one locale. It is stored for later builds that skip the locale.
+
+    The records of 0.2.0 have more fields, which are ignored.
+    """
 
     locale: str
     language: str
@@ -102,12 +109,6 @@ class BuiltLocale(Record, frozen=True, kw_only=True):
     findings: tuple[BuildWarning, ...] = ()
     details: tuple[str, ...] = ()
     """Messages for verbose output."""
-    inputs: dict[str, str] = msgspec.field(default_factory=dict)
-    """The digest of each input file; empty if the build must not be reused."""
-    settings: str = ""
-    """A digest of all other inputs."""
-    files: dict[str, str] = msgspec.field(default_factory=dict)
-    """The digest of each output file, by its path in the locale's folder."""
 
 
 class Rebuilt(Record, frozen=True, kw_only=True):
@@ -150,7 +151,7 @@ def read_build_record(project: Path, locale: str) -> BuiltLocale | None:
 
 
 def write_build_record(project: Path, built: BuiltLocale) -> None:
-    """Store the record of a published build. A failure only means that the locale is not reused."""
+    """Store the record of a published build. A failure only means that a build of other locales leaves this one out."""
     # Unlike msgspec, json can write a path that the locale's encoding could not decode.
     content = json.dumps(msgspec.to_builtins(built)).encode()
     with contextlib.suppress(OutputError):

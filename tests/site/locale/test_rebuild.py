@@ -14,7 +14,6 @@ import pytest
 from apiglot.i18n.coverage import Coverage, LocaleStats
 from apiglot.site.coverage import Progress, progress_path
 from apiglot.site.locale.worker import build_locale
-from apiglot.site.records import write_build_record
 
 from tests.fragments.conversion import inside
 from tests.site.projects import contents, new_project, write_files
@@ -136,9 +135,8 @@ def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 def built(project: Path, folder: Path, published: Path | None = None) -> dict[str, bytes]:
     with inside(project):
-        found = build_locale(project, "uk", folder, published=published)
+        build_locale(project, "uk", folder, published=published)
     if published:
-        write_build_record(project, found)
         shutil.rmtree(published, ignore_errors=True)
         shutil.copytree(folder, published)
     # What is written once all locales are built is no part of what a build may take over.

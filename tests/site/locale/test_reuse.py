@@ -10,9 +10,8 @@ import msgspec
 import pytest
 from apiglot.processes import Processes
 from apiglot.site.assembly.build import build_site, start_workers
-from apiglot.site.locale.reuse import fingerprint_outputs, reuse_previous_build
 from apiglot.site.locale.worker import build_locale
-from apiglot.site.records import BuiltLocale, Site, read_build_record
+from apiglot.site.records import Site
 
 from tests.fragments.conversion import inside
 from tests.site.projects import contents, new_project, with_address, write_files
@@ -61,8 +60,6 @@ def test_locale_with_a_changed_page_is_built_alone(site: Site, workers: Processe
     [
         lambda page: page.write_text("<p>by hand</p>", encoding="utf-8"),
         lambda page: page.unlink(),
-        lambda page: (page.unlink(), page.mkdir()),
-        lambda page: (page.rename(page.with_name("moved.html")), page.symlink_to("moved.html")),
     ],
 )
 def test_site_that_somebody_changed_is_built_again(site: Site, workers: Processes, spoil: Callable[[Path], object]):
@@ -74,12 +71,13 @@ def test_site_that_somebody_changed_is_built_again(site: Site, workers: Processe
     assert before == contents(site.site_dir)
 
 
-def test_what_somebody_added_to_the_site_is_not_taken_over(site: Site, workers: Processes):
+def test_file_added_to_the_site_stays_and_causes_no_build(site: Site, workers: Processes):
     built(site, workers)
     before = contents(site.site_dir)
     write_files(site.site_dir, {"en/added.html": "<p>by hand</p>"})
 
     assert set() == built(site, workers)
+    (site.site_dir / "en/added.html").unlink()
     assert before == contents(site.site_dir)
 
 
@@ -102,12 +100,11 @@ def test_warnings_of_a_locale_that_is_taken_over_are_said_again(site: Site, work
     assert first == again
 
 
-def test_damaged_record_is_none(site: Site, workers: Processes):
+def test_locale_with_a_damaged_cache_entry_is_built_again(site: Site, workers: Processes):
     built(site, workers)
-    path = site.project / ".apiglot/built/uk"
+    path = site.project / ".apiglot/cache/html-uk"
     path.write_bytes(path.read_bytes()[:-1])
 
-    assert read_build_record(site.project, "uk") is None
     assert {"uk"} == built(site, workers)
 
 
@@ -121,23 +118,6 @@ def test_change_behind_a_link_is_seen(site: Site, workers: Processes):
 
     assert {"uk"} == built(site, workers)
     link.unlink()
-
-
-@pytest.mark.parametrize("absolute", [True, False])
-def test_record_that_names_a_file_outside_of_the_locale_is_refused(tmp_path: Path, *, absolute: bool):
-    write_files(tmp_path, {"former/en/index.html": "<p>", "former/secret": "s"})
-    path = f"{tmp_path}/former/secret" if absolute else "../secret"
-    built = BuiltLocale(
-        locale="en",
-        language="en",
-        site_name="Reference",
-        inputs={str(tmp_path / "none"): ""},
-        settings="known",
-        files={path: fingerprint_outputs(tmp_path / "former")["secret"]},
-    )
-
-    assert not reuse_previous_build(built, tmp_path / "former/en", tmp_path / "staged/en")
-    assert {"former/en/index.html", "former/secret"} == contents(tmp_path).keys()
 
 
 @pytest.mark.parametrize("name", [b"\xff", b"en/a\0b"])
@@ -165,6 +145,9 @@ def test_build_during_which_a_page_was_saved_is_not_taken_over(tmp_path: Path):
     """Nobody knows which of its two texts the build has read."""
     site = new_project(tmp_path / "project")
     page = site.project / "docs/en/reference/app/index.md"
+    entry = site.project / ".apiglot/cache/html-en"
     with inside(site.project):
-        assert build_locale(site.project, "en", tmp_path / "whole").inputs
-        assert not build_locale(site.project, "en", tmp_path / "en", lambda *_: page.touch()).inputs
+        build_locale(site.project, "en", tmp_path / "en", lambda *_: page.touch(), published=tmp_path / "none")
+        assert not entry.exists()
+        build_locale(site.project, "en", tmp_path / "whole", published=tmp_path / "none")
+        assert entry.exists()

@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Literal
 
 from apiglot.commands.checking.adoption import check_adoption
@@ -21,41 +19,31 @@ from apiglot.config import FILE_NAME
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.checks.suppression import apply_ignores
-from apiglot.processes import Processes, result
 from apiglot.workspace.state import ProjectState
 
 CheckPart = Literal["model", "pages", "catalogs", "links"]
 PARTS: tuple[CheckPart, ...] = ("model", "pages", "catalogs", "links")
-_LARGE_MODEL_BYTES = 1_000_000
-"""Bytes of model files; all of Kubernetes 1.36 has 2.4 million."""
-
-
-def should_check_in_parallel(project: ProjectState) -> bool:
-    """Return whether the model is large enough to repay the start of a second process."""
-    return (os.cpu_count() or 1) > 1 and sum(map(len, project.model_files.values())) > _LARGE_MODEL_BYTES
 
 
 def run_checks(
-    project: ProjectState, parts: tuple[CheckPart, ...] = PARTS, *, parallel: bool = False
+    project: ProjectState,
+    parts: tuple[CheckPart, ...] = PARTS,
+    *,
+    parallel: bool = False,  # noqa: ARG001 - a released argument
 ) -> tuple[Finding, ...]:
     """Run the selected checks and drop the findings that `checks.ignore` suppresses.
 
     Args:
         project: The project to check. Nothing is written.
         parts: The groups of checks to run.
-        parallel: Check the pages in a second process. The findings are the same.
+        parallel: Ignored. A second process would have to load the model again.
 
     Raises:
         ModelError: The model cannot be read.
         RenderError: A template fails.
         CatalogError: A catalog cannot be parsed, and `pages` was selected without `catalogs`.
     """
-    if "catalogs" in parts and "pages" in parts and parallel:
-        with Processes(1, __name__) as other:
-            pages = other.submit(_check_pages_at, project.root, parts)
-            found = (*_check_inputs(project, parts), *result(pages))
-    else:
-        found = (*_check_inputs(project, parts), *_check_pages(project, parts))
+    found = (*_check_inputs(project, parts), *_check_pages(project, parts))
     ignores = project.config.checks.ignore
     paths = {message.msgid: tuple(map(str, message.paths)) for message in project.languages.messages} if ignores else {}
     # An ignore is unused only where everything was looked at.
@@ -94,8 +82,3 @@ def _check_pages(project: ProjectState, parts: tuple[CheckPart, ...]) -> Iterato
                 yield from report_drift(plan, project, project.config.paths.docs, "page")
         for folder, other in plan_exports(project, locales, project.config.outputs):
             yield from report_drift(other, project, folder, "page")
-
-
-def _check_pages_at(root: Path, parts: tuple[CheckPart, ...]) -> tuple[Finding, ...]:
-    """Check the pages in a worker process, which loads the project itself."""
-    return tuple(_check_pages(ProjectState(root), parts))

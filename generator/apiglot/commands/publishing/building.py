@@ -5,6 +5,8 @@ from __future__ import annotations
 from functools import cache, partial
 from pathlib import Path
 
+from msgspec.structs import replace
+
 from apiglot.commands.publishing.coverage import create_link_finder
 from apiglot.commands.publishing.schema_files import schema_files
 from apiglot.config import FILE_NAME
@@ -31,27 +33,43 @@ def describe_site(project: ProjectState, site_dir: Path | None = None) -> Site:
     Raises:
         ApiglotError: The model or a catalog cannot be read, or the installed theme is unsafe.
     """
+    layout = describe_layout(project, site_dir)
+    document = cache(partial(build_document, project))
+    return replace(
+        layout,
+        redirects=list_redirects(project),
+        schemas=partial(schema_files, project) if project.config.schemas else None,
+        indexes=lambda locale: encode_indexes(create_indexer(project, document(locale)).index_all()),
+        reload_indexes=lambda locale: encode_indexes(index_project(project.root, locale)),
+        untranslated=frozenset(
+            (locale, url) for locale in project.languages.targets for url in list_untranslated(project, locale)
+        ),
+    )
+
+
+def describe_layout(project: ProjectState, site_dir: Path | None) -> Site:
+    """Return the part of `describe_site` that needs neither the outline nor the catalogs."""
     require_safe_theme()
     paths = project.config.paths
-    document = cache(partial(build_document, project))
     return Site(
         project=project.root,
         locales=project.config.locale_codes,
         site_dir=site_dir or project.root / paths.site,
         docs=paths.docs,
         sources=list_inputs(project),
-        redirects=tuple((each.uri, folder_uri(each.target)) for each in project.outline.redirects),
         root_redirects=tuple(map(folder_uri, project.adoption.pages)),
-        schemas=partial(schema_files, project) if project.config.schemas else None,
-        indexes=lambda locale: encode_indexes(create_indexer(project, document(locale)).index_all()),
-        reload_indexes=lambda locale: encode_indexes(index_project(project.root, locale)),
-        untranslated=frozenset(
-            (locale, folder_uri(page.src_uri))
-            for locale in project.languages.targets
-            for page in document(locale).pages
-            if is_untranslated(page, document(locale))
-        ),
     )
+
+
+def list_redirects(project: ProjectState) -> tuple[tuple[str, str], ...]:
+    """Return pairs of source and target URL, relative to a locale."""
+    return tuple((each.uri, folder_uri(each.target)) for each in project.outline.redirects)
+
+
+def list_untranslated(project: ProjectState, locale: str) -> tuple[str, ...]:
+    """Return the URLs of the pages whose own descriptions a locale shows only in English."""
+    document = build_document(project, locale)
+    return tuple(folder_uri(page.src_uri) for page in document.pages if is_untranslated(page, document))
 
 
 def list_inputs(project: ProjectState) -> tuple[str, ...]:

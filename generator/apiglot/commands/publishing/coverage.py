@@ -48,12 +48,21 @@ def plan_progress(project: ProjectState, *, proposals: bool = False) -> Plan:  #
     Raises:
         CatalogError: A catalog cannot be read.
     """
+    return plan_progress_files(project, render_progress(project))
+
+
+def render_progress(project: ProjectState) -> dict[str, bytes]:
+    """Return the statistics files, by path relative to the project."""
     measured = measure_coverage(project)
     kinds = {str(page.gvk): page.src_uri for page in project.outline.pages if isinstance(page, ResourcePage)}
-    files = {
+    return {
         progress_path(locale): encode_progress(Progress(locale=locale, stats=measured, kinds=kinds))
         for locale in project.config.locale_codes
     }
+
+
+def plan_progress_files(project: ProjectState, files: dict[str, bytes]) -> Plan:
+    """Plan the changes that make the result of `render_progress` the only statistics files."""
 
     def recognize() -> list[str]:
         existing = read_tree(project.root, FOLDER, suffixes=(".json",))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from functools import cached_property
 from html import escape, unescape
 from typing import Any
@@ -155,15 +155,21 @@ class FastPage(Page):
     def __init__(self, title: str | None, file: File, config: MkDocsConfig, converter: PageConverter) -> None:
         super().__init__(title, file, config)
         self._converter = converter
+        self.took_fast_route = False
+        self.restore: Callable[[FastPage, Files], bool] | None = None
+        """May take the place of the conversion, and returns whether it did."""
 
     def render(self, config: MkDocsConfig, files: Files) -> None:
         """Convert the page's Markdown to HTML."""
+        if self.restore and self.restore(self, files):
+            return
         if "generated_by" in self.meta and "title" in self.meta:
             try:
                 self._converter.convert(self, files)
             except UnsupportedSyntaxError as error:
                 _log.debug("%s is converted by Python-Markdown because of %.200r", self.file.src_uri, str(error))
             else:
+                self.took_fast_route = True
                 return
         super().render(config, files)
 

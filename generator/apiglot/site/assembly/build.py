@@ -26,6 +26,7 @@ from apiglot.site.records import (
     BuiltLocale,
     ProgressCallback,
     Site,
+    SlowBuildError,
     read_build_record,
     write_build_record,
 )
@@ -40,18 +41,22 @@ def start_workers(locales: tuple[str, ...]) -> Processes:
 
     There is one more worker than there are CPUs, so that three locales keep two CPUs busy until the end.
     """
-    return Processes(min(len(locales), (os.cpu_count() or 1) + 1), WORKER)
+    return Processes(_count_workers(locales), WORKER)
+
+
+def _count_workers(locales: tuple[str, ...]) -> int:
+    return min(len(locales), (os.cpu_count() or 1) + 1)
 
 
 def _await_locales(
     processes: Processes, waiting: set[Future[BuiltLocale]], progress: ProgressCallback
 ) -> Iterator[BuiltLocale]:
-    """Yield each locale as it finishes, reporting progress meanwhile."""
+    """Yield each locale as it finishes, unless its worker declines it. Report progress meanwhile."""
     while waiting:
         done, waiting = wait(waiting, timeout=_POLL, return_when=FIRST_COMPLETED)
         for step in processes.steps():
             progress(*step)
-        for future in done:
+        for future in (each for each in done if not isinstance(each.exception(), SlowBuildError)):
             built = result(future)
             progress(built.locale, len(built.pages), len(built.pages))
             yield built
@@ -61,6 +66,24 @@ def _run_worker(project: Path, locale: str, folder: Path, **arguments: Any) -> B
     from apiglot.site.locale.worker import build_locale  # noqa: PLC0415 - only the workers import MkDocs
 
     return build_locale(project, locale, folder, report_step, **arguments)
+
+
+def _submit_locales(
+    site: Site, locales: tuple[str, ...], processes: Processes, staged: Path
+) -> set[Future[BuiltLocale]]:
+    return {
+        processes.submit(
+            _run_worker,
+            site.project.resolve(),
+            locale,
+            staged / locale,
+            published=site.site_dir.resolve() / locale,
+            indexes=site.indexes(locale) if site.indexes else None,
+            options=site.options,
+            only_if_quick=processes.count < _count_workers(locales),
+        )
+        for locale in locales
+    }
 
 
 def build_site(
@@ -78,7 +101,8 @@ def build_site(
         only: The locales to build; the others keep their previous build. Default: all.
         strict: Keep the previous site if there is a warning.
         progress: Called with a locale, its finished pages and its total pages.
-        started: Workers from `start_workers`, which the caller also closes.
+        started: Workers from `start_workers`, which the caller also closes. If they are fewer than the locales need,
+            they only update the locales with few changes, and more are started for the rest.
 
     Raises:
         ConfigError: A locale's MkDocs configuration is missing or invalid.
@@ -93,24 +117,18 @@ def build_site(
         processes = started or stack.enter_context(start_workers(chosen))
         staged = folder / "site"
         staged.mkdir()
-        building = {
-            processes.submit(
-                _run_worker,
-                project,
-                locale,
-                staged / locale,
-                published=site_dir / locale,
-                indexes=site.indexes(locale) if site.indexes else None,
-                options=site.options,
-            )
-            for locale in chosen
-        }
+        progress = progress or (lambda *_: None)
+        building = _submit_locales(site, chosen, processes, staged)
         if site.schemas:
             # This process is otherwise idle while the workers build.
             for locale in chosen:
                 for path, content in site.schemas(locale):
                     write_file(folder / SCHEMAS / locale / path, content)
-        built = {each.locale: each for each in _await_locales(processes, building, progress or (lambda *_: None))}
+        built = {each.locale: each for each in _await_locales(processes, building, progress)}
+        if declined := tuple(locale for locale in chosen if locale not in built):
+            processes = stack.enter_context(start_workers(declined))
+            building = _submit_locales(site, declined, processes, staged)
+            built |= {each.locale: each for each in _await_locales(processes, building, progress)}
         warnings = merge_warnings(finding for locale in chosen for finding in built[locale].findings)
         pages = sum(len(each.pages) for each in built.values())
         if strict and warnings:

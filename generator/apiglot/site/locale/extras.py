@@ -56,6 +56,8 @@ class Extras:
         # Without directory URLs, pages share a directory and their index.md files would collide.
         self._enabled = config.use_directory_urls
         self._articles: dict[str, Article] = {}
+        self.print_views: dict[str, list[str]] = {}
+        """The paths of the print views that were written, by the URL of their group."""
 
     def start(self, env: jinja2.Environment, nav: Navigation, files: Files, include: Callable[[Snippet], str]) -> None:
         """Take the state of the build, once all pages have been read."""
@@ -85,14 +87,31 @@ class Extras:
         if not self._enabled:
             return
         text = self._copy_page(page, index, attribution)
-        former_urls = index.former_urls if index else read_former_urls(page)
-        former_urls = tuple(url for url in former_urls if url not in self._urls)
-        for url in (page.url, *former_urls):
-            write_file(self._site / url / COPY, text)
-        if find_group(page.url) in self._groups:
+        for name in self.list_copies(page, index):
+            write_file(self._site / name, text)
+        self.add_article(page, index)
+
+    def list_copies(self, page: Page, index: PageIndex | None) -> list[str]:
+        """Return the paths of a page's Markdown copies, relative to the locale."""
+        return [f"{url}{COPY}" for url in (page.url, *self._list_former_urls(page, index))] if self._enabled else []
+
+    def find_print_group(self, page: Page) -> str:
+        """Return the URL of the group whose print views include a page, or "" if there is none."""
+        group = find_group(page.url)
+        return group if self._enabled and group in self._groups else ""
+
+    def add_article(self, page: Page, index: PageIndex | None) -> None:
+        """Keep a page's content for the print view."""
+        if self.find_print_group(page):
             html = page.content or ""
             titled = html if "<h1" in html else f"<h1>{page.title}</h1>{html}"
-            self._articles[page.url] = Article(url=page.url, html=titled, former_urls=former_urls)
+            self._articles[page.url] = Article(
+                url=page.url, html=titled, former_urls=self._list_former_urls(page, index)
+            )
+
+    def _list_former_urls(self, page: Page, index: PageIndex | None) -> tuple[str, ...]:
+        former_urls = index.former_urls if index else read_former_urls(page)
+        return tuple(url for url in former_urls if url not in self._urls)
 
     def write(self, config: MkDocsConfig) -> None:
         """Write llms.txt and the print views."""
@@ -102,7 +121,9 @@ class Extras:
         positions = {page.url: number for number, page in enumerate(self._nav.pages)}
         articles = sorted(self._articles.values(), key=lambda each: (positions.get(each.url, len(positions)), each.url))
         for view in build_print_views(articles):
-            write_file(self._site / view.url / "index.html", self._render_print_view(view, config))
+            name = f"{view.url}index.html"
+            write_file(self._site / name, self._render_print_view(view, config))
+            self.print_views.setdefault(find_group(view.url), []).append(name)
 
     def _copy_page(self, page: Page, index: PageIndex | None, attribution: str) -> str:
         """Return a page as plain Markdown. A generated page ends with the origin of its translations."""

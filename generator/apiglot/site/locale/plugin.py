@@ -30,13 +30,14 @@ from apiglot.fragments.tree import (
     list_tree_files,
     scope_article,
 )
-from apiglot.indexes.records import Indexes
+from apiglot.indexes.records import Indexes, PageIndex
 from apiglot.site.coverage import COVERAGE_PAGE, find_template_folders, read_progress, render_coverage_page
 from apiglot.site.files import write_file
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.home import home_variables
 from apiglot.site.locale.navigation import arrange_navigation, label_operations, nest_contents
 from apiglot.site.locale.private_api import cache_frame, cache_sidebar
+from apiglot.site.locale.reuse import PageReuse
 from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
 from apiglot.site.old_packages import adapt_snippet_ranges
@@ -58,6 +59,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
 
     supplied_indexes: Indexes | None = None
     """Set before the build by a caller that already has the Document."""
+    reuse: PageReuse | None = None
+    """Set before the build if unchanged pages may be taken from the previous one."""
 
     def on_config(self, config: MkDocsConfig, /) -> MkDocsConfig:
         """Prepare the build with the supplied indexes."""
@@ -73,6 +76,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
         add_page_requirements(config)
         configure_theme(config, self.project, self.locale, self.translations.ui)
         self.search = SiteSearch(config)
+        self.tree_files: dict[str, list[str]] = {}
         self.extras = Extras(config, self.locale, self.translations.ui)
         self.notices = Notices(self.locale, self.translations.ui)
         return config
@@ -87,6 +91,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         # Other plugins have added their Markdown extensions by now.
         self.converter = PageConverter(config)
         install_fast_pages(files, config, self.converter)
+        if self.reuse:
+            self.reuse.skip_conversions(files, self.indexes, self.converter)
         return files
 
     def on_nav(self, nav: Navigation, /, *, config: MkDocsConfig, files: Files) -> Navigation:
@@ -122,7 +128,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
                 page.file.src_uri,
                 ", ".join(missing[:_LISTED_ANCHORS]) + (f" and {more} more" if more > 0 else ""),
             )
-        return _HIGHLIGHTED_SPACE.sub(r"\1", html)
+        return _drop_inert_markup(html)
 
     def on_env(self, env: jinja2.Environment, /, *, config: MkDocsConfig, files: Files) -> jinja2.Environment:
         """Arrange the navigation, now that every page has its title, and set up the theme's templates."""
@@ -139,6 +145,9 @@ class LocalePlugin(BasePlugin[NoSettings]):
         self.credits = env.get_template("partials/attribution.html").render(attributions=self.attributions).strip()
         self.env = env
         self.extras.start(env, self.nav, files, self.converter.include)
+        for page in self.reuse.select_pages(files, env, self.extras) if self.reuse else ():
+            self.converter.convert(page, files)
+            page.content = _drop_inert_markup(page.content or "")
         return env
 
     def on_template_context(
@@ -158,20 +167,32 @@ class LocalePlugin(BasePlugin[NoSettings]):
     ) -> TemplateContext:
         """Index the page, then add its notices and the theme's variables."""
         index = self.indexes.get(page.file.src_uri)
+        if index and self.reuse and (kept := self.reuse.kept.get(page.file.src_uri)):
+            self.search.add_page(page, index, kept.added_sections)
+            if self.reuse.is_printed(page):
+                self._add_notices(page, index)
+                self.extras.add_article(page, index)
+            return context
         self.search.add_page(page, index)
         if index:
             nest_contents(page.toc, index.toc_parents)
             label_operations(page, index.methods)
-            # As part of the content, the credits also reach print views and sites that override main.html.
-            page.content = self.notices.annotate(page.content or "", index.coverage) + self.credits
+            self._add_notices(page, index)
         self.extras.add_page(page, index, self.credits)
         variables = cast("dict[str, Any]", context)
         variables["locales_without"] = _find_locales_without(page, config)
         variables["page_links"] = self.extras.find_links(page)
         return context
 
+    def _add_notices(self, page: Page, index: PageIndex) -> None:
+        # As part of the content, the credits also reach print views and sites that override main.html.
+        page.content = self.notices.annotate(page.content or "", index.coverage) + self.credits
+
     def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
         """Add the field tree and our search, and set `lang`, which is wrong for a language that the theme lacks."""
+        if self.reuse and page.file.src_uri in self.reuse.kept:
+            self.reuse.copy_page(page, Path(config.site_dir))
+            return ""
         output = _HTML_LANG.sub(f'<html lang="{language_tag(self.locale)}"', scope_article(output), count=1)
         if index := self.indexes.get(page.file.src_uri):
             output = mark_untranslated(output, index.coverage)
@@ -179,6 +200,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
                 # Written even if empty: the browser cannot know that a type has no fields.
                 for name, content in list_tree_files(index.fields).items():
                     write_file(Path(config.site_dir, page.url, name), content)
+                    self.tree_files.setdefault(page.file.src_uri, []).append(f"{page.url}{name}")
                 output = insert_field_tree(output, index.tree, page, self.env, config) if index.tree else output
                 output = insert_body_trees(output, page, self.env) if index.methods and index.fields else output
         return self.search.install_worker(output)
@@ -188,6 +210,12 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if self.search.enabled:
             self.search.write(Path(config.site_dir), load_glossary(self.locale, self.project))
         self.extras.write(config)
+        if self.reuse:
+            self.reuse.finish(Path(config.site_dir), self.tree_files, self.search.added_sections)
+
+
+def _drop_inert_markup(html: str) -> str:
+    return _HIGHLIGHTED_SPACE.sub(r"\1", html)
 
 
 def _find_locales_without(page: Page, config: MkDocsConfig) -> frozenset[str]:

@@ -1,149 +1,277 @@
-"""Reuse a locale from the published site when none of its inputs has changed.
+"""Take the unchanged parts of a locale from the published site: all of it, or single pages and print views.
 
-The inputs are listed explicitly: settings, pages and their snippets, themes, UI catalogs, the Document's indexes and
-the installed code. Hooks, other plugins and unknown Markdown extensions can read anything, so a site that has them is
-always rebuilt.
+The cache holds only digests of the output. A file is reused if the published one still has its digest.
 """
 
 from __future__ import annotations
 
 import os
-import re
 import shutil
-import sys
-from collections.abc import Iterator
-from hashlib import blake2b
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
-from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.utils import get_build_date, markdown_extensions
+import jinja2
+import msgspec
+from mkdocs.structure.files import File, Files
+from mkdocs.structure.pages import Page
 
-from apiglot.bundled import PACKAGE_DIR, bundled_path
-from apiglot.config import FILE_NAME, load_config
-from apiglot.file_stamps import stamp_file, stamp_files
-from apiglot.i18n.shared_catalogs import list_shared_files
-from apiglot.site.coverage import find_template_folders, progress_path
+from apiglot.file_plan import is_inner_path
+from apiglot.fragments.conversion.page import FastPage, PageConverter
+from apiglot.indexes.records import Indexes, SearchEntry
+from apiglot.record import Record
+from apiglot.site.cache import digest, digest_values, read_entry, read_file, write_entry
+from apiglot.site.files import write_file
+from apiglot.site.locale.extras import Extras
+from apiglot.site.locale.inputs import LocaleInputs
 from apiglot.site.records import BuiltLocale
+from apiglot.writers.snippets import expand_snippets
 
-_KNOWN_PLUGINS = frozenset({"apiglot", "material/search"})
-_SELF_CONTAINED_EXTENSION = re.compile(
-    r"abbr|admonition|attr_list|def_list|fenced_code|footnotes|md_in_html|nl2br|sane_lists|smarty|tables|toc"
-    r"|pymdownx\.(?!b64)[\w.]+"
-)
-_SNIPPET = re.compile(rb"""8<-+[ \t]+["']([^"':\n\0]+)""")
-_SNIPPET_BLOCK = re.compile(rb"8<-+\r?$", re.MULTILINE)
 _SITEMAPS = frozenset({"sitemap.xml", "sitemap.xml.gz"})
 """Rewritten or removed once all locales are built."""
+_FEW_TEXTS = 20
+"""Rendering this many pages takes about as long as starting a worker."""
 
 
-def fingerprint_settings(config: MkDocsConfig, indexes: bytes) -> str:
-    """Return a digest of the inputs that are not project files, or "" if the build may depend on anything."""
-    snippets = config.mdx_configs.get("pymdownx.snippets", {})
-    if (
-        config.hooks
-        or not _KNOWN_PLUGINS.issuperset(config.plugins)
-        or not all(_SELF_CONTAINED_EXTENSION.fullmatch(name) for name in config.markdown_extensions)
-        or snippets.get("url_download")
-    ):
-        return ""
-    settings = {name: value for name, value in config.items() if name not in {"plugins", "site_dir", "theme"}}
-    theme = (config.theme.dirs, sorted(config.theme.static_templates), dict(config.theme))
-    plugins = {name: dict(plugin.config) for name, plugin in config.plugins.items()}
-    # The language switcher links only to pages that exist in the other locales.
-    pages = sorted(map(str, Path(config.docs_dir).parent.rglob("*.md")))
-    state = (sys.version, _installed_code(), get_build_date(), settings, theme, plugins, pages, _hash(indexes))
-    return _hash(repr(state).encode())
+class _RenderedPage(Record, frozen=True, kw_only=True):
+    """What the rest of a build needs to know about a page that it does not render again."""
+
+    key: str
+    """A digest of the page's front matter, Markdown, snippets and index."""
+    anchors: frozenset[str]
+    links: dict[str, dict[str, str]]
+    """MkDocs' `links_to_anchors`, by the `src_uri` of the target."""
+    added_sections: tuple[SearchEntry, ...]
+    files: tuple[str, ...]
 
 
-def _installed_code() -> list[str]:
-    """Identify installed packages by their versioned directory names, and Apiglot, which may be a checkout, by time."""
-    packages = {path.name for folder in sys.path for path in Path(folder).glob("*.dist-info")}
-    sources = set(map(str, stamp_files((PACKAGE_DIR,), (".py",)).items()))
-    return sorted(packages | sources)
+class _RenderedPages(Record, frozen=True, kw_only=True):
+    frame: str = ""
+    """A digest of what pages show about each other."""
+    pages: dict[str, _RenderedPage] = msgspec.field(default_factory=dict)
+    print_views: dict[str, list[str]] = msgspec.field(default_factory=dict)
+    """The files of each group, by its URL."""
 
 
-def fingerprint_inputs(project: Path, locale: str, config: MkDocsConfig) -> dict[str, str]:
-    """Return the digest of each file that a build of the locale reads, or nothing if they cannot be listed."""
-    pages = list(_walk(Path(config.docs_dir)))
-    snippets = _find_snippets([path for path in pages if path.suffix in markdown_extensions], config)
-    if snippets is None:
-        return {}
-    paths = [project / FILE_NAME, project / progress_path(locale), *pages, *snippets]
-    # The coverage page is rendered during the build.
-    paths += [path for folder in find_template_folders(project) for path in folder.rglob("*.md.j2")]
-    for theme in filter(None, (config.theme.custom_dir, str(bundled_path("templates", "theme")))):
-        paths += _walk(Path(theme))
-    settings = load_config(project)
-    paths += list_shared_files(project, settings.translations.shared)
-    for locales in (project / settings.paths.locales, bundled_path("locales")):
-        paths += (locales / locale / name for name in ("glossary.csv", "attribution.yaml", "LC_MESSAGES/ui.po"))
-    return {str(path): _digest(path) for path in paths}
+class _Entry(Record, frozen=True, kw_only=True):
+    """The inputs and the output of a locale's last build."""
+
+    common: str
+    texts: dict[str, str]
+    indexes: str
+    built: BuiltLocale
+    files: dict[str, str]
+    """The digest of each output file, by its path in the locale's folder."""
+    rendered: _RenderedPages
 
 
-def _find_snippets(pages: list[Path], config: MkDocsConfig) -> set[Path] | None:
-    """Return every path at which an included file is looked for, or None if a page uses the block notation."""
-    options = config.mdx_configs.get("pymdownx.snippets", {})
-    bases = options.get("base_path", Path(config.docs_dir).parent)
-    bases = bases if isinstance(bases, list) else [bases]
-    names: set[str] = set(options.get("auto_append", ()))
-    found = {Path(base, name).absolute() for base in bases for name in ("", *names)}
-    unread = [*pages, *found]
-    while unread:
-        content = _read(unread.pop()) or b""
-        if _SNIPPET_BLOCK.search(content):
-            return None
-        new = {os.fsdecode(name).strip() for name in set(_SNIPPET.findall(content))} - names
-        paths = [Path(base, name).absolute() for base in bases for name in new]
-        names |= new
-        found.update(paths)
-        unread += paths
-    return found
+class _PublishedFiles:
+    """The files of a locale in the published site that are still as a build wrote them."""
+
+    def __init__(self, folder: Path, digests: Mapping[str, str]) -> None:
+        self._folder = folder
+        self._digests = digests
+
+    def read(self, names: Iterable[str]) -> dict[str, bytes] | None:
+        """Return the content of all the files, or None if one was changed or removed."""
+        contents = {}
+        for name in names:
+            path = f"{self._folder}/{name}"
+            content = read_file(path) if is_inner_path(name) and not os.path.islink(path) else None  # noqa: PTH114
+            if content is None or digest(content) != self._digests.get(name):
+                return None
+            contents[name] = content
+        return contents
+
+    def link_all(self, site_dir: Path) -> bool:
+        """Put every file into a new site, unless one was changed or removed; return whether it did.
+
+        Hard links are safe here: nothing writes into a finished locale, and the old site is about to be deleted.
+        """
+        if not all(self.read([name]) for name in self._digests):
+            return False
+        for folder in {name.rpartition("/")[0] for name in self._digests}:
+            (site_dir / folder).mkdir(parents=True, exist_ok=True)
+        for name in self._digests:
+            source, target = f"{self._folder}/{name}", f"{site_dir}/{name}"
+            try:
+                os.link(source, target)
+            except OSError:
+                shutil.copyfile(source, target)
+        return True
 
 
-def was_modified(inputs: dict[str, str], since: float) -> bool:
-    """Return whether an input was saved or deleted during a build, which may then have read either version."""
-    stamps = (stamp_file(path) for path, digest in inputs.items() if digest)
-    return any(stamp is None or stamp.modified_ns > since * 1e9 for stamp in stamps)
+class PreviousBuild:
+    """The last build of a locale, compared with the inputs of the next one.
 
-
-def fingerprint_outputs(folder: Path) -> dict[str, str]:
-    """Return the digest of each file of a built locale, by its path relative to the folder."""
-    paths = {path.relative_to(folder).as_posix(): path for path in folder.rglob("*") if not path.is_symlink()}
-    return {name: _digest(path) for name, path in paths.items() if path.is_file() and name not in _SITEMAPS}
-
-
-def reuse_previous_build(record: BuiltLocale, old_site: Path, new_site: Path) -> bool:
-    """Put a locale's published files into the new site, unless one was changed or removed; return whether it did.
-
-    Hard links are safe here: nothing writes into a published file, and the old site is about to be deleted.
+    Attributes:
+        pages: Reuses single pages. None if the theme is not the standard one.
     """
-    if not record.files.items() <= fingerprint_outputs(old_site).items():
-        return False
-    for name in record.files:
-        (new_site / name).parent.mkdir(parents=True, exist_ok=True)
-        try:
-            os.link(old_site / name, new_site / name)
-        except OSError:
-            shutil.copyfile(old_site / name, new_site / name)
-    return True
+
+    def __init__(self, project: Path, locale: str, published: Path, inputs: LocaleInputs, indexes: bytes) -> None:
+        """Read the cache. `published` is the locale's folder in the current site, and `indexes` are encoded."""
+        self._project, self._name = project, f"html-{locale}"
+        self._inputs, self._indexes = inputs, digest(indexes)
+        entry = read_entry(project, self._name, _Entry)
+        self._entry = entry = entry if entry and entry.common == inputs.common and published.is_dir() else None
+        self._published = _PublishedFiles(published, entry.files if entry else {})
+        rendered = entry.rendered if entry else _RenderedPages()
+        self.pages = PageReuse(rendered, self._published) if inputs.has_standard_theme else None
+
+    @property
+    def is_mostly_current(self) -> bool:
+        """Whether only a few pages will probably have to be rendered."""
+        if self._entry is None or self.pages is None:
+            return False
+        return len(self._inputs.texts.items() - self._entry.texts.items()) <= _FEW_TEXTS
+
+    def link_if_unchanged(self, site_dir: Path) -> BuiltLocale | None:
+        """If no input and no published file has changed, put the files into `site_dir` and return their record."""
+        entry = self._entry
+        is_unchanged = entry and (entry.texts, entry.indexes) == (self._inputs.texts, self._indexes)
+        return entry.built if entry and is_unchanged and self._published.link_all(site_dir) else None
+
+    def replace_with(self, built: BuiltLocale, site_dir: Path) -> None:
+        """Remember a finished build for the next one."""
+        if self._inputs.files.were_modified():
+            return
+        entry = _Entry(
+            common=self._inputs.common,
+            texts=self._inputs.texts,
+            indexes=self._indexes,
+            built=built,
+            files=_digest_output(site_dir),
+            rendered=self.pages.rendered if self.pages else _RenderedPages(),
+        )
+        write_entry(self._project, self._name, entry)
 
 
-def _walk(folder: Path) -> Iterator[Path]:
-    """Yield the files below a folder, following symbolic links as MkDocs does."""
-    return (Path(parent, name) for parent, _, names in os.walk(folder, followlinks=True) for name in names)
+def _digest_output(folder: Path) -> dict[str, str]:
+    paths = {path.relative_to(folder).as_posix(): path for path in folder.rglob("*") if path.is_file()}
+    return {name: digest(path.read_bytes()) for name, path in paths.items() if name not in _SITEMAPS}
 
 
-def _read(path: Path) -> bytes | None:
-    try:
-        return path.read_bytes() if path.is_file() else None
-    except OSError:
-        return None
+class PageReuse:
+    """Spares the unchanged pages of one MkDocs build their conversion and their theme.
+
+    MkDocs still reads every page, so the navigation, search and link validation cover the whole locale. Only generated
+    pages that take the fast conversion are reused, because it reads nothing but the page and logs no warning.
+
+    Attributes:
+        kept: The pages whose files are copied, by `src_uri`. It is known after `select_pages`.
+        rendered: The state for the next build. It is known after `finish`.
+    """
+
+    def __init__(self, previous: _RenderedPages, published: _PublishedFiles) -> None:
+        self._previous = previous
+        self._published = published
+        self._keys: dict[str, str] = {}
+        self._unconverted: set[str] = set()
+        self._page_files: dict[str, dict[str, bytes]] = {}
+        self._kept_views: dict[str, dict[str, bytes]] = {}
+        self.kept: dict[str, _RenderedPage] = {}
+        self.rendered = _RenderedPages()
+
+    def skip_conversions(self, files: Files, indexes: Indexes, converter: PageConverter) -> None:
+        """Make each unchanged page take its anchors and links from the previous build when MkDocs reads it."""
+        self._indexes, self._converter = indexes, converter
+        for file in files.documentation_pages():
+            if isinstance(file.page, FastPage) and file.src_uri in indexes:
+                file.page.restore = self._restore
+
+    def _restore(self, page: FastPage, files: Files) -> bool:
+        # Any page can list the groups, or choose another template, in its front matter.
+        if not {"generated_by", "title"} <= page.meta.keys() or {"groups", "template"} & page.meta.keys():
+            return False
+        src_uri = page.file.src_uri
+        source = expand_snippets(f"\n{page.markdown}\n", self._converter.include)
+        index = msgspec.msgpack.encode(self._indexes[src_uri])
+        self._keys[src_uri] = key = digest_values(page.meta, digest(source.encode()), digest(index), page.markdown)
+        previous = self._previous.pages.get(src_uri)
+        if previous is None or previous.key != key:
+            return False
+        page.content = ""
+        page.present_anchor_ids = set(previous.anchors)
+        page.links_to_anchors = {files.src_uris[target]: links for target, links in previous.links.items()}
+        self._unconverted.add(src_uri)
+        return True
+
+    def select_pages(self, files: Files, env: jinja2.Environment, extras: Extras) -> list[Page]:
+        """Decide which pages and print views to keep, once all pages are read.
+
+        Returns:
+            The pages whose conversion was skipped, but whose content is needed after all.
+        """
+        self._extras = extras
+        self._pages = pages = {file.src_uri: file.page for file in files.documentation_pages() if file.page}
+        self._frame = digest_values(*self._describe_frame(pages.values()))
+        for src_uri in self._unconverted if self._frame == self._previous.frame else ():
+            previous = self._previous.pages[src_uri]
+            if contents := self._published.read(previous.files):
+                self.kept[src_uri], self._page_files[src_uri] = previous, contents
+        changed_groups = {extras.find_print_group(page) for uri, page in pages.items() if uri not in self.kept}
+        for group, names in self._previous.print_views.items():
+            if self.kept and group not in changed_groups and (contents := self._published.read(names)):
+                self._kept_views[group] = contents
+        # MkDocs does not write a page whose template gives no output.
+        nothing = env.from_string("")
+        for src_uri in self.kept:
+            pages[src_uri].meta["template"] = nothing
+        unconverted = (page for uri, page in pages.items() if uri in self._unconverted)
+        return [page for page in unconverted if page.file.src_uri not in self.kept or self.is_printed(page)]
+
+    def _describe_frame(self, pages: Iterable[Page]) -> Iterator[object]:
+        """Yield what the navigation, the title and the breadcrumbs of a page can show about other pages."""
+        for page in pages:
+            yield page.file.src_uri, page.url, page.title, {**page.meta, "description": None}
+        for src_uri, index in self._indexes.items():
+            release = index.home and index.home.release
+            yield src_uri, index.position, index.nav_title, index.nav_group, index.former_urls, release
+
+    def is_printed(self, page: Page) -> bool:
+        """Return whether a page is part of a print view that this build renders."""
+        group = self._extras.find_print_group(page)
+        return bool(group) and group not in self._kept_views
+
+    def copy_page(self, page: Page, site_dir: Path) -> None:
+        """Write the files of a kept page."""
+        _write_files(site_dir, self._page_files.pop(page.file.src_uri))
+
+    def finish(
+        self,
+        site_dir: Path,
+        tree_files: Mapping[str, Sequence[str]],
+        added_sections: Mapping[str, tuple[SearchEntry, ...]],
+    ) -> None:
+        """Write the kept print views, and set `rendered`.
+
+        Args:
+            site_dir: The locale's output directory.
+            tree_files: The data files that were written for each page's field trees.
+            added_sections: The search entries that came from each page's HTML.
+        """
+        print_views = dict(self._extras.print_views)
+        for group, contents in self._kept_views.items():
+            _write_files(site_dir, contents)
+            print_views[group] = list(contents)
+        rendered = dict(self.kept)
+        for src_uri in self._keys.keys() - self.kept.keys():
+            page = self._pages[src_uri]
+            if src_uri in self._unconverted or (isinstance(page, FastPage) and page.took_fast_route):
+                copies = self._extras.list_copies(page, self._indexes[src_uri])
+                rendered[src_uri] = _RenderedPage(
+                    key=self._keys[src_uri],
+                    anchors=frozenset(page.present_anchor_ids or ()),
+                    links=_name_targets(page.links_to_anchors or {}),
+                    added_sections=added_sections.get(src_uri, ()),
+                    files=(page.file.dest_uri, *copies, *tree_files.get(src_uri, ())),
+                )
+        self.rendered = _RenderedPages(frame=self._frame, pages=rendered, print_views=print_views)
 
 
-def _digest(path: Path) -> str:
-    content = _read(path)
-    return "" if content is None else _hash(content)
+def _name_targets(links: Mapping[File, dict[str, str]]) -> dict[str, dict[str, str]]:
+    return {target.src_uri: anchors for target, anchors in links.items()}
 
 
-def _hash(data: bytes) -> str:
-    return blake2b(data, digest_size=16).hexdigest()
+def _write_files(folder: Path, contents: Mapping[str, bytes]) -> None:
+    for name, content in contents.items():
+        write_file(folder / name, content)

@@ -31,9 +31,17 @@ class SiteSearch:
         self.enabled = disable_theme_indexing(config.plugins)
         self._pages: dict[str, SearchPage] = {}
         self._warned = False
+        self.added_sections: dict[str, tuple[SearchEntry, ...]] = {}
+        """The entries that came from the HTML of each generated page, and not from its index."""
 
-    def add_page(self, page: Page, index: PageIndex | None) -> None:
-        """Index a page, unless its front matter excludes it. Only generated pages have an `index`."""
+    def add_page(self, page: Page, index: PageIndex | None, added: tuple[SearchEntry, ...] | None = None) -> None:
+        """Index a page, unless its front matter excludes it.
+
+        Args:
+            page: The page.
+            index: Only generated pages have one.
+            added: The page's `added_sections` from the previous build, if the page was not converted again.
+        """
         settings = page.meta.get("search")
         excluded = isinstance(settings, dict) and settings.get("exclude")
         if not self.enabled or excluded or "noindex" in str(page.meta.get("robots", "")):
@@ -43,7 +51,9 @@ class SiteSearch:
                 index_html(page.content or "", unescape(str(page.title or ""))), older="canonical" in page.meta
             )
         else:
-            found = replace(index.search, entries=(*index.search.entries, *_index_added_sections(page, index)))
+            added = tuple(_index_added_sections(page, index)) if added is None else added
+            self.added_sections[page.file.src_uri] = added
+            found = replace(index.search, entries=(*index.search.entries, *added))
         self._pages[page.url] = replace(found, url="" if page.is_homepage else page.url, src_uri=page.file.src_uri)
 
     def install_worker(self, html: str) -> str:

@@ -1,0 +1,228 @@
+"""What a build derives from the model and the catalogs: pages, indexes, schemas and statistics.
+
+Each is taken from the build cache if its inputs are the same, so an unchanged build parses neither the model nor a
+catalog. After a change to a catalog, only the pages whose translated content differs are rendered and indexed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from functools import cached_property
+from pathlib import Path
+from typing import TYPE_CHECKING, TypeVar
+
+import msgspec
+from msgspec.structs import replace
+
+from apiglot.commands.publishing.building import create_indexer, describe_layout, list_redirects, list_untranslated
+from apiglot.commands.publishing.coverage import plan_progress_files, render_progress
+from apiglot.commands.publishing.generating import create_writer, plan_docs
+from apiglot.commands.publishing.page_keys import compute_page_keys
+from apiglot.commands.publishing.schema_files import schema_files
+from apiglot.commands.publishing.site_url import read_site_url
+from apiglot.document.sitemap import INDEX
+from apiglot.file_plan import Plan
+from apiglot.i18n.shared_catalogs import list_shared_files
+from apiglot.indexes.records import decode_indexes, encode_indexes
+from apiglot.record import Record
+from apiglot.site.cache import InputFiles, digest, digest_values, read_entry, walk, write_entry
+from apiglot.site.records import Site
+from apiglot.workspace.documents import build_document
+from apiglot.workspace.languages import Languages
+
+if TYPE_CHECKING:
+    from apiglot.workspace.state import ProjectState
+
+
+class _Entry(Record, frozen=True, kw_only=True):
+    model: str = ""
+    """A digest of the inputs of all locales: settings, model, examples and templates."""
+    key: str = ""
+    """A digest of the entry's other inputs, such as the catalogs of its locale."""
+
+
+class _Summary(_Entry, frozen=True, kw_only=True):
+    progress: dict[str, bytes]
+    redirects: tuple[tuple[str, str], ...]
+
+
+class _Pages(_Entry, frozen=True, kw_only=True):
+    files: dict[str, str]
+    """The Markdown of pages and partials, by path relative to the locale."""
+    page_keys: dict[str, str]
+
+
+class _Untranslated(_Entry, frozen=True, kw_only=True):
+    urls: tuple[str, ...]
+
+
+class _Indexes(_Entry, frozen=True, kw_only=True):
+    encoded: bytes
+    page_keys: dict[str, str]
+
+
+class _Schemas(_Entry, frozen=True, kw_only=True):
+    files: dict[str, bytes]
+
+
+_AnyEntry = TypeVar("_AnyEntry", bound=_Entry)
+
+
+class GeneratedFiles:
+    """The generated inputs of one build. Its methods raise ApiglotError if the project's files are invalid."""
+
+    def __init__(self, project: ProjectState) -> None:
+        self._project = project
+        # Such a project lives in a temporary directory.
+        self._has_cache = not project.reads_sources_directly
+        self._pages: dict[str, _Pages] = {}
+        if self._has_cache:
+            # An entry must be made from the files that its key describes, and not from an earlier reading.
+            project.languages = Languages(project)
+            self._files = InputFiles(self._list_files())
+
+    @property
+    def is_model_unchanged(self) -> bool:
+        """Whether the last build had the same settings, model and templates, so that this one is probably quick."""
+        entry = read_entry(self._project.root, "summary", _Summary) if self._has_cache else None
+        return entry is not None and entry.model == self._model_key
+
+    def plan_files(self, locales: tuple[str, ...]) -> tuple[Plan, Plan]:
+        """Plan the changes to the pages, relative to docs/, and to the statistics, relative to the project."""
+        pages = {f"{code}/{path}": text for code in locales for path, text in self._load_pages(code).files.items()}
+        return plan_docs(self._project, locales, pages), plan_progress_files(self._project, self._summary.progress)
+
+    def describe_site(self, site_dir: Path | None = None) -> Site:
+        """Return the argument for `build_site`."""
+        project = self._project
+        return replace(
+            describe_layout(project, site_dir),
+            redirects=self._summary.redirects,
+            schemas=self._list_schemas if project.config.schemas else None,
+            indexes=self._encode_indexes,
+            untranslated=frozenset(
+                (locale, url) for locale in project.languages.targets for url in self._list_untranslated(locale)
+            ),
+        )
+
+    def _encode_indexes(self, locale: str) -> bytes:
+        """Return the encoded indexes of a locale."""
+        return self._load(_Indexes, "indexes", locale, lambda previous: self._index(locale, previous)).encoded
+
+    def _list_schemas(self, locale: str) -> list[tuple[str, bytes]]:
+        """Return the path and content of each schema of a locale."""
+        make_absolute = read_site_url(self._project.root, locale)
+        entry = self._load(
+            _Schemas,
+            "schemas",
+            locale,
+            lambda _: _Schemas(files=dict(schema_files(self._project, locale))),
+            make_absolute("page/#anchor") if make_absolute else "",
+        )
+        return list(entry.files.items())
+
+    @cached_property
+    def _summary(self) -> _Summary:
+        project = self._project
+        return self._load(
+            _Summary,
+            "summary",
+            "",
+            lambda _: _Summary(progress=render_progress(project), redirects=list_redirects(project)),
+        )
+
+    def _list_untranslated(self, locale: str) -> tuple[str, ...]:
+        """Return the URLs of the wholly untranslated pages, also for a locale that this build skips."""
+        return self._load(
+            _Untranslated,
+            "untranslated",
+            locale,
+            lambda _: _Untranslated(urls=list_untranslated(self._project, locale)),
+        ).urls
+
+    def _load_pages(self, locale: str) -> _Pages:
+        if locale not in self._pages:
+            self._pages[locale] = self._load(_Pages, "pages", locale, lambda previous: self._render(locale, previous))
+        return self._pages[locale]
+
+    def _render(self, locale: str, previous: _Pages | None) -> _Pages:
+        document = build_document(self._project, locale)
+        writer = create_writer(self._project, document)
+        keys = compute_page_keys(self._project, document) if self._has_cache else {}
+        files = {}
+        for src_uri in (page.src_uri for page in document.outline.pages):
+            if previous and src_uri in keys and keys[src_uri] == previous.page_keys.get(src_uri):
+                files[src_uri] = previous.files[src_uri]
+            else:
+                files[src_uri] = writer.render_page(src_uri)
+        files.update(writer.render_partials())
+        return _Pages(files=files, page_keys=keys)
+
+    def _index(self, locale: str, previous: _Indexes | None) -> _Indexes:
+        indexer = create_indexer(self._project, build_document(self._project, locale))
+        keys = self._load_pages(locale).page_keys
+        if previous is None:
+            return _Indexes(encoded=encode_indexes(indexer.index_all()), page_keys=keys)
+        indexes = decode_indexes(previous.encoded)
+        for src_uri, index in indexes.items():
+            # The index of the reference also holds the home page, which quotes other pages.
+            if src_uri != INDEX and src_uri in keys and keys[src_uri] == previous.page_keys.get(src_uri):
+                # Links to the catalogs have line numbers, which any edit can move.
+                indexes[src_uri] = replace(index, coverage=indexer.measure_page(src_uri))
+            else:
+                indexes[src_uri] = indexer.index_page(src_uri)
+        return _Indexes(encoded=encode_indexes(indexes), page_keys=keys)
+
+    def _load(
+        self,
+        kind: type[_AnyEntry],
+        name: str,
+        locale: str,
+        compute: Callable[[_AnyEntry | None], _AnyEntry],
+        setting: str = "",
+    ) -> _AnyEntry:
+        """Return an entry from the cache, or else compute and store it.
+
+        Args:
+            kind: The entry's class.
+            name: The entry's name, without the locale.
+            locale: The locale whose catalogs the entry depends on; "" for all.
+            compute: Gets the outdated entry if that was made from the same model.
+            setting: Any further input.
+        """
+        if not self._has_cache:
+            return compute(None)
+        root, name = self._project.root, f"{name}-{locale}".rstrip("-")
+        key = digest_values(self._describe_catalogs(locale), setting)
+        previous = read_entry(root, name, kind)
+        if previous and previous.model != self._model_key:
+            previous = None
+        if previous and previous.key == key:
+            return previous
+        entry = replace(compute(previous), model=self._model_key, key=key)
+        if not self._files.were_modified():
+            write_entry(root, name, entry)
+        return entry
+
+    @cached_property
+    def _model_key(self) -> str:
+        project = self._project
+        model = [(path, digest(content)) for path, content in project.model_files.items()]
+        templates = [(path, self._files.digests.get(path)) for path in self._templates]
+        return digest_values(msgspec.to_builtins(project.config), model, project.samples, templates)
+
+    @cached_property
+    def _templates(self) -> list[str]:
+        return sorted(walk(self._project.root / self._project.config.paths.templates))
+
+    def _list_files(self) -> list[str | Path]:
+        root, config = self._project.root, self._project.config
+        shared = list_shared_files(root, config.translations.shared)
+        return [*self._templates, *walk(root / config.paths.locales), *shared]
+
+    def _describe_catalogs(self, locale: str) -> list[tuple[str, str]]:
+        """Return the digests of the files, without the PO files of the locales other than the given one."""
+        folder = self._project.root / self._project.config.paths.locales
+        others = (each for each in self._project.languages.targets if locale not in {"", each})
+        skipped = {path for other in others for path in walk(folder / other / "LC_MESSAGES")}
+        return [(path, content) for path, content in self._files.digests.items() if path not in skipped]

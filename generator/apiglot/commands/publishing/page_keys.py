@@ -1,0 +1,42 @@
+"""Tell which pages of a Document a change to the catalogs affects, without rendering any."""
+
+from __future__ import annotations
+
+from apiglot.document.localize import Document
+from apiglot.document.usage import iter_partial_names
+from apiglot.i18n.texts import UI
+from apiglot.i18n.translations import Translations
+from apiglot.site.cache import digest_values, walk
+from apiglot.workspace.languages import shipped_catalogs
+from apiglot.workspace.state import ProjectState
+
+
+def compute_page_keys(project: ProjectState, document: Document) -> dict[str, str]:
+    """Return a digest of each page's translated content, by `src_uri`.
+
+    For one model and one set of templates, a page with the same digest has the same Markdown, and the same index except
+    for its coverage and the home page. There are no digests if the project overrides a template, which can look up any
+    message, or if the locale has no catalogs.
+    """
+    translations = document.locale.translations
+    overrides = [] if project.is_sample else walk(project.template_folders[0])
+    if translations.locale not in project.languages.targets or any(path.endswith(".j2") for path in overrides):
+        return {}
+    common = digest_values(translations.glossary, _read_ui_strings(project, translations))
+    partials = {partial.name: digest_values(partial) for partial in document.partials}
+    return {
+        page.src_uri: digest_values(common, page, [partials[name] for name in iter_partial_names(page)])
+        for page in document.pages
+    }
+
+
+def _read_ui_strings(project: ProjectState, translations: Translations) -> list[object]:
+    """Return the translations of all UI strings. Any page may use one, and its nodes do not show which."""
+    languages, locale = project.languages, translations.locale
+    built_in = shipped_catalogs(languages.targets)
+    catalogs = (*languages.catalogs.of(locale), *translations.shared.labels, *built_in.of(locale), *built_in.pots)
+    keys = dict.fromkeys(key for catalog in catalogs if catalog.domain == UI for key in catalog.by_key)
+    # A description that equals a UI string can supply its translation from any catalog.
+    entries = (translations.entry(msgid, context) for context, msgid in keys)
+    plural_rules = [dict(catalog.header).get("Plural-Forms") for catalog in catalogs]
+    return [plural_rules, *((entry.key, entry.forms) for entry in entries if entry and entry.translated)]
