@@ -10,10 +10,11 @@ from pathlib import Path
 import msgspec
 
 from bench.measure import BenchError
-from bench.synthetic import api_catalogs
 
 LOCALE = "uk"
-_MESSAGE = re.compile(r'^msgid "([^"\\\n]{20,})"\nmsgstr "([^"\\\n]+)"$', re.MULTILINE)
+_MESSAGE = re.compile(r'^msgid "([^"\\\n]{20,})"\nmsgstr ""\n(?!")', re.MULTILINE)
+"""An entry that has no translation of the project's own, so that the site shows the built-in one."""
+_NOT_OF_THE_API = frozenset({"archive", "ui"})
 _PARTIALS = "/_partials/"
 _MARKED_UP = frozenset("`{%<[*_&~#|")
 
@@ -29,10 +30,10 @@ class Edit(msgspec.Struct, frozen=True, kw_only=True):
 
     @contextmanager
     def apply(self, msgstr: str) -> Iterator[None]:
-        """Change the translation for the duration of the block, leaving the other lines as they are."""
+        """Translate the message for the duration of the block, leaving the other lines as they are."""
         before = self.catalog.read_bytes()
         msgid, _, _ = self.message.partition("\n")
-        after = before.replace(self.message.encode(), f'{msgid}\nmsgstr "{msgstr}"'.encode(), 1)
+        after = before.replace(self.message.encode(), f'{msgid}\nmsgstr "{msgstr}"\n'.encode(), 1)
         self.catalog.write_bytes(after)
         try:
             yield
@@ -40,23 +41,24 @@ class Edit(msgspec.Struct, frozen=True, kw_only=True):
             self.catalog.write_bytes(before)
 
 
-def find_edits(project: Path, count: int, only_page: str = "") -> tuple[Edit, ...]:
-    """Return a reproducible choice of messages, optionally from one page.
+def find_edits(project: Path, count: int) -> tuple[Edit, ...]:
+    """Return a reproducible choice of messages.
 
     Raises:
         BenchError: The project has too few.
     """
-    pages = dict(_read_pages(project / "docs" / LOCALE))
+    pages = dict(_read_pages(project / "docs/en"))
     messages = [
         (path, match)
-        for path in api_catalogs(project / "locales" / LOCALE / "LC_MESSAGES")
+        for path in sorted((project / "locales" / LOCALE / "LC_MESSAGES").glob("*.po"))
+        if path.stem not in _NOT_OF_THE_API
         for match in _MESSAGE.finditer(path.read_text(encoding="utf-8"))
-        if not _MARKED_UP & {*match[1], *match[2]} and (not only_page or match[2] in pages.get(only_page, ""))
+        if not _MARKED_UP & set(match[1])
     ]
     found: dict[str, Edit] = {}
     for number in range(count):
         for path, match in messages[len(messages) * number // count :]:
-            shown = [page for page, text in pages.items() if match[2] in text]
+            shown = [page for page, text in pages.items() if match[1] in text]
             if len(shown) == 1 and _PARTIALS not in shown[0] and match[0] not in found:
                 found[match[0]] = Edit(catalog=path, message=match[0], page=shown[0])
                 break
@@ -69,4 +71,4 @@ def _read_pages(docs: Path) -> Iterator[tuple[str, str]]:
     for path in sorted(docs.rglob("*.md")):
         name = path.relative_to(docs).as_posix().removesuffix(".md")
         folder = "" if name == "index" else f"{name.removesuffix('/index')}/"
-        yield f"/{docs.name}/{folder}", path.read_text(encoding="utf-8")
+        yield f"/{LOCALE}/{folder}", path.read_text(encoding="utf-8")

@@ -10,12 +10,13 @@ from functools import cached_property
 from pathlib import Path
 from tempfile import mkdtemp
 
-from bench.measure import Run, run
-from bench.synthetic import translate
+from bench.measure import BenchError, Run, run
 
 REPOSITORY = Path(__file__).parent.parent
-BASELINE = "9a36c76"
+BASELINE = "4d2452df"
+"""Release 0.2.0."""
 PEER = "mkdocs-crd-viewer==0.2.2"
+REDOCLY = "@redocly/cli@1.34"
 LOCALES = ("en", "uk", "ko")
 CURRENT = (sys.executable, "-m", "apiglot")
 _SAMPLE_PROJECT = ("apiglot.yml", "docs", "locales", "mkdocs*.yml", "model", "templates")
@@ -58,8 +59,18 @@ class Workspace:
         return self._install("user", (str(REPOSITORY), PEER, "mkdocs-macros-plugin"))
 
     @cached_property
+    def redocly(self) -> tuple[str, ...]:
+        """The command that runs the Redocly CLI, without its telemetry and update check."""
+        if not shutil.which("npm"):
+            raise BenchError("npm is missing; install Node.js to compare with the Redocly CLI")
+        prefix = self.folder / "redocly"
+        run(("npm", "install", "--prefix", str(prefix), "--no-audit", "--no-fund", REDOCLY), self.folder, self.log)
+        settings = ("REDOCLY_TELEMETRY=off", "REDOCLY_SUPPRESS_UPDATE_NOTICE=true")
+        return ("env", *settings, str(prefix / "node_modules/.bin/redocly"))
+
+    @cached_property
     def whole_api(self) -> BenchProject:
-        """Kubernetes 1.36, fully translated, with the current code."""
+        """Kubernetes 1.36, with the built-in translations and the current code."""
         return self._import_kubernetes(CURRENT)
 
     @cached_property
@@ -85,9 +96,6 @@ class Workspace:
         project = self.new_project(program)
         project.run("init", ".", "--locales", ",".join(LOCALES), "--title", "Bench")
         project.run("import", self.data / "openapi/kubernetes-1.36-swagger.json")
-        project.run("update")
-        for locale in LOCALES[1:]:
-            translate(project.root / "locales", locale)
         project.run("update")
         project.run("generate")
         return project

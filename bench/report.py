@@ -35,10 +35,14 @@ def format_report(figures: Sequence[Figure]) -> str:
 
 
 def update_guide(guide: str, figures: Sequence[Figure]) -> str:
-    """Replace the rows that the guide has for these figures, and its line about the machine."""
-    rows = {f"| {figure.name}": _format_row(figure) for figure in figures}
-    updated = "\n".join(rows.get(line.partition(" | ")[0], line) for line in guide.split("\n"))
-    return re.sub(r"(?m)^Machine: .*", _describe_machine(), updated) if updated != guide else guide
+    """Put the figures into the guide's first table, in place of their earlier rows, and name the machine."""
+    table = re.search(r"(?m)(?:^\|.*\n)+", guide)
+    if not table or not figures:
+        return guide
+    rows = {line.partition(" | ")[0]: line for line in table[0].splitlines()}
+    rows |= {f"| {figure.name}": _format_row(figure) for figure in figures}
+    updated = guide.replace(table[0], "".join(f"{row}\n" for row in rows.values()), 1)
+    return re.sub(r"(?m)^Machine: .*", _describe_machine(), updated)
 
 
 def _describe_machine() -> str:

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import shutil
-from collections.abc import Callable, Iterator
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack
 from pathlib import Path
 
+from bench import scaled
+from bench.browser import time_longest_task
 from bench.edits import find_edits
 from bench.measure import BenchError, Run, measure_peak_memory, run
 from bench.preview import serve, time_edit
@@ -32,74 +35,102 @@ def measure_peer(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     (peer.root / "docs").mkdir()
     for path in crds.glob("*.yaml"):
         (peer.root / "docs" / f"{path.stem}.md").write_text(f"{{{{ crd_viewer('crds/{path.name}') }}}}\n")
-    pairs = []
+    direct, in_project = [], []
     for _ in range(rounds):
         ours = _build_from_files(workspace.new_project((str(scripts / "apiglot"),)), crds)
-        pairs.append((ours.cpu_seconds, peer.run("build", "--strict").cpu_seconds))
-    yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", pairs, 0.5)
+        theirs = peer.run("build", "--strict").cpu_seconds
+        project = workspace.new_project((str(scripts / "apiglot"),))
+        steps = (("init", ".", "--locales", "en"), ("import", crds), ("build", "--strict"))
+        direct.append((ours.cpu_seconds, theirs))
+        in_project.append((sum(project.run(*step).cpu_seconds for step in steps), theirs))
+    yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", direct, 0.35)
+    yield compare("The same with `init`, `import` and `build`", in_project, 0.5)
 
 
-def measure_scale(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Compare 200 CRDs with 20: copies of cert-manager's Certificate, ten kinds per group."""
-    source = _require(workspace.data / "crds/cert-manager_certificates.yaml").read_text("utf-8")
-    folders = {count: workspace.folder / f"{count}-crds" for count in (200, 20)}
-    for count, folder in folders.items():
-        folder.mkdir()
-        for number in range(count):
-            # The number also goes into most descriptions, so that caches cannot make the copies free.
-            text = source.replace("ertificate", f"ertificate{number}x").replace(" the ", f" the {number} ")
-            (folder / f"{number}.yaml").write_text(text.replace("cert-manager.io", f"group{number // 10}.io"), "utf-8")
-    runs = [
-        [_build_from_files(workspace.new_project(CURRENT), each) for each in folders.values()] for _ in range(rounds)
-    ]
-    yield compare("200 CRDs relative to 20, time", [[each.cpu_seconds for each in pair] for pair in runs], 10)
-    peaks = [[each.peak_bytes / _MIB for each in pair] for pair in runs]
-    yield compare("200 CRDs relative to 20, largest process", peaks, 10, "MiB")
+def measure_rest(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Time the way from Qdrant's OpenAPI document to HTML, for both tools as users install them."""
+    document = _require(workspace.data / "rest-large/qdrant.json")
+    pairs = []
+    for _ in range(rounds):
+        ours = workspace.new_project((str(workspace.user_install / "apiglot"),)).run("build", document)
+        theirs = workspace.new_project(workspace.redocly).run("build-docs", document)
+        pairs.append((ours.cpu_seconds, theirs.cpu_seconds))
+    yield compare("Qdrant to a site, relative to the Redocly CLI", pairs, 0.5)
 
 
-def measure_check(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time `check` on the whole API."""
-    yield compare(
-        "Check, relative to the baseline", _alternate(workspace, rounds, lambda each, _: each.run("check")), 0.8
-    )
-
-
-def measure_cold(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time a build of the whole API without a previous site or cache."""
-
-    def build(project: BenchProject, _: int) -> Run:
-        project.remove_build()
-        return project.run("build")
-
-    yield compare("Cold build, relative to the baseline", _alternate(workspace, rounds, build), 0.5)
-
-
-def measure_edit(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time a build of the whole API after one Ukrainian message has changed."""
-
-    def build(project: BenchProject, number: int) -> Run:
-        if not (project.root / "site").is_dir():
-            project.run("build")
-        with find_edits(project.root, rounds)[number].apply(f"Виправлений переклад, {number}."):
-            return project.run("build")
-
-    yield compare("Build after one edit, relative to the baseline", _alternate(workspace, rounds, build), 0.6)
-
-
-def measure_diff(workspace: Workspace, rounds: int) -> Iterator[Figure]:
-    """Time `diff` of the whole API after one Ukrainian message has changed, against a cold build."""
+def measure_rebuilds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Time the everyday commands on the whole API, each against the cold build of the same round."""
     project = workspace.whole_api
     project.run("generate")
     identity = ("-c", "user.name=Bench", "-c", "user.email=bench@example.org", "-c", "commit.gpgsign=false")
     for words in (("init", "--quiet"), ("add", "--all"), ("commit", "--quiet", "--message", "Base")):
         run(("git", *identity, *words), project.root, project.log)
-    pairs = []
+    seconds: defaultdict[str, list[float]] = defaultdict(list)
     for number, edit in enumerate(find_edits(project.root, rounds)):
-        with edit.apply(f"Виправлений переклад, {number}."):
-            diff = project.run("diff", "HEAD")
         project.remove_build()
-        pairs.append((diff.cpu_seconds, project.run("build").cpu_seconds))
-    yield compare("Diff of one message, relative to a cold build", pairs, 0.25)
+        seconds["cold"].append(project.run("build").cpu_seconds)
+        seconds["unchanged"].append(project.run("build").cpu_seconds)
+        seconds["check"].append(project.run("check").cpu_seconds)
+        with edit.apply(f"Виправлений переклад, {number}."):
+            seconds["diff"].append(project.run("diff", "HEAD").cpu_seconds)
+            seconds["edited"].append(project.run("build").cpu_seconds)
+    for step, name, target in (
+        ("unchanged", "Build with nothing changed", 0.1),
+        ("edited", "Build after one message changed", 0.25),
+        ("check", "Check", 0.25),
+        ("diff", "Diff of one message", 0.25),
+    ):
+        pairs = list(zip(seconds[step], seconds["cold"], strict=True))
+        yield compare(f"{name}, relative to a cold build", pairs, target)
+
+
+def measure_crds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Compare 200 CRDs with 20."""
+    source = _require(workspace.data / "crds/cert-manager_certificates.yaml").read_text("utf-8")
+    large, usual = ([scaled.write_crds(workspace.folder, count, source)] for count in (200, 20))
+    yield from _compare_builds("200 CRDs relative to 20", workspace, rounds, large, usual)
+
+
+def measure_types(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Compare a REST API of 1,000 types with one of 100."""
+    large, usual = ([scaled.write_rest_api(workspace.folder, types=count, operations=20)] for count in (1000, 100))
+    yield from _compare_builds("1,000 REST types relative to 100", workspace, rounds, large, usual)
+
+
+def measure_operations(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Compare a REST API of 1,000 operations with one of 100."""
+    large, usual = ([scaled.write_rest_api(workspace.folder, types=20, operations=count)] for count in (1000, 100))
+    yield from _compare_builds("1,000 operations relative to 100", workspace, rounds, large, usual)
+
+
+def measure_locales(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Compare a site of one CRD in 20 locales with the same in two."""
+    crd = _require(workspace.data / "crds/cert-manager_certificates.yaml")
+    large, usual = ([crd, *(f"--locale={code}" for code in scaled.LOCALES[: count - 1])] for count in (20, 2))
+    yield from _compare_builds("20 locales relative to 2", workspace, rounds, large, usual)
+
+
+def measure_diff_scale(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Time `diff` of a CRD in which half of the enum values or CEL rules were replaced."""
+    project = workspace.new_project(CURRENT)
+    for name, write, count in (("enum values", scaled.write_enums, 1000), ("CEL rules", scaled.write_rules, 100)):
+        sides = [write(project.root, size) for size in (10 * count, count)]
+        pairs = [
+            [project.run("diff", *files, "--fail-on", "none").cpu_seconds for files in sides] for _ in range(rounds)
+        ]
+        yield compare(f"Diff of {10 * count:,} {name} relative to {count:,}", pairs, 10)
+
+
+def measure_browser(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Measure the longest main-thread task while Chromium loads the English page of Pod."""
+    projects = (workspace.whole_api, workspace.whole_api_baseline)
+    for project in projects:
+        project.run("build", "--locale", "en")
+    pairs = [
+        [time_longest_task(project.root / "site", "en/reference/core/pod-v1/") for project in projects]
+        for _ in range(rounds)
+    ]
+    yield compare("Longest task on the page of Pod, relative to 0.2.0", pairs, 0.2)
 
 
 def measure_preview(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -107,10 +138,9 @@ def measure_preview(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     projects = (workspace.whole_api, workspace.whole_api_baseline)
     with ExitStack() as stack:
         servers = [stack.enter_context(serve(project)) for project in projects]
-        ours = find_edits(projects[0].root, rounds * _PREVIEW_EDITS)
-        theirs = [find_edits(projects[1].root, 1, edit.page)[0] for edit in ours]
-        pairs = [list(map(time_edit, servers, edits)) for edits in zip(ours, theirs, strict=True)]
-    yield compare("Preview, relative to the baseline", pairs, 0.3)
+        edits = [find_edits(project.root, rounds * _PREVIEW_EDITS) for project in projects]
+        pairs = [list(map(time_edit, servers, pair)) for pair in zip(*edits, strict=True)]
+    yield compare("Preview, relative to 0.2.0", pairs, 1)
 
 
 def measure_size(workspace: Workspace, _: int) -> Iterator[Figure]:
@@ -127,9 +157,14 @@ def measure_size(workspace: Workspace, _: int) -> Iterator[Figure]:
     yield Figure("First search query, gzipped", sizes.first_query_gzipped / 1000, 130, "kB", later)
 
 
-def _alternate(workspace: Workspace, rounds: int, step: Callable[[BenchProject, int], Run]) -> list[list[float]]:
-    projects = (workspace.whole_api, workspace.whole_api_baseline)
-    return [[step(project, number).cpu_seconds for project in projects] for number in range(rounds)]
+def _compare_builds(name: str, workspace: Workspace, rounds: int, *sides: Sequence[object]) -> Iterator[Figure]:
+    """Compare the time, memory and output of two builds, given by their arguments. The first is 10 times as large."""
+    projects = [[workspace.new_project(CURRENT) for _ in sides] for _ in range(rounds)]
+    runs = [[project.run("build", *side) for project, side in zip(pair, sides, strict=True)] for pair in projects]
+    yield compare(f"{name}, time", [[each.cpu_seconds for each in pair] for pair in runs], 10)
+    yield compare(f"{name}, largest process", [[each.peak_bytes / _MIB for each in pair] for pair in runs], 10, "MiB")
+    sizes = [sum(path.stat().st_size for path in each.root.glob("site/**/*.*")) / _MIB for each in projects[0]]
+    yield compare(f"{name}, size of the site", [sizes], 10, "MiB")
 
 
 def _build_from_files(project: BenchProject, crds: Path) -> Run:
@@ -144,12 +179,14 @@ def _require(path: Path) -> Path:
 
 ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "peer": measure_peer,
-    "scale": measure_scale,
-    # Before `edit`, which leaves the generated pages out of date.
-    "check": measure_check,
-    "cold": measure_cold,
-    "edit": measure_edit,
-    "diff": measure_diff,
+    "rest": measure_rest,
+    "rebuild": measure_rebuilds,
+    "crds": measure_crds,
+    "types": measure_types,
+    "operations": measure_operations,
+    "locales": measure_locales,
+    "diff": measure_diff_scale,
+    "browser": measure_browser,
     "preview": measure_preview,
     "size": measure_size,
 }

@@ -10,10 +10,10 @@ from bench.edits import find_edits
 from bench.measure import BenchError
 from tests.site.projects import write_files
 
-ONE = 'msgid "A text that one page shows."\nmsgstr "Текст однієї сторінки."\n'
-BOTH = 'msgid "A text that two pages show."\nmsgstr "Текст двох сторінок."\n'
-SHARED = 'msgid "A text that stands in a partial."\nmsgstr "Спільний текст."\n'
-CODE = 'msgid "A text with `code`, which pages escape."\nmsgstr "Текст із `code`."\n'
+ONE = 'msgid "A text that one page shows."\nmsgstr ""\n'
+BOTH = 'msgid "A text that two pages show."\nmsgstr ""\n'
+SHARED = 'msgid "A text that stands in a partial."\nmsgstr ""\n'
+CODE = 'msgid "A text with `code`, which pages escape."\nmsgstr ""\n'
 
 
 @pytest.fixture
@@ -22,9 +22,9 @@ def project(tmp_path: Path) -> Path:
         tmp_path,
         {
             "locales/uk/LC_MESSAGES/apps.po": f'msgid ""\nmsgstr ""\n\n{CODE}\n{SHARED}\n{BOTH}\n{ONE}',
-            "docs/uk/reference/apps/index.md": "Текст двох сторінок.\n",
-            "docs/uk/reference/apps/one-v1.md": "Текст двох сторінок.\n\nТекст однієї сторінки.\n\nТекст із `code`.\n",
-            "docs/uk/_partials/limit.md": ":   Спільний текст.\n",
+            "docs/en/reference/apps/index.md": "A text that two pages show.\n",
+            "docs/en/reference/apps/one-v1.md": "A text that two pages show.\n\nA text that one page shows.\n",
+            "docs/en/_partials/limit.md": ":   A text that stands in a partial.\n",
         },
     )
     return tmp_path
@@ -33,7 +33,7 @@ def project(tmp_path: Path) -> Path:
 def test_message_stands_on_one_page(project: Path):
     (edit,) = find_edits(project, 1)
 
-    assert ONE.rstrip() == edit.message
+    assert ONE == edit.message
     assert "/uk/reference/apps/one-v1/" == edit.page
 
 
@@ -41,7 +41,7 @@ def test_only_the_translation_changes_and_comes_back(project: Path):
     (edit,) = find_edits(project, 1)
     before = edit.catalog.read_text(encoding="utf-8")
     with edit.apply("Новий текст."):
-        assert before.replace("Текст однієї сторінки.", "Новий текст.") == edit.catalog.read_text(encoding="utf-8")
+        assert before.replace(ONE, ONE.replace('""', '"Новий текст."')) == edit.catalog.read_text(encoding="utf-8")
     assert before == edit.catalog.read_text(encoding="utf-8")
 
 

@@ -22,10 +22,10 @@ def test_table_says_whether_each_target_is_met():
     assert "| B | 13.0\N{NO-BREAK SPACE}kB | 13\N{NO-BREAK SPACE}kB | no |" in table
 
 
-def test_only_measured_rows_of_the_guide_are_replaced():
+def test_measured_rows_replace_or_follow_those_of_the_guide():
     guide = update_guide("Machine: old\n| A | 9 |\n| B | 9 |\n", [Figure("A", 1, 2), Figure("C", 1, 2)])
 
-    assert ["| A | 1.00 | 2 | yes |  |", "| B | 9 |"] == guide.splitlines()[1:]
+    assert ["| A | 1.00 | 2 | yes |  |", "| B | 9 |", "| C | 1.00 | 2 | yes |  |"] == guide.splitlines()[1:]
     assert "cores" in guide
 
 

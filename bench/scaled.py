@@ -1,0 +1,98 @@
+"""Write inputs of a chosen size. Their texts are all different, so that caches cannot make the copies free."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Callable
+from pathlib import Path
+
+LOCALES = tuple("uk ko de fr es it pl pt ja zh nl sv cs tr fi da hu ro el".split())  # noqa: SIM905
+_GROUP_SIZE = 10
+"""Kinds per group, and operations per tag."""
+_FIELDS = 8
+
+
+def write_crds(parent: Path, count: int, certificate: str) -> Path:
+    """Write renamed copies of cert-manager's Certificate, and return their folder."""
+    folder = parent / f"{count}-crds"
+    folder.mkdir()
+    for number in range(count):
+        text = certificate.replace("ertificate", f"ertificate{number}x").replace(" the ", f" the {number} ")
+        text = text.replace("cert-manager.io", f"group{number // _GROUP_SIZE}.io")
+        (folder / f"{number}.yaml").write_text(text, "utf-8")
+    return folder
+
+
+def write_rest_api(folder: Path, *, types: int, operations: int) -> Path:
+    """Write an OpenAPI document in which every type is reachable from an operation, and return its path."""
+    document = {
+        "openapi": "3.0.3",
+        "info": {"title": "Things", "version": "1"},
+        "paths": {f"/things{number}": _describe_path(number, number % types) for number in range(operations)},
+        "components": {"schemas": {f"Thing{number}": _describe_type(number, types) for number in range(types)}},
+    }
+    path = folder / f"{types}-types-{operations}-operations.json"
+    path.write_text(json.dumps(document), "utf-8")
+    return path
+
+
+def _refer_to(number: int) -> dict[str, object]:
+    return {"$ref": f"#/components/schemas/Thing{number}"}
+
+
+def _describe_type(number: int, types: int) -> dict[str, object]:
+    """Return a type that refers to two later ones, so that all types form a binary tree."""
+    fields: dict[str, object] = {
+        f"field{field}": {"type": "string", "description": f"Property {field} of thing {number}."}
+        for field in range(_FIELDS)
+    }
+    fields |= {f"part{part}": _refer_to(part) for part in (2 * number + 1, 2 * number + 2) if part < types}
+    return {"type": "object", "description": f"The thing with number {number}.", "properties": fields}
+
+
+def _describe_path(number: int, type_number: int) -> dict[str, object]:
+    content = {"application/json": {"schema": _refer_to(type_number)}}
+    operation = {
+        "operationId": f"replaceThing{number}",
+        "summary": f"Replace thing {number}",
+        "tags": [f"group{number // _GROUP_SIZE}"],
+        "requestBody": {"content": content},
+        "responses": {"200": {"description": f"The new thing {number}.", "content": content}},
+    }
+    return {"put": operation}
+
+
+def write_enums(folder: Path, count: int) -> list[Path]:
+    """Write two revisions of a CRD with one long enum, and return their paths."""
+    return _write_revisions(folder / f"{count}-values", count, lambda numbers: {"enum": [f"v{n}" for n in numbers]})
+
+
+def write_rules(folder: Path, count: int) -> list[Path]:
+    """Write two revisions of a CRD with many CEL rules on one field, and return their paths."""
+
+    def describe(numbers: range) -> dict[str, object]:
+        return {"x-kubernetes-validations": [{"rule": f"self != 'v{number}'"} for number in numbers]}
+
+    return _write_revisions(folder / f"{count}-rules", count, describe)
+
+
+def _write_revisions(stem: Path, count: int, describe: Callable[[range], dict[str, object]]) -> list[Path]:
+    """Write two CRDs whose only field has `count` items, of which they share half."""
+    paths = []
+    for start in (0, count // 2):
+        field = {"type": "string", **describe(range(start, start + count))}
+        schema = {"openAPIV3Schema": {"type": "object", "properties": {"mode": field}}}
+        crd = {
+            "apiVersion": "apiextensions.k8s.io/v1",
+            "kind": "CustomResourceDefinition",
+            "metadata": {"name": "things.example.org"},
+            "spec": {
+                "group": "example.org",
+                "scope": "Namespaced",
+                "names": {"kind": "Thing", "plural": "things"},
+                "versions": [{"name": "v1", "served": True, "storage": True, "schema": schema}],
+            },
+        }
+        paths.append(stem.with_name(f"{stem.name}-from-{start}.json"))
+        paths[-1].write_text(json.dumps(crd), "utf-8")
+    return paths
