@@ -101,6 +101,7 @@ class Document:
         self.locale = locale
         self._sources = {page.src_uri: page for page in outline.pages}
         self._kinds = {kind.word: kind for kind in outline.kinds}
+        self._link_targets = dict(outline.link_targets)
         self._pages: dict[str, Page] = {}
         self._blocks: dict[tuple[Block, ...], tuple[Block, ...]] = {}
         self._is_source = locale.translations.locale == SOURCE_LANGUAGE and not (locale.url_map or outline.commonmark)
@@ -175,7 +176,7 @@ class Document:
             if isinstance(node[0], BLOCK_TYPES):
                 if (blocks := self._blocks.get(node)) is None:
                     blocks = self._blocks[node] = translate_commonmark(
-                        node, self.locale.translate, self.outline.commonmark, self.outline.link_targets
+                        node, self.locale.translate, self.outline.commonmark, self._link_targets
                     )
                 return blocks
             return tuple(map(self._localize, node))

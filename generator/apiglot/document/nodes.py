@@ -10,7 +10,6 @@ from __future__ import annotations
 from http import HTTPStatus
 from typing import Literal
 
-import msgspec
 from msgspec.structs import replace
 
 from apiglot.compat.template_nodes import with_released_attributes
@@ -706,5 +705,5 @@ class Outline(Record, frozen=True, kw_only=True):
     redirects: tuple[Redirect, ...] = ()
     commonmark: frozenset[str] = frozenset()
     """The English texts whose markup, and that of their translations, is CommonMark."""
-    link_targets: dict[str, str] = msgspec.field(default_factory=dict)
+    link_targets: tuple[tuple[str, str], ...] = ()
     """The places that those texts can link to. See `links.resolve_link`."""

@@ -117,7 +117,7 @@ class _OutlineBuilder:
             partials=tuple(sorted(self._build_partials(pages), key=lambda partial: partial.name)),
             kinds=tuple(self._references.words()),
             commonmark=find_commonmark_texts(self._api),
-            link_targets=find_link_targets(self._api, pages),
+            link_targets=tuple(sorted(find_link_targets(self._api, pages).items())),
             redirects=build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)),
         )
 
