@@ -68,7 +68,8 @@ def assert_nothing_is_lost(folder, source):
     assert [] == [each.msgid for each in catalog if f"{letters(each.msgid)[-8:]}Ж" not in marked]
     assert "more rule" not in "".join(path.read_text() for path in (folder / "docs/en").rglob("*.md"))
     assert () == project.diff(source).changes
-    assert () == project.check(only=["model"])
+    # The document is outside the project, so `check` cannot compare the model with it.
+    assert {each.check for each in project.check(only=["model"])} <= {"source-unchecked"}
     assert not project.import_sources(source).plan
 
 
