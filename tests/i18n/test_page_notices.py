@@ -2,8 +2,9 @@
 
 import lxml.html
 import pytest
+import yaml
 
-from tests.i18n.projects import edit_entry, make_project, run
+from tests.i18n.projects import edit_entry, make_project, run, write_crd
 
 LONG = "The lamp keeps its brightness when the power returns, unless a schedule or a person has changed it since."
 FIELDS = {"colour": "The colour.\n\nOne of:\n- warm\n- cold", "memory": LONG, "watts": "The power."}
@@ -59,3 +60,19 @@ def test_the_declaration_goes_once_the_built_in_text_is_approved(project):
     run(project, "update", "--review", "uk", "--accept", "uk")
 
     assert not any(MODEL_WRITTEN in text for text in list_notices(build_page(project)))
+
+
+@pytest.mark.parametrize(
+    ("summary", "notices"), [("ConfigMap holds configuration data for pods to consume.", 1), ("A lamp.", 0)]
+)
+def test_the_home_page_declares_a_built_in_summary(project, summary, notices):
+    file = write_crd(project, FIELDS)
+    crd = yaml.safe_load(file.read_bytes())
+    crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["description"] = summary
+    file.write_text(yaml.safe_dump(crd))
+    run(project, "import", file)
+
+    run(project, "build", "--locale", "uk")
+
+    article = lxml.html.parse(project / "site/uk/index.html").find(".//article")
+    assert sum(MODEL_WRITTEN in text for text in list_notices(article)) == notices

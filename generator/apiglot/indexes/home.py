@@ -59,6 +59,7 @@ def _link(target: KindRow | Page, locale: Locale) -> HomeLink:
         badges=format_badges(build_badges(target.badges, locale)),
         summary=label + plain_text(summary.text),
         lang=summary.lang,
+        is_built_in=summary.origin == "built-in",
     )
 
 

@@ -115,6 +115,8 @@ class HomeLink(Record, frozen=True, kw_only=True):
     lang: str = ""
     """The language of the summary, if it is not the page's."""
     kinds: tuple[HomeLink, ...] = ()
+    is_built_in: bool = False
+    """Whether the summary is a built-in translation."""
 
 
 class Home(Record, frozen=True, kw_only=True):
