@@ -60,7 +60,9 @@ def test_only_reviewed_entries_are_shared(lamps, team):
     assert "A potência." not in render_page(lamps, "pt-BR")
 
 
-@pytest.mark.parametrize("file", ["pt_BR/LC_MESSAGES/api.po", "pt-BR/api.po", "pt_BR.po", "download/api-portuguese.po"])
+@pytest.mark.parametrize(
+    "file", ["pt_BR/LC_MESSAGES/api.po", "pt-BR/api.po", "pt_BR.po", "pt_BR.PO", "download/api-portuguese.po"]
+)
 def test_a_folder_is_read_in_any_common_layout(lamps, file):
     write_po(lamps.parent / "po" / file, {COLOUR.removesuffix("."): "A cor da lâmpada."})
     write_po(lamps.parent / "po/de.po", {WATTS: "Die Leistung."}, "de")

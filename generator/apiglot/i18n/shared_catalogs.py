@@ -108,8 +108,8 @@ def _find_catalog_folder(root: Path, source: str) -> Path:
 
 def _list_po_files(folder: Path) -> list[Path]:
     if folder.is_file():
-        return [folder] if folder.suffix == ".po" else []
-    files = (file for file in folder.rglob("*.po") if file.is_file())
+        return [folder] if folder.suffix.lower() == ".po" else []
+    files = (file for file in folder.rglob("*.[pP][oO]") if file.is_file())
     return sorted(file for file in files if not any(part.startswith(".") for part in file.relative_to(folder).parts))
 
 
