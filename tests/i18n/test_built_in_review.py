@@ -1,15 +1,23 @@
 """Translators see, correct and approve built-in translations in their own PO files."""
 
+import shutil
+
 import pytest
 from apiglot import Project
-from apiglot.i18n.built_in_review import copy_built_in
+from apiglot.harvest.results import Candidate
+from apiglot.harvest.storing import store_candidates
+from apiglot.i18n.built_in_review import copy_built_in, is_unedited_copy
 from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.po import format_po
 from apiglot.workspace.documents import build_document
 
-from tests.i18n.projects import configure, edit_entry, read_entries, read_stats, render_page, run
+from tests.i18n.projects import configure, edit_entry, po_file, read_entries, read_stats, render_page, run, write_crd
 
 LIST = "A list of {kind} objects."
 BUILT_IN = "Список обʼєктів {kind}."
+
+KEY = "The label key that the selector applies to."
+TERMS = "Required. A list of node selector terms. The terms are ORed."
 
 
 def find_list_text(project):
@@ -91,3 +99,82 @@ def test_readers_get_the_built_in_text_when_the_projects_own_is_outdated(lamps):
 
     assert read_entries(lamps, "uk")[LIST].msgstr == "Старий текст {kind}."
     assert find_list_text(lamps).text == "Список обʼєктів Lamp."
+
+
+@pytest.fixture
+def team(lamps):
+    """Another project, with its own translation of a message that also has a built-in one."""
+    folder = shutil.copytree(lamps, lamps.parent / "team")
+    edit_entry(folder, "uk", LIST, msgstr="Перелік {kind}.")
+    return folder
+
+
+def test_a_proposal_replaces_an_unedited_copy(lamps, team):
+    run(lamps, "update", "--review", "Lamp")
+
+    assert " 1 proposed for review" in run(lamps, "update", "--proposals", team)
+
+    entry = read_entries(lamps, "uk")[LIST]
+    assert (entry.msgstr, entry.notes) == ("Перелік {kind}.", "Proposed from another project; review it before use.")
+    assert BUILT_IN in entry.comment
+
+
+def test_a_proposal_of_the_same_text_leaves_a_copy_alone(lamps):
+    run(lamps, "update", "--review", "Lamp", "--proposals")
+
+    assert is_unedited_copy(read_entries(lamps, "uk")[LIST])
+
+
+@pytest.mark.parametrize(("previous", "wanted"), [("", "Світильник."), ("The old lamp.", "Лампа.")])
+def test_a_harvested_translation_of_the_current_english_replaces_an_unedited_copy(previous, wanted):
+    key = ("", "The lamp.")
+    (copy,) = copy_built_in(Catalog(domain="light", entries=(Entry(msgid=key[1]),)), {key: "Лампа."}, {key}).entries
+    candidate = Candidate(key=key, msgstr="Світильник.", page="lamp.md", verified=not previous, previous=previous)
+
+    entry = store_candidates(copy, [candidate])
+
+    assert (entry.msgstr, entry.state) == (wanted, "draft")
+    assert ("model-written" in entry.notes) == (wanted == "Лампа.")
+
+
+def test_accepting_a_copy_does_not_hide_a_translation_that_was_shared_later(lamps, team):
+    run(lamps, "update", "--review", "Lamp")
+    configure(lamps, translations={"shared": [str(team)]})
+
+    run(lamps, "update", "--accept", "uk")
+
+    assert find_list_text(lamps).text == "Перелік Lamp."
+
+
+@pytest.mark.parametrize("domain", ["archive", "old"])
+def test_a_translation_from_another_branch_wins_over_a_copy(lamps, domain):
+    run(lamps, "update", "--review", "Lamp")
+    own = Entry(msgid=LIST, msgstr="Перелік {kind}.", flags=("fuzzy",))
+    po_file(lamps, "uk", domain).write_text(format_po(Catalog(domain=domain, entries=(own,))), encoding="utf-8")
+
+    run(lamps, "update")
+
+    entry = read_entries(lamps, "uk")[LIST]
+    assert (entry.msgstr, entry.notes) == (own.msgstr, "")
+
+
+def test_joined_copies_still_follow_the_built_in_translation(lamps):
+    run(lamps, "import", write_crd(lamps, {"key": f"{KEY}\n\n{TERMS}"}))
+    run(lamps, "update", "--review", "Lamp")
+
+    run(lamps, "import", write_crd(lamps, {"key": f"{KEY} {TERMS}"}))
+    run(lamps, "update")
+
+    entry = read_entries(lamps, "uk")[f"{KEY} {TERMS}"]
+    assert (entry.state, is_unedited_copy(entry)) == ("draft", True)
+
+
+def test_a_translators_text_is_inherited_before_a_copy(lamps):
+    run(lamps, "import", write_crd(lamps, {"a": KEY, "b": "The name of the label."}))
+    run(lamps, "update", "--review", "Lamp")
+    edit_entry(lamps, "uk", "The name of the label.", msgstr="Назва мітки.")
+
+    run(lamps, "import", write_crd(lamps, dict.fromkeys("ab", "The label to look for.")))
+    run(lamps, "update")
+
+    assert read_entries(lamps, "uk")["The label to look for."].msgstr == "Назва мітки."

@@ -93,6 +93,20 @@ def test_an_outdated_translation_is_sent_along_and_not_lost(lamps, server):
     assert (restored.state, restored.msgstr) == ("translated", "Колір лампочки.")
 
 
+@pytest.mark.parametrize("new_text", ["", "The name of the label."])
+def test_a_copy_that_has_no_built_in_translation_any_more_is_drafted_and_not_archived(lamps, server, new_text):
+    known = "The label key that the selector applies to."
+    run(lamps, "import", write_crd(lamps, {"key": known}))
+    run(lamps, "update", "--review", "Lamp")
+    run(lamps, "import", write_crd(lamps, {"key": new_text or known}))
+    configure(lamps, translations={"built_in": bool(new_text)})
+
+    translate(lamps, server)
+
+    assert read_entries(lamps, "uk")[new_text or known].notes == "Unreviewed draft by tiny."
+    assert not po_file(lamps, "uk", "archive").exists()
+
+
 def test_a_persons_work_is_kept_even_if_saved_during_the_run(lamps, server):
     edit_entry(lamps, "uk", COLOUR, msgstr="Колір.")
     edit_entry(lamps, "uk", WATTS, msgstr="Потужність?", flags=("fuzzy",))

@@ -1,4 +1,4 @@
-"""Add harvested translations to catalogs as fuzzy entries. An existing msgstr is never changed."""
+"""Add harvested translations to catalogs as fuzzy entries. A translator's msgstr is never changed."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from apiglot.harvest.results import Candidate, Outcome, PageReport
 from apiglot.i18n.entries import DOUBTFUL, OUTDATED, Entry, MessageKey
-from apiglot.i18n.proposals import add_proposal, proposal_note
+from apiglot.i18n.proposals import add_proposal, proposal_note, takes_proposal
 
 
 def rank_candidates(pages: Iterable[PageReport]) -> dict[MessageKey, list[Candidate]]:
@@ -30,14 +30,14 @@ def rank_candidates(pages: Iterable[PageReport]) -> dict[MessageKey, list[Candid
 
 
 def store_candidates(entry: Entry, candidates: Sequence[Candidate]) -> Entry:
-    """Fill an empty entry with the best candidate, and list the others in its comment."""
+    """Fill an empty entry or an unedited copy with the best candidate, and list the others in its comment."""
     if entry.obsolete or not candidates:
         return entry
-    if entry.has_text:
+    best, *others = candidates
+    if not takes_proposal(entry, best.msgstr, best.previous):
         # A later run can supply the English that an earlier one lacked.
         same = next((each for each in candidates if each.msgstr == entry.msgstr), None)
         return _propose(entry, same, []) if same and entry.state == "unverified" else entry
-    best, *others = candidates
     alternatives = [
         proposal_note(each.page, "alternative" if each.is_usable else "doubtful", " ".join(each.msgstr.split()))
         for each in others

@@ -29,10 +29,30 @@ def is_unedited_copy(entry: Entry) -> bool:
     return entry.fuzzy and entry.has_note(BUILT_IN_COPY) and entry.has_note(_format_note(entry.msgstr))
 
 
-def copy_built_in(catalog: Catalog, built_in: Mapping[MessageKey, str], selected: Container[MessageKey]) -> Catalog:
-    """Copy built-in translations into the selected empty entries, and bring earlier unedited copies up to date."""
+def has_own_text(entry: Entry) -> bool:
+    """Return whether an entry has a text that must not be overwritten."""
+    return entry.has_text and not is_unedited_copy(entry)
+
+
+def clear_copy(entry: Entry) -> Entry:
+    """Return an unedited copy as an empty entry, with the translators' comments. Other entries are unchanged."""
+    return replace(entry.as_reviewed(), msgstr="") if is_unedited_copy(entry) else entry
+
+
+def copy_built_in(
+    catalog: Catalog,
+    built_in: Mapping[MessageKey, str],
+    selected: Container[MessageKey],
+    shared: Container[MessageKey] = (),
+) -> Catalog:
+    """Copy built-in translations into the selected empty entries, and bring earlier unedited copies up to date.
+
+    The `shared` messages get no copy and lose an unedited one: approving it would hide the shared translation.
+    """
 
     def copy(entry: Entry) -> Entry:
+        if entry.key in shared:
+            return clear_copy(entry)
         is_wanted = is_unedited_copy(entry) or (entry.key in selected and not entry.has_text)
         if not is_wanted or entry.key not in built_in:
             return entry

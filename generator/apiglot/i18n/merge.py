@@ -17,7 +17,7 @@ from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.i18n.built_in_review import is_unedited_copy
+from apiglot.i18n.built_in_review import clear_copy, has_own_text, is_unedited_copy
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG, Layout, message_flags
 from apiglot.i18n.cosmetic import carry_translation
 from apiglot.i18n.entries import DOUBTFUL, DRAFT, OUTDATED, Catalog, Entry, MessageKey
@@ -180,6 +180,8 @@ class _LocaleMerge:
 
     def _merge_message(self, message: Message) -> None:
         domain, entry = self._old.get(message.key, ("", None))
+        if entry is not None and message.key in self._archive:
+            entry = clear_copy(entry)
         if entry is not None and entry.has_text:
             self._outcomes["kept"].append(message.msgid)
             if domain != message.domain:
@@ -204,11 +206,17 @@ class _LocaleMerge:
         return True
 
     def _inherit_from_predecessor(self, message: Message) -> bool:
-        candidates = []
+        candidates, copies = [], []
         for key, field, others in self._new.get(message.key, ()):
             parts = [self._old[each][1] for each in (key, *others) if each in self._old and self._old[each][1].msgstr]
-            if parts:
+            if any(map(has_own_text, parts)):
                 candidates.append((parts, field))
+            else:
+                copies += parts
+        if copies and not candidates:
+            # Joining or respelling a copy would make it look edited, so it is left for `copy_built_in` to refresh.
+            self._inherit(message, _mark_outdated(copies[0]), "fuzzy")
+            return True
         for (entry, *joined), field in candidates:
             msgstr = None if joined else carry_translation(entry.msgstr, entry.msgid, message.msgid, field)
             if msgstr is not None:
@@ -306,7 +314,7 @@ def _fit_plural_forms(catalog: Catalog) -> Catalog:
 
 
 def _rank(entry: Entry) -> int:
-    return entry.has_text + entry.translated
+    return entry.has_text + has_own_text(entry) + entry.translated
 
 
 def _choose(entry: Entry, other: Entry) -> Entry:
@@ -315,7 +323,7 @@ def _choose(entry: Entry, other: Entry) -> Entry:
 
 
 def _note_alternative(entry: Entry, other: Entry | None) -> Entry:
-    if other is None or other is entry:
+    if other is None or other is entry or is_unedited_copy(other):
         return entry
     return entry.with_notes(*(_alternative_note(form) for form in other.forms if form and form not in entry.forms))
 

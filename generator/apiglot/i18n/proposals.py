@@ -11,6 +11,7 @@ from itertools import chain
 
 from msgspec.structs import replace
 
+from apiglot.i18n.built_in_review import clear_copy, has_own_text
 from apiglot.i18n.entries import PROPOSED_FROM, Catalog, Entry, MessageKey
 from apiglot.i18n.messages import FLAG
 from apiglot.i18n.predecessors import Blocks, index_blocks
@@ -39,9 +40,20 @@ def proposal_origin(entry: Entry) -> str:
     return next(notes, "").removeprefix(PROPOSED_FROM).removesuffix(_REVIEW)
 
 
+def takes_proposal(entry: Entry, msgstr: str, previous: str) -> bool:
+    """Return whether a proposal that was translated from the English `previous` may fill an entry.
+
+    An unedited copy of a built-in translation gives way to a different text, unless only that text is outdated.
+    """
+    if not entry.has_text:
+        return True
+    is_older = previous not in {"", entry.msgid} and entry.state != "outdated"
+    return not (has_own_text(entry) or is_older or msgstr in {"", entry.msgstr})
+
+
 def add_proposal(entry: Entry, msgstr: str, previous: str, notes: Iterable[str]) -> Entry:
     """Fill an untranslated entry with a proposal that was translated from the English `previous`."""
-    entry = replace(entry, msgstr=msgstr, previous=previous).with_notes(*notes)
+    entry = replace(clear_copy(entry), msgstr=msgstr, previous=previous).with_notes(*notes)
     return entry.as_fuzzy() if msgstr else entry
 
 
@@ -67,9 +79,11 @@ def with_proposals(
 
     def fill(entry: Entry, known: Mapping[MessageKey, Entry]) -> Entry:
         in_place = (_find_by_path(each, here, there, known) for each in references.get(entry.key, ()))
-        found = next(filter(None, chain([known.get(entry.key)], in_place)), None) if not entry.msgstr else None
+        found = next(filter(None, chain([known.get(entry.key)], in_place)), None) if not has_own_text(entry) else None
         # A sentence with placeholders is no proposal for one without: the braces would be text there.
         if found is None or (FLAG in found.flags) != (FLAG in entry.flags):
+            return entry
+        if not takes_proposal(entry, found.msgstr, found.msgid):
             return entry
         return add_proposal(entry, found.msgstr, found.msgid, [PROPOSED])
 

@@ -18,6 +18,7 @@ from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.config import language_of
 from apiglot.errors import QueryError
 from apiglot.file_plan import apply_plan, plan_files, retry_if_changed
+from apiglot.i18n.built_in_review import has_own_text
 from apiglot.i18n.checks.locale import learn_length_limits
 from apiglot.i18n.coverage import kind_messages
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
@@ -202,7 +203,7 @@ class TranslationRun:
         data, catalog = self._read(domain)
         current = {key: _translator_input(entry) for key, entry in catalog.by_key.items()}
         untouched = [(old, draft) for old, draft in answers if current.get(old.key) == _translator_input(old)]
-        if outdated := [old for old, _ in untouched if old.has_text]:
+        if outdated := [old for old, _ in untouched if has_own_text(old)]:
             archive_data, archive = self._read(ARCHIVE)
             self._write(archive_data, add_to_archive(archive, outdated))
         if drafts := {draft.key: draft for _, draft in untouched}:

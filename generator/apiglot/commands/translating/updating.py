@@ -16,7 +16,7 @@ from msgspec.structs import replace
 from apiglot.bundled import bundled_path
 from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, plan_files, read_tree
-from apiglot.i18n.built_in_review import annotate_inherited, copy_built_in
+from apiglot.i18n.built_in_review import annotate_inherited, copy_built_in, is_unedited_copy
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
@@ -163,9 +163,9 @@ def _copy_built_in(result: Merged, project: ProjectState, values: tuple[str, ...
     for catalog in result.catalogs:
         names = (catalog.locale, catalog.domain, catalog.where)
         is_selected = any(fnmatchcase(name, pattern) for name in names for pattern in patterns)
-        # Readers see a shared translation instead, which is corrected in its own catalog.
-        selected = (catalog.by_key.keys() if is_selected else of_kinds) - languages.shared(catalog.locale).texts.keys()
-        catalogs.append(copy_built_in(catalog, languages.built_in(catalog.locale), selected))
+        selected = catalog.by_key if is_selected else of_kinds
+        shared = languages.shared(catalog.locale).texts
+        catalogs.append(copy_built_in(catalog, languages.built_in(catalog.locale), selected, shared))
     return _replace_catalogs(result, tuple(catalogs), "proposed")
 
 
@@ -218,7 +218,8 @@ def _replace_catalogs(result: Merged, catalogs: tuple[Catalog, ...], step: Liter
     changed: dict[str, list[str]] = {}
     for before, after in zip(result.catalogs, catalogs, strict=True):
         for old, new in zip(before.entries, after.entries, strict=True):
-            if old.state != new.state:
+            is_changed = old.state != new.state or is_unedited_copy(old) != is_unedited_copy(new)
+            if is_changed and new.has_text:
                 changed.setdefault(after.locale, []).append(new.msgid)
     locales = tuple(
         replace(each, **{step: (*getattr(each, step), *changed.get(each.locale, ()))}) for each in result.report.locales

@@ -12,6 +12,7 @@ from typing import Any, NamedTuple
 import msgspec
 from msgspec.structs import replace
 
+from apiglot.i18n.built_in_review import has_own_text
 from apiglot.i18n.checks.finding import Context, Finding
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
@@ -38,8 +39,8 @@ class _Answer(NamedTuple):
 
 
 def needs_draft(entry: Entry) -> bool:
-    """Return whether an entry is empty, or has only a translation of a known earlier English text."""
-    return not entry.has_text or (entry.state == "outdated" and bool(entry.previous))
+    """Return whether an entry has no text of its own, or only a translation of a known earlier English text."""
+    return not has_own_text(entry) or (entry.state == "outdated" and bool(entry.previous))
 
 
 async def request_draft(client: ChatClient, chat: Chat, entry: Entry, context: Context, limits: LengthLimits) -> Entry:
@@ -79,7 +80,7 @@ def _describe(findings: list[Finding]) -> str:
 def mark_draft(answer: Entry, original: Entry, model: str) -> Entry:
     """Flag an answer for review, naming the model and quoting the outdated translation that it replaces."""
     notes = [f"{DRAFT} by {model}."]
-    if original.has_text:
+    if has_own_text(original):
         notes.append(f"{DRAFT}; earlier English: {original.previous}")
         notes.append(f"{DRAFT}; earlier translation: {' | '.join(original.forms)}")
     return answer.as_fuzzy().with_notes(*(" ".join(note.split()) for note in notes))
