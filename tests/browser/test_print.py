@@ -169,3 +169,12 @@ def test_shared_text_is_printed_once_a_kind_and_says_where(opened: Opener):
     assert "More: Create" == again.inner_text()
     assert "#csi-driver-v1--create-query-dryRun" == again.get_attribute("href")
     assert again.is_visible()
+
+
+def test_header_fields_are_described_and_no_label_is_left_empty(opened: Opener):
+    shown = opened().open(f"uk/{PRINT}")
+    shown.emulate_media(media="print")
+
+    for name in ("apiVersion", "kind", "metadata"):
+        assert shown.locator(f"[id='csi-node-v1--CSINode-{name}'] + dd").inner_text().strip()
+    assert [False] == list({each.is_visible() for each in shown.locator(".more.secondary > summary").all()})

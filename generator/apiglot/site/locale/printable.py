@@ -11,8 +11,8 @@ import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import lru_cache
-from html import escape
 
+from markupsafe import escape
 from msgspec.structs import replace
 
 from apiglot.indexes.urls import REFERENCE, relative_url
@@ -69,14 +69,14 @@ class PrintView(Record, frozen=True, kw_only=True):
     """The articles; empty if the view has only the table of contents."""
 
     def describe_header_fields(self, descriptions: Mapping[str, str]) -> str:
-        """Return `html` with plain-text descriptions, by name, for `apiVersion`, `kind` and `metadata`.
+        """Return `html` with descriptions, by name, for `apiVersion`, `kind` and `metadata`.
 
         Pages omit the text that every kind repeats there, but paper has no tree or example beside those fields.
         """
         kinds = {found["type"] for found in _UNDESCRIBED.finditer(self.html) if found["name"] == "apiVersion"}
 
         def describe(found: re.Match[str]) -> str:
-            return found[0] + escape(descriptions[found["name"]]) if found["type"] in kinds else found[0]
+            return f"{found[0]}{escape(descriptions[found['name']])}" if found["type"] in kinds else found[0]
 
         return _UNDESCRIBED.sub(describe, self.html)
 
