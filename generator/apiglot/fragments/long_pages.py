@@ -16,6 +16,8 @@ LONG_PAGE = 100_000
 _BATCH_SIZE = 20_000
 _SCRIPT = "assets/batches.js"
 _COMMENT = re.compile(r"^\s*//.*\n|^ +", re.MULTILINE)
+_HIGHLIGHTED_PUNCTUATION = re.compile(r'<span class="(?:p|se|s2)">([:\\"])</span>')
+"""Without its colour, the page of a Pod is 15 kB smaller."""
 # Markdown escapes `<` in text, so these are always tags.
 _TAG = re.compile(r"<(?P<heading>h[23]) |<(?P<end>/?)(?:div|details|section|aside|blockquote|dl|ul|ol|table|article)\b")
 
@@ -28,6 +30,7 @@ def batch_sections(html: str, env: jinja2.Environment) -> str:
     assert env.loader is not None
     script = _COMMENT.sub("", env.loader.get_source(env, _SCRIPT)[0])
     batches = "".join(f'<div class="batch">{html[start:end]}</div>' for start, end in pairwise(bounds))
+    batches = _HIGHLIGHTED_PUNCTUATION.sub(r"\1", batches)
     return f"{html[: bounds[0]]}<script>{script}</script>{batches}{html[bounds[-1] :]}"
 
 
