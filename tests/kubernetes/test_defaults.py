@@ -14,6 +14,7 @@ EITHER = {"x-kubernetes-int-or-string": True}
     ("schema", "description", "default"),
     [
         (BOOLEAN, "Defaults to True.", "true"),
+        (STRING, "Defaults to ReadWriteOnceWithFSType, which checks if it may.", '"ReadWriteOnceWithFSType"'),
         (BOOLEAN, 'Default is "false". More text.', "false"),
         (STRING | {"enum": ["True", "False"]}, "Defaults to True.", '"True"'),
         (STRING | {"enum": ["warm", "cold"]}, "The light Defaults to warm", '"warm"'),
@@ -39,6 +40,8 @@ def test_a_default_has_the_type_of_its_field(schema, description, default):
     ("schema", "description"),
     [
         (INTEGER, "Defaults to 10 minutes."),
+        (INTEGER, "Defaults to 10, which applies unless the class has a limit."),
+        (STRING, "Defaults to ServiceAccountName, which is set above."),
         (INTEGER, "Defaults to 10 (minutes)."),
         (INTEGER, "Defaults to 10 (MiB)."),
         (INTEGER, "Defaults to 10m."),
