@@ -17,12 +17,15 @@ _COMPILED = MemoryBytecodeCache()
 
 
 class _ConfinedLoader(FileSystemLoader):
-    """Refuses symbolic links that leave the template folders, through which a template could print any file."""
+    """Refuses symbolic links that leave the template folders, through which a template could print any file.
+
+    The folders are not resolved, because a pull request can also replace one of them with a link.
+    """
 
     def get_source(self, environment: Environment, template: str) -> tuple[str, str, Callable[[], bool]]:
         for folder in map(Path, self.searchpath):
-            if not (folder / template).resolve().is_relative_to(folder.resolve()):
-                raise SecurityError(f"{template} is outside the templates folder")
+            if not (folder / template).resolve().is_relative_to(folder):
+                raise SecurityError(f"{template} is outside the templates folder, or behind a link that leaves it")
         return super().get_source(environment, template)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shutil
 
 import lxml.html
 import pytest
@@ -66,6 +67,19 @@ def test_template_cannot_quote_a_file_outside_the_project(lamps, tmp_path, link,
 
     assert 0 == result.exit_code
     assert "Private words" not in result.stdout
+
+
+def test_templates_folder_that_is_a_link_cannot_widen_what_a_template_reads(lamps):
+    write(lamps.parent, "elsewhere/private.txt", "Private words")
+    override(lamps, "resource.md.j2", EXAMPLE, f"\n{{% include 'private.txt' %}}\n\n{EXAMPLE}")
+    (lamps / "templates/resource.md.j2").rename(lamps.parent / "elsewhere/resource.md.j2")
+    shutil.rmtree(lamps / "templates")
+    (lamps / "templates").symlink_to("../elsewhere")
+
+    result = run(lamps, "diff", "HEAD", "--format", "json")
+
+    assert "Private words" not in result.stdout
+    assert "outside the templates folder" in result.stdout
 
 
 def test_python_tag_in_mkdocs_yml_is_not_run(lamps, tmp_path):

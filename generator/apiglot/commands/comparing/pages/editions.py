@@ -83,7 +83,7 @@ class Edition(ProjectState):
     def template_folders(self) -> tuple[Path, ...]:
         """The template search path of the side that supplies the templates."""
         side = self.sources["template"]
-        return (side.root / side.config.paths.templates, bundled_path("templates"))
+        return (side.root.resolve() / side.config.paths.templates, bundled_path("templates").resolve())
 
 
 class Step(NamedTuple):
