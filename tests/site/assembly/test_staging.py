@@ -40,8 +40,9 @@ def test_former_site_goes_back_after_a_run_that_was_killed_between_two_renames(t
     assert {name: text.encode() for name, text in FORMER.items()} == contents(tmp_path / "site")
 
 
-def test_staging_folder_is_gone_after_an_error(tmp_path: Path):
-    with pytest.raises(KeyboardInterrupt), staging(tmp_path, tmp_path / "site"):
+@pytest.mark.parametrize("name", ["site", "site [old]"])
+def test_staging_folder_is_gone_after_an_error(tmp_path: Path, name: str):
+    with pytest.raises(KeyboardInterrupt), staging(tmp_path, tmp_path / name):
         raise KeyboardInterrupt
 
     assert [] == list((tmp_path / ".apiglot").glob("*.staging-*"))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import filecmp
+import glob
 import os
 import shutil
 from collections.abc import Iterator
@@ -135,7 +136,7 @@ def _swap(staged: Path, site_dir: Path) -> None:
 
 def _recover(parent: Path, site_dir: Path) -> None:
     """Remove staging folders, first restoring the previous site from one if the site is missing."""
-    for folder in sorted(parent.glob(f"{_staging_prefix(site_dir)}*")):
+    for folder in sorted(parent.glob(f"{glob.escape(_staging_prefix(site_dir))}*")):
         previous = folder / _PREVIOUS
         if previous.exists() and not site_dir.exists():
             previous.rename(site_dir)
