@@ -125,3 +125,21 @@ def test_the_site_gets_shared_labels_and_credits_and_is_rebuilt_when_they_change
 
     assert "Estado da tradução" in page.read_text(encoding="utf-8")
     assert "The lamp team" in page.read_text(encoding="utf-8")
+
+
+def test_check_warns_about_a_shared_error_that_readers_see(lamps):
+    delay = DESCRIPTIONS["delay"]
+    texts = {LIST: "Uma lista de {tipo}.", delay: "O nó espera 60 segundos.", "It has 2 parts.": "Tem 3 partes."}
+    write_po(lamps.parent / "po/pt_BR.po", texts)
+    configure(lamps, translations={"shared": ["../po"]})
+    run(lamps, "update")
+
+    def list_findings():
+        findings = Project.load(lamps).check(only=["catalogs"])
+        return {(each.msgid, each.severity, each.line) for each in findings if each.file == "../po/pt_BR.po"}
+
+    assert list_findings() == {(LIST, "warning", 4), (delay, "warning", 7)}
+
+    edit_entry(lamps, "pt-BR", delay, msgstr="O nó espera 30 segundos.")
+
+    assert list_findings() == {(LIST, "warning", 4)}

@@ -4,11 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from msgspec.structs import replace
+
 from apiglot.commands.checking.drift import report_drift
 from apiglot.commands.checking.locale_folders import check_locale_folders
 from apiglot.commands.translating.updating import contexts, plan_update
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
 from apiglot.file_plan import is_generated_page, read_tree
+from apiglot.i18n.catalogs import message_flags
 from apiglot.i18n.checks.finding import Context, Finding, create_finding
 from apiglot.i18n.checks.locale import (
     WrittenPage,
@@ -17,7 +20,9 @@ from apiglot.i18n.checks.locale import (
     check_written_page,
     report_catalog_error,
 )
+from apiglot.i18n.drafts import find_errors
 from apiglot.i18n.messages import unused_splits
+from apiglot.i18n.shared_catalogs import read_shared_catalogs
 from apiglot.workspace.state import ProjectState
 
 
@@ -53,6 +58,7 @@ def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
     for finding in check_locale_catalogs(catalogs, context):
         if finding.check != "message-untranslated" or (finding.file, finding.line) not in covered:
             yield finding
+    yield from _check_shared(project, context)
     if not project.config.site:
         return
     pages = read_tree(project.root, f"{project.config.paths.docs}/{context.locale}", suffixes=(".md",))
@@ -61,6 +67,22 @@ def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
     yield from check_published_fuzzy(catalogs, texts, context, inherited.values())
     if not project.languages.catalogs.errors:
         yield from _check_user_pages(project, context, pages)
+
+
+def _check_shared(project: ProjectState, context: Context) -> Iterator[Finding]:
+    """Report the errors of the shared translations in use. They are warnings, since another project has to fix them."""
+    languages, locale = project.languages, context.locale
+    own = {entry.key for catalog in languages.catalogs.of(locale) for entry in catalog.entries if entry.translated}
+    in_use = {key: text for key, text in languages.shared(locale).texts.items() if key not in own}
+    if not in_use:
+        return
+    messages = {message.key: message for message in languages.messages}
+    for catalog in read_shared_catalogs(project.root, project.config.translations.shared, locale):
+        for key, entry in catalog.by_key.items():
+            if entry.translated and in_use.get(key) == entry.msgstr:
+                flagged = replace(entry, flags=(*entry.flags, *message_flags(messages[key])))
+                for finding in find_errors(flagged, context):
+                    yield replace(finding, severity="warning", file=catalog.where)
 
 
 def _check_user_pages(project: ProjectState, context: Context, pages: Mapping[str, bytes]) -> Iterator[Finding]:
