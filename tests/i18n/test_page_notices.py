@@ -62,17 +62,21 @@ def test_the_declaration_goes_once_the_built_in_text_is_approved(project):
     assert not any(MODEL_WRITTEN in text for text in list_notices(build_page(project)))
 
 
-@pytest.mark.parametrize(
-    ("summary", "notices"), [("ConfigMap holds configuration data for pods to consume.", 1), ("A lamp.", 0)]
-)
-def test_the_home_page_declares_a_built_in_summary(project, summary, notices):
+def test_the_home_page_declares_a_built_in_summary_until_it_is_approved(project):
     file = write_crd(project, FIELDS)
     crd = yaml.safe_load(file.read_bytes())
-    crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["description"] = summary
+    schema = crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
+    schema["description"] = "ConfigMap holds configuration data for pods to consume."
     file.write_text(yaml.safe_dump(crd))
     run(project, "import", file)
 
-    run(project, "build", "--locale", "uk")
+    def count_declarations():
+        run(project, "build", "--locale", "uk")
+        pages = ("index.html", "reference/light/index.html", "reference/light/lamp-v1/index.html")
+        return [(project / "site/uk" / page).read_text(encoding="utf-8").count(MODEL_WRITTEN) for page in pages]
 
-    article = lxml.html.parse(project / "site/uk/index.html").find(".//article")
-    assert sum(MODEL_WRITTEN in text for text in list_notices(article)) == notices
+    assert count_declarations() == [1, 1, 1]
+
+    run(project, "update", "--review", "uk", "--accept", "uk")
+
+    assert count_declarations() == [0, 0, 0]
