@@ -37,7 +37,7 @@ def time_longest_task(site: Path, url: str) -> float:
     Raises:
         BenchError: Chromium or the page is missing.
     """
-    program = shutil.which("chromium") or shutil.which("chromium-browser")
+    program = shutil.which("chromium-headless-shell") or shutil.which("chromium") or shutil.which("chromium-browser")
     if not program:
         raise BenchError("Chromium is missing; install the distribution's package")
     if not (site / url / "index.html").is_file():
