@@ -89,6 +89,7 @@ RESTATED = [
     "TextGroup.title",
     "ChangeGroup.title",
     "Value.link",
+    "Entry.requirements",
     "Entry.responses",
     "ParameterGroup.fields",
     "ParameterGroup.title",
