@@ -14,6 +14,8 @@ from playwright.sync_api import sync_playwright
 
 from bench.measure import BenchError
 
+_PROGRAMS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome-stable", "google-chrome")
+_ARGUMENTS = ("--disable-gpu", "--disable-background-networking", "--disable-component-update")
 _SLOWDOWN = 4
 _SETTLE_MS = 3000
 """Scripts may defer work until after the load event."""
@@ -37,13 +39,13 @@ def time_longest_task(site: Path, url: str) -> float:
     Raises:
         BenchError: Chromium or the page is missing.
     """
-    program = shutil.which("chromium-headless-shell") or shutil.which("chromium") or shutil.which("chromium-browser")
+    program = next(filter(None, map(shutil.which, _PROGRAMS)), None)
     if not program:
         raise BenchError("Chromium is missing; install the distribution's package")
     if not (site / url / "index.html").is_file():
         raise BenchError(f"{site} has no page {url}")
     with _serve(site) as root, sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=program)
+        browser = playwright.chromium.launch(executable_path=program, args=_ARGUMENTS)
         page = browser.new_page(viewport={"width": 1440, "height": 900})
         page.add_init_script(_OBSERVER)
         page.context.new_cdp_session(page).send("Emulation.setCPUThrottlingRate", {"rate": _SLOWDOWN})

@@ -85,8 +85,11 @@ def move_catalog_lines(project, chance):
 
 
 def translate_ui_string(project, chance):
-    strings = {msgid: invent(chance) for msgid in ("required", "Operations", "View as Markdown")}
-    write_catalog(project / "locales/uk/LC_MESSAGES/ui.po", strings)
+    catalog = polib.pofile(str(project / "locales/uk/LC_MESSAGES/ui.po"))
+    labels = ("required", "Operations", "View as Markdown")
+    catalog[:] = [entry for entry in catalog if entry.msgid not in labels]
+    catalog.extend(polib.POEntry(msgid=msgid, msgstr=invent(chance)) for msgid in labels)
+    catalog.save()
 
 
 def edit_glossary(project, chance):

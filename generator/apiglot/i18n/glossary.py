@@ -86,6 +86,7 @@ class Glossary(Record, frozen=True, kw_only=True, dict=True):
         return {term.en: term for term in reversed(self.terms)}
 
 
+@lru_cache(maxsize=32)
 def parse_glossary(data: bytes | str, where: str = "") -> Glossary:
     """Parse the content of a glossary file; `where` names the file in errors.
 

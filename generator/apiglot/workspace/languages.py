@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from typing import TYPE_CHECKING
 
@@ -138,6 +138,10 @@ class Languages:
                 language_of(locale), (*texts, *self.group_titles), is_kubernetes=bool(self._project.api.resources)
             )
         return self._built_in[locale]
+
+    def supply_built_in(self, matches: Mapping[str, dict[MessageKey, str]]) -> None:
+        """Take the results of `built_in`, by locale, from an earlier run with the same model and settings."""
+        self._built_in.update(matches)
 
     @cached_property
     def _singulars(self) -> dict[str, str]:

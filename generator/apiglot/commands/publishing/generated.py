@@ -22,6 +22,7 @@ from apiglot.commands.publishing.schema_files import schema_files
 from apiglot.commands.publishing.site_url import read_site_url
 from apiglot.document.sitemap import INDEX
 from apiglot.file_plan import Plan
+from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.shared_catalogs import list_shared_files
 from apiglot.indexes.records import decode_indexes, encode_indexes
 from apiglot.record import Record
@@ -44,6 +45,11 @@ class _Entry(Record, frozen=True, kw_only=True):
 class _Summary(_Entry, frozen=True, kw_only=True):
     progress: dict[str, bytes]
     redirects: tuple[tuple[str, str], ...]
+
+
+class _BuiltIn(_Entry, frozen=True, kw_only=True):
+    matches: dict[str, dict[MessageKey, str]]
+    """The built-in translations of the model's messages, by locale."""
 
 
 class _Pages(_Entry, frozen=True, kw_only=True):
@@ -199,10 +205,21 @@ class GeneratedFiles:
             previous = None
         if previous and previous.key == key:
             return previous
-        entry = replace(compute(previous), model=self._model_key, key=key)
+        self._project.languages.supply_built_in(self._built_in.matches)
+        return self._store(name, replace(compute(previous), key=key))
+
+    def _store(self, name: str, entry: _AnyEntry) -> _AnyEntry:
+        entry = replace(entry, model=self._model_key)
         if not self._files.were_modified():
-            write_entry(root, name, entry)
+            write_entry(self._project.root, name, entry)
         return entry
+
+    @cached_property
+    def _built_in(self) -> _BuiltIn:
+        entry, languages = read_entry(self._project.root, "built-in", _BuiltIn), self._project.languages
+        if entry and entry.model == self._model_key:
+            return entry
+        return self._store("built-in", _BuiltIn(matches={code: languages.built_in(code) for code in languages.targets}))
 
     @cached_property
     def _model_key(self) -> str:

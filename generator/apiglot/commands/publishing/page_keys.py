@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import msgspec
+
 from apiglot.document.localize import Document
 from apiglot.document.usage import iter_partial_names
 from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import Translations
-from apiglot.site.cache import digest_values, walk
+from apiglot.site.cache import digest, digest_values, walk
 from apiglot.workspace.languages import shipped_catalogs
 from apiglot.workspace.state import ProjectState
 
@@ -23,11 +25,16 @@ def compute_page_keys(project: ProjectState, document: Document) -> dict[str, st
     if translations.locale not in project.languages.targets or any(path.endswith(".j2") for path in overrides):
         return {}
     common = digest_values(translations.glossary, _read_ui_strings(project, translations))
-    partials = {partial.name: digest_values(partial) for partial in document.partials}
+    partials = {partial.name: _digest_nodes(partial) for partial in document.partials}
     return {
-        page.src_uri: digest_values(common, page, [partials[name] for name in iter_partial_names(page)])
+        page.src_uri: _digest_nodes(common, page, [partials[name] for name in iter_partial_names(page)])
         for page in document.pages
     }
+
+
+def _digest_nodes(*nodes: object) -> str:
+    """Return a digest of the values in some nodes. It omits their classes, which a translation does not change."""
+    return digest(msgspec.json.encode(nodes, enc_hook=repr))
 
 
 def _read_ui_strings(project: ProjectState, translations: Translations) -> list[object]:

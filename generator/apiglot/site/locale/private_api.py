@@ -8,6 +8,7 @@ see templates/theme/assets/search/worker.js, which tests/browser/test_search.py 
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
@@ -23,6 +24,7 @@ from mkdocs.structure import StructureItem
 from mkdocs.structure.files import Files
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
+from mkdocs.theme import Theme
 
 from apiglot.bundled import bundled_path
 from apiglot.indexes.urls import OPERATIONS, REFERENCE
@@ -83,6 +85,30 @@ def replace_search_worker(html: str, worker: str) -> str | None:
         return html
     settings, count = _THEME_WORKER.subn(worker, settings, count=1)
     return before + marker + settings if count else None
+
+
+def skip_hidden_theme_folders(theme: Theme) -> None:
+    """Keep MkDocs from listing the theme's hidden folders when it looks for static files (MkDocs 1.6).
+
+    It lists every template of the environment, and only then drops the hidden ones. Material has 14,000 icons there.
+    """
+    create_environment = theme.get_env
+
+    def list_visible(folder: str) -> Iterator[str]:
+        for parent, folders, names in os.walk(folder):
+            folders[:] = [name for name in folders if not name.startswith(".")]
+            yield from (Path(parent, name).relative_to(folder).as_posix() for name in names)
+
+    def get_env() -> jinja2.Environment:
+        env = create_environment()
+
+        def list_templates(filter_func: Callable[[str], bool]) -> list[str]:
+            return sorted(filter(filter_func, {name for folder in theme.dirs for name in list_visible(folder)}))
+
+        vars(env)["list_templates"] = list_templates
+        return env
+
+    vars(theme)["get_env"] = get_env
 
 
 def cache_sidebar(env: jinja2.Environment, config: MkDocsConfig) -> None:

@@ -12,6 +12,7 @@ from apiglot.config import load_config
 from apiglot.indexes.records import decode_indexes, encode_indexes
 from apiglot.site.csp import hash_theme_scripts
 from apiglot.site.locale.inputs import list_inputs
+from apiglot.site.locale.private_api import skip_hidden_theme_folders
 from apiglot.site.locale.reuse import PreviousBuild
 from apiglot.site.locale.runner import BuildLog, BuildObserver, capture_build, get_plugin, load_locale_config
 from apiglot.site.records import SCHEMAS, BuiltLocale, MkDocsOptions, ProgressCallback, SlowBuildError
@@ -58,6 +59,9 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         plugin = get_plugin(config)
         plugin.supplied_indexes = decode_indexes(indexes)
         plugin.reuse = previous.pages if previous else None
+        if inputs:
+            # Otherwise another plugin may want the full list.
+            skip_hidden_theme_folders(config.theme)
         built = _run_mkdocs(config, locale, log, report)
         if previous:
             previous.replace_with(built, site_dir)
