@@ -13,6 +13,7 @@ from html import unescape
 from typing import Any
 
 import yaml
+from apiglot.bundled import PACKAGE_DIR
 from apiglot.document.nodes import Entry, OperationSection, Outline, Page, ResourcePage, Section
 from apiglot.document.phrases import BODY_PARAMETERS, PATH_PARAMETERS, QUERY_PARAMETERS
 from apiglot.text.blocks import EnumTable
@@ -58,18 +59,24 @@ def shown_values(row: Entry) -> set[str]:
     return {*listed, *named}
 
 
+def read_server_requirements() -> set[tuple[str, str]]:
+    """The fields that the API server requires although the schema does not."""
+    table = yaml.safe_load((PACKAGE_DIR / "kubernetes/requirements.yaml").read_bytes())
+    return {(f"io.k8s.api.{name}", field) for name, rules in table.items() for field in rules.get("required", ())}
+
+
 def test_every_definition_is_on_exactly_one_page(release: Release):
     found = Counter(section.definition for _, section in sections(release.outline))
 
     assert Counter(dict.fromkeys(release.raw.definitions, 1)) == found
 
 
-def test_every_field_is_on_exactly_one_page_and_required_where_the_schema_says(release: Release):
+def test_every_field_is_on_exactly_one_page_and_required_where_the_schema_or_the_server_says(release: Release):
     found = Counter((section.definition, row.name) for section, row in rows(release.outline))
     required = {(section.definition, row.name) for section, row in rows(release.outline) if row.required}
 
     assert Counter(dict.fromkeys(release.raw.fields(), 1)) == found
-    assert release.raw.required() == required
+    assert release.raw.required() | (read_server_requirements() & found.keys()) == required
 
 
 def test_every_enum_value_is_beside_its_field(release: Release):

@@ -19,7 +19,7 @@ from apiglot.i18n.proposals import PROPOSED
 from tests.commands.conftest import Apiglot, git, translate_everything
 
 EDITED = 20
-MARKED = re.compile(r'<(?:p|li|dd|td|em)\b(?! class="repeated")[^>]*\blang="en"[^>]*>')
+MARKED = re.compile(r'<(?:p|li|dd|td|em)\b(?! class="repeated\b)[^>]*\blang="en"[^>]*>')
 """What is shown in English, without the first sentences of texts that stand whole, with their link, further up."""
 
 
@@ -75,8 +75,9 @@ def test_twenty_one_word_edits_touch_twenty_messages_a_locale(official: Path, ap
     for locale in ("uk", "ko"):
         changed = git(official, "diff", "-U0", "--", f"locales/{locale}").splitlines()
         kinds = [re.split(r' "|, ', line)[0] for line in changed if re.match(r"[+-](?![+-])", line)]
-        # Each message gets its new English, the fuzzy flag, the previous English and a note.
-        expected = ("-msgid", "+msgid", "+#", "+#| msgid", f"+# {OUTDATED}")
+        # Each message gets its new English, the fuzzy flag, the previous English and a note. No built-in text fits it.
+        built_in = "-#. Has a built-in translation. Fill this in only to override it."
+        expected = ("-msgid", "+msgid", "+#", "+#| msgid", f"+# {OUTDATED}", built_in)
         assert dict.fromkeys(expected, EDITED) == Counter(kinds)
 
 

@@ -40,7 +40,7 @@ class Shape(NamedTuple):
                     case {"required": list(listed)}:
                         names.update(map(str, listed))
             for choice in layer.required_sets:
-                if choice.rule in ("exactly-one", "at-least-one"):
+                if choice.rule in ("exactly-one", "at-least-one") and choice.members:
                     names.update(choice.members[0])
         return names
 
