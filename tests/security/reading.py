@@ -28,7 +28,7 @@ ATTRIBUTES = frozenset(
     open placeholder rel role scope spellcheck src start style tabindex target title type value viewbox width xmlns
     required checked data-md-type data-locale data-nearest data-path aria-level
     data-copied data-type-label data-failed data-method data-more data-example data-manifest data-path-badges
-    data-path-notes data-schema data-value
+    data-path-notes data-schema data-value data-minimal data-conditional data-described
     """.split(),  # noqa: SIM905 - a hundred quotes would hide the words
 )
 
