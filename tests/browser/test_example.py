@@ -169,7 +169,8 @@ def test_a_choice_that_matches_nothing_is_hidden_from_the_start(tab):
     ("query", "paths"),
     [
         ("straw", ["spec.nests", "spec.grid"]),
-        ("traw", []),
+        ("raw", []),
+        ("traw", ["spec.nests", "spec.grid"]),  # The search takes it for a typo.
         ("둥지재료", ["spec.nests"]),
         ("солома", ["spec.nests"]),
     ],
