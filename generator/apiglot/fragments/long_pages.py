@@ -14,7 +14,7 @@ import jinja2
 LONG_PAGE = 100_000
 """In characters of HTML, like the next one."""
 _BATCH_SIZE = 20_000
-_SCRIPT = "assets/batches.js"
+BATCH_SCRIPT = "assets/batches.js"
 _COMMENT = re.compile(r"^\s*//.*\n|^ +", re.MULTILINE)
 _HIGHLIGHTED_PUNCTUATION = re.compile(r'<span class="(?:p|se|s2)">([:\\"])</span>')
 """Without its colour, the page of a Pod is 15 kB smaller."""
@@ -28,10 +28,15 @@ def batch_sections(html: str, env: jinja2.Environment) -> str:
     if not bounds or bounds[-1] - bounds[0] < LONG_PAGE:
         return html
     assert env.loader is not None
-    script = _COMMENT.sub("", env.loader.get_source(env, _SCRIPT)[0])
+    script = shorten_script(env.loader.get_source(env, BATCH_SCRIPT)[0])
     batches = "".join(f'<div class="batch">{html[start:end]}</div>' for start, end in pairwise(bounds))
     batches = _HIGHLIGHTED_PUNCTUATION.sub(r"\1", batches)
     return f"{html[: bounds[0]]}<script>{script}</script>{batches}{html[bounds[-1] :]}"
+
+
+def shorten_script(source: str) -> str:
+    """Return the batch script as a page includes it, without comments and indentation."""
+    return _COMMENT.sub("", source)
 
 
 def _find_bounds(html: str) -> list[int]:

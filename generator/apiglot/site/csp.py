@@ -13,6 +13,8 @@ from collections.abc import Iterable, Iterator
 from hashlib import sha256
 from pathlib import Path
 
+from apiglot.fragments.long_pages import BATCH_SCRIPT, shorten_script
+
 POLICY_FILE = "content-security-policy.txt"
 """The file at the site's root that contains the header's value."""
 # Scripts with attributes are files, or data that no browser runs.
@@ -49,6 +51,8 @@ def hash_theme_scripts(site_dir: Path, theme: Iterable[str]) -> tuple[str, ...]:
 def _template_scripts(folder: Path) -> Iterator[bytes]:
     for template in _read_html_files(folder):
         yield from _SCRIPT.findall(_FILLED.sub(b"", template))
+    if (folder / BATCH_SCRIPT).is_file():
+        yield shorten_script((folder / BATCH_SCRIPT).read_text(encoding="utf-8")).encode()
 
 
 def _read_html_files(folder: Path) -> Iterator[bytes]:
