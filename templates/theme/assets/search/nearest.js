@@ -6,7 +6,9 @@
   const { src } = document.currentScript;
   const locale = new URL("../../", src);
   const place = [...document.querySelectorAll("[data-nearest]")].find((each) => !each.parentElement.closest("[hidden]"));
-  const words = decodeURIComponent(location.pathname).replace(/(\/index)?(\.html|\.md)?\/?$/, "").split("/").at(-1).replaceAll("-", " ");
+  const name = decodeURIComponent(location.pathname).replace(/(\/index)?(\.html|\.md)?\/?$/, "").split("/").at(-1);
+  // The version may be the very thing that is gone, and as a word it favours the list of changes over the kind.
+  const words = name.replace(/-v\d+((alpha|beta)\d+)?(?=-|$)/, "").replaceAll("-", " ");
 
   const worker = new Worker(new URL("worker.js", src));
   worker.onmessage = ({ data: { type, data } }) => {
