@@ -95,8 +95,9 @@ class Query {
     if (!this.#isPrecise(groups[0])) {
       if (!this.index.whole) return { groups, certain: false, known: false };
       const isOneTerm = this.isTerm || this.terms.filter(({ optional }) => !optional).length <= 1;
-      const isSentence = !isOneTerm || !groups.length || this.index.sentences.isEverydayWord(this.text);
-      const found = isSentence && this.index.sentences.search(this.text);
+      const { sentences } = this.index;
+      const isSentence = !isOneTerm || !groups.length || sentences.isEverydayWord(this.text) || sentences.isAmbiguousTerm(this.text);
+      const found = isSentence && sentences.search(this.text);
       if (found && found.groups.length) return { groups: found.groups, certain: true, sentence: found.terms };
     }
     const complete = groups.filter(({ last, partial }) => !last && !partial);

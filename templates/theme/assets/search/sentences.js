@@ -110,6 +110,14 @@ globalThis.SentenceSearch = (() => {
       return terms.length === 1 && [...this.phrases.values()].flat().some((roots) => roots.every((root) => terms[0].roots.has(root)));
     }
 
+    /** Whether a query is one glossary term that has other meanings in everyday use, as `обмеження` is also a limit. */
+    isAmbiguousTerm(text) {
+      const [term, ...others] = this.vocabulary.read(text);
+      if (!term || others.length) return false;
+      const official = this.index.language.toEnglish(term.words).map(String);
+      return official.length > 0 && term.meanings.some((meaning) => !official.includes(String(meaning)));
+    }
+
     /** Return the URLs of the fields that match every word, the best first. */
     listFields(text) {
       const terms = this.#readTerms(text);
