@@ -218,7 +218,7 @@ def test_search_works_with_the_keyboard_alone(fresh: Searchable):
     tab.page.keyboard.press("/")
     tab.page.keyboard.type("attachReq")
     # Enter opens the best of what is shown, which may still be for the first letters.
-    tab.page.locator(f".md-search-result__item [href*='{FIELD}']").first.wait_for()
+    tab.page.locator(f".md-search-result__item:first-child [href*='{FIELD}']").first.wait_for()
     tab.page.keyboard.press("Enter")
     tab.page.wait_for_url(f"**/{FIELD}*")
 
