@@ -25,9 +25,7 @@ MAX_DEPTH = 100
 """The nesting limit for project files."""
 
 Loader: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
-_UNREADABLE = re.compile(
-    "[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufefe\uff00-\ufffd\U00010000-\U0010ffff]",
-)
+_UNREADABLE = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\x7f-\x84\x86-\x9f\ud800-\udfff\ufeff\ufffe\uffff]")
 """A character that YAML only allows as an escape sequence."""
 
 _TAG = "tag:yaml.org,2002:"
@@ -191,7 +189,7 @@ class _Reader:
     """One pass over the parser's events."""
 
     def __init__(self, text: str, where: str, rules: _Dialect) -> None:
-        self._events: Iterator[Any] = yaml.parse(text, Loader=Loader)
+        self._events: Iterator[Any] = iter(Loader(text).get_event, None)
         self._where = where
         self._rules = rules
         self._steps: list[Any] = []
@@ -255,7 +253,7 @@ class _Reader:
 
     def _read_pairs(self, pairs: dict[str, Any]) -> int:
         """Fill a mapping and return its node count."""
-        size = 1
+        size, limit = 1, self._rules.limits.nodes
         merged: list[dict[str, Any]] = []
         while (event := next(self._events)).__class__ is not yaml.MappingEndEvent:
             key = self._read_key(event)
@@ -264,7 +262,9 @@ class _Reader:
             self._steps[-1] = key
             event = next(self._events)
             value, more = self._read_value(event)
-            size = self._check_size(size + more, event)
+            size += more
+            if size > limit:
+                self._check_size(size, event)
             if key is _MERGE:
                 merged += value if isinstance(value, list) else [value]
                 if not all(isinstance(each, dict) for each in merged):

@@ -31,11 +31,14 @@ _DEEPEST = MAX_DEPTH - 3
 """The reader would reject deeper nesting."""
 _SENTENCE = re.compile(r"(?=.{6})[A-Za-z][A-Za-z0-9_.,()`/'-]*(?: [A-Za-z0-9_.,()`/'-]+)*")
 """Text that has no indicators and is longer than any keyword. It needs no parser to check it."""
-_UNPRINTABLE = re.compile("[^\t\n\x20-\x7e\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd\U00010000-\U0010ffff]")
+_UNPRINTABLE = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]")
 """Characters that YAML must escape or treats as line breaks."""
 _ONLY_OTHER_PARSERS = re.compile(r"[yYnN]|[-+]0o[0-7]+")
 """Booleans and numbers to kubectl, but strings to both PyYAML and YAML 1.2."""
-_TEXT, _LIST, _MAP = (f"tag:yaml.org,2002:{kind}" for kind in ("str", "seq", "map"))
+_Dumper: Any = getattr(yaml, "CSafeDumper", yaml.SafeDumper)
+_TEXT = "tag:yaml.org,2002:str"
+_RESOLVER = yaml.resolver.Resolver()
+_END_OF_MAPPING, _END_OF_LIST = yaml.MappingEndEvent(), yaml.SequenceEndEvent()
 
 
 class _FlowMapping(dict[str, Any]):
@@ -44,14 +47,6 @@ class _FlowMapping(dict[str, Any]):
 
 class _FlowList(list[Any]):
     """A list that is written as `[a, b]`."""
-
-
-class _Dumper(getattr(yaml, "CSafeDumper", yaml.SafeDumper)):  # type: ignore[misc]
-    """PyYAML's emitter with our choice of styles."""
-
-    def ignore_aliases(self, _: Any) -> bool:
-        """Write repeated values in full."""
-        return True
 
 
 def dump_record(record: Record, *, schema: str = "") -> str:
@@ -108,12 +103,44 @@ def _is_other_scalar(text: str) -> bool:
 
 
 def _emit(data: Any) -> str:
+    """Write plain data. Giving PyYAML events, and not objects to represent, is three times as fast."""
+    events: list[yaml.Event] = [yaml.StreamStartEvent(), yaml.DocumentStartEvent()]
+    _add_events(data, events)
+    events += (yaml.DocumentEndEvent(), yaml.StreamEndEvent())
     try:
-        written: str = yaml.dump(data, Dumper=_Dumper, sort_keys=False, width=_NEVER, allow_unicode=True)
+        written: str = yaml.emit(events, Dumper=_Dumper, width=_NEVER, allow_unicode=True)
     except UnicodeEncodeError as error:
         text = error.object[max(0, error.start - 20) : error.end + 20]
         raise ModelError(f"the text {text!r} contains an unpaired surrogate; remove it from the source") from None
     return written
+
+
+def _add_events(data: Any, events: list[yaml.Event]) -> None:
+    if isinstance(data, dict):
+        events.append(yaml.MappingStartEvent(None, None, implicit=True, flow_style=isinstance(data, _FlowMapping)))
+        for key, value in data.items():
+            events.append(_describe_scalar(key))
+            _add_events(value, events)
+        events.append(_END_OF_MAPPING)
+    elif isinstance(data, list):
+        events.append(yaml.SequenceStartEvent(None, None, implicit=True, flow_style=isinstance(data, _FlowList)))
+        for item in data:
+            _add_events(item, events)
+        events.append(_END_OF_LIST)
+    elif isinstance(data, float):
+        # 0.0 and -0.0 are the same key to a cache.
+        events.append(_describe_scalar.__wrapped__(data))
+    else:
+        events.append(_describe_scalar(data))
+
+
+@lru_cache(maxsize=16_384, typed=True)
+def _describe_scalar(value: Any) -> yaml.ScalarEvent:
+    if not isinstance(value, str):
+        node = yaml.representer.SafeRepresenter().represent_data(value)
+        return yaml.ScalarEvent(None, node.tag, (True, False), node.value)
+    is_plain = _RESOLVER.resolve(yaml.ScalarNode, value, (True, False)) == _TEXT  # type: ignore[no-untyped-call]
+    return yaml.ScalarEvent(None, _TEXT, (is_plain, True), value, style=_choose_style(value))
 
 
 def _to_plain_data(value: Any, depth: int) -> Any:
@@ -148,7 +175,6 @@ def _is_short(items: list[Any], width: int) -> bool:
     return short and len(", ".join(words)) <= width
 
 
-@lru_cache(maxsize=4096)
 def _choose_style(text: str) -> str | None:
     style = None
     if text[:1].isspace() or _UNPRINTABLE.search(text):
@@ -158,13 +184,6 @@ def _choose_style(text: str) -> str | None:
     elif _is_other_scalar(text):
         style = "'"
     return style
-
-
-_Dumper.add_representer(str, lambda _, text: yaml.ScalarNode(_TEXT, text, style=_choose_style(text)))
-_Dumper.add_representer(_FlowList, lambda dumper, items: dumper.represent_sequence(_LIST, items, flow_style=True))
-_Dumper.add_representer(list, lambda dumper, items: dumper.represent_sequence(_LIST, items, flow_style=False))
-_Dumper.add_representer(_FlowMapping, lambda dumper, pairs: dumper.represent_mapping(_MAP, pairs, flow_style=True))
-_Dumper.add_representer(dict, lambda dumper, pairs: dumper.represent_mapping(_MAP, pairs, flow_style=False))
 
 
 @cache
