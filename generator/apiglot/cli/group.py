@@ -19,7 +19,7 @@ from apiglot.errors import ApiglotError, explain_encoding_error
 from apiglot.file_plan import convert_os_error
 from apiglot.output import sanitize_line
 
-_GC_THRESHOLD = 200_000
+_GC_THRESHOLD = 2_000_000
 """The number of allocations between garbage collections."""
 
 

@@ -219,7 +219,7 @@ class SiteMap:
             case OneOf(options):
                 return " | ".join(map(self._name_type, options))
             case _:
-                return "".join(part.text for part in join_words(self._iter_words(type_)))
+                return "".join(part.text for part in join_words(tuple(self._iter_words(type_))))
 
     def _iter_words(self, type_: Type, *, is_brief: bool = False) -> Iterator[Link | TypeWord]:
         link, words = self._link_item(type_), partial(self._iter_words, is_brief=is_brief)

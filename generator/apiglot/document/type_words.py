@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Sequence
+from functools import lru_cache
 from itertools import groupby
 
 from msgspec.structs import replace
@@ -24,13 +25,20 @@ def abbreviate(type_text: TypeText) -> TypeText:
     return replace(type_text, parts=join_words(brief), words=brief, brief=()) if brief else type_text
 
 
-def join_words(words: Iterable[Link | TypeWord], translate: Callable[[Phrase], str] = str) -> tuple[Link, ...]:
+def join_words(words: Sequence[Link | TypeWord], translate: Callable[[Phrase], str] = str) -> tuple[Link, ...]:
     """Translate the words of a type, and join the neighbours that have the same link."""
+    if len(words) == 1 and isinstance(words[0], Link) and words[0].text:
+        return (words[0],)
     links = [_spell(word, translate) if isinstance(word, TypeWord) else word for word in words]
     groups = groupby((link for link in links if link.text), lambda link: replace(link, text=""))
     return tuple(replace(target, text="".join(link.text for link in group)) for target, group in groups)
 
 
+@lru_cache(maxsize=256)
+def _mark_item_type(phrase: Phrase) -> Phrase:
+    return phrase.filled(type=_MARKER)
+
+
 def _spell(word: TypeWord, translate: Callable[[Phrase], str]) -> Link:
-    before, _, after = translate(word.phrase.filled(type=_MARKER)).partition(_MARKER)
+    before, _, after = translate(_mark_item_type(word.phrase)).partition(_MARKER)
     return replace(word.link, text=after if word.is_suffix else before)

@@ -10,12 +10,12 @@ from __future__ import annotations
 from collections.abc import Collection, Iterable, Mapping
 
 from apiglot.model.api import Definition
-from apiglot.model.types import Array, Ref, iter_references
+from apiglot.model.types import Array, Ref, Scalar, iter_references
 
 
 def used_types(definition: Definition) -> tuple[str, ...]:
     """Return the full names of the types that a definition references, in field order, without duplicates."""
-    types = (definition.type, *(field.type for field in definition.fields))
+    types = (definition.type, *[field.type for field in definition.fields if not isinstance(field.type, Scalar)])
     return tuple(dict.fromkeys(name for type_ in types for name in iter_references(type_)))
 
 

@@ -114,6 +114,7 @@ def parse_spans(text: str) -> tuple[Span, ...]:
     return tuple(found)
 
 
+@lru_cache(maxsize=16_384)
 def plain_text(text: str) -> str:
     """Return the visible characters, without markup and link targets."""
     if not _HINTS.search(text):
@@ -231,6 +232,7 @@ def split_sentences(text: str) -> list[str]:
     return [sentence for start, end in pairwise([0, *ends, len(text)]) if (sentence := text[start:end].strip())]
 
 
+@lru_cache(maxsize=16_384)
 def _find_sentence_end(text: str, *, nested: bool) -> int:
     """Return where the first sentence ends, or 0. Full stops in brackets count only if `nested`."""
     masked = _CODE.sub(lambda match: "x" * len(match[0]), text) if "`" in text or "**" in text else text

@@ -294,12 +294,15 @@ def _link(span: Span, context: _Context) -> str:
 
 
 def _code(content: str) -> str:
+    if "`" not in content and "8<" not in content:
+        return f"`{content}`"
     runs = {len(run) for run in _RUNS.findall(content)}
     size = next(size for size in range(1, len(runs) + 2) if size not in runs)
     space = " " if content.startswith("`") or content.endswith("`") else ""
     return f"{'`' * size}{space}{_escape_snippet_section(content)}{space}{'`' * size}"
 
 
+@lru_cache(maxsize=16_384)
 def safe_uri(uri: str) -> str:
     """Percent-encode the characters of a URL that could end a link or attribute."""
     safe = _UNSAFE_URI.sub(lambda match: f"%{ord(match[0]):02X}", normalize_text(uri))

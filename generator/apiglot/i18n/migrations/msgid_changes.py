@@ -12,7 +12,6 @@ from typing import NamedTuple
 
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Splits, find_context
-from apiglot.i18n.migrations.msgid_cuts import find_cut_sentences, split_as_released
 from apiglot.i18n.migrations.msgid_rewrites import BLOCK_MARKUP
 from apiglot.i18n.texts import Described, find_untrimmed_descriptions, iter_descriptions
 from apiglot.model.api import Api
@@ -62,6 +61,9 @@ def find_msgid_changes(api: Api, splits: Splits, known: Collection[str]) -> Iter
 
 
 def _find_cuts(described: Described, keys: Sequence[MessageKey], splits: Splits) -> Iterator[MsgidChange]:
+    # Its patterns take long to compile, and few projects have anything to migrate.
+    from apiglot.i18n.migrations.msgid_cuts import find_cut_sentences, split_as_released  # noqa: PLC0415
+
     blocks = parse_description(described.text).blocks
     paragraphs = [block.text for block in blocks if isinstance(block, Paragraph)]
     values = {each.value for block in blocks if isinstance(block, EnumTable) for each in block.values}

@@ -7,7 +7,6 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from apiglot.i18n.entries import Entry, MessageKey
 from apiglot.i18n.grammar import PLACEHOLDER
-from apiglot.i18n.migrations.msgid_cuts import paraphrase
 from apiglot.text.inline import split_sentence, split_sentences
 
 BLOCK_MARKUP = r"(?i:<(?:br ?/?|/?[uo]l|/?li|/?p)>)"
@@ -60,6 +59,8 @@ def append_cut_sentences(translation: str, cut: Iterable[str], stock: Mapping[st
 
 
 def _translate_sentence(sentence: str, stock: Mapping[str, str]) -> str:
+    from apiglot.i18n.migrations.msgid_cuts import paraphrase  # noqa: PLC0415 - its patterns take long to compile
+
     msgid, values = paraphrase(sentence) or ("", {})
     wording = stock.get(msgid, "")
     if not wording or {match[2] for match in PLACEHOLDER.finditer(wording)} != values.keys():
