@@ -7,13 +7,13 @@ from apiglot.file_stamps import stamp_files
 
 
 def test_stamps_cover_files_and_folders_and_skip_what_is_missing(tmp_path):
-    (tmp_path / "a/b").mkdir(parents=True)
-    for name in ("a/b/deep.po", "a/notes.txt", "single.po"):
+    (tmp_path / "a/b/cache").mkdir(parents=True)
+    for name in ("a/b/deep.po", "a/b/cache/notes.txt", "single.po"):
         (tmp_path / name).write_text("x")
     (tmp_path / "a/loop").symlink_to(tmp_path / "a")
     (tmp_path / "a/broken.po").symlink_to(tmp_path / "gone")
 
-    stamps = stamp_files([tmp_path / name for name in ("single.po", "a", "gone")], (".po",))
+    stamps = stamp_files([tmp_path / name for name in ("single.po", "a", "gone")], skipped_folders=("cache",))
 
     assert [str(tmp_path / "a/b/deep.po"), str(tmp_path / "single.po")] == list(stamps)
 

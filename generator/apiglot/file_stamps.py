@@ -25,24 +25,25 @@ def stamp_file(path: str | Path) -> Stamp | None:
     return Stamp(status.st_mtime_ns, status.st_size)
 
 
-def stamp_files(paths: Iterable[str | Path], suffixes: tuple[str, ...] = ("",)) -> dict[str, Stamp]:
+def stamp_files(paths: Iterable[str | Path], *, skipped_folders: tuple[str, ...] = ()) -> dict[str, Stamp]:
     """Return the stamp of each file at or below the paths, sorted by path.
 
     Args:
         paths: Files and folders, which need not exist. Symbolic links to folders inside them are not followed.
-        suffixes: Count only the files whose names end with one of these.
+        skipped_folders: The names of folders to leave out.
     """
-    files = sorted(file for path in paths for file in _list_files(str(path)) if file.endswith(suffixes))
+    files = sorted(file for path in paths for file in _list_files(str(path), skipped_folders))
     return {file: stamp for file in files if (stamp := stamp_file(file))}
 
 
-def _list_files(path: str) -> Iterator[str]:
+def _list_files(path: str, skipped_folders: tuple[str, ...]) -> Iterator[str]:
     if Path(path).is_file():
         yield path
         return
     with suppress(OSError), os.scandir(path) as entries:
         for entry in entries:
             if entry.is_dir(follow_symlinks=False):
-                yield from _list_files(entry.path)
+                if entry.name not in skipped_folders:
+                    yield from _list_files(entry.path, skipped_folders)
             elif entry.is_file():
                 yield entry.path

@@ -35,7 +35,6 @@ class Processes:
 
     def __init__(self, count: int, module: str) -> None:
         """Start the workers. Each imports `module` while it waits for work."""
-        self.count = count
         context = multiprocessing.get_context("spawn")
         theirs, self._ours = context.Pipe(duplex=False)
         self._steps: SimpleQueue[Step] = context.SimpleQueue()

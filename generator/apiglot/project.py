@@ -482,19 +482,17 @@ class Project(ProjectState):
             The number of `pages`, the `warnings`, and whether the site was `published`.
         """
         from apiglot.commands.publishing.generated import GeneratedFiles
-        from apiglot.site.assembly.build import build_site, start_workers
+        from apiglot.site.assembly.build import build_site
 
         selected = self.config.select_locales(locales)
         self._require_site()
         generated = GeneratedFiles(self)
-        # Starting a worker takes longer than updating a locale with few changes.
-        with start_workers(selected[:1] if generated.is_model_unchanged else selected) as workers:
-            plan = self._write_site_inputs(generated, selected)
-            whole = generated.describe_site(Path(site_dir) if site_dir else None)
-            whole = replace(whole, options=mkdocs or whole.options)
-            if on_generated:
-                on_generated(plan)
-            return build_site(whole, only=selected, strict=strict, progress=progress, started=workers)
+        plan = self._write_site_inputs(generated, selected)
+        whole = generated.describe_site(Path(site_dir) if site_dir else None)
+        whole = replace(whole, options=mkdocs or whole.options)
+        if on_generated:
+            on_generated(plan)
+        return build_site(whole, only=selected, strict=strict, progress=progress)
 
     def serve(
         self,

@@ -91,7 +91,7 @@ def build(project, locale="en"):
     Project.load(project).generate()
     with inside(project):
         indexes = encode_indexes(index_project(project, locale))
-        return build_locale(project, locale, project / "out", indexes=indexes).findings
+        return build_locale(project, locale, project / "out", load_indexes=lambda: indexes).findings
 
 
 def read(project, url):

@@ -1,6 +1,6 @@
 """Build and preview the site with MkDocs.
 
-`assembly/` runs in the main process and joins the locales. `locale/` runs in a worker and builds one of them.
+`assembly/` runs in the main process and joins the locales. `locale/` builds one of them, there or in a worker.
 The modules beside them are used by both.
 """
 

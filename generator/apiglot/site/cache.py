@@ -7,18 +7,15 @@ from __future__ import annotations
 
 import contextlib
 import os
-import sys
 from collections.abc import Iterable, Iterator
-from functools import cache
 from hashlib import sha256
 from pathlib import Path
 from typing import TypeVar
 
 import msgspec
 
-from apiglot.bundled import PACKAGE_DIR, bundled_path
-from apiglot.config import FILE_NAME
-from apiglot.file_stamps import stamp_file, stamp_files
+from apiglot.file_stamps import stamp_file
+from apiglot.installation import identify_installation
 from apiglot.site.records import STATE_DIR
 
 CACHE_DIR = f"{STATE_DIR}/cache"
@@ -67,18 +64,6 @@ class InputFiles:
     def were_modified(self) -> bool:
         """Return whether a file was saved meanwhile. The step may then have read either version."""
         return any(stamp_file(path) != stamp for path, stamp in self._stamps.items())
-
-
-@cache
-def identify_installation() -> str:
-    """Return a digest of Python's version, the installed packages, and Apiglot's own files.
-
-    Packages are identified by their versioned directory names. Apiglot may be a checkout, so its files are stamped.
-    """
-    packages = sorted({path.name for folder in sys.path for path in Path(folder).glob("*.dist-info")})
-    built_in = map(bundled_path, ("templates", "locales", "model", FILE_NAME))
-    own = [each for each in stamp_files((PACKAGE_DIR, *built_in)).items() if "__pycache__" not in each[0]]
-    return digest_values(sys.version, packages, own)
 
 
 def read_entry(project: Path, name: str, kind: type[_Entry]) -> _Entry | None:

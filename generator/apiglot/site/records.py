@@ -25,8 +25,8 @@ ProgressCallback = Callable[[str, int, int], None]
 """Called with a locale, its number of finished pages and its total."""
 
 
-class SlowBuildError(ApiglotError):
-    """A worker that updates several locales declines one that needs a full build, and so a process of its own."""
+class WorkerNeededError(ApiglotError):
+    """A locale was not built in the caller's process, because it needs one of its own."""
 
 
 class MkDocsOptions(Record, frozen=True, kw_only=True):
@@ -64,6 +64,8 @@ class Site(Record, frozen=True, kw_only=True):
     untranslated: frozenset[tuple[str, str]] = frozenset()
     """The locale and URL of each wholly untranslated page. Sitemaps do not list these as alternates."""
     options: MkDocsOptions = MkDocsOptions()
+    is_incremental: bool = True
+    """False for a temporary project, whose cache no later build would find."""
 
 
 class BuiltPage(Record, frozen=True, kw_only=True):

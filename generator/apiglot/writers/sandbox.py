@@ -10,9 +10,9 @@ from jinja2 import Environment, FileSystemLoader
 from jinja2.exceptions import SecurityError
 from jinja2.sandbox import SandboxedEnvironment
 
-from apiglot.writers.templates import MemoryBytecodeCache
+from apiglot.writers.bytecode import get_bytecode_cache
 
-_COMPILED = MemoryBytecodeCache()
+_COMPILED = get_bytecode_cache("sandbox", is_stored=False)
 """The checks are compiled into a template, so bytecode from another environment would run without them."""
 
 

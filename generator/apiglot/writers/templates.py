@@ -5,36 +5,13 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from jinja2 import BytecodeCache, Environment, FileSystemLoader, StrictUndefined, TemplateSyntaxError
-from jinja2.bccache import Bucket
+from jinja2 import Environment, FileSystemLoader, StrictUndefined, TemplateSyntaxError
 
 from apiglot.compat.template_helpers import call_macro, with_responses
 from apiglot.errors import RenderError
 from apiglot.i18n.translations import Translations
+from apiglot.writers.bytecode import get_bytecode_cache
 from apiglot.writers.template_i18n import gettext_functions
-
-
-class MemoryBytecodeCache(BytecodeCache):
-    """Shares compiled templates between locales and between rebuilds of the preview."""
-
-    def __init__(self) -> None:
-        self._bytecode: dict[str, bytes] = {}
-
-    def get_cache_key(self, name: str, filename: str | None = None) -> str:
-        """Return the key of a template. Jinja's own fails for a path that the locale's encoding could not decode."""
-        return f"{name}|{filename}"
-
-    def load_bytecode(self, bucket: Bucket) -> None:
-        """Load a cached template. Jinja discards it if the source has changed."""
-        if bucket.key in self._bytecode:
-            bucket.bytecode_from_string(self._bytecode[bucket.key])
-
-    def dump_bytecode(self, bucket: Bucket) -> None:
-        """Store a compiled template."""
-        self._bytecode[bucket.key] = bucket.bytecode_to_string()
-
-
-COMPILED = MemoryBytecodeCache()
 
 
 def create_environment(
@@ -54,7 +31,7 @@ def create_environment(
         keep_trailing_newline=False,
         auto_reload=False,
         optimized=False,  # Folding constants takes longer than it saves.
-        bytecode_cache=COMPILED,
+        bytecode_cache=get_bytecode_cache("pages"),
     )
     jinja.policies["ext.i18n.trimmed"] = True
     jinja.globals.update(gettext_functions(translations), call_macro=call_macro, with_responses=with_responses)

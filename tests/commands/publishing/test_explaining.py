@@ -62,7 +62,7 @@ def test_joiners_and_no_break_spaces_in_a_translation_are_not_control_codes(proj
 def test_what_is_kept_is_what_was_made(project: Path):
     made = load_reference(project, load_config(project), "ko")
 
-    assert (project / ".apiglot" / "explain" / "ko").is_file()
+    assert (project / ".apiglot/cache/explain-ko").is_file()
     assert made == load_reference(project, load_config(project), "ko")
 
 

@@ -152,8 +152,12 @@ def test_second_build_at_the_same_time_is_refused(tmp_path: Path):
     with subprocess.Popen([sys.executable, "-c", BUILD, str(tmp_path)], stdout=subprocess.PIPE) as process:
         assert process.stdout
         assert process.stdout.readline()
-        with pytest.raises(OutputError, match="another Apiglot process"):
-            build_site(site)
+        process.send_signal(signal.SIGSTOP)
+        try:
+            with pytest.raises(OutputError, match="another Apiglot process"):
+                build_site(site)
+        finally:
+            process.send_signal(signal.SIGCONT)
         process.stdout.read()
 
     assert 0 == process.returncode

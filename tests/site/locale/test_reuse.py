@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from pathlib import Path
 
 import msgspec
 import pytest
-from apiglot.processes import Processes
-from apiglot.site.assembly.build import build_site, start_workers
+from apiglot.errors import OutputError
+from apiglot.site.assembly.build import build_site
 from apiglot.site.locale.worker import build_locale
 from apiglot.site.records import Site
 
@@ -19,10 +19,10 @@ from tests.site.projects import contents, new_project, with_address, write_files
 pytestmark = pytest.mark.slow
 
 
-def built(site: Site, workers: Processes | None = None) -> set[str]:
-    """Builds a site, in new processes unless some are given, and gives the locales that were not taken over."""
+def built(site: Site) -> set[str]:
+    """Builds a site, and gives the locales that were not taken over."""
     steps: Counter[str] = Counter()
-    build_site(site, progress=lambda locale, *_: steps.update((locale,)), started=workers)
+    build_site(site, progress=lambda locale, *_: steps.update((locale,)))
     return {locale for locale, count in steps.items() if count > 1}
 
 
@@ -34,13 +34,6 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Site:
     return site
 
 
-@pytest.fixture(scope="module")
-def workers(site: Site) -> Iterator[Processes]:
-    """For one build after the other: to start them takes longer than to build so small a site."""
-    with start_workers(site.locales) as started:
-        yield started
-
-
 def test_nothing_is_built_where_nothing_has_changed(site: Site):
     before = contents(site.site_dir)
 
@@ -48,10 +41,10 @@ def test_nothing_is_built_where_nothing_has_changed(site: Site):
     assert before == contents(site.site_dir)
 
 
-def test_locale_with_a_changed_page_is_built_alone(site: Site, workers: Processes):
+def test_locale_with_a_changed_page_is_built_alone(site: Site):
     write_files(site.project, {"docs/uk/reference/app/index.md": "# Застосунки\n"})
 
-    assert {"uk"} == built(site, workers)
+    assert {"uk"} == built(site)
     assert "Застосунки" in (site.site_dir / "uk/reference/app/index.html").read_text(encoding="utf-8")
 
 
@@ -62,83 +55,110 @@ def test_locale_with_a_changed_page_is_built_alone(site: Site, workers: Processe
         lambda page: page.unlink(),
     ],
 )
-def test_site_that_somebody_changed_is_built_again(site: Site, workers: Processes, spoil: Callable[[Path], object]):
-    built(site, workers)
+def test_site_that_somebody_changed_is_built_again(site: Site, spoil: Callable[[Path], object]):
+    built(site)
     before = contents(site.site_dir)
     spoil(site.site_dir / "en/reference/app/index.html")
 
-    assert {"en"} == built(site, workers)
+    assert {"en"} == built(site)
     assert before == contents(site.site_dir)
 
 
-def test_file_added_to_the_site_stays_and_causes_no_build(site: Site, workers: Processes):
-    built(site, workers)
+@pytest.mark.parametrize(
+    "spoil",
+    [
+        lambda page: (page.unlink(), write_files(page, {"notes.txt": "mine"})),
+        lambda page: (page.rename(page.with_name("moved.html")), page.symlink_to("moved.html")),
+    ],
+    ids=["folder", "link"],
+)
+def test_page_replaced_by_a_folder_or_link_is_never_reused(tmp_path: Path, spoil: Callable[[Path], object]):
+    site = new_project(tmp_path, locales=("en",))
+    built(site)
+    page = site.site_dir / "en/reference/app/index.html"
+    original = page.read_bytes()
+    spoil(page)
+    others = {
+        path: data for path, data in contents(site.site_dir).items() if path.endswith(("notes.txt", "moved.html"))
+    }
+
+    if page.is_symlink():
+        assert {"en"} == built(site)
+        assert (False, original) == (page.is_symlink(), page.read_bytes())
+    else:
+        with pytest.raises(OutputError, match=r"index\.html"):
+            built(site)
+    assert others.items() <= contents(site.site_dir).items()
+
+
+def test_file_added_to_the_site_stays_and_causes_no_build(site: Site):
+    built(site)
     before = contents(site.site_dir)
     write_files(site.site_dir, {"en/added.html": "<p>by hand</p>"})
 
-    assert set() == built(site, workers)
+    assert set() == built(site)
     (site.site_dir / "en/added.html").unlink()
     assert before == contents(site.site_dir)
 
 
-def test_redirects_are_those_of_now(site: Site, workers: Processes):
+def test_redirects_are_those_of_now(site: Site):
     there = msgspec.structs.replace(site, redirects=(("reference/old/", "reference/app/"),))
-    built(there, workers)
+    built(there)
     assert (site.site_dir / "uk/reference/old/index.html").is_file()
 
-    assert set() == built(site, workers)
+    assert set() == built(site)
     assert not (site.site_dir / "uk/reference/old").exists()
 
 
-def test_warnings_of_a_locale_that_is_taken_over_are_said_again(site: Site, workers: Processes):
+def test_warnings_of_a_locale_that_is_taken_over_are_said_again(site: Site):
     write_files(site.project, {"docs/en/reference/app/index.md": "# App\n\n[Nowhere](none.md)\n"})
-    first = build_site(site, started=workers)
+    first = build_site(site)
 
-    again = build_site(site, started=workers)
+    again = build_site(site)
 
     assert 1 == len(first.warnings)
     assert first == again
 
 
-def test_locale_with_a_damaged_cache_entry_is_built_again(site: Site, workers: Processes):
-    built(site, workers)
+def test_locale_with_a_damaged_cache_entry_is_built_again(site: Site):
+    built(site)
     path = site.project / ".apiglot/cache/html-uk"
     path.write_bytes(path.read_bytes()[:-1])
 
-    assert {"uk"} == built(site, workers)
+    assert {"uk"} == built(site)
 
 
-def test_change_behind_a_link_is_seen(site: Site, workers: Processes):
+def test_change_behind_a_link_is_seen(site: Site):
     write_files(site.project, {"elsewhere/linked.md": "# Linked\n"})
     link = site.project / "docs/uk/linked"
     link.symlink_to(site.project / "elsewhere")
-    built(site, workers)
-    assert set() == built(site, workers)
+    built(site)
+    assert set() == built(site)
     write_files(site.project, {"elsewhere/linked.md": "# Changed\n"})
 
-    assert {"uk"} == built(site, workers)
+    assert {"uk"} == built(site)
     link.unlink()
 
 
 @pytest.mark.parametrize("name", [b"\xff", b"en/a\0b"])
-def test_file_that_is_no_text_is_copied_as_ever(site: Site, workers: Processes, name: bytes):
+def test_file_that_is_no_text_is_copied_as_ever(site: Site, name: bytes):
     """It looks as if it included something."""
-    built(site, workers)
+    built(site)
     data = b'--8<-- "' + name + b'"'
     (site.project / "docs/en/data.bin").write_bytes(data)
 
-    assert {"en"} == built(site, workers)
+    assert {"en"} == built(site)
     assert data == (site.site_dir / "en/data.bin").read_bytes()
 
 
-def test_project_with_a_hook_is_always_built(site: Site, workers: Processes):
+def test_project_with_a_hook_is_always_built(site: Site):
     """Nobody knows what a hook looks at."""
     settings = site.project / "mkdocs.yml"
     settings.write_text(f"{settings.read_text(encoding='utf-8')}hooks: [hook.py]\n", encoding="utf-8")
     write_files(site.project, {"hook.py": ""})
-    built(site, workers)
+    built(site)
 
-    assert {"en", "uk"} == built(site, workers)
+    assert {"en", "uk"} == built(site)
 
 
 def test_build_during_which_a_page_was_saved_is_not_taken_over(tmp_path: Path):

@@ -1,32 +1,29 @@
 """Load the reference that `apiglot explain` queries.
 
-Loading all of Kubernetes takes seconds, so the result is cached in `.apiglot/explain/` with a digest of its inputs.
+Loading all of Kubernetes takes seconds, so the result is kept in the build cache.
 """
 # ruff: noqa: PLC0415 - a cached answer must not pay for importing the model
 
 from __future__ import annotations
 
-import contextlib
-from collections.abc import Mapping
-from hashlib import blake2b
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-import msgspec
-
-from apiglot.bundled import PACKAGE_DIR
 from apiglot.config import FILE_NAME, ConfigFile
 from apiglot.document.query import Reference, build_reference
-from apiglot.errors import ApiglotError
-from apiglot.file_plan import File, Plan, apply_plan
-from apiglot.file_stamps import stamp_files
-from apiglot.i18n.shared_catalogs import list_shared_folders
+from apiglot.i18n.shared_catalogs import list_shared_files
+from apiglot.record import Record
+from apiglot.site.cache import InputFiles, digest_values, read_entry, walk, write_entry
+from apiglot.site.records import CONFIG_FILE, config_path
 
 if TYPE_CHECKING:
     from apiglot.workspace.state import ProjectState
 
-_CACHE_FOLDER = Path(".apiglot", "explain")
-_INPUT_SUFFIXES = (".yaml", ".yml", ".po", ".pot", ".csv", ".py", ".j2")
+
+class _Entry(Record, frozen=True, kw_only=True):
+    key: str
+    reference: Reference
 
 
 def load_reference(root: Path, config: ConfigFile, locale: str) -> Reference:
@@ -35,20 +32,16 @@ def load_reference(root: Path, config: ConfigFile, locale: str) -> Reference:
     Raises:
         ApiglotError: the project cannot be read.
     """
-    digest = _digest_inputs(root, config, locale)
-    cache = root / _CACHE_FOLDER / locale
-    with contextlib.suppress(OSError, msgspec.MsgspecError):
-        data = cache.read_bytes()
-        if data.startswith(digest):
-            return msgspec.msgpack.decode(data[len(digest) :], type=Reference)
+    files, name = InputFiles(_list_inputs(root, config, locale)), f"explain-{locale}"
+    key = digest_values(files.digests)
+    if (entry := read_entry(root, name, _Entry)) and entry.key == key:
+        return entry.reference
     from apiglot.workspace.state import ProjectState
 
-    built = collect_reference(ProjectState(root), locale)
-    with contextlib.suppress(ApiglotError):
-        apply_plan(
-            Plan(added=(File(path=locale, content=digest + msgspec.msgpack.encode(built)),)), root / _CACHE_FOLDER
-        )
-    return built
+    reference = collect_reference(ProjectState(root), locale)
+    if not files.were_modified():
+        write_entry(root, name, _Entry(key=key, reference=reference))
+    return reference
 
 
 def collect_reference(project: ProjectState, locale: str) -> Reference:
@@ -58,17 +51,11 @@ def collect_reference(project: ProjectState, locale: str) -> Reference:
     return build_reference(*collect_briefs(project, locale), project.languages.translations(locale))
 
 
-def _digest_inputs(root: Path, config: ConfigFile, locale: str) -> bytes:
-    """Hash the name, size and time of every file that an answer depends on, including Apiglot's code."""
-    digest = blake2b(locale.encode(), digest_size=16)
-    paths = (config.paths.model, config.paths.locales, config.paths.templates)
-    shared = list_shared_folders(root, config.translations.shared)
-    stamps = stamp_files((*(root / path for path in paths), *shared, PACKAGE_DIR), _INPUT_SUFFIXES)
-    digest.update(ascii(stamps).encode())
-    for name in (FILE_NAME, "mkdocs.yml", f"mkdocs.{locale}.yml"):
-        with contextlib.suppress(OSError):
-            digest.update((root / name).read_bytes())
-    return digest.digest()
+def _list_inputs(root: Path, config: ConfigFile, locale: str) -> Iterator[str | Path]:
+    yield from (root / FILE_NAME, root / CONFIG_FILE, config_path(root, locale))
+    for folder in (config.paths.model, config.paths.locales, config.paths.templates):
+        yield from walk(root / folder)
+    yield from list_shared_files(root, config.translations.shared)
 
 
 def choose_terminal_locale(locales: tuple[str, ...], environment: Mapping[str, str]) -> str:

@@ -87,12 +87,6 @@ class GeneratedFiles:
             project.languages = Languages(project)
             self._files = InputFiles(self._list_files())
 
-    @property
-    def is_model_unchanged(self) -> bool:
-        """Whether the last build had the same settings, model and templates, so that this one is probably quick."""
-        entry = read_entry(self._project.root, "summary", _Summary) if self._has_cache else None
-        return entry is not None and entry.model == self._model_key
-
     def plan_files(self, locales: tuple[str, ...]) -> tuple[Plan, Plan]:
         """Plan the changes to the pages, relative to docs/, and to the statistics, relative to the project."""
         pages = {f"{code}/{path}": text for code in locales for path, text in self._load_pages(code).files.items()}
@@ -106,6 +100,7 @@ class GeneratedFiles:
             redirects=self._summary.redirects,
             schemas=self._list_schemas if project.config.schemas else None,
             indexes=self._encode_indexes,
+            is_incremental=self._has_cache,
             untranslated=frozenset(
                 (locale, url) for locale in project.languages.targets for url in self._list_untranslated(locale)
             ),

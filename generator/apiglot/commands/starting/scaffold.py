@@ -17,6 +17,7 @@ from apiglot.model.yaml_writer import needs_quotes, quote
 from apiglot.record import Record
 from apiglot.site.languages import DEFAULT_TITLE, theme_language
 from apiglot.writers import markdown
+from apiglot.writers.bytecode import get_bytecode_cache
 
 
 class NewProject(Record, frozen=True, kw_only=True):
@@ -140,6 +141,7 @@ def _create_environment() -> jinja2.Environment:
         lstrip_blocks=True,
         keep_trailing_newline=True,
         optimized=False,
+        bytecode_cache=get_bytecode_cache("scaffold"),
     )
     environment.filters["plain"] = yaml_scalar
     environment.filters["quoted"] = shlex.quote

@@ -1,4 +1,4 @@
-"""Build the locales of a site in parallel, then join and publish them.
+"""Build the locales of a site, in parallel if that pays, then join and publish them.
 
 One MkDocs build per locale gives each language its own search index, 404 page and translated theme.
 """
@@ -6,10 +6,12 @@ One MkDocs build per locale gives each language its own search index, 404 page a
 from __future__ import annotations
 
 import contextlib
+import math
 import os
 import shutil
 from collections.abc import Iterable, Iterator
 from concurrent.futures import FIRST_COMPLETED, Future, wait
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -19,6 +21,7 @@ from apiglot.site.assembly.root import write_root
 from apiglot.site.assembly.site_files import SiteFiles
 from apiglot.site.assembly.staging import publish, staging
 from apiglot.site.files import write_file
+from apiglot.site.locale.worker import build_locale
 from apiglot.site.records import (
     SCHEMAS,
     BuildReport,
@@ -26,64 +29,73 @@ from apiglot.site.records import (
     BuiltLocale,
     ProgressCallback,
     Site,
-    SlowBuildError,
+    WorkerNeededError,
     read_build_record,
     write_build_record,
 )
 
 _POLL = 0.1
 """Seconds between progress updates."""
-WORKER = "apiglot.site.locale.worker"
+_SERIAL_SECONDS = 3.0
+"""Below this much work, starting workers takes longer than it saves."""
 
 
-def start_workers(locales: tuple[str, ...]) -> Processes:
-    """Start the worker processes, which import MkDocs while the caller generates the pages.
+def _describe_locale(site: Site, locale: str, staged: Path) -> dict[str, Any]:
+    """Return the arguments of `build_locale` that are the same in every process."""
+    return {
+        "project": site.project.resolve(),
+        "locale": locale,
+        "site_dir": staged / locale,
+        "published": site.site_dir.resolve() / locale if site.is_incremental else None,
+        "options": site.options,
+    }
 
-    There is one more worker than there are CPUs, so that three locales keep two CPUs busy until the end.
-    """
-    return Processes(_count_workers(locales), WORKER)
+
+def _build_here(
+    site: Site, locales: tuple[str, ...], staged: Path, progress: ProgressCallback
+) -> Iterator[BuiltLocale]:
+    """Build the locales in this process, up to the first one for which workers are needed or would be faster."""
+    with contextlib.suppress(WorkerNeededError):
+        for done, locale in enumerate(locales):
+            remaining = len(locales) - done
+            built = build_locale(
+                **_describe_locale(site, locale, staged),
+                report=progress,
+                load_indexes=partial(site.indexes, locale) if site.indexes else None,
+                max_seconds=_SERIAL_SECONDS / remaining if remaining > 1 else math.inf,
+            )
+            progress(locale, len(built.pages), len(built.pages))
+            yield built
 
 
-def _count_workers(locales: tuple[str, ...]) -> int:
-    return min(len(locales), (os.cpu_count() or 1) + 1)
+def _submit_locales(
+    site: Site, locales: tuple[str, ...], staged: Path, stack: contextlib.ExitStack
+) -> tuple[Processes, set[Future[BuiltLocale]]]:
+    """Start workers that end with `stack`, and give them the locales."""
+    # One more than there are CPUs, so that three locales keep two CPUs busy until the end.
+    processes = stack.enter_context(Processes(min(len(locales), (os.cpu_count() or 1) + 1), __name__))
+    return processes, {
+        processes.submit(_run_worker, site.indexes and site.indexes(locale), **_describe_locale(site, locale, staged))
+        for locale in locales
+    }
+
+
+def _run_worker(indexes: bytes | None, project: Path, **arguments: Any) -> BuiltLocale:
+    os.chdir(project)
+    return build_locale(project, report=report_step, load_indexes=(lambda: indexes) if indexes else None, **arguments)
 
 
 def _await_locales(
     processes: Processes, waiting: set[Future[BuiltLocale]], progress: ProgressCallback
 ) -> Iterator[BuiltLocale]:
-    """Yield each locale as it finishes, unless its worker declines it. Report progress meanwhile."""
+    """Yield each locale as it finishes, and report progress meanwhile."""
     while waiting:
         done, waiting = wait(waiting, timeout=_POLL, return_when=FIRST_COMPLETED)
         for step in processes.steps():
             progress(*step)
-        for future in (each for each in done if not isinstance(each.exception(), SlowBuildError)):
-            built = result(future)
+        for built in map(result, done):
             progress(built.locale, len(built.pages), len(built.pages))
             yield built
-
-
-def _run_worker(project: Path, locale: str, folder: Path, **arguments: Any) -> BuiltLocale:
-    from apiglot.site.locale.worker import build_locale  # noqa: PLC0415 - only the workers import MkDocs
-
-    return build_locale(project, locale, folder, report_step, **arguments)
-
-
-def _submit_locales(
-    site: Site, locales: tuple[str, ...], processes: Processes, staged: Path
-) -> set[Future[BuiltLocale]]:
-    return {
-        processes.submit(
-            _run_worker,
-            site.project.resolve(),
-            locale,
-            staged / locale,
-            published=site.site_dir.resolve() / locale,
-            indexes=site.indexes(locale) if site.indexes else None,
-            options=site.options,
-            only_if_quick=processes.count < _count_workers(locales),
-        )
-        for locale in locales
-    }
 
 
 def build_site(
@@ -92,7 +104,7 @@ def build_site(
     only: tuple[str, ...] = (),
     strict: bool = False,
     progress: ProgressCallback | None = None,
-    started: Processes | None = None,
+    started: object = None,  # noqa: ARG001 - a released argument
 ) -> BuildReport:
     """Build a site from its Markdown pages and replace the previous one.
 
@@ -101,8 +113,7 @@ def build_site(
         only: The locales to build; the others keep their previous build. Default: all.
         strict: Keep the previous site if there is a warning.
         progress: Called with a locale, its finished pages and its total pages.
-        started: Workers from `start_workers`, which the caller also closes. If they are fewer than the locales need,
-            they only update the locales with few changes, and more are started for the rest.
+        started: Ignored. The build starts workers if it needs them.
 
     Raises:
         ConfigError: A locale's MkDocs configuration is missing or invalid.
@@ -114,21 +125,19 @@ def build_site(
     project, site_dir = site.project.resolve(), site.site_dir.resolve()
     with contextlib.ExitStack() as stack:
         folder = stack.enter_context(staging(project, site_dir))
-        processes = started or stack.enter_context(start_workers(chosen))
         staged = folder / "site"
         staged.mkdir()
         progress = progress or (lambda *_: None)
-        building = _submit_locales(site, chosen, processes, staged)
+        built = {each.locale: each for each in _build_here(site, chosen, staged, progress)}
+        others = chosen[len(built) :]
+        building = _submit_locales(site, others, staged, stack) if others else None
         if site.schemas:
             # This process is otherwise idle while the workers build.
             for locale in chosen:
                 for path, content in site.schemas(locale):
                     write_file(folder / SCHEMAS / locale / path, content)
-        built = {each.locale: each for each in _await_locales(processes, building, progress)}
-        if declined := tuple(locale for locale in chosen if locale not in built):
-            processes = stack.enter_context(start_workers(declined))
-            building = _submit_locales(site, declined, processes, staged)
-            built |= {each.locale: each for each in _await_locales(processes, building, progress)}
+        if building:
+            built |= {each.locale: each for each in _await_locales(*building, progress)}
         warnings = merge_warnings(finding for locale in chosen for finding in built[locale].findings)
         pages = sum(len(each.pages) for each in built.values())
         if strict and warnings:

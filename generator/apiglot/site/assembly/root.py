@@ -16,6 +16,7 @@ from apiglot.site.coverage import find_hidden_locales
 from apiglot.site.csp import POLICY_FILE, format_policy, hash_scripts
 from apiglot.site.files import write_file
 from apiglot.site.records import BuiltLocale, Site
+from apiglot.writers.bytecode import get_bytecode_cache
 
 
 def write_root(staged: Path, locales: tuple[BuiltLocale, ...], site: Site) -> tuple[str, ...]:
@@ -61,4 +62,5 @@ def _create_environment() -> jinja2.Environment:
         undefined=jinja2.StrictUndefined,
         trim_blocks=True,
         lstrip_blocks=True,
+        bytecode_cache=get_bytecode_cache("root"),
     )

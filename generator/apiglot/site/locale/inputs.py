@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import os
 import re
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -20,7 +21,7 @@ from apiglot.i18n.shared_catalogs import list_shared_files
 from apiglot.site.cache import InputFiles, digest_values, read_file, walk
 from apiglot.site.coverage import find_hidden_locales, find_template_folders, progress_path
 
-_KNOWN_PLUGINS = frozenset({"apiglot", "material/search"})
+_KNOWN_PLUGINS = frozenset({"apiglot", "apiglot.observer", "search", "material/search"})
 _SELF_CONTAINED_EXTENSION = re.compile(
     r"abbr|admonition|attr_list|def_list|fenced_code|footnotes|md_in_html|nl2br|sane_lists|smarty|tables|toc"
     r"|pymdownx\.(?!b64)[\w.]+"
@@ -43,8 +44,8 @@ class LocaleInputs:
 
 
 def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInputs | None:
-    """Return the inputs of a build that has not started yet, or None if it may depend on anything."""
-    if _has_unknown_inputs(config):
+    """Return the inputs of a build that has not started yet, or None if they cannot be listed."""
+    if has_unknown_inputs(config):
         return None
     docs = sorted(walk(config.docs_dir))
     pages = [Path(path) for path in docs if path.endswith(markdown_extensions)]
@@ -71,11 +72,30 @@ def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInput
     )
 
 
-def _has_unknown_inputs(config: MkDocsConfig) -> bool:
+def loads_other_code(settings: Mapping[str, object]) -> bool:
+    """Return whether MkDocs settings, validated or not, name a hook, or a plugin or extension that we do not know."""
     return bool(
-        config.hooks
-        or not _KNOWN_PLUGINS.issuperset(config.plugins)
-        or not all(_SELF_CONTAINED_EXTENSION.fullmatch(name) for name in config.markdown_extensions)
+        settings.get("hooks")
+        or not _KNOWN_PLUGINS.issuperset(_iter_names(settings.get("plugins")))
+        or not all(map(_SELF_CONTAINED_EXTENSION.fullmatch, _iter_names(settings.get("markdown_extensions"))))
+    )
+
+
+def _iter_names(setting: object) -> Iterator[str]:
+    """Yield the names in a mapping, or in a list of names and mappings."""
+    if isinstance(setting, list):
+        for item in setting:
+            yield from _iter_names(item)
+    elif isinstance(setting, Mapping):
+        yield from map(str, setting)
+    elif setting:
+        yield str(setting)
+
+
+def has_unknown_inputs(config: MkDocsConfig) -> bool:
+    """Return whether a build may depend on anything, including the working directory."""
+    return bool(
+        loads_other_code(config)
         or config.mdx_configs.get("pymdownx.snippets", {}).get("url_download")
         # An object that shows only its address, such as a function from `!!python/name`, cannot be compared.
         or " at 0x" in repr(_describe_settings(config))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import functools
 import gc
+import os
 from collections.abc import Callable, Iterable
 from html import unescape
 from pathlib import Path
@@ -157,5 +158,6 @@ def _navigation_state(page: Page) -> object:
 
 @functools.cache
 def get_live_locale(project: Path, locale: str, url: str) -> LiveLocale:
-    """Return the locale that this process keeps in memory."""
+    """Return the locale that this process keeps in memory. Hooks and plugins expect the project's directory."""
+    os.chdir(project)
     return LiveLocale(project, locale, url)

@@ -35,13 +35,15 @@ from apiglot.site.coverage import COVERAGE_PAGE, find_template_folders, read_pro
 from apiglot.site.files import write_file
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.home import home_variables
+from apiglot.site.locale.inputs import loads_other_code
 from apiglot.site.locale.navigation import arrange_navigation, label_operations, nest_contents
 from apiglot.site.locale.private_api import cache_frame, cache_sidebar
 from apiglot.site.locale.reuse import PageReuse
 from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
 from apiglot.site.old_packages import adapt_snippet_ranges
-from apiglot.writers.templates import COMPILED, create_environment
+from apiglot.writers.bytecode import get_bytecode_cache
+from apiglot.writers.templates import create_environment
 
 _HTML_LANG = re.compile(r'<html lang="[^"]*"')
 _HIGHLIGHTED_SPACE = re.compile(r'<span class="w">( +)</span>')
@@ -135,8 +137,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         if config.nav is None:
             arrange_navigation(self.nav, self.indexes, escaping(self.translations.ui))
         configure_environment(env, self.translations)
-        # Compiled templates depend on the environment's filters, so only MkDocs' environments may share the theme's.
-        env.bytecode_cache = COMPILED
+        # A hook or plugin can change how templates are compiled, and can itself change between runs.
+        env.bytecode_cache = get_bytecode_cache("theme", is_stored=not loads_other_code(config))
         cache_sidebar(env, config)
         titles = Counter(page.meta.get("title") for page in self.nav.pages if "api_version" in page.meta)
         env.globals["titles_of_several"] = frozenset(title for title, count in titles.items() if count > 1)

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import os
 import shutil
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
 import jinja2
@@ -28,8 +28,6 @@ from apiglot.writers.snippets import expand_snippets
 
 _SITEMAPS = frozenset({"sitemap.xml", "sitemap.xml.gz"})
 """Rewritten or removed once all locales are built."""
-_FEW_TEXTS = 20
-"""Rendering this many pages takes about as long as starting a worker."""
 
 
 class _RenderedPage(Record, frozen=True, kw_only=True):
@@ -107,37 +105,36 @@ class PreviousBuild:
         pages: Reuses single pages. None if the theme is not the standard one.
     """
 
-    def __init__(self, project: Path, locale: str, published: Path, inputs: LocaleInputs, indexes: bytes) -> None:
-        """Read the cache. `published` is the locale's folder in the current site, and `indexes` are encoded."""
+    def __init__(self, project: Path, locale: str, published: Path, inputs: LocaleInputs) -> None:
+        """Read the cache. `published` is the locale's folder in the current site."""
         self._project, self._name = project, f"html-{locale}"
-        self._inputs, self._indexes = inputs, digest(indexes)
+        self._inputs = inputs
         entry = read_entry(project, self._name, _Entry)
         self._entry = entry = entry if entry and entry.common == inputs.common and published.is_dir() else None
         self._published = _PublishedFiles(published, entry.files if entry else {})
         rendered = entry.rendered if entry else _RenderedPages()
         self.pages = PageReuse(rendered, self._published) if inputs.has_standard_theme else None
 
-    @property
-    def is_mostly_current(self) -> bool:
-        """Whether only a few pages will probably have to be rendered."""
+    def list_unchanged_texts(self) -> frozenset[str]:
+        """Return the paths of the pages and snippets that will probably not have to be converted."""
         if self._entry is None or self.pages is None:
-            return False
-        return len(self._inputs.texts.items() - self._entry.texts.items()) <= _FEW_TEXTS
+            return frozenset()
+        return frozenset(path for path, _ in self._inputs.texts.items() & self._entry.texts.items())
 
-    def link_if_unchanged(self, site_dir: Path) -> BuiltLocale | None:
+    def link_if_unchanged(self, site_dir: Path, load_indexes: Callable[[], bytes]) -> BuiltLocale | None:
         """If no input and no published file has changed, put the files into `site_dir` and return their record."""
         entry = self._entry
-        is_unchanged = entry and (entry.texts, entry.indexes) == (self._inputs.texts, self._indexes)
+        is_unchanged = entry and entry.texts == self._inputs.texts and entry.indexes == digest(load_indexes())
         return entry.built if entry and is_unchanged and self._published.link_all(site_dir) else None
 
-    def replace_with(self, built: BuiltLocale, site_dir: Path) -> None:
-        """Remember a finished build for the next one."""
+    def replace_with(self, built: BuiltLocale, site_dir: Path, indexes: bytes) -> None:
+        """Remember a finished build, and the encoded indexes that it had, for the next one."""
         if self._inputs.files.were_modified():
             return
         entry = _Entry(
             common=self._inputs.common,
             texts=self._inputs.texts,
-            indexes=self._indexes,
+            indexes=digest(indexes),
             built=built,
             files=_digest_output(site_dir),
             rendered=self.pages.rendered if self.pages else _RenderedPages(),

@@ -7,6 +7,7 @@ import contextlib
 import logging
 import os
 import re
+import threading
 from collections.abc import Iterator
 from html import unescape
 from pathlib import Path
@@ -29,6 +30,10 @@ from apiglot.site.locale.versions import configure_versions
 from apiglot.site.records import CONFIG_FILE, BuildWarning, BuiltPage, MkDocsOptions, ProgressCallback, config_path
 
 _OWN_LOGGER = "mkdocs.plugins.apiglot"
+_SERVER_LOGGER = "mkdocs.livereload"
+"""Used by the threads of `mkdocs serve`, which go on during a build."""
+_BUILDING = threading.RLock()
+"""MkDocs has one logger, and shares some plugins between the configurations of a process."""
 _NAMED_PAGE = re.compile(r"(?:apiglot: )?(?:Doc file|Error (?:reading|building) page) '([^']+)':?\s*(.*)", re.DOTALL)
 
 
@@ -66,8 +71,17 @@ def load_locale_config(
             f"`docs_dir` must be the folder with the pages of {locale}; set it to {pages}", where=path.name
         )
     configure_versions(config, locale)
+    _anchor_snippets(config, project)
     get_plugin(config).supplied_indexes = {}
     return config
+
+
+def _anchor_snippets(config: MkDocsConfig, project: Path) -> None:
+    """Make the folders of snippets relative to the project, and not to the working directory."""
+    options = config.mdx_configs.get("pymdownx.snippets", {})
+    if "base_path" in options:
+        bases = options["base_path"] if isinstance(options["base_path"], list) else [options["base_path"]]
+        options["base_path"] = [str(project.absolute() / base) if isinstance(base, str) else base for base in bases]
 
 
 def get_plugin(config: MkDocsConfig) -> LocalePlugin:
@@ -94,6 +108,8 @@ class BuildLog(logging.Handler):
 
     def emit(self, record: logging.LogRecord) -> None:
         """Store one message."""
+        if record.name == _SERVER_LOGGER:
+            return
         text = record.getMessage()
         if record.levelno < logging.WARNING:
             if record.name == _OWN_LOGGER:
@@ -121,28 +137,29 @@ class BuildLog(logging.Handler):
 
 @contextlib.contextmanager
 def capture_build(project: Path, locale: str) -> Iterator[BuildLog]:
-    """Change to the project's directory, where snippets are resolved, and capture MkDocs' log during the block.
+    """Capture MkDocs' log during the block, in place of any handlers that the caller has set up.
 
     Raises:
         ApiglotError: For any exception in the block.
     """
-    os.chdir(project)
     # Material's notice about MkDocs 2 concerns Apiglot's maintainers, not its users.
     os.environ.setdefault("NO_MKDOCS_2_WARNING", "1")
-    log = BuildLog(locale)
-    logger = logging.getLogger("mkdocs")
-    logger.addHandler(log)
-    logger.propagate = False
-    logging.getLogger(_OWN_LOGGER).setLevel(logging.DEBUG)
-    try:
-        yield log
-    except ApiglotError:
-        raise
-    except Exception as error:
-        raise log.explain(error, project) from error
-    finally:
-        logger.removeHandler(log)
-        logging.getLogger(_OWN_LOGGER).setLevel(logging.NOTSET)
+    log, logger, own = BuildLog(locale), logging.getLogger("mkdocs"), logging.getLogger(_OWN_LOGGER)
+    with _BUILDING:
+        handlers, propagate, level, own_level = logger.handlers, logger.propagate, logger.level, own.level
+        logger.handlers, logger.propagate = [log], False
+        logger.setLevel(logging.WARNING)
+        own.setLevel(logging.DEBUG)
+        try:
+            yield log
+        except ApiglotError:
+            raise
+        except Exception as error:
+            raise log.explain(error, project) from error
+        finally:
+            logger.handlers, logger.propagate = handlers, propagate
+            logger.setLevel(level)
+            own.setLevel(own_level)
 
 
 class BuildObserver(BasePlugin[NoSettings]):

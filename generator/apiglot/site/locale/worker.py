@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from functools import cache, partial
 from html import unescape
 from pathlib import Path
 
@@ -9,13 +11,19 @@ from mkdocs.commands.build import build
 from mkdocs.config.defaults import MkDocsConfig
 
 from apiglot.config import load_config
+from apiglot.file_stamps import stamp_file
 from apiglot.indexes.records import decode_indexes, encode_indexes
+from apiglot.site.cache import walk
 from apiglot.site.csp import hash_theme_scripts
-from apiglot.site.locale.inputs import list_inputs
+from apiglot.site.locale.config import read_locale_settings
+from apiglot.site.locale.inputs import has_unknown_inputs, list_inputs, loads_other_code
 from apiglot.site.locale.private_api import skip_hidden_theme_folders
 from apiglot.site.locale.reuse import PreviousBuild
 from apiglot.site.locale.runner import BuildLog, BuildObserver, capture_build, get_plugin, load_locale_config
-from apiglot.site.records import SCHEMAS, BuiltLocale, MkDocsOptions, ProgressCallback, SlowBuildError
+from apiglot.site.records import SCHEMAS, BuiltLocale, MkDocsOptions, ProgressCallback, WorkerNeededError
+
+_START_SECONDS = 0.3
+_BYTES_PER_SECOND = 1_000_000
 
 
 def build_locale(  # noqa: PLR0913 - all but three are optional
@@ -25,47 +33,62 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
     report: ProgressCallback | None = None,
     *,
     published: Path | None = None,
-    indexes: bytes | None = None,
+    load_indexes: Callable[[], bytes] | None = None,
     options: MkDocsOptions | None = None,
-    only_if_quick: bool = False,
+    max_seconds: float | None = None,
 ) -> BuiltLocale:
-    """Build a locale, changing the working directory to the project.
+    """Build a locale.
 
     Args:
-        project: The project's directory.
+        project: The project's directory. For hooks and other plugins, it must be the working directory.
         locale: The locale to build.
         site_dir: The output directory.
         report: Called after each page.
         published: The locale's directory in the current site. Its files are reused where their inputs are the same.
-        indexes: The encoded indexes of the locale. Default: none, as for a site without a reference.
+        load_indexes: Returns the encoded indexes of the locale. Default: none, as for a site without a reference.
         options: Overrides from the command line.
-        only_if_quick: Do not build the locale if most of its pages have to be rendered.
+        max_seconds: Set if the process has other work. The locale is then declined if it would probably take longer, or
+            if it has hooks or other plugins, which may change the process in any way.
 
     Raises:
         ConfigError: The MkDocs configuration is missing or invalid.
         RenderError: A page cannot be built.
-        SlowBuildError: The locale was not built because of `only_if_quick`.
+        WorkerNeededError: The locale was declined.
     """
+    is_shared = max_seconds is not None
     with capture_build(project, locale) as log:
+        if is_shared and loads_other_code(
+            read_locale_settings(project, locale, options or MkDocsOptions(), MkDocsConfig())
+        ):
+            raise WorkerNeededError(locale)
         config = load_locale_config(project, locale, site_dir, options)
         config.extra[SCHEMAS] = load_config(project).schemas
-        indexes = indexes or encode_indexes({})
-        inputs = list_inputs(project, locale, config) if published else None
-        previous = PreviousBuild(project, locale, published, inputs, indexes) if published and inputs else None
-        if previous and (unchanged := previous.link_if_unchanged(site_dir)):
-            return unchanged
-        if only_if_quick and not (previous and previous.is_mostly_current):
-            raise SlowBuildError(locale)
-        plugin = get_plugin(config)
-        plugin.supplied_indexes = decode_indexes(indexes)
-        plugin.reuse = previous.pages if previous else None
-        if inputs:
+        if not has_unknown_inputs(config):
             # Otherwise another plugin may want the full list.
             skip_hidden_theme_folders(config.theme)
+        elif is_shared:
+            raise WorkerNeededError(locale)
+        inputs = list_inputs(project, locale, config) if published else None
+        previous = PreviousBuild(project, locale, published, inputs) if published and inputs else None
+        load_indexes = cache(load_indexes or partial(encode_indexes, {}))
+        if previous and (unchanged := previous.link_if_unchanged(site_dir, load_indexes)):
+            return unchanged
+        if max_seconds is not None and _estimate_seconds(config, previous) > max_seconds:
+            raise WorkerNeededError(locale)
+        plugin = get_plugin(config)
+        plugin.supplied_indexes = decode_indexes(load_indexes())
+        plugin.reuse = previous.pages if previous else None
         built = _run_mkdocs(config, locale, log, report)
         if previous:
-            previous.replace_with(built, site_dir)
+            previous.replace_with(built, site_dir, load_indexes())
         return built
+
+
+def _estimate_seconds(config: MkDocsConfig, previous: PreviousBuild | None) -> float:
+    """Estimate the time of a build from the size of the Markdown that it has to convert."""
+    unchanged = previous.list_unchanged_texts() if previous else frozenset()
+    stamps = (stamp_file(path) for path in walk(config.docs_dir) if path.endswith(".md") and path not in unchanged)
+    return _START_SECONDS + sum(stamp.size for stamp in stamps if stamp) / _BYTES_PER_SECOND
 
 
 def _run_mkdocs(config: MkDocsConfig, locale: str, log: BuildLog, report: ProgressCallback | None) -> BuiltLocale:
