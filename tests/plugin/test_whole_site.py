@@ -88,8 +88,24 @@ def test_strict_build_fails_on_a_warning_of_any_locale_and_keeps_the_site(projec
 def test_mkdocs_serve_follows_the_catalogs(project):
     with serving("mkdocs", "serve", "--livereload", "--dev-addr", "127.0.0.1:{port}", cwd=project) as url:
         wait_for_text(f"{url}uk/{PAGE}", f'rel="canonical" href="{url}uk/')
+        english = project / ".apiglot/mkdocs-serve/en" / PAGE
+        written = english.stat().st_mtime_ns
         translate(project, "Свіже")
         wait_for_text(f"{url}uk/{PAGE}", "Свіже")
+
+        assert written == english.stat().st_mtime_ns
+
+
+@pytest.mark.slow
+def test_mkdocs_build_reuses_unchanged_pages_but_not_those_edited_in_the_site(project):
+    run("mkdocs", "build", "--strict", cwd=project)
+    first, written = contents(project / "site"), (project / "site/en" / PAGE).stat().st_mtime_ns
+    (project / "site/uk" / PAGE).write_text("minified in place")
+
+    run("mkdocs", "build", "--strict", cwd=project)
+
+    assert first == contents(project / "site")
+    assert written == (project / "site/en" / PAGE).stat().st_mtime_ns
 
 
 @pytest.mark.slow

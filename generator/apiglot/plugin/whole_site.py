@@ -8,6 +8,7 @@ all locales, and takes their joined output as its own.
 from __future__ import annotations
 
 import contextlib
+import gc
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
@@ -22,6 +23,7 @@ from apiglot.errors import ApiglotError
 from apiglot.indexes.records import Indexes
 from apiglot.output import format_count, sanitize_line
 from apiglot.project import Project
+from apiglot.site.files import link_file
 from apiglot.site.locale.config import read_settings
 from apiglot.site.locale.plugin import NoSettings
 from apiglot.site.locale.private_api import remove_event_handlers
@@ -66,7 +68,7 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
         """Build the site before MkDocs empties `site_dir`, so that a failure keeps the previous one."""
         # This copy outlives `site_dir`, so that the next build can reuse the unchanged pages.
         self._output = self._project.root / STATE_DIR / ("mkdocs-serve" if _is_served(config) else "mkdocs-build")
-        with _convert_errors():
+        with _convert_errors(), _pause_garbage_collection():
             report = self._project.build(site_dir=self._output, strict=config.strict, mkdocs=self._read_options(config))
         if Path(config.docs_dir, "index.md").is_file():
             _log.warning(
@@ -90,8 +92,8 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
         return Files([])
 
     def on_post_build(self, *, config: MkDocsConfig) -> None:
-        """Copy the site to `site_dir`."""
-        shutil.copytree(self._output, config.site_dir, dirs_exist_ok=True)
+        """Put the site into `site_dir`."""
+        shutil.copytree(self._output, config.site_dir, copy_function=link_file, dirs_exist_ok=True)
 
     def _read_options(self, config: MkDocsConfig) -> MkDocsOptions:
         """Find out what the command line changed."""
@@ -108,6 +110,18 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
 def _is_served(config: MkDocsConfig) -> bool:
     """Return whether this is `mkdocs serve`, which replaces `site_url` with its own address."""
     return (config.site_url or "").startswith(f"http://{config.dev_addr}/")
+
+
+@contextlib.contextmanager
+def _pause_garbage_collection() -> Iterator[None]:
+    """Most objects of a build live until it ends, so collections find little and take up to a fifth of its time."""
+    was_enabled = gc.isenabled()
+    gc.disable()
+    try:
+        yield
+    finally:
+        if was_enabled:
+            gc.enable()
 
 
 @contextlib.contextmanager

@@ -43,7 +43,8 @@ class SiteFiles:
 
     def __init__(self, folder: Path, locales: Iterable[str]) -> None:
         self._folder = folder
-        self.present = frozenset(list_entries(folder))
+        entries = dict(list_entries(folder))
+        self.present = frozenset(entries)
         chooser = _CHOOSER.search(self._read("index.html"))
         listed = re.findall(r"[\w-]+", chooser[1].decode(errors="replace")) if chooser else []
         # The chooser omits a locale with too few translations, and MkDocs can build one locale without a chooser.
@@ -52,7 +53,7 @@ class SiteFiles:
         self._root_files = _ROOT_FILES if chooser and record is None else ()
         recorded = frozenset(self._recognize()) if record is None else record
         self._recorded_locales = {path.partition("/")[0] for path in record or () if path.endswith("/404.html")}
-        self.own = frozenset(path for path in recorded & self.present if not (folder / path).is_dir())
+        self.own = frozenset(path for path in recorded & self.present if not entries[path])
 
     def may_replace(self, path: str) -> bool:
         """Return whether a build may overwrite a file.
@@ -79,19 +80,22 @@ class SiteFiles:
         return read_files(self._folder, [path]).get(path, b"") if path in self.present else b""
 
 
-def list_entries(folder: Path, prefix: str = "") -> Iterator[str]:
-    """Yield the files, symbolic links and empty folders below a folder. `.git` counts as one entry."""
+def list_entries(folder: Path, prefix: str = "") -> Iterator[tuple[str, bool]]:
+    """Yield the files, symbolic links and empty folders below a folder, each with whether it is or leads to a folder.
+
+    `.git` counts as one entry.
+    """
     try:
-        entries = list(os.scandir(folder / prefix))
+        entries = list(os.scandir(f"{folder}/{prefix}"))
     except FileNotFoundError:
         return
     if prefix and not entries:
-        yield prefix.removesuffix("/")
+        yield prefix.removesuffix("/"), True
     for entry in entries:
         if entry.is_dir(follow_symlinks=False) and entry.name != ".git" and os.access(entry, os.R_OK | os.X_OK):
             yield from list_entries(folder, f"{prefix}{entry.name}/")
         else:
-            yield prefix + entry.name
+            yield prefix + entry.name, entry.is_dir()
 
 
 def check_site_folder(project: Path, site_dir: Path) -> None:

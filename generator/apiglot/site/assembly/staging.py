@@ -68,12 +68,12 @@ def publish(staged: Path, site_dir: Path) -> None:
     Raises:
         OutputError: The site would overwrite a file that no build wrote. Nothing was changed.
     """
+    new = {path for path, is_folder in list_entries(staged) if path != _RECORD and not is_folder}
     # MkDocs copies a Thumbs.db from the docs folder.
-    for path in filter(is_leftover, list(list_entries(staged))):
-        if (staged / path).is_file():
-            (staged / path).unlink()
+    for path in list(filter(is_leftover, new)):
+        (staged / path).unlink()
+        new.remove(path)
     old = SiteFiles(site_dir, (entry.name for entry in staged.iterdir()))
-    new = {path for path in list_entries(staged) if path != _RECORD and not (staged / path).is_dir()}
     if old.present <= old.own | {_RECORD}:
         (staged / _RECORD).write_bytes(format_record(new))
         _swap(staged, site_dir)

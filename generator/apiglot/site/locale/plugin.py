@@ -192,8 +192,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
 
     def on_post_page(self, output: str, /, *, page: Page, config: MkDocsConfig) -> str:
         """Add the field tree and our search, and set `lang`, which is wrong for a language that the theme lacks."""
-        if self.reuse and page.file.src_uri in self.reuse.kept:
-            self.reuse.copy_page(page, Path(config.site_dir))
+        if self.reuse and self.reuse.link_page(page, Path(config.site_dir)):
             return ""
         output = _HTML_LANG.sub(f'<html lang="{language_tag(self.locale)}"', scope_article(output), count=1)
         if index := self.indexes.get(page.file.src_uri):

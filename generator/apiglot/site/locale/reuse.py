@@ -2,12 +2,12 @@
 
 The cache holds only digests of the output. A file is reused if the published one still has its digest.
 """
+# ruff: noqa: PTH103, PTH114, PTH116 - a Path for each of thousands of files would take longer
 
 from __future__ import annotations
 
 import os
-import shutil
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 
 import jinja2
@@ -19,8 +19,8 @@ from apiglot.file_plan import is_inner_path
 from apiglot.fragments.conversion.page import FastPage, PageConverter
 from apiglot.indexes.records import Indexes, SearchEntry
 from apiglot.record import Record
-from apiglot.site.cache import digest, digest_values, read_entry, read_file, write_entry
-from apiglot.site.files import write_file
+from apiglot.site.cache import digest, digest_values, read_entry, read_file, walk, write_entry
+from apiglot.site.files import link_file
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.inputs import LocaleInputs
 from apiglot.site.records import BuiltLocale
@@ -63,39 +63,43 @@ class _Entry(Record, frozen=True, kw_only=True):
 
 
 class _PublishedFiles:
-    """The files of a locale in the published site that are still as a build wrote them."""
+    """The files of a locale in the published site, which the next site shares through hard links.
+
+    Whatever writes into the next site must therefore replace a file, and not change it.
+    """
 
     def __init__(self, folder: Path, digests: Mapping[str, str]) -> None:
         self._folder = folder
         self._digests = digests
+        self._intact: set[str] = set()
 
-    def read(self, names: Iterable[str]) -> dict[str, bytes] | None:
-        """Return the content of all the files, or None if one was changed or removed."""
-        contents = {}
+    def are_intact(self, names: Iterable[str]) -> bool:
+        """Return whether all the files are still as a build wrote them."""
         for name in names:
             path = f"{self._folder}/{name}"
-            content = read_file(path) if is_inner_path(name) and not os.path.islink(path) else None  # noqa: PTH114
+            content = read_file(path) if is_inner_path(name) and not os.path.islink(path) else None
             if content is None or digest(content) != self._digests.get(name):
-                return None
-            contents[name] = content
-        return contents
-
-    def link_all(self, site_dir: Path) -> bool:
-        """Put every file into a new site, unless one was changed or removed; return whether it did.
-
-        Hard links are safe here: nothing writes into a finished locale, and the old site is about to be deleted.
-        """
-        if not all(self.read([name]) for name in self._digests):
-            return False
-        for folder in {name.rpartition("/")[0] for name in self._digests}:
-            (site_dir / folder).mkdir(parents=True, exist_ok=True)
-        for name in self._digests:
-            source, target = f"{self._folder}/{name}", f"{site_dir}/{name}"
-            try:
-                os.link(source, target)
-            except OSError:
-                shutil.copyfile(source, target)
+                return False
+            self._intact.add(name)
         return True
+
+    def link(self, names: Collection[str], site_dir: Path) -> None:
+        """Put intact files into a new site."""
+        for folder in {name.rpartition("/")[0] for name in names}:
+            os.makedirs(f"{site_dir}/{folder}", exist_ok=True)
+        for name in names:
+            link_file(f"{self._folder}/{name}", f"{site_dir}/{name}")
+
+    def digest_site(self, site_dir: Path) -> dict[str, str]:
+        """Return the digest of each file of a new site, without reading those that were linked."""
+        digests = {}
+        for path in walk(site_dir):
+            name = path[len(str(site_dir)) + 1 :].replace(os.sep, "/")
+            if name in self._intact and os.stat(path).st_nlink > 1:
+                digests[name] = self._digests[name]
+            elif name not in _SITEMAPS:
+                digests[name] = digest(read_file(path) or b"")
+        return digests
 
 
 class PreviousBuild:
@@ -124,8 +128,12 @@ class PreviousBuild:
     def link_if_unchanged(self, site_dir: Path, load_indexes: Callable[[], bytes]) -> BuiltLocale | None:
         """If no input and no published file has changed, put the files into `site_dir` and return their record."""
         entry = self._entry
-        is_unchanged = entry and entry.texts == self._inputs.texts and entry.indexes == digest(load_indexes())
-        return entry.built if entry and is_unchanged and self._published.link_all(site_dir) else None
+        if entry is None or entry.texts != self._inputs.texts or entry.indexes != digest(load_indexes()):
+            return None
+        if not self._published.are_intact(entry.files):
+            return None
+        self._published.link(entry.files, site_dir)
+        return entry.built
 
     def replace_with(self, built: BuiltLocale, site_dir: Path, indexes: bytes) -> None:
         """Remember a finished build, and the encoded indexes that it had, for the next one."""
@@ -136,15 +144,10 @@ class PreviousBuild:
             texts=self._inputs.texts,
             indexes=digest(indexes),
             built=built,
-            files=_digest_output(site_dir),
+            files=self._published.digest_site(site_dir),
             rendered=self.pages.rendered if self.pages else _RenderedPages(),
         )
         write_entry(self._project, self._name, entry)
-
-
-def _digest_output(folder: Path) -> dict[str, str]:
-    paths = {path.relative_to(folder).as_posix(): path for path in folder.rglob("*") if path.is_file()}
-    return {name: digest(path.read_bytes()) for name, path in paths.items() if name not in _SITEMAPS}
 
 
 class PageReuse:
@@ -154,7 +157,7 @@ class PageReuse:
     pages that take the fast conversion are reused, because it reads nothing but the page and logs no warning.
 
     Attributes:
-        kept: The pages whose files are copied, by `src_uri`. It is known after `select_pages`.
+        kept: The pages whose files are linked, by `src_uri`. It is known after `select_pages`.
         rendered: The state for the next build. It is known after `finish`.
     """
 
@@ -163,8 +166,8 @@ class PageReuse:
         self._published = published
         self._keys: dict[str, str] = {}
         self._unconverted: set[str] = set()
-        self._page_files: dict[str, dict[str, bytes]] = {}
-        self._kept_views: dict[str, dict[str, bytes]] = {}
+        self._snippets: dict[str, str] = {}
+        self._kept_views: dict[str, list[str]] = {}
         self.kept: dict[str, _RenderedPage] = {}
         self.rendered = _RenderedPages()
 
@@ -180,9 +183,9 @@ class PageReuse:
         if not {"generated_by", "title"} <= page.meta.keys() or {"groups", "template"} & page.meta.keys():
             return False
         src_uri = page.file.src_uri
-        source = expand_snippets(f"\n{page.markdown}\n", self._converter.include)
-        index = msgspec.msgpack.encode(self._indexes[src_uri])
-        self._keys[src_uri] = key = digest_values(page.meta, digest(source.encode()), digest(index), page.markdown)
+        markdown, index = page.markdown or "", msgspec.msgpack.encode(self._indexes[src_uri])
+        snippets = [self._digest_snippet(line) for line in markdown.split("\n") if "8<-" in line]
+        self._keys[src_uri] = key = digest_values(page.meta, digest(markdown.encode()), snippets, digest(index))
         previous = self._previous.pages.get(src_uri)
         if previous is None or previous.key != key:
             return False
@@ -191,6 +194,11 @@ class PageReuse:
         page.links_to_anchors = {files.src_uris[target]: links for target, links in previous.links.items()}
         self._unconverted.add(src_uri)
         return True
+
+    def _digest_snippet(self, line: str) -> str:
+        if line not in self._snippets:
+            self._snippets[line] = digest(expand_snippets(line, self._converter.include).encode())
+        return self._snippets[line]
 
     def select_pages(self, files: Files, env: jinja2.Environment, extras: Extras) -> list[Page]:
         """Decide which pages and print views to keep, once all pages are read.
@@ -203,12 +211,12 @@ class PageReuse:
         self._frame = digest_values(*self._describe_frame(pages.values()))
         for src_uri in self._unconverted if self._frame == self._previous.frame else ():
             previous = self._previous.pages[src_uri]
-            if contents := self._published.read(previous.files):
-                self.kept[src_uri], self._page_files[src_uri] = previous, contents
+            if self._published.are_intact(previous.files):
+                self.kept[src_uri] = previous
         changed_groups = {extras.find_print_group(page) for uri, page in pages.items() if uri not in self.kept}
         for group, names in self._previous.print_views.items():
-            if self.kept and group not in changed_groups and (contents := self._published.read(names)):
-                self._kept_views[group] = contents
+            if self.kept and group not in changed_groups and self._published.are_intact(names):
+                self._kept_views[group] = names
         # MkDocs does not write a page whose template gives no output.
         nothing = env.from_string("")
         for src_uri in self.kept:
@@ -229,9 +237,14 @@ class PageReuse:
         group = self._extras.find_print_group(page)
         return bool(group) and group not in self._kept_views
 
-    def copy_page(self, page: Page, site_dir: Path) -> None:
-        """Write the files of a kept page."""
-        _write_files(site_dir, self._page_files.pop(page.file.src_uri))
+    def link_page(self, page: Page, site_dir: Path) -> bool:
+        """Put the files of a page into the new site if it is kept, and return whether it is."""
+        if kept := self.kept.get(page.file.src_uri):
+            self._published.link(kept.files, site_dir)
+        else:
+            # `a.md` and `a/index.md` have the same URL, and MkDocs would write through the link of the other.
+            Path(page.file.abs_dest_path).unlink(missing_ok=True)
+        return kept is not None
 
     def finish(
         self,
@@ -239,17 +252,16 @@ class PageReuse:
         tree_files: Mapping[str, Sequence[str]],
         added_sections: Mapping[str, tuple[SearchEntry, ...]],
     ) -> None:
-        """Write the kept print views, and set `rendered`.
+        """Link the kept print views, and set `rendered`.
 
         Args:
             site_dir: The locale's output directory.
             tree_files: The data files that were written for each page's field trees.
             added_sections: The search entries that came from each page's HTML.
         """
-        print_views = dict(self._extras.print_views)
-        for group, contents in self._kept_views.items():
-            _write_files(site_dir, contents)
-            print_views[group] = list(contents)
+        print_views = self._extras.print_views | self._kept_views
+        for names in self._kept_views.values():
+            self._published.link(names, site_dir)
         rendered = dict(self.kept)
         for src_uri in self._keys.keys() - self.kept.keys():
             page = self._pages[src_uri]
@@ -267,8 +279,3 @@ class PageReuse:
 
 def _name_targets(links: Mapping[File, dict[str, str]]) -> dict[str, dict[str, str]]:
     return {target.src_uri: anchors for target, anchors in links.items()}
-
-
-def _write_files(folder: Path, contents: Mapping[str, bytes]) -> None:
-    for name, content in contents.items():
-        write_file(folder / name, content)
