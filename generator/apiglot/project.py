@@ -368,12 +368,13 @@ class Project(ProjectState):
         Returns:
             The changed files, by output directory.
         """
-        from apiglot.commands.publishing.generating import plan_exports, plan_pages
+        from apiglot.commands.publishing.generated import GeneratedFiles
+        from apiglot.commands.publishing.generating import plan_exports
 
         selected = self.config.select_locales(locales)
         with self.lock():
             with_site = self.config.site and not output
-            plans = [(self.config.paths.docs, plan_pages(self, selected))] if with_site else []
+            plans = [(self.config.paths.docs, GeneratedFiles(self).plan_pages(selected))] if with_site else []
             plans += plan_exports(self, selected, (output,) if output else self.config.outputs)
             if with_site:
                 self._scaffold_locales()
@@ -561,7 +562,7 @@ class Project(ProjectState):
 
     def _write_site_inputs(self, generated: GeneratedFiles, locales: tuple[str, ...]) -> Plan:
         with self.lock():
-            pages, statistics = generated.plan_files(locales)
+            pages, statistics = generated.plan_pages(locales), generated.plan_statistics()
             self._scaffold_locales()
             apply_plan(pages, self.root, self.config.paths.docs)
             apply_plan(statistics, self.root)

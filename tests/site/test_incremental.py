@@ -12,8 +12,9 @@ import pytest
 from apiglot import Project
 from apiglot.commands.publishing.building import describe_site
 from apiglot.commands.publishing.coverage import plan_progress
+from apiglot.commands.publishing.generating import plan_pages
 from apiglot.file_plan import apply_plan
-from apiglot.site.assembly.build import build_site, start_workers
+from apiglot.site.assembly.build import build_site
 from apiglot.site.cache import digest, read_entry, write_entry
 
 from tests.installed_commands import ROOT
@@ -197,13 +198,16 @@ def project(tmp_path):
     return folder
 
 
-def build_without_cache(project, copy, workers):
+def copy_without_cache(project, copy):
     shutil.rmtree(copy, ignore_errors=True)
     shutil.copytree(project, copy, ignore=shutil.ignore_patterns(".apiglot", "site"))
-    opened = Project.load(copy)
-    opened.generate()
-    apply_plan(plan_progress(opened), copy)
-    return build_site(describe_site(opened), started=workers)
+    return Project.load(copy)
+
+
+def build_without_cache(opened):
+    apply_plan(plan_pages(opened, LOCALES), opened.root / "docs")
+    apply_plan(plan_progress(opened), opened.root)
+    return build_site(describe_site(opened))
 
 
 def list_differences(first, second):
@@ -214,15 +218,33 @@ def list_differences(first, second):
 def test_incremental_build_equals_cold_build(project, tmp_path):
     chance = random.Random(SEED)
     edits = [edit for _ in range(int(os.environ.get("APIGLOT_FUZZ", "1"))) for edit in chance.sample(EDITS, len(EDITS))]
-    with start_workers(LOCALES) as workers:
-        for edit in edits:
-            edit(project, chance)
+    for edit in edits:
+        edit(project, chance)
+        cold = copy_without_cache(project, tmp_path / "cold")
 
-            report = Project.load(project).build()
+        assert cold.check() == Project.load(project).check(), edit.__name__
+        assert build_without_cache(cold) == Project.load(project).build(), edit.__name__
+        assert [] == list_differences(tmp_path / "cold/site", project / "site"), edit.__name__
+        assert [] == list_differences(tmp_path / "cold/docs", project / "docs"), edit.__name__
 
-            assert build_without_cache(project, tmp_path / "cold", workers) == report, edit.__name__
-            assert [] == list_differences(tmp_path / "cold/site", project / "site"), edit.__name__
-            assert [] == list_differences(tmp_path / "cold/docs", project / "docs"), edit.__name__
+
+def test_edited_message_generates_only_its_markdown_and_schemas(project):
+    pages, schemas = read_entry(project, "pages-uk", dict), read_entry(project, "schemas-uk", dict)
+    pages["files"] = {path: text + MARK.decode() for path, text in pages["files"].items()}
+    schemas["schemas"]["files"] = {path: data + MARK for path, data in schemas["schemas"]["files"].items()}
+    write_entry(project, "pages-uk", pages)
+    write_entry(project, "schemas-uk", schemas)
+    edit_entry(project, random.Random(0), lambda entry: entry.msgid == "The power of the bulb.")
+
+    Project.load(project).build()
+
+    assert ["light/lamp-v1.md"] == list_unmarked(project / "docs/uk/reference", ".md")
+    described = [path for path in list_unmarked(project / "site/uk/schemas", ".json") if "-strict" not in path]
+    assert ["all.json", "light.example.com/lamp_v1.json"] == described
+
+
+def list_unmarked(folder, suffix):
+    return sorted(path for path, data in contents(folder).items() if path.endswith(suffix) and not data.endswith(MARK))
 
 
 def test_edited_message_renders_only_its_page(project):
@@ -246,6 +268,28 @@ def mark_published_pages(project):
             path.write_bytes(path.read_bytes() + MARK)
             entry["files"][name] = digest(path.read_bytes())
         write_entry(project, f"html-{locale}", entry)
+
+
+def test_rejected_build_does_not_change_the_files_that_it_shares_with_the_site(project):
+    """The second page has the URL of the first, whose files are hard links into the published site."""
+    twin = "docs/en/reference/light/lamp-v1/index.md"
+    write_files(project, {twin: "# Twin\n"})
+    Project.load(project).build()
+    before = contents(project / "site")
+    write_files(project, {twin: "# Twin\n\n[Broken](none.md)\n"})
+
+    assert not Project.load(project).build(strict=True).published
+    assert before == contents(project / "site")
+
+
+def test_check_uses_the_cache_without_writing_to_it(project):
+    edit_entry(project, random.Random(0), lambda entry: entry.msgid == "The power of the bulb.")
+    before = contents(project)
+
+    stale = [each.file for each in Project.load(project).check() if each.check == "page-stale"]
+
+    assert ["docs/uk/reference/light/lamp-v1.md"] == stale
+    assert before == contents(project)
 
 
 def test_unchanged_build_does_not_parse_the_model(project):

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections import defaultdict
 
+from msgspec.structs import replace
+
 from apiglot.document import phrases
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ReferencePage
@@ -54,12 +56,18 @@ class Indexer:
             fields=trees.build_types(),
             tree=trees.build_tree(self._filters),
             search=build_search_page(page, self._document),
-            coverage=self.measure_page(src_uri),
+            coverage=self._measure_page(src_uri),
             former_urls=tuple(self._former_urls[src_uri]),
             methods={each.anchor: each.method for each in getattr(page, "operations", ()) if each.is_rest},
             home=build_home(page, self._document) if isinstance(page, ReferencePage) else None,
         )
 
-    def measure_page(self, src_uri: str) -> PageCoverage | None:
-        """Return a page's coverage. Its links can change with a PO file even if the page does not."""
+    def refresh_page(self, src_uri: str, index: PageIndex) -> PageIndex:
+        """Update the indexes of a page whose own content is unchanged.
+
+        Links to the catalogs have line numbers, which any edit can move, and the home page quotes other pages.
+        """
+        return self.index_page(src_uri) if index.home else replace(index, coverage=self._measure_page(src_uri))
+
+    def _measure_page(self, src_uri: str) -> PageCoverage | None:
         return measure_page(self._document.page(src_uri), self._document, self._find_link)

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
-from apiglot.changes.rules import RULES
 from apiglot.config import FILE_NAME, PSEUDO_LOCALE, SOURCE_LANGUAGE, language_of
 from apiglot.errors import ConfigError, ModelError
 from apiglot.file_plan import read_tree
@@ -133,7 +132,7 @@ class Languages:
             return {}
         if locale not in self._built_in:
             # The sample's catalogs are a source of built-in translations, so they have to be complete themselves.
-            texts = () if self._project.is_sample else self._api_messages
+            texts = () if self._project.is_sample else self.api_messages
             self._built_in[locale] = match_built_in(
                 language_of(locale), (*texts, *self.group_titles), is_kubernetes=bool(self._project.api.resources)
             )
@@ -188,13 +187,14 @@ class Languages:
         """Every message of the project: UI strings, descriptions in model order, and group titles."""
         if self._project.is_sample:
             # The sample's ui.pot is offered to every project, so its own group titles stay out of it.
-            return combine_messages(self._api_messages, self._extract_ui())
-        taken = {message.key for message in self._api_messages}
-        texts = (*self._api_messages, *(title for title in self.group_titles if title.key not in taken))
+            return combine_messages(self.api_messages, self._extract_ui())
+        taken = {message.key for message in self.api_messages}
+        texts = (*self.api_messages, *(title for title in self.group_titles if title.key not in taken))
         return combine_messages(texts, self._extract_ui(), self._built_in_ui())
 
     @cached_property
-    def _api_messages(self) -> tuple[Message, ...]:
+    def api_messages(self) -> tuple[Message, ...]:
+        """The descriptions, in model order."""
         return extract_api_messages(self._project.visible.api, self._project.config.splits)
 
     @cached_property
@@ -250,6 +250,8 @@ def shipped_catalogs(locales: tuple[str, ...], domain: str = UI) -> Catalogs:
 
 def _extract_rule_sentences() -> Iterator[Message]:
     """Yield the sentences of the diff rules, which appear on the "What changed" page."""
+    from apiglot.changes.rules import RULES  # noqa: PLC0415 - only the sample project needs them
+
     file = "generator/apiglot/changes/rules.yaml"
     sentences = (text for rule in RULES for text in (rule.sentence, *(each.sentence for each in rule.variants)))
     for sentence in dict.fromkeys(filter(None, sentences)):

@@ -80,6 +80,15 @@ class JsonSchemaWriter:
             root = root | {"required": required}
         return {"$schema": DRAFT, **root, "type": "object", "definitions": dict(sorted(definitions.items()))}
 
+    def list_types(self, resource: Resource) -> list[str]:
+        """Return the full names of the types in the schema of a kind."""
+        found = [resource.definitions[0].name]
+        seen = set(found)
+        for name in found:
+            found += (target for target in self._targets[name] if target not in seen)
+            seen.update(self._targets[name])
+        return found
+
     def _variant(self, name: str, overrides: _Overrides, variants: _Variants) -> JsonSchema:
         """Return a type's schema with path-dependent facts applied, and queue the types that it refers to."""
         definition = self._definitions[name]

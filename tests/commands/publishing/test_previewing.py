@@ -121,11 +121,22 @@ def test_only_pages_that_show_a_changed_message_are_rendered_and_the_open_one_fi
     rest = uris(bundled, running())
 
     assert (["uk/reference/storage/csi-driver-v1.md"], ["uk/reference/storage/index.md"]) == (first, rest)
-    assert {*first, *rest} == {
+    # The index of the reference holds the home page, which quotes other pages.
+    assert {*first, *rest, "uk/reference/index.md"} == {
         f"{locale}/{uri}"
         for (locale, uri), index in before.items()
         if running.get_indexes(locale)[uri].search is not index.search
     }
+
+
+def test_home_page_follows_the_summary_of_a_kind(bundled: Path):
+    running = Regeneration(ProjectState(bundled), ("uk",))
+    running()
+    change(bundled / CATALOGS / "storage.po", "A CSIDriver describes", "Новий опис.")
+
+    running()
+
+    assert "Новий опис." in repr(running.get_indexes("uk")["reference/index.md"].home)
 
 
 def test_failing_template_is_said_and_its_mending_seen(imported: Path, regeneration: Regeneration):

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from functools import cache
 from itertools import count
 
-from apiglot.commands.publishing.generating import plan_pages
+from apiglot.commands.publishing.generated import GeneratedFiles
 from apiglot.file_plan import is_generated_page, read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.workspace.state import ProjectState
@@ -30,26 +30,26 @@ _EXTENSIONS = (
 """The Markdown extensions that affect which text is code."""
 
 
-def check_links(project: ProjectState) -> Iterator[Finding]:
+def check_links(project: ProjectState, generated: GeneratedFiles) -> Iterator[Finding]:
     """Report broken relative links. External links are never fetched."""
     # Uncommitted pages cannot be rendered from a broken catalog, which is reported elsewhere.
     if not project.config.site or (not project.config.commit_pages and project.languages.catalogs.errors):
         return
     docs = project.config.paths.docs
     for locale in project.config.locale_codes:
-        pages = _LocalePages(_read_pages(project, locale))
+        pages = _LocalePages(_read_pages(project, locale, generated))
         for path, text in pages.texts.items():
             # Few pages have a link that fails even in their code: only those are converted.
             if any(pages.fault(path, link) for link in set(_LINK.findall(text))):
                 yield from _report_broken_links(path, text, pages, docs)
 
 
-def _read_pages(project: ProjectState, locale: str) -> Mapping[str, bytes]:
+def _read_pages(project: ProjectState, locale: str, generated: GeneratedFiles) -> Mapping[str, bytes]:
     """Return a locale's files. Uncommitted pages may be missing or stale on disk, so they are rendered."""
     files = read_tree(project.root / project.config.paths.docs, locale)
     if project.config.commit_pages:
         return files
-    plan = plan_pages(project, (locale,))
+    plan = generated.plan_pages((locale,))
     kept = {path: content for path, content in files.items() if path not in plan.removed}
     return kept | {file.path: file.content for file in (*plan.added, *plan.changed)}
 
@@ -60,9 +60,7 @@ class _LocalePages:
     def __init__(self, files: Mapping[str, bytes]) -> None:
         self._files = files
         self.texts = {path: data.decode(errors="replace") for path, data in files.items() if path.endswith(".md")}
-        self._anchors = {
-            path: {*_ANCHOR.findall(text), *_HTML_ANCHOR.findall(text)} for path, text in self.texts.items()
-        }
+        self._anchors: dict[str, set[str]] = {}
 
     def fault(self, path: str, link: str) -> str:
         """Return why a link is broken, or an empty string if it is valid or external."""
@@ -72,12 +70,15 @@ class _LocalePages:
         page = posixpath.normpath(posixpath.join(posixpath.dirname(path), target)) if target else path
         if page not in self._files and f"{page}.md" not in self._files:
             return "points to a missing page"
-        if anchor and page in self._anchors and not self._has(page, anchor):
+        if anchor and page in self.texts and not self._has(page, anchor):
             return "points to a missing anchor"
         return ""
 
     def _has(self, page: str, anchor: str) -> bool:
         """Return whether a page has an anchor. Anchors of users' pages are left to MkDocs."""
+        if page not in self._anchors:
+            text = self.texts[page]
+            self._anchors[page] = {*_ANCHOR.findall(text), *(_HTML_ANCHOR.findall(text) if "<a id" in text else ())}
         return anchor in self._anchors[page] or b"generated_by: apiglot" not in self._files[page]
 
 

@@ -14,7 +14,8 @@ from apiglot.commands.checking.mkdocs_config import check_mkdocs_config
 from apiglot.commands.checking.model import check_model, check_sources
 from apiglot.commands.checking.settings import find_unused_settings
 from apiglot.commands.checking.templates import check_templates
-from apiglot.commands.publishing.generating import plan_exports, plan_pages
+from apiglot.commands.publishing.generated import GeneratedFiles
+from apiglot.commands.publishing.generating import plan_exports
 from apiglot.config import FILE_NAME
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.registry import CHECKS
@@ -43,7 +44,9 @@ def run_checks(
         RenderError: A template fails.
         CatalogError: A catalog cannot be parsed, and `pages` was selected without `catalogs`.
     """
-    found = (*_check_inputs(project, parts), *_check_pages(project, parts))
+    generated = GeneratedFiles(project, is_read_only=True)
+    generated.load_model()
+    found = (*_check_inputs(project, parts, generated), *_check_pages(project, parts, generated))
     ignores = project.config.checks.ignore
     paths = {message.msgid: tuple(map(str, message.paths)) for message in project.languages.messages} if ignores else {}
     # An ignore is unused only where everything was looked at.
@@ -52,7 +55,7 @@ def run_checks(
     )
 
 
-def _check_inputs(project: ProjectState, parts: tuple[CheckPart, ...]) -> Iterator[Finding]:
+def _check_inputs(project: ProjectState, parts: tuple[CheckPart, ...], generated: GeneratedFiles) -> Iterator[Finding]:
     """Run the selected checks that render no pages."""
     if "model" in parts:
         yield from check_sources(project)
@@ -63,12 +66,12 @@ def _check_inputs(project: ProjectState, parts: tuple[CheckPart, ...]) -> Iterat
     if "catalogs" in parts:
         yield from check_catalogs(project)
     if "links" in parts:
-        yield from check_links(project)
+        yield from check_links(project, generated)
         yield from check_line_endings(project)
         yield from check_mkdocs_config(project)
 
 
-def _check_pages(project: ProjectState, parts: tuple[CheckPart, ...]) -> Iterator[Finding]:
+def _check_pages(project: ProjectState, parts: tuple[CheckPart, ...], generated: GeneratedFiles) -> Iterator[Finding]:
     if "pages" not in parts:
         return
     yield from check_templates(project)
@@ -77,7 +80,7 @@ def _check_pages(project: ProjectState, parts: tuple[CheckPart, ...]) -> Iterato
         locales = project.config.locale_codes
         if project.config.site:
             # Uncommitted pages are rendered too, since that finds broken templates.
-            plan = plan_pages(project, locales)
+            plan = generated.plan_pages(locales)
             if project.config.commit_pages:
                 yield from report_drift(plan, project, project.config.paths.docs, "page")
         for folder, other in plan_exports(project, locales, project.config.outputs):

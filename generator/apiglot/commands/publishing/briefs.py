@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import cache
+
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
@@ -26,21 +28,34 @@ def collect_briefs(project: ProjectState, locale: str) -> tuple[Api, dict[str, T
     Raises:
         CatalogError: a catalog cannot be read.
     """
-    api = project.visible.api
+    api = add_built_in_types(project)
     briefs = build_briefs(build_document(project, locale), read_site_url(project.root, locale))
-    if project.is_sample or all(name in briefs for definition in api.definitions() for name in used_types(definition)):
+    common = api.common[len(project.visible.api.common) :]
+    if not common:
         return api, briefs
-    built_in = ProjectState(bundled_path())
-    known = {definition.name: definition for definition in (*built_in.api.definitions(), *api.definitions())}
-    kinds = [resource.definitions[0].name for resource in api.resources]
-    names = sorted(set(claim_reachable(kinds, known, set())) - briefs.keys())
-    links = project.config.definition_links
-    common = tuple(CommonDefinition(definitions=(known[name],)) for name in names)
+    built_in, links = _load_sample(), project.config.definition_links
     translations = Translations(locale) if locale == SOURCE_LANGUAGE else built_in.languages.translations(locale)
     outline = build_outline(Api(common=common), replace(built_in.config, texts=project.config.texts))
     built_in_briefs = build_briefs(localize(outline, Locale(translations, locale)))
-    more = {name: _link_externally(built_in_briefs[name], links.get(name, "")) for name in names}
-    return replace(api, common=(*api.common, *common)), briefs | more
+    names = (each.definitions[0].name for each in common)
+    return api, briefs | {name: _link_externally(built_in_briefs[name], links.get(name, "")) for name in names}
+
+
+def add_built_in_types(project: ProjectState) -> Api:
+    """Return the visible model, followed by the Kubernetes types that its kinds use without defining them."""
+    api = project.visible.api
+    own = {definition.name: definition for definition in api.definitions()}
+    if project.is_sample or all(name in own for definition in own.values() for name in used_types(definition)):
+        return api
+    known = {definition.name: definition for definition in _load_sample().api.definitions()} | own
+    kinds = [resource.definitions[0].name for resource in api.resources]
+    names = sorted(set(claim_reachable(kinds, known, set())) - own.keys())
+    return replace(api, common=(*api.common, *(CommonDefinition(definitions=(known[name],)) for name in names)))
+
+
+@cache
+def _load_sample() -> ProjectState:
+    return ProjectState(bundled_path())
 
 
 def _link_externally(type_: TypeBrief, address: str) -> TypeBrief:

@@ -1,7 +1,8 @@
 """What a build derives from the model and the catalogs: pages, indexes, schemas and statistics.
 
 Each is taken from the build cache if its inputs are the same, so an unchanged build parses neither the model nor a
-catalog. After a change to a catalog, only the pages whose translated content differs are rendered and indexed.
+catalog. After a change to a catalog, the model and its outline come from the cache, and only the pages whose translated
+content differs are rendered and indexed.
 """
 
 from __future__ import annotations
@@ -17,10 +18,10 @@ from msgspec.structs import replace
 from apiglot.commands.publishing.building import create_indexer, describe_layout, list_redirects, list_untranslated
 from apiglot.commands.publishing.coverage import plan_progress_files, render_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
-from apiglot.commands.publishing.page_keys import compute_page_keys
-from apiglot.commands.publishing.schema_files import schema_files
+from apiglot.commands.publishing.page_keys import PageKeys
+from apiglot.commands.publishing.parsed_model import dump_parsed_model, restore_parsed_model
+from apiglot.commands.publishing.schema_files import Schemas, render_described_schemas, render_strict_schemas
 from apiglot.commands.publishing.site_url import read_site_url
-from apiglot.document.sitemap import INDEX
 from apiglot.file_plan import Plan
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.shared_catalogs import list_shared_files
@@ -47,8 +48,9 @@ class _Summary(_Entry, frozen=True, kw_only=True):
     redirects: tuple[tuple[str, str], ...]
 
 
-class _BuiltIn(_Entry, frozen=True, kw_only=True):
-    matches: dict[str, dict[MessageKey, str]]
+class _Model(_Entry, frozen=True, kw_only=True):
+    parsed: bytes
+    built_in: dict[str, dict[MessageKey, str]]
     """The built-in translations of the model's messages, by locale."""
 
 
@@ -68,17 +70,20 @@ class _Indexes(_Entry, frozen=True, kw_only=True):
 
 
 class _Schemas(_Entry, frozen=True, kw_only=True):
-    files: dict[str, bytes]
+    schemas: Schemas
 
 
 _AnyEntry = TypeVar("_AnyEntry", bound=_Entry)
 
 
 class GeneratedFiles:
-    """The generated inputs of one build. Its methods raise ApiglotError if the project's files are invalid."""
+    """The generated files of one command. Its methods raise ApiglotError if the project's files are invalid."""
 
-    def __init__(self, project: ProjectState) -> None:
+    def __init__(self, project: ProjectState, *, is_read_only: bool = False) -> None:
+        """With `is_read_only`, use the cache but do not update it."""
         self._project = project
+        self._is_read_only = is_read_only
+        self._is_model_loaded = False
         # Such a project lives in a temporary directory.
         self._has_cache = not project.reads_sources_directly
         self._pages: dict[str, _Pages] = {}
@@ -87,10 +92,32 @@ class GeneratedFiles:
             project.languages = Languages(project)
             self._files = InputFiles(self._list_files())
 
-    def plan_files(self, locales: tuple[str, ...]) -> tuple[Plan, Plan]:
-        """Plan the changes to the pages, relative to docs/, and to the statistics, relative to the project."""
+    def load_model(self) -> None:
+        """Give the project its model, outline and built-in translations, from the cache if they are there."""
+        project, languages = self._project, self._project.languages
+        # Without translations, whatever outdates the pages also outdates this entry.
+        if self._is_model_loaded or not self._has_cache or not languages.targets:
+            return
+        self._is_model_loaded = True
+        entry = read_entry(project.root, "model", _Model)
+        if entry is None or entry.model != self._model_key:
+            if self._is_read_only:
+                return
+            built_in = {code: languages.built_in(code) for code in languages.targets}
+            entry = self._store("model", _Model(parsed=dump_parsed_model(project), built_in=built_in))
+        # Also a new one is restored. Its pages then have the same keys as in the next build, although msgspec tells a
+        # default value from a copy of it.
+        restore_parsed_model(project, entry.parsed)
+        languages.supply_built_in(entry.built_in)
+
+    def plan_pages(self, locales: tuple[str, ...]) -> Plan:
+        """Plan the changes to the pages, relative to docs/."""
         pages = {f"{code}/{path}": text for code in locales for path, text in self._load_pages(code).files.items()}
-        return plan_docs(self._project, locales, pages), plan_progress_files(self._project, self._summary.progress)
+        return plan_docs(self._project, locales, pages)
+
+    def plan_statistics(self) -> Plan:
+        """Plan the changes to the statistics, relative to the project."""
+        return plan_progress_files(self._project, self._summary.progress)
 
     def describe_site(self, site_dir: Path | None = None) -> Site:
         """Return the argument for `build_site`."""
@@ -113,14 +140,20 @@ class GeneratedFiles:
     def _list_schemas(self, locale: str) -> list[tuple[str, bytes]]:
         """Return the path and content of each schema of a locale."""
         make_absolute = read_site_url(self._project.root, locale)
-        entry = self._load(
+        described = self._load(
             _Schemas,
             "schemas",
             locale,
-            lambda _: _Schemas(files=dict(schema_files(self._project, locale))),
+            lambda old: _Schemas(schemas=render_described_schemas(self._project, locale, old.schemas if old else None)),
             make_absolute("page/#anchor") if make_absolute else "",
         )
-        return list(entry.files.items())
+        return [*described.schemas.files.items(), *self._strict_schemas.files.items()]
+
+    @cached_property
+    def _strict_schemas(self) -> Schemas:
+        return self._load(
+            _Schemas, "schemas", None, lambda _: _Schemas(schemas=render_strict_schemas(self._project))
+        ).schemas
 
     @cached_property
     def _summary(self) -> _Summary:
@@ -149,7 +182,10 @@ class GeneratedFiles:
     def _render(self, locale: str, previous: _Pages | None) -> _Pages:
         document = build_document(self._project, locale)
         writer = create_writer(self._project, document)
-        keys = compute_page_keys(self._project, document) if self._has_cache else {}
+        keys = {}
+        if self._has_cache and (previous or not self._is_read_only):
+            compute = PageKeys(self._project, document).compute
+            keys = {page.src_uri: key for page in document.outline.pages if (key := compute(page.src_uri))}
         files = {}
         for src_uri in (page.src_uri for page in document.outline.pages):
             if previous and src_uri in keys and keys[src_uri] == previous.page_keys.get(src_uri):
@@ -166,10 +202,8 @@ class GeneratedFiles:
             return _Indexes(encoded=encode_indexes(indexer.index_all()), page_keys=keys)
         indexes = decode_indexes(previous.encoded)
         for src_uri, index in indexes.items():
-            # The index of the reference also holds the home page, which quotes other pages.
-            if src_uri != INDEX and src_uri in keys and keys[src_uri] == previous.page_keys.get(src_uri):
-                # Links to the catalogs have line numbers, which any edit can move.
-                indexes[src_uri] = replace(index, coverage=indexer.measure_page(src_uri))
+            if src_uri in keys and keys[src_uri] == previous.page_keys.get(src_uri):
+                indexes[src_uri] = indexer.refresh_page(src_uri, index)
             else:
                 indexes[src_uri] = indexer.index_page(src_uri)
         return _Indexes(encoded=encode_indexes(indexes), page_keys=keys)
@@ -178,7 +212,7 @@ class GeneratedFiles:
         self,
         kind: type[_AnyEntry],
         name: str,
-        locale: str,
+        locale: str | None,
         compute: Callable[[_AnyEntry | None], _AnyEntry],
         setting: str = "",
     ) -> _AnyEntry:
@@ -187,34 +221,27 @@ class GeneratedFiles:
         Args:
             kind: The entry's class.
             name: The entry's name, without the locale.
-            locale: The locale whose catalogs the entry depends on; "" for all.
+            locale: The locale whose catalogs the entry depends on; "" for all, None for none.
             compute: Gets the outdated entry if that was made from the same model.
             setting: Any further input.
         """
         if not self._has_cache:
             return compute(None)
-        root, name = self._project.root, f"{name}-{locale}".rstrip("-")
-        key = digest_values(self._describe_catalogs(locale), setting)
+        root, name = self._project.root, f"{name}-{locale}" if locale else name
+        key = digest_values(locale is not None and self._describe_catalogs(locale), setting)
         previous = read_entry(root, name, kind)
         if previous and previous.model != self._model_key:
             previous = None
         if previous and previous.key == key:
             return previous
-        self._project.languages.supply_built_in(self._built_in.matches)
+        self.load_model()
         return self._store(name, replace(compute(previous), key=key))
 
     def _store(self, name: str, entry: _AnyEntry) -> _AnyEntry:
         entry = replace(entry, model=self._model_key)
-        if not self._files.were_modified():
+        if not (self._is_read_only or self._files.were_modified()):
             write_entry(self._project.root, name, entry)
         return entry
-
-    @cached_property
-    def _built_in(self) -> _BuiltIn:
-        entry, languages = read_entry(self._project.root, "built-in", _BuiltIn), self._project.languages
-        if entry and entry.model == self._model_key:
-            return entry
-        return self._store("built-in", _BuiltIn(matches={code: languages.built_in(code) for code in languages.targets}))
 
     @cached_property
     def _model_key(self) -> str:

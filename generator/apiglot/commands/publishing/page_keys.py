@@ -13,23 +13,33 @@ from apiglot.workspace.languages import shipped_catalogs
 from apiglot.workspace.state import ProjectState
 
 
-def compute_page_keys(project: ProjectState, document: Document) -> dict[str, str]:
-    """Return a digest of each page's translated content, by `src_uri`.
+class PageKeys:
+    """Digests of the translated content of a Document's pages.
 
-    For one model and one set of templates, a page with the same digest has the same Markdown, and the same index except
-    for its coverage and the home page. There are no digests if the project overrides a template, which can look up any
-    message, or if the locale has no catalogs.
+    For one model and one set of templates, a page with the same key has the same Markdown, and the same index except
+    for its coverage and the home page.
     """
-    translations = document.locale.translations
-    overrides = [] if project.is_sample else walk(project.template_folders[0])
-    if translations.locale not in project.languages.targets or any(path.endswith(".j2") for path in overrides):
-        return {}
-    common = digest_values(translations.glossary, _read_ui_strings(project, translations))
-    partials = {partial.name: _digest_nodes(partial) for partial in document.partials}
-    return {
-        page.src_uri: _digest_nodes(common, page, [partials[name] for name in iter_partial_names(page)])
-        for page in document.pages
-    }
+
+    def __init__(self, project: ProjectState, document: Document) -> None:
+        self._document = document
+        translations = document.locale.translations
+        overrides = [] if project.is_sample else walk(project.template_folders[0])
+        is_overridden = any(path.endswith(".j2") for path in overrides)
+        self._common = ""
+        if translations.locale in project.languages.targets and not is_overridden:
+            self._common = digest_values(translations.glossary, _read_ui_strings(project, translations))
+            self._partials = {partial.name: _digest_nodes(partial) for partial in document.partials}
+
+    def compute(self, src_uri: str) -> str:
+        """Return the key of a page, without translating any other.
+
+        It is empty if the locale has no catalogs, or if the project overrides a template, which can show any message.
+        """
+        if not self._common:
+            return ""
+        page = self._document.page(src_uri)
+        partials = iter_partial_names(page)
+        return _digest_nodes(self._common, page, [self._partials[name] for name in partials])
 
 
 def _digest_nodes(*nodes: object) -> str:

@@ -5,19 +5,17 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
-from msgspec.structs import replace
-
 from apiglot.commands.publishing.building import create_indexer
 from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.generating import create_writer, plan_docs
+from apiglot.commands.publishing.page_keys import PageKeys
 from apiglot.document.sitemap import folder_uri
 from apiglot.file_plan import Plan, apply_plan, plan_files, read_tree, retry_if_changed
-from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.records import Indexes
 from apiglot.locking import lock_project
 from apiglot.workspace.documents import build_document
-from apiglot.workspace.languages import Languages, shipped_catalogs
+from apiglot.workspace.languages import Languages
 from apiglot.workspace.samples import read_samples
 from apiglot.workspace.state import ProjectState
 
@@ -29,7 +27,7 @@ class _LocalePages:
         self._project = project
         self._locale = locale
         self._translations: Translations | None = None
-        self._rendered_from: dict[str, object] = {}
+        self._rendered_keys: dict[str, str] = {}
         self._current: set[str] = set()
         """The pages that have been compared with the current translations."""
         self.files: dict[str, str] = {}
@@ -40,13 +38,13 @@ class _LocalePages:
         """Bring the partials and the given pages up to date with the project's catalogs."""
         self._load_translations()
         for src_uri in (each for each in src_uris if each not in self._current):
-            content = (self._document.page(src_uri), self._shared)
-            if content == self._rendered_from.get(src_uri):
-                self.indexes[src_uri] = replace(self.indexes[src_uri], coverage=self._indexer.measure_page(src_uri))
+            key = self._keys.compute(src_uri)
+            if key and key == self._rendered_keys.get(src_uri):
+                self.indexes[src_uri] = self._indexer.refresh_page(src_uri, self.indexes[src_uri])
             else:
                 self.files[f"{self._locale}/{src_uri}"] = self._writer.render_page(src_uri)
                 self.indexes[src_uri] = self._indexer.index_page(src_uri)
-            self._rendered_from[src_uri] = content
+            self._rendered_keys[src_uri] = key
             self._current.add(src_uri)
 
     def _load_translations(self) -> None:
@@ -56,17 +54,10 @@ class _LocalePages:
             return
         writer = create_writer(self._project, document)
         self.files |= {f"{self._locale}/{path}": text for path, text in writer.render_partials()}
-        self._document, self._writer, self._translations = document, writer, translations
+        self._writer, self._translations = writer, translations
         self._indexer = create_indexer(self._project, document, suggestions=True)
-        self._shared = (document.partials, translations.glossary, self._read_ui_strings(translations))
+        self._keys = PageKeys(self._project, document)
         self._current.clear()
-
-    def _read_ui_strings(self, translations: Translations) -> list[object]:
-        """Return the translations of all UI strings. Any page may use one, and its nodes do not show which."""
-        languages = self._project.languages
-        catalogs = (*languages.catalogs.of(self._locale), *shipped_catalogs(languages.targets).of(self._locale))
-        ui = [catalog for catalog in (*catalogs, *translations.shared.labels) if catalog.domain == UI]
-        return [*ui, *(translations.gettext(entry.msgid, entry.msgctxt) for catalog in ui for entry in catalog.entries)]
 
 
 class Regeneration:

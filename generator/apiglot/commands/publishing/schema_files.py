@@ -13,16 +13,27 @@ from pathlib import Path
 
 import msgspec
 
-from apiglot.commands.publishing.briefs import collect_briefs
+from apiglot.commands.publishing.briefs import add_built_in_types, collect_briefs
 from apiglot.file_plan import Plan, is_inner_path, merge_plans, read_files
+from apiglot.model.api import Api
 from apiglot.model.paths import disambiguate, safe_segment
 from apiglot.model.types import GroupVersionKind
 from apiglot.ownership import plan_output
+from apiglot.record import Record
+from apiglot.site.cache import digest, digest_values
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.json_schema import JsonSchemaWriter, dispatch_schema
 
 _GENERATED_PREFIX = b'{"$schema":"http://json-schema.org/draft-07/schema#"'
 _REFERENCE = re.compile(r'"\$ref":"([^"#]+\.json)"')
+
+
+class Schemas(Record, frozen=True, kw_only=True):
+    """Schema files, by their path."""
+
+    files: dict[str, bytes]
+    keys: dict[str, str]
+    """A digest of the texts in each file."""
 
 
 def plan_schemas(project: ProjectState, locales: tuple[str, ...], folder: Path) -> Plan:
@@ -55,15 +66,37 @@ def schema_files(project: ProjectState, locale: str) -> Iterator[tuple[str, byte
     Raises:
         CatalogError: a catalog cannot be read.
     """
+    for schemas in (render_described_schemas(project, locale), render_strict_schemas(project)):
+        yield from schemas.files.items()
+
+
+def render_described_schemas(project: ProjectState, locale: str, previous: Schemas | None = None) -> Schemas:
+    """Return the schemas that have descriptions. Those of `previous`, made from the same model, are reused."""
     api, briefs = collect_briefs(project, locale)
+    writer, paths = JsonSchemaWriter(api, briefs), _list_paths(api, ".json")
+    digests = {name: digest(msgspec.msgpack.encode(brief)) for name, brief in briefs.items()}
+    files, keys = {}, {}
+    for resource in api.resources:
+        path = paths[resource.gvk]
+        keys[path] = digest_values([digests.get(name) for name in writer.list_types(resource)])
+        if previous and previous.keys.get(path) == keys[path]:
+            files[path] = previous.files[path]
+        else:
+            files[path] = msgspec.json.encode(writer.of(resource))
+    return Schemas(files=files | {"all.json": msgspec.json.encode(dispatch_schema(paths))}, keys=keys)
+
+
+def render_strict_schemas(project: ProjectState) -> Schemas:
+    """Return the schemas that reject unknown fields. They have no descriptions, so all locales share them."""
+    api = add_built_in_types(project)
+    writer, paths = JsonSchemaWriter(api, strict=True), _list_paths(api, "-strict.json")
+    files = {paths[resource.gvk]: msgspec.json.encode(writer.of(resource)) for resource in api.resources}
+    return Schemas(files=files | {"all-strict.json": msgspec.json.encode(dispatch_schema(paths))}, keys={})
+
+
+def _list_paths(api: Api, suffix: str) -> dict[GroupVersionKind, str]:
     stems = disambiguate({resource.gvk: _file_stem(resource.gvk) for resource in api.resources})
-    for end, schemas in (
-        (".json", JsonSchemaWriter(api, briefs)),
-        ("-strict.json", JsonSchemaWriter(api, strict=True)),
-    ):
-        for resource in api.resources:
-            yield f"{stems[resource.gvk]}{end}", msgspec.json.encode(schemas.of(resource))
-        yield f"all{end}", msgspec.json.encode(dispatch_schema({gvk: f"{stem}{end}" for gvk, stem in stems.items()}))
+    return {gvk: stem + suffix for gvk, stem in stems.items()}
 
 
 def _file_stem(gvk: GroupVersionKind) -> str:
