@@ -18,7 +18,6 @@ BASELINE = "4d2452df"
 PEER = "mkdocs-crd-viewer==0.2.2"
 REDOCLY = "@redocly/cli@1.34"
 LOCALES = ("en", "uk", "ko")
-CURRENT = (sys.executable, "-m", "apiglot")
 _SAMPLE_PROJECT = ("apiglot.yml", "docs", "locales", "mkdocs*.yml", "model", "templates")
 
 
@@ -59,6 +58,15 @@ class Workspace:
         return self._install("user", (str(REPOSITORY), PEER, "mkdocs-macros-plugin"))
 
     @cached_property
+    def apiglot(self) -> tuple[str, ...]:
+        """The command that runs that installation."""
+        return self.isolate_apiglot()
+
+    def isolate_apiglot(self) -> tuple[str, ...]:
+        """Return a command that runs it as on a new machine: with no templates compiled yet."""
+        return ("env", f"TMPDIR={mkdtemp(dir=self.folder)}", str(self.user_install / "apiglot"))
+
+    @cached_property
     def redocly(self) -> tuple[str, ...]:
         """The command that runs the Redocly CLI, without its telemetry and update check."""
         if not shutil.which("npm"):
@@ -71,7 +79,7 @@ class Workspace:
     @cached_property
     def whole_api(self) -> BenchProject:
         """Kubernetes 1.36, with the built-in translations and the current code."""
-        return self._import_kubernetes(CURRENT)
+        return self._import_kubernetes(self.apiglot)
 
     @cached_property
     def whole_api_baseline(self) -> BenchProject:

@@ -11,9 +11,9 @@ from pathlib import Path
 from bench import scaled
 from bench.browser import time_longest_task
 from bench.edits import find_edits
-from bench.measure import BenchError, Run, measure_peak_memory, run
+from bench.measure import BenchError, measure_peak_memory, run
 from bench.preview import serve, time_edit
-from bench.project import CURRENT, LOCALES, BenchProject, Workspace
+from bench.project import LOCALES, Workspace
 from bench.report import Figure, compare
 from bench.sizes import measure_sizes
 
@@ -35,27 +35,34 @@ def measure_peer(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     (peer.root / "docs").mkdir()
     for path in crds.glob("*.yaml"):
         (peer.root / "docs" / f"{path.stem}.md").write_text(f"{{{{ crd_viewer('crds/{path.name}') }}}}\n")
-    direct, in_project = [], []
+    first, direct, in_project = [], [], []
     for _ in range(rounds):
-        ours = _build_from_files(workspace.new_project((str(scripts / "apiglot"),)), crds)
+        apiglot = workspace.isolate_apiglot()
+        ours_first = workspace.new_project(apiglot).run("build", crds, "--strict").cpu_seconds
         theirs = peer.run("build", "--strict").cpu_seconds
-        project = workspace.new_project((str(scripts / "apiglot"),))
+        ours = workspace.new_project(apiglot).run("build", crds, "--strict").cpu_seconds
+        project = workspace.new_project(apiglot)
         steps = (("init", ".", "--locales", "en"), ("import", crds), ("build", "--strict"))
-        direct.append((ours.cpu_seconds, theirs))
+        first.append((ours_first, theirs))
+        direct.append((ours, theirs))
         in_project.append((sum(project.run(*step).cpu_seconds for step in steps), theirs))
     yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", direct, 0.35)
-    yield compare("The same with `init`, `import` and `build`", in_project, 0.5)
+    yield compare("25 CRDs, first run on a machine", first, 0.35)
+    yield compare("25 CRDs with `init`, `import` and `build`", in_project, 0.5)
 
 
 def measure_rest(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Time the way from Qdrant's OpenAPI document to HTML, for both tools as users install them."""
     document = _require(workspace.data / "rest-large/qdrant.json")
-    pairs = []
+    first, pairs = [], []
     for _ in range(rounds):
-        ours = workspace.new_project((str(workspace.user_install / "apiglot"),)).run("build", document)
-        theirs = workspace.new_project(workspace.redocly).run("build-docs", document)
-        pairs.append((ours.cpu_seconds, theirs.cpu_seconds))
+        apiglot = workspace.isolate_apiglot()
+        ours_first = workspace.new_project(apiglot).run("build", document).cpu_seconds
+        theirs = workspace.new_project(workspace.redocly).run("build-docs", document).cpu_seconds
+        first.append((ours_first, theirs))
+        pairs.append((workspace.new_project(apiglot).run("build", document).cpu_seconds, theirs))
     yield compare("Qdrant to a site, relative to the Redocly CLI", pairs, 0.5)
+    yield compare("Qdrant, first run on a machine", first, 0.5)
 
 
 def measure_rebuilds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -68,6 +75,7 @@ def measure_rebuilds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     seconds: defaultdict[str, list[float]] = defaultdict(list)
     for number, edit in enumerate(find_edits(project.root, rounds)):
         project.remove_build()
+        seconds["cold check"].append(project.run("check").cpu_seconds)
         seconds["cold"].append(project.run("build").cpu_seconds)
         seconds["unchanged"].append(project.run("build").cpu_seconds)
         seconds["check"].append(project.run("check").cpu_seconds)
@@ -77,7 +85,8 @@ def measure_rebuilds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     for step, name, target in (
         ("unchanged", "Build with nothing changed", 0.1),
         ("edited", "Build after one message changed", 0.25),
-        ("check", "Check", 0.25),
+        ("check", "Check after a build", 0.25),
+        ("cold check", "Check without a cache", 0.25),
         ("diff", "Diff of one message", 0.25),
     ):
         pairs = list(zip(seconds[step], seconds["cold"], strict=True))
@@ -112,7 +121,7 @@ def measure_locales(workspace: Workspace, rounds: int) -> Iterator[Figure]:
 
 def measure_diff_scale(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Time `diff` of a CRD in which half of the enum values or CEL rules were replaced."""
-    project = workspace.new_project(CURRENT)
+    project = workspace.new_project(workspace.apiglot)
     for name, write, count in (("enum values", scaled.write_enums, 1000), ("CEL rules", scaled.write_rules, 100)):
         sides = [write(project.root, size) for size in (10 * count, count)]
         pairs = [
@@ -159,16 +168,12 @@ def measure_size(workspace: Workspace, _: int) -> Iterator[Figure]:
 
 def _compare_builds(name: str, workspace: Workspace, rounds: int, *sides: Sequence[object]) -> Iterator[Figure]:
     """Compare the time, memory and output of two builds, given by their arguments. The first is 10 times as large."""
-    projects = [[workspace.new_project(CURRENT) for _ in sides] for _ in range(rounds)]
+    projects = [[workspace.new_project(workspace.apiglot) for _ in sides] for _ in range(rounds)]
     runs = [[project.run("build", *side) for project, side in zip(pair, sides, strict=True)] for pair in projects]
     yield compare(f"{name}, time", [[each.cpu_seconds for each in pair] for pair in runs], 10)
     yield compare(f"{name}, largest process", [[each.peak_bytes / _MIB for each in pair] for pair in runs], 10, "MiB")
     sizes = [sum(path.stat().st_size for path in each.root.glob("site/**/*.*")) / _MIB for each in projects[0]]
     yield compare(f"{name}, size of the site", [sizes], 10, "MiB")
-
-
-def _build_from_files(project: BenchProject, crds: Path) -> Run:
-    return project.run("build", crds, "--strict")
 
 
 def _require(path: Path) -> Path:
