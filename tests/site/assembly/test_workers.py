@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 import os
+from threading import Thread
 
 import pytest
 from apiglot.site.assembly.build import build_site
@@ -20,6 +21,10 @@ from pathlib import Path
 def on_post_build(config):
     Path(config.site_dir, "process.txt").write_text(f"{os.getpid()} {Path.cwd()}")
 """
+
+
+class CancelledError(Exception):
+    pass
 
 
 def build_and_time_workers(site):
@@ -48,6 +53,42 @@ def test_small_site_is_built_without_workers_and_leaves_the_process_as_it_was(tm
     assert ["after the build"] == caplog.messages
     assert (tmp_path / "other").samefile(".")
     assert "Of the project." in (site.site_dir / "uk/guide/index.html").read_text("utf-8")
+
+
+@pytest.mark.parametrize("silence", ["all", "disabled", "level", "propagate"])
+def test_logging_setup_of_the_caller_hides_no_warning(tmp_path, monkeypatch, request, silence):
+    site = new_project(tmp_path, {"guide.md": "[Broken](none.md)"}, ("en",))
+    logger = logging.getLogger("mkdocs.structure.pages")
+    if silence == "all":
+        request.addfinalizer(lambda: logging.disable(logging.NOTSET))
+        logging.disable(logging.WARNING)
+    elif silence == "level":
+        request.addfinalizer(lambda: logger.setLevel(logging.NOTSET))
+        logger.setLevel(logging.ERROR)
+    else:
+        monkeypatch.setattr(logger, silence, silence == "disabled")
+
+    assert ["guide.md"] == [warning.page for warning in build_site(site).warnings]
+
+
+def test_warning_of_another_thread_is_not_one_of_the_build(tmp_path):
+    def warn_elsewhere(*_):
+        thread = Thread(target=logging.getLogger("mkdocs.host").warning, args=("404",))
+        thread.start()
+        thread.join()
+
+    assert () == build_site(new_project(tmp_path, {}, ("en",)), progress=warn_elsewhere).warnings
+
+
+def test_progress_callback_can_cancel_a_build(tmp_path):
+    def cancel(*_):
+        raise CancelledError
+
+    site = new_project(tmp_path, {}, ("en",))
+
+    with pytest.raises(CancelledError):
+        build_site(site, progress=cancel)
+    assert not site.site_dir.exists()
 
 
 def test_hook_runs_in_a_worker_in_the_project_folder(tmp_path):

@@ -30,8 +30,6 @@ from apiglot.site.locale.versions import configure_versions
 from apiglot.site.records import CONFIG_FILE, BuildWarning, BuiltPage, MkDocsOptions, ProgressCallback, config_path
 
 _OWN_LOGGER = "mkdocs.plugins.apiglot"
-_SERVER_LOGGER = "mkdocs.livereload"
-"""Used by the threads of `mkdocs serve`, which go on during a build."""
 _BUILDING = threading.RLock()
 """MkDocs has one logger, and shares some plugins between the configurations of a process."""
 _NAMED_PAGE = re.compile(r"(?:apiglot: )?(?:Doc file|Error (?:reading|building) page) '([^']+)':?\s*(.*)", re.DOTALL)
@@ -105,11 +103,11 @@ class BuildLog(logging.Handler):
         self.errors: list[BuildWarning] = []
         self.details: list[str] = []
         """Apiglot's own messages below the warning level."""
+        self.caller_error: Exception | None = None
+        """An exception of the progress callback, which is not a fault of the page."""
 
     def emit(self, record: logging.LogRecord) -> None:
         """Store one message."""
-        if record.name == _SERVER_LOGGER:
-            return
         text = record.getMessage()
         if record.levelno < logging.WARNING:
             if record.name == _OWN_LOGGER:
@@ -135,9 +133,21 @@ class BuildLog(logging.Handler):
         return RenderError(f"the page cannot be built: {message}", where=where)
 
 
+def can_capture_log() -> bool:
+    """Return whether the logging setup of this process lets every warning of MkDocs reach `capture_build`."""
+    names = [name for name in list(logging.root.manager.loggerDict) if name.startswith("mkdocs.")]
+    is_muted = any(
+        logger.disabled or logger.filters or logger.level > logging.WARNING or not logger.propagate
+        for logger in map(logging.getLogger, names)
+    )
+    return not (is_muted or logging.getLogger("mkdocs").disabled or logging.root.manager.disable >= logging.WARNING)
+
+
 @contextlib.contextmanager
-def capture_build(project: Path, locale: str) -> Iterator[BuildLog]:
+def capture_build(project: Path, locale: str, *, is_shared: bool = False) -> Iterator[BuildLog]:
     """Capture MkDocs' log during the block, in place of any handlers that the caller has set up.
+
+    If the process `is_shared` with other work, such as `mkdocs serve`, the messages of other threads are ignored.
 
     Raises:
         ApiglotError: For any exception in the block.
@@ -145,6 +155,9 @@ def capture_build(project: Path, locale: str) -> Iterator[BuildLog]:
     # Material's notice about MkDocs 2 concerns Apiglot's maintainers, not its users.
     os.environ.setdefault("NO_MKDOCS_2_WARNING", "1")
     log, logger, own = BuildLog(locale), logging.getLogger("mkdocs"), logging.getLogger(_OWN_LOGGER)
+    if is_shared:
+        thread = threading.current_thread()
+        log.addFilter(lambda _: threading.current_thread() is thread)
     with _BUILDING:
         handlers, propagate, level, own_level = logger.handlers, logger.propagate, logger.level, own.level
         logger.handlers, logger.propagate = [log], False
@@ -155,6 +168,8 @@ def capture_build(project: Path, locale: str) -> Iterator[BuildLog]:
         except ApiglotError:
             raise
         except Exception as error:
+            if error is log.caller_error:
+                raise
             raise log.explain(error, project) from error
         finally:
             logger.handlers, logger.propagate = handlers, propagate
@@ -195,4 +210,8 @@ class BuildObserver(BasePlugin[NoSettings]):
             former_urls=read_former_urls(page) if config.use_directory_urls else (),
         )
         if self._report:
-            self._report(self._log.locale, len(self.pages), self._total)
+            try:
+                self._report(self._log.locale, len(self.pages), self._total)
+            except Exception as error:
+                self._log.caller_error = error
+                raise

@@ -19,7 +19,14 @@ from apiglot.site.locale.config import read_locale_settings
 from apiglot.site.locale.inputs import has_unknown_inputs, list_inputs, loads_other_code
 from apiglot.site.locale.private_api import skip_hidden_theme_folders
 from apiglot.site.locale.reuse import PreviousBuild
-from apiglot.site.locale.runner import BuildLog, BuildObserver, capture_build, get_plugin, load_locale_config
+from apiglot.site.locale.runner import (
+    BuildLog,
+    BuildObserver,
+    can_capture_log,
+    capture_build,
+    get_plugin,
+    load_locale_config,
+)
 from apiglot.site.records import SCHEMAS, BuiltLocale, MkDocsOptions, ProgressCallback, WorkerNeededError
 
 _START_SECONDS = 0.3
@@ -56,10 +63,8 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         WorkerNeededError: The locale was declined.
     """
     is_shared = max_seconds is not None
-    with capture_build(project, locale) as log:
-        if is_shared and loads_other_code(
-            read_locale_settings(project, locale, options or MkDocsOptions(), MkDocsConfig())
-        ):
+    with capture_build(project, locale, is_shared=is_shared) as log:
+        if is_shared and not _can_share_process(project, locale, options or MkDocsOptions()):
             raise WorkerNeededError(locale)
         config = load_locale_config(project, locale, site_dir, options)
         config.extra[SCHEMAS] = load_config(project).schemas
@@ -82,6 +87,11 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         if previous:
             previous.replace_with(built, site_dir, load_indexes())
         return built
+
+
+def _can_share_process(project: Path, locale: str, options: MkDocsOptions) -> bool:
+    # Validating the settings would already load the hooks.
+    return can_capture_log() and not loads_other_code(read_locale_settings(project, locale, options, MkDocsConfig()))
 
 
 def _estimate_seconds(config: MkDocsConfig, previous: PreviousBuild | None) -> float:
