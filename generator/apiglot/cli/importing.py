@@ -30,7 +30,7 @@ if TYPE_CHECKING:
 @click.option(
     "--strict",
     is_flag=True,
-    help="Fail on unresolved references, fields without a type and unreadable files, instead of skipping them.",
+    help="Fail on unresolved references, CRD fields without a type and unreadable files, instead of skipping them.",
 )
 @click.option("--keep-edits", is_flag=True, help="Move manual edits of the model to overlays.")
 @click.option("--discard-edits", is_flag=True, help="Overwrite manual edits of the model.")
