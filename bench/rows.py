@@ -68,12 +68,12 @@ def measure_rest(workspace: Workspace, rounds: int) -> Iterator[Figure]:
 def measure_rebuilds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Time the everyday commands on the whole API, each against the cold build of the same round."""
     project = workspace.whole_api
-    project.run("generate")
     identity = ("-c", "user.name=Bench", "-c", "user.email=bench@example.org", "-c", "commit.gpgsign=false")
     for words in (("init", "--quiet"), ("add", "--all"), ("commit", "--quiet", "--message", "Base")):
         run(("git", *identity, *words), project.root, project.log)
     seconds: defaultdict[str, list[float]] = defaultdict(list)
     for number, edit in enumerate(find_edits(project.root, rounds)):
+        project.run("generate")
         project.remove_build()
         seconds["cold check"].append(project.run("check").cpu_seconds)
         seconds["cold"].append(project.run("build").cpu_seconds)
