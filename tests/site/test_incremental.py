@@ -12,6 +12,7 @@ import pytest
 from apiglot import Project
 from apiglot.commands.publishing.building import describe_site
 from apiglot.commands.publishing.coverage import plan_progress
+from apiglot.commands.publishing.generated import GeneratedFiles
 from apiglot.commands.publishing.generating import plan_pages
 from apiglot.file_plan import apply_plan
 from apiglot.site.assembly.build import build_site
@@ -290,6 +291,33 @@ def test_check_uses_the_cache_without_writing_to_it(project):
 
     assert ["docs/uk/reference/light/lamp-v1.md"] == stale
     assert before == contents(project)
+
+
+def test_template_added_during_a_command_does_not_outlive_its_file(project):
+    page, override = project / "docs/uk/reference/light/lamp-v1.md", project / "templates/resource.md.j2"
+    original = page.read_text("utf-8")
+    shutil.rmtree(project / ".apiglot")
+    generated = GeneratedFiles(Project.load(project))
+    generated.plan_pages(("en",))
+    toggle_template(project, random.Random(0))
+    generated.plan_pages(("uk",))
+    override.unlink()
+
+    Project.load(project).generate()
+
+    assert original == page.read_text("utf-8")
+
+
+@pytest.mark.parametrize(
+    ("setting", "part"), [("examples: [missing]", "catalogs"), ("translations: {shared: [invalid]}", "model")]
+)
+def test_partial_check_ignores_a_fault_in_inputs_that_it_does_not_need(project, setting, part):
+    write_files(project, {"apiglot.yml": f"locales: [en, uk]\n{setting}\n", "invalid/apiglot.yml": "locales: 5\n"})
+
+    found = Project.load(project).check(only=[part])
+
+    shutil.rmtree(project / ".apiglot")
+    assert found == Project.load(project).check(only=[part])
 
 
 def test_unchanged_build_does_not_parse_the_model(project):

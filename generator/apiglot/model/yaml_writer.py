@@ -119,7 +119,7 @@ def _add_events(data: Any, events: list[yaml.Event]) -> None:
     if isinstance(data, dict):
         events.append(yaml.MappingStartEvent(None, None, implicit=True, flow_style=isinstance(data, _FlowMapping)))
         for key, value in data.items():
-            events.append(_describe_scalar(key))
+            _add_events(key, events)
             _add_events(value, events)
         events.append(_END_OF_MAPPING)
     elif isinstance(data, list):

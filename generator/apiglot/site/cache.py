@@ -7,20 +7,21 @@ from __future__ import annotations
 
 import contextlib
 import os
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator, Sequence
 from hashlib import sha256
 from pathlib import Path
 from typing import TypeVar
 
 import msgspec
 
-from apiglot.file_stamps import stamp_file
+from apiglot.file_stamps import Stamp, stamp_file
+from apiglot.i18n.shared_catalogs import list_shared_files, list_shared_folders
 from apiglot.installation import identify_installation
 from apiglot.site.records import STATE_DIR
 
 CACHE_DIR = f"{STATE_DIR}/cache"
 _CHECKSUM_BYTES = sha256().digest_size
-_Entry = TypeVar("_Entry")
+_T = TypeVar("_T")
 
 
 def digest(data: bytes) -> str:
@@ -57,16 +58,38 @@ class InputFiles:
         digests: By path; empty for a file that does not exist.
     """
 
-    def __init__(self, paths: Iterable[str | Path]) -> None:
-        self._stamps = {path: stamp_file(path) for path in sorted(set(map(str, paths)))}
-        self.digests = {path: "" if (data := read_file(path)) is None else digest(data) for path in self._stamps}
+    def __init__(self) -> None:
+        self._stamps: dict[str, Stamp | None] = {}
+        self.digests: dict[str, str] = {}
+
+    def list_folder(self, folder: str | Path) -> list[str]:
+        """Return the result of `walk`, sorted. From now on, adding or removing a file there counts as a change."""
+        self._stamps.setdefault(str(folder), stamp_file(folder))
+        files: list[str] = []
+        for parent, folders, names in os.walk(folder, followlinks=True):
+            for path in (f"{parent}{os.sep}{name}" for name in folders):
+                self._stamps.setdefault(path, stamp_file(path))
+            files += (f"{parent}{os.sep}{name}" for name in names)
+        return sorted(files)
+
+    def add(self, paths: Iterable[str | Path]) -> None:
+        """Record the content of files."""
+        for path in sorted(set(map(str, paths)) - self.digests.keys()):
+            self._stamps.setdefault(path, stamp_file(path))
+            self.digests[path] = "" if (data := read_file(path)) is None else digest(data)
+
+    def add_shared_catalogs(self, project: Path, sources: Sequence[str], stems: Container[str] | None = None) -> None:
+        """Record the files of the `translations.shared` setting, or those with certain names."""
+        for folder in list_shared_folders(project, sources):
+            self.list_folder(folder)
+        self.add(path for path in list_shared_files(project, sources) if stems is None or path.stem in stems)
 
     def were_modified(self) -> bool:
-        """Return whether a file was saved meanwhile. The step may then have read either version."""
+        """Return whether a file was saved, added or removed meanwhile. The step may then have read either state."""
         return any(stamp_file(path) != stamp for path, stamp in self._stamps.items())
 
 
-def read_entry(project: Path, name: str, kind: type[_Entry]) -> _Entry | None:
+def read_entry(project: Path, name: str, kind: type[_T]) -> _T | None:
     """Return an entry, or None unless this installation wrote exactly these bytes under this name."""
     stored = memoryview(read_file(project / CACHE_DIR / name) or b"")
     checksum, content = stored[:_CHECKSUM_BYTES], stored[_CHECKSUM_BYTES:]

@@ -59,6 +59,25 @@ def test_joiners_and_no_break_spaces_in_a_translation_are_not_control_codes(proj
     assert [persian, emoji, "type", ":", "a", "b."] == answer[answer.find(persian) :].split()[:6]
 
 
+@pytest.mark.parametrize("settings", ["site_url: !ENV SITE_URL\n", "INHERIT: base.yml\n"])
+def test_site_url_from_outside_mkdocs_yml_is_in_the_next_answer(project: Path, settings: str):
+    (project / "mkdocs.yml").write_text(settings)
+    for url in ("https://first.example/", "https://second.example/"):
+        (project / "base.yml").write_text(f"site_url: {url}\n")
+
+        assert url in explained(QUERY, "-o", "json", "--project", str(project), SITE_URL=url).stdout
+
+
+def test_missing_examples_fail_as_without_the_cache(project: Path):
+    with (project / "apiglot.yml").open("a") as settings:
+        settings.write("examples: [sample.yaml]\n")
+    (project / "sample.yaml").write_text("{apiVersion: storage.k8s.io/v1, kind: StorageClass, provisioner: a}")
+    assert 0 == explained(QUERY, "--project", str(project)).exit_code
+    (project / "sample.yaml").unlink()
+
+    assert 3 == explained(QUERY, "--project", str(project)).exit_code
+
+
 def test_what_is_kept_is_what_was_made(project: Path):
     made = load_reference(project, load_config(project), "ko")
 

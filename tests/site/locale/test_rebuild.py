@@ -110,6 +110,18 @@ CHANGES: dict[str, Change] = {
         project, {"docs/uk/guides/start.md": '# Start\n\n--8<-- "en/_partials/other.md"\n', OTHER: "One.\n"}
     ),
     "that file": written(OTHER, "Another.\n"),
+    "another folder for snippets": replaced(SETTINGS, "base_path: [docs]", "base_path: [includes]"),
+    "a snippet that is still found in docs": written(OTHER, "A third.\n"),
+    "a snippet with quotes in its name": lambda project: write_files(
+        project, {"docs/uk/guides/start.md": '# Start\n\n--8<-- "it\'s.txt:1"\n', "includes/it's.txt": "One.\n"}
+    ),
+    "that snippet": written("includes/it's.txt", "Another.\n"),
+    "shared UI strings": lambda project: (
+        write_files(project, {"shared/uk/LC_MESSAGES/ui.PO": UI.format(missing="Нема")}),
+        removed("locales/uk/LC_MESSAGES/ui.po")(project),
+        added("apiglot.yml", "translations: {shared: [shared]}\n")(project),
+    )[-1],
+    "those strings": written("shared/uk/LC_MESSAGES/ui.PO", UI.format(missing="Зникла")),
     "a style sheet of the project's own theme": lambda project: (
         write_files(project, {"theme/assets/own.css": "p { color: red }\n"}),
         replaced(SETTINGS, "  # custom_dir: theme ", "  custom_dir: theme ")(project),

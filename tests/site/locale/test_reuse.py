@@ -161,10 +161,11 @@ def test_project_with_a_hook_is_always_built(site: Site):
     assert {"en", "uk"} == built(site)
 
 
-def test_build_during_which_a_page_was_saved_is_not_taken_over(tmp_path: Path):
+@pytest.mark.parametrize("name", ["reference/app/index.md", "reference/app/new.md"])
+def test_build_during_which_a_page_was_saved_is_not_taken_over(tmp_path: Path, name: str):
     """Nobody knows which of its two texts the build has read."""
     site = new_project(tmp_path / "project")
-    page = site.project / "docs/en/reference/app/index.md"
+    page = site.project / "docs/en" / name
     entry = site.project / ".apiglot/cache/html-en"
     with inside(site.project):
         build_locale(site.project, "en", tmp_path / "en", lambda *_: page.touch(), published=tmp_path / "none")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 from typing import Literal
 
 from apiglot.commands.checking.adoption import check_adoption
@@ -17,6 +18,7 @@ from apiglot.commands.checking.templates import check_templates
 from apiglot.commands.publishing.generated import GeneratedFiles
 from apiglot.commands.publishing.generating import plan_exports
 from apiglot.config import FILE_NAME
+from apiglot.errors import ApiglotError
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.registry import CHECKS
 from apiglot.i18n.checks.suppression import apply_ignores
@@ -45,7 +47,9 @@ def run_checks(
         CatalogError: A catalog cannot be parsed, and `pages` was selected without `catalogs`.
     """
     generated = GeneratedFiles(project, is_read_only=True)
-    generated.load_model()
+    # This only saves time. The checks that need a faulty input report it.
+    with suppress(ApiglotError):
+        generated.load_model()
     found = (*_check_inputs(project, parts, generated), *_check_pages(project, parts, generated))
     ignores = project.config.checks.ignore
     paths = {message.msgid: tuple(map(str, message.paths)) for message in project.languages.messages} if ignores else {}

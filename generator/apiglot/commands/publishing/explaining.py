@@ -6,22 +6,24 @@ Loading all of Kubernetes takes seconds, so the result is kept in the build cach
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from apiglot.config import FILE_NAME, ConfigFile
 from apiglot.document.query import Reference, build_reference
-from apiglot.i18n.shared_catalogs import list_shared_files
 from apiglot.record import Record
-from apiglot.site.cache import InputFiles, digest_values, read_entry, walk, write_entry
+from apiglot.site.cache import InputFiles, digest_values, read_entry, read_file, write_entry
 from apiglot.site.records import CONFIG_FILE, config_path
 
 if TYPE_CHECKING:
     from apiglot.workspace.state import ProjectState
 
+_INDIRECT_SETTING = re.compile(rb"INHERIT|!ENV|!!python")
 
-class _Entry(Record, frozen=True, kw_only=True):
+
+class _CachedReference(Record, frozen=True, kw_only=True):
     key: str
     reference: Reference
 
@@ -32,15 +34,19 @@ def load_reference(root: Path, config: ConfigFile, locale: str) -> Reference:
     Raises:
         ApiglotError: the project cannot be read.
     """
-    files, name = InputFiles(_list_inputs(root, config, locale)), f"explain-{locale}"
-    key = digest_values(files.digests)
-    if (entry := read_entry(root, name, _Entry)) and entry.key == key:
+    files, name = InputFiles(), f"explain-{locale}"
+    files.add((root / FILE_NAME, root / CONFIG_FILE, config_path(root, locale)))
+    for folder in (config.paths.model, config.paths.locales, config.paths.templates):
+        files.add(files.list_folder(root / folder))
+    files.add_shared_catalogs(root, config.translations.shared)
+    key = digest_values(files.digests, *_describe_other_inputs(root, config, locale))
+    if (entry := read_entry(root, name, _CachedReference)) and entry.key == key:
         return entry.reference
     from apiglot.workspace.state import ProjectState
 
     reference = collect_reference(ProjectState(root), locale)
     if not files.were_modified():
-        write_entry(root, name, _Entry(key=key, reference=reference))
+        write_entry(root, name, _CachedReference(key=key, reference=reference))
     return reference
 
 
@@ -51,11 +57,19 @@ def collect_reference(project: ProjectState, locale: str) -> Reference:
     return build_reference(*collect_briefs(project, locale), project.languages.translations(locale))
 
 
-def _list_inputs(root: Path, config: ConfigFile, locale: str) -> Iterator[str | Path]:
-    yield from (root / FILE_NAME, root / CONFIG_FILE, config_path(root, locale))
-    for folder in (config.paths.model, config.paths.locales, config.paths.templates):
-        yield from walk(root / folder)
-    yield from list_shared_files(root, config.translations.shared)
+def _describe_other_inputs(root: Path, config: ConfigFile, locale: str) -> Iterator[object]:
+    """Yield the inputs that few projects have, and whose readers take long to import."""
+    if config.examples:
+        from apiglot.workspace.samples import read_samples
+
+        yield read_samples(root, config.examples, config.source_root).samples
+    if any(
+        _INDIRECT_SETTING.search(read_file(path) or b"") for path in (root / CONFIG_FILE, config_path(root, locale))
+    ):
+        from apiglot.commands.publishing.site_url import read_site_url
+
+        make_absolute = read_site_url(root, locale)
+        yield make_absolute and make_absolute("page/#anchor")
 
 
 def choose_terminal_locale(locales: tuple[str, ...], environment: Mapping[str, str]) -> str:

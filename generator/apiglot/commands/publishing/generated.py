@@ -7,8 +7,9 @@ content differs are rendered and indexed.
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeVar
 
@@ -24,10 +25,9 @@ from apiglot.commands.publishing.schema_files import Schemas, render_described_s
 from apiglot.commands.publishing.site_url import read_site_url
 from apiglot.file_plan import Plan
 from apiglot.i18n.entries import MessageKey
-from apiglot.i18n.shared_catalogs import list_shared_files
 from apiglot.indexes.records import decode_indexes, encode_indexes
 from apiglot.record import Record
-from apiglot.site.cache import InputFiles, digest, digest_values, read_entry, walk, write_entry
+from apiglot.site.cache import InputFiles, digest, digest_values, read_entry, write_entry
 from apiglot.site.records import Site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.languages import Languages
@@ -87,26 +87,24 @@ class GeneratedFiles:
         # Such a project lives in a temporary directory.
         self._has_cache = not project.reads_sources_directly
         self._pages: dict[str, _Pages] = {}
-        if self._has_cache:
-            # An entry must be made from the files that its key describes, and not from an earlier reading.
-            project.languages = Languages(project)
-            self._files = InputFiles(self._list_files())
+        self._files: InputFiles | None = None
 
     def load_model(self) -> None:
-        """Give the project its model, outline and built-in translations, from the cache if they are there."""
-        project, languages = self._project, self._project.languages
+        """Set the project's model, outline and built-in translations from the cache, storing them there if needed."""
+        project = self._project
         # Without translations, whatever outdates the pages also outdates this entry.
-        if self._is_model_loaded or not self._has_cache or not languages.targets:
+        if self._is_model_loaded or not self._has_cache or not project.languages.targets:
             return
+        key, languages = self._model_key, project.languages
         self._is_model_loaded = True
         entry = read_entry(project.root, "model", _Model)
-        if entry is None or entry.model != self._model_key:
+        if entry is None or entry.model != key:
             if self._is_read_only:
                 return
             built_in = {code: languages.built_in(code) for code in languages.targets}
             entry = self._store("model", _Model(parsed=dump_parsed_model(project), built_in=built_in))
-        # Also a new one is restored. Its pages then have the same keys as in the next build, although msgspec tells a
-        # default value from a copy of it.
+        # Page keys omit an attribute that is its default object, but not a restored copy of that default. Restoring a
+        # new entry too gives this build the same keys as the next.
         restore_parsed_model(project, entry.parsed)
         languages.supply_built_in(entry.built_in)
 
@@ -135,15 +133,15 @@ class GeneratedFiles:
 
     def _encode_indexes(self, locale: str) -> bytes:
         """Return the encoded indexes of a locale."""
-        return self._load(_Indexes, "indexes", locale, lambda previous: self._index(locale, previous)).encoded
+        return self._load(_Indexes, f"indexes-{locale}", (locale,), partial(self._index, locale)).encoded
 
     def _list_schemas(self, locale: str) -> list[tuple[str, bytes]]:
         """Return the path and content of each schema of a locale."""
         make_absolute = read_site_url(self._project.root, locale)
         described = self._load(
             _Schemas,
-            "schemas",
-            locale,
+            f"schemas-{locale}",
+            (locale,),
             lambda old: _Schemas(schemas=render_described_schemas(self._project, locale, old.schemas if old else None)),
             make_absolute("page/#anchor") if make_absolute else "",
         )
@@ -152,7 +150,7 @@ class GeneratedFiles:
     @cached_property
     def _strict_schemas(self) -> Schemas:
         return self._load(
-            _Schemas, "schemas", None, lambda _: _Schemas(schemas=render_strict_schemas(self._project))
+            _Schemas, "schemas", (), lambda _: _Schemas(schemas=render_strict_schemas(self._project))
         ).schemas
 
     @cached_property
@@ -161,7 +159,7 @@ class GeneratedFiles:
         return self._load(
             _Summary,
             "summary",
-            "",
+            project.languages.targets,
             lambda _: _Summary(progress=render_progress(project), redirects=list_redirects(project)),
         )
 
@@ -169,14 +167,14 @@ class GeneratedFiles:
         """Return the URLs of the wholly untranslated pages, also for a locale that this build skips."""
         return self._load(
             _Untranslated,
-            "untranslated",
-            locale,
+            f"untranslated-{locale}",
+            (locale,),
             lambda _: _Untranslated(urls=list_untranslated(self._project, locale)),
         ).urls
 
     def _load_pages(self, locale: str) -> _Pages:
         if locale not in self._pages:
-            self._pages[locale] = self._load(_Pages, "pages", locale, lambda previous: self._render(locale, previous))
+            self._pages[locale] = self._load(_Pages, f"pages-{locale}", (locale,), partial(self._render, locale))
         return self._pages[locale]
 
     def _render(self, locale: str, previous: _Pages | None) -> _Pages:
@@ -212,7 +210,7 @@ class GeneratedFiles:
         self,
         kind: type[_AnyEntry],
         name: str,
-        locale: str | None,
+        locales: tuple[str, ...],
         compute: Callable[[_AnyEntry | None], _AnyEntry],
         setting: str = "",
     ) -> _AnyEntry:
@@ -220,17 +218,16 @@ class GeneratedFiles:
 
         Args:
             kind: The entry's class.
-            name: The entry's name, without the locale.
-            locale: The locale whose catalogs the entry depends on; "" for all, None for none.
+            name: The entry's name.
+            locales: The locales whose catalogs the entry depends on.
             compute: Gets the outdated entry if that was made from the same model.
             setting: Any further input.
         """
         if not self._has_cache:
             return compute(None)
-        root, name = self._project.root, f"{name}-{locale}" if locale else name
-        key = digest_values(locale is not None and self._describe_catalogs(locale), setting)
-        previous = read_entry(root, name, kind)
-        if previous and previous.model != self._model_key:
+        model, key = self._model_key, digest_values(self._describe_catalogs(locales), setting)
+        previous = read_entry(self._project.root, name, kind)
+        if previous and previous.model != model:
             previous = None
         if previous and previous.key == key:
             return previous
@@ -239,7 +236,7 @@ class GeneratedFiles:
 
     def _store(self, name: str, entry: _AnyEntry) -> _AnyEntry:
         entry = replace(entry, model=self._model_key)
-        if not (self._is_read_only or self._files.were_modified()):
+        if not (self._is_read_only or self._track_files().were_modified()):
             write_entry(self._project.root, name, entry)
         return entry
 
@@ -247,21 +244,29 @@ class GeneratedFiles:
     def _model_key(self) -> str:
         project = self._project
         model = [(path, digest(content)) for path, content in project.model_files.items()]
-        templates = [(path, self._files.digests.get(path)) for path in self._templates]
+        templates = self._select_digests(project.root / project.config.paths.templates)
         return digest_values(msgspec.to_builtins(project.config), model, project.samples, templates)
 
-    @cached_property
-    def _templates(self) -> list[str]:
-        return sorted(walk(self._project.root / self._project.config.paths.templates))
-
-    def _list_files(self) -> list[str | Path]:
-        root, config = self._project.root, self._project.config
-        shared = list_shared_files(root, config.translations.shared)
-        return [*self._templates, *walk(root / config.paths.locales), *shared]
-
-    def _describe_catalogs(self, locale: str) -> list[tuple[str, str]]:
-        """Return the digests of the files, without the PO files of the locales other than the given one."""
+    def _describe_catalogs(self, locales: tuple[str, ...]) -> list[tuple[str, str]]:
+        """Return the digests of the files, without the PO files of the locales other than the given ones."""
         folder = self._project.root / self._project.config.paths.locales
-        others = (each for each in self._project.languages.targets if locale not in {"", each})
-        skipped = {path for other in others for path in walk(folder / other / "LC_MESSAGES")}
-        return [(path, content) for path, content in self._files.digests.items() if path not in skipped]
+        others = (each for each in self._project.languages.targets if each not in locales)
+        skipped = {path for other in others for path in self._select_digests(folder / other / "LC_MESSAGES")}
+        return [(path, content) for path, content in self._track_files().digests.items() if path not in skipped]
+
+    def _select_digests(self, folder: Path) -> dict[str, str]:
+        prefix = f"{folder}{os.sep}"
+        return {path: content for path, content in self._track_files().digests.items() if path.startswith(prefix)}
+
+    def _track_files(self) -> InputFiles:
+        """Record the templates and catalogs, once."""
+        if self._files is None:
+            root, config, files = self._project.root, self._project.config, InputFiles()
+            for folder in (config.paths.templates, config.paths.locales):
+                files.add(files.list_folder(root / folder))
+            files.add_shared_catalogs(root, config.translations.shared)
+            self._files = files
+            if not self._is_read_only:
+                # An entry must be made from the files that its key describes, and not from an earlier reading.
+                self._project.languages = Languages(self._project)
+        return self._files

@@ -26,6 +26,7 @@ class PageKeys:
         overrides = [] if project.is_sample else walk(project.template_folders[0])
         is_overridden = any(path.endswith(".j2") for path in overrides)
         self._common = ""
+        self._partials: dict[str, str] = {}
         if translations.locale in project.languages.targets and not is_overridden:
             self._common = digest_values(translations.glossary, _read_ui_strings(project, translations))
             self._partials = {partial.name: _digest_nodes(partial) for partial in document.partials}

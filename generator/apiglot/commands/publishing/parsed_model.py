@@ -43,9 +43,10 @@ class _ParsedModel(Record, frozen=True, kw_only=True):
 class _RecordReader(pickle.Unpickler):
     def find_class(self, module: str, name: str) -> Any:
         found = getattr(sys.modules.get(module), name, None)
-        if (module, name) in _OTHER_NAMES or (isinstance(found, type) and issubclass(found, Record)):
-            return found
-        raise pickle.UnpicklingError(name)
+        is_record = isinstance(found, type) and issubclass(found, Record)
+        if found is None or not (is_record or (module, name) in _OTHER_NAMES):
+            raise pickle.UnpicklingError(name)
+        return found
 
 
 def dump_parsed_model(project: ProjectState) -> bytes:

@@ -10,6 +10,7 @@ import os
 import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
+from itertools import accumulate
 from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig
@@ -17,16 +18,17 @@ from mkdocs.utils import get_build_date, markdown_extensions
 
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
-from apiglot.i18n.shared_catalogs import list_shared_files
-from apiglot.site.cache import InputFiles, digest_values, read_file, walk
+from apiglot.site.cache import InputFiles, digest_values, read_file
 from apiglot.site.coverage import find_hidden_locales, find_template_folders, progress_path
+from apiglot.site.locale.settings import list_snippet_folders
 
 _KNOWN_PLUGINS = frozenset({"apiglot", "apiglot.observer", "search", "material/search"})
 _SELF_CONTAINED_EXTENSION = re.compile(
     r"abbr|admonition|attr_list|def_list|fenced_code|footnotes|md_in_html|nl2br|sane_lists|smarty|tables|toc"
     r"|pymdownx\.(?!b64)[\w.]+"
 )
-_SNIPPET = re.compile(rb"""8<-+[ \t]+["']([^"':\n\0]+)""")
+_SNIPPET = re.compile(rb"""8<-+[ \t]+["']([^\n\0]+)["']""")
+"""The name of a file, with any lines or section after a colon."""
 _SNIPPET_BLOCK = re.compile(rb"8<-+\r?$", re.MULTILINE)
 
 
@@ -47,22 +49,26 @@ def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInput
     """Return the inputs of a build that has not started yet, or None if they cannot be listed."""
     if has_unknown_inputs(config):
         return None
-    docs = sorted(walk(config.docs_dir))
-    pages = [Path(path) for path in docs if path.endswith(markdown_extensions)]
+    files = InputFiles()
+    all_pages = [path for path in files.list_folder(Path(config.docs_dir).parent) if path.endswith(markdown_extensions)]
+    docs = files.list_folder(config.docs_dir)
+    theme_files = files.list_folder(config.theme.custom_dir) if config.theme.custom_dir else []
+    pages = [path for path in docs if path.endswith(markdown_extensions)]
+    files.add({*docs, *theme_files}.difference(pages))
+    _add_project_files(files, project, locale)
+    common = dict(files.digests)
+    files.add((*pages, project / progress_path(locale)))
     snippets = _find_snippets(pages, config)
     if snippets is None:
         return None
-    theme_files = list(walk(config.theme.custom_dir)) if config.theme.custom_dir else []
-    common = {path for path in docs if not path.endswith(markdown_extensions)}
-    common.update(theme_files, map(str, _list_project_files(project, locale)))
-    files = InputFiles((*common, *pages, *snippets, project / progress_path(locale)))
+    files.add(snippets)
     is_standard = _has_standard_theme(config, theme_files)
     return LocaleInputs(
         common=digest_values(
             _describe_settings(config),
-            [(path, files.digests[path]) for path in sorted(common)],
+            common,
             # Links depend on the pages that exist, and the language switcher also on those of the other locales.
-            _list_all_pages(config),
+            all_pages,
             sorted(find_hidden_locales(project)),
             "" if is_standard else get_build_date(),
         ),
@@ -108,26 +114,15 @@ def _describe_settings(config: MkDocsConfig) -> object:
     return settings, theme, {name: dict(plugin.config) for name, plugin in config.plugins.items()}
 
 
-def _list_project_files(project: Path, locale: str) -> list[str | Path]:
-    """Return the files that the plugin reads. The built-in ones are part of the installation."""
+def _add_project_files(files: InputFiles, project: Path, locale: str) -> None:
+    """Record the files that the plugin reads. The built-in ones are part of the installation."""
     settings = load_config(project)
     catalogs = project / settings.paths.locales / locale
+    own = (catalogs / name for name in ("glossary.csv", "attribution.yaml", "LC_MESSAGES/ui.po"))
     # The coverage page is rendered during the build.
-    templates = (path for folder in find_template_folders(project) for path in walk(folder))
-    return [
-        project / FILE_NAME,
-        *templates,
-        *(catalogs / name for name in ("glossary.csv", "attribution.yaml", "LC_MESSAGES/ui.po")),
-        *(
-            path
-            for path in list_shared_files(project, settings.translations.shared)
-            if path.name in {"ui.po", "attribution.yaml"}
-        ),
-    ]
-
-
-def _list_all_pages(config: MkDocsConfig) -> list[str]:
-    return sorted(path for path in walk(Path(config.docs_dir).parent) if path.endswith(markdown_extensions))
+    templates = (path for folder in find_template_folders(project) for path in files.list_folder(folder))
+    files.add((project / FILE_NAME, *own, *templates))
+    files.add_shared_catalogs(project, settings.translations.shared, ("ui", "attribution"))
 
 
 def _has_standard_theme(config: MkDocsConfig, theme_files: list[str]) -> bool:
@@ -138,20 +133,26 @@ def _has_standard_theme(config: MkDocsConfig, theme_files: list[str]) -> bool:
     return not any(path.endswith((".html", ".xml")) for path in theme_files)
 
 
-def _find_snippets(pages: list[Path], config: MkDocsConfig) -> set[Path] | None:
-    """Return every path at which an included file is looked for, or None if a page uses the block notation."""
+def _find_snippets(pages: list[str], config: MkDocsConfig) -> set[Path] | None:
+    """Return every path at which an included file may be looked for, or None if they cannot be told.
+
+    Listing too many does no harm, so this does not follow the syntax of the extension closely.
+    """
     options = config.mdx_configs.get("pymdownx.snippets", {})
-    bases = options.get("base_path", Path(config.docs_dir).parent)
-    bases = bases if isinstance(bases, list) else [bases]
+    if "8<".encode(options.get("encoding", "utf-8")) != b"8<":
+        return None
+    bases = [Path(base) for base in list_snippet_folders(config)]
     names: set[str] = set(options.get("auto_append", ()))
-    found = {Path(base, name).absolute() for base in bases for name in ("", *names)}
-    unread = [*pages, *found]
+    # A base path can also be a single file.
+    found = {base / name for base in bases for name in ("", *names)}
+    unread: list[str | Path] = [*pages, *found]
     while unread:
         content = read_file(unread.pop()) or b""
         if _SNIPPET_BLOCK.search(content):
             return None
-        new = {os.fsdecode(name).strip() for name in set(_SNIPPET.findall(content))} - names
-        paths = [Path(base, name).absolute() for base in bases for name in new]
+        targets = map(os.fsdecode, set(_SNIPPET.findall(content)))
+        new = {name.strip() for target in targets for name in accumulate(target.split(":"), "{}:{}".format)} - names
+        paths = [base / name for base in bases for name in new]
         names |= new
         found.update(paths)
         unread += paths

@@ -50,7 +50,7 @@ class _RenderedPages(Record, frozen=True, kw_only=True):
     """The files of each group, by its URL."""
 
 
-class _Entry(Record, frozen=True, kw_only=True):
+class _LastBuild(Record, frozen=True, kw_only=True):
     """The inputs and the output of a locale's last build."""
 
     common: str
@@ -113,7 +113,7 @@ class PreviousBuild:
         """Read the cache. `published` is the locale's folder in the current site."""
         self._project, self._name = project, f"html-{locale}"
         self._inputs = inputs
-        entry = read_entry(project, self._name, _Entry)
+        entry = read_entry(project, self._name, _LastBuild)
         self._entry = entry = entry if entry and entry.common == inputs.common and published.is_dir() else None
         self._published = _PublishedFiles(published, entry.files if entry else {})
         rendered = entry.rendered if entry else _RenderedPages()
@@ -139,7 +139,7 @@ class PreviousBuild:
         """Remember a finished build, and the encoded indexes that it had, for the next one."""
         if self._inputs.files.were_modified():
             return
-        entry = _Entry(
+        entry = _LastBuild(
             common=self._inputs.common,
             texts=self._inputs.texts,
             indexes=digest(indexes),

@@ -38,13 +38,17 @@ def add_page_requirements(config: MkDocsConfig) -> None:
         if name not in config.markdown_extensions:
             config.markdown_extensions.append(name)
         config.mdx_configs.setdefault(name, {**options})
-    snippets, docs = config.mdx_configs["pymdownx.snippets"], Path(config.docs_dir).parent
-    bases = snippets.get("base_path", [])
-    snippets["base_path"] = [str(docs), *(bases if isinstance(bases, list) else [bases])]
+    config.mdx_configs["pymdownx.snippets"]["base_path"] = list_snippet_folders(config)
     if _STYLES not in config.extra_css:
         config.extra_css.append(_STYLES)
     config.extra_css[:0] = [path for path in STYLES if path not in config.extra_css]
     config.extra_javascript += [path for path in _SCRIPTS if path not in map(str, config.extra_javascript)]
+
+
+def list_snippet_folders(config: MkDocsConfig) -> list[Any]:
+    """Return where snippets are looked for: beside the locales, where the partials are, and then as configured."""
+    bases = config.mdx_configs.get("pymdownx.snippets", {}).get("base_path", [])
+    return [str(Path(config.docs_dir).parent), *(bases if isinstance(bases, list) else [bases])]
 
 
 def configure_theme(config: MkDocsConfig, project: Path, locale: str, translate: Translator) -> None:
