@@ -7,7 +7,7 @@
 
   /** Returns the action of each key. An action returns the row to move to, if that is another one. */
   function createActions(rows) {
-    const isRightToLeft = getComputedStyle(rows.list).direction === "rtl";
+    const isRightToLeft = rows.list.matches(":dir(rtl)");
     const [inward, outward] = isRightToLeft ? ["ArrowLeft", "ArrowRight"] : ["ArrowRight", "ArrowLeft"];
     const isExpanded = (row) => row.ariaExpanded === "true";
     const toggle = (row) => rows.toggle(row);
