@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import math
 import re
 from collections.abc import Iterator
@@ -79,8 +80,9 @@ def same_value(left: Any, right: Any) -> bool:
 
 
 def _check_enum(facts: Facts, value: Any) -> Iterator[Problem]:
-    allowed = [each.value for each in facts.enum]
-    if not any(same_value(value, each) for each in allowed):
+    # The diff validates many manifests against one enum, which can have thousands of values.
+    allowed = json.loads(f"[{','.join([each.text for each in facts.enum])}]")
+    if value not in allowed or not (isinstance(value, str) or any(same_value(value, each) for each in allowed)):
         yield Problem(keyword="enum", message=f"{value!r} is not one of {allowed!r}")
 
 
