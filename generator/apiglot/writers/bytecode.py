@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import suppress
 from functools import cache, cached_property
 from hashlib import sha256
+from types import CodeType
 
 from jinja2 import BytecodeCache, FileSystemBytecodeCache
 from jinja2.bccache import Bucket
@@ -16,7 +17,7 @@ class _CompiledTemplates(BytecodeCache):
     def __init__(self, kind: str, *, is_stored: bool) -> None:
         self._kind = kind
         self._is_stored = is_stored
-        self._bytecode: dict[str, bytes] = {}
+        self._loaded: dict[str, tuple[str, CodeType]] = {}
 
     @cached_property
     def _disk(self) -> BytecodeCache | None:
@@ -37,21 +38,27 @@ class _CompiledTemplates(BytecodeCache):
         return super().get_source_checksum(source) + (identify_installation() if self._is_stored else "")
 
     def load_bytecode(self, bucket: Bucket) -> None:
-        """Load a compiled template. Jinja discards it if the checksum differs."""
-        if bucket.key in self._bytecode:
-            bucket.bytecode_from_string(self._bytecode[bucket.key])
+        """Load a compiled template, if there is one with the same checksum."""
+        checksum, code = self._loaded.get(bucket.key, ("", None))
+        if checksum == bucket.checksum:
+            bucket.code = code
         elif self._disk:
             try:
                 self._disk.load_bytecode(bucket)
             except Exception:  # noqa: BLE001 - a damaged file can cause almost any
                 bucket.reset()
+            self._remember(bucket)
 
     def dump_bytecode(self, bucket: Bucket) -> None:
         """Store a compiled template. A failure only means that it is compiled again."""
-        self._bytecode[bucket.key] = bucket.bytecode_to_string()
+        self._remember(bucket)
         if self._disk:
             with suppress(OSError):
                 self._disk.dump_bytecode(bucket)
+
+    def _remember(self, bucket: Bucket) -> None:
+        if bucket.code:
+            self._loaded[bucket.key] = (bucket.checksum, bucket.code)
 
 
 @cache

@@ -8,7 +8,7 @@ from apiglot.document.localize import Document
 from apiglot.document.usage import iter_partial_names
 from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import Translations
-from apiglot.site.cache import digest, digest_values, walk
+from apiglot.site.cache import digest, walk
 from apiglot.workspace.languages import shipped_catalogs
 from apiglot.workspace.state import ProjectState
 
@@ -28,7 +28,7 @@ class PageKeys:
         self._common = ""
         self._partials: dict[str, str] = {}
         if translations.locale in project.languages.targets and not is_overridden:
-            self._common = digest_values(translations.glossary, _read_ui_strings(project, translations))
+            self._common = _digest_nodes(translations.glossary, _read_ui_strings(project, translations))
             self._partials = {partial.name: _digest_nodes(partial) for partial in document.partials}
 
     def compute(self, src_uri: str) -> str:
