@@ -33,6 +33,7 @@ def run_example(root, number):
 
 
 @pytest.mark.usefixtures("project")
+@pytest.mark.slow
 def test_the_guide_goes_from_a_crd_to_a_site(root):
     first, *changes, last = run_example(root, 0)
 

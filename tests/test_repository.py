@@ -176,6 +176,7 @@ def test_ci_runs_what_a_person_runs():
     )
 
 
+@pytest.mark.slow
 def test_the_declared_dependencies_are_the_imported_ones():
     nodes = [node for path in (ROOT / "generator").rglob("*.py") for node in ast.walk(ast.parse(path.read_bytes()))]
     modules = {alias.name for node in nodes if isinstance(node, ast.Import) for alias in node.names}

@@ -120,6 +120,7 @@ def test_an_interrupted_run_has_the_code_of_one(tmp_path: Path):
     assert (130, b"") == (process.returncode, said)
 
 
+@pytest.mark.slow
 def test_a_preview_ends_in_silence(tmp_path: Path):
     CliRunner().invoke(main, ["init", str(tmp_path / "x"), "--locales", "en"])
     words = program("--project", str(tmp_path / "x"), "serve", "--port", "0")

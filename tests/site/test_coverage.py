@@ -101,6 +101,7 @@ def test_page_stands_in_each_locale_and_the_switcher_keeps_it(tmp_path: Path):
     assert "coverage/" in (site.site_dir / "uk/index.html").read_text(encoding="utf-8")
 
 
+@pytest.mark.slow
 def test_live_preview_follows_the_numbers(tmp_path: Path, monkeypatch: pytest.MonkeyPatch):
     site = new_project(tmp_path / "project", locales=("en", "uk"))
     path = site.project / progress_path("uk")

@@ -10,6 +10,8 @@ import pytest
 
 from tests.site.projects import new_project, write_files
 
+pytestmark = pytest.mark.slow
+
 RENDER = """
 import sys
 from pathlib import Path
@@ -74,7 +76,6 @@ def test_unusable_cache_folder_is_ignored(tmp_path, run):
     assert before == list_cache(tmp_path)
 
 
-@pytest.mark.slow
 def test_edited_filter_of_a_hook_takes_effect(tmp_path, run):
     """Jinja applies a filter to a constant while it compiles the template."""
     new_project(tmp_path, {}, ("en",))

@@ -130,6 +130,7 @@ def calls(name: str, root: Path) -> Iterator[str]:
                 yield path.relative_to(package).as_posix()
 
 
+@pytest.mark.slow
 def test_a_finding_names_a_check_that_the_registry_has(root: Path):
     assert {"i18n/checks/finding.py"} == set(calls("Finding", root))
     assert [] == list(calls("Check", root))

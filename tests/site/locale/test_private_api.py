@@ -5,6 +5,7 @@ from __future__ import annotations
 import inspect
 from pathlib import Path
 
+import pytest
 from apiglot.site.locale.private_api import disable_theme_indexing, replace_search_worker
 from apiglot.site.locale.runner import load_locale_config
 from apiglot.site.locale.worker import build_locale
@@ -37,6 +38,7 @@ def test_theme_search_stops_indexing_and_names_its_worker_where_expected(tmp_pat
     )
 
 
+@pytest.mark.slow
 def test_cached_sidebar_is_the_one_that_the_theme_renders(tmp_path):
     new_project(tmp_path, PAGES | {"reference/app/a-v1.md": "# A", "reference/app/b-v1/spec.md": "# B"}, ("en",))
     settings = tmp_path / "mkdocs.yml"
