@@ -186,7 +186,8 @@ def test_the_same_input_gives_the_same_bytes_whatever_the_hash_seed_and_key_orde
             subprocess.run(
                 [sys.executable, "-m", "apiglot", *words], cwd=root, env=environment, check=True, capture_output=True
             )
-        return read_tree(folder)
+        # Cache keys depend on the project's path.
+        return {path: data for path, data in read_tree(folder).items() if not path.startswith(".apiglot/cache/")}
 
     shuffled = json.dumps(spec, sort_keys=True)
     assert generate_with_seed("one", "1", json.dumps(spec)) == generate_with_seed("two", "2", shuffled)
