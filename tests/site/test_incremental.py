@@ -12,8 +12,10 @@ import pytest
 from apiglot import Project
 from apiglot.commands.publishing.building import describe_site
 from apiglot.commands.publishing.coverage import plan_progress
+from apiglot.commands.publishing.explaining import load_reference
 from apiglot.commands.publishing.generated import GeneratedFiles
 from apiglot.commands.publishing.generating import plan_pages
+from apiglot.config import load_config
 from apiglot.file_plan import apply_plan
 from apiglot.site.assembly.build import build_site
 from apiglot.site.cache import digest, read_entry, write_entry
@@ -318,6 +320,17 @@ def test_partial_check_ignores_a_fault_in_inputs_that_it_does_not_need(project, 
 
     shutil.rmtree(project / ".apiglot")
     assert found == Project.load(project).check(only=[part])
+
+
+def test_cache_is_not_written_through_a_link(project, tmp_path):
+    write_files(tmp_path, {"notes/model": "mine", "notes/explain-uk": "mine"})
+    shutil.rmtree(project / ".apiglot/cache")
+    (project / ".apiglot/cache").symlink_to(tmp_path / "notes")
+
+    assert Project.load(project).build().published
+    load_reference(project, load_config(project), "uk")
+
+    assert {"model": b"mine", "explain-uk": b"mine"} == contents(tmp_path / "notes")
 
 
 def test_unchanged_build_does_not_parse_the_model(project):

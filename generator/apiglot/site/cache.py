@@ -103,7 +103,10 @@ def read_entry(project: Path, name: str, kind: type[_T]) -> _T | None:
 
 def write_entry(project: Path, name: str, entry: object) -> None:
     """Store an entry. A failure only means that its work is redone, and a partial write fails the checksum."""
-    path = project / CACHE_DIR / name
+    path = project.resolve() / CACHE_DIR / name
+    # A linked folder can hold anyone's files, and entries have ordinary names such as `model`.
+    if os.path.realpath(path.parent) != str(path.parent):
+        return
     with contextlib.suppress(OSError, UnicodeError):
         content = msgspec.msgpack.encode(entry)
         path.parent.mkdir(parents=True, exist_ok=True)
