@@ -17,6 +17,7 @@ from msgspec.structs import replace
 
 from apiglot.indexes.records import Indexes, decode_indexes
 from apiglot.site.coverage import COVERAGE_PAGE
+from apiglot.site.locale.home import home_variables
 from apiglot.site.locale.private_api import read_page, write_page
 from apiglot.site.locale.runner import BuildLog, BuildObserver, capture_build, get_plugin, load_locale_config
 from apiglot.site.records import MkDocsOptions, Rebuilt
@@ -104,6 +105,9 @@ class LiveLocale:
         changed = {uri: index for uri, index in indexes.items() if index != plugin.indexes.get(uri)}
         if affected is None or _changes_navigation(plugin.indexes, changed):
             return Rebuilt(stale=True)
+        if any(index.home != plugin.indexes[uri].home for uri, index in changed.items()):
+            self._observer.env.globals.update(home_variables(plugin.indexes | changed, files))
+            affected |= {uri for uri, file in files.src_uris.items() if file.page and file.page.meta.get("groups")}
         plugin.indexes.update(changed)
         plugin.converter.clear_snippets()
         pages = [
