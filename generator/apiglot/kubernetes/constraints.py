@@ -82,7 +82,7 @@ def same_value(left: Any, right: Any) -> bool:
 def _check_enum(facts: Facts, value: Any) -> Iterator[Problem]:
     # The diff validates many manifests against one enum, which can have thousands of values.
     allowed = json.loads(f"[{','.join([each.text for each in facts.enum])}]")
-    if value not in allowed or not (isinstance(value, str) or any(same_value(value, each) for each in allowed)):
+    if not any(same_value(value, each) for each in allowed if each == value):
         yield Problem(keyword="enum", message=f"{value!r} is not one of {allowed!r}")
 
 

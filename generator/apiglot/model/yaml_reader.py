@@ -253,7 +253,7 @@ class _Reader:
 
     def _read_pairs(self, pairs: dict[str, Any]) -> int:
         """Fill a mapping and return its node count."""
-        size, limit = 1, self._rules.limits.nodes
+        size = 1
         merged: list[dict[str, Any]] = []
         while (event := next(self._events)).__class__ is not yaml.MappingEndEvent:
             key = self._read_key(event)
@@ -262,9 +262,7 @@ class _Reader:
             self._steps[-1] = key
             event = next(self._events)
             value, more = self._read_value(event)
-            size += more
-            if size > limit:
-                self._check_size(size, event)
+            size = self._check_size(size + more, event)
             if key is _MERGE:
                 merged += value if isinstance(value, list) else [value]
                 if not all(isinstance(each, dict) for each in merged):

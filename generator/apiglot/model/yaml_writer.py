@@ -127,20 +127,17 @@ def _add_events(data: Any, events: list[yaml.Event]) -> None:
         for item in data:
             _add_events(item, events)
         events.append(_END_OF_LIST)
-    elif isinstance(data, float):
-        # 0.0 and -0.0 are the same key to a cache.
-        events.append(_describe_scalar.__wrapped__(data))
+    elif isinstance(data, str):
+        events.append(_describe_string(data))
     else:
-        events.append(_describe_scalar(data))
+        node = yaml.representer.SafeRepresenter().represent_data(data)
+        events.append(yaml.ScalarEvent(None, node.tag, (True, False), node.value))
 
 
-@lru_cache(maxsize=16_384, typed=True)
-def _describe_scalar(value: Any) -> yaml.ScalarEvent:
-    if not isinstance(value, str):
-        node = yaml.representer.SafeRepresenter().represent_data(value)
-        return yaml.ScalarEvent(None, node.tag, (True, False), node.value)
-    is_plain = _RESOLVER.resolve(yaml.ScalarNode, value, (True, False)) == _TEXT  # type: ignore[no-untyped-call]
-    return yaml.ScalarEvent(None, _TEXT, (is_plain, True), value, style=_choose_style(value))
+@lru_cache(maxsize=16_384)
+def _describe_string(text: str) -> yaml.ScalarEvent:
+    is_plain = _RESOLVER.resolve(yaml.ScalarNode, text, (True, False)) == _TEXT  # type: ignore[no-untyped-call]
+    return yaml.ScalarEvent(None, _TEXT, (is_plain, True), text, style=_choose_style(text))
 
 
 def _to_plain_data(value: Any, depth: int) -> Any:

@@ -25,16 +25,17 @@ class _CompiledTemplates(BytecodeCache):
 
         The cache must not be in the project, where a pull request could put code into it.
         """
-        with suppress(OSError, RuntimeError):
+        try:
             return FileSystemBytecodeCache(pattern="apiglot-%s.cache") if self._is_stored else None
-        return None
+        except (OSError, RuntimeError):
+            return None
 
     def get_cache_key(self, name: str, filename: str | None = None) -> str:
         """Return the key of a template. Jinja's own fails for a path that the locale's encoding could not decode."""
         return sha256(ascii((self._kind, name, filename)).encode()).hexdigest()
 
     def get_source_checksum(self, source: str) -> str:
-        """Return the version of a template. Jinja evaluates filters of constants while compiling, so code counts."""
+        """Return the version of a template. It includes the installation, whose filters Jinja may run to compile it."""
         return super().get_source_checksum(source) + (identify_installation() if self._is_stored else "")
 
     def load_bytecode(self, bucket: Bucket) -> None:

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from apiglot.commands.publishing.site_url import describe_site_url
 from apiglot.config import FILE_NAME, ConfigFile
 from apiglot.document.query import Reference, build_reference
 from apiglot.record import Record
@@ -58,18 +59,14 @@ def collect_reference(project: ProjectState, locale: str) -> Reference:
 
 
 def _describe_other_inputs(root: Path, config: ConfigFile, locale: str) -> Iterator[object]:
-    """Yield the inputs that few projects have, and whose readers take long to import."""
+    """Yield the inputs that few projects have, and that take long to read."""
     if config.examples:
         from apiglot.workspace.samples import read_samples
 
         yield read_samples(root, config.examples, config.source_root).samples
-    if any(
-        _INDIRECT_SETTING.search(read_file(path) or b"") for path in (root / CONFIG_FILE, config_path(root, locale))
-    ):
-        from apiglot.commands.publishing.site_url import read_site_url
-
-        make_absolute = read_site_url(root, locale)
-        yield make_absolute and make_absolute("page/#anchor")
+    settings = (read_file(path) or b"" for path in (root / CONFIG_FILE, config_path(root, locale)))
+    if any(map(_INDIRECT_SETTING.search, settings)):
+        yield describe_site_url(root, locale)
 
 
 def choose_terminal_locale(locales: tuple[str, ...], environment: Mapping[str, str]) -> str:

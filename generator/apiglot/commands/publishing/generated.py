@@ -22,7 +22,7 @@ from apiglot.commands.publishing.generating import create_writer, plan_docs
 from apiglot.commands.publishing.page_keys import PageKeys
 from apiglot.commands.publishing.parsed_model import dump_parsed_model, restore_parsed_model
 from apiglot.commands.publishing.schema_files import Schemas, render_described_schemas, render_strict_schemas
-from apiglot.commands.publishing.site_url import read_site_url
+from apiglot.commands.publishing.site_url import describe_site_url
 from apiglot.file_plan import Plan
 from apiglot.i18n.entries import MessageKey
 from apiglot.indexes.records import decode_indexes, encode_indexes
@@ -137,13 +137,12 @@ class GeneratedFiles:
 
     def _list_schemas(self, locale: str) -> list[tuple[str, bytes]]:
         """Return the path and content of each schema of a locale."""
-        make_absolute = read_site_url(self._project.root, locale)
         described = self._load(
             _Schemas,
             f"schemas-{locale}",
             (locale,),
             lambda old: _Schemas(schemas=render_described_schemas(self._project, locale, old.schemas if old else None)),
-            make_absolute("page/#anchor") if make_absolute else "",
+            describe_site_url(self._project.root, locale),
         )
         return [*described.schemas.files.items(), *self._strict_schemas.files.items()]
 

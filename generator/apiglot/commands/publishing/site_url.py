@@ -30,3 +30,9 @@ def read_site_url(project: Path, locale: str) -> Callable[[str], str] | None:
     folders = settings.get("use_directory_urls", True)
     start = f"{site_url.rstrip('/')}/"
     return lambda address: start + (address if folders else address.replace("/#", ".html#"))
+
+
+def describe_site_url(project: Path, locale: str) -> str:
+    """Return a text that changes whenever the result of `read_site_url` does, for the key of a cache."""
+    make_absolute = read_site_url(project, locale)
+    return make_absolute("page/#anchor") if make_absolute else ""

@@ -46,9 +46,10 @@ class LocaleInputs:
 
 
 def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInputs | None:
-    """Return the inputs of a build that has not started yet, or None if they cannot be listed."""
-    if has_unknown_inputs(config):
-        return None
+    """Return the inputs of a build that has not started yet, or None if its snippets cannot be listed.
+
+    The list is complete only if `has_unknown_inputs` is false.
+    """
     files = InputFiles()
     all_pages = [path for path in files.list_folder(Path(config.docs_dir).parent) if path.endswith(markdown_extensions)]
     docs = files.list_folder(config.docs_dir)

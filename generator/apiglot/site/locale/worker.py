@@ -68,13 +68,14 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
             raise WorkerNeededError(locale)
         config = load_locale_config(project, locale, site_dir, options)
         config.extra[SCHEMAS] = load_config(project).schemas
+        previous = None
         if not has_unknown_inputs(config):
             # Otherwise another plugin may want the full list.
             skip_hidden_theme_folders(config.theme)
+            if published and (inputs := list_inputs(project, locale, config)):
+                previous = PreviousBuild(project, locale, published, inputs)
         elif is_shared:
             raise WorkerNeededError(locale)
-        inputs = list_inputs(project, locale, config) if published else None
-        previous = PreviousBuild(project, locale, published, inputs) if published and inputs else None
         load_indexes = cache(load_indexes or partial(encode_indexes, {}))
         if previous and (unchanged := previous.link_if_unchanged(site_dir, load_indexes)):
             return unchanged

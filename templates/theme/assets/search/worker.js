@@ -42,7 +42,7 @@ const tellFields = async (query) => {
     await addTexts(index);
     urls = index.sentences.listFields(query);
   } catch (error) {
-    console.error(`The search index cannot be had: ${error.message}`);
+    console.error(`The search index could not be loaded: ${error.message}`);
   }
   postMessage({ type: "fields", data: { query, urls } });
 };
@@ -68,7 +68,7 @@ const answer = async (query) => {
       results = new Results(index, query);
     }
   } catch (error) {
-    console.error(`The search index cannot be had: ${error.message}`);
+    console.error(`The search index could not be loaded: ${error.message}`);
   }
   if (turn === latest) tell(query, results);
 };
