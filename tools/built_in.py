@@ -13,54 +13,20 @@ from pathlib import Path
 import click
 import yaml
 from apiglot import ApiglotError, Project
-from apiglot.i18n.built_in import (
-    GroupFile,
-    built_in_folder,
-    has_built_in,
-    list_group_files,
-    match_built_in,
-    read_group_file,
-)
+from apiglot.i18n.built_in import built_in_folder, has_built_in, match_built_in
 from apiglot.i18n.catalogs import Layout, message_flags
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.drafts import find_errors
 from apiglot.i18n.entries import Catalog, Entry
 from apiglot.i18n.messages import Message
-from apiglot.i18n.passages import digest_text, iter_matches
+from apiglot.i18n.passage_files import identify_passage, list_group_files, read_group_file, split_passage
 from apiglot.i18n.po import format_po, read_po
 from apiglot.i18n.texts import UI
-from apiglot.text.inline import split_sentences
 
 _HEADER = """\
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
-# Each key is a digest of the English up to the end of that sentence. See "Built-in translations" in CONTRIBUTING.md.
+# Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 """
-_LITERAL = re.compile(r"https?://[\w./#-]*\w|\d+|[A-Za-z][a-z]+[A-Z][A-Za-z]*[^\Ws]", re.ASCII)
-"""What a translation copies: a URL, a number or a CamelCase name."""
-_LENGTH_TOLERANCE = 2.0
-"""How much a sentence's share of the translation may differ from its share of the English."""
-_SHORT_SENTENCE = 20
-
-
-def split_passage(english: str, translation: str) -> dict[str, str]:
-    """Return a translation as a passage: sentence by sentence if they clearly correspond, otherwise in one piece."""
-    sources, targets = split_sentences(english), split_sentences(translation)
-    is_rejoinable = " ".join(targets) == translation and " ".join(sources) == english
-    if not is_rejoinable or len(sources) != len(targets) or not _sentences_correspond(sources, targets):
-        return {digest_text(english): translation}
-    return {digest_text(" ".join(sources[:count])): target for count, target in enumerate(targets, 1)}
-
-
-def _sentences_correspond(sources: list[str], targets: list[str]) -> bool:
-    scale = sum(map(len, targets)) / sum(map(len, sources))
-    for source, target in zip(sources, targets, strict=True):
-        ratio = (len(target) / scale + _SHORT_SENTENCE) / (len(source) + _SHORT_SENTENCE)
-        if not 1 / _LENGTH_TOLERANCE < ratio < _LENGTH_TOLERANCE:
-            return False
-        moved = (literal for literal in _LITERAL.findall(source) if literal not in target)
-        if any(literal in other for literal in moved for other in targets):
-            return False
-    return True
 
 
 def store_entries(folder: Path, entries: Iterable[Entry]) -> None:
@@ -71,13 +37,18 @@ def store_entries(folder: Path, entries: Iterable[Entry]) -> None:
         entries: Each has the two references that `export` writes: its group and its path.
     """
     groups = {file.stem: read_group_file(file) for file in list_group_files(folder)}
-    stored = {digest: passage for group in groups.values() for digest, passage in _iter_whole_passages(group)}
+    stored = {
+        identify_passage(passage): passage
+        for group in groups.values()
+        for passages in group.values()
+        for passage in passages
+    }
     for entry in entries:
         new = split_passage(entry.msgid, entry.msgstr)
-        passage = stored.get(digest_text(entry.msgid))
+        passage = stored.get(identify_passage(new))
         if passage is None:
             group, path = entry.references
-            passage = stored[digest_text(entry.msgid)] = {}
+            passage = stored[identify_passage(new)] = {}
             groups.setdefault(group, {}).setdefault(path, []).append(passage)
         passage.clear()
         passage.update(new)
@@ -85,11 +56,6 @@ def store_entries(folder: Path, entries: Iterable[Entry]) -> None:
     for name, passages in groups.items():
         text = yaml.safe_dump(dict(sorted(passages.items())), allow_unicode=True, sort_keys=False, width=10**6)
         (folder / f"{name}.yaml").write_text(_HEADER + text, encoding="utf-8")
-
-
-def _iter_whole_passages(group: GroupFile) -> Iterator[tuple[str, dict[str, str]]]:
-    for passage in (passage for passages in group.values() for passage in passages):
-        yield from ((digest, passage) for digest, match in iter_matches(passage) if match.is_whole)
 
 
 def list_missing(language: str, messages: Iterable[Message], *, everything: bool = False) -> Iterator[Entry]:

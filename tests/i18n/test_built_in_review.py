@@ -6,9 +6,10 @@ import pytest
 from apiglot import Project
 from apiglot.harvest.results import Candidate
 from apiglot.harvest.storing import store_candidates
-from apiglot.i18n.built_in_review import copy_built_in, is_unedited_copy
+from apiglot.i18n.built_in_review import copy_built_in
 from apiglot.i18n.entries import Catalog, Entry
 from apiglot.i18n.po import format_po
+from apiglot.i18n.supplied import is_unedited_copy
 from apiglot.workspace.documents import build_document
 
 from tests.i18n.projects import configure, edit_entry, po_file, read_entries, read_stats, render_page, run, write_crd

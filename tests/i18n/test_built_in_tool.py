@@ -2,7 +2,7 @@
 
 import polib
 import pytest
-from apiglot.i18n.built_in import PassageFolder
+from apiglot.i18n.passage_files import PassageFolder
 from apiglot.i18n.passages import find_translation
 from click.testing import CliRunner
 

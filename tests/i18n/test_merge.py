@@ -147,12 +147,67 @@ def test_a_leading_field_name_takes_its_backticks_into_the_translation():
     )
 
 
-def test_a_leading_field_name_that_the_translation_lacks_makes_it_fuzzy():
+def test_a_translation_without_the_leading_field_name_is_kept_when_that_gets_backticks():
     state = translated(started(message("fsType is the type.", "x.A/fsType:1")), {"fsType is the type.": "Тип."})
 
     state = updated(state, message("`fsType` is the type.", "x.A/fsType:1"))
 
-    assert ("fuzzy",) == entry(state, "`fsType` is the type.").flags
+    kept = entry(state, "`fsType` is the type.")
+    assert (kept.msgstr, kept.state) == ("Тип.", "translated")
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        ("Verbs — це список Verbs.", "verbs — це список Verbs."),
+        ("Список значень Verbs.", "Список значень Verbs."),
+        ("Verbs는 Verbs의 목록이다.", "verbs는 Verbs의 목록이다."),
+        ("Verbs ist eine Liste von Verbs.", "Verbs ist eine Liste von Verbs."),
+    ],
+)
+def test_a_first_word_that_occurs_again_may_change_its_case(before, after):
+    old, new = "Verbs is a list of Verbs.", "verbs is a list of Verbs."
+    state = translated(started(message(old, "x.A/verbs:1")), {old: before})
+
+    kept = entry(updated(state, message(new, "x.A/verbs:1")), new)
+
+    assert (kept.msgstr, kept.state) == (after, "translated")
+
+
+def test_a_quoted_first_word_that_changes_its_case_in_one_place_is_reviewed():
+    old, new = '"None" is not "None".', '"none" is not "None".'
+    state = translated(started(message(old, "x.A/mode:1")), {old: '"None" — це не "None".'})
+
+    assert entry(updated(state, message(new, "x.A/mode:1")), new).state == "outdated"
+
+
+@pytest.mark.parametrize("stays", [False, True])
+@pytest.mark.parametrize(("new", "state"), [("the size in litres.", "translated"), ("The size in cups.", "outdated")])
+@pytest.mark.parametrize("owner", ["io.k8s.api.tea.{}.KettleSpec", "org.example.v2x.{}.Kettle.spec.v1"])
+def test_a_translation_follows_its_field_to_another_api_version(owner, new, state, stays):
+    alpha = message("The size in litres.", f"{owner.format('v1alpha1')}/size:1")
+    before = translated(started(alpha), {alpha.msgid: "Обʼєм у літрах."})
+
+    after = updated(before, *[alpha] * stays, message(new, f"{owner.format('v1')}/size:1"))
+
+    assert (entry(after, new).msgstr, entry(after, new).state) == ("Обʼєм у літрах.", state)
+    assert entry(after, alpha.msgid, "storage" if stays else "archive").translated
+
+
+def test_the_most_similar_version_supplies_the_outdated_translation():
+    alpha, beta = message("A guess.", "x.v1alpha1.A/size:1"), message("The size in litres.", "x.v1beta1.A/size:1")
+    before = translated(started(alpha, beta), {alpha.msgid: "Здогад.", beta.msgid: "Обʼєм у літрах."})
+
+    after = updated(before, message("The size in whole litres.", "x.v1.A/size:1"))
+
+    assert entry(after, "The size in whole litres.").previous == beta.msgid
+
+
+@pytest.mark.parametrize("place", ["y.v1.A/size:1", "x.v1.B/size:1", "x.v1.A/width:1"])
+def test_a_translation_does_not_follow_to_another_group_type_or_field(place):
+    before = translated(started(message("The size.", "x.v1beta1.A/size:1")), {"The size.": "Розмір."})
+
+    assert entry(updated(before, message("The whole size.", place)), "The whole size.").msgstr == ""
 
 
 def test_an_identifier_is_respelled_in_the_translation():

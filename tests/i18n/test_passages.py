@@ -1,11 +1,11 @@
 """A translated passage matches as CRD generators rewrite it, and never when the meaning could differ."""
 
 import pytest
-from apiglot.i18n.built_in import PassageFolder
 from apiglot.i18n.entries import Entry
+from apiglot.i18n.passage_files import PassageFolder, split_passage
 from apiglot.i18n.passages import find_translation
 
-from tools.built_in import split_passage, store_entries
+from tools.built_in import store_entries
 
 DELAY = 'The lamp waits 30 seconds. It must not be "Dimmed". Defaults to false.'
 DELAY_UK = 'Лампа чекає 30 секунд. Вона не повинна бути "Dimmed". Стандартно — false.'
@@ -35,6 +35,10 @@ def translate(folder, english):
         (DELAY, DELAY_UK),
         (DELAY.replace(" ", "\n  "), DELAY_UK),
         (DELAY.removesuffix("."), DELAY_UK),
+        (DELAY.replace("The lamp", "the Lamp"), DELAY_UK),
+        (DELAY.replace("The", "`the`").replace("false.", "false;"), DELAY_UK),
+        (DELAY.replace("false", "False"), DELAY_UK.replace("false", "False")),
+        ("the lamp waits 30 seconds", "Лампа чекає 30 секунд."),
         ("The lamp waits 30 seconds.", "Лампа чекає 30 секунд."),
         (DELAY.removesuffix(" Defaults to false."), DELAY_UK.removesuffix(" Стандартно — false.")),
         (f"{DELAY} {MORE}", f"{DELAY_UK} {MORE_UK}"),
@@ -102,3 +106,26 @@ def test_a_correction_replaces_the_stored_translation(folder):
 
 def test_the_english_is_not_stored(folder):
     assert "waits" not in (folder / "light.yaml").read_text(encoding="utf-8")
+
+
+def test_a_name_is_spelled_as_in_the_new_english(folder):
+    store(folder, "rules", {"APIGroups lists the APIGroups of a rule.": "APIGroups — це список APIGroups правила."})
+
+    assert translate(folder, "apiGroups lists the APIGroups of a rule.") == "apiGroups — це список APIGroups правила."
+
+
+def test_texts_that_differ_in_the_case_of_a_value_each_keep_their_translation(folder):
+    store(folder, "light", {'Use "Off".': 'Вкажіть "Off".', 'Use "off".': 'Задайте "off".'})
+
+    assert [translate(folder, f'Use "{value}".') for value in ("Off", "off", "OFF")] == [
+        'Вкажіть "Off".',
+        'Задайте "off".',
+        "",
+    ]
+
+
+def test_a_long_passage_in_one_piece_is_found(folder):
+    english = "The Lamp Is Lit. " + "And It Is Very Bright And " * 20 + "Hot."
+    store(folder, "light", {english: "Лампа яскрава й гаряча."})
+
+    assert translate(folder, english) == "Лампа яскрава й гаряча."

@@ -46,6 +46,7 @@ def test_the_header_names_no_date_and_no_tool():
         "Content-Type",
         "Content-Transfer-Encoding",
         "Plural-Forms",
+        "X-Apiglot-Catalog-Format",
     ] == names
 
 

@@ -415,3 +415,16 @@ def test_all_of_kubernetes_is_drafted_despite_a_kill(data, tmp_path, server):
     run(project, "import", data / "openapi/kubernetes-1.36-swagger.json")
 
     assert interrupt_and_resume(project, server, signal.SIGKILL) == (-signal.SIGKILL, "")
+
+
+def test_known_sentences_are_sent_and_an_incomplete_draft_is_replaced(lamps, server):
+    english = f"The shade of the lamp. {COLOUR}"
+    edit_entry(lamps, "uk", COLOUR, msgstr="Колір лампи.")
+    run(lamps, "import", write_crd(lamps, DESCRIPTIONS | {"shade": english}), "--update")
+    assert read_entries(lamps, "uk")[english].state == "incomplete"
+
+    translate(lamps, server)
+
+    (task,) = (task for task in server.tasks if task["text"] == english)
+    assert task["known"] == [{"english": COLOUR, "translation": "Колір лампи."}]
+    assert read_entries(lamps, "uk")[english].notes == "Unreviewed draft by tiny."

@@ -1,13 +1,7 @@
-"""Match Apiglot's own translations of Kubernetes descriptions to a project's messages.
-
-locales/built-in/<language>/<group>.yaml lists the passages of one API group under the path where Kubernetes first uses
-them. The paths are for maintainers: a passage matches by the digest of its English, which does not ship.
-tools/built_in.py writes these files.
-"""
+"""Match Apiglot's own translations of Kubernetes descriptions to a project's messages."""
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from functools import cache
 from pathlib import Path
@@ -18,65 +12,14 @@ from apiglot.bundled import bundled_path
 from apiglot.i18n.catalogs import Layout, read_catalogs
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
-from apiglot.i18n.passages import Match, find_translation, iter_matches
+from apiglot.i18n.passage_files import TITLES_FILE, PassageFolder
+from apiglot.i18n.passages import find_translation
 from apiglot.i18n.texts import UI
-
-TITLES_FILE = "titles.yaml"
-"""The titles that Apiglot gives to the groups of Kubernetes, by their English."""
-GroupFile = dict[str, list[dict[str, str]]]
-"""The passages of each path."""
-
-_DIGEST_KEY = re.compile(rb"^[- ] '?([0-9a-f]{16})'?:", re.MULTILINE)
-
-
-class PassageFolder:
-    """The passages of one language. A group's file is parsed only when one of its passages is needed."""
-
-    def __init__(self, folder: Path) -> None:
-        self._files_by_digest: dict[str, list[Path]] = {}
-        self._parsed: dict[Path, dict[str, Match]] = {}
-        for file in list_group_files(folder):
-            for digest in set(_DIGEST_KEY.findall(file.read_bytes())):
-                self._files_by_digest.setdefault(digest.decode(), []).append(file)
-
-    @property
-    def loaded(self) -> tuple[str, ...]:
-        """The groups that have been parsed so far."""
-        return tuple(sorted(file.stem for file in self._parsed))
-
-    def find(self, digest: str) -> Match | None:
-        """Return the translation for a digest. A whole passage is preferred to the start of a longer one."""
-        partial = None
-        for file in self._files_by_digest.get(digest, ()):
-            match = self._parse(file)[digest]
-            if match.is_whole:
-                return match
-            partial = partial or match
-        return partial
-
-    def _parse(self, file: Path) -> dict[str, Match]:
-        if file not in self._parsed:
-            matches = self._parsed[file] = {}
-            for passages in read_group_file(file).values():
-                for digest, match in (pair for passage in passages for pair in iter_matches(passage)):
-                    if match.is_whole or digest not in matches:
-                        matches[digest] = match
-        return self._parsed[file]
 
 
 def built_in_folder(language: str) -> Path:
     """Return the folder of a language's built-in translations, which need not exist."""
     return bundled_path("locales", "built-in", language)
-
-
-def list_group_files(folder: Path) -> list[Path]:
-    """Return the files of passages in a language's folder, sorted by name."""
-    return sorted(file for file in folder.glob("*.yaml") if file.name != TITLES_FILE)
-
-
-def read_group_file(file: Path) -> GroupFile:
-    """Parse the passages of one API group."""
-    return msgspec.yaml.decode(file.read_bytes(), type=GroupFile)
 
 
 def has_built_in(language: str) -> bool:
@@ -97,14 +40,15 @@ def match_built_in(language: str, messages: Iterable[Message], *, is_kubernetes:
     for message in messages:
         translation = own_wordings.get(message.msgid, "")
         if not translation and is_kubernetes and message.domain != UI:
-            translation = find_translation(message.msgid, _open_folder(language).find)
+            translation = find_translation(message.msgid, open_passages(language).find)
         if translation:
             matches[message.key] = translation
     return matches
 
 
 @cache
-def _open_folder(language: str) -> PassageFolder:
+def open_passages(language: str) -> PassageFolder:
+    """Return the built-in translations of Kubernetes' own descriptions."""
     return PassageFolder(built_in_folder(language))
 
 

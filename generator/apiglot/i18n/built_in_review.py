@@ -1,42 +1,23 @@
 """Show built-in translations in a project's PO files, so that translators can correct and approve them.
 
-A copy is a fuzzy entry whose note has a checksum of its text. Until someone edits or approves it, the copy is nobody's
-work: it follows the built-in translation, and pages go on showing that.
+Until someone edits or approves a copy, it follows the built-in translation, and pages go on showing that.
 """
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Container, Mapping
 
 from msgspec.structs import replace
 
-from apiglot.i18n.entries import BUILT_IN_COPY, Catalog, Entry, MessageKey
+from apiglot.i18n.entries import BUILT_IN_COPY, BUILT_IN_TEXT, HAS_BUILT_IN, HAS_SHARED, Catalog, Entry, MessageKey
+from apiglot.i18n.supplied import checksum_text, clear_supplied, has_own_text, is_unedited_copy
 from apiglot.i18n.texts import ARCHIVE
 
-_BUILT_IN_COMMENT = "Has a built-in translation. Fill this in only to override it."
-_SHARED_COMMENT = "Has a translation in a shared catalog. Fill this in only to override it."
-_ALTERNATIVE_COMMENT = "Built-in translation (model-written): "
 
-
-def _format_note(msgstr: str) -> str:
-    checksum = hashlib.sha256(msgstr.encode(errors="surrogatepass")).hexdigest()[:8]
-    return f"{BUILT_IN_COPY}{checksum}, model-written. Correct it if needed, then mark it as reviewed."
-
-
-def is_unedited_copy(entry: Entry) -> bool:
-    """Return whether an entry is a copy of a built-in translation that nobody has edited or approved."""
-    return entry.fuzzy and entry.has_note(BUILT_IN_COPY) and entry.has_note(_format_note(entry.msgstr))
-
-
-def has_own_text(entry: Entry) -> bool:
-    """Return whether an entry has a text that must not be overwritten."""
-    return entry.has_text and not is_unedited_copy(entry)
-
-
-def clear_copy(entry: Entry) -> Entry:
-    """Return an unedited copy as an empty entry, with the translators' comments. Other entries are unchanged."""
-    return replace(entry.as_reviewed(), msgstr="") if is_unedited_copy(entry) else entry
+def make_copy(entry: Entry, msgstr: str) -> Entry:
+    """Return an entry with a copy of a built-in translation as its text."""
+    note = f"{BUILT_IN_COPY}{checksum_text(msgstr)}, model-written. Correct it if needed, then mark it as reviewed."
+    return replace(entry.as_reviewed(), msgstr=msgstr).as_fuzzy().with_notes(note)
 
 
 def copy_built_in(
@@ -52,12 +33,11 @@ def copy_built_in(
 
     def copy(entry: Entry) -> Entry:
         if entry.key in shared:
-            return clear_copy(entry)
-        is_wanted = is_unedited_copy(entry) or (entry.key in selected and not entry.has_text)
-        if not is_wanted or entry.key not in built_in:
+            return clear_supplied(entry)
+        if entry.key not in built_in:
             return entry
-        msgstr = built_in[entry.key]
-        return replace(entry.as_reviewed(), msgstr=msgstr).as_fuzzy().with_notes(_format_note(msgstr))
+        is_wanted = is_unedited_copy(entry) or (entry.key in selected and not has_own_text(entry))
+        return make_copy(entry, built_in[entry.key]) if is_wanted else entry
 
     return catalog if catalog.domain == ARCHIVE else catalog.mapped(copy)
 
@@ -67,13 +47,13 @@ def annotate_inherited(catalog: Catalog, built_in: Mapping[MessageKey, str], sha
 
     def annotate(entry: Entry) -> Entry:
         if entry.key in shared:
-            comment = _SHARED_COMMENT
+            comment = HAS_SHARED
         elif entry.key not in built_in or is_unedited_copy(entry):
             return entry
         elif entry.fuzzy:
-            comment = _ALTERNATIVE_COMMENT + built_in[entry.key]
+            comment = BUILT_IN_TEXT + built_in[entry.key]
         else:
-            comment = _BUILT_IN_COMMENT
+            comment = HAS_BUILT_IN
         return replace(entry, comment=f"{entry.comment}\n{comment}")
 
     return catalog if catalog.domain == ARCHIVE else catalog.mapped(annotate)

@@ -10,9 +10,11 @@ from pathlib import Path as FilePath
 
 from apiglot.errors import CatalogError
 from apiglot.file_plan import is_leftover
+from apiglot.i18n.entries import Header
+from apiglot.i18n.formats import require_known_format
 from apiglot.i18n.glossary import Glossary, parse_glossary
 from apiglot.i18n.headers import make_header, merge_header
-from apiglot.i18n.messages import FLAG, FORMAT_HEADER, Message
+from apiglot.i18n.messages import FLAG, Message
 from apiglot.i18n.po import Catalog, Entry, read_po
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.record import Record
@@ -100,7 +102,9 @@ def _read_catalog(
 ) -> Iterator[Catalog]:
     try:
         contents[where] = file.read_bytes()
-        yield read_po(contents[where], where, file.stem, locale)
+        catalog = read_po(contents[where], where, file.stem, locale)
+        require_known_format(catalog)
+        yield catalog
     except CatalogError as error:
         errors.append(error)
     except OSError as error:
@@ -140,8 +144,8 @@ class Layout(Record, frozen=True, kw_only=True):
         """`locales/uk/glossary.csv`."""
         return f"{self.folder}/{locale}/glossary.csv"
 
-    def pot(self, domain: str, messages: Iterable[Message]) -> Catalog:
-        """Build the POT file of a domain, which lists every path of each message."""
+    def pot(self, domain: str, messages: Iterable[Message], fields: Header = ()) -> Catalog:
+        """Build the POT file of a domain, which lists every path of each message. `fields` extend its header."""
         entries = tuple(
             Entry(
                 msgid=message.msgid,
@@ -155,7 +159,7 @@ class Layout(Record, frozen=True, kw_only=True):
             for message in messages
         )
         where = self.pot_path(domain)
-        return Catalog(domain=domain, where=where, header=(*make_header(self.title), FORMAT_HEADER), entries=entries)
+        return Catalog(domain=domain, where=where, header=(*make_header(self.title), *fields), entries=entries)
 
     def po(self, locale: str, domain: str, entries: Iterable[Entry], existing: Catalog | None = None) -> Catalog:
         """Build a PO file, keeping the header of the existing one."""

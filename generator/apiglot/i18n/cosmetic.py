@@ -16,6 +16,11 @@ def is_cosmetic_change(old: str, new: str, field: str = "") -> bool:
     return _normalize(old, field) == _normalize(new, field)
 
 
+def changes_literal(old: str, new: str) -> bool:
+    """Return whether two texts differ in what they quote: code, a value or a URL."""
+    return _LITERAL.findall(old) != _LITERAL.findall(new)
+
+
 def _normalize(text: str, field: str) -> str:
     return " ".join(_FINAL.sub("", _unquote_field(text, field)).casefold().split())
 
@@ -55,9 +60,14 @@ def _respell(msgstr: str, old: str, new: str, field: str) -> str | None:
     before, after = _WORD.findall(old), _WORD.findall(new)
     if len(before) != len(after) or _find_literal_spaces(old) != _find_literal_spaces(new):
         return None
-    pairs = set(zip(before, after, strict=True))
     copied = set(_WORD.findall(msgstr))
-    quoted = set(_WORD.findall(" ".join(_LITERAL.findall(_unquote_field(old, field)))))
+    unquoted = _unquote_field(old, field)
+    quoted = set(_WORD.findall(" ".join(_LITERAL.findall(unquoted))))
+    if _respells_only_first_use(before, after) and not _LITERAL.match(unquoted):
+        # As in "Verbs is a list of Verbs": the first word names the field, whatever the later one means.
+        msgstr = _respell_opening(msgstr, before[0], after[0])
+        before, after = before[1:], after[1:]
+    pairs = set(zip(before, after, strict=True))
 
     changes = {}
     for word, spelling in ((word, spelling) for word, spelling in pairs if word != spelling):
@@ -75,6 +85,17 @@ def _respell(msgstr: str, old: str, new: str, field: str) -> str | None:
     return _WORD.sub(lambda match: changes.get(match[0], match[0]), msgstr)
 
 
+def _respells_only_first_use(before: list[str], after: list[str]) -> bool:
+    """Return whether the first word changed its case, but occurs again in its old spelling."""
+    return before[:1] != after[:1] and (before[0], before[0]) in zip(before[1:], after[1:], strict=True)
+
+
+def _respell_opening(msgstr: str, word: str, spelling: str) -> str:
+    """Respell the first word of a translation, if it certainly is a copy of the first English word."""
+    is_copy = _is_identifier(word) or _is_identifier(spelling) or _NOT_LATIN.search(msgstr)
+    return re.sub(rf"^(`?){word}(?![A-Za-z0-9_])", rf"\g<1>{spelling}", msgstr) if is_copy else msgstr
+
+
 def _find_literal_spaces(text: str) -> list[str]:
     return re.findall(r"\s+", "_".join(_LITERAL.findall(text)))
 
@@ -83,8 +104,7 @@ def _is_identifier(word: str) -> bool:
     return any(letter.isupper() for letter in word[1:])
 
 
-def _add_backticks(msgstr: str, name: str) -> str | None:
+def _add_backticks(msgstr: str, name: str) -> str:
     if f"`{name}`" in msgstr:
         return msgstr
-    marked, count = re.subn(rf"(?<![\w`]){re.escape(name)}(?![A-Za-z0-9_`])", f"`{name}`", msgstr, count=1)
-    return marked if count else None
+    return re.sub(rf"(?<![\w`]){re.escape(name)}(?![A-Za-z0-9_`])", f"`{name}`", msgstr, count=1)

@@ -94,13 +94,18 @@ def _measure_locale(
         domains.setdefault(message.domain, []).append(message)
     return LocaleStats(
         locale=translations.locale,
-        total=_measure(messages, translations),
-        domains=tuple(Part(name=name, coverage=_measure(domains[name], translations)) for name in sorted(domains)),
-        kinds=tuple(Part(name=name, coverage=_measure(members, translations)) for name, members in kinds.items()),
+        total=measure_messages(messages, translations),
+        domains=tuple(
+            Part(name=name, coverage=measure_messages(domains[name], translations)) for name in sorted(domains)
+        ),
+        kinds=tuple(
+            Part(name=name, coverage=measure_messages(members, translations)) for name, members in kinds.items()
+        ),
     )
 
 
-def _measure(messages: Iterable[Message], translations: Translations) -> Coverage:
+def measure_messages(messages: Iterable[Message], translations: Translations) -> Coverage:
+    """Return the coverage of some messages in one locale."""
     counts: Counter[str] = Counter()
     for message in messages:
         words = len(message.msgid.split())

@@ -18,6 +18,7 @@ from apiglot.record import Record
 _REASONS = {
     "outdated": "translated from a different English text; review each in a PO editor",
     "doubtful": "the content may differ from the English; review each, or add --doubtful to accept anyway",
+    "incomplete": "some sentences are still in English; translate them in a PO editor",
     "unverified": "the English original is unknown; harvest with --source-pages, or add --unverified to accept anyway",
     "untranslated": "a plural form is empty; complete it in a PO editor",
 }
@@ -81,7 +82,8 @@ def accept_drafts(
         names = selector_names(catalog, entry) if entry.fuzzy and catalog.domain != ARCHIVE else ()
         if not any(fnmatchcase(name, pattern) for name in names for pattern in patterns):
             return entry
-        locale, state = catalog.locale, entry.without_notes(DOUBTFUL).state
+        locale = catalog.locale
+        state = entry.without_notes(DOUBTFUL).state if entry.state == "doubtful" else entry.state
         if state in acceptable:
             reason, detail = _find_objection(entry, contexts[locale], limits[locale], allow_doubts=doubtful)
         else:

@@ -18,7 +18,7 @@ MessageKey = tuple[str, str]
 """(msgctxt, msgid); msgctxt is empty if there is none."""
 Header = tuple[tuple[str, str], ...]
 """The (name, value) pairs of a PO header, in file order."""
-EntryState = Literal["untranslated", "draft", "outdated", "doubtful", "unverified", "translated"]
+EntryState = Literal["untranslated", "draft", "incomplete", "outdated", "doubtful", "unverified", "translated"]
 
 # The prefixes of status lines. They are part of the stored format.
 PROPOSED_FROM = "Proposed from "
@@ -26,7 +26,17 @@ DOUBTFUL = "Doubtful: "
 DRAFT = "Unreviewed draft"
 OUTDATED = "Outdated: this was translated from a different English text."
 BUILT_IN_COPY = "Copy of built-in translation "
-STATUS_NOTES = (PROPOSED_FROM, DOUBTFUL, DRAFT, OUTDATED, BUILT_IN_COPY)
+SENTENCE_DRAFT = "Draft from known sentences "
+INCOMPLETE = f"{DOUBTFUL}some sentences are still in English."
+"""It starts like a doubt, so that earlier releases do not publish the entry either."""
+STATUS_NOTES = (PROPOSED_FROM, DOUBTFUL, DRAFT, OUTDATED, BUILT_IN_COPY, SENTENCE_DRAFT)
+
+# The hints that can follow the name of the field in the extracted comment.
+HAS_BUILT_IN = "Has a built-in translation. Fill this in only to override it."
+HAS_SHARED = "Has a translation in a shared catalog. Fill this in only to override it."
+BUILT_IN_TEXT = "Built-in translation (model-written): "
+KNOWN_SENTENCE = "Known sentence: "
+HINTS = (HAS_BUILT_IN, HAS_SHARED, BUILT_IN_TEXT, KNOWN_SENTENCE)
 
 
 class Entry(Record, frozen=True, kw_only=True, gc=False):
@@ -89,7 +99,7 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
         if self.previous not in {"", self.msgid} or self.has_note(OUTDATED):
             return "outdated"
         if self.has_note(DOUBTFUL):
-            return "doubtful"
+            return "incomplete" if self.has_note(INCOMPLETE) else "doubtful"
         return "unverified" if not self.previous and self.has_note(PROPOSED_FROM) else "draft"
 
     def has_note(self, prefix: str) -> bool:

@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterator
 
 from apiglot.i18n.entries import Catalog, Header
+from apiglot.i18n.formats import FORMAT_HEADER
 from apiglot.i18n.plurals import parse_plural_forms, plural_forms, plural_rule
 
 _CONTENT_TYPE = "text/plain; charset=UTF-8"
@@ -52,6 +53,7 @@ def make_header(title: str, locale: str = "") -> Header:
         ("Content-Type", _CONTENT_TYPE),
         ("Content-Transfer-Encoding", "8bit"),
         *((("Plural-Forms", plural_forms(locale)),) if locale else ()),
+        FORMAT_HEADER,
     )
 
 
@@ -61,6 +63,7 @@ def merge_header(existing: Catalog, title: str) -> Header:
     for name, value in make_header(title, existing.locale):
         fields[name] = fields.get(name) or value
     fields.update((name, wanted) for name, _, wanted in header_problems(existing))
+    fields.update([FORMAT_HEADER])
     return tuple(fields.items())
 
 

@@ -6,30 +6,38 @@ Merging the result again changes nothing. Each message takes the first of these 
 1. the translation of the same text;
 2. an earlier translation of that text, from the archive;
 3. the translation of the message that it replaced: unchanged after a cosmetic change, otherwise as outdated.
-   Each part of a split paragraph gets the whole translation, and joined paragraphs get their translations joined.
+   Each part of a split paragraph gets the whole translation, and joined paragraphs get their translations joined;
+4. a copy of the built-in translation of the message that it replaced, as outdated.
 """
 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.i18n.built_in_review import clear_copy, has_own_text, is_unedited_copy
+from apiglot.i18n.built_in_review import make_copy
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG, Layout, message_flags
 from apiglot.i18n.cosmetic import carry_translation
 from apiglot.i18n.entries import DOUBTFUL, DRAFT, OUTDATED, Catalog, Entry, MessageKey
+from apiglot.i18n.formats import describe_upgrade
+from apiglot.i18n.late_files import find_late_predecessors
 from apiglot.i18n.messages import FLAG, Message
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.predecessors import Predecessor, find_predecessors
 from apiglot.i18n.proposals import is_proposal
+from apiglot.i18n.supplied import clear_supplied, has_own_text, is_supplied, is_unedited_copy
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.record import Record
 
 _MANAGED_FLAGS = frozenset({FLAG, PLACEHOLDER_FLAG, "python-format"})
 """The flags that follow from the msgid. All others belong to translators and their tools."""
+
+EarlierText = Callable[[str, MessageKey, MessageKey], str]
+"""Takes a locale, a message and the one that it replaced. Returns the built-in translation of the latter, or an empty
+string if there is none or the new message needs none."""
 
 
 class TextChange(NamedTuple):
@@ -57,6 +65,8 @@ class LocaleReport(Record, frozen=True, kw_only=True):
     """New, and without a translation in the project."""
     archived: tuple[str, ...] = ()
     """No longer used; the translation is in the archive."""
+    drafted: tuple[str, ...] = ()
+    """Given a draft from sentences that other messages have translated."""
     proposed: tuple[str, ...] = ()
     """Filled by `update --proposals`."""
     accepted: tuple[str, ...] = ()
@@ -83,16 +93,26 @@ class Merged(Record, frozen=True, kw_only=True):
 
 
 def merge_catalogs(
-    pots: Iterable[Catalog], catalogs: Iterable[Catalog], messages: Iterable[Message], layout: Layout
+    pots: Iterable[Catalog],
+    catalogs: Iterable[Catalog],
+    messages: Iterable[Message],
+    layout: Layout,
+    find_earlier_text: EarlierText = lambda *_: "",
 ) -> Merged:
     """Return new POT and PO files for the messages, with the translations of the existing ones."""
-    old, catalogs, messages = [entry for pot in pots for entry in pot.entries], tuple(catalogs), tuple(messages)
+    pots, catalogs, messages = tuple(pots), tuple(catalogs), tuple(messages)
+    old = [entry for pot in pots for entry in pot.entries]
     known, current = {entry.key for entry in old}, {message.key for message in messages}
     predecessors = find_predecessors(old, messages)
     new = {key: predecessors.get(key, ()) for key in current - known}
-    merges = [_LocaleMerge(locale, catalogs, messages, new) for locale in layout.locales]
+    merges = []
+    for locale in layout.locales:
+        files = [catalog for catalog in catalogs if catalog.locale == locale]
+        late = find_late_predecessors(files, messages, known)
+        merges.append(_LocaleMerge(locale, files, messages, _Succession(new, late, find_earlier_text)))
+    upgrade = describe_upgrade(pots)
     return Merged(
-        pots=tuple(layout.pot(domain, members) for domain, members in _group_by_domain(messages)),
+        pots=tuple(layout.pot(domain, members, upgrade) for domain, members in _group_by_domain(messages)),
         catalogs=tuple(catalog for merge in merges for catalog in merge.build_catalogs(layout)),
         report=MergeReport(
             added=tuple(message.msgid for message in messages if message.key in new),
@@ -117,20 +137,29 @@ def _group_by_domain(messages: Iterable[Message]) -> list[tuple[str, list[Messag
     return sorted(groups.items())
 
 
+class _Succession(NamedTuple):
+    """Which messages replaced which."""
+
+    new: Mapping[MessageKey, Sequence[Predecessor]]
+    """The messages that the POT files lack, each with the ones that it replaced."""
+    late: Mapping[MessageKey, Sequence[Predecessor]]
+    """The messages that replaced the entries of a PO file that is older than the POT files."""
+    find_earlier_text: EarlierText
+
+    def list_predecessors(self, key: MessageKey) -> tuple[Predecessor, ...]:
+        return (*self.new.get(key, ()), *self.late.get(key, ()))
+
+
 class _LocaleMerge:
-    """The merge of one locale. `new` maps each new message to the ones that it replaced."""
+    """The merge of one locale's catalogs."""
 
     def __init__(
-        self,
-        locale: str,
-        catalogs: Iterable[Catalog],
-        messages: Iterable[Message],
-        new: Mapping[MessageKey, Iterable[Predecessor]],
+        self, locale: str, catalogs: Sequence[Catalog], messages: Iterable[Message], succession: _Succession
     ) -> None:
         self._locale = locale
-        self._catalogs = [catalog for catalog in catalogs if catalog.locale == locale]
+        self._catalogs = catalogs
         self._messages = [message for message in messages if message.concerns(locale)]
-        self._new = new
+        self._succession = succession
         self._outcomes: defaultdict[str, list[Any]] = defaultdict(list)
         """The attributes of the LocaleReport."""
         self._placed: dict[MessageKey, Entry] = {}
@@ -172,7 +201,7 @@ class _LocaleMerge:
 
     def _add_to_archive(self, entry: Entry) -> bool:
         # An unreviewed proposal or copy is nobody's work in this project, and can be entered again from its origin.
-        if not entry.has_text or (entry.fuzzy and entry.previous and is_proposal(entry)) or is_unedited_copy(entry):
+        if not entry.has_text or (entry.fuzzy and entry.previous and is_proposal(entry)) or is_supplied(entry):
             return False
         original = _restore_original(entry)
         self._archive[original.key] = _choose(original, self._archive.get(original.key, original))
@@ -180,8 +209,8 @@ class _LocaleMerge:
 
     def _merge_message(self, message: Message) -> None:
         domain, entry = self._old.get(message.key, ("", None))
-        if entry is not None and message.key in self._archive:
-            entry = clear_copy(entry)
+        if entry is not None and (message.key in self._archive or self._has_late_translation(message)):
+            entry = clear_supplied(entry)
         if entry is not None and entry.has_text:
             self._outcomes["kept"].append(message.msgid)
             if domain != message.domain:
@@ -189,9 +218,13 @@ class _LocaleMerge:
             self._place(message, _note_alternative(entry, self._archive.pop(message.key, None)))
         elif not (self._restore_earlier(message) or self._inherit_from_predecessor(message)):
             # A message that the POT file already has can still be new to this locale.
-            if message.key in self._new or entry is None:
+            if message.key in self._succession.new or entry is None:
                 self._outcomes["untranslated"].append(message.msgid)
             self._place(message, entry or Entry(msgid=message.msgid))
+
+    def _has_late_translation(self, message: Message) -> bool:
+        predecessors = self._succession.late.get(message.key, ())
+        return any(has_own_text(self._old[predecessor.key][1]) for predecessor in predecessors)
 
     def _restore_earlier(self, message: Message) -> bool:
         entry = self._archive.pop(message.key, None)
@@ -207,8 +240,9 @@ class _LocaleMerge:
 
     def _inherit_from_predecessor(self, message: Message) -> bool:
         candidates, copies = [], []
-        for key, field, others in self._new.get(message.key, ()):
-            parts = [self._old[each][1] for each in (key, *others) if each in self._old and self._old[each][1].msgstr]
+        for key, field, others in self._succession.list_predecessors(message.key):
+            entries = [self._old[each][1] for each in (key, *others) if each in self._old]
+            parts = [entry for entry in entries if entry.msgstr and (has_own_text(entry) or is_unedited_copy(entry))]
             if any(map(has_own_text, parts)):
                 candidates.append((parts, field))
             else:
@@ -224,7 +258,7 @@ class _LocaleMerge:
                 self._inherit(message, replace(entry, msgstr=msgstr, previous=previous), "carried")
                 return True
         if not candidates:
-            return False
+            return self._inherit_built_in(message)
         (entry, *joined), _ = candidates[0]
         if joined:
             # The parts are left to the archive, from which each returns if the paragraphs are split again.
@@ -234,6 +268,19 @@ class _LocaleMerge:
         else:
             self._inherit(message, _mark_outdated(entry), "fuzzy")
         return True
+
+    def _inherit_built_in(self, message: Message) -> bool:
+        """Give a message the built-in translation that its field had, so that the translator can revise it."""
+        for key, _, others in self._succession.new.get(message.key, ()):
+            texts = {
+                each: self._succession.find_earlier_text(self._locale, message.key, each) for each in (key, *others)
+            }
+            if english := "\n\n".join(msgid for (_, msgid), text in texts.items() if text):
+                copy = make_copy(Entry(msgid=english), " ".join(filter(None, texts.values())))
+                self._outcomes["fuzzy"].append(TextChange(english, message.msgid))
+                self._place(message, _mark_outdated(copy))
+                return True
+        return False
 
     def _inherit(self, message: Message, entry: Entry, outcome: str) -> None:
         # Older releases of the API still show the earlier text, and the translator is about to overwrite this copy.
@@ -323,7 +370,7 @@ def _choose(entry: Entry, other: Entry) -> Entry:
 
 
 def _note_alternative(entry: Entry, other: Entry | None) -> Entry:
-    if other is None or other is entry or is_unedited_copy(other):
+    if other is None or other is entry or is_supplied(other):
         return entry
     return entry.with_notes(*(_alternative_note(form) for form in other.forms if form and form not in entry.forms))
 

@@ -136,12 +136,6 @@ def unused_splits(api: Api, splits: Splits) -> tuple[str, ...]:
     return tuple(sorted(splits.keys() - blocks - {block.rpartition(":")[0] for block in blocks}))
 
 
-FORMAT_HEADER = ("X-Apiglot-Catalog-Format", "3")
-"""The POT header field that numbers the rules by which descriptions become msgids. Version 0.1.0 wrote none.
-
-Format 3 makes one message of a block quote's paragraph, where format 2 had one for each line.
-"""
-
 FLAG = "apiglot-format"
 """The flag of a message whose braces are placeholders; elsewhere braces are text."""
 

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG
 from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.formats import read_format
 from apiglot.i18n.headers import header_problems
 from apiglot.i18n.po import format_entry, format_po, header_entry, read_po
 from apiglot.i18n.po_syntax import parse_entries
@@ -16,7 +17,8 @@ from apiglot.i18n.po_wrapping import Wrapping
 def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     """Return the new content of a PO file.
 
-    If no message changed, that is the existing content. Otherwise the header and every unchanged entry keep their
+    If no message changed, and the file records the current format, that is the existing content.
+    Otherwise the header and every unchanged entry keep their
     text, and the other entries follow the file's line wrapping.
 
     Raises:
@@ -31,8 +33,11 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
         # The file may be in another encoding, in which case only its ASCII strings are recognised.
         wrapping = Wrapping(existing.decode("utf-8-sig", errors="replace").replace("\r\n", "\n"))
         return "\n".join(format_entry(entry, wrapping.format_string) for entry in entries).encode()
-    if old.notes == catalog.notes and set(map(_content, old.entries)) == set(map(_content, catalog.entries)):
+    has_same_head = old.notes == catalog.notes and read_format(old) == read_format(catalog)
+    if has_same_head and set(map(_content, old.entries)) == set(map(_content, catalog.entries)):
         return existing
+    if existing == format_po(old).encode():
+        return canonical
 
     text = existing.decode("utf-8-sig").replace("\r\n", "\n")
     texts, wrapping = _split_entries(text), Wrapping(text)

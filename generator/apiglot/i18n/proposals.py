@@ -11,10 +11,10 @@ from itertools import chain
 
 from msgspec.structs import replace
 
-from apiglot.i18n.built_in_review import clear_copy, has_own_text
 from apiglot.i18n.entries import PROPOSED_FROM, Catalog, Entry, MessageKey
 from apiglot.i18n.messages import FLAG
 from apiglot.i18n.predecessors import Blocks, index_blocks
+from apiglot.i18n.supplied import clear_supplied, has_own_text, is_unedited_sentence_draft
 from apiglot.i18n.texts import ARCHIVE, UI
 
 _REVIEW = "; review it before use."
@@ -45,7 +45,7 @@ def takes_proposal(entry: Entry, msgstr: str, previous: str) -> bool:
 
     An unedited copy of a built-in translation gives way to a different text, unless only that text is outdated.
     """
-    if not entry.has_text:
+    if not entry.has_text or (msgstr and is_unedited_sentence_draft(entry)):
         return True
     is_older = previous not in {"", entry.msgid} and entry.state != "outdated"
     return not (has_own_text(entry) or is_older or msgstr in {"", entry.msgstr})
@@ -53,7 +53,7 @@ def takes_proposal(entry: Entry, msgstr: str, previous: str) -> bool:
 
 def add_proposal(entry: Entry, msgstr: str, previous: str, notes: Iterable[str]) -> Entry:
     """Fill an untranslated entry with a proposal that was translated from the English `previous`."""
-    entry = replace(clear_copy(entry), msgstr=msgstr, previous=previous).with_notes(*notes)
+    entry = replace(clear_supplied(entry), msgstr=msgstr, previous=previous).with_notes(*notes)
     return entry.as_fuzzy() if msgstr else entry
 
 

@@ -13,7 +13,7 @@ from apiglot.errors import CatalogError, ConfigError
 from apiglot.i18n.attribution import Attribution, read_attributions
 from apiglot.i18n.entries import Catalog, MessageKey
 from apiglot.i18n.messages import Message
-from apiglot.i18n.passages import Match, digest_text, find_translation
+from apiglot.i18n.passages import Match, describe_case, digest_text, find_translation
 from apiglot.i18n.po import read_po
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.record import Record
@@ -77,12 +77,13 @@ def read_shared_attributions(root: Path, sources: Sequence[str], locale: str) ->
 def match_shared(catalogs: Sequence[Catalog], messages: Iterable[Message]) -> SharedTranslations:
     """Find the messages in the shared catalogs: by context and msgid, or else as a CRD generator rewrites them."""
     by_key: dict[MessageKey, str] = {}
-    by_digest: dict[str, Match] = {}
+    by_digest: dict[str, list[Match]] = {}
     for catalog in catalogs:
         for entry in (entry for entry in catalog.by_key.values() if entry.translated):
             by_key.setdefault(entry.key, entry.msgstr)
             if not entry.msgctxt and catalog.domain != UI:
-                by_digest.setdefault(digest_text(entry.msgid), Match(text=entry.msgstr, is_whole=True))
+                match = Match(text=entry.msgstr, is_whole=True, case=describe_case(entry.msgid))
+                by_digest.setdefault(digest_text(entry.msgid), []).append(match)
     labels = tuple(catalog for catalog in catalogs if catalog.domain == UI)
     label_keys = {key for catalog in labels for key, entry in catalog.by_key.items() if entry.translated}
     texts = {}

@@ -11,13 +11,13 @@ from collections.abc import Iterable, Mapping
 from typing import Literal
 
 from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
-from apiglot.i18n.built_in_review import is_unedited_copy
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.grammar import PLACEHOLDER, fill_placeholders
 from apiglot.i18n.messages import match_pattern
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.po import Catalog, Entry, MessageKey
 from apiglot.i18n.shared_catalogs import SharedTranslations
+from apiglot.i18n.supplied import is_unedited_copy, is_unedited_sentence_draft
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.record import Record
 from apiglot.text.blocks import TextOrigin
@@ -136,13 +136,18 @@ class Translations:
         if entry is not None and entry.translated:
             is_shared = any(catalog is labels for labels in self.shared.labels)
             return entry.msgstr, "translated", "shared" if is_shared else self._own_origin
-        if entry is not None and key in self._drafts and entry.state == "draft" and not is_unedited_copy(entry):
+        if entry is not None and key in self._drafts and entry.state == "draft" and not self._gives_way(entry):
             return entry.msgstr, "draft", "project"
         if key in self.shared.texts:
             return self.shared.texts[key], "translated", "shared"
         if key in self.built_in:
             return self.built_in[key], "translated", "built-in"
         return None
+
+    def _gives_way(self, draft: Entry) -> bool:
+        """Return whether a draft is only what Apiglot supplied, and an inherited translation is shown in its place."""
+        is_inherited = draft.key in self.shared.texts or draft.key in self.built_in
+        return is_unedited_copy(draft) or (is_inherited and is_unedited_sentence_draft(draft))
 
     def origin(self, key: MessageKey) -> TextOrigin:
         """Return where a message's translation comes from; empty if it has none, or only a draft."""

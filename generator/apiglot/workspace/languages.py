@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from typing import TYPE_CHECKING
 
@@ -12,13 +12,14 @@ from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, PSEUDO_LOCALE, SOURCE_LANGUAGE, language_of
 from apiglot.errors import ConfigError, ModelError
 from apiglot.file_plan import read_tree
-from apiglot.i18n.built_in import has_built_in, match_built_in
+from apiglot.i18n.built_in import has_built_in, match_built_in, open_passages
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.entries import Catalog, MessageKey
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.group_titles import group_title_message
 from apiglot.i18n.messages import (
     FLAG,
+    PATTERNS,
     Message,
     combine_messages,
     extract_api_messages,
@@ -29,6 +30,7 @@ from apiglot.i18n.messages import (
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
+from apiglot.i18n.sentence_drafts import SentenceMemory
 from apiglot.i18n.shared_catalogs import SharedTranslations, match_shared, read_shared_catalogs
 from apiglot.i18n.texts import UI, parse_reference
 from apiglot.i18n.texts import Path as MessagePath
@@ -122,7 +124,7 @@ class Languages:
         """Return the messages of another version of the model that have a shared or built-in translation."""
         settings, language = self._project.config.translations, language_of(locale)
         found = set(match_shared(read_shared_catalogs(self._project.root, settings.shared, locale), messages).texts)
-        if settings.built_in and has_built_in(language) and not self._project.is_sample:
+        if self._uses_built_in(locale):
             found |= match_built_in(language, messages, is_kubernetes=bool(api.resources)).keys()
         return found
 
@@ -137,6 +139,26 @@ class Languages:
                 language_of(locale), (*texts, *self.group_titles), is_kubernetes=bool(self._project.api.resources)
             )
         return self._built_in[locale]
+
+    def find_earlier_text(self, locale: str, key: MessageKey, earlier: MessageKey) -> str:
+        """Return the built-in translation of a message's earlier English, unless the message has an inherited one."""
+        if not self._uses_built_in(locale) or key in self.built_in(locale) or key in self.shared(locale).texts:
+            return ""
+        message = Message(msgid=earlier[1], domain="")
+        matches = match_built_in(language_of(locale), [message], is_kubernetes=bool(self._project.api.resources))
+        # The braces of a pattern would be text in another message.
+        return "" if earlier[1] in PATTERNS else matches.get(message.key, "")
+
+    def collect_sentences(self, locale: str, catalogs: Iterable[Catalog]) -> SentenceMemory:
+        """Return the sentences that a locale's catalogs translate, and the built-in ones that apply to the API."""
+        has_passages = self._uses_built_in(locale) and bool(self._project.api.resources)
+        own = [catalog for catalog in catalogs if catalog.locale == locale]
+        return SentenceMemory(own, open_passages(language_of(locale)).find_sentence if has_passages else None)
+
+    def _uses_built_in(self, locale: str) -> bool:
+        """Return whether descriptions get built-in translations. The sample's own catalogs are a source of those."""
+        project = self._project
+        return project.config.translations.built_in and has_built_in(language_of(locale)) and not project.is_sample
 
     def supply_built_in(self, matches: Mapping[str, dict[MessageKey, str]]) -> None:
         """Take the results of `built_in`, by locale, from an earlier run with the same model and settings."""

@@ -1,66 +1,63 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
-# Each key is a digest of the English up to the end of that sentence. See "Built-in translations" in CONTRIBUTING.md.
+# Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.apiserverinternal.v1alpha1.ServerStorageVersion:
-- 113d29dc206c1821: API 서버 인스턴스는 자신이 디코딩할 수 있는 버전과 오브젝트를 백엔드에 저장할 때 인코딩하는 버전을 보고한다.
+- b70660953afe7dcc A1AAA106: API 서버 인스턴스는 자신이 디코딩할 수 있는 버전과 오브젝트를 백엔드에 저장할 때 인코딩하는 버전을 보고한다.
 io.k8s.api.apiserverinternal.v1alpha1.ServerStorageVersion/apiServerID:
-- 5e5b1004c2dea3bc: apiServerID는 보고하는 API 서버의 ID이다.
-- ab64ed1a5533d997: 보고하는 API 서버의 ID이다.
+- e664117629b190b1 3A5AA5AA14AAA6: apiServerID는 보고하는 API 서버의 ID이다.
+- 70c46d369f241883 A2AA14AAA6: 보고하는 API 서버의 ID이다.
 io.k8s.api.apiserverinternal.v1alpha1.ServerStorageVersion/decodableVersions:
-- 62f29a481789dd18: decodableVersions는 API 서버가 디코딩할 수 있는 인코딩 버전이다.
-  e383a229181ab047: API 서버는 이 버전으로 인코딩된 오브젝트를 디코딩할 수 있다.
-  f8e919bdf62de761: encodingVersion은 decodableVersions에 포함되어야 한다.
-- 7a047ff1fc832928: API 서버는 이 버전으로 인코딩된 오브젝트를 디코딩할 수 있다.
-  a0221a71be94e8ca: encodingVersion은 decodableVersions에 포함되어야 한다.
+- 36df772bda29c295 9A32AAA23: decodableVersions는 API 서버가 디코딩할 수 있는 인코딩 버전이다.
+  e6660408531b6af2 fe2b3ff4f194ce64 A2AAA44: API 서버는 이 버전으로 인코딩된 오브젝트를 디코딩할 수 있다.
+  e2fa955d4012893c ac7e90e5696a75d6 A10A34A7: encodingVersion은 decodableVersions에 포함되어야 한다.
+- fe2b3ff4f194ce64 A2AAA44: API 서버는 이 버전으로 인코딩된 오브젝트를 디코딩할 수 있다.
+  ff03e28fe21c459b ac7e90e5696a75d6 A10A34A7: encodingVersion은 decodableVersions에 포함되어야 한다.
 io.k8s.api.apiserverinternal.v1alpha1.ServerStorageVersion/encodingVersion:
-- 15562a49061f3352: 'encodingVersion은 API 서버가 오브젝트를 백엔드(예: etcd)에 저장할 때 인코딩하는 버전이다.'
-- 23ae009baa38e631: 'API 서버는 오브젝트를 백엔드(예: etcd)에 저장할 때 이 버전으로 인코딩한다.'
+- 6b0de98e9c6c9fb9 8A9AAA58: 'encodingVersion은 API 서버가 오브젝트를 백엔드(예: etcd)에 저장할 때 인코딩하는 버전이다.'
+- 0226c4c8af65a888 A2AAA69: 'API 서버는 오브젝트를 백엔드(예: etcd)에 저장할 때 이 버전으로 인코딩한다.'
 io.k8s.api.apiserverinternal.v1alpha1.ServerStorageVersion/servedVersions:
-- 06ed6eb3d5217daa: servedVersions는 API 서버가 제공할 수 있는 모든 버전을 나열한다.
-  3d296a9bbb0eff6d: DecodableVersions는 모든 ServedVersions를 포함해야 한다.
-- 06a3f9435df9e202: API 서버는 이 버전을 제공할 수 있다.
-  cc967e8b2e0bc8a8: DecodableVersions는 모든 ServedVersions를 포함해야 한다.
+- fd7a6a7cf71a5f2c 6A26AAA14: servedVersions는 API 서버가 제공할 수 있는 모든 버전을 나열한다.
+  784adcc7ea7f04aa 79c7a51e7684d4a5 A8A21A5A7: DecodableVersions는 모든 ServedVersions를 포함해야 한다.
+- 6555d0e6d65dc5a2 A2AAA27: API 서버는 이 버전을 제공할 수 있다.
+  69ffc2463f37f30c 79c7a51e7684d4a5 A8A21A5A7: DecodableVersions는 모든 ServedVersions를 포함해야 한다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersion:
-- 43d8883dc06fe096: 특정 리소스의 스토리지 버전이다.
+- 234b787c01b50135 A32: 특정 리소스의 스토리지 버전이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersion/metadata:
-- b08c145e21a91581: 이름은 <group>.<resource>이다.
+- 86f3d6eaae99da3b A21: 이름은 <group>.<resource>이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersion/spec:
-- d665fd224c71434e: spec은 빈 명세이다.
-  4fba15826269079e: 쿠버네티스 API 스타일을 따르기 위해 존재한다.
-- ed8feea917524b60: Spec은 빈 명세이다.
-  4eba9cbf716aeff1: 쿠버네티스 API 스타일을 따르기 위해 존재한다.
+- d665fd224c71434e 17: spec은 빈 명세이다.
+  553ea49bacb0232e 479e7dc85e55b0e4 A19A9AAA5: 쿠버네티스 API 스타일을 따르기 위해 존재한다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersion/status:
-- 5ffa9c8b5a486567: API 서버 인스턴스가 디코딩할 수 있는 버전과 오브젝트를 백엔드에 저장할 때 인코딩하는 버전에 대한 상태이다.
-- 3a9a90d62d17b083: API 서버 인스턴스는 자신이 디코딩할 수 있는 버전과 오브젝트를 백엔드에 저장할 때 인코딩하는 버전을 보고한다.
+- ab2672dd68675541 21AAA78: API 서버 인스턴스가 디코딩할 수 있는 버전과 오브젝트를 백엔드에 저장할 때 인코딩하는 버전에 대한 상태이다.
+- ee1633b5508daa65 AAA109: API 서버 인스턴스는 자신이 디코딩할 수 있는 버전과 오브젝트를 백엔드에 저장할 때 인코딩하는 버전을 보고한다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionCondition:
-- 3c4e66f6c8c3b936: 특정 시점의 storageVersion 상태를 기술한다.
+- aad94ba55f9a2003 A28A21: 특정 시점의 storageVersion 상태를 기술한다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionCondition/message:
-- 1c0e51e7b10c6840: message는 전환에 대한 세부 정보를 나타내는, 사람이 읽을 수 있는 문자열이다.
+- 1c0e51e7b10c6840 64: message는 전환에 대한 세부 정보를 나타내는, 사람이 읽을 수 있는 문자열이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionCondition/observedGeneration:
-- 1d10ce1bfdd9f7f9: observedGeneration은 필드가 설정된 경우, 컨디션을 설정할 때 기준이 된 .metadata.generation을 나타낸다.
-- 966d6ac455270b0b: 설정된 경우, 컨디션을 설정할 때 기준이 된 .metadata.generation을 나타낸다.
+- a9bb86a7412036b2 8A83: observedGeneration은 필드가 설정된 경우, 컨디션을 설정할 때 기준이 된 .metadata.generation을 나타낸다.
+- c02a9111b16ac064 A70: 설정된 경우, 컨디션을 설정할 때 기준이 된 .metadata.generation을 나타낸다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionCondition/reason:
-- 049266505b67a228: 컨디션의 마지막 전환 사유이다.
+- 049266505b67a228 36: 컨디션의 마지막 전환 사유이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionCondition/type:
-- 030ac03b86d74132: 컨디션의 유형이다.
-- 1e13cdece418eb58: 컨디션의 유형이다.
+- 030ac03b86d74132 18: 컨디션의 유형이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionList:
-- 5c4768f49da3bc73: StorageVersion 오브젝트의 목록이다.
+- 857554b518b9b50f A6A6A7: StorageVersion 오브젝트의 목록이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionList/items:
-- 8defabaff98f1d20: Items는 StorageVersion 오브젝트의 목록을 담는다.
+- ff7ea1642df5e13a A16A6A6: Items는 StorageVersion 오브젝트의 목록을 담는다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionSpec:
-- edba5ce16706cf80: StorageVersionSpec은 빈 명세이다.
+- b8f33bb139ba2cde A6A6A16: StorageVersionSpec은 빈 명세이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionStatus:
-- 130a3c01bd4bff56: API 서버 인스턴스는 자신이 디코딩할 수 있는 버전과 오브젝트를 백엔드에 저장할 때 인코딩하는 버전을 보고한다.
+- 4241fc7f36a8ca2e AAA110: API 서버 인스턴스는 자신이 디코딩할 수 있는 버전과 오브젝트를 백엔드에 저장할 때 인코딩하는 버전을 보고한다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionStatus/commonEncodingVersion:
-- d307e9700fa15dd4: commonEncodingVersion은 모든 API 서버 인스턴스가 같은 인코딩 스토리지 버전을 공유하면 그 버전으로 설정된다.
-  8b961190f96849ec: 하나의 스토리지 버전을 공유하지 않으면 이 필드는 빈 채로 남는다.
-  3d0fdf37066f3a05: 이 필드가 실제 상황과 동기화되도록, API 서버는 쓰기 작업을 처리하기 전에 자신의 storageVersionStatus 항목 업데이트를 마쳐야 한다.
-- fc865bcfd69d2405: 모든 API 서버 인스턴스가 같은 인코딩 스토리지 버전에 합의하면 이 필드는 그 버전으로 설정된다.
-  f88bb28fdc099cb8: 그렇지 않으면 이 필드는 빈 채로 남는다.
-  85903206d0129cf1: 이 필드가 실제 상황과 동기화되도록, API 서버는 쓰기 작업을 처리하기 전에 자신의 storageVersionStatus 항목 업데이트를 마쳐야 한다.
+- 0a35ae746f2c3adc 6A7A42AAA35: commonEncodingVersion은 모든 API 서버 인스턴스가 같은 인코딩 스토리지 버전을 공유하면 그 버전으로 설정된다.
+  fabb10a9a82bb14e 86bb67f405c93159 A51: 하나의 스토리지 버전을 공유하지 않으면 이 필드는 빈 채로 남는다.
+  32d50b33c2e940fd 66fc7798917c6e06 AAA37A6A79: 이 필드가 실제 상황과 동기화되도록, API 서버는 쓰기 작업을 처리하기 전에 자신의 storageVersionStatus 항목 업데이트를 마쳐야 한다.
+- 63977f2d8710398d A4AAA82: 모든 API 서버 인스턴스가 같은 인코딩 스토리지 버전에 합의하면 이 필드는 그 버전으로 설정된다.
+  2ced39c354549e01 20e3145661a5fc8f A28: 그렇지 않으면 이 필드는 빈 채로 남는다.
+  7ca05bb69fa40565 66fc7798917c6e06 AAA37A6A79: 이 필드가 실제 상황과 동기화되도록, API 서버는 쓰기 작업을 처리하기 전에 자신의 storageVersionStatus 항목 업데이트를 마쳐야 한다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionStatus/conditions:
-- 9086915d49ea7121: conditions는 storageVersion의 상태에 대해 확인할 수 있는 최신 관측 결과를 나열한다.
-- 0a4e7727fc489e9e: storageVersion의 상태에 대해 확인할 수 있는 최신 관측 결과이다.
+- 3b78a61d2c05ad35 57A12: conditions는 storageVersion의 상태에 대해 확인할 수 있는 최신 관측 결과를 나열한다.
+- f5e97dd00d6afe17 A41A12: storageVersion의 상태에 대해 확인할 수 있는 최신 관측 결과이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionStatus/storageVersions:
-- 940a184fa71a32e6: storageVersions는 API 서버 인스턴스별로 보고된 버전을 나열한다.
-- bd38f73657e91b6c: API 서버 인스턴스별로 보고된 버전이다.
+- 77e4c2fa90c5479b 7A34AAA14: storageVersions는 API 서버 인스턴스별로 보고된 버전을 나열한다.
+- 4269dff2cb5f8107 A21AAA14: API 서버 인스턴스별로 보고된 버전이다.

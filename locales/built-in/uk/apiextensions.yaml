@@ -1,377 +1,377 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
-# Each key is a digest of the English up to the end of that sentence. See "Built-in translations" in CONTRIBUTING.md.
+# Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition:
-- 431e335dccfedbc8: CustomResourceColumnDefinition задає стовпець для виводу, що формується на боці сервера.
+- e975fe509a2854c3 A5A7A5A46: CustomResourceColumnDefinition задає стовпець для виводу, що формується на боці сервера.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition/description:
-- 272cdaeae67285ed: description — це зрозумілий людині опис цього стовпця.
+- 272cdaeae67285ed 50: description — це зрозумілий людині опис цього стовпця.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition/format:
-- bb1ffda45fabfea8: format — це необовʼязкове визначення типу OpenAPI для цього стовпця.
-  2bdd62ea47b4c9c3: Формат 'name' застосовується до стовпця основного ідентифікатора, щоб допомогти клієнтам визначити, що цей стовпець містить імʼя ресурсу.
-  491f245e5124892e: Див. https://github.com/OAI/OpenAPI-Specification/blob/master/versions/2.0.md#data-types — там наведено подробиці.
+- d4d4f8fbb1b43efc 18A3AAA27: format — це необовʼязкове визначення типу OpenAPI для цього стовпця.
+  14af016bb412e74f a69864c4723818ba A100: Формат 'name' застосовується до стовпця основного ідентифікатора, щоб допомогти клієнтам визначити, що цей стовпець містить імʼя ресурсу.
+  e938db91f521eef8 0bcfd63495efea2b A16AAAA3AAAA51: Див. https://github.com/OAI/OpenAPI-Specification/blob/master/versions/2.0.md#data-types — там наведено подробиці.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition/jsonPath:
-- d874e4a7c6e005e6: jsonPath — це простий шлях JSON (тобто з нотацією масивів), який обчислюється для кожного власного ресурсу, щоб отримати значення цього стовпця.
+- 9a66c54086fe2eb3 4A12AAAA94: jsonPath — це простий шлях JSON (тобто з нотацією масивів), який обчислюється для кожного власного ресурсу, щоб отримати значення цього стовпця.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition/name:
-- b7c9cfbb16df4682: name — це зрозуміле людині імʼя стовпця.
+- b7c9cfbb16df4682 36: name — це зрозуміле людині імʼя стовпця.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition/priority:
-- df04f8c7dbcf6b61: priority — це ціле число, що визначає відносну важливість цього стовпця порівняно з іншими.
-  f86a069d05ae75f6: Менші числа означають вищий пріоритет.
-  c91c43dd0aa2b427: Стовпцям, які можна пропустити за браку місця, слід задавати значення пріоритету, більше за 0.
+- df04f8c7dbcf6b61 76: priority — це ціле число, що визначає відносну важливість цього стовпця порівняно з іншими.
+  04b8be7b55728dc9 5b0fa2e6cdcec146 A38: Менші числа означають вищий пріоритет.
+  c3201e59447963e8 2a5b7c36042fb5f9 A78: Стовпцям, які можна пропустити за браку місця, слід задавати значення пріоритету, більше за 0.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition/type:
-- 7b3d26c1e7a330c8: type — це визначення типу OpenAPI для цього стовпця.
-  2739ae8b4077037d: Див. https://github.com/OAI/OpenAPI-Specification/blob/master/versions/2.0.md#data-types — там наведено подробиці.
+- b0d4271fc1586ffb 8A3AAA27: type — це визначення типу OpenAPI для цього стовпця.
+  fcfa021aaca80111 0bcfd63495efea2b A16AAAA3AAAA51: Див. https://github.com/OAI/OpenAPI-Specification/blob/master/versions/2.0.md#data-types — там наведено подробиці.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceConversion:
-- 406f047f4689b1a2: CustomResourceConversion описує, як перетворювати різні версії власного ресурсу (CR).
+- 91dd4aeba4a369f8 A5A7A50AA: CustomResourceConversion описує, як перетворювати різні версії власного ресурсу (CR).
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceConversion/strategy:
-- 93e4d9588f8bdd51: strategy визначає, як власні ресурси перетворюються з однієї версії на іншу.
-  0180f884dcf53ced: 'Дозволені значення:'
-- ac4a1e608f1cb6df: '`"None"`: перетворювач змінює лише apiVersion і не зачіпає жодного іншого поля власного ресурсу.'
-- 4d8cfc4e2e00eedf: '`"Webhook"`: для перетворення сервер API викликатиме зовнішній вебхук.'
-  e20ee59abe6f303f: Для цього варіанта потрібна додаткова інформація.
-  0936d1a3fec06ebb: Він вимагає, щоб spec.preserveUnknownFields мало значення false, а spec.conversion.webhook було задано.
+- 93e4d9588f8bdd51 62: strategy визначає, як власні ресурси перетворюються з однієї версії на іншу.
+  bd0841925370f6dd 89bf8485249bf900 A15: 'Дозволені значення:'
+- eb968ab3f5a10440 A3A27A54: '`"None"`: перетворювач змінює лише apiVersion і не зачіпає жодного іншого поля власного ресурсу.'
+- fbe222f232e82118 A6AAAA49: '`"Webhook"`: для перетворення сервер API викликатиме зовнішній вебхук.'
+  a1e321c2ded7e067 45a03024507a706a A41: Для цього варіанта потрібна додаткова інформація.
+  33cdac11e908558d d9931ad9058cce2e A23A6A45: Він вимагає, щоб spec.preserveUnknownFields мало значення false, а spec.conversion.webhook було задано.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceConversion/webhook:
-- 8db41a79535198d0: webhook описує, як викликати вебхук перетворення.
-  47a908eaa818efcb: Обовʼязкове, коли `strategy` має значення `"Webhook"`.
+- 8db41a79535198d0 45: webhook описує, як викликати вебхук перетворення.
+  bc3bff3421540d12 dd1c8aad58220df8 A26A6: Обовʼязкове, коли `strategy` має значення `"Webhook"`.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition:
-- ffe96f4adcd724a3: CustomResourceDefinition представляє ресурс, який має надаватися на сервері API.
-  b3cbff8a5510d347: Його імʼя МАЄ бути у форматі <.spec.name>.<.spec.group>.
+- ce930f0138b99195 A5A7A52AAA6: CustomResourceDefinition представляє ресурс, який має надаватися на сервері API.
+  00a2ee02fcc30656 3c14d64f57a9c538 A6AAAA30: Його імʼя МАЄ бути у форматі <.spec.name>.<.spec.group>.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition/spec:
-- 3226e70400952a59: spec описує, який вигляд, за задумом користувача, повинні мати ресурси
+- 3226e70400952a59 48: spec описує, який вигляд, за задумом користувача, повинні мати ресурси
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition/status:
-- a2be770375fb00dd: status вказує фактичний стан CustomResourceDefinition
+- bb215b19eaf6a5ba 34A5A7A9: status вказує фактичний стан CustomResourceDefinition
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition:
-- 5020d4afde439a9f: CustomResourceDefinitionCondition містить докладні відомості про поточний стан цього пода.
+- 93ea85e04d16f835 A5A7A9A54: CustomResourceDefinitionCondition містить докладні відомості про поточний стан цього пода.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition/lastTransitionTime:
-- f4d77ee95e34e3ac: lastTransitionTime — час, коли стан востаннє перейшов від одного значення до іншого.
+- d74744b402ee1116 4A9A57: lastTransitionTime — час, коли стан востаннє перейшов від одного значення до іншого.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition/message:
-- da60ce763f74ce3b: message — це зрозуміле людині повідомлення з подробицями про останній перехід.
+- da60ce763f74ce3b 66: message — це зрозуміле людині повідомлення з подробицями про останній перехід.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition/reason:
-- 334cdd1032dab84c: reason — це унікальна причина останнього переходу стану, записана одним словом у форматі CamelCase.
+- 99f313d7924c21d1 22A4A39: reason — це унікальна причина останнього переходу стану, записана одним словом у форматі CamelCase.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition/status:
-- ab91e7c4ec505e4f: status — це значення стану.
-  55b65165f253fa3b: Може бути True, False, Unknown.
+- ab91e7c4ec505e4f 31: status — це значення стану.
+  e9191d130e3304ce 7d4832ee497b6327 A4A3A4A6: Може бути True, False, Unknown.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionCondition/type:
-- 76455aad9d2e61c3: type — це тип стану.
-  4cdbd1d37f1f0c7c: Серед типів — Established, NamesAccepted і Terminating.
+- 76455aad9d2e61c3 27: type — це тип стану.
+  58107dc20437ce54 adf32315c3b24cb6 A11A10A4A10A10: Серед типів — Established, NamesAccepted і Terminating.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionList/items:
-- 5d69dc9dd10d5f76: items перелічує окремі обʼєкти CustomResourceDefinition
+- fa243165c153a9c5 19A5A7A16: items перелічує окремі обʼєкти CustomResourceDefinition
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames:
-- adee19322176ff41: CustomResourceDefinitionNames вказує імена, під якими надається цей CustomResourceDefinition
+- e1e2e692efe7ae88 A5A7A9A32A5A7A9: CustomResourceDefinitionNames вказує імена, під якими надається цей CustomResourceDefinition
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames/categories:
-- 896c8456633401bf: categories — це список груп ресурсів, до яких належить цей власний ресурс (наприклад, 'all').
-  6e7b84f0a003af9a: Він публікується в документах виявлення API, і клієнти використовують його для підтримки викликів на кшталт `kubectl get all`.
+- 896c8456633401bf 67: categories — це список груп ресурсів, до яких належить цей власний ресурс (наприклад, 'all').
+  6baab7d91955736e 1558c5c4590c6a87 A16AAA71: Він публікується в документах виявлення API, і клієнти використовують його для підтримки викликів на кшталт `kubectl get all`.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames/kind:
-- c15e1ed59499224b: kind — це серіалізований вид ресурсу.
-  c53dff49f8b0efe2: Зазвичай його записують у форматі CamelCase в однині.
-  d86d0a4effb2c3e4: Екземпляри власного ресурсу використовуватимуть це значення як атрибут `kind` у викликах API.
+- c15e1ed59499224b 36: kind — це серіалізований вид ресурсу.
+  e149933a83d5c68f 02619b1fd8852333 A11A4A14: Зазвичай його записують у форматі CamelCase в однині.
+  68170434f3202c22 11701b79c078b9c2 A58AAA5: Екземпляри власного ресурсу використовуватимуть це значення як атрибут `kind` у викликах API.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames/listKind:
-- de902375ce1e9f04: listKind — це серіалізований вид списку для цього ресурсу.
-  b673a68605938ef8: Стандартно — "`kind`List".
+- 1ec523646b52a140 4A46: listKind — це серіалізований вид списку для цього ресурсу.
+  52298d742b5d4df5 7d1d15728fc4a6db A13A3: Стандартно — "`kind`List".
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames/plural:
-- 95e27a8c94c79055: plural — це імʼя в множині для ресурсу, що надається.
-  e5e515bd689ac912: Власні ресурси надаються за шляхом `/apis/<group>/<version>/.../<plural>`.
-  27714652663e5c31: Має відповідати імені CustomResourceDefinition (у формі `<names.plural>.<group>`).
-  da4230c781eb808b: Має бути повністю в нижньому регістрі.
+- 95e27a8c94c79055 41: plural — це імʼя в множині для ресурсу, що надається.
+  e77a05ac27c3a7bf 2f138deb8e06b450 A53: Власні ресурси надаються за шляхом `/apis/<group>/<version>/.../<plural>`.
+  6254e0ce29cee0f5 193cb7ce1328d7f0 A20A5A7A34: Має відповідати імені CustomResourceDefinition (у формі `<names.plural>.<group>`).
+  1ef569ea8f91b6df 2f2022bcb6040fdc A17: Має бути повністю в нижньому регістрі.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames/shortNames:
-- 5f060ef6762d3636: shortNames — це короткі імена ресурсу, які публікуються в документах виявлення API і які клієнти використовують для підтримки викликів на кшталт `kubectl get <shortname>`.
-  515562354392eac2: Мають бути повністю в нижньому регістрі.
+- b5ceec10e9e6596c 5A40AAA77: shortNames — це короткі імена ресурсу, які публікуються в документах виявлення API і які клієнти використовують для підтримки викликів на кшталт `kubectl get <shortname>`.
+  5916c46929fa1ae5 345bc5a53bdc2a83 A19: Мають бути повністю в нижньому регістрі.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames/singular:
-- 5587436d7f237aba: singular — це імʼя ресурсу в однині.
-  d04b3ad5e50e2f6e: Має бути повністю в нижньому регістрі.
-  5894306c14593de2: Стандартно — `kind` у нижньому регістрі.
+- 5587436d7f237aba 38: singular — це імʼя ресурсу в однині.
+  38461652907e45dc 345bc5a53bdc2a83 A19: Має бути повністю в нижньому регістрі.
+  37ca652462f81368 526b530189ab54ca A23: Стандартно — `kind` у нижньому регістрі.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec:
-- b8f48d2903f6c9a8: CustomResourceDefinitionSpec описує, який вигляд, за задумом користувача, повинен мати його ресурс
+- fa5aae513ec1d228 A5A7A9A46: CustomResourceDefinitionSpec описує, який вигляд, за задумом користувача, повинен мати його ресурс
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec/conversion:
-- 1815e80395f14395: conversion визначає налаштування перетворення для CRD.
+- bffcacd4fff86e6a 41AAA: conversion визначає налаштування перетворення для CRD.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec/group:
-- ef9df787bcd909f5: group — це група API визначеного власного ресурсу.
-  11f1d9e45a7de1cf: Власні ресурси надаються за шляхом `/apis/<group>/...`.
-  d29ddcd38d333cb2: Має відповідати імені CustomResourceDefinition (у формі `<names.plural>.<group>`).
+- d13604fcc55641e9 10AAA31: group — це група API визначеного власного ресурсу.
+  8cccae16e97b3391 25de0322adfb1281 A40: Власні ресурси надаються за шляхом `/apis/<group>/...`.
+  68d095f530c48e06 193cb7ce1328d7f0 A20A5A7A34: Має відповідати імені CustomResourceDefinition (у формі `<names.plural>.<group>`).
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec/names:
-- 575979c3ba138222: names задає імена ресурсу та виду для власного ресурсу.
+- 575979c3ba138222 55: names задає імена ресурсу та виду для власного ресурсу.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec/preserveUnknownFields:
-- 306120ad005e214c: preserveUnknownFields вказує, що поля обʼєкта, не зазначені в схемі OpenAPI, слід залишати під час збереження у сховищі.
-  c2fdf54434a661a3: apiVersion, kind, metadata і відомі поля всередині metadata зберігаються завжди.
-  f7ca36d426805134: Це поле застаріле; замість нього слід задавати для `x-preserve-unknown-fields` значення true у `spec.versions[*].schema.openAPIV3Schema`.
-  4a3c2c50e758525f: Див. https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#field-pruning — там наведено подробиці.
+- dbaa32494a56143d 8A6A55A3AAA46: preserveUnknownFields вказує, що поля обʼєкта, не зазначені в схемі OpenAPI, слід залишати під час збереження у сховищі.
+  53f111f779010f5b ee1d363e279f482e 3A64: apiVersion, kind, metadata і відомі поля всередині metadata зберігаються завжди.
+  72c40991d2d23d39 2ff8e435b26ac291 A88AAAAA5: Це поле застаріле; замість нього слід задавати для `x-preserve-unknown-fields` значення true у `spec.versions[*].schema.openAPIV3Schema`.
+  812ad9ce1df4eb28 f293c0e9340cb541 A106: Див. https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#field-pruning — там наведено подробиці.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec/scope:
-- 49f89921757d46a4: scope вказує, чи є визначений власний ресурс ресурсом рівня кластера, чи рівня простору імен.
-  09c56c59c2642dfe: 'Дозволені значення: `Cluster` і `Namespaced`.'
+- 49f89921757d46a4 71: scope вказує, чи є визначений власний ресурс ресурсом рівня кластера, чи рівня простору імен.
+  0ea19e99e337aa2d 963725f8f2d0138e A15A9A9: 'Дозволені значення: `Cluster` і `Namespaced`.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec/versions:
-- f5915faca422e704: versions — це список усіх версій API визначеного власного ресурсу.
-  afb0ba63e81110e9: За іменами версій обчислюється порядок, у якому версії, що надаються, перелічено у виявленні API.
-  115bc6188fcc61ee: Якщо рядок версії має стиль Kubernetes ("kube-like"), під час сортування він стоятиме вище за рядки версій не в стилі "kube-like", які впорядковуються лексикографічно.
-  dd1a22a83bdc1175: Версії в стилі "Kube-like" починаються з "v", далі йде число (основна версія), а потім, необовʼязково, рядок "alpha" або "beta" і ще одне число (додаткова версія).
-  93f1eaf007e2fbce: Вони сортуються спочатку за правилом GA > beta > alpha (де GA — це версія без суфікса на кшталт beta чи alpha), а потім порівнянням основної версії й далі — додаткової.
-  96905013734e9804: 'Приклад відсортованого списку версій: v10, v2, v1, v11beta2, v10beta3, v3beta1, v12alpha1, v11alpha2, foo1, foo10.'
+- cf31700b4e2ec923 22AAA34: versions — це список усіх версій API визначеного власного ресурсу.
+  8f972cd9ef03c232 32956f7a48465cae A67AAA9: За іменами версій обчислюється порядок, у якому версії, що надаються, перелічено у виявленні API.
+  4065a1a9448d8736 a618172e1f7eae68 A99: Якщо рядок версії має стиль Kubernetes ("kube-like"), під час сортування він стоятиме вище за рядки версій не в стилі "kube-like", які впорядковуються лексикографічно.
+  999236b7abf66ad7 a8a87d2b289c153b A130: Версії в стилі "Kube-like" починаються з "v", далі йде число (основна версія), а потім, необовʼязково, рядок "alpha" або "beta" і ще одне число (додаткова версія).
+  06055754f99c47bd 67aea9b95c730c4b A20AA14AA85: Вони сортуються спочатку за правилом GA > beta > alpha (де GA — це версія без суфікса на кшталт beta чи alpha), а потім порівнянням основної версії й далі — додаткової.
+  0df4773bda101461 037250b9ef2d81f9 A64: 'Приклад відсортованого списку версій: v10, v2, v1, v11beta2, v10beta3, v3beta1, v12alpha1, v11alpha2, foo1, foo10.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionStatus:
-- c6121479b0b1037c: CustomResourceDefinitionStatus вказує стан CustomResourceDefinition
+- 86b9b6ffa46e6a18 A5A7A9A27A5A7A9: CustomResourceDefinitionStatus вказує стан CustomResourceDefinition
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionStatus/acceptedNames:
-- a81f04227054d965: acceptedNames — це імена, які фактично використовуються для виявлення.
-  f7d37e96d230d579: Вони можуть відрізнятися від імен у spec.
+- cbe547d77e6f00d1 8A55: acceptedNames — це імена, які фактично використовуються для виявлення.
+  ab872d5d12d292b0 ed76be470367f9b0 A35: Вони можуть відрізнятися від імен у spec.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionStatus/conditions:
-- daa77051c39f5ebf: conditions вказує стан окремих аспектів CustomResourceDefinition
+- 7aa26e3af3d85822 46A5A7A9: conditions вказує стан окремих аспектів CustomResourceDefinition
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionStatus/observedGeneration:
-- 3374fb1a3b8c51c6: Покоління, яке зафіксував контролер CRD.
+- 8f972a414d611c10 A25AAA10: Покоління, яке зафіксував контролер CRD.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionStatus/storedVersions:
-- 8e45bf25b9998f89: storedVersions перелічує всі версії обʼєктів CustomResource, які будь-коли було збережено.
-  be08926b253fd33f: Відстеження цих версій уможливлює міграцію версій, збережених в etcd.
-  b1b14e81d0caabf6: Це поле змінне, щоб контролер міграції міг завершити міграцію на іншу версію (переконавшись, що у сховищі не залишилося старих обʼєктів), а потім вилучити решту версій із цього списку.
-  55f44a9a9a4147cf: Версії не можна вилучати зі `spec.versions`, доки вони є в цьому списку.
+- 4a4e28584fc3ac25 6A25A5A29: storedVersions перелічує всі версії обʼєктів CustomResource, які будь-коли було збережено.
+  b61ea8e9516fe06b 13f2a1c71da2a607 A63: Відстеження цих версій уможливлює міграцію версій, збережених в etcd.
+  38fad3168bc869de 4e0b3042b08938b0 A154: Це поле змінне, щоб контролер міграції міг завершити міграцію на іншу версію (переконавшись, що у сховищі не залишилося старих обʼєктів), а потім вилучити решту версій із цього списку.
+  82aac02f6ededeb0 130132ced2b185a4 A62: Версії не можна вилучати зі `spec.versions`, доки вони є в цьому списку.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion:
-- bf1d2247a9c782a1: CustomResourceDefinitionVersion описує версію для CRD.
+- 13a8282b7720e160 A5A7A9A26AAA: CustomResourceDefinitionVersion описує версію для CRD.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/additionalPrinterColumns:
-- ed8dca7c546f2ae3: additionalPrinterColumns задає додаткові стовпці, що повертаються у виводі Table.
-  a58a76a7d8970a0e: Див. https://kubernetes.io/docs/reference/using-api/api-concepts/#receiving-resources-as-tables — там наведено подробиці.
-  abb833d9011db020: Якщо стовпців не вказано, використовується один стовпець, що показує вік власного ресурсу.
+- daee0637933e309f 10A6A42A10: additionalPrinterColumns задає додаткові стовпці, що повертаються у виводі Table.
+  8bca54349717d73e 3e3483b48636214c A87: Див. https://kubernetes.io/docs/reference/using-api/api-concepts/#receiving-resources-as-tables — там наведено подробиці.
+  5e8231ace700e53a c35670706698b03f A76: Якщо стовпців не вказано, використовується один стовпець, що показує вік власного ресурсу.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/deprecated:
-- 6bf4512876a2742b: deprecated вказує, що ця версія API власного ресурсу застаріла.
-  8a8bc90f3dacf535: Якщо задано true, запити API до цієї версії отримують у відповіді сервера заголовок із попередженням.
-  b7fb60a7b7491ee6: Стандартно — false.
+- 8316420bc3bd1c39 49AAA12: deprecated вказує, що ця версія API власного ресурсу застаріла.
+  6d4cc8ade294f704 00c9bc05b07d5129 A12AAA61: Якщо задано true, запити API до цієї версії отримують у відповіді сервера заголовок із попередженням.
+  2593af90ed2448a5 091922e67c5d0453 A14: Стандартно — false.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/deprecationWarning:
-- 9d456c12547ad400: deprecationWarning перевизначає стандартне попередження, що повертається клієнтам API.
-  1a93a05088767dcb: Можна задавати лише тоді, коли `deprecated` має значення true.
-  80ec274123d0e354: Стандартне попередження повідомляє, що ця версія застаріла, і рекомендує використовувати найновішу з версій, що надаються, з такою самою або вищою стабільністю, якщо така є.
+- 410c21ec9401cd47 11A42AAA7: deprecationWarning перевизначає стандартне попередження, що повертається клієнтам API.
+  5ee2ad1305292726 608e0de91b76f369 A31: Можна задавати лише тоді, коли `deprecated` має значення true.
+  33ac7d23972d485d 28968d19c803c254 A124: Стандартне попередження повідомляє, що ця версія застаріла, і рекомендує використовувати найновішу з версій, що надаються, з такою самою або вищою стабільністю, якщо така є.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/name:
-- 7fa6cb50b2640dcd: name — це імʼя версії, наприклад “v1”, “v2beta1” тощо.
-  c9530be411965b90: Власні ресурси надаються в цій версії за шляхом `/apis/<group>/<version>/...`, якщо `served` має значення true.
+- 7fa6cb50b2640dcd 31: name — це імʼя версії, наприклад “v1”, “v2beta1” тощо.
+  b27cfffe2cfbb24d b89a09172d224722 A74: Власні ресурси надаються в цій версії за шляхом `/apis/<group>/<version>/...`, якщо `served` має значення true.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/schema:
-- 9281b7e204f20d9f: schema описує схему, яка використовується для перевірки, відкидання полів і встановлення стандартних значень у цій версії власного ресурсу.
+- 9281b7e204f20d9f 93: schema описує схему, яка використовується для перевірки, відкидання полів і встановлення стандартних значень у цій версії власного ресурсу.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/selectableFields:
-- bbf8aac7cc358564: selectableFields задає шляхи до полів, які можна використовувати як селектори полів.
-  8d16de3e6f784c7e: Дозволено щонайбільше 8 полів, доступних для вибору.
-  849897ceef7d7b33: Див. https://kubernetes.io/docs/concepts/overview/working-with-objects/field-selectors
+- e56c54167482e98f 10A56: selectableFields задає шляхи до полів, які можна використовувати як селектори полів.
+  0e650a606b246255 a972666a1fe4fc37 A35: Дозволено щонайбільше 8 полів, доступних для вибору.
+  8d891c2df7337255 e1c179bd32887dcc A71: Див. https://kubernetes.io/docs/concepts/overview/working-with-objects/field-selectors
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/served:
-- f87d2dd953b38200: served — це прапорець, що вмикає або вимикає надання цієї версії через REST API
+- d028d29b875ab42c 59AAAAAAA1: served — це прапорець, що вмикає або вимикає надання цієї версії через REST API
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/storage:
-- ca2fbd3171b96175: storage вказує, що цю версію слід використовувати під час збереження власних ресурсів у сховищі.
-  6414d90b30314ff1: Має бути рівно одна версія зі storage=true.
+- ca2fbd3171b96175 77: storage вказує, що цю версію слід використовувати під час збереження власних ресурсів у сховищі.
+  8e3c684420a06699 54cafed43bbace37 A42: Має бути рівно одна версія зі storage=true.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/subresources:
-- e11eed82ae30a656: subresources визначає, які підресурси має ця версія визначеного власного ресурсу.
+- e11eed82ae30a656 76: subresources визначає, які підресурси має ця версія визначеного власного ресурсу.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale:
-- 278e0e27dc34a37e: CustomResourceSubresourceScale визначає, як надавати підресурс scale для обʼєктів CustomResource.
+- c6bb51d38cc1a9d8 A5A7A10A43A5A8: CustomResourceSubresourceScale визначає, як надавати підресурс scale для обʼєктів CustomResource.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale/labelSelectorPath:
-- 7447cc309d52418f: labelSelectorPath визначає всередині власного ресурсу шлях JSON, що відповідає `status.selector` обʼєкта Scale.
-  817243182410ca92: Дозволено лише шляхи JSON без нотації масивів.
-  cc0eb1846d86f067: Має бути шляхом JSON у межах `.status` або `.spec`.
-  f7517483defbe498: Для роботи з HorizontalPodAutoscaler його потрібно задати.
-  837f556c78798175: Поле, на яке вказує цей шлях JSON, має бути рядковим полем (а не складною структурою селектора), що містить серіалізований селектор міток у вигляді рядка.
-  e1af3ad561f4557b: 'Докладніше: https://kubernetes.io/docs/tasks/access-kubernetes-api/custom-resources/custom-resource-definitions#scale-subresource Якщо у власному ресурсі за вказаним шляхом немає значення, значенням `status.selector` у підресурсі `/scale` стандартно буде порожній рядок.'
+- beddd4c476261fa4 5A7A13AAAA44A18: labelSelectorPath визначає всередині власного ресурсу шлях JSON, що відповідає `status.selector` обʼєкта Scale.
+  476599c19ca3d0e7 6daa87f04ee88132 A3AAAA38: Дозволено лише шляхи JSON без нотації масивів.
+  5bd516ba6b69e373 1c7fd97c970b558a A6AAAAA20: Має бути шляхом JSON у межах `.status` або `.spec`.
+  e5d714e165b3df6f 33138d4db64a1296 A18A9A2A9: Для роботи з HorizontalPodAutoscaler його потрібно задати.
+  54c194064eca03d7 479aff948200dbdd A20AAAA96: Поле, на яке вказує цей шлях JSON, має бути рядковим полем (а не складною структурою селектора), що містить серіалізований селектор міток у вигляді рядка.
+  e2682a3a83f73857 dd6da0e3191545d3 A108A121: 'Докладніше: https://kubernetes.io/docs/tasks/access-kubernetes-api/custom-resources/custom-resource-definitions#scale-subresource Якщо у власному ресурсі за вказаним шляхом немає значення, значенням `status.selector` у підресурсі `/scale` стандартно буде порожній рядок.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale/specReplicasPath:
-- 077db553add29bf6: specReplicasPath визначає всередині власного ресурсу шлях JSON, що відповідає `spec.replicas` обʼєкта Scale.
-  27881b3e161855b1: Дозволено лише шляхи JSON без нотації масивів.
-  0749a7ef4393c35b: Має бути шляхом JSON у межах `.spec`.
-  99262bb7d8f6d4e7: Якщо у власному ресурсі за вказаним шляхом немає значення, підресурс `/scale` повертатиме помилку на запит GET.
+- 8a32cbda44bad7ac 4A7A13AAAA44A16: specReplicasPath визначає всередині власного ресурсу шлях JSON, що відповідає `spec.replicas` обʼєкта Scale.
+  bdeabaf4f6a419f1 6daa87f04ee88132 A3AAAA38: Дозволено лише шляхи JSON без нотації масивів.
+  38d65effa7d1d9c2 2b7182f09f8a7c77 A6AAAAA12: Має бути шляхом JSON у межах `.spec`.
+  d03a35e138ed441b 378914490d4d814d A89AAA: Якщо у власному ресурсі за вказаним шляхом немає значення, підресурс `/scale` повертатиме помилку на запит GET.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale/statusReplicasPath:
-- 2ea57594e98cdc6d: statusReplicasPath визначає всередині власного ресурсу шлях JSON, що відповідає `status.replicas` обʼєкта Scale.
-  666e0031926564bc: Дозволено лише шляхи JSON без нотації масивів.
-  0b4efa23ddbe8339: Має бути шляхом JSON у межах `.status`.
-  dabab52e22882583: Якщо у власному ресурсі за вказаним шляхом немає значення, значенням `status.replicas` у підресурсі `/scale` стандартно буде 0.
+- 1e547997fb585ed0 6A7A13AAAA44A18: statusReplicasPath визначає всередині власного ресурсу шлях JSON, що відповідає `status.replicas` обʼєкта Scale.
+  15358954a3054c69 6daa87f04ee88132 A3AAAA38: Дозволено лише шляхи JSON без нотації масивів.
+  689f1d45d9309c2c a4b41bee1931419f A6AAAAA14: Має бути шляхом JSON у межах `.status`.
+  cd89bc387e9b1640 91efa704116fcc74 A107: Якщо у власному ресурсі за вказаним шляхом немає значення, значенням `status.replicas` у підресурсі `/scale` стандартно буде 0.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceStatus:
-- 74c3eca3f7e1e6ca: CustomResourceSubresourceStatus визначає, як надавати підресурс status для обʼєктів CustomResource.
-  15337a28fe2618c8: Статус представлено шляхом JSON `.status` усередині CustomResource.
-  f8fa07f13b47628a: 'Якщо задано: * для власного ресурсу надається підресурс /status * запити PUT до підресурсу /status приймають обʼєкт власного ресурсу та ігнорують зміни в усьому, крім розділу status * запити PUT/POST/PATCH до власного ресурсу ігнорують зміни в розділі status'
+- 7a5deb80a33ab57e A5A7A10A45A5A8: CustomResourceSubresourceStatus визначає, як надавати підресурс status для обʼєктів CustomResource.
+  ef012cb938b54499 2398c472b8ab6a0b A29AAAA13A5A7: Статус представлено шляхом JSON `.status` усередині CustomResource.
+  054088e35283c94e 71fc5ec57ff346cd A51AAA102AAAAAAAAAAAA57: 'Якщо задано: * для власного ресурсу надається підресурс /status * запити PUT до підресурсу /status приймають обʼєкт власного ресурсу та ігнорують зміни в усьому, крім розділу status * запити PUT/POST/PATCH до власного ресурсу ігнорують зміни в розділі status'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresources:
-- f433e56f9a83beab: CustomResourceSubresources визначає підресурси status і scale для обʼєктів CustomResource.
+- 8b1e8fb25f8676df A5A7A50A5A8: CustomResourceSubresources визначає підресурси status і scale для обʼєктів CustomResource.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresources/scale:
-- 96563fdae49a441b: scale вказує, що власний ресурс має надавати підресурс `/scale`, який повертає обʼєкт Scale з `autoscaling/v1`.
+- 6c842e3b4e4406a6 84A10: scale вказує, що власний ресурс має надавати підресурс `/scale`, який повертає обʼєкт Scale з `autoscaling/v1`.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresources/status:
-- 20a0abe8d11eb55d: status вказує, що власний ресурс має надавати підресурс `/status`.
-  cf8f498288761781: 'Якщо ввімкнено:'
-- 5817933253ea320c: запити до основної точки доступу власного ресурсу ігнорують зміни в розділі `status` обʼєкта.
-- 905a84787c7157ae: запити до підресурсу `/status` власного ресурсу ігнорують зміни в усьому, крім розділу `status` обʼєкта.
+- 20a0abe8d11eb55d 61: status вказує, що власний ресурс має надавати підресурс `/status`.
+  fb292b81efe2be3b 87534d1e6109fa03 A10: 'Якщо ввімкнено:'
+- 5817933253ea320c 83: запити до основної точки доступу власного ресурсу ігнорують зміни в розділі `status` обʼєкта.
+- 905a84787c7157ae 102: запити до підресурсу `/status` власного ресурсу ігнорують зміни в усьому, крім розділу `status` обʼєкта.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceValidation:
-- dcd2d48bff2ba18e: CustomResourceValidation — це список методів перевірки для обʼєктів CustomResource.
+- 98ea3ca17c5ea128 A5A7A38A5A8: CustomResourceValidation — це список методів перевірки для обʼєктів CustomResource.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceValidation/openAPIV3Schema:
-- 86709a72bd50b932: openAPIV3Schema — це схема OpenAPI v3, яка використовується для перевірки й відкидання полів.
+- d1dbb22ad5e22e5c 4AAAAA10A3AAA35: openAPIV3Schema — це схема OpenAPI v3, яка використовується для перевірки й відкидання полів.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ExternalDocumentation:
-- 5dae7054b77202e5: ExternalDocumentation дає змогу послатися на зовнішній ресурс із розширеною документацією.
+- 6afadc53903d334f A7A71: ExternalDocumentation дає змогу послатися на зовнішній ресурс із розширеною документацією.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON:
-- 2820802d50c26e15: JSON представляє будь-яке допустиме значення JSON.
-  b6b4378109621392: 'Підтримуються такі типи: bool, int64, float64, string, []interface{}, map[string]interface{} і nil.'
+- 65841815518eac52 AAAA18AAAA5: JSON представляє будь-яке допустиме значення JSON.
+  1226eaaef86a1c9b 81454e90f2e52100 A72: 'Підтримуються такі типи: bool, int64, float64, string, []interface{}, map[string]interface{} і nil.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps:
-- e801dfa45762c448: JSONSchemaProps — це схема JSON-Schema, що відповідає специфікації Draft 4 (http://json-schema.org/).
+- 9eb4fdcadd4e05a2 AAAAA5A7AAAAA14A12A21: JSONSchemaProps — це схема JSON-Schema, що відповідає специфікації Draft 4 (http://json-schema.org/).
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/default:
-- 37a7717ffcd289a3: default — це стандартне значення для невизначених полів обʼєкта.
-  6289d90ddb859d8d: Установлення стандартних значень — це функція рівня бета, якою керує функціональна можливість CustomResourceDefaulting.
-  a96e806f0cd42386: Для встановлення стандартних значень потрібно, щоб spec.preserveUnknownFields мало значення false.
+- 37a7717ffcd289a3 46: default — це стандартне значення для невизначених полів обʼєкта.
+  f062c0834ee6919e cba5ff9ae7dea8d7 A31A5A7A20: Установлення стандартних значень — це функція рівня бета, якою керує функціональна можливість CustomResourceDefaulting.
+  75942dced2243dbd b1dc3f10e1e87bf2 A29A6A14: Для встановлення стандартних значень потрібно, щоб spec.preserveUnknownFields мало значення false.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/format:
-- 1bbe489cad1cd2fc: format — це рядок формату OpenAPI v3.
-  f182886833ca28df: Невідомі формати ігноруються.
-  f46ef82fc2e708bf: 'Перевіряються такі формати:'
-- a4f19ce066e59bc1: 'bsonobjectid: ідентифікатор обʼєкта bson, тобто шістнадцятковий рядок із 24 символів'
-- 90248101960d27f1: 'uri: URI, як його розбирає net/url.ParseRequestURI у Golang'
-- 1e8967ce053463ba: 'email: адреса електронної пошти, як її розбирає net/mail.ParseAddress у Golang'
-- e256349a1e424f7a: 'hostname: допустиме подання імені хоста в інтернеті, як визначено в RFC 1034, розділ 3.1 [RFC1034].'
-- 300193d25d6d1412: 'ipv4: IP-адреса IPv4, як її розбирає net.ParseIP у Golang'
-- ec41cb19de6cbdcf: 'ipv6: IP-адреса IPv6, як її розбирає net.ParseIP у Golang'
-- 14cf2193bf7769df: 'cidr: CIDR, як його розбирає net.ParseCIDR у Golang'
-- ad03010cd8abb050: 'mac: MAC-адреса, як її розбирає net.ParseMAC у Golang'
-- 9878a057d1658196: 'uuid: UUID, у якому дозволено великі літери, визначений регулярним виразом (?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$'
-- b38dbca8cd78714c: 'uuid3: UUID3, у якому дозволено великі літери, визначений регулярним виразом (?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?3[0-9a-f]{3}-?[0-9a-f]{4}-?[0-9a-f]{12}$'
-- c1a3b6f50c1fd186: 'uuid4: UUID4, у якому дозволено великі літери, визначений регулярним виразом (?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?4[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$'
-- 9e979439cc525da9: 'uuid5: UUID5, у якому дозволено великі літери, визначений регулярним виразом (?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?5[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$'
-- d241457157513d59: 'isbn: рядок із номером ISBN10 або ISBN13, як-от "0321751043" або "978-0321751041"'
-- cb8278ffb3cc85a8: 'isbn10: рядок із номером ISBN10, як-от "0321751043"'
-- 426858e1739a139d: 'isbn13: рядок із номером ISBN13, як-от "978-0321751041"'
-- f2b31fdc7d8184d4: 'creditcard: номер кредитної картки, визначений регулярним виразом ^(?:4[0-9]{12}(?:[0-9]{3})?|5[1-5][0-9]{14}|6(?:011|5[0-9][0-9])[0-9]{12}|3[47][0-9]{13}|3(?:0[0-5]|[68][0-9])[0-9]{11}|(?:2131|1800|35\\d{3})\\d{11})$ упереміш із будь-якими нецифровими символами'
-- 88676ece698f5f12: 'ssn: номер соціального страхування США, що відповідає регулярному виразу ^\\d{3}[- ]?\\d{2}[- ]?\\d{4}$'
-- 70c6b6a4ebc5a01f: 'hexcolor: шістнадцятковий код кольору, як-от "#FFFFFF: відповідає регулярному виразу ^#?([0-9a-fA-F]{3}|[0-9a-fA-F]{6})$'
-- 0c64772dfdf9f44e: 'rgbcolor: код кольору RGB у вигляді rgb, як-от "rgb(255,255,2559"'
-- e133f5e084627a0c: 'byte: двійкові дані в кодуванні base64'
-- 8dce2c93ce26978f: 'password: будь-який рядок'
-- 67a397106688c549: 'date: рядок дати, як-от "2006-01-02", згідно з визначенням full-date у RFC3339'
-- 4ff668741ac2f095: 'duration: рядок тривалості, як-от "22 ns", який розбирає time.ParseDuration у Golang або який сумісний із форматом тривалості Scala'
-- 4307aaf13b794539: 'datetime: рядок дати й часу, як-от "2014-12-15T19:30:20.000Z", згідно з визначенням date-time у RFC3339.'
+- 8d0734cd2eabe79b 10A3AAA13: format — це рядок формату OpenAPI v3.
+  83a123a4341d28f8 bd60001f29ee702e A23: Невідомі формати ігноруються.
+  1328a48043a25e7a 7f61ccc0a1bced31 A30: 'Перевіряються такі формати:'
+- 4369a49971ba6e4f 23AA22: 'bsonobjectid: ідентифікатор обʼєкта bson, тобто шістнадцятковий рядок із 24 символів'
+- 3a926f8603f0a790 5AAA10A11A4A6AAA: 'uri: URI, як його розбирає net/url.ParseRequestURI у Golang'
+- 83f64e2b47e8358c 29A12A4A6: 'email: адреса електронної пошти, як її розбирає net/mail.ParseAddress у Golang'
+- 9b9892afbc13b6fa 33A26AAA7AAA: 'hostname: допустиме подання імені хоста в інтернеті, як визначено в RFC 1034, розділ 3.1 [RFC1034].'
+- c5f252463830e411 5AA1AA10A8A4AA: 'ipv4: IP-адреса IPv4, як її розбирає net.ParseIP у Golang'
+- f114095a0e1678e2 5AA1AA10A8A4AA: 'ipv6: IP-адреса IPv6, як її розбирає net.ParseIP у Golang'
+- 88fa992690f17e64 5AAAA10A8A4AAAA: 'cidr: CIDR, як його розбирає net.ParseCIDR у Golang'
+- 54d9bae1faff19eb 4AAA17A8A4AAA: 'mac: MAC-адреса, як її розбирає net.ParseMAC у Golang'
+- a02f340232ea9bfa 6AAAA47: 'uuid: UUID, у якому дозволено великі літери, визначений регулярним виразом (?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$'
+- 0e735f2cedcd4337 6AAAA47: 'uuid3: UUID3, у якому дозволено великі літери, визначений регулярним виразом (?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?3[0-9a-f]{3}-?[0-9a-f]{4}-?[0-9a-f]{12}$'
+- f084f935f39faf45 6AAAA49: 'uuid4: UUID4, у якому дозволено великі літери, визначений регулярним виразом (?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?4[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$'
+- 8f2f11545089fa05 6AAAA49: 'uuid5: UUID5, у якому дозволено великі літери, визначений регулярним виразом (?i)^[0-9a-f]{8}-?[0-9a-f]{4}-?5[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$'
+- 37cae2d1e100ae38 6AAAA2AAAA18: 'isbn: рядок із номером ISBN10 або ISBN13, як-от "0321751043" або "978-0321751041"'
+- 2c88c10891d592e1 6AAAA16: 'isbn10: рядок із номером ISBN10, як-от "0321751043"'
+- b62c489a06dd5894 6AAAA16: 'isbn13: рядок із номером ISBN13, як-от "978-0321751041"'
+- f2b31fdc7d8184d4 78: 'creditcard: номер кредитної картки, визначений регулярним виразом ^(?:4[0-9]{12}(?:[0-9]{3})?|5[1-5][0-9]{14}|6(?:011|5[0-9][0-9])[0-9]{12}|3[47][0-9]{13}|3(?:0[0-5]|[68][0-9])[0-9]{11}|(?:2131|1800|35\\d{3})\\d{11})$ упереміш із будь-якими нецифровими символами'
+- 53e74fb3d7d3bd36 4AA40: 'ssn: номер соціального страхування США, що відповідає регулярному виразу ^\\d{3}[- ]?\\d{2}[- ]?\\d{4}$'
+- 299a3e9271010991 34AAAAAA19AA2AA: 'hexcolor: шістнадцятковий код кольору, як-от "#FFFFFF: відповідає регулярному виразу ^#?([0-9a-fA-F]{3}|[0-9a-fA-F]{6})$'
+- a6bba3c8fdb9a559 10AAA23: 'rgbcolor: код кольору RGB у вигляді rgb, як-от "rgb(255,255,2559"'
+- e133f5e084627a0c 25: 'byte: двійкові дані в кодуванні base64'
+- 8dce2c93ce26978f 23: 'password: будь-який рядок'
+- c14051db69168b2f 40AAA: 'date: рядок дати, як-от "2006-01-02", згідно з визначенням full-date у RFC3339'
+- 0ca03bbd3f6f773c 39A9A4A23A18: 'duration: рядок тривалості, як-от "22 ns", який розбирає time.ParseDuration у Golang або який сумісний із форматом тривалості Scala'
+- 3b6964b5c78bda37 27AA21AAA: 'datetime: рядок дати й часу, як-от "2014-12-15T19:30:20.000Z", згідно з визначенням date-time у RFC3339.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-embedded-resource:
-- 326f69bd65e3c3e1: x-kubernetes-embedded-resource визначає, що значення є вбудованим обʼєктом Kubernetes runtime.Object з TypeMeta і ObjectMeta.
-  81613fa0e8f8d6bf: Тип має бути object.
-  8d99839d2c7ec0ff: Дозволено додатково обмежувати вбудований обʼєкт.
-  c87ea2378dd3cc14: kind, apiVersion і metadata перевіряються автоматично.
-  7c1e178fc68cd7c9: x-kubernetes-preserve-unknown-fields може мати значення true, але це не обовʼязково, якщо обʼєкт описано повністю (з точністю до kind, apiVersion, metadata).
+- 9113ebcb55c65236 58A16A9A3A6A5A3: x-kubernetes-embedded-resource визначає, що значення є вбудованим обʼєктом Kubernetes runtime.Object з TypeMeta і ObjectMeta.
+  5fb504deaa5693ee 0b4a9038ec071716 A18: Тип має бути object.
+  af1812bf923bc226 17da9871f2f249b4 A44: Дозволено додатково обмежувати вбудований обʼєкт.
+  0a253c481cde6578 559f8b45d154f5e8 7A42: kind, apiVersion і metadata перевіряються автоматично.
+  2ff52cf7fc48b5cb e3faf442e153bf89 105A14: x-kubernetes-preserve-unknown-fields може мати значення true, але це не обовʼязково, якщо обʼєкт описано повністю (з точністю до kind, apiVersion, metadata).
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-int-or-string:
-- e3bfbd8b87a533c0: x-kubernetes-int-or-string вказує, що це значення є або цілим числом, або рядком.
-  8d72fa92de1c9a47: 'Якщо задано true, дозволено порожній type, а type як дочірній елемент anyOf допускається за умови дотримання одного з таких шаблонів:'
-- 6a7ab0ff9f10ec04: 'anyOf:'
-- 3d6f29492f10eef2: 'type: integer'
-- fa248ef0e70c38aa: 'type: string'
-- e4c1c2f907f1e61c: 'allOf:'
-- 8c2412daed2c6e3c: '... нуль або більше'
+- e3bfbd8b87a533c0 70: x-kubernetes-int-or-string вказує, що це значення є або цілим числом, або рядком.
+  45d00b6f534af439 f4d22f305dfa1326 A50A48: 'Якщо задано true, дозволено порожній type, а type як дочірній елемент anyOf допускається за умови дотримання одного з таких шаблонів:'
+- f63f548b5146b8c8 3A1: 'anyOf:'
+- 3d6f29492f10eef2 11: 'type: integer'
+- fa248ef0e70c38aa 10: 'type: string'
+- 0deafe970f3ef84c 3A1: 'allOf:'
+- 8c2412daed2c6e3c 10: '... нуль або більше'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-list-map-keys:
-- 216f5ecdb5274a8d: x-kubernetes-list-map-keys анотує масив, у якого x-kubernetes-list-type має значення `map`, задаючи ключі, що використовуються як індекс мапи.
-- 924b7bf2072113a0: Цей тег МАЄ використовуватися лише для списків, у яких розширення "x-kubernetes-list-type" має значення "map".
-  05dd4474e70b7f12: Крім того, значення, вказані для цього атрибута, мають бути полями скалярного типу в дочірній структурі (вкладеність не підтримується).
-- b2d33e0ec406e4d6: Указані властивості повинні або бути обовʼязковими, або мати стандартне значення, щоб ці властивості гарантовано були в усіх елементах списку.
+- 216f5ecdb5274a8d 108: x-kubernetes-list-map-keys анотує масив, у якого x-kubernetes-list-type має значення `map`, задаючи ключі, що використовуються як індекс мапи.
+- 5c7c381755494b16 A6AAAA64: Цей тег МАЄ використовуватися лише для списків, у яких розширення "x-kubernetes-list-type" має значення "map".
+  9e075c0aa534615c 26972649c57bd45e A99: Крім того, значення, вказані для цього атрибута, мають бути полями скалярного типу в дочірній структурі (вкладеність не підтримується).
+- dac3d2863c0494a5 A108: Указані властивості повинні або бути обовʼязковими, або мати стандартне значення, щоб ці властивості гарантовано були в усіх елементах списку.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-list-type:
-- b82f6a5a4fa11568: x-kubernetes-list-type анотує масив, щоб докладніше описати його топологію.
-  17f3ca0760301a03: 'Це розширення дозволено використовувати лише для списків, і воно може мати одне з 3 значень:'
-- 160b9a61d63a623b: '`atomic`: список розглядається як єдина сутність, подібно до скаляра.'
-  b1cc322eebe67fdc: Під час оновлення атомарні списки замінюються повністю.
-  f655e3091033a8f8: Це розширення можна використовувати для списків будь-якого типу (структур, скалярів, ...).
-- 7cdcdf058a1b0394: '`set`: множини — це списки, які не повинні містити кількох елементів з однаковим значенням.'
-  d5dc6fb56eec13b5: Кожне значення має бути скаляром, обʼєктом, у якого x-kubernetes-map-type має значення `atomic`, або масивом, у якого x-kubernetes-list-type має значення `atomic`.
-- f0e543c4271bf25a: '`map`: ці списки схожі на мапи тим, що їхні елементи мають відмінний від індексу ключ, за яким їх ідентифікують.'
-  0d8f993cc0ed95c6: Під час злиття порядок зберігається.
-  cb410812c92a4518: Тег map дозволено використовувати лише для списку з елементами типу object.
-- 25003e08b7bc1220: Стандартно для масивів — atomic.
+- b82f6a5a4fa11568 63: x-kubernetes-list-type анотує масив, щоб докладніше описати його топологію.
+  fee152cf2e7de482 bf7a731c46b08fe3 A57: 'Це розширення дозволено використовувати лише для списків, і воно може мати одне з 3 значень:'
+- 160b9a61d63a623b 48: '`atomic`: список розглядається як єдина сутність, подібно до скаляра.'
+  327d885cfaf23800 8e9b21fa331bf244 A43: Під час оновлення атомарні списки замінюються повністю.
+  dc72cd23e46218b4 7e79d88108ab266b A48: Це розширення можна використовувати для списків будь-якого типу (структур, скалярів, ...).
+- f48e2950578caa91 3A55: '`set`: множини — це списки, які не повинні містити кількох елементів з однаковим значенням.'
+  78a520b8dac32fad eb4c4868b81ba83e A95: Кожне значення має бути скаляром, обʼєктом, у якого x-kubernetes-map-type має значення `atomic`, або масивом, у якого x-kubernetes-list-type має значення `atomic`.
+- 9c0dfab63570d73b 3A73: '`map`: ці списки схожі на мапи тим, що їхні елементи мають відмінний від індексу ключ, за яким їх ідентифікують.'
+  8e0f7c44db5a1c02 a9c1c70f94477ec0 A24: Під час злиття порядок зберігається.
+  74e7bb597ea86c9a c9babc4e9abc90cd A53: Тег map дозволено використовувати лише для списку з елементами типу object.
+- c3e32e6ce6ac0f90 A24: Стандартно для масивів — atomic.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-map-type:
-- c38ba4f4aeca3aff: x-kubernetes-map-type анотує обʼєкт, щоб докладніше описати його топологію.
-  457126db04dcbbe0: 'Це розширення дозволено використовувати лише тоді, коли тип — object, і воно може мати одне з 2 значень:'
-- ed13a7499e4c90fd: '`granular`: ці мапи є справжніми мапами (парами ключ-значення), і всі поля незалежні одне від одного (кожне з них може змінювати окремий виконавець).'
-  6fa487939edbb5fb: Це стандартна поведінка для всіх мап.
-- 160b9a61d63a623b: '`atomic`: список розглядається як єдина сутність, подібно до скаляра.'
-  899c09843f225914: Під час оновлення атомарні мапи замінюються повністю.
+- c38ba4f4aeca3aff 63: x-kubernetes-map-type анотує обʼєкт, щоб докладніше описати його топологію.
+  edb76448d4d7a4d1 b946b2b541ed916e A66: 'Це розширення дозволено використовувати лише тоді, коли тип — object, і воно може мати одне з 2 значень:'
+- eb0813d787cc6b7f 8A114: '`granular`: ці мапи є справжніми мапами (парами ключ-значення), і всі поля незалежні одне від одного (кожне з них може змінювати окремий виконавець).'
+  3cb7a0c4da170288 3f3f4256620c493d A34: Це стандартна поведінка для всіх мап.
+- 160b9a61d63a623b 48: '`atomic`: список розглядається як єдина сутність, подібно до скаляра.'
+  f42d431ccada9205 3b91853a903fb1a9 A42: Під час оновлення атомарні мапи замінюються повністю.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-preserve-unknown-fields:
-- 4885dcd75797e24d: x-kubernetes-preserve-unknown-fields не дає серверу API на етапі декодування відкидати поля, не зазначені в схемі перевірки.
-  5ebc76e4eeb6b33a: Це діє на поля рекурсивно, але якщо в схемі вказано вкладені properties або additionalProperties, відновлюється звичайне відкидання.
-  49b1eadf4b3f2390: Значення може бути або true, або невизначеним.
-  23427efc2d485a4e: False заборонено.
+- 13c2233203002976 40AAA76: x-kubernetes-preserve-unknown-fields не дає серверу API на етапі декодування відкидати поля, не зазначені в схемі перевірки.
+  23fc2c526aea60c5 370b6ee13f55ff87 A96A32: Це діє на поля рекурсивно, але якщо в схемі вказано вкладені properties або additionalProperties, відновлюється звичайне відкидання.
+  7b6d8901a440be22 8b704bbdc9fc2da0 A29: Значення може бути або true, або невизначеним.
+  bb3bf84966e2f551 37c9f4960a9268f1 A15: False заборонено.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-validations:
-- b727b2d83707f315: x-kubernetes-validations описує список правил перевірки, написаних мовою виразів CEL.
+- 0c82f55aa8e9c497 65AAA18: x-kubernetes-validations описує список правил перевірки, написаних мовою виразів CEL.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrArray:
-- 17792851930c09ab: JSONSchemaPropsOrArray представляє значення, яке може бути або JSONSchemaProps, або масивом JSONSchemaProps.
-  71a26059ef871161: Існує головно для потреб серіалізації.
+- a30cecd104281da1 AAAAA5A4A1A36AAAAA5A15AAAAA5A4: JSONSchemaPropsOrArray представляє значення, яке може бути або JSONSchemaProps, або масивом JSONSchemaProps.
+  999ff109902af50f 010415597c3f56a0 A33: Існує головно для потреб серіалізації.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrBool:
-- 473609018036f1bd: JSONSchemaPropsOrBool представляє JSONSchemaProps або булеве значення.
-  916d8b6b182f8d68: Для булевої властивості стандартно — true.
+- 2cce5916d43cf621 AAAAA5A4A1A13AAAAA5A19: JSONSchemaPropsOrBool представляє JSONSchemaProps або булеве значення.
+  8c717aea6be27c21 13546b88e9f4dd85 A34: Для булевої властивості стандартно — true.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray:
-- 4f79030e29799205: JSONSchemaPropsOrStringArray представляє JSONSchemaProps або масив рядків.
+- eebbcb96c9d5d251 AAAAA5A4A1A5A15AAAAA5A18: JSONSchemaPropsOrStringArray представляє JSONSchemaProps або масив рядків.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.SelectableField:
-- f905fa2aa056e516: SelectableField задає шлях JSON до поля, яке можна використовувати із селекторами полів.
+- b2a4062bc6d5fb63 A9A16AAAA43: SelectableField задає шлях JSON до поля, яке можна використовувати із селекторами полів.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.SelectableField/jsonPath:
-- f0ede82e33896707: jsonPath — це простий шлях JSON, який обчислюється для кожного власного ресурсу, щоб отримати значення для селектора полів.
-  6a4f05478883d7f6: Дозволено лише шляхи JSON без нотації масивів.
-  41ef0a5e8750f5bb: Має вказувати на поле типу string, boolean або integer.
-  9f164947bbc7ab42: Дозволено типи зі значеннями enum і рядки з форматами.
-  122e3dfda03f9a9a: Якщо jsonPath посилається на поле, якого немає в ресурсі, результатом обчислення jsonPath є порожній рядок.
-  148a4d227994061c: Не повинен указувати на поля метаданих.
-  58ef5701f95d09cf: Обовʼязкове.
+- b00ccb20b5c2fd74 4A12AAAA73: jsonPath — це простий шлях JSON, який обчислюється для кожного власного ресурсу, щоб отримати значення для селектора полів.
+  8ac15b636f8beb67 6daa87f04ee88132 A3AAAA38: Дозволено лише шляхи JSON без нотації масивів.
+  8fe68e861a8fda09 2221db5a13069586 A44: Має вказувати на поле типу string, boolean або integer.
+  63c020736f18dc39 bff852e49f28c10f A49: Дозволено типи зі значеннями enum і рядки з форматами.
+  9206ddacc8e589c7 82855c430df2e693 A5A40A27: Якщо jsonPath посилається на поле, якого немає в ресурсі, результатом обчислення jsonPath є порожній рядок.
+  4ed89c872ac5cb35 8953fa4cbd74da13 A26: Не повинен указувати на поля метаданих.
+  23155879b1c87bb5 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ServiceReference/path:
-- 6dce7676d053bf02: path — це необовʼязковий шлях URL, за яким відбуватиметься звернення до вебхука.
+- 602c9bace0608f6f 16AAA36: path — це необовʼязковий шлях URL, за яким відбуватиметься звернення до вебхука.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ServiceReference/port:
-- 42235ad1d2731b10: port — це необовʼязковий порт сервісу, через який відбуватиметься звернення до вебхука.
-  adab6d387cf130c4: '`port` має бути допустимим номером порту (1-65535 включно).'
-  5e7633208c59534f: Стандартно — 443 задля зворотної сумісності.
+- 42235ad1d2731b10 59: port — це необовʼязковий порт сервісу, через який відбуватиметься звернення до вебхука.
+  adab6d387cf130c4 aaf2e0f89173d9d6 37: '`port` має бути допустимим номером порту (1-65535 включно).'
+  cca9076c4270f742 7426bf73fdcbf423 A33: Стандартно — 443 задля зворотної сумісності.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule:
-- 1c9b5e2cfc9d8760: ValidationRule описує правило перевірки, написане мовою виразів CEL.
+- 64a98f8f7a639960 A9A39AAA18: ValidationRule описує правило перевірки, написане мовою виразів CEL.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/fieldPath:
-- 92c7b68825041a97: fieldPath представляє шлях до поля, який повертається, коли перевірку не пройдено. Це має бути відносний шлях JSON (тобто з нотацією масивів), що відлічується від розташування цього розширення x-kubernetes-validations у схемі й посилається на наявне поле. Наприклад, коли перевірка стосується певного атрибута `foo` у мапі `testMap`, для fieldPath можна задати `.testMap.foo`. Якщо перевірка вимагає, щоб два списки мали унікальні атрибути, у fieldPath можна вказати будь-який із цих списків, наприклад `.testList`. Числові індекси списків не підтримуються. Наразі підтримується операція доступу до дочірнього елемента для посилання на наявне поле. Докладніше див. у розділі [Підтримка JSONPath у Kubernetes](https://kubernetes.io/docs/reference/kubectl/jsonpath/). Числові індекси масивів не підтримуються. Щоб послатися на поле, імʼя якого містить спеціальні символи, використовуйте `['specialName']`. Наприклад, для атрибута `foo.34$` у списку `testList` у fieldPath можна вказати `.testList['foo.34$']`
+- 67f73da32e638987 5A55A16AAAA173A10A19A5A60A36A3A31A56A6AAAAA12A65A32A51A57A11A19A6: fieldPath представляє шлях до поля, який повертається, коли перевірку не пройдено. Це має бути відносний шлях JSON (тобто з нотацією масивів), що відлічується від розташування цього розширення x-kubernetes-validations у схемі й посилається на наявне поле. Наприклад, коли перевірка стосується певного атрибута `foo` у мапі `testMap`, для fieldPath можна задати `.testMap.foo`. Якщо перевірка вимагає, щоб два списки мали унікальні атрибути, у fieldPath можна вказати будь-який із цих списків, наприклад `.testList`. Числові індекси списків не підтримуються. Наразі підтримується операція доступу до дочірнього елемента для посилання на наявне поле. Докладніше див. у розділі [Підтримка JSONPath у Kubernetes](https://kubernetes.io/docs/reference/kubectl/jsonpath/). Числові індекси масивів не підтримуються. Щоб послатися на поле, імʼя якого містить спеціальні символи, використовуйте `['specialName']`. Наприклад, для атрибута `foo.34$` у списку `testList` у fieldPath можна вказати `.testList['foo.34$']`
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/message:
-- faa145c6955d0102: Message представляє повідомлення, яке показується, коли перевірку не пройдено.
-  d8cd2ceb51c31e98: Повідомлення обовʼязкове, якщо Rule містить розриви рядків.
-  fd10f581f9f122b6: Повідомлення не повинно містити розривів рядків.
-  57cb029648a10f04: 'Якщо не задано, повідомлення має вигляд "failed rule: {Rule}".'
-  d1556c8373a63023: Наприклад, "must be a URL with the host matching spec.host"
+- 221eae524ce23957 A54: Message представляє повідомлення, яке показується, коли перевірку не пройдено.
+  8083e0ca146f7146 1c8c3f05cd595d82 A24A21: Повідомлення обовʼязкове, якщо Rule містить розриви рядків.
+  70d1cae23bef4b3d 42d65804c14147f3 A33: Повідомлення не повинно містити розривів рядків.
+  9faa5ff4ec366e16 ea73f8e2466190ed A28A3: 'Якщо не задано, повідомлення має вигляд "failed rule: {Rule}".'
+  c311913ae140c1e4 05efd7a5aa63bbba 9AAA27: Наприклад, "must be a URL with the host matching spec.host"
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/messageExpression:
-- f05b057f2d7c504b: MessageExpression оголошує вираз CEL, результатом якого є повідомлення про невдалу перевірку, що повертається, коли це правило не виконано.
-  653db01972aac70e: Оскільки messageExpression використовується як повідомлення про невдачу, результатом його обчислення має бути рядок.
-  e42d158cf703050f: Якщо в правилі є і message, і messageExpression, то в разі невдалої перевірки буде використано messageExpression.
-  e14ecbad2b3a427f: Якщо messageExpression спричиняє помилку часу виконання, ця помилка записується в журнал, а повідомлення про невдалу перевірку формується так, ніби поле messageExpression не задано.
-  d7557d67c6398491: Якщо результатом messageExpression є порожній рядок, рядок лише з пробілів або рядок із розривами рядків, повідомлення про невдалу перевірку також буде сформовано так, ніби поле messageExpression не задано, а в журнал буде записано, що результатом messageExpression став порожній рядок, рядок лише з пробілів або рядок із розривами рядків.
-  d68ed27f0a5f19b1: messageExpression має доступ до всіх тих самих змінних, що й правило; єдина відмінність — тип результату.
-  6b302442e4a81ad0: 'Приклад: "x must be less than max ("+string(self.max)+")"'
+- 5410f520fbccaf1d A6A18AAA83: MessageExpression оголошує вираз CEL, результатом якого є повідомлення про невдалу перевірку, що повертається, коли це правило не виконано.
+  84a9d92db016d554 9e8a7fd0b01ed176 A11A55: Оскільки messageExpression використовується як повідомлення про невдачу, результатом його обчислення має бути рядок.
+  4d6f12603c2242a1 4c0c312adba30761 A22A37A36: Якщо в правилі є і message, і messageExpression, то в разі невдалої перевірки буде використано messageExpression.
+  92be595bc6cc19d6 22ae0646e339a9c0 A8A108A23: Якщо messageExpression спричиняє помилку часу виконання, ця помилка записується в журнал, а повідомлення про невдалу перевірку формується так, ніби поле messageExpression не задано.
+  7c5d1780d54e319e 2a6569283260c268 A8A148A44A82: Якщо результатом messageExpression є порожній рядок, рядок лише з пробілів або рядок із розривами рядків, повідомлення про невдалу перевірку також буде сформовано так, ніби поле messageExpression не задано, а в журнал буде записано, що результатом messageExpression став порожній рядок, рядок лише з пробілів або рядок із розривами рядків.
+  76b0dcfaa4d24bdf eb46b6c1c7c2db41 7A80: messageExpression має доступ до всіх тих самих змінних, що й правило; єдина відмінність — тип результату.
+  f4c08695941dda16 aa22eed48012c7f6 A37: 'Приклад: "x must be less than max ("+string(self.max)+")"'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/optionalOldSelf:
-- 5001382e18073478: optionalOldSelf використовується, щоб правило переходу обчислювалося навіть тоді, коли обʼєкт створюється вперше або в старому обʼєкті немає значення.
-- dfe70ced52c6c15e: Якщо ввімкнено, `oldSelf` буде необовʼязковим значенням CEL (optional), яке дорівнюватиме `None`, якщо старого значення немає або коли обʼєкт створюється вперше.
-- 2be84adc14d937b7: Перевірити наявність oldSelf можна за допомогою `oldSelf.hasValue()`, а після перевірки видобути значення — за допомогою `oldSelf.value()`.
-  6feb28b29866e20f: 'Докладніше див. у документації CEL про типи Optional: https://pkg.go.dev/github.com/google/cel-go/cel#OptionalTypes'
-- 4bb06b5f27249ec1: Не можна задавати, якщо `oldSelf` не використовується в `rule`.
+- 0e0b0500e2eb3e08 8A2A107: optionalOldSelf використовується, щоб правило переходу обчислювалося навіть тоді, коли обʼєкт створюється вперше або в старому обʼєкті немає значення.
+- f81d09ee071904ba A13A10AAA24A55: Якщо ввімкнено, `oldSelf` буде необовʼязковим значенням CEL (optional), яке дорівнюватиме `None`, якщо старого значення немає або коли обʼєкт створюється вперше.
+- 9202add97564e5d4 A26A11A6A36A8: Перевірити наявність oldSelf можна за допомогою `oldSelf.hasValue()`, а після перевірки видобути значення — за допомогою `oldSelf.value()`.
+  36f4e59dfc5abbff 66d3069ee611d246 A7AAA16A66A7A4: 'Докладніше див. у документації CEL про типи Optional: https://pkg.go.dev/github.com/google/cel-go/cel#OptionalTypes'
+- f8b7445facabfdb7 A19A15: Не можна задавати, якщо `oldSelf` не використовується в `rule`.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/reason:
-- 0ba4eeda266e2f78: reason надає машиночитну причину невдалої перевірки, яка повертається клієнту, коли запит не проходить це правило перевірки.
-  681aea1f75bf1a5e: Код статусу HTTP, що повертається клієнту, відповідатиме причині першого невиконаного правила перевірки.
-  bc8be5c8c74d6563: 'Наразі підтримуються такі причини: "FieldValueInvalid", "FieldValueForbidden", "FieldValueRequired", "FieldValueDuplicate".'
-  194582c02bf6a84f: Якщо не задано, стандартно використовується "FieldValueInvalid".
-  de94fe1b465202be: Читаючи це значення, клієнти повинні приймати всі причини, додані в майбутньому, а невідомі причини слід трактувати як FieldValueInvalid.
-- 4ca8444d0580668e: використовується, щоб повідомити про збіг значень, які мають бути унікальними (наприклад, унікальних ідентифікаторів).
-- 5ffd1991c416e124: використовується, щоб повідомити про допустимі (за правилами форматування) значення, які було б прийнято за певних умов, але які не дозволені за поточних умов (як-от політика безпеки).
-- bca884627b9e849f: використовується, щоб повідомити про неправильно сформовані значення (наприклад, невідповідність регулярному виразу, завелика довжина, вихід за межі).
-- f7e1810f08b505a0: використовується, щоб повідомити про обовʼязкові значення, яких не надано (наприклад, порожні рядки, значення null або порожні масиви).
+- 0ba4eeda266e2f78 113: reason надає машиночитну причину невдалої перевірки, яка повертається клієнту, коли запит не проходить це правило перевірки.
+  b823511f13fbaab6 4400e3b6a1de2853 A2AAAA88: Код статусу HTTP, що повертається клієнту, відповідатиме причині першого невиконаного правила перевірки.
+  06026734bcdf31ae 3c12f8374df92e92 A30A4A4A6A4A4A8A4A4A7A4A4A8: 'Наразі підтримуються такі причини: "FieldValueInvalid", "FieldValueForbidden", "FieldValueRequired", "FieldValueDuplicate".'
+  553df4327d7fae69 913e36fc0d5cab6d A19A4A4A6: Якщо не задано, стандартно використовується "FieldValueInvalid".
+  d36149135476606f 8ff20cf27897bc94 A97A4A4A6: Читаючи це значення, клієнти повинні приймати всі причини, додані в майбутньому, а невідомі причини слід трактувати як FieldValueInvalid.
+- c00a86ec9c5bdd40 56AA1: використовується, щоб повідомити про збіг значень, які мають бути унікальними (наприклад, унікальних ідентифікаторів).
+- 5ffd1991c416e124 149: використовується, щоб повідомити про допустимі (за правилами форматування) значення, які було б прийнято за певних умов, але які не дозволені за поточних умов (як-от політика безпеки).
+- bca884627b9e849f 65: використовується, щоб повідомити про неправильно сформовані значення (наприклад, невідповідність регулярному виразу, завелика довжина, вихід за межі).
+- f7e1810f08b505a0 83: використовується, щоб повідомити про обовʼязкові значення, яких не надано (наприклад, порожні рядки, значення null або порожні масиви).
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/rule:
-- db381ec8979eee1b: Rule представляє вираз, який буде обчислено засобами CEL.
-  3519cd2075f61ae3: 'Див.: https://github.com/google/cel-spec Область дії Rule визначається розташуванням розширення x-kubernetes-validations у схемі.'
-  4b23a0fc669ef5d3: Змінну `self` у виразі CEL привʼязано до значення в цій області дії.
-  1fe1e26bb2b4a168: 'Приклад:'
-- 57a643e653508289: 'Правило, область дії якого — корінь ресурсу з підресурсом status: {"rule": "self.status.actual <= self.spec.maxDesired"}'
-- 9b7f05a149226950: Якщо область дії Rule — обʼєкт із властивостями, доступні властивості обʼєкта можна вибирати як поля через `self.field`, а наявність поля можна перевірити через `has(self.field)`.
-  5073a8aa0e39614e: Поля зі значенням null у виразах CEL вважаються відсутніми.
-  9bf97a06c1995323: Якщо область дії Rule — обʼєкт з additionalProperties (тобто мапа), значення мапи доступні через `self[mapKey]`, наявність ключа в мапі можна перевірити через `mapKey in self`, а всі записи мапи доступні через макроси й функції CEL, як-от `self.all(...)`.
-  17a5a2061d09a225: Якщо область дії Rule — масив, елементи масиву доступні через `self[i]`, а також через макроси й функції.
-  8331442bef381f2e: Якщо область дії Rule — скаляр, `self` привʼязано до скалярного значення.
-  f5e7fe8cb29eaeda: 'Приклади:'
-- a374eef4904e1f78: 'Правило, область дії якого — мапа обʼєктів: {"rule": "self.components[''Widget''].priority < 10"}'
-- 8cda376afe08fcad: 'Правило, область дії якого — список цілих чисел: {"rule": "self.values.all(value, value >= 0 && value < 100)"}'
-- 955e68466ef41597: 'Правило, область дії якого — рядкове значення: {"rule": "self.startsWith(''kube'')"}'
-- 0776024f3d67c2d0: '`apiVersion`, `kind`, `metadata.name` і `metadata.generateName` завжди доступні з кореня обʼєкта та з будь-яких обʼєктів, анотованих x-kubernetes-embedded-resource.'
-  ee05116cb352dfd6: Жодні інші властивості метаданих не доступні.
-- cac19a08189477a3: Невідомі дані, збережені у власних ресурсах завдяки x-kubernetes-preserve-unknown-fields, недоступні у виразах CEL.
-  e37555ce3468da10: 'До них належать:'
-- b1284a60fcedb938: Значення невідомих полів, збережені схемами обʼєктів з x-kubernetes-preserve-unknown-fields.
-- 100347f3b2200a61: Властивості обʼєкта, схема яких має «невідомий тип».
-  777d9fd6f829be0b: '«Невідомий тип» рекурсивно визначається так:'
-- e03c811a2ea2b1da: Схема без типу, у якій x-kubernetes-preserve-unknown-fields має значення true
-- f2a97ba3e8072c51: Масив, у якого схема items має «невідомий тип»
-- 52a73d8ad098ed86: Обʼєкт, у якого схема additionalProperties має «невідомий тип»
-- fa78712d3d33e8ca: 'Правило, що звертається до властивості з іменем "namespace": {"rule": "self.__namespace__ > 0"}'
-- 6ec96195a88ac11a: 'Правило, що звертається до властивості з іменем "x-prop": {"rule": "self.x__dash__prop > 0"}'
-- 7688c3ca3394cd62: 'Правило, що звертається до властивості з іменем "redact__d": {"rule": "self.redact__underscores__d > 0"}'
-- c5a9a04683aeabca: Під час перевірки рівності масивів, у яких x-kubernetes-list-type має значення 'set' або 'map', порядок елементів ігнорується, тобто [1, 2] == [2, 1].
-  8209e3ee2df2ac14: 'Конкатенація масивів з x-kubernetes-list-type використовує семантику типу списку:'
-- 2f2ef6123bb0421b: Якщо `rule` використовує змінну `oldSelf`, воно неявно є правилом переходу (`transition rule`).
-- e4676c976d762132: Стандартно змінна `oldSelf` має той самий тип, що й `self`.
-  c9ca823cb4b1d365: Коли `optionalOldSelf` має значення true, змінна `oldSelf` є необовʼязковою змінною CEL (optional), у якої value() має той самий тип, що й `self`.
-  6bb7ba44120a2a73: Подробиці див. у документації до поля `optionalOldSelf`.
-- 1c41f97b1222781b: Стандартно правила переходу застосовуються лише до запитів UPDATE і пропускаються, якщо старого значення не вдалося знайти.
-  733b0ce45d017db9: Щоб правило переходу обчислювалося безумовно, можна задати для `optionalOldSelf` значення true.
+- cdb2f18ec614fdb7 A48AAA: Rule представляє вираз, який буде обчислено засобами CEL.
+  d623450c97ac32db 0b85d5b8eac5d136 30A2A71: 'Див.: https://github.com/google/cel-spec Область дії Rule визначається розташуванням розширення x-kubernetes-validations у схемі.'
+  95a5648e29eb39e9 47db39f95a054077 A19AAA33: Змінну `self` у виразі CEL привʼязано до значення в цій області дії.
+  8dac18f52500d26f 50d858e0985ecc7f A6: 'Приклад:'
+- 00ab567806945f6e A82A6: 'Правило, область дії якого — корінь ресурсу з підресурсом status: {"rule": "self.status.actual <= self.spec.maxDesired"}'
+- e11049ff45b5c6b2 A4A142: Якщо область дії Rule — обʼєкт із властивостями, доступні властивості обʼєкта можна вибирати як поля через `self.field`, а наявність поля можна перевірити через `has(self.field)`.
+  d338bd23188918ec a1039eb31cd12d53 A41AAA11: Поля зі значенням null у виразах CEL вважаються відсутніми.
+  dc896c76cd282d97 003d7537a8414c40 A4A35A54A34A45AAA31: Якщо область дії Rule — обʼєкт з additionalProperties (тобто мапа), значення мапи доступні через `self[mapKey]`, наявність ключа в мапі можна перевірити через `mapKey in self`, а всі записи мапи доступні через макроси й функції CEL, як-от `self.all(...)`.
+  7678cdd4bba0589d 502f38e574db9ebd A4A89: Якщо область дії Rule — масив, елементи масиву доступні через `self[i]`, а також через макроси й функції.
+  2e59319952df48b9 7a38708cc6a055c4 A4A47: Якщо область дії Rule — скаляр, `self` привʼязано до скалярного значення.
+  694230178739a5d4 c590b3c924c35c2f A7: 'Приклади:'
+- 8d423fe3aeef810e A42A13: 'Правило, область дії якого — мапа обʼєктів: {"rule": "self.components[''Widget''].priority < 10"}'
+- b6598191b7bd5045 A58: 'Правило, область дії якого — список цілих чисел: {"rule": "self.values.all(value, value >= 0 && value < 100)"}'
+- 2afa73003a3f4442 A37A7: 'Правило, область дії якого — рядкове значення: {"rule": "self.startsWith(''kube'')"}'
+- 2f93c3836ae8d3da A5A41A97: '`apiVersion`, `kind`, `metadata.name` і `metadata.generateName` завжди доступні з кореня обʼєкта та з будь-яких обʼєктів, анотованих x-kubernetes-embedded-resource.'
+  ee0758325e8e5984 e8f16daf75a74d0d A37: Жодні інші властивості метаданих не доступні.
+- 61db5dd872c70a08 A88AAA11: Невідомі дані, збережені у власних ресурсах завдяки x-kubernetes-preserve-unknown-fields, недоступні у виразах CEL.
+  1770df48efa0d0fb 169dd42cf272d330 A11: 'До них належать:'
+- 19cc8b2b3b70f484 A84: Значення невідомих полів, збережені схемами обʼєктів з x-kubernetes-preserve-unknown-fields.
+- ac9844a31eddc099 A54: Властивості обʼєкта, схема яких має «невідомий тип».
+  04497821aad87d1f 7426bca8a21ab29c A34: '«Невідомий тип» рекурсивно визначається так:'
+- 8e9493f54df799d3 A60: Схема без типу, у якій x-kubernetes-preserve-unknown-fields має значення true
+- 890bcedc13ce9ce3 A42: Масив, у якого схема items має «невідомий тип»
+- 9f2786b20ab1671e A25A32: Обʼєкт, у якого схема additionalProperties має «невідомий тип»
+- 1bdc5a91f88e57c5 A52: 'Правило, що звертається до властивості з іменем "namespace": {"rule": "self.__namespace__ > 0"}'
+- 6da5c0a8240b8d15 A48: 'Правило, що звертається до властивості з іменем "x-prop": {"rule": "self.x__dash__prop > 0"}'
+- 8278f1a692daf15a A59: 'Правило, що звертається до властивості з іменем "redact__d": {"rule": "self.redact__underscores__d > 0"}'
+- 7c9d82c9ac362f22 A69: Під час перевірки рівності масивів, у яких x-kubernetes-list-type має значення 'set' або 'map', порядок елементів ігнорується, тобто [1, 2] == [2, 1].
+  c624a99b650af335 2485811c4016b5b5 A71: 'Конкатенація масивів з x-kubernetes-list-type використовує семантику типу списку:'
+- e0a4372bc347002e A21A40: Якщо `rule` використовує змінну `oldSelf`, воно неявно є правилом переходу (`transition rule`).
+- 5431f3e386075ec6 A14A30: Стандартно змінна `oldSelf` має той самий тип, що й `self`.
+  932dba8572f72f82 9d708ea4314a7374 A11A2A15A14AAA45: Коли `optionalOldSelf` має значення true, змінна `oldSelf` є необовʼязковою змінною CEL (optional), у якої value() має той самий тип, що й `self`.
+  7690b7e5dfec2899 6e9b6fccba8ed305 A32A2A18: Подробиці див. у документації до поля `optionalOldSelf`.
+- b1b6cfe345892e9d A39AAAAAA48: Стандартно правила переходу застосовуються лише до запитів UPDATE і пропускаються, якщо старого значення не вдалося знайти.
+  01a662592887e4a2 ada8a7ef9de29669 A67A2A9: Щоб правило переходу обчислювалося безумовно, можна задати для `optionalOldSelf` значення true.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookClientConfig:
-- 369cfc33cd10726c: WebhookClientConfig містить інформацію для встановлення зʼєднання TLS із вебхуком
+- 7ba6702c01f72af0 A6A5A34AAA24: WebhookClientConfig містить інформацію для встановлення зʼєднання TLS із вебхуком
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookClientConfig/service:
-- b9ac3533a0514993: service — це посилання на сервіс цього вебхука.
-  6ac8098881dd2ba4: Потрібно вказати або service, або url.
+- b9ac3533a0514993 45: service — це посилання на сервіс цього вебхука.
+  4cd6776305d84528 e25e3939d906ab95 A32: Потрібно вказати або service, або url.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookConversion:
-- e93d191d2764b063: WebhookConversion описує, як викликати вебхук перетворення
+- 1b17bf8fd714537f A6A45: WebhookConversion описує, як викликати вебхук перетворення
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookConversion/clientConfig:
-- d0417bd8e690fc06: clientConfig — це вказівки щодо того, як викликати вебхук, якщо стратегія — `Webhook`.
+- 7deeecf3ab2c3d5c 6A56A6: clientConfig — це вказівки щодо того, як викликати вебхук, якщо стратегія — `Webhook`.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookConversion/conversionReviewVersions:
-- d14ba5b32b03ed4e: conversionReviewVersions — це впорядкований список бажаних версій `ConversionReview`, на які очікує вебхук.
-  dd08d760f2b3c720: Сервер API використає першу версію зі списку, яку він підтримує.
-  1878322d6e1c110c: Якщо сервер API не підтримує жодної з указаних у цьому списку версій, перетворення власного ресурсу завершиться помилкою.
-  1692cb43fbcd851f: Якщо збережена конфігурація вебхука вказує дозволені версії й не містить жодної версії, відомої серверу API, виклики вебхука завершуватимуться помилкою.
+- 5e1d4cd237556997 10A5A33A9A16A13: conversionReviewVersions — це впорядкований список бажаних версій `ConversionReview`, на які очікує вебхук.
+  35b5808b014664df 73d3cfa1fe19e357 A2AAA52: Сервер API використає першу версію зі списку, яку він підтримує.
+  9b130a4efc8454d5 c9876b037cbd4c0a A51AAA44: Якщо сервер API не підтримує жодної з указаних у цьому списку версій, перетворення власного ресурсу завершиться помилкою.
+  c7c03c24fb23ec7d 9de17504df475870 A11A81AAAA30: Якщо збережена конфігурація вебхука вказує дозволені версії й не містить жодної версії, відомої серверу API, виклики вебхука завершуватимуться помилкою.

@@ -1,247 +1,185 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
-# Each key is a digest of the English up to the end of that sentence. See "Built-in translations" in CONTRIBUTING.md.
+# Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.authorization.v1.FieldSelectorAttributes:
-- 271443de783a48f0: FieldSelectorAttributes позначає доступ, обмежений за полями.
-  aebcd20795850c98: Авторам вебхуків рекомендовано
-- 9b3eefbe305358d9: переконуватися, що rawSelector і requirements не задано одночасно
-- 817dd4043e52f016: враховувати поле requirements, якщо його задано
-- 49c45ca25c4e9562: не намагатися розбирати чи враховувати поле rawSelector, якщо його задано.
-- f980cee7eeed7aea: Це потрібно, щоб уникнути ще однієї CVE-2022-2880 (тобто ми не хочемо домагатися від різних систем згоди щодо того, як саме розбирати рядок запиту); див. https://www.oxeye.io/resources/golang-parameter-smuggling-attack — там наведено подробиці.
-  23260c7eada7a7cb: 'Для точок доступу *SubjectAccessReview у kube-apiserver:'
-- e5c573bcef9bb78b: Якщо rawSelector порожнє і requirements порожнє, запит не обмежується.
-- 5091cbfde0a0a11a: Якщо rawSelector задано, а requirements порожнє, rawSelector буде розібрано, і в разі успішного розбору буде застосовано обмеження.
-- ebe6f485d0d191ac: Якщо rawSelector порожнє, а requirements задано, слід дотримуватися requirements
-- b64c96d3af4b8ea7: Якщо задано і rawSelector, і requirements, запит недопустимий.
+- ac90f006eeb5243a A4A7A37: FieldSelectorAttributes позначає доступ, обмежений за полями.
+  434cd8dbab5e0545 89476bdd6d8023c5 A28: Авторам вебхуків рекомендовано
+- 81304624a93e7779 9A35: переконуватися, що rawSelector і requirements не задано одночасно
+- 817dd4043e52f016 33: враховувати поле requirements, якщо його задано
+- 04f1ad85480e80b2 29A17: не намагатися розбирати чи враховувати поле rawSelector, якщо його задано.
+- d7e934acdd765b2a A19AAA148: Це потрібно, щоб уникнути ще однієї CVE-2022-2880 (тобто ми не хочемо домагатися від різних систем згоди щодо того, як саме розбирати рядок запиту); див. https://www.oxeye.io/resources/golang-parameter-smuggling-attack — там наведено подробиці.
+  bc0227a963e9663b e2f27bc11ed5c62c A5A6A5A32: 'Для точок доступу *SubjectAccessReview у kube-apiserver:'
+- 30dee20fac75a64b A4A59: Якщо rawSelector порожнє і requirements порожнє, запит не обмежується.
+- 833a2d7b3db907d5 A4A45A49: Якщо rawSelector задано, а requirements порожнє, rawSelector буде розібрано, і в разі успішного розбору буде застосовано обмеження.
+- 37358e60028f08f0 A4A69: Якщо rawSelector порожнє, а requirements задано, слід дотримуватися requirements
+- f1999eb247bccc95 A4A60: Якщо задано і rawSelector, і requirements, запит недопустимий.
 io.k8s.api.authorization.v1.FieldSelectorAttributes/rawSelector:
-- d80ad5a4bb66fc5a: rawSelector — це серіалізований селектор полів, який було б передано в параметрі рядка запиту.
-  a001baf5afa90377: Реалізаціям вебхуків рекомендовано ігнорувати rawSelector.
-  4a7a8224c6ea298f: '*SubjectAccessReview у kube-apiserver розбиратиме rawSelector, якщо requirements не задано.'
+- 4e3ebada610e8543 3A77: rawSelector — це серіалізований селектор полів, який було б передано в параметрі рядка запиту.
+  2f78d0e22f8ad320 0d59ea91f5a88264 A45A7: Реалізаціям вебхуків рекомендовано ігнорувати rawSelector.
+  f1980e0814c6d15d 305e06d2a42df8e4 A16A6A5A20A43: '*SubjectAccessReview у kube-apiserver розбиратиме rawSelector, якщо requirements не задано.'
 io.k8s.api.authorization.v1.FieldSelectorAttributes/requirements:
-- af8cbf5256720568: requirements — це розібране подання селектора полів.
-  a0cc7c97241d9f56: Щоб екземпляр ресурсу відповідав селектору, мають виконуватися всі вимоги.
-  7970fe28d485f14a: Реалізаціям вебхуків слід обробляти вимоги, але як саме їх обробляти, вирішує вебхук.
-  e008763c34695624: Оскільки вимоги можуть лише обмежувати запит, його безпечно авторизувати як необмежений, якщо вимог не вдалося зрозуміти.
+- af8cbf5256720568 53: requirements — це розібране подання селектора полів.
+  9ba1e673b53d5310 47c412775d56e67b A61: Щоб екземпляр ресурсу відповідав селектору, мають виконуватися всі вимоги.
+  dfe9957416c8bf91 a05d5f1f8512b9de A79: Реалізаціям вебхуків слід обробляти вимоги, але як саме їх обробляти, вирішує вебхук.
+  c148b9a8b25f0c2a b2e659af69fb9361 A108: Оскільки вимоги можуть лише обмежувати запит, його безпечно авторизувати як необмежений, якщо вимог не вдалося зрозуміти.
 io.k8s.api.authorization.v1.LabelSelectorAttributes:
-- a96e76ec4a7ba83a: LabelSelectorAttributes позначає доступ, обмежений за мітками.
-  615d3488704ae8a5: Авторам вебхуків рекомендовано
+- f2a8ed6984f60205 A4A7A37: LabelSelectorAttributes позначає доступ, обмежений за мітками.
+  818bdefc5974f180 89476bdd6d8023c5 A28: Авторам вебхуків рекомендовано
 io.k8s.api.authorization.v1.LabelSelectorAttributes/requirements:
-- 7b1108c21e5dd5c3: requirements — це розібране подання селектора міток.
-  3f923a537c3eb45e: Щоб екземпляр ресурсу відповідав селектору, мають виконуватися всі вимоги.
-  20d833af82309900: Реалізаціям вебхуків слід обробляти вимоги, але як саме їх обробляти, вирішує вебхук.
-  c071099f3f3fff94: Оскільки вимоги можуть лише обмежувати запит, його безпечно авторизувати як необмежений, якщо вимог не вдалося зрозуміти.
+- 7b1108c21e5dd5c3 53: requirements — це розібране подання селектора міток.
+  2f89b90788f5f4e0 47c412775d56e67b A61: Щоб екземпляр ресурсу відповідав селектору, мають виконуватися всі вимоги.
+  66ec70e9c6e417c1 a05d5f1f8512b9de A79: Реалізаціям вебхуків слід обробляти вимоги, але як саме їх обробляти, вирішує вебхук.
+  435be2488917baed b2e659af69fb9361 A108: Оскільки вимоги можуть лише обмежувати запит, його безпечно авторизувати як необмежений, якщо вимог не вдалося зрозуміти.
 io.k8s.api.authorization.v1.LocalSubjectAccessReview:
-- c1604a1203f6bfa4: LocalSubjectAccessReview перевіряє, чи може користувач або група виконати дію в заданому просторі імен.
-  b427fb3fafc70cfd: Наявність ресурсу рівня простору імен значно спрощує надання політики рівня простору імен, що охоплює перевірку дозволів.
+- 70bef06c55a5d1e4 A4A6A5A70: LocalSubjectAccessReview перевіряє, чи може користувач або група виконати дію в заданому просторі імен.
+  946b1fe018ca153c 9a281eea31b1d1c2 A105: Наявність ресурсу рівня простору імен значно спрощує надання політики рівня простору імен, що охоплює перевірку дозволів.
 io.k8s.api.authorization.v1.LocalSubjectAccessReview/spec:
-- b253a2aa2b2d9b64: spec містить інформацію про запит, що оцінюється.
-  2cc510978255dda8: spec.namespace має збігатися з простором імен, до якого надіслано запит.
-  7dcce0f0d6f22fd8: Якщо поле порожнє, воно отримує стандартне значення.
-- e32a6cc64bef7fc7: Spec містить інформацію про запит, що оцінюється.
-  6b3c18bd92eee051: spec.namespace має збігатися з простором імен, до якого надіслано запит.
-  6611dc60da4ebadb: Якщо поле порожнє, воно отримує стандартне значення.
+- b253a2aa2b2d9b64 49: spec містить інформацію про запит, що оцінюється.
+  2cc510978255dda8 95fb29b4b965fa6b 62: spec.namespace має збігатися з простором імен, до якого надіслано запит.
+  a399e317610d07e3 37521ef1bb877440 A19: Якщо поле порожнє, воно отримує стандартне значення.
 io.k8s.api.authorization.v1.LocalSubjectAccessReview/status:
-- 5aa30e46d7df4b52: status заповнюється сервером і вказує, дозволено запит чи ні
-- d34b291003c9d5ac: Status заповнюється сервером і вказує, дозволено запит чи ні
+- 5aa30e46d7df4b52 70: status заповнюється сервером і вказує, дозволено запит чи ні
 io.k8s.api.authorization.v1.NonResourceAttributes:
-- 1f6728fd916c074e: NonResourceAttributes містить атрибути авторизації, доступні для нересурсних запитів до інтерфейсу Authorizer
+- 04b8ef2e857a1deb A2A7A79A18: NonResourceAttributes містить атрибути авторизації, доступні для нересурсних запитів до інтерфейсу Authorizer
 io.k8s.api.authorization.v1.NonResourceAttributes/path:
-- 710c1b45701481d8: path — це шлях URL запиту
-- b4ec22e5e0ca8ab0: Path — це шлях URL запиту
+- e3587bb700256f44 9AAA16: path — це шлях URL запиту
 io.k8s.api.authorization.v1.NonResourceAttributes/verb:
-- b70d49b33b779b2f: verb — це стандартне дієслово HTTP
-- dcba527225d95dad: Verb — це стандартне дієслово HTTP
+- b6ea7770d26fab2f 17AAAA4: verb — це стандартне дієслово HTTP
 io.k8s.api.authorization.v1.NonResourceRule:
-- 6de4ace48c7d8aae: NonResourceRule містить інформацію, що описує правило для нересурсної цілі
+- 7e6171b400d3f11b A2A7A54: NonResourceRule містить інформацію, що описує правило для нересурсної цілі
 io.k8s.api.authorization.v1.NonResourceRule/nonResourceURLs:
-- f8aa3159f180fcd2: nonResourceURLs — це набір часткових URL-адрес, до яких користувач має мати доступ.
-  781e23a4f0db4745: Символи * дозволено, але лише як повний останній сегмент шляху.
-  9fb15d91d0680970: '"*" означає всі.'
-- 77f594604eae45e6: NonResourceURLs — це набір часткових URL-адрес, до яких користувач має мати доступ.
-  47945d86a522e01f: Символи * дозволено, але лише як повний останній сегмент шляху.
-  313496fb0706b08d: '"*" означає всі.'
+- 3b3d155afeafb7b2 3A7AAA47: nonResourceURLs — це набір часткових URL-адрес, до яких користувач має мати доступ.
+  d11e6bdb2b645a9f c6c541d6b34a1b3b 45: Символи * дозволено, але лише як повний останній сегмент шляху.
+  c0dd6ebc8bdbe807 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.NonResourceRule/verbs:
-- b678c838defef717: 'verbs — це список дієслів нересурсного API Kubernetes, як-от: get, post, put, delete, patch, head, options.'
-  d936f83d696694f5: '"*" означає всі.'
-- 19b13b914666701a: 'Verb — це список дієслів нересурсного API Kubernetes, як-от: get, post, put, delete, patch, head, options.'
-  741e1c40992427a2: '"*" означає всі.'
+- 4ea8510da442db60 35AAA41: 'verbs — це список дієслів нересурсного API Kubernetes, як-от: get, post, put, delete, patch, head, options.'
+  70ea6c20ef88d1bd 84cb772f0a80f497 8: '"*" означає всі.'
+- f12a4b188a4ecf02 A33AAA41: 'Verb — це список дієслів нересурсного API Kubernetes, як-от: get, post, put, delete, patch, head, options.'
+  ea14db1d366671e1 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceAttributes:
-- 78de22110242ccaa: ResourceAttributes містить атрибути авторизації, доступні для ресурсних запитів до інтерфейсу Authorizer
+- 41d1dd9d73bbcc78 A7A76A18: ResourceAttributes містить атрибути авторизації, доступні для ресурсних запитів до інтерфейсу Authorizer
 io.k8s.api.authorization.v1.ResourceAttributes/fieldSelector:
-- 243760cf4ed931dd: fieldSelector описує обмеження доступу за полем.
-  427bde0027d1216a: Він може лише обмежувати доступ, а не розширювати його.
+- 2d9112f215d002da 5A49: fieldSelector описує обмеження доступу за полем.
+  5400594d56d8a141 cd64341c96f75c47 A31: Він може лише обмежувати доступ, а не розширювати його.
 io.k8s.api.authorization.v1.ResourceAttributes/group:
-- 52a44c5fa12763bf: group — це група API ресурсу.
-  4050e416017e0cd9: '"*" означає всі.'
-- b2ec4d7dd5d744bc: Group — це група API ресурсу.
-  ded32a91904c6d6b: '"*" означає всі.'
+- 38160d1014e1da59 10AAAA9A7: group — це група API ресурсу.
+  0bf6769b16441e88 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceAttributes/labelSelector:
-- 632b471ee70e2c6f: labelSelector описує обмеження доступу за мітками.
-  88b57127d3337f8a: Він може лише обмежувати доступ, а не розширювати його.
+- 6417c5961469b02c 5A50: labelSelector описує обмеження доступу за мітками.
+  32339829742ec0b6 cd64341c96f75c47 A31: Він може лише обмежувати доступ, а не розширювати його.
 io.k8s.api.authorization.v1.ResourceAttributes/name:
-- c69c261530d4dfe5: name — це імʼя ресурсу, який запитується для "get" або видаляється для "delete".
-  cc07ed27372f85ee: '"" (порожнє значення) означає всі.'
-- b287db2691d79010: Name — це імʼя ресурсу, який запитується для "get" або видаляється для "delete".
-  48a240a8cb0610dc: '"" (порожнє значення) означає всі.'
+- c69c261530d4dfe5 66: name — це імʼя ресурсу, який запитується для "get" або видаляється для "delete".
+  cc07ed27372f85ee 9f60ccaa48ff9d39 13: '"" (порожнє значення) означає всі.'
 io.k8s.api.authorization.v1.ResourceAttributes/namespace:
-- 33ddd256debaf146: namespace — це простір імен запитуваної дії. Наразі відсутність простору імен і всі простори імен не розрізняються. Для обʼєктів LocalSubjectAccessReview "" (порожнє значення) замінюється стандартним; для ресурсів рівня кластера "" (порожнє значення) залишається порожнім; для ресурсів рівня простору імен у SubjectAccessReview або SelfSubjectAccessReview "" (порожнє значення) означає «усі»
-- 29a116a69a1cf45a: Namespace — це простір імен запитуваної дії. Наразі відсутність простору імен і всі простори імен не розрізняються. Для обʼєктів LocalSubjectAccessReview "" (порожнє значення) замінюється стандартним; для ресурсів рівня кластера "" (порожнє значення) залишається порожнім; для ресурсів рівня простору імен у SubjectAccessReview або SelfSubjectAccessReview "" (порожнє значення) означає «усі»
+- ccf02e376e6a3a17 48A81A4A6A5A88A6A5A7A3A6A5A5: namespace — це простір імен запитуваної дії. Наразі відсутність простору імен і всі простори імен не розрізняються. Для обʼєктів LocalSubjectAccessReview "" (порожнє значення) замінюється стандартним; для ресурсів рівня кластера "" (порожнє значення) залишається порожнім; для ресурсів рівня простору імен у SubjectAccessReview або SelfSubjectAccessReview "" (порожнє значення) означає «усі»
 io.k8s.api.authorization.v1.ResourceAttributes/resource:
-- 55bf14fc74cbbcf8: resource — це один із наявних типів ресурсів.
-  bd3572d1f998d98b: '"*" означає всі.'
-- db9e1a0644291bdc: Resource — це один із наявних типів ресурсів.
-  8e4477d91ca18df1: '"*" означає всі.'
+- 55bf14fc74cbbcf8 39: resource — це один із наявних типів ресурсів.
+  bd3572d1f998d98b 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceAttributes/subresource:
-- 05d4f2a3400f63d7: subresource — це один із наявних типів ресурсів.
-  8c8be009a69cc7f8: '"" означає «жодного».'
-- 2e33d2769208da07: Subresource — це один із наявних типів ресурсів.
-  42a23542b3d56a8f: '"" означає «жодного».'
+- 05d4f2a3400f63d7 42: subresource — це один із наявних типів ресурсів.
+  8c8be009a69cc7f8 4d807d3e0d9f87ba 9: '"" означає «жодного».'
 io.k8s.api.authorization.v1.ResourceAttributes/verb:
-- a65588760d5e77d5: 'verb — це дієслово ресурсного API Kubernetes, як-от: get, list, watch, create, update, delete, proxy.'
-  26e688c63c727570: '"*" означає всі.'
-- 61904409483266d5: 'Verb — це дієслово ресурсного API Kubernetes, як-от: get, list, watch, create, update, delete, proxy.'
-  0870ce4c1df91e76: '"*" означає всі.'
+- 46498aa6bd8b3a27 25AAA43: 'verb — це дієслово ресурсного API Kubernetes, як-от: get, list, watch, create, update, delete, proxy.'
+  76826ae4ad0f6998 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceAttributes/version:
-- 2b97063d9dfdea17: version — це версія API ресурсу.
-  e1a55d2aee4d32ca: '"*" означає всі.'
-- 30563d83bfb11a26: Version — це версія API ресурсу.
-  a137fed54f699d48: '"*" означає всі.'
+- 6c9b4b4ca75ca436 12AAAA11A7: version — це версія API ресурсу.
+  72f2df7bb906324b 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceRule:
-- 8fc2f1780641713b: ResourceRule — це список дій, які субʼєкту дозволено виконувати над ресурсами.
-  17272ac7e51066f3: Порядок у списку не має значення; список може містити дублікати й бути неповним.
+- f8fee020712808bf A7A60: ResourceRule — це список дій, які субʼєкту дозволено виконувати над ресурсами.
+  e7077c172a2aa5df 8f64bfba23c9d627 A72: Порядок у списку не має значення; список може містити дублікати й бути неповним.
 io.k8s.api.authorization.v1.ResourceRule/apiGroups:
-- 6f83582ba73c1d53: apiGroups — це імʼя APIGroup, що містить ресурси.
-  238a8ed14a986f18: Якщо вказано кілька груп API, буде дозволено будь-яку дію, запитану щодо одного з перелічених ресурсів у будь-якій групі API.
-  60cf0272888143a6: '"*" означає всі.'
-- 6245d84c3d30c4ee: APIGroups — це імʼя APIGroup, що містить ресурси.
-  8bda67f6d7a51b5a: Якщо вказано кілька груп API, буде дозволено будь-яку дію, запитану щодо одного з перелічених ресурсів у будь-якій групі API.
-  403a9caf832aed0d: '"*" означає всі.'
+- 371680ad0fc5faa5 3A19AAAA28: apiGroups — це імʼя APIGroup, що містить ресурси.
+  9334a50bce5ac3bc c4815815718e3a2e A9AAA75AAA18: Якщо вказано кілька груп API, буде дозволено будь-яку дію, запитану щодо одного з перелічених ресурсів у будь-якій групі API.
+  59f3539cccf0aed3 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceRule/resourceNames:
-- 2ff5db4e71375061: resourceNames — це необовʼязковий список дозволених імен, до яких застосовується правило.
-  467487b5b7062786: Порожній набір означає, що дозволено все.
-  71141a61b79944f8: '"*" означає всі.'
-- 5beca82223b612c7: ResourceNames — це необовʼязковий список дозволених імен, до яких застосовується правило.
-  fd76e2e265b88c75: Порожній набір означає, що дозволено все.
-  07ae98733a28127e: '"*" означає всі.'
+- 794ba0109a4a7855 8A52: resourceNames — це необовʼязковий список дозволених імен, до яких застосовується правило.
+  b1d027cfb52d9494 3b241353bf10bbc2 A37: Порожній набір означає, що дозволено все.
+  e928bae399d9ce90 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceRule/resources:
-- dd786214def30e84: resources — це список ресурсів, до яких застосовується це правило.
-  c566cabc0db0e4f8: '"*" означає всі в указаних apiGroups.'
-  fb17dddb7cd8bc0a: '"*/foo" представляє підресурс ''foo'' для всіх ресурсів в указаних apiGroups.'
-- 36356d770f1dcb13: Resources — це список ресурсів, до яких застосовується це правило.
-  81e96b6ee2968874: '"*" означає всі в указаних apiGroups.'
-  b058d50616d9715e: '"*/foo" представляє підресурс ''foo'' для всіх ресурсів в указаних apiGroups.'
+- dd786214def30e84 44: resources — це список ресурсів, до яких застосовується це правило.
+  9647e5337af79155 3763cb2892a0575c 25A5: '"*" означає всі в указаних apiGroups.'
+  2ecc1bfcf0021a10 dda0ecc5daf57709 62A5: '"*/foo" представляє підресурс ''foo'' для всіх ресурсів в указаних apiGroups.'
 io.k8s.api.authorization.v1.ResourceRule/verbs:
-- 10bcbfbb70a93dcc: 'verbs — це список дієслів ресурсного API Kubernetes, як-от: get, list, watch, create, update, delete, proxy.'
-  a3ca4180c4ecdcb5: '"*" означає всі.'
-- 691934233ce49f8e: 'Verb — це список дієслів ресурсного API Kubernetes, як-от: get, list, watch, create, update, delete, proxy.'
-  51da9380eb7a7895: '"*" означає всі.'
+- 0fbfbe3f477e9daa 32AAA44: 'verbs — це список дієслів ресурсного API Kubernetes, як-от: get, list, watch, create, update, delete, proxy.'
+  0a80bb8e9e18305e 84cb772f0a80f497 8: '"*" означає всі.'
+- 59089b1f748b844e A30AAA44: 'Verb — це список дієслів ресурсного API Kubernetes, як-от: get, list, watch, create, update, delete, proxy.'
+  8e342d4883b9150a 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.SelfSubjectAccessReview:
-- 37cba185a3ca77e3: SelfSubjectAccessReview перевіряє, чи може поточний користувач виконати дію.
-  58cc6f7b3b3d922c: Якщо spec.namespace не заповнено, це означає «у всіх просторах імен».
-  80ec0c88b989e860: Перевірка щодо себе (Self) — особливий випадок, оскільки в користувачів завжди має бути змога перевірити, чи можуть вони виконати дію
+- d9176d157bd62c76 A3A6A5A52: SelfSubjectAccessReview перевіряє, чи може поточний користувач виконати дію.
+  a7b7ba6f5315ecaf 7032564795a54884 A45: Якщо spec.namespace не заповнено, це означає «у всіх просторах імен».
+  31fb0390be916827 56bcef7fe48997b5 A83: Перевірка щодо себе (Self) — особливий випадок, оскільки в користувачів завжди має бути змога перевірити, чи можуть вони виконати дію
 io.k8s.api.authorization.v1.SelfSubjectAccessReview/spec:
-- b253a2aa2b2d9b64: spec містить інформацію про запит, що оцінюється.
-  5f71c97b25e4a7a8: user і groups мають бути порожніми
-- e32a6cc64bef7fc7: Spec містить інформацію про запит, що оцінюється.
-  86d25fe48d395f30: user і groups мають бути порожніми
+- b253a2aa2b2d9b64 49: spec містить інформацію про запит, що оцінюється.
+  5f71c97b25e4a7a8 0de0e8ac3f9b0924 24: user і groups мають бути порожніми
 io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec:
-- 50c74ad19552fb66: SelfSubjectAccessReviewSpec — це опис запиту на доступ.
-  340269b27e5b466b: Потрібно задати рівно одне з полів resourceAttributes і nonResourceAttributes
-- 50c74ad19552fb66: SelfSubjectAccessReviewSpec — це опис запиту на доступ.
-  b78b74f3a4cb2c45: Потрібно задати рівно одне з полів ResourceAuthorizationAttributes і NonResourceAuthorizationAttributes
+- 5c460114b2acf391 A3A6A5A5A35: SelfSubjectAccessReviewSpec — це опис запиту на доступ.
+  f69e5811373874a1 6829566daabfc29f A19A15A7A18: Потрібно задати рівно одне з полів resourceAttributes і nonResourceAttributes
+- 5c460114b2acf391 A3A6A5A5A35: SelfSubjectAccessReviewSpec — це опис запиту на доступ.
+  060a3e507dd4cbf7 2e9a7e8e301db25b A11A7A12A12A2A7A12A18: Потрібно задати рівно одне з полів ResourceAuthorizationAttributes і NonResourceAuthorizationAttributes
 io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec/nonResourceAttributes:
-- 06c6158ed3b437e6: nonResourceAttributes описує інформацію для нересурсного запиту на доступ
-- a2de35f3744943d5: NonResourceAttributes описує інформацію для нересурсного запиту на доступ
+- 9700b35d9ce94456 3A7A57: nonResourceAttributes описує інформацію для нересурсного запиту на доступ
 io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec/resourceAttributes:
-- fe9fc1dbbf3dddf9: resourceAttributes описує інформацію для запиту на доступ до ресурсу
-- b8ebdf537b104e98: ResourceAuthorizationAttributes описує інформацію для запиту на доступ до ресурсу
+- b1e9e4bb48c31652 8A54: resourceAttributes описує інформацію для запиту на доступ до ресурсу
+- 4da33930197383ef A7A12A54: ResourceAuthorizationAttributes описує інформацію для запиту на доступ до ресурсу
 io.k8s.api.authorization.v1.SelfSubjectRulesReview:
-- fbef46e7c2651a28: SelfSubjectRulesReview перелічує набір дій, які поточний користувач може виконувати в просторі імен.
-  6a5df8ac1efcabb2: Повернутий список дій може бути неповним залежно від режиму авторизації сервера та будь-яких помилок, що виникли під час оцінювання.
-  1f66751e464e518b: SelfSubjectRulesReview слід використовувати в інтерфейсах користувача, щоб показувати або приховувати дії чи щоб кінцевий користувач міг швидко зорієнтуватися у своїх дозволах.
-  0f5c3227351ac8e8: Його НЕ слід використовувати в зовнішніх системах для ухвалення рішень про авторизацію, оскільки це створює ризики, повʼязані з проблемою «заплутаного заступника» (confused deputy), часом життя кешу й відкликанням, а також коректністю.
-  4f73546c91c3e454: Правильний спосіб передати рішення про авторизацію серверу API — це SubjectAccessReview і LocalAccessReview.
+- 6c26840fd95a0915 A3A6A4A70: SelfSubjectRulesReview перелічує набір дій, які поточний користувач може виконувати в просторі імен.
+  933ca143fb1499b5 bc0ebf5061a2cfd2 A118: Повернутий список дій може бути неповним залежно від режиму авторизації сервера та будь-яких помилок, що виникли під час оцінювання.
+  a566a4c64e9f9491 a8c367c44de4a41c A3A6A4A19AA68: SelfSubjectRulesReview слід використовувати в інтерфейсах користувача, щоб показувати або приховувати дії чи щоб кінцевий користувач міг швидко зорієнтуватися у своїх дозволах.
+  5fd01a41b3b425f7 c44e5f2d1a377d2f A7AAAA122: Його НЕ слід використовувати в зовнішніх системах для ухвалення рішень про авторизацію, оскільки це створює ризики, повʼязані з проблемою «заплутаного заступника» (confused deputy), часом життя кешу й відкликанням, а також коректністю.
+  5d2bdd1c9c34ec42 b85979dd6dc21339 A6A5A8A4A5A55AAA6: Правильний спосіб передати рішення про авторизацію серверу API — це SubjectAccessReview і LocalAccessReview.
 io.k8s.api.authorization.v1.SelfSubjectRulesReview/status:
-- 267c42bebd1ca4ca: status заповнюється сервером і вказує набір дій, які може виконувати користувач.
-- a3c907b90021062d: Status заповнюється сервером і вказує набір дій, які може виконувати користувач.
+- 267c42bebd1ca4ca 69: status заповнюється сервером і вказує набір дій, які може виконувати користувач.
 io.k8s.api.authorization.v1.SelfSubjectRulesReviewSpec:
-- 044b941404b72cbc: SelfSubjectRulesReviewSpec визначає специфікацію для SelfSubjectRulesReview.
+- 344e3d27b32f7ff4 A3A6A4A5A29A3A6A4A5: SelfSubjectRulesReviewSpec визначає специфікацію для SelfSubjectRulesReview.
 io.k8s.api.authorization.v1.SelfSubjectRulesReviewSpec/namespace:
-- 5b3cae1268c9e3cf: Простір імен, для якого оцінюються правила.
-  5b4b9b1e9f306683: Обовʼязкове.
-- bfa17d9f583c22d3: Простір імен, для якого оцінюються правила.
-  753182a50ce3e007: Обовʼязкове.
+- 5b3cae1268c9e3cf 27: Простір імен, для якого оцінюються правила.
+  81b9872fbd5de487 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.authorization.v1.SubjectAccessReview:
-- df1e4f0c1612e2f6: SubjectAccessReview перевіряє, чи може користувач або група виконати дію.
+- 22a95d1f8919bb63 A6A5A53: SubjectAccessReview перевіряє, чи може користувач або група виконати дію.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec:
-- b1106e5cbc6dd143: SubjectAccessReviewSpec — це опис запиту на доступ.
-  41a39b4694c181b0: Потрібно задати рівно одне з полів resourceAttributes і nonResourceAttributes
-- b1106e5cbc6dd143: SubjectAccessReviewSpec — це опис запиту на доступ.
-  9d583db1a041db7a: Потрібно задати рівно одне з полів ResourceAuthorizationAttributes і NonResourceAuthorizationAttributes
+- c5956a569bba6ac1 A6A5A5A35: SubjectAccessReviewSpec — це опис запиту на доступ.
+  6658b7b5359fe094 6829566daabfc29f A19A15A7A18: Потрібно задати рівно одне з полів resourceAttributes і nonResourceAttributes
+- c5956a569bba6ac1 A6A5A5A35: SubjectAccessReviewSpec — це опис запиту на доступ.
+  64b98f744efbb0e0 2e9a7e8e301db25b A11A7A12A12A2A7A12A18: Потрібно задати рівно одне з полів ResourceAuthorizationAttributes і NonResourceAuthorizationAttributes
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/extra:
-- 7c478738ce389ece: extra відповідає методу user.Info.GetExtra() автентифікатора.
-  c275a3dac5314e05: Оскільки це вхідні дані для авторизатора, їх потрібно відобразити тут.
-- 07cb73e7182aa83a: Extra відповідає методу user.Info.GetExtra() автентифікатора.
-  c02797b18dc54e33: Оскільки це вхідні дані для авторизатора, їх потрібно відобразити тут.
+- d271f68b3869f553 25A3A2A30: extra відповідає методу user.Info.GetExtra() автентифікатора.
+  28e870feb7b67cbb 34af17b602abdaaa A52: Оскільки це вхідні дані для авторизатора, їх потрібно відобразити тут.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/groups:
-- 235cd8d81db2ab85: groups — це групи, для яких виконується перевірка.
-- b7078ef35b55af18: Groups — це групи, для яких виконується перевірка.
+- 235cd8d81db2ab85 32: groups — це групи, для яких виконується перевірка.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/uid:
-- 5681cc10a2fd2b5c: Інформація про uid користувача, що надсилає запит.
-- 2b1853c768202be8: Інформація про UID користувача, що надсилає запит.
+- 5681cc10a2fd2b5c 36: Інформація про uid користувача, що надсилає запит.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/user:
-- fa9a82116720edae: user — це користувач, для якого виконується перевірка.
-  f28c4363b0f9d669: Якщо вказати "User", але не "Groups", це тлумачиться як «Що було б, якби User не належав до жодної групи»
-- 7dbcd63aa912c152: User — це користувач, для якого виконується перевірка.
-  0c0eb48f2b686a90: Якщо вказати "User", але не "Groups", це тлумачиться як «Що було б, якби User не належав до жодної групи»
+- fa9a82116720edae 28: user — це користувач, для якого виконується перевірка.
+  a2ec0cfaec265b97 8f8a94a34162f372 A11A9A26A5A28: Якщо вказати "User", але не "Groups", це тлумачиться як «Що було б, якби User не належав до жодної групи»
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus:
-- 69269a5c4c74c7a6: SubjectAccessReviewStatus
+- 7a8d10ffc505f34b A6A5A5A5: SubjectAccessReviewStatus
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/allowed:
-- 0c44f8a85e622b23: allowed — обовʼязкове поле.
-  6c281004103e4d54: True, якщо дію було б дозволено, інакше — false.
-- d91ef86460891814: Allowed — обовʼязкове поле.
-  fb20e5ca59b4a4a3: True, якщо дію було б дозволено, інакше — false.
+- 0c44f8a85e622b23 17: allowed — обовʼязкове поле.
+  e33be7cb314fa010 5da18d9e627937a7 A42: True, якщо дію було б дозволено, інакше — false.
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/denied:
-- 29d9b804e8bcc673: denied — необовʼязкове поле.
-  22317e8acba8cfd8: True, якщо дію було б заборонено, інакше — false.
-  a0dac735ea1c2459: Якщо і allowed має значення false, і denied має значення false, авторизатор не має позиції щодо того, чи авторизувати дію.
-  685d5b3b1e713f3e: Denied не може мати значення true, якщо Allowed має значення true.
-- 0776ddd3b0de68d5: Denied — необовʼязкове поле.
-  c3e425c6029f961b: True, якщо дію було б заборонено, інакше — false.
-  0cf8c06f457a3d97: Якщо і allowed має значення false, і denied має значення false, авторизатор не має позиції щодо того, чи авторизувати дію.
-  d2a10703307b3608: Denied не може мати значення true, якщо Allowed має значення true.
+- 29d9b804e8bcc673 16: denied — необовʼязкове поле.
+  a6e8c3cdecb8fe72 7675411da5c7174f A41: True, якщо дію було б заборонено, інакше — false.
+  c30bbdef3ea384a6 3261640c8c08a48b A93: Якщо і allowed має значення false, і denied має значення false, авторизатор не має позиції щодо того, чи авторизувати дію.
+  7fc92b7e9f7aebc1 5c64a9f3075a72d7 A19A12: Denied не може мати значення true, якщо Allowed має значення true.
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/evaluationError:
-- c40f54d41e6b2a0d: evaluationError вказує, що під час перевірки авторизації сталася якась помилка.
-  90956b5e0deddf78: Цілком можливо отримати помилку й попри неї мати змогу далі визначати статус авторизації.
-  66917f6218041b63: Наприклад, у RBAC може бракувати ролі, але наявних і привʼязаних ролей усе одно достатньо, щоб зробити висновок щодо запиту.
-- bee6f699ce5baeb7: EvaluationError вказує, що під час перевірки авторизації сталася якась помилка.
-  9c9c07dc302a04f6: Цілком можливо отримати помилку й попри неї мати змогу далі визначати статус авторизації.
-  0af019c12df38172: Наприклад, у RBAC може бракувати ролі, але наявних і привʼязаних ролей усе одно достатньо, щоб зробити висновок щодо запиту.
+- 832def818a8e30b7 10A66: evaluationError вказує, що під час перевірки авторизації сталася якась помилка.
+  765cb7c7e903097a 86f49a58e6c91723 A89: Цілком можливо отримати помилку й попри неї мати змогу далі визначати статус авторизації.
+  a7a36bd2c819651d eb229c8e2c62e214 A10AAAA77: Наприклад, у RBAC може бракувати ролі, але наявних і привʼязаних ролей усе одно достатньо, щоб зробити висновок щодо запиту.
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/reason:
-- 1e89ffb1eb1a8102: reason — необовʼязкове поле.
-  555499ca7efbddbf: Воно вказує, чому запит було дозволено або заборонено.
-- 88955d232c054c11: Reason — необовʼязкове поле.
-  ede1bcb93d20168c: Воно вказує, чому запит було дозволено або заборонено.
+- 1e89ffb1eb1a8102 16: reason — необовʼязкове поле.
+  1bd07722bbc4ac98 b52a1220ccb16407 A39: Воно вказує, чому запит було дозволено або заборонено.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus:
-- 2779a7e5091b77d3: SubjectRulesReviewStatus містить результат перевірки правил.
-  91320b5cf938b460: Ця перевірка може бути неповною залежно від набору авторизаторів, налаштованих на сервері, та будь-яких помилок, що виникли під час оцінювання.
-  1069a49087bb6827: Оскільки правила авторизації адитивні, то якщо правило є в списку, можна впевнено вважати, що субʼєкт має цей дозвіл, навіть якщо список неповний.
+- aa3005a85a3f02b8 A6A4A5A35: SubjectRulesReviewStatus містить результат перевірки правил.
+  5a9fcc0336ef4973 d1d97aa6000af97b A117: Ця перевірка може бути неповною залежно від набору авторизаторів, налаштованих на сервері, та будь-яких помилок, що виникли під час оцінювання.
+  95aa7feb38668f7f c214d175cf418c3a A124: Оскільки правила авторизації адитивні, то якщо правило є в списку, можна впевнено вважати, що субʼєкт має цей дозвіл, навіть якщо список неповний.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/evaluationError:
-- e38b016454be6651: evaluationError може зʼявлятися разом із Rules.
-  d0e5a7611e7210b3: Це поле вказує, що під час оцінювання правил сталася помилка (наприклад, авторизатор не підтримує оцінювання правил) і що ResourceRules та/або NonResourceRules можуть бути неповними.
-- 25477823e074be73: EvaluationError може зʼявлятися разом із Rules.
-  fcd0bbdd4d948e6b: Це поле вказує, що під час оцінювання правил сталася помилка (наприклад, авторизатор не підтримує оцінювання правил) і що ResourceRules та/або NonResourceRules можуть бути неповними.
+- 9a4ec7c9ba93a102 10A30A4: evaluationError може зʼявлятися разом із Rules.
+  8a925f6aeb3964ba 991d1c6a0bdd42ee A101A7A9A2A7A19: Це поле вказує, що під час оцінювання правил сталася помилка (наприклад, авторизатор не підтримує оцінювання правил) і що ResourceRules та/або NonResourceRules можуть бути неповними.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/incomplete:
-- 8080410e1fc58236: incomplete має значення true, коли правила, повернуті цим викликом, неповні.
-  4aa593d8ac32f8e9: Найчастіше це трапляється, коли авторизатор, наприклад зовнішній, не підтримує оцінювання правил.
-- 2c794699574ece9e: Incomplete має значення true, коли правила, повернуті цим викликом, неповні.
-  bddebb4cfee09933: Найчастіше це трапляється, коли авторизатор, наприклад зовнішній, не підтримує оцінювання правил.
+- 8080410e1fc58236 59: incomplete має значення true, коли правила, повернуті цим викликом, неповні.
+  2749511031da7908 098e26c05e86c7ce A98: Найчастіше це трапляється, коли авторизатор, наприклад зовнішній, не підтримує оцінювання правил.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/nonResourceRules:
-- 1944eb4615b2aa59: nonResourceRules — це список дій, які субʼєкту дозволено виконувати над нересурсними цілями.
-  4af5feee027fc2a8: Порядок у списку не має значення; список може містити дублікати й бути неповним.
-- 4d3f5d765fee5c36: NonResourceRules — це список дій, які субʼєкту дозволено виконувати над нересурсними цілями.
-  cf55965191479b6b: Порядок у списку не має значення; список може містити дублікати й бути неповним.
+- 750a4ba300c5eac5 3A7A64: nonResourceRules — це список дій, які субʼєкту дозволено виконувати над нересурсними цілями.
+  5aaae3c6c8062498 8f64bfba23c9d627 A72: Порядок у списку не має значення; список може містити дублікати й бути неповним.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/resourceRules:
-- c2384d72d735719c: resourceRules — це список дій, які субʼєкту дозволено виконувати над ресурсами.
-  c65e0c1eb8835978: Порядок у списку не має значення; список може містити дублікати й бути неповним.
-- 8ca702ad4dbea603: ResourceRules — це список дій, які субʼєкту дозволено виконувати над ресурсами.
-  3c40feed9a0f6af6: Порядок у списку не має значення; список може містити дублікати й бути неповним.
+- 4c8a70f918540ac2 8A61: resourceRules — це список дій, які субʼєкту дозволено виконувати над ресурсами.
+  314186815aea78d8 8f64bfba23c9d627 A72: Порядок у списку не має значення; список може містити дублікати й бути неповним.

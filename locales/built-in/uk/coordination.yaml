@@ -1,65 +1,65 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
-# Each key is a digest of the English up to the end of that sentence. See "Built-in translations" in CONTRIBUTING.md.
+# Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.coordination.v1.Lease:
-- a1b83f2b83c7770d: Lease визначає поняття оренди.
+- 72e75ef32f04ef21 A24: Lease визначає поняття оренди.
 io.k8s.api.coordination.v1.Lease/spec:
-- dcd1d399f83e8d29: spec містить специфікацію обʼєкта Lease.
-  bb30df2f3ff58c06: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- cfdebd1b271b475a 33A4: spec містить специфікацію обʼєкта Lease.
+  8ee2f149247a476a 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.coordination.v1.LeaseSpec:
-- 59321a929089db1e: LeaseSpec — це специфікація обʼєкта Lease.
+- afa0e9eee0c9ec7f A4A22A4: LeaseSpec — це специфікація обʼєкта Lease.
 io.k8s.api.coordination.v1.LeaseSpec/acquireTime:
-- 1cc5d33cbb2fc274: acquireTime — це час, коли було отримано поточну оренду.
+- 3f3fdc571ad45175 7A40: acquireTime — це час, коли було отримано поточну оренду.
 io.k8s.api.coordination.v1.LeaseSpec/holderIdentity:
-- 98ad7190714dc091: holderIdentity містить ідентифікатор утримувача поточної оренди.
-  47e0acf088357f99: Якщо використовуються координовані вибори лідера, ідентифікатор утримувача має дорівнювати полю LeaseCandidate.metadata.name обраного кандидата.
+- ab5d6f910204dde5 6A52: holderIdentity містить ідентифікатор утримувача поточної оренди.
+  26a35a032e50d280 982fe8b04acf699d A1A10A5A53A4A25: Якщо використовуються координовані вибори лідера, ідентифікатор утримувача має дорівнювати полю LeaseCandidate.metadata.name обраного кандидата.
 io.k8s.api.coordination.v1.LeaseSpec/leaseDurationSeconds:
-- 867f3824c8c91eee: leaseDurationSeconds — це час, який кандидати на оренду мають зачекати, щоб отримати її примусово.
-  8a08e85d555d7bbb: Він відлічується від часу останнього спостереженого renewTime.
+- 98d9c3d58449fdc9 5A7A66: leaseDurationSeconds — це час, який кандидати на оренду мають зачекати, щоб отримати її примусово.
+  87d8866f74c8b2c8 e575b27293598b29 A46A3: Він відлічується від часу останнього спостереженого renewTime.
 io.k8s.api.coordination.v1.LeaseSpec/leaseTransitions:
-- 78f337e4e731083f: leaseTransitions — це кількість переходів оренди між утримувачами.
+- 02a63e8e9ad6a571 5A56: leaseTransitions — це кількість переходів оренди між утримувачами.
 io.k8s.api.coordination.v1.LeaseSpec/preferredHolder:
-- 18cf273eba3ffe42: PreferredHolder сигналізує утримувачу оренди, що для неї є придатніший утримувач і від неї слід відмовитися.
-  500da911c7463d28: Це поле можна задати, лише якщо задано також Strategy.
+- 42d8da55ecf9247e A8A77: PreferredHolder сигналізує утримувачу оренди, що для неї є придатніший утримувач і від неї слід відмовитися.
+  27c69eb764f3c4e4 021db4d9fd58aa19 A22A16: Це поле можна задати, лише якщо задано також Strategy.
 io.k8s.api.coordination.v1.LeaseSpec/renewTime:
-- 338b9f39956e2da1: renewTime — це час, коли поточний утримувач оренди востаннє її оновив.
+- 4de2b9a2c7b185d2 5A60: renewTime — це час, коли поточний утримувач оренди востаннє її оновив.
 io.k8s.api.coordination.v1.LeaseSpec/strategy:
-- 93f0d9d7d9e19b0f: Strategy вказує стратегію вибору лідера для координованих виборів лідера.
-  553d579a456f4083: Якщо поле не вказано, активної координації для цієї оренди немає.
-  689d7f9489323ea4: (Альфа) Використання цього поля потребує ввімкненої функціональної можливості CoordinatedLeaderElection.
+- 4e906dc170a7a9b9 A74: Strategy вказує стратегію вибору лідера для координованих виборів лідера.
+  98bd7edbf618a968 ba0f0fc74aa26da5 A62: Якщо поле не вказано, активної координації для цієї оренди немає.
+  a5317b8db9c01c4d ea1729a07792f0cf A4A24A10A5A29: (Альфа) Використання цього поля потребує ввімкненої функціональної можливості CoordinatedLeaderElection.
 io.k8s.api.coordination.v1alpha2.LeaseCandidateSpec/leaseName:
-- b7a85b2af6cb4f18: LeaseName — це імʼя оренди, на яку претендує цей кандидат.
-  bbf23e7cc09e052a: Це поле незмінне.
+- af4d1be8aabf2249 A4A55: LeaseName — це імʼя оренди, на яку претендує цей кандидат.
+  fff3d82d9eff0283 b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.coordination.v1beta1.LeaseCandidate:
-- e688a280cf79d940: LeaseCandidate визначає кандидата для обʼєкта Lease.
-  e135eabf56103048: Кандидатів створюють для того, щоб координовані вибори лідера визначили найкращого лідера зі списку кандидатів.
+- 01537bfe5035156b A4A29A10: LeaseCandidate визначає кандидата для обʼєкта Lease.
+  072bb7a8d696b792 61533cf48708b834 A96: Кандидатів створюють для того, щоб координовані вибори лідера визначили найкращого лідера зі списку кандидатів.
 io.k8s.api.coordination.v1beta1.LeaseCandidateList:
-- efdbbc518327ad20: LeaseCandidateList — це список обʼєктів Lease.
+- 75d7f126caa4f617 A4A8A12A11: LeaseCandidateList — це список обʼєктів Lease.
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec:
-- 1d9907de6a80cab3: LeaseCandidateSpec — це специфікація обʼєкта Lease.
+- 1f8a3ecc7058bb06 A4A8A22A4: LeaseCandidateSpec — це специфікація обʼєкта Lease.
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec/binaryVersion:
-- cdfc2ed5e34c64af: BinaryVersion — це версія двійкового файлу.
-  1c3a97601c657b3e: Вона має бути у форматі semver без `v` на початку.
-  264a17c93a7481ec: Це поле обовʼязкове.
+- 2da7a007923c9ca6 A5A24: BinaryVersion — це версія двійкового файлу.
+  4479b2921796a0bc 4655106ed91c55f9 A37: Вона має бути у форматі semver без `v` на початку.
+  2be72b69a66fe40b 7d4dd646b1f8e531 A18: Це поле обовʼязкове.
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec/emulationVersion:
-- ecb49555b19cc531: EmulationVersion — це версія емуляції.
-  184c529db03f584c: Вона має бути у форматі semver без `v` на початку.
-  1480e4b502dc4581: Значення EmulationVersion має бути не більшим за BinaryVersion.
-  2e53aec5ef80fdc8: Це поле обовʼязкове, коли стратегія — "OldestEmulationVersion"
+- 05c0b52c9708d1b5 A8A27: EmulationVersion — це версія емуляції.
+  86c620098615c74a 4655106ed91c55f9 A37: Вона має бути у форматі semver без `v` на початку.
+  a3de8fff02320f08 e2d888e3afa06f34 A8A29A5A6: Значення EmulationVersion має бути не більшим за BinaryVersion.
+  3650da14f916012f bcd2db7836fe2024 A32A5A8A6: Це поле обовʼязкове, коли стратегія — "OldestEmulationVersion"
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec/leaseName:
-- b7a85b2af6cb4f18: LeaseName — це імʼя оренди, на яку претендує цей кандидат.
-  7b588c63bc702b11: Для цього поля діють ті самі обмеження, що й для Lease.name.
-  b86c3ceaf895eaf9: Кілька кандидатів на оренду можуть посилатися на те саме Lease.name.
-  841bae638bc6ff98: Це поле незмінне.
+- af4d1be8aabf2249 A4A55: LeaseName — це імʼя оренди, на яку претендує цей кандидат.
+  ca41966c46c764df 7a91aae16a924277 A33A8: Для цього поля діють ті самі обмеження, що й для Lease.name.
+  9f8d7face3c79d2d cbcd4f394baf3e0e A41A8: Кілька кандидатів на оренду можуть посилатися на те саме Lease.name.
+  0fe1cb8ce0a1d32e b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec/pingTime:
-- ce02a85feb27ccad: PingTime — це час, коли сервер востаннє надсилав обʼєкту LeaseCandidate запит на поновлення.
-  b52fc1e497785b0a: Це робиться лише під час виборів лідера, щоб перевірити, чи не стали якісь обʼєкти LeaseCandidate непридатними.
-  a0cf3464fe363393: Коли PingTime оновлюється, LeaseCandidate у відповідь оновить RenewTime.
+- 6176b023db919819 A3A44A4A15: PingTime — це час, коли сервер востаннє надсилав обʼєкту LeaseCandidate запит на поновлення.
+  3fa424e445b5899e 843f8f0660942bdb A43A4A29: Це робиться лише під час виборів лідера, щоб перевірити, чи не стали якісь обʼєкти LeaseCandidate непридатними.
+  f4a63caa2c139e78 87f6cca8814d9655 A3A3A15A4A29A4A3: Коли PingTime оновлюється, LeaseCandidate у відповідь оновить RenewTime.
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec/renewTime:
-- 6d263a57ac81d9b8: RenewTime — це час останнього оновлення LeaseCandidate.
-  07320ca4adf21c1a: Щоразу, коли для Lease потрібно провести вибори лідера, поле PingTime оновлюється, щоб повідомити LeaseCandidate, що слід оновити RenewTime.
-  5955052abd81a1c4: Крім того, старі обʼєкти LeaseCandidate видаляє збирач сміття, якщо від останнього поновлення минуло кілька годин.
-  9f327739129ef8d8: Поле PingTime регулярно оновлюється, щоб збирання сміття не зачепило обʼєктів LeaseCandidate, які досі активні.
+- f8c6c5592fb32101 A4A19A4A22: RenewTime — це час останнього оновлення LeaseCandidate.
+  67a67a638ee8f6a0 939013bbb293b035 A7A30A3A30A4A31A4A3: Щоразу, коли для Lease потрібно провести вибори лідера, поле PingTime оновлюється, щоб повідомити LeaseCandidate, що слід оновити RenewTime.
+  1a5d869590c35b8e 236e1f61475cd092 A2A4A71: Крім того, старі обʼєкти LeaseCandidate видаляє збирач сміття, якщо від останнього поновлення минуло кілька годин.
+  987068daef15dc5c a004f434d0832a9f A2A3A66A4A9: Поле PingTime регулярно оновлюється, щоб збирання сміття не зачепило обʼєктів LeaseCandidate, які досі активні.
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec/strategy:
-- 77d9ffb6b323a404: Strategy — це стратегія, за якою координовані вибори лідера визначатимуть лідера.
-  34744c85d72d5052: Якщо кілька кандидатів на той самий Lease повертають різні стратегії, буде використано стратегію, яку надав кандидат із найновішою BinaryVersion.
-  a1592eece11fdb53: Якщо конфлікт усе одно залишається, це помилка користувача, і координовані вибори лідера не керуватимуть цим Lease, доки її не буде усунуто.
+- 15e900a45beb25c1 A75: Strategy — це стратегія, за якою координовані вибори лідера визначатимуть лідера.
+  28c1a93226ef5a0d 0dce761119e4121a A29A75A5A16: Якщо кілька кандидатів на той самий Lease повертають різні стратегії, буде використано стратегію, яку надав кандидат із найновішою BinaryVersion.
+  4805b58dcebccf42 4361fa39d823e8e6 A82A17: Якщо конфлікт усе одно залишається, це помилка користувача, і координовані вибори лідера не керуватимуть цим Lease, доки її не буде усунуто.

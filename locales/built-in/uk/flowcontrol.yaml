@@ -1,248 +1,242 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
-# Each key is a digest of the English up to the end of that sentence. See "Built-in translations" in CONTRIBUTING.md.
+# Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.flowcontrol.v1.ExemptPriorityLevelConfiguration:
-- ccf8a9aafb337f0f: ExemptPriorityLevelConfiguration описує доступні для налаштування аспекти обробки запитів, звільнених від обмежень.
-  2c5ce8ac5a1df990: В обовʼязковому обʼєкті конфігурації exempt авторизовані користувачі можуть змінювати значення цих полів, на відміну від решти `spec`.
+- 0adf37c81ce8c077 A5A7A4A72: ExemptPriorityLevelConfiguration описує доступні для налаштування аспекти обробки запитів, звільнених від обмежень.
+  8c604ec7b7f00843 bbac3d833539e747 A114: В обовʼязковому обʼєкті конфігурації exempt авторизовані користувачі можуть змінювати значення цих полів, на відміну від решти `spec`.
 io.k8s.api.flowcontrol.v1.ExemptPriorityLevelConfiguration/lendablePercent:
-- 3c7bd0d7c9ba4de7: '`lendablePercent` задає частку NominalCL цього рівня, яку можуть позичити в нього інші рівні пріоритету.'
-  03d06647a48e790f: Значення цього поля повинне бути в межах від 0 до 100 включно, стандартно — 0.
-  8855752a93b97649: Кількість місць, які інші рівні можуть позичити в цього рівня, називається LendableConcurrencyLimit (LendableCL) цього рівня й визначається так.
-- f2df3e05fc8bc8ca: '`LendableCL(i) = round( NominalCL(i) * lendablePercent(i)/100.0 )`'
+- f5ee85b353d0f8aa 8A38A6AA38: '`lendablePercent` задає частку NominalCL цього рівня, яку можуть позичити в нього інші рівні пріоритету.'
+  6a5128125bb5c9f3 25991c4a00931102 A59: Значення цього поля повинне бути в межах від 0 до 100 включно, стандартно — 0.
+  3653d6f225a04795 7a29842c444a3079 A69A7A10A4A7AA18: Кількість місць, які інші рівні можуть позичити в цього рівня, називається LendableConcurrencyLimit (LendableCL) цього рівня й визначається так.
+- d45e0b3dd6b94b7c A7AA6A6AA9A7: '`LendableCL(i) = round( NominalCL(i) * lendablePercent(i)/100.0 )`'
 io.k8s.api.flowcontrol.v1.ExemptPriorityLevelConfiguration/nominalConcurrencyShares:
-- 77e6316578e169f4: '`nominalConcurrencyShares` (NCS) враховується в обчисленні NominalConcurrencyLimit (NominalCL) цього рівня.'
-  1484d27046e956d0: Це кількість місць виконання, номінально зарезервованих для цього рівня пріоритету.
-  195c208a050409de: Вона НЕ обмежує передавання запитів на виконання з цього рівня пріоритету, але впливає на інші рівні пріоритету через механізм позичання.
-  12b9cdea22943a81: 'Ліміт паралелізму сервера (ServerCL) ділиться між усіма рівнями пріоритету пропорційно їхнім значенням NCS:'
-- acfa89100485851d: '`NominalCL(i) = ceil( ServerCL * NCS(i) / sum_ncs )` `sum_ncs = sum[priority level k] NCS(k)`'
-- 9d78ae18a878ac9f: Більші числа означають більший номінальний ліміт паралелізму за рахунок усіх інших рівнів пріоритету.
-  2bf2053531b0fc53: Стандартне значення цього поля — нуль.
+- 0489dde39753ce64 7A10A5AAA32A6A10A4A6AA11: '`nominalConcurrencyShares` (NCS) враховується в обчисленні NominalConcurrencyLimit (NominalCL) цього рівня.'
+  e671fc4166d0e780 88d73be1679f3b20 A67: Це кількість місць виконання, номінально зарезервованих для цього рівня пріоритету.
+  6f8c3244d8045dd8 08f4b20a08d07650 A3AAAAAAA100: Вона НЕ обмежує передавання запитів на виконання з цього рівня пріоритету, але впливає на інші рівні пріоритету через механізм позичання.
+  0e2ef5735f4a5e70 37b791e017e3ee7c A25A5AA53AAA6: 'Ліміт паралелізму сервера (ServerCL) ділиться між усіма рівнями пріоритету пропорційно їхнім значенням NCS:'
+- 5c051c7ab0c72d88 A6AA5A5AAAAA30AAA1: '`NominalCL(i) = ceil( ServerCL * NCS(i) / sum_ncs )` `sum_ncs = sum[priority level k] NCS(k)`'
+- 737f62a33f7155b1 A83: Більші числа означають більший номінальний ліміт паралелізму за рахунок усіх інших рівнів пріоритету.
+  afbbfb3781336560 f2473a7901dd40b1 A30: Стандартне значення цього поля — нуль.
 io.k8s.api.flowcontrol.v1.FlowDistinguisherMethod:
-- 42c2d32d834ab122: FlowDistinguisherMethod визначає метод розрізнювача потоку.
+- 82703949a0dfe8b0 A3A12A43: FlowDistinguisherMethod визначає метод розрізнювача потоку.
 io.k8s.api.flowcontrol.v1.FlowDistinguisherMethod/type:
-- a19416004c8a97fc: '`type` — це тип методу розрізнювача потоку. Підтримуються типи "ByUser" і "ByNamespace". Обовʼязкове.'
+- 734c6b8c1f0fe503 38A19A1A6A1A8A7: '`type` — це тип методу розрізнювача потоку. Підтримуються типи "ByUser" і "ByNamespace". Обовʼязкове.'
 io.k8s.api.flowcontrol.v1.FlowSchema:
-- cd1ce7438fd95f6e: FlowSchema визначає схему групи потоків.
-  1ee901e71bc14bd5: 'Зауважте, що потік складається з набору вхідних запитів API з подібними атрибутами й ідентифікується парою рядків: імʼям FlowSchema та «розрізнювачем потоку».'
+- af0155172d534405 A3A36: FlowSchema визначає схему групи потоків.
+  c1a57e3e5f4fb300 abe8ddd440312d49 A35AAA72A3A26: 'Зауважте, що потік складається з набору вхідних запитів API з подібними атрибутами й ідентифікується парою рядків: імʼям FlowSchema та «розрізнювачем потоку».'
 io.k8s.api.flowcontrol.v1.FlowSchema/spec:
-- 7e51e14aed12a564: '`spec` — це специфікація бажаної поведінки обʼєкта FlowSchema.'
-  0f0ed6fd94c69fc3: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 1f3dc5505421a608 45A3A5: '`spec` — це специфікація бажаної поведінки обʼєкта FlowSchema.'
+  a821646d0c1203a3 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.flowcontrol.v1.FlowSchema/status:
-- 7680445c0698ab24: '`status` — це поточний статус обʼєкта FlowSchema.'
-  363ca5ee3017437f: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 4359db13beae4628 27A3A5: '`status` — це поточний статус обʼєкта FlowSchema.'
+  1ae488a49f0dbe60 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.flowcontrol.v1.FlowSchemaCondition:
-- 0ba5c5c8c5f7ce5e: FlowSchemaCondition описує стани обʼєкта FlowSchema.
-io.k8s.api.flowcontrol.v1.FlowSchemaCondition/lastTransitionTime:
-- fc4fcc4599ab3c35: '`lastTransitionTime` — це час останнього переходу стану (condition) від одного значення до іншого.'
-io.k8s.api.flowcontrol.v1.FlowSchemaCondition/message:
-- 814185c7b0d5e386: '`message` — це зрозуміле людині повідомлення з подробицями про останній перехід.'
-io.k8s.api.flowcontrol.v1.FlowSchemaCondition/reason:
-- fba3ea8d420fcb72: '`reason` — це унікальна причина останнього переходу стану, записана одним словом у форматі CamelCase.'
+- 7bc970c4552d1a7f A3A5A31A3A5: FlowSchemaCondition описує стани обʼєкта FlowSchema.
 io.k8s.api.flowcontrol.v1.FlowSchemaCondition/status:
-- 087c7fefaf303a62: '`status` — це значення стану (condition).'
-  f8f20ee1a2f365f5: Може бути True, False, Unknown.
-  3f2a0934959a06bd: Обовʼязкове.
+- ab91e7c4ec505e4f 31: '`status` — це значення стану (condition).'
+  e9191d130e3304ce 7d4832ee497b6327 A4A3A4A6: Може бути True, False, Unknown.
+  4da33496cd1de140 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.FlowSchemaCondition/type:
-- 74c2e53c343c9c2b: '`type` — це тип стану.'
-  31409f6654cd8e35: Обовʼязкове.
+- 76455aad9d2e61c3 27: '`type` — це тип стану.'
+  b2d2baac7653f13d d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.FlowSchemaList/items:
-- c2ab9b228553c5d1: '`items` — це список обʼєктів FlowSchema.'
+- 14cdad7bd9f9c002 14A3A6: '`items` — це список обʼєктів FlowSchema.'
 io.k8s.api.flowcontrol.v1.FlowSchemaSpec:
-- 91d02aa31da3ec0e: FlowSchemaSpec описує, який вигляд має специфікація FlowSchema.
+- ce8383261f809910 A3A5A18A3A28: FlowSchemaSpec описує, який вигляд має специфікація FlowSchema.
 io.k8s.api.flowcontrol.v1.FlowSchemaSpec/distinguisherMethod:
-- 4e6cad36d2d1be18: '`distinguisherMethod` визначає, як обчислювати розрізнювач потоку для запитів, що відповідають цій схемі.'
-  48d0e722b0fec50e: '`nil` означає, що розрізнювач вимкнено, тож він завжди буде порожнім рядком.'
+- 6176b6f8c9370664 13A74: '`distinguisherMethod` визначає, як обчислювати розрізнювач потоку для запитів, що відповідають цій схемі.'
+  2cd3127236f34a9f 7f427994cbc5c671 75: '`nil` означає, що розрізнювач вимкнено, тож він завжди буде порожнім рядком.'
 io.k8s.api.flowcontrol.v1.FlowSchemaSpec/matchingPrecedence:
-- f77738e34d149ecb: '`matchingPrecedence` використовується для вибору серед обʼєктів FlowSchema, яким відповідає певний запит.'
-  6c8701b53438cad1: Вибирається один із тих обʼєктів FlowSchema, що мають найменше числове (яке ми вважаємо логічно найвищим) значення MatchingPrecedence.
-  f1659e4e74770d56: Кожне значення MatchingPrecedence має бути в діапазоні [1,10000].
-  43f5190fc97cfe5d: 'Зауважте: якщо пріоритет зіставлення не вказано, він стандартно отримає значення 1000.'
+- b87284b783f93d8c 8A31A3A28: '`matchingPrecedence` використовується для вибору серед обʼєктів FlowSchema, яким відповідає певний запит.'
+  174b47f1f4a815d1 cc7e77accb493e78 A8A3A72A7A9: Вибирається один із тих обʼєктів FlowSchema, що мають найменше числове (яке ми вважаємо логічно найвищим) значення MatchingPrecedence.
+  5c63d484d24d1841 1e9800698b1ca74a A3A7A28: Кожне значення MatchingPrecedence має бути в діапазоні [1,10000].
+  899068afae19fcbb 0c4fa48012f3d7d9 A58: 'Зауважте: якщо пріоритет зіставлення не вказано, він стандартно отримає значення 1000.'
 io.k8s.api.flowcontrol.v1.FlowSchemaSpec/priorityLevelConfiguration:
-- 48c16f77916f613c: '`priorityLevelConfiguration` має посилатися на PriorityLevelConfiguration у кластері.'
-  c4ad1845a8e79d3f: Якщо обʼєкт за посиланням не вдасться знайти, FlowSchema ігноруватиметься, а в його статусі буде зазначено, що він недійсний.
-  8cbd3390bd189322: Обовʼязкове.
+- 7dabec22d3fb21e1 8A4A28A7A4A24: '`priorityLevelConfiguration` має посилатися на PriorityLevelConfiguration у кластері.'
+  30a25c77a46f04a8 53099675d388f6b6 A32A3A47: Якщо обʼєкт за посиланням не вдасться знайти, FlowSchema ігноруватиметься, а в його статусі буде зазначено, що він недійсний.
+  5eda96735b7565ed d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.FlowSchemaSpec/rules:
-- c9557b690770e26d: '`rules` описує, які запити відповідатимуть цій схемі потоків.'
-  bfde7739a64f73a2: Запит відповідає цьому FlowSchema тоді й лише тоді, коли він відповідає принаймні одному елементу rules.
-  ee53a74bc93c2e30: Якщо це порожній список, жоден запит не відповідатиме FlowSchema.
+- 168378f260e57d3f 50: '`rules` описує, які запити відповідатимуть цій схемі потоків.'
+  4f27bb945e42b9f3 036b6cbdae089d01 A3A3A71: Запит відповідає цьому FlowSchema тоді й лише тоді, коли він відповідає принаймні одному елементу rules.
+  a7603f6f6edf3dd9 c3e3ce97c0e4d6a0 50A3A5: Якщо це порожній список, жоден запит не відповідатиме FlowSchema.
 io.k8s.api.flowcontrol.v1.FlowSchemaStatus/conditions:
-- b713448455de66a2: '`conditions` — це список поточних станів FlowSchema.'
+- d9c25ec79c361cc6 37A3A5: '`conditions` — це список поточних станів FlowSchema.'
 io.k8s.api.flowcontrol.v1.GroupSubject:
-- e57107d77d972c9a: GroupSubject містить докладну інформацію про субʼєкта виду «група».
+- 3c4c41b9c8624347 A4A49: GroupSubject містить докладну інформацію про субʼєкта виду «група».
 io.k8s.api.flowcontrol.v1.GroupSubject/name:
-- 29f28fbb86ea0152: name — це група користувачів, з якою має бути збіг, або "*", щоб охопити всі групи користувачів.
-  fc8adc817e1a2704: Деякі загальновідомі імена груп див. за адресою https://github.com/kubernetes/apiserver/blob/master/pkg/authentication/user/user.go.
-  32c1c6708bc622b5: Обовʼязкове.
+- 29f28fbb86ea0152 51: name — це група користувачів, з якою має бути збіг, або "*", щоб охопити всі групи користувачів.
+  a41b9fbbfad9773b 9be4b336efcc3269 A98: Деякі загальновідомі імена груп див. за адресою https://github.com/kubernetes/apiserver/blob/master/pkg/authentication/user/user.go.
+  bfbc7eadb32f7a29 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.LimitResponse:
-- 0b6f3151e2200bd9: LimitResponse визначає, як обробляти запити, які неможливо виконати негайно.
+- 6ad98a6c81971d50 A4A61: LimitResponse визначає, як обробляти запити, які неможливо виконати негайно.
 io.k8s.api.flowcontrol.v1.LimitResponse/queuing:
-- c6f63199809d597a: '`queuing` містить параметри конфігурації черг.'
-  6d4dfd4c715e84ac: Це поле може бути непорожнім, лише якщо `type` дорівнює `"Queue"`.
+- f0dbfadb3b9ce3b3 48: '`queuing` містить параметри конфігурації черг.'
+  85c813a1109d5b9a 29409a8d43e94ab7 A33A4: Це поле може бути непорожнім, лише якщо `type` дорівнює `"Queue"`.
 io.k8s.api.flowcontrol.v1.LimitResponse/type:
-- 94f696f08bf25f43: '`type` дорівнює "Queue" або "Reject".'
-  469f8bfee36a2a69: '"Queue" означає, що запити, які неможливо виконати в момент надходження, утримуються в черзі, доки їх не стане можливо виконати або доки не буде досягнуто ліміту черги.'
-  b1af832e2a9e76db: '"Reject" означає, що запити, які неможливо виконати в момент надходження, відхиляються.'
-  14b18e936344a3f7: Обовʼязкове.
+- 6ca5e46cbe34c260 6A6A5: '`type` дорівнює "Queue" або "Reject".'
+  9c3aad84446ac4f3 a5299febfe214df0 A113: '"Queue" означає, що запити, які неможливо виконати в момент надходження, утримуються в черзі, доки їх не стане можливо виконати або доки не буде досягнуто ліміту черги.'
+  6ee1fcbe4a829f56 918f94770ddf5393 A64: '"Reject" означає, що запити, які неможливо виконати в момент надходження, відхиляються.'
+  9a8f11fd67447548 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration:
-- 93028215fed670cc: LimitedPriorityLevelConfiguration визначає, як обробляти запити, на які поширюються ліміти.
-  b86d7d1f653e6536: 'Ця конфігурація відповідає на два запитання:'
-- 85e1ffb427858106: Як обмежуються запити цього рівня пріоритету?
-- d166a8e0264095b4: Що слід робити із запитами, які перевищують ліміт?
+- a1866ceb10a101a4 A6A7A4A62: LimitedPriorityLevelConfiguration визначає, як обробляти запити, на які поширюються ліміти.
+  d8d6df7091342e66 88e184120f9f0756 A19: 'Ця конфігурація відповідає на два запитання:'
+- a477c6eccd82fc3e A40: Як обмежуються запити цього рівня пріоритету?
+- 972d71024346659c A45: Що слід робити із запитами, які перевищують ліміт?
 io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/borrowingLimitPercent:
-- 594df0f394eb0020: '`borrowingLimitPercent`, якщо це поле є, задає ліміт кількості місць, які цей рівень пріоритету може позичити в інших рівнів пріоритету.'
-  77072efeb8828647: Цей ліміт називається BorrowingConcurrencyLimit (BorrowingCL) цього рівня й обмежує загальну кількість місць, які цей рівень може позичати одночасно.
-  7c4b05dac0461ee0: Це поле містить відношення цього ліміту до номінального ліміту паралелізму рівня.
-  ff3ab3d271ce5b19: Коли це поле не дорівнює nil, воно повинне містити невідʼємне ціле число, а ліміт обчислюється так.
-- 9c823c97fbe008c8: '`BorrowingCL(i) = round( NominalCL(i) * borrowingLimitPercent(i)/100.0 )`'
-- 47defc336451f148: Значення цього поля може бути більшим за 100, тобто цей рівень пріоритету може позичити більше місць, ніж становить його власний номінальний ліміт паралелізму (NominalCL).
-  c40c2b38276487d6: Коли в цьому полі залишено `nil`, ліміт фактично нескінченний.
+- c870dce8da607f21 9A4A94: '`borrowingLimitPercent`, якщо це поле є, задає ліміт кількості місць, які цей рівень пріоритету може позичити в інших рівнів пріоритету.'
+  1e7ada3c4bee5fd4 af48f53e169697c1 A26A8A10A4A8AA68: Цей ліміт називається BorrowingConcurrencyLimit (BorrowingCL) цього рівня й обмежує загальну кількість місць, які цей рівень може позичати одночасно.
+  34691f445c5eb38d 67d5bd19528ff09d A66: Це поле містить відношення цього ліміту до номінального ліміту паралелізму рівня.
+  142b3bc986c9b2b6 cd0b15df1dd1072d A81: Коли це поле не дорівнює nil, воно повинне містити невідʼємне ціле число, а ліміт обчислюється так.
+- 2732c6e9a5a295cb A8AA6A6AA10A4A7: '`BorrowingCL(i) = round( NominalCL(i) * borrowingLimitPercent(i)/100.0 )`'
+- 74696abfa1a4eccf A129A6AA: Значення цього поля може бути більшим за 100, тобто цей рівень пріоритету може позичити більше місць, ніж становить його власний номінальний ліміт паралелізму (NominalCL).
+  e56fc496cc03321c 35d2d104f0f64479 A50: Коли в цьому полі залишено `nil`, ліміт фактично нескінченний.
 io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/lendablePercent:
-- 3c7bd0d7c9ba4de7: '`lendablePercent` задає частку NominalCL цього рівня, яку можуть позичити в нього інші рівні пріоритету.'
-  c4ea856225fdb7f0: Значення цього поля повинне бути в межах від 0 до 100 включно, стандартно — 0.
-  45a50273257c7910: Кількість місць, які інші рівні можуть позичити в цього рівня, називається LendableConcurrencyLimit (LendableCL) цього рівня й визначається так.
+- f5ee85b353d0f8aa 8A38A6AA38: '`lendablePercent` задає частку NominalCL цього рівня, яку можуть позичити в нього інші рівні пріоритету.'
+  67f90530be03a8e7 889989b9e636b563 A58: Значення цього поля повинне бути в межах від 0 до 100 включно, стандартно — 0.
+  157b6139ebef4aab 7a29842c444a3079 A69A7A10A4A7AA18: Кількість місць, які інші рівні можуть позичити в цього рівня, називається LendableConcurrencyLimit (LendableCL) цього рівня й визначається так.
 io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/limitResponse:
-- 6de71378075675fd: '`limitResponse` указує, що робити із запитами, які неможливо виконати негайно'
+- c2443193719f6e12 5A64: '`limitResponse` указує, що робити із запитами, які неможливо виконати негайно'
 io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/nominalConcurrencyShares:
-- 77e6316578e169f4: '`nominalConcurrencyShares` (NCS) враховується в обчисленні NominalConcurrencyLimit (NominalCL) цього рівня.'
-  fe310f41bf5028b8: Це кількість місць виконання, доступних на цьому рівні пріоритету.
-  2a21c114c804b6f4: Вони використовуються як для запитів, переданих на виконання з цього рівня пріоритету, так і для запитів, переданих на виконання з інших рівнів пріоритету, які позичають місця в цього рівня.
-  32c6e6d926e75afe: 'Ліміт паралелізму сервера (ServerCL) ділиться між рівнями пріоритету Limited пропорційно їхнім значенням NCS:'
-- 9d78ae18a878ac9f: Більші числа означають більший номінальний ліміт паралелізму за рахунок усіх інших рівнів пріоритету.
-- 598b710230726b8b: Якщо не вказано, це поле стандартно дорівнює 30.
-- 7a35b2a424383163: Нульове значення цього поля дає змогу створити для цього рівня пріоритету «вʼязницю», у якій утримуються деякі запити
+- 0489dde39753ce64 7A10A5AAA32A6A10A4A6AA11: '`nominalConcurrencyShares` (NCS) враховується в обчисленні NominalConcurrencyLimit (NominalCL) цього рівня.'
+  4c1d7323d7d06532 41e811e4142e8701 A58: Це кількість місць виконання, доступних на цьому рівні пріоритету.
+  47086be5b5de71d1 14f006b7494080cc A131: Вони використовуються як для запитів, переданих на виконання з цього рівня пріоритету, так і для запитів, переданих на виконання з інших рівнів пріоритету, які позичають місця в цього рівня.
+  fd5dc841be8acbc4 a885eb6c70dadbff A25A5AA17A39AAA6: 'Ліміт паралелізму сервера (ServerCL) ділиться між рівнями пріоритету Limited пропорційно їхнім значенням NCS:'
+- 737f62a33f7155b1 A83: Більші числа означають більший номінальний ліміт паралелізму за рахунок усіх інших рівнів пріоритету.
+- 5684367dc0eb775f A40: Якщо не вказано, це поле стандартно дорівнює 30.
+- 4752a57730df4b91 A99: Нульове значення цього поля дає змогу створити для цього рівня пріоритету «вʼязницю», у якій утримуються деякі запити
 io.k8s.api.flowcontrol.v1.NonResourcePolicyRule:
-- 414754b34abf7d1a: NonResourcePolicyRule — це предикат, який відбирає нересурсні запити за їхнім дієсловом і цільовим нересурсним URL.
-  c3ab1e38c5fefceb: Запит відповідає NonResourcePolicyRule тоді й лише тоді, коли водночас (a) принаймні один елемент verbs відповідає запиту і (b) принаймні один елемент nonResourceURLs відповідає запиту.
+- a448790815817e38 A2A7A5A88AAA: NonResourcePolicyRule — це предикат, який відбирає нересурсні запити за їхнім дієсловом і цільовим нересурсним URL.
+  1a2a86e9b0334a90 d1079e7e9d7f7fcd AA2A7A5A99A7AAA18: Запит відповідає NonResourcePolicyRule тоді й лише тоді, коли водночас (a) принаймні один елемент verbs відповідає запиту і (b) принаймні один елемент nonResourceURLs відповідає запиту.
 io.k8s.api.flowcontrol.v1.NonResourcePolicyRule/nonResourceURLs:
-- fe26613d1200d35e: '`nonResourceURLs` — це набір префіксів URL, до яких користувач має мати доступ; він не може бути порожнім.'
-  fe5486f6de64bb76: 'Наприклад:'
-- e7a0e58fde96ee13: '"/healthz" — допустиме значення'
-- 04fe987e379dc20e: '"/hea*" — недопустиме значення'
-- 50a59e63dcb81f03: '"/hea" — допустиме значення, але воно нічого не охоплює'
-- fe8f33338c7e9d10: '"/hea/*" теж нічого не охоплює'
-- bfc714c621ae2ead: '"/healthz/*" охоплює всі перевірки справності окремих компонентів.'
-- 1d6e7fdd488fe2f9: '"*" охоплює всі нересурсні URL.'
-  134b3b10a2589a65: Якщо це значення є, воно повинне бути єдиним елементом.
-  2bdf0a35ee07c786: Обовʼязкове.
+- d1a3c5c65a0b4dfe 3A7AAA63: '`nonResourceURLs` — це набір префіксів URL, до яких користувач має мати доступ; він не може бути порожнім.'
+  f932b6e3234c245d e67a8d131efbc2ae A9: 'Наприклад:'
+- e7a0e58fde96ee13 14: '"/healthz" — допустиме значення'
+- 04fe987e379dc20e 12: '"/hea*" — недопустиме значення'
+- 50a59e63dcb81f03 27: '"/hea" — допустиме значення, але воно нічого не охоплює'
+- fe8f33338c7e9d10 21: '"/hea/*" теж нічого не охоплює'
+- bfc714c621ae2ead 41: '"/healthz/*" охоплює всі перевірки справності окремих компонентів.'
+- 1d6e7fdd488fe2f9 25: '"*" охоплює всі нересурсні URL.'
+  134b3b10a2589a65 85540a86f00f7dfa 33: Якщо це значення є, воно повинне бути єдиним елементом.
+  67b63f557a63a148 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.NonResourcePolicyRule/verbs:
-- b720a0ce3795804a: '`verbs` — це список дієслів, на які поширюється правило; він не може бути порожнім.'
-  f48fc4135e1091e7: '"*" охоплює всі дієслова.'
-  8c4ac6cc96ac0457: Якщо це значення є, воно повинне бути єдиним елементом.
-  a905839b01ca3246: Обовʼязкове.
+- f8f7c0c91c50cb41 43: '`verbs` — це список дієслів, на які поширюється правило; він не може бути порожнім.'
+  56b62fe6975981cb 1e2ec9683771bf86 15: '"*" охоплює всі дієслова.'
+  8349f74b3730d310 85540a86f00f7dfa A32: Якщо це значення є, воно повинне бути єдиним елементом.
+  8c591452a0aa0e47 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.PolicyRulesWithSubjects:
-- 63057bfe9003a1d5: PolicyRulesWithSubjects задає перевірку, що застосовується до запиту до сервера API.
-  cbcbf36d5789f9d4: Перевірка враховує субʼєкта, який робить запит, запитане дієслово та ресурс, над яким потрібно виконати дію.
-  4d2d5d6b28c76fcf: Запит відповідає цьому PolicyRulesWithSubjects тоді й лише тоді, коли водночас (a) принаймні один елемент subjects відповідає запиту і (b) принаймні один елемент resourceRules або nonResourceRules відповідає запиту.
+- c13d29359b8033ed A5A4A3A56: PolicyRulesWithSubjects задає перевірку, що застосовується до запиту до сервера API.
+  13cb2012e6c964c4 f154a114bac336f2 A89: Перевірка враховує субʼєкта, який робить запит, запитане дієслово та ресурс, над яким потрібно виконати дію.
+  98199e7db9457534 55d139efef2c43b3 A3A5A4A3A111A9A7A21: Запит відповідає цьому PolicyRulesWithSubjects тоді й лише тоді, коли водночас (a) принаймні один елемент subjects відповідає запиту і (b) принаймні один елемент resourceRules або nonResourceRules відповідає запиту.
 io.k8s.api.flowcontrol.v1.PolicyRulesWithSubjects/nonResourceRules:
-- 94e0cccbb6e003cf: '`nonResourceRules` — це список правил NonResourcePolicyRule, які визначають відповідні запити за їхнім дієсловом і цільовим нересурсним URL.'
+- 20fb675f73a6ccb3 3A7A13A2A7A5A75AAA: '`nonResourceRules` — це список правил NonResourcePolicyRule, які визначають відповідні запити за їхнім дієсловом і цільовим нересурсним URL.'
 io.k8s.api.flowcontrol.v1.PolicyRulesWithSubjects/resourceRules:
-- 1cc0af8fa26e797a: '`resourceRules` — це список правил ResourcePolicyRule, які визначають відповідні запити за їхнім дієсловом і цільовим ресурсом.'
-  12b8565786d1a7d2: Принаймні один зі списків `resourceRules` і `nonResourceRules` повинен бути непорожнім.
+- 9740c8676584ce6e 8A14A7A5A72: '`resourceRules` — це список правил ResourcePolicyRule, які визначають відповідні запити за їхнім дієсловом і цільовим ресурсом.'
+  2155d9c49b23d216 d21a44b482644a3a A19A10A7A19: Принаймні один зі списків `resourceRules` і `nonResourceRules` повинен бути непорожнім.
 io.k8s.api.flowcontrol.v1.PolicyRulesWithSubjects/subjects:
-- 2101136965697c45: subjects — це список звичайних користувачів, службових облікових записів або груп, яких стосується це правило.
-  3c0513b3acae117d: У цьому списку повинен бути принаймні один елемент.
-  7cba987c0fd7fe97: Список, що містить обидві групи користувачів, system:authenticated і system:unauthenticated, охоплює кожен запит.
-  91220063df09e14b: Обовʼязкове.
+- 2101136965697c45 72: subjects — це список звичайних користувачів, службових облікових записів або груп, яких стосується це правило.
+  09013b68a1f86fd2 dc328ea5ce6018aa A37: У цьому списку повинен бути принаймні один елемент.
+  8657fbaf6ef21570 4c997b569ebfc047 A96: Список, що містить обидві групи користувачів, system:authenticated і system:unauthenticated, охоплює кожен запит.
+  495e1ad1a6544887 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration:
-- b75dab9f53e5ad9e: PriorityLevelConfiguration описує конфігурацію рівня пріоритету.
+- 6e26dda765edb066 A7A4A54: PriorityLevelConfiguration описує конфігурацію рівня пріоритету.
 io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration/spec:
-- 107092ae24ef059e: '`spec` — це специфікація бажаної поведінки «пріоритету запитів».'
-  1eeffad9995055bd: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 1e242b50f6abff63 60: '`spec` — це специфікація бажаної поведінки «пріоритету запитів».'
+  66ef817aeb93e389 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.flowcontrol.v1.PriorityLevelConfiguration/status:
-- c0607923a499c535: '`status` — це поточний статус «пріоритету запитів».'
-  f6a984dedce71e44: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
+- 5e8365652e4197fb 42: '`status` — це поточний статус «пріоритету запитів».'
+  c6408a19b4f799e5 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationCondition:
-- a77f5903f82efae2: PriorityLevelConfigurationCondition визначає стан рівня пріоритету.
+- 880aecb1bfb69f9a A7A4A12A42: PriorityLevelConfigurationCondition визначає стан рівня пріоритету.
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationList/items:
-- 5886f32f4b7acd0f: '`items` — це список пріоритетів запитів.'
+- 2cc67cc0c06ab5e9 31: '`items` — це список пріоритетів запитів.'
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationReference:
-- 4e7530be270d0283: PriorityLevelConfigurationReference містить інформацію, що вказує на «пріоритет запитів», який використовується.
+- 49b7dc4d102f6427 A7A4A12A66: PriorityLevelConfigurationReference містить інформацію, що вказує на «пріоритет запитів», який використовується.
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationReference/name:
-- 5a0333f523a36a09: '`name` — це імʼя конфігурації рівня пріоритету, на яку вказує посилання. Обовʼязкове.'
+- 627ab3aca6e279fb 59A7: '`name` — це імʼя конфігурації рівня пріоритету, на яку вказує посилання. Обовʼязкове.'
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec:
-- 713285a592c545ee: PriorityLevelConfigurationSpec задає конфігурацію рівня пріоритету.
+- 670283102f5d27f1 A7A4A12A44: PriorityLevelConfigurationSpec задає конфігурацію рівня пріоритету.
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec/exempt:
-- 3a31f31fbd1d8da9: '`exempt` визначає, як обробляються запити на рівні пріоритету, звільненому від обмежень.'
-  e5beb215622adf9d: Це поле ПОВИННЕ бути порожнім, якщо `type` дорівнює `"Limited"`.
-  e90025b103448082: Це поле МОЖЕ бути непорожнім, якщо `type` дорівнює `"Exempt"`.
-  3c6fe24f488274c9: Якщо воно порожнє, а `type` дорівнює `"Exempt"`, застосовуються стандартні значення для `ExemptPriorityLevelConfiguration`.
+- f8be11a84a13a96b 60: '`exempt` визначає, як обробляються запити на рівні пріоритету, звільненому від обмежень.'
+  44d3e70980dc8c47 cb9644ed325512d8 A8AAAA15A6: Це поле ПОВИННЕ бути порожнім, якщо `type` дорівнює `"Limited"`.
+  ade75582679c37e9 df9d0f9da4544276 A8AAA18A5: Це поле МОЖЕ бути непорожнім, якщо `type` дорівнює `"Exempt"`.
+  d4719c6b28087f8b 48a43535b7a30670 A15A28A5A7A4A17: Якщо воно порожнє, а `type` дорівнює `"Exempt"`, застосовуються стандартні значення для `ExemptPriorityLevelConfiguration`.
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec/limited:
-- 84746b5d9131010e: '`limited` визначає, як обробляються запити на рівні пріоритету Limited.'
-  0d8e4e64841cdc1a: Це поле повинне бути непорожнім тоді й лише тоді, коли `type` дорівнює `"Limited"`.
+- 86aa4b87509861e3 41A19: '`limited` визначає, як обробляються запити на рівні пріоритету Limited.'
+  82c67734f2291966 dc4145d260bd97f7 A39A6: Це поле повинне бути непорожнім тоді й лише тоді, коли `type` дорівнює `"Limited"`.
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec/type:
-- f9cc37716e3439a6: '`type` указує, чи діють для цього рівня пріоритету обмеження на виконання запитів.'
-  5fecf60a920f45fd: Значення `"Exempt"` означає, що для запитів цього рівня пріоритету не діє ліміт (а отже, їх ніколи не ставлять у чергу) і вони не зменшують пропускної здатності, доступної іншим рівням пріоритету.
-  398bb89dc90ddfaa: Значення `"Limited"` означає, що (a) для запитів цього рівня пріоритету ліміти _діють_ і (b) частина обмеженої пропускної здатності сервера доступна лише цьому рівню пріоритету.
-  ce22413876adbd02: Обовʼязкове.
+- bb81fab8a021f1a9 76: '`type` указує, чи діють для цього рівня пріоритету обмеження на виконання запитів.'
+  9b4e9883decc41af 6b9f7597fbc15278 A7A147: Значення `"Exempt"` означає, що для запитів цього рівня пріоритету не діє ліміт (а отже, їх ніколи не ставлять у чергу) і вони не зменшують пропускної здатності, доступної іншим рівням пріоритету.
+  2868a7a6048efdae c077935519326c08 A7A141: Значення `"Limited"` означає, що (a) для запитів цього рівня пріоритету ліміти _діють_ і (b) частина обмеженої пропускної здатності сервера доступна лише цьому рівню пріоритету.
+  38ce629d4151f494 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationStatus:
-- 7b67e65a204d4b00: PriorityLevelConfigurationStatus описує поточний стан «пріоритету запитів».
+- 52f1c090fe65f15c A7A4A12A48: PriorityLevelConfigurationStatus описує поточний стан «пріоритету запитів».
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationStatus/conditions:
-- 22bf64d6e626bc03: '`conditions` — це поточний стан «пріоритету запитів».'
+- 6808f317c353f539 44: '`conditions` — це поточний стан «пріоритету запитів».'
 io.k8s.api.flowcontrol.v1.QueuingConfiguration:
-- a6ce12158f6cefc8: QueuingConfiguration містить параметри конфігурації черг.
+- edd42131d0502f31 A6A53: QueuingConfiguration містить параметри конфігурації черг.
 io.k8s.api.flowcontrol.v1.QueuingConfiguration/handSize:
-- ce36a84eec9d00fb: '`handSize` — це невелике додатне число, що налаштовує розподіл запитів між чергами методом shuffle sharding.'
-  127a2e13e54e5b01: Коли запит ставиться в чергу на цьому рівні пріоритету, ідентифікатор його потоку (пара рядків) хешується, а за значенням хешу список черг тасується і з нього роздається набір («рука») указаного тут розміру.
-  7d086e6e5caa8d15: Запит потрапляє в одну з найкоротших черг цього набору.
-  65ba1c8772cd1802: '`handSize` не повинен перевищувати `queues`, і його слід робити значно меншим (щоб кілька інтенсивних потоків не заповнили більшість черг).'
-  e6db566491330225: Докладніші поради щодо налаштування цього поля див. у документації для користувачів.
-  26c0b3cc0fd0713b: Стандартне значення цього поля — 8.
+- 363c2970883ffdb5 4A77: '`handSize` — це невелике додатне число, що налаштовує розподіл запитів між чергами методом shuffle sharding.'
+  3000210ed1e8a3a0 7a978ffdc408aadd A162: Коли запит ставиться в чергу на цьому рівні пріоритету, ідентифікатор його потоку (пара рядків) хешується, а за значенням хешу список черг тасується і з нього роздається набір («рука») указаного тут розміру.
+  dc336a6fab40f6a9 d4c00edf68b92e5e A50: Запит потрапляє в одну з найкоротших черг цього набору.
+  78040ed1bc8ed04f ee398bd63c9d034d 4A106: '`handSize` не повинен перевищувати `queues`, і його слід робити значно меншим (щоб кілька інтенсивних потоків не заповнили більшість черг).'
+  892518822ab5f8dc aa0336271f7bb2f9 A70: Докладніші поради щодо налаштування цього поля див. у документації для користувачів.
+  f09ea857e80f57b2 01bf92f61b3050f5 A26: Стандартне значення цього поля — 8.
 io.k8s.api.flowcontrol.v1.QueuingConfiguration/queueLengthLimit:
-- '4837563672954422': '`queueLengthLimit` — це максимальна кількість запитів, яким дозволено одночасно очікувати в одній черзі цього рівня пріоритету; надлишкові запити відхиляються.'
-  47c99cce4cc53ab8: Це значення повинне бути додатним.
-  ae0b7fd73c37c448: Якщо не вказано, стандартно — 50.
+- 024ccda105ea7cff 5A5A114: '`queueLengthLimit` — це максимальна кількість запитів, яким дозволено одночасно очікувати в одній черзі цього рівня пріоритету; надлишкові запити відхиляються.'
+  8b6eed638fa72a60 a039b6ac622487f4 A22: Це значення повинне бути додатним.
+  5e1f9738bdbb5182 6ac19b9966428707 A32: Якщо не вказано, стандартно — 50.
 io.k8s.api.flowcontrol.v1.QueuingConfiguration/queues:
-- 1bad31a3a7c490f5: '`queues` — це кількість черг для цього рівня пріоритету.'
-  6500ae6097bece79: Черги існують незалежно на кожному сервері API.
-  8e67d61b676a2785: Значення повинне бути додатним.
-  e5dba6dff407bdf8: Значення 1 фактично унеможливлює shuffle sharding, а отже, метод розрізнювача повʼязаних схем потоків стає неістотним.
-  f88a8600217ba2d9: Стандартне значення цього поля — 64.
+- b4854c80b6ff6d7a 45: '`queues` — це кількість черг для цього рівня пріоритету.'
+  f75b43c01bab1716 5e031faec5e77c23 A41: Черги існують незалежно на кожному сервері API.
+  a6476640b0f7b01f 0d9c4b4543fd99e3 A21: Значення повинне бути додатним.
+  be4ca14d7c9781ff 8e33b11be603ac07 A112: Значення 1 фактично унеможливлює shuffle sharding, а отже, метод розрізнювача повʼязаних схем потоків стає неістотним.
+  5a6c8e9d83b621d0 dfaa6a59e09133c9 A26: Стандартне значення цього поля — 64.
 io.k8s.api.flowcontrol.v1.ResourcePolicyRule:
-- 3baee004b46a59cb: ResourcePolicyRule — це предикат, який відбирає деякі ресурсні запити, перевіряючи дієслово запиту та цільовий ресурс.
-  44221ce586939c12: 'Ресурсний запит відповідає ResourcePolicyRule тоді й лише тоді, коли: (a) принаймні один елемент verbs відповідає запиту, (b) принаймні один елемент apiGroups відповідає запиту, (c) принаймні один елемент resources відповідає запиту і (d) або (d1) у запиті не вказано простору імен (тобто `Namespace==""`) і clusterScope дорівнює true, або (d2) у запиті вказано простір імен і принаймні один елемент namespaces відповідає простору імен запиту.'
+- 4a147486b6f3226e A7A5A88: ResourcePolicyRule — це предикат, який відбирає деякі ресурсні запити, перевіряючи дієслово запиту та цільовий ресурс.
+  3d749d99eb286cd3 e8bd9a85ed5b8c9f AA7A5A100A114A18A98: 'Ресурсний запит відповідає ResourcePolicyRule тоді й лише тоді, коли: (a) принаймні один елемент verbs відповідає запиту, (b) принаймні один елемент apiGroups відповідає запиту, (c) принаймні один елемент resources відповідає запиту і (d) або (d1) у запиті не вказано простору імен (тобто `Namespace==""`) і clusterScope дорівнює true, або (d2) у запиті вказано простір імен і принаймні один елемент namespaces відповідає простору імен запиту.'
 io.k8s.api.flowcontrol.v1.ResourcePolicyRule/apiGroups:
-- a9b4cfcab6ac2a4b: '`apiGroups` — це список груп API, на які поширюється правило; він не може бути порожнім.'
-  cb7b1d2e8b5ddfbb: '"*" охоплює всі групи API, і якщо це значення є, воно повинне бути єдиним елементом.'
-  fc86b4d1595599f4: Обовʼязкове.
+- 511d772fa78d3f09 3A22AAA22: '`apiGroups` — це список груп API, на які поширюється правило; він не може бути порожнім.'
+  7e6071a75fc2d16b 2b5f1792d5a54fbf 10AAA36: '"*" охоплює всі групи API, і якщо це значення є, воно повинне бути єдиним елементом.'
+  e66dbcb25eaedd01 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.ResourcePolicyRule/clusterScope:
-- 4650a7b0a38a15cd: '`clusterScope` указує, чи поширюється правило на запити, у яких не вказано простору імен (так буває, коли або ресурс не належить до простору імен, або запит спрямовано на всі простори імен).'
-  bcaa91c379168141: Якщо це поле пропущено або воно дорівнює false, поле `namespaces` повинне містити непорожній список.
+- ffa37f4dfc8a9e39 7A144: '`clusterScope` указує, чи поширюється правило на запити, у яких не вказано простору імен (так буває, коли або ресурс не належить до простору імен, або запит спрямовано на всі простори імен).'
+  7ffbbd468510e38f ece22967a98a0ec6 A72: Якщо це поле пропущено або воно дорівнює false, поле `namespaces` повинне містити непорожній список.
 io.k8s.api.flowcontrol.v1.ResourcePolicyRule/namespaces:
-- 76a90ca2ae2dff9e: '`namespaces` — це список цільових просторів імен, який обмежує збіги.'
-  591d7b082f14ffa4: Запит, у якому вказано цільовий простір імен, відповідає правилу, лише якщо або (a) цей список містить цей цільовий простір імен, або (b) цей список містить "*".
-  5665eb11bc8dfc08: Зауважте, що "*" охоплює будь-який указаний простір імен, але не охоплює запиту, у якому простору імен _не вказано_ (для цього див. поле `clusterScope`).
-  4749e06f9f0e7468: Цей список може бути порожнім, але лише якщо `clusterScope` дорівнює true.
+- 99acf704a1497c5a 55: '`namespaces` — це список цільових просторів імен, який обмежує збіги.'
+  c1c3a5c0ace1c7f7 5e8846b69e866b70 A110: Запит, у якому вказано цільовий простір імен, відповідає правилу, лише якщо або (a) цей список містить цей цільовий простір імен, або (b) цей список містить "*".
+  699193a22a1f9af9 ee31174a12375b3e A99A16: Зауважте, що "*" охоплює будь-який указаний простір імен, але не охоплює запиту, у якому простору імен _не вказано_ (для цього див. поле `clusterScope`).
+  7249be361d14eb21 653fc518057d16af A33A10: Цей список може бути порожнім, але лише якщо `clusterScope` дорівнює true.
 io.k8s.api.flowcontrol.v1.ResourcePolicyRule/resources:
-- 80660b84a482bf6e: '`resources` — це список ресурсів (тобто в нижньому регістрі й у множині), на які поширюється правило, за бажанням із підресурсом.'
-  c324fd9698f54727: Наприклад, [ "services", "nodes/status" ].
-  28e14e26ba09c203: Цей список не може бути порожнім.
-  73ee23ea8f08941f: '"*" охоплює всі ресурси, і якщо це значення є, воно повинне бути єдиним елементом.'
-  b3c98832d6beae03: Обовʼязкове.
+- 78847ad8ceee970d 79: '`resources` — це список ресурсів (тобто в нижньому регістрі й у множині), на які поширюється правило, за бажанням із підресурсом.'
+  1dc133e7bc387a6f 5e7c6cbcc447695a A28: Наприклад, [ "services", "nodes/status" ].
+  4730c606f8f87708 3a50b55a94d6cfdf A20: Цей список не може бути порожнім.
+  9b23f839bddc6fe9 d874040016b35054 49: '"*" охоплює всі ресурси, і якщо це значення є, воно повинне бути єдиним елементом.'
+  5feb594277befd43 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.ResourcePolicyRule/verbs:
-- b720a0ce3795804a: '`verbs` — це список дієслів, на які поширюється правило; він не може бути порожнім.'
-  af3ff25b86f11786: '"*" охоплює всі дієслова, і якщо це значення є, воно повинне бути єдиним елементом.'
-  2e8552cc3a56a878: Обовʼязкове.
+- f8f7c0c91c50cb41 43: '`verbs` — це список дієслів, на які поширюється правило; він не може бути порожнім.'
+  447281e11e61972f 88e4c844b085908a 45: '"*" охоплює всі дієслова, і якщо це значення є, воно повинне бути єдиним елементом.'
+  faed8fe0ca55fb63 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.ServiceAccountSubject:
-- 229c6bf269cc26ad: ServiceAccountSubject містить докладну інформацію про субʼєкта виду «службовий обліковий запис».
+- fb04115af382db28 A6A6A58: ServiceAccountSubject містить докладну інформацію про субʼєкта виду «службовий обліковий запис».
 io.k8s.api.flowcontrol.v1.ServiceAccountSubject/name:
-- bb289625e754f37a: '`name` — це імʼя відповідних обʼєктів ServiceAccount або "*", щоб охопити їх незалежно від імені.'
-  9b5e9b2cae878f5f: Обовʼязкове.
+- 4b4b4de785de6c60 23A6A38: '`name` — це імʼя відповідних обʼєктів ServiceAccount або "*", щоб охопити їх незалежно від імені.'
+  6d75a671d8233bd8 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.ServiceAccountSubject/namespace:
-- 5e3624f115340119: '`namespace` — це простір імен відповідних обʼєктів ServiceAccount.'
-  bfa88fade9d8493f: Обовʼязкове.
+- ff4170b52236c901 33A6A13: '`namespace` — це простір імен відповідних обʼєктів ServiceAccount.'
+  5628d8a72b79c609 d0a3630555bbec7f A7: Обовʼязкове.
 io.k8s.api.flowcontrol.v1.Subject:
-- ea77199415761547: Subject зіставляється з ініціатором запиту, якого ідентифікувала система автентифікації запитів.
-  09a3909f8cfcc0da: 'Є три способи зіставлення з ініціатором: за користувачем, групою або службовим обліковим записом.'
+- 725568f55484578e A80: Subject зіставляється з ініціатором запиту, якого ідентифікувала система автентифікації запитів.
+  286d03c63bea4546 ae6da3582fa65260 A65: 'Є три способи зіставлення з ініціатором: за користувачем, групою або службовим обліковим записом.'
 io.k8s.api.flowcontrol.v1.Subject/group:
-- 68ef1415c963e506: '`group` задає зіставлення за імʼям групи користувачів.'
+- c63764d7fb7a51a9 32: '`group` задає зіставлення за імʼям групи користувачів.'
 io.k8s.api.flowcontrol.v1.Subject/kind:
-- 7873a110aa2401eb: '`kind` указує, яке з інших полів непорожнє.'
-  a14978d412078234: Обовʼязкове
+- 34345fe1a3158acd 47: '`kind` указує, яке з інших полів непорожнє.'
+  184edb841ffee375 d0a3630555bbec7f A7: Обовʼязкове
 io.k8s.api.flowcontrol.v1.Subject/serviceAccount:
-- 4c8996f017197658: '`serviceAccount` задає зіставлення з обʼєктами ServiceAccount.'
+- 937e437b87307665 7A13A6A7: '`serviceAccount` задає зіставлення з обʼєктами ServiceAccount.'
 io.k8s.api.flowcontrol.v1.Subject/user:
-- de8a116aae19a8c8: '`user` задає зіставлення за імʼям користувача.'
+- 3adf29d495079ea5 26: '`user` задає зіставлення за імʼям користувача.'
 io.k8s.api.flowcontrol.v1.UserSubject:
-- 15c3b8f88c0a61d7: UserSubject містить докладну інформацію про субʼєкта виду «користувач».
+- 0838f60258fa75d7 A3A48: UserSubject містить докладну інформацію про субʼєкта виду «користувач».
 io.k8s.api.flowcontrol.v1.UserSubject/name:
-- 57075659b747f4d0: '`name` — це імʼя користувача, з яким має бути збіг, або "*", щоб охопити всі імена користувачів.'
-  ca2cea44b156f1cd: Обовʼязкове.
+- 3003ed27b7b550d0 49: '`name` — це імʼя користувача, з яким має бути збіг, або "*", щоб охопити всі імена користувачів.'
+  d85b08390f758b55 d0a3630555bbec7f A7: Обовʼязкове.

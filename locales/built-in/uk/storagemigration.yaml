@@ -1,23 +1,23 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
-# Each key is a digest of the English up to the end of that sentence. See "Built-in translations" in CONTRIBUTING.md.
+# Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigration:
-- 4832fa548fed11c8: StorageVersionMigration представляє міграцію збережених даних до найновішої версії зберігання.
+- c4f5055d13511db5 A6A6A65: StorageVersionMigration представляє міграцію збережених даних до найновішої версії зберігання.
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigration/spec:
-- 4a7df4ad41d898b6: Специфікація міграції.
+- 2364acfffea866a5 A26: Специфікація міграції.
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigration/status:
-- be11c42132201083: Статус міграції.
+- 0ff92ccb4ff2f22d A19: Статус міграції.
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigrationList:
-- 7169302653a9dc67: StorageVersionMigrationList — це колекція міграцій версій зберігання.
+- 692dc2fe0e0d6fe8 A6A6A8A42: StorageVersionMigrationList — це колекція міграцій версій зберігання.
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigrationSpec:
-- 8f5fad7df28806ac: Специфікація міграції версії зберігання.
+- d054a07ec6418eb8 A31: Специфікація міграції версії зберігання.
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigrationSpec/resource:
-- 2acfcbbbe723b9b4: Ресурс, міграція якого виконується.
-  8a15be4629eff477: Засіб міграції надсилає запити до точки доступу, що обслуговує цей ресурс.
-  5933c5363017a43a: Незмінне.
+- 1020f5778b97102a A29: Ресурс, міграція якого виконується.
+  92fdb1834d888af4 c2fd02509b3c635e A54: Засіб міграції надсилає запити до точки доступу, що обслуговує цей ресурс.
+  d68828af093e10cd 3e58bada6a180c0d A8: Незмінне.
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigrationStatus:
-- 2dba058ee6aa1e0c: Статус міграції версії зберігання.
+- 02571066fc8d0c48 A33: Статус міграції версії зберігання.
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigrationStatus/conditions:
-- cf9405ae68453e8c: Останні доступні спостереження за поточним станом міграції.
+- 51e22b7f0f7f68fe A56: Останні доступні спостереження за поточним станом міграції.
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigrationStatus/resourceVersion:
-- 1b5a62e9e400f90c: ResourceVersion для порівняння з кешем збирача сміття, щоб виконати міграцію.
-  538f32f86ced1f2a: Це поточна версія ресурсу для заданих групи, версії та ресурсу на момент, коли kube-controller-manager уперше виявляє цей ресурс StorageVersionMigration.
+- 6135afd554ea1366 A7A22AA30: ResourceVersion для порівняння з кешем збирача сміття, щоб виконати міграцію.
+  5d4ccc702e786d7f 26fd5efa1fca066b A102A6A6A16: Це поточна версія ресурсу для заданих групи, версії та ресурсу на момент, коли kube-controller-manager уперше виявляє цей ресурс StorageVersionMigration.

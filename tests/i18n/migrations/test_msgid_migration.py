@@ -129,9 +129,17 @@ def test_a_changed_description_is_not_mistaken_for_an_upgrade():
 
 
 def test_a_po_file_that_arrives_after_the_upgrade_is_migrated():
-    current = Layout(locales=("de",)).pot("example", extract_api_messages(api_with("A lamp. Read-only.")))
+    old = Catalog(domain="example", entries=(Entry(msgid="A lamp."),))
+    messages, layout = extract_api_messages(api_with("A lamp. Read-only.")), Layout(locales=("de",))
+    upgraded = merge_catalogs(merge_catalogs((old,), (), messages, layout).pots, (), messages, layout)
 
-    assert published("A lamp. Read-only.", po({"A lamp.": "X."}), pots=(current,)) == ["X. Read-only."]
+    assert published("A lamp. Read-only.", po({"A lamp.": "X."}), pots=upgraded.pots) == ["X. Read-only."]
+
+
+def test_a_po_file_that_records_its_format_is_not_migrated():
+    file = Layout(locales=("de",)).po("de", "example", po({"A lamp.": "X."}).entries)
+
+    assert published("A lamp. Read-only.", file) == ["A lamp. Read-only."]
 
 
 @pytest.mark.parametrize(("before", "block"), [("", ""), ("", ":1"), ("Immutable.\n\n", ":2")])

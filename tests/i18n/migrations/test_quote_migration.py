@@ -2,7 +2,7 @@
 
 from apiglot.i18n.catalogs import Catalogs
 from apiglot.i18n.entries import Catalog, Entry
-from apiglot.i18n.messages import FORMAT_HEADER
+from apiglot.i18n.formats import FORMAT_HEADER
 from apiglot.i18n.migrations.msgids import ENGLISH_NOTE, migrate_catalogs
 
 from tests.i18n.migrations.test_msgid_migration import api_with, po, published

@@ -18,7 +18,6 @@ from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.config import language_of
 from apiglot.errors import QueryError
 from apiglot.file_plan import apply_plan, plan_files, retry_if_changed
-from apiglot.i18n.built_in_review import has_own_text
 from apiglot.i18n.checks.locale import learn_length_limits
 from apiglot.i18n.coverage import kind_messages
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
@@ -28,6 +27,7 @@ from apiglot.i18n.machine.prompt import Prompter
 from apiglot.i18n.merge import add_to_archive
 from apiglot.i18n.po import read_po
 from apiglot.i18n.po_update import update_po
+from apiglot.i18n.supplied import has_own_text
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.locking import lock_project
 from apiglot.workspace.decoding import decode_utf8
@@ -121,7 +121,9 @@ class TranslationRun:
         reviewed = {msgid: text for (_, msgid), text in project.languages.inherited(locale).items()}
         for catalog in project.languages.catalogs.of(locale):
             reviewed.update((entry.msgid, entry.msgstr) for entry in catalog.entries if entry.translated)
-        self._prompter = Prompter(self._context, project.languages.messages, reviewed, _read_style(project, locale))
+        sentences = project.languages.collect_sentences(locale, project.languages.catalogs.of(locale))
+        style = _read_style(project, locale)
+        self._prompter = Prompter(self._context, project.languages.messages, reviewed, sentences, style)
         self._limits = learn_length_limits(project.languages.catalogs.of(locale))
         self._unsaved: dict[str, list[tuple[Entry, Entry]]] = {}
         """(original entry, draft), by domain."""

@@ -16,18 +16,20 @@ from msgspec.structs import replace
 from apiglot.bundled import bundled_path
 from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, plan_files, read_tree
-from apiglot.i18n.built_in_review import annotate_inherited, copy_built_in, is_unedited_copy
+from apiglot.i18n.built_in_review import annotate_inherited, copy_built_in
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.coverage import kind_messages
 from apiglot.i18n.drafts import Skipped, accept_drafts, selector_names
+from apiglot.i18n.formats import read_format
 from apiglot.i18n.glossary_export import export_tbx
 from apiglot.i18n.merge import LocaleReport, Merged, MergeReport, merge_catalogs
-from apiglot.i18n.messages import FORMAT_HEADER
 from apiglot.i18n.po import Catalog, MessageKey, format_po
 from apiglot.i18n.po_update import update_po
 from apiglot.i18n.proposals import with_proposals
+from apiglot.i18n.sentence_drafts import add_sentence_drafts, annotate_known_sentences
+from apiglot.i18n.supplied import is_supplied
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.output import format_count, sanitize_line
 from apiglot.record import Record
@@ -54,6 +56,8 @@ class UpdateOptions(Record, frozen=True, kw_only=True):
     """Also accept drafts whose content may differ from the English."""
     offer: bool = False
     """Count the messages that `proposals=""` would fill."""
+    draft: bool = False
+    """Start untranslated messages from their known sentences. Catalogs without such drafts are not stale."""
 
 
 class Update(Record, frozen=True, kw_only=True):
@@ -67,6 +71,8 @@ class Update(Record, frozen=True, kw_only=True):
     """(locale, number of messages that have a built-in translation)."""
     skipped: tuple[Skipped, ...] = ()
     """The fuzzy entries that `accept` selected but did not accept."""
+    catalogs: tuple[Catalog, ...] = ()
+    """The PO files after the update."""
 
 
 def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> Update:
@@ -93,6 +99,8 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
             result.catalogs, patterns, by_locale, unverified=options.unverified, doubtful=options.doubtful
         )
         result = _replace_catalogs(result, catalogs, "accepted")
+    if options.draft:
+        result = _add_sentence_drafts(result, project)
     if options.fix:
         catalogs = tuple(
             catalog.mapped(partial(apply_safe_fixes, locale=catalog.locale)) for catalog in result.catalogs
@@ -100,14 +108,22 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
         result = replace(result, catalogs=catalogs)
     built_in = tuple((locale, len(project.languages.built_in(locale))) for locale in project.languages.targets)
     return Update(
-        plan=plan_catalogs(project, result), report=result.report, offered=offered, built_in=built_in, skipped=skipped
+        plan=plan_catalogs(project, result),
+        report=result.report,
+        offered=offered,
+        built_in=built_in,
+        skipped=skipped,
+        catalogs=result.catalogs,
     )
 
 
 def merge_project(project: ProjectState) -> Merged:
     """Merge a project's messages into its catalogs, in memory."""
-    catalogs = project.languages.catalogs.readable()
-    return merge_catalogs(catalogs.pots, catalogs.catalogs, project.languages.messages, project.languages.layout)
+    languages = project.languages
+    catalogs = languages.catalogs.readable()
+    return merge_catalogs(
+        catalogs.pots, catalogs.catalogs, languages.messages, languages.layout, languages.find_earlier_text
+    )
 
 
 def plan_catalogs(project: ProjectState, result: Merged) -> Plan:
@@ -115,10 +131,13 @@ def plan_catalogs(project: ProjectState, result: Merged) -> Plan:
     # The bytes that the merge saw, so that a later save is noticed and not overwritten.
     existing = dict(project.languages.catalogs.contents)
     desired = {pot.where: format_po(pot).encode() for pot in result.pots}
-    for catalog in result.catalogs:
-        shared = project.languages.shared(catalog.locale).texts
-        annotated = annotate_inherited(catalog, project.languages.built_in(catalog.locale), shared)
-        desired[catalog.where] = update_po(existing.get(catalog.where), annotated)
+    for locale in project.languages.targets:
+        built_in, shared = project.languages.built_in(locale), project.languages.shared(locale).texts
+        catalogs = [catalog for catalog in result.catalogs if catalog.locale == locale]
+        memory = project.languages.collect_sentences(locale, catalogs)
+        for catalog in catalogs:
+            annotated = annotate_known_sentences(annotate_inherited(catalog, built_in, shared), memory, built_in)
+            desired[catalog.where] = update_po(existing.get(catalog.where), annotated)
     own = {*desired, *_find_own_catalogs(project.languages.catalogs, result)}
     return plan_files(desired, existing, lambda path, _: path in own)
 
@@ -126,11 +145,9 @@ def plan_catalogs(project: ProjectState, result: Merged) -> Plan:
 def _find_own_catalogs(stored: Catalogs, result: Merged) -> Iterator[str]:
     """Yield the paths of Apiglot's POT and PO files. The folder may also have the catalogs of another program."""
     # Before the format was stated, Apiglot's templates differed from those of gettext's tools by having no date.
-    has_format = any(FORMAT_HEADER[0] in dict(pot.header) for pot in stored.pots)
+    has_format = any(map(read_format, stored.pots))
     pots = [
-        pot
-        for pot in stored.pots
-        if FORMAT_HEADER[0] in dict(pot.header) or not (has_format or "POT-Creation-Date" in dict(pot.header))
+        pot for pot in stored.pots if read_format(pot) or not (has_format or "POT-Creation-Date" in dict(pot.header))
     ]
     yield from (pot.where for pot in pots)
     domains = {UI, ARCHIVE, *(pot.domain for pot in (*pots, *result.pots))}
@@ -167,6 +184,16 @@ def _copy_built_in(result: Merged, project: ProjectState, values: tuple[str, ...
         shared = languages.shared(catalog.locale).texts
         catalogs.append(copy_built_in(catalog, languages.built_in(catalog.locale), selected, shared))
     return _replace_catalogs(result, tuple(catalogs), "proposed")
+
+
+def _add_sentence_drafts(result: Merged, project: ProjectState) -> Merged:
+    languages = project.languages
+    memories = {locale: languages.collect_sentences(locale, result.catalogs) for locale in languages.targets}
+    inherited = {locale: languages.inherited(locale) for locale in languages.targets}
+    catalogs = tuple(
+        add_sentence_drafts(catalog, memories[catalog.locale], inherited[catalog.locale]) for catalog in result.catalogs
+    )
+    return _replace_catalogs(result, catalogs, "drafted")
 
 
 def _index_kinds(project: ProjectState) -> dict[str, set[MessageKey]]:
@@ -213,12 +240,14 @@ def _count_offers(result: Merged, project: ProjectState) -> Iterator[tuple[str, 
             yield report.locale, count
 
 
-def _replace_catalogs(result: Merged, catalogs: tuple[Catalog, ...], step: Literal["proposed", "accepted"]) -> Merged:
+def _replace_catalogs(
+    result: Merged, catalogs: tuple[Catalog, ...], step: Literal["drafted", "proposed", "accepted"]
+) -> Merged:
     """Put the catalogs after a step into a merge, and report the messages that the step changed."""
     changed: dict[str, list[str]] = {}
     for before, after in zip(result.catalogs, catalogs, strict=True):
         for old, new in zip(before.entries, after.entries, strict=True):
-            is_changed = old.state != new.state or is_unedited_copy(old) != is_unedited_copy(new)
+            is_changed = old.state != new.state or is_supplied(old) != is_supplied(new)
             if is_changed and new.has_text:
                 changed.setdefault(after.locale, []).append(new.msgid)
     locales = tuple(
@@ -267,6 +296,7 @@ def _summarize_locale(report: LocaleReport) -> str:
         (report.returned, "restored"),
         (report.untranslated, "new"),
         (report.archived, "archived"),
+        (report.drafted, "drafted from known sentences"),
         (report.proposed, "proposed for review"),
         (report.accepted, "accepted"),
     )

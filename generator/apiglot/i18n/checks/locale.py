@@ -50,10 +50,11 @@ _COMMON_CHECKS: tuple[_PairCheck, ...] = (
 _LANGUAGE_CHECKS: dict[str, tuple[_PairCheck, ...]] = {"uk": (check_spelling,), "ko": (check_particles,)}
 _DEFAULT_LIMITS = LengthLimits()
 _SERIOUS_CHECKS = CONTENT_CHECKS | CATEGORIES["Meaning"].keys()
-_UNCHECKED = frozenset({"untranslated", "outdated"})
+_UNCHECKED = frozenset({"untranslated", "incomplete", "outdated"})
 _PENDING = {
     "untranslated": "not translated yet",
     "draft": "unreviewed draft; review it and remove the fuzzy flag",
+    "incomplete": "incomplete draft; translate the sentences that are still in English and remove the fuzzy flag",
     "outdated": "the English has changed; update the translation and remove the fuzzy flag",
     "doubtful": "doubtful draft (see its comment); review it and remove the fuzzy flag",
     "unverified": "imported without its English source; compare it with the msgid and remove the fuzzy flag",

@@ -12,13 +12,13 @@ from typing import Any, NamedTuple
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.i18n.built_in_review import has_own_text
 from apiglot.i18n.checks.finding import Context, Finding
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.entries import DOUBTFUL, DRAFT, Entry
 from apiglot.i18n.machine.client import Chat, ChatClient, Reply, RequestError
+from apiglot.i18n.supplied import has_own_text
 
 _FENCE = re.compile(r"```\w*\n(.*)\n```", re.DOTALL)
 _CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f]")

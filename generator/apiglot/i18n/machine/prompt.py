@@ -20,6 +20,7 @@ from apiglot.i18n.machine.client import Chat
 from apiglot.i18n.messages import Message
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.predecessors import index_blocks
+from apiglot.i18n.sentence_drafts import SentenceMemory
 
 _INSTRUCTIONS = """\
 You translate API reference documentation from English into {language}.
@@ -29,6 +30,7 @@ Add nothing and omit nothing. Keep every negation, and the strength of must, sho
 Copy these unchanged: code in backticks, names of fields and types, values, numbers, URLs, <tags> and placeholders.
 "path" and "context" say where the text appears. Use the terms in "glossary" and follow the wording of "similar".
 "before" and "after" are the neighbouring paragraphs. Read them to understand the text, but do not translate them.
+"known" has translations of some of its sentences. Keep them, unless the context needs other wording.
 If "previous" is present, the English has changed: revise that translation no more than necessary.
 If "plural_forms" is present, reply with a JSON array of one translation for each of its lists of example counts."""
 _PARTICLES = "\nWrite a particle that follows a placeholder inside it, as in {kind|을를}. The pairs are: "
@@ -66,7 +68,12 @@ class Prompter:
     """Builds the conversations that ask for translations into one locale."""
 
     def __init__(
-        self, context: Context, messages: Iterable[Message], translations: Mapping[str, str], style: str = ""
+        self,
+        context: Context,
+        messages: Iterable[Message],
+        translations: Mapping[str, str],
+        sentences: SentenceMemory,
+        style: str = "",
     ) -> None:
         """Prepare what all requests share.
 
@@ -74,11 +81,13 @@ class Prompter:
             context: The locale, its glossary and the paths of the messages.
             messages: All messages of the project, among which each one's neighbours are found.
             translations: The reviewed translations, by their English.
+            sentences: The translated sentences, the built-in ones included.
             style: The language's style notes.
         """
         self._context = context
         self._blocks = index_blocks(messages)
         self._translations = translations
+        self._sentences = sentences
         self._memory = TranslationMemory(translations)
         self._instructions = _INSTRUCTIONS.format(language=_language_name(context.locale))
         if context.language == "ko":
@@ -90,11 +99,13 @@ class Prompter:
         """Return the conversation that asks for the translation of an entry."""
         terms = find_glossary_terms(entry.msgid, self._context)
         similar = self._memory.find_similar(entry.msgid)
+        known = [sentence for sentence in self._sentences.split(entry.msgid) if sentence.translation]
         request = {
             "path": self._context.path(entry.key),
             "context": "; ".join(filter(None, (entry.msgctxt, entry.comment))),
             "glossary": {term.en: "; ".join(term.terms) for term in terms if term.terms},
             "similar": [{"english": english, "translation": text} for english, text in similar],
+            "known": [{"english": sentence.english, "translation": sentence.translation} for sentence in known],
             "before": self._describe_neighbour(entry.key, -1),
             "after": self._describe_neighbour(entry.key, 1),
             "previous": entry.previous and entry.msgstr and {"english": entry.previous, "translation": entry.msgstr},

@@ -9,14 +9,16 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
-from apiglot.i18n.messages import FORMAT_HEADER, Splits, find_context
+from apiglot.i18n.formats import read_format
+from apiglot.i18n.messages import Splits, find_context
 from apiglot.i18n.texts import ARCHIVE, UI, iter_descriptions
 from apiglot.model.api import Api
 from apiglot.text.blocks import iter_texts
 from apiglot.text.description import parse_description
 from apiglot.text.parser import split_quote
 
-_OLDER_FORMATS = (None, "2")
+_JOINED_SINCE = 3
+"""The first format that has one message for a paragraph of a quote."""
 _QUOTED_LINE = re.compile(r"\n(?=[ \t]*>)")
 
 
@@ -29,13 +31,18 @@ class JoinedQuote(NamedTuple):
     domain: str
 
 
+def has_joined_quotes(catalog: Catalog) -> bool:
+    """Return whether a catalog records a format in which the lines of a quote are joined."""
+    return (read_format(catalog) or 0) >= _JOINED_SINCE
+
+
 def has_quoted_lines(files: Iterable[Catalog], pots: Sequence[Catalog]) -> bool:
-    """Return whether a locale translates quoted text that no POT file of format 3 or later has."""
-    current = [pot.by_key for pot in pots if dict(pot.header).get(FORMAT_HEADER[0]) not in _OLDER_FORMATS]
+    """Return whether a file that may be older than format 3 translates quoted text that no later POT file has."""
+    current = [pot.by_key for pot in pots if has_joined_quotes(pot)]
     return any(
         key[1].startswith(">") and not any(key in keys for keys in current)
         for catalog in files
-        if catalog.domain not in {UI, ARCHIVE}
+        if catalog.domain not in {UI, ARCHIVE} and not has_joined_quotes(catalog)
         for key in catalog.by_key
     )
 

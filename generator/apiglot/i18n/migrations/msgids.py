@@ -19,11 +19,18 @@ from msgspec.structs import replace
 
 from apiglot.i18n.catalogs import Catalogs
 from apiglot.i18n.entries import PROPOSED_FROM, Catalog, Entry, MessageKey
+from apiglot.i18n.formats import expects_first_format, read_format
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.grammar import fill_placeholders
-from apiglot.i18n.messages import FLAG, FORMAT_HEADER, Splits, match_pattern
+from apiglot.i18n.messages import FLAG, Splits, match_pattern
 from apiglot.i18n.migrations.msgid_changes import MsgidChange, find_msgid_changes
-from apiglot.i18n.migrations.msgid_quotes import JoinedQuote, find_joined_quotes, has_quoted_lines, join_translations
+from apiglot.i18n.migrations.msgid_quotes import (
+    JoinedQuote,
+    find_joined_quotes,
+    has_joined_quotes,
+    has_quoted_lines,
+    join_translations,
+)
 from apiglot.i18n.migrations.msgid_rewrites import (
     append_cut_sentences,
     drop_operation_title,
@@ -56,28 +63,27 @@ def migrate_catalogs(catalogs: Catalogs, load_api: Callable[[], Api], splits: Sp
     def find_quotes() -> list[JoinedQuote]:
         return list(find_joined_quotes(load_api(), splits))
 
+    is_late = any(map(has_joined_quotes, catalogs.pots))
     migrated: list[Catalog] = []
     for locale in dict.fromkeys(catalog.locale for catalog in catalogs.catalogs):
         files = [migrate_ui_strings(each) if each.domain == UI else each for each in catalogs.of(locale)]
-        if _may_have_old_msgids(files, catalogs.pots):
+        if _has_first_format(files, catalogs.pots):
             files = _LocaleMigration(files, catalogs.glossary(locale)).apply(find_changes())
         if has_quoted_lines(files, catalogs.pots):
-            files = _LocaleMigration(files, catalogs.glossary(locale)).join_quotes(find_quotes())
+            files = _LocaleMigration(files, catalogs.glossary(locale)).join_quotes(find_quotes(), is_late=is_late)
         migrated += files
     return replace(catalogs, catalogs=tuple(migrated))
 
 
-def _may_have_old_msgids(files: Iterable[Catalog], pots: Sequence[Catalog]) -> bool:
-    """Tell an upgrade from an author who adds "Defaults to 5.", which must make the translation fuzzy as usual.
-
-    The POT files state their format. A PO file can still be older, if it comes from a translator's branch: it then
-    has msgids that no POT file has.
-    """
-    current = {key for pot in pots if FORMAT_HEADER[0] in dict(pot.header) for key in pot.by_key}
+def _has_first_format(files: Iterable[Catalog], pots: Sequence[Catalog]) -> bool:
+    """Tell an upgrade from an author who adds "Defaults to 5.", which must make the translation outdated as usual."""
+    if not expects_first_format(pots):
+        return False
+    current = {key for pot in pots if read_format(pot) for key in pot.by_key}
     return any(
         entry.msgstr and key not in current
         for catalog in files
-        if catalog.domain not in {UI, ARCHIVE}
+        if catalog.domain not in {UI, ARCHIVE} and not read_format(catalog)
         for key, entry in catalog.by_key.items()
     )
 
@@ -93,6 +99,8 @@ class _LocaleMigration:
         self._files = files
         self._locale = files[0].locale
         self._glossary = glossary
+        self._numbered = {catalog.domain for catalog in files if read_format(catalog)}
+        """The domains whose files record a format, and so have no msgids of format 1."""
         self._live: dict[MessageKey, Entry] = {}
         self._domains: dict[MessageKey, str] = {}
         self._retired: dict[MessageKey, Entry] = {}
@@ -111,10 +119,18 @@ class _LocaleMigration:
         """Return the files with the migrated entries. An existing translation is never replaced."""
         return self._adopt((entry, each.old, each.domain) for each in changes for entry in self._iter_candidates(each))
 
-    def join_quotes(self, quotes: Iterable[JoinedQuote]) -> list[Catalog]:
-        """Return the files with an entry for each block quote of which a line was translated."""
-        joined = ((join_translations(quote, self._live, ENGLISH_NOTE), quote) for quote in quotes)
-        return self._adopt((entry, quote.old[0], quote.domain) for entry, quote in joined if entry)
+    def join_quotes(self, quotes: Iterable[JoinedQuote], *, is_late: bool) -> list[Catalog]:
+        """Return the files with an entry for each block quote of which a line was translated.
+
+        In a file that arrives after the upgrade, a line without a translation may be one that an author added since.
+        Such a quote is left to the merge, which marks it as outdated.
+        """
+        candidates = []
+        for quote in quotes:
+            entry = join_translations(quote, self._live, ENGLISH_NOTE)
+            if entry and not (is_late and entry.has_note(ENGLISH_NOTE)):
+                candidates.append((entry, quote.old[0], quote.domain))
+        return self._adopt(candidates)
 
     def _adopt(self, candidates: Iterable[tuple[Entry, MessageKey, str]]) -> list[Catalog]:
         """Add entries to the files. Each comes with its old key, and with the domain to use if no file has that key."""
@@ -161,7 +177,7 @@ class _LocaleMigration:
         pattern = match_pattern(text)
         key = (context, pattern[0] if pattern else text)
         entry = self._live.get(key) or (None if change.cut else self._retired.get(key))
-        if entry is None or not entry.msgstr:
+        if entry is None or not entry.msgstr or (key in self._live and self._domains[key] in self._numbered):
             return None
         if pattern is None:
             return entry

@@ -1,0 +1,47 @@
+"""The number of a catalog's format: the rules by which descriptions become msgids, and the notes that entries can have.
+
+1. Version 0.1.0, which recorded no number.
+2. Sentences that become badges stay in their msgid. POT files record the number.
+3. A paragraph of a block quote is one message, where format 2 had one for each line.
+4. PO files record the number too, and can have drafts from known sentences. The msgids are those of format 3.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from apiglot.errors import CatalogError
+from apiglot.i18n.entries import Catalog, Header
+
+FORMAT = 4
+FORMAT_HEADER = ("X-Apiglot-Catalog-Format", str(FORMAT))
+_FIRST_FORMAT_HEADER = ("X-Apiglot-Upgraded-From-Format", "1")
+"""In the POT files of a project that went from format 1 straight to one in which PO files record their format."""
+
+
+def read_format(catalog: Catalog) -> int | None:
+    """Return the format that a catalog records, if any."""
+    value = dict(catalog.header).get(FORMAT_HEADER[0], "").strip()
+    return int(value) if value.isascii() and value.isdecimal() else None
+
+
+def require_known_format(catalog: Catalog) -> None:
+    """Raise a CatalogError if a later release wrote a catalog."""
+    if (number := read_format(catalog) or 0) > FORMAT:
+        message = f"has catalog format {number}, but this release reads up to {FORMAT}; upgrade Apiglot"
+        raise CatalogError(message, where=catalog.where)
+
+
+def expects_first_format(pots: Iterable[Catalog]) -> bool:
+    """Return whether a PO file that records no format has format 1 in the project of these POT files.
+
+    In any other project, a msgid that the POT files lack is English that has changed since.
+    """
+    numbered = [pot for pot in pots if read_format(pot)]
+    return not numbered or any(_FIRST_FORMAT_HEADER in pot.header for pot in numbered)
+
+
+def describe_upgrade(pots: Iterable[Catalog]) -> Header:
+    """Return the header fields that the successors of some POT files need for `expects_first_format`."""
+    own = [pot for pot in pots if read_format(pot) or "POT-Creation-Date" not in dict(pot.header)]
+    return (_FIRST_FORMAT_HEADER,) if own and expects_first_format(own) else ()

@@ -1,0 +1,50 @@
+"""Pair the sentences of a translation with those of its English, so that each can be reused by itself."""
+
+from __future__ import annotations
+
+import re
+
+from apiglot.text.inline import split_sentences
+
+_LITERAL = re.compile(r"https?://[\w./#-]*\w|\d+|[A-Za-z][a-z]+[A-Z][A-Za-z]*[^\Ws]", re.ASCII)
+"""What a translation copies: a URL, a number or a CamelCase name."""
+_LENGTH_TOLERANCE = 2.0
+"""How much a sentence's share of the translation may differ from its share of the English."""
+_SHORT_SENTENCE = 20
+_WIDE_STOPS = ("。", "！", "？")  # noqa: RUF001
+
+
+def pair_sentences(english: str, translation: str) -> list[tuple[str, str]]:
+    """Return each English sentence with its translation; the whole texts if they do not clearly correspond."""
+    sources, targets = split_sentences(english), split_sentences(translation)
+    is_rejoinable = " ".join(sources) == english and translation in {" ".join(targets), join_sentences(targets)}
+    if not is_rejoinable or len(sources) != len(targets) or not _sentences_correspond(sources, targets):
+        return [(english, translation)]
+    return list(zip(sources, targets, strict=True))
+
+
+def join_sentences(sentences: list[str]) -> str:
+    """Join sentences with spaces, except after the full-width stops of Chinese and Japanese."""
+    spaced = (sentence if sentence.endswith(_WIDE_STOPS) else f"{sentence} " for sentence in sentences)
+    return "".join(spaced).rstrip()
+
+
+def _sentences_correspond(sources: list[str], targets: list[str]) -> bool:
+    scale = sum(map(len, targets)) / sum(map(len, sources))
+    for position, (source, target) in enumerate(zip(sources, targets, strict=True)):
+        ratio = (len(target) / scale + _SHORT_SENTENCE) / (len(source) + _SHORT_SENTENCE)
+        if not 1 / _LENGTH_TOLERANCE < ratio < _LENGTH_TOLERANCE:
+            return False
+        for literal in _LITERAL.findall(source):
+            if literal not in target and _has_moved(literal, position, sources, targets):
+                return False
+    return True
+
+
+def _has_moved(literal: str, position: int, sources: list[str], targets: list[str]) -> bool:
+    """Return whether another sentence's translation has a literal that its own English lacks.
+
+    A translation may leave out a name, such as the field's own, that a later sentence repeats.
+    """
+    others = (pair for other, pair in enumerate(zip(sources, targets, strict=True)) if other != position)
+    return any(literal in target and literal.lower() not in source.lower() for source, target in others)
