@@ -66,6 +66,9 @@ def _name_folder_source(folder: Path, root: Path) -> str:
     if folder != root and folder.is_relative_to(root):
         return folder.relative_to(root).as_posix()
     repository = next((each for each in (folder, *folder.parents) if (each / ".git").exists()), folder.parent)
+    if repository != folder and root.is_relative_to(repository) and (repository / ".git").exists():
+        # The name of the project's own checkout differs from one clone to the next.
+        return folder.relative_to(repository).as_posix()
     return folder.relative_to(repository.parent).as_posix()
 
 

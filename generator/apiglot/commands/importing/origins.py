@@ -91,11 +91,7 @@ def assign_names(documents: Sequence[Document], origins: Mapping[str, Origin]) -
     """Give each file or folder the name that it had before, and distinct names to namesakes within one import."""
     defaults = {each.location: each.source for each in documents if each.location}
     known = {origin.location: name for name, origin in origins.items()}
-    names = {
-        location: name
-        for location, default in defaults.items()
-        if (name := known.get(_checksum(location), "")) == default or name in _iter_longer_names(location, default)
-    }
+    names = {location: known[_checksum(location)] for location in defaults if _checksum(location) in known}
     for location, default in sorted(defaults.items()):
         if location not in names:
             is_free = default not in names.values()

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from msgspec.structs import replace
 
 from apiglot.commands.importing import origins, tracking
 from apiglot.commands.importing.cluster import read_cluster
 from apiglot.commands.importing.edit_guard import EditGuard, EditPolicy, create_edit_finder
+from apiglot.commands.importing.succession import Succession
 from apiglot.commands.importing.summary import describe_import, describe_unlisted_sources, find_takeovers
 from apiglot.errors import SourceError
 from apiglot.file_plan import File, Plan
@@ -51,6 +54,8 @@ class Import(Record, frozen=True, kw_only=True):
     """The model of the imported documents alone."""
     notices: tuple[str, ...] = ()
     """One line for each thing that the import leaves out, removes, replaces or keeps."""
+    files: Mapping[str, bytes]
+    """The content of the model folder after the import."""
 
 
 def plan_import(project: ProjectState, request: ImportRequest) -> Import:
@@ -71,11 +76,18 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     )
 
     known = origins.read_origins(project)
-    documents = origins.assign_names(documents, known)
-    result = import_documents(documents, only=request.only, options=options)
+    succession = Succession(project, origins.assign_names(documents, known), request.only)
+    guess = succession.guess()
+    result = import_documents(succession.rename(guess), only=request.only, options=options)
+    continued = succession.confirm(result.api, guess)
+    documents = succession.rename(continued)
+    if continued != guess:
+        result = import_documents(documents, only=request.only, options=options)
     origins.refuse_failed_reads(documents, known, result)
     # Standard input has no other name to take, and needs none with --only, which removes nothing.
-    candidates = [each for each in documents if each.path or not request.only]
+    candidates = [
+        each for each in documents if (each.path or not request.only) and each.source not in continued.values()
+    ]
     if renamed := origins.rename_namesakes(candidates, known, current, result):
         documents = tuple(replace(each, source=renamed.get(each.source, each.source)) for each in documents)
         result = import_documents(documents, only=request.only, options=options)
@@ -85,7 +97,8 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
 
     sources = frozenset(document.source for document in documents)
     finder = create_edit_finder(project)
-    merged = merge_import(current, result.api, frozenset() if request.only else sources, finder.is_handwritten)
+    replaced = frozenset(continued.values()) if request.only else sources
+    merged = merge_import(current, result.api, replaced, finder.is_handwritten)
     origins.refuse_doubtful_removals(documents, result, current, merged.api)
     guard = EditGuard(project, finder, merged)
     paths = [document.path for document in documents if document.path]
@@ -102,11 +115,18 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     changed = sorted(plan.changed, key=lambda file: (file.path == baseline.FILE, file.path not in guard.files))
 
     notices = [f"added as {new}: the model already has a different source named {old}" for old, new in renamed.items()]
+    notices += succession.describe(continued)
     notices += describe_import(project, result, merged.api, sources)
     if not request.sources and not request.cluster:
         notices += describe_unlisted_sources(merged.api, config, sources)
+    files = {path: content for path, content in project.model_files.items() if path not in plan.removed}
+    files |= {file.path: file.content for file in (*plan.added, *plan.changed, *plan.last)}
     return Import(
-        api=merged.api, plan=replace(plan, changed=tuple(changed)), result=result, notices=(*notices, *guard.notices)
+        api=merged.api,
+        plan=replace(plan, changed=tuple(changed)),
+        result=result,
+        notices=(*notices, *guard.notices),
+        files=dict(sorted(files.items())),
     )
 
 

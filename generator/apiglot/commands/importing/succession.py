@@ -1,0 +1,121 @@
+"""Recognize a source under a new name: the file of a newer release, or a folder that has moved.
+
+Such a source keeps its stored name, so that it replaces its earlier content instead of being added beside it.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+from pathlib import PurePosixPath
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.commands.importing.tracking import list_missing_sources, list_tracked_sources
+from apiglot.model.api import Api
+from apiglot.sources import Document, Selector
+from apiglot.workspace.state import ProjectState
+
+_RELEASE = re.compile(r"[-_. ]?v?\d+(?:[-_.]\d+)+(?:-?(?:alpha|beta|rc)\.?\d*)?", re.IGNORECASE)
+"""`-1.37`, `_v2.0.1-rc.1` or a date, but not the API version `v2`."""
+_NUMBER = re.compile(r"[-_. ]?\(?v?\d+\)?", re.IGNORECASE)
+_EXTENSION = re.compile(r"\.(?:json|ya?ml)\Z", re.IGNORECASE)
+
+
+class _Content(NamedTuple):
+    """What one source contributes to a model."""
+
+    kinds: frozenset[tuple[str, str]]
+    items: frozenset[object]
+    """The kinds with their versions; without kinds the operations, and without those the types."""
+    title: str
+
+
+class Succession:
+    """Finds the sources of the model that newly named documents replace."""
+
+    def __init__(self, project: ProjectState, documents: Sequence[Document], only: Sequence[Selector]) -> None:
+        self._project = project
+        self._documents = documents
+        self._tracked = list_tracked_sources(project)
+        self._missing = list_missing_sources(project)
+        stored = [source.name for source in project.imported.sources]
+        names = {document.source for document in documents}
+        self._new = sorted({document.source for document in documents if document.location}.difference(stored))
+        """The names that were taken from a file or a folder, and that the model does not have."""
+        self._old = [name for name in stored if name and name not in names and self._is_selected(name, only)]
+
+    def _is_selected(self, source: str, only: Sequence[Selector]) -> bool:
+        """An import with `--only` can replace a source only if it leaves none of its kinds at the older release."""
+        pages = [page for page in self._project.imported.resources if page.source == source]
+        return not only or (bool(pages) and all(any(selector.selects(page) for selector in only) for page in pages))
+
+    def guess(self) -> dict[str, str]:
+        """Map new names to stored ones by their spelling alone. A right guess saves importing the documents twice."""
+        pairs = [(new, old) for new in self._new for old in self._old if self._has_like_name(new, old, _RELEASE)]
+        return _keep_unambiguous(pairs)
+
+    def confirm(self, imported: Api, guess: dict[str, str]) -> dict[str, str]:
+        """Map each new name to the stored name that it continues, given the result of an import with the guess."""
+        if not (self._new and self._old):
+            return {}
+        before = {old: _describe_content(self._project.imported, old) for old in self._old}
+        pairs = []
+        for new in self._new:
+            after = _describe_content(imported, guess.get(new, new))
+            pairs += [(new, old) for old in self._old if self._continues(new, old, before[old], after)]
+        return _keep_unambiguous(pairs)
+
+    def rename(self, names: dict[str, str]) -> tuple[Document, ...]:
+        """Return the documents under their stored names."""
+        return tuple(replace(each, source=names.get(each.source, each.source)) for each in self._documents)
+
+    def _continues(self, new: str, old: str, before: _Content, after: _Content) -> bool:
+        shared = len(before.items & after.items)
+        keeps_most = 2 * shared > len(before.items)
+        if old in self._missing or self._has_like_name(new, old, _RELEASE):
+            # A release can move every kind to another version.
+            return keeps_most or 2 * len(before.kinds & after.kinds) >= len(before.kinds) > 0
+        # Files such as `kettle-v1.yaml` and `kettle-v2.yaml` may stand side by side, so the versions have to agree.
+        has_same_title = bool(before.title) and before.title == after.title
+        is_alike = has_same_title or self._has_like_name(new, old, _NUMBER)
+        return is_alike and keeps_most and 2 * shared > len(after.items)
+
+    def _has_like_name(self, new: str, old: str, number: re.Pattern[str]) -> bool:
+        """Return whether a name differs from that of a source, or of its files, only in its numbers."""
+        names = [old, *self._tracked.get(old, ())]
+        spellings = {new, *(document.location for document in self._documents if document.source == new)}
+        if old not in self._tracked:
+            # Its name may start with that of someone's checkout. But `standard/crds` and `experimental/crds` are two
+            # sources for as long as both are known to exist.
+            names, spellings = [PurePosixPath(old).name], {PurePosixPath(new).name}
+        stripped = {_strip_numbers(name, number) for name in names}
+        return any(_strip_numbers(spelling, number) in stripped for spelling in spellings)
+
+    def describe(self, names: dict[str, str]) -> Iterator[str]:
+        """Yield a line for each replaced source, and one more if the settings would undo the replacement."""
+        for new, old in names.items():
+            yield f"replaced: the source {old} with {new}; to keep both, import with --source NAME"
+            if path := self._project.config.sources.get(old):
+                yield f"warning: apiglot.yml still reads {old} from {path}; change it, or the next import undoes this"
+
+
+def _strip_numbers(name: str, number: re.Pattern[str]) -> str:
+    return number.sub("", _EXTENSION.sub("", name))
+
+
+def _keep_unambiguous(pairs: Sequence[tuple[str, str]]) -> dict[str, str]:
+    new_names, old_names = [new for new, _ in pairs], [old for _, old in pairs]
+    return {new: old for new, old in pairs if new_names.count(new) == old_names.count(old) == 1}
+
+
+def _describe_content(api: Api, source: str) -> _Content:
+    kinds = [page.gvk for page in api.resources if page.source == source]
+    requests = [operation.request for operation in api.discovery if operation.source == source]
+    types = [page.definitions[0].name for page in api.common if page.source == source]
+    return _Content(
+        kinds=frozenset((kind.group, kind.kind) for kind in kinds),
+        items=frozenset(kinds or requests or types),
+        title=next((each.title for each in api.sources if each.name == source), ""),
+    )
