@@ -1,5 +1,12 @@
 # Hooks that a project can take from this repository: https://pre-commit.com/
 # A project in a subfolder adds `args: [--project, website/api]`.
+- id: apiglot-import-update
+  name: apiglot import --update
+  description: Import the project's sources if they are present, update the catalogs and regenerate the pages.
+  entry: apiglot import --if-present --update
+  language: python
+  pass_filenames: false
+  always_run: true
 - id: apiglot-import
   name: apiglot import
   description: Import the project's sources again, if they are present.

@@ -32,11 +32,12 @@ if TYPE_CHECKING:
     from apiglot.commands.importing.adopting import Adopted
     from apiglot.commands.importing.edit_guard import EditPolicy
     from apiglot.commands.importing.planning import Import
+    from apiglot.commands.intake import Intake
     from apiglot.commands.publishing.generated import GeneratedFiles
     from apiglot.commands.publishing.previewing import Regeneration
     from apiglot.commands.translating.drafting import TranslationReport
     from apiglot.commands.translating.prioritizing import Stats
-    from apiglot.commands.translating.updating import Update
+    from apiglot.commands.translating.updating import Update, UpdateOptions
     from apiglot.harvest.results import Harvest
     from apiglot.i18n.checks.finding import Finding
     from apiglot.model.api import Release
@@ -188,6 +189,36 @@ class Project(ProjectState):
             finally:
                 self._forget_model()
 
+    def import_and_update(self, *sources: str | Path, if_present: bool = False, **options: Any) -> Intake:
+        """Import, update the catalogs and generate the pages, like `apiglot import --update`.
+
+        Args:
+            *sources: Files, directories or globs. Default: the `sources` setting.
+            if_present: Without `sources`, skip the import if no source is known or one in the settings is missing.
+            **options: The arguments of `import_sources`, except `dry_run`.
+
+        Returns:
+            The results in `imported`, `update` and `generated`, and each language's remaining work in `backlogs`.
+        """
+        from apiglot.commands.checking.catalogs import uses_catalogs
+        from apiglot.commands.importing.tracking import can_import
+        from apiglot.commands.intake import Intake, needs_update_first
+        from apiglot.commands.translating.backlog import collect_backlogs
+        from apiglot.commands.translating.updating import UpdateOptions
+
+        if needs_update_first(self):
+            self.update_catalogs()
+        imported = None
+        if sources or options.get("cluster") or not if_present or can_import(self):
+            imported = self.import_sources(*sources, **options, dry_run=False)
+            # This saves parsing the files that were just written.
+            self.model_files, self.imported = imported.files, imported.api
+        update = None
+        if uses_catalogs(self):
+            update = self._write_catalogs(UpdateOptions(draft=True), migrates_model=imported is None)
+            self.languages.reload_catalogs()
+        return Intake(imported=imported, update=update, generated=self.generate(), backlogs=collect_backlogs(self))
+
     def adopt(self, page: str | Path, *, path: str = "") -> Adopted:
         """Take the anchors, Go type names and enum descriptions of an old API page, like `apiglot adopt`.
 
@@ -233,8 +264,7 @@ class Project(ProjectState):
         Returns:
             The changed files in `plan`, and the counts per locale in `report`.
         """
-        from apiglot.commands.translating.updating import UpdateOptions, plan_update
-        from apiglot.workspace.model_writing import plan_model
+        from apiglot.commands.translating.updating import UpdateOptions
 
         options = UpdateOptions(
             fix=fix,
@@ -244,19 +274,26 @@ class Project(ProjectState):
             unverified=unverified,
             doubtful=doubtful,
             offer=True,
+            draft=True,
         )
+        result = self._write_catalogs(options, migrates_model=True)
+        self._forget_model()
+        return result
 
-        def write_catalogs() -> Update:
+    def _write_catalogs(self, options: UpdateOptions, *, migrates_model: bool) -> Update:
+        from apiglot.commands.translating.updating import plan_update
+        from apiglot.workspace.model_writing import plan_model
+
+        def write_files() -> Update:
             result = plan_update(self, options)
-            apply_plan(plan_model(self, self.imported), self.root, self.config.paths.model)
+            if migrates_model:
+                apply_plan(plan_model(self, self.imported), self.root, self.config.paths.model)
             self._scaffold_locales()
             apply_plan(result.plan, self.root)
             return result
 
         with self.lock():
-            result = retry_if_changed(write_catalogs, self._forget_model)
-        self._forget_model()
-        return result
+            return retry_if_changed(write_files, self._forget_model)
 
     def export_glossaries(self) -> Plan:
         """Write each glossary in the format of translation tools, like `apiglot update --export-glossary`."""

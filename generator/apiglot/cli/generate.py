@@ -13,7 +13,7 @@ from apiglot.cli.printing import print_plan, summarize_plan
 from apiglot.output import sanitize_line
 
 if TYPE_CHECKING:
-    from apiglot.config import By, FormatName
+    from apiglot.config import By, FormatName, Output
     from apiglot.project import Project
 
 
@@ -45,7 +45,6 @@ def generate(
       apiglot generate crds/ --format markdown --output docs/api
       apiglot generate --format markdown --output ../docs/api.{locale} --single-file
     """
-    from apiglot.commands.publishing.generating import find_misplaced_exports
     from apiglot.config import FILE_NAME, Output
     from apiglot.file_plan import relative_path
 
@@ -65,18 +64,20 @@ def generate(
     if not plans:
         run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no `outputs`.")
     outputs = (output,) if output else project.config.outputs
-    for warning in find_misplaced_exports(Path() if sources else project.root, outputs):
-        click.echo(sanitize_line(f"warning: {warning}"), err=True)
-    _print_notices(run, project)
+    print_generation_notices(run, project, Path() if sources else project.root, outputs)
     for _, plan in plans:
         run.info(summarize_plan(plan))
 
 
-def _print_notices(run: Run, project: Project) -> None:
+def print_generation_notices(run: Run, project: Project, root: Path, outputs: tuple[Output, ...]) -> None:
+    """Print the warnings about exports and examples, and what the settings hide. `outputs` are relative to `root`."""
     from apiglot.commands.checking.examples import check_examples
     from apiglot.commands.checking.settings import find_unused_hide_rules
+    from apiglot.commands.publishing.generating import find_misplaced_exports
     from apiglot.config import FILE_NAME
 
+    for warning in find_misplaced_exports(root, outputs):
+        click.echo(sanitize_line(f"warning: {warning}"), err=True)
     if hidden := project.visible.hidden:
         run.info(f"hidden by {FILE_NAME}: {len(hidden)} of the model's types and fields")
         for name in hidden:

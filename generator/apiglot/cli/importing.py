@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 import sys
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import click
 
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FINDINGS
+from apiglot.cli.generate import print_generation_notices
 from apiglot.cli.printing import print_plan, summarize_plan
 from apiglot.output import sanitize_line
 
 if TYPE_CHECKING:
+    from apiglot.commands.importing.planning import Import
+    from apiglot.commands.intake import Intake
+    from apiglot.project import Project
     from apiglot.sources import Selector
 
 
@@ -34,11 +38,16 @@ if TYPE_CHECKING:
 )
 @click.option("--keep-edits", is_flag=True, help="Move manual edits of the model to overlays.")
 @click.option("--discard-edits", is_flag=True, help="Overwrite manual edits of the model.")
+@click.option(
+    "--update",
+    is_flag=True,
+    help="Then update the catalogs, generate the pages, and say what each language has left to translate.",
+)
 @click.option("--check", is_flag=True, help="Write nothing, and exit with 1 if the model would change.")
 @click.option(
     "--if-present",
     is_flag=True,
-    help="Do nothing if no source is known, or one that apiglot.yml lists is missing. Meant for hooks and CI.",
+    help="Import nothing if no source is known, or one that apiglot.yml lists is missing. Meant for hooks and CI.",
 )
 @click.pass_obj
 def import_(
@@ -49,6 +58,7 @@ def import_(
     *,
     cluster: bool,
     context: str,
+    update: bool,
     check: bool,
     strict: bool,
     if_present: bool,
@@ -59,47 +69,73 @@ def import_(
 
     SOURCE is a file, a directory, a glob, or - for stdin. The default is the `sources` setting, and whatever you
     imported from inside the repository before. If you delete a file from a source directory, the next import removes
-    its kinds. An import stops if it would drop a manual edit.
+    its kinds. The file of a newer release replaces the older one. An import stops if it would drop a manual edit.
 
     \b
     Example:
+      apiglot import api-1.37.json --update
       apiglot import kubernetes/api/openapi-spec/swagger.json --only storage.k8s.io/v1
       apiglot import --cluster --only cert-manager.io
       kubectl get crd widgets.example.com -o yaml | apiglot import -
     """
     from apiglot.commands.importing.edit_guard import EditedModelError
-    from apiglot.commands.importing.summary import format_counts
     from apiglot.commands.importing.tracking import can_import
 
     if context and not cluster:
         raise click.UsageError("--context needs --cluster.")
     if keep_edits and discard_edits:
         raise click.UsageError("Use either --keep-edits or --discard-edits.")
+    if update and check:
+        raise click.UsageError("Use either --update or --check.")
     project = run.project()
+    options: dict[str, Any] = {
+        "only": tuple(map(_parse_selector, only)),
+        "name": source,
+        "strict": strict,
+        "cluster": cluster,
+        "context": context,
+        "edits": "keep" if keep_edits else "discard" if discard_edits else "stop",
+    }
+    if update:
+        _print_intake(run, project, project.import_and_update(*sources, if_present=if_present, **options))
+        return
     if if_present and not (sources or cluster) and not can_import(project):
-        run.info("nothing imported: apiglot.yml lists no sources, or one of them is missing")
+        _print_import(run, None)
         return
     try:
-        found = project.import_sources(
-            *sources,
-            only=tuple(map(_parse_selector, only)),
-            name=source,
-            strict=strict,
-            cluster=cluster,
-            context=context,
-            edits="keep" if keep_edits else "discard" if discard_edits else "stop",
-            dry_run=check,
-        )
+        result = project.import_sources(*sources, **options, dry_run=check)
     except EditedModelError as error:
         if not check:
             raise
         click.echo(sanitize_line(str(error)))
         sys.exit(FINDINGS)
-    for line in (format_counts(found.result.api), summarize_plan(found.plan), *found.notices):
-        run.info(line)
-    if check and found.plan:
-        print_plan(found.plan, project.config.paths.model)
+    _print_import(run, result)
+    if check and result.plan:
+        print_plan(result.plan, project.config.paths.model)
         sys.exit(FINDINGS)
+
+
+def _print_import(run: Run, result: Import | None, label: str = "") -> None:
+    from apiglot.commands.importing.summary import format_counts
+
+    if result is None:
+        run.info("nothing imported: apiglot.yml lists no sources, or one of them is missing")
+        return
+    for line in (format_counts(result.result.api), label + summarize_plan(result.plan), *result.notices):
+        run.info(line)
+
+
+def _print_intake(run: Run, project: Project, intake: Intake) -> None:
+    from apiglot.commands.translating.backlog import describe_backlog
+
+    paths = project.config.paths
+    _print_import(run, intake.imported, f"{paths.model}: ")
+    print_generation_notices(run, project, project.root, project.config.outputs)
+    plans = {paths.locales: intake.update.plan} if intake.update else {}
+    for folder, plan in (*plans.items(), *intake.generated.items()):
+        run.info(f"{folder}: {summarize_plan(plan)}")
+    for backlog in intake.backlogs:
+        run.info(describe_backlog(backlog))
 
 
 def _parse_selector(text: str) -> Selector:

@@ -1,0 +1,39 @@
+"""The steps and the result of `apiglot import --update`, which takes in a new release of an API."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from apiglot.commands.importing.planning import Import
+from apiglot.commands.translating.backlog import Backlog
+from apiglot.commands.translating.updating import Update
+from apiglot.file_plan import Plan
+from apiglot.i18n.migrations.msgid_quotes import has_joined_quotes
+from apiglot.record import Record
+from apiglot.workspace.state import ProjectState
+
+
+class Intake(Record, frozen=True, kw_only=True):
+    """The results of an import, and of the update and the generation that followed it."""
+
+    imported: Import | None
+    """None if there was no source to import."""
+    update: Update | None
+    """None in an English-only project without catalogs."""
+    generated: Mapping[str, Plan]
+    """The changed pages, by output directory."""
+    backlogs: tuple[Backlog, ...]
+    """What each language has left to translate or review."""
+
+
+def needs_update_first(project: ProjectState) -> bool:
+    """Return whether the catalogs have to catch up with the present model before an import replaces it.
+
+    Older msgids can only be migrated with the descriptions that they came from, and only POT files tell which English
+    a changed message had.
+
+    Raises:
+        CatalogError: A catalog cannot be read, so the update after an import would fail.
+    """
+    pots = project.languages.catalogs.readable().pots
+    return bool(project.languages.targets and project.imported.sources) and not any(map(has_joined_quotes, pots))

@@ -1,0 +1,83 @@
+"""Count what each language has left to translate or review, for the summary of a new release."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping
+
+from apiglot.commands.publishing.labels import find_shown_messages
+from apiglot.i18n.coverage import measure_messages
+from apiglot.i18n.messages import Message
+from apiglot.i18n.supplied import has_own_text
+from apiglot.i18n.translations import Translations
+from apiglot.output import format_count, format_list
+from apiglot.record import Record
+from apiglot.workspace.state import ProjectState
+
+_FILES_SHOWN = 3
+
+
+class Backlog(Record, frozen=True, kw_only=True):
+    """The messages of one locale that need a translator."""
+
+    locale: str
+    percent: int
+    """The share of words that pages show in translation, as in `apiglot stats`."""
+    untranslated: int = 0
+    """Includes the drafts that are still partly English."""
+    outdated: int = 0
+    drafts: int = 0
+    words: int = 0
+    """The English words of all three."""
+    files: Mapping[str, int]
+    """The number of these messages in each PO file, the largest first."""
+
+
+def collect_backlogs(project: ProjectState) -> tuple[Backlog, ...]:
+    """Return the backlog of each locale that has catalogs."""
+    languages = project.languages
+    shown = find_shown_messages(project) if languages.targets else []
+    backlogs = []
+    for locale in languages.targets:
+        translations = languages.translations(locale)
+        messages = [message for message in shown if message.concerns(locale)]
+        counts: Counter[str] = Counter()
+        files: Counter[str] = Counter()
+        for message in messages:
+            if job := _classify(message, translations):
+                counts[job] += 1
+                counts["words"] += len(message.msgid.split())
+                files[languages.layout.po_path(locale, message.domain)] += 1
+        percent = measure_messages(messages, translations).percent
+        backlogs.append(Backlog(locale=locale, percent=percent, files=dict(files.most_common()), **counts))
+    return tuple(backlogs)
+
+
+def _classify(message: Message, translations: Translations) -> str:
+    """Return the attribute of `Backlog` that counts a message; empty if there is nothing to do.
+
+    A team's own text needs review even while pages show a built-in or shared one in its place.
+    """
+    entry = translations.entry(message.msgid, message.msgctxt)
+    is_pending = entry is not None and entry.fuzzy and has_own_text(entry)
+    if translations.origin(message.key) and not is_pending:
+        return ""
+    if entry is None or entry.state in {"untranslated", "incomplete"}:
+        return "untranslated"
+    return "outdated" if entry.state == "outdated" else "drafts"
+
+
+def describe_backlog(backlog: Backlog) -> str:
+    """Return a line such as `uk: 96% translated; 4 to translate, 2 outdated (90 words) in locales/uk/...`."""
+    start = f"{backlog.locale}: {backlog.percent}% translated"
+    if not backlog.files:
+        return f"{start}; nothing to translate or update"
+    jobs = (
+        (backlog.untranslated, f"{backlog.untranslated} to translate"),
+        (backlog.outdated, f"{backlog.outdated} outdated"),
+        (backlog.drafts, f"{format_count(backlog.drafts, 'draft')} to review"),
+    )
+    work = ", ".join(label for count, label in jobs if count)
+    folder = next(iter(backlog.files)).rpartition("/")[0]
+    names = [f"{path.rpartition('/')[2]} ({count})" for path, count in backlog.files.items()]
+    return f"{start}; {work} ({format_count(backlog.words, 'word')}) in {folder}: {format_list(names, _FILES_SHOWN)}"
