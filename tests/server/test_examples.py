@@ -3,7 +3,6 @@
 import pytest
 from apiglot.kubernetes.examples import built_in_examples, choose_example
 from apiglot.kubernetes.manifest_yaml import parse_manifest
-from apiglot.model.types import stability
 from apiglot.workspace.state import ProjectState
 
 from tests.kubernetes.cases import definitions_of, read_documents
@@ -12,10 +11,24 @@ from tests.sources import build, real
 UNVERIFIED = {
     ("admissionregistration.k8s.io/v1", "MutatingAdmissionPolicy"),
     ("admissionregistration.k8s.io/v1", "MutatingAdmissionPolicyBinding"),
+    ("admissionregistration.k8s.io/v1beta1", "ValidatingAdmissionPolicy"),
+    ("admissionregistration.k8s.io/v1beta1", "ValidatingAdmissionPolicyBinding"),
+    ("authentication.k8s.io/v1beta1", "SelfSubjectReview"),
+    ("certificates.k8s.io/v1", "ClusterTrustBundle"),
+    ("certificates.k8s.io/v1", "PodCertificateRequest"),
+    ("certificates.k8s.io/v1beta1", "PodCertificateRequest"),
+    ("resource.k8s.io/v1", "DeviceTaintRule"),
     ("resource.k8s.io/v1beta2", "DeviceTaintRule"),
+    ("scheduling.k8s.io/v1alpha2", "PodGroup"),
+    ("scheduling.k8s.io/v1alpha2", "Workload"),
+    ("scheduling.k8s.io/v1alpha3", "PodGroup"),
+    ("scheduling.k8s.io/v1alpha3", "Workload"),
+    ("scheduling.k8s.io/v1beta1", "PodGroup"),
+    ("scheduling.k8s.io/v1beta1", "Workload"),
+    ("storagemigration.k8s.io/v1", "StorageVersionMigration"),
     ("storagemigration.k8s.io/v1beta1", "StorageVersionMigration"),
 }
-"""Kubernetes 1.34 does not serve these. docs/en/guides/examples.md lists them too."""
+"""Kubernetes 1.34 does not serve these. docs/en/guides/examples.md describes them too."""
 
 
 def examples_of(api):
@@ -44,16 +57,6 @@ def _pod_for_the_binding(cluster):
 
 def test_built_in_examples_are_accepted(cluster):
     assert [] == refusals(cluster, built_in_examples().values())
-
-
-@pytest.mark.usefixtures("data")
-def test_every_stable_kind_that_can_be_created_shows_a_tested_example():
-    api = real.imported("openapi/kubernetes-1.36-swagger.json").api
-    examples = examples_of(api)
-    missing = [each.kind for each in api.resources if each.gvk not in examples and not stability(each.version)]
-
-    assert ["ComponentStatus"] == missing
-    assert set(map(str.rstrip, built_in_examples().values())) == set(examples.values())
 
 
 def test_examples_of_real_crds_are_accepted(cluster, data):

@@ -239,7 +239,7 @@ webhooks:
         name: shop-defaults
         path: /mutate
 ---
-apiVersion: admissionregistration.k8s.io/v1
+apiVersion: admissionregistration.k8s.io/v1  # also v1beta1
 kind: ValidatingAdmissionPolicy
 metadata:
   name: replicas
@@ -254,7 +254,7 @@ spec:
     - expression: object.spec.replicas <= 20
       message: A Deployment may have at most 20 replicas.
 ---
-apiVersion: admissionregistration.k8s.io/v1
+apiVersion: admissionregistration.k8s.io/v1  # also v1beta1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
   name: replicas
@@ -433,7 +433,7 @@ spec:
           requests:
             storage: 10Gi
 ---
-apiVersion: authentication.k8s.io/v1
+apiVersion: authentication.k8s.io/v1  # also v1beta1
 kind: SelfSubjectReview
 ---
 apiVersion: authentication.k8s.io/v1
@@ -551,6 +551,39 @@ spec:
   expirationSeconds: 86400
   # Replace with your own: openssl req -new -key mary.key -subj /CN=mary | openssl base64 -A
   request: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlHT01FSUNBUUF3RHpFTk1Bc0dBMVVFQXd3RWJXRnllVEFxTUFVR0F5dGxjQU1oQU1BcGRlaDNNdnRpZTVCZwpIbng3bXhPQ0JOZExxZU5KUC9JbWZ4UVBuOWd6b0FBd0JRWURLMlZ3QTBFQWZNRDlVZDdHSWRSVmdiam81TEtwCmt5TFlYUjh3K0oyL2g4UzlGODVNL0hKQVBRaGd4N21wdFoycWVmVTg4OTl2WWw1enRoTURQRUFHeXZ4ZlJaVTEKQlE9PQotLS0tLUVORCBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0K
+---
+apiVersion: certificates.k8s.io/v1  # also v1beta1 v1alpha1
+kind: ClusterTrustBundle
+metadata:
+  name: example.com:shop:roots  # starts with the signer's name, with a colon for the slash
+spec:
+  signerName: example.com/shop
+  # Replace with the certificates of your own CAs.
+  trustBundle: |
+    -----BEGIN CERTIFICATE-----
+    MIIBBDCBt6ADAgECAgEBMAUGAytlcDASMRAwDgYDVQQDDAdzaG9wLWNhMB4XDTI2
+    MTIyNjA5MTk1NFoXDTM2MTIyMzA5MTk1NFowEjEQMA4GA1UEAwwHc2hvcC1jYTAq
+    MAUGAytlcAMhAHLt6qG1u6x6g2xAeZ9IgrTx8zikLSAjNZ0no8kAYPAWozIwMDAP
+    BgNVHRMBAf8EBTADAQH/MB0GA1UdDgQWBBRJt8DgVdEndDEh4SHO8zi5gnkWODAF
+    BgMrZXADQQDe6VYJG0H8t5/7sJZbmdJnXNVQkYr/Ld0EZYpngaGD7tYtmujGdH/p
+    mbhyf5Z06lRsXcvX9fQNNz3X8pK9FPQM
+    -----END CERTIFICATE-----
+---
+apiVersion: certificates.k8s.io/v1  # also v1beta1
+kind: PodCertificateRequest
+# The kubelet writes this object for a pod that has a projected podCertificate volume.
+metadata:
+  name: shop-0-client
+spec:
+  signerName: example.com/shop
+  podName: shop-0
+  podUID: 3f6c1a52-8d47-4b0e-9a31-c5e27d90b614
+  serviceAccountName: shop
+  serviceAccountUID: b81e07d4-25c9-4f63-8e5a-6d1f4a3c7920
+  nodeName: worker-1
+  nodeUID: 5a94e3c8-71b2-4d06-b7f4-0e8c62d1a935
+  maxExpirationSeconds: 86400
+  stubPKCS10Request: MH8wMwIBADAAMCowBQYDK2VwAyEAXqTgG1UTajzTW4mpxr1wfWfdfkb0TWmiQatlpClNDQugADAFBgMrZXADQQA1nrFnmZ/BgAaJLGHTSlLxyJflfSPjtP10sa2YekC0mdZ7uWQMktbP5mEXZ83j0CIef9/Bj0Ojrk2eG5Y0G9kJ
 ---
 apiVersion: coordination.k8s.io/v1
 kind: Lease
@@ -766,7 +799,7 @@ spec:
     - cel:
         expression: device.driver == "gpu.example.com"
 ---
-apiVersion: resource.k8s.io/v1beta2  # also v1alpha3
+apiVersion: resource.k8s.io/v1  # also v1beta2 v1alpha3
 kind: DeviceTaintRule
 metadata:
   name: worker-1-maintenance
@@ -857,12 +890,32 @@ spec:
           memory:
             value: 16Gi
 ---
+apiVersion: scheduling.k8s.io/v1beta1  # also v1alpha3 v1alpha2
+kind: PodGroup
+metadata:
+  name: training-workers  # pods join the group through spec.schedulingGroup.podGroupName
+spec:
+  schedulingPolicy:
+    gang:
+      minCount: 4
+---
 apiVersion: scheduling.k8s.io/v1
 kind: PriorityClass
 metadata:
   name: important
 value: 100000
 description: For customer-facing services.
+---
+apiVersion: scheduling.k8s.io/v1beta1  # also v1alpha3 v1alpha2
+kind: Workload
+metadata:
+  name: training
+spec:
+  podGroupTemplates:
+    - name: workers
+      schedulingPolicy:
+        gang:
+          minCount: 4
 ---
 apiVersion: storage.k8s.io/v1
 kind: CSIDriver
@@ -924,7 +977,7 @@ spec:
   source:
     persistentVolumeName: data
 ---
-apiVersion: storage.k8s.io/v1  # also v1beta1
+apiVersion: storage.k8s.io/v1  # also v1beta1 v1alpha1
 kind: VolumeAttributesClass
 metadata:
   name: busy-hours
@@ -933,7 +986,7 @@ parameters:
   iops: '8000'
   throughput: '250'
 ---
-apiVersion: storagemigration.k8s.io/v1beta1
+apiVersion: storagemigration.k8s.io/v1  # also v1beta1
 kind: StorageVersionMigration
 metadata:
   name: deployments
