@@ -1,5 +1,6 @@
 # Short names, categories and `kubectl get` columns of the built-in kinds, which OpenAPI documents leave out.
-# Each key is `group/Kind`, or `Kind` in the core group.
+# Each key is `group/Kind`, or `Kind` in the core group. Where releases differ, an entry follows the newest.
+# tests/server/test_kinds.py compares the entries with an API server.
 ComponentStatus: {short: [cs], columns: [Name, Status, Message, Error]}
 ConfigMap:
   short: [cm]
@@ -65,7 +66,7 @@ admissionregistration.k8s.io/ValidatingWebhookConfiguration:
 apiextensions.k8s.io/CustomResourceDefinition:
   short: [crd, crds]
   categories: [api-extensions]
-  columns: [Name, Created At]
+  columns: [Name, Scope, Versions, Created At]
 apiregistration.k8s.io/APIService: {categories: [api-extensions], columns: [Name, Service, Available, Age]}
 apps/ControllerRevision: {columns: [Name, Controller, Revision, Age]}
 apps/DaemonSet:
@@ -99,6 +100,8 @@ certificates.k8s.io/CertificateSigningRequest:
   short: [csr]
   columns: [Name, Age, SignerName, Requestor, RequestedDuration, Condition]
 certificates.k8s.io/ClusterTrustBundle: {columns: [Name, SignerName]}
+certificates.k8s.io/PodCertificateRequest:
+  columns: [Name, PodName, ServiceAccountName, NodeName, SignerName, State, UnverifiedUserAnnotations]
 coordination.k8s.io/Lease: {columns: [Name, Holder, Age]}
 coordination.k8s.io/LeaseCandidate: {columns: [Name, LeaseName, BinaryVersion, EmulationVersion, Age]}
 discovery.k8s.io/EndpointSlice: {columns: [Name, AddressType, Ports, Endpoints, Age]}
@@ -110,6 +113,9 @@ flowcontrol.apiserver.k8s.io/FlowSchema:
 flowcontrol.apiserver.k8s.io/PriorityLevelConfiguration:
   columns: [Name, Type, NominalConcurrencyShares, Queues, HandSize, QueueLengthLimit, Age]
 internal.apiserver.k8s.io/StorageVersion: {columns: [Name, CommonEncodingVersion, StorageVersions, Age]}
+lifecycle.k8s.io/Eviction:
+  columns: [Name, Target, Target Type, Status, Active Responder, Responder Status, Responder Expected Finish, Requesters, Age]
+lifecycle.k8s.io/EvictionRequest: {columns: [Name, Target, Target Type, Status, Requester, Intent, Age]}
 networking.k8s.io/IPAddress: {short: [ip], columns: [Name, ParentRef]}
 networking.k8s.io/Ingress:
   short: [ing]
@@ -133,18 +139,25 @@ rbac.authorization.k8s.io/Role:
 rbac.authorization.k8s.io/RoleBinding:
   columns: [Name, Role, Age]
 resource.k8s.io/DeviceClass: {columns: [Name, Age]}
+resource.k8s.io/DeviceTaintRule: {columns: [Name, Key, Value, Effect, TimeAdded, Age]}
 resource.k8s.io/ResourceClaim: {columns: [Name, State, Age]}
 resource.k8s.io/ResourceClaimTemplate: {columns: [Name, Age]}
+resource.k8s.io/ResourcePoolStatusRequest:
+  columns: [Name, Driver, Total, Available, Allocated, Unavailable, Errors, Pools, Status, Completed]
 resource.k8s.io/ResourceSlice: {columns: [Name, Node, Driver, Pool, Age]}
+scheduling.k8s.io/CompositePodGroup: {columns: [Name, Policy, Workload, Age]}
+scheduling.k8s.io/PodGroup: {columns: [Name, Policy, Workload, Status, Age]}
 scheduling.k8s.io/PriorityClass:
   short: [pc]
   columns: [Name, Value, Global-Default, Age, PreemptionPolicy]
+scheduling.k8s.io/Workload: {columns: [Name, Age]}
 storage.k8s.io/CSIDriver:
   columns: [Name, AttachRequired, PodInfoOnMount, StorageCapacity, TokenRequests, RequiresRepublish, Modes, Age]
 storage.k8s.io/CSINode: {columns: [Name, Drivers, Age]}
-storage.k8s.io/CSIStorageCapacity: {columns: [Name, StorageClassName, Capacity]}
+storage.k8s.io/CSIStorageCapacity: {columns: [Name, Created At]}
 storage.k8s.io/StorageClass:
   short: [sc]
   columns: [Name, Provisioner, ReclaimPolicy, VolumeBindingMode, AllowVolumeExpansion, Age]
 storage.k8s.io/VolumeAttachment: {columns: [Name, Attacher, PV, Node, Attached, Age]}
 storage.k8s.io/VolumeAttributesClass: {short: [vac], columns: [Name, DriverName, Age]}
+storagemigration.k8s.io/StorageVersionMigration: {columns: [Name, Resource, Status]}
