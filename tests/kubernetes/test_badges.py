@@ -109,6 +109,8 @@ class TestKubernetes:
         [
             ("Pod.spec.containers.env", ["immutable"]),
             ("Pod.spec.containers", []),
+            ("Pod.spec.volumes", []),
+            ("Job.spec.template.spec.volumes", ["immutable"]),
             ("Deployment.spec.selector", ["immutable"]),
             ("Deployment.spec.template.spec.containers.env", []),
             ("Deployment.spec.template.spec.dnsPolicy", ['default "ClusterFirst"']),

@@ -25,12 +25,13 @@ kinds:
          securityContext, startupProbe, stdin, stdinOnce, terminationMessagePath, terminationMessagePolicy, tty,
          volumeDevices, volumeMounts, workingDir]
       spec.initContainers: *container
-    # An update may change images, and the resize subresource may change resources.
+    # An update may change images. The resize subresource may change resources and an emptyDir's sizeLimit.
     mutable:
       - spec.containers
       - spec.containers.resources
       - spec.initContainers
       - spec.initContainers.resources
+      - spec.volumes
       - status.containerStatuses.resources.claims
       - status.ephemeralContainerStatuses.resources.claims
       - status.initContainerStatuses.resources.claims
