@@ -14,6 +14,7 @@ Core: 코어
 Dynamic resource allocation: 동적 리소스 할당
 Events: 이벤트
 Flow control: 플로우 제어
+Lifecycle: 라이프사이클
 Networking: 네트워킹
 Node: 노드
 Policy: 정책

@@ -14,6 +14,7 @@ Core: Основна група
 Dynamic resource allocation: Динамічне виділення ресурсів
 Events: Події
 Flow control: Керування потоками
+Lifecycle: Життєвий цикл
 Networking: Мережа
 Node: Вузол
 Policy: Політики
