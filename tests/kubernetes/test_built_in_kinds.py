@@ -11,13 +11,13 @@ from apiglot.kubernetes.kinds import known_kind
 
 from tests.document.builders import definition, field, resource
 from tests.kubernetes.cases import validate
-from tests.sources.real import imported
+from tests.sources.real import imported, kubernetes_releases
 
 
 @pytest.mark.usefixtures("data")
-@pytest.mark.parametrize("release", ["1.35", "1.36"])
+@pytest.mark.parametrize("release", kubernetes_releases())
 def test_manifests_that_ship_are_accepted_to_the_last_field(release: str):
-    of = imported(f"openapi/kubernetes-{release}-swagger.json").api
+    of = imported(kubernetes_releases()[release]).api
     laid_out = build_outline(of)
     pages = {page.gvk: page for page in laid_out.pages if isinstance(page, ResourcePage)}
     refused = {

@@ -13,7 +13,7 @@ from apiglot.kubernetes.example_generator import generate_example
 from apiglot.model.api import Resource
 from jsonschema import Draft4Validator
 
-from tests.sources.real import DATA, document, imported
+from tests.sources.real import DATA, document, imported, kubernetes_releases
 
 CRDS = sorted(f"crds/{path.name}" for path in (DATA / "crds").glob("*.yaml"))
 
@@ -65,10 +65,10 @@ def _documents(path: Path) -> Iterator[dict[str, Any]]:
     yield from filter(None, yaml.load_all(path.read_bytes(), Loader))
 
 
-@pytest.mark.parametrize("release", ["1.35", "1.36"])
+@pytest.mark.parametrize("release", kubernetes_releases())
 @pytest.mark.usefixtures("data")
 def test_examples_of_the_whole_api_are_valid(release: str):
-    relative = f"openapi/kubernetes-{release}-swagger.json"
+    relative = kubernetes_releases()[release]
     swagger = yaml.load(document(relative).data, yaml.CSafeLoader)
     checked = set()
     for resource, manifest in examples(relative):

@@ -20,6 +20,12 @@ def document(relative: str) -> Document:
     return Document(name=path.name, source=path.stem.partition("-")[0], data=path.read_bytes())
 
 
+def kubernetes_releases() -> dict[str, str]:
+    """The path of each Kubernetes document in the data folder, by release and oldest first."""
+    paths = sorted(DATA.glob("*/kubernetes-1.*-swagger.json"), key=lambda path: path.name)
+    return {path.name.split("-")[1]: path.relative_to(DATA).as_posix() for path in paths}
+
+
 @cache
 def imported(relative: str) -> ImportResult:
     """What an import makes of a document alone; made once, for whichever tests ask."""

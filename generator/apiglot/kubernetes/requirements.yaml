@@ -66,6 +66,9 @@ batch.v1.JobSpec:
 batch.v1.PodFailurePolicyRule: {one_of: [onExitCodes, onPodConditions], values: {action: [FailJob]}}
 batch.v1.PodFailurePolicyOnPodConditionsPattern: {values: {status: ['True', 'False', Unknown]}}
 batch.v1.SuccessPolicyRule: {always: [succeededCount|succeededIndexes]}
+scheduling.v1alpha3.WorkloadPodGroupDisruptionMode: {one_of: [single, all]}
+scheduling.v1alpha3.WorkloadPodGroupSchedulingPolicy: {one_of: [basic, gang]}
+scheduling.v1alpha3.WorkloadPodGroupResourceClaim: {one_of: [resourceClaimName, resourceClaimTemplateName]}
 core.v1.PodTemplateSpec: {always: [spec]}
 
 # Pods
@@ -74,6 +77,7 @@ core.v1.PodSpec:
     containers > volumeMounts|initContainers > volumeMounts: [volumes]
     containers > claims|initContainers > claims: [resourceClaims]
     dnsPolicy=None: [dnsConfig]
+    evictionResponders: ['!schedulingGroup']
     ephemeralContainers|overhead|priority|resources > claims: ['?']
 core.v1.Container:
   always: [image]
@@ -106,6 +110,7 @@ core.v1.ResourceFieldSelector:
   values:
     resource: [limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory, requests.ephemeral-storage]
 core.v1.ExecAction: {required: [command]}
+core.v1.GRPCAction: {values: {mode: [Plaintext, TLS]}}
 core.v1.Lifecycle: {when: {stopSignal: ['?']}}
 core.v1.LifecycleHandler: {one_of: [exec, httpGet, sleep, tcpSocket]}
 core.v1.Probe: {one_of: [httpGet, exec, grpc, tcpSocket]}
@@ -115,10 +120,12 @@ core.v1.AppArmorProfile: &profile
 core.v1.SeccompProfile: *profile
 core.v1.PodSecurityContext: {values: {seLinuxChangePolicy: [MountOption, Recursive]}}
 core.v1.WindowsSecurityContextOptions: {when: {hostProcess: ['?']}}
-core.v1.PodAffinityTerm: &selected {when: {matchLabelKeys|mismatchLabelKeys: [labelSelector]}}
-core.v1.TopologySpreadConstraint: *selected
+core.v1.PodAffinityTerm: {when: {matchLabelKeys|mismatchLabelKeys: [labelSelector]}}
+core.v1.TopologySpreadConstraint: {when: {matchLabelKeys: [labelSelector]}}
 core.v1.PodOS: {values: {name: [linux, windows]}}
 core.v1.PodResourceClaim: {one_of: [resourceClaimName, resourceClaimTemplateName]}
+core.v1.PodSchedulingGroup: {always: [podGroupName]}
+core.v1.EvictionResponder: {values: {name: [example.com/responder]}}
 core.v1.Toleration:
   always: [key|operator=Exists]
   values: {effect: [NoSchedule]}
@@ -131,7 +138,10 @@ core.v1.Volume:
      flexVolume, flocker, gcePersistentDisk, gitRepo, glusterfs, hostPath, image, iscsi, nfs, persistentVolumeClaim,
      photonPersistentDisk, portworxVolume, projected, quobyte, rbd, scaleIO, secret, storageos, vsphereVolume]
 core.v1.VolumeMount:
-  values: {mountPropagation: [None], recursiveReadOnly: [Disabled, IfPossible, Enabled]}
+  values:
+    bindMountOptions: [noexec, nodev, nosuid]
+    mountPropagation: [None]
+    recursiveReadOnly: [Disabled, IfPossible, Enabled]
   exclusive: [subPath, subPathExpr]
 core.v1.VolumeProjection:
   one_of: [configMap, secret, downwardAPI, serviceAccountToken, clusterTrustBundle, podCertificate]
