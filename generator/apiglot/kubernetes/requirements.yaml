@@ -111,6 +111,7 @@ core.v1.ResourceFieldSelector:
     resource: [limits.cpu, limits.memory, limits.ephemeral-storage, requests.cpu, requests.memory, requests.ephemeral-storage]
 core.v1.ExecAction: {required: [command]}
 core.v1.GRPCAction: {values: {mode: [Plaintext, TLS]}}
+core.v1.HTTPGetAction: {values: {protocol: [HTTP1, HTTP2]}}
 core.v1.Lifecycle: {when: {stopSignal: ['?']}}
 core.v1.LifecycleHandler: {one_of: [exec, httpGet, sleep, tcpSocket]}
 core.v1.Probe: {one_of: [httpGet, exec, grpc, tcpSocket]}
