@@ -128,6 +128,13 @@ class TestKubernetes:
     def test_badges_are_true_at_their_path(self, api, path, badges):
         assert label(badges_at(api, path)) == badges
 
+    def test_a_jobs_scheduling_is_immutable_only_where_nothing_below_can_change(self):
+        api = imported("kubernetes/kubernetes-1.37-swagger.json").api
+
+        assert "immutable" not in label(badges_at(api, "Job.spec.scheduling"))
+        assert "immutable" not in label(badges_at(api, "Job.spec.scheduling.schedulingPolicy"))
+        assert "immutable" in label(badges_at(api, "Job.spec.scheduling.disruptionMode"))
+
     def test_a_shared_type_says_where_its_badges_are_true(self, api):
         resolver = BadgeResolver(api)
         fields = {

@@ -4,6 +4,8 @@
 
 # Corrections wherever the type is used, by the name after `io.k8s.api.`.
 fields:
+  batch.v1.JobSchedulingConfiguration.schedulingPolicy: mutable  # gang.minCount may change
+  batch.v1.JobSpec.scheduling: mutable  # likewise
   core.v1.ContainerStatus.name: mutable  # through the status subresource
   core.v1.PodSpec.preemptionPolicy: no_default  # comes from the PriorityClass
   core.v1.ResourceFieldSelector.divisor: no_default  # the server stores "0"
