@@ -15,6 +15,8 @@ from bench.measure import BenchError, Run, run
 REPOSITORY = Path(__file__).parent.parent
 BASELINE = "4d2452df"
 """Release 0.2.0."""
+PREVIOUS = "1e8844d2"
+"""Release 0.3.0."""
 PEER = "mkdocs-crd-viewer==0.2.2"
 REDOCLY = "@redocly/cli@1.34"
 LOCALES = ("en", "uk", "ko")
@@ -84,15 +86,26 @@ class Workspace:
     @cached_property
     def whole_api_baseline(self) -> BenchProject:
         """The same with the baseline commit in its locked environment."""
-        return self._import_kubernetes((str((self.baseline or self._install_baseline()).absolute()),))
+        return self._import_kubernetes((str((self.baseline or self._install_release(BASELINE)).absolute()),))
 
-    def _install_baseline(self) -> Path:
-        source = self.folder / "baseline-source"
-        run(("git", "archive", "--output", f"{source}.zip", BASELINE), REPOSITORY, self.log)
+    @cached_property
+    def whole_api_previous(self) -> BenchProject:
+        """The same with the previous release in its locked environment."""
+        return self._import_kubernetes((str(self._install_release(PREVIOUS)),))
+
+    def _install_release(self, commit: str) -> Path:
+        source = self.folder / f"{commit}-source"
+        run(("git", "archive", "--output", f"{source}.zip", commit), REPOSITORY, self.log)
         shutil.unpack_archive(f"{source}.zip", source)
         pins = source / "constraints.txt"
         pins.write_text("\n".join(re.findall(r"(?m)^\S+==[^\\\n]+", (source / "requirements.lock").read_text("utf-8"))))
-        return self._install("baseline", (str(source), "--constraint", str(pins))) / "apiglot"
+        return self._install(commit, (str(source), "--constraint", str(pins))) / "apiglot"
+
+    def copy_project(self, project: BenchProject) -> BenchProject:
+        """Return a copy that a row may change."""
+        copy = self.new_project(project.program)
+        shutil.copytree(project.root, copy.root, dirs_exist_ok=True, ignore=shutil.ignore_patterns("site", ".git"))
+        return copy
 
     def _install(self, name: str, requirements: tuple[str, ...]) -> Path:
         scripts = self.folder / name / "bin"

@@ -93,6 +93,18 @@ def measure_rebuilds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         yield compare(f"{name}, relative to a cold build", pairs, target)
 
 
+def measure_release(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Time the step from Kubernetes 1.36 to 1.37, against the three commands that it takes in 0.3.0."""
+    document = _require(workspace.data / "kubernetes/kubernetes-1.37-swagger.json")
+    steps = (("import", document, "--source", "kubernetes-1.36-swagger.json"), ("update",), ("generate",))
+    pairs = []
+    for _ in range(rounds):
+        current, previous = map(workspace.copy_project, (workspace.whole_api, workspace.whole_api_previous))
+        ours = current.run("import", document, "--update").cpu_seconds
+        pairs.append((ours, sum(previous.run(*step).cpu_seconds for step in steps)))
+    yield compare("Taking in a release, relative to 0.3.0", pairs, 0.7)
+
+
 def measure_crds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Compare 200 CRDs with 20."""
     source = _require(workspace.data / "crds/cert-manager_certificates.yaml").read_text("utf-8")
@@ -186,6 +198,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "peer": measure_peer,
     "rest": measure_rest,
     "rebuild": measure_rebuilds,
+    "release": measure_release,
     "crds": measure_crds,
     "types": measure_types,
     "operations": measure_operations,

@@ -12,7 +12,7 @@ from tests.guide_runner import ROOT, Reader, read_blocks
 
 GUIDES = ROOT / "docs/en/guides"
 README = (ROOT / "README.md").read_text(encoding="utf-8")
-SETUP, *EXAMPLES = read_blocks(ROOT / "README.md")
+SETUP, KUBERNETES, *EXAMPLES = read_blocks(ROOT / "README.md")
 
 
 @pytest.fixture(scope="module")
@@ -27,10 +27,20 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return folder
 
 
-def test_the_only_block_that_does_not_run_here_installs_and_tests():
+def test_the_first_block_installs_and_tests():
     commands = [line.partition("#")[0].strip() for line in SETUP.text.splitlines()]
 
     assert ["make site", "make test", ". .venv/bin/activate"] == commands
+
+
+@pytest.mark.slow
+def test_the_downloaded_document_is_built_in_three_languages(tmp_path: Path):
+    download, build = KUBERNETES.text.splitlines()
+    shutil.copy(ROOT / "tests/specs/one-kind.json", tmp_path / download.rpartition("/")[2])
+
+    Reader(tmp_path).run(build)
+
+    assert all((tmp_path / "kubernetes" / locale / "index.html").is_file() for locale in ("en", "uk", "ko"))
 
 
 @pytest.mark.slow

@@ -1,5 +1,6 @@
 """The built-in translations cover all of Kubernetes, and the Kubernetes types that real CRDs embed."""
 
+import json
 import re
 from pathlib import Path
 
@@ -16,9 +17,10 @@ from apiglot.workspace.documents import build_document
 from msgspec.structs import replace
 
 from tests.i18n.builders import message
-from tests.i18n.projects import invoke, read_stats, run
+from tests.i18n.projects import invoke, run
+from tests.sources.real import kubernetes_releases
 
-RELEASES = ("1.35", "1.36")
+RELEASES = ("1.32", "1.33", "1.34", "1.35", "1.36", "1.37")
 LOCALES = ("uk", "ko")
 EXPLAINED = yaml.safe_load((Path(__file__).parent / "built_in_warnings.yaml").read_bytes())
 
@@ -29,7 +31,7 @@ def load(source):
 
 @pytest.fixture(scope="module")
 def releases(data):
-    return {release: load(data / f"openapi/kubernetes-{release}-swagger.json") for release in RELEASES}
+    return {release: load(data / kubernetes_releases()[release]) for release in RELEASES}
 
 
 @pytest.fixture(scope="module")
@@ -54,13 +56,15 @@ def test_no_page_has_english_left(releases, release, locale):
     assert {title.key for title in languages.group_titles} <= languages.built_in(locale).keys()
 
 
-def test_stats_of_a_project_say_100_percent(data, tmp_path):
-    invoke("init", tmp_path / "project", "--locales", "en,uk,ko")
-    run(tmp_path / "project", "import", data / f"openapi/kubernetes-{RELEASES[-1]}-swagger.json")
+def test_stats_of_a_project_say_100_percent_at_each_release(data, tmp_path):
+    invoke("init", tmp_path, "--locales", "en,uk,ko")
 
-    for locale in LOCALES:
-        total = read_stats(tmp_path / "project", locale)["total"]
-        assert total["built_in_words"] == total["translated_words"] == total["words"] > 80_000
+    for release in RELEASES:
+        run(tmp_path, "import", data / kubernetes_releases()[release])
+
+        for locale in json.loads(run(tmp_path, "stats", "--format", "json"))["locales"]:
+            total = locale["total"]
+            assert total["built_in_words"] == total["translated_words"] == total["words"] > 65_000, release
 
 
 def find_problems(project, locale):

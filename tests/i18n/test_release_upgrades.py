@@ -1,0 +1,134 @@
+"""Translations survive each release of Kubernetes. Run with `-s` to see the figures."""
+# ruff: noqa: T201
+
+import re
+from collections import Counter
+from itertools import pairwise
+
+import pytest
+from apiglot import Project
+from apiglot.i18n.entries import Entry
+from apiglot.i18n.merge import merge_catalogs
+from apiglot.i18n.passage_files import PassageFolder
+from apiglot.i18n.passages import find_translation
+from apiglot.i18n.po import format_po
+from apiglot.i18n.sentence_drafts import SentenceMemory, add_sentence_drafts
+from apiglot.i18n.texts import ARCHIVE, UI
+from msgspec.structs import replace
+
+from tests.i18n.builders import LAYOUT
+from tests.i18n.projects import configure, invoke, run
+from tests.sources.real import kubernetes_releases
+from tools.built_in import store_entries
+
+VERSION = re.compile(r"\.v\d+(?:(?:alpha|beta)\d+)?\.")
+
+
+def list_entries(project):
+    catalogs = Project.load(project).languages.catalogs
+    files = [catalog for catalog in catalogs.catalogs if catalog.domain not in {UI, ARCHIVE}]
+    paths = {entry.key: entry.references for pot in catalogs.pots for entry in pot.entries}
+    return [replace(entry, references=paths[entry.key]) for catalog in files for entry in catalog.entries]
+
+
+def index_fields(entries):
+    """Map each description, in any version of its kind, to the English of its paragraphs."""
+    fields = {}
+    for entry in entries:
+        for reference in entry.references:
+            fields.setdefault(VERSION.sub(".", reference.rpartition(":")[0]), set()).add(entry.msgid)
+    return fields
+
+
+def review_everything(project, document):
+    """Let the built-in text stand in for a team's work, and then turn it off."""
+    texts = Project.from_sources(document, settings={"locales": ["en", "uk"]}).languages.built_in("uk")
+    languages = Project.load(project).languages
+    for catalog in languages.catalogs.catalogs:
+        if catalog.domain not in {UI, ARCHIVE}:
+            reviewed = catalog.mapped(
+                lambda entry: entry if entry.translated else replace(entry.as_reviewed(), msgstr=texts[entry.key])
+            )
+            (project / catalog.where).write_text(format_po(reviewed), encoding="utf-8")
+
+
+def format_words(words):
+    return ", ".join(f"{words[state]} {label}" for state, label in LABELS.items())
+
+
+LABELS = {
+    "translated": "kept",
+    "outdated": "outdated",
+    "draft": "drafted in full",
+    "incomplete": "drafted in part",
+    "untranslated": "new",
+}
+
+
+def count_words(entries):
+    words = Counter()
+    for entry in entries:
+        words[entry.state] += len(entry.msgid.split())
+    return words
+
+
+@pytest.mark.slow
+def test_a_reviewed_translation_survives_every_release(data, tmp_path):
+    releases = {release: data / path for release, path in kubernetes_releases().items()}
+    project = tmp_path / "project"
+    invoke("init", project, "--locales", "en,uk", "--no-site")
+    configure(project, translations={"built_in": False})
+    run(project, "import", releases["1.32"], "--update")
+
+    for (_, old_document), (release, document) in pairwise(releases.items()):
+        review_everything(project, old_document)
+        before = index_fields(list_entries(project))
+
+        run(project, "import", document, "--update")
+
+        entries = list_entries(project)
+        now = index_fields(entries)
+        print(f"\n{release}, words: {format_words(count_words(entries))}")
+        assert len(Project.load(project).api.sources) == 1
+        assert [entry.comment for entry in entries if has_lost_translation(entry, entries, before, now)] == []
+
+
+def has_lost_translation(entry, entries, before, now):
+    """A paragraph that was added to a description has no old translation, but the paragraphs that were there do."""
+    if entry.state in {"translated", "outdated"}:
+        return False
+    for field in index_fields([entry]).keys() & before.keys():
+        continued = {text for other in entries if other.msgid in now[field] for text in other.previous.split("\n\n")}
+        spelled = {text.casefold().replace("`", "").rstrip(".") for text in now[field] | continued}
+        if any(text.casefold().replace("`", "").rstrip(".") not in spelled for text in before[field]):
+            return True
+    return False
+
+
+@pytest.mark.slow
+def test_most_of_the_newest_release_has_a_starting_point_without_its_own_built_in_text(data, tmp_path):
+    documents = [data / path for path in kubernetes_releases().values()]
+    settings = {"locales": ["en", "uk"]}
+    *earlier, newest = (Project.from_sources(document, settings=settings).languages for document in documents)
+    known = {key[1]: text for languages in earlier for key, text in languages.built_in("uk").items()}
+    store_entries(
+        tmp_path, (Entry(msgid=english, msgstr=text, references=("all", "all")) for english, text in known.items())
+    )
+    passages = PassageFolder(tmp_path)
+    published = {message.key for message in newest.api_messages if find_translation(message.msgid, passages.find)}
+
+    def find_earlier_text(_, key, old_key):
+        return "" if key in published else find_translation(old_key[1], passages.find)
+
+    before = merge_catalogs((), (), earlier[-1].api_messages, LAYOUT)
+    after = merge_catalogs(before.pots, before.catalogs, newest.api_messages, LAYOUT, find_earlier_text)
+    memory = SentenceMemory((), passages.find_sentence)
+    entries = [entry for each in after.catalogs for entry in add_sentence_drafts(each, memory, published).entries]
+
+    words = count_words(replace(entry, msgstr="-") if entry.key in published else entry for entry in entries)
+    total = words.total()
+    started = total - words["untranslated"]
+    print(f"\npublished: {words['translated'] / total:.1%}; with a starting point: {started / total:.1%}")
+    print(f"words: {format_words(words)}")
+    assert words["translated"] / total > 0.9
+    assert started / total > 0.94
