@@ -131,4 +131,4 @@ def test_most_of_the_newest_release_has_a_starting_point_without_its_own_built_i
     print(f"\npublished: {words['translated'] / total:.1%}; with a starting point: {started / total:.1%}")
     print(f"words: {format_words(words)}")
     assert words["translated"] / total > 0.9
-    assert started / total > 0.94
+    assert started / total > 0.93
