@@ -2,7 +2,8 @@
 
 Usage: python -m tests.compat.freeze NAME VENV CHECKOUT
 
-VENV has the release installed, and CHECKOUT is its source tree. The result in releases/NAME is never edited.
+VENV has the release installed, and CHECKOUT is its source tree. The results, releases/NAME and
+released_templates/NAME, are never edited.
 """
 
 import json
@@ -30,6 +31,8 @@ outputs:
 - {format: markdown, folder: "exports/markdown/{locale}"}
 - {format: hugo, folder: "exports/hugo/{locale}"}
 """
+SHARED = "shared/uk/LC_MESSAGES/light.po"
+CORRECTED = "Виправлено. "
 DRAFT = "A note for the courier."
 TEMPLATE = "{% macro example(md, example) %}\n{{ md.heading(_('Our sample'), 2, example.anchor) }}\n\n{% endmacro %}\n"
 PAGES = ("*/*-v?", "*/order*")
@@ -122,14 +125,53 @@ def add_features_of_0_2(project, run):
     run("build --strict")
 
 
+def share_catalog(project):
+    """Move the Ukrainian of one catalog into a folder that `translations.shared` names."""
+    catalog = polib.pofile(str(project / "locales/uk/LC_MESSAGES/light.po"), wrapwidth=0)
+    for entry in catalog:
+        if "built-in" not in entry.comment:
+            entry.msgstr = f"Спільне: {entry.msgid}"
+    write(project / SHARED, str(catalog))
+    write(project / "shared/light.pot", (project / "locales/light.pot").read_text(encoding="utf-8"))
+    settings = (project / "apiglot.yml").read_text()
+    write(project / "apiglot.yml", settings.replace("publish_drafts: true", "publish_drafts: true, shared: [shared]"))
+
+
+def review_built_in_copies(project):
+    """Approve one copy of a built-in translation, correct and approve another, and leave the rest unedited."""
+    catalog = polib.pofile(str(project / "locales/uk/LC_MESSAGES/common.po"), wrapwidth=0)
+    approved, corrected, *_ = catalog.fuzzy_entries()
+    corrected.msgstr = CORRECTED + corrected.msgstr
+    approved.fuzzy = corrected.fuzzy = False
+    catalog.save()
+
+
+def add_features_of_0_3(project, run):
+    """Add an adopted page, and a language with built-in and shared translations."""
+    shutil.copytree(HERE / "inputs-0.3", project, dirs_exist_ok=True)
+    run("adopt old-api.md --path api/spec.md")
+    write(project / "apiglot.yml", (project / "apiglot.yml").read_text().replace("[en, de]", "[en, de, uk]"))
+    run("update")
+    translate_everything(project)
+    share_catalog(project)
+    run("update --review locales/uk/LC_MESSAGES/common.po")
+    review_built_in_copies(project)
+    run("update")
+    run("generate")
+    run("build --strict")
+
+
 def freeze(name, venv, checkout, project):
     def run(command):
         return subprocess.check_output([venv / "bin/apiglot", *command.split()], cwd=project, text=True)
 
     project.mkdir()
     make_project(project, run)
-    if run("--version").split()[-1] != "0.1.0":
+    version = tuple(map(int, run("--version").split()[-1].split(".")))
+    if version >= (0, 2):
         add_features_of_0_2(project, run)
+    if version >= (0, 3):
+        add_features_of_0_3(project, run)
     package = "apiglot" if (checkout / "generator/apiglot").is_dir() else "generator"
     record = json.loads(subprocess.check_output([venv / "bin/python", HERE / "surface.py", package]))
     record["package"] = package
@@ -152,6 +194,9 @@ def freeze(name, venv, checkout, project):
     shutil.copytree(
         project, target / "project", ignore=shutil.ignore_patterns("site", ".apiglot", ".git*", ".pre-commit*")
     )
+    templates = checkout / "templates"
+    for path in templates.rglob("*.j2"):
+        write(HERE / "released_templates" / name / path.relative_to(templates), path.read_text(encoding="utf-8"))
     write(target / "interface.json", json.dumps(record, indent=1, ensure_ascii=False) + "\n")
 
 
