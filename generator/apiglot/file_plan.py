@@ -65,6 +65,10 @@ class Plan(Record, frozen=True, kw_only=True):
     """Ownership records to write before the changes. They list the old and the new files, in case of a crash."""
     last: tuple[File, ...] = ()
     """Records to write afterwards; an empty one is removed. Records do not count as changes."""
+    unlisted: tuple[str, ...] = ()
+    """Generated files that are missing from their folder's record. The plan adds them to it."""
+    strays: tuple[str, ...] = ()
+    """Unlisted files that say that they are generated, but may be the user's copies. The plan leaves them alone."""
 
     def __bool__(self) -> bool:
         """Whether there is anything to do."""
@@ -81,6 +85,8 @@ def merge_plans(*plans: Plan) -> Plan:
         read=tuple(each for plan in plans for each in plan.read),
         first=tuple(file for plan in plans for file in plan.first),
         last=tuple(file for plan in plans for file in plan.last),
+        unlisted=tuple(sorted(path for plan in plans for path in plan.unlisted)),
+        strays=tuple(sorted(path for plan in plans for path in plan.strays)),
     )
 
 

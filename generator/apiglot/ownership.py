@@ -5,6 +5,8 @@ list is committed, ignored and copied together with the files. It has one path p
 only when a file is added or removed, and git can merge it.
 
 Releases before 0.3.0 kept no list. For a folder without one, the writer recognizes its earlier output by its content.
+A list can also be incomplete, after a merge or a run of such a release. A file that it lacks is removed only if both
+its content and its path show that it is the writer's.
 """
 
 from __future__ import annotations
@@ -57,7 +59,7 @@ def read_record(folder: Path, writer: Writer) -> frozenset[str] | None:
     return frozenset(filter(is_inner_path, paths))
 
 
-def plan_output(  # noqa: PLR0913 - the last two say how to tell the writer's files by their content
+def plan_output(  # noqa: PLR0913 - the last three say how to tell the writer's files
     root: Path,
     folder: str,
     writer: Writer,
@@ -65,6 +67,7 @@ def plan_output(  # noqa: PLR0913 - the last two say how to tell the writer's fi
     *,
     recognize: Callable[[], Collection[str]],
     has_marker: Callable[[bytes], bool] | None = None,
+    list_own_paths: Callable[[], Collection[str]] | None = None,
 ) -> Plan:
     """Plan the changes that make `desired` the only files of a writer in a folder.
 
@@ -73,10 +76,12 @@ def plan_output(  # noqa: PLR0913 - the last two say how to tell the writer's fi
         folder: The folder that holds the files and their record; "" is `root` itself.
         writer: The kind of output.
         desired: The content of each file.
-        recognize: Finds the writer's files by their content. They are removed only if the folder has no record.
+        recognize: Finds the writer's files by their content. They are all removed if the folder has no record.
         has_marker: For files that say that they are generated. A file without the marker is the user's, even if it is
             recorded. One with the marker may be replaced, even if it is not. Default: a file may be replaced if it is
             recorded or recognized.
+        list_own_paths: Returns the paths that the writer uses or once used. A recognized file that the record lacks is
+            removed if it has one of them. Default: such files are not looked for.
 
     Raises:
         OutputError: A desired file would overwrite a file of the user or of another writer.
@@ -85,6 +90,10 @@ def plan_output(  # noqa: PLR0913 - the last two say how to tell the writer's fi
     record = read_record(root / folder, writer)
     recorded = {prefix + path for path in record or ()}
     stale = set(recognize() if record is None else recorded) - desired.keys()
+    strays: set[str] = set()
+    if record is not None and list_own_paths:
+        strays = _select_unclaimed(root, set(recognize()) - recorded - desired.keys(), has_marker)
+        stale |= strays.intersection(list_own_paths() if strays else ())
     existing = read_files(root, stale | (desired.keys() - _find_respelled(root, desired, stale)))
     claimed = _find_claimed(root, existing.keys() - recorded)
     refuse_to_overwrite(claimed & desired.keys(), "belongs to another output of Apiglot; choose another folder")
@@ -95,6 +104,11 @@ def plan_output(  # noqa: PLR0913 - the last two say how to tell the writer's fi
         return has_marker(content) if has_marker else path in recorded or path in recognize()
 
     plan = plan_files(desired, existing, is_owned)
+    if record is not None:
+        unlisted = (existing.keys() & desired.keys()) - recorded
+        plan = replace(
+            plan, unlisted=tuple(sorted(unlisted)), strays=tuple(sorted(strays - stale)) if has_marker else ()
+        )
     if recorded == desired.keys() and not plan.removed:
         return plan
 
@@ -107,6 +121,13 @@ def plan_output(  # noqa: PLR0913 - the last two say how to tell the writer's fi
         first=list_files(*desired, *plan.removed),
         last=list_files(*desired) if plan.removed or not desired else (),
     )
+
+
+def _select_unclaimed(root: Path, paths: set[str], has_marker: Callable[[bytes], bool] | None) -> set[str]:
+    """Return the files that no record lists, and that have the marker if there is one."""
+    if has_marker:
+        paths = {path for path, content in read_files(root, paths).items() if has_marker(content)}
+    return paths - _find_claimed(root, paths)
 
 
 def _find_respelled(root: Path, desired: Iterable[str], stale: Iterable[str]) -> Iterator[str]:

@@ -13,10 +13,16 @@ from apiglot.output import format_count
 from apiglot.workspace.state import ProjectState
 
 _DIFF_LINES = 12
+_STRAY_PAGE = (
+    "has `generated_by: apiglot`, but is neither generated nor listed; delete it, or remove that line to keep the page"
+)
 
 
 def report_drift(plan: Plan, project: ProjectState, folder: str, noun: str) -> Iterator[Finding]:
-    """Report each file that a plan would add, change or remove, as `<noun>-missing`, `-stale` or `-orphaned`."""
+    """Report each file that a plan would add, change or remove, as `<noun>-missing`, `-stale` or `-orphaned`.
+
+    Pages that are missing from their ownership list are reported too.
+    """
     for file in plan.added:
         yield create_finding(f"{noun}-missing", _relative_path(folder, file.path))
     for file in plan.changed:
@@ -28,6 +34,10 @@ def report_drift(plan: Plan, project: ProjectState, folder: str, noun: str) -> I
         yield create_finding(f"{noun}-stale", place, line=line, detail=detail)
     for path in plan.removed:
         yield create_finding(f"{noun}-orphaned", _relative_path(folder, path))
+    for path in plan.unlisted:
+        yield create_finding("page-unlisted", _relative_path(folder, path))
+    for path in plan.strays:
+        yield create_finding("page-unlisted", _relative_path(folder, path), _STRAY_PAGE)
 
 
 def check_line_endings(project: ProjectState) -> Iterator[Finding]:

@@ -7,6 +7,7 @@ from collections.abc import Container, Iterator, Mapping
 from functools import partial
 from pathlib import Path
 
+from apiglot.commands.publishing.page_paths import list_page_paths
 from apiglot.config import Output
 from apiglot.document.forwarding import refuse_shared_urls
 from apiglot.document.localize import Document
@@ -59,7 +60,11 @@ def plan_exports(
             files = export_files(output.format, document, output.by, jinja)
             root = project.root / folder
             recognize = partial(_find_exported_pages, root)
-            yield folder, plan_output(root, "", "export", files, recognize=recognize, has_marker=_has_marker)
+            own = partial(list_page_paths, project)
+            plan = plan_output(
+                root, "", "export", files, recognize=recognize, has_marker=_has_marker, list_own_paths=own
+            )
+            yield folder, plan
 
 
 def find_misplaced_exports(root: Path, outputs: tuple[Output, ...]) -> Iterator[str]:
@@ -100,8 +105,9 @@ def plan_docs(project: ProjectState, locales: tuple[str, ...], desired: Mapping[
         forwarding = _render_forwarding_pages(project, locale)
         inside = _select({**desired, **forwarding}, pages)
         outside = {path: text for path, text in forwarding.items() if path not in inside}
+        own = partial(list_page_paths, project, f"{pages}/")
         plans += (
-            plan_output(docs, pages, "pages", inside, recognize=find_pages, has_marker=_has_marker),
+            plan_output(docs, pages, "pages", inside, recognize=find_pages, has_marker=_has_marker, list_own_paths=own),
             plan_output(docs, locale, "pages", outside, recognize=tuple, has_marker=_has_marker),
             plan_output(docs, partials, "pages", _select(desired, partials), recognize=find_partials),
         )

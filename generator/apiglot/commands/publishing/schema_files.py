@@ -46,7 +46,8 @@ def plan_schemas(project: ProjectState, locales: tuple[str, ...], folder: Path) 
     plans = []
     for locale in locales:
         desired = {f"{locale}/{path}": data for path, data in schema_files(project, locale)}
-        plans.append(plan_output(folder, locale, "schemas", desired, recognize=partial(_find_schemas, folder, locale)))
+        find_own = partial(_find_schemas, folder, locale)
+        plans.append(plan_output(folder, locale, "schemas", desired, recognize=find_own, list_own_paths=find_own))
     return merge_plans(*plans)
 
 

@@ -40,6 +40,12 @@ Model:
     severity: warning
     trigger: An import changed a source description that an overlay overrides.
     fix: Review the text in the overlay, then remove its entry under `based_on`.
+  overlay-unused:
+    severity: warning
+    trigger: >-
+      A key of an overlay changes no page. For example, it removes an entry that does not exist, lacks the key that it qualifies,
+      or applies only to another kind of API.
+    fix: Correct the key, add what it needs, or delete it.
   adopted-path-unknown:
     severity: warning
     trigger: The file that `apiglot adopt` wrote names a field that the model lacks.
@@ -135,6 +141,15 @@ Pages:
     message: is no longer generated; run `apiglot generate` and commit the result
     trigger: A generated page describes something that is no longer in the model.
     fix: Run `apiglot generate` to remove it. Pages that you wrote are kept.
+  page-unlisted:
+    severity: error
+    message: is missing from its list of generated files; run `apiglot generate` and commit the hidden `.apiglot-*` lists
+    trigger: >-
+      A generated page is not in the `.apiglot-pages` or `.apiglot-export` of its folder, for example after a merge or a run of
+      an older release. It could stay published after its kind is removed.
+    fix: >-
+      Run `apiglot generate` and commit the lists. If Apiglot cannot tell the page from a copy that you made, it keeps it: delete
+      the page, or remove `generated_by: apiglot` from its front matter.
   template-unused:
     severity: warning
     trigger: A file in the templates folder overrides no built-in template, and no other template uses it.
