@@ -28,6 +28,7 @@ from apiglot.model.api import (
     Source,
 )
 from apiglot.model.files import DiscoveryFile, ParametersFile, sort_fields
+from apiglot.model.media_patches import align_media_types
 from apiglot.model.order import sort_for_reading
 from apiglot.model.patches import apply_patch
 from apiglot.model.paths import Stems
@@ -161,7 +162,7 @@ def apply_overlays(api: Api, overlays: Iterable[Overlay]) -> Api:
     for overlay in overlays:
         if overlay.page not in contents:
             raise overlay.error(f"the model has no page {overlay.page}{suggest_name(overlay.page, contents)}", "")
-        contents[overlay.page] = _apply(overlay, _patch(overlay, contents[overlay.page]), api)
+        contents[overlay.page] = _apply(overlay, patch_content(overlay, contents[overlay.page]), api)
     files = contents.values()
     result = replace(
         api,
@@ -214,7 +215,12 @@ def index_targets(content: Content) -> dict[str, dict[EntryPath, Target]]:
     return targets
 
 
-def _patch(overlay: Overlay, content: Content) -> Content:
+def patch_content(overlay: Overlay, content: Content) -> Content:
+    """Return a model file with only the `patch` of its overlay applied.
+
+    Raises:
+        ModelError: The patch is invalid.
+    """
     if not overlay.file.patch:
         return content
     try:
@@ -222,6 +228,10 @@ def _patch(overlay: Overlay, content: Content) -> Content:
     except ConversionError as error:
         raise overlay.error(error.message, f"/patch{error.pointer}") from None
     _check_links(overlay, getattr(content, "links", ()), "/patch/links")
+    if isinstance(content, Resource | DiscoveryFile):
+        patches = overlay.file.patch.get("operations") or {}
+        operations = (align_media_types(each, patches.get(each.request) or {}) for each in content.operations)
+        content = replace(content, operations=tuple(operations))
     if isinstance(content, Page):
         return replace(content, definitions=sort_for_reading(content.definitions))
     return content

@@ -56,6 +56,7 @@ def faulty(repository: Path) -> Path:
     """A project with a fault for each check of files that leaves its catalogs readable."""
     page = repository / "docs/uk/reference/light/lantern-v1.md"
     page.with_name("gone-v1.md").write_bytes(page.read_bytes())
+    page.with_name("copy.md").write_bytes(page.read_bytes())
     edit(repository / "docs/uk/reference/.apiglot-pages", "./index.md", "./index.md\n./light/gone-v1.md")
     (repository / "docs/uk/_partials/pretty.md").unlink()
     edit(page, "\n\n", "\n\nA line by hand.\n\n")
@@ -70,7 +71,7 @@ def faulty(repository: Path) -> Path:
     (repository / "model/discovery.yaml").write_text("operations: []\n", encoding="utf-8")
     (repository / "model/.schema/overlay.json").unlink()
     (repository / "model/overlay/light").mkdir(parents=True)
-    overlay = "examples: {LanternSpec.oil: much}\n"
+    overlay = "examples: {LanternSpec.oil: much}\npatch: {shortnames: null}\n"
     (repository / "model/overlay/light/lantern-v1.yaml").write_text(overlay, encoding="utf-8")
 
     (repository / "other.yaml").write_text("apiVersion: v1\nkind: Other\n", encoding="utf-8")

@@ -13,6 +13,7 @@ from apiglot.commands.checking.examples import check_examples
 from apiglot.commands.checking.links import check_links
 from apiglot.commands.checking.mkdocs_config import check_mkdocs_config
 from apiglot.commands.checking.model import check_model, check_sources
+from apiglot.commands.checking.overlays import check_overlay_effects
 from apiglot.commands.checking.settings import find_unused_settings
 from apiglot.commands.checking.templates import check_templates
 from apiglot.commands.publishing.generated import GeneratedFiles
@@ -64,6 +65,7 @@ def _check_inputs(project: ProjectState, parts: tuple[CheckPart, ...], generated
     if "model" in parts:
         yield from check_sources(project)
         yield from check_model(project)
+        yield from check_overlay_effects(project)
         yield from check_adoption(project)
         yield from (create_finding(check, FILE_NAME, line) for check, line in find_unused_settings(project))
         yield from check_examples(project)

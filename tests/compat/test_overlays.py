@@ -1,0 +1,187 @@
+"""After an upgrade, each key of an overlay changes a page, or `check` says that it does not."""
+
+import json
+import re
+import shutil
+
+import pytest
+from apiglot import Project
+from apiglot.commands.checking.overlays import check_overlay_effects
+from apiglot.commands.publishing.generating import render_pages
+from apiglot.model.patches import CHILDREN, IDENTITY
+
+from tests.compat.freeze import HERE, write
+from tests.compat.overlay_keys import LAMP, LINKS, MANIFEST, TARGETS
+from tests.compat.test_releases import commit_sources_then_edit, records_imports, run
+
+RELEASES = sorted(path.name for path in (HERE / "releases").iterdir())
+BADGES = {
+    **dict.fromkeys(("required", "immutable", "read_only", "deprecated"), True),
+    "default": "zqdefault",
+    "stage": "alpha",
+    "feature_gate": "zqgate",
+}
+
+
+def copy_release(name, folder):
+    project = shutil.copytree(HERE / "releases" / name / "project", folder / "project")
+    # This override leaves out the example.
+    shutil.rmtree(project / "templates")
+    if records_imports(project):
+        # Unlike the frozen document, this one has an operation with a body.
+        shutil.copy(HERE / "inputs-overlays/shop.yaml", project)
+    else:
+        commit_sources_then_edit(project)
+    return project
+
+
+def upgrade(project):
+    sources = "crd.yaml api.json shop.yaml --keep-edits" if records_imports(project) else "crd.yaml api.json"
+    for command in ("update", f"import {sources}", "update"):
+        run(project, command)
+
+
+def read_schemas(release):
+    """Return the keys of each record that a release accepts."""
+    keys = {}
+    for path in (HERE / "releases" / release / "project/model/.schema").iterdir():
+        schema = json.loads(path.read_bytes())
+        for name, record in {path.name: schema, **schema.get("$defs", {})}.items():
+            keys[name] = set(record.get("properties", ()))
+    return keys
+
+
+def render(project):
+    return str(render_pages(project, "en")).lower()
+
+
+@pytest.fixture(scope="module")
+def upgraded(tmp_path_factory):
+    project = copy_release("4d2452df", tmp_path_factory.mktemp("overlays"))
+    upgrade(project)
+    return project
+
+
+def try_overlay(folder, page, overlay):
+    """Return the English pages with an overlay, and what `check` says about it."""
+    file = folder / f"model/overlay/{page}.yaml"
+    write(file, json.dumps(overlay, indent=1))
+    try:
+        project = Project.load(folder)
+        return render(project), [finding.advice for finding in check_overlay_effects(project)]
+    finally:
+        file.unlink()
+
+
+def nest(path, changes):
+    return {path[0]: nest(path[1:], changes)} if path else changes
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_the_cases_cover_every_key_of_a_release(release):
+    accepted = read_schemas(release)
+    structure = {"group", "version", "kind", *CHILDREN[""], *CHILDREN["definitions"]}
+    structure.update(*IDENTITY.values())
+
+    assert accepted["overlay.json"] <= {"texts", "examples", "example", "links", "badges", "patch", "based_on"}
+    if "patch" in accepted["overlay.json"]:
+        assert accepted["BadgeOverrides"] == BADGES.keys()
+        for target in TARGETS.values():
+            assert accepted[target.schema] - structure <= target.values.keys(), target.schema
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", TARGETS)
+def test_each_key_of_a_patch_is_either_shown_or_reported(upgraded, name):
+    target, unpatched = TARGETS[name], render(Project.load(upgraded))
+    wrong = []
+
+    for key, value in target.values.items():
+        pages, findings = try_overlay(upgraded, target.page, {"patch": nest(target.path, {key: value})})
+        words = re.findall(r"zq[a-z]+|9107", json.dumps(value).lower())
+        is_shown = pages != unpatched and all(word in pages for word in words)
+        if is_shown == bool(findings):
+            wrong.append((key, findings))
+
+    assert [] == wrong
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("page", "key"),
+    [(LAMP, "Lamp.spec.watts"), ("definitions/order", "Order"), ("parameters", "shelf"), ("discovery", "placeOrder")],
+)
+def test_each_badge_is_either_shown_or_reported(upgraded, page, key):
+    unpatched = render(Project.load(upgraded))
+    wrong = []
+
+    for badge, value in BADGES.items():
+        pages, findings = try_overlay(upgraded, page, {"badges": {key: {badge: value}}})
+        if (pages != unpatched) == bool(findings):
+            wrong.append((badge, findings))
+
+    assert [] == wrong
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("release", RELEASES)
+def test_overlays_that_were_written_before_the_upgrade_keep_their_effects(release, tmp_path):
+    project, accepted = copy_release(release, tmp_path), read_schemas(release)["overlay.json"]
+    sections = {
+        "texts": {"Lamp.spec.lit": "zqtext"},
+        "examples": {"Lamp.spec.age": 9107},
+        "example": MANIFEST,
+        "links": LINKS,
+        "badges": {"Lamp.spec.watts": {"feature_gate": "zqgate"}},
+        "patch": {"short_names": ["zqshort"]},
+    }
+    overlays = {LAMP: {key: value for key, value in sections.items() if key in accepted}}
+    if "patch" in accepted:
+        overlays["discovery"] = {"patch": {"operations": {"GET /orders/{id}": {"produces": ["application/zqout"]}}}}
+    for page, overlay in overlays.items():
+        write(project / f"model/overlay/{page}.yaml", json.dumps(overlay))
+
+    upgrade(project)
+
+    pages = render(Project.load(project))
+    assert [] == [word for word in re.findall(r"zq[a-z]+|9107", json.dumps(overlays)) if word not in pages]
+    assert [] == list(check_overlay_effects(Project.load(project)))
+
+
+@pytest.mark.slow
+def test_new_media_types_reach_curl_and_keep_the_examples(upgraded):
+    changes = {"consumes": ["application/vnd.in+json"], "produces": ["application/vnd.out+json"]}
+
+    pages, findings = try_overlay(upgraded, "discovery", {"patch": {"operations": {"POST /orders": changes}}})
+
+    assert "content-type: application/vnd.in+json" in pages
+    assert "content-type: application/json" not in pages
+    assert all(text in pages for text in ("application/vnd.out+json", '"count": 2', '"count": 3'))
+    assert [] == findings
+
+
+ORDER = ("definitions", "Order")
+BOTH_FORMATS = {"consumes": ["text/csv"], "body": {"type": "string", "content": [{"name": "text/plain"}]}}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("page", "overlay", "advice"),
+    [
+        ("definitions/order", {"patch": nest(ORDER, {"fields": {"notes": None}})}, "entry to remove; did you mean"),
+        ("definitions/order", {"patch": nest(ORDER, {"descripton": None})}, "key to remove; did you mean"),
+        ("definitions/order", {"patch": nest(ORDER, {"description": "A."}), "texts": {"Order": "B."}}, "of `texts`"),
+        ("definitions/order", {"based_on": {"Order": "An order."}}, "`texts` has no entry"),
+        ("discovery", {"patch": nest(("operations", "POST /orders"), BOTH_FORMATS)}, "`content` in the same patch"),
+        ("discovery", {"patch": nest(("operations", "GET /orders/{id}"), {"consumes": ["text/csv"]})}, "needs `body`"),
+    ],
+)
+def test_check_names_the_line_of_a_key_without_effect(upgraded, page, overlay, advice):
+    file = upgraded / f"model/overlay/{page}.yaml"
+    write(file, json.dumps(overlay, indent=1))
+    findings = Project.load(upgraded).check(only=["model"])
+    file.unlink()
+
+    (finding,) = (each for each in findings if each.check == "overlay-unused")
+    assert advice in finding.advice
+    assert f'"{finding.advice.split()[0]}"' in json.dumps(overlay, indent=1).splitlines()[finding.line - 1]
