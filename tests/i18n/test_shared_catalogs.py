@@ -1,5 +1,6 @@
 """Other projects and folders of PO files are a standing source of translations."""
 
+import json
 import shutil
 
 import pytest
@@ -143,3 +144,33 @@ def test_check_warns_about_a_shared_error_that_readers_see(lamps):
     edit_entry(lamps, "pt-BR", delay, msgstr="O nó espera 30 segundos.")
 
     assert list_findings() == {(LIST, "warning", 4)}
+
+
+QUOTE = "> Handle the bulb\n> with gloves."
+QUOTED_LINES = {"> Handle the bulb": "> Pegue a lâmpada", "> with gloves.": "> com luvas."}
+
+
+@pytest.mark.parametrize("source", ["../old", "../old/pt_BR/LC_MESSAGES/light.po", "../loose"])
+def test_quotes_of_an_older_format_are_joined_as_they_are_read(lamps, source):
+    write_po(lamps.parent / "old/pt_BR/LC_MESSAGES/light.po", QUOTED_LINES)
+    write_po(lamps.parent / "loose/pt_BR.po", QUOTED_LINES)
+    (lamps.parent / "old/light.pot").write_text('msgid ""\nmsgstr "X-Apiglot-Catalog-Format: 2\\n"\n')
+    describe_colour(lamps, QUOTE)
+    configure(lamps, translations={"shared": [source]})
+
+    assert "Pegue a lâmpada com luvas." in render_page(lamps, "pt-BR")
+
+
+@pytest.mark.parametrize(("header", "is_migrated"), [("", True), ("X-Apiglot-Catalog-Format: 3", False)])
+def test_only_catalogs_of_the_first_format_get_the_sentences_that_it_cut(lamps, header, is_migrated):
+    write_po(lamps.parent / "old/pt_BR/LC_MESSAGES/light.po", {"The shade of the lamp.": "O tom da lâmpada."})
+    (lamps.parent / "old/light.pot").write_text(f'msgid ""\nmsgstr "{header}\\n"\n')
+    describe_colour(lamps, "The shade of the lamp. This field is immutable.")
+    configure(lamps, translations={"shared": ["../old"]})
+
+    assert is_migrated == ("O tom da lâmpada." in render_page(lamps, "pt-BR"))
+
+
+def describe_colour(project, text):
+    (project / "model/overlay/light").mkdir(parents=True)
+    (project / "model/overlay/light/lamp-v1.yaml").write_text(json.dumps({"texts": {"Lamp.spec.colour": text}}))

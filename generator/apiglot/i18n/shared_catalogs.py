@@ -5,18 +5,29 @@ Shared catalogs belong to another project, so they are only read, and only their
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
+
+from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, load_config
 from apiglot.errors import CatalogError, ConfigError
 from apiglot.i18n.attribution import Attribution, read_attributions
+from apiglot.i18n.catalogs import Catalogs
 from apiglot.i18n.entries import Catalog, MessageKey
-from apiglot.i18n.messages import Message
+from apiglot.i18n.messages import FORMAT_HEADER, Message, Splits
+from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.passages import Match, digest_text, find_translation
 from apiglot.i18n.po import read_po
 from apiglot.i18n.texts import ARCHIVE, UI
+from apiglot.model.api import Api
 from apiglot.record import Record
+
+_STATED_FORMAT = re.compile(rf"{FORMAT_HEADER[0]}: *(\d+)")
+_FORMAT_WITHOUT_POT = "2"
+"""Lone PO files get the migrations after this format. Those add a translation only where its English is the same."""
 
 
 class SharedTranslations(Record, frozen=True, kw_only=True):
@@ -36,7 +47,10 @@ def list_shared_folders(root: Path, sources: Sequence[str]) -> list[Path]:
 def list_shared_files(root: Path, sources: Sequence[str]) -> list[Path]:
     """Return the files that shared translations depend on, for the keys of caches."""
     folders = list_shared_folders(root, sources)
-    return [file for folder in folders for file in (*_list_po_files(folder), *folder.glob("*/attribution.yaml"))]
+    files: list[Path] = []
+    for folder in folders:
+        files += (*_list_po_files(folder), *_list_pot_files(folder)[:1], *folder.glob("*/attribution.yaml"))
+    return files
 
 
 def read_shared_catalogs(root: Path, sources: Sequence[str], locale: str, domain: str = "") -> tuple[Catalog, ...]:
@@ -66,6 +80,24 @@ def read_shared_catalogs(root: Path, sources: Sequence[str], locale: str, domain
         found = _read_locale(root, selected, locale)
         catalogs += sorted(found, key=lambda catalog: catalog.domain == ARCHIVE)
     return tuple(catalogs)
+
+
+def read_migrated_catalogs(
+    root: Path, sources: Sequence[str], locale: str, load_api: Callable[[], Api], splits: Splits
+) -> tuple[Catalog, ...]:
+    """Return the result of `read_shared_catalogs`, with the translations of older formats under today's msgids.
+
+    The other project may stay on an earlier release, so its files are migrated in memory. `load_api` and `splits` are
+    as in `migrate_catalogs`, for the project that uses the translations.
+    """
+    migrated: list[Catalog] = []
+    for source in sources:
+        catalogs = tuple(replace(catalog, locale=locale) for catalog in read_shared_catalogs(root, [source], locale))
+        header = _read_format_header(_find_catalog_folder(root, source))
+        # Only the format of the POT files matters here, and parsing them would double the time.
+        pots = tuple(replace(catalog, header=header) for catalog in catalogs)
+        migrated += migrate_catalogs(Catalogs(pots=pots, catalogs=catalogs), load_api, splits).catalogs
+    return tuple(migrated)
 
 
 def read_shared_attributions(root: Path, sources: Sequence[str], locale: str) -> Iterator[Attribution]:
@@ -111,6 +143,23 @@ def _list_po_files(folder: Path) -> list[Path]:
         return [folder] if folder.suffix.lower() == ".po" else []
     files = (file for file in folder.rglob("*.[pP][oO]") if file.is_file())
     return sorted(file for file in files if not any(part.startswith(".") for part in file.relative_to(folder).parts))
+
+
+def _list_pot_files(source: Path) -> list[Path]:
+    """Return the POT files of a source: a locales folder, or a folder or file of one language in it."""
+    for folder in (source, *source.resolve().parents[:3]):
+        if any(folder.glob("*/LC_MESSAGES")):
+            return sorted(folder.glob("*.pot"))
+    return []
+
+
+def _read_format_header(source: Path) -> tuple[tuple[str, str], ...]:
+    """Return the header field that states the format of a source. The POT files of the first format have none."""
+    for file in _list_pot_files(source):
+        with suppress(OSError):
+            stated = _STATED_FORMAT.search(file.read_text(encoding="utf-8", errors="replace"))
+            return ((FORMAT_HEADER[0], stated[1]),) if stated else ()
+    return ((FORMAT_HEADER[0], _FORMAT_WITHOUT_POT),)
 
 
 def _read_locale(root: Path, files: Iterable[Path], locale: str) -> Iterator[Catalog]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
 from typing import TYPE_CHECKING
 
@@ -28,8 +28,7 @@ from apiglot.i18n.messages import (
 )
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.migrations.template_strings import add_released_wordings
-from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
-from apiglot.i18n.shared_catalogs import SharedTranslations, match_shared, read_shared_catalogs
+from apiglot.i18n.shared_catalogs import SharedTranslations, match_shared, read_migrated_catalogs
 from apiglot.i18n.texts import UI, parse_reference
 from apiglot.i18n.texts import Path as MessagePath
 from apiglot.i18n.translations import PseudoTranslations, Translations
@@ -110,9 +109,13 @@ class Languages:
         if not sources or locale not in self.targets:
             return SharedTranslations(texts={})
         if locale not in self._shared:
-            catalogs = read_shared_catalogs(self._project.root, sources, locale)
-            self._shared[locale] = match_shared([_migrate_labels(each) for each in catalogs], self.messages)
+            catalogs = self._read_shared(locale, lambda: self._project.visible.api)
+            self._shared[locale] = match_shared(catalogs, self.messages)
         return self._shared[locale]
+
+    def _read_shared(self, locale: str, load_api: Callable[[], Api]) -> tuple[Catalog, ...]:
+        root, config = self._project.root, self._project.config
+        return read_migrated_catalogs(root, config.translations.shared, locale, load_api, config.splits)
 
     def inherited(self, locale: str) -> dict[MessageKey, str]:
         """Return the shared or built-in translation of each message that has one. Translators can skip these."""
@@ -121,7 +124,7 @@ class Languages:
     def find_inherited(self, locale: str, messages: Sequence[Message], api: Api) -> set[MessageKey]:
         """Return the messages of another version of the model that have a shared or built-in translation."""
         settings, language = self._project.config.translations, language_of(locale)
-        found = set(match_shared(read_shared_catalogs(self._project.root, settings.shared, locale), messages).texts)
+        found = set(match_shared(self._read_shared(locale, lambda: api), messages).texts)
         if settings.built_in and has_built_in(language) and not self._project.is_sample:
             found |= match_built_in(language, messages, is_kubernetes=bool(api.resources)).keys()
         return found
@@ -236,10 +239,6 @@ class Languages:
             modules = [(name, (root / name).read_text(encoding="utf-8")) for name in _MODULES]
             return (*extract_ui_messages(templates, modules), *_extract_rule_sentences())
         return extract_ui_messages(templates)
-
-
-def _migrate_labels(catalog: Catalog) -> Catalog:
-    return migrate_ui_strings(catalog) if catalog.domain == UI else catalog
 
 
 @cache
