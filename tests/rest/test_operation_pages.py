@@ -199,3 +199,18 @@ def test_small_inline_types_share_a_page_to_which_their_urls_redirect():
     }
     anchors = render(document, "definitions/pets-inline-types").xpath("//@id")
     assert {"addpetbody", "addPet.body", "addPet.body-name", "addPet.response.200"} <= set(anchors)
+
+
+@pytest.mark.parametrize("release", ["0e8087c", "9a36c76", "4d2452df", "1e8844d2"])
+def test_an_override_of_the_definition_template_reaches_the_shared_page(tmp_path, root, release):
+    inline = {"description": "A pet to add. It needs a name.", "properties": {"name": {"type": "string"}}}
+    document, page = describe_pets(inline, {"200": json_body(inline)}), "definitions/pets-inline-types"
+    released = (root / "tests/compat/released_templates" / release / "definition.md.j2").read_text()
+    (tmp_path / "definition.md.j2").write_text(f"{released}\n\nOur footer.\n")
+
+    plain, overridden = render(document, page), render(document, page, tmp_path)
+
+    assert f"{text_of(plain)} Our footer." == text_of(overridden)
+    assert plain.xpath("//@id") == overridden.xpath("//@id")
+    (tmp_path / "inline_types.md.j2").write_text((root / "templates/inline_types.md.j2").read_text())
+    assert text_of(plain) == text_of(render(document, page, tmp_path))

@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import re
+from functools import partial
 from pathlib import Path
 
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, TemplateSyntaxError
+from msgspec.structs import replace
 
 from apiglot.compat.template_helpers import call_macro, with_responses
+from apiglot.document.nodes import DefinitionPage, Section
 from apiglot.errors import RenderError
+from apiglot.file_plan import is_inner_path
 from apiglot.i18n.translations import Translations
 from apiglot.writers.bytecode import get_bytecode_cache
 from apiglot.writers.template_i18n import gettext_functions
@@ -35,8 +39,22 @@ def create_environment(
     )
     jinja.policies["ext.i18n.trimmed"] = True
     jinja.globals.update(gettext_functions(translations), call_macro=call_macro, with_responses=with_responses)
+    jinja.globals.update(is_overridden=partial(_is_overridden, folders), with_lead_section=_with_lead_section)
     jinja.filters.update(definition=as_definition, one_line=join_lines)
     return jinja
+
+
+def _is_overridden(folders: tuple[Path, ...], template: str) -> bool:
+    *overrides, built_in = folders
+    # The templates folder of Apiglot's own sample project is the built-in one.
+    own_folders = [folder for folder in overrides if folder.resolve() != built_in.resolve()]
+    return is_inner_path(template) and any((folder / template).is_file() for folder in own_folders)
+
+
+def _with_lead_section(page: DefinitionPage) -> DefinitionPage:
+    """Fit a page of several types to definition.md.j2, which takes the first section for the page's own type."""
+    lead = Section(anchor="shared-types", title=page.title, definition="")
+    return replace(page, sections=(lead, *page.sections))
 
 
 def as_definition(body: str) -> str:
