@@ -20,7 +20,7 @@ from tests.document.builders import api, definition, operation, resource
 SPACE = "/api/v1/namespaces/{namespace}/pods"
 ONE = SPACE + "/{name}"
 POD = resource("Pod", definition("v1.Pod"), group="", scope="Namespaced")
-CSR = resource("Request", definition("v1.Request"), plural="certificatesigningrequests")
+CSR = resource("Request", definition("v1.Request"), group="certificates.k8s.io", plural="certificatesigningrequests")
 
 
 def kubectl(given: Operation, of: Resource = POD) -> str:
@@ -64,6 +64,8 @@ def test_a_command_of_its_own_belongs_to_its_kind():
     path = "/apis/g.example.org/v1/certificatesigningrequests/{name}/approval"
 
     assert "kubectl certificate approve NAME" == kubectl(operation("put", "PUT", path), CSR)
+    namesake = msgspec.structs.replace(CSR, group="g.example.org")
+    assert f'--raw "{path.format(name="NAME")}"' in kubectl(operation("put", "PUT", path), namesake)
 
 
 def test_where_kubectl_cannot_make_the_request_curl_stands_alone():
@@ -141,11 +143,26 @@ def test_a_plural_of_two_groups_names_its_group():
     assert "events.events.k8s.io" == names[other.gvk]
 
 
+@pytest.mark.parametrize(
+    ("kind", "group", "name"),
+    [
+        ("Deployment", "apps", "deployments"),
+        ("Event", "events.k8s.io", "events.events.k8s.io"),
+        ("Gateway", "gateway.networking.k8s.io", "gateways.gateway.networking.k8s.io"),
+        ("Deployment", "example.com", "deployments.example.com"),
+    ],
+)
+def test_only_the_built_in_owner_of_a_plural_goes_without_its_group(kind, group, name):
+    alone = resource(kind, group=group)
+
+    assert {alone.gvk: name} == kubectl_names([[alone]])
+
+
 def test_a_version_that_is_not_preferred_is_named():
     old, new = resource("Tree", version="v1beta1"), resource("Tree", version="v1")
     names = kubectl_names(group_versions(api(old, new)))
 
-    assert "trees" == names[new.gvk]
+    assert "trees.g.example.org" == names[new.gvk]
     assert "trees.v1beta1.g.example.org" == names[old.gvk]
 
 

@@ -2,18 +2,20 @@
 
 import json
 import re
+import secrets
 
 import pytest
 import yaml
-from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, replaces_lists, resource_commands
+from apiglot.kubernetes.commands import CONNECTION_SETUP, kubectl_names, kubectl_verb, replaces_lists, resource_commands
 from apiglot.kubernetes.examples import built_in_examples
 from apiglot.kubernetes.rbac import rbac_rule
 
 from tests.commands.conftest import apiglot  # noqa: F401 - a fixture
 from tests.kubernetes.cases import CRD, resource_of, widget
-from tests.server.cluster import wait_until
+from tests.server.cluster import PATCH_TYPES, move_to_group, wait_until
 from tests.sources import build
 
+RUNNING, MERGE = {"status": {"phase": "Running"}}, {"Content-Type": PATCH_TYPES["merge"]}
 both_tools = pytest.mark.parametrize("tool", ["kubectl", "curl"])
 
 
@@ -148,3 +150,108 @@ def test_a_role_written_from_the_page_can_watch_pods_and_read_logs(cluster, docu
     done = cluster.shell("\n".join((setup, *requests)), TMPDIR=str(tmp_path))
 
     assert ["200", "204", "403"] == done.stdout.split(), done.stderr
+
+
+def print_rules(operation, resource):
+    """Return the RBAC rules that the page shows for the kubectl command of an operation."""
+    rule = rbac_rule(operation, resource)
+    return [
+        {"apiGroups": [rule.api_group], "resources": [each.resource], "verbs": list(each.verbs)}
+        for each in (rule, *rule.extras)
+    ]
+
+
+def run_under_printed_rules(cluster, folder, resource, operation, namespace):
+    """Run an operation's kubectl command on `shop`, as a new user with only the permissions that the page names."""
+    user, rbac = f"reader-{secrets.token_hex(4)}", {"apiVersion": "rbac.authorization.k8s.io/v1"}
+    rules = print_rules(operation, resource)
+    role = rbac | {"kind": "ClusterRole", "metadata": {"name": user}, "rules": rules}
+    binding = rbac | {"kind": "ClusterRoleBinding", "metadata": {"name": user}}
+    binding |= {"roleRef": {"kind": "ClusterRole", "name": user}, "subjects": [{"kind": "User", "name": user}]}
+    assert all(cluster.create(each).ok for each in (role, binding))
+    access = {"group": resource.group, "verb": rules[0]["verbs"][0]}
+    access["resource"], _, access["subresource"] = rules[0]["resources"][0].partition("/")
+    review = {"apiVersion": "authorization.k8s.io/v1", "kind": "SubjectAccessReview"}
+    review["spec"] = {"user": user, "resourceAttributes": access}
+    wait_until(lambda: cluster.create(review).body["status"]["allowed"], "the role to take effect")
+
+    command = resource_commands(operation, resource, kubectl_names([[resource]])[resource.gvk])[0]
+    words = {"NAMESPACE": namespace, "NAME": "shop", "LOCAL_PORT:POD_PORT": ":80", "IMAGE": "tools:1"}
+    for placeholder, word in words.items():
+        command = command.replace(placeholder, word)
+    timeout = " --request-timeout=1s" if "--watch" in command else ""
+    return cluster.shell(command.replace("kubectl", f"kubectl --as={user}{timeout}", 1), folder)
+
+
+def define_kilns(group):
+    crd = build.crd_data({"type": "object", "x-kubernetes-preserve-unknown-fields": True})
+    crd["spec"]["names"] = {"kind": "Kiln", "plural": "kilns"}
+    scale = {"specReplicasPath": ".spec.replicas", "statusReplicasPath": ".status.replicas"}
+    crd["spec"]["versions"][0]["subresources"] = {"status": {}, "scale": scale}
+    return move_to_group(crd, group)
+
+
+def test_every_command_of_a_custom_resource_runs_under_its_rules_and_in_its_own_group(cluster, namespace, tmp_path):
+    # kubectl gives the bare plural to the first of these groups.
+    other, documented = define_kilns("bricks.example.com"), define_kilns("pottery.example.com")
+    cluster.install_crds(other, documented)
+    kiln = {"kind": "Kiln", "metadata": {"name": "shop", "namespace": namespace}, "spec": {"replicas": 1}}
+    ours, theirs = (kiln | {"apiVersion": f"{group}.example.com/v1"} for group in ("pottery", "bricks"))
+    untouched = cluster.create(theirs).body
+    resource = resource_of(build.api(build.document(documented)), ours)
+    (tmp_path / "kiln.yaml").write_text(json.dumps(ours | {"spec": {"replicas": 2}}))
+    (tmp_path / "patch.yaml").write_text(json.dumps({"spec": {"replicas": 3}}))
+
+    for operation in resource.operations:
+        cluster.delete(ours)
+        if operation.action != "post":
+            version = cluster.create(ours).body["metadata"]["resourceVersion"]
+            scale = kiln | {"apiVersion": "autoscaling/v1", "kind": "Scale"}
+            scale["metadata"] = kiln["metadata"] | {"resourceVersion": version}
+            (tmp_path / "scale.json").write_text(json.dumps(scale))
+
+        done = run_under_printed_rules(cluster, tmp_path, resource, operation, namespace)
+
+        assert 0 == done.returncode, (done.args, done.stderr)
+        assert "forbidden" not in done.stderr.lower(), done.args
+        assert (operation.method == "DELETE") == (404 == cluster.get(ours).status), done.args
+        assert untouched == cluster.get(theirs).body, done.args
+    assert {"post", "put", "patch", "delete", "deletecollection", "get", "list"} <= {
+        operation.action for operation in resource.operations
+    }
+
+
+def test_watching_and_the_commands_of_pods_and_accounts_are_not_forbidden(cluster, api, namespace, tmp_path):
+    """The pod has no node, so the server answers without contacting a kubelet, after it has checked permissions."""
+    pod, account = example("v1", "Pod", namespace), example("v1", "ServiceAccount", namespace)
+    assert all(cluster.create(each).ok for each in (pod, account))
+    assert cluster.request("PATCH", f"{cluster.object_path(pod)}/status", RUNNING, MERGE).ok
+    verbs = set()
+
+    for resource in (resource_of(api, pod), resource_of(api, account)):
+        for operation in resource.operations:
+            verb = kubectl_verb(operation, resource)
+            is_dedicated = verb not in {"", "get", "create", "patch", "replace", "delete"}
+            if not (is_dedicated or operation.path.endswith("/token") or operation.action.startswith("watch")):
+                continue
+            done = run_under_printed_rules(cluster, tmp_path, resource, operation, namespace)
+            verbs.add(verb)
+
+            assert "forbidden" not in done.stderr.lower(), done.args
+            assert 0 == done.returncode or "does not have a host assigned" in done.stderr, (done.args, done.stderr)
+    assert {"attach", "create", "debug", "exec", "get", "logs", "port-forward"} == verbs
+
+
+def test_a_certificate_is_approved_under_its_rules(cluster, namespace, tmp_path):
+    document = cluster.request("GET", "/openapi/v3/apis/certificates.k8s.io/v1").body
+    request = example("certificates.k8s.io/v1", "CertificateSigningRequest", namespace)
+    request["metadata"] = {"name": "shop"}
+    assert "" == cluster.create(request).message
+    resource = resource_of(build.api(build.document(document)), request)
+    approvals = {each.method: each for each in resource.operations if each.path.endswith("/approval")}
+
+    done = run_under_printed_rules(cluster, tmp_path, resource, approvals["PUT"], namespace)
+
+    assert 0 == done.returncode, done.stderr
+    assert ["Approved"] == [each["type"] for each in cluster.get(request).body["status"]["conditions"]]
+    assert "" == kubectl_verb(approvals["PATCH"], resource)

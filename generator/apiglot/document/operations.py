@@ -59,6 +59,11 @@ _BODIES = {
     "delete": phrases.BODY_DELETE,
     "deletecollection": phrases.BODY_DELETE,
 }
+_EXTRA_PERMISSIONS = {
+    "kubectl": phrases.RBAC_FOR_KUBECTL,
+    "signer": phrases.RBAC_FOR_SIGNER,
+    "escalation": phrases.RBAC_FOR_ESCALATION,
+}
 _SETUP = Setup(title=phrases.SETUP_TITLE, text=phrases.SETUP_TEXT, script=CONNECTION_SETUP)
 
 
@@ -165,7 +170,7 @@ class OperationSections:
             groups=tuple(self._build_groups(operation, anchor)),
             responses=tuple(self._build_response(row, anchor) for row in operation.responses),
             commands=commands,
-            notes=(phrases.REPLACES_LISTS,) if operation.responses and replaces_lists(operation) else (),
+            notes=tuple(_list_notes(operation, rule)) if operation.responses else (),
             setup=_SETUP if operation.responses and any("$CACERT" in each for each in commands) else None,
         )
         return self._rest.complete(section, operation)
@@ -211,6 +216,13 @@ class OperationSections:
             blocks=() if reason else parse_description(response.description).blocks,
             type=self._sitemap.type_text(response.type) if response.type else None,
         )
+
+
+def _list_notes(operation: Operation, rule: RbacRule | None) -> Iterator[Phrase]:
+    for extra in rule.extras if rule else ():
+        yield _EXTRA_PERMISSIONS[extra.reason].filled(verbs=extra.verbs, resource=extra.resource)
+    if replaces_lists(operation):
+        yield phrases.REPLACES_LISTS
 
 
 def _describe_rbac(rule: RbacRule) -> Phrase:

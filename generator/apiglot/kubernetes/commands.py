@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from urllib.parse import quote
 
-from apiglot.kubernetes.kinds import is_built_in_kind_name
+from apiglot.kubernetes.kinds import owns_plural
 from apiglot.kubernetes.metadata import is_custom_resource
 from apiglot.model.api import Operation, Resource
 from apiglot.model.paths import to_kebab_case
@@ -53,40 +52,39 @@ _SUBRESOURCE_COMMANDS = {
     "get": "get {name} NAME{namespace} --subresource={sub} -o yaml",
 }
 _DEDICATED_COMMANDS = {
-    ("pods", "log", "GET"): "logs NAME{namespace}",
-    ("pods", "exec", "GET"): "exec NAME{namespace} -- COMMAND",
-    ("pods", "exec", "POST"): "exec NAME{namespace} -- COMMAND",
-    ("pods", "attach", "GET"): "attach NAME{namespace}",
-    ("pods", "attach", "POST"): "attach NAME{namespace}",
-    ("pods", "portforward", "GET"): "port-forward NAME{namespace} LOCAL_PORT:POD_PORT",
-    ("pods", "portforward", "POST"): "port-forward NAME{namespace} LOCAL_PORT:POD_PORT",
-    ("pods", "ephemeralcontainers", "PATCH"): "debug NAME{namespace} --image=IMAGE",
-    ("serviceaccounts", "token", "POST"): "create token NAME{namespace}",
-    ("certificatesigningrequests", "approval", "PATCH"): "certificate approve NAME",
-    ("certificatesigningrequests", "approval", "PUT"): "certificate approve NAME",
+    ("", "pods", "log", "GET"): "logs NAME{namespace}",
+    ("", "pods", "exec", "GET"): "exec NAME{namespace} -- COMMAND",
+    ("", "pods", "exec", "POST"): "exec NAME{namespace} -- COMMAND",
+    ("", "pods", "attach", "GET"): "attach NAME{namespace}",
+    ("", "pods", "attach", "POST"): "attach NAME{namespace}",
+    ("", "pods", "portforward", "GET"): "port-forward NAME{namespace} LOCAL_PORT:POD_PORT",
+    ("", "pods", "portforward", "POST"): "port-forward NAME{namespace} LOCAL_PORT:POD_PORT",
+    ("", "pods", "ephemeralcontainers", "PATCH"): "debug NAME{namespace} --image=IMAGE",
+    ("", "serviceaccounts", "token", "POST"): "create token NAME{namespace}",
+    ("certificates.k8s.io", "certificatesigningrequests", "approval", "PUT"): "certificate approve NAME",
 }
-"""By plural, subresource and method."""
+"""By group, plural, subresource and method. These commands cannot address a kind of another group."""
 _PLACEHOLDER = re.compile(r"\{([^{}]*)\}")
 _UNSAFE = re.compile(r"[^A-Za-z0-9_./:~-]")
 _UNSAFE_HEADER = re.compile(r"[^A-Za-z0-9 _.,;:=*/+-]")
 
 
 def kubectl_names(families: Sequence[Sequence[Resource]]) -> dict[GroupVersionKind, str]:
-    """Return kubectl's name for each kind: its plural, with the group or version where needed to tell it apart.
+    """Return kubectl's name for each kind: its plural, with the group and version where they may be needed.
 
-    Each family holds the versions of one kind, the preferred one first.
+    Only a built-in kind goes without its group. The reader's cluster can have operators that this API knows nothing
+    about, and kubectl gives a shared plural to whichever it finds first.
+
+    Args:
+        families: The versions of each kind, the preferred one first.
     """
-    groups: dict[str, set[str]] = defaultdict(set)
-    for preferred, *_ in families:
-        groups[preferred.plural].add(preferred.group)
-    found = {}
+    names = {}
     for preferred, *others in families:
-        # kubectl resolves a bare `services` to the built-in kind, even if this API does not include it.
-        shadowed = is_custom_resource(preferred) and is_built_in_kind_name(preferred.kind)
-        shared = shadowed or len(groups[preferred.plural]) > 1
-        found[preferred.gvk] = f"{preferred.plural}.{preferred.group}".rstrip(".") if shared else preferred.plural
-        found |= {each.gvk: f"{each.plural}.{each.version}.{each.group}" for each in others}
-    return found
+        is_unambiguous = owns_plural(preferred) and not is_custom_resource(preferred)
+        names[preferred.gvk] = preferred.plural if is_unambiguous else f"{preferred.plural}.{preferred.group}"
+        for other in others:
+            names[other.gvk] = f"{other.plural}.{other.version}.{other.group}"
+    return names
 
 
 def resource_commands(operation: Operation, resource: Resource, name: str) -> tuple[str, ...]:
@@ -94,6 +92,11 @@ def resource_commands(operation: Operation, resource: Resource, name: str) -> tu
     segments = subresource_path(operation, resource)
     curl = () if segments and segments[0] in STREAMING_SUBRESOURCES else (_curl(operation),)
     return (*_kubectl(operation, resource, name, segments), *curl)
+
+
+def kubectl_verb(operation: Operation, resource: Resource) -> str:
+    """Return the kubectl command that an operation shows, such as `logs`; "" if it shows none, or one with `--raw`."""
+    return re.split(r"[ {]", _choose_template(operation, resource))[0]
 
 
 def raw_commands(operation: Operation) -> tuple[str, ...]:
@@ -128,25 +131,32 @@ def _is_kubernetes(operation: Operation) -> bool:
 
 
 def _kubectl(operation: Operation, resource: Resource, name: str, segments: tuple[str, ...]) -> Iterator[str]:
-    sub = segments[0] if len(segments) == 1 else ""
-    if (sub, operation.method) == ("scale", "PUT"):
-        template = ""  # `kubectl replace -f` cannot map a Scale to its resource, so it needs --raw.
-    elif sub in _SUBRESOURCES:
-        template = _SUBRESOURCE_COMMANDS.get(operation.action, "")
-    elif segments:
-        template = _DEDICATED_COMMANDS.get((resource.plural, sub, operation.method), "")
-    else:
-        template = _RESOURCE_COMMANDS.get(operation.action, "")
-    patch_type = _PATCH_OPTIONS.get(_content_type(operation)) if operation.method == "PATCH" else ""
-    if not template or patch_type is None:
+    template = _choose_template(operation, resource)
+    if not template:
         yield from _kubectl_raw(operation)
         return
+    patch_type = _PATCH_OPTIONS.get(_content_type(operation), "")
     # Names come from the source document and must not reach the shell unquoted.
-    words = {"name": name, "sub": sub, "file": to_kebab_case(resource.kind)}
+    words = {"name": name, "sub": "".join(segments), "file": to_kebab_case(resource.kind)}
     quoted = {key: shlex.quote(word) if word else "" for key, word in words.items()}
     yield "kubectl " + template.format(
         patch_type=patch_type, namespace=_namespace_option(operation, resource), **quoted
     )
+
+
+def _choose_template(operation: Operation, resource: Resource) -> str:
+    """Return the arguments of the kubectl command, or "" if only `--raw` can send the request."""
+    if operation.method == "PATCH" and _content_type(operation) not in _PATCH_OPTIONS:
+        return ""
+    segments = subresource_path(operation, resource)
+    if not segments:
+        return _RESOURCE_COMMANDS.get(operation.action, "")
+    sub = segments[0] if len(segments) == 1 else ""
+    if (sub, operation.method) == ("scale", "PUT"):
+        return ""  # `kubectl replace -f` cannot map a Scale to its resource.
+    if sub in _SUBRESOURCES:
+        return _SUBRESOURCE_COMMANDS.get(operation.action, "")
+    return _DEDICATED_COMMANDS.get((resource.group, resource.plural, sub, operation.method), "")
 
 
 def _namespace_option(operation: Operation, resource: Resource) -> str:

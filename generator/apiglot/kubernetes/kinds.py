@@ -27,9 +27,12 @@ def known_kind(resource: Resource) -> KnownKind:
     return _load_kinds().get(f"{resource.group}/{resource.kind}".lstrip("/"), KnownKind())
 
 
-def is_built_in_kind_name(kind: str) -> bool:
-    """Return whether any built-in API group has a kind of this name."""
-    return any(key.rpartition("/")[2] == kind for key in _load_kinds())
+def owns_plural(resource: Resource) -> bool:
+    """Return whether a kind is built in, and kubectl resolves its bare plural to it: `events` is the core kind."""
+    kinds = _load_kinds()
+    if not resource.group:
+        return True
+    return f"{resource.group}/{resource.kind}" in kinds and resource.kind not in kinds
 
 
 @cache
