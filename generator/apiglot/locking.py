@@ -31,6 +31,8 @@ def lock_project(project: Path, patience: float = 0) -> Iterator[None]:
         OutputError: Another process holds the lock, or the directory is not writable.
     """
     path = project / ".apiglot.lock"
+    if os.path.islink(path):  # noqa: PTH114 - unlike Path, it does not raise in an unreadable folder
+        raise OutputError("is a symbolic link, which Apiglot does not follow; delete the link", where=path.name)
     try:
         descriptor = _acquire(path, time.monotonic() + patience)
     except OSError as error:

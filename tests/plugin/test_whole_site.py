@@ -135,3 +135,28 @@ def test_a_verbose_build_names_the_pages_that_take_the_slow_conversion(project):
 
     assert "reference/light/lantern-v1.md is converted by Python-Markdown because of '<hr>'" in verbose
     assert "Python-Markdown" not in quiet
+
+
+@pytest.mark.slow
+def test_outputs_share_no_file_with_each_other_or_with_the_cache(project, tmp_path):
+    for name in ("production", "preview"):
+        run("mkdocs", "build", "-d", tmp_path / name, cwd=project)
+    production = contents(tmp_path / "production")
+
+    with (tmp_path / "preview/en" / PAGE).open("a") as page:
+        page.write("<p>Preview</p>")
+
+    assert production == contents(tmp_path / "production")
+    assert {1} == {
+        (tmp_path / name / path).stat().st_nlink for name in ("production", "preview") for path in production
+    }
+
+
+@pytest.mark.slow
+def test_a_file_that_was_put_into_the_state_folder_is_not_published(project):
+    write_files(project, {".apiglot/mkdocs-build/planted.html": "<p>From a pull request</p>"})
+
+    run("mkdocs", "build", cwd=project)
+
+    assert (project / "site/en" / PAGE).is_file()
+    assert not (project / "site/planted.html").exists()

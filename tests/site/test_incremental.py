@@ -19,6 +19,7 @@ from apiglot.config import load_config
 from apiglot.file_plan import apply_plan
 from apiglot.site.assembly.build import build_site
 from apiglot.site.cache import digest, read_entry, write_entry
+from msgspec.structs import replace
 
 from tests.installed_commands import ROOT
 from tests.site.projects import contents, write_files
@@ -226,7 +227,8 @@ def test_incremental_build_equals_cold_build(project, tmp_path):
         cold = copy_without_cache(project, tmp_path / "cold")
 
         assert cold.check() == Project.load(project).check(), edit.__name__
-        assert build_without_cache(cold) == Project.load(project).build(), edit.__name__
+        expected, report = build_without_cache(cold), Project.load(project).build()
+        assert replace(expected, rebuild_reasons=report.rebuild_reasons) == report, edit.__name__
         assert [] == list_differences(tmp_path / "cold/site", project / "site"), edit.__name__
         assert [] == list_differences(tmp_path / "cold/docs", project / "docs"), edit.__name__
 
@@ -327,7 +329,7 @@ def test_cache_is_not_written_through_a_link(project, tmp_path):
     shutil.rmtree(project / ".apiglot/cache")
     (project / ".apiglot/cache").symlink_to(tmp_path / "notes")
 
-    assert Project.load(project).build().published
+    Project.load(project).generate()
     load_reference(project, load_config(project), "uk")
 
     assert {"model": b"mine", "explain-uk": b"mine"} == contents(tmp_path / "notes")

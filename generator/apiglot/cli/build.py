@@ -33,6 +33,7 @@ from apiglot.output import format_count, sanitize_line
 )
 @click.option("--title", default="", help="With SOURCE: the title of the site. Default: the API's own.")
 @click.option("--site-url", default="", metavar="URL", help="The public URL. Default: site_url in mkdocs.yml.")
+@click.option("-v", "--verbose", is_flag=True, help="Say why pages were not reused, or took the slower conversion.")
 @click.pass_obj
 def build(
     run: Run,
@@ -43,6 +44,7 @@ def build(
     site_url: str,
     *,
     strict: bool,
+    verbose: bool,
 ) -> None:
     """Generate the pages and build the site.
 
@@ -71,8 +73,10 @@ def build(
         )
     for warning in report.warnings:
         click.echo(sanitize_line(f"warning: {warning}"))
+    for detail in (*report.rebuild_reasons, *report.details) if verbose else ():
+        click.echo(sanitize_line(detail), err=True)
     for notice in report.notices:
-        run.info(f"notice: {notice}")
+        run.info(sanitize_line(f"notice: {notice}"))
     if not report.published:
         run.info("The previous site was kept. Fix the warnings, or build without --strict.")
         sys.exit(FINDINGS)

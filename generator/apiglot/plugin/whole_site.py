@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import contextlib
 import gc
-import shutil
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -22,12 +21,14 @@ from apiglot.commands.publishing.building import create_indexer, list_inputs
 from apiglot.errors import ApiglotError
 from apiglot.indexes.records import Indexes
 from apiglot.output import format_count, sanitize_line
+from apiglot.ownership import read_record, record_name
 from apiglot.project import Project
-from apiglot.site.files import link_file
+from apiglot.site.files import copy_file
 from apiglot.site.locale.config import read_settings
 from apiglot.site.locale.plugin import NoSettings
 from apiglot.site.locale.private_api import remove_event_handlers
-from apiglot.site.records import CONFIG_FILE, STATE_DIR, MkDocsOptions, config_path
+from apiglot.site.records import CONFIG_FILE, MkDocsOptions, config_path
+from apiglot.site.state_folder import STATE_DIR, locate_state
 from apiglot.workspace.documents import build_document
 
 _log = get_plugin_logger("apiglot")
@@ -67,8 +68,9 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
     def on_pre_build(self, *, config: MkDocsConfig) -> None:
         """Build the site before MkDocs empties `site_dir`, so that a failure keeps the previous one."""
         # This copy outlives `site_dir`, so that the next build can reuse the unchanged pages.
-        self._output = self._project.root / STATE_DIR / ("mkdocs-serve" if _is_served(config) else "mkdocs-build")
+        name = "mkdocs-serve" if _is_served(config) else "mkdocs-build"
         with _convert_errors(), _pause_garbage_collection():
+            self._output = locate_state(self._project.root, f"{STATE_DIR}/{name}")
             report = self._project.build(site_dir=self._output, strict=config.strict, mkdocs=self._read_options(config))
         if Path(config.docs_dir, "index.md").is_file():
             _log.warning(
@@ -79,10 +81,10 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
             _log.warning(sanitize_line(str(warning)))
         if not report.published:
             raise PluginError(f"Aborted with {format_count(len(report.warnings), 'warning')} in strict mode.")
-        for detail in report.details:
+        for detail in (*report.rebuild_reasons, *report.details):
             _log.debug(sanitize_line(detail))
         for notice in report.notices:
-            _log.info(notice)
+            _log.info(sanitize_line(notice))
         _log.info("Built %s in %s", format_count(report.pages, "page"), ", ".join(self._project.config.locale_codes))
 
     def on_files(self, files: Files, /, *, config: MkDocsConfig) -> Files:
@@ -92,8 +94,11 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
         return Files([])
 
     def on_post_build(self, *, config: MkDocsConfig) -> None:
-        """Put the site into `site_dir`."""
-        shutil.copytree(self._output, config.site_dir, copy_function=link_file, dirs_exist_ok=True)
+        """Copy the files that the build wrote into `site_dir`. They are the user's now, so none is a hard link."""
+        for path in (*(read_record(self._output, "site") or ()), record_name("site")):
+            target = Path(config.site_dir, path)
+            target.parent.mkdir(parents=True, exist_ok=True)
+            copy_file(self._output / path, target)
 
     def _read_options(self, config: MkDocsConfig) -> MkDocsOptions:
         """Find out what the command line changed."""

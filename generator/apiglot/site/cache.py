@@ -1,6 +1,7 @@
 """The build cache in `.apiglot/cache/`, and the digests that its entries are keyed on.
 
 An entry is disposable. One that is missing, damaged or from another installation is ignored, and its work is redone.
+So is one that was copied into the folder, as by a checkout: whoever committed it could have put anything in it.
 """
 
 from __future__ import annotations
@@ -14,12 +15,14 @@ from typing import TypeVar
 
 import msgspec
 
+from apiglot.errors import OutputError
 from apiglot.file_stamps import Stamp, stamp_file
 from apiglot.i18n.shared_catalogs import list_shared_files, list_shared_folders
 from apiglot.installation import identify_installation
-from apiglot.site.records import STATE_DIR
+from apiglot.site.state_folder import STATE_DIR, locate_state
 
 CACHE_DIR = f"{STATE_DIR}/cache"
+_IGNORE_FILE = f"{CACHE_DIR}/.gitignore"
 _CHECKSUM_BYTES = sha256().digest_size
 _T = TypeVar("_T")
 
@@ -30,7 +33,10 @@ def digest(data: bytes) -> str:
 
 
 def digest_values(*values: object) -> str:
-    """Return a digest of values whose `repr` shows all their content, such as records."""
+    """Return a digest of plain data: Python's own scalars and containers.
+
+    Convert other objects first. Their `repr` can omit content, or show an address, in any release of their library.
+    """
     return digest(repr(values).encode())
 
 
@@ -90,33 +96,42 @@ class InputFiles:
 
 
 def read_entry(project: Path, name: str, kind: type[_T]) -> _T | None:
-    """Return an entry, or None unless this installation wrote exactly these bytes under this name."""
-    stored = memoryview(read_file(project / CACHE_DIR / name) or b"")
-    checksum, content = stored[:_CHECKSUM_BYTES], stored[_CHECKSUM_BYTES:]
-    if checksum != _compute_checksum(name, content):
-        return None
+    """Return an entry, or None unless this installation wrote exactly these bytes to this very place."""
     try:
+        stored = memoryview(read_file(locate_state(project, f"{CACHE_DIR}/{name}")) or b"")
+        checksum, content = stored[:_CHECKSUM_BYTES], stored[_CHECKSUM_BYTES:]
+        if checksum != _compute_checksum(project, name, content):
+            return None
         return msgspec.msgpack.decode(content, type=kind)
-    except msgspec.DecodeError:
+    except (OSError, OutputError, msgspec.DecodeError):
         return None
 
 
 def write_entry(project: Path, name: str, entry: object) -> None:
     """Store an entry. A failure only means that its work is redone, and a partial write fails the checksum."""
-    path = project.resolve() / CACHE_DIR / name
-    # A linked folder can hold anyone's files, and entries have ordinary names such as `model`.
-    if os.path.realpath(path.parent) != str(path.parent):
-        return
-    with contextlib.suppress(OSError, UnicodeError):
+    with contextlib.suppress(OSError, OutputError, UnicodeError):
+        path = locate_state(project, f"{CACHE_DIR}/{name}")
         content = msgspec.msgpack.encode(entry)
         path.parent.mkdir(parents=True, exist_ok=True)
-        # Never write through a link.
+        with contextlib.suppress(FileExistsError), locate_state(project, _IGNORE_FILE).open("xb") as file:
+            file.write(b"*\n")
+        checksum = _compute_checksum(project, name, content)
+        # A copy of the project may share the file through a hard link.
         path.unlink(missing_ok=True)
         with path.open("xb") as file:
-            file.writelines((_compute_checksum(name, content), content))
+            file.writelines((checksum, content))
 
 
-def _compute_checksum(name: str, content: bytes | memoryview) -> bytes:
-    checksum = sha256(f"{identify_installation()} {name} ".encode())
+def _compute_checksum(project: Path, name: str, content: bytes | memoryview) -> bytes:
+    checksum = sha256(f"{identify_installation()} {_identify_folder(project)} {name} ".encode())
     checksum.update(content)
     return checksum.digest()
+
+
+def _identify_folder(project: Path) -> str:
+    """Return a value that no copy of the cache has, even at the same path, and that a commit cannot set.
+
+    The file system chooses the inode and the change time of the folder's .gitignore, which is written only once.
+    """
+    status = locate_state(project, _IGNORE_FILE).stat()
+    return f"{status.st_ino} {status.st_ctime_ns}"

@@ -12,7 +12,7 @@ from apiglot.config import FILE_NAME, load_config
 from apiglot.fragments.theme_strings import language_name, language_tag
 from apiglot.i18n.coverage import Coverage, LocaleStats, Part
 from apiglot.record import Record
-from apiglot.site.records import STATE_DIR
+from apiglot.site.state_folder import STATE_DIR, locate_state
 from apiglot.writers import markdown
 from apiglot.writers.template_context import PageMarkdown
 from apiglot.writers.template_i18n import unescaped
@@ -44,9 +44,13 @@ def encode_progress(progress: Progress) -> bytes:
 
 
 def read_progress(project: Path, locale: str) -> Progress:
-    """Return a locale's statistics, which are empty if no build has written them."""
+    """Return a locale's statistics, which are empty if no build has written them.
+
+    Raises:
+        OutputError: Their path has a symbolic link.
+    """
     try:
-        return msgspec.json.decode((project / progress_path(locale)).read_bytes(), type=Progress)
+        return msgspec.json.decode(locate_state(project, progress_path(locale)).read_bytes(), type=Progress)
     except (OSError, msgspec.DecodeError):
         return Progress(locale=locale)
 

@@ -22,11 +22,20 @@ def write_file(path: Path, content: str | bytes) -> None:
         file.write(content.encode() if isinstance(content, str) else content)
 
 
-def link_file(source: str, target: str) -> None:
-    """Make a hard link in place of any existing file, or a copy if the file system has no links."""
+def copy_file(source: str | Path, target: str | Path) -> None:
+    """Copy a file in place of any existing one, which may be a link to another."""
     with suppress(FileNotFoundError):
         os.unlink(target)  # noqa: PTH108 - a Path for each of thousands of files would take longer
-    try:
-        os.link(source, target)
-    except OSError:
-        shutil.copyfile(source, target)
+    shutil.copy2(source, target)
+
+
+def link_file(source: str, target: str) -> None:
+    """Take over a file of the site that the new one replaces, through a hard link if possible.
+
+    A file that already has another link is copied, so that the new site shares nothing with a snapshot of the old one.
+    """
+    with suppress(OSError):
+        if os.stat(source).st_nlink == 1:  # noqa: PTH116
+            os.link(source, target)
+            return
+    copy_file(source, target)

@@ -2,24 +2,16 @@
 
 from __future__ import annotations
 
-import contextlib
-import json
 from collections.abc import Callable, Iterable
 from pathlib import Path
 
-import msgspec
-
-from apiglot.errors import ApiglotError, OutputError
-from apiglot.file_plan import File, Plan, apply_plan
+from apiglot.errors import ApiglotError
 from apiglot.record import Record
 
 CONFIG_FILE = "mkdocs.yml"
 CONFIG_MISSING = "is missing; run `apiglot init` in an empty folder and copy the file from there"
-STATE_DIR = ".apiglot"
-"""A project's folder for disposable files, which git ignores."""
 SCHEMAS = "schemas"
 """The folder of a locale's JSON Schemas, and the key in MkDocs' `extra` that says whether the build writes them."""
-_RECORDS = f"{STATE_DIR}/built"
 
 ProgressCallback = Callable[[str, int, int], None]
 """Called with a locale, its number of finished pages and its total."""
@@ -93,11 +85,8 @@ class BuildWarning(Record, frozen=True, kw_only=True):
         return f"{location}{self.message} ({', '.join(self.locales)})"
 
 
-class BuiltLocale(Record, frozen=True, kw_only=True, forbid_unknown_fields=False):
-    """The result of building one locale. It is stored for later builds that skip the locale.
-
-    The records of 0.2.0 have more fields, which are ignored.
-    """
+class BuiltLocale(Record, frozen=True, kw_only=True):
+    """The result of building one locale."""
 
     locale: str
     language: str
@@ -111,6 +100,10 @@ class BuiltLocale(Record, frozen=True, kw_only=True, forbid_unknown_fields=False
     findings: tuple[BuildWarning, ...] = ()
     details: tuple[str, ...] = ()
     """Messages for verbose output."""
+    rebuild_reason: str = ""
+    """Why the HTML of the previous build was not reused; empty if it was, apart from the pages that changed."""
+    is_kept: bool = False
+    """Whether the build skipped the locale. `pages` then has only the URLs of its sitemap."""
 
 
 class Rebuilt(Record, frozen=True, kw_only=True):
@@ -137,24 +130,10 @@ class BuildReport(Record, frozen=True, kw_only=True):
     notices: tuple[str, ...] = ()
     details: tuple[str, ...] = ()
     """Messages for verbose output, such as the pages that took the slower Markdown conversion."""
+    rebuild_reasons: tuple[str, ...] = ()
+    """For verbose output: why the HTML of the previous build was not reused, for each locale where it was not."""
 
 
 def config_path(project: Path, locale: str) -> Path:
     """Return the path of a locale's optional overrides of mkdocs.yml."""
     return project / f"mkdocs.{locale}.yml"
-
-
-def read_build_record(project: Path, locale: str) -> BuiltLocale | None:
-    """Return the record of a locale's last published build, or None if it is missing or damaged."""
-    try:
-        return msgspec.convert(json.loads((project / _RECORDS / locale).read_bytes()), BuiltLocale)
-    except (OSError, ValueError, msgspec.MsgspecError):
-        return None
-
-
-def write_build_record(project: Path, built: BuiltLocale) -> None:
-    """Store the record of a published build. A failure only means that a build of other locales leaves this one out."""
-    # Unlike msgspec, json can write a path that the locale's encoding could not decode.
-    content = json.dumps(msgspec.to_builtins(built)).encode()
-    with contextlib.suppress(OutputError):
-        apply_plan(Plan(added=(File(path=built.locale, content=content),)), project / _RECORDS)

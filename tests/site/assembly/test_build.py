@@ -54,7 +54,7 @@ def test_every_locale_stands_beside_the_root_page(built: tuple[Site, BuildReport
 def test_nothing_temporary_is_left(built: tuple[Site, BuildReport]):
     site, _ = built
 
-    assert {"built", "cache"} == {path.name for path in (site.project / ".apiglot").iterdir()}
+    assert {"cache"} == {path.name for path in (site.project / ".apiglot").iterdir()}
 
 
 def test_old_version_names_the_newest_as_canonical(built: tuple[Site, BuildReport]):

@@ -117,7 +117,7 @@ def test_warnings_of_a_locale_that_is_taken_over_are_said_again(site: Site):
     again = build_site(site)
 
     assert 1 == len(first.warnings)
-    assert first == again
+    assert first.warnings == again.warnings
 
 
 def test_locale_with_a_damaged_cache_entry_is_built_again(site: Site):

@@ -15,6 +15,7 @@ from apiglot.indexes.coverage import LinkFinder
 from apiglot.indexes.records import MessageLink
 from apiglot.ownership import plan_output
 from apiglot.site.coverage import FOLDER, Progress, encode_progress, progress_path
+from apiglot.site.state_folder import locate_state
 from apiglot.workspace.state import ProjectState
 
 _HOSTS = {
@@ -63,6 +64,7 @@ def render_progress(project: ProjectState) -> dict[str, bytes]:
 
 def plan_progress_files(project: ProjectState, files: dict[str, bytes]) -> Plan:
     """Plan the changes that make the result of `render_progress` the only statistics files."""
+    locate_state(project.root, FOLDER)
 
     def recognize() -> list[str]:
         existing = read_tree(project.root, FOLDER, suffixes=(".json",))

@@ -11,6 +11,8 @@ from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+import msgspec
+
 from apiglot.commands.publishing.site_url import describe_site_url
 from apiglot.config import FILE_NAME, ConfigFile
 from apiglot.document.query import Reference, build_reference
@@ -63,7 +65,7 @@ def _describe_other_inputs(root: Path, config: ConfigFile, locale: str) -> Itera
     if config.examples:
         from apiglot.workspace.samples import read_samples
 
-        yield read_samples(root, config.examples, config.source_root).samples
+        yield msgspec.to_builtins(read_samples(root, config.examples, config.source_root).samples)
     settings = (read_file(path) or b"" for path in (root / CONFIG_FILE, config_path(root, locale)))
     if any(map(_INDIRECT_SETTING.search, settings)):
         yield describe_site_url(root, locale)

@@ -244,7 +244,7 @@ class GeneratedFiles:
         project = self._project
         model = [(path, digest(content)) for path, content in project.model_files.items()]
         templates = self._select_digests(project.root / project.config.paths.templates)
-        return digest_values(msgspec.to_builtins(project.config), model, project.samples, templates)
+        return digest_values(msgspec.to_builtins((project.config, project.samples)), model, templates)
 
     def _describe_catalogs(self, locales: tuple[str, ...]) -> list[tuple[str, str]]:
         """Return the digests of the files, without the PO files of the locales other than the given ones."""

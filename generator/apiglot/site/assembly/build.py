@@ -17,8 +17,8 @@ from typing import Any
 
 from apiglot.errors import ConfigError
 from apiglot.processes import Processes, report_step, result
+from apiglot.site.assembly.kept_locales import keep_locales
 from apiglot.site.assembly.root import write_root
-from apiglot.site.assembly.site_files import SiteFiles
 from apiglot.site.assembly.staging import publish, staging
 from apiglot.site.files import write_file
 from apiglot.site.locale.worker import build_locale
@@ -30,8 +30,6 @@ from apiglot.site.records import (
     ProgressCallback,
     Site,
     WorkerNeededError,
-    read_build_record,
-    write_build_record,
 )
 
 _POLL = 0.1
@@ -145,17 +143,27 @@ def build_site(
         for locale in chosen if site.schemas else ():
             target = staged / locale / SCHEMAS
             shutil.copytree(folder / SCHEMAS / locale, target, copy_function=os.replace, dirs_exist_ok=True)
-        kept = tuple(
-            _copy_skipped_locales(project, site_dir, staged, tuple(loc for loc in site.locales if loc not in built))
-        )
+        skipped = [locale for locale in site.locales if locale not in built]
+        kept = keep_locales(site_dir, staged, skipped, default_name=built[chosen[0]].site_name)
         by_locale = built | {each.locale: each for each in kept}
         present = tuple(by_locale[locale] for locale in site.locales if locale in by_locale)
         notices = write_root(staged, present, site)
-        publish(staged, site_dir)
-    for locale in chosen:
-        write_build_record(project, built[locale])
+        notices += publish(staged, site_dir)
     details = tuple(dict.fromkeys(line for locale in chosen for line in built[locale].details))
-    return BuildReport(published=True, pages=pages, warnings=warnings, notices=notices, details=details)
+    return BuildReport(
+        published=True,
+        pages=pages,
+        warnings=warnings,
+        notices=notices,
+        details=details,
+        rebuild_reasons=tuple(_explain_rebuilds(built[locale] for locale in chosen)),
+    )
+
+
+def _explain_rebuilds(locales: Iterable[BuiltLocale]) -> Iterator[str]:
+    for built in locales:
+        if built.rebuild_reason:
+            yield f"{built.locale}: pages were not reused, because {built.rebuild_reason}"
 
 
 def merge_warnings(findings: Iterable[BuildWarning]) -> tuple[BuildWarning, ...]:
@@ -173,17 +181,3 @@ def _check_locales(site: Site, only: tuple[str, ...]) -> None:
     for locale in only:
         if locale not in site.locales:
             raise ConfigError(f"no locale {locale!r}; the project has {', '.join(site.locales)}")
-
-
-def _copy_skipped_locales(
-    project: Path, site_dir: Path, staged: Path, locales: tuple[str, ...]
-) -> Iterator[BuiltLocale]:
-    """Copy the locales that this build skips from the previous site, and yield their records."""
-    own = SiteFiles(site_dir, locales).own if locales else ()
-    for locale in locales:
-        built = read_build_record(project, locale)
-        if built is not None and (site_dir / locale).is_dir():
-            for path in (each for each in own if each.startswith(f"{locale}/")):
-                (staged / path).parent.mkdir(parents=True, exist_ok=True)
-                shutil.copy2(site_dir / path, staged / path)
-            yield built

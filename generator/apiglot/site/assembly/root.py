@@ -36,6 +36,9 @@ def write_root(staged: Path, locales: tuple[BuiltLocale, ...], site: Site) -> tu
             write_file(staged / name, path.read_bytes())
     write_file(staged / POLICY_FILE, f"{format_policy(hashes)}\n")
     for each in locales:
+        # A kept locale has the redirects that fit its pages.
+        if each.is_kept:
+            continue
         renamed = ((url, page.url) for page in each.pages for url in page.former_urls)
         for source, target in (*site.redirects, *renamed):
             write_redirect(staged / each.locale, source, target, each)

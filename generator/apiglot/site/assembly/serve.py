@@ -29,7 +29,8 @@ from apiglot.record import Record
 from apiglot.site.assembly.preview import Preview
 from apiglot.site.assembly.root import write_root
 from apiglot.site.coverage import COVERAGE_TEMPLATE
-from apiglot.site.records import STATE_DIR, BuiltLocale, Rebuilt, Site
+from apiglot.site.records import BuiltLocale, Rebuilt, Site
+from apiglot.site.state_folder import STATE_DIR, locate_state
 
 LOOPBACK = "127.0.0.1"
 _QUIET_MS = 20
@@ -128,7 +129,7 @@ class _Session:
         self._preview = preview
         self._regenerate = regenerate
         self._log = log
-        self.folder = self._project / STATE_DIR / f"preview-{preview.port}"
+        self.folder = locate_state(self._project, f"{STATE_DIR}/preview-{preview.port}")
         self.workers: dict[str, Processes] = {}
         self._running: list[Future[Rebuilt]] = []
         self._build_count = 0

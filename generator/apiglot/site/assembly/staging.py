@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import errno
 import filecmp
 import glob
 import os
@@ -14,29 +15,32 @@ from apiglot.errors import OutputError
 from apiglot.file_plan import convert_os_error, is_leftover, refuse_to_overwrite, remove_empty_folders
 from apiglot.locking import lock_project
 from apiglot.ownership import format_record, record_name
+from apiglot.site.assembly.precompressed import report_outdated_copies
 from apiglot.site.assembly.site_files import SiteFiles, check_site_folder, list_entries
-from apiglot.site.records import STATE_DIR
+from apiglot.site.state_folder import locate_state
 
 _PREVIOUS = "former"
 _RECORD = record_name("site")
+_IMMOVABLE = frozenset({errno.EBUSY, errno.EXDEV, errno.EACCES, errno.EROFS})
+"""The errors of renaming a folder that is a mount point, is in a container's image, or has a read-only parent."""
 
 
 @contextlib.contextmanager
 def staging(project: Path, site_dir: Path) -> Iterator[Path]:
-    """Lock the project's build and yield a temporary folder on the site's file system.
+    """Lock the project's build and yield a temporary folder, on the site's file system if possible.
 
     Raises:
-        OutputError: Another build is running, or a folder cannot be written.
+        OutputError: Another build is running, a folder cannot be written, or the state folder has a link.
     """
-    state = project / STATE_DIR
+    state = locate_state(project)
     try:
         check_site_folder(project, site_dir)
         state.mkdir(exist_ok=True)
         _make_parent(site_dir)
-        same = state.stat().st_dev == site_dir.parent.stat().st_dev
-        parent = state if same else site_dir.parent
+        parent = _choose_staging_parent(state, site_dir)
         with lock_project(state):
             _recover(parent, site_dir)
+            _recover(site_dir, site_dir)
             # The name is unique because the workers of a killed build may still be writing to theirs.
             folder = parent / f"{_staging_prefix(site_dir)}{os.getpid()}"
             folder.mkdir()
@@ -46,6 +50,14 @@ def staging(project: Path, site_dir: Path) -> Iterator[Path]:
                 _recover(parent, site_dir)
     except OSError as error:
         raise convert_os_error(error, project) from error
+
+
+def _choose_staging_parent(state: Path, site_dir: Path) -> Path:
+    beside = site_dir.parent
+    is_on_other_device = state.stat().st_dev != beside.stat().st_dev
+    if is_on_other_device and os.access(beside, os.W_OK) and not os.path.ismount(site_dir):
+        return beside
+    return state
 
 
 def _make_parent(site_dir: Path) -> None:
@@ -62,8 +74,11 @@ def _make_parent(site_dir: Path) -> None:
         raise OutputError(message, where=str(site_dir)) from None
 
 
-def publish(staged: Path, site_dir: Path) -> None:
+def publish(staged: Path, site_dir: Path) -> tuple[str, ...]:
     """Replace the previous site with a finished one, and leave all other files in its folder where they are.
+
+    Returns:
+        Notices for the user.
 
     Raises:
         OutputError: The site would overwrite a file that no build wrote. Nothing was changed.
@@ -76,12 +91,25 @@ def publish(staged: Path, site_dir: Path) -> None:
     old = SiteFiles(site_dir, (entry.name for entry in staged.iterdir()))
     if old.present <= old.own | {_RECORD}:
         (staged / _RECORD).write_bytes(format_record(new))
-        _swap(staged, site_dir)
-        return
+        try:
+            _swap(staged, site_dir)
+        except OSError as error:
+            if error.errno not in _IMMOVABLE:
+                raise
+        else:
+            return ()
     # The content of this file does not matter, so the user's own will do.
     new -= {".nojekyll"} & (old.present - old.own)
     refuse_to_overwrite([str(site_dir / path) for path in _find_conflicts(staged, site_dir, new, old)])
-    _move_files(staged, site_dir, new, old.own - new)
+    notices = report_outdated_copies(staged, site_dir, old)
+    site_dir.mkdir(exist_ok=True)
+    try:
+        _move_files(staged, site_dir, new, old.own - new)
+    except OSError as error:
+        if error.errno != errno.EXDEV:
+            raise
+        _copy_then_move_files(staged, site_dir, new, old.own - new)
+    return notices
 
 
 def _find_conflicts(staged: Path, site_dir: Path, new: set[str], old: SiteFiles) -> Iterator[str]:
@@ -101,7 +129,7 @@ def _find_conflicts(staged: Path, site_dir: Path, new: set[str], old: SiteFiles)
 
 
 def _move_files(staged: Path, site_dir: Path, new: set[str], stale: frozenset[str]) -> None:
-    """Update a folder that also has other files, which must never pass through a temporary folder.
+    """Update a folder that cannot be swapped, or that has other files, which must never pass through a temporary one.
 
     Each file is replaced atomically. If the process is killed, the record lets the next build finish the job.
     """
@@ -119,6 +147,19 @@ def _move_files(staged: Path, site_dir: Path, new: set[str], stale: frozenset[st
         (site_dir / path).parent.mkdir(parents=True, exist_ok=True)
         (staged / path).replace(site_dir / path)
     write_record(new)
+
+
+def _copy_then_move_files(staged: Path, site_dir: Path, new: set[str], stale: frozenset[str]) -> None:
+    """Update a folder on another mount. The whole site is copied there first, so a full disk keeps the previous one."""
+    copy = site_dir / f"{_staging_prefix(site_dir)}{os.getpid()}"
+    try:
+        copy.mkdir()
+        for path in new:
+            (copy / path).parent.mkdir(parents=True, exist_ok=True)
+            shutil.copyfile(staged / path, copy / path)
+        _move_files(copy, site_dir, new, stale)
+    finally:
+        shutil.rmtree(copy, ignore_errors=True)
 
 
 def _swap(staged: Path, site_dir: Path) -> None:

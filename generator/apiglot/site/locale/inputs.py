@@ -18,9 +18,11 @@ from mkdocs.utils import get_build_date, markdown_extensions
 
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
+from apiglot.file_plan import relative_path
 from apiglot.site.cache import InputFiles, digest_values, read_file
 from apiglot.site.coverage import find_hidden_locales, find_template_folders, progress_path
 from apiglot.site.locale.settings import list_snippet_folders
+from apiglot.site.locale.settings_key import IncomparableSettingError, describe_settings
 
 _KNOWN_PLUGINS = frozenset({"apiglot", "apiglot.observer", "search", "material/search"})
 _SELF_CONTAINED_EXTENSION = re.compile(
@@ -36,8 +38,8 @@ _SNIPPET_BLOCK = re.compile(rb"8<-+\r?$", re.MULTILINE)
 class LocaleInputs:
     """Everything that a build of one locale reads, apart from its indexes."""
 
-    common: str
-    """A digest of the inputs that any page may depend on."""
+    common: dict[str, str]
+    """The digests of the inputs that any page may depend on, by the name that a message gives them."""
     texts: dict[str, str]
     """The digests of the others, by path: pages, snippets and the statistics of the coverage page."""
     files: InputFiles
@@ -48,7 +50,7 @@ class LocaleInputs:
 def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInputs | None:
     """Return the inputs of a build that has not started yet, or None if its snippets cannot be listed.
 
-    The list is complete only if `has_unknown_inputs` is false.
+    The list is complete only if `find_unknown_input` finds none.
     """
     files = InputFiles()
     all_pages = [path for path in files.list_folder(Path(config.docs_dir).parent) if path.endswith(markdown_extensions)]
@@ -64,15 +66,16 @@ def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInput
         return None
     files.add(snippets)
     is_standard = _has_standard_theme(config, theme_files)
+    shared_inputs: dict[str, object] = {
+        **{f"the MkDocs setting {name}": value for name, value in describe_settings(config).items()},
+        **{relative_path(path, project): digest for path, digest in common.items()},
+        # Links depend on the pages that exist, and the language switcher also on those of the other locales.
+        "the list of pages": all_pages,
+        "the list of offered languages": sorted(find_hidden_locales(project)),
+        "the date, which the theme's overrides may show,": "" if is_standard else get_build_date(),
+    }
     return LocaleInputs(
-        common=digest_values(
-            _describe_settings(config),
-            common,
-            # Links depend on the pages that exist, and the language switcher also on those of the other locales.
-            all_pages,
-            sorted(find_hidden_locales(project)),
-            "" if is_standard else get_build_date(),
-        ),
+        common={name: digest_values(value) for name, value in shared_inputs.items()},
         texts={path: digest for path, digest in files.digests.items() if path not in common},
         files=files,
         has_standard_theme=is_standard,
@@ -81,11 +84,18 @@ def list_inputs(project: Path, locale: str, config: MkDocsConfig) -> LocaleInput
 
 def loads_other_code(settings: Mapping[str, object]) -> bool:
     """Return whether MkDocs settings, validated or not, name a hook, or a plugin or extension that we do not know."""
-    return bool(
-        settings.get("hooks")
-        or not _KNOWN_PLUGINS.issuperset(_iter_names(settings.get("plugins")))
-        or not all(map(_SELF_CONTAINED_EXTENSION.fullmatch, _iter_names(settings.get("markdown_extensions"))))
-    )
+    return any(_name_other_code(settings))
+
+
+def _name_other_code(settings: Mapping[str, object]) -> Iterator[str]:
+    if settings.get("hooks"):
+        yield "a hook"
+    for name in _iter_names(settings.get("plugins")):
+        if name not in _KNOWN_PLUGINS:
+            yield f"the plugin {name}"
+    for name in _iter_names(settings.get("markdown_extensions")):
+        if not _SELF_CONTAINED_EXTENSION.fullmatch(name):
+            yield f"the Markdown extension {name}"
 
 
 def _iter_names(setting: object) -> Iterator[str]:
@@ -99,20 +109,17 @@ def _iter_names(setting: object) -> Iterator[str]:
         yield str(setting)
 
 
-def has_unknown_inputs(config: MkDocsConfig) -> bool:
-    """Return whether a build may depend on anything, including the working directory."""
-    return bool(
-        loads_other_code(config)
-        or config.mdx_configs.get("pymdownx.snippets", {}).get("url_download")
-        # An object that shows only its address, such as a function from `!!python/name`, cannot be compared.
-        or " at 0x" in repr(_describe_settings(config))
-    )
-
-
-def _describe_settings(config: MkDocsConfig) -> object:
-    settings = {name: value for name, value in config.items() if name not in {"plugins", "site_dir", "theme"}}
-    theme = (config.theme.dirs, sorted(config.theme.static_templates), dict(config.theme))
-    return settings, theme, {name: dict(plugin.config) for name, plugin in config.plugins.items()}
+def find_unknown_input(config: MkDocsConfig) -> str:
+    """Return why a build may depend on anything, including the working directory, or "" if its inputs are known."""
+    if code := next(_name_other_code(config), ""):
+        return f"{code} can read any file"
+    if config.mdx_configs.get("pymdownx.snippets", {}).get("url_download"):
+        return "snippets can come from URLs"
+    try:
+        describe_settings(config)
+    except IncomparableSettingError as error:
+        return f"the MkDocs setting {error} has a value that cannot be compared, such as a function"
+    return ""
 
 
 def _add_project_files(files: InputFiles, project: Path, locale: str) -> None:

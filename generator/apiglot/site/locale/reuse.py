@@ -18,14 +18,16 @@ from mkdocs.structure.pages import Page
 from apiglot.file_plan import is_inner_path
 from apiglot.fragments.conversion.page import FastPage, PageConverter
 from apiglot.indexes.records import Indexes, SearchEntry
+from apiglot.output import format_list
 from apiglot.record import Record
-from apiglot.site.cache import digest, digest_values, read_entry, read_file, walk, write_entry
+from apiglot.site.cache import CACHE_DIR, digest, digest_values, read_entry, read_file, walk, write_entry
 from apiglot.site.files import link_file
 from apiglot.site.locale.extras import Extras
 from apiglot.site.locale.inputs import LocaleInputs
 from apiglot.site.records import BuiltLocale
 from apiglot.writers.snippets import expand_snippets
 
+_NAMED_INPUTS = 3
 _SITEMAPS = frozenset({"sitemap.xml", "sitemap.xml.gz"})
 """Rewritten or removed once all locales are built."""
 
@@ -53,7 +55,7 @@ class _RenderedPages(Record, frozen=True, kw_only=True):
 class _LastBuild(Record, frozen=True, kw_only=True):
     """The inputs and the output of a locale's last build."""
 
-    common: str
+    common: dict[str, str]
     texts: dict[str, str]
     indexes: str
     built: BuiltLocale
@@ -114,7 +116,8 @@ class PreviousBuild:
         self._project, self._name = project, f"html-{locale}"
         self._inputs = inputs
         entry = read_entry(project, self._name, _LastBuild)
-        self._entry = entry = entry if entry and entry.common == inputs.common and published.is_dir() else None
+        self._obstacle = _find_obstacle(entry, inputs, published)
+        self._entry = entry = None if self._obstacle else entry
         self._published = _PublishedFiles(published, entry.files if entry else {})
         rendered = entry.rendered if entry else _RenderedPages()
         self.pages = PageReuse(rendered, self._published) if inputs.has_standard_theme else None
@@ -135,6 +138,14 @@ class PreviousBuild:
         self._published.link(entry.files, site_dir)
         return entry.built
 
+    def explain_rebuild(self) -> str:
+        """Return why a finished build rendered pages that had not changed, or "" if it had no need to."""
+        if self._obstacle:
+            return self._obstacle
+        if self.pages is None:
+            return "the theme's HTML templates are overridden, so any change can affect every page"
+        return self.pages.obstacle
+
     def replace_with(self, built: BuiltLocale, site_dir: Path, indexes: bytes) -> None:
         """Remember a finished build, and the encoded indexes that it had, for the next one."""
         if self._inputs.files.were_modified():
@@ -150,6 +161,16 @@ class PreviousBuild:
         write_entry(self._project, self._name, entry)
 
 
+def _find_obstacle(entry: _LastBuild | None, inputs: LocaleInputs, published: Path) -> str:
+    """Return why nothing of the last build can be reused, or ""."""
+    if entry is None:
+        return f"{CACHE_DIR} has no earlier build by this installation"
+    if not published.is_dir():
+        return "the previous site is gone"
+    changed = sorted({name for name, _ in entry.common.items() ^ inputs.common.items()})
+    return f"{format_list(changed, _NAMED_INPUTS)} changed" if changed else ""
+
+
 class PageReuse:
     """Spares the unchanged pages of one MkDocs build their conversion and their theme.
 
@@ -159,6 +180,7 @@ class PageReuse:
     Attributes:
         kept: The pages whose files are linked, by `src_uri`. It is known after `select_pages`.
         rendered: The state for the next build. It is known after `finish`.
+        obstacle: Why unchanged pages are rendered again, or "". It is known after `select_pages`.
     """
 
     def __init__(self, previous: _RenderedPages, published: _PublishedFiles) -> None:
@@ -170,6 +192,7 @@ class PageReuse:
         self._kept_views: dict[str, list[str]] = {}
         self.kept: dict[str, _RenderedPage] = {}
         self.rendered = _RenderedPages()
+        self.obstacle = ""
 
     def skip_conversions(self, files: Files, indexes: Indexes, converter: PageConverter) -> None:
         """Make each unchanged page take its anchors and links from the previous build when MkDocs reads it."""
@@ -213,6 +236,10 @@ class PageReuse:
             previous = self._previous.pages[src_uri]
             if self._published.are_intact(previous.files):
                 self.kept[src_uri] = previous
+        if self._frame != self._previous.frame:
+            self.obstacle = "the navigation, or the title or front matter of a page, changed"
+        elif self._unconverted - self.kept.keys():
+            self.obstacle = "their files in the site were changed or removed"
         changed_groups = {extras.find_print_group(page) for uri, page in pages.items() if uri not in self.kept}
         for group, names in self._previous.print_views.items():
             if self.kept and group not in changed_groups and self._published.are_intact(names):
@@ -230,7 +257,8 @@ class PageReuse:
             yield page.file.src_uri, page.url, page.title, {**page.meta, "description": None}
         for src_uri, index in self._indexes.items():
             release = index.home and index.home.release
-            yield src_uri, index.position, index.nav_title, index.nav_group, index.former_urls, release
+            shown = (index.position, index.nav_title, index.nav_group, index.former_urls, release)
+            yield src_uri, msgspec.to_builtins(shown)
 
     def is_printed(self, page: Page) -> bool:
         """Return whether a page is part of a print view that this build renders."""

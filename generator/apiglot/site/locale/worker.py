@@ -9,6 +9,7 @@ from pathlib import Path
 
 from mkdocs.commands.build import build
 from mkdocs.config.defaults import MkDocsConfig
+from msgspec.structs import replace
 
 from apiglot.config import load_config
 from apiglot.file_stamps import stamp_file
@@ -16,7 +17,7 @@ from apiglot.indexes.records import decode_indexes, encode_indexes
 from apiglot.site.cache import walk
 from apiglot.site.csp import hash_theme_scripts
 from apiglot.site.locale.config import read_locale_settings
-from apiglot.site.locale.inputs import has_unknown_inputs, list_inputs, loads_other_code
+from apiglot.site.locale.inputs import find_unknown_input, list_inputs, loads_other_code
 from apiglot.site.locale.private_api import skip_hidden_theme_folders
 from apiglot.site.locale.reuse import PreviousBuild
 from apiglot.site.locale.runner import (
@@ -69,7 +70,8 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         config = load_locale_config(project, locale, site_dir, options)
         config.extra[SCHEMAS] = load_config(project).schemas
         previous = None
-        if not has_unknown_inputs(config):
+        unknown_input = find_unknown_input(config)
+        if not unknown_input:
             # Otherwise another plugin may want the full list.
             skip_hidden_theme_folders(config.theme)
             if published and (inputs := list_inputs(project, locale, config)):
@@ -87,7 +89,12 @@ def build_locale(  # noqa: PLR0913 - all but three are optional
         built = _run_mkdocs(config, locale, log, report)
         if previous:
             previous.replace_with(built, site_dir, load_indexes())
-        return built
+            reason = previous.explain_rebuild()
+        elif published:
+            reason = unknown_input or "snippets in block notation, or in another encoding, can include any file"
+        else:
+            reason = "a build without a project has no cache"
+        return replace(built, rebuild_reason=reason)
 
 
 def _can_share_process(project: Path, locale: str, options: MkDocsOptions) -> bool:
