@@ -26,6 +26,7 @@ def site(tmp_path):
 @pytest.mark.parametrize("address", ["", "https://example.org/docs/"])
 @pytest.mark.parametrize("locale", ["en", "uk"])
 def test_one_locale_keeps_the_others_without_local_state(site, address, locale):
+    site = replace(site, root_redirects=("guides/start/",), redirects=(("old/", "guides/start/"),))
     if address:
         with_address(site, address)
     write_files(site.project, {"mkdocs.uk.yml": "site_name: Лампи - світло & тінь\n", "docs/uk/лампа.md": "# Лампа\n"})

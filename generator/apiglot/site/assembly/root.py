@@ -12,6 +12,7 @@ from apiglot.fragments.theme_strings import language_name, language_tag, load_ui
 from apiglot.site.assembly.redirects import REDIRECT_SCRIPT, write_redirect
 from apiglot.site.assembly.site_files import HOST_FILES
 from apiglot.site.assembly.sitemaps import root_url, write_sitemaps
+from apiglot.site.cache import read_file
 from apiglot.site.coverage import find_hidden_locales
 from apiglot.site.csp import POLICY_FILE, format_policy, hash_scripts
 from apiglot.site.files import write_file
@@ -43,8 +44,17 @@ def write_root(staged: Path, locales: tuple[BuiltLocale, ...], site: Site) -> tu
         for source, target in (*site.redirects, *renamed):
             write_redirect(staged / each.locale, source, target, each)
     for url in site.root_redirects if locales else ():
-        write_redirect(staged, url, url, locales[0], from_root=True)
+        _write_root_redirect(staged, url, locales[0], site)
     return write_sitemaps(staged, locales, site, hidden)
+
+
+def _write_root_redirect(staged: Path, url: str, target: BuiltLocale, site: Site) -> None:
+    """Write a redirect into a locale. One into a kept locale stays as it is, since it shows the title of its page."""
+    published = read_file(site.site_dir / url / "index.html") if target.is_kept else None
+    if published and REDIRECT_SCRIPT.encode() in published:
+        write_file(staged / url / "index.html", published)
+    else:
+        write_redirect(staged, url, url, target, from_root=True)
 
 
 def _describe_locale(built: BuiltLocale, site: Site) -> dict[str, object]:
