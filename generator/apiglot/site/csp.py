@@ -19,7 +19,6 @@ POLICY_FILE = "content-security-policy.txt"
 """The file at the site's root that contains the header's value."""
 # Scripts with attributes are files, or data that no browser runs.
 _SCRIPT = re.compile(rb"<script>(.*?)</script>", re.DOTALL)
-_HASH = re.compile(r"'(sha256-[A-Za-z0-9+/=]+)'")
 _FILLED = re.compile(rb"\{\{.*?\}\}")
 # The only variable in the theme's scripts: the relative URL of the locale.
 _BASE = re.compile(rb'(?<=new URL\(")[\w./~-]*(?=",location\))')
@@ -66,9 +65,10 @@ def _hashes(scripts: Iterable[bytes]) -> tuple[str, ...]:
     return tuple(sorted({f"sha256-{b64encode(sha256(script).digest()).decode()}" for script in scripts}))
 
 
-def list_allowed_scripts(policy: str) -> tuple[str, ...]:
-    """Return the hashes in a result of `format_policy`."""
-    return tuple(_HASH.findall(policy))
+def hash_allowed_scripts(site_dir: Path, policy: str) -> tuple[str, ...]:
+    """Return the hashes of those inline scripts in a published site that its policy allows."""
+    found = {script for page in _read_html_files(site_dir) for script in _SCRIPT.findall(page)}
+    return tuple(script_hash for script_hash in _hashes(found) if f"'{script_hash}'" in policy)
 
 
 def format_policy(hashes: Iterable[str]) -> str:

@@ -51,6 +51,21 @@ def test_a_kept_locale_is_described_by_its_own_site_and_not_by_the_last_build(si
     assert sitemap == (site.site_dir / "sitemap.xml").read_bytes()
 
 
+def test_a_kept_locale_of_a_site_without_a_record_can_be_replaced_later(site):
+    write_files(site.project, {"docs/en/logo.svg": "old"})
+    build_site(site)
+    before = contents(site.site_dir / "en")
+    (site.site_dir / ".apiglot-site").unlink()
+
+    for _ in range(2):
+        build_site(site, only=("uk",))
+
+    assert before == contents(site.site_dir / "en")
+    write_files(site.project, {"docs/en/logo.svg": "new"})
+    build_site(site)
+    assert "new" == (site.site_dir / "en/logo.svg").read_text()
+
+
 def test_a_locale_that_was_never_built_is_not_offered(site):
     build_site(site, only=("uk",))
 

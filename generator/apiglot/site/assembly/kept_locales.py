@@ -15,7 +15,7 @@ from urllib.parse import unquote
 
 from apiglot.site.assembly.site_files import SiteFiles
 from apiglot.site.cache import read_file
-from apiglot.site.csp import POLICY_FILE, list_allowed_scripts
+from apiglot.site.csp import POLICY_FILE, hash_allowed_scripts
 from apiglot.site.records import BuiltLocale, BuiltPage
 
 # Every release has given its 404 page the title "Page not found - Name of the site".
@@ -54,7 +54,7 @@ def _describe_locale(site_dir: Path, locale: str, default_name: str) -> BuiltLoc
         site_name=unescape(name[1]) if name else default_name,
         site_url=site_url,
         pages=tuple(BuiltPage(url=unquote(url.removeprefix(site_url))) for url in page_urls),
-        scripts=list_allowed_scripts(_read_text(site_dir / POLICY_FILE)),
+        scripts=hash_allowed_scripts(folder, _read_text(site_dir / POLICY_FILE)),
         is_kept=True,
     )
 

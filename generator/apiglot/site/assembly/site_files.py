@@ -53,6 +53,9 @@ class SiteFiles:
         self._root_files = _ROOT_FILES if chooser and record is None else ()
         recorded = frozenset(self._recognize()) if record is None else record
         self._recorded_locales = {path.partition("/")[0] for path in record or () if path.endswith("/404.html")}
+        # A locale that a build kept from a site without a record is listed without its assets.
+        unlisted = self.present - recorded
+        self._recorded_locales -= {code for code in self._locales if f"{code}/assets/reference.css" in unlisted}
         self.own = frozenset(path for path in recorded & self.present if not entries[path])
 
     def may_replace(self, path: str) -> bool:

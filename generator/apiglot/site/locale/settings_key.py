@@ -7,8 +7,8 @@ from collections.abc import Mapping
 from pathlib import PurePath
 from typing import Any
 
+from babel import Locale
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.localization import Locale
 from mkdocs.utils.yaml import ConfigDirPlaceholder, DocsDirPlaceholder
 
 _SCALARS = (str, bytes, int, float, dt.date, type(None))
