@@ -279,7 +279,7 @@ RBAC_RULE_WATCHABLE = N_("{verbs} on {resource}; `watch` with `?watch=true`")
 # Translators: a further RBAC permission, such as "get on pods"
 RBAC_FOR_KUBECTL = N_("kubectl also needs {verbs} on {resource}.")
 # Translators: a further RBAC permission, such as "approve on signers"; a signer issues certificates
-RBAC_FOR_SIGNER = N_("The server can also require {verbs} on {resource} for the signer that the object names.")
+RBAC_FOR_SIGNER = N_("The server can also require {verbs} on {resource} for the signer in the object.")
 # Translators: a further RBAC permission, such as "escalate on roles"
 RBAC_FOR_ESCALATION = N_("To grant permissions that you do not have, you also need {verbs} on {resource}.")
 REPLACES_LISTS = N_("This merge patch replaces each list that it contains. Include the items that you want to keep.")
