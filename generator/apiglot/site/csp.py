@@ -65,6 +65,12 @@ def _hashes(scripts: Iterable[bytes]) -> tuple[str, ...]:
     return tuple(sorted({f"sha256-{b64encode(sha256(script).digest()).decode()}" for script in scripts}))
 
 
+def hash_allowed_scripts(site_dir: Path, policy: str) -> tuple[str, ...]:
+    """Return the hashes of those inline scripts in a published site that its policy allows."""
+    found = {script for page in _read_html_files(site_dir) for script in _SCRIPT.findall(page)}
+    return tuple(script_hash for script_hash in _hashes(found) if f"'{script_hash}'" in policy)
+
+
 def format_policy(hashes: Iterable[str]) -> str:
     """Return the value of the header, allowing the inline scripts with the given hashes."""
     default, *rest = _FIXED
