@@ -13,6 +13,7 @@ from functools import partial
 
 from apiglot.config import language_of
 from apiglot.i18n.glossary import Glossary
+from apiglot.i18n.kind_names import KindNames
 
 CASES = ("nom", "gen", "dat", "acc", "ins", "loc", "voc")
 FORMS = (*CASES, *(f"{case}_pl" for case in CASES))
@@ -100,18 +101,29 @@ MODIFIERS: Mapping[str, Mapping[str, frozenset[str]]] = {
 """The modifiers of each language, by their separator."""
 
 
-def fill_placeholders(text: str, values: Mapping[str, object], locale: str, glossary: Glossary) -> str:
-    """Fill the placeholders of a text, ignoring modifiers that the locale does not support."""
+def fill_placeholders(
+    text: str, values: Mapping[str, object], locale: str, glossary: Glossary, kind_names: KindNames | None = None
+) -> str:
+    """Fill the placeholders of a text, ignoring modifiers that the locale does not support.
+
+    With `kind_names`, the text is prose: a kind gets its local name, unless the placeholder is in backticks.
+    """
     if "{" not in text:
         return text
-    return PLACEHOLDER.sub(partial(_fill_placeholder, values=values, locale=locale, glossary=glossary), text)
+    fill = partial(_fill_placeholder, values=values, locale=locale, glossary=glossary, kind_names=kind_names)
+    return PLACEHOLDER.sub(fill, text)
 
 
-def _fill_placeholder(match: re.Match[str], values: Mapping[str, object], locale: str, glossary: Glossary) -> str:
+def _fill_placeholder(
+    match: re.Match[str], values: Mapping[str, object], locale: str, glossary: Glossary, kind_names: KindNames | None
+) -> str:
     before, name, sign, modifier, after = match.groups()
     if name not in values:
         return match[0]
     value = str(values[name])
+    is_code = match.string.count("`", 0, match.start(2)) % 2 == 1
+    if kind_names and not is_code:
+        value = kind_names.in_prose(value)
     if sign and modifier in MODIFIERS.get(language_of(locale), {}).get(sign, ()):
         if sign == ":":
             return before + decline(value, modifier, glossary) + after

@@ -14,6 +14,7 @@ from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
 from apiglot.i18n.built_in_review import is_unedited_copy
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.grammar import PLACEHOLDER, fill_placeholders
+from apiglot.i18n.kind_names import KindNames
 from apiglot.i18n.messages import match_pattern
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.po import Catalog, Entry, MessageKey
@@ -62,6 +63,7 @@ class Translations:
         shared: SharedTranslations | None = None,
         drafts: Iterable[MessageKey] = (),
         singulars: Mapping[str, str] | None = None,
+        custom_kinds: frozenset[str] = frozenset(),
         own_origin: TextOrigin = "project",
     ) -> None:
         """Index the catalogs of a locale.
@@ -74,10 +76,12 @@ class Translations:
             shared: The shared translations that apply to it. Their labels must be among the `catalogs`.
             drafts: The messages whose drafts may be published.
             singulars: The kind for each English plural, because `{kind}` stands for a name in a translation.
+            custom_kinds: The kinds that are not Kubernetes' own, and so do not get its local names.
             own_origin: The origin of reviewed entries. Those of the sample project are the built-in translations.
         """
         self.locale = locale
         self.glossary = glossary or Glossary()
+        self.kind_names = KindNames(locale, self.glossary, custom_kinds)
         self.built_in = built_in or {}
         self.shared = shared or SharedTranslations(texts={})
         self._singulars = singulars or {}
@@ -111,7 +115,8 @@ class Translations:
         return type(self) is type(other) and self._inputs() == other._inputs()
 
     def _inputs(self) -> tuple[object, ...]:
-        return self.locale, self.glossary, self._catalogs, self.built_in, self.shared, self._drafts, self._singulars
+        names = self.glossary, self.kind_names, self._singulars
+        return self.locale, names, self._catalogs, self.built_in, self.shared, self._drafts
 
     def lookup(self, text: str, context: str = "") -> Localized:
         """Localize one block of a description. Its braces and percent signs are never read as a format."""
@@ -153,7 +158,8 @@ class Translations:
         return fill_placeholders(text, values, self.locale, self.glossary)
 
     def _fill_names(self, text: str, names: Mapping[str, str]) -> str:
-        return self._fill(text, {placeholder: self._singulars.get(name, name) for placeholder, name in names.items()})
+        singulars = {placeholder: self._singulars.get(name, name) for placeholder, name in names.items()}
+        return fill_placeholders(text, singulars, self.locale, self.glossary, self.kind_names)
 
     def text(self, msgid: str, context: str = "") -> tuple[str, str]:
         """Return (text, language) for an output that cannot label drafts, and so ignores them."""

@@ -33,6 +33,8 @@ from apiglot.i18n.shared_catalogs import SharedTranslations, match_shared, read_
 from apiglot.i18n.texts import UI, parse_reference
 from apiglot.i18n.texts import Path as MessagePath
 from apiglot.i18n.translations import PseudoTranslations, Translations
+from apiglot.kubernetes.metadata import is_custom_resource
+from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Api
 from apiglot.model.paths import Stems
 from apiglot.workspace.decoding import decode_utf8
@@ -101,6 +103,7 @@ class Languages:
             shared=shared,
             drafts=self._published_drafts(locale),
             singulars=self._singulars,
+            custom_kinds=self._custom_kinds,
             own_origin="built-in" if self._project.is_sample else "project",
         )
 
@@ -145,6 +148,13 @@ class Languages:
     @cached_property
     def _singulars(self) -> dict[str, str]:
         return map_plural_names(definition.short_name for definition in self._project.api.definitions())
+
+    @cached_property
+    def _custom_kinds(self) -> frozenset[str]:
+        api = self._project.api
+        kinds = {resource.kind for resource in api.resources if is_custom_resource(resource)}
+        types = {definition.short_name for definition in api.definitions() if not is_built_in(definition.name)}
+        return frozenset(kinds | types)
 
     def _published_drafts(self, locale: str) -> frozenset[MessageKey]:
         if not self._project.config.translations.publish_drafts or locale not in self.targets:

@@ -114,7 +114,7 @@ def check_identifiers(pair: Pair, context: Context) -> Iterator[Hit]:
             if not is_typo:
                 yield hit("identifier-missing", name=name)
     possible_typos = wanted - found - names.identifiers
-    own_path = " ".join(context.paths.get(pair.entry.key, ())[:1])
+    own_path = " ".join(context.paths.get(pair.key, ())[:1])
     for name in sorted(found - wanted):
         if not context.house_style and (name not in names.identifiers or name in own_path):
             continue
@@ -136,8 +136,10 @@ def _is_identified(name: str, pair: Pair, context: Context) -> bool:
     """Return whether readers can tell which name is meant, even if the translation lacks part of it."""
     if _is_mentioned(name, pair.entry.msgstr):
         return True
+    if any(_is_mentioned(kind, name) for kind, _ in context.kind_names.find(pair.translation.prose)):
+        return True
     last = name.rpartition(".")[2]
-    is_own_field = f"/{name}:" in context.path(pair.entry.key)
+    is_own_field = f"/{name}:" in context.path(pair.key)
     has_last_field = last in context.names.identifiers and _is_mentioned(last, pair.entry.msgstr)
     return not context.house_style and (is_own_field or has_last_field)
 

@@ -17,6 +17,7 @@ from apiglot.i18n.checks.registry import CHECKS, SEVERITIES, Severity
 from apiglot.i18n.checks.schemas import FieldSchema
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.glossary import Glossary
+from apiglot.i18n.kind_names import KindNames
 from apiglot.record import Record
 
 _EXCERPT_MARGIN = 28
@@ -116,6 +117,11 @@ class Context(Record, frozen=True, kw_only=True, dict=True):
     def language(self) -> str:
         """The locale without its region: `uk` for `uk-UA`."""
         return language_of(self.locale)
+
+    @cached_property
+    def kind_names(self) -> KindNames:
+        """The names that this locale's prose may use in place of the Latin ones."""
+        return KindNames(self.locale, self.glossary)
 
     def is_enabled(self, check: str) -> bool:
         """Return whether a check applies to this project."""

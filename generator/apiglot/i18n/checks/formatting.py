@@ -106,7 +106,7 @@ def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
 def _is_literal(pair: Pair, context: Context) -> bool:
     """Return whether a message is a type name, an HTTP reason phrase, a line of YAML, or a value in a list."""
     msgid = pair.entry.msgid
-    block = context.path(pair.entry.key).rpartition(":")[2]
+    block = context.path(pair.key).rpartition(":")[2]
     is_listed_value = msgid.isalpha() and msgid.istitle() and block.isdecimal() and int(block) > 1
     is_type = pair.entry.msgctxt == "type" and msgid.isalpha()
     return is_type or is_listed_value or msgid in _HTTP_REASONS or bool(_YAML_FIELD.fullmatch(msgid))

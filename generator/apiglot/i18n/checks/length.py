@@ -17,6 +17,8 @@ _SCRIPT_WEIGHTS = (
 )
 """Roughly how many English characters one Han, kana or Hangul character replaces."""
 _SUBJECT = re.compile(r"`?(\w+)`? (?:is|are|(?:specifi|defin|indicat|describ)es|(?:represent|contain|hold)s) ")
+_KIND_GLOSS = re.compile(r"(?<=[가-힣])\([A-Z][a-z][A-Za-z]*\)")
+"""The Latin name that follows a Korean one: 디플로이먼트(Deployment)."""
 _BANDS = (250, 120, 60)
 """The minimum English length of each band. Long texts vary less than short ones, so each band has its own limits."""
 _MIN_SAMPLES = 30
@@ -27,8 +29,10 @@ _MAX_DEVIATIONS = 6
 
 def weighted_length(text: str) -> float:
     """Return a length that is comparable between scripts. Masked code and URLs do not count."""
-    weights = () if text.isascii() else _SCRIPT_WEIGHTS
-    extra = sum((weight - 1) * len("".join(script.findall(text))) for script, weight in weights)
+    extra = 0.0
+    if not text.isascii():
+        text = _KIND_GLOSS.sub("", text)
+        extra = sum((weight - 1) * len("".join(script.findall(text))) for script, weight in _SCRIPT_WEIGHTS)
     return len(text) - text.count(MASK) + extra
 
 

@@ -21,6 +21,7 @@ from apiglot.i18n.checks.language import check_language
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.meaning import check_meaning
 from apiglot.i18n.checks.numbers import check_numbers
+from apiglot.i18n.checks.opening import drop_unrepeated_opening
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar, check_placeholders
 from apiglot.i18n.checks.registry import CATEGORIES, CONTENT_CHECKS
@@ -45,7 +46,6 @@ _COMMON_CHECKS: tuple[_PairCheck, ...] = (
     check_markup,
     check_identifiers,
     check_terms,
-    check_formatting,
 )
 _LANGUAGE_CHECKS: dict[str, tuple[_PairCheck, ...]] = {"uk": (check_spelling,), "ko": (check_particles,)}
 _DEFAULT_LIMITS = LengthLimits()
@@ -120,9 +120,12 @@ def _check_pairs(pairs: list[tuple[str, Pair]], context: Context) -> Iterator[Fi
 
 
 def _check_pair(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
-    for check in (*_COMMON_CHECKS, *_LANGUAGE_CHECKS.get(context.language, ())):
+    shortened = drop_unrepeated_opening(pair, context)
+    for check in _COMMON_CHECKS:
+        yield from check(shortened, context)
+    for check in (check_formatting, *_LANGUAGE_CHECKS.get(context.language, ())):
         yield from check(pair, context)
-    yield from check_claims(pair, context, limits)
+    yield from check_claims(shortened, context, limits)
 
 
 def _split_forms(entry: Entry, catalog: Catalog) -> Iterator[Pair]:

@@ -11,6 +11,8 @@ from collections.abc import Iterable, Iterator
 from functools import cached_property, lru_cache
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from apiglot.i18n.messages import FLAG
 from apiglot.i18n.po import Entry
 from apiglot.model.api import Api
@@ -94,10 +96,12 @@ def mask_english(msgid: str) -> MaskedText:
 class Pair:
     """One translated message."""
 
-    __slots__ = ("english", "entry", "has_placeholders", "implies_count", "translation", "ui")
+    __slots__ = ("english", "entry", "has_placeholders", "implies_count", "key", "translation", "ui")
 
     def __init__(self, entry: Entry, *, ui: bool = False, implies_count: bool = False) -> None:
         self.entry = entry
+        self.key = entry.key
+        """The message in the catalog, even if the checks compare only part of its English."""
         self.english = mask_english(entry.msgid)
         self.translation = MaskedText(entry.msgstr)
         self.ui = ui
@@ -105,6 +109,12 @@ class Pair:
         """Whether this plural form is used for a single number, and so need not show it."""
         self.has_placeholders = ui or FLAG in entry.flags or "python-format" in entry.flags
         """Whether braces are placeholders; elsewhere they are text."""
+
+    def with_english(self, msgid: str) -> Pair:
+        """Return the same message with another English text to compare its translation with."""
+        pair = Pair(replace(self.entry, msgid=msgid), ui=self.ui, implies_count=self.implies_count)
+        pair.key = self.key
+        return pair
 
 
 def apply_edits(text: str, edits: Iterable[tuple[re.Match[str], str]]) -> str:

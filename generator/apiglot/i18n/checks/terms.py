@@ -101,6 +101,10 @@ def check_terms(pair: Pair, context: Context) -> Iterator[Hit]:
         # A kind may stay Latin: `Node` in the middle of a Ukrainian sentence.
         if written[:1].isupper() and written.rstrip("s") in pair.entry.msgstr:
             continue
+        local_names = context.kind_names.find(translation.prose)
+        if not forbidden and any(name.replace(" ", "") in kind.lower() for kind, _ in local_names):
+            # "Persistent volume" may become the name of the kind, which need not have the words of the term.
+            continue
         if forbidden:
             place = forbidden.span()
             yield hit("term-forbidden", *place, word=forbidden[0], term=written, recommended=rows.recommended)._replace(

@@ -50,7 +50,7 @@ _CLAUSE_END = re.compile(r"[,;)]")
 
 def check_values(pair: Pair, passages: Sequence[Passage], context: Context) -> Iterator[Hit]:
     """Report values that were translated, respelled or exchanged, and defaults that were changed or lost."""
-    schema = context.schemas.get(pair.entry.key, _NO_SCHEMA)
+    schema = context.schemas.get(pair.key, _NO_SCHEMA)
     mentioned = [_find_values(passage.english, schema) for passage in passages]
     mentioned = [
         frozenset(each for each in values if not _is_field(each, pair, schema, context)) for values in mentioned

@@ -1,0 +1,59 @@
+"""Let a translation drop the opening that only repeats the name of its own field or type.
+
+A Go comment starts with that name: "Replicas is the number of pods". The page shows the name just above the text.
+"""
+
+from __future__ import annotations
+
+import re
+
+from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.texts import parse_reference
+
+_OPENING = re.compile(
+    r"(?:(?:Optional|Required|Deprecated|DEPRECATED)[.:] )?"
+    r"(?P<opening>(?:(?:An?|The) )?(?P<quote>[`'\"]?)(?P<name>[\w$-]+|\{kind\})(?P=quote)(?: field)?"
+    r"(?:(?P<link> (?:is|are|(?:specifi|defin|indicat|describ)es|(?:represent|contain|hold)s) (?!not\b))"
+    r"|(?: -|[:,])? (?!(?:of|for|to|in|that|which|and|or)\b)))"
+)
+_CAMEL_CASE = re.compile(r".*[a-z].*[A-Z]|.+[A-Z][a-z]")
+
+
+def drop_unrepeated_opening(pair: Pair, context: Context) -> Pair:
+    """Return the pair without the name that opens its English, if the translation leaves that name out."""
+    msgid = pair.entry.msgid
+    match = None if pair.ui else _OPENING.match(msgid)
+    if match is None or not _is_own_name(match, pair, context):
+        return pair
+
+    rest = msgid[: match.start("opening")] + msgid[match.end("opening") :]
+    if _count(match["name"], pair.entry.msgstr) > _count(match["name"], rest):
+        return pair
+    return pair.with_english(rest)
+
+
+def _is_own_name(opening: re.Match[str], pair: Pair, context: Context) -> bool:
+    name = opening["name"]
+    if name == "{kind}":
+        return pair.has_placeholders
+
+    paths = [parse_reference(reference) for reference in context.paths.get(pair.key, ())]
+    for path in paths:
+        own_name = path.field or path.owner.rpartition(".")[2].removeprefix("parameters/").partition("-")[0]
+        if _fold(own_name) == _fold(name):
+            return True
+
+    # The name in Go may differ from the one in JSON. It then names nothing that a reader could look up.
+    opens_description = any(path.block == 1 and not path.part for path in paths)
+    is_go_name = bool(opening["link"] and _CAMEL_CASE.match(name)) and name not in context.names.identifiers
+    return opens_description and is_go_name
+
+
+def _fold(name: str) -> str:
+    return re.sub(r"[\W_]", "", name).casefold()
+
+
+def _count(name: str, text: str) -> int:
+    # A placeholder may have a modifier before its closing brace.
+    return len(re.findall(rf"(?<![A-Za-z]){re.escape(name.rstrip('}'))}(?![A-Za-z])", text, re.IGNORECASE))
