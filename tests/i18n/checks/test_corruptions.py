@@ -13,7 +13,7 @@ from apiglot.i18n.checks.schemas import FieldSchema
 from apiglot.i18n.entries import Entry
 from msgspec.structs import replace
 
-from tests.i18n.checks.corruptions import CORRUPTIONS, Target
+from tests.i18n.checks.corruptions import CORRUPTIONS, NUMBER_CORRUPTIONS, Target
 from tests.i18n.projects import invoke, run
 
 SAMPLE = 150
@@ -58,7 +58,8 @@ def iter_findings(kind, corpus, context, foreign):
     random, limits, texts = Random(39), LengthLimits(map(Pair, corpus)), [entry.msgstr for entry in corpus]
     for entry in random.sample(corpus, len(corpus)):
         schema = context.schemas.get(entry.key, FieldSchema())
-        text = CORRUPTIONS[kind](Target(context.language, entry.msgid, entry.msgstr, schema, texts, foreign), random)
+        corrupt = (CORRUPTIONS | NUMBER_CORRUPTIONS)[kind]
+        text = corrupt(Target(context.language, entry.msgid, entry.msgstr, schema, texts, foreign), random)
         if text and not check_translation(entry, context, limits):
             findings = check_translation(replace(entry, msgstr=text), context, limits)
             # The foreign text says something else too, which must not count as having noticed its language.
@@ -78,7 +79,21 @@ def test_most_corruptions_get_a_finding(languages, russian, source, locale):
     assert [kind for kind, (found, total) in rates.items() if not total or found < 0.75 * total] == []
 
 
+@pytest.mark.parametrize("locale", ["uk", "ko"])
+@pytest.mark.parametrize(("kind", "share"), [("sign", 1), ("exchanged numbers", 0.5)])
+def test_lost_signs_and_exchanged_numbers_get_a_finding(languages, locale, kind, share):
+    corpus, context = read_corpus(languages, "built-in", locale), languages.check_context(locale)
+
+    results = list(iter_findings(kind, corpus, context, []))
+
+    found = sum(map(bool, results))
+    print(f"\nbuilt-in {locale}: {kind} {found}/{len(results)}")  # noqa: T201
+    assert found >= share * len(results) > 0
+
+
 def test_the_pages_of_kubernetes_io_get_few_warnings(languages):
     findings = check_locale_catalogs(languages.catalogs.of("uk"), languages.check_context("uk"))
 
-    assert 30 < sum(finding.severity != "notice" for finding in findings) <= 100
+    warnings = sum(finding.severity != "notice" for finding in findings)
+    print(f"\nkubernetes.io uk: {warnings} warnings")  # noqa: T201
+    assert 30 < warnings <= 100

@@ -8,16 +8,19 @@ from apiglot.i18n.checks.finding import Context, Hit
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.negation import check_negations
 from apiglot.i18n.checks.pair import Pair
+from apiglot.i18n.checks.placement import check_placement
 from apiglot.i18n.checks.quantities import check_quantities
 from apiglot.i18n.checks.sentences import Passage, align_sentences, check_sentences, whole_passage
 from apiglot.i18n.checks.values import check_values
 
 
 def check_claims(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
-    """Report lost and added sentences, and changed negations, values, defaults, units and comparisons."""
+    """Report lost and added sentences, and changed negations, values, defaults, signs, units and comparisons."""
     passages = align_sentences(pair, limits.ratio)
     # A dropped or added sentence explains an unusual length.
     yield from list(check_sentences(passages)) or limits.check(pair)
+
+    yield from check_placement(pair, passages, context)
 
     matched = [passage for passage in passages if passage.english.raw and passage.translation.raw]
     hits = list(_check_passages(pair, matched, context))

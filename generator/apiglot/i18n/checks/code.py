@@ -136,7 +136,8 @@ def _is_identified(name: str, pair: Pair, context: Context) -> bool:
     """Return whether readers can tell which name is meant, even if the translation lacks part of it."""
     if _is_mentioned(name, pair.entry.msgstr):
         return True
-    if any(_is_mentioned(kind, name) for kind, _ in context.kind_names.find(pair.translation.prose)):
+    local_kinds = " ".join(kind for kind, _ in context.kind_names.find(pair.translation.prose))
+    if local_kinds and all(_is_mentioned(part, f"{local_kinds} {pair.entry.msgstr}") for part in name.split(".")):
         return True
     last = name.rpartition(".")[2]
     is_own_field = f"/{name}:" in context.path(pair.key)

@@ -24,6 +24,7 @@ from apiglot.i18n.checks.numbers import check_numbers
 from apiglot.i18n.checks.opening import drop_unrepeated_opening
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.placeholders import check_glossary_grammar, check_placeholders
+from apiglot.i18n.checks.raw_markup import check_raw_markup
 from apiglot.i18n.checks.registry import CATEGORIES, CONTENT_CHECKS
 from apiglot.i18n.checks.suppression import check_dismissals, remove_dismissed
 from apiglot.i18n.checks.terms import check_forbidden_terms, check_terms, check_unlisted_terms
@@ -123,7 +124,7 @@ def _check_pair(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[
     shortened = drop_unrepeated_opening(pair, context)
     for check in _COMMON_CHECKS:
         yield from check(shortened, context)
-    for check in (check_formatting, *_LANGUAGE_CHECKS.get(context.language, ())):
+    for check in (check_formatting, check_raw_markup, *_LANGUAGE_CHECKS.get(context.language, ())):
         yield from check(pair, context)
     yield from check_claims(shortened, context, limits)
 

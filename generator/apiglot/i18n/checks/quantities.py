@@ -59,6 +59,15 @@ def _check_units(english: Excerpt, translation: Excerpt, language: str) -> Itera
             return
 
 
+def find_unit_after(text: str, position: int, language: str) -> str:
+    """Return the English name of the unit that follows a number in lower-case text, or an empty string."""
+    if symbol := _SYMBOL.match(text, position):
+        return _SYMBOLS[symbol[0]]
+    start = position + text.startswith((" ", "\u00a0", "-"), position)
+    unit = _compile_units(language).match(text, start)
+    return (unit and unit.lastgroup) or ""
+
+
 def _count_symbols(excerpt: Excerpt) -> Counter[str]:
     return Counter(_SYMBOLS[symbol] for symbol in _SYMBOL.findall(excerpt.raw))
 

@@ -284,10 +284,17 @@ Code, names and numbers:
     severity: error
     content: true
     trigger: A number or its unit was replaced by another, such as `30s` by `30m`. A number that is only missing
-      or only added is a warning, and so is a duration that may be converted, such as 60 seconds to 1 minute.
-      Translated units, local digits and separators, and 0, 1 or 2 in words are accepted (up to 5 in Ukrainian and
-      Korean).
+      or only added is a warning. So are a lost or added minus sign, and a duration that may be converted, such as 60
+      seconds to 1 minute. Translated units, local digits and separators, and 0, 1 or 2 in words are accepted (up to
+      5 in Ukrainian and Korean).
     fix: Use the number that the English has.
+  number-misplaced:
+    severity: warning
+    content: true
+    message: "{first} and {second} seem to have changed places; compare each number and its unit with the English"
+    trigger: Two numbers have exchanged their units, their bounds, the names beside them, the ends of a range, or
+      their sentences. A number that moves together with its unit, bound or name is accepted.
+    fix: Put each number back with its unit and its meaning.
   code-different:
     severity: error
     content: true
@@ -326,6 +333,12 @@ Code, names and numbers:
     trigger: The texts have a different number of `<placeholders>` in angle brackets. Translating their content
       is reported only with the house style.
     fix: Restore the placeholder, or remove the tag that a translation tool added.
+  markup-raw:
+    severity: warning
+    message: the page would show “{mark}” as typed; close the markup, and leave no space inside its marks
+    trigger: The translation has a backtick, an emphasis mark or a part of a link that does not work as markup, and
+      that the English does not show as text.
+    fix: Write the markup as the English does. A Korean particle may follow the closing mark directly.
   tag-left:
     severity: warning
     content: true

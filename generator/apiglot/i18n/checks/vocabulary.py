@@ -121,6 +121,18 @@ NUMBER_WORDS: Mapping[str, Mapping[str, str]] = {
 }
 """Patterns for the small numbers that prose spells out. 0, 1 and 2 are accepted in words in every language."""
 
+MINUS_WORDS = {
+    "es": "menos", "fr": "moins", "it": "meno", "ja": "マイナス", "ko": "마이너스|음수", "pt": "menos", "ru": "минус",
+    "uk": "мінус", "zh": "[负負]",
+}  # fmt: skip
+"""Patterns for a minus sign in words, in the languages that do not write "minus"."""
+RANGES = {
+    "en": ("between # and #", "# (?:to|through) #"),
+    "ko": ("#(?:에서|부터) #", "#[과와] # 사이"),
+    "uk": ("від # до #", "між # (?:і|й|та) #"),
+}
+"""Patterns for a range in words. Each # is a number."""
+
 _RELATIONS = {"at_least": ">=", "at_most": "<=", "above": ">", "below": "<"}
 
 
