@@ -29,6 +29,7 @@ from apiglot.document.nodes import (
 from apiglot.document.phrases import SEPARATOR
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.texts import draft_sources
+from apiglot.document.type_words import spell_type
 from apiglot.model.types import Json
 from apiglot.record import Record
 from apiglot.text.blocks import (
@@ -53,7 +54,9 @@ class Brief(Record, frozen=True, kw_only=True):
 
     name: str
     type: str = ""
-    """The type as displayed, such as `Container array`. Empty for a type that has fields."""
+    """The type in English, such as `Container array`. Empty for a type that has fields."""
+    type_label: str = ""
+    """The same in the locale's language."""
     target: str = ""
     """The full name of the definition that the type refers to, if any."""
     required: bool = False
@@ -152,6 +155,7 @@ class _BriefBuilder:
         return Brief(
             name=node.name if isinstance(node, Entry) else node.title,
             type=str(node.type or ""),
+            type_label="".join(part.text for part in spell_type(node.type, self._locale.phrase)) if node.type else "",
             target=node.target,
             default_json=details.default_json,
             required=bool(required),
@@ -246,8 +250,8 @@ def _tabulate_values(details: Details) -> Details:
 
 
 def _without_state(blocks: Iterable[Block]) -> tuple[Block, ...]:
-    """Drop languages and message keys, for which terminals and editors have no markup."""
-    return map_texts(tuple(blocks), lambda text: replace(text, lang="", context="", msgid="", state="", origin=""))
+    """Drop languages and states, for which terminals and editors have no markup. The English decides the summary."""
+    return map_texts(tuple(blocks), lambda text: replace(text, lang="", context="", state="", origin=""))
 
 
 def _code(text: str) -> str:

@@ -21,6 +21,7 @@ from apiglot.i18n.texts import iter_descriptions
 from apiglot.model.api import Api
 from apiglot.text.blocks import Block, Paragraph, iter_texts, map_texts
 from apiglot.text.description import parse_description
+from apiglot.text.emphasis import has_emphasis, has_paired_marks, restore_emphasis
 from apiglot.text.inline import parse_spans
 
 _MARKUP = re.compile(r"[*_\\]|&#?\w+;|\]\(|^[>#=-]")
@@ -69,6 +70,10 @@ def translate_commonmark(
 
     def convert(source: Text) -> Text:
         result = translate(source)
+        if result.msgid and result.state != "fallback" and has_paired_marks(result.text):
+            english = simplify_markup(source.text) if source.text in texts else source.text
+            if has_emphasis(english):
+                result = replace(result, text=restore_emphasis(result.text, english))
         if source.text not in texts:
             return result
         if isinstance(result, Paragraph) and result.level:

@@ -15,12 +15,15 @@ from typing import Any, TypeVar
 from msgspec.structs import replace
 
 from apiglot.config import SOURCE_LANGUAGE
+from apiglot.document import phrases
 from apiglot.document.commonmark import translate_commonmark
 from apiglot.document.mentions import Mentions
 from apiglot.document.nodes import (
+    Comments,
     Details,
     DiscoveryPage,
     Entry,
+    Example,
     GroupPage,
     GroupRow,
     Link,
@@ -33,11 +36,15 @@ from apiglot.document.nodes import (
     Text,
 )
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
+from apiglot.document.type_words import join_words
+from apiglot.i18n.collation import collation_key, has_alphabet
 from apiglot.i18n.group_titles import translate_group_title
 from apiglot.i18n.translations import Translations
+from apiglot.kubernetes.manifest_yaml import replace_comments
 from apiglot.text.blocks import Block, iter_texts, iter_translatable, map_texts
 from apiglot.text.description import parse_description
-from apiglot.text.inline import iter_leaf_spans, plain_text
+from apiglot.text.inline import plain_text, rewrite_urls
+from apiglot.text.link_titles import LinkTitle, present_links
 
 _T = TypeVar("_T")
 
@@ -62,8 +69,17 @@ class Locale:
         if isinstance(phrase, str):
             return phrase
         if (text := self._phrases.get(phrase)) is None:
-            text = self._phrases[phrase] = self.fill(phrase, {name: ", ".join(each) for name, each in phrase.values})
+            text = self._phrases[phrase] = self.fill(phrase, self._translate_values(phrase))
         return text
+
+    def _translate_values(self, phrase: Phrase) -> dict[str, str]:
+        values = {name: ", ".join(each) for name, each in phrase.values}
+        if values.get("subresource") in phrases.SUBRESOURCE_NAMES:
+            values["subresource"] = self.phrase(phrases.SUBRESOURCE_NAMES[values["subresource"]])
+        # A sentence is prose. A title or label keeps the Latin name.
+        if "kind" in values and phrase.msgid.endswith("."):
+            values["kind"] = self.translations.kind_names.in_prose(values["kind"])
+        return values
 
     def fill(self, phrase: Phrase, values: Mapping[str, str]) -> str:
         """Return a UI string with the given values in place of its own."""
@@ -86,6 +102,18 @@ class Locale:
             state=found.state,
             origin=found.origin,
         )
+
+    def title_links(self, text: Text) -> Text:
+        """Return a translated text with the link titles that its English has, in this language."""
+        if not text.msgid or text.state == "fallback" or "://" not in text.text:
+            return text
+        english = rewrite_urls(text.msgid, self.url_map)
+        return replace(text, text=present_links(text.text, english, self._translate_link_title))
+
+    def _translate_link_title(self, title: LinkTitle) -> tuple[str, str]:
+        # `text` ignores drafts, which could not be labelled inside a link.
+        shown, language = self.translations.text(title.text, title.host)
+        return shown, language if language == SOURCE_LANGUAGE else ""
 
 
 class Document:
@@ -146,7 +174,9 @@ class Document:
 
         A partial gets None: it is included from several folders, so it cannot have relative links.
         """
-        return Mentions(self._kinds, src_uri) if self._kinds and src_uri in self._sources else None
+        if not self._kinds or src_uri not in self._sources:
+            return None
+        return Mentions(self._kinds, src_uri, self.locale.translations.kind_names)
 
     def iter_texts(self, node: object, *, shared: bool = True) -> Iterator[Text]:
         """Yield the texts of a node or a tuple of nodes; `shared=False` skips those of shared parameters."""
@@ -174,21 +204,24 @@ class Document:
     def _localize(self, node: Any) -> Any:
         if isinstance(node, tuple):
             if isinstance(node[0], BLOCK_TYPES):
-                if (blocks := self._blocks.get(node)) is None:
-                    blocks = self._blocks[node] = translate_commonmark(
-                        node, self.locale.translate, self.outline.commonmark, self._link_targets
-                    )
-                return blocks
+                return self._translate_blocks(node)
             return tuple(map(self._localize, node))
         if isinstance(node, Entry) and node.partial:
             return node
         if isinstance(node, BLOCK_TYPES):
-            return map_texts((node,), self.locale.translate)[0]
+            return map_texts((node,), lambda text: self.locale.title_links(self.locale.translate(text)))[0]
+        if isinstance(node, Example):
+            return translate_comments(node, self.locale)
+        return self._localize_attributes(node)
+
+    def _localize_attributes(self, node: Any) -> Any:
         changes = {name: self._localize(child) for name in attributes_with_text(node) if (child := getattr(node, name))}
         if isinstance(node, (GroupPage, GroupRow)):
             changes["title"] = self._translate_group_title(node)
         elif isinstance(node, (DiscoveryPage, ReferencePage)):
             changes |= self._translate_tags(node)
+            if "groups" in changes:
+                changes["groups"] = self._sort_groups(changes["groups"])
         elif isinstance(node, OperationSection) and changes.get("summary"):
             (summary,) = changes["summary"]
             if summary.state != "draft":
@@ -196,6 +229,28 @@ class Document:
             else:  # A heading cannot have the draft label.
                 changes |= {"summary": (), "blocks": (summary, *changes.get("blocks", ()))}
         return replace(node, **changes) if changes else node
+
+    def _translate_blocks(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
+        if (result := self._blocks.get(blocks)) is None:
+            result = translate_commonmark(blocks, self.locale.translate, self.outline.commonmark, self._link_targets)
+            if any("://" in text for text in iter_texts(result)):
+                result = map_texts(result, self.locale.title_links)
+            self._blocks[blocks] = result
+        return result
+
+    @cached_property
+    def groups(self) -> tuple[GroupRow, ...]:
+        """The groups of the reference, in the order of this language."""
+        rows = next((page.groups for page in self.outline.pages if isinstance(page, ReferencePage)), ())
+        return self._sort_groups(self.localize_node(rows))
+
+    def _sort_groups(self, rows: tuple[GroupRow, ...]) -> tuple[GroupRow, ...]:
+        """Sort translated titles alphabetically, within the order that the project sets."""
+        locale = self.locale.translations.locale
+        is_translated = any(row.title != self._sources[row.src_uri].title for row in rows)
+        if not is_translated or not has_alphabet(locale):
+            return rows
+        return tuple(sorted(rows, key=lambda row: (row.order, collation_key(row.title, locale))))
 
     def _translate_group_title(self, node: GroupPage | GroupRow) -> str:
         folder = PurePosixPath(node.src_uri).parent.name
@@ -231,6 +286,22 @@ def _has_tag_title(page: Page) -> bool:
     return isinstance(page, DiscoveryPage) and page.has_tag_title
 
 
+def translate_comments(example: Example, locale: Locale) -> Example:
+    """Return an example with the comments that Apiglot wrote in the language of a locale."""
+
+    def translate(text: str, comments: Comments) -> str:
+        spelled = {english: join_words(words, locale.phrase) for english, words in comments}
+        return replace_comments(
+            text, {english: "".join(part.text for part in parts) for english, parts in spelled.items()}
+        )
+
+    return replace(
+        example,
+        manifest=translate(example.manifest, example.manifest_comments),
+        skeleton=translate(example.skeleton, example.skeleton_comments),
+    )
+
+
 def localize(outline: Outline, locale: Locale) -> Document:
     """Return the Document of an outline in one locale."""
     return Document(outline, locale)
@@ -240,22 +311,3 @@ def localize(outline: Outline, locale: Locale) -> Document:
 def message_id(msgid: str, context: str = "") -> str:
     """Return the short id by which a page's markup refers to a message."""
     return blake2b(f"{context}\0{msgid}".encode(errors="surrogatepass"), digest_size=4).hexdigest()
-
-
-def rewrite_urls(text: str, url_map: Mapping[str, str]) -> str:
-    """Replace link targets and bare URLs in a text, leaving code untouched."""
-    if not any(target in text for target in url_map):
-        return text
-    parts: list[str] = []
-    done = at = 0
-    for span in iter_leaf_spans(text):
-        at = max(text.find(span.text, at), at)
-        if span.kind != "link":
-            at += len(span.text)
-            continue
-        at = max(text.find(span.href, at), at)
-        if span.href in url_map:
-            parts += (text[done:at], url_map[span.href])
-            done = at + len(span.href)
-        at += len(span.href)
-    return "".join((*parts, text[done:]))

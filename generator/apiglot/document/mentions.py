@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache
+from itertools import chain
 
 from apiglot.document.nodes import KindWord, Link
+from apiglot.i18n.kind_names import KindNames
 
 # A placeholder in braces is matched so that the words in it are skipped.
 _NAME = re.compile(r"\{[^}]{0,1000}\}|(?<![\w./@:-])[A-Z][A-Za-z0-9]+(?![A-Za-z0-9_/@-]|\.[A-Za-z])")
@@ -21,21 +23,30 @@ def _capitalized_words(text: str) -> frozenset[str]:
 class Mentions:
     """Tracks one description: only the first mention of each kind is linked, and never on the kind's own pages."""
 
-    def __init__(self, kinds: Mapping[str, KindWord], src_uri: str) -> None:
+    def __init__(self, kinds: Mapping[str, KindWord], src_uri: str, local_names: KindNames | None = None) -> None:
+        self._local_names = local_names
         self._kinds = kinds
         self._src_uri = src_uri
         self._seen: set[str] = set()
 
     def may_occur(self, text: str) -> bool:
         """Return whether a text is worth searching. Most are not."""
-        return any(map(self._lookup, _capitalized_words(text)))
+        local_names = (kind for kind, _ in self._find_local_names(text))
+        return any(map(self._lookup, chain(_capitalized_words(text), local_names)))
 
     def find(self, prose: str) -> Iterator[tuple[int, int, Link]]:
         """Yield the start, end and target of each word to link in a run of text without code or links."""
-        for match in _NAME.finditer(prose):
-            if kind := self._lookup(match[0]):
+        names = [(match[0], match) for match in _NAME.finditer(prose)]
+        names += self._find_local_names(prose)
+        done = 0
+        for name, match in sorted(names, key=lambda found: (found[1].start(), -found[1].end())):
+            if match.start() >= done and (kind := self._lookup(name)):
                 self._seen.add(kind.word)
+                done = match.end()
                 yield match.start(), match.end(), kind.link
+
+    def _find_local_names(self, text: str) -> Iterable[tuple[str, re.Match[str]]]:
+        return self._local_names.find(text) if self._local_names else ()
 
     def _lookup(self, word: str) -> KindWord | None:
         kind = self._kinds.get(word)

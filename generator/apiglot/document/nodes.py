@@ -436,6 +436,10 @@ class Column(Record, frozen=True, kw_only=True):
     """True when kubectl prints it with `-o wide` alone."""
 
 
+Comments = tuple[tuple[str, tuple[Link | TypeWord, ...]], ...]
+"""The English of each comment that Apiglot wrote in a manifest, with the names and UI strings that it consists of."""
+
+
 class Example(Record, frozen=True, kw_only=True):
     """A manifest of a kind."""
 
@@ -448,6 +452,8 @@ class Example(Record, frozen=True, kw_only=True):
     """Whether it contains placeholders in angle brackets."""
     skeleton: str = ""
     """The fields that a manifest can have, as YAML with their types as comments; empty for a kind without any."""
+    manifest_comments: Comments = ()
+    skeleton_comments: Comments = ()
 
 
 class PathFacts(Record, frozen=True, kw_only=True):
@@ -628,6 +634,8 @@ class GroupRow(Record, frozen=True, kw_only=True):
     kinds: tuple[Link, ...] = ()
     kind_badges: tuple[tuple[str, tuple[Badge, ...]], ...] = ()
     """The names of the kinds that have badges, with those badges."""
+    order: int = 0
+    """The group's `order` setting. Groups with the same value are sorted by title."""
 
 
 class LegendRow(Record, frozen=True, kw_only=True):

@@ -18,13 +18,13 @@ from apiglot.document.header import add_header
 from apiglot.document.home import choose_featured, name_release
 from apiglot.document.inline_types import SharedPage, nest_sections
 from apiglot.document.links import find_link_targets
+from apiglot.document.manifests import build_example
 from apiglot.document.nodes import (
     Badge,
     Column,
     DefinitionPage,
     DefinitionsPage,
     DiscoveryPage,
-    Example,
     GroupPage,
     GroupRow,
     KindRow,
@@ -49,7 +49,6 @@ from apiglot.document.sections import TypeSections
 from apiglot.document.sitemap import (
     DEFINITIONS,
     DISCOVERY,
-    EXAMPLE_ANCHOR,
     INDEX,
     ROOT,
     Family,
@@ -61,9 +60,7 @@ from apiglot.document.tags import Tags
 from apiglot.i18n.group_titles import group_title
 from apiglot.i18n.messages import split_texts
 from apiglot.kubernetes.badges import BadgeResolver
-from apiglot.kubernetes.examples import choose_example
 from apiglot.kubernetes.kinds import known_kind
-from apiglot.kubernetes.skeleton import build_skeleton
 from apiglot.model.api import Api, CommonDefinition, Operation, PrinterColumn, Resource
 from apiglot.model.named_values import copy_named_values
 from apiglot.model.paths import RESERVED
@@ -171,7 +168,7 @@ class _OutlineBuilder:
             sections=sections,
             moved=tuple(self._link_moved_types(resource, part) for part in layout.parts),
             path_facts=tuple(self._types.path_facts(resource)),
-            example=self._build_example(resource),
+            example=build_example(resource, self._definitions, self._sitemap),
             operations=self._operations.build(resource),
         )
 
@@ -210,28 +207,6 @@ class _OutlineBuilder:
 
     def _is_deprecated(self, resource: Resource) -> bool:
         return any(badge.id == "deprecated" for badge in self._resource_badges(resource))
-
-    def _build_example(self, resource: Resource) -> Example | None:
-        skeleton = build_skeleton(resource, self._definitions, lambda type_: str(self._sitemap.type_text(type_)))
-        manifest = choose_example(resource, self._definitions)
-        if manifest is None:
-            title, note = phrases.SKELETON_TITLE, phrases.NO_EXAMPLE
-            return (
-                Example(anchor=EXAMPLE_ANCHOR, title=title, notes=(note,), manifest="", skeleton=skeleton)
-                if skeleton
-                else None
-            )
-        return Example(
-            anchor=EXAMPLE_ANCHOR,
-            title=phrases.EXAMPLE_TITLE,
-            notes=(
-                *([phrases.GENERATED_EXAMPLE] if manifest.origin == "generated" else ()),
-                *([phrases.REPLACE_PLACEHOLDERS] if manifest.has_placeholders else ()),
-            ),
-            manifest=manifest.text,
-            placeholders=manifest.has_placeholders,
-            skeleton=skeleton,
-        )
 
     def _build_column(self, column: PrinterColumn) -> Column:
         return Column(
@@ -303,7 +278,7 @@ class _OutlineBuilder:
             title="API groups" if groups else "Contents",
             label=phrases.REFERENCE_TITLE if groups else phrases.CONTENTS,
             intro=phrases.REFERENCE_INTRO,
-            groups=tuple(map(_group_row, sorted(groups, key=self._rank))),
+            groups=tuple(_group_row(page, self._rank(page)[0]) for page in sorted(groups, key=self._rank)),
             definitions=DEFINITIONS if self._api.common else "",
             discovery=DISCOVERY if DISCOVERY in others else "",
             tags=(*(Link(text=page.title, src_uri=page.src_uri) for page in self._overviews), *tags),
@@ -403,7 +378,7 @@ def _subresources(resource: Resource) -> tuple[str, ...]:
     return (*status, f"scale ({', '.join(filter(None, paths))})")
 
 
-def _group_row(page: GroupPage) -> GroupRow:
+def _group_row(page: GroupPage, order: int) -> GroupRow:
     return GroupRow(
         # A group may be called like one of the rows below the groups.
         anchor=anchor_id(page.group or "core") + ("~" if page.group in RESERVED else ""),
@@ -412,4 +387,5 @@ def _group_row(page: GroupPage) -> GroupRow:
         src_uri=page.src_uri,
         kinds=tuple(Link(text=row.title, src_uri=row.src_uri) for row in page.kinds),
         kind_badges=tuple((row.title, row.badges) for row in page.kinds if row.badges),
+        order=order,
     )

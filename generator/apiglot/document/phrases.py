@@ -404,6 +404,36 @@ READ_SUB = N_("Read {subresource}")
 REPLACE_SUB = N_("Replace {subresource}")
 # Translators: {subresource} is the name of a part of an object, such as Scale
 DELETE_SUB = N_("Delete {subresource}")
+SUBRESOURCE_NAMES = {
+    # Translators: {subresource} in a title such as "Read Approval": the decision on a request for a certificate
+    "Approval": NP_("subresource", "Approval"),
+    # Translators: {subresource} in a title such as "Get Connect Attach": the input and output of a running container
+    "Attach": NP_("subresource", "Attach"),
+    # Translators: {subresource} in the title "Create Binding": the assignment of a pod to a node
+    "Binding": NP_("subresource", "Binding"),
+    # Translators: {subresource} in a title such as "Patch Ephemeralcontainers": the ephemeral containers of a pod
+    "Ephemeralcontainers": NP_("subresource", "Ephemeralcontainers"),
+    # Translators: {subresource} in the title "Create Eviction": the removal of a pod from its node
+    "Eviction": NP_("subresource", "Eviction"),
+    # Translators: {subresource} in a title such as "Get Connect Exec": a command that runs in a container
+    "Exec": NP_("subresource", "Exec"),
+    # Translators: {subresource} in the title "Replace Finalize": the finalizers of a namespace
+    "Finalize": NP_("subresource", "Finalize"),
+    # Translators: {subresource} in the title "Read Log": the output of a container
+    "Log": NP_("subresource", "Log"),
+    # Translators: {subresource} in a title such as "Get Connect Portforward": the forwarded ports of a pod
+    "Portforward": NP_("subresource", "Portforward"),
+    # Translators: {subresource} in a title such as "Get Connect Proxy": a proxy to a pod, service or node
+    "Proxy": NP_("subresource", "Proxy"),
+    # Translators: {subresource} in a title such as "Get Connect Proxy Path": the same proxy, with a path to request
+    "Proxy Path": NP_("subresource", "Proxy Path"),
+    # Translators: {subresource} in a title such as "Patch Resize": the CPU and memory of a running pod
+    "Resize": NP_("subresource", "Resize"),
+    # Translators: {subresource} in a title such as "Read Scale": the number of replicas
+    "Scale": NP_("subresource", "Scale"),
+    # Translators: {subresource} in the title "Create Token": a token of a service account
+    "Token": NP_("subresource", "Token"),
+}
 # Translators: the title of the operation that changes parts of an object's status
 PATCH_STATUS = N_("Patch Status")
 # Translators: the title of the operation that returns an object with its status

@@ -81,11 +81,11 @@ class FieldTree(NamedTuple):
 
 def build_reference(api: Api, types: dict[str, TypeBrief], translations: Translations) -> Reference:
     """Combine a model's kinds with the briefs of its types."""
-    labels = (phrases.FIELDS_LABEL, phrases.KNOWN_VALUES, phrases.VALUES_LABEL)
+    labels = (phrases.FIELDS_LABEL, phrases.KNOWN_VALUES, phrases.VALUES_LABEL, phrases.OBJECT)
     return Reference(
         kinds=tuple(_name_kind(resource) for family in group_versions(api) for resource in family),
         types=types,
-        labels={label.msgid: translations.ui(label.msgid) for label in labels},
+        labels={label.msgid: translations.ui(label.msgid, label.context) for label in labels},
     )
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 from typing import Any, get_args, get_type_hints
 
-from apiglot.document.nodes import GroupRow, TypeText
+from apiglot.document.nodes import Example, GroupRow, TypeText
 from apiglot.record import Record
 from apiglot.text.blocks import CodeBlock, EnumTable, ListBlock, Paragraph, Table
 
@@ -24,7 +24,7 @@ def _attributes_with_text(cls: type) -> tuple[str, ...]:
 
 
 def _contains_text(annotation: Any) -> bool:
-    if annotation in BLOCK_TYPES or annotation is GroupRow:
+    if annotation in BLOCK_TYPES or annotation in (GroupRow, Example):
         return True
     if annotation is TypeText:  # It contains others of its kind, and no description.
         return False

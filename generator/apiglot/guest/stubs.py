@@ -27,7 +27,7 @@ from apiglot.writers.forwarding import is_forwarding_page
 
 def iter_titles(document: Document) -> Iterator[tuple[str, str]]:
     """Yield the `src_uri` and title of each page in reading order. Themes print titles as HTML, so they are escaped."""
-    for src_uri, nav_title in build_navigation(document.outline).items():
+    for src_uri, nav_title in build_navigation(document.outline, document.groups).items():
         page = document.page(src_uri)
         title = f"{page.title} {page.gvk.version}" if isinstance(page, ResourcePage) and page.canonical else page.title
         yield src_uri, escape(nav_title or title, quote=False).replace('"', "&quot;")

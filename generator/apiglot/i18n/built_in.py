@@ -22,7 +22,7 @@ from apiglot.i18n.passages import Match, find_translation, iter_matches
 from apiglot.i18n.texts import UI
 
 TITLES_FILE = "titles.yaml"
-"""The titles that Apiglot gives to the groups of Kubernetes, by their English."""
+"""The titles that Apiglot gives to the groups of Kubernetes, by their English, and to links, by `host|English`."""
 GroupFile = dict[str, list[dict[str, str]]]
 """The passages of each path."""
 
@@ -89,13 +89,14 @@ def match_built_in(language: str, messages: Iterable[Message], *, is_kubernetes:
 
     Args:
         language: A language for which `has_built_in` is true.
-        messages: Descriptions and group titles.
+        messages: Descriptions and titles.
         is_kubernetes: False for a REST API, whose "volume" or "node" may mean something else than in Kubernetes.
     """
     own_wordings = _read_own_wordings(language)
     matches = {}
     for message in messages:
-        translation = own_wordings.get(message.msgid, "")
+        is_link_title = message.domain == UI and message.msgctxt
+        translation = own_wordings.get("|".join(message.key) if is_link_title else message.msgid, "")
         if not translation and is_kubernetes and message.domain != UI:
             translation = find_translation(message.msgid, _open_folder(language).find)
         if translation:

@@ -24,6 +24,8 @@ from apiglot.model.api import Api
 from apiglot.record import Record
 from apiglot.text.blocks import iter_translatable
 from apiglot.text.description import parse_description
+from apiglot.text.inline import rewrite_urls
+from apiglot.text.link_titles import LinkTitle, iter_link_titles
 
 
 class Message(Record, frozen=True, kw_only=True):
@@ -374,6 +376,28 @@ def extract_group_titles(titles: Iterable[str]) -> tuple[Message, ...]:
         Message(msgid=title, domain=UI, comment="The title of an API group", paths=(Path(owner=file),), file=file)
         for title in sorted(set(titles) - {""})
     )
+
+
+def extract_link_titles(descriptions: Iterable[Message], url_map: Mapping[str, str]) -> tuple[Message, ...]:
+    """Return a message for each title that pages show in place of a URL. Its context is the host of that URL.
+
+    Args:
+        descriptions: The messages of the API.
+        url_map: The project's replacements for URLs.
+    """
+    titles: dict[LinkTitle, Message] = {}
+    for description in descriptions:
+        for title, url in iter_link_titles(rewrite_urls(description.msgid, url_map)):
+            if title not in titles:
+                titles[title] = Message(
+                    msgid=title.text,
+                    msgctxt=title.host,
+                    domain=UI,
+                    comment=f"The title of a link. Name the page or section that it opens: {url}",
+                    paths=(Path(owner=description.file),),
+                    file=description.file,
+                )
+    return tuple(titles[title] for title in sorted(titles))
 
 
 def combine_messages(

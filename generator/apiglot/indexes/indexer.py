@@ -28,7 +28,7 @@ class Indexer:
         self._document = document
         self._find_link = find_link
         self._filters = TreeFilters(document.outline)
-        self._titles = build_navigation(document.outline)
+        self._titles = build_navigation(document.outline, document.groups)
         self._positions = {src_uri: position for position, src_uri in enumerate(self._titles)}
         overviews = [page.src_uri for page in document.outline.pages if page.template == "overview.md.j2"]
         self._overview = "" if overviews[1:] else "".join(overviews)
@@ -65,9 +65,12 @@ class Indexer:
     def refresh_page(self, src_uri: str, index: PageIndex) -> PageIndex:
         """Update the indexes of a page whose own content is unchanged.
 
-        Links to the catalogs have line numbers, which any edit can move, and the home page quotes other pages.
+        Links to the catalogs have line numbers, which any edit can move, and the home page quotes other pages. A new
+        title of one group moves the others.
         """
-        return self.index_page(src_uri) if index.home else replace(index, coverage=self._measure_page(src_uri))
+        if index.home:
+            return self.index_page(src_uri)
+        return replace(index, position=self._positions[src_uri], coverage=self._measure_page(src_uri))
 
     def _measure_page(self, src_uri: str) -> PageCoverage | None:
         return measure_page(self._document.page(src_uri), self._document, self._find_link)

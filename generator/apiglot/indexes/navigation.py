@@ -5,29 +5,32 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterator
 
-from apiglot.document.nodes import DefinitionPage, GroupPage, Outline, Page, ReferencePage, SplitPage
+from apiglot.document.nodes import DefinitionPage, GroupPage, GroupRow, Outline, Page, ReferencePage, SplitPage
 from apiglot.model.types import version_priority
 
 
-def build_navigation(outline: Outline) -> dict[str, str]:
+def build_navigation(outline: Outline, groups: tuple[GroupRow, ...] = ()) -> dict[str, str]:
     """Return each page's `src_uri` in reading order, with its sidebar title if that differs from its own.
 
-    Groups and kinds are in the order of the index pages, which applies `groups[].order`.
+    Groups and kinds are in the order of the index pages, which applies `groups[].order`. Pass `Document.groups` for
+    the order of one language.
     """
     pages = {page.src_uri: page for page in outline.pages}
     root = next((page for page in outline.pages if isinstance(page, ReferencePage)), None)
-    listed = {uri: title for uri, title in _iter_entries(root, pages) if uri} if root else {}
+    listed = {uri: title for uri, title in _iter_entries(root, groups or root.groups, pages) if uri} if root else {}
     return listed | {uri: "" for uri in pages if uri not in listed}
 
 
-def _iter_entries(root: ReferencePage, pages: dict[str, Page]) -> Iterator[tuple[str, str]]:
+def _iter_entries(
+    root: ReferencePage, groups: tuple[GroupRow, ...], pages: dict[str, Page]
+) -> Iterator[tuple[str, str]]:
     parts = defaultdict(list)
     for page in sorted(pages.values(), key=lambda page: page.title):
         if isinstance(page, SplitPage):
             kind_title = pages[page.kind.src_uri].title
             parts[page.kind.src_uri].append((page.src_uri, page.title.removeprefix(f"{kind_title} ")))
     yield root.src_uri, ""
-    for group in (pages[row.src_uri] for row in root.groups):
+    for group in (pages[row.src_uri] for row in groups):
         yield group.src_uri, ""
         for kind in group.kinds if isinstance(group, GroupPage) else ():
             for uri in dict.fromkeys((kind.src_uri, *(version.src_uri for version in kind.versions))):

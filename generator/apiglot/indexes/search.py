@@ -22,7 +22,7 @@ from apiglot.document.nodes import (
     SplitPage,
     Topic,
 )
-from apiglot.document.texts import draft_sources
+from apiglot.document.texts import draft_sources, first_sentence
 from apiglot.indexes.records import SearchBadge, SearchEntry, SearchPage, Shape
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph
 from apiglot.text.inline import plain_text, split_sentence
@@ -38,7 +38,8 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
     version, intro = "", page.summary if isinstance(page, SplitPage) else page.intro
     aliases: tuple[str, ...] = ()
     apis: tuple[str, ...] = ()
-    texts = [split_sentence(text)[0] for text in _iter_plain(page.blocks[:1])][:1] or [
+    summary = _find_summary(page.blocks)
+    texts = [summary or split_sentence(text)[0] for text in _iter_plain(page.blocks[:1])][:1] or [
         document.locale.phrase(intro or "")
     ]
     if isinstance(page, ResourcePage):
@@ -51,7 +52,7 @@ def build_search_page(page: Page, document: Document) -> SearchPage:
         version, apis = page.version, (page.group_version, page.go_import)
     elif isinstance(page, GroupPage):
         apis, texts = (page.group,), [", ".join(kind.title for kind in page.kinds)]
-    text, rest = split_summary(texts)
+    text, rest = split_summary(texts, summary)
     return SearchPage(
         name=page.title,
         src_uri=page.src_uri,
@@ -76,10 +77,21 @@ def _label_drafts(blocks: tuple[Block, ...], document: Document) -> str:
     return document.locale.phrase(phrases.DRAFT) if draft_sources(blocks) else ""
 
 
-def split_summary(paragraphs: Iterable[str]) -> tuple[str, str]:
-    """Split plain text into the summary that a result shows and the rest, which the browser loads on demand."""
+def _find_summary(blocks: tuple[Block, ...]) -> str:
+    """Return the summary of a translation, which can have several sentences; empty for English."""
+    first = first_sentence(blocks) if blocks and getattr(blocks[0], "msgid", "") else None
+    return " ".join(plain_text(first.text).split()) if first else ""
+
+
+def split_summary(paragraphs: Iterable[str], summary: str = "") -> tuple[str, str]:
+    """Split plain text into the summary that a result shows and the rest, which the browser loads on demand.
+
+    The summary is the first sentence, unless the text starts with the given one.
+    """
     first, *others = [text for each in paragraphs if (text := " ".join(each.split()))] or [""]
     sentence, rest = split_sentence(first)
+    if summary and first.startswith(summary):
+        sentence, rest = summary, first.removeprefix(summary).lstrip()
     if len(sentence) > _MAX_SUMMARY:
         start = sentence[:_MAX_SUMMARY]
         sentence, rest = (start.rpartition(" ")[0] or start).rstrip(",;:") + "…", first
@@ -186,7 +198,8 @@ def _index_badges(badges: Iterable[Badge], document: Document) -> tuple[SearchBa
 @lru_cache(maxsize=4096)
 def _describe(details: Details) -> tuple[str, str]:
     """Return the summary and the remaining searchable text of a type, field or parameter."""
-    text, rest = split_summary(_iter_plain(_searchable_blocks(details)))
+    blocks = _searchable_blocks(details)
+    text, rest = split_summary(_iter_plain(blocks), _find_summary(blocks))
     values = (
         each
         for phrase in (*details.constraints, *details.item_constraints)

@@ -12,13 +12,15 @@ from msgspec import UNSET
 
 from apiglot.errors import SourceError
 from apiglot.kubernetes.example_generator import generate_example, manifest_header
-from apiglot.kubernetes.manifest_yaml import PLACEHOLDER, format_manifest, parse_manifest
+from apiglot.kubernetes.manifest_yaml import PLACEHOLDER, format_manifest, list_comments, parse_manifest
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.validation import Validator
 from apiglot.model.api import Definition, Resource
 from apiglot.record import Record
 
 Origin = Literal["overlay", "sample", "schema", "built-in", "generated"]
+COMMENT_CONTEXT = "example"
+"""The msgctxt of the comments in the built-in examples, which are UI strings."""
 
 
 class Manifest(Record, frozen=True, kw_only=True):
@@ -82,3 +84,12 @@ def built_in_examples() -> Mapping[tuple[str, str], str]:
         for version in (first, *others.split()):
             examples[group + version, kind] = f"apiVersion: {group}{version}\n{body}"
     return examples
+
+
+def list_built_in_comments() -> dict[str, str]:
+    """Return each comment of the built-in examples, with the first kind that has it."""
+    comments: dict[str, str] = {}
+    for (_, kind), text in built_in_examples().items():
+        for comment in list_comments(text):
+            comments.setdefault(comment, kind)
+    return comments

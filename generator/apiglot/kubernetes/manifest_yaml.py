@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator
+import re
+from collections.abc import Iterator, Mapping
 from typing import Any
 
 from apiglot.model.limits import Limits
 from apiglot.model.yaml_reader import parse_source_yaml
 from apiglot.model.yaml_writer import format_scalar
 from apiglot.record import Record
+from apiglot.text.lines import normalize_text
 
 PLACEHOLDER = "<string>"
 """Marks a string that the reader has to supply."""
+_COMMENT = re.compile(r"(?P<start>^ *# |  # )(?P<text>.+)", re.MULTILINE)
+"""A comment as Apiglot writes it: on a line of its own, or after two spaces."""
 
 
 class Commented(Record, frozen=True):
@@ -34,6 +38,22 @@ def parse_manifest(text: str, where: str = "example") -> Any:
 def format_manifest(manifest: Any) -> str:
     """Return JSON data, which may contain `Commented` scalars, as YAML without a final line break."""
     return "\n".join(_lines(manifest, 0))
+
+
+def list_comments(text: str) -> list[str]:
+    """Return the distinct comments of a manifest that Apiglot wrote, without their `#`."""
+    return list(dict.fromkeys(match["text"] for match in _COMMENT.finditer(text)))
+
+
+def replace_comments(text: str, replacements: Mapping[str, str]) -> str:
+    """Replace some of the comments that `list_comments` finds. Each stays on its line."""
+
+    def rewrite(match: re.Match[str]) -> str:
+        if match["text"] not in replacements:
+            return match[0]
+        return match["start"] + " ".join(normalize_text(replacements[match["text"]]).split())
+
+    return _COMMENT.sub(rewrite, text) if replacements else text
 
 
 def strip_comments(value: Any) -> Any:

@@ -21,10 +21,7 @@ def build_skeleton(resource: Resource, definitions: Mapping[str, Definition], ty
     def rows(fields: Iterable[Field], levels: int, pad: str) -> Iterator[str]:
         for field in fields:
             inner = definitions.get(next(iter_references(field.type), ""))
-            comment = type_name(field.type)
-            # An inline type is named after its path, which the indentation already shows.
-            comment = comment.replace(inner.heading, "object") if inner and inner.heading else comment
-            yield f"{pad}{format_scalar(field.name)}:  # {comment}"
+            yield f"{pad}{format_scalar(field.name)}:  # {type_name(field.type)}"
             if not levels:
                 continue
             if inner and isinstance(field.type, Ref):

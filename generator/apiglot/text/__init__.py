@@ -5,6 +5,7 @@
     parser.py        lines to blocks; code.py recognizes code
     blocks.py        the block records and their traversal
     inline.py        code spans, links, emphasis and sentence boundaries
+    link_titles.py   the links of a translation, shown as in its English; emphasis.py and summary.py do likewise
     inference.py     the status that the prose states, such as a deprecation
     defaults.py      the default that the prose states
 

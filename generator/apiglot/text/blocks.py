@@ -9,7 +9,7 @@ from typing import Any, Literal
 from msgspec.structs import replace
 
 from apiglot.record import Record
-from apiglot.text.inline import split_sentence
+from apiglot.text.summary import split_summary
 
 TextState = Literal["", "translated", "draft", "fallback"]
 TextOrigin = Literal["project", "shared", "built-in", ""]
@@ -170,11 +170,11 @@ def _map_block(block: Block, change: Callable[[Any], Any]) -> Block:
 
 
 def split_first_sentence(blocks: tuple[Block, ...]) -> tuple[Paragraph | None, tuple[Block, ...]]:
-    """Return the first sentence, in any language, and the remaining blocks."""
+    """Return the first sentence, or what translates the first English one, and the remaining blocks."""
     if not blocks or not isinstance(blocks[0], Paragraph):
         return None, blocks
     first = blocks[0]
-    sentence, rest = split_sentence(first.text)
+    sentence, rest = split_summary(first.text, first.msgid)
     if not rest:
         return first, blocks[1:]
     return replace(first, text=sentence), (replace(first, text=rest), *blocks[1:])

@@ -7,7 +7,7 @@ plain text. Markup stays in the msgid, so that translators can place it.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from itertools import pairwise
 from typing import Literal
@@ -24,6 +24,8 @@ _MARKUP = re.compile(
     # `` `code` ``, `[text](https://host/x)`, `https://host/a_(b)`; `[a](javascript:x)` is none.
     r"(?<!`)(?P<fence>`+)(?!`)(?P<code>.{1,1000}?)(?<!`)(?P=fence)(?!`)"
     rf"|\[(?P<label>[^\[\]]*[^\[\]\s][^\[\]]*)\]\((?P<target>{_TARGET}|{_PAGE_SCHEME}[^\s()]+)\)"
+    # The result of `titled_url`.
+    rf"|\[(?P<title>[^\[\]]+)\]\(<(?P<titled>{_URL})>\)(?:\{{lang=(?P<lang>[a-z]+)\}})?"
     rf"|(?<![A-Za-z0-9])(?P<address>{_URL})"
     # `<https://host/x>`, and AsciiDoc's `link:https://host/x[text]`.
     rf"|<(?P<automatic>{_URL})>"
@@ -78,6 +80,13 @@ class Span(Record, frozen=True, kw_only=True):
     """The http or https URL of a link, or the result of `page_target`."""
     typed: str = ""
     """The source text of bold, emphasis or a bare URL."""
+    lang: str = ""
+    """The language of a link's title, if the text around it has another."""
+
+    @property
+    def is_bare_url(self) -> bool:
+        """Whether the author wrote only a URL, so that any title is Apiglot's."""
+        return self.kind == "link" and self.typed == self.href
 
     @property
     def page(self) -> tuple[str, str] | None:
@@ -89,6 +98,11 @@ class Span(Record, frozen=True, kw_only=True):
 def page_target(src_uri: str, anchor: str) -> str:
     """Return the target that makes `[label](target)` a link to a page. Each writer turns it into its own URL."""
     return f"{_PAGE_SCHEME}{src_uri}#{anchor}"
+
+
+def titled_url(title: str, url: str, lang: str = "") -> str:
+    """Return the markup for a bare URL that pages show under a title. Plain text still shows the URL."""
+    return f"[{title}](<{url}>)" + (f"{{lang={lang}}}" if lang else "")
 
 
 @lru_cache(maxsize=16_384)
@@ -134,6 +148,35 @@ def iter_leaf_spans(text: str) -> Iterator[Span]:
             yield span
 
 
+def locate_links(text: str) -> Iterator[tuple[int, Span]]:
+    """Yield each link with the position of its URL in the text. URLs in code are not links."""
+    position = 0
+    for span in iter_leaf_spans(text):
+        if span.kind != "link":
+            found = text.find(span.text, position)
+            position = position if found < 0 else found + len(span.text)
+            continue
+        if not span.is_bare_url and span.text != span.href and text.startswith(f"[{span.text}](", position):
+            position += len(span.text)
+        start = text.find(span.href, position)
+        if start >= 0:
+            yield start, span
+            position = start + len(span.href)
+
+
+def rewrite_urls(text: str, url_map: Mapping[str, str]) -> str:
+    """Replace link targets and bare URLs in a text, leaving code untouched."""
+    if not any(target in text for target in url_map):
+        return text
+    parts: list[str] = []
+    done = 0
+    for start, span in locate_links(text):
+        if span.href in url_map:
+            parts += (text[done:start], url_map[span.href])
+            done = start + len(span.href)
+    return "".join((*parts, text[done:]))
+
+
 def _make_text_span(text: str, *, is_escaped: bool) -> Span:
     return Span(kind="text", text=_ESCAPED.sub(r"\1", text) if is_escaped else text)
 
@@ -147,13 +190,10 @@ def _make_markup_span(match: re.Match[str], text: str) -> tuple[Span | None, int
         case "code":
             span = Span(kind="code", text=found.strip()) if found.strip() else None
         case "address":
-            if text[match.end() : match.end() + 1] not in _PLACEHOLDER:
-                address = _strip_url_punctuation(found)
-                is_further = len(address) > _MAX_URL_LENGTH and _FURTHER_READING.search(
-                    text, max(0, match.start() - _MAX_URL_LENGTH), match.start()
-                )
-                shown = _make_link_title(address) if is_further else address
-                return Span(kind="link", text=shown, href=address, typed=address), match.start() + len(address)
+            return _make_url_span(match, text)
+        case "titled" | "lang":
+            url = match["titled"]
+            span = Span(kind="link", text=match["title"], href=url, typed=url, lang=match["lang"] or "")
         case "automatic":
             span = Span(kind="link", text=found, href=found)
         case "target" | "name" | "text":
@@ -173,7 +213,19 @@ def _make_markup_span(match: re.Match[str], text: str) -> tuple[Span | None, int
     return span, match.end()
 
 
-def _make_link_title(address: str) -> str:
+def _make_url_span(match: re.Match[str], text: str) -> tuple[Span | None, int]:
+    """Return the span for a bare URL, or None if it is a template, and its end offset."""
+    if text[match.end() : match.end() + 1] in _PLACEHOLDER:
+        return None, match.end()
+    address = _strip_url_punctuation(match["address"])
+    is_further = len(address) > _MAX_URL_LENGTH and _FURTHER_READING.search(
+        text, max(0, match.start() - _MAX_URL_LENGTH), match.start()
+    )
+    shown = derive_link_title(address) if is_further else address
+    return Span(kind="link", text=shown, href=address, typed=address), match.start() + len(address)
+
+
+def derive_link_title(address: str) -> str:
     """Derive a title such as `API conventions: resources` from a URL; return the URL if it has no words."""
     path, _, section = address.partition("://")[2].partition("#")
     names = [part for part in path.partition("?")[0].split("/")[1:] if part not in _NAMELESS]

@@ -23,6 +23,7 @@ from apiglot.i18n.messages import (
     combine_messages,
     extract_api_messages,
     extract_group_titles,
+    extract_link_titles,
     extract_ui_messages,
     map_plural_names,
 )
@@ -33,6 +34,7 @@ from apiglot.i18n.shared_catalogs import SharedTranslations, match_shared, read_
 from apiglot.i18n.texts import UI, parse_reference
 from apiglot.i18n.texts import Path as MessagePath
 from apiglot.i18n.translations import PseudoTranslations, Translations
+from apiglot.kubernetes.examples import COMMENT_CONTEXT, list_built_in_comments
 from apiglot.kubernetes.metadata import is_custom_resource
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.model.api import Api
@@ -130,14 +132,14 @@ class Languages:
         return found
 
     def built_in(self, locale: str) -> dict[MessageKey, str]:
-        """Return the built-in translations that apply to the project's descriptions and group titles."""
+        """Return the built-in translations that apply to the project's descriptions and titles."""
         if not self._project.config.translations.built_in or not has_built_in(language_of(locale)):
             return {}
         if locale not in self._built_in:
             # The sample's catalogs are a source of built-in translations, so they have to be complete themselves.
             texts = () if self._project.is_sample else self.api_messages
             self._built_in[locale] = match_built_in(
-                language_of(locale), (*texts, *self.group_titles), is_kubernetes=bool(self._project.api.resources)
+                language_of(locale), (*texts, *self.titles), is_kubernetes=bool(self._project.api.resources)
             )
         return self._built_in[locale]
 
@@ -194,12 +196,12 @@ class Languages:
 
     @cached_property
     def messages(self) -> tuple[Message, ...]:
-        """Every message of the project: UI strings, descriptions in model order, and group titles."""
+        """Every message of the project: UI strings, descriptions in model order, and titles."""
         if self._project.is_sample:
-            # The sample's ui.pot is offered to every project, so its own group titles stay out of it.
+            # The sample's ui.pot is offered to every project, so its own titles stay out of it.
             return combine_messages(self.api_messages, self._extract_ui())
         taken = {message.key for message in self.api_messages}
-        texts = (*self.api_messages, *(title for title in self.group_titles if title.key not in taken))
+        texts = (*self.api_messages, *(title for title in self.titles if title.key not in taken))
         return combine_messages(texts, self._extract_ui(), self._built_in_ui())
 
     @cached_property
@@ -213,6 +215,19 @@ class Languages:
         api, config = self._project.visible.api, self._project.config
         stems, groups = Stems(api), {resource.group for resource in api.resources}
         return extract_group_titles(group_title_message(group, stems.group(group), config) for group in groups)
+
+    @cached_property
+    def titles(self) -> tuple[Message, ...]:
+        """The titles that Apiglot gives to the API's groups, and to the links in its descriptions."""
+        return (*self.group_titles, *extract_link_titles(self.api_messages, self._project.config.address_links))
+
+    @cached_property
+    def own_wordings(self) -> frozenset[MessageKey]:
+        """The messages that depend on the release of Apiglot: its UI strings and the titles of links."""
+        if self._project.is_sample:
+            return frozenset()
+        link_titles = (title for title in self.titles if title not in self.group_titles)
+        return frozenset(message.key for message in (*self._built_in_ui(), *link_titles))
 
     def texts(self, api: Api) -> tuple[Message, ...]:
         """Return the messages of another version of the model, without what the project hides."""
@@ -244,7 +259,7 @@ class Languages:
         if self._project.is_sample:
             root = self._project.root
             modules = [(name, (root / name).read_text(encoding="utf-8")) for name in _MODULES]
-            return (*extract_ui_messages(templates, modules), *_extract_rule_sentences())
+            return (*extract_ui_messages(templates, modules), *_extract_rule_sentences(), *_extract_example_comments())
         return extract_ui_messages(templates)
 
 
@@ -272,4 +287,17 @@ def _extract_rule_sentences() -> Iterator[Message]:
             paths=(MessagePath(owner=file),),
             file=file,
             flags=(FLAG,) if "{" in sentence else (),
+        )
+
+
+def _extract_example_comments() -> Iterator[Message]:
+    file = "generator/apiglot/kubernetes/examples.yaml"
+    for comment, kind in list_built_in_comments().items():
+        yield Message(
+            msgid=comment,
+            msgctxt=COMMENT_CONTEXT,
+            domain=UI,
+            comment=f"A comment in the example of the kind {kind}",
+            paths=(MessagePath(owner=file),),
+            file=file,
         )

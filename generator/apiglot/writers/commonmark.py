@@ -85,7 +85,9 @@ class CommonMarkPage(PageMarkdown):
         if span.page:
             return self.link(Link(text=plain_text(span.text), src_uri=span.page[0], anchor=span.page[1]))
         if span.kind == "link":
-            return _external_link(span.text if self.is_brief else span.typed or span.text, span.href)
+            if not self.is_brief:
+                return _external_link(span.typed or span.text, span.href)
+            return _external_link(span.text, span.href, span.lang)
         if span.kind in _TAGS:
             return f"<{_TAGS[span.kind]}>{escape_text(span.text)}</{_TAGS[span.kind]}>"
         before, after = (" " if text.isspace() else "" for text in (span.text[:1], span.text[-1:]))
@@ -295,8 +297,9 @@ def _unlink(markup: str) -> str:
     return _MARKDOWN_LINK.sub(r"\1", markup)
 
 
-def _external_link(text: str, address: str) -> str:
-    return f'<a href="{html.escape(safe_uri(address))}">{escape_text(text)}</a>'
+def _external_link(text: str, address: str, lang: str = "") -> str:
+    language = f' lang="{lang}"' if lang else ""
+    return f'<a href="{html.escape(safe_uri(address))}"{language}>{escape_text(text)}</a>'
 
 
 def _page_anchor(location: ExportLocation) -> str:

@@ -96,7 +96,7 @@ def _type_constraints(reference: Reference, answer: Answer) -> tuple[Block, ...]
 
 
 def _format_term(name: str, brief: Brief) -> str:
-    parts = (markdown.code_span(name), markdown.code_span(brief.type), *map(markdown.inline, brief.marks))
+    parts = (markdown.code_span(name), markdown.code_span(brief.type_label), *map(markdown.inline, brief.marks))
     return SEPARATOR.join(filter(None, parts))
 
 

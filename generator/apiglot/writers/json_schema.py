@@ -234,7 +234,7 @@ def _allow_null(schema: JsonSchema) -> None:
 
 def _annotate(schema: JsonSchema, brief: Brief) -> JsonSchema:
     """Add the hover text, the default and the deprecation flag."""
-    heading = SEPARATOR.join(filter(None, (f"`{brief.type}`" if brief.type else "", *brief.marks)))
+    heading = SEPARATOR.join(filter(None, (f"`{brief.type_label}`" if brief.type else "", *brief.marks)))
     # Editors list the values of an enum themselves.
     blocks = (*(brief.text if "enum" in schema else brief.described), *brief.more)
     link = markdown.link(f"{brief.name} ↗", brief.address) if "://" in brief.address else ""

@@ -284,7 +284,10 @@ def _link(span: Span, context: _Context) -> str:
         href = span.href
         if span.page:
             href = context.prose.link(*span.page) if context.prose.link else ""
-        return f"[{label}]({safe_uri(href)})" if context.links and href else label
+        if not (context.links and href):
+            return label
+        language = attr(lang=span.lang) if span.lang else ""
+        return f"[{label}]({safe_uri(href)}){language}"
     shown = _literal(span.text, context)
     if not context.links:
         return shown

@@ -44,7 +44,9 @@ def format_answer(reference: Reference, answer: Answer, *, width: int = 80, recu
     """Yield an answer wrapped to `width` columns. `recursive` lists nested fields too, without descriptions."""
     title = answer_title(answer)
     # An inline type is named after its path, which would then appear twice.
-    brief = replace(answer.brief, type=answer.brief.type.replace(title, "object")) if "." in title else answer.brief
+    brief = answer.brief
+    if "." in title:
+        brief = replace(brief, type_label=brief.type_label.replace(title, reference.labels[phrases.OBJECT.msgid]))
     yield (Styled(title, "heading"), *_type_and_badges(brief))
     if answer.kind:
         others = f" ({', '.join(answer.versions)})" if answer.versions else ""
@@ -91,7 +93,7 @@ def _badges(brief: Brief) -> str:
 
 def _type_and_badges(brief: Brief) -> Iterator[Styled]:
     if brief.type:
-        yield Styled(f"  {sanitize_value(brief.type)}")
+        yield Styled(f"  {sanitize_value(brief.type_label)}")
     if brief.marks:
         yield Styled(f"  {_badges(brief)}", "warning" if brief.deprecated else "faint")
 

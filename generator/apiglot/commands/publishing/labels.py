@@ -7,7 +7,7 @@ from weakref import WeakKeyDictionary
 
 from apiglot.commands.publishing.generating import create_writer
 from apiglot.config import SOURCE_LANGUAGE
-from apiglot.document.localize import Locale, localize
+from apiglot.document.localize import Locale, localize, translate_comments
 from apiglot.document.nodes import ResourcePage
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
@@ -22,13 +22,13 @@ _labels: WeakKeyDictionary[Languages, tuple[MessageKey, ...]] = WeakKeyDictionar
 
 
 def find_labels(project: ProjectState) -> tuple[MessageKey, ...]:
-    """Return the group titles and the UI strings on the project's pages, in reading order.
+    """Return the titles of groups and links, and the UI strings on the project's pages, in reading order.
 
     Pages are rendered only if a locale has UI strings to translate; otherwise the titles are returned alone.
     """
     languages = project.languages
     if languages not in _labels:
-        titles = tuple(message.key for message in languages.group_titles)
+        titles = tuple(message.key for message in languages.titles)
         ui_strings = (each for each in languages.messages if each.domain == UI and each.key not in titles)
         is_needed = any(message.concerns(locale) for message in ui_strings for locale in languages.targets)
         _labels[languages] = (*titles, *_record_labels(project)) if is_needed else titles
@@ -50,6 +50,8 @@ def _record_labels(project: ProjectState) -> list[MessageKey]:
     writer = create_writer(project, localize(project.outline, locale))
     for page in sorted(project.outline.pages, key=lambda page: not isinstance(page, ResourcePage)):
         writer.render_page(page.src_uri)
+        if isinstance(page, ResourcePage) and page.example:
+            translate_comments(page.example, locale)
         # The field tree has badges and notes of its own.
         trees = TreeBuilder(page, locale)
         trees.build_types()

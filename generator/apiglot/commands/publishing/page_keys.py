@@ -17,7 +17,7 @@ class PageKeys:
     """Digests of the translated content of a Document's pages.
 
     For one model and one set of templates, a page with the same key has the same Markdown, and the same index except
-    for its coverage and the home page.
+    for its position, its coverage and the home page.
     """
 
     def __init__(self, project: ProjectState, document: Document) -> None:

@@ -1,0 +1,76 @@
+"""The example manifest and the skeleton of a kind, with the comments that Apiglot writes in them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from apiglot.document import phrases
+from apiglot.document.nodes import Example, Link, Phrase, TypeWord
+from apiglot.document.sitemap import EXAMPLE_ANCHOR, SiteMap
+from apiglot.document.type_words import join_words
+from apiglot.kubernetes.examples import COMMENT_CONTEXT, Manifest, choose_example
+from apiglot.kubernetes.manifest_yaml import list_comments
+from apiglot.kubernetes.skeleton import build_skeleton
+from apiglot.model.api import Definition, Resource
+from apiglot.model.types import Type, iter_references
+
+_Words = tuple[Link | TypeWord, ...]
+_NO_LINK = Link(text="")
+_GENERATED_COMMENTS = {phrase.msgid: phrase for phrase in (*phrases.SCALAR_TYPES.values(), phrases.INTEGER_OR_STRING)}
+
+
+def build_example(resource: Resource, definitions: Mapping[str, Definition], sitemap: SiteMap) -> Example | None:
+    """Return the example of a kind, or only its skeleton; None if it has neither."""
+    comments: dict[str, _Words] = {}
+
+    def name_type(type_: Type) -> str:
+        words = tuple(_iter_type_words(type_, definitions, sitemap))
+        comment = "".join(part.text for part in join_words(words))
+        if any(isinstance(word, TypeWord) for word in words):
+            comments[comment] = words
+        return comment
+
+    skeleton = build_skeleton(resource, definitions, name_type)
+    manifest = choose_example(resource, definitions)
+    if manifest is None and not skeleton:
+        return None
+    return Example(
+        anchor=EXAMPLE_ANCHOR,
+        title=phrases.EXAMPLE_TITLE if manifest else phrases.SKELETON_TITLE,
+        notes=tuple(_iter_notes(manifest)),
+        manifest=manifest.text if manifest else "",
+        placeholders=manifest is not None and manifest.has_placeholders,
+        skeleton=skeleton,
+        manifest_comments=tuple(_iter_own_comments(manifest)) if manifest else (),
+        skeleton_comments=tuple(comments.items()),
+    )
+
+
+def _iter_notes(manifest: Manifest | None) -> Iterator[Phrase]:
+    if manifest is None:
+        yield phrases.NO_EXAMPLE
+        return
+    if manifest.origin == "generated":
+        yield phrases.GENERATED_EXAMPLE
+    if manifest.has_placeholders:
+        yield phrases.REPLACE_PLACEHOLDERS
+
+
+def _iter_type_words(type_: Type, definitions: Mapping[str, Definition], sitemap: SiteMap) -> Iterator[Link | TypeWord]:
+    inner = definitions.get(next(iter_references(type_), ""))
+    type_text = sitemap.type_text(type_)
+    for word in type_text.words or type_text.parts:
+        # An inline type is named after its path, which the indentation already shows.
+        is_inline = inner is not None and isinstance(word, Link) and word.text == inner.heading != ""
+        yield TypeWord(phrase=phrases.OBJECT, link=_NO_LINK) if is_inline else word
+
+
+def _iter_own_comments(manifest: Manifest) -> Iterator[tuple[str, _Words]]:
+    """Yield the comments that Apiglot wrote. Those in an author's example stay as they are."""
+    for comment in list_comments(manifest.text):
+        name = comment.partition(" (")[0]
+        if manifest.origin == "built-in":
+            yield comment, (TypeWord(phrase=Phrase(msgid=comment, context=COMMENT_CONTEXT), link=_NO_LINK),)
+        elif manifest.origin == "generated" and name in _GENERATED_COMMENTS:
+            format_ = Link(text=comment.removeprefix(name))
+            yield comment, (TypeWord(phrase=_GENERATED_COMMENTS[name], link=_NO_LINK), format_)

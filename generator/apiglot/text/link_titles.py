@@ -1,0 +1,89 @@
+"""Show the URLs of a translation as its English shows them: under a title, or in full.
+
+`parse_spans` decides that from the words before a URL, which works only in English. The Korean verb follows the URL.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator
+from functools import lru_cache
+from typing import NamedTuple
+from urllib.parse import urlsplit
+
+from apiglot.text.inline import Span, derive_link_title, iter_leaf_spans, locate_links, titled_url
+
+_NEXT_SENTENCE = re.compile(r" [^\W\d_]")
+_BRACKETS = str.maketrans("[]", "()")
+
+
+class LinkTitle(NamedTuple):
+    """The title that is derived from a URL. One word can name different things on different sites."""
+
+    host: str
+    text: str
+
+
+TitleTranslator = Callable[[LinkTitle], tuple[str, str]]
+"""Returns the text to show for a title, and its language if that is not the page's."""
+
+
+def iter_link_titles(english: str) -> Iterator[tuple[LinkTitle, str]]:
+    """Yield each title that an English text shows in place of a URL, with that URL."""
+    for span in iter_leaf_spans(english) if "://" in english else ():
+        if span.is_bare_url and span.text != span.href:
+            yield _identify(span.href), span.href
+
+
+def present_links(translation: str, english: str, translate: TitleTranslator) -> str:
+    """Return a translation in which each URL has a title if, and only if, it has one in the English."""
+    if "://" not in translation:
+        return translation
+    titled, untitled = _classify_urls(english)
+    parts, done = [], 0
+    for start, span in locate_links(translation):
+        if not span.is_bare_url:
+            continue
+        end = start + len(span.href)
+        # A translation may link to the same page in its own language, which has the same title.
+        title = _identify(span.href)
+        if title in titled:
+            shown = _format_title(span, *translate(title))
+            shown += "." if titled[title] and _starts_sentence(translation, start, end) else ""
+        elif title in untitled and span.text != span.href:
+            shown = f"<{span.href}>"
+        else:
+            continue
+        parts += (translation[done:start], shown)
+        done = end
+    return "".join((*parts, translation[done:]))
+
+
+@lru_cache(maxsize=4096)
+def _classify_urls(english: str) -> tuple[dict[LinkTitle, bool], set[LinkTitle]]:
+    """Return the titled URLs, each with whether its sentence lacks a full stop, and the URLs that are shown in full."""
+    titled, untitled = {}, set()
+    for start, span in locate_links(english):
+        if span.is_bare_url and span.text == span.href:
+            untitled.add(_identify(span.href))
+        elif span.is_bare_url:
+            following = english[start + len(span.href) :]
+            titled[_identify(span.href)] = following[:1] == " " and following[1:2].isupper()
+    return titled, untitled
+
+
+def _starts_sentence(text: str, start: int, end: int) -> bool:
+    """Return whether a new sentence follows a URL without a full stop. A title would run into it."""
+    following = _NEXT_SENTENCE.match(text, end)
+    if following is None or following[0].islower():
+        return False
+    # A script without capitals shows nothing, but no sentence continues after "More info: URL".
+    return following[0].isupper() or text.endswith(": ", 0, start)
+
+
+def _format_title(span: Span, title: str, lang: str) -> str:
+    return titled_url(" ".join(title.translate(_BRACKETS).split()) or span.href, span.href, lang)
+
+
+def _identify(url: str) -> LinkTitle:
+    return LinkTitle(urlsplit(url).netloc.lower().removeprefix("www."), derive_link_title(url))

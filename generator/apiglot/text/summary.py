@@ -1,0 +1,50 @@
+"""Find the summary of a translation: the sentences that translate the first sentence of its English."""
+
+from __future__ import annotations
+
+import re
+import unicodedata
+from functools import lru_cache
+
+from apiglot.text.inline import split_sentence, split_sentences
+
+_LINK = re.compile(r"\[[^\[\]]*\]\(<[^<>]*>\)(?:\{lang=[\w-]+\})?|https?://\S*[^\s.]")
+_MIN_SHARE = 0.6
+"""A sentence with less than this share of the expected length translates only a part of the English one."""
+
+
+@lru_cache(maxsize=16_384)
+def split_summary(text: str, english: str = "") -> tuple[str, str]:
+    """Return the summary of a text and what follows it. `english` is the source of a translated text.
+
+    The summary is the first sentence, unless the translator made several of it: "Mode is optional: the mode bits"
+    must not be summarized as "Mode is optional."
+    """
+    summary, rest = _split_outside_links(text)
+    if not rest or english in {"", text}:
+        return summary, rest
+
+    first, *others = split_sentences(english) or [english]
+    expected = _measure(text) * _measure(first) / _measure(english)
+    # Only a sentence that the rest of the English does not account for can belong to the first one.
+    while len(split_sentences(rest)) > len(others) and (not others or _measure(summary) < _MIN_SHARE * expected):
+        remainder = _split_outside_links(rest)[1]
+        longer = text[: len(text) - len(remainder)].rstrip()
+        if _measure(longer) - expected >= expected - _measure(summary):
+            break
+        summary, rest = longer, remainder
+    return summary, rest
+
+
+def _split_outside_links(text: str) -> tuple[str, str]:
+    """Split off the first sentence. A full stop in the title of a link does not end it."""
+    masked = _LINK.sub(lambda link: "x" * len(link[0]) if link[0][0] == "[" else link[0], text)
+    sentence, rest = split_sentence(masked)
+    return text[: len(sentence)], text[len(text) - len(rest) :]
+
+
+def _measure(text: str) -> int:
+    """Return a length that is comparable between scripts. It is never 0, and links do not count."""
+    words = _LINK.sub("", text)
+    wide = 0 if words.isascii() else sum(unicodedata.east_asian_width(letter) == "W" for letter in words)
+    return 1 + len(words) + wide
