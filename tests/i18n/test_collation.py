@@ -17,4 +17,4 @@ from apiglot.i18n.collation import collation_key
 def test_the_order_is_that_of_a_dictionary(locale, titles):
     expected = titles.split(", ")
 
-    assert sorted(reversed(expected), key=lambda title: collation_key(title, locale)) == expected
+    assert sorted(set(expected), key=lambda title: collation_key(title, locale)) == expected

@@ -48,7 +48,9 @@ def test_a_link_title_is_marked_as_english_until_it_is_translated(tmp_path):
     edit_entry(project, "ko", LINKED, msgstr=f"온도이다. 자세한 내용은 {URL} 문서를 참고한다.")
     assert read_links(build_page(project, "ko")) == {(TITLE, "en")}
 
-    edit_entry(project, "ko", TITLE, "ui", msgstr="목표 온도")
+    catalog = po_file(project, "ko", "ui")
+    entry = f'msgctxt "example.com"\nmsgid "{TITLE}"\nmsgstr "'
+    catalog.write_text(catalog.read_text("utf-8").replace(entry, f"{entry}목표 온도"), "utf-8")
 
     assert read_links(build_page(project, "ko")) == {("목표 온도", None)}
     assert URL in run(project, "explain", "lamp.spec.heat", "--locale", "ko")
@@ -64,7 +66,7 @@ def test_comments_titles_and_type_words_are_translated(tmp_path):
     assert "count: 1  # ціле число або рядок" in text
     assert page.xpath('string(//*[@id="read-scale"])').startswith("Читання масштабу")
     assert "масив string" in run(project, "explain", "lamp.spec.modes", "--locale", "uk")
-    answer = json.loads(run(project, "explain", "lamp.spec.modes", "--locale", "uk", "--format", "json"))
+    answer = json.loads(run(project, "explain", "lamp.spec.modes", "--locale", "uk", "-o", "json"))
     assert answer["type"] == "string array"
 
 

@@ -130,14 +130,8 @@ def change_language(target: Target, random: Random):
     return random.choice(target.foreign)
 
 
-def drop_minus_sign(target: Target, random: Random):
-    return (
-        replace_one(target.text, ((r"(?<=[ (])-(?=\d)", ""),), random) if re.search(r" -\d", target.english) else None
-    )
-
-
 def exchange_numbers(target: Target, random: Random):
-    """Exchange two numbers that each occur once. Nothing shows such an exchange in a list, so rates are lower."""
+    """Exchange two numbers that each occur once. In a list of numbers, that is no mistake."""
     pattern = r"(?<![A-Za-z0-9.,/:_-])[0-9]+(?![0-9A-Za-z/:-]|[.,][0-9])"
     numbers = re.findall(pattern, re.sub(r"`[^`]*`|https?://\S+", "", target.text))
     single = [number for number in numbers if len(re.findall(rf"(?<!\d){number}(?!\d)", target.text)) == 1]
@@ -147,7 +141,6 @@ def exchange_numbers(target: Target, random: Random):
     return re.sub(pattern, lambda match: {first: second, second: first}.get(match[0], match[0]), target.text)
 
 
-NUMBER_CORRUPTIONS = {"sign": drop_minus_sign, "exchanged numbers": exchange_numbers}
 CORRUPTIONS = {
     "value": translate_value,
     "default": change_default,

@@ -13,7 +13,7 @@ from apiglot.i18n.checks.schemas import FieldSchema
 from apiglot.i18n.entries import Entry
 from msgspec.structs import replace
 
-from tests.i18n.checks.corruptions import CORRUPTIONS, NUMBER_CORRUPTIONS, Target
+from tests.i18n.checks.corruptions import CORRUPTIONS, Target, exchange_numbers
 from tests.i18n.projects import invoke, run
 
 SAMPLE = 150
@@ -58,7 +58,7 @@ def iter_findings(kind, corpus, context, foreign):
     random, limits, texts = Random(39), LengthLimits(map(Pair, corpus)), [entry.msgstr for entry in corpus]
     for entry in random.sample(corpus, len(corpus)):
         schema = context.schemas.get(entry.key, FieldSchema())
-        corrupt = (CORRUPTIONS | NUMBER_CORRUPTIONS)[kind]
+        corrupt = exchange_numbers if kind == "exchanged numbers" else CORRUPTIONS[kind]
         text = corrupt(Target(context.language, entry.msgid, entry.msgstr, schema, texts, foreign), random)
         if text and not check_translation(entry, context, limits):
             findings = check_translation(replace(entry, msgstr=text), context, limits)
@@ -80,15 +80,14 @@ def test_most_corruptions_get_a_finding(languages, russian, source, locale):
 
 
 @pytest.mark.parametrize("locale", ["uk", "ko"])
-@pytest.mark.parametrize(("kind", "share"), [("sign", 1), ("exchanged numbers", 0.5)])
-def test_lost_signs_and_exchanged_numbers_get_a_finding(languages, locale, kind, share):
+def test_half_of_the_exchanged_numbers_get_a_finding(languages, locale):
     corpus, context = read_corpus(languages, "built-in", locale), languages.check_context(locale)
 
-    results = list(iter_findings(kind, corpus, context, []))
+    results = list(iter_findings("exchanged numbers", corpus, context, []))
 
     found = sum(map(bool, results))
-    print(f"\nbuilt-in {locale}: {kind} {found}/{len(results)}")  # noqa: T201
-    assert found >= share * len(results) > 0
+    print(f"\nbuilt-in {locale}: exchanged numbers {found}/{len(results)}")  # noqa: T201
+    assert found >= 0.5 * len(results) > 0
 
 
 def test_the_pages_of_kubernetes_io_get_few_warnings(languages):

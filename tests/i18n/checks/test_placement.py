@@ -38,6 +38,8 @@ def test_a_changed_sign_gets_a_warning(locale, english, text):
         ("ko", CYCLE, "30분 동안 가열하고 5초 동안 쉰다."),
         ("ja", CYCLE, "5秒加熱し、30分休止します。"),
         ("ko", "At least 3 and at most 9 cups.", "9컵 이상 3컵 이하이다."),
+        ("uk", "Adds 4 cups in 15s.", "Додає 15 чашок за 4 секунди."),
+        ("ko", "Between 1 and 30 seconds.", "30초에서 1초 사이이다."),
         ("uk", "Between 10 and 90 degrees.", "Від 90 до 10 градусів."),
         ("uk", "Sets `low` to 4 and `high` to 7.", "Задає для `low` 7, а для `high` 4."),
         ("de", "It heats to 80 degrees. It cools to 20 degrees.", "Es heizt auf 20 Grad. Es kühlt auf 80 Grad."),

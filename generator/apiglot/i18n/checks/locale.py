@@ -40,7 +40,6 @@ from apiglot.text.inline import split_sentences
 _PairCheck = Callable[[Pair, Context], Iterator[Hit]]
 _COMMON_CHECKS: tuple[_PairCheck, ...] = (
     check_placeholders,
-    check_language,
     check_meaning,
     check_numbers,
     check_code,
@@ -124,7 +123,7 @@ def _check_pair(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[
     shortened = drop_unrepeated_opening(pair, context)
     for check in _COMMON_CHECKS:
         yield from check(shortened, context)
-    for check in (check_formatting, check_raw_markup, *_LANGUAGE_CHECKS.get(context.language, ())):
+    for check in (check_language, check_formatting, check_raw_markup, *_LANGUAGE_CHECKS.get(context.language, ())):
         yield from check(pair, context)
     yield from check_claims(shortened, context, limits)
 

@@ -27,10 +27,9 @@ def drop_unrepeated_opening(pair: Pair, context: Context) -> Pair:
     if match is None or not _is_own_name(match, pair, context):
         return pair
 
-    rest = msgid[: match.start("opening")] + msgid[match.end("opening") :]
-    if _count(match["name"], pair.entry.msgstr) > _count(match["name"], rest):
+    if _has_name(match["name"], pair, context):
         return pair
-    return pair.with_english(rest)
+    return pair.with_english(msgid[: match.start("opening")] + msgid[match.end("opening") :])
 
 
 def _is_own_name(opening: re.Match[str], pair: Pair, context: Context) -> bool:
@@ -54,6 +53,8 @@ def _fold(name: str) -> str:
     return re.sub(r"[\W_]", "", name).casefold()
 
 
-def _count(name: str, text: str) -> int:
+def _has_name(name: str, pair: Pair, context: Context) -> bool:
     # A placeholder may have a modifier before its closing brace.
-    return len(re.findall(rf"(?<![A-Za-z]){re.escape(name.rstrip('}'))}(?![A-Za-z])", text, re.IGNORECASE))
+    if re.search(rf"(?<![A-Za-z]){re.escape(name.rstrip('}'))}(?![A-Za-z])", pair.entry.msgstr, re.IGNORECASE):
+        return True
+    return any(kind == name and match.start() == 0 for kind, match in context.kind_names.find(pair.entry.msgstr))

@@ -97,8 +97,10 @@ def _is_kept(number: str, english: _Labels, translated: _Labels) -> bool:
 def _label_units(text: Excerpt, language: str) -> _Labels:
     labels: _Labels = {}
     for number in _NUMBER.finditer(text.lower):
-        if unit := find_unit_after(text.lower, number.end(), language):
-            labels.setdefault(_read(number[0]), set()).add(unit)
+        is_percent = text.lower.startswith(("%", " %", "\u00a0%"), number.end())
+        # Having no unit is a label too: in "4 pods in 15s", the seconds cannot go to the 4.
+        unit = "percent" if is_percent else find_unit_after(text.lower, number.end(), language)
+        labels.setdefault(_read(number[0]), set()).add(unit)
     return labels
 
 
@@ -129,7 +131,7 @@ def _pair_in_order(text: Excerpt, words: list[tuple[int, str]]) -> _Labels:
 
 def _label_range_ends(text: Excerpt, language: str) -> _Labels:
     labels: _Labels = {}
-    for wording in (f"#(?:{_DASH}| ?[~\uff5e] ?)#", *RANGES.get(language, ())):
+    for wording in (f"#(?:{_DASH}| ?[~\uff5e] ?)#", r"# ?<=? ?\w+ ?<=? ?#", *RANGES.get(language, ())):
         for start, end in re.findall(wording.replace("#", f"({_NUMBER.pattern})"), text.lower):
             labels.setdefault(_read(start), set()).add("from")
             labels.setdefault(_read(end), set()).add("to")
