@@ -16,7 +16,7 @@ from apiglot.workspace.documents import build_document
 from msgspec.structs import replace
 
 from tests.i18n.builders import message
-from tests.i18n.projects import invoke, read_stats, run
+from tests.i18n.projects import invoke, read_stats, run, write_crd
 
 RELEASES = ("1.35", "1.36")
 LOCALES = ("uk", "ko")
@@ -87,7 +87,7 @@ def test_the_checks_find_no_error_and_no_unexplained_warning(releases, cnpg, loc
 def test_no_english_description_ships(kubernetes, locale):
     stored = "".join(file.read_text(encoding="utf-8") for file in built_in_folder(locale).iterdir())
     sentences = (
-        each.msgid for each in kubernetes.languages.messages if len(re.findall(r" [a-z]+(?= )", each.msgid)) > 5
+        each.msgid for each in kubernetes.languages.api_messages if len(re.findall(r" [a-z]+(?= )", each.msgid)) > 5
     )
 
     assert [sentence for sentence in sentences if sentence in stored] == []
@@ -116,9 +116,20 @@ def test_a_description_matches_at_any_path_but_not_after_a_change(kubernetes):
     assert not match_built_in("uk", [original], is_kubernetes=False)
 
 
-@pytest.mark.parametrize("locale", ["uk", "ko"])
-def test_an_english_plural_is_not_taken_for_the_name_of_a_kind(kubernetes, locale):
+@pytest.mark.parametrize(("locale", "name"), [("uk", "StorageClass(?!es)"), ("ko", "스토리지클래스")])
+def test_an_english_plural_is_not_taken_for_the_name_of_a_kind(kubernetes, locale, name):
     translations = kubernetes.languages.translations(locale)
 
-    assert re.search("StorageClass(?!es)", translations.lookup("items is the list of StorageClasses").text)
+    assert re.search(name, translations.lookup("items is the list of StorageClasses").text)
     assert "Endpoints" in translations.lookup("items is the list of Endpoints").text
+
+
+def test_a_custom_kind_does_not_get_the_korean_name_of_a_built_in_one(kubernetes, tmp_path):
+    crd = write_crd(tmp_path, {"watts": "The power."})
+    crd.write_text(crd.read_text().replace("Lamp", "Service").replace("lamps", "services"))
+
+    built_in, custom = (each.languages.translations("ko") for each in (kubernetes, load(crd)))
+
+    assert "서비스" in built_in.lookup("name of the Service").text
+    assert "Service" in custom.lookup("The name of the Service.").text
+    assert custom.lookup("The name of the Service.").state == "translated"

@@ -1,11 +1,15 @@
 """Korean prose names a kind in Hangul if the glossary does."""
 
 import pytest
+from apiglot.document.mentions import Mentions
+from apiglot.document.nodes import KindWord, Link
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import Names
+from apiglot.i18n.checks.terms import find_glossary_terms
 from apiglot.i18n.entries import Entry
 from apiglot.i18n.glossary import Glossary, parse_glossary
+from apiglot.i18n.kind_names import KindNames
 from apiglot.i18n.translations import Translations
 
 GLOSSARY = parse_glossary(
@@ -58,3 +62,17 @@ def test_the_checks_accept_the_name_of_the_same_kind(name, expected):
     entry = Entry(msgid="Lists the PersistentVolumes.", msgstr=f"{name}의 목록이다.")
 
     assert [finding.check for finding in check_translation(entry, context)] == expected
+
+
+def test_the_first_mention_of_a_kind_is_linked_in_either_script():
+    kinds = {"DaemonSet": KindWord(word="DaemonSet", link=Link(text="", src_uri="daemon-set.md"), own=())}
+    mentions, text = Mentions(kinds, "pod.md", KindNames("ko", GLOSSARY)), "파드는 데몬셋(DaemonSet)의 데몬셋이다."
+
+    assert mentions.may_occur("데몬셋이다.")
+    assert [text[start:end] for start, end, _ in mentions.find(text)] == ["데몬셋"]
+
+
+def test_a_model_is_told_the_names_of_the_kinds_in_a_text():
+    rows = find_glossary_terms("Lists the DaemonSets of a Lease.", Context(locale="ko", glossary=GLOSSARY))
+
+    assert [row.terms for row in rows] == [("데몬셋",)]

@@ -67,12 +67,15 @@ LAYOUT = [
     "ReferencePage.changes",
     "ReferencePage.tags",
     "ReferencePage.featured",
+    "GroupRow.order",
 ]
 """Attributes that control links and presentation."""
 RESTATED = [
     "default_json",
     "rbac_verbs",
     "placeholders",
+    "manifest_comments",
+    "skeleton_comments",
     "reason",
     "column_names",
     "plural",

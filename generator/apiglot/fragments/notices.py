@@ -128,7 +128,8 @@ def _mark_english(root: Any) -> None:
     """Give a class to the first English text of each field, parameter or introduction of a section."""
     marked = set()
     section = root
-    for element in root.xpath(".//*[@lang] | .//h1 | .//h2 | .//h3 | .//h4"):
+    # The English title of a link does not make its text English.
+    for element in root.xpath(".//*[@lang][not(self::a)] | .//h1 | .//h2 | .//h3 | .//h4"):
         if element.get("lang") is None:
             section = element
             continue

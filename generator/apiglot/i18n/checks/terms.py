@@ -170,4 +170,11 @@ def check_unlisted_terms(msgids: Iterable[str], context: Context) -> Iterator[Hi
 def find_glossary_terms(msgid: str, context: Context) -> list[Term]:
     """Return the glossary rows, built-in ones included, that recommend a translation for a term in an English text."""
     names = context.index(TermIndex).terms(msgid)
-    return [row for row in context.glossary.terms if row.terms and row.pos != "kind" and _normalize_term(row) in names]
+    words = split_english_words(msgid).written
+
+    def is_mentioned(row: Term) -> bool:
+        if row.pos != "kind":
+            return _normalize_term(row) in names
+        return bool(context.kind_names) and any(form in words for form in _inflect_english(row.en))
+
+    return [row for row in context.glossary.terms if row.terms and is_mentioned(row)]
