@@ -79,8 +79,9 @@ def _label_drafts(blocks: tuple[Block, ...], document: Document) -> str:
 
 def _find_summary(blocks: tuple[Block, ...]) -> str:
     """Return the summary of a translation, which can have several sentences; empty for English."""
-    first = first_sentence(blocks) if blocks and getattr(blocks[0], "msgid", "") else None
-    return " ".join(plain_text(first.text).split()) if first else ""
+    if not (blocks and isinstance(blocks[0], Paragraph) and blocks[0].msgid):
+        return ""
+    return " ".join(plain_text(first_sentence(blocks).text).split())
 
 
 def split_summary(paragraphs: Iterable[str], summary: str = "") -> tuple[str, str]:

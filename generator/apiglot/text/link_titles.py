@@ -40,7 +40,8 @@ def present_links(translation: str, english: str, translate: TitleTranslator) ->
     if "://" not in translation:
         return translation
     titled, untitled = _classify_urls(english)
-    parts, done = [], 0
+    parts: list[str] = []
+    done = 0
     for start, span in locate_links(translation):
         if not span.is_bare_url:
             continue
