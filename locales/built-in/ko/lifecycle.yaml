@@ -1,7 +1,7 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.lifecycle.v1alpha1.Eviction:
-- 10535dfe6d6ec15b A108: '이빅션(Eviction)은 축출 절차를 시작하며, 이상적인 경우 그 결과로 .spec.target이 그레이스풀하게 축출된다(예: 파드 종료).'
+- 10535dfe6d6ec15b A108: '이빅션(Eviction)은 .spec.target을 가능한 한 그레이스풀하게 축출(예: 파드 종료)하기 위한 축출 절차를 시작한다.'
 - 39760adb32cf05f9 A47A7A28A8: evictionrequest-controller는 모든 이빅션리퀘스트의 의도를 관측하여 이빅션으로 변환한다.
   35e6ef0941551db6 90453f813a980941 A11A16: 이 컨트롤러가 이빅션의 라이프사이클을 관리한다.
   0771bd39c3b9240a bcfb1c77ce22047d A77: 요청자는 요청을 철회한 후에도 .status.requesters에 남는다.
@@ -39,7 +39,7 @@ io.k8s.api.lifecycle.v1alpha1.EvictionPodReference/uid:
   2f279b8283507352 b3de576b343404c2 A50AAAA8: 대상의 .metadata.uid에서 확인할 수 있으며 8-4-4-4-12 형식의 소문자 UUID이다.
   66e5d95085c81685 7d4dd646b1f8e531 A18: 이 필드는 필수이다.
 io.k8s.api.lifecycle.v1alpha1.EvictionRequest:
-- 5babb8cf19df1432 A7A95: '이빅션리퀘스트(EvictionRequest)는 이상적인 경우 .spec.target의 그레이스풀한 축출(예: 파드 종료)로 이어지는 요청을 정의한다.'
+- 5babb8cf19df1432 A7A95: '이빅션리퀘스트(EvictionRequest)는 .spec.target을 가능한 한 그레이스풀하게 축출(예: 파드 종료)하기 위한 요청을 정의한다.'
 - 4bbb6bdc272f0bc3 A82: 같은 대상의 요청자가 모두 축출 의도를 철회하면 축출이 취소된다.
   43d0729e12941e80 cca30ee358a347bc A9A7A29: 이빅션리퀘스트를 삭제하는 것도 철회로 간주한다.
   536ee40987833e2d 26681a65f335c64f A6A7A41A37: 대상의 이빅션리퀘스트가 모두 제거되면 해당 이빅션도 결국 가비지 수집된다.
@@ -48,7 +48,7 @@ io.k8s.api.lifecycle.v1alpha1.EvictionRequest:
 - 7ab64b49ecdf1ab7 A35A7A10A17: 일반적으로 이빅션리퀘스트와 이빅션은 다대다 관계이다.
   7ac54ddf974ae2d4 40afa1fb62f14826 A28: 대상이 파드이면 다대일 관계이다.
 - 2833cdeb898be6f3 A44: 대상마다 응답자 집합을 지정할 수 있다.
-  8b890d42f9ead394 79f94d82c37646ba A82A26: 응답자는 이빅션 오브젝트를 관측하며, 축출 로직을 구현하고 이빅션의 상태에 진행 상황을 업데이트한다.
+  8b890d42f9ead394 79f94d82c37646ba A82A26: 응답자는 이빅션 오브젝트를 관측하며, 축출 로직을 구현하고 진행 상황을 이빅션의 상태에 반영한다.
 io.k8s.api.lifecycle.v1alpha1.EvictionRequest/spec:
 - b395748bb15ad29a 42: 축출 요청의 명세를 정의한다.
   cc7e627935eaf53c 832d4b5326edb487 82: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
@@ -78,7 +78,7 @@ io.k8s.api.lifecycle.v1alpha1.EvictionRequestStatus/conditions:
 - 21cba835391f1c36 A7A27A5A8A39: 이빅션리퀘스트 고유의 컨디션은 TargetEvicted와 Failed이다(evictionrequest-controller가 관리한다).
 io.k8s.api.lifecycle.v1alpha1.EvictionRequestStatus/observedGeneration:
 - 9dac74db868b994f 8A11A7A63: evictionrequest-controller가 관측한 이빅션리퀘스트의 .metadata.generation이다.
-  407b0fbf2abe5121 96c1e6e670bc1fff A64: 관측된 세대 값은 음수일 수 없으며 증가만 할 수 있다.
+  407b0fbf2abe5121 96c1e6e670bc1fff A64: 관측된 세대 값은 음수일 수 없으며 늘릴 수만 있다.
   bd0a989a86e98715 824d263ed913edc6 A16: 최솟값은 1이다.
   a7f748cc1aaa8978 68d558b018802f93 A44: 이 필드는 evictionrequest-controller가 관리한다.
 io.k8s.api.lifecycle.v1alpha1.EvictionRequestTarget:
@@ -99,7 +99,7 @@ io.k8s.api.lifecycle.v1alpha1.EvictionStatus/conditions:
 - 84e728d9b01150b8 A5A70: 'TargetEvicted는 대상이 축출되었다는 뜻이다(예: 파드가 종료되거나 삭제됨).'
 io.k8s.api.lifecycle.v1alpha1.EvictionStatus/observedGeneration:
 - 01f90a16c6aaf2aa 8A11A64: evictionrequest-controller가 관측한 이빅션의 .metadata.generation이다.
-  7dbf9f6326397549 96c1e6e670bc1fff A64: 관측된 세대 값은 음수일 수 없으며 증가만 할 수 있다.
+  7dbf9f6326397549 96c1e6e670bc1fff A64: 관측된 세대 값은 음수일 수 없으며 늘릴 수만 있다.
   cdb685de77c7f31f 824d263ed913edc6 A16: 최솟값은 1이다.
   f3964968cba7df4a 68d558b018802f93 A44: 이 필드는 evictionrequest-controller가 관리한다.
 io.k8s.api.lifecycle.v1alpha1.EvictionStatus/requesters:
@@ -111,14 +111,14 @@ io.k8s.api.lifecycle.v1alpha1.EvictionStatus/responders:
 - d160e742343100e2 67: 선언된 각 응답자의 축출 절차 상태를 나타낸다.
 - 0c54064757b86e65 A3A8A83: 각 ResponderStatus는 evictionrequest-controller가 초기화하고, 그 후에는 지정된 응답자가 관리한다.
 - a6f8bf96403691eb A74A9: 응답자 목록은 .status.targetResponders와 길이 및 .name 필드가 같아야 한다.
-  4f4e9feab6795071 9478157e11981cc9 A29A18A44: .targetResponders[].state가 Active인 .name의 응답자만 업데이트해야 하며, 이 응답자만 변경할 수 있다.
+  4f4e9feab6795071 9478157e11981cc9 A29A18A44: .name에 해당하는 .targetResponders[].state가 Active인 응답자 항목만 업데이트해야 하며, 변경도 이 항목에만 허용된다.
   9183e0f00ae1b063 1d5c1f2e12d0c18e A36: 목록을 처음 초기화하는 것은 허용된다.
 io.k8s.api.lifecycle.v1alpha1.EvictionStatus/targetResponders:
-- 8f7bd20ebe902ce5 6A107: 대상을 그레이스풀하게 축출할 수 있도록 이 이빅션에 언젠가 응답해야 하는 응답자를 참조한다.
+- 8f7bd20ebe902ce5 6A107: 대상을 그레이스풀하게 축출할 수 있도록 이 이빅션에 차례가 되면 응답해야 하는 응답자를 참조한다.
   8fb0c4a0f3f4f5b8 ccdcc2811edc37fa A82A15A5A18: 응답자는 지정된 우선순위에 따라 차례로 선택되며, 선택되면 TargetResponder의 .state 필드가 Active 상태로 설정된다.
   3c409e0391e0c8ae c2e57c932750a119 A42: 액티브 응답자는 최대 1개만 허용된다.
   659770efdff67caa ad3a1205225786d9 A34A10A9A13: 각 응답자는 최종적으로 Interrupted, Canceled, Completed 상태 중 하나가 될 수 있다.
-  db7931707a183c71 f9ec32e9396113e9 A64: 응답자는 이 상태를 관측하여 자신의 라이프사이클을 진행해야 한다.
+  db7931707a183c71 f9ec32e9396113e9 A64: 응답자는 이 상태를 관측하여 자신의 라이프사이클 단계에 맞게 동작해야 한다.
 - f752726e9f117a92 A39A15A9: 대상이 파드이면 이 필드는 파드의 .spec.evictionResponders를 바탕으로 채워진다.
   470d5970aa427ce8 1a3ad3ff6499972f A55: 대상에 따라 기본 응답자가 목록에 추가될 수 있다.
 - 584f0b17606eb5d8 A36: 응답자 목록의 최대 길이는 11이다.
@@ -126,7 +126,7 @@ io.k8s.api.lifecycle.v1alpha1.EvictionStatus/targetResponders:
   9d49a8453cbcb96c 68d558b018802f93 A44: 이 필드는 evictionrequest-controller가 관리한다.
 - 23af0649abb045b1 86: 대상이 파드이면 우선순위가 100인 imperative-eviction.k8s.io/evictor 응답자가 목록에 추가된다.
   6776ad2394dda360 199c08d8a2887544 A22A7AAA27: 이 응답자는 명령형 이빅션 API(pods/<name>/eviction 하위 리소스)를 호출한다.
-  0e622ed0538af870 8aeff38989d3eddc A25A2A9A36: PodDisruptionBudget이 파드 종료를 막을 수 있으므로 이 호출은 실패할 수 있다.
+  0e622ed0538af870 8aeff38989d3eddc A25A2A9A36: PodDisruptionBudget이 파드 종료를 막을 수 있으므로 이 호출은 성공하지 못할 수 있다.
   ed4a014325816e27 5c357969aef5f4c2 A53: 그러면 응답자 메시지를 업데이트하고 백오프를 적용하여 다시 시도한다.
 - e9e3554ce6324c24 A16: '기본 응답자:'
 io.k8s.api.lifecycle.v1alpha1.EvictionTarget:
@@ -151,8 +151,8 @@ io.k8s.api.lifecycle.v1alpha1.Requester/name:
   90901983ecee46b2 dfa865d2a1542001 A36: 이 필드는 요청자마다 고유해야 한다.
   25e6e4dbc385b369 7d4dd646b1f8e531 A18: 이 필드는 필수이다.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus:
-- a467bb08423c500b A8A70: 마지막으로 관측한 응답자의 축출 절차 상태이다.
-  8117f1a98e7f7e32 962d805e893bd9a4 A64: .name 필드에 이름이 지정된 응답자만 업데이트해야 한다.
+- a467bb08423c500b A8A70: 응답자가 맡은 축출 절차의 상태를 마지막으로 관측한 결과이다.
+  8117f1a98e7f7e32 962d805e893bd9a4 A64: .name 필드에 지정된 응답자만 이 상태를 업데이트해야 한다.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/completionTime:
 - d02786635d902e98 10A26A43: 응답자가 축출 요청 처리를 멈춘 시각이다.
   7d6887a1553addc5 6dcaaf449bdd9de8 A135: '완료란 응답자가 축출 절차의 전부 또는 일부를 마쳤다는 뜻이며, 그 결과 대상이 축출되었을 수 있다(예: 파드 종료).'
@@ -165,7 +165,7 @@ io.k8s.api.lifecycle.v1alpha1.ResponderStatus/expectedCompletionTime:
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/heartbeatTime:
 - 865aae93a8ef784a 9A80: 응답자가 축출 절차를 진행 중이라고 마지막으로 보고한 시각이다.
   8213ebfcce6d246b a62a0fcaefadaabf A35: 설정할 때는 현재 시각을 반영해야 한다.
-  b9bb425deac98c3d 9ef2c0b96d9be51b A86: 컨트롤 플레인에 과부하가 걸리지 않도록 응답자는 20초보다 짧은 간격으로 하트비트를 보내지 않는 것이 좋다.
+  b9bb425deac98c3d 9ef2c0b96d9be51b A86: 컨트롤 플레인에 과부하가 걸리지 않도록 응답자는 하트비트를 20초에 한 번보다 자주 보내지 않는 것이 좋다.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/message:
 - 2c2c91c59594fec4 83: 응답자와 축출 절차의 상태에 관한 세부 정보를 사람이 읽을 수 있는 형태로 제공한다.
   39d48343fbd8ca1c 6ede358448d4afb7 A24: 최대 길이는 4000자이다.
@@ -181,7 +181,7 @@ io.k8s.api.lifecycle.v1alpha1.ResponderStatus/startTime:
   fb822e448c5f468e f124a21d22808965 A31: 이 필드는 한번 설정하면 변경할 수 없다.
 io.k8s.api.lifecycle.v1alpha1.TargetResponder:
 - 64f44c0ad9e610ab A5A51A7: 이빅션에 대응할 응답자를 지정하는 데 사용한다.
-  b59d2aea16746713 73fc740c3237130e A46A7AAA65: '응답자는 대상의 그레이스풀한 축출(예: 파드 종료)을 돕기 위해 이빅션 API(.state 참고)를 관측하고 이 API로 통신해야 한다.'
+  b59d2aea16746713 73fc740c3237130e A46A7AAA65: '응답자는 대상을 그레이스풀하게 축출(예: 파드 종료)할 수 있도록 이빅션 API(.state 참고)를 관측하고 이 API로 통신해야 한다.'
 io.k8s.api.lifecycle.v1alpha1.TargetResponder/name:
 - 8e086771809ebc59 A45: '도메인 접두사가 있는 유효한 키(예: "acme.io/foo")여야 한다.'
   a11c15a1ff3d3b13 2c94503fe168faf6 A36: 이 필드는 응답자마다 고유해야 한다.
@@ -192,7 +192,7 @@ io.k8s.api.lifecycle.v1alpha1.TargetResponder/priority:
   5e47c7fa26580a2f b78807a726f89d51 A30: 이 필드는 필수이며 변경할 수 없다.
 io.k8s.api.lifecycle.v1alpha1.TargetResponder/state:
 - 1e89c2d0f0375082 64: evictionrequest-controller가 지정하는 상태이다.
-  7c368c2f25fcb78b 4912ff86aab2e738 A62: 응답자는 이 상태를 관측하여 자신의 라이프사이클을 진행해야 한다.
+  7c368c2f25fcb78b 4912ff86aab2e738 A62: 응답자는 이 상태를 관측하여 자신의 라이프사이클 단계에 맞게 동작해야 한다.
 - 20315e60556008b1 A62: Active는 응답자가 실행 중이거나 곧 시작할 예정이라는 뜻이다.
   3181361bb2052acf 91b6a052e9667dd7 A8A18A8A35: 또한 evictionrequest-controller가 ResponderStatus에 startTime을 설정한 상태이다.
 - a321c5079f7e43a3 A69A5A8A5: Completed는 응답자가 처리를 성공적으로 완료하고 ResponderStatus에 completionTime을 설정했다는 뜻이다.
@@ -200,7 +200,7 @@ io.k8s.api.lifecycle.v1alpha1.TargetResponder/state:
   4f40eaf4fd6f334a d9abca24cf416bd1 A20A7A26A25: 즉, 대상이 같고 .spec.intent의 의도가 Eviction인 이빅션리퀘스트가 없다.
 - 357058919b5baada A72A5A8A20: Interrupted는 응답자가 시작하지 못했거나 ResponderStatus의 heartbeatTime을 제때 업데이트하지 못했다는 뜻이다.
 - f7e4a049c2850aee A15A8A52: 각 응답자의 자세한 내용은 .status.responders의 ResponderStatus를 참고한다.
-- 093a338719bf3175 A120: 액티브 응답자는 현재 .status.responders에서 .name이 자신의 이름인 항목을 업데이트하는 방식으로 축출 절차에 참여해야 한다.
+- 093a338719bf3175 A120: 현재 액티브 상태인 응답자는 .status.responders에서 .name이 자신의 이름인 항목을 업데이트하는 방식으로 축출 절차에 참여해야 한다.
   739602ebcc0e465d 6adb550158a40dd9 A8A91: ResponderStatus의 필드를 주기적으로 업데이트하여 축출 절차의 진행 상황이나 완료를 알려야 한다.
   2f38a6a166a37117 7a67034662b21d3e A26A58A7AAA75: 이빅션 API에 정의된 하트비트 기한(현재 20분) 안에 .status.responders[].heartbeatTime 필드가 업데이트되지 않으면 축출은 우선순위가 더 낮은 다음 응답자에게 넘어간다.
   16740dd4cf0ac72f 77a984c0cb5eaa5e A33: 응답자는 한 번에 하나만 액티브 상태일 수 있다.

@@ -1,185 +1,187 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.authorization.v1.FieldSelectorAttributes:
-- ac90f006eeb5243a A4A7A37: FieldSelectorAttributes позначає доступ, обмежений за полями.
-  434cd8dbab5e0545 89476bdd6d8023c5 A28: Авторам вебхуків рекомендовано
-- 81304624a93e7779 9A35: переконуватися, що rawSelector і requirements не задано одночасно
+- ac90f006eeb5243a A4A7A37: Описує доступ, обмежений за полями.
+  434cd8dbab5e0545 89476bdd6d8023c5 A28: 'Авторам вебхуків рекомендовано:'
+- 81304624a93e7779 9A35: стежити, щоб rawSelector і requirements не було задано одночасно
 - 817dd4043e52f016 33: враховувати поле requirements, якщо його задано
 - 04f1ad85480e80b2 29A17: не намагатися розбирати чи враховувати поле rawSelector, якщо його задано.
-- d7e934acdd765b2a A19AAA148: Це потрібно, щоб уникнути ще однієї CVE-2022-2880 (тобто ми не хочемо домагатися від різних систем згоди щодо того, як саме розбирати рядок запиту); див. https://www.oxeye.io/resources/golang-parameter-smuggling-attack — там наведено подробиці.
+- d7e934acdd765b2a A19AAA148: 'Це потрібно, щоб уникнути ще однієї вразливості на зразок CVE-2022-2880 (тобто небажано покладатися на те, що різні системи розбиратимуть запит однаково); докладніше: https://www.oxeye.io/resources/golang-parameter-smuggling-attack.'
   bc0227a963e9663b e2f27bc11ed5c62c A5A6A5A32: 'Для точок доступу *SubjectAccessReview у kube-apiserver:'
-- 30dee20fac75a64b A4A59: Якщо rawSelector порожнє і requirements порожнє, запит не обмежується.
-- 833a2d7b3db907d5 A4A45A49: Якщо rawSelector задано, а requirements порожнє, rawSelector буде розібрано, і в разі успішного розбору буде застосовано обмеження.
-- 37358e60028f08f0 A4A69: Якщо rawSelector порожнє, а requirements задано, слід дотримуватися requirements
+- 30dee20fac75a64b A4A59: Якщо поля rawSelector і requirements порожні, запит не обмежується.
+- 833a2d7b3db907d5 A4A45A49: Якщо rawSelector задано, а поле requirements порожнє, rawSelector буде розібрано, і в разі успіху запит буде обмежено.
+- 37358e60028f08f0 A4A69: Якщо поле rawSelector порожнє, а requirements задано, слід враховувати requirements.
 - f1999eb247bccc95 A4A60: Якщо задано і rawSelector, і requirements, запит недопустимий.
 io.k8s.api.authorization.v1.FieldSelectorAttributes/rawSelector:
-- 4e3ebada610e8543 3A77: rawSelector — це серіалізований селектор полів, який було б передано в параметрі рядка запиту.
+- 4e3ebada610e8543 3A77: Серіалізований селектор полів, який було б передано в параметрі запиту.
   2f78d0e22f8ad320 0d59ea91f5a88264 A45A7: Реалізаціям вебхуків рекомендовано ігнорувати rawSelector.
   f1980e0814c6d15d 305e06d2a42df8e4 A16A6A5A20A43: '*SubjectAccessReview у kube-apiserver розбиратиме rawSelector, якщо requirements не задано.'
 io.k8s.api.authorization.v1.FieldSelectorAttributes/requirements:
-- af8cbf5256720568 53: requirements — це розібране подання селектора полів.
+- af8cbf5256720568 53: Результат розбору селектора полів.
   9ba1e673b53d5310 47c412775d56e67b A61: Щоб екземпляр ресурсу відповідав селектору, мають виконуватися всі вимоги.
   dfe9957416c8bf91 a05d5f1f8512b9de A79: Реалізаціям вебхуків слід обробляти вимоги, але як саме їх обробляти, вирішує вебхук.
-  c148b9a8b25f0c2a b2e659af69fb9361 A108: Оскільки вимоги можуть лише обмежувати запит, його безпечно авторизувати як необмежений, якщо вимог не вдалося зрозуміти.
+  c148b9a8b25f0c2a b2e659af69fb9361 A108: Оскільки вимоги можуть лише обмежувати запит, запит із нерозпізнаними вимогами можна безпечно авторизувати як необмежений.
 io.k8s.api.authorization.v1.LabelSelectorAttributes:
-- f2a8ed6984f60205 A4A7A37: LabelSelectorAttributes позначає доступ, обмежений за мітками.
-  818bdefc5974f180 89476bdd6d8023c5 A28: Авторам вебхуків рекомендовано
+- f2a8ed6984f60205 A4A7A37: Описує доступ, обмежений за мітками.
+  818bdefc5974f180 89476bdd6d8023c5 A28: 'Авторам вебхуків рекомендовано:'
 io.k8s.api.authorization.v1.LabelSelectorAttributes/requirements:
-- 7b1108c21e5dd5c3 53: requirements — це розібране подання селектора міток.
+- 7b1108c21e5dd5c3 53: Результат розбору селектора міток.
   2f89b90788f5f4e0 47c412775d56e67b A61: Щоб екземпляр ресурсу відповідав селектору, мають виконуватися всі вимоги.
   66ec70e9c6e417c1 a05d5f1f8512b9de A79: Реалізаціям вебхуків слід обробляти вимоги, але як саме їх обробляти, вирішує вебхук.
-  435be2488917baed b2e659af69fb9361 A108: Оскільки вимоги можуть лише обмежувати запит, його безпечно авторизувати як необмежений, якщо вимог не вдалося зрозуміти.
+  435be2488917baed b2e659af69fb9361 A108: Оскільки вимоги можуть лише обмежувати запит, запит із нерозпізнаними вимогами можна безпечно авторизувати як необмежений.
 io.k8s.api.authorization.v1.LocalSubjectAccessReview:
-- 70bef06c55a5d1e4 A4A6A5A70: LocalSubjectAccessReview перевіряє, чи може користувач або група виконати дію в заданому просторі імен.
-  946b1fe018ca153c 9a281eea31b1d1c2 A105: Наявність ресурсу рівня простору імен значно спрощує надання політики рівня простору імен, що охоплює перевірку дозволів.
+- 70bef06c55a5d1e4 A4A6A5A70: Перевіряє, чи може користувач або група виконати дію в заданому просторі імен.
+  946b1fe018ca153c 9a281eea31b1d1c2 A105: Оскільки цей ресурс належить до простору імен, значно простіше задати для простору імен політику, яка дає право перевіряти дозволи.
 io.k8s.api.authorization.v1.LocalSubjectAccessReview/spec:
-- b253a2aa2b2d9b64 49: spec містить інформацію про запит, що оцінюється.
+- b253a2aa2b2d9b64 49: Відомості про запит, що перевіряється.
   2cc510978255dda8 95fb29b4b965fa6b 62: spec.namespace має збігатися з простором імен, до якого надіслано запит.
   a399e317610d07e3 37521ef1bb877440 A19: Якщо поле порожнє, воно отримує стандартне значення.
 io.k8s.api.authorization.v1.LocalSubjectAccessReview/status:
-- 5aa30e46d7df4b52 70: status заповнюється сервером і вказує, дозволено запит чи ні
+- 5aa30e46d7df4b52 70: Сервер вказує в цьому полі, чи дозволено запит
 io.k8s.api.authorization.v1.NonResourceAttributes:
-- 04b8ef2e857a1deb A2A7A79A18: NonResourceAttributes містить атрибути авторизації, доступні для нересурсних запитів до інтерфейсу Authorizer
+- 04b8ef2e857a1deb A2A7A79A18: Атрибути авторизації, доступні для нересурсних запитів до інтерфейсу Authorizer.
 io.k8s.api.authorization.v1.NonResourceAttributes/path:
-- e3587bb700256f44 9AAA16: path — це шлях URL запиту
+- e3587bb700256f44 9AAA16: Шлях URL запиту.
 io.k8s.api.authorization.v1.NonResourceAttributes/verb:
-- b6ea7770d26fab2f 17AAAA4: verb — це стандартне дієслово HTTP
+- b6ea7770d26fab2f 17AAAA4: Стандартне дієслово HTTP.
 io.k8s.api.authorization.v1.NonResourceRule:
-- 7e6171b400d3f11b A2A7A54: NonResourceRule містить інформацію, що описує правило для нересурсної цілі
+- 7e6171b400d3f11b A2A7A54: Відомості про правило, що не стосується ресурсів
 io.k8s.api.authorization.v1.NonResourceRule/nonResourceURLs:
-- 3b3d155afeafb7b2 3A7AAA47: nonResourceURLs — це набір часткових URL-адрес, до яких користувач має мати доступ.
+- 3b3d155afeafb7b2 3A7AAA47: Набір часткових URL-адрес, до яких користувач повинен мати доступ.
   d11e6bdb2b645a9f c6c541d6b34a1b3b 45: Символи * дозволено, але лише як повний останній сегмент шляху.
   c0dd6ebc8bdbe807 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.NonResourceRule/verbs:
-- 4ea8510da442db60 35AAA41: 'verbs — це список дієслів нересурсного API Kubernetes, як-от: get, post, put, delete, patch, head, options.'
+- 4ea8510da442db60 35AAA41: Список дієслів API Kubernetes для нересурсних запитів, як-от get, post, put, delete, patch, head, options.
   70ea6c20ef88d1bd 84cb772f0a80f497 8: '"*" означає всі.'
-- f12a4b188a4ecf02 A33AAA41: 'Verb — це список дієслів нересурсного API Kubernetes, як-от: get, post, put, delete, patch, head, options.'
+- f12a4b188a4ecf02 A33AAA41: Список дієслів API Kubernetes для нересурсних запитів, як-от get, post, put, delete, patch, head, options.
   ea14db1d366671e1 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceAttributes:
-- 41d1dd9d73bbcc78 A7A76A18: ResourceAttributes містить атрибути авторизації, доступні для ресурсних запитів до інтерфейсу Authorizer
+- 41d1dd9d73bbcc78 A7A76A18: Атрибути авторизації, доступні для ресурсних запитів до інтерфейсу Authorizer.
 io.k8s.api.authorization.v1.ResourceAttributes/fieldSelector:
-- 2d9112f215d002da 5A49: fieldSelector описує обмеження доступу за полем.
-  5400594d56d8a141 cd64341c96f75c47 A31: Він може лише обмежувати доступ, а не розширювати його.
+- 2d9112f215d002da 5A49: Обмеження доступу за полями.
+  5400594d56d8a141 cd64341c96f75c47 A31: Може лише звужувати доступ, а не розширювати його.
+- bab77c45e78b0248 A20: Це альфа-поле.
+  93c0a3f3bbc0fcc5 213e4b479e8d3b9d A29A8A3A36: Щоб використовувати його, потрібно ввімкнути функціональну можливість `AuthorizeWithSelectors` (стандартно її вимкнено).
 io.k8s.api.authorization.v1.ResourceAttributes/group:
-- 38160d1014e1da59 10AAAA9A7: group — це група API ресурсу.
+- 38160d1014e1da59 10AAAA9A7: Група API ресурсу.
   0bf6769b16441e88 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceAttributes/labelSelector:
-- 6417c5961469b02c 5A50: labelSelector описує обмеження доступу за мітками.
-  32339829742ec0b6 cd64341c96f75c47 A31: Він може лише обмежувати доступ, а не розширювати його.
+- 6417c5961469b02c 5A50: Обмеження доступу за мітками.
+  32339829742ec0b6 cd64341c96f75c47 A31: Може лише звужувати доступ, а не розширювати його.
 io.k8s.api.authorization.v1.ResourceAttributes/name:
-- c69c261530d4dfe5 66: name — це імʼя ресурсу, який запитується для "get" або видаляється для "delete".
+- c69c261530d4dfe5 66: Імʼя ресурсу, який запитують операцією "get" або видаляють операцією "delete".
   cc07ed27372f85ee 9f60ccaa48ff9d39 13: '"" (порожнє значення) означає всі.'
 io.k8s.api.authorization.v1.ResourceAttributes/namespace:
-- ccf02e376e6a3a17 48A81A4A6A5A88A6A5A7A3A6A5A5: namespace — це простір імен запитуваної дії. Наразі відсутність простору імен і всі простори імен не розрізняються. Для обʼєктів LocalSubjectAccessReview "" (порожнє значення) замінюється стандартним; для ресурсів рівня кластера "" (порожнє значення) залишається порожнім; для ресурсів рівня простору імен у SubjectAccessReview або SelfSubjectAccessReview "" (порожнє значення) означає «усі»
+- ccf02e376e6a3a17 48A81A4A6A5A88A6A5A7A3A6A5A5: Простір імен запитуваної дії. Наразі немає різниці між відсутністю простору імен і всіма просторами імен. Для обʼєктів LocalSubjectAccessReview "" (порожнє значення) замінюється стандартним; для ресурсів рівня кластера "" (порожнє значення) залишається порожнім; для ресурсів рівня простору імен у SubjectAccessReview або SelfSubjectAccessReview "" (порожнє значення) означає «усі».
 io.k8s.api.authorization.v1.ResourceAttributes/resource:
-- 55bf14fc74cbbcf8 39: resource — це один із наявних типів ресурсів.
+- 55bf14fc74cbbcf8 39: Один із наявних типів ресурсів.
   bd3572d1f998d98b 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceAttributes/subresource:
-- 05d4f2a3400f63d7 42: subresource — це один із наявних типів ресурсів.
+- 05d4f2a3400f63d7 42: Один із наявних типів ресурсів.
   8c8be009a69cc7f8 4d807d3e0d9f87ba 9: '"" означає «жодного».'
 io.k8s.api.authorization.v1.ResourceAttributes/verb:
-- 46498aa6bd8b3a27 25AAA43: 'verb — це дієслово ресурсного API Kubernetes, як-от: get, list, watch, create, update, delete, proxy.'
+- 46498aa6bd8b3a27 25AAA43: Дієслово ресурсного API Kubernetes, як-от get, list, watch, create, update, delete, proxy.
   76826ae4ad0f6998 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceAttributes/version:
-- 6c9b4b4ca75ca436 12AAAA11A7: version — це версія API ресурсу.
+- 6c9b4b4ca75ca436 12AAAA11A7: Версія API ресурсу.
   72f2df7bb906324b 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceRule:
-- f8fee020712808bf A7A60: ResourceRule — це список дій, які субʼєкту дозволено виконувати над ресурсами.
+- f8fee020712808bf A7A60: Список дій, які субʼєкту дозволено виконувати з ресурсами.
   e7077c172a2aa5df 8f64bfba23c9d627 A72: Порядок у списку не має значення; список може містити дублікати й бути неповним.
 io.k8s.api.authorization.v1.ResourceRule/apiGroups:
-- 371680ad0fc5faa5 3A19AAAA28: apiGroups — це імʼя APIGroup, що містить ресурси.
-  9334a50bce5ac3bc c4815815718e3a2e A9AAA75AAA18: Якщо вказано кілька груп API, буде дозволено будь-яку дію, запитану щодо одного з перелічених ресурсів у будь-якій групі API.
+- 371680ad0fc5faa5 3A19AAAA28: Імʼя групи API (APIGroup), що містить ресурси.
+  9334a50bce5ac3bc c4815815718e3a2e A9AAA75AAA18: Якщо вказано кілька груп API, буде дозволено будь-яку запитану дію з одним із перелічених ресурсів у будь-якій групі API.
   59f3539cccf0aed3 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceRule/resourceNames:
-- 794ba0109a4a7855 8A52: resourceNames — це необовʼязковий список дозволених імен, до яких застосовується правило.
+- 794ba0109a4a7855 8A52: Необовʼязковий список дозволених імен, до яких застосовується правило.
   b1d027cfb52d9494 3b241353bf10bbc2 A37: Порожній набір означає, що дозволено все.
   e928bae399d9ce90 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceRule/resources:
-- dd786214def30e84 44: resources — це список ресурсів, до яких застосовується це правило.
-  9647e5337af79155 3763cb2892a0575c 25A5: '"*" означає всі в указаних apiGroups.'
-  2ecc1bfcf0021a10 dda0ecc5daf57709 62A5: '"*/foo" представляє підресурс ''foo'' для всіх ресурсів в указаних apiGroups.'
+- dd786214def30e84 44: Список ресурсів, до яких застосовується це правило.
+  9647e5337af79155 3763cb2892a0575c 25A5: '"*" означає всі ресурси у вказаних apiGroups.'
+  2ecc1bfcf0021a10 dda0ecc5daf57709 62A5: '"*/foo" означає підресурс ''foo'' для всіх ресурсів у вказаних apiGroups.'
 io.k8s.api.authorization.v1.ResourceRule/verbs:
-- 0fbfbe3f477e9daa 32AAA44: 'verbs — це список дієслів ресурсного API Kubernetes, як-от: get, list, watch, create, update, delete, proxy.'
+- 0fbfbe3f477e9daa 32AAA44: Список дієслів API Kubernetes для ресурсів, як-от get, list, watch, create, update, delete, proxy.
   0a80bb8e9e18305e 84cb772f0a80f497 8: '"*" означає всі.'
-- 59089b1f748b844e A30AAA44: 'Verb — це список дієслів ресурсного API Kubernetes, як-от: get, list, watch, create, update, delete, proxy.'
+- 59089b1f748b844e A30AAA44: Список дієслів API Kubernetes для ресурсів, як-от get, list, watch, create, update, delete, proxy.
   8e342d4883b9150a 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.SelfSubjectAccessReview:
-- d9176d157bd62c76 A3A6A5A52: SelfSubjectAccessReview перевіряє, чи може поточний користувач виконати дію.
+- d9176d157bd62c76 A3A6A5A52: Перевіряє, чи може поточний користувач виконати дію.
   a7b7ba6f5315ecaf 7032564795a54884 A45: Якщо spec.namespace не заповнено, це означає «у всіх просторах імен».
-  31fb0390be916827 56bcef7fe48997b5 A83: Перевірка щодо себе (Self) — особливий випадок, оскільки в користувачів завжди має бути змога перевірити, чи можуть вони виконати дію
+  31fb0390be916827 56bcef7fe48997b5 A83: Перевірка щодо себе (Self) — особливий випадок, оскільки користувачі завжди повинні мати змогу перевірити, чи можуть вони виконати дію
 io.k8s.api.authorization.v1.SelfSubjectAccessReview/spec:
-- b253a2aa2b2d9b64 49: spec містить інформацію про запит, що оцінюється.
-  5f71c97b25e4a7a8 0de0e8ac3f9b0924 24: user і groups мають бути порожніми
+- b253a2aa2b2d9b64 49: Відомості про запит, що перевіряється.
+  5f71c97b25e4a7a8 0de0e8ac3f9b0924 24: Поля user і groups мають бути порожніми
 io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec:
-- 5c460114b2acf391 A3A6A5A5A35: SelfSubjectAccessReviewSpec — це опис запиту на доступ.
+- 5c460114b2acf391 A3A6A5A5A35: Опис запиту на доступ.
   f69e5811373874a1 6829566daabfc29f A19A15A7A18: Потрібно задати рівно одне з полів resourceAttributes і nonResourceAttributes
-- 5c460114b2acf391 A3A6A5A5A35: SelfSubjectAccessReviewSpec — це опис запиту на доступ.
+- 5c460114b2acf391 A3A6A5A5A35: Опис запиту на доступ.
   060a3e507dd4cbf7 2e9a7e8e301db25b A11A7A12A12A2A7A12A18: Потрібно задати рівно одне з полів ResourceAuthorizationAttributes і NonResourceAuthorizationAttributes
 io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec/nonResourceAttributes:
-- 9700b35d9ce94456 3A7A57: nonResourceAttributes описує інформацію для нересурсного запиту на доступ
+- 9700b35d9ce94456 3A7A57: Відомості про запит на доступ, що не стосується ресурсів
 io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec/resourceAttributes:
-- b1e9e4bb48c31652 8A54: resourceAttributes описує інформацію для запиту на доступ до ресурсу
-- 4da33930197383ef A7A12A54: ResourceAuthorizationAttributes описує інформацію для запиту на доступ до ресурсу
+- b1e9e4bb48c31652 8A54: Відомості про запит на доступ до ресурсу
+- 4da33930197383ef A7A12A54: Відомості про запит на доступ до ресурсу
 io.k8s.api.authorization.v1.SelfSubjectRulesReview:
-- 6c26840fd95a0915 A3A6A4A70: SelfSubjectRulesReview перелічує набір дій, які поточний користувач може виконувати в просторі імен.
-  933ca143fb1499b5 bc0ebf5061a2cfd2 A118: Повернутий список дій може бути неповним залежно від режиму авторизації сервера та будь-яких помилок, що виникли під час оцінювання.
+- 6c26840fd95a0915 A3A6A4A70: Перелічує дії, які поточний користувач може виконувати в просторі імен.
+  933ca143fb1499b5 bc0ebf5061a2cfd2 A118: Повернутий список може бути неповним залежно від режиму авторизації сервера та помилок, що виникли під час обчислення.
   a566a4c64e9f9491 a8c367c44de4a41c A3A6A4A19AA68: SelfSubjectRulesReview слід використовувати в інтерфейсах користувача, щоб показувати або приховувати дії чи щоб кінцевий користувач міг швидко зорієнтуватися у своїх дозволах.
-  5fd01a41b3b425f7 c44e5f2d1a377d2f A7AAAA122: Його НЕ слід використовувати в зовнішніх системах для ухвалення рішень про авторизацію, оскільки це створює ризики, повʼязані з проблемою «заплутаного заступника» (confused deputy), часом життя кешу й відкликанням, а також коректністю.
-  5d2bdd1c9c34ec42 b85979dd6dc21339 A6A5A8A4A5A55AAA6: Правильний спосіб передати рішення про авторизацію серверу API — це SubjectAccessReview і LocalAccessReview.
+  5fd01a41b3b425f7 c44e5f2d1a377d2f A7AAAA122: Його НЕ слід використовувати в зовнішніх системах для ухвалення рішень про авторизацію, оскільки це створює ризики, повʼязані з проблемою «заплутаного заступника» (confused deputy), строком дії та відкликанням кешованих даних, а також коректністю.
+  5d2bdd1c9c34ec42 b85979dd6dc21339 A6A5A8A4A5A55AAA6: Щоб делегувати рішення про авторизацію серверу API, слід використовувати SubjectAccessReview і LocalAccessReview.
 io.k8s.api.authorization.v1.SelfSubjectRulesReview/status:
-- 267c42bebd1ca4ca 69: status заповнюється сервером і вказує набір дій, які може виконувати користувач.
+- 267c42bebd1ca4ca 69: Сервер вказує в цьому полі набір дій, які може виконувати користувач.
 io.k8s.api.authorization.v1.SelfSubjectRulesReviewSpec:
-- 344e3d27b32f7ff4 A3A6A4A5A29A3A6A4A5: SelfSubjectRulesReviewSpec визначає специфікацію для SelfSubjectRulesReview.
+- 344e3d27b32f7ff4 A3A6A4A5A29A3A6A4A5: Специфікація обʼєкта SelfSubjectRulesReview.
 io.k8s.api.authorization.v1.SelfSubjectRulesReviewSpec/namespace:
-- 5b3cae1268c9e3cf 27: Простір імен, для якого оцінюються правила.
-  81b9872fbd5de487 d0a3630555bbec7f A7: Обовʼязкове.
+- 5b3cae1268c9e3cf 27: Простір імен, для якого обчислюються правила.
+  81b9872fbd5de487 d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.authorization.v1.SubjectAccessReview:
-- 22a95d1f8919bb63 A6A5A53: SubjectAccessReview перевіряє, чи може користувач або група виконати дію.
+- 22a95d1f8919bb63 A6A5A53: Перевіряє, чи може користувач або група виконати дію.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec:
-- c5956a569bba6ac1 A6A5A5A35: SubjectAccessReviewSpec — це опис запиту на доступ.
+- c5956a569bba6ac1 A6A5A5A35: Опис запиту на доступ.
   6658b7b5359fe094 6829566daabfc29f A19A15A7A18: Потрібно задати рівно одне з полів resourceAttributes і nonResourceAttributes
-- c5956a569bba6ac1 A6A5A5A35: SubjectAccessReviewSpec — це опис запиту на доступ.
+- c5956a569bba6ac1 A6A5A5A35: Опис запиту на доступ.
   64b98f744efbb0e0 2e9a7e8e301db25b A11A7A12A12A2A7A12A18: Потрібно задати рівно одне з полів ResourceAuthorizationAttributes і NonResourceAuthorizationAttributes
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/extra:
-- d271f68b3869f553 25A3A2A30: extra відповідає методу user.Info.GetExtra() автентифікатора.
-  28e870feb7b67cbb 34af17b602abdaaa A52: Оскільки це вхідні дані для авторизатора, їх потрібно відобразити тут.
+- d271f68b3869f553 25A3A2A30: Відповідає методу user.Info.GetExtra() автентифікатора.
+  28e870feb7b67cbb 34af17b602abdaaa A52: Оскільки це вхідні дані для авторизатора, вони мають бути й тут.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/groups:
-- 235cd8d81db2ab85 32: groups — це групи, для яких виконується перевірка.
+- 235cd8d81db2ab85 32: Групи, для яких виконується перевірка.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/uid:
-- 5681cc10a2fd2b5c 36: Інформація про uid користувача, що надсилає запит.
+- 5681cc10a2fd2b5c 36: Відомості про uid користувача, що надсилає запит.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/user:
-- fa9a82116720edae 28: user — це користувач, для якого виконується перевірка.
+- fa9a82116720edae 28: Користувач, для якого виконується перевірка.
   a2ec0cfaec265b97 8f8a94a34162f372 A11A9A26A5A28: Якщо вказати "User", але не "Groups", це тлумачиться як «Що було б, якби User не належав до жодної групи»
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus:
 - 7a8d10ffc505f34b A6A5A5A5: SubjectAccessReviewStatus
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/allowed:
-- 0c44f8a85e622b23 17: allowed — обовʼязкове поле.
+- 0c44f8a85e622b23 17: Обовʼязкове поле.
   e33be7cb314fa010 5da18d9e627937a7 A42: True, якщо дію було б дозволено, інакше — false.
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/denied:
-- 29d9b804e8bcc673 16: denied — необовʼязкове поле.
+- 29d9b804e8bcc673 16: Необовʼязкове поле.
   a6e8c3cdecb8fe72 7675411da5c7174f A41: True, якщо дію було б заборонено, інакше — false.
-  c30bbdef3ea384a6 3261640c8c08a48b A93: Якщо і allowed має значення false, і denied має значення false, авторизатор не має позиції щодо того, чи авторизувати дію.
-  7fc92b7e9f7aebc1 5c64a9f3075a72d7 A19A12: Denied не може мати значення true, якщо Allowed має значення true.
+  c30bbdef3ea384a6 3261640c8c08a48b A93: Якщо і allowed, і denied мають значення false, авторизатор не ухвалив рішення, чи дозволяти дію.
+  7fc92b7e9f7aebc1 5c64a9f3075a72d7 A19A12: Поле denied не може мати значення true, якщо allowed має значення true.
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/evaluationError:
-- 832def818a8e30b7 10A66: evaluationError вказує, що під час перевірки авторизації сталася якась помилка.
-  765cb7c7e903097a 86f49a58e6c91723 A89: Цілком можливо отримати помилку й попри неї мати змогу далі визначати статус авторизації.
+- 832def818a8e30b7 10A66: Вказує, що під час перевірки авторизації сталася помилка.
+  765cb7c7e903097a 86f49a58e6c91723 A89: Цілком можливо, що попри помилку статус авторизації вдасться визначити.
   a7a36bd2c819651d eb229c8e2c62e214 A10AAAA77: Наприклад, у RBAC може бракувати ролі, але наявних і привʼязаних ролей усе одно достатньо, щоб зробити висновок щодо запиту.
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/reason:
-- 1e89ffb1eb1a8102 16: reason — необовʼязкове поле.
-  1bd07722bbc4ac98 b52a1220ccb16407 A39: Воно вказує, чому запит було дозволено або заборонено.
+- 1e89ffb1eb1a8102 16: Необовʼязкове поле.
+  1bd07722bbc4ac98 b52a1220ccb16407 A39: Вказує, чому запит було дозволено або заборонено.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus:
-- aa3005a85a3f02b8 A6A4A5A35: SubjectRulesReviewStatus містить результат перевірки правил.
-  5a9fcc0336ef4973 d1d97aa6000af97b A117: Ця перевірка може бути неповною залежно від набору авторизаторів, налаштованих на сервері, та будь-яких помилок, що виникли під час оцінювання.
-  95aa7feb38668f7f c214d175cf418c3a A124: Оскільки правила авторизації адитивні, то якщо правило є в списку, можна впевнено вважати, що субʼєкт має цей дозвіл, навіть якщо список неповний.
+- aa3005a85a3f02b8 A6A4A5A35: Результат перевірки правил.
+  5a9fcc0336ef4973 d1d97aa6000af97b A117: Перевірка може бути неповною залежно від набору авторизаторів, налаштованих на сервері, та помилок, що виникли під час обчислення.
+  95aa7feb38668f7f c214d175cf418c3a A124: Правила авторизації лише додають дозволи, тому, якщо правило є в списку, можна впевнено вважати, що субʼєкт має цей дозвіл, навіть якщо список неповний.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/evaluationError:
-- 9a4ec7c9ba93a102 10A30A4: evaluationError може зʼявлятися разом із Rules.
-  8a925f6aeb3964ba 991d1c6a0bdd42ee A101A7A9A2A7A19: Це поле вказує, що під час оцінювання правил сталася помилка (наприклад, авторизатор не підтримує оцінювання правил) і що ResourceRules та/або NonResourceRules можуть бути неповними.
+- 9a4ec7c9ba93a102 10A30A4: Може зʼявлятися разом із Rules.
+  8a925f6aeb3964ba 991d1c6a0bdd42ee A101A7A9A2A7A19: Це поле вказує, що під час обчислення правил сталася помилка (наприклад, авторизатор не підтримує обчислення правил) і що ResourceRules та/або NonResourceRules можуть бути неповними.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/incomplete:
-- 8080410e1fc58236 59: incomplete має значення true, коли правила, повернуті цим викликом, неповні.
-  2749511031da7908 098e26c05e86c7ce A98: Найчастіше це трапляється, коли авторизатор, наприклад зовнішній, не підтримує оцінювання правил.
+- 8080410e1fc58236 59: Має значення true, якщо цей виклик повернув неповний список правил.
+  2749511031da7908 098e26c05e86c7ce A98: Найчастіше це трапляється, коли авторизатор, наприклад зовнішній, не підтримує обчислення правил.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/nonResourceRules:
-- 750a4ba300c5eac5 3A7A64: nonResourceRules — це список дій, які субʼєкту дозволено виконувати над нересурсними цілями.
+- 750a4ba300c5eac5 3A7A64: Список дозволених субʼєкту дій, що не стосуються ресурсів.
   5aaae3c6c8062498 8f64bfba23c9d627 A72: Порядок у списку не має значення; список може містити дублікати й бути неповним.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/resourceRules:
-- 4c8a70f918540ac2 8A61: resourceRules — це список дій, які субʼєкту дозволено виконувати над ресурсами.
+- 4c8a70f918540ac2 8A61: Список дій, які субʼєкту дозволено виконувати з ресурсами.
   314186815aea78d8 8f64bfba23c9d627 A72: Порядок у списку не має значення; список може містити дублікати й бути неповним.

@@ -1,15 +1,15 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.lifecycle.v1alpha1.Eviction:
-- 10535dfe6d6ec15b A108: Запускає процес виселення, який в ідеалі має закінчитися належним виселенням цілі .spec.target (наприклад, завершенням роботи пода).
+- 10535dfe6d6ec15b A108: Запускає процес, який в ідеалі має закінчитися належним виселенням цілі .spec.target (наприклад, завершенням роботи пода).
 - 39760adb32cf05f9 A47A7A28A8: Контролер evictionrequest-controller відстежує наміри в усіх обʼєктах EvictionRequest і перетворює їх на обʼєкти Eviction.
   35e6ef0941551db6 90453f813a980941 A11A16: Він керує життєвим циклом обʼєкта Eviction.
   0771bd39c3b9240a bcfb1c77ce22047d A77: Ініціатори залишаються в .status.requesters навіть після того, як відкликали свій запит.
   36f3a8e3c2945dec 4bbb6bdc272f0bc3 A82: Якщо всі ініціатори відкличуть намір виселити спільну ціль, виселення буде скасовано.
   2d2c03311a4a22d9 2c4b5c3d8725fd8c A6A7A25A36A45: Коли буде вилучено всі обʼєкти EvictionRequest, що відповідають .spec.target цього Eviction, збирач сміття згодом видалить і сам обʼєкт Eviction.
 - c771a6155215fe3c A31A24A15A9: Якщо ціль — под, .status.targetResponders заповнюється з поля .spec.evictionResponders цього пода.
-- a4013b38730167df A144A7AAA27: Якщо інших обробників немає, а ціль — под, його виселить останній, стандартний обробник imperative-eviction.k8s.io/evictor із пріоритетом 100 через імперативний API Eviction (підресурс pods/<name>/eviction).
-- cded4b53afd71491 A105A19A9: Обробникам слід стежити за .status і обмінюватися через нього даними, щоб допомогти виселити ціль, коли в .status.targetResponders для них вказано state == Active.
+- a4013b38730167df A144A7AAA27: Якщо інших обробників немає, а ціль — под, його виселить через імперативний API Eviction (підресурс pods/<name>/eviction) останній у черзі стандартний обробник imperative-eviction.k8s.io/evictor із пріоритетом 100.
+- cded4b53afd71491 A105A19A9: Обробникам слід стежити за .status і обмінюватися через нього даними, а коли в .status.targetResponders для них вказано state == Active — допомагати виселити ціль.
   13a0b10c9f539cad 5947675607f4d436 A8A128: Далі кожному обробнику слід періодично оновлювати структуру ResponderStatus у .status.responders, повідомляючи про перебіг або завершення виселення.
   5c6b4fd229a752f5 3b6e2cc8c00f7620 A26A53A7AAA75: Якщо .status.responders[].heartbeatTime не оновлено протягом строку, який API Eviction відводить на сигнал активності (наразі 20 хвилин), виселення передається наступному обробнику з нижчим пріоритетом.
 io.k8s.api.lifecycle.v1alpha1.Eviction/metadata:
@@ -18,7 +18,7 @@ io.k8s.api.lifecycle.v1alpha1.Eviction/metadata:
 - 6f36f64b72fb0f0b 18: 'acme.io/foo: "requester"'
 - 679c366c6bf86af8 27: 'acme.io/foo: "requester-responder"'
 - 16f424dd0355ba24 18: 'acme.io/foo: "responder"'
-- 676a0a7cc02fcb07 A107: 'Імена ініціаторів і обробників буде додано до міток виселення як ключі в одному з таких форматів:'
+- 676a0a7cc02fcb07 A107: 'Імена ініціаторів і обробників стануть ключами міток, які буде додано до обʼєкта виселення в одному з таких форматів:'
 - a4a810183064cc76 A8A7A10A30: Доступні значення міток для ролей див. в EvictionParticipantRole.
 io.k8s.api.lifecycle.v1alpha1.Eviction/spec:
 - 164370d87aa53b89 35: Специфікація виселення.
@@ -45,7 +45,7 @@ io.k8s.api.lifecycle.v1alpha1.EvictionRequest:
   536ee40987833e2d 26681a65f335c64f A6A7A41A37: Коли буде вилучено всі обʼєкти EvictionRequest для цілі, збирач сміття згодом видалить відповідні обʼєкти Eviction.
 - 13038cc6e1803bcc 31A22: Значення .spec.requester додається до Eviction як мітка, щоб спростити пошук.
 - 39760adb32cf05f9 A47A7A28A8: Контролер evictionrequest-controller відстежує наміри в усіх обʼєктах EvictionRequest і перетворює їх на обʼєкти Eviction.
-- 7ab64b49ecdf1ab7 A35A7A10A17: Загалом обʼєкти EvictionRequest і Eviction мають звʼязок «багато до багатьох».
+- 7ab64b49ecdf1ab7 A35A7A10A17: У загальному випадку між обʼєктами EvictionRequest і Eviction існує звʼязок «багато до багатьох».
   7ac54ddf974ae2d4 40afa1fb62f14826 A28: Якщо ціль — под, це звʼязок «багато до одного».
 - 2833cdeb898be6f3 A44: Кожній цілі можна призначити набір обробників виселення.
   8b890d42f9ead394 79f94d82c37646ba A82A26: Вони стежать за обʼєктами Eviction, реалізують логіку виселення й записують його перебіг у статус Eviction.
@@ -74,8 +74,8 @@ io.k8s.api.lifecycle.v1alpha1.EvictionRequestSpec/requester:
 io.k8s.api.lifecycle.v1alpha1.EvictionRequestStatus:
 - 7d4bc7e44adf4a30 A7A6A56: Останній зафіксований статус запиту на виселення.
 io.k8s.api.lifecycle.v1alpha1.EvictionRequestStatus/conditions:
-- e57b78b948d35ef2 A59A29: Ці умови може бути скинуто, якщо виселення не вдалося й подано новий намір Eviction.
-- 21cba835391f1c36 A7A27A5A8A39: 'Умови, специфічні для EvictionRequest: TargetEvicted або Failed (ними керує evictionrequest-controller).'
+- e57b78b948d35ef2 A59A29: Ці умови можуть скидатися, якщо виселення не вдалося й подано новий намір Eviction.
+- 21cba835391f1c36 A7A27A5A8A39: 'Власні умови обʼєкта EvictionRequest: TargetEvicted або Failed (ними керує evictionrequest-controller).'
 io.k8s.api.lifecycle.v1alpha1.EvictionRequestStatus/observedGeneration:
 - 9dac74db868b994f 8A11A7A63: Значення .metadata.generation обʼєкта EvictionRequest, яке зафіксував evictionrequest-controller.
   407b0fbf2abe5121 96c1e6e670bc1fff A64: Воно не може бути відʼємним і може лише зростати.
@@ -95,7 +95,7 @@ io.k8s.api.lifecycle.v1alpha1.EvictionStatus/conditions:
 - 7e4a2e5f960becaf A36: Максимальна довжина списку умов — 100.
 - 13860136cf088483 A78: Failed означає, що запит на виселення більше не опрацьовує жоден обробник.
   d8a31420b9545d3f 018e7a7c6230343e A95: Так може статися, якщо запит скасовано або жодному обробнику не вдалося виселити ціль (наприклад, завершити роботу пода чи видалити його).
-- b23334c1880a9e42 A28A5A8A39: 'Умови, специфічні для Eviction: TargetEvicted або Failed (ними керує evictionrequest-controller).'
+- b23334c1880a9e42 A28A5A8A39: 'Власні умови обʼєкта Eviction: TargetEvicted або Failed (ними керує evictionrequest-controller).'
 - 84e728d9b01150b8 A5A70: TargetEvicted означає, що ціль виселено (наприклад, роботу пода завершено або його видалено).
 io.k8s.api.lifecycle.v1alpha1.EvictionStatus/observedGeneration:
 - 01f90a16c6aaf2aa 8A11A64: Значення .metadata.generation обʼєкта Eviction, яке зафіксував evictionrequest-controller.
@@ -103,7 +103,7 @@ io.k8s.api.lifecycle.v1alpha1.EvictionStatus/observedGeneration:
   cdb685de77c7f31f 824d263ed913edc6 A16: Мінімальне значення — 1.
   f3964968cba7df4a 68d558b018802f93 A44: Цим полем керує evictionrequest-controller.
 io.k8s.api.lifecycle.v1alpha1.EvictionStatus/requesters:
-- 68a2e600deb023c1 74: Дає змогу визначити, які сутності ініціювали виселення цілі.
+- 68a2e600deb023c1 74: Дає змогу визначити, хто ініціював виселення цілі.
   7ce149801803fb82 f50f42f7bd10a32e A69: Якщо всі ініціатори відкличуть свій намір, виселення буде скасовано.
 - 98d8c2f1282d9811 A36: Максимальна довжина списку ініціаторів — 100.
   ffe57e401469a470 aff196a8638dcd00 A34A34: Якщо цей ліміт перевищено, першими слід вилучати ініціаторів із наміром Withdrawn.
@@ -111,16 +111,16 @@ io.k8s.api.lifecycle.v1alpha1.EvictionStatus/responders:
 - d160e742343100e2 67: Статус процесу виселення для кожного оголошеного обробника.
 - 0c54064757b86e65 A3A8A83: Контролер evictionrequest-controller ініціалізує кожен ResponderStatus, а далі цим статусом керує призначений обробник.
 - a6f8bf96403691eb A74A9: Список обробників має збігатися з .status.targetResponders за довжиною та значеннями полів .name.
-  4f4e9feab6795071 9478157e11981cc9 A29A18A44: Оновлювати слід (і змінювати можна) лише обробники, для .name яких у .targetResponders[].state задано стан Active.
+  4f4e9feab6795071 9478157e11981cc9 A29A18A44: Оновлювати слід лише записи обробників, чиєму імені .name у .targetResponders[].state відповідає стан Active; змінювати інші не можна.
   9183e0f00ae1b063 1d5c1f2e12d0c18e A36: Початкову ініціалізацію списку дозволено.
 io.k8s.api.lifecycle.v1alpha1.EvictionStatus/targetResponders:
-- 8f7bd20ebe902ce5 6A107: Посилання на обробники, які мають згодом відреагувати на це виселення й допомогти належно виселити ціль.
+- 8f7bd20ebe902ce5 6A107: Посилання на обробники, які мають згодом відреагувати на це виселення й допомогти виселити ціль належним чином.
   8fb0c4a0f3f4f5b8 ccdcc2811edc37fa A82A15A5A18: 'Обробники вибираються по черзі за вказаним пріоритетом: у полі .state відповідного TargetResponder задається стан Active.'
   3c409e0391e0c8ae c2e57c932750a119 A42: Активним може бути щонайбільше 1 обробник.
   659770efdff67caa ad3a1205225786d9 A34A10A9A13: Зрештою кожен обробник може перейти в стан Interrupted, Canceled або Completed.
   db7931707a183c71 f9ec32e9396113e9 A64: Обробникам слід стежити за цими станами, щоб керувати своїм життєвим циклом.
 - f752726e9f117a92 A39A15A9: Якщо ціль — под, це поле заповнюється з поля .spec.evictionResponders цього пода.
-  470d5970aa427ce8 1a3ad3ff6499972f A55: Залежно від цілі до списку може бути додано стандартні обробники.
+  470d5970aa427ce8 1a3ad3ff6499972f A55: Залежно від цілі до списку можуть додаватися стандартні обробники.
 - 584f0b17606eb5d8 A36: Максимальна довжина списку обробників — 11.
   604b649e8493cdfd 2f5034b64c606d4c A43: Після заповнення списку його довжину й ключі змінювати не можна.
   9d49a8453cbcb96c 68d558b018802f93 A44: Цим полем керує evictionrequest-controller.
@@ -135,7 +135,7 @@ io.k8s.api.lifecycle.v1alpha1.EvictionTarget/pod:
 - fdd7a6daa80844e1 51: Посилання на под, який підлягає виселенню або завершенню роботи.
   66e11f36bf5a6e0b 542ceb229ff12f50 A17A2A18A24: Поди, що входять до PodGroup (задано .spec.schedulingGroup), не підтримуються.
 io.k8s.api.lifecycle.v1alpha1.Requester:
-- c9689d013b45f024 A71: Дає змогу визначити, яка сутність ініціювала виселення цілі.
+- c9689d013b45f024 A71: Дає змогу визначити, хто ініціював виселення цілі.
 io.k8s.api.lifecycle.v1alpha1.Requester/intent:
 - f8e614bc409bbfbd 62: Дія, яку слід виконати щодо вказаної цілі.
 - 3bdcdc8abf9d53f2 A64: Eviction означає, що ініціатор зацікавлений у виселенні цілі.
@@ -146,16 +146,16 @@ io.k8s.api.lifecycle.v1alpha1.Requester/intent:
 - 59a472b69141d76a A10A42: Обробникам у стані Completed або Interrupted не слід виконувати жодних дій.
 - a72d6ecc5490650a A45: Обробники в стані Active мають скасувати виселення.
 io.k8s.api.lifecycle.v1alpha1.Requester/name:
-- 9056892f6dff90e2 67: Дає змогу визначити, яка сутність ініціювала виселення цілі.
+- 9056892f6dff90e2 67: Дає змогу визначити, хто ініціював виселення цілі.
 - 8e086771809ebc59 A45: Має бути допустимим ключем із доменним префіксом (наприклад, "acme.io/foo").
   90901983ecee46b2 dfa865d2a1542001 A36: Значення має бути унікальним для кожного ініціатора.
   25e6e4dbc385b369 7d4dd646b1f8e531 A18: Обовʼязкове поле.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus:
 - a467bb08423c500b A8A70: Останній зафіксований статус процесу виселення, який виконує обробник.
-  8117f1a98e7f7e32 962d805e893bd9a4 A64: Оновлювати його слід лише призначеному обробнику, імʼя якого вказано в полі .name.
+  8117f1a98e7f7e32 962d805e893bd9a4 A64: Оновлювати цей статус має лише призначений обробник, імʼя якого вказано в полі .name.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/completionTime:
 - d02786635d902e98 10A26A43: Час, коли обробник припинив опрацьовувати запит на виселення.
-  7d6887a1553addc5 6dcaaf449bdd9de8 A135: Завершення означає, що обробник повністю або частково виконав процес виселення, унаслідок чого ціль могло бути виселено (наприклад, завершено роботу пода).
+  7d6887a1553addc5 6dcaaf449bdd9de8 A135: Завершення означає, що обробник повністю або частково виконав процес виселення, і це могло привести до виселення цілі (наприклад, до завершення роботи пода).
   2086a920031a5ba2 a62a0fcaefadaabf A35: Задаючи це поле, слід вказувати поточний час.
   1993427f4b8c63d7 f124a21d22808965 A31: Після заповнення це поле незмінне.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/expectedCompletionTime:
@@ -170,18 +170,18 @@ io.k8s.api.lifecycle.v1alpha1.ResponderStatus/message:
 - 2c2c91c59594fec4 83: Зрозумілі людині подробиці про стан обробника й процесу виселення.
   39d48343fbd8ca1c 6ede358448d4afb7 A24: Максимальна довжина — 4000 символів.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/name:
-- 37b4c5e053f998e8 48A7: Дає змогу визначити обробник, який реагує на Eviction.
+- 37b4c5e053f998e8 48A7: Дає змогу визначити обробник виселення, який реагує на Eviction.
 - 8e086771809ebc59 A45: Має бути допустимим ключем із доменним префіксом (наприклад, "acme.io/foo").
   88dab1a7bee4c694 289ff1e96a5495eb A23A40: Це поле ініціалізує Kubernetes; значення має бути унікальним для кожного обробника.
   b1b11ba16cd3bce8 7d4dd646b1f8e531 A18: Обовʼязкове поле.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/startTime:
-- f67a772c3cb5c095 5A99: Час, коли цей обробник призначено активним і він має почати опрацьовувати запит на виселення.
+- f67a772c3cb5c095 5A99: Час, коли цей обробник було призначено активним і з якого він має почати опрацьовувати запит на виселення.
   e92748833088f8f9 a62a0fcaefadaabf A35: Задаючи це поле, слід вказувати поточний час.
   57c53b1c340f39f8 9baa51b90e6d703f A23A39: Kubernetes ініціалізує це поле, коли обробник стає активним.
   fb822e448c5f468e f124a21d22808965 A31: Після заповнення це поле незмінне.
 io.k8s.api.lifecycle.v1alpha1.TargetResponder:
-- 64f44c0ad9e610ab A5A51A7: Дає змогу вказати обробник, який реагує на Eviction.
-  b59d2aea16746713 73fc740c3237130e A46A7AAA65: Обробникам слід стежити за станом і обмінюватися даними через API Eviction (див. .state), щоб допомогти належно виселити ціль (наприклад, завершити роботу пода).
+- 64f44c0ad9e610ab A5A51A7: Дає змогу вказати обробник виселення, який реагує на Eviction.
+  b59d2aea16746713 73fc740c3237130e A46A7AAA65: Обробникам слід стежити за станом і обмінюватися даними через API Eviction (див. .state), щоб допомогти виселити ціль належним чином (наприклад, завершити роботу пода).
 io.k8s.api.lifecycle.v1alpha1.TargetResponder/name:
 - 8e086771809ebc59 A45: Має бути допустимим ключем із доменним префіксом (наприклад, "acme.io/foo").
   a11c15a1ff3d3b13 2c94503fe168faf6 A36: Значення має бути унікальним для кожного обробника.
@@ -200,7 +200,7 @@ io.k8s.api.lifecycle.v1alpha1.TargetResponder/state:
   4f40eaf4fd6f334a d9abca24cf416bd1 A20A7A26A25: Інакше кажучи, немає жодного EvictionRequest із тією самою ціллю та наміром Eviction у .spec.intent.
 - 357058919b5baada A72A5A8A20: Interrupted означає, що обробник не запустився або не оновив вчасно heartbeatTime у ResponderStatus.
 - f7e4a049c2850aee A15A8A52: Докладніше про кожен обробник див. у ResponderStatus у .status.responders.
-- 093a338719bf3175 A120: Активному обробнику наразі слід брати участь у процесі виселення, оновлюючи запис у .status.responders, де .name — імʼя цього обробника.
+- 093a338719bf3175 A120: Активному обробнику в цей час слід брати участь у процесі виселення, оновлюючи запис у .status.responders, де .name — імʼя цього обробника.
   739602ebcc0e465d 6adb550158a40dd9 A8A91: Поля ResponderStatus слід періодично оновлювати, повідомляючи про перебіг або завершення виселення.
   2f38a6a166a37117 7a67034662b21d3e A26A58A7AAA75: Якщо .status.responders[].heartbeatTime не оновлено протягом строку, який API Eviction відводить на сигнал активності (наразі 20 хвилин), виселення передається наступному обробнику з нижчим пріоритетом.
   16740dd4cf0ac72f 77a984c0cb5eaa5e A33: Одночасно активним може бути лише один обробник.
