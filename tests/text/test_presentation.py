@@ -39,9 +39,17 @@ def test_a_url_that_is_a_value_in_english_is_shown_in_full():
     assert plain_text(present(f"Надсилає сюди: {URL}", f"Posts to {URL}")) == f"Надсилає сюди: {URL}"
 
 
-@pytest.mark.parametrize("text", [f"`{URL}`", f"[안내서]({URL})", f"[{URL}]({URL})"])
+@pytest.mark.parametrize("text", [f"`{URL}`", f"[안내서]({URL})", f"[{URL}]({URL})", f"[안내서](<{URL}>)"])
 def test_code_and_the_links_of_the_translator_stay(text):
     assert present(text) == text
+
+
+def test_a_link_with_its_url_in_angle_brackets_keeps_the_words_of_its_author():
+    english = f"Read [the guide](<{URL}>)."
+
+    assert list(iter_link_titles(english)) == []
+    assert plain_text(present(f"Читайте [посібник](<{URL}>).", english)) == "Читайте посібник."
+    assert "the guide" in as_typed(english)
 
 
 def test_a_title_does_not_run_into_the_next_sentence():

@@ -24,8 +24,8 @@ _MARKUP = re.compile(
     # `` `code` ``, `[text](https://host/x)`, `https://host/a_(b)`; `[a](javascript:x)` is none.
     r"(?<!`)(?P<fence>`+)(?!`)(?P<code>.{1,1000}?)(?<!`)(?P=fence)(?!`)"
     rf"|\[(?P<label>[^\[\]]*[^\[\]\s][^\[\]]*)\]\((?P<target>{_TARGET}|{_PAGE_SCHEME}[^\s()]+)\)"
-    # The result of `titled_url`.
-    rf"|\[(?P<title>[^\[\]]+)\]\(<(?P<titled>{_URL})>\)(?:\{{lang=(?P<lang>[a-z]+)\}})?"
+    # `[text](<https://host/x>)`. With a language, which may be empty, it is the result of `titled_url`.
+    rf"|\[(?P<title>[^\[\]]*[^\[\]\s][^\[\]]*)\]\(<(?P<titled>{_URL})>\)(?:\{{lang=(?P<lang>[a-z]*)\}})?"
     rf"|(?<![A-Za-z0-9])(?P<address>{_URL})"
     # `<https://host/x>`, and AsciiDoc's `link:https://host/x[text]`.
     rf"|<(?P<automatic>{_URL})>"
@@ -102,7 +102,7 @@ def page_target(src_uri: str, anchor: str) -> str:
 
 def titled_url(title: str, url: str, lang: str = "") -> str:
     """Return the markup for a bare URL that pages show under a title. Plain text still shows the URL."""
-    return f"[{title}](<{url}>)" + (f"{{lang={lang}}}" if lang else "")
+    return f"[{title}](<{url}>){{lang={lang}}}"
 
 
 @lru_cache(maxsize=16_384)
@@ -191,14 +191,13 @@ def _make_markup_span(match: re.Match[str], text: str) -> tuple[Span | None, int
             span = Span(kind="code", text=found.strip()) if found.strip() else None
         case "address":
             return _make_url_span(match, text)
-        case "titled" | "lang":
-            url = match["titled"]
-            span = Span(kind="link", text=match["title"], href=url, typed=url, lang=match["lang"] or "")
+        case "lang":
+            span = Span(kind="link", text=match["title"], href=match["titled"], typed=match["titled"], lang=found)
         case "automatic":
             span = Span(kind="link", text=found, href=found)
-        case "target" | "name" | "text":
-            href = match["target"] or match["goal"] or match["href"]
-            span = Span(kind="link", text=match["label"] or found, href=href)
+        case "target" | "titled" | "name" | "text":
+            href = match["target"] or match["titled"] or match["goal"] or match["href"]
+            span = Span(kind="link", text=match["label"] or match["title"] or found, href=href)
         case "type":
             span = Span(
                 kind="code" if found.replace(".", "_").isidentifier() else "emphasis", text=found, typed=match[0]

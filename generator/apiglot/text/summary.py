@@ -8,7 +8,7 @@ from functools import lru_cache
 
 from apiglot.text.inline import split_sentence, split_sentences
 
-_LINK = re.compile(r"\[[^\[\]]*\]\(<[^<>]*>\)(?:\{lang=[\w-]+\})?|https?://\S*[^\s.]")
+_LINK = re.compile(r"\[[^\[\]]*\]\(<[^<>]*>\)(?:\{lang=[a-z]*\})?|https?://\S*[^\s.]")
 _MIN_SHARE = 0.6
 """A sentence with less than this share of the expected length translates only a part of the English one."""
 
