@@ -77,20 +77,17 @@ def test_an_earlier_translation_of_a_title_still_applies(tmp_path):
     assert build_page(project, "de").xpath('string(//*[@id="read-scale"])').startswith("Scale lesen")
 
 
-def test_check_passes_catalogs_that_lack_only_the_new_messages_of_a_release(tmp_path):
+def test_check_asks_for_an_update_if_a_catalog_lacks_the_title_of_a_link(tmp_path):
     project = make_lamp(tmp_path, "de")
+    file = po_file(project, "de", "ui")
+    catalog = read_po(file.read_bytes(), "", "ui")
+    kept = tuple(entry for entry in catalog.entries if entry.msgid != TITLE)
+    file.write_text(format_po(replace(catalog, entries=kept)), encoding="utf-8")
 
-    def drop_entries(is_dropped):
-        for file in (project / "locales/ui.pot", po_file(project, "de", "ui")):
-            catalog = read_po(file.read_bytes(), "", "ui")
-            kept = tuple(entry for entry in catalog.entries if not is_dropped(entry))
-            file.write_text(format_po(replace(catalog, entries=kept)), encoding="utf-8")
-
-    drop_entries(lambda entry: entry.msgctxt in {"example.com", "subresource", "example"})
-    run(project, "check", "--only", "catalogs")
-
-    drop_entries(lambda entry: entry.msgid == "Light")
     assert "catalog-stale" in run(project, "check", "--only", "catalogs", code=1)
+
+    run(project, "update")
+    run(project, "check", "--only", "catalogs")
 
 
 def test_groups_follow_the_alphabet_of_the_reader_unless_the_project_orders_them(tmp_path):

@@ -246,14 +246,6 @@ class Languages:
         """The titles that Apiglot gives to the API's groups, and to the links in its descriptions."""
         return (*self.group_titles, *extract_link_titles(self.api_messages, self._project.config.address_links))
 
-    @cached_property
-    def own_wordings(self) -> frozenset[MessageKey]:
-        """The messages that depend on the release of Apiglot: its UI strings and the titles of links."""
-        if self._project.is_sample:
-            return frozenset()
-        link_titles = (title for title in self.titles if title not in self.group_titles)
-        return frozenset(message.key for message in (*self._built_in_ui(), *link_titles))
-
     def texts(self, api: Api) -> tuple[Message, ...]:
         """Return the messages of another version of the model, without what the project hides."""
         return extract_api_messages(self._project.visible_of(api).api, self._project.config.splits)

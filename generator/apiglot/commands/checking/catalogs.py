@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
-from pathlib import PurePosixPath
 
 from msgspec.structs import replace
 
@@ -11,7 +10,7 @@ from apiglot.commands.checking.drift import report_drift
 from apiglot.commands.checking.locale_folders import check_locale_folders
 from apiglot.commands.translating.updating import contexts, plan_update
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
-from apiglot.file_plan import File, Plan, is_generated_page, read_tree
+from apiglot.file_plan import is_generated_page, read_tree
 from apiglot.i18n.catalogs import message_flags
 from apiglot.i18n.checks.finding import Context, Finding, create_finding
 from apiglot.i18n.checks.locale import (
@@ -22,11 +21,8 @@ from apiglot.i18n.checks.locale import (
     report_catalog_error,
 )
 from apiglot.i18n.drafts import find_errors
-from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import unused_splits
-from apiglot.i18n.po import read_po
 from apiglot.i18n.shared_catalogs import read_shared_catalogs
-from apiglot.i18n.texts import UI
 from apiglot.workspace.state import ProjectState
 
 
@@ -36,33 +32,13 @@ def check_catalogs(project: ProjectState) -> Iterator[Finding]:
     yield from map(report_catalog_error, errors)
     yield from check_locale_folders(project)
     if not errors and uses_catalogs(project):
-        yield from report_drift(_without_new_labels(plan_update(project).plan, project), project, "", "catalog")
+        yield from report_drift(plan_update(project).plan, project, "", "catalog")
     for context in contexts(project):
         yield from _check_locale(project, context)
     for path in unused_splits(project.readable(project.api), project.config.splits):
         yield create_finding(
             "split-unused", FILE_NAME, f"message_contexts: {path} has no description; correct or remove the entry"
         )
-
-
-def _without_new_labels(plan: Plan, project: ProjectState) -> Plan:
-    """Leave out the UI catalogs that lack only messages of Apiglot's own wording, which a new release may add."""
-    languages = project.languages
-    stored = dict(languages.catalogs.contents)
-
-    def is_stale(file: File) -> bool:
-        if PurePosixPath(file.path).stem != UI:
-            return True
-        before, after = (_read_messages(content, file.path) for content in (stored.get(file.path, b""), file.content))
-        added = after.keys() - before.keys()
-        return not (added and added <= languages.own_wordings and before.items() <= after.items())
-
-    return replace(plan, added=tuple(filter(is_stale, plan.added)), changed=tuple(filter(is_stale, plan.changed)))
-
-
-def _read_messages(content: bytes, where: str) -> dict[MessageKey, tuple[object, ...]]:
-    entries = read_po(content, where, UI).entries if content else ()
-    return {entry.key: (entry.msgid_plural, entry.forms, entry.state) for entry in entries}
 
 
 def uses_catalogs(project: ProjectState) -> bool:
