@@ -1,7 +1,8 @@
 """Check that each number keeps its sign and its place. `numbers.py` checks which numbers there are.
 
-A number is identified by its labels: its unit, its bound ("at least", "default"), and the name beside it. Two numbers
-are reported only if each has the other's label, so a translation is free to state them in another order.
+A number is identified by its labels: its unit, its bound ("at least", "default"), the name beside it, and its place
+in a range or formula. Two numbers are reported only if each has the other's label, so a translation is free to state
+them in another order.
 """
 
 from __future__ import annotations
@@ -21,6 +22,9 @@ _NEGATIVE = re.compile(r"(?<![^\s(\[=:<>\"'`«“])[-\u2212]([0-9]+)")
 _DASH = "[-\u2010-\u2013\u2212\uff0d]"
 _CLAUSE = re.compile(r"(?:[^.;!?。]|(?<=\S)\.(?=\S))+")
 _NAME = re.compile(r"(?<=`)[A-Za-z][\w.]*(?=`)|(?<![A-Za-z])[a-z]+(?:[A-Z][a-z]+)+", re.ASCII)
+_NOTATION = re.compile(r"(?:\b[A-Z]{3,} |[<>]=? )?[!-~]+")
+"""What a translation copies together with a number: `RFC 1123`, `>= 0`, `2^63-1`, a regular expression."""
+_FORMULA_SIGNS = frozenset(" ^{}[]*+=<>")
 _MAX_NUMBERS = 40
 """Every two numbers are compared, which is too slow for a table of values."""
 
@@ -63,16 +67,17 @@ def _find_exchanged(
 ) -> tuple[str, str] | None:
     english, translation, _ = whole_passage(pair)
     labelled = [
-        (label(english, "en"), label(translation, language)) for label in (_label_units, _label_bounds, _label_names)
+        (label(english, "en"), label(translation, language))
+        for label in (_label_units, _label_bounds, _label_names, _label_notations)
     ]
-    ranges = _label_range_ends(english, "en"), _label_range_ends(translation, language)
+    ranges = [(label(english, "en"), label(translation, language)) for label in (_label_range_ends, _label_other_ends)]
     sentences = (
         _label_passages(each.english for each in passages),
         _label_passages(each.translation for each in passages),
     )
 
     for first, second in combinations(numbers[:_MAX_NUMBERS], 2):
-        if any(_are_exchanged(first, second, *labels) for labels in (*labelled, ranges)):
+        if any(_are_exchanged(first, second, *labels) for labels in (*labelled, *ranges)):
             return first, second
         # If a label moved with its number, it is the sentences that changed places.
         has_moved_label = any(_is_kept(number, *labels) for labels in labelled for number in (first, second))
@@ -129,13 +134,37 @@ def _pair_in_order(text: Excerpt, words: list[tuple[int, str]]) -> _Labels:
     return labels
 
 
+def _label_notations(text: Excerpt, _language: str) -> _Labels:
+    labels: _Labels = {}
+    for match in _NOTATION.finditer(text.prose):
+        notation = match[0].strip("\"'().,:;")
+        shape = _NUMBER.sub("#", notation)
+        for position, number in enumerate(_NUMBER.findall(notation)):
+            label = "" if _FORMULA_SIGNS.isdisjoint(shape) else f"{shape} {position}"
+            labels.setdefault(_read(number), set()).add(label)
+    return labels
+
+
 def _label_range_ends(text: Excerpt, language: str) -> _Labels:
     labels: _Labels = {}
+    for start, end in _iter_ranges(text, language):
+        labels.setdefault(start, set()).add("from")
+        labels.setdefault(end, set()).add("to")
+    return labels
+
+
+def _label_other_ends(text: Excerpt, language: str) -> _Labels:
+    labels: _Labels = {}
+    for start, end in _iter_ranges(text, language):
+        labels.setdefault(start, set()).add(end)
+        labels.setdefault(end, set()).add(start)
+    return labels
+
+
+def _iter_ranges(text: Excerpt, language: str) -> Iterator[tuple[str, str]]:
     for wording in (f"#(?:{_DASH}| ?[~\uff5e] ?)#", r"# ?<=? ?\w+ ?<=? ?#", *RANGES.get(language, ())):
         for start, end in re.findall(wording.replace("#", f"({_NUMBER.pattern})"), text.lower):
-            labels.setdefault(_read(start), set()).add("from")
-            labels.setdefault(_read(end), set()).add("to")
-    return labels
+            yield _read(start), _read(end)
 
 
 def _label_passages(excerpts: Iterable[Excerpt]) -> _Labels:

@@ -26,6 +26,8 @@ _UNITS = (
 """Their names in every language come from the Unicode CLDR."""
 _SYMBOLS = {"ns": "nanosecond", "ms": "millisecond", "s": "second", "m": "minute", "h": "hour", "d": "day"}
 _SYMBOL = re.compile(rf"(?<=[0-9])(?:{'|'.join(_SYMBOLS)})(?![a-z])")
+_SHORT_UNITS = {"мс": "millisecond", "с": "second", "хв": "minute", "год": "hour"}
+_SHORT_UNIT = re.compile(rf"(?:{'|'.join(_SHORT_UNITS)})\b")
 _ENGLISH_UNIT = re.compile(rf"\b(?<!the )(?!seconds is )({'|'.join(unit.partition('-')[2] for unit in _UNITS)})s?\b")
 _NUMBER_BEFORE = re.compile(r"([0-9]+)\W?\Z")
 _UNSPACED_SCRIPT = re.compile("[\u3040-\u30ff\u3400-\u9fff가-힣]")
@@ -64,6 +66,8 @@ def find_unit_after(text: str, position: int, language: str) -> str:
     if symbol := _SYMBOL.match(text, position):
         return _SYMBOLS[symbol[0]]
     start = position + text.startswith((" ", "\u00a0", "-"), position)
+    if short := _SHORT_UNIT.match(text, start):
+        return _SHORT_UNITS[short[0]]
     unit = _compile_units(language).match(text, start)
     return (unit and unit.lastgroup) or ""
 

@@ -128,7 +128,7 @@ MINUS_WORDS = {
 """Patterns for a minus sign in words, in the languages that do not write "minus"."""
 RANGES = {
     "en": ("between # and #", "# (?:to|through) #"),
-    "ko": ("#[가-힣]*(?:에서|부터) #", "#[가-힣]*[과와] #[가-힣]* 사이"),
+    "ko": ("#[가-힣]*(?:에서|부터) #", "#[가-힣]*[과와] #[가-힣]* 사이", "#[가-힣]* 이상,? #[가-힣]* (?:이하|미만)"),
     "uk": ("від # до #", "між # (?:і|й|та) #"),
 }
 """Patterns for a range in words. Each # is a number."""
