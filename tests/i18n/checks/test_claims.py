@@ -32,6 +32,13 @@ def test_the_schema_says_which_words_are_values(locale, english, text, expected)
     assert [expected] == check(locale, english, text, MODES)
 
 
+def test_a_default_is_right_if_any_mention_of_a_default_has_it():
+    english = "Defaults to Quiet, but Boost overrides the default speed."
+
+    assert [] == check("uk", english, "Стандартно Quiet, але Boost змінює стандартну швидкість.", MODES)
+    assert "default-different" in check("uk", english, "Стандартно Boost, стандартну швидкість Boost змінює.", MODES)
+
+
 def test_a_value_that_is_used_as_an_ordinary_word_may_be_translated():
     assert [] == check("uk", "Boost the fan or turn it off.", "Прискорте вентилятор або вимкніть його.", MODES)
 
@@ -56,6 +63,7 @@ def test_a_value_that_is_used_as_an_ordinary_word_may_be_translated():
         ("uk", "Must be greater than 0.", "Повинно бути не менше 0.", "comparison-different"),
         ("uk", "If unset, the fan stops.", "Якщо задано, вентилятор зупиняється.", "negation-missing"),
         ("uk", "If not set, it does not turn.", "Якщо не задано, він обертається.", "negation-missing"),
+        ("uk", 'It is not "no such key".', 'Це "no such key".', "negation-missing"),
         ("uk", "It never turns back.", "Він ніколи обертається назад.", "negation-missing"),
         ("ko", "It must not be empty.", "비어 있어야 한다.", "negation-missing"),
         ("de", "It is not loud. It is fast.", "Er ist sehr laut. Er ist nicht schnell.", "negation-missing"),
@@ -79,6 +87,8 @@ def test_a_changed_claim_is_a_warning(locale, english, text, expected):
         ("ko", "More than one blade.", "날개 둘 이상."),
         ("uk", "The second blade waits a minute.", "Друга лопать чекає хвилину."),
         ("ko", "The number of seconds, if it is exceeded.", "초과한 경우의 시간(초)."),
+        ("uk", 'The error "no such key" stops it.', 'Помилка "no such key" зупиняє його.'),
+        ("uk", 'example.com/role: "heater"', 'example.com/role: "heater"'),
         ("uk", "The value is not valid.", "Значення недійсне."),
         ("uk", "Can be True, False, Unknown.", "Може бути True, False, Unknown."),
         ("uk", "The selector must be true for the pod.", "Селектор повинен бути істинним для пода."),

@@ -4,17 +4,22 @@ import pytest
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.locale import check_translation
 from apiglot.i18n.checks.pair import Names
+from apiglot.i18n.checks.schemas import FieldSchema
 from apiglot.i18n.entries import Entry
 from apiglot.i18n.glossary import parse_glossary
 from apiglot.i18n.messages import FLAG
 
-NAMES = Names(kinds=frozenset({"KettleSpec", "TeaPot"}), fields=frozenset({"dnsPolicy", "teaPot", "selector", "lid"}))
+NAMES = Names(
+    kinds=frozenset({"KettleSpec", "ObjectMeta", "TeaPot"}),
+    fields=frozenset({"dnsPolicy", "teaPot", "selector", "lid"}),
+)
 GLOSSARY = parse_glossary("en,term,stems\nselector,селектор,селектор\n")
 
 
-def check(english, text, *paths, flags=()):
+def check(english, text, *paths, flags=(), values=()):
     places = {("", english): tuple(f"example.v1.{path}:1" for path in paths)}
-    context = Context(locale="uk", names=NAMES, glossary=GLOSSARY, paths=places, house_style=True)
+    schemas = {("", english): FieldSchema(values=frozenset(values))}
+    context = Context(locale="uk", names=NAMES, glossary=GLOSSARY, paths=places, schemas=schemas, house_style=True)
     return [finding.check for finding in check_translation(Entry(msgid=english, msgstr=text, flags=flags), context)]
 
 
@@ -28,10 +33,33 @@ def check(english, text, *paths, flags=()):
         ("TeaPot is", ["Kettle/lid", "Tray/teaPot"]),
         ("Selector is", ["Kettle/selector"]),
         ("LidInGo is", ["Kettle/lid"]),
+        ("teaPot is Optional: TeaPot is", ["Tray/teaPot"]),
+        ("ObjectMeta describes", ["Kettle/metadata"]),
     ],
 )
 def test_the_own_name_may_be_dropped(opening, paths):
     assert check(f"{opening} the way to heat water.", "Спосіб нагрівання води.", *paths) == []
+
+
+@pytest.mark.parametrize(
+    ("english", "text", "path"),
+    [
+        ("`lid` is the cover: https://example.com/#lid", "Кришка: https://example.com/#lid", "Kettle/lid"),
+        ("`teaPot` must name a TeaPot.", "Має називати TeaPot.", "Tray/teaPot"),
+        ("`teaPot` matches TeaPots.", "Зіставлення з TeaPot.", "Tray/teaPot"),
+        ("`teaPot` must name a TeaPot.", "Поле `teaPot` має називати чайник.", "Tray/teaPot"),
+    ],
+)
+def test_the_own_name_may_recur_later_in_the_text(english, text, path):
+    assert "code-different" not in check(english, text, path)
+
+
+def test_the_meaning_of_a_value_may_drop_that_value_but_a_list_of_values_may_not():
+    values = ("SlowBoil", "FastBoil")
+
+    assert check("SlowBoil indicates that it heats gently.", "Гріє повільно.", "Kettle/lid", values=values) == []
+    assert check("SlowBoil is the default.", "Стандартне значення.", "Kettle/lid", values=values) != []
+    assert check("SlowBoil, FastBoil.", "FastBoil.", "Kettle/lid", values=values) != []
 
 
 def test_the_name_of_something_else_has_to_stay():

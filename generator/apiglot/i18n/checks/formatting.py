@@ -21,7 +21,7 @@ _COMMON = frozenset(
     "a an and are as at be by can for from has have if in is it its may must not of "  # noqa: SIM905 - words in a row
     "on or that the this to use used was when which will with".split()
 )
-_YAML_FIELD = re.compile(r"\w+: (?:[A-Z]\w+|string|integer|number|boolean|object|array)")
+_YAML_FIELD = re.compile(r'[\w./-]+: (?:[A-Z]\w+|"[^"\s]*"|string|integer|number|boolean|object|array)')
 _LONGEST_RUN = 4
 _BRACKETED = re.compile(r"\([^()]*\)|\"[^\"]*\"|“[^“”]*”|«[^«»]*»|'[^']*'|<[^<>]*>|\[[^\[\]]*\](?!\()")
 _PLAIN = re.compile(r"(?<![\w.-])[A-Z]?[a-z]{2,}(?![\w.-])")
@@ -43,6 +43,8 @@ _ENDINGS |= {":": "a colon", "：": "a colon", "?": "a question mark", "？": "a
 _ENDINGS |= {",": "a comma", ";": "a comma", "、": "a comma"}
 _ENDINGS |= {"।": "a full stop", "۔": "a full stop", "！": "a full stop", "؟": "a question mark", "；": "a comma"}
 _NO_PUNCTUATION = "no punctuation"
+_KOREAN_SENTENCE_END = re.compile(r"[다요오자](?:\([^()]*\))?\.\s*\Z")
+"""A verb in its final form. It takes a full stop even before a list, or as an item of one."""
 
 _INVISIBLE = re.compile("[\u200b\u2060\ufeff\u00ad]")
 _DOUBLED = re.compile(r"(?<=\S)[ \u00a0]{2,}(?=\S)")
@@ -52,9 +54,11 @@ def check_formatting(pair: Pair, context: Context) -> Iterator[Hit]:
     """Report untranslated text, different final punctuation and stray whitespace."""
     yield from _check_untranslated(pair, context)
     wanted, found = _describe_ending(pair.entry.msgid), _describe_ending(pair.entry.msgstr)
-    if wanted != found and (wanted, found) != (_NO_PUNCTUATION, _ENDINGS["."]):
-        yield hit("punctuation-different", wanted=wanted, found=found)
     msgstr = pair.entry.msgstr
+    adds_full_stop = (wanted, found) == (_NO_PUNCTUATION, _ENDINGS["."])
+    ends_korean_sentence = wanted in {_ENDINGS[":"], _ENDINGS[","]} and _KOREAN_SENTENCE_END.search(msgstr)
+    if wanted != found and not adds_full_stop and not ends_korean_sentence:
+        yield hit("punctuation-different", wanted=wanted, found=found)
     for edge in _find_uneven_newlines(pair.entry.msgid, msgstr):
         yield hit("newline-different", edge=edge)
     if "  " in msgstr or msgstr != msgstr.strip() or not msgstr.isprintable():

@@ -14,6 +14,7 @@ _VALUE = re.compile(
     r"""["'](?i:none|never|no)["']|(?<=.)\b(?:None|Never)\b(?! of)|^(?:None|Never)(?= ?[:,-]| (?:means|indicates)\b)"""
 )
 """`None` and `Never` as values of a field, which stay in English."""
+_QUOTED = re.compile(r'"([^"]+)"')
 _NEUTRAL = re.compile(
     r"\bor not\b|\bnot only\b|\bnot just\b|\bno (?:more|less|later|fewer|earlier|sooner|longer|greater|larger) than\b"
     r"|\bno matter\b|\bnot necessarily\b|\bif not\b(?=,)|\bnot (?:be )?up.to.date\b"
@@ -31,11 +32,6 @@ _NAME = re.compile(r"\b\w*[a-z][A-Z]\w*")
 _PREFIXED = re.compile(r"\b(?:un(?!der|i[oqtx]|til|less)|non(?!e\b)|in(?=valid|active|co[mn][ps]|suff)|im(?=mut|poss))")
 """Prefixes that a translation usually keeps."""
 _NEGATIVE = re.compile(
-    r"\b(?:only|otherwise|optional|ignor|exc|fail|reject|den[iy]|forbid|prohibit|prevent|avoid|omit|miss|disa"
-    r"|regardless|independent|un(?!der|i[oqtx]|til)|non)"
-)
-"""The starts of words whose translation is often a negative word."""
-_NEGATIVE = re.compile(
     r"\b(?:not|no|cannot|never|neither|nor|unless|without|none|nothing|only|otherwise|until|before|rather|instead|less"
     r"|least|most|fewer|than|within|limit\w*|exceed\w*|empty|blank|absent|absence|zero|free|fixed|constant|except\w*|exclu\w+"
     r"|ignor\w+|fail\w*|den(?:y|ie[sd])|reject\w*|refus\w+|forbid\w*|prohibit\w*|prevent\w*|avoid\w*|omit\w*|miss\w*|lack\w*"
@@ -52,7 +48,7 @@ def check_negations(passages: Sequence[Passage], context: Context) -> Iterator[H
     """Report negations that have no counterpart in the other text."""
     words = WORDS.get(context.language)
     for english, translation, _ in passages:
-        if negations := _find_negations(english):
+        if negations := _find_negations(english, translation):
             if _has_lost_one(len(negations), english, translation, context.language):
                 yield hit("negation-missing", translation.start, translation.end, word=negations[0])
         elif words and (implied := _find_implied(english, translation)):
@@ -62,10 +58,12 @@ def check_negations(passages: Sequence[Passage], context: Context) -> Iterator[H
             yield hit("negation-added", *translation.locate(denial), word=denial[0])
 
 
-def _find_negations(english: Excerpt) -> list[str]:
+def _find_negations(english: Excerpt, translation: Excerpt) -> list[str]:
     if not _NOT.search(english.lower):
         return []
-    found = _NOT.findall(_NEUTRAL.sub(" ", _VALUE.sub(" ", english.prose).lower()))
+    # A quoted message, such as "no such key", may stay in English.
+    prose = _QUOTED.sub(lambda quoted: " " if quoted[1] in translation.prose else quoted[0], english.prose)
+    found = _NOT.findall(_NEUTRAL.sub(" ", _VALUE.sub(" ", prose).lower()))
     # After another negation, "neither" only repeats it.
     return found[:1] + [word for word in found[1:] if word != "neither"]
 

@@ -12,12 +12,15 @@ from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.texts import parse_reference
 
 _OPENING = re.compile(
-    r"(?:(?:Optional|Required|Deprecated|DEPRECATED)[.:] )?"
+    r"(?:(?P<first>(?P<first_name>\w+) is )??(?:Optional|Required|Deprecated|DEPRECATED)[.:] )?"
     r"(?P<opening>(?:(?:An?|The) )?(?P<quote>[`'\"]?)(?P<name>[\w$-]+|\{kind\})(?P=quote)(?: field)?"
     r"(?:(?P<link> (?:is|are|(?:specifi|defin|indicat|describ)es|(?:represent|contain|hold)s) (?!not\b))"
     r"|(?: -|[:,])? (?!(?:of|for|to|in|that|which|and|or)\b)))"
 )
 _CAMEL_CASE = re.compile(r".*[a-z].*[A-Z]|.+[A-Z][a-z]")
+_EXPLAINS_VALUE = re.compile(r" (?:means|indicates|specifies) ")
+_EMBEDDED_FIELDS = {"ObjectMeta": "metadata", "ListMeta": "metadata"}
+"""Go names an embedded field after its type."""
 
 
 def drop_unrepeated_opening(pair: Pair, context: Context) -> Pair:
@@ -27,9 +30,14 @@ def drop_unrepeated_opening(pair: Pair, context: Context) -> Pair:
     if match is None or not _is_own_name(match, pair, context):
         return pair
 
-    if _has_name(match["name"], pair, context):
+    if _keeps_opening(match["name"], pair, context):
         return pair
-    return pair.with_english(msgid[: match.start("opening")] + msgid[match.end("opening") :])
+
+    label = msgid[: match.start("opening")]
+    # Some comments have the name twice: "secretRef is Optional: SecretRef is the secret".
+    if match["first"] and _fold(match["first_name"]) == _fold(match["name"]):
+        label = label.removeprefix(match["first"])
+    return pair.with_english(label + msgid[match.end("opening") :])
 
 
 def _is_own_name(opening: re.Match[str], pair: Pair, context: Context) -> bool:
@@ -40,8 +48,13 @@ def _is_own_name(opening: re.Match[str], pair: Pair, context: Context) -> bool:
     paths = [parse_reference(reference) for reference in context.paths.get(pair.key, ())]
     for path in paths:
         own_name = path.field or path.owner.rpartition(".")[2].removeprefix("parameters/").partition("-")[0]
-        if _fold(own_name) == _fold(name):
+        if _fold(own_name) in {_fold(name), _EMBEDDED_FIELDS.get(name)}:
             return True
+
+    # The meaning of a value is shown beside that value. Anywhere else, the value has to stay.
+    schema = context.schemas.get(pair.key)
+    if schema and name in schema.values:
+        return bool(_EXPLAINS_VALUE.match(opening.string, opening.end("name")))
 
     # The name in Go may differ from the one in JSON. It then names nothing that a reader could look up.
     opens_description = any(path.block == 1 and not path.part for path in paths)
@@ -53,8 +66,11 @@ def _fold(name: str) -> str:
     return re.sub(r"[\W_]", "", name).casefold()
 
 
-def _has_name(name: str, pair: Pair, context: Context) -> bool:
+def _keeps_opening(name: str, pair: Pair, context: Context) -> bool:
+    """Return whether the translation has the name as often as the English, which may repeat it later."""
     # A placeholder may have a modifier before its closing brace.
-    if re.search(rf"(?<![A-Za-z]){re.escape(name.rstrip('}'))}(?![A-Za-z])", pair.entry.msgstr, re.IGNORECASE):
-        return True
+    word = rf"(?<![A-Za-z]){re.escape(name.rstrip('}'))}(?:e?s)?(?![A-Za-z])"
+    for pattern in (re.compile(word), re.compile(word, re.IGNORECASE)):
+        if len(pattern.findall(pair.entry.msgstr)) >= len(pattern.findall(pair.entry.msgid)):
+            return True
     return any(kind == name and match.start() == 0 for kind, match in context.kind_names.find(pair.entry.msgstr))

@@ -307,8 +307,8 @@ Code, names and numbers:
     severity: warning
     content: true
     message: "{first} and {second} seem to have changed places; compare each number and its unit with the English"
-    trigger: Two numbers have exchanged their units, their bounds, the names beside them, the ends of a range, or
-      their sentences. A number that moves together with its unit, bound or name is accepted.
+    trigger: Two numbers have exchanged their units, their bounds, the names beside them, their places in a range
+      or formula, or their sentences. A number that moves together with its unit, bound or name is accepted.
     fix: Put each number back with its unit and its meaning.
   code-different:
     severity: error
@@ -401,7 +401,8 @@ Terminology:
     severity: warning
     message: the glossary forbids “{word}” for “{term}”; write {recommended}
     trigger: The translation has a word from the term's `forbidden` column. The word is allowed if it translates
-      another term in the text, or if the English has a word from `unless`.
+      another term in the text, or if the English has a word from `unless`. So is a word that the glossary recommends
+      for another term, if every mention of this one is translated correctly.
     fix: Use the recommended translation.
   phrase-unclear:
     severity: warning
@@ -446,7 +447,8 @@ Formatting:
     fixable: true
     house_style: true
     message: the English ends with {wanted}, the translation with {found}; use the same punctuation
-    trigger: The texts end with different punctuation. Adding a full stop that the English lacks is accepted.
+    trigger: The texts end with different punctuation. Adding a full stop that the English lacks is accepted. A Korean
+      sentence may end with a full stop where the English has a colon, comma or semicolon.
     fix: '`apiglot update --fix` adds a missing full stop. Correct other differences yourself.'
   emphasis-missing:
     severity: warning

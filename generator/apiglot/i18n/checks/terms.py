@@ -38,6 +38,8 @@ class TermIndex:
             if term.pos != "kind":
                 rows.setdefault(_normalize_term(term), []).append(term)
         self.rows = {name: _combine_rows(terms) for name, terms in rows.items()}
+        self.recommended = tuple(word.lower() for terms in rows.values() for term in terms for word in term.terms)
+        """The recommended translations of all terms."""
         self._first: dict[str, list[tuple[str, tuple[str, ...]]]] = {}
         for name in sorted(filter(None, rows), key=lambda name: (-len(name), name)):
             *opening, last = name.split(" ")
@@ -120,9 +122,18 @@ def _find_forbidden(name: str, found: Iterable[str], pair: Pair, index: TermInde
         if match is None:
             continue
         others = [stems for other in found if other != name for stems in index.rows[other].stems]
-        if not any(compile_stems(stems).search(match[0]) for stems in others) and not _is_excused(row, pair):
+        if any(compile_stems(stems).search(match[0]) for stems in others) or _is_excused(row, pair):
+            continue
+        # In «статус умови», the word that must not translate "condition" has its own meaning.
+        if not (match[0].lower().startswith(index.recommended) and _is_always_translated(name, pair, index)):
             return match
     return None
+
+
+def _is_always_translated(name: str, pair: Pair, index: TermIndex) -> bool:
+    """Return whether a translation has a recommended word for every mention of a term."""
+    translations = sum(len(compile_stems(stems).findall(pair.translation.prose)) for stems in index.rows[name].stems)
+    return translations >= max(pair.english.lower.count(name.removesuffix("y")), 1)
 
 
 def _is_excused(row: Term, pair: Pair) -> bool:
