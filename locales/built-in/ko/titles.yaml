@@ -1,5 +1,5 @@
 # Model-written translations of the titles that Apiglot gives to the API groups of Kubernetes, and to links.
-API extensions: API 확장
+API extensions: API 익스텐션
 API registration: API 등록
 API server internals: API 서버 내부
 Admission registration: 어드미션 등록

@@ -47,7 +47,7 @@ git.k8s.io|runtime class: KEP про RuntimeClass
 "github.com|2.0: data types": Типи даних в OpenAPI 2.0
 github.com|health checking: Протокол перевірки справності gRPC
 github.com|issues 108255: Обговорення № 108255 на GitHub
-github.com|user.go: Файл user.go на GitHub
+github.com|user.go: user.go на GitHub
 kubernetes-csi.github.io|ephemeral local volumes: Ефемерні локальні томи CSI
 "kubernetes.io|API concepts: receiving resources as tables": Отримання ресурсів у вигляді таблиць
 "kubernetes.io|API concepts: resource versions": Версії ресурсів в API
