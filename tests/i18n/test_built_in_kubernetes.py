@@ -53,7 +53,8 @@ def test_no_page_has_english_left(releases, release, locale):
     texts = document.iter_texts((document.pages, document.partials))
 
     assert {text.text for text in texts if text.text and text.state != "translated"} == set()
-    assert {title.key for title in languages.group_titles} <= languages.built_in(locale).keys()
+    assert len(languages.titles) > 100
+    assert {title.key for title in languages.titles} - languages.built_in(locale).keys() == set()
 
 
 def test_stats_of_a_project_say_100_percent_at_each_release(data, tmp_path):

@@ -13,11 +13,10 @@ from apiglot.text.blocks import Paragraph
 from apiglot.text.inline import iter_leaf_spans, split_sentences
 from apiglot.workspace.documents import build_document
 
-DOCUMENTS = {
-    **{release: f"kubernetes/kubernetes-{release}-swagger.json" for release in ("1.32", "1.33", "1.34", "1.37")},
-    **{release: f"openapi/kubernetes-{release}-swagger.json" for release in ("1.35", "1.36")},
-}
-RELEASE = "1.36"
+from tests.sources.real import kubernetes_releases
+
+RELEASES = ("1.36", "1.37")
+"""The test data of 1.37 has rebuilt paths, so the last upstream document is read too."""
 LOCALES = ("uk", "ko")
 
 FENCE = re.compile(r"^( *)(`{3,})(\w*)\n(.*?)^\1\2$", re.MULTILINE | re.DOTALL)
@@ -36,13 +35,10 @@ TERMS = re.compile(r"shuffle sharding|gang scheduling|Huge page|[Ss]erver-[Ss]id
 STATUS_PHRASES = {status.phrase for status in HTTPStatus}
 
 
-def load(data, release):
-    return Project.from_sources(data / DOCUMENTS[release], settings={"locales": ["en", *LOCALES]})
-
-
-@pytest.fixture(scope="module")
-def kubernetes(data):
-    return load(data, RELEASE)
+@pytest.fixture(scope="module", params=RELEASES)
+def kubernetes(data, request):
+    document = data / kubernetes_releases()[request.param]
+    return Project.from_sources(document, settings={"locales": ["en", *LOCALES]})
 
 
 @pytest.fixture(scope="module")
@@ -97,15 +93,6 @@ def test_no_title_of_an_operation_has_an_english_word(kubernetes, locale):
     titles = {document.locale.phrase(operation.title) for operation in operations}
 
     assert [title for title in titles if re.search("[a-z]", title)] == []
-
-
-@pytest.mark.parametrize("release", DOCUMENTS)
-def test_every_release_has_built_in_titles(data, release):
-    languages = load(data, release).languages
-
-    assert len(languages.titles) > 100
-    for locale in LOCALES:
-        assert [title.key for title in languages.titles if title.key not in languages.built_in(locale)] == []
 
 
 def measure(text):
