@@ -30,8 +30,13 @@ QUOTED = re.compile(r"«[^«»\n]*»|(?<=[ (])\"[^\"\n]*\"|'[^'\n]*'")
 NOTATION = re.compile(r"(?<=[^\x00-\x7f]) ?\([A-Za-z]+(?: [A-Za-z]+){1,2}\)|&lt;[^<>\n]+>|\bsum\[[^\]]+\]")
 """The English name of a term after its translation, a placeholder in angle brackets, and a formula."""
 LATIN_RUN = re.compile(r"(?<![\w./:=-])[A-Za-z]+(?: [A-Za-z]+)*(?![A-Za-z0-9_/=-]|\.\w)")
-TERMS = re.compile(r"shuffle sharding|gang scheduling|Huge page|[Ss]erver-[Ss]ide [Aa]pply")
-"""What the glossaries keep in English."""
+TERMS = re.compile(
+    r"shuffle sharding|gang scheduling|Huge page|[Ss]erver-[Ss]ide [Aa]pply"
+    r"|best effort|bind mount|prior knowledge|qualified name|structured merge diff"
+)
+"""The names of features, classes, formats and libraries that the translations keep in English."""
+TERSE = ("expirationSeconds is the requested duration", "fSType represents the filesystem type to mount Must")
+"""Summaries that are short but complete. The second English sentence is really two."""
 STATUS_PHRASES = {status.phrase for status in HTTPStatus}
 
 
@@ -122,7 +127,7 @@ def test_a_summary_says_as_much_as_the_english_one(kubernetes, locale):
         summary, english = first_sentence((text,)).text, split_sentences(text.msgid)[0]
         # The translation may drop an opening such as "fsType is the".
         expected = measure(re.sub(r"^\S+ \S+ (?:the |an? )?", "", english))
-        if expected > 30 and measure(summary) < 0.45 * expected:
+        if expected > 30 and measure(summary) < 0.45 * expected and not english.startswith(TERSE):
             too_short[english] = summary
 
     assert len(texts) > 2500
