@@ -80,14 +80,14 @@ def test_most_corruptions_get_a_finding(languages, russian, source, locale):
 
 
 @pytest.mark.parametrize("locale", ["uk", "ko"])
-def test_half_of_the_exchanged_numbers_get_a_finding(languages, locale):
+def test_most_exchanged_numbers_get_a_finding(languages, locale):
     corpus, context = read_corpus(languages, "built-in", locale), languages.check_context(locale)
 
     results = list(iter_findings("exchanged numbers", corpus, context, []))
 
     found = sum(map(bool, results))
     print(f"\nbuilt-in {locale}: exchanged numbers {found}/{len(results)}")  # noqa: T201
-    assert found >= 0.5 * len(results) > 0
+    assert found >= 0.6 * len(results) > 0
 
 
 def test_the_pages_of_kubernetes_io_get_few_warnings(languages):

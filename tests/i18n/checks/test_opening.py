@@ -54,12 +54,8 @@ def test_the_own_name_may_recur_later_in_the_text(english, text, path):
     assert "code-different" not in check(english, text, path)
 
 
-def test_the_meaning_of_a_value_may_drop_that_value_but_a_list_of_values_may_not():
-    values = ("SlowBoil", "FastBoil")
-
-    assert check("SlowBoil indicates that it heats gently.", "Гріє повільно.", "Kettle/lid", values=values) == []
-    assert check("SlowBoil is the default.", "Стандартне значення.", "Kettle/lid", values=values) != []
-    assert check("SlowBoil, FastBoil.", "FastBoil.", "Kettle/lid", values=values) != []
+def test_a_value_of_the_field_is_not_taken_for_its_name_in_go():
+    assert check("SlowBoil is the default.", "Стандартне значення.", "Kettle/lid", values=["SlowBoil"]) != []
 
 
 def test_the_name_of_something_else_has_to_stay():

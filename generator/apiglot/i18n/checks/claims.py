@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Sequence
 
-from apiglot.i18n.checks.finding import Context, Hit
+from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.length import LengthLimits
 from apiglot.i18n.checks.negation import check_negations
 from apiglot.i18n.checks.pair import Pair
@@ -12,13 +13,16 @@ from apiglot.i18n.checks.placement import check_placement
 from apiglot.i18n.checks.quantities import check_quantities
 from apiglot.i18n.checks.sentences import Passage, align_sentences, check_sentences, whole_passage
 from apiglot.i18n.checks.values import check_values
+from apiglot.i18n.checks.vocabulary import WORDS
+
+_REQUIRED = re.compile(r"(?<= )Required\.(?: |\Z)")
 
 
 def check_claims(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
     """Report lost and added sentences, and changed negations, values, defaults, signs, units and comparisons."""
     passages = align_sentences(pair, limits.ratio)
     # A dropped or added sentence explains an unusual length.
-    yield from list(check_sentences(passages)) or limits.check(pair)
+    yield from list(check_sentences(passages)) or list(_check_required(pair, context)) or limits.check(pair)
 
     yield from check_placement(pair, passages, context)
 
@@ -29,6 +33,13 @@ def check_claims(pair: Pair, context: Context, limits: LengthLimits) -> Iterator
         confirmed = {each.check for each in _check_passages(pair, [whole_passage(pair)], context)}
         hits = [each for each in hits if each.check in confirmed]
     yield from hits
+
+
+def _check_required(pair: Pair, context: Context) -> Iterator[Hit]:
+    """Report a lost "Required.", which is too short to show in the length of a text."""
+    words = WORDS.get(context.language)
+    if words and _REQUIRED.search(pair.english.prose) and not re.search(words.required, pair.translation.lower):
+        yield hit("sentence-missing", sentence="Required.")
 
 
 def _check_passages(pair: Pair, passages: Sequence[Passage], context: Context) -> Iterator[Hit]:

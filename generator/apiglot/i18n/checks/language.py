@@ -57,7 +57,9 @@ def _find_lead_in(pair: Pair) -> re.Match[str] | None:
         return None
     rest = pair.entry.msgstr[lead_in.end() :].lstrip()
     first_word = rest.partition(" ")[0]
-    starts_anew = pair.entry.msgid.startswith(f"{first_word} ") or (first_word.istitle() and not first_word.isascii())
+    # `istitle` is false for a word with an apostrophe, such as «Імʼя».
+    is_capitalized = first_word[:1].isupper() and first_word == first_word.capitalize() and not first_word.isascii()
+    starts_anew = pair.entry.msgid.startswith(f"{first_word} ") or is_capitalized
     return lead_in if starts_anew else None
 
 

@@ -18,7 +18,6 @@ _OPENING = re.compile(
     r"|(?: -|[:,])? (?!(?:of|for|to|in|that|which|and|or)\b)))"
 )
 _CAMEL_CASE = re.compile(r".*[a-z].*[A-Z]|.+[A-Z][a-z]")
-_EXPLAINS_VALUE = re.compile(r" (?:means|indicates|specifies) ")
 _EMBEDDED_FIELDS = {"ObjectMeta": "metadata", "ListMeta": "metadata"}
 """Go names an embedded field after its type."""
 
@@ -51,10 +50,9 @@ def _is_own_name(opening: re.Match[str], pair: Pair, context: Context) -> bool:
         if _fold(own_name) in {_fold(name), _EMBEDDED_FIELDS.get(name)}:
             return True
 
-    # The meaning of a value is shown beside that value. Anywhere else, the value has to stay.
     schema = context.schemas.get(pair.key)
     if schema and name in schema.values:
-        return bool(_EXPLAINS_VALUE.match(opening.string, opening.end("name")))
+        return False
 
     # The name in Go may differ from the one in JSON. It then names nothing that a reader could look up.
     opens_description = any(path.block == 1 and not path.part for path in paths)

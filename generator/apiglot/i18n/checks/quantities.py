@@ -94,7 +94,7 @@ def _compile_units(language: str) -> re.Pattern[str]:
 def _match_inflected(name: str) -> str:
     if _UNSPACED_SCRIPT.match(name):
         # 초 (second) also starts 초과 (excess), so the name has to follow a number or stand alone.
-        return rf"(?<=[0-9]) ?{re.escape(name)}|\b{re.escape(name)}\b"
+        return rf"(?<=[0-9]) ?{re.escape(name)}|\b{re.escape(name)}(?=(?:에|[을를]|로)?\b)"
     stem = name[:-1] if len(name) > _MIN_STEM else name
     return rf"(?<![^\W\d]){re.escape(stem)}\w{{0,3}}\b"
 

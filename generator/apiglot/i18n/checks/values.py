@@ -35,6 +35,8 @@ _LIST_ITEM = re.compile(rf"{_QUOTED}|[A-Z]\w*")
 _QUOTES = "`\"'“”"
 _BOOLEAN = re.compile(r"(?<![\w-])(?:true|false)(?![\w-])", re.IGNORECASE)
 _NUMBER = re.compile(r"-?[0-9]+")
+_SMALL_NUMBER = re.compile(r"\b[012](?![0-9A-Za-z_])")
+"""A Korean ending may follow it directly."""
 
 _STATES_DEFAULT = re.compile(r"\bdefault(?:s|ed)? (?:to|is|value|of)\b|\bby default\b|\bdefaults?:", re.IGNORECASE)
 _LITERAL = r"[`\"'“]*(?P<value>[\w/*-][\w./*:-]*(?<![.:]))[`\"'”]*"
@@ -90,7 +92,7 @@ def _is_used_as_value(value: str, text: str) -> bool:
     is_ordinary_word = value.isalpha() and value[1:].islower()
     if not is_ordinary_word:
         return _find(value, text) is not None
-    quoted_or_explained = rf"[{_QUOTES}]{word}[{_QUOTES}]|^{word}(?::| -| means| indicates)"
+    quoted_or_explained = rf"[{_QUOTES}]{word}[{_QUOTES}]|^{word}(?::| -| means| indicates| will|$)"
     if value.islower():
         in_list = rf"(?:[,:]| or) {word}(?:,| or |\.?$)"
         return bool(re.search(f"{quoted_or_explained}|{in_list}", text))
@@ -123,7 +125,7 @@ def _check_literals(
 ) -> Iterator[Hit]:
     english, translation, _ = passage
     for value in sorted(values):
-        if _find(value, translation.raw):
+        if _find(value, translation.raw) and not _has_lost_label(value, passage):
             continue
         rivals = (rival for rival in _find_rivals(value, known) if not _find(rival, english.raw))
         substitute = next(filter(None, (_find(rival, translation.raw) for rival in rivals)), None)
@@ -137,6 +139,14 @@ def _check_literals(
         elif value not in _BOOLEANS or _is_boolean_value(value, english):
             what = f"the value {value} is missing or translated"
             yield hit("value-different", translation.start, translation.end, what=what)
+
+
+def _has_lost_label(value: str, passage: Passage) -> bool:
+    """Return whether "Failed: it has Failed" lost the value that it explains, and kept only a later mention."""
+    english, translation = passage.english.raw, passage.translation.raw
+    if not english.startswith((f"{value}:", f"{value} means")) or translation.lstrip(_QUOTES + "«").startswith(value):
+        return False
+    return translation.count(value) < english.count(value)
 
 
 def _is_boolean_value(value: str, english: Excerpt) -> bool:
@@ -166,7 +176,7 @@ def _check_default(
 
     for value in _find_stated_defaults(english, known, schema):
         # `number-different` reports a new number, but lets 0, 1 and 2 pass.
-        numbers = re.findall(r"-?\b[0-9]+", english.raw) + re.findall(r"\b[012]\b", translation.raw) * (len(value) == 1)
+        numbers = re.findall(r"-?\b[0-9]+", english.raw) + _SMALL_NUMBER.findall(translation.raw) * (len(value) == 1)
         rivals = _find_rivals(value, numbers if _NUMBER.match(value) else known)
         stated = [_find_nearest((value, *rivals), mention, translation.raw) for mention in mentions]
         others = [match for match in stated if match and _fold(match[0]) != value]

@@ -28,6 +28,8 @@ class MeaningWords(Record, frozen=True, kw_only=True):
     """A pattern for recommendations."""
     demands: str
     """A pattern for requirements."""
+    required: str
+    """A pattern for the words that say that a field is required."""
     stages: Mapping[str, tuple[str, ...]]
     """The translations of alpha and beta."""
 
@@ -37,14 +39,15 @@ WORDS: Mapping[str, MeaningWords] = {
         # «Ніколи» and «жоден» only strengthen a «не», so they do not count.
         denial=r"\b(?:не|немає?|без|неможливо)\b",
         negative=r"\b(?:не(?!обхідн|щодавн|забаром|зважа|хай|діл|безпе|гайн|с[еуі])|без(?!пе|посередн)|ані\b|ні\b"
-        r"|відсутн|заборон|о?крім|хіба|поза|уник|порожн|лише|тільки|інакше|винят|брак|запобіг|відмов|в обхід)"
-        r"|\bприпин|(?:^|«)жодн",
+        r"|відсутн|заборон|о?крім|хіба|поза|уник|порожн|лише(?! потім)|тільки|інакше|винят|брак|запобіг|відмов|в обхід)"
+        r"|\bприпин|(?:^|«)жодн(?:их|ого|ої)",
         prohibition=r"\b(?:заборон|уник|неможлив|недопуст|неприпуст|незмінн(?!ість)|лише|тільки)",
         idioms=r"не (?:лише|тільки|більше|менше|пізніше|раніше|довше|рідше|частіше|вище|нижче|раз\b)"
         r"|(?:поки|доки|чи|ще|що б) не|без|неможливо",
         default=r"стандартн|типов|умовчан|замовчув",
         recommends=r"(?<!\w)(?:слід|варто|бажано|радимо|рекоменд\w+)(?!\w)",
         demands=r"(?<!\w)(?:повин\w+|мус\w+|зобовʼязан\w*|має\b|мають\b|потрібно|необхідно)",
+        required=r"\b(?:обов.?язков|потрібн|необхідн|вимага)",
         stages={"alpha": ("альф", "alpha"), "beta": ("бета", "бети", "беті", "бету", "бетою", "beta")},
     ),
     "ko": MeaningWords(
@@ -57,6 +60,7 @@ WORDS: Mapping[str, MeaningWords] = {
         default="기본",
         recommends="(?:것이|편이) 좋|권장|바람직",
         demands="[어아여해]야 (?:한다|하며|하고|한|합)|반드시",
+        required="필수|필요|반드시",
         stages={"alpha": ("알파", "alpha"), "beta": ("베타", "beta")},
     ),
 }
@@ -81,6 +85,7 @@ NEGATIONS = {
 NEGATIVE_COUNTERPARTS = {
     "empty": r"leer|\b(?:vací|vide|vuot|pust|vazi|пуст|порожн|빈 )|空|비어|비워",
     "only": r"\b(?:лише|тільки)|에만 |[仅僅只]",
+    "fail": r"\bне вда(?:ст|лос)",
     "otherwise": r"інакше|그렇지 않|否则",
     "optional": r"необов\w+",
     "regardless": r"незалежн\w+|관계없|상관없|무관",
@@ -93,6 +98,7 @@ NEGATIVE_COUNTERPARTS = {
     "prohibit": r"заборон|금지",
     "prevent": r"запобіг|지 않도록|지 못하",
     "unchanged": r"без змін|незмін|(?:변경되|바뀌)지 않",
+    "non-null": "не дорівнює null",
     "missing": "відсутн",
     "no-op": "효과가 없",
     "ignor": "무시",
@@ -107,6 +113,7 @@ _Word = tuple[str, str]
 OPPOSITES: Mapping[str, tuple[tuple[_Word, _Word], ...]] = {
     "uk": (
         (("minimum", r"мінім\w+|найменш\w+"), ("maximum", r"максим\w+|найбільш\w+")),
+        (("smallest", r"мінім\w+|най(?:менш|нижч)\w+"), ("largest", r"максим\w+|най(?:більш|вищ)\w+")),
         *(((f"add{end}", r"дода[вюєн]\w*"), (f"subtract{end}", r"відн[ія]\w+")) for end in ("s", "ed", "ing")),
     ),
     "ko": (
