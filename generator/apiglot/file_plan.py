@@ -11,7 +11,7 @@ import errno
 import os
 import re
 import stat
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping
 from pathlib import Path, PurePath, PurePosixPath
 from typing import TypeVar
 
@@ -186,10 +186,10 @@ def is_leftover(path: str) -> bool:
     return name.startswith("._") or name.lower() in _LEFTOVERS
 
 
-def read_tree(root: Path, *folders: str, suffixes: tuple[str, ...] = ()) -> dict[str, bytes]:
+def read_tree(root: Path, *folders: str, suffixes: tuple[str, ...] = (), skip: Container[str] = ()) -> dict[str, bytes]:
     """Read the files in some directories under `root` (default: all), by relative path.
 
-    Skips missing directories, symbolic links to directories, temporary files and those of file managers.
+    Skips the paths in `skip`, missing directories, links to directories, temporary files and those of file managers.
 
     Raises:
         OutputError: A file or directory cannot be read.
@@ -201,6 +201,8 @@ def read_tree(root: Path, *folders: str, suffixes: tuple[str, ...] = ()) -> dict
         try:
             for entry in os.scandir(root / folder):
                 path = f"{folder}/{entry.name}" if folder else entry.name
+                if path in skip:
+                    continue
                 if entry.is_dir(follow_symlinks=False):
                     waiting.append(path)
                 elif entry.name.endswith(_TEMPORARY) or is_leftover(path):

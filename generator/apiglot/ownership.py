@@ -67,7 +67,7 @@ def plan_output(  # noqa: PLR0913 - the last three say how to tell the writer's 
     *,
     recognize: Callable[[], Collection[str]],
     has_marker: Callable[[bytes], bool] | None = None,
-    list_own_paths: Callable[[], Collection[str]] | None = None,
+    find_unlisted: Callable[[set[str]], Mapping[str, bool]] | None = None,
 ) -> Plan:
     """Plan the changes that make `desired` the only files of a writer in a folder.
 
@@ -80,8 +80,8 @@ def plan_output(  # noqa: PLR0913 - the last three say how to tell the writer's 
         has_marker: For files that say that they are generated. A file without the marker is the user's, even if it is
             recorded. One with the marker may be replaced, even if it is not. Default: a file may be replaced if it is
             recorded or recognized.
-        list_own_paths: Returns the paths that the writer uses or once used. A recognized file that the record lacks is
-            removed if it has one of them. Default: such files are not looked for.
+        find_unlisted: Finds the files, other than the given ones, that look like the writer's, and says for each
+            whether that is certain. Those are removed; the others are `Plan.strays`. Default: none are looked for.
 
     Raises:
         OutputError: A desired file would overwrite a file of the user or of another writer.
@@ -90,10 +90,9 @@ def plan_output(  # noqa: PLR0913 - the last three say how to tell the writer's 
     record = read_record(root / folder, writer)
     recorded = {prefix + path for path in record or ()}
     stale = set(recognize() if record is None else recorded) - desired.keys()
-    strays: set[str] = set()
-    if record is not None and list_own_paths:
-        strays = _select_unclaimed(root, set(recognize()) - recorded - desired.keys(), has_marker)
-        stale |= strays.intersection(list_own_paths() if strays else ())
+    unknown = find_unlisted(stale | desired.keys()) if find_unlisted else {}
+    stale |= {path for path, is_own in unknown.items() if is_own}
+    strays = unknown.keys() - stale
     existing = read_files(root, stale | (desired.keys() - _find_respelled(root, desired, stale)))
     claimed = _find_claimed(root, existing.keys() - recorded)
     refuse_to_overwrite(claimed & desired.keys(), "belongs to another output of Apiglot; choose another folder")
@@ -104,11 +103,8 @@ def plan_output(  # noqa: PLR0913 - the last three say how to tell the writer's 
         return has_marker(content) if has_marker else path in recorded or path in recognize()
 
     plan = plan_files(desired, existing, is_owned)
-    if record is not None:
-        unlisted = (existing.keys() & desired.keys()) - recorded
-        plan = replace(
-            plan, unlisted=tuple(sorted(unlisted)), strays=tuple(sorted(strays - stale)) if has_marker else ()
-        )
+    unlisted = () if record is None else (existing.keys() & desired.keys()) - recorded
+    plan = replace(plan, unlisted=tuple(sorted(unlisted)), strays=tuple(sorted(strays - _find_claimed(root, strays))))
     if recorded == desired.keys() and not plan.removed:
         return plan
 
@@ -121,13 +117,6 @@ def plan_output(  # noqa: PLR0913 - the last three say how to tell the writer's 
         first=list_files(*desired, *plan.removed),
         last=list_files(*desired) if plan.removed or not desired else (),
     )
-
-
-def _select_unclaimed(root: Path, paths: set[str], has_marker: Callable[[bytes], bool] | None) -> set[str]:
-    """Return the files that no record lists, and that have the marker if there is one."""
-    if has_marker:
-        paths = {path for path, content in read_files(root, paths).items() if has_marker(content)}
-    return paths - _find_claimed(root, paths)
 
 
 def _find_respelled(root: Path, desired: Iterable[str], stale: Iterable[str]) -> Iterator[str]:

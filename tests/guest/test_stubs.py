@@ -45,6 +45,19 @@ def test_it_removes_obsolete_stubs_and_keeps_what_users_wrote(site):
     assert own == {name: (site / name).read_text() for name in own}
 
 
+def test_it_removes_an_obsolete_stub_that_its_list_lacks_but_not_a_copy(site):
+    stubs()
+    record, stub = site / "docs/.apiglot-stubs", site / "docs/api/lights/sunset-timer-v1.md"
+    record.write_text("".join(line for line in record.read_text().splitlines(keepends=True) if "sunset" not in line))
+    first_kind = CRDS.read_text(encoding="utf-8").partition("\n---")[0]
+    write_files(site, {"docs/api/timer.md": stub.read_text(), "crds/a.yaml": first_kind})
+
+    stubs()
+
+    assert not stub.exists()
+    assert (site / "docs/api/timer.md").exists()
+
+
 def test_it_writes_nothing_if_a_page_is_in_the_way(site):
     write_files(site, {"docs/api/index.md": "# Mine"})
     result = stubs()

@@ -47,13 +47,18 @@ def find_shared_pages(api: Api, stems: Stems) -> dict[str, SharedPage]:
     pages: dict[str, SharedPage] = {}
     found = {}
     for operation in (each for each in api.discovery if each.is_rest):
-        stem = f"definitions/{posixpath.basename(operation_stem(operation))}-inline-types"
+        stem = shared_page_stem(operation_stem(operation))
         inputs = (name for key in operation.parameters for name in iter_references(parameters[key].type))
         for name in (*operation.used_types(), *inputs):
             if (page := candidates.pop(name, None)) and stem not in taken and sizes[stem] < _MAX_PAGE:
                 sizes[stem] += _measure(page)
                 found[name] = pages.setdefault(stem, SharedPage(stem=stem, tag=operation.tag))
     return found
+
+
+def shared_page_stem(operations_stem: str) -> str:
+    """Return the stem of the shared page that goes with a page of operations."""
+    return f"definitions/{posixpath.basename(operations_stem)}-inline-types"
 
 
 def nest_sections(sections: tuple[Section, ...]) -> tuple[Section, ...]:

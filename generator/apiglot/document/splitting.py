@@ -95,7 +95,7 @@ def split_resource(resource: Resource, max_page_size: int = MAX_PAGE_SIZE) -> Sp
     total_size = estimate_page_size(resource)
     splitter = _Splitter(own, max_page_size)
     kept = splitter.split(heads, own.keys(), total_size) if total_size > max_page_size else own.keys()
-    slugs = _make_slugs(paths[0] for paths, _ in splitter.parts)
+    slugs = make_slugs(paths[0] for paths, _ in splitter.parts)
     parts = tuple(
         Part(paths=paths, slug=slug, definitions=splitter.ordered(names))
         for (paths, names), slug in zip(splitter.parts, slugs, strict=True)
@@ -192,12 +192,12 @@ def _list_previous_subpages(
 ) -> Iterator[tuple[str, str]]:
     """Yield the subpages of the one-per-spec-field layout whose slugs are no longer in use."""
     branches = [branch for branch in _list_branches(heads, own) if branch.path.startswith("spec.")]
-    for slug, branch in zip(_make_slugs(branch.path for branch in branches), branches, strict=True):
+    for slug, branch in zip(make_slugs(branch.path for branch in branches), branches, strict=True):
         if slug not in slugs:
             yield slug, branch.heads[0]
 
 
-def _make_slugs(paths: Iterable[str]) -> tuple[str, ...]:
+def make_slugs(paths: Iterable[str]) -> tuple[str, ...]:
     """Return a URL-safe segment for each path, unique even on case-insensitive file systems."""
     slugs = []
     seen: Counter[str] = Counter()

@@ -7,6 +7,7 @@ see it.
 from __future__ import annotations
 
 from collections.abc import Iterator
+from functools import partial
 from html import escape
 from pathlib import Path
 
@@ -14,6 +15,7 @@ import yaml
 
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ResourcePage
+from apiglot.document.sitemap import ROOT
 from apiglot.file_plan import Plan, apply_plan, is_generated_page, read_files, read_tree
 from apiglot.guest.assets import is_asset, read_assets
 from apiglot.guest.directive import PAGE_PREFIX, page_target
@@ -72,7 +74,18 @@ def plan_stubs(renderer: Renderer, settings: GuestSettings, docs: Path) -> Plan:
         {path: text for path, text in stubs.items() if path not in edited} | read_assets(),
         recognize=lambda: read_tree(docs, settings.path, suffixes=(".md",)),
         has_marker=lambda content: is_stub(content) or is_asset(content) or is_forwarding_page(content),
+        find_unlisted=partial(_find_unlisted_stubs, docs, settings),
     )
+
+
+def _find_unlisted_stubs(docs: Path, settings: GuestSettings, known: set[str]) -> dict[str, bool]:
+    """Find the stubs that are at the path of the page that they show. Elsewhere, a stub is the user's copy."""
+    unlisted = {}
+    for path, content in read_tree(docs, settings.path, suffixes=(".md",), skip=known).items():
+        target = page_target(ROOT + path.removeprefix(settings.path))
+        if is_stub(content) and content.rstrip().endswith(f" {target}".encode()):
+            unlisted[path] = True
+    return unlisted
 
 
 def update_stubs(site: SiteConfig, renderer: Renderer, *, dry_run: bool = False) -> Plan:

@@ -4,6 +4,7 @@ import json
 import shutil
 
 import pytest
+import yaml
 from apiglot import Project
 from apiglot.ownership import read_record
 
@@ -14,7 +15,11 @@ pytestmark = pytest.mark.slow
 
 LAMP = (ROOT / "tests/compat/inputs/crd.yaml").read_text()
 FOLDERS = {"docs/en/reference": "pages", "markdown": "export", "hugo": "export"}
-OUTPUTS = [{"format": name, "folder": name} for name in ("markdown", "hugo")]
+OUTPUTS = [
+    {"format": "markdown", "folder": "markdown"},
+    {"format": "hugo", "folder": "hugo"},
+    {"format": "markdown", "folder": "groups", "by": "group"},
+]
 
 
 def configure(project, **settings):
@@ -31,6 +36,58 @@ def list_findings(project):
     return {(finding.check, finding.file) for finding in Project.load(project).check(only=["pages"])}
 
 
+def generate_without_lists(project):
+    """Generate the pages, and lose the changes to the lists, as a merge can."""
+    lists = {path: path.read_bytes() for path in project.rglob(".apiglot-*")}
+    Project.load(project).generate()
+    for path, content in lists.items():
+        path.write_bytes(content)
+
+
+def list_pages(project):
+    return {path for folder in (*FOLDERS, "groups") for path in (project / folder).rglob("*.md")}
+
+
+def describe_large_kind():
+    crd = yaml.safe_load(LAMP.replace("Lamp", "Crane").replace("lamps", "cranes").replace("light.", "site."))
+    version = crd["spec"]["versions"][0]
+    fields = {f"bolt{number}": {"type": "string", "description": "It holds. " * 2000} for number in range(12)}
+    for name in ("arm", "index"):
+        version["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"][name] = {
+            "type": "object",
+            "properties": {f"{name}{key}": value for key, value in fields.items()},
+        }
+    crd["spec"]["versions"] = [version]
+    return json.dumps(crd)
+
+
+def describe_rest_api(tag):
+    body = {"content": {"application/json": {"schema": {"type": "object", "properties": {"a": {"type": "string"}}}}}}
+    operation = {"tags": [tag], "requestBody": body, "responses": {"204": {"description": "Done."}}}
+    return json.dumps(
+        {"openapi": "3.0.3", "info": {"title": "T", "version": "1"}, "paths": {"/a": {"post": operation}}}
+    )
+
+
+def describe_shared_types(*names):
+    types = {}
+    for name in ("io.k8s.api.batch.v1.Other", *names):
+        *_, package, version, kind = name.split(".")
+        gvk = {"group": package.removeprefix("core"), "version": version, "kind": kind}
+        types[name] = {
+            "type": "object",
+            "properties": {"a": {"type": "string"}},
+            "x-kubernetes-group-version-kind": [gvk],
+        }
+    document = {"swagger": "2.0", "info": {"title": "T", "version": "1"}, "paths": {}, "definitions": types}
+    return json.dumps(document)
+
+
+def import_text(project, text):
+    write(project, {"extra.json": text})
+    Project.load(project).import_sources(project / "extra.json", name="extra.json")
+
+
 @pytest.fixture
 def project(tmp_path):
     """A project whose lists lack the kind Wheel."""
@@ -38,11 +95,8 @@ def project(tmp_path):
     Project.create(tmp_path, locales=["en"]).import_sources(tmp_path / "lamp.yaml")
     configure(tmp_path)
     Project.load(tmp_path).generate()
-    lists = {path: path.read_bytes() for path in tmp_path.rglob(".apiglot-*")}
     import_kind(tmp_path, "Wheel")
-    Project.load(tmp_path).generate()
-    for path, content in lists.items():
-        path.write_bytes(content)
+    generate_without_lists(tmp_path)
     return tmp_path
 
 
@@ -68,6 +122,80 @@ def test_the_unlisted_pages_of_a_removed_kind_are_removed(project, remove):
 
     assert [] == [folder for folder in FOLDERS if (project / folder / "wheel").exists()]
     assert set() == list_findings(project)
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "page"),
+    [
+        (describe_large_kind(), LAMP.replace("light.", "site."), "hugo/site/crane-v1/_index.md"),
+        (describe_rest_api("Pets"), describe_rest_api("Toys"), "markdown/definitions/pets-inline-types.md"),
+        (
+            describe_shared_types("io.k8s.api.batch.v1.JobSpec", "io.k8s.api.core.v1.Taint"),
+            describe_shared_types(),
+            "hugo/definitions/job-spec-v1-batch.md",
+        ),
+    ],
+    ids=["subpages", "inline types", "shared types"],
+)
+def test_no_unlisted_page_of_a_removed_part_is_left_in_any_layout(project, before, after, page):
+    import_text(project, before)
+    generate_without_lists(project)
+    assert (project / page).is_file()
+    import_text(project, after)
+
+    Project.load(project).generate()
+
+    pages = list_pages(project)
+    for folder in (*FOLDERS, "groups"):
+        shutil.rmtree(project / folder)
+    Project.load(project).generate()
+    assert list_pages(project) == pages
+
+
+def test_a_copy_beside_the_subpages_of_a_kind_is_kept_and_reported(project):
+    import_text(project, describe_large_kind())
+    Project.load(project).generate()
+    copies = {f"{folder}/site/crane-v1/notes.md" for folder in FOLDERS}
+    for copy in copies:
+        shutil.copy((project / copy).with_name("index~.md"), project / copy)
+
+    Project.load(project).generate()
+
+    assert {("page-unlisted", copy) for copy in copies} == list_findings(project)
+
+
+def test_an_exported_page_is_removed_after_the_index_of_its_folder(project):
+    (project / "hugo/wheel/_index.md").unlink()
+    import_kind(project, "Lathe")
+
+    Project.load(project).generate()
+
+    assert not (project / "hugo/wheel").exists()
+
+
+def test_an_archived_copy_inside_an_export_is_neither_removed_nor_reported(project):
+    Project.load(project).generate()
+    shutil.copytree(project / "hugo", project / "archive", ignore=shutil.ignore_patterns(".*"))
+    (project / "archive").rename(project / "hugo/v1.0")
+
+    assert set() == list_findings(project)
+
+
+def test_the_pages_of_a_model_file_that_was_deleted_by_hand_are_kept_and_reported(project):
+    shutil.rmtree(project / "model/wheel")
+    (project / "hugo/wheel/_index.md").unlink()
+
+    Project.load(project).generate()
+
+    assert {("page-unlisted", f"{folder}/wheel/wheel-v1.md") for folder in FOLDERS} <= list_findings(project)
+
+
+def test_an_unlisted_forwarding_page_is_reported_outside_the_reference(project):
+    Project.load(project).generate()
+    forwarding = "---\ngenerated_by: apiglot\nforwards_anchors: true\n---\n"
+    write(project, {"docs/en/old-api.md": forwarding, "docs/en/guide.md": "---\ngenerated_by: apiglot\n---\n"})
+
+    assert {("page-unlisted", "docs/en/old-api.md")} == list_findings(project)
 
 
 def test_a_copy_of_a_page_is_kept_and_reported_until_it_loses_the_marker(project):

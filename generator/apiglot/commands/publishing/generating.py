@@ -7,7 +7,11 @@ from collections.abc import Container, Iterator, Mapping
 from functools import partial
 from pathlib import Path
 
-from apiglot.commands.publishing.page_paths import list_page_paths
+from apiglot.commands.publishing.unlisted_pages import (
+    find_unlisted_exports,
+    find_unlisted_forwarding_pages,
+    find_unlisted_pages,
+)
 from apiglot.config import Output
 from apiglot.document.forwarding import refuse_shared_urls
 from apiglot.document.localize import Document
@@ -60,9 +64,9 @@ def plan_exports(
             files = export_files(output.format, document, output.by, jinja)
             root = project.root / folder
             recognize = partial(_find_exported_pages, root)
-            own = partial(list_page_paths, project)
+            unlisted = partial(find_unlisted_exports, project, output, root, recognize)
             plan = plan_output(
-                root, "", "export", files, recognize=recognize, has_marker=_has_marker, list_own_paths=own
+                root, "", "export", files, recognize=recognize, has_marker=_has_marker, find_unlisted=unlisted
             )
             yield folder, plan
 
@@ -105,10 +109,12 @@ def plan_docs(project: ProjectState, locales: tuple[str, ...], desired: Mapping[
         forwarding = _render_forwarding_pages(project, locale)
         inside = _select({**desired, **forwarding}, pages)
         outside = {path: text for path, text in forwarding.items() if path not in inside}
-        own = partial(list_page_paths, project, f"{pages}/")
+        unlisted_inside = partial(find_unlisted_pages, project, docs, pages)
+        unlisted_outside = partial(find_unlisted_forwarding_pages, docs, locale, (pages, partials))
+        plan_marked = partial(plan_output, docs, has_marker=_has_marker)
         plans += (
-            plan_output(docs, pages, "pages", inside, recognize=find_pages, has_marker=_has_marker, list_own_paths=own),
-            plan_output(docs, locale, "pages", outside, recognize=tuple, has_marker=_has_marker),
+            plan_marked(pages, "pages", inside, recognize=find_pages, find_unlisted=unlisted_inside),
+            plan_marked(locale, "pages", outside, recognize=tuple, find_unlisted=unlisted_outside),
             plan_output(docs, partials, "pages", _select(desired, partials), recognize=find_partials),
         )
     return merge_plans(*plans)

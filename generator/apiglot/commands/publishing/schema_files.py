@@ -47,8 +47,13 @@ def plan_schemas(project: ProjectState, locales: tuple[str, ...], folder: Path) 
     for locale in locales:
         desired = {f"{locale}/{path}": data for path, data in schema_files(project, locale)}
         find_own = partial(_find_schemas, folder, locale)
-        plans.append(plan_output(folder, locale, "schemas", desired, recognize=find_own, list_own_paths=find_own))
+        unlisted = partial(_find_unlisted_schemas, folder, locale)
+        plans.append(plan_output(folder, locale, "schemas", desired, recognize=find_own, find_unlisted=unlisted))
     return merge_plans(*plans)
+
+
+def _find_unlisted_schemas(folder: Path, locale: str, known: set[str]) -> dict[str, bool]:
+    return dict.fromkeys(_find_schemas(folder, locale) - known, True)
 
 
 def _find_schemas(folder: Path, locale: str) -> set[str]:

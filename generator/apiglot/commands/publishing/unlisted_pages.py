@@ -1,0 +1,105 @@
+"""Find the generated pages that their folder's list lacks, and tell Apiglot's own from the user's copies.
+
+A page that says `generated_by: apiglot` can be a copy that the user made. At a path that Apiglot gives to a page of the
+model, or gave to one that an import removed, it is Apiglot's own.
+"""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections.abc import Callable, Collection, Iterator
+from pathlib import Path
+
+from apiglot.config import Output
+from apiglot.document.inline_types import shared_page_stem
+from apiglot.document.splitting import make_slugs
+from apiglot.file_plan import is_generated_page, read_tree
+from apiglot.model.api import Api
+from apiglot.model.paths import Stems, former_operation_stem, operation_stem
+from apiglot.workspace.state import ProjectState
+from apiglot.writers.forwarding import is_forwarding_page
+
+_FIXED_STEMS = ("changes", "discovery")
+_INDEX_NAMES = ("index.md", "_index.md")
+_SUBPAGE_TITLE = re.compile(r"^title: [\"']?\S+ (?P<field>[^\s\"']+)", re.MULTILINE)
+_TYPE_IN_GROUP = re.compile(r"definitions/(?P<group>[^-]+)-(?P<name>.+)-(?P<version>v\d\w*)")
+
+
+def find_unlisted_pages(project: ProjectState, docs: Path, folder: str, known: Collection[str]) -> dict[str, bool]:
+    """Return the generated pages in a reference folder that are not `known`, each with whether it is Apiglot's own."""
+    pages = _read_generated_pages(docs, folder, known)
+    stems = _list_stems(project) if pages else set()
+    return {path: _is_own_page(path.removeprefix(f"{folder}/"), content, stems) for path, content in pages.items()}
+
+
+def find_unlisted_exports(
+    project: ProjectState, output: Output, root: Path, recognize: Callable[[], Collection[str]], known: Collection[str]
+) -> dict[str, bool]:
+    """Do the same for an export. Its folder can hold other exports, so `recognize` and the model limit the search."""
+    pages = _read_generated_pages(root, "", known)
+    if not pages:
+        return {}
+    stems = _list_stems(project)
+    folders = {stem.partition("/")[0] for stem in stems} | {group.folder for group in project.imported.groups}
+    if output.format == "hugo":
+        stems.update(filter(None, map(_rename_for_hugo, tuple(stems))))
+    elif output.by == "group":
+        stems |= folders
+    recognized = set(recognize())
+    unlisted = {}
+    for path, content in pages.items():
+        if path in recognized or path.partition("/")[0] in folders:
+            unlisted[path] = _is_own_page(path, content, stems)
+    return unlisted
+
+
+def find_unlisted_forwarding_pages(
+    docs: Path, locale: str, generated_folders: Collection[str], known: Collection[str]
+) -> dict[str, bool]:
+    """Do the same for forwarding pages. Nothing records the paths of earlier ones, so any of them can be a copy."""
+    pages = read_tree(docs, locale, suffixes=(".md",), skip={*known, *generated_folders})
+    return {path: False for path, content in pages.items() if is_forwarding_page(content)}
+
+
+def _read_generated_pages(root: Path, folder: str, known: Collection[str]) -> dict[str, bytes]:
+    pages = read_tree(root, folder, suffixes=(".md",), skip=known)
+    return {path: content for path, content in pages.items() if is_generated_page(path, content)}
+
+
+def _is_own_page(path: str, content: bytes, stems: set[str]) -> bool:
+    stem = path.removesuffix(".md")
+    folder, name = posixpath.split(path)
+    if name in _INDEX_NAMES:
+        return folder in stems or any(each.startswith(f"{folder}/") for each in stems)
+    return stem in stems or (folder in stems and posixpath.basename(stem) == _name_subpage(content))
+
+
+def _name_subpage(content: bytes) -> str | None:
+    """Return the file name that goes with a title such as `Pod spec.containers`. The model does not record subpages."""
+    title = _SUBPAGE_TITLE.search(content.decode(errors="replace"))
+    return make_slugs([title["field"]])[0] if title else None
+
+
+def _rename_for_hugo(stem: str) -> str:
+    """Return the stem that a shared type has in a Hugo export, where its group comes last, or "" if it has no group."""
+    parts = _TYPE_IN_GROUP.fullmatch(stem)
+    if parts is None:
+        return ""
+    group = "" if parts["group"] == "core" else f"-{parts['group']}"
+    return f"definitions/{parts['name']}-{parts['version']}{group}"
+
+
+def _list_stems(project: ProjectState) -> set[str]:
+    """Return the stems of the current, hidden, renamed and removed pages."""
+    stems = {*_FIXED_STEMS, *_iter_stems(project.imported), *_iter_stems(project.api)}
+    operation_pages = [stem for stem in stems if stem == "discovery" or stem.startswith("operations/")]
+    return stems.union(map(shared_page_stem, operation_pages))
+
+
+def _iter_stems(api: Api) -> Iterator[str]:
+    yield from (stem for stem, _ in Stems(api).pages(api))
+    yield from (page.stem for page in api.former)
+    for operation in api.discovery:
+        yield operation_stem(operation)
+        yield former_operation_stem(operation)
