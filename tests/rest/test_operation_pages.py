@@ -214,3 +214,14 @@ def test_an_override_of_the_definition_template_reaches_the_shared_page(tmp_path
     assert plain.xpath("//@id") == overridden.xpath("//@id")
     (tmp_path / "inline_types.md.j2").write_text((root / "templates/inline_types.md.j2").read_text())
     assert text_of(plain) == text_of(render(document, page, tmp_path))
+
+
+@pytest.mark.parametrize("release", ["4d2452df", "1e8844d2"])
+def test_an_older_section_macro_adds_no_empty_section_to_the_shared_page(tmp_path, root, release):
+    inline = {"properties": {"name": {"type": "string"}}}
+    document, page = describe_pets(inline, {"200": json_body(inline)}), "definitions/pets-inline-types"
+    (tmp_path / "parts").mkdir()
+    for name in ("definition.md.j2", "parts/section.md.j2"):
+        (tmp_path / name).write_text((root / "tests/compat/released_templates" / release / name).read_text())
+
+    assert text_of(render(document, page)) == text_of(render(document, page, tmp_path))

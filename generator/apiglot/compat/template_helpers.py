@@ -8,6 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+LEAD_ANCHOR = "shared-types"
+"""The anchor of the empty section that an override of definition.md.j2 gets first on a page of several types."""
 _SEPARATOR = " · "
 
 
@@ -71,6 +73,15 @@ def with_responses(operation: Any) -> OperationResponses:
     return both
 
 
+def _is_lead_section(value: Any) -> bool:
+    return getattr(value, "anchor", None) == LEAD_ANCHOR and getattr(value, "definition", None) == ""
+
+
 def call_macro(macro: Any, *arguments: Any) -> Any:
-    """Call a Jinja macro, leaving out trailing arguments that an older override does not accept."""
+    """Call a Jinja macro, leaving out trailing arguments that an older override does not accept.
+
+    An older `section` macro would give the empty lead section a heading, so it is not called for that one.
+    """
+    if any(map(_is_lead_section, arguments)):
+        return ""
     return macro(*(arguments if macro.catch_varargs else arguments[: len(macro.arguments)]))

@@ -9,7 +9,7 @@ from pathlib import Path
 from jinja2 import Environment, FileSystemLoader, StrictUndefined, TemplateSyntaxError
 from msgspec.structs import replace
 
-from apiglot.compat.template_helpers import call_macro, with_responses
+from apiglot.compat.template_helpers import LEAD_ANCHOR, call_macro, with_responses
 from apiglot.document.nodes import DefinitionPage, Section
 from apiglot.errors import RenderError
 from apiglot.file_plan import is_inner_path
@@ -53,7 +53,7 @@ def _is_overridden(folders: tuple[Path, ...], template: str) -> bool:
 
 def _with_lead_section(page: DefinitionPage) -> DefinitionPage:
     """Fit a page of several types to definition.md.j2, which takes the first section for the page's own type."""
-    lead = Section(anchor="shared-types", title=page.title, definition="")
+    lead = Section(anchor=LEAD_ANCHOR, title=page.title, definition="")
     return replace(page, sections=(lead, *page.sections))
 
 
