@@ -66,6 +66,23 @@ def test_a_kept_locale_of_a_site_without_a_record_can_be_replaced_later(site):
     assert "new" == (site.site_dir / "en/logo.svg").read_text()
 
 
+def test_a_locale_that_the_list_lacks_stays_on_offer_and_loses_its_removed_pages(site):
+    write_files(site.project, {"docs/en/old.md": "# Old\n"})
+    build_site(site)
+    record = site.site_dir / ".apiglot-site"
+    lines = record.read_text().splitlines(keepends=True)
+    record.write_text("".join(line for line in lines if not line.startswith("./en/")))
+    root_files = [site.site_dir / name for name in ("index.html", "content-security-policy.txt")]
+    before = [path.read_bytes() for path in root_files]
+
+    build_site(site, only=("uk",))
+
+    assert before == [path.read_bytes() for path in root_files]
+    (site.project / "docs/en/old.md").unlink()
+    build_site(site)
+    assert not (site.site_dir / "en/old").exists()
+
+
 def test_a_locale_that_was_never_built_is_not_offered(site):
     build_site(site, only=("uk",))
 

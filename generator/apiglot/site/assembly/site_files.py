@@ -51,8 +51,9 @@ class SiteFiles:
         self._locales = {*listed, *(code for code in locales if _PAGE.search(self._read(f"{code}/404.html")))}
         record = read_record(folder, "site")
         self._root_files = _ROOT_FILES if chooser and record is None else ()
-        recorded = frozenset(self._recognize()) if record is None else record
         self._recorded_locales = {path.partition("/")[0] for path in record or () if path.endswith("/404.html")}
+        # After a merge, a record can lack a whole locale.
+        recorded = (record or frozenset()).union(self._recognize(self._locales - self._recorded_locales))
         # A locale that a build kept from a site without a record is listed without its assets.
         unlisted = self.present - recorded
         self._recorded_locales -= {code for code in self._locales if f"{code}/assets/reference.css" in unlisted}
@@ -67,11 +68,11 @@ class SiteFiles:
         unrecorded_locales = self._locales - self._recorded_locales
         return path in self.own or path in self._root_files or path.partition("/")[0] in unrecorded_locales
 
-    def _recognize(self) -> Iterator[str]:
+    def _recognize(self, locales: set[str]) -> Iterator[str]:
         yield from (path for path in self._root_files if path != "sitemap.xml" or b"xmlns:xhtml" in self._read(path))
         for path in self.present:
             locale, _, inner = path.partition("/")
-            if locale not in self._locales:
+            if locale not in locales:
                 continue
             if any(fnmatch(inner, pattern) for pattern in _LOCALE_FILES):
                 yield path
