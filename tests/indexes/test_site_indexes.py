@@ -304,6 +304,7 @@ def test_page_links_to_its_messages_and_credits_imported_translations(project):
     for url in (URL, "reference/zeta/print"):
         assert read(project, url).find_class("attribution")[0].text_content().endswith("A <b> team (MIT)")
     assert "https://example.org/t" in (project / "out" / URL / "index.md").read_text("utf-8")
+    assert "A &lt;b> team <https://example.org/t> (MIT)" in (project / "out/llms.txt").read_text("utf-8")
 
 
 def test_theme_override_may_use_the_released_name_of_the_markdown_link(project):

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from pathlib import Path
 
 import babel
@@ -38,6 +38,10 @@ PAGE_UNTRANSLATED = N_("This page is not translated yet; it is shown in English.
 PAGE_MOSTLY_ENGLISH = N_("Most of this page is not translated yet and is shown in English.")
 # Translators: "model-written" means written by a language model
 MODEL_WRITTEN = N_("This page includes model-written translations that have not been reviewed.")
+# Translators: in a file that is not a page; "model-written" means written by a language model
+MODEL_WRITTEN_FILE = N_("This reference includes model-written translations that have not been reviewed.")
+# Translators: credits for imported translations follow
+ADAPTED_FROM = N_("Includes translations adapted from:")
 # Translators: a link on a partly translated page
 TRANSLATE_REST = N_("Translate the rest")
 # Translators: a link on a page that is shown in English
@@ -108,6 +112,16 @@ def load_attributions(locale: str, project: Path) -> tuple[Attribution, ...]:
     config = _load_settings(project)
     own = read_attributions(project, config.paths.locales, locale)
     return tuple(dict.fromkeys((*own, *read_shared_attributions(project, config.translations.shared, locale))))
+
+
+def describe_origin(translate: Translator, attributions: Iterable[Attribution], *, has_built_in: bool) -> list[str]:
+    """Return the notice about model-written translations and the credits as lines of plain text."""
+    lines = [translate(MODEL_WRITTEN_FILE)] if has_built_in else []
+    for attribution in attributions:
+        terms = f"{attribution.license} {attribution.license_url}".strip()
+        line = f"{translate(ADAPTED_FROM)} {attribution.credit} {attribution.url} {f'({terms})' if terms else ''}"
+        lines.append(" ".join(line.split()))
+    return lines
 
 
 def _read_ui_catalogs(locale: str, project: Path) -> tuple[Catalogs, Catalogs]:

@@ -67,8 +67,8 @@ class JsonSchemaWriter:
             for name, definition in self._definitions.items()
         }
 
-    def of(self, resource: Resource) -> JsonSchema:
-        """Return the schema for the manifests of a kind."""
+    def of(self, resource: Resource, comment: str = "") -> JsonSchema:
+        """Return the schema for the manifests of a kind. `comment` is for people who read the file."""
         name = resource.definitions[0].name
         variants = _Variants()
         root = self._variant(name, self._briefs[name].at_paths if self._briefs else (), variants)
@@ -78,7 +78,8 @@ class JsonSchemaWriter:
         identity = (field for field in ("apiVersion", "kind") if field in root.get("properties", ()))
         if required := sorted({*root.get("required", ()), *identity}):
             root = root | {"required": required}
-        return {"$schema": DRAFT, **root, "type": "object", "definitions": dict(sorted(definitions.items()))}
+        head = {"$schema": DRAFT, "$comment": comment} if comment else {"$schema": DRAFT}
+        return {**head, **root, "type": "object", "definitions": dict(sorted(definitions.items()))}
 
     def list_types(self, resource: Resource) -> list[str]:
         """Return the full names of the types in the schema of a kind."""

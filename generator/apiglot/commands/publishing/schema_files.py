@@ -7,20 +7,25 @@ selects the schema by kind. The `-strict.json` variants reject unknown fields.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
 from pathlib import Path
 
 import msgspec
 
 from apiglot.commands.publishing.briefs import add_built_in_types, collect_briefs
+from apiglot.config import language_of
+from apiglot.document.localize import Document
 from apiglot.file_plan import Plan, is_inner_path, merge_plans, read_files
+from apiglot.fragments.theme_strings import describe_origin, load_attributions
+from apiglot.i18n.built_in import has_built_in
 from apiglot.model.api import Api
 from apiglot.model.paths import disambiguate, safe_segment
 from apiglot.model.types import GroupVersionKind
 from apiglot.ownership import plan_output
 from apiglot.record import Record
 from apiglot.site.cache import digest, digest_values
+from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.json_schema import JsonSchemaWriter, dispatch_schema
 
@@ -75,15 +80,28 @@ def render_described_schemas(project: ProjectState, locale: str, previous: Schem
     api, briefs = collect_briefs(project, locale)
     writer, paths = JsonSchemaWriter(api, briefs), _list_paths(api, ".json")
     digests = {name: digest(msgspec.msgpack.encode(brief)) for name, brief in briefs.items()}
+    document, attributions = build_document(project, locale), load_attributions(locale, project.root)
+    with_built_in = _find_built_in_types(document, briefs.keys())
     files, keys = {}, {}
     for resource in api.resources:
-        path = paths[resource.gvk]
-        keys[path] = digest_values([digests.get(name) for name in writer.list_types(resource)])
+        path, types = paths[resource.gvk], writer.list_types(resource)
+        is_model_written = not with_built_in.isdisjoint(types)
+        origin = describe_origin(document.locale.translations.ui, attributions, has_built_in=is_model_written)
+        keys[path] = digest_values([digests.get(name) for name in types], origin)
         if previous and previous.keys.get(path) == keys[path]:
             files[path] = previous.files[path]
         else:
-            files[path] = msgspec.json.encode(writer.of(resource))
+            files[path] = msgspec.json.encode(writer.of(resource, comment="\n".join(origin)))
     return Schemas(files=files | {"all.json": msgspec.json.encode(dispatch_schema(paths))}, keys=keys)
+
+
+def _find_built_in_types(document: Document, names: Iterable[str]) -> set[str]:
+    """Return those of the types whose descriptions include a built-in translation."""
+    if not has_built_in(language_of(document.locale.translations.locale)):
+        return set()
+    sections = {section.definition: section for page in document.pages for section in getattr(page, "sections", ())}
+    # A type without a section, such as the ObjectMeta of a CRD, comes from the built-in model and its catalogs.
+    return {name for name in names if name not in sections or document.shows_built_in(sections[name])}
 
 
 def render_strict_schemas(project: ProjectState) -> Schemas:

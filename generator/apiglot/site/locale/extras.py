@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from html import unescape
 from pathlib import Path
@@ -113,11 +113,12 @@ class Extras:
         former_urls = index.former_urls if index else read_former_urls(page)
         return tuple(url for url in former_urls if url not in self._urls)
 
-    def write(self, config: MkDocsConfig) -> None:
-        """Write llms.txt and the print views."""
+    def write(self, config: MkDocsConfig, origin: Sequence[str]) -> None:
+        """Write llms.txt, with the lines about the origin of the translations, and the print views."""
         if not self._enabled:
             return
-        write_file(self._site / LLMS, "\n".join([*_list_pages(config, self._nav), *self._list_schemas(config), ""]))
+        lines = [*_list_pages(config, self._nav, origin), *self._list_schemas(config), ""]
+        write_file(self._site / LLMS, "\n".join(lines))
         positions = {page.url: number for number, page in enumerate(self._nav.pages)}
         articles = sorted(self._articles.values(), key=lambda each: (positions.get(each.url, len(positions)), each.url))
         for view in build_print_views(articles):
@@ -166,11 +167,13 @@ class Extras:
                 yield {"href": href, "tag": each["lang"], "name": each["name"]}
 
 
-def _list_pages(config: MkDocsConfig, nav: Navigation) -> Iterator[str]:
+def _list_pages(config: MkDocsConfig, nav: Navigation, origin: Sequence[str]) -> Iterator[str]:
     """Yield the lines of llms.txt (llmstxt.org): the site's name, then each page's Markdown copy by section."""
     yield markdown.heading(unescape(config.site_name), 1)
     if summary := (nav.homepage.meta.get("description") if nav.homepage else "") or config.site_description:
         yield from ("", f"> {markdown.inline(summary)}")
+    for line in origin:
+        yield from ("", markdown.inline(line))
     sections = [(config.site_name, [item for item in nav.items if isinstance(item, Page)])]
     sections += [(str(item.title), list(iter_pages([item]))) for item in nav.items if isinstance(item, Section)]
     for title, pages in sections:

@@ -22,7 +22,13 @@ from mkdocs.utils.templates import TemplateContext
 from apiglot.fragments.conversion.page import PageConverter, install_fast_pages
 from apiglot.fragments.notices import Notices, mark_untranslated
 from apiglot.fragments.theme import configure_environment, escaping
-from apiglot.fragments.theme_strings import language_tag, load_attributions, load_glossary, load_ui_translations
+from apiglot.fragments.theme_strings import (
+    describe_origin,
+    language_tag,
+    load_attributions,
+    load_glossary,
+    load_ui_translations,
+)
 from apiglot.fragments.tree import (
     insert_body_trees,
     insert_field_tree,
@@ -210,7 +216,8 @@ class LocalePlugin(BasePlugin[NoSettings]):
         """Write the files that depend on all pages."""
         if self.search.enabled:
             self.search.write(Path(config.site_dir), load_glossary(self.locale, self.project))
-        self.extras.write(config)
+        has_built_in = any(index.coverage and index.coverage.built_in for index in self.indexes.values())
+        self.extras.write(config, describe_origin(self.translations.ui, self.attributions, has_built_in=has_built_in))
         if self.reuse:
             self.reuse.finish(Path(config.site_dir), self.tree_files, self.search.added_sections)
 
