@@ -338,6 +338,7 @@ REPLACE_PLACEHOLDERS = N_("Replace the placeholders in angle brackets.")
 REFERENCE_TITLE = N_("API groups")
 # Translators: a heading above a table of contents
 CONTENTS = N_("Contents")
+API_REFERENCE = N_("API reference")
 REFERENCE_INTRO = N_("All API groups and their kinds.")
 # Translators: the title of the page of types that several kinds use
 DEFINITIONS_TITLE = N_("Common definitions")

@@ -2,26 +2,35 @@
 
 from __future__ import annotations
 
-import posixpath
-import re
 from collections import Counter
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Mapping, Sequence
 
 from jinja2 import Environment
 
 from apiglot.config import By, FormatName
 from apiglot.document.localize import Document, Locale
-from apiglot.document.nodes import DefinitionPage, DefinitionsPage, GroupPage, Page, ReferencePage
+from apiglot.document.nodes import DefinitionsPage, GroupPage, Outline, Page, ReferencePage
 from apiglot.document.sitemap import ROOT
+from apiglot.document.website.outline import GroupVersionsPage
+from apiglot.i18n.attribution import Attribution
 from apiglot.record import Record
 from apiglot.writers.commonmark import CommonMarkPage, ExportLocation
 from apiglot.writers.hugo import HugoPage
+from apiglot.writers.hugo_layout import HugoLocation, locate_hugo_pages
 from apiglot.writers.templates import render_template
 
-_INDEXES = (ReferencePage, GroupPage, DefinitionsPage)
+INDEX_PAGES = (ReferencePage, GroupPage, DefinitionsPage)
+Locations = Mapping[str, ExportLocation]
+"""The location of each exported page, by its `src_uri`."""
+_CREDITS = "formats/credits.md.j2"
 
 
-def _locate_markdown_page(page: Page, by: By, _: Collection[str]) -> ExportLocation | None:
+def _locate_markdown_pages(outline: Outline, by: By, _: Mapping[str, str]) -> Locations:
+    pages = (page for page in outline.pages if by == "kind" or not isinstance(page, INDEX_PAGES))
+    return {page.src_uri: _locate_markdown_page(page, by) for page in pages}
+
+
+def _locate_markdown_page(page: Page, by: By) -> ExportLocation:
     """Use one file per kind, per group or for everything: `storage/csi-driver-v1.md`, `storage.md`, `reference.md`."""
     file = page.src_uri.removeprefix(f"{ROOT}/")
     if by == "kind":
@@ -29,25 +38,7 @@ def _locate_markdown_page(page: Page, by: By, _: Collection[str]) -> ExportLocat
     stem = file.removesuffix(".md").removesuffix("/index")
     group, _, rest = stem.partition("/")
     name = stem if by == "all" else rest or group
-    location = ExportLocation(
-        file="reference.md" if by == "all" else f"{group}.md", prefix=f"{name.replace('/', '-')}--"
-    )
-    return None if isinstance(page, _INDEXES) else location
-
-
-def _locate_hugo_page(page: Page, _: By, taken: Collection[str]) -> ExportLocation:
-    """Follow kubernetes.io: `storage/csi-driver-v1.md`, `definitions/label-selector-v1-meta.md`, `_index.md`."""
-    file = page.src_uri.removeprefix(f"{ROOT}/")
-    if isinstance(page, DefinitionPage):
-        group = (page.group or "").partition(".")[0]
-        words = [posixpath.basename(file).removesuffix(".md")]
-        if page.version:
-            name = words[0].removesuffix(f"-{page.version}").removeprefix(f"{group}-")
-            words = [name, page.version, *([group] if group not in {"", "core"} else [])]
-        named = f"definitions/{'-'.join(words)}.md"
-        file = file if named in taken else named
-    # With `index.md` in a folder, Hugo takes the other files there for attachments of that page.
-    return ExportLocation(file=re.sub(r"(?:\A|(?<=/))index\.md\Z", "_index.md", file))
+    return ExportLocation(file="reference.md" if by == "all" else f"{group}.md", prefix=f"{name.replace('/', '-')}--")
 
 
 class Format(Record, frozen=True, kw_only=True):
@@ -55,44 +46,68 @@ class Format(Record, frozen=True, kw_only=True):
 
     template: str
     page: type[CommonMarkPage]
-    locate: Callable[[Page, By, Collection[str]], ExportLocation | None]
-    """Chooses a page's file, given the files already in use. None leaves the page out."""
+    locate: Callable[[Outline, By, Mapping[str, str]], Locations]
+    """Chooses the files of the pages, given their order and sidebar titles. It may leave pages out."""
 
 
 FORMATS: dict[FormatName, Format] = {
-    "markdown": Format(template="formats/markdown.md.j2", page=CommonMarkPage, locate=_locate_markdown_page),
-    "hugo": Format(template="formats/hugo.md.j2", page=HugoPage, locate=_locate_hugo_page),
+    "markdown": Format(template="formats/markdown.md.j2", page=CommonMarkPage, locate=_locate_markdown_pages),
+    "hugo": Format(
+        template="formats/hugo.md.j2",
+        page=HugoPage,
+        locate=lambda outline, _, navigation: locate_hugo_pages(outline, navigation),
+    ),
 }
 
 
-def export_files(name: FormatName, document: Document, by: By, jinja: Environment) -> dict[str, str]:
+def export_files(  # noqa: PLR0913 - the last two are optional
+    name: FormatName,
+    document: Document,
+    by: By,
+    jinja: Environment,
+    *,
+    locations: Locations | None = None,
+    attributions: Sequence[Attribution] = (),
+) -> dict[str, str]:
     """Return the content of every exported file, by path relative to the output folder.
+
+    Args:
+        name: The format.
+        document: The reference in one language.
+        by: How Markdown is split into files.
+        jinja: The templates of that language.
+        locations: The pages to export and their files. Default: the format's layout, ordered by path.
+        attributions: The origins of imported translations, which every file credits.
 
     Raises:
         RenderError: a template fails.
     """
     format_ = FORMATS[name]
-    locations: dict[str, ExportLocation] = {}
+    if locations is None:
+        locations = format_.locate(document.outline, by, {})
     files: dict[str, list[Page]] = {}
     for page in document.pages:
-        location = format_.locate(page, by, files)
-        if location:
-            locations[page.src_uri] = location
-            files.setdefault(location.file, []).append(page)
-    found = {}
+        if page.src_uri in locations:
+            files.setdefault(locations[page.src_uri].file, []).append(page)
+    contents = {}
     files_in_folder: Counter[str] = Counter()
     for file, pages in files.items():
-        folder = file.rpartition("/")[0]
+        folder, location = file.rpartition("/")[0], locations[pages[0].src_uri]
         files_in_folder[folder] += 1
+        parts = [(page, format_.page(page, locations, document)) for page in pages]
         context = {
             "title": _file_title(pages, document.locale),
-            "parts": [(page, format_.page(page, locations, document)) for page in pages],
+            "parts": parts,
             "has_built_in": document.shows_built_in(tuple(pages)),
             "whole": len(pages) == 1,
-            "weight": 10 * files_in_folder[folder],
+            "weight": location.weight if isinstance(location, HugoLocation) else 10 * files_in_folder[folder],
         }
-        found[file] = render_template(jinja, format_.template, file, **context)
-    return found
+        template = pages[0].template if isinstance(pages[0], GroupVersionsPage) else format_.template
+        contents[file] = render_template(jinja, template, file, **context)
+        # A separate template, so that an override of the page's layout cannot lose the credits.
+        if attributions:
+            contents[file] += "\n" + render_template(jinja, _CREDITS, file, md=parts[0][1], attributions=attributions)
+    return contents
 
 
 def _file_title(pages: list[Page], locale: Locale) -> str:

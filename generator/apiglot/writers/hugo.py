@@ -3,19 +3,35 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
+from apiglot.document.localize import Document
 from apiglot.document.nodes import Link, Page, Phrase
 from apiglot.document.texts import first_sentence
 from apiglot.model.yaml_writer import quote
 from apiglot.text.inline import plain_text
-from apiglot.writers.commonmark import CommonMarkPage, escape_text
+from apiglot.writers.commonmark import CommonMarkPage, ExportLocation, escape_text
+from apiglot.writers.hugo_layout import HugoLocation
 
 
 class HugoPage(CommonMarkPage):
     """Formats one Hugo page. Links use `ref`, which keeps the language and fails the build if a target is missing."""
 
     is_brief = False
+
+    def __init__(self, page: Page, locations: Mapping[str, ExportLocation], document: Document) -> None:
+        super().__init__(page, locations, document)
+        location = self._location
+        self._place = location if isinstance(location, HugoLocation) else HugoLocation(file=location.file)
+
+    @property
+    def moved_types(self) -> tuple[tuple[Link, tuple[str, ...]], ...]:
+        """The types that earlier exports had on this page: a link to each, and the anchors that it had here."""
+        return self._place.moved
+
+    def anchors(self, anchor: str) -> tuple[str, ...]:
+        """Return an anchor of this page, followed by the one that kubernetes.io has for it, if that differs."""
+        return (anchor, self._place.anchors[anchor]) if anchor in self._place.anchors else (anchor,)
 
     def aside(self, markup: str) -> str:
         """Format a paragraph that is not part of a description, so that `apiglot harvest` skips it."""
@@ -26,18 +42,27 @@ class HugoPage(CommonMarkPage):
         return self.aside(f"<ul>{''.join(f'<li>{item.strip()}</li>' for item in items)}</ul>")
 
     def titled(self, level: int, title: str, anchor: str) -> str:
-        """Format a heading with an anchor."""
-        return f"{'#' * level} {title} {self.attr(anchor)}"
+        """Format a heading with its anchors."""
+        *former, current = self.anchors(anchor)
+        # Hugo would copy an element inside the heading into the table of contents.
+        targets = "".join(f'<div id="{name}"></div>\n\n' for name in former)
+        return f"{targets}{'#' * level} {title} {self.attr(current)}"
 
     def metadata(self, page: Page, title: str, weight: int) -> str:
         """Format the front matter."""
-        kind = {"apiVersion": self.api_version(page), "import": self.of(page, "go_import"), "kind": page.title}
+        place = self._place
+        api_version = place.api_version or self.api_version(page)
+        kind = {"apiVersion": api_version, "import": self.of(page, "go_import"), "kind": page.title}
         values = {
             "api_metadata": {key: value for key, value in kind.items() if value} if self.of(page, "sections") else None,
             "content_type": "api_reference",
             "description": plain_text(first_sentence(page.blocks).text),
             "title": title,
+            "linkTitle": place.link_title or None,
             "weight": weight,
+            "toc_hide": place.is_hidden or None,
+            "hide_summary": place.is_hidden or None,
+            "aliases": place.aliases or None,
             "auto_generated": True,
         }
         lines = (f"{key}:{_yaml(value)}\n" for key, value in values.items() if value is not None)
@@ -67,4 +92,6 @@ class HugoPage(CommonMarkPage):
 def _yaml(value: object) -> str:
     if isinstance(value, dict):
         return "".join(f"\n  {key}:{_yaml(each)}" for key, each in value.items())
+    if isinstance(value, tuple):
+        return "".join(f"\n  -{_yaml(each)}" for each in value)
     return f" {quote(value) if isinstance(value, str) else json.dumps(value)}"

@@ -1,0 +1,97 @@
+"""Choose the file of each page in a Hugo export, and its place in the sidebar."""
+
+from __future__ import annotations
+
+import posixpath
+import re
+from collections import Counter
+from collections.abc import Collection, Iterable, Mapping
+
+import msgspec
+from msgspec.structs import replace
+
+from apiglot.document.nodes import DefinitionPage, Link, Outline, Page, ResourcePage
+from apiglot.document.sitemap import ROOT
+from apiglot.writers.commonmark import ExportLocation
+
+INDEX_FILE = "_index.md"
+_WEIGHT_STEP = 10
+
+
+class HugoLocation(ExportLocation, frozen=True, kw_only=True):
+    """The location of a page in a Hugo site."""
+
+    weight: int = 0
+    link_title: str = ""
+    """The title in the sidebar, if it is not that of the page."""
+    is_hidden: bool = False
+    """Whether the sidebar and the section's list of pages omit it."""
+    api_version: str = ""
+    """The `apiVersion` by which the site looks the page up, if it is not the one that the page shows."""
+    aliases: tuple[str, ...] = ()
+    """The page's URLs in earlier exports, relative to the folder above its own URL."""
+    anchors: dict[str, str] = msgspec.field(default_factory=dict)
+    """The site's anchor for each heading that has another one in the Document. The page has both."""
+    moved: tuple[tuple[Link, tuple[str, ...]], ...] = ()
+    """The types that earlier exports had on this page: a link to each, and the anchors that it had here."""
+
+
+def locate_hugo_pages(outline: Outline, navigation: Mapping[str, str]) -> dict[str, HugoLocation]:
+    """Return the location of each page by its `src_uri`.
+
+    Args:
+        outline: The pages.
+        navigation: The `src_uri` of every page in reading order, with its sidebar title if that is not its own.
+    """
+    files = name_files(outline)
+    locations = {}
+    for page in outline.pages:
+        title = navigation.get(page.src_uri) or name_version(page)
+        locations[page.src_uri] = HugoLocation(file=files[page.src_uri], link_title=title)
+    return assign_weights(locations, navigation or locations)
+
+
+def name_files(outline: Outline) -> dict[str, str]:
+    """Return the file of each page: `storage/csi-driver-v1.md`, `definitions/label-selector-v1-meta.md`."""
+    files: dict[str, str] = {}
+    taken: set[str] = set()
+    for page in outline.pages:
+        files[page.src_uri] = _name_file(page, taken)
+        taken.add(files[page.src_uri])
+    return files
+
+
+def _name_file(page: Page, taken: Collection[str]) -> str:
+    file = page.src_uri.removeprefix(f"{ROOT}/")
+    if isinstance(page, DefinitionPage):
+        group = (page.group or "").partition(".")[0]
+        words = [posixpath.basename(file).removesuffix(".md")]
+        if page.version:
+            name = words[0].removesuffix(f"-{page.version}").removeprefix(f"{group}-")
+            words = [name, page.version, *([group] if group not in {"", "core"} else [])]
+        named = f"definitions/{'-'.join(words)}.md"
+        file = file if named in taken else named
+    # With `index.md` in a folder, Hugo takes the other files there for attachments of that page.
+    return re.sub(r"(?:\A|(?<=/))index\.md\Z", INDEX_FILE, file)
+
+
+def name_version(page: Page) -> str:
+    """Return the sidebar title of a kind in a version that is not the preferred one, and "" for any other page."""
+    return f"{page.title} {page.gvk.version}" if isinstance(page, ResourcePage) and page.canonical else ""
+
+
+def assign_weights(locations: Mapping[str, HugoLocation], order: Iterable[str]) -> dict[str, HugoLocation]:
+    """Number the children of each section in the given order of `src_uri`."""
+    children: Counter[str] = Counter()
+    weighted = {}
+    for src_uri in order:
+        location = locations[src_uri]
+        section = "/" if location.file == INDEX_FILE else posixpath.dirname(page_url(location.file))
+        children[section] += 1
+        weighted[src_uri] = replace(location, weight=_WEIGHT_STEP * children[section])
+    return weighted
+
+
+def page_url(file: str) -> str:
+    """Return the URL of a file, relative to the export and without a final slash."""
+    return posixpath.dirname(file) if posixpath.basename(file) == INDEX_FILE else file.removesuffix(".md")
