@@ -16,7 +16,7 @@ locales: [en, uk, {code: de, title: Lampen-API, min_coverage: 50}]
 message_contexts: [{path: com.example.light.v1.Lamp.spec/name, context: lamp}]
 object_references: {com.example.light.v1.Lamp.spec.socket: Socket}
 operations: false
-outputs: [{format: markdown, folder: "../website/{locale}/api", by: group}]
+outputs: [{format: markdown, folder: "../website/{locale}/api", by: group, locales: [en, uk]}]
 paths: {site: ../public}
 release: "1.2"
 repo_url: https://github.com/example/lamps

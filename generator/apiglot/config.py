@@ -143,6 +143,8 @@ class Output(Record, frozen=True, kw_only=True):
     """The output directory, relative to the project. `{locale}` is replaced by the language code."""
     by: By = "kind"
     """Write one file per kind, one per group, or a single file."""
+    locales: tuple[str, ...] = ()
+    """The languages to export and check. Default: all of the project's."""
 
 
 class Split(Record, frozen=True, kw_only=True):
@@ -357,12 +359,20 @@ def _validate_config(config: ConfigFile) -> Iterator[tuple[str, str]]:
     for index, ignored in enumerate(config.checks.ignore):
         if not ignored.reason.strip():
             yield f"/checks/ignore/{index}/reason", "is empty; explain why the finding is ignored"
-    for index, output in enumerate(config.outputs):
-        if "{locale}" not in output.folder and len(config.locales) > 1:
-            yield f"/outputs/{index}/folder", "has no {locale}; each language needs its own folder"
+    yield from _validate_outputs(config)
     yield from _validate_splits("split", config.split)
     yield from _validate_splits("message_contexts", config.message_contexts)
     yield from find_conflicting_names(config)
+
+
+def _validate_outputs(config: ConfigFile) -> Iterator[tuple[str, str]]:
+    for index, output in enumerate(config.outputs):
+        for number, code in enumerate(output.locales):
+            if code not in config.locale_codes:
+                advice = f"add it to `locales`, or choose from {', '.join(config.locale_codes)}"
+                yield f"/outputs/{index}/locales/{number}", f"the project has no locale {code!r}; {advice}"
+        if "{locale}" not in output.folder and len(set(output.locales or config.locale_codes)) > 1:
+            yield f"/outputs/{index}/folder", "has no {locale}; each language needs its own folder"
 
 
 def _validate_splits(key: str, splits: tuple[Split, ...]) -> Iterator[tuple[str, str]]:

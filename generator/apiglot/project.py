@@ -275,6 +275,7 @@ class Project(ProjectState):
         credit: str = "",
         source_url: str = "",
         license_name: str = "",
+        accept: bool = False,
     ) -> tuple[Plan, Harvest]:
         """Import translations from existing pages for review, like `apiglot harvest`.
 
@@ -285,6 +286,7 @@ class Project(ProjectState):
             credit: The authors to credit on the site.
             source_url: Where the pages are published. Needs `credit`.
             license_name: Their license, such as CC-BY-4.0. Needs `credit`.
+            accept: Mark the translations as reviewed, except outdated, doubtful and unverified ones.
 
         Returns:
             The changed files, and the report with the `percent` imported and the outcome of each of the `pages`.
@@ -295,7 +297,9 @@ class Project(ProjectState):
         translated, english = tuple(map(Path, pages)), tuple(map(Path, source_pages))
 
         def write_catalogs() -> tuple[Plan, Harvest]:
-            plan, result = plan_harvest(self, locale, translated, source_pages=english, attribution=attribution)
+            plan, result = plan_harvest(
+                self, locale, translated, source_pages=english, attribution=attribution, accept=accept
+            )
             apply_plan(plan, self.root)
             return plan, result
 
@@ -358,12 +362,15 @@ class Project(ProjectState):
 
         return collect_stats(self, locales)
 
-    def generate(self, *, locales: Sequence[str] = (), output: Output | None = None) -> dict[str, Plan]:
+    def generate(
+        self, *, locales: Sequence[str] = (), output: Output | None = None, replace_harvested: bool = False
+    ) -> dict[str, Plan]:
         """Write the Markdown pages, like `apiglot generate`.
 
         Args:
             locales: The locales to write. Default: all.
             output: Write only this export. Default: the site's pages and the `outputs` setting.
+            replace_harvested: Let exports replace the hand-edited pages that `harvest` has read.
 
         Returns:
             The changed files, by output directory.
@@ -375,7 +382,8 @@ class Project(ProjectState):
         with self.lock():
             with_site = self.config.site and not output
             plans = [(self.config.paths.docs, GeneratedFiles(self).plan_pages(selected))] if with_site else []
-            plans += plan_exports(self, selected, (output,) if output else self.config.outputs)
+            outputs = (output,) if output else self.config.outputs
+            plans += plan_exports(self, selected, outputs, replace_harvested=replace_harvested)
             if with_site:
                 self._scaffold_locales()
             for folder, plan in plans:
@@ -641,10 +649,10 @@ class MemoryProject(Project):
         self._write_model()
         super()._forget_model()
 
-    def generate(self, *, locales: Sequence[str] = (), output: Output | None = None) -> dict[str, Plan]:
+    def generate(self, *, output: Output | None = None, **options: Any) -> dict[str, Plan]:
         """Write the Markdown pages. `output` is relative to the working directory."""
         return super().generate(
-            locales=locales, output=output and replace(output, folder=str(Path(output.folder).absolute()))
+            output=output and replace(output, folder=str(Path(output.folder).absolute())), **options
         )
 
     def check(self, *, only: Sequence[CheckPart] = ()) -> tuple[Finding, ...]:

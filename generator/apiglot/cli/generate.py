@@ -10,11 +10,14 @@ import click
 
 from apiglot.cli.context import Run
 from apiglot.cli.printing import print_plan, summarize_plan
-from apiglot.output import sanitize_line
+from apiglot.output import format_list, sanitize_line
 
 if TYPE_CHECKING:
     from apiglot.config import By, FormatName
+    from apiglot.file_plan import Plan
     from apiglot.project import Project
+
+_PAGES_NAMED = 8
 
 
 @click.command()
@@ -29,9 +32,19 @@ if TYPE_CHECKING:
     help="How to split a Markdown export into files.",
 )
 @click.option("--single-file", "by", flag_value="all", help="The same as --by all.")
+@click.option(
+    "--replace-harvested", is_flag=True, help="Let the export replace the hand-edited pages that were harvested."
+)
 @click.pass_obj
 def generate(
-    run: Run, sources: tuple[str, ...], locales: tuple[str, ...], form: FormatName | None, folder: str | None, by: By
+    run: Run,
+    *,
+    sources: tuple[str, ...],
+    locales: tuple[str, ...],
+    form: FormatName | None,
+    folder: str | None,
+    by: By,
+    replace_harvested: bool,
 ) -> None:
     """Generate Markdown pages from the model and translations.
 
@@ -55,21 +68,44 @@ def generate(
         raise click.UsageError("SOURCE needs an export, such as --format markdown --output docs/api")
     project = run.project_or_sources(sources, locales)
     chosen = project.config.select_locales(locales)
-    if folder and "{locale}" not in folder and len(chosen) > 1:
-        advice = f"use --output {shlex.quote(folder + '/{locale}')}, or choose one with --locale"
-        raise click.UsageError(f"each language needs its own folder; {advice}")
+    _require_own_folders(folder, chosen)
     output = Output(format=form, folder=folder, by=by) if form and folder else None
-    plans = project.generate(locales=chosen, output=output).items()
-    for place, plan in () if run.quiet else plans:
-        print_plan(plan, relative_path(place) if sources else place, limit=20)
-    if not plans:
-        run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no `outputs`.")
     outputs = (output,) if output else project.config.outputs
+    if replace_harvested and not outputs:
+        raise click.UsageError(f"--replace-harvested needs --format and --output, or `outputs` in {FILE_NAME}")
+    plans = project.generate(locales=chosen, output=output, replace_harvested=replace_harvested).items()
+    for place, plan in plans:
+        name = relative_path(place) if sources else place
+        if not run.quiet:
+            print_plan(plan, name, limit=20)
+        if output or place != project.config.paths.docs:
+            _report_hand_edited(run, project.root / place, name, plan)
+    if not plans:
+        missing = f"`outputs` for {', '.join(chosen)}" if outputs else "`outputs`"
+        run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no {missing}.")
     for warning in find_misplaced_exports(Path() if sources else project.root, outputs):
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
     _print_notices(run, project)
     for _, plan in plans:
         run.info(summarize_plan(plan))
+
+
+def _require_own_folders(folder: str | None, locales: tuple[str, ...]) -> None:
+    if folder and "{locale}" not in folder and len(locales) > 1:
+        advice = f"use --output {shlex.quote(folder + '/{locale}')}, or choose one with --locale"
+        raise click.UsageError(f"each language needs its own folder; {advice}")
+
+
+def _report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> None:
+    """List every hand-edited page that an export replaced, and warn of the reference pages that remain beside it."""
+    from apiglot.commands.publishing.hand_edited import find_reference_pages, list_replaced
+
+    for action, path in () if run.quiet else list_replaced(plan):
+        click.echo(sanitize_line(f"{action} the hand-edited {name}/{path}"))
+    if remaining := find_reference_pages(folder):
+        advice = "delete those of removed kinds; harvest the others and use --replace-harvested"
+        warning = f"{name} still has hand-edited reference pages ({format_list(remaining, _PAGES_NAMED)}); {advice}"
+        click.echo(sanitize_line(f"warning: {warning}"), err=True)
 
 
 def _print_notices(run: Run, project: Project) -> None:

@@ -30,6 +30,9 @@ from apiglot.output import format_count, sanitize_json, sanitize_line
     "--license", "license_name", default="", metavar="NAME", help="Their license, such as CC-BY-4.0. Needs --credit."
 )
 @click.option(
+    "--accept", is_flag=True, help="Mark the translations as reviewed, except outdated, doubtful and unverified ones."
+)
+@click.option(
     "--format",
     "form",
     type=click.Choice(("text", "json")),
@@ -55,6 +58,7 @@ def harvest(
     credit: str,
     source_url: str,
     license_name: str,
+    accept: bool,
     form: str,
     fail_under: int,
     verbose: bool,
@@ -62,7 +66,7 @@ def harvest(
     """Import translations from existing pages for review.
 
     PAGE is a kubernetes.io page or print view, a translated CRD, or a folder of them. Translations are added to the
-    catalogs as fuzzy. Existing translations are never changed.
+    catalogs as fuzzy, unless you use --accept. Existing translations are never changed.
 
     \b
     Example:
@@ -88,6 +92,7 @@ def harvest(
         credit=credit,
         source_url=source_url,
         license_name=license_name,
+        accept=accept,
     )
     if form == "json":
         click.echo(sanitize_json(format_json(result)))
@@ -95,6 +100,8 @@ def harvest(
         for line in format_lines(result, verbose=verbose):
             click.echo(sanitize_line(line))
     run.info(summarize_plan(plan))
+    if accept:
+        run.info(f"{locale}: {format_count(result.accepted, 'message')} accepted, {result.unaccepted} left for review")
     summary = summarize(result.pages)
     if summary["unverified"]:
         run.info(

@@ -10,9 +10,11 @@ from charset_normalizer import from_bytes
 from msgspec.structs import replace
 
 from apiglot.errors import ConfigError
+from apiglot.file_plan import is_generated_page
 from apiglot.harvest.api_index import ApiIndex, PageText
 from apiglot.harvest.layouts import original_file_name, read_page
 from apiglot.harvest.matching import fingerprint
+from apiglot.harvest.record import digest_page, is_reference_page
 from apiglot.i18n.texts import Path as MessagePath
 
 _SUFFIXES = frozenset({".md", ".markdown", ".html", ".htm", ".txt", ".yaml", ".yml"})
@@ -25,6 +27,10 @@ class Page(NamedTuple):
     name: str
     texts: list[PageText]
     problem: str
+    digest: str = ""
+    """The identity of a hand-edited Markdown page, which an export could replace. Empty for any other file."""
+    is_reference: bool = False
+    """Whether its front matter says that it documents a type."""
 
 
 def load_pages(paths: Iterable[Path], source_paths: Sequence[Path], index: ApiIndex) -> Iterator[Page]:
@@ -46,7 +52,16 @@ def load_pages(paths: Iterable[Path], source_paths: Sequence[Path], index: ApiIn
     for name, file in files:
         page = _load(name, file, index)
         texts = [replace(t, english=t.english or _choose_source(sources.get(t.path, {}), file)) for t in page.texts]
-        yield page._replace(texts=texts)
+        yield _identify(page._replace(texts=texts), file)
+
+
+def _identify(page: Page, file: Path) -> Page:
+    if file.suffix != ".md" or file.stat().st_size > _MAX_BYTES:
+        return page
+    content = file.read_bytes()
+    if is_generated_page(page.name, content):
+        return page
+    return page._replace(digest=digest_page(content), is_reference=is_reference_page(content))
 
 
 def _choose_source(by_file: dict[str, str], file: Path) -> str:

@@ -73,6 +73,10 @@ class Harvest(Record, frozen=True, kw_only=True):
 
     locale: str
     pages: tuple[PageReport, ...]
+    accepted: int = 0
+    """The number of messages that were marked as reviewed on request."""
+    unaccepted: int = 0
+    """The number of messages from these pages that still need a review despite that request."""
 
     @property
     def percent(self) -> int:

@@ -48,7 +48,7 @@ def resolve_settings(settings: Mapping[str, object]) -> str:
         "source_root": config.source_root and _absolute(config.source_root),
         "examples": [_absolute(path) for path in config.examples],
         "outputs": [
-            {"format": each.format, "by": each.by, "folder": _absolute(each.folder)} for each in config.outputs
+            {**asdict(each), "folder": _absolute(each.folder), "locales": list(each.locales)} for each in config.outputs
         ],
     }
     return yaml.safe_dump({**settings, **paths})

@@ -4,14 +4,18 @@ from __future__ import annotations
 
 import re
 from collections.abc import Container, Iterator, Mapping
-from functools import partial
+from functools import cache, partial
 from pathlib import Path
 
+from apiglot.commands.publishing.export_layouts import ExportLayout, lay_out_export
+from apiglot.commands.publishing.hand_edited import find_hand_edited, plan_removals
 from apiglot.config import Output
 from apiglot.document.forwarding import refuse_shared_urls
-from apiglot.document.localize import Document
+from apiglot.document.localize import Document, localize
 from apiglot.document.sitemap import ROOT
-from apiglot.file_plan import Plan, is_generated_page, merge_plans, read_tree
+from apiglot.file_plan import Plan, is_generated_page, merge_plans, read_tree, refuse_to_overwrite
+from apiglot.fragments.theme_strings import load_attributions
+from apiglot.harvest.record import digest_page, read_harvested
 from apiglot.ownership import plan_output
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
@@ -42,24 +46,57 @@ def render_pages(project: ProjectState, locale: str) -> dict[str, str]:
 
 
 def plan_exports(
-    project: ProjectState, locales: tuple[str, ...], outputs: tuple[Output, ...]
+    project: ProjectState, locales: tuple[str, ...], outputs: tuple[Output, ...], *, replace_harvested: bool = False
 ) -> Iterator[tuple[str, Plan]]:
-    """Yield the folder and the file changes of each export in each locale.
+    """Yield the folder and the file changes of each export, in each of the locales that it has.
+
+    With `replace_harvested`, the hand-edited pages that `harvest` has read give way to the export.
 
     Raises:
         RenderError: a template fails.
         CatalogError: a catalog cannot be read.
+        ConfigError: an export names a locale that the project does not have.
         OutputError: a generated page would overwrite a hand-written file.
     """
+    lay_out = cache(partial(lay_out_export, project))
     for locale in locales:
-        document = build_document(project, locale)
-        jinja = create_environment(project.template_folders, document.locale.translations)
         for output in outputs:
+            if locale not in project.config.select_locales(output.locales):
+                continue
             folder = output.folder.replace("{locale}", locale)
-            files = export_files(output.format, document, output.by, jinja)
-            root = project.root / folder
-            recognize = partial(_find_exported_pages, root)
-            yield folder, plan_output(root, "", "export", files, recognize=recognize, has_marker=_has_marker)
+            files = _render_export(project, locale, output, lay_out(output))
+            for own_index in find_hand_edited(project.root / folder, lay_out(output).list_indexes()):
+                del files[own_index]
+            harvested = read_harvested(project.root, project.config.paths.locales, locale)
+            yield folder, _plan_export(project.root / folder, files, harvested, replace_harvested=replace_harvested)
+
+
+def _render_export(project: ProjectState, locale: str, output: Output, layout: ExportLayout) -> dict[str, str]:
+    document = build_document(project, locale)
+    if layout.outline is not document.outline:
+        document = localize(layout.outline, document.locale)
+    jinja = create_environment(project.template_folders, document.locale.translations)
+    attributions = load_attributions(locale, project.root)
+    return export_files(
+        output.format, document, output.by, jinja, locations=layout.locations, attributions=attributions
+    )
+
+
+def _plan_export(root: Path, files: Mapping[str, str], harvested: frozenset[str], *, replace_harvested: bool) -> Plan:
+    plan = partial(plan_output, root, "", "export", files, recognize=partial(_find_exported_pages, root))
+    if not harvested:
+        return plan(has_marker=_has_marker)
+    in_the_way = find_hand_edited(root, files)
+    replaceable = {path: content for path, content in in_the_way.items() if digest_page(content) in harvested}
+    refuse_to_overwrite(
+        in_the_way.keys() - replaceable.keys(),
+        "is hand-edited and was not harvested as it is now; run `apiglot harvest` on it, or move or delete it",
+    )
+    if not replace_harvested:
+        refuse_to_overwrite(replaceable, "is hand-edited; to replace it, run `apiglot generate --replace-harvested`")
+        return plan(has_marker=_has_marker)
+    changes = plan(has_marker=lambda content: _has_marker(content) or content in replaceable.values())
+    return merge_plans(changes, plan_removals(root, harvested, files))
 
 
 def find_misplaced_exports(root: Path, outputs: tuple[Output, ...]) -> Iterator[str]:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+import glob
+from collections.abc import Iterable, Mapping
 from pathlib import Path
 
 from msgspec.structs import replace
@@ -11,11 +12,15 @@ from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, merge_plans, plan_files, read_files
 from apiglot.harvest.api_index import ApiIndex
-from apiglot.harvest.files import load_pages
+from apiglot.harvest.files import Page, load_pages
 from apiglot.harvest.outcomes import Harvester
-from apiglot.harvest.results import Harvest
+from apiglot.harvest.record import plan_record
+from apiglot.harvest.results import Harvest, PageReport
 from apiglot.harvest.storing import mark_kept, rank_candidates, store_candidates
 from apiglot.i18n.attribution import Attribution, add_attribution, attribution_path, find_license_url, read_attributions
+from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.drafts import accept_drafts
+from apiglot.i18n.entries import Catalog
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.workspace.state import ProjectState
 
@@ -36,13 +41,14 @@ def create_attribution(credit: str, url: str, license_name: str) -> Attribution 
         raise ConfigError(str(error), where="source_url") from None
 
 
-def plan_harvest(
+def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     project: ProjectState,
     locale: str,
     pages: Iterable[Path],
     *,
     source_pages: Iterable[Path] = (),
     attribution: Attribution | None = None,
+    accept: bool = False,
 ) -> tuple[Plan, Harvest]:
     """Return the files that a harvest would write, and its report. Nothing is written.
 
@@ -52,6 +58,7 @@ def plan_harvest(
         pages: Translated pages, or folders of them.
         source_pages: The English pages that they were translated from.
         attribution: The credit to record if any translation is found.
+        accept: Mark the translations from these pages as reviewed, as `update --accept` would.
 
     Raises:
         ConfigError: a page does not exist, or the project does not have the locale.
@@ -62,7 +69,8 @@ def plan_harvest(
     credited = read_attributions(project.root, project.config.paths.locales, locale)
     merged = merge_project(project)
     harvester = Harvester(api, languages.messages, languages.check_context(locale))
-    for page in load_pages(pages, tuple(source_pages), ApiIndex(api)):
+    loaded = list(load_pages(pages, tuple(source_pages), ApiIndex(api)))
+    for page in loaded:
         harvester.add_page(page.name, page.texts, page.problem)
     reports = harvester.finish()
     candidates = rank_candidates(reports)
@@ -73,11 +81,42 @@ def plan_harvest(
     }
     entries = {entry.key: entry for catalog in filled.values() for entry in catalog.entries}
     reports = tuple(replace(page, texts=tuple(mark_kept(text, entries) for text in page.texts)) for page in reports)
+    result = Harvest(locale=locale, pages=reports)
+    if accept:
+        filled, result = _accept_pages(filled, result, languages.check_context(locale))
     changes = plan_catalogs(project, replace(merged, catalogs=tuple(filled.get(c.where, c) for c in merged.catalogs)))
+    replaceable = {
+        page.digest: page.name for page, report in zip(loaded, reports, strict=True) if _is_replaceable(page, report)
+    }
+    changes = merge_plans(changes, plan_record(project.root, project.config.paths.locales, locale, replaceable))
     if candidates and attribution is not None and attribution not in credited:
         credit = _plan_attribution(project, locale, attribution)
         changes = merge_plans(changes, credit)
-    return changes, Harvest(locale=locale, pages=reports)
+    return changes, result
+
+
+def _accept_pages(
+    catalogs: Mapping[str, Catalog], result: Harvest, context: Context
+) -> tuple[dict[str, Catalog], Harvest]:
+    """Accept the drafts that came from the pages of a harvest, and count them in its report."""
+    patterns = [glob.escape(page.page) for page in result.pages]
+    accepted, skipped = accept_drafts(catalogs.values(), patterns, {result.locale: context})
+    count = _count_fuzzy(catalogs.values()) - _count_fuzzy(accepted)
+    return dict(zip(catalogs, accepted, strict=True)), replace(result, accepted=count, unaccepted=len(skipped))
+
+
+def _count_fuzzy(catalogs: Iterable[Catalog]) -> int:
+    return sum(entry.fuzzy for catalog in catalogs for entry in catalog.entries)
+
+
+def _is_replaceable(page: Page, report: PageReport) -> bool:
+    """Return whether the catalogs took in a page. They have no place for most of a kind that the API lacks."""
+    if not page.digest:
+        return False
+    if not report.texts:
+        return not page.is_reference
+    orphans = sum(text.state == "orphan" for text in report.texts)
+    return orphans < len(report.texts) - orphans
 
 
 def _plan_attribution(project: ProjectState, locale: str, attribution: Attribution) -> Plan:

@@ -1,0 +1,69 @@
+"""Decide what an export does with the pages that people wrote in its folder."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Collection, Iterator, Mapping
+from pathlib import Path
+
+from apiglot.errors import OutputError
+from apiglot.file_plan import Plan, is_generated_page, plan_files, read_files, read_tree
+from apiglot.harvest.record import digest_page, is_reference_page
+
+_INDEX = "_index.md"
+
+
+def find_hand_edited(folder: Path, paths: Collection[str]) -> dict[str, bytes]:
+    """Return the content of those of the files that exist and that Apiglot did not write."""
+    return _drop_generated(read_files(folder, paths))
+
+
+def find_reference_pages(folder: Path) -> list[str]:
+    """Return the hand-edited pages in a folder that document a type, or none if part of the folder is unreadable."""
+    try:
+        pages = _drop_generated(read_tree(folder, suffixes=(".md",)))
+    except OutputError:
+        return []
+    return [path for path, content in pages.items() if is_reference_page(content)]
+
+
+def plan_removals(folder: Path, harvested: Collection[str], exported: Collection[str]) -> Plan:
+    """Plan the removal of the harvested reference pages whose paths the export does not use.
+
+    A section that loses all its pages loses its index too, unless that has text of its own.
+
+    Args:
+        folder: The folder of the export.
+        harvested: The digests of the harvested pages.
+        exported: The paths of the export's pages.
+    """
+    files = read_tree(folder)
+    pages = {
+        path: content
+        for path, content in _drop_generated(files).items()
+        if path.endswith(".md") and path not in exported and digest_page(content) in harvested
+    }
+    removed = {path: content for path, content in pages.items() if is_reference_page(content)}
+    remaining = {*files, *exported} - removed.keys()
+    for section in {posixpath.dirname(path) for path in removed} - {""}:
+        index = f"{section}/{_INDEX}"
+        is_emptied = all(path == index for path in remaining if path.startswith(f"{section}/"))
+        if is_emptied and index in pages and not _has_body(pages[index]):
+            removed[index] = pages[index]
+    return plan_files({}, removed, lambda *_: True)
+
+
+def list_replaced(plan: Plan) -> Iterator[tuple[str, str]]:
+    """Yield `replaced` or `removed` and the path of each hand-edited page that the plan of an export touches."""
+    for path, content in sorted(plan.read):
+        if content is not None and not is_generated_page(path, content):
+            yield "removed" if path in plan.removed else "replaced", path
+
+
+def _drop_generated(files: Mapping[str, bytes]) -> dict[str, bytes]:
+    return {path: content for path, content in files.items() if not is_generated_page(path, content)}
+
+
+def _has_body(page: bytes) -> bool:
+    _, closing_line, body = page.partition(b"\n---")
+    return bool(body.strip()) or not closing_line
