@@ -10,6 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.config import ConfigFile
 from apiglot.document.nodes import DefinitionPage, GroupPage, Link, Outline, Page, ResourcePage, Section
+from apiglot.document.releases import CHANGES
 from apiglot.document.sitemap import DEFINITIONS, DISCOVERY, INDEX
 from apiglot.document.website.names import TypeName, find_api_groups, is_built_in_kind, is_listable, parse_type_name
 from apiglot.document.website.operations import map_operation_anchors
@@ -68,7 +69,7 @@ class WebsiteLayout:
         if page.src_uri == DISCOVERY:
             # Its usual URL is that of the group discovery.k8s.io.
             return replace(usual, file="discovery-endpoints.md", is_hidden=True)
-        return replace(usual, is_hidden=page.src_uri not in {INDEX, GROUP_VERSIONS})
+        return replace(usual, is_hidden=page.src_uri in {DEFINITIONS, CHANGES})
 
     def _relocate_type(self, page: ResourcePage | DefinitionPage, name: TypeName, usual: HugoLocation) -> HugoLocation:
         stem = f"{to_kebab_case(name.name)}-{name.version}"
