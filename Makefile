@@ -88,6 +88,11 @@ built-in-export: setup ## write the untranslated messages of DOCUMENT=swagger.js
 built-in-import: setup ## store the reviewed entries of those files in locales/built-in/
 	@$(BIN)/python -m tools.built_in import build/built-in
 
+.PHONY: feature-gates
+feature-gates: setup ## add RELEASE=1.38 to the tables of stages, from KUBERNETES=<a checkout of that release>
+	@test -n "$(KUBERNETES)" -a -n "$(RELEASE)" || { echo "Name a checkout and its release: make $@ KUBERNETES=../kubernetes RELEASE=1.38" >&2; exit 2; }
+	@$(BIN)/python -m tools.feature_gates "$(KUBERNETES)" "$(RELEASE)"
+
 golden: setup ## regenerate the golden files; review the diff afterwards
 	@$(BIN)/python -m pytest --golden $(ARGS)
 	@git --no-pager diff --stat -- tests/golden

@@ -444,7 +444,7 @@ class Project(ProjectState):
         """Record the API changes between git tags for the "What changed" page, like `apiglot history`.
 
         Args:
-            *tags: The releases, oldest first. Default: the repository's version tags, without pre-releases.
+            *tags: Tags or documents, oldest first. Default: the repository's version tags, without pre-releases.
             match: A glob that restricts the default tags.
 
         Returns:

@@ -10,11 +10,14 @@ from apiglot.changes.change import Change, Direction
 from apiglot.changes.effects import Context, judge_change
 from apiglot.changes.nodes import Node
 from apiglot.changes.rules import classify, get_rule
+from apiglot.kubernetes.stages.lookup import StageLookup
+from apiglot.model.api import Api
 from apiglot.model.types import AnyType, GroupVersionKind, Json
 from apiglot.record import Record
 
 WRITE_ONLY = Json({"writeOnly": True})
 _UNKNOWN = Node(AnyType(), None, {})
+_NO_STAGES = StageLookup(Api())
 
 
 class Location(Record, frozen=True, kw_only=True):
@@ -34,6 +37,8 @@ class Location(Record, frozen=True, kw_only=True):
     is_unused: bool = False
     """The value never travels: it is read-only in a request, or write-only in a response."""
     context: Context = Context(_UNKNOWN, _UNKNOWN)
+    stages: StageLookup = _NO_STAGES
+    """Knows which fields of the base are behind a feature gate."""
 
     def create_change(
         self, rule: str, base: object = "", revision: object = "", *, variant: str = "", adjustment: str = ""

@@ -19,7 +19,6 @@ from apiglot.changes.tables import Comparison, compare_records, flag_row, normal
 from apiglot.kubernetes.formats import matches_format
 from apiglot.model.api import Definition, Facts
 from apiglot.model.types import AnyType, Array, IntOrString, Map, Object, OneOf, Ref, Scalar
-from apiglot.text.inference import infer_status
 
 FIELD: tuple[Comparison, ...] = (
     flag_row("required", "field-became-required", "field-became-optional"),
@@ -70,7 +69,7 @@ class SchemaComparer:
             if base == revision:
                 continue
             before, after = (old if base else new).get_child(name), (new if revision else old).get_child(name)
-            is_gated = bool(infer_status(before.facts.description).feature_gate)
+            is_gated = owner.stages.is_behind_gate(next(reversed(old.names), ""), name, before.facts.description)
             location = replace(owner.enter_field(name, before, after), stage=owner.stage + is_gated)
             if base and revision:
                 yield from self.compare_values(base, revision, location, FIELD)

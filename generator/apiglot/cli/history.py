@@ -9,20 +9,23 @@ from apiglot.output import format_count
 
 
 @click.command()
-@click.argument("tags", metavar="[TAG]...", nargs=-1)
+@click.argument("tags", metavar="[TAG|DOCUMENT]...", nargs=-1)
 @click.option("--match", metavar="GLOB", help="Use only the version tags that match, such as 'v*.0'.")
 @click.pass_obj
 def history(run: Run, tags: tuple[str, ...], match: str | None) -> None:
-    """Record the API changes of past releases from git tags.
+    """Record the API changes of past releases from git tags or documents.
 
     Each tag is compared with the one before it, for the 'What changed' page. By default, all version tags except
     pre-releases are used. For a tag without a model, the `sources` of apiglot.yml are read at that tag.
+
+    Without git, give the source documents of the releases, oldest first.
 
     \b
     Example:
       apiglot history
       apiglot history --match 'v*.0'
       apiglot history v1.0 v1.1 v2.0
+      apiglot history swagger-1.35.json swagger-1.36.json swagger-1.37.json
     """
     if tags and match:
         raise click.UsageError("Give tags or --match, not both.")

@@ -9,6 +9,8 @@ from apiglot.document import phrases
 from apiglot.document.constraints import format_default, format_value
 from apiglot.document.nodes import Badge, LegendRow, Phrase
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
+from apiglot.kubernetes.stages.maturity import History
+from apiglot.kubernetes.stages.tables import format_release
 from apiglot.model.types import Json
 
 FIELD_LABELS = {
@@ -18,6 +20,7 @@ FIELD_LABELS = {
     "deprecated": phrases.DEPRECATED_FIELD,
     "alpha": phrases.ALPHA,
     "beta": phrases.BETA,
+    "off-by-default": phrases.OFF_BY_DEFAULT,
 }
 # Many languages inflect "deprecated" to agree with its subject.
 PARAMETER_LABELS = FIELD_LABELS | {"deprecated": phrases.DEPRECATED_PARAMETER}
@@ -28,8 +31,21 @@ _IN_KIND = {"default": phrases.DEFAULT_IN, "immutable": phrases.IMMUTABLE_IN, "r
 _OUTSIDE_TEMPLATES = {"immutable": phrases.IMMUTABLE_OUTSIDE, "read-only": phrases.READ_ONLY_OUTSIDE}
 _ELSEWHERE = {"default": phrases.DEFAULT_ELSEWHERE, "immutable": phrases.UPDATES_ELSEWHERE}
 _MAX_DEFAULT_LENGTH = 32
-_WARNINGS = frozenset({"deprecated", "alpha", "beta"})
+_WARNINGS = frozenset({"deprecated", "alpha", "beta", "off-by-default"})
 _GATES = {"alpha": phrases.FEATURE_GATE_ALPHA, "beta": phrases.FEATURE_GATE_BETA}
+_UNCONFIRMED = {"alpha": phrases.ALPHA_UNCONFIRMED, "beta": phrases.BETA_UNCONFIRMED}
+_STABLE = {"stable": phrases.STABLE_SINCE, "ungated": phrases.UNGATED_SINCE}
+_AMONG_CONSTRAINTS = frozenset({*_STABLE, "history", "feature-gate", "outdated-status"})
+_HISTORIES = {
+    ("added",): phrases.HISTORY_ADDED,
+    ("added", "off"): phrases.HISTORY_ADDED_OFF,
+    ("added", "on"): phrases.HISTORY_ADDED_ON,
+    ("added", "stable"): phrases.HISTORY_ADDED_STABLE,
+    ("added", "on", "stable"): phrases.HISTORY_ADDED_ON_STABLE,
+    ("off",): phrases.HISTORY_OFF,
+    ("on",): phrases.HISTORY_ON,
+    ("stable",): phrases.HISTORY_STABLE,
+}
 
 LEGEND = tuple(
     LegendRow(badge=Badge(id=name, label=label, warning=name in _WARNINGS), meaning=meaning)
@@ -41,6 +57,7 @@ LEGEND = tuple(
         ("deprecated", phrases.DEPRECATED_FIELD, phrases.DEPRECATED_MEANING),
         ("alpha", phrases.ALPHA, phrases.ALPHA_MEANING),
         ("beta", phrases.BETA, phrases.BETA_MEANING),
+        ("off-by-default", phrases.OFF_BY_DEFAULT, phrases.OFF_BY_DEFAULT_MEANING),
         ("since", phrases.SINCE.filled(release="…"), phrases.SINCE_MEANING),
         ("changed", phrases.CHANGED_IN.filled(release="…"), phrases.CHANGED_MEANING),
     )
@@ -58,7 +75,7 @@ def label_badges(resolved: Iterable[ResolvedBadge], labels: Mapping[str, Phrase]
             note=phrases.STATED_IN_TEXT if (each.name, each.origin) == ("default", "inferred") else None,
         )
         for each in resolved
-        if each.name != "feature-gate" and not is_schema_default(each)
+        if each.name not in _AMONG_CONSTRAINTS and not is_schema_default(each)
     )
 
 
@@ -88,14 +105,59 @@ def is_schema_default(badge: ResolvedBadge) -> bool:
 
 
 def describe_feature_gate(resolved: tuple[ResolvedBadge, ...]) -> Iterator[Phrase]:
-    """Yield the constraint that names the feature gates among some badges, with their stage."""
+    """Yield the constraints that give the history and the feature gates among some badges."""
+    badges = {badge.name: badge for badge in resolved}
     for badge in resolved:
-        if badge.name == "feature-gate" and badge.value:
-            phrase = next((_GATES[each.name] for each in resolved if each.name in _GATES), phrases.FEATURE_GATE)
-            yield phrase.filled(gate=tuple(badge.value.value.split(", ")))
+        if badge.name in _STABLE:
+            yield _STABLE[badge.name].filled(release=badge.release)
+        elif badge.name == "history" and badge.history:
+            yield _describe_history(badge.history)
+    needed, disabled = badges.get("feature-gate"), badges.get("off-by-default")
+    # A history has already said that its own gate is off.
+    is_told = bool(needed and disabled and "history" in badges and needed.gates == disabled.gates)
+    disabled_gates = disabled.gates if disabled and not is_told else ()
+    if needed and (other_gates := tuple(gate for gate in needed.gates if gate not in disabled_gates)):
+        stage = next((badge.name for badge in resolved if badge.name in _GATES), "")
+        yield _describe_needed_gates(needed, other_gates, stage)
+    if disabled:
+        yield from (phrases.FEATURE_GATE_OFF.filled(gate=gate, release=disabled.release) for gate in disabled_gates)
+    if "outdated-status" in badges:
+        yield phrases.OUTDATED_STATUS
+
+
+def is_about_gate(constraint: Phrase) -> bool:
+    """Return whether a constraint names a feature gate."""
+    return any(name == "gate" for name, _ in constraint.values)
+
+
+def _describe_needed_gates(badge: ResolvedBadge, gates: tuple[str, ...], stage: str) -> Phrase:
+    if badge.release:
+        return phrases.FEATURE_GATE_ON.filled(gate=gates, release=badge.release)
+    if badge.is_unconfirmed:
+        return phrases.FEATURE_GATE_UNCONFIRMED.filled(gate=gates)
+    return _GATES.get(stage, phrases.FEATURE_GATE).filled(gate=gates)
+
+
+def _describe_history(history: History) -> Phrase:
+    milestones = {
+        "added": history.added,
+        "on": history.on_from,
+        "stable": history.stable_from,
+        "off": history.off_as_of,
+    }
+    if history.stable_from and not 0 < history.added < history.on_from < history.stable_from:
+        del milestones["on"]
+    releases = {name: format_release(release) for name, release in milestones.items() if release}
+    return _HISTORIES[tuple(releases)].filled(**releases)
 
 
 def _label(badge: ResolvedBadge, labels: Mapping[str, Phrase]) -> Phrase:
+    if badge.name == "since":
+        return phrases.SINCE.filled(release=badge.release)
+    if badge.name == "off-by-default":
+        return phrases.OFF_BY_DEFAULT_AS_OF.filled(release=badge.release) if badge.history else phrases.OFF_BY_DEFAULT
+    if badge.is_unconfirmed:
+        return _UNCONFIRMED[badge.name]
     # A parameter goes into a URL, where quotes would be wrong.
     formatter = format_value if labels is PARAMETER_LABELS else format_default
     values = {"value": formatter(badge.value)} if badge.value else {}

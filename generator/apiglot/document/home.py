@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Sequence
 
 from apiglot.document.nodes import GroupPage
-from apiglot.model.api import Api, Source
+from apiglot.kubernetes.stages.release import find_releases, states_version
+from apiglot.model.api import Api
 
 _MAIN_KUBERNETES_KINDS = (
     "core/Pod",
@@ -28,20 +28,16 @@ _SMALL_API = 12
 
 def name_release(api: Api, configured: str) -> str:
     """Return the API's title with its release, such as `Kubernetes 1.36`, or "" if nothing states the release."""
-    release = configured or (api.releases[0].name if api.releases else "")
-    if release:
-        return release if " " in release else f"{api.title} {release}".strip()
     # The version of one source says nothing about the others.
-    versions = set(map(_find_version, api.sources))
-    return f"{api.title} {versions.pop()}".strip() if len(versions) == 1 and all(versions) else ""
-
-
-def _find_version(source: Source) -> str:
-    if source.version not in {"", "unversioned"}:
-        return source.version
-    # The documents in Kubernetes' repository have no version, so people put it in the name: kubernetes-1.36.json.
-    named = re.match(rf"{re.escape(source.title)}[-_](v?\d+(?:\.\d+)+)", source.name, re.IGNORECASE)
-    return named[1] if named else ""
+    versions = {source.version if states_version(source) else "" for source in api.sources}
+    stated = versions.pop() if len(versions) == 1 else ""
+    recorded = api.releases[0].name if api.releases else ""
+    # An import can replace Kubernetes with a later release without recording its changes.
+    is_kubernetes = any(find_releases(api).values())
+    release = configured or (stated if is_kubernetes else "") or recorded
+    if " " in release:
+        return release
+    return f"{api.title} {release or stated}".strip() if release or stated else ""
 
 
 def kind_names(group: str, kind: str) -> tuple[str, str]:

@@ -216,6 +216,8 @@ class Entry(Record, frozen=True, kw_only=True):
     """Set if the schema marks a field as write-only or read-only."""
     requirements: FieldRequirements | None = None
     """What a YAML fragment with this field must respect."""
+    unusable_in: tuple[str, ...] = ()
+    """The Kubernetes releases that lack the field, or have it off by default."""
     responses: tuple[Link, ...] = ()
     """The other responses that have the same header: each status, with the anchor that the header has for it."""
 

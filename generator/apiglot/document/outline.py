@@ -97,7 +97,7 @@ class _OutlineBuilder:
         self._sitemap = SiteMap(api, max_page_size=max_page_size, external_urls=settings.definition_links)
         self._references = ObjectReferences(api, self._sitemap, settings.names)
         self._releases = Releases(api, self._sitemap)
-        self._badges = BadgeResolver(api, infer=settings.texts.infer_badges)
+        self._badges = BadgeResolver(api, infer=settings.texts.infer_badges, release=settings.release)
         self._types = TypeSections(api, self._sitemap, self._references, self._contexts, self._badges)
         self._operations = OperationSections(api, self._sitemap, self._badges, self._types, self._contexts)
         self._definitions = {definition.name: definition for definition in api.definitions()}

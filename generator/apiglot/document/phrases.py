@@ -166,6 +166,47 @@ FEATURE_GATE = N_("Feature gate: {gate}")
 FEATURE_GATE_ALPHA = N_("Feature gate: {gate} (alpha)")
 # Translators: the Kubernetes switch that must be on for a field to work, and its stage
 FEATURE_GATE_BETA = N_("Feature gate: {gate} (beta)")
+# Translators: the Kubernetes switch that must be on for a field to work; {release} is a version such as 1.36
+FEATURE_GATE_ON = N_("Feature gate: {gate} (on by default in Kubernetes {release})")
+# Translators: the Kubernetes switch that must be on for a field to work; {release} is a version such as 1.36
+FEATURE_GATE_OFF = N_("Feature gate: {gate} (off by default in Kubernetes {release})")
+# Translators: the Kubernetes switch that must be on for a field to work; the description may be out of date
+FEATURE_GATE_UNCONFIRMED = N_("Feature gate: {gate} (according to the description)")
+# Translators: a badge with the stage of a feature; the description may be out of date
+ALPHA_UNCONFIRMED = N_("alpha according to the description")
+# Translators: a badge with the stage of a feature; the description may be out of date
+BETA_UNCONFIRMED = N_("beta according to the description")
+# Translators: a badge on a field that works only after a cluster administrator enables its feature gate
+OFF_BY_DEFAULT = N_("off by default")
+# Translators: a badge on a field whose feature gate is off in that Kubernetes release, the last one that is known
+OFF_BY_DEFAULT_AS_OF = N_("off by default as of Kubernetes {release}")
+OFF_BY_DEFAULT_MEANING = N_(
+    "The server drops or rejects the field, with all its content, unless its feature gate is enabled."
+)
+# Translators: said of a field; {release} is a version such as 1.36
+STABLE_SINCE = N_("Stable since Kubernetes {release}")
+# Translators: said of a field or kind in an alpha or beta API version
+UNGATED_SINCE = N_("Needs no feature gate since Kubernetes {release}")
+# Translators: follows the true stage or feature gate of a field, if its description states another
+OUTDATED_STATUS = N_("This supersedes the description")
+# Translators: the history of a Kubernetes field; each placeholder is a version such as 1.36
+HISTORY_ADDED = N_("In Kubernetes: added in {added}")
+# Translators: the history of a Kubernetes field; each placeholder is a version such as 1.36
+HISTORY_ADDED_OFF = N_("In Kubernetes: added in {added}, off by default as of {off}")
+# Translators: the history of a Kubernetes field; each placeholder is a version such as 1.36
+HISTORY_ADDED_ON = N_("In Kubernetes: added in {added}, on by default from {on}")
+# Translators: the history of a Kubernetes field; each placeholder is a version such as 1.36
+HISTORY_ADDED_STABLE = N_("In Kubernetes: added in {added}, stable from {stable}")
+# Translators: the history of a Kubernetes field; each placeholder is a version such as 1.36
+HISTORY_ADDED_ON_STABLE = N_("In Kubernetes: added in {added}, on by default from {on}, stable from {stable}")
+# Translators: the history of a Kubernetes field; each placeholder is a version such as 1.36
+HISTORY_OFF = N_("In Kubernetes: off by default as of {off}")
+# Translators: the history of a Kubernetes field; each placeholder is a version such as 1.36
+HISTORY_ON = N_("In Kubernetes: on by default from {on}")
+# Translators: the history of a Kubernetes field; each placeholder is a version such as 1.36
+HISTORY_STABLE = N_("In Kubernetes: stable from {stable}")
+# Translators: an option of a menu: hide the fields that a release such as 1.36 lacks or has off by default
+USABLE_IN = N_("Usable in Kubernetes {release}")
 # Translators: a requirement; {fields} is a list of field names
 EXACTLY_ONE = N_("Exactly one of {fields} is set")
 # Translators: a requirement; {fields} is a list of field names

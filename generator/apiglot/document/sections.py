@@ -145,6 +145,7 @@ class TypeSections:
             details=apply_contexts(details, self._contexts.get((owner.name, field.name), {})),
             only_in=self._find_side(field),
             requirements=requirements,
+            unusable_in=self._badges.list_unusable_releases(field, owner),
         )
 
     def _find_side(self, field: Field) -> Literal["", "request", "response"]:

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable
 from functools import lru_cache, partial
 
 from apiglot.document import phrases
-from apiglot.document.badges import add_short_default
+from apiglot.document.badges import add_short_default, is_about_gate
 from apiglot.document.localize import Locale
 from apiglot.document.nodes import Badge, Details, Entry, Link, Page, PathFacts, Phrase, ResourcePage, Section, TypeText
 from apiglot.document.sitemap import folder_uri
@@ -24,6 +24,7 @@ from apiglot.indexes.tree_data import TreeBadge, TreeField, TreeLink, TreePath, 
 from apiglot.indexes.tree_filters import TreeFilters
 from apiglot.indexes.urls import relative_url
 from apiglot.kubernetes.requirements import format_inline
+from apiglot.kubernetes.stages.tables import format_release, load_tables
 from apiglot.model.types import Json
 from apiglot.model.yaml_writer import format_scalar
 from apiglot.text.inline import plain_text
@@ -88,18 +89,36 @@ class TreeBuilder:
             for entry in entries
             if entry.name == _EXPANDED_FIELD and not entry.shape and types.get(entry.target)
         }
+        is_release_dependent = filters.varies_by_release(page) if filters else self._has_release_dependent_fields()
         schema = TreeSchema(
             fields=self.build_fields(entries),
             expanded=expanded,
             paths=self._build_paths(),
             absent=filters.list_absent_badges(page) if filters else (),
+            releases=self._list_releases() if is_release_dependent else (),
+            gates=self._list_gates(root.details),
         )
         return FieldTree(anchor=root.anchor, schema=schema, kind=page.title, example=self._build_example())
 
     def build_subtree(self, section: Section, path: tuple[str, ...] = ()) -> FieldTree:
         """Return a tree of any type's fields. `path` is where the type is in the page's kind, if it has one."""
-        schema = TreeSchema(fields=self.build_fields(section.fields), prefix=".".join(path), paths=self._build_paths())
+        schema = TreeSchema(
+            fields=self.build_fields(section.fields),
+            prefix=".".join(path),
+            paths=self._build_paths(),
+            releases=self._list_releases() if self._has_release_dependent_fields() else (),
+        )
         return FieldTree(anchor=section.anchor, schema=schema, kind=self._page.title, example=self._build_example())
+
+    def _has_release_dependent_fields(self) -> bool:
+        return any(entry.unusable_in for section in getattr(self._page, "sections", ()) for entry in section.fields)
+
+    def _list_releases(self) -> tuple[tuple[str, str], ...]:
+        names = map(format_release, reversed(load_tables().releases))
+        return tuple((name, self._locale.phrase(phrases.USABLE_IN.filled(release=name))) for name in names)
+
+    def _list_gates(self, facts: Details | PathFacts) -> tuple[str, ...]:
+        return tuple(map(self._locale.phrase, filter(is_about_gate, facts.constraints)))
 
     def build_fields(self, entries: Iterable[Entry]) -> tuple[TreeField, ...]:
         """Return the data of fields, parameters or bodies that the page shows."""
@@ -122,6 +141,8 @@ class TreeBuilder:
             default=_format_default(details.default_json),
             requirements=entry.requirements,
             badges=self._build_badges(details),
+            gates=self._list_gates(details),
+            unusable_in=entry.unusable_in,
             summary=TreeText(
                 text=plain_text(summary.text),
                 lang=summary.lang,
@@ -149,7 +170,9 @@ class TreeBuilder:
     def _build_paths(self) -> dict[str, TreePath]:
         return {
             ".".join(each.path): TreePath(
-                badges=self._build_badges(each), note=" ".join(map(self._locale.phrase, each.notes))
+                badges=self._build_badges(each),
+                gates=self._list_gates(each),
+                note=" ".join(map(self._locale.phrase, each.notes)),
             )
             for each in (self._page.path_facts if isinstance(self._page, ResourcePage) else ())
         }

@@ -69,6 +69,10 @@ class TreeField(Record, frozen=True, kw_only=True, rename="camel"):
     """As YAML, if it is a scalar."""
     requirements: FieldRequirements | None = None
     badges: tuple[TreeBadge, ...] = ()
+    gates: tuple[str, ...] = ()
+    """A line about each feature gate that it needs."""
+    unusable_in: tuple[str, ...] = ()
+    """The Kubernetes releases that lack it, or have it off by default."""
     summary: TreeText = TreeText()
     has_more: bool = False
     """Whether its entry says more than the summary."""
@@ -88,6 +92,7 @@ class TreePath(Record, frozen=True, kw_only=True):
     """The facts of a field at one path, which replace those of its type."""
 
     badges: tuple[TreeBadge, ...]
+    gates: tuple[str, ...] = ()
     note: str = ""
     """Qualifies the description, which all paths share."""
 
@@ -104,6 +109,10 @@ class TreeSchema(Record, frozen=True, kw_only=True):
     """By dotted path."""
     absent: tuple[str, ...] = ()
     """The ids of badges that no field has, if that is known."""
+    releases: tuple[tuple[str, str], ...] = ()
+    """The Kubernetes releases that the menu offers, each with its label."""
+    gates: tuple[str, ...] = ()
+    """A line about each feature gate that the whole kind needs."""
     types: TreeTypes | None = None
     """Every type that the tree can reach, by URL. Without them, it loads the tree.json beside each type's page."""
 

@@ -26,6 +26,10 @@ class TreeFilters:
         present |= {badge.id for each in page.path_facts for badge in each.badges}
         return tuple(name for name in _FILTERED_BADGES if name not in present)
 
+    def varies_by_release(self, page: ResourcePage) -> bool:
+        """Return whether some Kubernetes release cannot use a field of a kind, at any depth."""
+        return any(entry.unusable_in for section in self._iter_sections(page.sections[:1]) for entry in section.fields)
+
     def _iter_sections(self, roots: Iterable[Section]) -> Iterator[Section]:
         pending = list(roots)
         seen: set[tuple[str, str]] = set()

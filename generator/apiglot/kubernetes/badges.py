@@ -8,33 +8,36 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from typing import Literal, get_args
+from typing import get_args
 
 from msgspec import UNSET
 from msgspec.structs import replace
 
-from apiglot.kubernetes.badges_context import (
-    BUILT_IN_PREFIXES,
-    CORRECTIONS,
-    Context,
-    Embedding,
-    Origin,
-    load_known_badges,
-    root_context,
+from apiglot.kubernetes.badges_context import CORRECTIONS, Context, Embedding, load_known_badges, root_context
+from apiglot.kubernetes.badges_record import STAGES, Badge, BadgeName, Badges, Origin
+from apiglot.kubernetes.badges_stages import (
+    apply_tables,
+    drop_overridden_status,
+    inherit_disabled_gates,
+    mark_unconfirmed,
 )
 from apiglot.kubernetes.defaults import Subject, infer_default
+from apiglot.kubernetes.stages.lookup import StageLookup
+from apiglot.kubernetes.stages.maturity import list_unusable_releases
+from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES, KUBERNETES_PREFIXES
+from apiglot.kubernetes.stages.tables import format_release
 from apiglot.model.api import Api, BadgeOverrides, Definition, Facts, Field, Operation, Parameter, Resource
 from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.types import Json, Ref, iter_references
-from apiglot.record import Record
 from apiglot.text.defaults import find_stated_default
 from apiglot.text.inference import infer_status
 
-BadgeName = Literal["default", "immutable", "read-only", "deprecated", "alpha", "beta", "feature-gate"]
+__all__ = ["Badge", "BadgeResolver", "FieldPath"]
+
 FieldPath = tuple[str, ...]
 
 _ORDER: tuple[BadgeName, ...] = get_args(BadgeName)
-_STAGES: tuple[BadgeName, ...] = ("alpha", "beta")
+_OF_KINDS = frozenset({"deprecated", "off-by-default", *STAGES})
 _NOT_INFERRED: dict[Embedding, tuple[BadgeName, ...]] = {
     Embedding.NONE: (),
     Embedding.TEMPLATE: ("immutable", "read-only"),
@@ -47,49 +50,35 @@ _MAX_PATHS = 20_000
 """The most types that `path_overrides` visits for one kind. Shared types can make the number of paths exponential."""
 
 
-class Badge(Record, frozen=True, kw_only=True):
-    """A short fact that is shown beside a name."""
-
-    name: BadgeName
-    origin: Origin
-    value: Json | None = None
-    """The default, or the names of the feature gates."""
-    only_in: str = ""
-    """A kind in which the badge is true, if it is not true everywhere: "immutable in Pod"."""
-    outside_templates: bool = False
-    """Whether the badge is true in several kinds, but not below their templates."""
-
-
-_Badges = dict[BadgeName, Badge]
-
-
 class BadgeResolver:
     """The badges of one API.
 
     Args:
         api: The model with its overlays.
         infer: Whether descriptions are a source of badges.
+        release: The `release` setting.
     """
 
-    def __init__(self, api: Api, *, infer: bool = True) -> None:
+    def __init__(self, api: Api, *, infer: bool = True, release: str = "") -> None:
         self._api = api
         self._infer = infer
+        self._stages = StageLookup(api, release)
         self._definitions = {each.name: each for each in api.definitions()}
         self._roots = {resource.gvk: root_context(resource) for resource in api.resources}
-        self._stated: dict[tuple[str, str], _Badges] = {}
+        self._stated: dict[tuple[str, str], Badges] = {}
         self._general: dict[tuple[str, str], tuple[Badge, ...]] = {}
         self._children: dict[tuple[str, Context], list[tuple[str, str, Context]]] = {}
         self._differences: dict[tuple[str, Context], dict[str, tuple[Badge, ...]]] = {}
 
     def for_resource(self, resource: Resource) -> tuple[Badge, ...]:
-        """Return the deprecation and the stage of a kind."""
+        """Return the deprecation and the stage of a kind, and whether it is off by default."""
         definition = resource.definitions[0]
         badges = self._from_definition(definition)
         if resource.deprecated:
             _apply(badges, BadgeOverrides(deprecated=True), "schema")
         if match := re.fullmatch(r"v\d+(?:(alpha)|beta)\d*", resource.version):
             _apply(badges, BadgeOverrides(stage="alpha" if match[1] or "alpha" in badges else "beta"), "schema")
-        return tuple(each for each in _finish(badges, definition.badges) if each.name in {"deprecated", *_STAGES})
+        return tuple(each for each in _finish(badges, definition.badges) if each.name in _OF_KINDS)
 
     def for_definition(self, definition: Definition) -> tuple[Badge, ...]:
         """Return the badges of a type."""
@@ -101,7 +90,10 @@ class BadgeResolver:
 
     def for_parameter(self, parameter: Parameter) -> tuple[Badge, ...]:
         """Return the badges of a parameter."""
-        return _finish(self._from_source(parameter), parameter.badges)
+        badges = self._from_source(parameter)
+        if self._stages.describes_kubernetes:
+            mark_unconfirmed(badges)
+        return _finish(badges, parameter.badges)
 
     def for_operation(self, operation: Operation) -> tuple[Badge, ...]:
         """Return the deprecation and the stage of an operation."""
@@ -116,6 +108,15 @@ class BadgeResolver:
         if key not in self._general:
             self._general[key] = tuple(self._generalize(field, owner))
         return self._general[key]
+
+    def list_unusable_releases(self, field: Field, owner: Definition) -> tuple[str, ...]:
+        """Return the Kubernetes releases that lack a field, or have it off by default."""
+        placement = self._stages.place(owner.name, field.name, field.description)
+        if placement is None:
+            return ()
+        overlay = field.badges or BadgeOverrides()
+        is_corrected = overlay.stage == "stable" or overlay.feature_gate is not None
+        return tuple(map(format_release, list_unusable_releases(placement.subject, ignore_gates=is_corrected)))
 
     def stated_in_description(self, field: Field, owner: Definition) -> tuple[Badge, ...]:
         """Return the badges of `for_field` that the field's description states, even if another source does too."""
@@ -172,12 +173,20 @@ class BadgeResolver:
     def _expand(self, name: str, context: Context) -> list[tuple[str, str, Context]]:
         """Return (field name, type name, context) for each type that the fields of a type lead to."""
         if (name, context) not in self._children:
+            owner = self._definitions[name]
             self._children[name, context] = [
-                (field.name, target.name, context.enter(field, target))
-                for field in self._definitions[name].fields
+                (field.name, target.name, context.enter(field, target, self._find_disabling(field, owner, context)))
+                for field in owner.fields
                 for target in self._iter_targets(field)
             ]
         return self._children[name, context]
+
+    def _find_disabling(self, field: Field, owner: Definition, context: Context) -> Badge | None:
+        """Return the `off-by-default` badge of a field in a context."""
+        if not context.disabled_by and "off-by-default" not in self._from_field(field, owner):
+            return None
+        badges = self._in_context(field, owner, context)
+        return next((badge for badge in badges if badge.name == "off-by-default"), None)
 
     def _iter_targets(self, field: Field) -> Iterator[Definition]:
         """Yield the types of a field, also through named lists and aliases."""
@@ -228,9 +237,10 @@ class BadgeResolver:
 
     def _in_context(self, field: Field, owner: Definition, context: Context) -> tuple[Badge, ...]:
         stated, rules = self._from_field(field, owner), context.rules_for(field.name)
-        if not (stated or rules or field.badges):
+        if not (stated or rules or field.badges or context.disabled_by):
             return ()
         badges = dict(stated)
+        inherit_disabled_gates(badges, context.disabled_by)
         _drop_inferred(badges, context.embedding)
         if context.custom and "immutable" in badges and _COPIED_FROM_POD.match(field.description):
             _drop_inferred(badges, Embedding.TEMPLATE)
@@ -239,12 +249,13 @@ class BadgeResolver:
             _apply(badges, overrides, "built-in")
         return _finish(badges, field.badges, *corrections.get("overlay", ()))
 
-    def _from_field(self, field: Field, owner: Definition) -> _Badges:
+    def _from_field(self, field: Field, owner: Definition) -> Badges:
         key = (owner.name, field.name)
         if key not in self._stated:
             default = UNSET if self._has_go_zero_value(field, owner) else field.default
             shown = replace(field, description=trim_field_description(field, owner), default=default)
             badges = self._stated[key] = self._from_source(shown, owner.fields)
+            apply_tables(badges, self._stages.place(*key, field.description), field.description)
             # The validation rules of a nested object are stored with its type.
             target = self._definitions.get(field.type.name) if isinstance(field.type, Ref) else None
             if target and _has_immutability_rule(target):
@@ -258,7 +269,7 @@ class BadgeResolver:
         if field.default is UNSET or str(field.default) not in _ZERO_VALUES or owner.name not in self._from_openapi_v3:
             return False
         is_custom_resource = bool(owner.kinds or owner.heading)
-        is_built_in = owner.name.startswith((*BUILT_IN_PREFIXES, "io.k8s.apimachinery."))
+        is_built_in = owner.name.startswith(KUBERNETES_PREFIXES)
         is_unusable = field.required or (bool(field.enum) and field.default not in field.enum)
         return is_built_in or (is_unusable and not is_custom_resource)
 
@@ -267,14 +278,15 @@ class BadgeResolver:
         sources = {source.name for source in self._api.sources if source.format == "openapi-v3"}
         return {each.name for page in self._api.pages() if page.source in sources for each in page.definitions}
 
-    def _from_definition(self, definition: Definition) -> _Badges:
+    def _from_definition(self, definition: Definition) -> Badges:
         badges = self._from_source(definition)
         if definition.kinds and definition.name.startswith(BUILT_IN_PREFIXES) and "alpha" not in definition.name:
             # "This is an alpha type" is often copied along when a built-in kind graduates.
             badges.pop("alpha", None)
+        apply_tables(badges, self._stages.place(definition.name), definition.description)
         return badges
 
-    def _from_source(self, subject: Subject, siblings: Sequence[Field] = ()) -> _Badges:
+    def _from_source(self, subject: Subject, siblings: Sequence[Field] = ()) -> Badges:
         badges = self._from_description(subject.description)
         if subject.default is not UNSET:
             badges["default"] = Badge(name="default", origin="schema", value=subject.default)
@@ -289,8 +301,8 @@ class BadgeResolver:
         }
         return badges | {name: Badge(name=name, origin="schema") for name, flag in flags.items() if flag}
 
-    def _from_description(self, description: str) -> _Badges:
-        badges: _Badges = {}
+    def _from_description(self, description: str) -> Badges:
+        badges: Badges = {}
         if self._infer:
             status = infer_status(description)
             stated = BadgeOverrides(
@@ -308,13 +320,13 @@ def _has_immutability_rule(facts: Facts) -> bool:
     return any("".join(each.rule.split()) in {"self==oldSelf", "oldSelf==self"} for each in facts.validations)
 
 
-def _drop_inferred(badges: _Badges, embedding: Embedding) -> None:
+def _drop_inferred(badges: Badges, embedding: Embedding) -> None:
     for name in _NOT_INFERRED[embedding]:
         if name in badges and badges[name].origin == "inferred":
             del badges[name]
 
 
-def _apply(badges: _Badges, overrides: BadgeOverrides, origin: Origin) -> None:
+def _apply(badges: Badges, overrides: BadgeOverrides, origin: Origin) -> None:
     """Add and remove badges; those that the overrides do not mention stay."""
     changes: list[tuple[BadgeName, bool | None, Json | None]] = [
         ("immutable", overrides.immutable, None),
@@ -324,7 +336,7 @@ def _apply(badges: _Badges, overrides: BadgeOverrides, origin: Origin) -> None:
     if overrides.default is not UNSET:
         changes.append(("default", overrides.default.value is not None, overrides.default))
     if overrides.stage:
-        changes += ((stage, stage == overrides.stage, None) for stage in _STAGES)
+        changes += ((stage, stage == overrides.stage, None) for stage in STAGES)
     if overrides.feature_gate is not None:
         changes.append(("feature-gate", bool(overrides.feature_gate), Json(overrides.feature_gate)))
     for name, present, value in changes:
@@ -334,8 +346,9 @@ def _apply(badges: _Badges, overrides: BadgeOverrides, origin: Origin) -> None:
             badges.pop(name, None)
 
 
-def _finish(badges: _Badges, *overlays: BadgeOverrides | None) -> tuple[Badge, ...]:
+def _finish(badges: Badges, *overlays: BadgeOverrides | None) -> tuple[Badge, ...]:
     """Apply the corrections of overlays and return the badges in display order."""
     for overrides in filter(None, overlays):
+        drop_overridden_status(badges, overrides)
         _apply(badges, overrides, "overlay")
     return tuple(badges[name] for name in _ORDER if name in badges)

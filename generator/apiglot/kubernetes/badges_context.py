@@ -16,13 +16,12 @@ from typing import Literal, NamedTuple
 
 import msgspec
 
+from apiglot.kubernetes.badges_record import Badge, Origin
+from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES
 from apiglot.model.api import BadgeOverrides, Definition, Field, Resource
 from apiglot.model.types import Json
 from apiglot.record import Record
 
-Origin = Literal["schema", "overlay", "built-in", "inferred"]
-
-BUILT_IN_PREFIXES = ("io.k8s.api.", "io.k8s.apiextensions-apiserver.", "io.k8s.kube-aggregator.")
 _CORE_SHAPES = (
     {"containers", "restartPolicy"},
     {"image", "terminationMessagePath"},
@@ -68,19 +67,21 @@ class Context(NamedTuple):
     embedding: Embedding = Embedding.NONE
     rules: PathRules | None = None
     is_root: bool = False
+    disabled_by: Badge | None = None
+    """The `off-by-default` badge of the field above."""
 
     def rules_for(self, name: str) -> PathRules | None:
         """Return the rules at and below a field."""
         return self.rules.children.get(name) if self.rules else None
 
-    def enter(self, via: Field, target: Definition) -> Context:
+    def enter(self, via: Field, target: Definition, disabled_by: Badge | None) -> Context:
         """Return the context of the type that a field leads to."""
         embedding = self.embedding
         if self.custom and embedding < Embedding.BORROWED and _is_built_in_type(via, target):
             embedding = Embedding.BORROWED
         elif not embedding and (_is_template(via, target) or (via.name == "metadata" and not self.is_root)):
             embedding = Embedding.TEMPLATE
-        return Context(self.custom, embedding, self.rules_for(via.name))
+        return Context(self.custom, embedding, self.rules_for(via.name), disabled_by=disabled_by)
 
 
 def _is_template(via: Field, target: Definition) -> bool:

@@ -2,14 +2,17 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
+from pathlib import PurePosixPath
 from typing import Any
 
 import msgspec
 from msgspec.structs import asdict
 
 from apiglot.errors import SourceError
+from apiglot.kubernetes.stages.release import record_release
 from apiglot.model.api import Api, Definition, Omission, Source
 from apiglot.model.order import used_types
 from apiglot.output import format_list
@@ -78,7 +81,7 @@ def import_documents(
         raise SourceError(
             f"the document has no schemas and no paths; check that it is complete{seen}", where=found[0].where
         )
-    whole = assemble_model(parts, options.parameters)
+    whole = _read_versions_from_names(record_release(assemble_model(parts, options.parameters)), found)
     selectors = tuple(only)
     api = select_pages(whole, selectors)
     if unselected := _count_unselected(whole, api):
@@ -186,6 +189,24 @@ def _create_source(document: ParsedDocument) -> Source:
         title=str(info.get("title") or ""),
         version="" if info.get("version") == "unversioned" else str(info.get("version") or ""),
     )
+
+
+def _read_versions_from_names(api: Api, documents: Iterable[ParsedDocument]) -> Api:
+    """Give a source without a version the one that follows its title in its file's name: `kubernetes-1.36.json`.
+
+    The name of the source cannot tell, because it stays when a newer file replaces the source.
+    """
+    paths = {document.source: _name_file_or_folder(document.file) for document in documents}
+    sources = []
+    for source in api.sources:
+        named = re.match(rf"{re.escape(source.title)}[-_](v?\d+(?:\.\d+)+)", paths.get(source.name, ""), re.IGNORECASE)
+        sources.append(msgspec.structs.replace(source, version=named[1]) if named and not source.version else source)
+    return msgspec.structs.replace(api, sources=tuple(sources))
+
+
+def _name_file_or_folder(file: Document) -> str:
+    """Return the name of a file, or of the folder in which it was found."""
+    return PurePosixPath(file.name.removesuffix(file.member) if file.found else file.name).name
 
 
 def _count_unselected(whole: Api, api: Api) -> list[LeftOut]:

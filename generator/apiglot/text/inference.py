@@ -93,6 +93,8 @@ _CONDITION = re.compile(
     re.IGNORECASE,
 )
 _READ_ONLY = re.compile(r"(?:This (?:field|value) is )?read-only\.", re.IGNORECASE)
+# `enabled by default`, `disabled by default`, `not enabled by default`.
+_GATE_DEFAULT = re.compile(r"\b(?:(disabled|not enabled)|enabled) by default\b", re.IGNORECASE)
 
 
 class Status(Record, frozen=True, kw_only=True):
@@ -122,6 +124,12 @@ def infer_status(description: str) -> Status:
         immutable=any(_IMMUTABLE.match(sentence) and not _CONDITION.match(sentence) for sentence in sentences),
         read_only=any(map(_READ_ONLY.fullmatch, sentences)),
     )
+
+
+def infer_gate_default(description: str) -> bool | None:
+    """Return whether the description of a gated field calls its feature enabled by default, or None if it is silent."""
+    match = _GATE_DEFAULT.search(" ".join(description.split()))
+    return None if match is None else not match[1]
 
 
 def _deprecates_own_name(sentences: list[str]) -> bool:

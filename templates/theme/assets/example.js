@@ -29,6 +29,14 @@
     note.hidden = !paths.length;
   }
 
+  /** Names the feature gates that the YAML needs, one on each line. */
+  function listGates(fragment, gates) {
+    fragment.querySelector(".gates")?.remove();
+    if (!gates.length) return;
+    const note = Object.assign(document.createElement("p"), { className: "gates", textContent: gates.join("\n") });
+    fragment.querySelector("pre").after(note);
+  }
+
   const fragments = new WeakMap();
 
   /** Puts the fragment below the example if that is beside the tree, and otherwise into the opened row. */
@@ -52,11 +60,12 @@
       key.classList.toggle("current", new URLSearchParams(key.hash.slice(1)).get("path") === path);
     }
     if (!item) return;
-    const { lines, isComplete, conflicts } = await buildFragment(item.node, readSamples(box));
+    const { lines, isComplete, conflicts, gates } = await buildFragment(item.node, readSamples(box));
     if (!item.ariaSelected) return;
     fragment.querySelector("pre").replaceChildren(...lines.flatMap((line) => [...line.map(createToken), "\n"]));
     labelFragment(fragment, isComplete);
     listConflicts(fragment, conflicts);
+    listGates(fragment, gates);
     fragment.hidden = false;
     placeFragment(box);
   });

@@ -1,4 +1,4 @@
-"""Collect the history of an API from git tags. Nothing is written here."""
+"""Collect the history of an API from git tags or documents. Nothing is written here."""
 
 from __future__ import annotations
 
@@ -7,17 +7,20 @@ import os
 import re
 import tempfile
 from collections.abc import Sequence
+from contextlib import suppress
 from functools import lru_cache, partial
-from itertools import takewhile
+from itertools import pairwise, takewhile
 from pathlib import Path
 
 from msgspec.structs import replace
 
 from apiglot.commands.comparing.compare import compare_sides
 from apiglot.commands.comparing.git import GitRevision
-from apiglot.commands.comparing.loading import Side, load_git_revision
-from apiglot.commands.comparing.releases import record_release
+from apiglot.commands.comparing.loading import Side, load_git_revision, load_side
+from apiglot.commands.comparing.releases import record_release, shorten_base_name
 from apiglot.errors import ConfigError, SourceError
+from apiglot.kubernetes.stages.release import record_release as record_kubernetes_release
+from apiglot.kubernetes.stages.release import states_version
 from apiglot.model.api import Api, Release
 from apiglot.record import Record
 from apiglot.sources import ImportOptions, import_documents
@@ -26,10 +29,11 @@ from apiglot.workspace.state import ProjectState, path_in_repository
 
 _VERSION_TAG = re.compile(r"(?P<prefix>(?:[A-Za-z][\w/-]*[-/_])?)v?(?P<version>\d+(?:\.\d+)*)")
 """`v1.2`, `1.2.3`, `release-1.2` or `api/v1.2`, but not a pre-release such as `v1.2-rc.1`."""
+_VERSION_IN_NAME = re.compile(r"\d+(?:\.\d+)+|(?<=\bv)\d+\b")
 
 
 class History(Record, frozen=True, kw_only=True):
-    """The releases found in git."""
+    """The releases found in git or in documents."""
 
     api: Api
     """The model with these releases recorded."""
@@ -40,13 +44,15 @@ class History(Record, frozen=True, kw_only=True):
 
 
 def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> History:
-    """Compare each tag with the one before it. Recorded releases with other names are kept.
+    """Compare each tag, or each document, with the one before it. Recorded releases with other names are kept.
 
     Raises:
-        ConfigError: A tag does not exist, or fewer than two contain the API.
+        ConfigError: A tag does not exist, fewer than two contain the API, or the documents are out of order.
         ModelError: The model at a tag is invalid.
         SourceError: A source at a tag cannot be imported.
     """
+    if any(_is_document(project, tag) for tag in tags):
+        return _collect_from_documents(project, tags)
     loaders = [lru_cache(maxsize=2)(partial(load, project)) for load in (_load_model, _load_sources)]
     api, previous = project.imported, ""
     releases: list[Release] = []
@@ -72,6 +78,61 @@ def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> H
         )
     merged = _merge_releases(project.imported.releases, releases[::-1])
     return History(api=replace(api, releases=merged), releases=tuple(releases), skipped=tuple(skipped))
+
+
+def _is_document(project: ProjectState, name: str) -> bool:
+    """Return whether an argument is a path. A tag wins over a folder of the same name."""
+    if not Path(name).exists():
+        return False
+    with suppress(ConfigError):
+        return name not in GitRevision(project.root, "HEAD").list_tags(name)
+    return True
+
+
+def _collect_from_documents(project: ProjectState, paths: Sequence[str]) -> History:
+    for path in paths:
+        if not Path(path).exists():
+            raise ConfigError("No such file or directory. Give either documents or tags, not both.", where=path)
+    if len(paths) == 1:
+        raise ConfigError("One document has no history. Give two or more, oldest first.", where=paths[0])
+    sides = [load_side(path, project) for path in paths]
+    api = project.imported
+    releases: list[Release] = []
+    for (base, before), (name, after) in pairwise(zip(_name_documents(sides), sides, strict=True)):
+        if () < _parse_version(name) < _parse_version(base):
+            raise ConfigError(
+                f"Release {name} is older than {base}. List the documents oldest first.", where=after.name
+            )
+        api = record_release(replace(api, releases=()), compare_sides(before, after, project).changes, name, base)
+        releases += api.releases
+    merged = _merge_releases(project.imported.releases, releases[::-1])
+    return History(api=replace(api, releases=merged), releases=tuple(releases), skipped=())
+
+
+def _name_documents(sides: Sequence[Side]) -> list[str]:
+    """Name each release after the first of these that tells them all apart: its version, its file, its folder."""
+    in_paths = [_find_version_in_path(side.name) for side in sides]
+    stated = [_find_stated_version(side.api) or in_path for side, in_path in zip(sides, in_paths, strict=True)]
+    files = [shorten_base_name(side.name) for side in sides]
+    folders = [Path(side.name).resolve().parent.name for side in sides]
+    for names in (stated, in_paths, files, folders):
+        if all(names) and len(set(names)) == len(names):
+            return names
+    message = (
+        "The documents do not tell their releases apart. Give each once, with its release in its name: api-1.2.yaml."
+    )
+    raise ConfigError(message, where="history")
+
+
+def _find_stated_version(api: Api) -> str:
+    versions = {source.version for source in record_kubernetes_release(api).sources if states_version(source)}
+    return _name_release(versions.pop()) if len(versions) == 1 else ""
+
+
+def _find_version_in_path(path: str) -> str:
+    """Return the version in the name of a document, or else in the name of the nearest folder that has one."""
+    matches = filter(None, map(_VERSION_IN_NAME.search, reversed(Path(path).parts)))
+    return next((match[0] for match in matches), "")
 
 
 def _find_version_tags(project: ProjectState, match: str) -> list[str]:

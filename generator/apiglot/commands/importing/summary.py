@@ -6,6 +6,7 @@ import shlex
 from collections.abc import Iterator
 
 from apiglot.config import ConfigFile
+from apiglot.kubernetes.stages.release import describe_releases
 from apiglot.model.api import Api, Facts, Page, Resource
 from apiglot.model.paths import operation_stem
 from apiglot.output import format_count, format_list
@@ -20,6 +21,7 @@ def describe_import(project: ProjectState, result: ImportResult, api: Api, sourc
     """Yield one line for each thing that an import of `sources` leaves out, removes, replaces or keeps."""
     if not result.api.resources:
         yield _explain_missing_kinds(result)
+    yield from describe_releases(api, project.config.release, sources)
     yield from (f"warning: {line}" for line in result.warnings)
     yield from (f"left out: {line}" for line in left_out_lines(result.left_out))
     yield from _describe_removed_kinds(project.imported, api)

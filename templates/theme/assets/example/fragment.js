@@ -65,6 +65,8 @@
     isComplete = true;
     /** The paths of the example's fields that cannot stand beside the fragment. */
     conflicts = [];
+    /** The lines about the feature gates that the fragment's fields need. */
+    gates = new Set();
     #selected;
     #route;
     #objects = 0;
@@ -103,6 +105,7 @@
     async #formatField(node, chosen, samples) {
       const key = formatKey(node.name, node === this.#selected ? "key current" : "key");
       const below = enter(samples, node.name);
+      for (const gate of node.gates ?? []) this.gates.add(gate);
       const children = await this.#loadChildren(node);
       if (!children.length && below.size && node.shapes.join() === "{}") {
         const entries = [...below].flatMap(([name, sample]) => formatEntry(formatKey(name), { inline: [sample] }));
@@ -163,19 +166,22 @@
     /** Returns the stable fields that have no fields of their own, and exclude no others. */
     async #listSimpleFields(nodes) {
       const children = await Promise.all(nodes.map((node) => this.#loadChildren(node)));
-      const isPlain = ({ badges, requirements }) => !badges.some((badge) => badge.warning) && !requirements?.groups;
+      // Below a field that is off by default, every field has that badge.
+      const areAllOff = nodes.every((node) => fieldOf(node).badges.some((badge) => badge.id === "off-by-default"));
+      const isCaution = (badge) => badge.warning && !(areAllOff && badge.id === "off-by-default");
+      const isPlain = ({ badges, requirements }) => !badges.some(isCaution) && !requirements?.groups;
       return nodes.filter((node, index) => !children[index].length && isPlain(fieldOf(node)));
     }
   }
 
   /**
-   * Returns the `lines` of a field's fragment, `isComplete` unless the server may need more, and its `conflicts`.
+   * Returns the `lines` of a field's fragment, `isComplete` unless the server may need more, its `conflicts` and `gates`.
    * `samples` has the example's values as tokens, by their dotted paths.
    */
   async function buildFragment(selected, samples) {
     const builder = new FragmentBuilder(selected);
     const lines = await builder.build(samples);
-    return { lines, isComplete: builder.isComplete, conflicts: builder.conflicts };
+    return { lines, isComplete: builder.isComplete, conflicts: builder.conflicts, gates: [...builder.gates] };
   }
 
   Object.assign(window.apiglotExample, { buildFragment, plainPath });

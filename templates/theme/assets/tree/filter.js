@@ -1,4 +1,5 @@
 // The filter of a tree, which replaces its rows with the matching fields at any depth.
+// Choosing a Kubernetes release keeps the tree, and hides the fields that the release cannot use.
 "use strict";
 {
   const { listNodes, matchNodes, meetsOption } = window.apiglotTree;
@@ -11,13 +12,17 @@
     #rows;
     #count;
     #headings;
+    #releases;
     #unfiltered = null;
 
-    constructor(form, roots, rows, absentBadges = []) {
+    constructor(form, roots, rows, absentBadges = [], releases = []) {
       [this.input, this.select, this.#count] = form.elements;
       this.#roots = roots;
       this.#rows = rows;
       this.#headings = form.closest(".fields").dataset;
+      this.#releases = releases.map(([release]) => release);
+      if (releases.length) this.select.append(document.createElement("hr"));
+      this.select.append(...releases.map(([release, label]) => new Option(label, release)));
       this.#hideOptions((option) => absentBadges.includes(option.slice(1)));
       form.addEventListener("submit", (event) => event.preventDefault());
       for (const type of ["pointerenter", "focus"]) this.select.addEventListener(type, () => this.#hideEmptyOptions());
@@ -27,34 +32,46 @@
       return Boolean(this.#unfiltered);
     }
 
+    /** The chosen Kubernetes release, or "". */
+    get #release() {
+      return this.#releases.includes(this.select.value) ? this.select.value : "";
+    }
+
     /** The controls, as the URL has them. */
     get state() {
       const only = [...OPTIONS.keys()].find((name) => OPTIONS.get(name) === this.select.value);
-      return { filter: this.input.value.trim(), only };
+      return { filter: this.input.value.trim(), only: only ?? this.#release };
     }
 
     set state({ filter, only }) {
       this.input.value = filter;
-      this.select.value = OPTIONS.get(only) ?? "";
+      this.select.value = OPTIONS.get(only) ?? (this.#releases.includes(only) ? only : "");
     }
 
     /** Updates the rows. Returns false if the reader changed the filter while its fields were loading. */
     async apply() {
       const { list } = this.#rows;
-      const [query, option] = [this.input.value.trim(), this.select.value];
+      const [query, choice, release] = [this.input.value.trim(), this.select.value, this.#release];
+      const option = release ? "" : choice;
       if (query || option) {
         const { nodes, isComplete } = await listNodes(this.#roots);
-        const groups = await matchNodes(nodes, query, option);
-        if (query !== this.input.value.trim() || option !== this.select.value) return false;
+        const groups = await matchNodes(nodes.filter((node) => node.isUsableIn(release)), query, option);
+        if (query !== this.input.value.trim() || choice !== this.select.value) return false;
+        this.#showTree(release);
         this.#showResults(groups, isComplete);
-      } else if (this.#unfiltered) {
-        list.replaceChildren(...this.#unfiltered);
-        this.#unfiltered = null;
+      } else {
+        this.#showTree(release);
         this.#count.value = "";
       }
       list.classList.toggle("found", this.isActive);
       list.hidden = !list.firstElementChild;
       return true;
+    }
+
+    #showTree(release) {
+      if (this.#unfiltered) this.#rows.list.replaceChildren(...this.#unfiltered);
+      this.#unfiltered = null;
+      if (release !== this.#rows.release) this.#rows.showRelease(release, this.#roots);
     }
 
     #showResults(groups, isComplete) {
@@ -65,7 +82,7 @@
         if (first && heading) first.ariaDescription = heading;
       }
       const total = isComplete ? `${nodes.length}` : `${nodes.length}+`;
-      this.#unfiltered ??= this.#rows.all;
+      this.#unfiltered = this.#rows.all;
       this.#rows.list.replaceChildren(...results);
       this.#count.value = nodes.length > MAX_RESULTS ? `${MAX_RESULTS} / ${total}` : total;
     }
@@ -77,7 +94,8 @@
 
     /** Safari shows hidden options, so they are disabled too. */
     #hideOptions(isEmpty) {
-      for (const option of this.select.options) option.hidden = option.disabled = isEmpty(option.value);
+      const options = [...this.select.options].filter((option) => !this.#releases.includes(option.value));
+      for (const option of options) option.hidden = option.disabled = isEmpty(option.value);
     }
   }
 

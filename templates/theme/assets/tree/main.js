@@ -15,7 +15,7 @@
       this.roots = createRoots(schema);
       this.address = new Address(box.dataset.tree);
       this.rows = new RowList(box, this.address);
-      this.filter = new Filter(box.querySelector("form"), this.roots, this.rows, schema.absent);
+      this.filter = new Filter(box.querySelector("form"), this.roots, this.rows, schema.absent, schema.releases);
       this.pathBar = new PathBar(box, this.rows, this.address);
     }
 

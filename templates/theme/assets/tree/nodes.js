@@ -51,7 +51,17 @@
 
     /** The badges that advise against using the field. */
     get cautions() {
-      return this.field.badges.filter((badge) => ["alpha", "deprecated"].includes(badge.id));
+      return this.field.badges.filter((badge) => ["alpha", "deprecated", "off-by-default"].includes(badge.id));
+    }
+
+    /** The lines about the feature gates that the field and its kind need. */
+    get gates() {
+      return [...this.#schema.gates, ...this.field.gates];
+    }
+
+    /** Returns whether a Kubernetes release has this field, and all above it, on by default. */
+    isUsableIn(release) {
+      return [...this.ancestors, this].every(({ field }) => !field.unusableIn.includes(release));
     }
 
     /** The labels as elements, for copies of the example.js of 0.2.0. */

@@ -13,15 +13,21 @@
   }
 
   function createInheritedCautions(node) {
+    // A field below one that is off by default has that badge itself.
+    const isNew = (badge) => badge.id !== "off-by-default";
     return node.ancestors.flatMap((above) =>
-      above.cautions.map((badge) => element("em", "warn", `${above.name}: ${badgeText(badge)}`)),
+      above.cautions.filter(isNew).map((badge) => element("em", "warn", `${above.name}: ${badgeText(badge)}`)),
     );
   }
 
   class Rows {
+    /** The Kubernetes release whose usable fields are shown, or "" for all fields. */
+    release = "";
     #blank;
     #strings;
     #address;
+    /** The nodes that were expanded when their row was last shown. */
+    #expanded = new Set();
 
     constructor(box, address) {
       this.list = box.querySelector("[role=tree]");
@@ -66,8 +72,25 @@
 
     /** Shows the top-level nodes, and the children of those that have them already. */
     showRoots(roots) {
-      this.list.replaceChildren(...roots.map((node) => this.create(node, 1)));
+      this.list.replaceChildren(...this.keepUsable(roots).map((node) => this.create(node, 1)));
       for (const row of this.all.filter(({ node }) => node.children)) this.#showChildren(row);
+    }
+
+    keepUsable(nodes) {
+      return nodes.filter((node) => node.isUsableIn(this.release));
+    }
+
+    /** Shows the rows for another release. Those that were expanded stay so. */
+    showRelease(release, roots) {
+      for (const row of this.all) {
+        if (row.ariaExpanded === "true") this.#expanded.add(row.node);
+        else this.#expanded.delete(row.node);
+      }
+      this.release = release;
+      this.list.replaceChildren(...this.keepUsable(roots).map((node) => this.create(node, 1)));
+      for (let row = this.list.firstElementChild; row; row = row.nextElementSibling) {
+        if (this.#expanded.has(row.node)) this.#showChildren(row);
+      }
     }
 
     /** Shows the whole description of a row's field. */
@@ -129,7 +152,7 @@
 
     #showChildren(row) {
       if (row.ariaExpanded !== "false") return;
-      const { children } = row.node;
+      const children = this.keepUsable(row.node.children);
       // A type may turn out to have no fields.
       row.ariaExpanded = children.length ? "true" : null;
       row.after(...children.map((node) => this.create(node, levelOf(row) + 1)));

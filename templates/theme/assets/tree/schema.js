@@ -30,6 +30,8 @@
     return {
       shapes: [],
       badges: [],
+      gates: [],
+      unusableIn: [],
       ...field,
       url: absolute(field.url),
       type: field.type.map(({ text, url }) => ({ text, url: absolute(url) })),
@@ -45,7 +47,7 @@
     #types = new Map();
     #side;
 
-    constructor({ fields, prefix = "", expanded = {}, paths = {}, absent = [], types, side }) {
+    constructor({ fields, prefix = "", expanded = {}, paths = {}, absent = [], releases = [], gates = [], types, side }) {
       const readAll = (list) => list.map((field) => readField(field, location.href));
       this.#side = side;
       /** The top-level fields, and the path above them. */
@@ -54,9 +56,13 @@
       /** The children of the top-level fields that start open, by name. */
       this.expanded = new Map(Object.entries(expanded).map(([name, children]) => [name, readAll(children)]));
       /** The badges and notes that depend on the path. */
-      this.paths = new Map(Object.entries(paths));
+      this.paths = new Map(Object.entries(paths).map(([path, facts]) => [path, { gates: [], ...facts }]));
       /** The ids of badges that no field has. */
       this.absent = absent;
+      /** Pairs of a Kubernetes release and its label in the menu. */
+      this.releases = releases;
+      /** The lines about the feature gates of the whole kind. */
+      this.gates = gates;
       if (types) {
         this.#embedded = new Map(Object.entries(types).map(([url, list]) => [new URL(url, location.href).href, list]));
       }

@@ -1,0 +1,151 @@
+"""Replace the stage and feature gate that a description states with those of the built-in tables."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from msgspec.structs import replace
+
+from apiglot.kubernetes.badges_record import STAGES, Badge, BadgeName, Badges
+from apiglot.kubernetes.stages.lookup import Placement, names_kubernetes_gate
+from apiglot.kubernetes.stages.maturity import (
+    History,
+    Maturity,
+    Subject,
+    find_history,
+    find_maturity,
+    find_own_first_release,
+    list_all_gates,
+)
+from apiglot.kubernetes.stages.tables import format_release
+from apiglot.model.api import BadgeOverrides
+from apiglot.model.types import Json, stability
+from apiglot.text.inference import infer_gate_default, infer_status
+
+_STATED: tuple[BadgeName, ...] = (*STAGES, "feature-gate")
+_STATUS_NOTES: tuple[BadgeName, ...] = ("stable", "ungated", "history", "outdated-status")
+
+
+def apply_tables(badges: Badges, placement: Placement | None, description: str) -> None:
+    """Correct the badges that a description gave a type or field. `placement` is None unless it is Kubernetes' own."""
+    if placement is None:
+        if "feature-gate" in badges and names_kubernetes_gate(", ".join(badges["feature-gate"].gates)):
+            mark_unconfirmed(badges)
+        return
+    subject, release = placement.subject, placement.release
+    if release is None:
+        _apply_history(badges, subject, description)
+        return
+    if added := find_own_first_release(subject):
+        badges["since"] = Badge(name="since", origin="built-in", release=format_release(added))
+    stable_from = find_history(subject).stable_from
+    if placement.is_covered and (maturity := find_maturity(subject, release)):
+        _replace_status(badges, _describe_maturity(subject, maturity, release, description))
+    elif 0 < stable_from <= release:
+        _replace_status(badges, _describe_stable(subject, description))
+    else:
+        mark_unconfirmed(badges)
+        if stable_from:
+            badges["history"] = Badge(name="history", origin="built-in", history=History(stable_from=stable_from))
+
+
+def mark_unconfirmed(badges: Badges) -> None:
+    """Mark an inferred stage and feature gate as resting on the description alone."""
+    for name in _STATED:
+        if name in badges and badges[name].origin == "inferred":
+            badges[name] = replace(badges[name], is_unconfirmed=True)
+
+
+def _replace_status(badges: Badges, status: Iterable[Badge]) -> None:
+    for name in _STATED:
+        badges.pop(name, None)
+    badges.update((badge.name, badge) for badge in status)
+
+
+def _describe_maturity(subject: Subject, maturity: Maturity, release: int, description: str) -> Iterator[Badge]:
+    if not maturity.gates:
+        yield from _describe_stable(subject, description)
+        return
+    # A type is no more stable than its API version.
+    stages = (maturity.stage, "" if subject.field else _find_version_stage(subject))
+    if stage := next((name for name in STAGES if name in stages), None):
+        yield Badge(name=stage, origin="built-in")
+    yield _create_gate_badge("feature-gate", maturity.gates, release)
+    if maturity.disabled_gates:
+        yield _create_gate_badge("off-by-default", maturity.disabled_gates, release)
+    if _contradicts(description, subject, maturity):
+        yield Badge(name="outdated-status", origin="built-in")
+
+
+def _describe_stable(subject: Subject, description: str) -> Iterator[Badge]:
+    """Yield nothing, unless the description still speaks of an earlier stage or of the gate."""
+    stable_from = find_history(subject).stable_from
+    if stable_from and _contradicts(description, subject, Maturity("stable", (), ())):
+        name: BadgeName = "ungated" if _find_version_stage(subject) else "stable"
+        yield Badge(name=name, origin="built-in", release=format_release(stable_from))
+        yield Badge(name="outdated-status", origin="built-in")
+
+
+def _apply_history(badges: Badges, subject: Subject, description: str) -> None:
+    """Date every statement, because the reader's cluster can have any release."""
+    history = find_history(subject)
+    if list_all_gates(subject):
+        _replace_status(badges, _describe_gated_history(subject, history, description))
+        return
+    mark_unconfirmed(badges)
+    if history.added and subject.field:
+        badges["history"] = Badge(name="history", origin="built-in", history=history)
+
+
+def _describe_gated_history(subject: Subject, history: History, description: str) -> Iterator[Badge]:
+    if history != History():
+        yield Badge(name="history", origin="built-in", history=history)
+    latest = history.off_as_of or history.stable_from or history.on_from
+    if (maturity := find_maturity(subject, latest)) is None:
+        return
+    if maturity.gates:
+        yield Badge(name="feature-gate", origin="built-in", value=Json(", ".join(maturity.gates)))
+    if maturity.disabled_gates:
+        yield replace(_create_gate_badge("off-by-default", maturity.disabled_gates, latest), history=history)
+    if _contradicts(description, subject, maturity):
+        yield Badge(name="outdated-status", origin="built-in")
+
+
+def _create_gate_badge(name: BadgeName, gates: Iterable[str], release: int) -> Badge:
+    return Badge(name=name, origin="built-in", value=Json(", ".join(gates)), release=format_release(release))
+
+
+def _find_version_stage(subject: Subject) -> str:
+    return stability(subject.type.split(".")[-2])
+
+
+def _contradicts(description: str, subject: Subject, maturity: Maturity) -> bool:
+    """Return whether a description states another stage, gate or default than the tables."""
+    stated = infer_status(description)
+    if stated.stage not in ("", maturity.stage, _find_version_stage(subject)):
+        return True
+    if not maturity.gates:
+        return any(gate in description for gate in list_all_gates(subject))
+    stated_gates = set(stated.feature_gate.split(", ")) - {""}
+    names_other_gate = bool(stated_gates) and stated_gates.isdisjoint(maturity.gates)
+    return names_other_gate or infer_gate_default(description) == bool(maturity.disabled_gates)
+
+
+def inherit_disabled_gates(badges: Badges, above: Badge | None) -> None:
+    """Add the `off-by-default` badge of the field above, since a server drops that field with all its content."""
+    if above is not None:
+        own = badges.get("off-by-default", above)
+        gates = dict.fromkeys((*above.gates, *own.gates))
+        badges["off-by-default"] = replace(own, value=Json(", ".join(gates)))
+
+
+def drop_overridden_status(badges: Badges, overrides: BadgeOverrides) -> None:
+    """Remove the statements of the tables that an overlay's stage or feature gate would contradict."""
+    names: list[BadgeName] = []
+    if overrides.stage or overrides.feature_gate:
+        names += _STATUS_NOTES
+    if overrides.stage == "stable" or overrides.feature_gate is not None:
+        names += ("off-by-default", "feature-gate", "history")
+    for name in names:
+        if name in badges and badges[name].origin == "built-in":
+            del badges[name]

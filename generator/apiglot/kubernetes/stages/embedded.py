@@ -1,0 +1,124 @@
+"""Recognize the Kubernetes types that a CRD embeds. A CRD names its types by path, so their fields must tell."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from functools import cache
+
+from apiglot.kubernetes.stages.maturity import Subject, list_all_gates
+from apiglot.kubernetes.stages.release import BUILT_IN_PREFIXES
+from apiglot.kubernetes.stages.tables import KnownType, digest_opening, load_tables
+from apiglot.model.api import Definition
+from apiglot.model.types import iter_references, stability
+
+_CONVINCING_FIELDS = 25
+"""With this many matching fields in a type and below it, the descriptions do not matter. APIs imitate smaller types."""
+_CONVINCING_TEXTS = 3
+_CONVINCING_SHARE = 0.75
+"""A smaller type needs that many descriptions, and this share of them, to start as Kubernetes' do."""
+_MAX_FOREIGN_SHARE = 0.25
+"""The share of fields that an operator, or a release after the tables, may have added."""
+
+_Match = list[tuple[Definition, KnownType]]
+
+
+def find_embedded_types(definitions: Mapping[str, Definition]) -> dict[str, str]:
+    """Return the full name of the Kubernetes type that each definition clearly is a copy of.
+
+    Args:
+        definitions: The types of custom resources, each before the types that it contains.
+    """
+    originals: dict[str, str] = {}
+    for definition in definitions.values():
+        if definition.name not in originals:
+            for copy, original in _find_best_match(definition, definitions):
+                originals.setdefault(copy.name, original.name)
+    return originals
+
+
+def _find_best_match(definition: Definition, definitions: Mapping[str, Definition]) -> _Match:
+    candidates = _list_candidates(frozenset(field.name for field in definition.fields))
+    matches = [list(_match_subtree(definition, known, definitions, set())) for known in candidates]
+    matches.sort(key=_count_matching_fields, reverse=True)
+    if not matches:
+        return []
+    best, *others = map(_count_matching_fields, matches)
+    is_clear = best >= _CONVINCING_FIELDS or _names_own_gate(*matches[0][0]) or _has_original_texts(matches[0])
+    return matches[0] if is_clear and best not in others else []
+
+
+def _match_subtree(
+    definition: Definition, known: KnownType, definitions: Mapping[str, Definition], seen: set[str]
+) -> Iterator[tuple[Definition, KnownType]]:
+    """Yield a definition with its original, and then the types below it that have the shape of theirs."""
+    seen.add(definition.name)
+    yield definition, known
+    for field in definition.fields:
+        original = load_tables().types.get(known.targets.get(field.name, ""))
+        child = definitions.get(next(iter_references(field.type), ""))
+        if original and child and child.name not in seen and _fits({each.name for each in child.fields}, original):
+            yield from _match_subtree(child, original, definitions, seen)
+
+
+def _count_matching_fields(match: _Match) -> int:
+    return sum(field.name in known.fields for definition, known in match for field in definition.fields)
+
+
+def _has_original_texts(match: _Match) -> bool:
+    """Return whether all descriptions of a type are Kubernetes' own, and most of those below it."""
+    own = _compare_texts(*match[0])
+    every = [is_original for pair in match for is_original in _compare_texts(*pair)]
+    return all(own) and sum(every) >= max(_CONVINCING_TEXTS, _CONVINCING_SHARE * len(every))
+
+
+def _compare_texts(definition: Definition, known: KnownType) -> list[bool]:
+    described = [field for field in definition.fields if field.description and field.name in known.fields]
+    return [digest_opening(field.description) in known.openings[field.name] for field in described]
+
+
+def _names_own_gate(definition: Definition, known: KnownType) -> bool:
+    """Return whether the description of a field names the gate that the field has in Kubernetes."""
+    return any(
+        gate in field.description
+        for field in definition.fields
+        for gate in list_all_gates(Subject(known.name, field.name))
+    )
+
+
+def _fits(names: frozenset[str] | set[str], known: KnownType) -> bool:
+    is_mostly_known = len(names - known.fields.keys()) <= _MAX_FOREIGN_SHARE * len(names)
+    return bool(names) and is_mostly_known and _list_constant_fields(known.name) <= names
+
+
+@cache
+def _list_constant_fields(type_name: str) -> frozenset[str]:
+    """Return the fields that a type has in all of its releases."""
+    known = load_tables().types[type_name]
+    return frozenset(known.list_fields(known.lifetime.first) & known.list_fields(known.lifetime.last))
+
+
+@cache
+def _list_candidates(names: frozenset[str]) -> tuple[KnownType, ...]:
+    index = _index_types()
+    return tuple(known for name in sorted(names) for known in index.get(name, ()) if _fits(names, known))
+
+
+@cache
+def _index_types() -> dict[str, list[KnownType]]:
+    """List each type of a stable API version under one of its constant fields. Kinds are found by their `spec`."""
+    index: dict[str, list[KnownType]] = {}
+    for name, known in load_tables().types.items():
+        is_kind = {"apiVersion", "kind", "metadata"} <= known.fields.keys()
+        is_stable = name.startswith(BUILT_IN_PREFIXES) and not stability(name.split(".")[-2])
+        if is_stable and not is_kind and (constant := _list_constant_fields(name)):
+            index.setdefault(min(constant), []).append(known)
+    return index
+
+
+def find_copied_field(name: str, described_gates: str) -> Subject | None:
+    """Return the Kubernetes field that has this name and needs the gates that a description names."""
+    gates = set(described_gates.split(", "))
+    for type_name, field in load_tables().conditions:
+        if field == name and gates <= list_all_gates(Subject(type_name, field)):
+            return Subject(type_name, field)
+    return None

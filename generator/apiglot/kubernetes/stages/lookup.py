@@ -1,0 +1,104 @@
+"""Connect the types and fields of one model with the tables."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import NamedTuple
+
+from apiglot.kubernetes.stages.embedded import find_copied_field, find_embedded_types
+from apiglot.kubernetes.stages.maturity import Subject, find_maturity
+from apiglot.kubernetes.stages.release import (
+    KUBERNETES_PREFIXES,
+    find_oldest_possible_release,
+    find_releases,
+    iter_definitions,
+)
+from apiglot.kubernetes.stages.tables import load_tables
+from apiglot.model.api import Api
+from apiglot.text.inference import infer_status
+
+
+class Placement(NamedTuple):
+    """What a type or field of a model is in Kubernetes, and in which release."""
+
+    subject: Subject
+    release: int | None = None
+    """The release, or else the oldest one that it can be. None for a type that another API embeds."""
+    is_covered: bool = False
+    """Whether the release is certain and within the tables."""
+
+
+class StageLookup:
+    """Places the types and fields of a model.
+
+    Args:
+        api: The model.
+        setting: The `release` setting.
+    """
+
+    def __init__(self, api: Api, setting: str = "") -> None:
+        self._api = api
+        self._releases = find_releases(api, setting)
+        self._sources = {definition.name: page.source for page in api.pages() for definition in page.definitions}
+
+    @property
+    def describes_kubernetes(self) -> bool:
+        """Whether any source of the model is Kubernetes' own."""
+        return bool(self._releases)
+
+    def place(self, type_name: str, field: str = "", description: str = "") -> Placement | None:
+        """Return the placement of a type or of one of its fields, or None if it is not Kubernetes' own."""
+        if type_name.startswith(KUBERNETES_PREFIXES):
+            return self._place_named(Subject(type_name, field))
+        if original := self._embedded.get(type_name):
+            # A CRD gives an inline type the description of its field, which has the facts already.
+            return Placement(Subject(original, field)) if field else None
+        gates = infer_status(description).feature_gate if field and type_name in self._custom_types else ""
+        copied = find_copied_field(field, gates) if gates else None
+        return Placement(copied) if copied else None
+
+    def is_behind_gate(self, type_name: str, field: str, description: str) -> bool:
+        """Return whether a field needs the feature gate that its description names.
+
+        It does not if that gate is stable, or if it is one of Kubernetes in a CRD: a server stores every field of a
+        custom resource, whatever its gates are.
+        """
+        gates = infer_status(description).feature_gate
+        if not gates:
+            return False
+        placement = self.place(type_name, field, description)
+        if placement is None:
+            return not names_kubernetes_gate(gates)
+        if placement.release is None:
+            return False
+        release = placement.release if placement.is_covered else load_tables().releases[-1]
+        maturity = find_maturity(placement.subject, release)
+        return bool(maturity and maturity.gates)
+
+    def _place_named(self, subject: Subject) -> Placement:
+        source = self._sources.get(subject.type, "")
+        if source not in self._releases:
+            return Placement(subject)
+        release = self._releases[source]
+        if release is None:
+            return Placement(subject, self._oldest_possible[source])
+        return Placement(subject, release, is_covered=release in load_tables().releases)
+
+    @cached_property
+    def _oldest_possible(self) -> dict[str, int]:
+        return {name: find_oldest_possible_release(iter_definitions(self._api, [name])) for name in self._releases}
+
+    @cached_property
+    def _custom_types(self) -> set[str]:
+        names = {definition.name for resource in self._api.resources for definition in resource.definitions}
+        return {name for name in names if not name.startswith(KUBERNETES_PREFIXES)}
+
+    @cached_property
+    def _embedded(self) -> dict[str, str]:
+        custom = {each.name: each for each in self._api.definitions() if each.name in self._custom_types}
+        return find_embedded_types(custom)
+
+
+def names_kubernetes_gate(gates: str) -> bool:
+    """Return whether one of the gates that a description names is in the tables."""
+    return any(gate in load_tables().gates for gate in gates.split(", "))

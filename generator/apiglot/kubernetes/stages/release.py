@@ -1,0 +1,152 @@
+"""Find out which Kubernetes release a model describes.
+
+A setting or the document can state it. The documents that Kubernetes publishes do not, so they are recognized by their
+fields. The result is the `version` of the source.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+
+from msgspec.structs import replace
+
+from apiglot.kubernetes.stages.tables import UNDATED, format_release, load_tables
+from apiglot.model.api import Api, Definition, Source
+
+TITLE = "Kubernetes"
+BUILT_IN_PREFIXES = ("io.k8s.api.", "io.k8s.apiextensions-apiserver.", "io.k8s.kube-aggregator.")
+"""The names of the types that only Kubernetes' own kinds have."""
+KUBERNETES_PREFIXES = (*BUILT_IN_PREFIXES, "io.k8s.apimachinery.")
+_VERSION = re.compile(r"v?1\.(\d{1,3})(?:[.+-]\S*)?")
+"""`1.34`, `v1.34.3` or `v1.34.3-gke.100`."""
+_POD_SPEC = "io.k8s.api.core.v1.PodSpec"
+
+
+def parse_release(version: str) -> int | None:
+    """Return the minor number of a Kubernetes version."""
+    match = _VERSION.fullmatch(version)
+    return int(match[1]) if match else None
+
+
+def states_version(source: Source) -> bool:
+    """Return whether a source has a version. Early models store the `unversioned` of Kubernetes' documents."""
+    return source.version not in {"", "unversioned"}
+
+
+def recognize_release(definitions: Iterable[Definition]) -> int | None:
+    """Return the only release in which Kubernetes' types have exactly these fields, or None."""
+    shapes = {
+        definition.name: {field.name for field in definition.fields}
+        for definition in definitions
+        if definition.name.startswith(KUBERNETES_PREFIXES)
+    }
+    if not shapes:
+        return None
+    tables = load_tables()
+    if not shapes.keys() <= tables.types.keys():
+        return None
+    matches = [
+        release
+        for release in tables.releases
+        if all(_has_shape(name, fields, release) for name, fields in shapes.items())
+    ]
+    if len(matches) != 1:
+        return None
+    # A part of the API can look the same in a release outside the tables. The types of a pod change with every release.
+    is_at_edge = matches[0] in (tables.releases[0], tables.releases[-1])
+    return None if is_at_edge and _POD_SPEC not in shapes else matches[0]
+
+
+def _has_shape(type_name: str, fields: set[str], release: int) -> bool:
+    known = load_tables().types[type_name]
+    return known.lifetime.includes(release) and known.list_fields(release) == fields
+
+
+def find_oldest_possible_release(definitions: Iterable[Definition]) -> int:
+    """Return the release that added the youngest of these types and fields."""
+    oldest = UNDATED
+    for definition in definitions:
+        if known := load_tables().types.get(definition.name):
+            lifetimes = [known.fields[field.name] for field in definition.fields if field.name in known.fields]
+            oldest = max(oldest, known.lifetime.first, *(lifetime.first for lifetime in lifetimes))
+    return oldest
+
+
+def record_release(api: Api) -> Api:
+    """Return the model with a version for each Kubernetes source that states none, if its fields tell the release.
+
+    The files of OpenAPI v3 can be sources of their own. They share types, so they are examined together.
+    """
+    unversioned = {
+        source.name
+        for source in api.sources
+        if source.format != "crd" and source.title in (TITLE, "") and not states_version(source)
+    }
+    names = unversioned & list_kubernetes_sources(api)
+    release = recognize_release(iter_definitions(api, names))
+    if release is None:
+        return api
+    version = format_release(release)
+    sources = (replace(source, version=version) if source.name in names else source for source in api.sources)
+    return replace(api, sources=tuple(sources))
+
+
+def iter_definitions(api: Api, sources: Iterable[str]) -> Iterator[Definition]:
+    """Yield the types that came from some sources."""
+    names = set(sources)
+    for page in api.pages():
+        if page.source in names:
+            yield from page.definitions
+
+
+def list_kubernetes_sources(api: Api) -> set[str]:
+    """Return the sources that describe Kubernetes itself, and not an API that only borrows its types."""
+    titled = {source.name for source in api.sources if source.title == TITLE}
+    with_types = {page.source for page in api.pages() if page.definitions[0].name.startswith(KUBERNETES_PREFIXES)}
+    with_kinds = {page.source for page in api.resources if page.definitions[0].name.startswith(BUILT_IN_PREFIXES)}
+    return with_kinds | (titled & with_types)
+
+
+def read_release_setting(api: Api, setting: str) -> int | None:
+    """Return the Kubernetes release that the `release` setting names.
+
+    Beside custom resources, a bare `1.30` can be the operator's release, so only `Kubernetes 1.30` counts there.
+    """
+    name, _, version = setting.rpartition(" ")
+    is_only_kubernetes = all(page.definitions[0].name.startswith(BUILT_IN_PREFIXES) for page in api.resources)
+    if name == TITLE or (not name and api.title in (TITLE, "") and is_only_kubernetes):
+        return parse_release(version)
+    return None
+
+
+def find_releases(api: Api, setting: str = "") -> dict[str, int | None]:
+    """Return the release of each source that describes Kubernetes, by its name; None if it is unknown."""
+    # Under another title, the version is that of another product.
+    stated = {source.name: parse_release(source.version) for source in api.sources if source.title in (TITLE, "")}
+    configured = read_release_setting(api, setting)
+    return {name: configured or stated.get(name) for name in list_kubernetes_sources(api)}
+
+
+def describe_releases(api: Api, setting: str, sources: Iterable[str]) -> Iterator[str]:
+    """Yield one line for each Kubernetes release among some sources. It is a warning if the tables do not cover it."""
+    stated, effective = find_releases(api), find_releases(api, setting)
+    lines = (_describe_release(effective[name], stated[name]) for name in sorted(effective.keys() & set(sources)))
+    yield from dict.fromkeys(lines)
+
+
+def _describe_release(release: int | None, stated: int | None) -> str:
+    covered = load_tables().releases
+    span = f"{format_release(covered[0])} to {format_release(covered[-1])}"
+    consequence = "so stages follow the descriptions, which can be out of date"
+    if release is None:
+        advice = f"if it is one of {span}, set `release: {TITLE} {format_release(covered[-1])}` or similar"
+        return f"warning: the Kubernetes release is unknown, {consequence}; {advice} in apiglot.yml"
+    name = f"{TITLE} {format_release(release)}"
+    if stated not in (None, release):
+        actual = format_release(stated or UNDATED)
+        return f"warning: the `release` setting says {name}, but the source is {actual}; correct or remove the setting"
+    if release not in covered:
+        advice = "; upgrade Apiglot" if release > covered[-1] else ""
+        return f"warning: {name} is outside the built-in tables ({span}), {consequence}{advice}"
+    return f"release: {name}"

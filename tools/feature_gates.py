@@ -1,0 +1,246 @@
+"""Add a Kubernetes release to the tables in generator/apiglot/kubernetes/stages/.
+
+The facts come from a checkout of kubernetes/kubernetes: its OpenAPI document, its list of feature gates, and the
+`+featureGate` tags of its Go types. Whatever needs a person's judgement is printed.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+import click
+import yaml
+from apiglot.kubernetes.stages.release import KUBERNETES_PREFIXES, parse_release
+from apiglot.kubernetes.stages.tables import (
+    FEATURE_GATES,
+    FIELD_GATES,
+    FIELDS,
+    FOLDER,
+    UNDATED,
+    KnownType,
+    Lifetime,
+    Tables,
+    digest_opening,
+    format_release,
+    read_release,
+    read_rows,
+)
+from apiglot.text.inference import infer_status
+
+DOCUMENT = "api/openapi-spec/swagger.json"
+GATE_LIST = "test/compatibility_lifecycle/reference/versioned_feature_list.yaml"
+GO_MODULES = "staging/src/k8s.io"
+HEADERS = {
+    FIELDS: ("type", "field", "target", "first", "last", "first_at_path", "openings"),
+    FIELD_GATES: ("type", "field", "gates", "from", "applies_to", "source"),
+    FEATURE_GATES: ("gate", "release", "stage", "default", "source"),
+}
+_STAGES = {"Alpha": "alpha", "Beta": "beta", "GA": "stable", "Deprecated": "deprecated"}
+_GO_STRUCT = re.compile(r"^type (\w+) struct \{\n(.*?)^\}", re.MULTILINE | re.DOTALL)
+_GO_GATE = re.compile(r"\s*// *\+featureGate=([\w,]+)")
+_GO_MEMBER = re.compile(r'\s*(?P<first>[\w.*]+)\s[^`]*`[^`]*json:"(?P<name>[^",]*)')
+
+Schemas = Mapping[str, Mapping[str, Any]]
+Row = Sequence[str]
+
+
+def add_fields(types: Mapping[str, KnownType], schemas: Schemas, release: int) -> dict[str, KnownType]:
+    """Return the types after a release whose document has these schemas."""
+
+    def extend(lifetime: Lifetime | None) -> Lifetime:
+        return lifetime._replace(last=release) if lifetime else Lifetime(release, release, release)
+
+    updated = dict(types)
+    for name, schema in schemas.items():
+        known = types.get(name) or KnownType(name, extend(None), {}, {}, {})
+        fields, targets, openings = dict(known.fields), dict(known.targets), dict(known.openings)
+        for field, value in schema.get("properties", {}).items():
+            fields[field] = extend(fields.get(field))
+            if target := _find_target(value):
+                targets[field] = target
+            if description := value.get("description"):
+                openings[field] = sorted({*openings.get(field, ()), digest_opening(description)})
+        updated[name] = KnownType(name, extend(known.lifetime), fields, targets, openings)
+    return updated
+
+
+def _find_target(schema: Any) -> str:
+    if not isinstance(schema, dict):
+        return ""
+    if "$ref" in schema:
+        return str(schema["$ref"]).rpartition("/")[2]
+    return _find_target(schema.get("items") or schema.get("additionalProperties"))
+
+
+def list_field_rows(types: Mapping[str, KnownType], newest: int) -> Iterator[Row]:
+    """Yield the rows of fields.tsv."""
+
+    def format_lifetime(lifetime: Lifetime) -> tuple[str, str, str]:
+        first, last, at_path = lifetime
+        return (
+            "" if first == UNDATED else format_release(first),
+            "" if last == newest else format_release(last),
+            "" if at_path == first else "old" if at_path == UNDATED else format_release(at_path),
+        )
+
+    for name, known in sorted(types.items()):
+        yield (name, "", "", *format_lifetime(known.lifetime))
+        package = name.rpartition(".")[0]
+        for field, lifetime in sorted(known.fields.items()):
+            target = known.targets.get(field, "").removeprefix(f"{package}.")
+            yield ("", field, target, *format_lifetime(lifetime), " ".join(known.openings.get(field, ())))
+
+
+def read_gate_tags(folder: Path) -> dict[tuple[str, str], str]:
+    """Return the tagged gates of each (struct, JSON name) of a Go package, also through embedded structs."""
+    tags: dict[tuple[str, str], str] = {}
+    embedded: list[tuple[str, str]] = []
+    for path in sorted(folder.glob("*types*.go")):
+        for struct, body in _GO_STRUCT.findall(path.read_text(encoding="utf-8")):
+            gates: list[str] = []
+            for line in body.splitlines():
+                if tag := _GO_GATE.match(line):
+                    gates.append(tag[1])
+                elif member := _GO_MEMBER.match(line):
+                    if not member["name"]:
+                        embedded.append((struct, member["first"].lstrip("*")))
+                    elif gates:
+                        # A comma within a tag means all of its gates; several tags mean any of them.
+                        tags[struct, member["name"]] = "|".join(gates)
+                    gates = []
+    for struct, inner in embedded:
+        tags |= {(struct, field): gates for (owner, field), gates in tags.items() if owner == inner}
+    return tags
+
+
+class Refresh:
+    """Works out the tables with one more release."""
+
+    def __init__(self, checkout: Path, release: int, folder: Path) -> None:
+        self._checkout, self._release, self._folder = checkout, release, folder
+        self._old = Tables(folder)
+        definitions = json.loads((checkout / DOCUMENT).read_bytes())["definitions"]
+        self._schemas = {name: schema for name, schema in definitions.items() if name.startswith(KUBERNETES_PREFIXES)}
+        listed = yaml.safe_load((checkout / GATE_LIST).read_bytes())
+        self._listed = {gate["name"]: gate["versionedSpecs"] for gate in listed}
+        self.notes: list[str] = []
+        """What a person has to review."""
+
+    def build_tables(self) -> dict[str, list[Row]]:
+        """Return the rows of each table."""
+        types = add_fields(self._old.types, self._schemas, self._release)
+        if not any(lifetime.first == self._release for known in types.values() for lifetime in known.fields.values()):
+            raise click.ClickException(f"{DOCUMENT} has no new field; check out the tag of the release.")
+        self._note_replaced_types(types)
+        field_gates: list[Row] = [*read_rows(self._folder / FIELD_GATES), *self._find_new_conditions()]
+        field_gates.sort(key=lambda row: (row[0], row[1], read_release(row[3])))
+        needed = {gate for row in field_gates for gate in re.split("[,|]", row[2])}
+        return {
+            FIELDS: list(list_field_rows(types, self._release)),
+            FIELD_GATES: field_gates,
+            FEATURE_GATES: [row for gate in sorted(needed | self._old.gates.keys()) for row in self._list_states(gate)],
+        }
+
+    def _note_replaced_types(self, types: Mapping[str, KnownType]) -> None:
+        for name, old in self._old.types.items():
+            for field, target in old.targets.items():
+                if (new := types[name].targets[field]) != target and new not in self._old.types:
+                    self.notes.append(f"{new} replaces {target}; set its first_at_path in {FIELDS}")
+
+    def _find_new_conditions(self) -> Iterator[Row]:
+        packages = {name.rpartition(".")[0] for name in self._schemas}
+        tags = {package: read_gate_tags(self._find_go_package(package)) for package in packages}
+        for name, schema in sorted(self._schemas.items()):
+            package, _, struct = name.rpartition(".")
+            for field, value in (("", schema), *schema.get("properties", {}).items()):
+                tagged, description = tags[package].get((struct, field), ""), value.get("description", "")
+                if row := self._find_new_condition(name, field, tagged, description):
+                    yield row
+
+    def _find_go_package(self, package: str) -> Path:
+        return self._checkout.joinpath(GO_MODULES, *package.removeprefix("io.k8s.").split("."))
+
+    def _find_new_condition(self, name: str, field: str, tagged: str, description: str) -> Row | None:
+        known = self._old.types.get(name)
+        is_new = known is None or (bool(field) and field not in known.fields)
+        label = f"{name}.{field}".rstrip(".")
+        # Descriptions go stale, so they count only for what is new.
+        gates = tagged or (infer_status(description).feature_gate.replace(", ", ",") if is_new else "")
+        previous = self._old.conditions.get((name, field), [(UNDATED, "")])[-1][1]
+        if not gates:
+            # The fields of a new type are covered by the field that leads to it.
+            if is_new and (known or (not field and "x-kubernetes-group-version-kind" in self._schemas[name])):
+                self.notes.append(f"{label} is new and names no gate; if it has one, add it to {FIELD_GATES}")
+            return None
+        if gates == previous:
+            return None
+        if unlisted := [gate for gate in re.split("[,|]", gates) if gate not in self._listed]:
+            if not previous:
+                self.notes.append(f"{label} names {', '.join(unlisted)}, which is not in the list of gates")
+            return None
+        if previous:
+            # Tags can be wrong, and earlier rows may correct them.
+            self.notes.append(f"{label} is tagged {gates}, but {FIELD_GATES} has {previous}; add a row if it changed")
+            return None
+        source = "tag" if tagged else "description"
+        if not tagged:
+            self.notes.append(f"{label} got {gates} from its description; check that all of it is gated")
+        return (name, field, gates, format_release(self._release), "field" if field else "type", source)
+
+    def _list_states(self, gate: str) -> Iterator[Row]:
+        """Yield the rows of a gate. The list decides from its first entry on; it may have dropped older ones."""
+        states: dict[int, Row] = {}
+        for spec in self._listed.get(gate, ()):
+            release = read_release(str(spec["version"]))
+            # A second entry for one release holds only for a cluster with a higher minimum compatibility version.
+            if release <= self._release and release not in states:
+                stage, default = _STAGES[spec["preRelease"]], str(spec["default"]).lower()
+                states[release] = (gate, format_release(release), stage, default, "list")
+        start = min(states, default=self._release + 1)
+        stored = [row for row in read_rows(self._folder / FEATURE_GATES) if row[0] == gate]
+        yield from (row for row in stored if read_release(row[1]) < start)
+        yield from (row for _, row in sorted(states.items()))
+        if not states and stored and stored[-1][2] not in ("stable", "removed"):
+            self.notes.append(f"{gate} left the list before it was stable; it is recorded as removed")
+            yield (gate, format_release(self._release), "removed", "", "list")
+
+
+def write_table(path: Path, rows: Iterable[Row]) -> None:
+    """Write one table with its header."""
+    lines = ("\t".join(row).rstrip("\t") + "\n" for row in (HEADERS[path.name], *rows))
+    path.write_text("".join(lines), encoding="utf-8", newline="\n")
+
+
+@click.command(help=__doc__)
+@click.argument("checkout", type=click.Path(exists=True, file_okay=False, path_type=Path))
+@click.argument("release")
+@click.option("--tables", "folder", default=FOLDER, type=click.Path(exists=True, file_okay=False, path_type=Path))
+def main(checkout: Path, release: str, folder: Path) -> None:
+    """Refresh the tables."""
+    newest, number = Tables(folder).releases[-1], parse_release(release)
+    if number != newest + 1:
+        raise click.ClickException(
+            f"The tables end at {format_release(newest)}; add {format_release(newest + 1)} next."
+        )
+    for path in (DOCUMENT, GATE_LIST, f"{GO_MODULES}/api"):
+        if not (checkout / path).exists():
+            raise click.ClickException(f"{checkout / path} is missing; name a checkout of kubernetes/kubernetes.")
+    try:
+        refresh = Refresh(checkout, newest + 1, folder)
+        tables = refresh.build_tables()
+    except (KeyError, TypeError, ValueError, yaml.YAMLError) as error:
+        message = f"{DOCUMENT} or {GATE_LIST} has an unexpected form ({error!r}); adapt tools/feature_gates.py."
+        raise click.ClickException(message) from None
+    for name, rows in tables.items():
+        write_table(folder / name, rows)
+    for note in refresh.notes:
+        click.echo(f"review: {note}")
+    click.echo(f"The tables now cover {format_release(newest + 1)}.")
+
+
+if __name__ == "__main__":
+    main()
