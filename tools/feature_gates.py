@@ -154,11 +154,15 @@ class Refresh:
     def _find_new_conditions(self) -> Iterator[Row]:
         packages = {name.rpartition(".")[0] for name in self._schemas}
         tags = {package: read_gate_tags(self._find_go_package(package)) for package in packages}
+        stored = read_rows(self._folder / FIELD_GATES)
+        reviewed = {(row[0], row[1]) for row in stored if read_release(row[3]) == self._release}
         for name, schema in sorted(self._schemas.items()):
             package, _, struct = name.rpartition(".")
             for field, value in (("", schema), *schema.get("properties", {}).items()):
                 tagged, description = tags[package].get((struct, field), ""), value.get("description", "")
-                if row := self._find_new_condition(name, field, tagged, description):
+                if (name, field) not in reviewed and (
+                    row := self._find_new_condition(name, field, tagged, description)
+                ):
                     yield row
 
     def _find_go_package(self, package: str) -> Path:
@@ -173,7 +177,8 @@ class Refresh:
         previous = self._old.conditions.get((name, field), [(UNDATED, "")])[-1][1]
         if not gates:
             # The fields of a new type are covered by the field that leads to it.
-            if is_new and (known or (not field and "x-kubernetes-group-version-kind" in self._schemas[name])):
+            is_kind = not field and "spec" in self._schemas[name].get("properties", {})
+            if is_new and (known or is_kind):
                 self.notes.append(f"{label} is new and names no gate; if it has one, add it to {FIELD_GATES}")
             return None
         if gates == previous:

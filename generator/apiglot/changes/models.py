@@ -15,7 +15,7 @@ from apiglot.changes.location import WRITE_ONLY, Location
 from apiglot.changes.nodes import Node, iter_json_leaves
 from apiglot.kubernetes.metadata import is_custom_resource
 from apiglot.kubernetes.stages.lookup import StageLookup
-from apiglot.kubernetes.stages.release import record_release
+from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.api import Api, Body, Definition, Facts, Field, Operation, Page, Parameter, Resource, Response
 from apiglot.model.order import claim_reachable
 from apiglot.model.types import GroupVersionKind, Ref, Type, iter_references, stability
@@ -163,7 +163,7 @@ class ModelPair:
         for _, index, other in self.sides:
             for name, owner in define_empty_objects(index.definitions, other.definitions).items():
                 index.pages[name] = index.pages[owner]
-        self._stages = StageLookup(record_release(base))
+        self._stages = StageLookup(add_recognized_release(base))
         self._users = _find_users(self.base, self.revision)
         self._served = {(gvk.group, gvk.version) for gvk in (*self.base.resources, *self.revision.resources)}
         self._crd_sources = {each.name for api in (base, revision) for each in api.sources if each.format == "crd"}

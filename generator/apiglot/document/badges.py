@@ -113,14 +113,12 @@ def describe_feature_gate(resolved: tuple[ResolvedBadge, ...]) -> Iterator[Phras
         elif badge.name == "history" and badge.history:
             yield _describe_history(badge.history)
     needed, disabled = badges.get("feature-gate"), badges.get("off-by-default")
-    # A history has already said that its own gate is off.
-    is_told = bool(needed and disabled and "history" in badges and needed.gates == disabled.gates)
-    disabled_gates = disabled.gates if disabled and not is_told else ()
+    disabled_gates = disabled.gates if disabled else ()
     if needed and (other_gates := tuple(gate for gate in needed.gates if gate not in disabled_gates)):
         stage = next((badge.name for badge in resolved if badge.name in _GATES), "")
         yield _describe_needed_gates(needed, other_gates, stage)
     if disabled:
-        yield from (phrases.FEATURE_GATE_OFF.filled(gate=gate, release=disabled.release) for gate in disabled_gates)
+        yield from (_describe_disabled_gate(disabled, gate) for gate in disabled.gates)
     if "outdated-status" in badges:
         yield phrases.OUTDATED_STATUS
 
@@ -136,6 +134,12 @@ def _describe_needed_gates(badge: ResolvedBadge, gates: tuple[str, ...], stage: 
     if badge.is_unconfirmed:
         return phrases.FEATURE_GATE_UNCONFIRMED.filled(gate=gates)
     return _GATES.get(stage, phrases.FEATURE_GATE).filled(gate=gates)
+
+
+def _describe_disabled_gate(badge: ResolvedBadge, gate: str) -> Phrase:
+    if badge.history:  # The label of the badge has the release.
+        return phrases.FEATURE_GATE.filled(gate=gate)
+    return phrases.FEATURE_GATE_OFF.filled(gate=gate, release=badge.release)
 
 
 def _describe_history(history: History) -> Phrase:

@@ -38,7 +38,7 @@ def build_details(of: Field | Definition | Parameter, resolved: tuple[ResolvedBa
     if of.default is not UNSET and not any(map(is_schema_default, resolved)):
         of = replace(of, default=UNSET)
     badges = label_badges(resolved, PARAMETER_LABELS if isinstance(of, Parameter) else FIELD_LABELS)
-    if not isinstance(of, Parameter) and of.since and all(badge.id != "since" for badge in badges):
+    if not isinstance(of, Parameter) and of.since:
         badges += (Badge(id="since", label=phrases.SINCE.filled(release=of.since)),)
     immutable = any(badge.id == "immutable" for badge in badges)
     blocks, values = split_values(parse_description(of.description).blocks, of)

@@ -181,14 +181,14 @@ OFF_BY_DEFAULT = N_("off by default")
 # Translators: a badge on a field whose feature gate is off in that Kubernetes release, the last one that is known
 OFF_BY_DEFAULT_AS_OF = N_("off by default as of Kubernetes {release}")
 OFF_BY_DEFAULT_MEANING = N_(
-    "The server drops or rejects the field, with all its content, unless its feature gate is enabled."
+    "The field works only if its feature gate is enabled. Otherwise the server usually drops it."
 )
 # Translators: said of a field; {release} is a version such as 1.36
 STABLE_SINCE = N_("Stable since Kubernetes {release}")
 # Translators: said of a field or kind in an alpha or beta API version
 UNGATED_SINCE = N_("Needs no feature gate since Kubernetes {release}")
 # Translators: follows the true stage or feature gate of a field, if its description states another
-OUTDATED_STATUS = N_("This supersedes the description")
+OUTDATED_STATUS = N_("The stage or gate in the description is out of date")
 # Translators: the history of a Kubernetes field; each placeholder is a version such as 1.36
 HISTORY_ADDED = N_("In Kubernetes: added in {added}")
 # Translators: the history of a Kubernetes field; each placeholder is a version such as 1.36

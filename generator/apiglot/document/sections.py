@@ -106,6 +106,8 @@ class TypeSections:
                     )
 
     def _type_details(self, of: Definition) -> Details:
+        if of.since and self._badges.overrides_since(of):
+            of = replace(of, since="")
         details = build_details(of, self._badges.for_definition(of))
         bases = (
             replace(phrases.EXTENDS.filled(type=link.text), link=link) for link in map(self._sitemap.link, of.bases)
@@ -113,6 +115,8 @@ class TypeSections:
         return replace(details, constraints=(*bases, *details.constraints, *self._removed.get(of.name, ())))
 
     def _field_details(self, field: Field, owner: Definition, badges: tuple[ResolvedBadge, ...]) -> Details:
+        if field.since and self._badges.overrides_since(owner, field.name):
+            field = replace(field, since="")
         details = build_details(replace(field, description=trim_field_description(field, owner)), badges)
         if not field.description and isinstance(field.type, Ref) and field.type.name in self._rest_types:
             # Before OpenAPI 3.1 a reference cannot have a description, so authors rely on that of the type.

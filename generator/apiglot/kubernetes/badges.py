@@ -18,6 +18,7 @@ from apiglot.kubernetes.badges_record import STAGES, Badge, BadgeName, Badges, O
 from apiglot.kubernetes.badges_stages import (
     apply_tables,
     drop_overridden_status,
+    generalize_disabled_gates,
     inherit_disabled_gates,
     mark_unconfirmed,
 )
@@ -108,6 +109,10 @@ class BadgeResolver:
         if key not in self._general:
             self._general[key] = tuple(self._generalize(field, owner))
         return self._general[key]
+
+    def overrides_since(self, owner: Definition, field_name: str = "") -> bool:
+        """Return whether built-in knowledge replaces the model's `since`, which is late if a history skips releases."""
+        return self._stages.knows_first_release(owner.name, field_name)
 
     def list_unusable_releases(self, field: Field, owner: Definition) -> tuple[str, ...]:
         """Return the Kubernetes releases that lack a field, or have it off by default."""
@@ -225,6 +230,8 @@ class BadgeResolver:
             ]
             if not false:
                 yield badge
+            elif badge.name == "off-by-default":
+                yield from generalize_disabled_gates(exact.values())
             elif badge.name in _NOT_INFERRED[Embedding.BORROWED]:
                 kinds = {kind for context in direct for kind in uses[context]}
                 true_kinds = kinds.difference(*(uses[context] for context in false))
@@ -284,6 +291,8 @@ class BadgeResolver:
             # "This is an alpha type" is often copied along when a built-in kind graduates.
             badges.pop("alpha", None)
         apply_tables(badges, self._stages.place(definition.name), definition.description)
+        if "since" in badges and self._stages.came_with_page(definition.name):
+            del badges["since"]
         return badges
 
     def _from_source(self, subject: Subject, siblings: Sequence[Field] = ()) -> Badges:

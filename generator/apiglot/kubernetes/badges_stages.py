@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -137,6 +137,14 @@ def inherit_disabled_gates(badges: Badges, above: Badge | None) -> None:
         own = badges.get("off-by-default", above)
         gates = dict.fromkeys((*above.gates, *own.gates))
         badges["off-by-default"] = replace(own, value=Json(", ".join(gates)))
+
+
+def generalize_disabled_gates(uses: Collection[tuple[Badge, ...]]) -> Iterator[Badge]:
+    """Yield a badge if a field is off by default in all its uses. It names the gates that they have in common."""
+    disabled = [badge for badges in uses for badge in badges if badge.name == "off-by-default"]
+    if len(disabled) == len(uses):
+        common = [gate for gate in disabled[0].gates if all(gate in badge.gates for badge in disabled)]
+        yield replace(disabled[0], value=Json(", ".join(common)) if common else None)
 
 
 def drop_overridden_status(badges: Badges, overrides: BadgeOverrides) -> None:

@@ -12,7 +12,7 @@ import msgspec
 from msgspec.structs import asdict
 
 from apiglot.errors import SourceError
-from apiglot.kubernetes.stages.release import record_release
+from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.api import Api, Definition, Omission, Source
 from apiglot.model.order import used_types
 from apiglot.output import format_list
@@ -81,7 +81,7 @@ def import_documents(
         raise SourceError(
             f"the document has no schemas and no paths; check that it is complete{seen}", where=found[0].where
         )
-    whole = _read_versions_from_names(record_release(assemble_model(parts, options.parameters)), found)
+    whole = _read_versions_from_names(add_recognized_release(assemble_model(parts, options.parameters)), found)
     selectors = tuple(only)
     api = select_pages(whole, selectors)
     if unselected := _count_unselected(whole, api):

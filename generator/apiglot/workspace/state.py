@@ -12,7 +12,7 @@ import msgspec
 from apiglot.bundled import bundled_path
 from apiglot.config import compile_globs, load_config
 from apiglot.file_plan import read_tree
-from apiglot.kubernetes.stages.release import record_release
+from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
 from apiglot.model.api import Api
 from apiglot.model.boilerplate import strip_internal_texts
@@ -115,7 +115,7 @@ class ProjectState:
     def visible_of(self, api: Api) -> Visible:
         """Apply the adopted pages and the `texts`, `hide` and `operations` settings, and resolve the idioms."""
         # Models of earlier releases do not name their Kubernetes release, and hidden fields would disguise it.
-        api = self.readable(apply_adoption(record_release(api), self.adoption))
+        api = self.readable(apply_adoption(add_recognized_release(api), self.adoption))
         shown = apply_hide_rules(api, compile_globs(self.config.hide)) if self.config.hide else Visible(api=api)
         api = resolve_idioms(shown.api)
         return msgspec.structs.replace(shown, api=api if self.config.operations else strip_request_details(api))

@@ -13,8 +13,9 @@ from apiglot.commands.importing.edit_guard import ADVICE, BACKUP_FOLDER, EditedM
 from apiglot.commands.importing.planning import ImportRequest, plan_import
 from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources, list_tracked_sources
 from apiglot.i18n.checks.finding import Finding, create_finding
+from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.baseline import FILE
-from apiglot.model.files import index_files
+from apiglot.model.files import index_files, split_into_files
 from apiglot.model.order import used_types
 from apiglot.model.overlay import FOLDER, Content, index_targets, split_model
 from apiglot.model.suggestions import suggest_name
@@ -40,16 +41,20 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
         return
     edited: dict[str, str] = {}
     try:
-        plan = plan_import(project, ImportRequest(skip_missing=True)).plan
+        planned = plan_import(project, ImportRequest(skip_missing=True))
     except EditedModelError as error:
         edited.update(error.edits)
-        plan = plan_import(project, ImportRequest(skip_missing=True, edits="discard")).plan
+        planned = plan_import(project, ImportRequest(skip_missing=True, edits="discard"))
+    plan = planned.plan
 
     folder, is_configured = project.config.paths.model, bool(project.config.sources)
     for where, edits in edited.items():
         finding = create_finding("model-edited", where, f"has manual edits ({edits}); {ADVICE}")
         yield finding if is_configured else replace(finding, severity="warning")
     paths = [*(file.path for file in (*plan.added, *plan.changed)), *plan.removed]
+    # Earlier releases did not store the Kubernetes release. That is no change if the model's fields tell it.
+    if split_into_files(planned.api)["api"] == split_into_files(add_recognized_release(project.imported))["api"]:
+        paths = [path for path in paths if path != index_files(project.model_texts).get("api")]
     changed = [f"{folder}/{path}" for path in paths if not path.startswith((FILE, BACKUP_FOLDER, FOLDER))]
     unedited = [where for where in changed if where not in edited]
     # The baseline holds what the sources said last, so it shows a change that hides behind a mere warning.

@@ -19,8 +19,7 @@ from apiglot.commands.comparing.git import GitRevision
 from apiglot.commands.comparing.loading import Side, load_git_revision, load_side
 from apiglot.commands.comparing.releases import record_release, shorten_base_name
 from apiglot.errors import ConfigError, SourceError
-from apiglot.kubernetes.stages.release import record_release as record_kubernetes_release
-from apiglot.kubernetes.stages.release import states_version
+from apiglot.kubernetes.stages.release import add_recognized_release, states_version
 from apiglot.model.api import Api, Release
 from apiglot.record import Record
 from apiglot.sources import ImportOptions, import_documents
@@ -125,7 +124,7 @@ def _name_documents(sides: Sequence[Side]) -> list[str]:
 
 
 def _find_stated_version(api: Api) -> str:
-    versions = {source.version for source in record_kubernetes_release(api).sources if states_version(source)}
+    versions = {source.version for source in add_recognized_release(api).sources if states_version(source)}
     return _name_release(versions.pop()) if len(versions) == 1 else ""
 
 

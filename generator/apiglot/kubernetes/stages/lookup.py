@@ -6,7 +6,7 @@ from functools import cached_property
 from typing import NamedTuple
 
 from apiglot.kubernetes.stages.embedded import find_copied_field, find_embedded_types
-from apiglot.kubernetes.stages.maturity import Subject, find_maturity
+from apiglot.kubernetes.stages.maturity import Subject, find_lifetime, find_maturity, find_own_first_release
 from apiglot.kubernetes.stages.release import (
     KUBERNETES_PREFIXES,
     find_oldest_possible_release,
@@ -39,7 +39,7 @@ class StageLookup:
     def __init__(self, api: Api, setting: str = "") -> None:
         self._api = api
         self._releases = find_releases(api, setting)
-        self._sources = {definition.name: page.source for page in api.pages() for definition in page.definitions}
+        self._pages = {definition.name: page for page in api.pages() for definition in page.definitions}
 
     @property
     def describes_kubernetes(self) -> bool:
@@ -56,6 +56,17 @@ class StageLookup:
         gates = infer_status(description).feature_gate if field and type_name in self._custom_types else ""
         copied = find_copied_field(field, gates) if gates else None
         return Placement(copied) if copied else None
+
+    def knows_first_release(self, type_name: str, field: str = "") -> bool:
+        """Return whether the tables date a type or field of Kubernetes' own API."""
+        placement = self.place(type_name, field)
+        lifetime = find_lifetime(placement.subject) if placement and placement.release is not None else None
+        return bool(lifetime and lifetime.first)
+
+    def came_with_page(self, type_name: str) -> bool:
+        """Return whether a type is as old as the kind or type that heads its page, and is not that one."""
+        head = self._pages[type_name].definitions[0].name if type_name in self._pages else type_name
+        return head != type_name and find_own_first_release(Subject(head)) >= find_own_first_release(Subject(type_name))
 
     def is_behind_gate(self, type_name: str, field: str, description: str) -> bool:
         """Return whether a field needs the feature gate that its description names.
@@ -76,12 +87,12 @@ class StageLookup:
         return bool(maturity and maturity.gates)
 
     def _place_named(self, subject: Subject) -> Placement:
-        source = self._sources.get(subject.type, "")
-        if source not in self._releases:
+        page = self._pages.get(subject.type)
+        if page is None or page.source not in self._releases:
             return Placement(subject)
-        release = self._releases[source]
+        release = self._releases[page.source]
         if release is None:
-            return Placement(subject, self._oldest_possible[source])
+            return Placement(subject, self._oldest_possible[page.source])
         return Placement(subject, release, is_covered=release in load_tables().releases)
 
     @cached_property

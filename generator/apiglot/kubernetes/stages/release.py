@@ -73,7 +73,7 @@ def find_oldest_possible_release(definitions: Iterable[Definition]) -> int:
     return oldest
 
 
-def record_release(api: Api) -> Api:
+def add_recognized_release(api: Api) -> Api:
     """Return the model with a version for each Kubernetes source that states none, if its fields tell the release.
 
     The files of OpenAPI v3 can be sources of their own. They share types, so they are examined together.

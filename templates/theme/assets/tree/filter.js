@@ -55,7 +55,7 @@
       const option = release ? "" : choice;
       if (query || option) {
         const { nodes, isComplete } = await listNodes(this.#roots);
-        const groups = await matchNodes(nodes.filter((node) => node.isUsableIn(release)), query, option);
+        const groups = await matchNodes(release ? this.#rows.keepUsable(nodes, release) : nodes, query, option);
         if (query !== this.input.value.trim() || choice !== this.select.value) return false;
         this.#showTree(release);
         this.#showResults(groups, isComplete);
@@ -71,7 +71,7 @@
     #showTree(release) {
       if (this.#unfiltered) this.#rows.list.replaceChildren(...this.#unfiltered);
       this.#unfiltered = null;
-      if (release !== this.#rows.release) this.#rows.showRelease(release, this.#roots);
+      if (release !== (this.#rows.release ?? "")) this.#rows.showRelease(release, this.#roots);
     }
 
     #showResults(groups, isComplete) {

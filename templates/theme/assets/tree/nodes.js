@@ -56,12 +56,7 @@
 
     /** The lines about the feature gates that the field and its kind need. */
     get gates() {
-      return [...this.#schema.gates, ...this.field.gates];
-    }
-
-    /** Returns whether a Kubernetes release has this field, and all above it, on by default. */
-    isUsableIn(release) {
-      return [...this.ancestors, this].every(({ field }) => !field.unusableIn.includes(release));
+      return [this.#schema.gates, this.field.gates].flatMap((gates) => gates ?? []);
     }
 
     /** The labels as elements, for copies of the example.js of 0.2.0. */

@@ -76,8 +76,10 @@
       for (const row of this.all.filter(({ node }) => node.children)) this.#showChildren(row);
     }
 
-    keepUsable(nodes) {
-      return nodes.filter((node) => node.isUsableIn(this.release));
+    /** Returns the nodes that a Kubernetes release has on by default, together with all fields above them. */
+    keepUsable(nodes, release = this.release) {
+      const isUsable = ({ field }) => !field.unusableIn?.includes(release);
+      return nodes.filter((node) => isUsable(node) && node.ancestors.every(isUsable));
     }
 
     /** Shows the rows for another release. Those that were expanded stay so. */

@@ -30,8 +30,6 @@
     return {
       shapes: [],
       badges: [],
-      gates: [],
-      unusableIn: [],
       ...field,
       url: absolute(field.url),
       type: field.type.map(({ text, url }) => ({ text, url: absolute(url) })),
