@@ -23,6 +23,7 @@ from pathlib import Path
 ROOT = Path(__file__).parents[2]
 PROGRAMS = ("etcd", "kube-apiserver", "kubectl")
 HOST = "127.0.0.1"
+ALL_GATES = "AllAlpha=true,AllBeta=true"
 
 
 def search_path() -> str:
@@ -54,7 +55,7 @@ def _write_credentials(folder: Path, port: int) -> None:
     (folder / "kubeconfig").write_text(json.dumps(kubeconfig))
 
 
-def _arguments(folder: Path, store: str, ports: list[int]) -> dict[str, list[str]]:
+def _arguments(folder: Path, store: str, ports: list[int], gates: str) -> dict[str, list[str]]:
     client, peer = (f"http://{HOST}:{port}" for port in ports[1:])
     # The server generates this key for TLS. Signing tokens with it too saves a dependency on openssl.
     key = folder / "apiserver.key"
@@ -84,7 +85,7 @@ def _arguments(folder: Path, store: str, ports: list[int]) -> dict[str, list[str
             "--service-cluster-ip-range=10.96.0.0/16",
             "--allow-privileged=true",
             "--runtime-config=api/all=true",
-            "--feature-gates=AllAlpha=true,AllBeta=true",
+            f"--feature-gates={gates}",
             "--disable-admission-plugins=ServiceAccount,MutatingAdmissionWebhook,ValidatingAdmissionWebhook",
         ],
     }
@@ -98,7 +99,7 @@ def _is_running(pid: int) -> bool:
     return True
 
 
-def supervise(folder: Path, owner: int) -> None:
+def supervise(folder: Path, owner: int, gates: str = ALL_GATES) -> None:
     """Run both servers until one fails, the process `owner` exits, or this process is interrupted."""
     signal.signal(signal.SIGTERM, lambda *_: sys.exit())
     os.umask(0o077)
@@ -110,7 +111,7 @@ def supervise(folder: Path, owner: int) -> None:
         stack.callback((folder / "stopped").touch)
         store = stack.enter_context(tempfile.TemporaryDirectory(prefix="etcd-", dir=folder))
         servers = []
-        for name, arguments in _arguments(folder, store, ports).items():
+        for name, arguments in _arguments(folder, store, ports, gates).items():
             log = stack.enter_context((folder / f"{name}.log").open("w"))
             server = subprocess.Popen([name, *arguments], stdout=log, stderr=log, env={"PATH": search_path()})
             servers.append(stack.enter_context(server))
@@ -120,4 +121,4 @@ def supervise(folder: Path, owner: int) -> None:
 
 
 if __name__ == "__main__":
-    supervise(Path(sys.argv[1]).resolve(), int(sys.argv[2]) if len(sys.argv) > 2 else os.getpid())
+    supervise(Path(sys.argv[1]).resolve(), int(sys.argv[2]) if len(sys.argv) > 2 else os.getpid(), *sys.argv[3:])

@@ -91,6 +91,7 @@ RESTATED = [
     "Value.link",
     "Entry.requirements",
     "Entry.responses",
+    "Entry.unusable_in",
     "ParameterGroup.fields",
     "ParameterGroup.title",
     "TypeText.brief",

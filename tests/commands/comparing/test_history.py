@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import json
+
 import pytest
 from apiglot import Project
 from apiglot.errors import ConfigError, SourceError
@@ -96,3 +98,67 @@ def test_current_catalogs_translate_an_older_model(tmp_path):
     Project.load(tmp_path).generate()
 
     assert expected == contents(tmp_path / "docs/uk")
+
+
+def lanterns(folder, name, field, version=None):
+    document = json.loads(LANTERNS.read_text().replace('"oil"', f'"{field}"'))
+    document["info"]["version"] = version or "1"
+    write_files(folder, {name: json.dumps(document)})
+    return str(folder / name)
+
+
+@pytest.fixture
+def without_git(tmp_path):
+    write_files(tmp_path, {"apiglot.yml": "{}"})
+    project = Project.load(tmp_path)
+    project.import_sources(lanterns(tmp_path, "api.json", "gas"))
+    return project
+
+
+@pytest.mark.parametrize(
+    ("names", "versions", "expected"),
+    [
+        (("a.json", "b.json", "c.json"), ("v1.8", "v1.9", "v1.10"), ("1.10", "1.9")),
+        (("api-1.8.json", "api-1.9.json", "api-1.10.json"), ("", "", ""), ("1.10", "1.9")),
+        (("1.8/api.json", "1.9/api.json", "1.10/api.json"), ("", "", ""), ("1.10", "1.9")),
+        (("spring.json", "summer.json", "autumn.json"), ("", "", ""), ("autumn", "summer")),
+    ],
+)
+def test_history_is_read_from_documents(without_git, tmp_path, names, versions, expected):
+    paths = [lanterns(tmp_path, *each) for each in zip(names, ("oil", "wax", "gas"), versions, strict=True)]
+
+    without_git.record_history(*paths)
+
+    assert [(expected[0], {"wax", "gas"}), (expected[1], {"oil", "wax"})] == summarize(without_git)
+    assert [expected[0]] == [
+        each.since for owner in without_git.api.definitions() for each in owner.fields if each.since
+    ]
+
+
+@pytest.mark.parametrize(
+    ("names", "message"),
+    [
+        (("2.0.json", "1.0.json"), "oldest first"),
+        (("1.0.json",), "two or more"),
+        (("1.0.json", "v2.0"), "No such file"),
+        (("1.0.json", "1.0.json"), "do not tell their releases apart"),
+    ],
+)
+def test_wrong_documents_record_nothing(without_git, tmp_path, names, message):
+    lanterns(tmp_path, "1.0.json", "oil")
+    lanterns(tmp_path, "2.0.json", "gas")
+    before = contents(tmp_path)
+
+    with pytest.raises(ConfigError, match=message):
+        without_git.record_history(*(str(tmp_path / name) for name in names))
+
+    assert before == contents(tmp_path)
+
+
+def test_tag_wins_over_a_folder_of_its_name(late, monkeypatch):
+    monkeypatch.chdir(late.root)
+    (late.root / "v1.9").mkdir()
+
+    late.record_history("v1.9", "v1.10")
+
+    assert [("1.10", {"wax", "gas"})] == summarize(late)

@@ -1,0 +1,74 @@
+"""Kubernetes releases and feature gates in the field tree."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.chromium import serving
+from tests.browser.test_fields import arrived, click_name, row
+from tests.kubernetes.stages.documents import kubernetes, save
+from tests.security.hostile import done
+
+POD = "en/reference/core/pod-v1/"
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("releases")
+    done("build", save(folder, kubernetes(36)), "--site", folder / "site")
+    with serving(folder / "site") as address:
+        yield address
+
+
+@pytest.fixture
+def tab(tabs, site):
+    with tabs.lent(site) as lent:
+        yield lent
+        assert [] == lent.troubles
+
+
+def choose(page, label):
+    page.get_by_label("Fields to show").select_option(label=label)
+
+
+def test_off_by_default_is_visible_in_a_closed_row(tab):
+    expect(row(tab.open(POD), "spec.schedulingGroup").locator(".term")).to_contain_text("off by default")
+
+
+def test_release_hides_the_fields_that_it_lacks_or_has_off(tab):
+    page = tab.open(f"{POD}#path=spec.securityContext")
+    expect(row(page, "spec.securityContext.seLinuxChangePolicy")).to_be_visible()
+
+    choose(page, "Usable in Kubernetes 1.32")
+    expect(row(page, "spec.securityContext.appArmorProfile")).to_be_visible()
+    for path in ("securityContext.seLinuxChangePolicy", "hostUsers", "hostnameOverride", "schedulingGroup"):
+        expect(row(page, f"spec.{path}")).to_have_count(0)
+    assert page.url.endswith("only=1.32")
+
+    choose(page, "Usable in Kubernetes 1.33")
+    expect(row(page, "spec.securityContext.seLinuxChangePolicy")).to_be_visible()
+    expect(row(page, "spec.hostnameOverride")).to_have_count(0)
+
+    choose(page, "All fields")
+    expect(row(page, "spec.schedulingGroup")).to_be_visible()
+
+
+def test_release_in_the_url_applies_to_rows_that_open_later_and_to_the_filter(tab):
+    page = tab.open(f"{POD}#path=spec.containers.lifecycle&only=1.36")
+    expect(row(page, "spec.containers.lifecycle.preStop")).to_be_visible()
+    expect(row(page, "spec.containers.lifecycle.stopSignal")).to_have_count(0)
+
+    page.get_by_label("Filter fields").fill("podGroupName")
+    expect(page.locator(".fields-empty")).to_be_visible()
+    choose(page, "All fields")
+    expect(row(page, "spec.schedulingGroup.podGroupName")).to_be_visible()
+
+
+def test_selected_field_names_its_gate_once(tab):
+    page = tab.open(f"{POD}#path=spec.schedulingGroup")
+    arrived(page, "spec.schedulingGroup")
+    gates = page.locator(".fields-fragment .gates")
+
+    expect(gates).to_have_text("Feature gate: GenericWorkload (off by default in Kubernetes 1.36)")
+    expect(page.locator(".fields-fragment pre")).to_contain_text("podGroupName")
+    click_name(page, "spec.hostname")
+    expect(gates).to_have_count(0)

@@ -1,0 +1,151 @@
+"""Knowing the Kubernetes release of a model."""
+
+import pytest
+from apiglot import Project
+from apiglot.document.home import name_release
+from apiglot.kubernetes.stages.tables import load_tables
+from apiglot.sources import parse_selector
+
+from tests.kubernetes.stages.documents import (
+    CORE,
+    POD,
+    STORAGE_CLASS,
+    fields_of,
+    kubernetes,
+    opened,
+    save,
+    shown,
+    widget,
+)
+from tests.security.hostile import run
+from tests.site.projects import write_files
+
+OFF_IN = "Feature gate: ContainerStopSignals (off by default in Kubernetes {})"
+
+
+def stop_signal(project):
+    return shown(project, "Lifecycle", "stopSignal")[1]
+
+
+def home_label(project):
+    return name_release(project.visible.api, project.config.release)
+
+
+def import_into(folder, document, name="swagger.json", settings="{}", **options):
+    write_files(folder, {"apiglot.yml": settings})
+    return Project.load(folder).import_sources(str(save(folder, document, name)), **options)
+
+
+@pytest.mark.parametrize("release", load_tables().releases[1:])
+def test_published_document_is_recognized_by_its_fields(tmp_path, release):
+    project = opened(tmp_path, kubernetes(release), "kubernetes-1.20.json")
+
+    assert f"release: Kubernetes 1.{release}" in project.notices
+    assert f"Kubernetes 1.{release}" == home_label(project)
+
+
+@pytest.mark.parametrize("version", ["1.34", "v1.34.3", "v1.34.3-gke.100", "v1.34.1+k3s1"])
+def test_stated_version_wins_over_the_fields(tmp_path, version):
+    assert [OFF_IN.format("1.34")] == stop_signal(opened(tmp_path, kubernetes(35, version=version)))
+
+
+def test_version_of_another_product_is_no_kubernetes_release(tmp_path):
+    document = kubernetes(35) | {"info": {"title": "Lamps", "version": "1.34"}}
+
+    assert [] == stop_signal(opened(tmp_path, document))
+
+
+def test_part_that_several_releases_share_has_no_release(tmp_path):
+    project = opened(tmp_path, kubernetes(37, kinds=(STORAGE_CLASS,)))
+
+    assert "" == home_label(project)
+    assert any(notice.startswith("warning: the Kubernetes release is unknown") for notice in project.notices)
+
+
+@pytest.mark.parametrize("setting", ["1.35", "Kubernetes 1.35"])
+def test_setting_names_an_unknown_release(tmp_path, setting):
+    document = kubernetes(35)
+    fields_of(document, f"{CORE}PodSpec")["ours"] = {"type": "string"}
+    project = opened(tmp_path, document, release=setting)
+
+    assert [OFF_IN.format("1.35")] == stop_signal(project)
+    assert "release: Kubernetes 1.35" in project.notices
+
+
+def test_setting_that_contradicts_the_source_is_reported(tmp_path):
+    project = opened(tmp_path, kubernetes(36), release="1.35")
+
+    assert any("says Kubernetes 1.35, but the source is 1.36" in notice for notice in project.notices)
+
+
+def test_operators_release_is_no_kubernetes_release(tmp_path):
+    sources = save(tmp_path, kubernetes(36)), save(tmp_path, widget(size={"type": "string"}), "crd.json")
+
+    assert [OFF_IN.format("1.36")] == stop_signal(Project.from_sources(*sources, settings={"release": "1.33"}))
+
+
+@pytest.mark.slow
+def test_release_is_stored_for_a_part_of_the_document(tmp_path):
+    import_into(tmp_path, kubernetes(36, kinds=(POD, STORAGE_CLASS)), only=(parse_selector("storage.k8s.io"),))
+
+    assert "Kubernetes 1.36" == home_label(Project.load(tmp_path))
+
+
+@pytest.mark.slow
+def test_model_that_mixes_two_releases_has_none(tmp_path):
+    import_into(tmp_path, kubernetes(35, kinds=(POD, STORAGE_CLASS)))
+    document = kubernetes(36, kinds=(POD, STORAGE_CLASS))
+    result = import_into(tmp_path, document, only=(parse_selector("storage.k8s.io"),))
+
+    assert "release: Kubernetes 1.36" not in result.notices
+    assert [OFF_IN.format("1.36")] != stop_signal(Project.load(tmp_path))
+
+
+@pytest.mark.slow
+def test_label_follows_the_file_that_replaces_the_source(tmp_path):
+    documents = [save(tmp_path, kubernetes(release), f"{release}.json") for release in (35, 36)]
+    import_into(tmp_path, kubernetes(36), "kubernetes-1.36.json")
+    Project.load(tmp_path).record_history(*map(str, documents))
+    Project.load(tmp_path).import_sources(str(save(tmp_path, kubernetes(37))), name="kubernetes-1.36.json")
+
+    assert "Kubernetes 1.37" == home_label(Project.load(tmp_path))
+
+
+@pytest.mark.slow
+def test_history_that_skips_releases_gives_no_false_since(tmp_path):
+    import_into(tmp_path, kubernetes(36))
+    documents = [save(tmp_path, kubernetes(release), f"{release}.json") for release in (32, 36)]
+    Project.load(tmp_path).record_history(*map(str, documents))
+
+    assert ["beta", "since 1.34"] == shown(Project.load(tmp_path), "EnvVarSource", "fileKeyRef")[0]
+
+
+def test_release_in_the_name_of_another_apis_file_follows_too(tmp_path):
+    document = {"swagger": "2.0", "info": {"title": "Zoo"}, "definitions": {"Cage": {"type": "object"}}, "paths": {}}
+    import_into(tmp_path, document, "zoo-1.1.json")
+    assert "Zoo 1.1" == home_label(Project.load(tmp_path))
+
+    Project.load(tmp_path).import_sources(str(save(tmp_path, document, "zoo-1.2.json")), name="zoo-1.1.json")
+    assert "Zoo 1.2" == home_label(Project.load(tmp_path))
+
+
+@pytest.mark.slow
+def test_model_without_a_stored_release_gets_true_stages_and_passes_the_check(tmp_path):
+    settings = "sources: {api: swagger.json}\nhide: [PodSpec.schedulingGroup]"
+    write_files(tmp_path, {"apiglot.yml": settings})
+    save(tmp_path, kubernetes(36))
+    Project.load(tmp_path).import_sources()
+    header = tmp_path / "model/api.yaml"
+    assert "  version: '1.36'\n" in header.read_text()
+    header.write_text(header.read_text().replace("  version: '1.36'\n", ""))
+
+    assert [OFF_IN.format("1.36")] == stop_signal(Project.load(tmp_path))
+    assert "source-changed" not in run("--project", tmp_path, "check").stdout
+
+
+@pytest.mark.slow
+def test_openapi_v3_is_recognized_from_one_group(data, tmp_path):
+    copy = tmp_path / "apps.json"
+    copy.write_bytes((data / "openapi/kubernetes-1.35-v3/apis_apps_v1.json").read_bytes())
+
+    assert "release: Kubernetes 1.35" in Project.from_sources(copy).notices
