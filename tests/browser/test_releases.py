@@ -57,10 +57,11 @@ def test_release_in_the_url_applies_to_rows_that_open_later_and_to_the_filter(ta
     expect(row(page, "spec.containers.lifecycle.preStop")).to_be_visible()
     expect(row(page, "spec.containers.lifecycle.stopSignal")).to_have_count(0)
 
-    page.get_by_label("Filter fields").fill("podGroupName")
-    expect(page.locator(".fields-empty")).to_be_visible()
+    page.get_by_label("Filter fields").fill("schedul")
+    expect(page.locator(".found > [data-path='spec.schedulingGates']")).to_be_visible()
+    expect(row(page, "spec.schedulingGroup")).to_have_count(0)
     choose(page, "All fields")
-    expect(row(page, "spec.schedulingGroup.podGroupName")).to_be_visible()
+    expect(row(page, "spec.schedulingGroup")).to_be_visible()
 
 
 def test_selected_field_names_its_gate_once(tab):
