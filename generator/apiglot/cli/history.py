@@ -13,7 +13,7 @@ from apiglot.output import format_count
 @click.option("--match", metavar="GLOB", help="Use only the version tags that match, such as 'v*.0'.")
 @click.pass_obj
 def history(run: Run, tags: tuple[str, ...], match: str | None) -> None:
-    """Record the API changes of past releases from git tags or documents.
+    """Record the changes of past releases from tags or documents.
 
     Each tag is compared with the one before it, for the 'What changed' page. By default, all version tags except
     pre-releases are used. For a tag without a model, the `sources` of apiglot.yml are read at that tag.
