@@ -216,6 +216,8 @@ class Entry(Record, frozen=True, kw_only=True):
     """Set if the schema marks a field as write-only or read-only."""
     requirements: FieldRequirements | None = None
     """What a YAML fragment with this field must respect."""
+    unusable_in: tuple[str, ...] = ()
+    """The Kubernetes releases that lack the field, or have it off by default."""
     responses: tuple[Link, ...] = ()
     """The other responses that have the same header: each status, with the anchor that the header has for it."""
 
@@ -436,6 +438,10 @@ class Column(Record, frozen=True, kw_only=True):
     """True when kubectl prints it with `-o wide` alone."""
 
 
+Comments = tuple[tuple[str, tuple[Link | TypeWord, ...]], ...]
+"""The English of each comment that Apiglot wrote in a manifest, with the names and UI strings that it consists of."""
+
+
 class Example(Record, frozen=True, kw_only=True):
     """A manifest of a kind."""
 
@@ -448,6 +454,8 @@ class Example(Record, frozen=True, kw_only=True):
     """Whether it contains placeholders in angle brackets."""
     skeleton: str = ""
     """The fields that a manifest can have, as YAML with their types as comments; empty for a kind without any."""
+    manifest_comments: Comments = ()
+    skeleton_comments: Comments = ()
 
 
 class PathFacts(Record, frozen=True, kw_only=True):
@@ -628,6 +636,8 @@ class GroupRow(Record, frozen=True, kw_only=True):
     kinds: tuple[Link, ...] = ()
     kind_badges: tuple[tuple[str, tuple[Badge, ...]], ...] = ()
     """The names of the kinds that have badges, with those badges."""
+    order: int = 0
+    """The group's `order` setting. Groups with the same value are sorted by title."""
 
 
 class LegendRow(Record, frozen=True, kw_only=True):

@@ -16,7 +16,7 @@ from apiglot.i18n.passages import Match, describe_case, digest_text
 from apiglot.i18n.sentences import pair_sentences
 
 TITLES_FILE = "titles.yaml"
-"""The titles that Apiglot gives to the groups of Kubernetes, by their English."""
+"""The titles that Apiglot gives to the groups of Kubernetes, by their English, and to links, by `host|English`."""
 
 Passage = dict[str, str]
 """The translation of one message, sentence by sentence; in one piece if the sentences do not correspond.
