@@ -72,15 +72,11 @@ class WebsiteLayout:
         return replace(usual, is_hidden=page.src_uri in {DEFINITIONS, CHANGES})
 
     def _relocate_type(self, page: ResourcePage | DefinitionPage, name: TypeName, usual: HugoLocation) -> HugoLocation:
-        stem = f"{to_kebab_case(name.name)}-{name.version}"
-        if isinstance(page, ResourcePage) and page.gvk not in self._unlistable:
-            folder = safe_segment(name.package)
-        else:
-            folder, stem = "definitions", stem if name.package == "core" else f"{stem}-{name.package}"
+        is_listed = isinstance(page, ResourcePage) and page.gvk not in self._unlistable
         group = self._groups.get(name.package, "" if name.package == "core" else name.package)
         return replace(
             usual,
-            file=f"{folder}/{safe_segment(stem)}.md",
+            file=f"{website_stem(name, is_listed=is_listed)}.md",
             is_hidden=self._owners.is_superseded(page.sections[0].definition),
             api_version=f"{group}/{name.version}".removeprefix("/"),
             anchors=map_operation_anchors(page.operations) if isinstance(page, ResourcePage) else {},
@@ -91,6 +87,14 @@ class WebsiteLayout:
         if isinstance(page, GroupPage):
             return False, True, self._group_order.get(page.group, 0), page_url(location.file)
         return location.is_hidden, page.src_uri != GROUP_VERSIONS, 0, ""
+
+
+def website_stem(name: TypeName, *, is_listed: bool) -> str:
+    """Return a type's file without its suffix. Only a kind that can be listed is in the folder of its group."""
+    stem = f"{to_kebab_case(name.name)}-{name.version}"
+    if is_listed:
+        return f"{safe_segment(name.package)}/{safe_segment(stem)}"
+    return "definitions/" + safe_segment(stem if name.package == "core" else f"{stem}-{name.package}")
 
 
 def _keep_former_addresses(

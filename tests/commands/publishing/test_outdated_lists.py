@@ -8,6 +8,7 @@ import yaml
 from apiglot import Project
 from apiglot.ownership import read_record
 
+from tests.commands.publishing.test_website_layout import describe_api
 from tests.installed_commands import ROOT
 from tests.small_sources import write
 
@@ -134,8 +135,17 @@ def test_the_unlisted_pages_of_a_removed_kind_are_removed(project, remove):
             describe_shared_types(),
             "hugo/definitions/job-spec-v1-batch.md",
         ),
+        (
+            describe_api(
+                {"harbour.v1.Buoy": [], "harbour.v1.Review": [], "core.v1.Pod": []},
+                listable=["harbour.v1.Buoy", "core.v1.Pod"],
+                creatable=["harbour.v1.Review"],
+            ),
+            describe_api({"core.v1.Pod": []}, listable=["core.v1.Pod"]),
+            "hugo/definitions/review-v1-harbour.md",
+        ),
     ],
-    ids=["subpages", "inline types", "shared types"],
+    ids=["subpages", "inline types", "shared types", "kubernetes.io"],
 )
 def test_no_unlisted_page_of_a_removed_part_is_left_in_any_layout(project, before, after, page):
     import_text(project, before)

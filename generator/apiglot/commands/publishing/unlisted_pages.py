@@ -14,13 +14,16 @@ from pathlib import Path
 from apiglot.config import Output
 from apiglot.document.inline_types import shared_page_stem
 from apiglot.document.splitting import make_slugs
+from apiglot.document.website.names import parse_type_name
 from apiglot.file_plan import is_generated_page, read_tree
 from apiglot.model.api import Api
 from apiglot.model.paths import Stems, former_operation_stem, operation_stem
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.forwarding import is_forwarding_page
+from apiglot.writers.website_layout import website_stem
 
 _FIXED_STEMS = ("changes", "discovery")
+_WEBSITE_STEMS = ("discovery-endpoints", "group-versions")
 _INDEX_NAMES = ("index.md", "_index.md")
 _SUBPAGE_TITLE = re.compile(r"^title: [\"']?\S+ (?P<field>[^\s\"']+)", re.MULTILINE)
 _TYPE_IN_GROUP = re.compile(r"definitions/(?P<group>[^-]+)-(?P<name>.+)-(?P<version>v\d\w*)")
@@ -41,10 +44,10 @@ def find_unlisted_exports(
     if not pages:
         return {}
     stems = _list_stems(project)
-    folders = {stem.partition("/")[0] for stem in stems} | {group.folder for group in project.imported.groups}
     if output.format == "hugo":
-        stems.update(filter(None, map(_rename_for_hugo, tuple(stems))))
-    elif output.by == "group":
+        stems |= {*filter(None, map(_rename_for_hugo, stems)), *_iter_website_stems(project.imported)}
+    folders = {stem.partition("/")[0] for stem in stems} | {group.folder for group in project.imported.groups}
+    if output.format == "markdown" and output.by == "group":
         stems |= folders
     recognized = set(recognize())
     unlisted = {}
@@ -88,6 +91,15 @@ def _rename_for_hugo(stem: str) -> str:
         return ""
     group = "" if parts["group"] == "core" else f"-{parts['group']}"
     return f"definitions/{parts['name']}-{parts['version']}{group}"
+
+
+def _iter_website_stems(api: Api) -> Iterator[str]:
+    """Yield the stems that the pages of Kubernetes' own API can have in the layout of kubernetes.io."""
+    yield from _WEBSITE_STEMS
+    for full_name in (*(definition.name for definition in api.definitions()), *(page.type for page in api.former)):
+        if name := parse_type_name(full_name):
+            yield website_stem(name, is_listed=True)
+            yield website_stem(name, is_listed=False)
 
 
 def _list_stems(project: ProjectState) -> set[str]:
