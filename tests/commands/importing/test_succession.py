@@ -11,6 +11,7 @@ from apiglot import Project
 from tests.small_sources import FAN, LAMP, rest_document, write
 
 LOCATION = crc32(b"../crds")
+PROBES = ("/healthz", "/api/ready", "/metrics")
 OVEN = LAMP.replace("Lamp", "Oven").replace("lamp", "oven")
 
 
@@ -107,7 +108,7 @@ def test_the_replacement_is_reported_and_tracked_from_release_to_release(project
 def test_the_next_version_of_a_rest_api_is_recognized_under_any_name(run):
     run({"shop.json": rest_document("/a", "/b", "/c")})
 
-    result = run({"download (1).json": rest_document("/a", "/b", "/d")})
+    result = run({"download (1).json": rest_document("/a", "/b", "/d", info={"title": "Shop", "version": "2"})})
 
     assert [operation.path for operation in result.api.discovery] == ["/a", "/b", "/d"]
 
@@ -131,8 +132,13 @@ def test_a_moved_folder_keeps_its_source(project):
         ({"api-1.0.yaml": LAMP}, {"api-2.0.yaml": FAN}),
         ({"all.yaml": bundle(LAMP, FAN, OVEN)}, {"patched.yaml": LAMP}),
         ({"shop-1.0.json": rest_document("/v1/a", "/ok")}, {"shop-2.0.json": rest_document("/v2/a", "/ok")}),
+        ({"admin.json": rest_document("/a", "/b", "/users")}, {"public.json": rest_document("/a", "/b")}),
+        (
+            {"orders.json": rest_document(*PROBES, "/orders", title="FastAPI")},
+            {"users.json": rest_document(*PROBES, "/users", info={"title": "FastAPI", "version": "2"})},
+        ),
     ],
-    ids=["api versions", "other kinds", "one kind of several", "other paths"],
+    ids=["api versions", "other kinds", "one kind of several", "other paths", "editions", "only probes in common"],
 )
 def test_a_document_that_stands_beside_another_removes_nothing(run, old, new):
     run(old)
@@ -141,6 +147,45 @@ def test_a_document_that_stands_beside_another_removes_nothing(run, old, new):
 
     assert list_names(result) == sorted((*old, *new))
     assert not [notice for notice in result.notices if notice.startswith("removed:")]
+
+
+def test_a_part_of_a_missing_file_does_not_replace_it(project):
+    write(project, {"generated.yaml": bundle(LAMP, FAN), "patched.yaml": LAMP})
+    Project.load(project).import_sources(project / "generated.yaml")
+    (project / "generated.yaml").unlink()
+
+    assert list_kinds(Project.load(project).import_sources(project / "patched.yaml")) == {"Lamp/v1", "Fan/v1"}
+
+
+def test_standard_input_is_no_moved_file(apiglot, project):
+    write(project, {"generated.yaml": bundle(LAMP, FAN, OVEN)})
+    Project.load(project).import_sources(project / "generated.yaml")
+    (project / "generated.yaml").unlink()
+
+    result = apiglot("--project", project, "import", "-", stdin=bundle(LAMP, FAN))
+
+    assert result.exit_code == 0
+    assert "removed:" not in result.output
+
+
+def test_a_renamed_file_does_not_replace_the_other_files_of_its_source(project):
+    write(project, {"a.yaml": bundle(LAMP, OVEN), "b.yaml": FAN})
+    Project.load(project).import_sources(project / "a.yaml", project / "b.yaml", name="home")
+    (project / "a.yaml").rename(project / "c.yaml")
+
+    assert "Fan/v1" in list_kinds(Project.load(project).import_sources(project / "c.yaml"))
+
+
+@pytest.mark.parametrize(
+    ("second", "kinds"), [("first/standard/crds", {"Lamp/v1", "Fan/v1"}), ("clone/experimental/crds", {"Lamp/v1"})]
+)
+def test_a_folder_of_another_repository_is_known_by_its_path_there(project, tmp_path, second, kinds):
+    write(tmp_path, {"first/experimental/crds/all.yaml": bundle(LAMP, FAN), f"{second}/all.yaml": LAMP})
+    for checkout in ("first", second.partition("/")[0]):
+        git(tmp_path / checkout, "init")
+    Project.load(project).import_sources(tmp_path / "first/experimental/crds")
+
+    assert list_kinds(Project.load(project).import_sources(tmp_path / second)) == kinds
 
 
 def test_a_name_keeps_two_releases_apart(run):

@@ -7,13 +7,13 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
-from pathlib import PurePosixPath
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.commands.importing.tracking import list_missing_sources, list_tracked_sources
-from apiglot.model.api import Api
+from apiglot.commands.importing.origins import Origin, read_origins
+from apiglot.commands.importing.tracking import is_in_repository, list_tracked_sources, list_vanished_sources
+from apiglot.model.api import Api, Source
 from apiglot.sources import Document, Selector
 from apiglot.workspace.state import ProjectState
 
@@ -21,6 +21,9 @@ _RELEASE = re.compile(r"[-_. ]?v?\d+(?:[-_.]\d+)+(?:-?(?:alpha|beta|rc)\.?\d*)?"
 """`-1.37`, `_v2.0.1-rc.1` or a date, but not the API version `v2`."""
 _NUMBER = re.compile(r"[-_. ]?\(?v?\d+\)?", re.IGNORECASE)
 _EXTENSION = re.compile(r"\.(?:json|ya?ml)\Z", re.IGNORECASE)
+_HALF = 0.5
+_PROBE = re.compile(r"/(?:(?:health|live|read[iy]|startup)(?:z|ness|check)?|metrics|ping|status|version|info)/?\Z")
+"""The end of a request that unrelated services have in common."""
 
 
 class _Content(NamedTuple):
@@ -29,7 +32,7 @@ class _Content(NamedTuple):
     kinds: frozenset[tuple[str, str]]
     items: frozenset[object]
     """The kinds with their versions; without kinds the operations, and without those the types."""
-    title: str
+    source: Source | None
 
 
 class Succession:
@@ -39,7 +42,7 @@ class Succession:
         self._project = project
         self._documents = documents
         self._tracked = list_tracked_sources(project)
-        self._missing = list_missing_sources(project)
+        self._vanished = list_vanished_sources(project)
         stored = [source.name for source in project.imported.sources]
         names = {document.source for document in documents}
         self._new = sorted({document.source for document in documents if document.location}.difference(stored))
@@ -74,31 +77,46 @@ class Succession:
     def _continues(self, new: str, old: str, before: _Content, after: _Content) -> bool:
         shared = len(before.items & after.items)
         keeps_most = 2 * shared > len(before.items)
-        if old in self._missing or self._has_like_name(new, old, _RELEASE):
-            # A release can move every kind to another version.
-            return keeps_most or 2 * len(before.kinds & after.kinds) >= len(before.kinds) > 0
+        # A release can move every kind to another version.
+        kept_kinds = len(before.kinds & after.kinds) / max(len(before.kinds), 1)
+        documents = [document for document in self._documents if document.source == new]
+        has_moved = old in self._vanished and all(document.path for document in documents)
+        if self._has_like_name(new, old, _RELEASE) or (has_moved and self._shares_a_file(documents, old)):
+            return keeps_most or kept_kinds >= _HALF
+        if has_moved:
+            return keeps_most or kept_kinds > _HALF
         # Files such as `kettle-v1.yaml` and `kettle-v2.yaml` may stand side by side, so the versions have to agree.
-        has_same_title = bool(before.title) and before.title == after.title
-        is_alike = has_same_title or self._has_like_name(new, old, _NUMBER)
+        is_alike = _is_other_release(before.source, after.source) or self._has_like_name(new, old, _NUMBER)
         return is_alike and keeps_most and 2 * shared > len(after.items)
+
+    def _shares_a_file(self, documents: Sequence[Document], old: str) -> bool:
+        files = read_origins(self._project).get(old, Origin()).files
+        return any(document.member in files for document in documents)
 
     def _has_like_name(self, new: str, old: str, number: re.Pattern[str]) -> bool:
         """Return whether a name differs from that of a source, or of its files, only in its numbers."""
         names = [old, *self._tracked.get(old, ())]
-        spellings = {new, *(document.location for document in self._documents if document.source == new)}
+        locations = {document.location for document in self._documents if document.source == new}
+        spellings = {new, *locations}
         if old not in self._tracked:
-            # Its name may start with that of someone's checkout. But `standard/crds` and `experimental/crds` are two
-            # sources for as long as both are known to exist.
-            names, spellings = [PurePosixPath(old).name], {PurePosixPath(new).name}
+            # The name of a folder can start with that of someone's checkout.
+            names.append(old.split("/", 1)[-1])
+            if not any(is_in_repository(self._project, location) for location in locations):
+                spellings.add(new.split("/", 1)[-1])
         stripped = {_strip_numbers(name, number) for name in names}
         return any(_strip_numbers(spelling, number) in stripped for spelling in spellings)
 
     def describe(self, names: dict[str, str]) -> Iterator[str]:
         """Yield a line for each replaced source, and one more if the settings would undo the replacement."""
         for new, old in names.items():
-            yield f"replaced: the source {old} with {new}; to keep both, import with --source NAME"
+            yield f"replaced: the source {old} with {new}; to keep both, import each with its own --source"
             if path := self._project.config.sources.get(old):
                 yield f"warning: apiglot.yml still reads {old} from {path}; change it, or the next import undoes this"
+
+
+def _is_other_release(old: Source | None, new: Source | None) -> bool:
+    """The public and the internal edition of an API have the same title too, but also the same version."""
+    return bool(old and new and old.title and old.title == new.title and old.version != new.version)
 
 
 def _strip_numbers(name: str, number: re.Pattern[str]) -> str:
@@ -113,9 +131,10 @@ def _keep_unambiguous(pairs: Sequence[tuple[str, str]]) -> dict[str, str]:
 def _describe_content(api: Api, source: str) -> _Content:
     kinds = [page.gvk for page in api.resources if page.source == source]
     requests = [operation.request for operation in api.discovery if operation.source == source]
+    specific = [request for request in requests if not _PROBE.search(request)]
     types = [page.definitions[0].name for page in api.common if page.source == source]
     return _Content(
         kinds=frozenset((kind.group, kind.kind) for kind in kinds),
-        items=frozenset(kinds or requests or types),
-        title=next((each.title for each in api.sources if each.name == source), ""),
+        items=frozenset(kinds or specific or requests or types),
+        source=next((each for each in api.sources if each.name == source), None),
     )

@@ -21,7 +21,7 @@ def list_tracked_sources(project: ProjectState) -> dict[str, tuple[str, ...]]:
     recorded = {
         name: origin.paths
         for name, origin in read_origins(project).items()
-        if name in in_model and origin.paths and all(_is_in_repository(project, each) for each in origin.paths)
+        if name in in_model and origin.paths and all(is_in_repository(project, each) for each in origin.paths)
     }
     return dict(sorted((recorded | {name: (path,) for name, path in project.config.sources.items()}).items()))
 
@@ -33,6 +33,12 @@ def list_missing_sources(project: ProjectState) -> dict[str, str]:
         for name, paths in list_tracked_sources(project).items()
         if (missing := [each for each in paths if not _exists(project.root, each)])
     }
+
+
+def list_vanished_sources(project: ProjectState) -> set[str]:
+    """Return the tracked sources of which no path is left."""
+    tracked = list_tracked_sources(project)
+    return {name for name, paths in tracked.items() if not any(_exists(project.root, each) for each in paths)}
 
 
 def can_import(project: ProjectState) -> bool:
@@ -84,13 +90,14 @@ def find_trackable_paths(
         relative = Path(os.path.relpath(path, project.root.resolve())).as_posix() if path else ""
         found.setdefault(document.source, set()).add(relative)
     return {
-        name: tuple(sorted(paths)) if all(_is_in_repository(project, each) for each in paths) else ()
+        name: tuple(sorted(paths)) if all(is_in_repository(project, each) for each in paths) else ()
         for name, paths in found.items()
         if name not in project.config.sources
     }
 
 
-def _is_in_repository(project: ProjectState, path: str) -> bool:
+def is_in_repository(project: ProjectState, path: str) -> bool:
+    """Return whether a path, relative to the project, is inside the project or its git repository."""
     top = project.root.resolve().joinpath(*[".."] * path_in_repository(project.root).count("/")).resolve()
     return bool(path) and Path(os.path.realpath(project.root / path)).is_relative_to(top)
 
