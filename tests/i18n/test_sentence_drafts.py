@@ -1,5 +1,6 @@
 """Sentences that are already translated start the draft of another message."""
 
+import polib
 import pytest
 from apiglot.i18n.sentences import join_sentences, pair_sentences
 
@@ -120,3 +121,16 @@ def test_sentences_without_spaces_between_them_are_paired_and_joined():
 
     assert pairs == [("The lamp is lit.", "灯亮着。"), ("It is hot.", "它很热。")]
     assert join_sentences(["灯亮着。", "It is hot.", "它很热。"]) == "灯亮着。It is hot. 它很热。"
+
+
+def test_an_editor_that_wraps_comments_leaves_nothing_of_the_note(tmp_path):
+    english = "Cannot be updated. The shade is green."
+    project = make_project(tmp_path, "en,uk", {"shade": english})
+    saved = polib.pofile(str(po_file(project, "uk")), wrapwidth=76)
+    assert saved.find(english).fuzzy
+    saved.find(english).flags.remove("fuzzy")
+    saved.save()
+
+    run(project, "update")
+
+    assert read_entries(project, "uk")[english].notes == ""

@@ -93,8 +93,9 @@ def _compose_draft(entry: Entry, sentences: Sequence[Sentence]) -> Entry:
     if not known or (not is_complete and sum(len(sentence.english.split()) for sentence in known) < _MIN_KNOWN_WORDS):
         return entry
     msgstr = join_sentences([_end_like_english(sentence) for sentence in sentences])
-    origin = "Some are built in and model-written. " if any(sentence.is_built_in for sentence in known) else ""
-    note = f"{SENTENCE_DRAFT}{checksum_text(msgstr)}. {origin}Check that they fit here."
+    # The note fits on one line, because the second half of a wrapped one would pass for a translator's comment.
+    origin = ", some model-written" if any(sentence.is_built_in for sentence in known) else ""
+    note = f"{SENTENCE_DRAFT}{checksum_text(msgstr)}{origin}. Check the fit."
     return replace(entry, msgstr=msgstr).as_fuzzy().with_notes(note, "" if is_complete else INCOMPLETE)
 
 
