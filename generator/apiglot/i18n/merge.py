@@ -271,7 +271,7 @@ class _LocaleMerge:
 
     def _inherit_built_in(self, message: Message) -> bool:
         """Give a message the built-in translation that its field had, so that the translator can revise it."""
-        for key, _, others in self._succession.new.get(message.key, ()):
+        for key, _, others in self._succession.list_predecessors(message.key):
             texts = {
                 each: self._succession.find_earlier_text(self._locale, message.key, each) for each in (key, *others)
             }
