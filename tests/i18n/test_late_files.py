@@ -1,6 +1,7 @@
 """A PO file that a translator returns after the English changed is outdated work, whichever release wrote it."""
 
 import re
+import subprocess
 
 import polib
 import pytest
@@ -106,3 +107,32 @@ def test_a_file_of_a_later_release_is_refused_and_left_alone(lamps):
 
     assert "light.po: has catalog format 99" in run(lamps, "update", code=3)
     assert file.read_text(encoding="utf-8") == later
+
+
+def git(project, *words):
+    identity = ("-c", "user.name=Test", "-c", "user.email=test@example.org")
+    return subprocess.run(["git", *identity, *words], cwd=project, check=False, capture_output=True).returncode
+
+
+@pytest.mark.parametrize("resolution", ["--theirs", "--union"])
+@pytest.mark.parametrize("width", [0, 60])
+def test_git_does_not_join_the_new_english_with_a_translation_of_the_old(tmp_path, width, resolution):
+    old = "The heat must not exceed the limit that the maker prints on the label under the base of the lamp."
+    new = old.replace("must not", "is to")
+    german = "Die Hitze darf die Grenze nicht überschreiten, die der Hersteller auf das Etikett unter dem Fuß druckt."
+    project = make_project(tmp_path, "en,de", {"heat": old})
+    file, base, branch = po_file(project, "de"), tmp_path / "base.po", tmp_path / "branch.po"
+    catalog = polib.pofile(str(file), wrapwidth=width)
+    catalog.save(str(file))
+    catalog.save(str(base))
+    catalog.find(old).msgstr = german
+    catalog.save(str(branch))
+    run(project, "import", write_crd(project, {"heat": new}), "--update")
+    assert polib.pofile(str(file)).find(new).msgstr == ""
+
+    assert git(project, "merge-file", "--stdout", file, base, branch) == 1, "one conflict"
+    git(project, "merge-file", resolution, file, base, branch)
+    run(project, "update")
+
+    entry = read_entries(project, "de")[new]
+    assert (entry.state, entry.previous, entry.msgstr) == ("outdated", old, german)

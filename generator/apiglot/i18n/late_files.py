@@ -39,9 +39,12 @@ def find_late_predecessors(
             continue
         expected = (message.key for message in descriptions if message.domain == catalog.domain)
         missing = [key for key in expected if key in known and key not in catalog.by_key]
-        if missing or not usual.issuperset(catalog.by_key):
-            for key, predecessor in _match_late_file(catalog, descriptions, missing):
-                found.setdefault(key, []).append(predecessor)
+        strays = [key for key in catalog.by_key if key not in usual]
+        pairs = list(_match_late_file(catalog, descriptions, missing)) if missing or strays else []
+        if strays and not (missing or pairs):
+            pairs = list(_match_combined_file(catalog, descriptions, strays))
+        for key, predecessor in pairs:
+            found.setdefault(key, []).append(predecessor)
     return found
 
 
@@ -61,6 +64,21 @@ def _match_late_file(
     # A comment names only the first of the fields that share a text, and some tools drop comments.
     translated = [key for key, entry in catalog.by_key.items() if has_own_text(entry) and FLAG not in entry.flags]
     for key, old_key in find_closest((key for key in missing if key not in matched), translated):
+        yield key, Predecessor(old_key, fields[key])
+
+
+def _match_combined_file(
+    catalog: Catalog, messages: Sequence[Message], strays: Sequence[MessageKey]
+) -> Iterator[tuple[MessageKey, Predecessor]]:
+    """Yield the predecessors in a file that has the old and the new entries, as after a conflict that kept both."""
+    entries = catalog.by_key
+    fields = {
+        message.key: message.paths[0].field
+        for message in messages
+        if message.key in entries and not has_own_text(entries[message.key])
+    }
+    translated = (key for key in strays if has_own_text(entries[key]) and FLAG not in entries[key].flags)
+    for old_key, key in find_closest(translated, fields):
         yield key, Predecessor(old_key, fields[key])
 
 

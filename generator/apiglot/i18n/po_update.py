@@ -9,17 +9,18 @@ from apiglot.i18n.catalogs import PLACEHOLDER_FLAG
 from apiglot.i18n.entries import Catalog, Entry
 from apiglot.i18n.formats import read_format
 from apiglot.i18n.headers import header_problems
-from apiglot.i18n.po import format_entry, format_po, header_entry, read_po
+from apiglot.i18n.po import format_entry, format_po, header_entry, quote, read_po
 from apiglot.i18n.po_syntax import parse_entries
 from apiglot.i18n.po_wrapping import Wrapping
+from apiglot.i18n.texts import ARCHIVE
 
 
 def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     """Return the new content of a PO file.
 
-    If no message changed, and the file records the current format, that is the existing content.
-    Otherwise the header and every unchanged entry keep their
-    text, and the other entries follow the file's line wrapping.
+    If no message changed, and the file records the current format, that is the existing content. Otherwise the header
+    and every unchanged entry keep their text. The other entries follow the file's line wrapping, except those that
+    may have replaced another.
 
     Raises:
         CatalogError: The existing content cannot be parsed.
@@ -41,9 +42,22 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
 
     text = existing.decode("utf-8-sig").replace("\r\n", "\n")
     texts, wrapping = _split_entries(text), Wrapping(text)
-    return "\n".join(
-        texts.get(_content(each)) or format_entry(each, wrapping.format_string) for each in entries
-    ).encode()
+    has_lost_entries = catalog.domain != ARCHIVE and not old.by_key.keys() <= catalog.by_key.keys()
+
+    def format_changed(entry: Entry) -> str:
+        may_be_successor = has_lost_entries and entry.msgid and entry.key not in old.by_key and not entry.translated
+        return format_entry(entry, _format_for_conflict if may_be_successor else wrapping.format_string)
+
+    return "\n".join(texts.get(_content(each)) or format_changed(each) for each in entries).encode()
+
+
+def _format_for_conflict(keyword: str, text: str) -> list[str]:
+    """Format a string so that it shares no line with the wrapped entry that had the earlier English.
+
+    A wrapped translation starts with the line `msgstr ""`. If that line stayed, Git would see no conflict between a
+    new msgid above it and a branch's translation of the old one below it, and would join the two.
+    """
+    return [f"{keyword} {quote(text)}" if text else f'{keyword}  ""']
 
 
 def differ_only_in_hints(before: bytes, after: bytes) -> bool:
