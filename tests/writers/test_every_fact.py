@@ -67,12 +67,15 @@ LAYOUT = [
     "ReferencePage.changes",
     "ReferencePage.tags",
     "ReferencePage.featured",
+    "GroupRow.order",
 ]
 """Attributes that control links and presentation."""
 RESTATED = [
     "default_json",
     "rbac_verbs",
     "placeholders",
+    "manifest_comments",
+    "skeleton_comments",
     "reason",
     "column_names",
     "plural",
@@ -91,6 +94,7 @@ RESTATED = [
     "Value.link",
     "Entry.requirements",
     "Entry.responses",
+    "Entry.unusable_in",
     "ParameterGroup.fields",
     "ParameterGroup.title",
     "TypeText.brief",

@@ -101,6 +101,10 @@ def check_terms(pair: Pair, context: Context) -> Iterator[Hit]:
         # A kind may stay Latin: `Node` in the middle of a Ukrainian sentence.
         if written[:1].isupper() and written.rstrip("s") in pair.entry.msgstr:
             continue
+        local_names = context.kind_names.find(translation.prose)
+        if not forbidden and any(name.replace(" ", "") in kind.lower() for kind, _ in local_names):
+            # "Persistent volume" may become the name of the kind, which need not have the words of the term.
+            continue
         if forbidden:
             place = forbidden.span()
             yield hit("term-forbidden", *place, word=forbidden[0], term=written, recommended=rows.recommended)._replace(
@@ -166,4 +170,11 @@ def check_unlisted_terms(msgids: Iterable[str], context: Context) -> Iterator[Hi
 def find_glossary_terms(msgid: str, context: Context) -> list[Term]:
     """Return the glossary rows, built-in ones included, that recommend a translation for a term in an English text."""
     names = context.index(TermIndex).terms(msgid)
-    return [row for row in context.glossary.terms if row.terms and row.pos != "kind" and _normalize_term(row) in names]
+    words = split_english_words(msgid).written
+
+    def is_mentioned(row: Term) -> bool:
+        if row.pos != "kind":
+            return _normalize_term(row) in names
+        return bool(context.kind_names) and any(form in words for form in _inflect_english(row.en))
+
+    return [row for row in context.glossary.terms if row.terms and is_mentioned(row)]

@@ -51,7 +51,12 @@
 
     /** The badges that advise against using the field. */
     get cautions() {
-      return this.field.badges.filter((badge) => ["alpha", "deprecated"].includes(badge.id));
+      return this.field.badges.filter((badge) => ["alpha", "deprecated", "off-by-default"].includes(badge.id));
+    }
+
+    /** The lines about the feature gates that the field and its kind need. */
+    get gates() {
+      return [this.#schema.gates, this.field.gates].flatMap((gates) => gates ?? []);
     }
 
     /** The labels as elements, for copies of the example.js of 0.2.0. */
