@@ -90,6 +90,9 @@ properties: {a: STR} | properties: {a: STR}, unevaluatedProperties: false | brea
 type: integer, minimum: 1, maximum: 5 | type: integer, minimum: 10, maximum: 50 | breaking | breaking
 type: string, nullable: true | type: string, nullable: true, default: null | compatible | compatible
 type: string, nullable: true, default: a | type: string, nullable: true, default: null | breaking | compatible
+properties: {a: {type: boolean}} | properties: {a: {type: boolean, default: false}} | may-break | compatible
+properties: {a: {type: integer, default: 1}} | properties: {a: {type: integer, default: 2}} | breaking | compatible
+type: string, pattern: '' | type: string, pattern: '^[a-z]+$' | breaking | compatible
 """  # noqa: E501 - a table
 
 
@@ -100,6 +103,27 @@ def test_a_discriminator_or_raw_keyword(old, new, in_request, in_response):
     assert [in_request, in_response] == judge_in_each_direction(
         *(f"a/json: {{schema: {{{each}}}}}" for each in sources)
     )
+
+
+QUERY_CHANGES = """
+type: [string, integer] | schema: {type: array, items: STR} | compatible
+type: [boolean, number] | schema: STR | compatible
+type: integer | schema: {type: array, items: INT} | compatible
+type: string | schema: {type: array, items: INT} | breaking
+type: integer | schema: {type: array, items: {type: integer, minimum: 5}} | breaking
+type: string | schema: {type: array, items: {type: string, enum: [a]}} | breaking
+type: string | schema: {type: array, items: STR, minItems: 2} | breaking
+type: string | schema: {type: array, items: STR}, explode: false | breaking
+"""
+
+
+@pytest.mark.parametrize(("old", "new", "effect"), parse_table(QUERY_CHANGES))
+def test_a_query_value_is_judged_as_the_text_that_is_sent(old, new, effect):
+    def build(keys):
+        operation = {"parameters": [{"name": "shop", "in": "query", **schema(keys)}]}
+        return api(document({"openapi": "3.1.0", "paths": {"/lamps": {"get": operation}}}))
+
+    assert effect == worst_effect(find_changes(build(f"schema: {{{old}}}"), build(new)))
 
 
 @pytest.mark.parametrize("path", sorted(PAIRS.glob("rest-*.yaml")), ids=lambda path: path.stem)

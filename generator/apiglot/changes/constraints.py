@@ -124,7 +124,9 @@ def _compare_uniqueness(_base: Facts, revision: Facts, location: Location) -> It
 def _compare_patterns(base: Facts, revision: Facts, location: Location) -> Iterator[Change]:
     """Look for a string that a request can no longer send. A CRD gets a whole manifest from `counterexamples`."""
     change = location.compare_optional("pattern", base.pattern, revision.pattern)
-    is_open = change.effect == "may-break" and base.pattern and revision.pattern
+    if base.pattern == "" and change.effect == "may-break" and location.direction == "response":
+        change = classify(change, "response-only")  # The empty pattern allowed every string.
+    is_open = change.effect == "may-break" and base.pattern is not None and revision.pattern
     is_sent = location.direction in ("request", "both")
     if is_open and is_sent and (text := find_refused_string(location.context)) is not None:
         change = classify(replace(change, detail=f"{Json(text)} no longer matches"), "proven")

@@ -142,7 +142,9 @@ def _judge_default(change: Change, context: Context) -> str:
     if is_built_in(change.type) and not any(each.value for each in (old, new) if isinstance(each, Json)):
         return "equivalent"  # Only some Kubernetes documents state Go's zero values.
     was_required = getattr(context.old.declared_facts, "required", False)
-    return "implied" if was_required and not (context.is_crd and context.old.has_default) else ""
+    if was_required and not (context.is_crd and context.old.has_default):
+        return "implied"
+    return "newly-stated" if change.direction and old in (UNSET, Json(None)) else ""
 
 
 def normalize_json(value: Json) -> str:

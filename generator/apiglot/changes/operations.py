@@ -24,8 +24,8 @@ from apiglot.changes.nodes import Node
 from apiglot.changes.rules import classify
 from apiglot.changes.schemas import FIELD, SchemaComparer
 from apiglot.changes.tables import Comparison, compare_records, flag_row, value_row
-from apiglot.model.api import Body, Field, Operation, Parameter, Response
-from apiglot.model.types import Array, Map, Object, Scalar
+from apiglot.model.api import Body, Facts, Field, Operation, Parameter, Response
+from apiglot.model.types import Array, IntOrString, Map, Object, OneOf, Scalar
 
 _PLACEHOLDER = re.compile(r"\{([^{}]*)\}")
 _ENCODING = {"style", "explode", "collectionFormat"}
@@ -195,7 +195,9 @@ def _compare_schemas(base: Part, revision: Part, location: Location, models: Mod
     if base.type and revision.type:
         nodes = Node(base.type, old, models.base.definitions), Node(revision.type, new, models.revision.definitions)
         rows = FIELD if isinstance(base, Field) else PARAMETER
-        is_widened = isinstance(base, Parameter) and location.direction == "request" and _became_text(*nodes)
+        is_widened = (
+            isinstance(revision, Parameter) and location.direction == "request" and _accepts_old_text(revision, *nodes)
+        )
         for change in SchemaComparer().compare_values(old, new, location.with_schemas(*nodes), rows):
             is_harmless = is_widened and change.rule == "type-changed" and change.effect != "compatible"
             yield classify(replace(change, variant="widened"), "request-only") if is_harmless else change
@@ -208,12 +210,26 @@ def _compare_schemas(base: Part, revision: Part, location: Location, models: Mod
         yield from compare_descriptions(old, new, location)
 
 
-def _became_text(old: Node, new: Node) -> bool:
-    """Return whether a parameter now accepts any string. Numbers and booleans were always sent as text."""
+def _accepts_old_text(parameter: Parameter, old: Node, new: Node) -> bool:
+    """Return whether a parameter still accepts every old value. Numbers and booleans were always sent as text."""
     if isinstance(old.type, Array) and isinstance(new.type, Array) and not (old.names or new.names):
         old, new = old.item, new.item
+    elif isinstance(new.type, Array) and parameter.serialization == ("form", True):
+        # `shop=1` is also a list of one item.
+        fewest, most = new.size_range
+        if not fewest <= 1 <= most or new.facts.enum or new.facts.other_rules:
+            return False
+        new = new.item
+        if old.scalar and new.type == old.type and new.inline_facts() == Facts():
+            return True
     is_restricted = new.facts.enum or new.facts.pattern or new.facts.other_rules or new.size_range != (0, math.inf)
-    return bool(old.scalar) and new.type == Scalar("string") and not is_restricted
+    return _is_single_value(old) and new.type == Scalar("string") and not is_restricted
+
+
+def _is_single_value(node: Node) -> bool:
+    if isinstance(node.type, OneOf):
+        return all(Node(option, None, node.definitions).scalar for option in node.type.options)
+    return isinstance(node.type, Scalar | IntOrString)
 
 
 def _compare_serialization(base: Parameter, revision: Parameter, location: Location) -> Iterator[Change]:

@@ -39,6 +39,10 @@ adjustments:
   levels: [warning, warning, info]
   may_break: true
   trigger: no counterexample was found, and the old schema may already require this
+- id: newly-stated
+  levels: [warning, warning, info]
+  may_break: true
+  trigger: the server may already have used this default
 - id: proven
   levels: [error, warning, info]
   trigger: a counterexample shows the effect
