@@ -417,7 +417,8 @@ class Project(ProjectState):
         Returns:
             The report, with the classified changes in `changes`.
         """
-        from apiglot.commands.comparing.comparison import DiffRequest, run_comparison
+        from apiglot.commands.comparing.comparison import run_comparison
+        from apiglot.commands.comparing.request import DiffRequest
 
         request = DiffRequest(
             base=str(base),
@@ -432,6 +433,8 @@ class Project(ProjectState):
         from apiglot.commands.comparing.releases import record_release, shorten_base_name
         from apiglot.workspace.model_writing import plan_model
 
+        for fault in (notice for notice in report.notices if notice.reason == "base-fault"):
+            raise ModelError(f"{fault.detail}. A release needs a base without faults.", where=fault.what)
         # Readers need to know about an acknowledged change as much as about any other.
         changes = (*report.changes, *(each.change for each in report.acknowledged))
         with self.lock():

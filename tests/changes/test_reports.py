@@ -10,11 +10,15 @@ from collections import Counter
 from collections.abc import Callable
 from typing import Any
 
+import lxml.html
 import msgspec
 import pytest
 from apiglot.changes.acknowledgements import apply_acknowledgements, parse_acks
 from apiglot.changes.change import Change, Counterexample, Level
+from apiglot.changes.diff import find_changes
+from apiglot.changes.notices import Notice
 from apiglot.changes.report import FailOn, Report, count_levels, group_entries, reaches_threshold
+from apiglot.changes.report_html import render_html
 from apiglot.changes.report_json import render_json
 from apiglot.changes.report_markdown import MARKER, render_github, render_markdown
 from apiglot.changes.report_text import render_text, strip_styles
@@ -22,6 +26,7 @@ from apiglot.model.types import Json
 from apiglot.output import MAX_ANNOTATIONS
 
 from tests.changes.samples import HOSTILE, hostile, report, where
+from tests.sources.build import api, document
 
 EMPTY = Report(base="main", revision="model")
 
@@ -48,8 +53,8 @@ def test_the_report_is_as_it_was_read(name: str, rendered: Callable[[Report], st
 
 
 def test_no_changes_are_said_in_every_format():
-    assert "main to model: no changes\n" == as_text(EMPTY)
-    assert "### API changes: no changes" in render_markdown(EMPTY)
+    assert "Passed: no errors\n\nmain to model: no changes\n" == as_text(EMPTY)
+    assert "### Passed: no errors\n\n`main` → `model`: no changes" in render_markdown(EMPTY)
     assert () == render_github(EMPTY).annotations
     assert [] == json.loads(render_json(EMPTY))["changes"]
 
@@ -89,6 +94,51 @@ def test_a_text_that_changed_alike_in_many_places_is_one_entry():
 
     assert 4 == len(entry.also)
     assert {"error": 0, "warning": 0, "info": 0, "note": 1, "hidden": 0} == count_levels(places)
+
+
+def test_a_growing_enum_is_one_entry_however_many_values_and_operations():
+    def build(values):
+        response = {"description": "OK", "content": {"a/json": {"schema": {"properties": {"code": {"enum": values}}}}}}
+        paths = {f"/{name}": {"get": {"responses": {"200": response}}} for name in "abc"}
+        return api(document({"openapi": "3.1.0", "paths": paths}))
+
+    changes = tuple(find_changes(build(["old"]), build(["old", *"stuvwxyz"])))
+
+    (line,) = (
+        line for line in as_text(Report(base="a", revision="b", changes=changes)).split("\n") if "allows" in line
+    )
+    assert 24 == len(changes)
+    assert '"s", "t", "u", "v", "w", "x" and 2 more' in line
+    assert 3 == line.count(".code")
+
+
+@pytest.mark.parametrize(
+    ("levels", "reason", "fail_on", "verdict"),
+    [
+        (("error", "warning"), "", "error", "Failed: 1 API error"),
+        (("error", "warning"), "", "warning", "Failed: 1 API error, 1 API warning"),
+        (("error",), "", "none", "Passed: --fail-on is none, despite 1 API error"),
+        (("warning",), "base-empty", "error", "Passed: no errors, but the base is empty"),
+        ((), "policy-changed", "error", "Passed: no errors, but the policy changed"),
+        ((), "not-checked", "error", "Failed: 1 input not checked"),
+    ],
+)
+def test_every_format_starts_with_the_verdict_and_its_notices(levels, reason, fail_on, verdict):
+    level = "error" if reason == "not-checked" else "note"
+    notices = (Notice(reason=reason, what=HOSTILE, explanation="so beware", detail=HOSTILE, level=level),)
+    changes = tuple(change for each in levels for change in many_changes(each, 1))
+    shown = Report(base="a", revision="b", changes=changes, notices=notices if reason else (), fail_on=fail_on)
+
+    comment, page = render_markdown(shown), lxml.html.fromstring(render_html(shown)).body.text_content().strip()
+
+    for text in (as_text(shown), comment.removeprefix(f"{MARKER}\n### "), page):
+        assert text.startswith(f"{verdict}\n")
+        assert bool(reason) == ("so beware" in text.partition("field-removed")[0])
+    assert {"passed": verdict[0] == "P", "text": verdict, "fail_on": fail_on} == json.loads(render_json(shown))[
+        "verdict"
+    ]
+    assert bool(reason) == ("so beware" in as_github(shown).partition("\n")[0])
+    assert "@someone" not in outside_code(comment)
 
 
 def test_fields_that_became_required_are_an_entry_each():
@@ -158,7 +208,7 @@ def test_nothing_in_a_text_forges_markdown():
 def test_nothing_in_a_text_adds_a_cell_to_a_table():
     rows = [line for line in render_markdown(hostile()).split("\n") if line.startswith("|")]
 
-    assert {4, 7} == {row.count("|") for row in rows}
+    assert {4, 8} == {row.count("|") for row in rows}
 
 
 def test_the_comment_of_a_small_change_fits_a_screen():
@@ -349,7 +399,7 @@ def test_the_keys_of_the_json_report_are_the_promised_ones():
 
     assert {
         *("schema_version", "base", "revision", "summary", "changes", "acknowledged", "unused_acknowledgements"),
-        *("translations", "not_compared"),
+        *("translations", "not_compared", "verdict", "notices"),
     } == whole.keys()
     assert all(promised == change.keys() for change in (*whole["changes"], whole["acknowledged"][0]["change"]))
 

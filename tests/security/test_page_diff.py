@@ -23,6 +23,6 @@ def test_reports_of_lost_translations_contain_only_our_markup(hostile, tmp_path)
     page = lxml.html.fromstring(reports["html"])
     assert "pwned" in page.text_content()
     assert [] == page.xpath("//script | //img | //iframe | //svg | //body//style | //@*[starts-with(name(), 'on')]")
-    assert [] == [url for url in page.xpath("//@href") if not url.startswith(("#", "./site/", "https://"))]
+    assert [] == [url for url in page.xpath("//@href") if not url.startswith(("#", "https://"))]
     comment = lxml.html.fromstring(MarkdownIt("commonmark").enable("table").render(reports["markdown"]))
     assert [] == comment.xpath("//a | //img | //script | //text()[contains(., 'pwned') and not(ancestor::code)]")

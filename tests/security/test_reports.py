@@ -75,8 +75,10 @@ def test_text_reports_command_no_runner(reports: dict[str, str]):
 def test_annotations_are_ours_alone(reports: dict[str, str]):
     ours = re.compile(r"::(?:error|warning|notice) (?:(?:file|line|title)=[^:,\n]*,?)+::[^\r\n]*")
 
-    for form in ("diff github", "check github"):
-        assert [] == [line for line in reports[form].splitlines() if not ours.fullmatch(line)]
+    verdict, *lines = (*reports["diff github"].splitlines(), *reports["check github"].splitlines())
+
+    assert re.fullmatch(r"Passed: --fail-on is none, despite \d+ API errors", verdict)
+    assert [] == [line for line in lines if not ours.fullmatch(line)]
 
 
 def test_json_reports_can_be_read(reports: dict[str, str]):

@@ -114,8 +114,11 @@ def test_a_link_in_a_git_revision_cannot_leave_the_project(tmp_path, target):
     for name in links:
         (tmp_path / name).unlink()
 
-    with pytest.raises(SourceError, match=r"HEAD:model/light/fan-v1\.yaml: links to a place outside"):
-        project.diff("HEAD")
+    with pytest.raises(SourceError, match=r"HEAD:project/model/light/fan-v1\.yaml: links to a place outside"):
+        project.diff("HEAD", "HEAD")
+    report = project.diff("HEAD")
+    assert ["project/model/light/fan-v1.yaml"] == [notice.what for notice in report.notices]
+    assert MARK not in repr(report)
 
 
 def test_the_history_does_not_follow_a_link_in_a_tag(tmp_path):

@@ -2,5 +2,6 @@
 
 Start at `diff.find_changes`. It walks both models (`resources`, `schemas`, `operations`), and each difference gets a
 rule from rules.yaml. `effects` then corrects the rule's verdict for its context, `counterexamples` looks for proof,
-and `policy` applies the project's settings. The `report*` modules format the result.
+and `policy` applies the project's settings. `verdict` says whether the run passes, and the `report*`
+modules format the result.
 """

@@ -53,15 +53,8 @@ class Passages(NamedTuple):
     @property
     def src_uris(self) -> tuple[str, ...]:
         """The pages that show any of the passages."""
-        return tuple(self.anchors)
-
-    @property
-    def anchors(self) -> dict[str, str]:
-        """The anchor of the first passage on each page."""
-        found: dict[str, str] = {}
-        for place in (place for each in (self.first, *self.others) for place in each.places):
-            found.setdefault(place.src_uri, place.anchor)
-        return found
+        passages = (self.first, *self.others)
+        return tuple(dict.fromkeys(place.src_uri for passage in passages for place in passage.places))
 
 
 def name_causes(causes: Iterable[Cause]) -> str:
@@ -103,11 +96,13 @@ def format_page_summary(diff: PageDiff) -> str:
         return "pages not compared"
     lost_urls = sum(problem.rule == "url-removed" for problem in diff.problems)
     errors = sum(problem.level == "error" for problem in diff.open_problems)
+    built_in = sum(change.is_built_in for change in diff.translations)
     parts = (
         errors and format_count(errors, "page error"),
         format_page_counts(Counter(page.state for page in diff.pages)),
         lost_urls and f"{format_count(lost_urls, 'URL')} without a redirect",
-        format_translation_counts(Counter(change.state for change in diff.translations)),
+        format_translation_counts(Counter(change.state for change in diff.translations if not change.is_built_in)),
+        built_in and f"{format_count(built_in, 'built-in translation')} changed",
         diff.edited and f"{format_count(len(diff.edited), 'generated file')} edited",
         diff.not_compared and f"{format_count(len(diff.not_compared), 'item')} outside the page diff",
     )
@@ -131,19 +126,30 @@ def sort_pages(pages: Iterable[PageChange]) -> list[PageChange]:
 
 
 def sort_translations(changes: Iterable[TranslationChange]) -> list[TranslationChange]:
-    """Return the lost translations of every locale first, then the outdated, changed and added ones."""
-    return sorted(changes, key=lambda change: TRANSLATION_STATES.index(change.state))
+    """Return the lost translations first, then the outdated, changed and added ones. Built-in ones are only counted."""
+    listed = (change for change in changes if not change.is_built_in)
+    return sorted(listed, key=lambda change: TRANSLATION_STATES.index(change.state))
 
 
 def group_passages(passages: Iterable[PassageChange]) -> list[Passages]:
     """Group the passages that have the same edit, those on the most pages first. Partials stay apart."""
     groups: defaultdict[object, list[PassageChange]] = defaultdict(list)
     for passage in passages:
-        changed = (each for each in compare_words(passage.before, passage.after) if each.is_changed)
-        edits = tuple(join_runs(side).strip() for segment in changed for side in segment)
-        groups[passage.locale, passage.causes, bool(passage.partial), edits].append(passage)
+        groups[passage.locale, passage.causes, bool(passage.partial), list_edited_words(passage)].append(passage)
     found = [Passages(first, tuple(others)) for first, *others in groups.values()]
     return sorted(found, key=lambda group: -len(group.src_uris))
+
+
+def list_edited_words(passage: PassageChange) -> tuple[str, ...]:
+    """Return the old and the new words of each change in a passage."""
+    changed = (segment for segment in compare_words(passage.before, passage.after) if segment.is_changed)
+    return tuple(join_runs(side).strip() for segment in changed for side in segment)
+
+
+def name_languages(problem: Problem) -> str:
+    """Return ` in uk, ko` for a lost URL. The other problems have their language in their path."""
+    is_whole_language = problem.path == f"{problem.locales[0]}/"
+    return f" in {', '.join(problem.locales)}" if problem.rule == "url-removed" and not is_whole_language else ""
 
 
 def index_pages(diff: PageDiff) -> dict[tuple[str, str], PageChange]:

@@ -108,6 +108,12 @@ class TranslationChange(Record, frozen=True, kw_only=True):
     src_uris: tuple[str, ...] = ()
     """The pages that show it. Empty for a UI string, which any template may use."""
 
+    @property
+    def is_built_in(self) -> bool:
+        """Whether only Apiglot's own translations are involved, which nobody in the pull request wrote."""
+        origins = {wording.origin for wording in (self.before, self.after) if wording}
+        return origins == {"built-in"} and self.state != "lost" and "translation" not in self.causes
+
 
 class EditedPage(Record, frozen=True, kw_only=True):
     """A generated file that the revision changed to something that Apiglot does not generate."""
@@ -117,6 +123,8 @@ class EditedPage(Record, frozen=True, kw_only=True):
     """Relative to the project."""
     passages: tuple[tuple[Runs, Runs], ...] = ()
     """Pairs of generated and committed text. Empty if only the markup differs."""
+    edit: str = ""
+    """A hash of the changed lines."""
 
 
 class Problem(Record, frozen=True, kw_only=True):
@@ -129,16 +137,22 @@ class Problem(Record, frozen=True, kw_only=True):
     level: Level = "note"
     reason: str = ""
     """Why the problem is accepted, if it is acknowledged."""
+    edit: str = ""
+    """For an edited page, a hash of the changed lines."""
 
     @property
     def fingerprint(self) -> str:
         """A short hash that identifies the problem. Acknowledgement files store it, so its inputs must not change."""
-        return hashlib.sha256(f"{self.rule}\0{self.path}".encode(errors="surrogatepass")).hexdigest()[:12]
+        return _hash_parts(self.rule, self.path, *filter(None, [self.edit]))
 
     @property
-    def subjects(self) -> tuple[str, str]:
-        """The two ways in which an acknowledgement can name the problem."""
-        return self.fingerprint, f"{self.rule} {self.path}"
+    def subjects(self) -> tuple[str, ...]:
+        """The ways in which an acknowledgement can name the problem. The last is the fingerprint of Apiglot 0.3."""
+        return self.fingerprint, f"{self.rule} {self.path}", _hash_parts(self.rule, self.path)
+
+
+def _hash_parts(*parts: str) -> str:
+    return hashlib.sha256("\0".join(parts).encode(errors="surrogatepass")).hexdigest()[:12]
 
 
 class Skipped(Record, frozen=True, kw_only=True):
@@ -151,7 +165,7 @@ class Skipped(Record, frozen=True, kw_only=True):
 
 
 class PageDiff(Record, frozen=True, kw_only=True):
-    """The differences between the reference pages of two projects."""
+    """The differences between the pages of two sides."""
 
     locales: tuple[str, ...] = ()
     """The locales of either side, in the order of the settings. Empty if no page could be compared."""
@@ -162,7 +176,7 @@ class PageDiff(Record, frozen=True, kw_only=True):
     problems: tuple[Problem, ...] = ()
     not_compared: tuple[Skipped, ...] = ()
     site_url: str = ""
-    """The start of links to pages: the public URL, or else the folder of the built site. Empty without a site."""
+    """The public URL of the site, if it has one."""
 
     @property
     def open_problems(self) -> tuple[Problem, ...]:

@@ -10,6 +10,7 @@ from typing import Literal, NamedTuple
 
 from apiglot.changes.acknowledgements import Ack, Acknowledged, format_entry
 from apiglot.changes.change import LEVELS, Change, Level
+from apiglot.changes.notices import Notice
 from apiglot.changes.pages import PageDiff
 from apiglot.changes.rules import ADJUSTMENTS, TEXT_RULES, get_rule
 from apiglot.changes.wording import format_name, format_placeholders
@@ -20,7 +21,7 @@ from apiglot.record import Record
 FailOn = Literal["error", "warning", "info", "none"]
 Locator = Callable[[Change], tuple[str, int] | None]
 """File and line (from 1) of a change, relative to the project; None when it has none."""
-
+_ENUM_GROWTH = "enum-value-added"
 
 MessageState = Literal["fuzzy", "new", "gone", "kept"]
 MESSAGE_STATES: tuple[MessageState, ...] = ("fuzzy", "new", "gone", "kept")
@@ -91,9 +92,13 @@ class Report(Record, frozen=True, kw_only=True):
     """Sorted by locale and domain; None when there is no project."""
     not_compared: tuple[NotCompared, ...] = ()
     pages: PageDiff | None = None
-    """None unless both sides are projects."""
+    """None if a side has no pages, or if only the API was compared."""
     fail_on: FailOn = "error"
     """The run's threshold. The report offers acknowledgements for the changes that reach it."""
+    notices: tuple[Notice, ...] = ()
+    """What limits the verdict, such as an empty base. Every format starts with them."""
+    is_api_only: bool = False
+    """Whether the user left out pages and translations."""
 
 
 class ReportEntry(Record, frozen=True, kw_only=True):
@@ -134,10 +139,15 @@ def count_levels(changes: Iterable[Change]) -> dict[Level, int]:
 
 
 def reaches_threshold(report: Report, fail_on: FailOn) -> bool:
-    """Return whether an unacknowledged change or page problem has at least the given level."""
-    levels = {change.level for change in report.changes}
+    """Return whether an unacknowledged change, a page problem or a rule that could not run has at least a level."""
+    levels = {finding.level for finding in (*report.changes, *report.notices)}
     levels |= {problem.level for problem in report.pages.open_problems} if report.pages else set()
-    return fail_on != "none" and any(LEVELS.index(level) <= LEVELS.index(fail_on) for level in levels)
+    return not levels.isdisjoint(list_failing_levels(fail_on))
+
+
+def list_failing_levels(fail_on: FailOn) -> tuple[Level, ...]:
+    """Return the levels that fail a run, most severe first."""
+    return () if fail_on == "none" else LEVELS[: LEVELS.index(fail_on) + 1]
 
 
 def format_acknowledgements(report: Report) -> list[str]:
@@ -145,14 +155,16 @@ def format_acknowledgements(report: Report) -> list[str]:
 
     If the run already read an acknowledgement file with entries, the lines continue its list.
     """
-    failing = [] if report.fail_on == "none" else LEVELS[: LEVELS.index(report.fail_on) + 1]
+    failing = list_failing_levels(report.fail_on)
     subjects = {
         change.fingerprint: f"{change.rule} {format_location(change)}"
         for change in report.changes
         if change.level in failing
     }
     problems = report.pages.problems if report.pages else ()
-    subjects |= dict(each.subjects for each in problems if each.level in failing and not each.reason)
+    subjects |= {
+        each.fingerprint: f"{each.rule} {each.path}" for each in problems if each.level in failing and not each.reason
+    }
     has_entries = report.acknowledged or report.unused or any(each.reason for each in problems)
     header = [] if has_entries or not subjects else ["acknowledgements:"]
     return [*header, *(line for entry in subjects.items() for line in format_entry(*entry))]
@@ -170,11 +182,25 @@ def has_no_effect(change: Change) -> bool:
 
 def group_entries(changes: Iterable[Change]) -> tuple[ReportEntry, ...]:
     """Group the visible changes, so that the same change in several places is one entry."""
+    visible = [change for change in changes if change.level != "hidden"]
+    new_values: defaultdict[object, set[str]] = defaultdict(set)
+    for change in visible:
+        if change.rule == _ENUM_GROWTH:
+            new_values[_locate(change)].add(change.revision)
+    # All new values of an enum count as one value.
+    growth = {place: "\n".join(sorted(values)) for place, values in new_values.items()}
     groups: defaultdict[tuple[str, ...], list[Change]] = defaultdict(list)
-    for number, change in enumerate(changes):
-        if change.level != "hidden":
+    for number, change in enumerate(visible):
+        if change.rule == _ENUM_GROWTH:
+            name = "" if change.direction else change.field
+            groups[change.rule, change.level, change.adjustment, name, growth[_locate(change)]].append(change)
+        else:
             groups[_group_key(change, number)].append(change)
     return tuple(ReportEntry(change=first, also=tuple(others)) for first, *others in groups.values())
+
+
+def _locate(change: Change) -> object:
+    return change.path, change.gvk, change.operations
 
 
 def _group_key(change: Change, number: int) -> tuple[str, ...]:
@@ -232,6 +258,9 @@ def describe_entry(entry: ReportEntry) -> Iterator[SentencePart]:
     """Yield the sentence of an entry, with its effect, its reason and its other locations."""
     change = entry.change
     values = format_placeholders(change)
+    if change.rule == _ENUM_GROWTH:
+        added = dict.fromkeys(each.revision for each in (change, *entry.also))
+        values["revision"] = format_list(added, _MAX_LISTED_VALUES)
     yield SentencePart(_EFFECT_LABELS[change.effect])
     for text, name, _, _ in string.Formatter().parse(get_rule(change.rule).text(change.variant)):
         if text:
@@ -253,21 +282,26 @@ def describe_entry(entry: ReportEntry) -> Iterator[SentencePart]:
 
 
 _MAX_LISTED_LOCATIONS = 3
+_MAX_LISTED_VALUES = 6
 _MAX_LISTED_OMISSIONS = 8
 _EFFECT_LABELS = {"breaking": "Breaking: ", "may-break": "May break: ", "compatible": ""}
 
 
 def _describe_other_locations(entry: ReportEntry) -> Iterator[SentencePart]:
     """Name the first few other places with the same change."""
-    if not entry.also:
+    others = list(entry.also)
+    if entry.change.rule == _ENUM_GROWTH:
+        places = {_locate(change): change for change in others}
+        others = [change for place, change in places.items() if place != _locate(entry.change)]
+    if not others:
         return
     yield SentencePart("; the same in ")
-    for number, change in enumerate(entry.also[:_MAX_LISTED_LOCATIONS]):
+    for number, change in enumerate(others[:_MAX_LISTED_LOCATIONS]):
         yield SentencePart(", " if number else "")
         is_near = change.page == entry.change.page
         yield SentencePart(format_placeholders(change)["label"] if is_near else format_location(change), code=True)
-    if len(entry.also) > _MAX_LISTED_LOCATIONS:
-        yield SentencePart(f" and {len(entry.also) - _MAX_LISTED_LOCATIONS} more")
+    if len(others) > _MAX_LISTED_LOCATIONS:
+        yield SentencePart(f" and {len(others) - _MAX_LISTED_LOCATIONS} more")
 
 
 _SENTENCE = re.compile(r"(?<=[.!?])\s+|\n+")
@@ -297,9 +331,17 @@ def format_counts(counts: dict[Level, int]) -> str:
 def format_summary(report: Report) -> str:
     """Return the counts, with anything that could make them look better than they are."""
     text = format_counts(count_levels(report.changes))
+    if report.is_api_only:
+        text = text.replace("no changes", "no API changes")
     changes = [entry.change for entry in group_entries(report.changes)]
     if tolerated := sum(each.effect == "breaking" and each.level != "error" for each in changes):
         text += f" ({format_count(tolerated, 'breaking change')} below error level)"
+    if hidden := sum(
+        each.effect == "breaking" and each.level == "hidden" and not each.cause for each in report.changes
+    ):
+        text = (
+            f"{text if changes else 'nothing listed'} ({format_count(hidden, 'breaking change')} hidden by the policy)"
+        )
     if report.not_compared:
         text += "" if changes else " in the compared parts"
         text += f"; {format_count(len(report.not_compared), 'item')} not compared"

@@ -10,13 +10,31 @@ from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup, escape
 
 from apiglot.changes import page_summary
+from apiglot.changes.change import LEVELS, Change, Level
+from apiglot.changes.notices import NOTICE_TITLES
+from apiglot.changes.page_folds import fold_pages, join_translations
 from apiglot.changes.pages import CAUSES, PageChange, PageDiff, Run, Runs
-from apiglot.changes.report import Report, describe_entry, format_summary, group_not_compared, group_sections
+from apiglot.changes.report import (
+    Locator,
+    Report,
+    describe_entry,
+    format_acknowledgements,
+    format_location,
+    format_summary,
+    group_not_compared,
+    group_sections,
+    locate_nothing,
+    reaches_threshold,
+)
+from apiglot.changes.report_counterexample import format_counterexample
+from apiglot.changes.report_pages import add_page_summary
+from apiglot.changes.translation_counts import COLUMNS, count_translations
+from apiglot.changes.verdict import format_verdict
 from apiglot.changes.words import compare_words
 from apiglot.output import format_count, reveal_hidden_characters
 
 
-def render_html(report: Report) -> str:
+def render_html(report: Report, where: Locator = locate_nothing) -> str:
     """Return the whole report. Every value is escaped, and the file's own policy forbids scripts."""
     jinja = Environment(
         loader=FileSystemLoader(Path(__file__).parent),
@@ -29,16 +47,30 @@ def render_html(report: Report) -> str:
     diff = report.pages or PageDiff()
     used = {cause for page in diff.pages for cause in page.causes}
     used |= {cause for change in diff.translations for cause in change.causes}
-    used |= {"api"} if report.changes else set()
+    pages = page_summary.index_pages(diff)
+    folds, repeated = fold_pages(diff)
     return jinja.get_template("report.html.j2").render(
         report=report,
         diff=diff,
         summary=page_summary,
-        api_summary=format_summary(report),
-        api_sections=group_sections(report.changes),
+        verdict=format_verdict(report),
+        has_failed=reaches_threshold(report, report.fail_on),
+        notice_titles=NOTICE_TITLES,
+        totals=add_page_summary(format_summary(report), report.pages),
+        api_sections={level: group_sections(_select_level(report, level)) for level in LEVELS if level != "hidden"},
+        acknowledgements=format_acknowledgements(report),
+        translation_columns=COLUMNS,
+        translation_rows=count_translations(report),
+        messages=join_translations(diff.translations),
+        folds=folds,
+        repeated=repeated,
+        where=where,
+        format_location=format_location,
+        format_counterexample=format_counterexample,
         api_not_compared=group_not_compared(report),
         causes=[cause for cause in CAUSES if cause in used],
-        pages=page_summary.index_pages(diff),
+        pages=pages,
+        find_pages=lambda locale, src_uris: [pages[locale, uri] for uri in src_uris if (locale, uri) in pages],
         describe_entry=describe_entry,
         format_count=format_count,
         link=lambda page, anchor="": _link_page(diff.site_url, page, anchor),
@@ -46,11 +78,15 @@ def render_html(report: Report) -> str:
     )
 
 
+def _select_level(report: Report, level: Level) -> list[Change]:
+    return [change for change in report.changes if change.level == level]
+
+
 def _link_page(site_url: str, page: PageChange, anchor: str) -> str:
-    """Return the URL of a page; empty if there is no site. A browser does not open a local folder's index itself."""
-    if not site_url:
+    """Return the public URL of a page. It is empty without one, and for a page that only one side has."""
+    if not site_url or page.state in ("added", "removed"):
         return ""
-    path = quote(site_url + page.url + "index.html") if site_url.startswith(".") else site_url + quote(page.url)
+    path = site_url + quote(page.url)
     return f"{path}#{quote(anchor)}" if anchor else path
 
 

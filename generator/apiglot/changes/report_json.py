@@ -10,8 +10,9 @@ import msgspec
 from msgspec.structs import asdict
 
 from apiglot.changes.change import LEVELS, Change
-from apiglot.changes.report import Locator, Report, count_levels, locate_nothing
+from apiglot.changes.report import Locator, Report, count_levels, locate_nothing, reaches_threshold
 from apiglot.changes.report_pages import convert_pages
+from apiglot.changes.verdict import format_verdict
 
 SCHEMA_VERSION = 1
 """Raised when a key changes its meaning or goes away."""
@@ -22,6 +23,12 @@ def render_json(report: Report, where: Locator = locate_nothing) -> str:
     levels, shown = Counter(change.level for change in report.changes), count_levels(report.changes)
     whole: dict[str, Any] = {
         "schema_version": SCHEMA_VERSION,
+        "verdict": {
+            "passed": not reaches_threshold(report, report.fail_on),
+            "text": format_verdict(report),
+            "fail_on": report.fail_on,
+        },
+        "notices": [asdict(notice) for notice in report.notices],
         "base": report.base,
         "revision": report.revision,
         "summary": {

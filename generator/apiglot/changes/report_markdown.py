@@ -7,16 +7,14 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from msgspec.structs import replace
-
 from apiglot.changes.change import LEVELS, Level
+from apiglot.changes.notices import NOTICE_TITLES
 from apiglot.changes.pages import PageDiff
 from apiglot.changes.report import (
-    MESSAGE_STATES,
     Locator,
     MessageImpact,
     Report,
@@ -33,16 +31,18 @@ from apiglot.changes.report import (
     group_sections,
     has_no_effect,
     locate_nothing,
-    reaches_threshold,
 )
 from apiglot.changes.report_counterexample import format_counterexample
 from apiglot.changes.report_pages import (
     PageList,
+    add_page_summary,
     list_page_annotations,
     list_page_details,
     list_page_problems,
-    render_pages_head,
+    render_pages_table,
 )
+from apiglot.changes.translation_counts import COLUMNS, count_translations
+from apiglot.changes.verdict import format_verdict, shorten_notices
 from apiglot.output import (
     MAX_ANNOTATIONS,
     AnnotationLevel,
@@ -121,34 +121,34 @@ class _Part:
 
 def render_markdown(report: Report, where: Locator = locate_nothing, *, limit: int = COMMENT_LIMIT) -> str:
     """Return the comment. If it would exceed `limit` characters, the least important items are left out and counted."""
-    head = [*_render_head(report), *_render_table(report)]
-    tables = list(_render_translation_table(report.translations))
+    head = list(_render_head(report))
+    tables = [*_render_table(report), *render_pages_table(report.pages), *_render_translation_table(report)]
     errors, warnings, infos, notes = (_list_level(report, level, where) for level in LEVELS if level != "hidden")
     offer, omissions = _offer_acknowledgements(report), _list_not_compared(report)
     # The page diff lists outdated translations itself.
     impacts = () if report.pages and report.pages.translations else report.translations or ()
     messages, accepted = _list_messages(impacts), _list_acknowledgements(report)
     footer = list(_count_notes_without_effect(report))
-    pages_head = list(render_pages_head(report.pages))
-    problems, details = (_convert_lists(find, report) for find in (list_page_problems, list_page_details))
+    pages = report.pages or PageDiff()
+    (problems, skipped), details = _convert_lists(list_page_problems(pages)), _convert_lists(list_page_details(pages))
 
-    room = limit - _RESERVE - len("\n".join([*head, *tables, *footer, *pages_head]))
-    major, minor = [errors, omissions, *problems, warnings, offer], [*details, accepted, messages, infos, notes]
+    room = limit - _RESERVE - len("\n".join([*head, *tables, *footer]))
+    major, minor = [errors, problems, omissions, skipped, warnings, offer], [*details, accepted, messages, infos, notes]
     left_out = _fit(major, minor, room)
 
-    # The offer follows what it would acknowledge.
-    offers = ([offer], []) if reaches_threshold(replace(report, pages=None), report.fail_on) else ([], [offer])
-    api_parts, page_parts = (errors, *offers[0], omissions, warnings, infos, notes), (*problems, *offers[1], *details)
-    lines = [*head, *(line for part in api_parts for line in part.render())]
-    lines += ["", *footer, *tables, *messages.render(), *accepted.render()]
-    lines += [*pages_head, *(line for part in page_parts for line in part.render())]
+    lines = [*head, *_render_parts(errors, problems, offer), "", *tables]
+    lines += _render_parts(warnings, omissions, skipped, infos, notes, *details, messages, accepted)
+    lines += ["", *footer]
     if left_out:
         lines += ["", f"Left out to fit the size limit: {', '.join(left_out)}. The JSON report is complete."]
     return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).rstrip("\n") + "\n"
 
 
-def _convert_lists(find: Callable[[PageDiff], list[PageList]], report: Report) -> list[_Part]:
-    lists = find(report.pages) if report.pages else []
+def _render_parts(*parts: _Part) -> list[str]:
+    return [line for part in parts for line in part.render()]
+
+
+def _convert_lists(lists: list[PageList]) -> list[_Part]:
     return [_Part(each.title, each.noun, list(map(_Item, each.lines)), each.is_open) for each in lists]
 
 
@@ -178,17 +178,19 @@ def _fit(major: list[_Part], minor: list[_Part], room: int) -> list[str]:
 
 def _render_head(report: Report) -> Iterator[str]:
     yield MARKER
-    yield f"### API changes: {format_summary(report)}"
-    yield ""
-    yield f"{code_span(report.base)} → {code_span(report.revision)}"
-    yield ""
+    yield from (f"### {format_verdict(report)}", "")
+    for notice in shorten_notices(report.notices):
+        detail = f" ({code_span(truncate_middle(notice.detail))})" if notice.detail else ""
+        yield f"- **{NOTICE_TITLES[notice.reason]}:** {code_span(notice.what)}: {notice.explanation}{detail}"
+    summary = add_page_summary(format_summary(report), report.pages)
+    yield from ("", f"{code_span(report.base)} → {code_span(report.revision)}: {summary}", "")
 
 
 def _render_table(report: Report) -> Iterator[str]:
     found = group_entries(report.changes)
     if not found:
         return
-    yield "| level | changes | rules |"
+    yield "| level | API changes | rules |"
     yield "|---|--:|---|"
     for level in LEVELS:
         rules = Counter(entry.change.rule for entry in found if entry.change.level == level)
@@ -249,17 +251,13 @@ def _render_difference(base: str, revision: str) -> Iterator[str]:
         yield from ("", "  ```diff", *lines, "  ```")
 
 
-def _render_translation_table(impacts: tuple[TranslationImpact, ...] | None) -> Iterator[str]:
-    if not impacts:
-        return
-    yield "Translations, messages (words):"
-    yield ""
-    yield f"| locale | domain | {' | '.join(MESSAGE_STATES)} |"
-    yield "|---|---|" + "--:|" * len(MESSAGE_STATES)
-    for impact in impacts:
-        costs = " | ".join(str(cost) if (cost := getattr(impact, state)).messages else "0" for state in MESSAGE_STATES)
-        yield f"| {html_code(impact.locale)} | {html_code(impact.domain)} | {costs} |"
-    yield ""
+def _render_translation_table(report: Report) -> Iterator[str]:
+    if rows := count_translations(report):
+        yield f"| translations | {' | '.join(COLUMNS)} |"
+        yield "|---|" + "--:|" * len(COLUMNS)
+        for row in rows:
+            yield f"| {html_code(row.locale)} | {' | '.join(cell or '0' for cell in row.cells)} |"
+        yield ""
 
 
 def _list_messages(impacts: tuple[TranslationImpact, ...]) -> _Part:
@@ -299,6 +297,11 @@ def render_github(report: Report, where: Locator = locate_nothing) -> GithubRepo
     """Return the job summary and the most severe annotations. GitHub shows only ten per level."""
     shown: Counter[str] = Counter()
     annotations: list[str] = []
+    for notice in shorten_notices(report.notices):
+        severity: AnnotationLevel = "error" if notice.level == "error" else "warning"
+        shown[severity] += 1
+        text = sanitize_value(f"{notice.what}: {notice.explanation}")
+        annotations.append(format_annotation(severity, text, title=NOTICE_TITLES[notice.reason]))
     if report.not_compared:
         shown["notice"] += 1
         omitted = "; ".join(items for items, _ in group_not_compared(report))

@@ -17,11 +17,11 @@ from apiglot.changes.page_summary import (
     excerpt_changes,
     format_page_counts,
     format_page_summary,
-    format_translation_counts,
     group_passages,
     index_pages,
     list_problems,
     name_causes,
+    name_languages,
     sort_pages,
     sort_translations,
     to_runs,
@@ -69,23 +69,18 @@ def add_page_summary(api_summary: str, diff: PageDiff | None) -> str:
     return f"{api_summary.replace('no changes', 'no API changes')}; {pages}" if pages else api_summary
 
 
-def render_pages_text(diff: PageDiff | None) -> Iterator[tuple[Span, ...]]:
-    """Yield the lines of the sections about pages, each section followed by an empty line."""
-    if diff is None:
-        return
-    sections = {
+def list_page_sections(diff: PageDiff) -> dict[str, Iterator[tuple[Span, ...]]]:
+    """Return the lines of each section about pages in the text report, by heading."""
+    return {
+        "Page problems": _list_problems_text(diff),
         "Pages": _list_pages_text(diff),
         "Changed passages": _list_passages_text(diff),
         "Translations": _list_translations_text(diff.translations),
-        "Page problems": _list_problems_text(diff),
         "Outside the page diff": (
             ((f"  {sanitize_value(each.what)}", "code"), (f": {sanitize_value(each.explanation)}", ""))
             for each in diff.not_compared
         ),
     }
-    for heading, section in sections.items():
-        if lines := list(section):
-            yield from (((heading, "heading"),), *lines, ())
 
 
 def _list_pages_text(diff: PageDiff) -> Iterator[tuple[Span, ...]]:
@@ -96,7 +91,7 @@ def _list_pages_text(diff: PageDiff) -> Iterator[tuple[Span, ...]]:
         for page in sort_pages(pages)[:_LISTED]:
             redirect = f"; redirects to {sanitize_value(page.redirect)}" if page.redirect else ""
             causes = f"  ({name_causes(page.causes)}{redirect})"
-            yield (f"    {page.state:<9}", ""), (sanitize_value(page.url), "code"), (causes, "faint")
+            yield (f"    {page.state:<9}", ""), (sanitize_value(page.url or "/"), "code"), (causes, "faint")
         yield from (((f"    {line}", "faint"),) for line in _count_rest(pages))
 
 
@@ -110,7 +105,8 @@ def _list_passages_text(diff: PageDiff) -> Iterator[tuple[Span, ...]]:
 
 
 def _list_translations_text(changes: Sequence[TranslationChange]) -> Iterator[tuple[Span, ...]]:
-    for change in sort_translations(changes)[:_LISTED]:
+    changes = sort_translations(changes)
+    for change in changes[:_LISTED]:
         notes = ", ".join(filter(None, (describe_origins(change), _format_position(change.file, change.line))))
         style = "warning" if change.state == "lost" else ""
         name = (f"{change.locale} {sanitize_value(change.reference)}", "code")
@@ -126,7 +122,8 @@ def _list_problems_text(diff: PageDiff) -> Iterator[tuple[Span, ...]]:
         level = ("  accepted ", "faint") if problem.reason else (f"  {problem.level:<8}", problem.level)
         subject = truncate_middle(sanitize_value(problem.path))
         rule = f"  [{problem.rule} {problem.fingerprint}] {sanitize_value(problem.reason)}".rstrip()
-        yield level, (f"{PROBLEM_TITLES[problem.rule]}: ", ""), (subject, "code"), (rule, "faint")
+        languages = (_sanitize_part(name_languages(problem)), "")
+        yield level, (f"{PROBLEM_TITLES[problem.rule]}: ", ""), (subject, "code"), languages, (rule, "faint")
         yield from ((("          ", ""), *_mark_words(*pair)) for pair in _list_edits(problem, diff))
     yield from (((f"  {line}", "faint"),) for line in _count_rest(problems, len(_limit_problems(problems))))
 
@@ -145,16 +142,6 @@ class PageList(NamedTuple):
     is_open: bool
 
 
-def render_pages_head(diff: PageDiff | None) -> Iterator[str]:
-    """Yield the Markdown heading of the part about pages, and its table."""
-    if diff is not None:
-        yield from (
-            "",
-            f"### Documentation: {format_page_summary(diff) or 'no changes to pages'}",
-            *_render_overview(diff),
-        )
-
-
 def list_page_problems(diff: PageDiff) -> list[PageList]:
     """Return the Markdown lists that a reviewer must see: the problems, and what was not compared."""
     problems = list_problems(diff)
@@ -162,7 +149,7 @@ def list_page_problems(diff: PageDiff) -> list[PageList]:
     shown += (f"- {line}" for line in _count_rest(problems, len(shown)))
     skipped = [f"- {code_span(each.what)}: {code_span(each.explanation)}" for each in diff.not_compared]
     return [
-        PageList(f"Problems: {len(problems)}", "page problem", shown, is_open=True),
+        PageList(f"Page problems: {len(problems)}", "page problem", shown, is_open=True),
         PageList(f"Outside the page diff: {len(skipped)}", "omission", skipped, is_open=True),
     ]
 
@@ -171,7 +158,7 @@ def list_page_details(diff: PageDiff) -> list[PageList]:
     """Return the Markdown lists of the first translations, and of the passages that no other list explains."""
     translations, pages = sort_translations(diff.translations), index_pages(diff)
     has_lost = any(change.state == "lost" for change in translations)
-    explained = {"api", "translation"} if translations else {"api"}
+    explained = {"api", "translation"} if diff.translations else {"api"}
     groups = group_passages(each for each in diff.passages if not explained.issuperset(each.causes))
     return [
         _list_first("translation", translations, _render_translation, is_open=has_lost),
@@ -182,20 +169,22 @@ def list_page_details(diff: PageDiff) -> list[PageList]:
 def _render_problem(problem: Problem, diff: PageDiff) -> str:
     level = f"accepted ({code_span(problem.reason)})" if problem.reason else f"**{problem.level}**"
     subject = code_span(truncate_middle(problem.path))
+    if name_languages(problem):
+        subject += f" in {code_span(', '.join(problem.locales))}"
     line = f"- {level} {PROBLEM_TITLES[problem.rule]}: {subject} (`{problem.rule}` `{problem.fingerprint}`)"
     return "<br>".join((line, *(_tag_words(*pair) for pair in _list_edits(problem, diff))))
 
 
-def _render_overview(diff: PageDiff) -> Iterator[str]:
-    rows = [counts for counts in count_by_locale(diff) if counts.pages or counts.translations]
-    if rows:
-        yield from ("| locale | pages | causes | translations |", "|---|---|---|---|")
-        for counts in rows:
-            causes = name_causes(cause for cause in CAUSES if counts.causes[cause])
-            pages = "<br>".join(_name_pages([page for page in diff.pages if page.locale == counts.locale]))
-            cells = (pages, causes, format_translation_counts(counts.translations))
-            yield f"| {html_code(counts.locale)} | {' | '.join(cells)} |"
-        yield ""
+def render_pages_table(diff: PageDiff | None) -> Iterator[str]:
+    """Yield the Markdown table of the pages that differ in each language."""
+    if not (diff and diff.pages):
+        return
+    yield from ("| language | pages | causes |", "|---|---|---|")
+    for counts in (counts for counts in count_by_locale(diff) if counts.pages):
+        causes = name_causes(cause for cause in CAUSES if counts.causes[cause])
+        pages = "<br>".join(_name_pages([page for page in diff.pages if page.locale == counts.locale]))
+        yield f"| {html_code(counts.locale)} | {pages} | {causes} |"
+    yield ""
 
 
 def _list_first(noun: str, entries: Sequence[_T], render: Callable[[_T], str], *, is_open: bool = False) -> PageList:
@@ -240,7 +229,8 @@ def list_page_annotations(diff: PageDiff | None) -> Iterator[tuple[AnnotationLev
     for problem in list_problems(diff)[:_ANNOTATED] if diff else ():
         if problem.level in {"error", "warning"} and not problem.reason:
             level: AnnotationLevel = "error" if problem.level == "error" else "warning"
-            text = f"{PROBLEM_TITLES[problem.rule]}: {truncate_middle(sanitize_value(problem.path))}"
+            subject = truncate_middle(sanitize_value(problem.path + name_languages(problem)))
+            text = f"{PROBLEM_TITLES[problem.rule]}: {subject}"
             yield level, format_annotation(level, text, title=problem.rule)
 
 
@@ -255,6 +245,7 @@ def convert_pages(diff: PageDiff) -> dict[str, Any]:
         "passages": [_convert_passage(passage) for passage in diff.passages],
         "translations": [
             asdict(change)
+            | {"is_built_in": change.is_built_in}
             | {"before": change.before and asdict(change.before), "after": change.after and asdict(change.after)}
             for change in diff.translations
         ],

@@ -2,16 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain
 from typing import NamedTuple
 
 from apiglot.changes.change import Change
+from apiglot.changes.notices import NOTICE_TITLES, Notice
+from apiglot.changes.pages import PageDiff
 from apiglot.changes.report import (
-    MESSAGE_STATES,
     Locator,
     Report,
     ReportEntry,
-    TranslationImpact,
     describe_entry,
     extract_changed_sentences,
     format_acknowledgements,
@@ -20,10 +21,13 @@ from apiglot.changes.report import (
     group_not_compared,
     group_sections,
     locate_nothing,
+    reaches_threshold,
 )
 from apiglot.changes.report_counterexample import format_counterexample
-from apiglot.changes.report_pages import add_page_summary, render_pages_text
-from apiglot.output import format_count, sanitize_value, truncate_middle
+from apiglot.changes.report_pages import Span, add_page_summary, list_page_sections
+from apiglot.changes.translation_counts import COLUMNS, count_translations
+from apiglot.changes.verdict import format_verdict, shorten_notices
+from apiglot.output import sanitize_value, truncate_middle
 
 
 class Styled(NamedTuple):
@@ -43,26 +47,53 @@ def strip_styles(line: Line) -> str:
 
 
 def render_text(report: Report, where: Locator = locate_nothing) -> Iterator[Line]:
-    """Yield the lines of the report. The last one is the summary."""
-    for section in group_sections(report.changes):
-        yield (Styled(sanitize_value(section.heading), "heading"),)
-        for entry in section.entries:
-            yield from _render_entry(entry, where)
-        yield ()
+    """Yield the lines of the report. The first is the verdict, and the last the summary."""
+    yield (Styled(format_verdict(report), "error" if reaches_threshold(report, report.fail_on) else "heading"),)
+    yield from map(_render_notice, shorten_notices(report.notices))
+    yield ()
+    page_sections = list_page_sections(report.pages or PageDiff())
+    yield from _render_changes([change for change in report.changes if change.level == "error"], where)
+    yield from _render_section("Page problems", page_sections.pop("Page problems"))
+    yield from _render_changes([change for change in report.changes if change.level != "error"], where)
     if report.not_compared:
         yield (Styled("Not compared", "heading"),)
         for items, explanation in group_not_compared(report):
             yield (Styled(f"  {sanitize_value(items)}", "code"), Styled(f": {sanitize_value(explanation)}"))
         yield ()
     yield from _render_acknowledgements(report)
-    yield from _render_translations(report.translations or ())
-    yield from (tuple(Styled(*span) for span in line) for line in render_pages_text(report.pages))
+    page_sections["Translations"] = chain(_count_translations(report), page_sections["Translations"])
+    for heading, section in page_sections.items():
+        yield from _render_section(heading, section)
     if lines := format_acknowledgements(report):
         yield (Styled("# If these changes are intended, add this to the file that you pass with --ack:", "faint"),)
         yield from ((Styled(line, "code"),) for line in lines)
         yield ()
     names = f"{sanitize_value(report.base)} to {sanitize_value(report.revision)}: "
     yield (Styled(names), Styled(add_page_summary(format_summary(report), report.pages), "heading"))
+
+
+def _render_notice(notice: Notice) -> Line:
+    title = Styled(f"  {NOTICE_TITLES[notice.reason]}: ", "error" if notice.level == "error" else "warning")
+    detail = f" ({truncate_middle(sanitize_value(notice.detail))})" if notice.detail else ""
+    return (
+        title,
+        Styled(sanitize_value(notice.what), "code"),
+        Styled(f": {notice.explanation}"),
+        Styled(detail, "faint"),
+    )
+
+
+def _render_changes(changes: Sequence[Change], where: Locator) -> Iterator[Line]:
+    for section in group_sections(changes):
+        yield (Styled(sanitize_value(section.heading), "heading"),)
+        for entry in section.entries:
+            yield from _render_entry(entry, where)
+        yield ()
+
+
+def _render_section(heading: str, section: Iterable[tuple[Span, ...]]) -> Iterator[Line]:
+    if lines := [tuple(Styled(*span) for span in line) for line in section]:
+        yield from ((Styled(heading, "heading"),), *lines, ())
 
 
 def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:
@@ -104,14 +135,7 @@ def _render_acknowledgements(report: Report) -> Iterator[Line]:
         yield ()
 
 
-def _render_translations(impacts: tuple[TranslationImpact, ...]) -> Iterator[Line]:
-    if impacts:
-        yield (Styled("Affected messages", "heading"),)
-        for impact in impacts:
-            costs = ", ".join(
-                f"{cost.messages} {'removed' if state == 'gone' else state} ({format_count(cost.words, 'word')})"
-                for state in MESSAGE_STATES
-                if (cost := getattr(impact, state)).messages
-            )
-            yield (Styled(f"  {sanitize_value(impact.locale)} {sanitize_value(impact.domain)}: {costs}"),)
-        yield ()
+def _count_translations(report: Report) -> Iterator[tuple[Span, ...]]:
+    for row in count_translations(report):
+        counts = ", ".join(f"{cell} {column}" for column, cell in zip(COLUMNS, row.cells, strict=True) if cell)
+        yield ((f"  {sanitize_value(row.locale)}: {counts}", ""),)

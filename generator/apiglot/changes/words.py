@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from difflib import SequenceMatcher
+from functools import lru_cache
 from itertools import groupby
 from typing import NamedTuple
 
@@ -33,8 +34,9 @@ class Segment(NamedTuple):
         return self.before != self.after
 
 
+@lru_cache(maxsize=8192)
 def compare_words(before: Runs, after: Runs) -> tuple[Segment, ...]:
-    """Split two texts into alternating unchanged and changed segments."""
+    """Split two texts into alternating unchanged and changed segments. Each format of a report asks again."""
     old, new = _split_words(before), _split_words(after)
     segments = list(_match_words(old, new))
     shared = sum(len(join_runs(each.before)) for each in segments if not each.is_changed)

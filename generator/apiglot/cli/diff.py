@@ -15,12 +15,33 @@ from apiglot.output import format_count, sanitize_json
 
 if TYPE_CHECKING:
     from apiglot.changes.report import FailOn, Report
+    from apiglot.commands.comparing.hosts import Host
+    from apiglot.commands.comparing.trees import Tree
     from apiglot.project import Project
+
+_FILE_FORMATS = ("text", "markdown", "json", "html")
+
+
+def _parse_outputs(_context: click.Context, _option: click.Parameter, values: tuple[str, ...]) -> dict[Path, str]:
+    """Return the format of each file."""
+    formats = {}
+    for value in values:
+        form, _, file = value.partition("=")
+        if form not in _FILE_FORMATS or not file.strip():
+            message = (
+                f"{value!r} is not FORMAT=FILE, such as html=diff.html. The formats are {', '.join(_FILE_FORMATS)}."
+            )
+            raise click.BadParameter(message)
+        if Path(file) in formats or Path(file).is_dir():
+            raise click.BadParameter(f"{file} is a directory or is named twice. Give each format a file of its own.")
+        formats[Path(file)] = form
+    return formats
 
 
 @click.command()
 @click.argument("base")
 @click.argument("revision", required=False)
+@click.argument("sources", nargs=-1, metavar="[SOURCE]...")
 @click.option(
     "--format",
     "form",
@@ -28,6 +49,15 @@ if TYPE_CHECKING:
     default="text",
     show_default=True,
 )
+@click.option(
+    "--output",
+    "outputs",
+    metavar="FORMAT=FILE",
+    multiple=True,
+    callback=_parse_outputs,
+    help="Also write the report to a file, as text, markdown, json or html. Can be repeated.",
+)
+@click.option("--api-only", is_flag=True, help="Compare only the API, without pages and translations. This is faster.")
 @click.option(
     "--fail-on",
     type=click.Choice(("error", "warning", "info", "none")),
@@ -40,36 +70,56 @@ if TYPE_CHECKING:
 )
 @click.option("--record", metavar="RELEASE", help="Save the changes in the model, for the 'What changed' page.")
 @click.option("--ack", type=click.Path(path_type=Path, dir_okay=False), help="A file of accepted changes.")
+@click.option(
+    "--settings",
+    type=click.Path(path_type=Path, dir_okay=False),
+    help="A file with settings of apiglot.yml, such as the `diff` policy, for sources without a project.",
+)
 @click.pass_obj
 def diff(
     run: Run,
+    *,
     base: str,
     revision: str | None,
+    sources: tuple[str, ...],
     form: str,
+    outputs: dict[Path, str],
+    api_only: bool,
     fail_on: FailOn | None,
     stability: Literal["by-version", "stable"] | None,
     record: str | None,
     ack: Path | None,
+    settings: Path | None,
 ) -> None:
     """Report breaking changes, changed pages and translations.
 
     BASE and REVISION can be a git revision, a source document, a model directory or a project. REVISION defaults to
     the project's current model. With three dots, BASE...REVISION compares from the merge base.
 
+    Without a project, name each SOURCE to read at the git revisions. In a site that has the MkDocs plugin, the sources
+    come from mkdocs.yml.
+
     \b
     Example:
       apiglot diff main...
-      apiglot diff main... --format html > diff.html
+      apiglot diff main... config/crd/bases
+      apiglot diff main... --output html=diff.html --output markdown=comment.md
       apiglot diff swagger-1.35.json swagger-1.36.json --format markdown
       apiglot diff v1.35 --record 1.36
     """
     from apiglot.changes.report import reaches_threshold
-    from apiglot.commands.comparing.comparison import DiffRequest, run_comparison
+    from apiglot.commands.comparing.comparison import run_comparison
     from apiglot.commands.comparing.locations import create_locator
-    from apiglot.commands.comparing.output import render_report
+    from apiglot.commands.comparing.output import render_report, write_report
+    from apiglot.commands.comparing.request import DiffRequest
     from apiglot.workspace.state import path_in_repository
 
-    for name, value in (("BASE", base), ("REVISION", revision), ("--record", record)):
+    for name, value in (
+        ("BASE", base),
+        ("REVISION", revision),
+        ("--record", record),
+        *(("SOURCE", each) for each in sources),
+    ):
         if value is not None and not value.strip():
             # An unset shell variable must not pass for "no changes".
             raise click.UsageError(f"{name} is empty. If it comes from a variable, check that the variable is set.")
@@ -77,17 +127,37 @@ def diff(
     if record and (project is None or revision is not None):
         raise click.UsageError("--record writes to the project's model. Run it in a project and give BASE alone.")
     threshold = fail_on or ("none" if record else "error")
-    request = DiffRequest(base=base, revision=revision, ack=ack, stability=stability, fail_on=threshold)
-    report, before, after = run_comparison(project, request, run.info)
+    request = DiffRequest(
+        base=base,
+        revision=revision,
+        sources=sources,
+        settings=settings,
+        ack=ack,
+        stability=stability,
+        fail_on=threshold,
+        api_only=api_only,
+        read_host=_read_host,
+    )
+    report, before, after, compared = run_comparison(project, request, run.info)
     written = _record(project, report, record) if project and record else ""
-    below = path_in_repository(project.root) if project and form == "github" else ""
-    for line in render_report(report, form, create_locator(project, after, before, below), colorize):
+    below = path_in_repository(compared.root) if compared and form == "github" else ""
+    locator = create_locator(compared, after, before, below)
+    for file, file_format in outputs.items():
+        write_report(report, file_format, locator, file)
+    for line in render_report(report, form, locator, colorize):
         # The HTML file declares UTF-8, whatever the encoding of the terminal.
         click.echo(line.encode() if form == "html" else sanitize_json(line) if form == "json" else line)
     if written:
         run.info(written)
     if reaches_threshold(report, report.fail_on):
         sys.exit(FINDINGS)
+
+
+def _read_host(tree: Tree, file: Path) -> Host | None:
+    """Load the guest's code only if there is a site to read."""
+    from apiglot.guest.compared_site import read_host
+
+    return read_host(tree, file)
 
 
 def _record(project: Project, report: Report, name: str) -> str:

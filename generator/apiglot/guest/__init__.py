@@ -14,6 +14,7 @@ Specific to a site generator:
 
     plugin.py       adds the stubs and assets to a MkDocs build; navigation.py places them in the navigation
     site_config.py  reads mkdocs.yml or zensical.toml for `apiglot stubs`
+    compared_site.py  describes a host's pages and URLs to `apiglot diff`
     hosts.py        every use of an undocumented part of MkDocs, mkdocs-static-i18n or Zensical
 """
 

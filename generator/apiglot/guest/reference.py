@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import glob
 import logging
+from collections.abc import Sequence
 from itertools import takewhile
 from pathlib import Path
+from typing import Any
 
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, language_of
@@ -69,10 +71,7 @@ class GuestReference:
             ConfigError: `override` or the `locale` setting names a locale that is not available.
         """
         codes, explicit = self.project.config.locale_codes, override or self.settings.locale
-        wanted = language_tag(explicit or language).lower()
-        matches = [code for tag in (wanted, language_of(wanted)) for code in codes if language_tag(code).lower() == tag]
-        # Themes and catalogs often disagree on whether a language has a region: `zh` and `zh-CN`.
-        matches += [code for code in codes if language_of(code) == wanted]
+        matches = match_locales(explicit or language, codes)
         if explicit and not matches:
             raise ConfigError(f"Unknown locale {explicit!r}. Use one of {', '.join(codes)}, or add it to a project.")
         locale = matches[0] if matches else SOURCE_LANGUAGE
@@ -109,6 +108,20 @@ def load_reference(settings: GuestSettings, root: Path) -> GuestReference:
     return known
 
 
+def match_locales(language: str, codes: Sequence[str]) -> list[str]:
+    """Return the locales that can serve a site's language, the best first."""
+    wanted = language_tag(language).lower()
+    matches = [code for tag in (wanted, language_of(wanted)) for code in codes if language_tag(code).lower() == tag]
+    # Themes and catalogs often disagree on whether a language has a region: `zh` and `zh-CN`.
+    return matches + [code for code in codes if language_of(code) == wanted]
+
+
+def complete_settings(settings: GuestSettings) -> dict[str, Any]:
+    """Return the settings of apiglot.yml for `sources`. By default, they have every built-in language."""
+    built_in = sorted(path.parent.name for path in bundled_path("locales").glob("*/LC_MESSAGES"))
+    return {"locales": list(dict.fromkeys([SOURCE_LANGUAGE, *built_in])), **settings.settings}
+
+
 def _load_project(root: Path, settings: GuestSettings) -> Project:
     path = root / settings.project
     directory = path.parent if path.name == FILE_NAME else path
@@ -121,8 +134,7 @@ def _load_project(root: Path, settings: GuestSettings) -> Project:
 
 
 def _import_sources(root: Path, settings: GuestSettings) -> Project:
-    built_in = sorted(path.parent.name for path in bundled_path("locales").glob("*/LC_MESSAGES"))
-    options = {"locales": list(dict.fromkeys([SOURCE_LANGUAGE, *built_in])), **settings.settings}
+    options = complete_settings(settings)
     if isinstance(options.get("examples"), list):
         options["examples"] = [str(root / str(path)) for path in options["examples"]]
     if options.get("source_root"):

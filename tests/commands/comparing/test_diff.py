@@ -63,7 +63,7 @@ def test_a_catalog_that_cannot_be_read_ends_the_run_though_git_has_a_sound_one(r
     ]
 
 
-def test_a_catalog_that_git_has_broken_is_named_with_the_revision(repository: Path, apiglot: Apiglot):
+def test_a_catalog_that_git_has_broken_is_named_and_does_not_block_its_repair(repository: Path, apiglot: Apiglot):
     catalog = next(iter(sorted((repository / "locales/uk/LC_MESSAGES").glob("*.po"))))
     sound = catalog.read_text(encoding="utf-8")
     catalog.write_text('msgid "x', encoding="utf-8")
@@ -72,8 +72,8 @@ def test_a_catalog_that_git_has_broken_is_named_with_the_revision(repository: Pa
 
     result = apiglot("--project", repository, "diff", "HEAD")
 
-    assert 3 == result.exit_code
-    assert f"apiglot: HEAD:locales/uk/LC_MESSAGES/{catalog.name}:1: " in result.stderr
+    assert 0 == result.exit_code
+    assert f"Faulty in the base: locales/uk/LC_MESSAGES/{catalog.name}: " in result.stdout
 
 
 def test_an_edited_sentence_costs_one_message_a_locale(repository: Path, apiglot: Apiglot):
@@ -187,8 +187,9 @@ def test_a_broken_base_model_names_its_file(repository: Path, apiglot: Apiglot):
 
     result = apiglot("--project", repository, "diff", "HEAD")
 
-    assert 3 == result.exit_code
-    assert "lantern-v1.yaml" in result.stderr
+    assert 0 == result.exit_code
+    assert "Faulty in the base: model/light/lantern-v1.yaml" in result.stdout
+    assert result.stdout.endswith("no changes\n")
 
 
 @pytest.mark.parametrize("words", [("",), ("HEAD", ""), ("HEAD", "--record", ""), (" ",)])
@@ -221,6 +222,7 @@ def test_a_base_without_a_project_counts_as_empty(repository: Path, tmp_path: Pa
 
     assert 0 == result.exit_code, result.stderr
     assert "treated as empty" in result.stderr
+    assert result.stdout.startswith("Passed: no errors, but the base is empty\n")
     assert "The group light.example.org is new" in result.stdout
     assert "no changes" in apiglot("--project", project, "diff", "HEAD").stdout
 
@@ -284,6 +286,39 @@ def test_a_source_change_under_an_overlay_is_reported(repository, apiglot):
 
     assert [(new, "under-overlay")] == [(change["revision"], change["adjustment"]) for change in report["changes"]]
     assert [] == report["translations"]
+
+
+def test_an_edit_of_an_overlay_is_located_in_the_overlay(repository, apiglot):
+    overlay = repository / "model/overlay/light/lantern-v1.yaml"
+    overlay.parent.mkdir(parents=True)
+    overlay.write_text("texts:\n  Lantern: Our own words.\n")
+
+    assert "model/overlay/light/lantern-v1.yaml:2" in apiglot("--project", repository, "diff", "HEAD").stdout
+
+
+def test_one_run_writes_several_formats(repository, apiglot, tmp_path):
+    edited(repository)
+    files = {form: tmp_path / "reports" / form for form in ("text", "markdown", "json", "html")}
+
+    apiglot("--project", repository, "diff", "HEAD", *(f"--output={form}={file}" for form, file in files.items()))
+
+    for form, file in files.items():
+        printed = apiglot("--project", repository, "diff", "HEAD", "--format", form).stdout
+        assert printed.strip() == file.read_text(encoding="utf-8").strip()
+
+
+@pytest.mark.parametrize("values", [["diff.html"], ["github=x"], ["html="], ["html=."], ["html=x", "json=x"]])
+def test_a_wrong_output_is_wrong_usage(repository, apiglot, values):
+    assert 2 == apiglot("--project", repository, "diff", "HEAD", *(f"--output={each}" for each in values)).exit_code
+
+
+def test_the_api_verdict_alone_has_no_pages_or_translations(repository, apiglot):
+    edited(repository)
+
+    report = json.loads(apiglot("--project", repository, "diff", "HEAD", "--api-only", "--format", "json").stdout)
+
+    assert ("Passed: no API errors", 1) == (report["verdict"]["text"], len(report["changes"]))
+    assert report.keys().isdisjoint({"page_diff", "translations"})
 
 
 def test_a_model_that_git_excludes_from_archives_is_still_compared(repository, apiglot):

@@ -16,7 +16,6 @@ from apiglot.changes.policy import apply_policy
 from apiglot.changes.report import NotCompared, Report
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.commands.comparing.loading import Side
-from apiglot.commands.comparing.translations import find_side_impacts
 from apiglot.config import Diff
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api, Omission
@@ -39,20 +38,19 @@ def compare_sides(
     *,
     stability: Literal["by-version", "stable"] | None = None,
 ) -> Report:
-    """Compare two sides and apply the project's policy.
+    """Compare the API of two sides and apply the project's policy.
 
     Args:
         base: The old side.
         revision: The new side.
-        project: Supplies the policy, the examples and the catalogs, if there is one.
+        project: Supplies the policy and the examples, if there is one.
         acks: The accepted changes.
         stability: Overrides the `diff.stability` setting.
 
     Raises:
         ConfigError: The policy names an unknown rule.
-        CatalogError: A catalog cannot be read.
     """
-    policy = project.config.diff if project else Diff()
+    policy = find_policy(revision, project)
     examples = _iter_examples(base, revision, project)
     found = list(find_changes(base.imported or base.api, revision.imported or revision.api, examples=examples))
     if base.imported or revision.imported:
@@ -65,9 +63,14 @@ def compare_sides(
         changes=result.remaining,
         acknowledged=result.acknowledged,
         unused=result.unused,
-        translations=tuple(find_side_impacts(base, revision, project.languages)) if project else None,
         not_compared=_list_not_compared(base.api, revision.api, revision.unread),
     )
+
+
+def find_policy(revision: Side, project: ProjectState | None) -> Diff:
+    """Return the project's policy or, outside a project, the revision's."""
+    settings = project or revision.inputs
+    return settings.config.diff if settings else Diff()
 
 
 def _iter_examples(base: Side, revision: Side, project: ProjectState | None) -> Iterator[Any]:
@@ -78,6 +81,10 @@ def _iter_examples(base: Side, revision: Side, project: ProjectState | None) -> 
             sample.text
             for sample in read_samples(project.root, project.config.examples, project.config.source_root).samples
         )
+    elif inputs := revision.inputs:
+        with suppress(ConfigError):
+            files = read_samples(inputs.root, inputs.config.examples, inputs.config.source_root)
+            texts += (sample.text for sample in files.samples)
     for text in dict.fromkeys(filter(None, texts)):
         with suppress(ApiglotError):
             yield parse_yaml(text, where="example")

@@ -3,65 +3,69 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from pathlib import Path
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from apiglot.changes.acknowledgements import Ack
-from apiglot.changes.report import FailOn, Report
-from apiglot.commands.comparing.compare import compare_sides, read_acknowledgements
-from apiglot.commands.comparing.loading import Side, load_sides
-from apiglot.config import Diff
+from apiglot.changes.notices import Notice
+from apiglot.changes.report import Report
+from apiglot.commands.comparing.compare import compare_sides, find_policy, read_acknowledgements
+from apiglot.commands.comparing.gate import keep_api_notices, list_notices, report_missing_pages
+from apiglot.commands.comparing.loading import Side
+from apiglot.commands.comparing.request import DiffRequest
+from apiglot.commands.comparing.sides import load_sides
+from apiglot.commands.comparing.translations import find_side_impacts
 from apiglot.errors import ConfigError
-from apiglot.record import Record
 from apiglot.workspace.state import ProjectState
 
 
-class DiffRequest(Record, frozen=True, kw_only=True):
-    """The options of `apiglot diff`. `Project.diff` describes them."""
-
-    base: str
-    revision: str | None = None
-    ack: Path | None = None
-    stability: Literal["by-version", "stable"] | None = None
-    fail_on: FailOn = "error"
-
-
 class Comparison(NamedTuple):
-    """A report, and the sides that it came from."""
+    """A report, and what it came from."""
 
     report: Report
     before: Side
     after: Side
+    project: ProjectState | None
 
 
 def run_comparison(project: ProjectState | None, request: DiffRequest, log: Callable[[str], None] | None) -> Comparison:
     """Compare two sides. `log` gets notes on how they were read, and a warning if the model is behind its sources.
 
     Raises:
-        ApiglotError: A side is empty or cannot be read.
+        ApiglotError: A side is empty or does not exist, or the revision cannot be read.
     """
     if "" in (request.base, request.revision):
         raise ConfigError("a side of the diff is empty; pass a git revision or a path")
-    before, after = load_sides(project, request.base, request.revision)
+    acks = read_acknowledgements(request.ack)
+    project, before, after = load_sides(project, request)
     if log:
         for note in filter(None, (before.note, after.note)):
             log(note)
-    acks = read_acknowledgements(request.ack)
     report = compare_sides(before, after, project, acks, stability=request.stability)
-    if all(side.project or side.commit for side in (before, after)):
-        report = _add_page_diff(Comparison(report, before, after), project, acks)
-    return Comparison(replace(report, fail_on=request.fail_on), before, after)
+    policy = find_policy(after, project)
+    page_notices: list[Notice] = []
+    if project and not request.api_only:
+        report = replace(report, translations=tuple(find_side_impacts(before, after, project.languages)))
+    if not request.api_only:
+        report, page_notices = _add_page_diff(Comparison(report, before, after, project), acks)
+    notices = list_notices(before, after, policy, page_notices)
+    if request.api_only:
+        notices = keep_api_notices(notices)
+    report = replace(report, fail_on=request.fail_on, notices=notices, is_api_only=request.api_only)
+    return Comparison(report, before, after, project)
 
 
-def _add_page_diff(comparison: Comparison, project: ProjectState | None, acks: tuple[Ack, ...]) -> Report:
-    # These load the templates, Markdown and MkDocs, which a diff of two documents does not need.
+def _add_page_diff(comparison: Comparison, acks: tuple[Ack, ...]) -> tuple[Report, list[Notice]]:
+    report, before, after, project = comparison
+    policy = find_policy(after, project)
+    if not (before.inputs and after.inputs):
+        return report, report_missing_pages(before, after, policy)
+    # These load the templates, Markdown and MkDocs, which the API verdict does not need.
     from apiglot.commands.comparing.pages.compare import compare_pages  # noqa: PLC0415
-    from apiglot.commands.comparing.pages.problems import drop_used, judge_problems  # noqa: PLC0415
+    from apiglot.commands.comparing.pages.problems import drop_used, judge_problems, report_broad_acks  # noqa: PLC0415
 
-    report, before, after = comparison
-    if (pages := compare_pages(before, after, project)) is None:
-        return report
-    pages = judge_problems(pages, project.config.diff if project else Diff(), acks)
-    return replace(report, pages=pages, unused=drop_used(report.unused, pages))
+    pages, notices = compare_pages(before, after, project)
+    pages = judge_problems(pages, policy, acks)
+    report = replace(report, pages=pages, unused=drop_used(report.unused, pages))
+    return report, [*notices, *report_broad_acks(pages, acks)]

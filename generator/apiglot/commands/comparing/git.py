@@ -3,24 +3,38 @@
 from __future__ import annotations
 
 import io
+import os
 import posixpath
+import re
 import subprocess
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import suppress
+from functools import cached_property
 from pathlib import Path, PurePath
+from typing import NamedTuple
 
 from apiglot.errors import ConfigError
 from apiglot.sources.gate import Gate, OutsideRootError
 
-_LINK = "120000"
+_LINK, _SUBMODULE = "120000", "160000"
 _MAX_STEPS = 256
 """A path that takes more steps to follow has a loop of links."""
+_REPOSITORY_VARIABLES = re.compile(
+    r"GIT_(DIR|WORK_TREE|IMPLICIT_WORK_TREE|COMMON_DIR|INDEX_FILE|PREFIX|OBJECT_DIRECTORY|\w+_PATHSPECS)"
+)
+"""Git sets these for hooks. They would make it take the current folder for the top of the repository."""
+
+
+class _Entry(NamedTuple):
+    mode: str
+    object_id: str
 
 
 class GitRevision:
-    """A commit, seen from the project's directory.
+    """A commit, seen from one directory of the working tree.
 
     Args:
-        root: The project's directory.
+        root: The directory. Paths are relative to it.
         name: The commit, branch or tag.
         folders: The folders that a symbolic link must not leave, relative to `root`.
 
@@ -32,6 +46,7 @@ class GitRevision:
         self._root = root
         self._folders = folders
         self._name = name
+        self._submodules: dict[str, GitRevision | None] = {}
         self._commit = self._resolve(name)
         if not self._commit:
             raise ConfigError(self._explain_missing(), where=name)
@@ -41,29 +56,73 @@ class GitRevision:
         """The id of the commit."""
         return self._commit
 
-    def read_files(self, *paths: str, required: tuple[str, ...] = ()) -> dict[str, bytes]:
-        """Return the files at or below the given paths, which are relative to the project.
+    def list_files(self, *paths: str) -> list[str]:
+        """Return the files at or below the given paths, without those in submodules."""
+        is_wanted = _match_paths(paths)
+        return [name for name, entry in self._entries.items() if entry.mode != _SUBMODULE and is_wanted(name)]
+
+    def read_files(self, *paths: str, suffixes: tuple[str, ...] = (), folders: Sequence[str] = ()) -> dict[str, bytes]:
+        """Return the files at or below the given paths, including those in the submodules that can be read.
 
         This reads blobs directly. `git archive` would skip `export-ignore` paths and make the model look empty.
 
-        Raises:
-            SourceError: A file with a `required` suffix is a link that leaves the folders. Other ones are skipped.
+        Args:
+            *paths: Files and folders.
+            suffixes: Read only the files that end with one of these, in any case.
+            folders: Replaces the folders that a link must not leave. A link that leaves them is skipped.
         """
-        entries = self._list_entries(*paths)
-        links = [name for name, mode in entries.items() if mode == _LINK]
-        refused = set(self._refuse_links(links, required)) if links else set()
-        names = [name for name in entries if name not in refused]
-        requests = "".join(f"{self._commit}:./{name}\n" for name in names)
-        stream = io.BytesIO(self._read("cat-file", "--batch", "--follow-symlinks", stdin=requests.encode()))
-        files = {}
-        for name in names:
-            *_, kind, size = stream.readline().split()
-            content = stream.read(int(size) + 1)[:-1] if size.isdigit() else b""
-            if kind == b"blob":
-                files[name] = content
-            elif size == b"missing":
-                raise ConfigError(f"Git cannot read {name}. Compare with a checked-out directory.", where=self._name)
+        refused = self.find_refused_links(*paths, folders=folders)
+        names = [name for name in self.list_files(*paths) if name.lower().endswith(suffixes or "")]
+        files = self._read_blobs([name for name in names if name not in refused])
+        for folder, inner_paths in self._find_submodules(paths):
+            if submodule := self._open_submodule(folder):
+                inner_files = submodule.read_files(*inner_paths, suffixes=suffixes)
+                files |= {f"{folder}/{name}": content for name, content in inner_files.items()}
         return files
+
+    def find_refused_links(self, *paths: str, folders: Sequence[str] = ()) -> dict[str, OutsideRootError]:
+        """Return the links at or below the given paths that leave the folders, as they were in the commit."""
+        # This folder does not exist, so the links of the working tree play no part.
+        root = Path("/", self._commit, *self._root.resolve().parts[1:])
+        gate = Gate(*(root / folder for folder in folders or self._folders))
+        refused = {}
+        for name in self.list_files(*paths):
+            if self._entries[name].mode == _LINK:
+                try:
+                    gate.admit(root / self.follow_links(name), f"{self._name}:{name}")
+                except OutsideRootError as error:
+                    refused[name] = error
+        return refused
+
+    def find_unread_submodules(self, *paths: str) -> dict[str, str]:
+        """Return the commit of each submodule that has files for the given paths, but is not in this clone."""
+        unread = {}
+        for folder, inner_paths in self._find_submodules(paths):
+            if submodule := self._open_submodule(folder):
+                nested = submodule.find_unread_submodules(*inner_paths)
+                unread |= {f"{folder}/{name}": commit for name, commit in nested.items()}
+            else:
+                unread[folder] = self._entries[folder].object_id
+        return unread
+
+    def follow_links(self, name: str) -> str:
+        """Return the path that a path leads to in the commit. It may be outside the repository."""
+        path, waiting = "", name.split("/")
+        for _ in range(_MAX_STEPS):
+            if not waiting:
+                break
+            path = posixpath.normpath(posixpath.join(path, waiting.pop(0)))
+            entry = self._entries.get(path)
+            if entry and entry.mode == _LINK:
+                target = self._read("cat-file", "blob", entry.object_id).decode(errors="replace")
+                path = "/" if target.startswith("/") else posixpath.dirname(path)
+                waiting = target.split("/") + waiting
+        return "/" if waiting else path
+
+    def find_last_change(self, path: str) -> list[str]:
+        """Return the commit that gave a file its content, followed by its parents. Empty if there is no such file."""
+        listing = self._read("rev-list", "--max-count=1", self._commit, "--", path).decode().strip()
+        return self._read("rev-parse", listing, f"{listing}^@").decode().split() if listing else []
 
     def find_merge_base(self, other: GitRevision) -> str:
         """Return the latest commit that both revisions descend from. Raises ConfigError if there is none."""
@@ -87,43 +146,59 @@ class GitRevision:
         """Return the repository's tags that match a glob, including those on other branches."""
         return self._read("tag", "--list", "--no-column", "--", pattern).decode(errors="replace").splitlines()
 
-    def write_files(self, target: Path, *paths: str, required: tuple[str, ...] = ()) -> None:
+    def write_files(self, target: Path, *paths: str) -> None:
         """Copy the files at or below the given paths into a directory. See `read_files`."""
-        for path, content in self.read_files(*paths, required=required).items():
+        for path, content in self.read_files(*paths).items():
             (target / path).parent.mkdir(parents=True, exist_ok=True)
             (target / path).write_bytes(content)
 
-    def _list_entries(self, *paths: str) -> dict[str, str]:
-        """Return the mode of each file, by its path relative to the project."""
-        listing = self._read("ls-tree", "-r", "-z", self._commit, "--", *paths).decode(errors="replace")
-        entries = (line.partition("\t") for line in listing.split("\0"))
-        return {name: details.partition(" ")[0] for details, _, name in entries if _is_plain_path(name)}
+    @cached_property
+    def _entries(self) -> Mapping[str, _Entry]:
+        entries = {}
+        for line in os.fsdecode(self._read("ls-tree", "-r", "-z", self._commit)).split("\0"):
+            details, _, name = line.partition("\t")
+            if _is_plain_path(name):
+                mode, _, object_id = details.split()
+                entries[name] = _Entry(mode, object_id)
+        return entries
 
-    def _refuse_links(self, names: list[str], required: tuple[str, ...]) -> Iterator[str]:
-        """Yield the links that do not pass the gate, following them as they were in the commit."""
-        links = {name for name, mode in self._list_entries().items() if mode == _LINK}
-        # This folder does not exist, so the links of the working tree play no part.
-        root = Path("/", self._commit, *self._root.resolve().parts[1:])
-        gate = Gate(*(root / folder for folder in self._folders))
+    def _read_blobs(self, names: Sequence[str]) -> dict[str, bytes]:
+        if not names:
+            return {}
+        requests = "".join(f"{self._commit}:./{name}\n" for name in names)
+        stream = io.BytesIO(self._read("cat-file", "--batch", "--follow-symlinks", stdin=os.fsencode(requests)))
+        files = {}
         for name in names:
-            try:
-                gate.admit(root / self._follow(name, links), f"{self._name}:{name}")
-            except OutsideRootError:
-                if name.endswith(required):
-                    raise
-                yield name
+            *_, kind, size = stream.readline().split()
+            content = stream.read(int(size) + 1)[:-1] if size.isdigit() else b""
+            if kind == b"blob":
+                files[name] = content
+            elif size == b"missing" and self._entries[name].mode != _LINK:
+                raise ConfigError(f"Git cannot read {name}. Fetch the revision again.", where=self._name)
+        return files
 
-    def _follow(self, name: str, links: set[str]) -> str:
-        path, waiting = "", name.split("/")
-        for _ in range(_MAX_STEPS):
-            if not waiting:
-                break
-            path = posixpath.normpath(posixpath.join(path, waiting.pop(0)))
-            if path in links:
-                target = self._read("cat-file", "blob", f"{self._commit}:./{path}").decode(errors="replace")
-                path = "/" if target.startswith("/") else posixpath.dirname(path)
-                waiting = target.split("/") + waiting
-        return "/" if waiting else path
+    def _find_submodules(self, paths: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
+        """Yield each submodule that overlaps with the paths, and the paths as seen from inside it."""
+        for folder in (name for name, entry in self._entries.items() if entry.mode == _SUBMODULE):
+            if _match_paths(paths)(folder):
+                yield folder, ["."]
+            elif inner_paths := [posixpath.relpath(path, folder) for path in paths if path.startswith(f"{folder}/")]:
+                yield folder, inner_paths
+
+    def _open_submodule(self, folder: str) -> GitRevision | None:
+        if folder not in self._submodules:
+            self._submodules[folder] = None
+            for clone in self._list_clones(folder):
+                with suppress(ConfigError):
+                    self._submodules[folder] = GitRevision(clone, self._entries[folder].object_id)
+                    break
+        return self._submodules[folder]
+
+    def _list_clones(self, folder: str) -> list[Path]:
+        """Return the checked-out submodules that may have a commit. One that has moved is among the others."""
+        current = list_submodules(self._root)
+        candidates = [folder] if folder in current else [folder, *current]
+        return [self._root / name for name in candidates if (self._root / name / ".git").exists()]
 
     def _resolve(self, name: str) -> str:
         result = self._run("rev-parse", "--verify", "--quiet", "--end-of-options", f"{name}^{{commit}}")
@@ -144,12 +219,33 @@ class GitRevision:
         return result.stdout
 
     def _run(self, *arguments: str, stdin: bytes = b"") -> subprocess.CompletedProcess[bytes]:
-        command = ["git", "-C", str(self._root), *arguments]
         try:
-            return subprocess.run(command, input=stdin, capture_output=True, check=False)  # noqa: S603
+            return _run_git(self._root, *arguments, stdin=stdin)
         except FileNotFoundError:
             message = "No such file or directory. To compare with a revision, install git."
             raise ConfigError(message, where=self._name) from None
+
+
+def list_submodules(root: Path) -> dict[str, str]:
+    """Return the commit that the index has for each submodule below a folder. Empty outside a repository."""
+    try:
+        listing = os.fsdecode(_run_git(root, "ls-files", "--stage", "-z").stdout)
+    except FileNotFoundError:
+        return {}
+    entries = (line.partition("\t") for line in listing.split("\0") if line.startswith(_SUBMODULE))
+    return {name: details.split()[1] for details, _, name in entries}
+
+
+def _run_git(folder: Path, *arguments: str, stdin: bytes = b"") -> subprocess.CompletedProcess[bytes]:
+    environment = {name: value for name, value in os.environ.items() if not _REPOSITORY_VARIABLES.fullmatch(name)}
+    command = ["git", "--literal-pathspecs", "-C", str(folder), *arguments]
+    return subprocess.run(command, input=stdin, capture_output=True, check=False, env=environment)  # noqa: S603
+
+
+def _match_paths(paths: Sequence[str]) -> Callable[[str], bool]:
+    """Return a test for whether a name is one of the paths, or below one."""
+    prefixes = tuple("" if path == "." else f"{path}/" for path in map(posixpath.normpath, paths))
+    return lambda name: f"{name}/".startswith(prefixes)
 
 
 def _is_plain_path(name: str) -> bool:

@@ -1,36 +1,59 @@
-"""Load the sides of a comparison from model directories, projects, source documents or git revisions."""
+"""Load one side of a comparison from a document, a model directory or a project, on disk or in git."""
 
 from __future__ import annotations
 
 import contextlib
 import re
-import tempfile
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from msgspec.structs import replace
 
-from apiglot.commands.checking.model import check_sources
-from apiglot.commands.comparing.baseline import resolve_range, warn_if_behind
-from apiglot.commands.comparing.git import GitRevision
-from apiglot.commands.importing.tracking import iter_unchecked_sources
-from apiglot.config import FILE_NAME, ConfigFile, Paths, parse_config
-from apiglot.errors import ApiglotError, CatalogError, ConfigError
+from apiglot.changes.notices import API_RULES, Notice, report_base_fault, report_empty_base, report_unread_submodule
+from apiglot.changes.pages import PAGE_RULES
+from apiglot.commands.comparing.base_faults import (
+    MISSING,
+    Faults,
+    find_missing_pages,
+    parse_sound_files,
+    replace_faulty_catalogs,
+)
+from apiglot.commands.comparing.hosts import Host
+from apiglot.commands.comparing.moves import choose_former_project, list_lost_projects
+from apiglot.commands.comparing.trees import CommitTree, Tree
+from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, ConfigFile, load_config
+from apiglot.errors import ApiglotError, CatalogError, ConfigError, SourceError
 from apiglot.file_plan import read_tree
-from apiglot.i18n.catalogs import Catalogs, read_catalogs
+from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.migrations.msgids import migrate_catalogs
+from apiglot.model import baseline
+from apiglot.model.adoption import IN_MODEL, parse_adoption
 from apiglot.model.api import Api, Omission
 from apiglot.model.files import load_model
+from apiglot.model.overlay import FOLDER as OVERLAYS
 from apiglot.model.overlay import apply_overlays, follow_renames, load_overlays
 from apiglot.record import Record
-from apiglot.sources import ImportOptions, import_documents
+from apiglot.sources import Document, ImportOptions, import_documents
 from apiglot.workspace.decoding import decode_yaml_files
 from apiglot.workspace.source_files import read_documents
 from apiglot.workspace.state import ProjectState
 
-_NULL_COMMIT = re.compile(r"0{40}|0{64}")
+NULL_COMMIT = re.compile(r"0{40}|0{64}")
 """GitHub reports this as the previous commit of a new branch."""
-_UNCHECKED = "source-unchecked"
+_MODEL_SUFFIXES = (".yaml", ".yml")
+
+
+class Inputs(Record, frozen=True, kw_only=True):
+    """Where a side's pages come from, besides its model."""
+
+    tree: Tree
+    root: Path
+    """The folder in the tree that the settings' paths are relative to."""
+    config: ConfigFile
+    is_project: bool = True
+    """False for sources without a project, which have no catalogs, templates or pages of their own."""
+    host: Host | None = None
+    """The site that embeds the reference."""
 
 
 class Side(Record, frozen=True, kw_only=True):
@@ -41,7 +64,7 @@ class Side(Record, frozen=True, kw_only=True):
     api: Api
     """The model with its overlays applied."""
     catalogs: Catalogs | None = None
-    """The catalogs of a git revision."""
+    """The catalogs of a git revision or of a base project."""
     texts: Mapping[str, str] = {}
     """The model files by path, for line numbers. Empty for a source document."""
     note: str = ""
@@ -53,71 +76,45 @@ class Side(Record, frozen=True, kw_only=True):
     project: ProjectState | None = None
     """Set if the side is a project's folder."""
     commit: str = ""
-    """Set if the side is a git revision that has a model."""
+    """Set if the side is a git revision that has an API."""
+    inputs: Inputs | None = None
+    """None if the side has no pages to compare, like a model directory."""
+    notices: tuple[Notice, ...] = ()
+
+    def add_notices(self, *notices: Notice) -> Side:
+        """Return this side with more notices."""
+        return replace(self, notices=(*self.notices, *notices))
 
 
-def load_sides(project: ProjectState | None, base: str, revision: str | None) -> tuple[Side, Side]:
-    """Load both sides. The revision defaults to the project's current model, and `base` can be a range.
-
-    Raises:
-        ConfigError: A side does not exist.
-        ModelError: A model is invalid or has a newer format.
-        SourceError: A document cannot be imported.
-    """
-    if project is None:
-        before = load_side(base, project)
-        if revision is None:
-            raise ConfigError("There is no project here to compare with. Give a REVISION too.", where=base)
-        return before, load_side(revision, project)
-
-    base, revision, name = resolve_range(project.root, base, revision)
-    before = replace(load_side(base, project), name=name)
-    after = _load_project(project.config.paths.model, project) if revision is None else load_side(revision, project)
-    if _is_commit(base) and (revision is None or _is_commit(revision)) and not before.note:
-        before = replace(before, note=warn_if_behind(project.root, base, revision))
-    if revision is None or (_is_commit(revision) and GitRevision(project.root, revision).is_checked_out()):
-        unread = tuple(_iter_unread_sources(project))
-        warnings = (f"warning: {each.what}: {each.explanation}" for each in unread if each.reason != _UNCHECKED)
-        after = replace(after, unread=unread, note=next(warnings, after.note))
-    return before, after
-
-
-def _is_commit(name: str) -> bool:
-    """Return whether a side that could be loaded came from git."""
-    return not Path(name).exists() and not _NULL_COMMIT.fullmatch(name)
-
-
-def _iter_unread_sources(project: ProjectState) -> Iterator[Omission]:
-    """Yield the sources whose current content may not be in the model. This runs a trial import."""
-    try:
-        if any(finding.check == "source-changed" for finding in check_sources(project)):
-            explanation = "they have changes that were not compared; run `apiglot import` first"
-            yield Omission(reason="source-changed", what="the sources", explanation=explanation)
-    except ApiglotError as error:
-        yield Omission(reason="source-broken", what="the sources", explanation=f"they cannot be imported: {error}")
-    if not any(each.id == _UNCHECKED for each in project.config.checks.ignore):
-        for name, reason in iter_unchecked_sources(project):
-            yield Omission(reason=_UNCHECKED, what=f"changes to {name} since its import", explanation=reason)
+def create_empty_side(name: str, cause: str) -> Side:
+    """Return a side without an API. `cause` completes a sentence that starts with the side's name."""
+    note = f"{name} {cause} and is treated as empty"
+    return Side(name=name, api=Api(), note=note, notices=(report_empty_base(name, f"it {cause}"),))
 
 
 def load_side(name: str, project: ProjectState | None) -> Side:
-    """Load a path, URL or git revision. Raises the same errors as `load_sides`."""
+    """Load a path or a git revision. Any fault in it is an error.
+
+    Raises:
+        ConfigError: It does not exist.
+        ModelError: A model is invalid or has a newer format.
+        SourceError: A document cannot be imported.
+    """
     path = Path(name)
-    config = project.config if project else ConfigFile()
-    if _is_model_directory(path):
-        return _load_model(name, path, config)
+    if is_model_directory(path):
+        return _parse_model(name, read_tree(path, suffixes=_MODEL_SUFFIXES), None)
     if (path / FILE_NAME).is_file():
-        return _load_project(name, ProjectState(path))
+        return load_project(name, ProjectState(path))
     if path.exists() or "://" in name:
-        documents = read_documents(name, config, project.root if project else Path.cwd())
-        options = ImportOptions(limits=config.limits, strict=config.strict, drop_internal=config.texts.drop_internal)
-        return Side(name=name, api=import_documents(documents, options=options).api)
+        config = project.config if project else ConfigFile()
+        documents = list(read_documents(name, config, project.root if project else Path.cwd()))
+        return Side(name=name, api=import_api(documents, config)[0])
     if project is None:
-        raise ConfigError("No such file or directory. To compare with a git revision, run in a project.", where=name)
+        raise ConfigError("No such file or directory. To compare with a git revision, name it first.", where=name)
     return load_git_revision(name, project)
 
 
-def _is_model_directory(path: Path) -> bool:
+def is_model_directory(path: Path) -> bool:
     """Tell a model from a source directory, whose OpenAPI document may also be called api.yaml."""
     files = (path / "api.yaml", path / "api.yml")
     return any(
@@ -126,44 +123,178 @@ def _is_model_directory(path: Path) -> bool:
     )
 
 
-def _load_project(name: str, project: ProjectState) -> Side:
+def import_api(documents: Sequence[Document], config: ConfigFile) -> tuple[Api, dict[str, SourceError]]:
+    """Return the model of some documents, and the error of each one that was skipped."""
+    options = ImportOptions(limits=config.limits, strict=config.strict, drop_internal=config.texts.drop_internal)
+    result = import_documents(documents, options=options)
+    return result.api, {name: error for name, error in result.skipped_files.items() if error}
+
+
+def load_project(name: str, project: ProjectState) -> Side:
+    """Load a project on disk.
+
+    Raises:
+        ModelError: The model is invalid or has a newer format.
+    """
+    inputs = Inputs(tree=Tree(project.root), root=project.root.resolve(), config=project.config)
+    _fetch_model_and_catalogs(inputs)
     imported = project.imported if project.overlays else None
-    return Side(name=name, api=project.api, texts=project.model_texts, imported=imported, project=project)
+    return Side(
+        name=name, api=project.api, texts=project.model_texts, imported=imported, project=project, inputs=inputs
+    )
 
 
-def _load_model(name: str, folder: Path, config: ConfigFile, current: ProjectState | None = None) -> Side:
-    """Parse a model folder, unless its files are those of the `current` project, as in a translator's branch."""
-    texts = decode_yaml_files(read_tree(folder, suffixes=(".yaml", ".yml")), name)
+def load_base_project(name: str, revision: Side, current: ProjectState) -> Side:
+    """Load the project in a folder as the base, with the revision's files in place of faulty ones."""
+    return _load_stored(name, Tree(Path(name)), Path(name).resolve(), current, revision)
+
+
+def load_git_revision(name: str, project: ProjectState, revision: Side | None = None) -> Side:
+    """Load the model and the catalogs at a commit, from the folder that the project had then.
+
+    Args:
+        name: The commit.
+        project: The project in the working tree.
+        revision: The other side, if this one is the base. Its files then take the place of faulty ones.
+
+    Raises:
+        ConfigError: The commit does not exist.
+        ModelError: The model has a newer format or, unless it is the base's, is invalid.
+    """
+    if NULL_COMMIT.fullmatch(name):
+        return create_empty_side(name, "is not a commit")
+    tree = CommitTree(project.root, name)
+    side = _load_stored(name, tree, tree.locate(project.root.resolve()), project, revision)
+    lost_projects = [] if side.inputs else list_lost_projects(tree)
+    if former := choose_former_project(tree, lost_projects, project.model_texts):
+        explanation = "the project was compared with its former folder"
+        moved = Notice(reason="moved", what=f"{tree.describe(former)}/", explanation=explanation)
+        side = _load_stored(name, tree, former, project, revision).add_notices(moved)
+    elif lost_projects:
+        side = side.add_notices(*(_report_lost_project(tree.describe(root)) for root in lost_projects))
+    return replace(side, commit=tree.revision.commit) if side.inputs else side
+
+
+def _report_lost_project(folder: str) -> Notice:
+    explanation = (
+        "the base has a project here that the revision lacks, and it may be this one; "
+        "move or delete it in a pull request of its own"
+    )
+    return Notice(reason="not-checked", what=f"{folder}/", explanation=explanation, rules=(API_RULES,))
+
+
+def _load_stored(name: str, tree: Tree, root: Path, current: ProjectState, revision: Side | None) -> Side:
+    config, config_fault = _read_config(tree, root, current.config)
+    inputs = Inputs(tree=tree, root=root, config=config)
+    _fetch_model_and_catalogs(inputs)
+    files = read_tree(root / config.paths.model, suffixes=_MODEL_SUFFIXES)
+    if all(path.startswith((OVERLAYS, ".")) for path in files):
+        return _report_unread_model(create_empty_side(name, "does not contain this project's model"), tree)
+    side, faults = _load_model(name, inputs, files, current, revision)
+    catalogs, catalog_faults = _load_catalogs(side, inputs, current, revision)
+    side = replace(side, name=name, catalogs=catalogs, inputs=inputs)
+    if revision is None:
+        unchecked = Notice(
+            reason="not-checked",
+            what=f"{name}:{FILE_NAME}",
+            explanation="the current settings were used instead; correct the file",
+            detail=config_fault,
+            rules=PAGE_RULES,
+        )
+        return side.add_notices(unchecked) if config_fault else side
+    faults |= catalog_faults | ({FILE_NAME: config_fault} if config_fault else {})
+    return side.add_notices(*(report_base_fault(tree.describe(root / path), text) for path, text in faults.items()))
+
+
+def _report_unread_model(side: Side, tree: Tree) -> Side:
+    """Say so if the model is missing only because it is in a submodule that cannot be read."""
+    folders = [folder for folder, gap in tree.gaps.items() if API_RULES in gap.rules]
+    return side.add_notices(*(report_unread_submodule(folder, (API_RULES,)) for folder in folders))
+
+
+def _read_config(tree: Tree, root: Path, fallback: ConfigFile) -> tuple[ConfigFile, str]:
+    """Return the settings in a tree, or else the fallback and the reason."""
+    if tree.read(root / FILE_NAME) is None:
+        return fallback, MISSING
+    try:
+        return load_config(root), ""
+    except ConfigError as error:
+        return fallback, error.message
+
+
+def _fetch_model_and_catalogs(inputs: Inputs) -> None:
+    root, paths = inputs.root, inputs.config.paths
+    inputs.tree.fetch(root / paths.model, [API_RULES], within=_list_link_roots(inputs))
+    inputs.tree.fetch(root / paths.locales, ["translation-lost"], within=_list_link_roots(inputs))
+
+
+def _list_link_roots(inputs: Inputs) -> list[Path]:
+    return [inputs.root, inputs.root / inputs.config.source_root]
+
+
+def _load_model(
+    name: str, inputs: Inputs, files: Mapping[str, bytes], current: ProjectState, revision: Side | None
+) -> tuple[Side, Faults]:
+    """Return the model, and its faults by their path in the project. Only a base has any."""
+    folder = inputs.config.paths.model
+    label, links = f"{name}:{folder}", _find_refused_links(inputs)
+    if revision is None:
+        for error in links.values():
+            raise error
+        return _parse_model(label, files, current), {}
+    stand_ins = {path: text.encode() for path, text in revision.texts.items()}
+    side, faults = parse_sound_files(files, stand_ins, lambda each: _parse_model(label, each, current), label)
+    imported = inputs.tree.read(inputs.root / folder / baseline.FILE)
+    for path in find_missing_pages(imported, side.imported or side.api, revision.imported or revision.api):
+        faults.setdefault(path, MISSING)
+    by_path = {f"{folder}/{path}": message for path, message in faults.items()}
+    return side, by_path | {path: error.message for path, error in links.items()}
+
+
+def _find_refused_links(inputs: Inputs) -> dict[str, ApiglotError]:
+    """Return the model files and catalogs of a commit that link to a place outside the project."""
+    tree, paths = inputs.tree, inputs.config.paths
+    refused: dict[str, ApiglotError] = {}
+    if not isinstance(tree, CommitTree):
+        return refused
+    for folder in (paths.model, paths.locales):
+        for path, error in tree.find_refused_links(inputs.root / folder, _list_link_roots(inputs)).items():
+            if path.endswith((*_MODEL_SUFFIXES, ".po")):
+                refused[(tree.top / path).relative_to(inputs.root).as_posix()] = error
+    return refused
+
+
+def _parse_model(name: str, files: Mapping[str, bytes], current: ProjectState | None) -> Side:
+    """Parse model files, unless they are those of the `current` project, as in a translator's branch."""
+    texts = decode_yaml_files(files, name)
     with contextlib.suppress(ApiglotError):
         if current and texts == current.model_texts:
-            return replace(_load_project(name, current), project=None)
+            return Side(
+                name=name, api=current.api, texts=texts, imported=current.imported if current.overlays else None
+            )
     imported = load_model(texts, folder=name)
-    overlays = follow_renames(imported, load_overlays(texts, folder=config.paths.model))
+    overlays = follow_renames(imported, load_overlays(texts, folder=name))
+    parse_adoption(texts.get(IN_MODEL, ""), f"{name}/{IN_MODEL}")
     return Side(name=name, api=apply_overlays(imported, overlays), texts=texts, imported=imported if overlays else None)
 
 
-def load_git_revision(name: str, project: ProjectState) -> Side:
-    """Load the model and the catalogs at a revision. Raises the same errors as `load_sides`."""
-    if _NULL_COMMIT.fullmatch(name):
-        note = f"{name} is not a commit and is treated as empty. To compare with a branch, name it: origin/main."
-        return Side(name=name, api=Api(), note=note)
-    revision = GitRevision(project.root, name, (".", project.config.source_root))
-    paths = _read_paths(revision, project.config)
-    with tempfile.TemporaryDirectory(prefix="apiglot-") as folder:
-        root = Path(folder)
-        revision.write_files(root, paths.model, paths.locales, required=(".yaml", ".yml", ".po"))
-        side = _load_model(f"{name}:{paths.model}", root / paths.model, project.config, project)
-        catalogs = read_catalogs(root, replace(project.languages.layout, folder=paths.locales))
-    if not side.texts:
-        return Side(name=name, api=Api(), note=f"{name} does not contain this project's model and is treated as empty")
-    catalogs = migrate_catalogs(catalogs, lambda: project.visible_of(side.api).api, project.config.splits)
-    # Name the revision, because the same catalog may be valid in the working tree.
-    errors = tuple(CatalogError(error.message, where=f"{name}:{error.where}") for error in catalogs.errors)
-    return replace(side, name=name, commit=revision.commit, catalogs=replace(catalogs, errors=errors))
+def _load_catalogs(side: Side, inputs: Inputs, current: ProjectState, revision: Side | None) -> tuple[Catalogs, Faults]:
+    config = inputs.config
+    locales = dict.fromkeys((*current.languages.targets, *config.locale_codes))
+    layout = Layout(locales=tuple(code for code in locales if code != SOURCE_LANGUAGE), folder=config.paths.locales)
+    stored = read_catalogs(inputs.root, layout)
+    sound = migrate_catalogs(replace(stored, errors=()), lambda: current.visible_of(side.api).api, config.splits)
+    if revision is None:
+        # Name the revision, because the same catalog may be valid in the working tree.
+        commit = side.name.rpartition(":")[0]
+        errors = (CatalogError(error.message, where=f"{commit}:{error.where}") for error in stored.errors)
+        return replace(sound, errors=tuple(errors)), {}
+    if not stored.errors:
+        return sound, {}
+    folders = config.paths.locales, (revision.inputs or inputs).config.paths.locales
+    return replace_faulty_catalogs(replace(sound, errors=stored.errors), read_side_catalogs(revision), folders)
 
 
-def _read_paths(revision: GitRevision, config: ConfigFile) -> Paths:
-    """Return the project's directories at a revision, or the current ones if its settings cannot be read."""
-    with contextlib.suppress(KeyError, ConfigError, UnicodeError):
-        return parse_config(revision.read_files(FILE_NAME)[FILE_NAME].decode("utf-8-sig")).paths
-    return config.paths
+def read_side_catalogs(side: Side) -> Catalogs:
+    """Return the catalogs of a side. Only a project has any."""
+    return side.catalogs or (side.project.languages.catalogs if side.project else Catalogs())

@@ -7,10 +7,12 @@ from functools import cache
 
 from apiglot.changes.change import Change
 from apiglot.changes.report import Locator, locate_nothing
+from apiglot.changes.rules import TEXT_RULES
 from apiglot.commands.comparing.loading import Side
 from apiglot.model.api import Page, Resource
+from apiglot.model.overlay import FOLDER as OVERLAYS
 from apiglot.model.paths import Stems
-from apiglot.model.yaml_reader import index_lines
+from apiglot.model.yaml_reader import escape_pointer, index_lines
 from apiglot.workspace.state import ProjectState
 
 
@@ -47,10 +49,17 @@ class ModelLines:
                 return path, self._lines(path).get(pointer, 1)
         return None
 
+    def _find_overlay_entry(self, path: str, change: Change) -> Iterator[tuple[str, str]]:
+        for key in (change.label, change.path) if path in self._side.texts else ():
+            if (pointer := f"/texts/{escape_pointer(key)}") in self._lines(path):
+                yield path, pointer
+
     def _pointers(self, change: Change) -> Iterator[tuple[str, str]]:
         """Yield candidate files and JSON Pointers, most specific first."""
         if change.page in self._pages:
             path, page = self._pages[change.page]
+            if change.rule in TEXT_RULES and change.adjustment != "under-overlay":
+                yield from self._find_overlay_entry(f"{OVERLAYS}{path}", change)
             yield from ((path, pointer) for pointer in _iter_page_pointers(page, change))
         elif change.path.startswith(("query ", "path ", "header ")):
             name = change.path.split(" ", 1)[1].split()[0]

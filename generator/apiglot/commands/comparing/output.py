@@ -1,4 +1,4 @@
-"""Render a report in the format that the user chose."""
+"""Render a report in the formats that the user chose."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from apiglot.changes.report_html import render_html
 from apiglot.changes.report_json import render_json
 from apiglot.changes.report_markdown import render_github, render_markdown
 from apiglot.changes.report_text import Line, render_text, strip_styles
+from apiglot.changes.verdict import format_verdict
 from apiglot.file_plan import convert_os_error
 
 
@@ -24,15 +25,30 @@ def render_report(
     if form == "json":
         yield render_json(report, where)
     elif form == "html":
-        yield render_html(report)
+        yield render_html(report, where)
     elif form == "markdown":
         yield render_markdown(report, where)
     elif form == "github":
         found = render_github(report, where)
+        yield format_verdict(report)
         yield from found.annotations
         _append_summary(found.summary)
     else:
         yield from map(paint, render_text(report, where))
+
+
+def write_report(report: Report, form: str, where: Locator, file: Path) -> None:
+    """Write the report to a file, creating its folder.
+
+    Raises:
+        OutputError: The file cannot be written.
+    """
+    text = "\n".join(render_report(report, form, where)).rstrip("\n") + "\n"
+    try:
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(text, encoding="utf-8", errors="replace", newline="\n")
+    except OSError as error:
+        raise convert_os_error(error, file.parent) from None
 
 
 def _append_summary(text: str) -> None:

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
+from contextlib import suppress
 
 from apiglot.changes.report import Cost, MessageImpact, TranslationImpact
 from apiglot.commands.comparing.loading import Side
+from apiglot.errors import ConfigError
 from apiglot.i18n.catalogs import Layout
 from apiglot.i18n.merge import merge_catalogs
 from apiglot.i18n.messages import Message
@@ -17,16 +19,19 @@ _MAX_LISTED_MESSAGES = 20
 
 def find_side_impacts(base: Side, revision: Side, languages: Languages) -> Iterator[TranslationImpact]:
     """Yield the impact on the base's catalogs, or on the project's if the base has none."""
-    # An unreadable catalog on either side is an error, because the counts would be wrong.
     current = languages.catalogs.readable()
-    catalogs = (base.catalogs or current).readable()
+    catalogs = [each for each in (base.catalogs or current).catalogs if each.locale in languages.targets]
     if base.api == revision.api:
         return
     before, after = (languages.texts(each.api) for each in (base, revision))
     known = {message.key for message in before}
     added = [message for message in after if message.key not in known]
-    inherited = {locale: languages.find_inherited(locale, added, revision.api) for locale in languages.targets}
-    yield from find_translation_impacts(before, after, catalogs.catalogs, languages.layout, inherited)
+    inherited = {}
+    for locale in languages.targets:
+        # The page diff reports shared catalogs that are not checked out.
+        with suppress(ConfigError):
+            inherited[locale] = languages.find_inherited(locale, added, revision.api)
+    yield from find_translation_impacts(before, after, catalogs, languages.layout, inherited)
 
 
 def find_translation_impacts(

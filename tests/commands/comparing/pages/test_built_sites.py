@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+import json
 import os
 import random
+import shutil
+import subprocess
+import sys
 from pathlib import Path
 
 import lxml.html
 import pytest
+import yaml
 from apiglot import Project
 
 from tests.commands.comparing.pages.lamps import (
@@ -20,6 +25,7 @@ from tests.commands.comparing.pages.lamps import (
     write,
     write_catalog,
 )
+from tests.commands.conftest import git
 
 pytestmark = [pytest.mark.slow, pytest.mark.fuzz]
 ROUNDS = int(os.environ.get("APIGLOT_PAGE_DIFF_ROUNDS", "7"))
@@ -100,17 +106,20 @@ EDITS = (edit_description, edit_schema, toggle_page, edit_catalog, edit_ui_strin
 
 
 def read_site(project: Path) -> dict[str, str]:
-    """Build the site, and return the text of each reference page without its field tree and its buttons."""
+    """Build the site, and return the text of each reference and home page without its field tree and its buttons."""
     Project.load(project).build()
     texts = {}
-    for source in (project / "docs").glob("*/reference/**/*.md"):
+    for source in (*project.glob("docs/*/reference/**/*.md"), *project.glob("docs/*/index.md")):
         url = f"{source.relative_to(project / 'docs').with_suffix('').as_posix().removesuffix('/index')}/"
-        page = lxml.html.fromstring((project / "site" / url / "index.html").read_text(encoding="utf-8"))
-        (article,) = page.xpath("//article")
-        for element in article.xpath(".//*[contains(@class, 'tree')] | .//script | .//template"):
-            element.drop_tree()
-        texts[url] = " ".join(article.text_content().split())
+        texts[url] = read_text(project / "site" / url / "index.html")
     return texts
+
+
+def read_text(file: Path) -> str:
+    (article,) = lxml.html.fromstring(file.read_text(encoding="utf-8")).xpath("//article")
+    for element in article.xpath(".//*[contains(@class, 'tree')] | .//script | .//template"):
+        element.drop_tree()
+    return " ".join(article.text_content().split())
 
 
 def test_reported_pages_are_those_whose_text_differs(lamps):
@@ -132,3 +141,77 @@ def test_reported_pages_are_those_whose_text_differs(lamps):
         commit(lamps)
         before = after
     assert {"api", "translation", "overlay", "template"} <= causes
+
+
+HOST_CONFIG = """site_name: Host
+theme: {name: material}
+plugins:
+  - i18n: {languages: [{locale: en, name: English, default: true}, {locale: uk, name: Ukrainian}]}
+  - apiglot: {sources: [crds/], path: api}
+"""
+HOST_PAGES = {
+    "index.md": "# Home\n\n::: apiglot Lamp.spec.tls\n",
+    "timers.md": "# Timers\n\n::: apiglot SunsetTimer\n",
+    "timers.uk.md": "# Таймери\n\n::: apiglot Lamp.spec\n    depth: 1\n",
+    "syntax.md": "# Syntax\n\n```\n::: apiglot Lamp\n```\n",
+}
+
+
+def edit_crds(file: Path, rng: random.Random, number: int) -> None:
+    """Reword, constrain or add a field, or add or remove a version."""
+    crds = list(yaml.safe_load_all(file.read_text(encoding="utf-8")))
+    versions = rng.choice(crds)["spec"]["versions"]
+    schemas = [rng.choice(versions)["schema"]["openAPIV3Schema"]]
+    for schema in schemas:
+        schemas += schema.get("properties", {}).values()
+    target = rng.choice(schemas)
+    match number % 4:
+        case 0:
+            target["description"] = f"Text {rng.randrange(999)}. {target.get('description', '')}"
+        case 1:
+            rng.choice([each for each in schemas if "properties" in each])["properties"][f"f{number}"] = {
+                "type": "string"
+            }
+        case 2:
+            schemas[0]["description"] = f"Summary {rng.randrange(999)}."
+            target["nullable"] = not target.get("nullable")
+        case _:
+            versions[1:] = [] if versions[1:] else [versions[0] | {"name": "v1alpha1", "storage": False}]
+    file.write_text("---\n".join(json.dumps(crd) + "\n" for crd in crds), encoding="utf-8")
+
+
+def build_without_project(top: Path, way: str) -> dict[str, str]:
+    """Return the text of each page, without the redirects, print views and coverage pages."""
+    site = top.parent / "site"
+    words = ("mkdocs", "build", "-q", "-d") if way == "plugin" else ("apiglot", "-q", "build", "crds", "--site")
+    subprocess.run([sys.executable, "-m", *words, site], cwd=top, check=True, capture_output=True)
+    files = {file.relative_to(site).as_posix().removesuffix("index.html"): file for file in site.rglob("index.html")}
+    pages = {url: file for url, file in files.items() if b"<article" in file.read_bytes() and "print/" not in url}
+    return {url: read_text(file) for url, file in pages.items()}
+
+
+@pytest.mark.parametrize("way", ["plugin", "folder"])
+def test_reported_pages_are_those_whose_text_differs_without_a_project(way, root, tmp_path, apiglot, monkeypatch):
+    top = tmp_path / "top"
+    (top / "crds").mkdir(parents=True)
+    source = Path(shutil.copy(root / "tests/guest/lights.yaml", top / "crds"))
+    if way == "plugin":
+        write(top, "mkdocs.yml", HOST_CONFIG)
+        for path, text in HOST_PAGES.items():
+            write(top, f"docs/{path}", text)
+    git(top, "init", "-q")
+    monkeypatch.chdir(top)
+    rng, before, seen = random.Random(SEED), build_without_project(top, way), set()
+    for number in range(ROUNDS - 2):
+        commit(top)
+        edit_crds(source, rng, number)
+
+        result = apiglot("diff", "HEAD", *(["crds"] if way == "folder" else []), "--format", "json")
+        after = build_without_project(top, way)
+
+        pages = json.loads(result.stdout)["page_diff"]["pages"]
+        differing = {url for url in before.keys() | after.keys() if before.get(url) != after.get(url)}
+        assert differing == {page["url"] for page in pages if page["state"] != "restyled"}, number
+        seen |= differing
+        before = after
+    assert any("reference/" not in url and "api/" not in url for url in seen)

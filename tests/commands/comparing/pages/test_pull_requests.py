@@ -39,7 +39,7 @@ OVERLAY = "model/overlay/lights/lamp-v1.yaml"
 def test_reports_nothing_if_nothing_changed(lamps):
     result = run(lamps, "diff", "HEAD")
 
-    assert "HEAD to model: no changes\n" == result.stdout
+    assert "Passed: no errors\n\nHEAD to model: no changes\n" == result.stdout
 
 
 @pytest.mark.parametrize("is_regenerated", [True, False])
@@ -305,19 +305,19 @@ def test_shared_catalog_outside_the_repository_serves_both_sides(lamps):
     assert [("shared-catalogs", "../../common")] == [(each["reason"], each["what"]) for each in diff["not_compared"]]
 
 
-def test_shared_catalog_in_a_submodule_serves_both_sides(lamps):
+def test_shared_catalog_in_a_submodule_is_read_from_its_commit(lamps):
     common = lamps.parent / "common"
     write_catalog(common / "ko.po", {"The fuel.": "연료이다."})
     git(common, "init", "-q")
     commit(common)
     configure(lamps, "translations: {shared: [../common]}")
     commit(lamps)
-    translate(lamps, "uk", OFFSET, "Секунди після заходу сонця.")
+    write_catalog(common / "ko.po", {"The fuel.": "기름이다."})
 
     diff = read_diff(lamps)
 
-    assert {("uk", TIMER, "changed", "translation")} == list_pages(diff)
-    assert ["shared-catalogs"] == [each["reason"] for each in diff["not_compared"]]
+    assert {("ko", OLD_LAMP, "changed", "translation")} == list_pages(diff)
+    assert [] == diff["not_compared"]
 
 
 def test_new_text_that_a_shared_catalog_covers_is_not_counted_as_untranslated(lamps):
@@ -369,13 +369,26 @@ def test_names_what_it_cannot_compare(lamps):
     } == found
 
 
-def test_base_with_invalid_settings_does_not_stop_the_api_diff(lamps):
+def test_base_with_invalid_settings_is_rendered_with_those_of_the_revision(lamps):
     configure(lamps, "bogus: 1")
     commit(lamps)
     substitute(lamps, "apiglot.yml", "bogus: 1", "")
+    translate(lamps, "uk", OFFSET, "")
 
     result = run(lamps, "diff", "HEAD")
 
     assert 0 == result.exit_code
-    assert "pages not compared" in result.stdout
-    assert "HEAD:apiglot.yml:4" in result.stdout
+    assert "Faulty in the base: api/apiglot.yml" in result.stdout
+    assert "1 translation lost" in result.stdout
+
+
+def test_kinds_on_the_home_page_are_compared(lamps):
+    translate(lamps, "uk", "A Lamp lights", "Lamp освітлює залу.")
+    configure(lamps, "release: '2.0'")
+
+    diff = read_diff(lamps)
+
+    home = {(each["url"], *each["causes"]) for each in diff["pages"] if each["src_uri"] == "index.md"}
+    assert {("en/", "setting"), ("uk/", "translation", "setting"), ("ko/", "setting")} == home
+    passages = (each for each in diff["passages"] if each["places"][0]["src_uri"] == "index.md")
+    assert [("removed", "одну кімнату"), ("added", "залу")] in map(list_words, passages)

@@ -1,13 +1,16 @@
 """The page diff: what readers of each locale will see differently, and why.
 
-snapshots.py     the inputs of one side, from a folder or from git
-editions.py      a series of projects from the base to the revision, each with one more kind of input replaced
-reading.py       renders the pages of an edition in one locale
-passages.py      splits a rendered page into passages, and aligns two lists of them
-locales.py       the changed pages and passages of one locale, with their causes
-translations.py  the added, changed, outdated and lost translations
-hand_edits.py    generated pages that were changed by hand
-problems.py      lost URLs and other findings, with the policy applied
-skipped.py       changed files whose effect is not compared
-compare.py       the entry point
+snapshots.py        the inputs of one side, from a folder or from git
+sites.py            the URLs and hand-written pages of a side's site
+editions.py         a series of projects from the base to the revision, each with one more kind of input replaced
+reading.py          renders the pages of an edition in one locale
+passages.py         splits a rendered page into passages, and aligns two lists of them
+locales.py          the changed pages and passages of one locale, with their causes
+mixed_pages.py      the same for the generated parts of hand-written pages
+translations.py     the added, changed, outdated and lost translations
+hand_edits.py       generated pages that were changed by hand
+committed_edits.py  confirms those edits in the history
+problems.py         lost URLs and other findings, with the policy applied
+skipped.py          changed files whose effect is not compared
+compare.py          the entry point
 """

@@ -1,37 +1,36 @@
-"""Compare the reference pages of two sides, in every locale."""
+"""Compare the pages of two sides, in every locale."""
 
 from __future__ import annotations
 
-import posixpath
-import re
 from collections.abc import Iterator, Sequence
-from contextlib import suppress
+from functools import cache, partial
 
-import yaml
 from msgspec.structs import replace
 
-from apiglot.changes.pages import EditedPage, PageChange, PageDiff, PageState, Skipped
-from apiglot.commands.comparing.git import GitRevision
-from apiglot.commands.comparing.loading import Side, load_git_revision
+from apiglot.changes.notices import Notice, report_base_fault
+from apiglot.changes.pages import PAGE_RULES, EditedPage, PageChange, PageDiff, PageState, Skipped
+from apiglot.commands.comparing.loading import Side
+from apiglot.commands.comparing.pages.committed_edits import review_edits
 from apiglot.commands.comparing.pages.editions import Edition, Step, plan_steps
-from apiglot.commands.comparing.pages.hand_edits import find_hand_edits, list_changed_files
+from apiglot.commands.comparing.pages.hand_edits import find_edited_pages
 from apiglot.commands.comparing.pages.locales import LocaleComparison, describe_page
+from apiglot.commands.comparing.pages.mixed_pages import compare_mixed_pages
 from apiglot.commands.comparing.pages.problems import find_lost_urls, list_other_problems
 from apiglot.commands.comparing.pages.reading import PageReader
+from apiglot.commands.comparing.pages.sites import Location, open_site
 from apiglot.commands.comparing.pages.skipped import list_skipped
-from apiglot.commands.comparing.pages.snapshots import Snapshot, open_snapshot
+from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.commands.comparing.pages.translations import compare_translations, count_unpublished_drafts
-from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
+from apiglot.config import SOURCE_LANGUAGE
 from apiglot.errors import ApiglotError, RenderError
 from apiglot.output import format_count
-from apiglot.site.records import CONFIG_FILE
 from apiglot.workspace.state import ProjectState
 
 
-def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> PageDiff | None:
-    """Return the page diff, or None unless both sides are projects.
+def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> tuple[PageDiff, list[Notice]]:
+    """Return the page diff of two sides that have `inputs`, and notices about the rules that could not run.
 
-    A side whose pages cannot be rendered is reported as not compared. It does not stop the API diff.
+    A side whose pages cannot be rendered does not stop the API diff.
 
     Args:
         base: The old side.
@@ -39,112 +38,151 @@ def compare_pages(base: Side, revision: Side, project: ProjectState | None) -> P
         project: The project in the working tree, if there is one.
     """
     try:
-        with open_snapshot(base, project) as old, open_snapshot(revision, project) as new:
-            if old is None or new is None:
-                return None
-            diff = _compare_snapshots(old, new)
-            if project and base.commit and revision.project is project:
-                diff = _add_committed_edits(diff, old, new, project)
+        old, new = Snapshot(base), Snapshot(revision)
+        notices = old.replace_faulty_inputs(new)
+        comparison = _Comparison(old, new)
+        diff = comparison.compare()
     except ApiglotError as error:
         skipped = Skipped(reason="pages", what="all pages", explanation=f"a side cannot be rendered: {error}")
-        return PageDiff(not_compared=(skipped,))
-    return replace(diff, problems=(*diff.problems, *list_other_problems(diff)))
-
-
-def _compare_snapshots(base: Snapshot, revision: Snapshot) -> PageDiff:
-    steps = plan_steps(base, revision)
-    diff = PageDiff(
-        locales=tuple(dict.fromkeys((*_list_locales(revision), *_list_locales(base)))),
-        problems=tuple(find_lost_urls(steps[0].edition, steps[-1].edition, revision)) if steps[1:] else (),
-        not_compared=tuple(list_skipped(base, revision)),
-        site_url=_read_site_url(revision),
-    )
+        return PageDiff(not_compared=(skipped,)), [_blame_failure(error, revision)]
     try:
-        return _compare_locales(diff, steps, (base, revision), use_overrides=True)
+        edited = comparison.find_edited_pages()
+        if project and base.commit:
+            edited = review_edits(edited, old, new, project)
+        diff = replace(diff, edited=edited)
     except RenderError as error:
-        explanation = f"both sides were rendered with the built-in templates, because an override fails: {error}"
-        skipped = Skipped(reason="templates", what=f"{revision.config.paths.templates}/", explanation=explanation)
-        diff = replace(diff, not_compared=(skipped, *diff.not_compared))
-        return _compare_locales(diff, steps, (base, revision), use_overrides=False)
+        explanation = "the changed pages cannot be generated; fix the template"
+        what = f"{new.config.paths.docs}/"
+        notices.append(
+            Notice(reason="not-checked", what=what, explanation=explanation, detail=str(error), rules=("page-edited",))
+        )
+    return replace(diff, problems=(*diff.problems, *list_other_problems(diff))), notices
 
 
-def _compare_locales(
-    diff: PageDiff, steps: Sequence[Step], sides: tuple[Snapshot, Snapshot], *, use_overrides: bool
-) -> PageDiff:
-    base, revision = sides
-    affects_all = any(step.causes != ("translation",) for step in steps[1:])
-    for locale in diff.locales:
-        if locale not in _list_locales(base):
-            diff = replace(diff, pages=(*diff.pages, *_list_all_pages(steps[-1].edition, locale, "added")))
-        elif locale not in _list_locales(revision):
-            diff = replace(diff, pages=(*diff.pages, *_list_all_pages(steps[0].edition, locale, "removed")))
-        elif affects_all or base.read_translation_input(locale) != revision.read_translation_input(locale):
-            comparison = LocaleComparison(steps, locale, use_overrides=use_overrides)
-            pages, passages = comparison.compare()
-            diff = replace(diff, pages=(*diff.pages, *pages), passages=(*diff.passages, *passages))
-            if locale != SOURCE_LANGUAGE:
-                diff = _add_translations(diff, steps, comparison.readers)
-    # Without the overrides, every committed page would look edited.
-    return replace(diff, edited=tuple(_find_edits(base, revision, steps[-1].edition))) if use_overrides else diff
+def _blame_failure(error: ApiglotError, revision: Side) -> Notice:
+    """Return a notice that can fail the run, unless the revision can be rendered on its own."""
+    try:
+        side = Snapshot(revision)
+        edition = plan_steps(side, side)[0].edition
+        for locale in open_site(side).locales:
+            PageReader(edition, locale, use_overrides=False)
+    except ApiglotError as own_error:
+        explanation = "the revision cannot be rendered; fix this error"
+        return Notice(
+            reason="not-checked", what="all pages", explanation=explanation, detail=str(own_error), rules=PAGE_RULES
+        )
+    return report_base_fault("all pages", str(error))
+
+
+class _Comparison:
+    """Compares two snapshots. Its methods raise ApiglotError if one cannot be rendered."""
+
+    def __init__(self, base: Snapshot, revision: Snapshot) -> None:
+        self._base, self._revision = base, revision
+        self._old_site, self._new_site = open_site(base), open_site(revision)
+        self._steps = plan_steps(base, revision)
+        self._open_reader = cache(_open_reader)
+
+    def compare(self) -> PageDiff:
+        """Return the page diff without the edited pages."""
+        old, new = self._old_site, self._new_site
+        is_unchanged = len(self._steps) == 1 and (old.files, old.config_files) == (new.files, new.config_files)
+        lost_urls = () if is_unchanged else find_lost_urls(self._list_urls(0), self._list_urls(-1))
+        diff = PageDiff(
+            locales=tuple(dict.fromkeys((*new.locales, *old.locales))),
+            problems=tuple(lost_urls),
+            not_compared=tuple(list_skipped(self._base, self._revision, (old, new))),
+            site_url=new.url,
+        )
+        try:
+            return self._compare_locales(diff, use_overrides=True)
+        except RenderError as error:
+            explanation = f"both sides were rendered with the built-in templates, because an override fails: {error}"
+            what = f"{self._revision.config.paths.templates}/"
+            skipped = Skipped(reason="templates", what=what, explanation=explanation)
+            return self._compare_locales(replace(diff, not_compared=(skipped, *diff.not_compared)), use_overrides=False)
+
+    def find_edited_pages(self) -> tuple[EditedPage, ...]:
+        """Return the revision's generated files that differ from both the base's and what the revision generates."""
+        find_reader = partial(self._open_reader, self._steps[-1].edition, use_overrides=True)
+        return tuple(find_edited_pages(self._base, self._revision, find_reader))
+
+    def _list_urls(self, step: int) -> dict[str, set[str]]:
+        return (self._old_site, self._new_site)[step].list_urls(self._steps[step].edition)
+
+    def _compare_locales(self, diff: PageDiff, *, use_overrides: bool) -> PageDiff:
+        base, revision = self._base, self._revision
+        affects_all = any(step.causes != ("translation",) for step in self._steps[1:])
+        for locale in diff.locales:
+            if locale not in self._old_site.locales:
+                part = self._place(PageDiff(pages=tuple(self._list_all_pages(self._steps[-1], locale, "added"))))
+            elif locale not in self._new_site.locales:
+                part = self._place(PageDiff(pages=tuple(self._list_all_pages(self._steps[0], locale, "removed"))))
+            elif affects_all or base.read_translation_input(locale) != revision.read_translation_input(locale):
+                part = self._compare_locale(locale, use_overrides=use_overrides)
+            else:
+                continue
+            diff = replace(
+                diff,
+                pages=(*diff.pages, *part.pages),
+                passages=(*diff.passages, *part.passages),
+                translations=(*diff.translations, *part.translations),
+                not_compared=(*diff.not_compared, *part.not_compared),
+            )
+        return diff
+
+    def _compare_locale(self, locale: str, *, use_overrides: bool) -> PageDiff:
+        finders = [partial(self._open_reader, step.edition, use_overrides=use_overrides) for step in self._steps]
+        readers = [find_reader(locale) for find_reader in finders]
+        part = PageDiff()
+        if self._new_site.has_reference:
+            pages, passages = LocaleComparison(self._steps, readers).compare()
+            part = PageDiff(pages=tuple(pages), passages=tuple(passages))
+        if locale != SOURCE_LANGUAGE:
+            part = _add_translations(part, self._steps, readers)
+        part = self._place(part)
+
+        # A page that is new is hand-written as a whole.
+        existing = {page.location.src_uri for page in self._old_site.list_mixed_pages(locale)}
+        mixed = [page for page in self._new_site.list_mixed_pages(locale) if page.location.src_uri in existing]
+        pages, passages = compare_mixed_pages(mixed, locale, self._steps, finders)
+        return replace(part, pages=(*part.pages, *pages), passages=(*part.passages, *passages))
+
+    def _list_all_pages(self, step: Step, locale: str, state: PageState) -> Iterator[PageChange]:
+        reader = self._open_reader(step.edition, locale, use_overrides=False)
+        pages = step.edition.outline.pages if self._new_site.has_reference else ()
+        return (describe_page(reader, page.src_uri, state, ("setting",)) for page in pages)
+
+    def _place(self, part: PageDiff) -> PageDiff:
+        """Give the pages of the reference the files and URLs that they have in a host's site."""
+        if not self._revision.inputs.host:
+            return part
+
+        def locate(locale: str, src_uri: str) -> Location:
+            return (self._new_site if locale in self._new_site.locales else self._old_site).locate(locale, src_uri)
+
+        # A host has no redirects for removed pages.
+        pages = [replace(page, **locate(page.locale, page.src_uri)._asdict(), redirect="") for page in part.pages]
+        passages = []
+        for passage in part.passages:
+            places = (replace(each, src_uri=locate(passage.locale, each.src_uri).src_uri) for each in passage.places)
+            passages.append(replace(passage, places=tuple(places)))
+        translations = []
+        for change in part.translations:
+            src_uris = change.src_uris if self._new_site.has_reference else ()
+            translations.append(replace(change, src_uris=tuple(locate(change.locale, uri).src_uri for uri in src_uris)))
+        return replace(part, pages=tuple(pages), passages=tuple(passages), translations=tuple(translations))
+
+
+def _open_reader(edition: Edition, locale: str, *, use_overrides: bool) -> PageReader:
+    return PageReader(edition, locale, use_overrides=use_overrides)
 
 
 def _add_translations(diff: PageDiff, steps: Sequence[Step], readers: Sequence[PageReader]) -> PageDiff:
     base, revision = readers[0], readers[-1]
-    diff = replace(diff, translations=(*diff.translations, *compare_translations(steps, readers)))
+    diff = replace(diff, translations=tuple(compare_translations(steps, readers)))
     if drafts := count_unpublished_drafts(base, revision):
         what = f"{format_count(drafts, 'draft')} in {revision.document.locale.folder}"
         skipped = Skipped(reason="drafts", what=what, explanation="new or changed, but not shown to readers")
-        return replace(diff, not_compared=(*diff.not_compared, skipped))
+        return replace(diff, not_compared=(skipped,))
     return diff
-
-
-def _list_all_pages(edition: Edition, locale: str, state: PageState) -> Iterator[PageChange]:
-    reader = PageReader(edition, locale, use_overrides=False)
-    return (describe_page(reader, page.src_uri, state, ("setting",)) for page in edition.outline.pages)
-
-
-def _find_edits(base: Snapshot, revision: Snapshot, edition: Edition) -> Iterator[EditedPage]:
-    # Pages that the base does not commit are leftovers of a local build.
-    if revision.config.site and revision.config.commit_pages and base.generated:
-        changed = {path.partition("/")[0] for path in list_changed_files(base.generated, revision.generated)}
-        for locale in filter(changed.__contains__, _list_locales(revision)):
-            yield from find_hand_edits(base, revision, PageReader(edition, locale, use_overrides=True))
-
-
-def _add_committed_edits(diff: PageDiff, base: Snapshot, working: Snapshot, project: ProjectState) -> PageDiff:
-    """Add the edited pages of HEAD. A workflow that regenerates the pages first has erased them from its checkout."""
-    with suppress(ApiglotError):
-        if not _has_overwritten_pages(base, working):
-            return diff
-        with open_snapshot(load_git_revision("HEAD", project), project) as head:
-            known = {page.file for page in diff.edited}
-            found = _find_edits(base, head, plan_steps(head, head)[0].edition) if head else ()
-            return replace(diff, edited=(*diff.edited, *(page for page in found if page.file not in known)))
-    return diff
-
-
-def _has_overwritten_pages(base: Snapshot, working: Snapshot) -> bool:
-    """Return whether HEAD changes a generated file that the working tree has in yet another form."""
-    head, docs = GitRevision(working.root, "HEAD"), working.config.paths.docs
-    if head.commit == base.commit or not base.generated:
-        return False
-    files = {posixpath.relpath(path, docs): content for path, content in head.read_files(docs).items()}
-    committed = {path: content for path, content in files.items() if path in working.generated}
-    changed = list_changed_files(base.generated, committed)
-    return not changed.keys().isdisjoint(list_changed_files(working.generated, committed))
-
-
-def _list_locales(side: Snapshot) -> list[str]:
-    return [locale for locale in side.config.locale_codes if locale != PSEUDO_LOCALE]
-
-
-def _read_site_url(side: Snapshot) -> str:
-    """Return the start of links to pages. MkDocs' own loader would run the Python tags of an untrusted file."""
-    if not side.config.site:
-        return ""
-    with suppress(yaml.YAMLError, RecursionError):
-        settings = yaml.compose(side.mkdocs_files.get(CONFIG_FILE, b""), yaml.SafeLoader)
-        for key, value in settings.value if isinstance(settings, yaml.MappingNode) else ():
-            if key.value == "site_url" and re.fullmatch(r"https?://\S+", str(value.value)):
-                return f"{value.value.rstrip('/')}/"
-    return f"./{side.config.paths.site}/"

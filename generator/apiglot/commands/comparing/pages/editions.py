@@ -47,6 +47,7 @@ class Edition(ProjectState):
         self.model_texts = sources["overlay"].model_texts
         self.samples = sources["example"].samples
         self.languages = Languages(self)
+        self.languages.catalogs = catalogs.catalogs
         self._same_outline = self
 
     def with_input(self, cause: Cause, side: Snapshot) -> Edition:

@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 from apiglot.changes.pages import Cause, PageChange, PageState, PassageChange, Place, Runs, sort_causes
 from apiglot.commands.comparing.pages.editions import Step, blame_steps
-from apiglot.commands.comparing.pages.passages import Hunk, find_hunks
-from apiglot.commands.comparing.pages.reading import Content, PageReader, list_includes, read_partial
+from apiglot.commands.comparing.pages.passages import Hunk, Passage, find_hunks, split_versions
+from apiglot.commands.comparing.pages.reading import PageReader, list_includes, read_partial
 from apiglot.document.nodes import Outline
 from apiglot.document.sitemap import folder_uri
 from apiglot.document.usage import find_affected_pages
@@ -28,17 +28,13 @@ class _Edit(NamedTuple):
 
 
 class LocaleComparison:
-    """Compares the pages of one locale that both sides have.
+    """Compares the pages of one locale that both sides have, given a reader for each step."""
 
-    Attributes:
-        readers: One for each step, from the base to the revision.
-    """
-
-    def __init__(self, steps: Sequence[Step], locale: str, *, use_overrides: bool) -> None:
-        self.readers = [PageReader(step.edition, locale, use_overrides=use_overrides) for step in steps]
+    def __init__(self, steps: Sequence[Step], readers: Sequence[PageReader]) -> None:
+        self.readers = readers
         self._has_same_layout = self.readers[0].layout == self.readers[-1].layout
         self._steps = steps
-        self._locale = locale
+        self._locale = readers[-1].document.locale.folder
         self._src_uris = [{page.src_uri for page in step.edition.outline.pages} for step in steps]
         self._places: defaultdict[_Edit, list[Place]] = defaultdict(list)
         self._partial_edits: dict[str, _Edit | None] = {}
@@ -67,7 +63,7 @@ class LocaleComparison:
     def _compare(self, src_uri: str) -> PageChange | None:
         base, revision = self.readers[0], self.readers[-1]
         new = revision.render_page(src_uri)
-        old = new if self._has_same_source(src_uri) else base.render_page(src_uri)
+        old = new if _has_same_source(base, revision, src_uri) else base.render_page(src_uri)
         # A partial is compared once, so on the page both sides get its new text.
         included = sorted(set(base.partials).intersection(revision.partials, *map(list_includes, {old, new})))
         partials = {path: revision.partials[path] for path in included}
@@ -77,46 +73,38 @@ class LocaleComparison:
         ]
         sources = base.expand(old, partials), revision.expand(new, partials)
         if sources[0] != sources[1] or base.render_notices(src_uri) != revision.render_notices(src_uri):
-            between = (self._read_between(index, src_uri, partials) for index in range(1, len(self.readers) - 1))
-            contents = [base.read_page(src_uri, sources[0]), *between, revision.read_page(src_uri, sources[1])]
-            text_causes += self._record_passages(src_uri, contents)
-            if contents[0].html != contents[-1].html:
-                markup_causes += self._blame([content.html for content in contents])
+            versions = [base.convert_page(src_uri, sources[0]), revision.convert_page(src_uri, sources[1])]
+            for index in range(len(self.readers) - 2, 0, -1):
+                versions.insert(1, self._convert_between(index, src_uri, partials, versions[1]))
+            text_causes += self._record_passages(src_uri, split_versions(versions))
+            markup_causes += self._blame(versions)
         if text_causes:
             return self._describe_page(src_uri, "changed", text_causes)
         return self._describe_page(src_uri, "restyled", markup_causes) if markup_causes else None
 
-    def _has_same_source(self, src_uri: str) -> bool:
-        """Return whether a page's own Markdown is the same on both sides, as when only a partial changed."""
-        old, new = self.readers[0].document, self.readers[-1].document
-        return self._has_same_layout and old.outline is new.outline and old.page(src_uri) == new.page(src_uri)
-
-    def _read_between(self, index: int, src_uri: str, partials: dict[str, str]) -> Content:
+    def _convert_between(self, index: int, src_uri: str, partials: dict[str, str], following: str) -> str:
+        """Return the HTML of a page at an intermediate step, given that at the next one."""
         if src_uri not in self._src_uris[index]:
-            return Content("", [])
-        reader = self.readers[index]
-        return reader.read_page(src_uri, reader.expand(reader.render_page(src_uri), partials))
+            return ""
+        reader, next_reader = self.readers[index : index + 2]
+        is_unchanged = (
+            _has_same_source(reader, next_reader, src_uri)
+            and reader.partials == next_reader.partials
+            and reader.render_notices(src_uri) == next_reader.render_notices(src_uri)
+        )
+        if is_unchanged:
+            return following
+        return reader.convert_page(src_uri, reader.expand(reader.render_page(src_uri), partials))
 
-    def _record_passages(self, src_uri: str, contents: Sequence[Content]) -> list[Cause]:
-        """Record the changed passages of a page, given its content at each step. Return their causes."""
-        counts = [Counter(passage.key for passage in content.passages) for content in contents]
-        page_causes = self._blame([[passage.runs for passage in content.passages] for content in contents])
+    def _record_passages(self, src_uri: str, versions: Sequence[Sequence[Passage]]) -> list[Cause]:
+        """Record the changed passages of a page, given its passages at each step. Return their causes."""
         found: list[Cause] = []
-        for hunk in find_hunks(contents[0].passages, contents[-1].passages):
-            # A passage that only moved is on the page at every step.
-            causes = sort_causes(self._blame_hunk(hunk, counts)) or page_causes
+        for hunk, causes in blame_hunks(self._steps, versions):
             first = (hunk.after or hunk.before)[0]
             place = Place(src_uri=src_uri, anchor=first.anchor, label=first.label)
             self._places[_Edit(*hunk.texts, causes)].append(place)
             found += causes
         return found
-
-    def _blame_hunk(self, hunk: Hunk, counts: Sequence[Counter[tuple[str, Runs]]]) -> Iterator[Cause]:
-        """Yield the causes of the steps that removed one of a hunk's old passages or added one of its new ones."""
-        for step, (old, new) in zip(self._steps[1:], pairwise(counts), strict=True):
-            has_removed = any(new[passage.key] < old[passage.key] for passage in hunk.before)
-            if has_removed or any(new[passage.key] > old[passage.key] for passage in hunk.after):
-                yield from step.causes
 
     def _record_partials(self, src_uri: str, paths: Sequence[str]) -> list[Cause]:
         """Record the page under each changed partial that it includes. Return the causes."""
@@ -132,7 +120,7 @@ class LocaleComparison:
         if path not in self._partial_edits:
             self._partial_edits[path] = None
             if self.readers[0].partials[path] != self.readers[-1].partials[path]:
-                passages = [read_partial(reader.partials.get(path, "")).passages for reader in self.readers]
+                passages = [read_partial(reader.partials.get(path, "")) for reader in self.readers]
                 if hunks := list(find_hunks(passages[0], passages[-1])):
                     whole = Hunk(*([each for part in side for each in part] for side in zip(*hunks, strict=True)))
                     name = posixpath.basename(path).removesuffix(".md")
@@ -146,6 +134,28 @@ class LocaleComparison:
         reader = self.readers[0 if state == "removed" else -1]
         redirect = _find_redirect(self._steps[-1].edition.outline, src_uri) if state == "removed" else ""
         return describe_page(reader, src_uri, state, sort_causes(causes), redirect)
+
+
+def _has_same_source(first: PageReader, second: PageReader, src_uri: str) -> bool:
+    """Return whether two steps give a page the same Markdown of its own, as when only a partial changed."""
+    old, new = first.document, second.document
+    return old.outline is new.outline and first.layout == second.layout and old.page(src_uri) == new.page(src_uri)
+
+
+def blame_hunks(
+    steps: Sequence[Step], versions: Sequence[Sequence[Passage]]
+) -> Iterator[tuple[Hunk, tuple[Cause, ...]]]:
+    """Yield the changed passages of a page with their causes, given its passages at each step."""
+    counts = [Counter(passage.key for passage in version) for version in versions]
+    page_causes = blame_steps(steps, [[passage.runs for passage in version] for version in versions])
+    for hunk in find_hunks(versions[0], versions[-1]):
+        causes: list[Cause] = []
+        for step, (old, new) in zip(steps[1:], pairwise(counts), strict=True):
+            has_removed = any(new[passage.key] < old[passage.key] for passage in hunk.before)
+            if has_removed or any(new[passage.key] > old[passage.key] for passage in hunk.after):
+                causes += step.causes
+        # A passage that only moved is on the page at every step.
+        yield hunk, sort_causes(causes) or page_causes
 
 
 def describe_page(

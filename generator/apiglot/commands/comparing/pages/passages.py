@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
+from functools import cache
 from itertools import groupby
 from typing import Any, NamedTuple
 
@@ -19,6 +20,11 @@ _INLINE |= {"s", "strong", "sub", "sup", "td", "th", "u"}
 _INVISIBLE = frozenset({"script", "style", "template"})
 _SPACES = re.compile(r"[ \t\r\n]+")
 """What browsers collapse. A no-break space is text."""
+_SECTION_START = re.compile(r'\n(?=<h[2-6] (?:[^<>]* )?id=")')
+"""A heading with an anchor determines the position of all that follows, so each section can be read on its own."""
+_SECTION_HEADING = re.compile(r"\A(?:<h[2-6] .*?</h[2-6]>)?", re.DOTALL)
+_HIDDEN_TEXT = re.compile(r"<(?:!--(?!.*-->)|script|style|template)")
+"""A heading inside one of these starts no section."""
 _CELL_SEPARATOR = " | "
 _LABEL_SEPARATOR = " > "
 
@@ -55,6 +61,22 @@ def split_passages(html: str) -> list[Passage]:
     reader = _Reader()
     reader.read(lxml.html.document_fromstring(f"<body>{html}").find("body"))
     return reader.passages
+
+
+def split_versions(versions: Sequence[str]) -> list[list[Passage]]:
+    """Return the passages of each version of a page, leaving out the content of the sections that all share."""
+    has_hidden_text = any(_HIDDEN_TEXT.search(html) for html in versions)
+    sections = [[html] if has_hidden_text else _SECTION_START.split(html) for html in versions]
+    shared = set(sections[0]).intersection(*sections[1:])
+    if len({tuple(filter(shared.__contains__, version)) for version in sections}) > 1:
+        shared = set()  # Sections have moved, which is a change.
+
+    @cache
+    def read_section(html: str) -> list[Passage]:
+        # The heading stays, so that the changes before and after a section remain apart.
+        return split_passages(_SECTION_HEADING.findall(html)[0] if html in shared else html)
+
+    return [[passage for html in version for passage in read_section(html)] for version in sections]
 
 
 def join_passages(passages: Sequence[Passage]) -> Runs:

@@ -2,38 +2,27 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from contextlib import suppress
+from collections.abc import Iterator, Mapping
 
-from mkdocs.exceptions import PluginError
-from mkdocs.utils.meta import get_data
 from msgspec.structs import replace
 
 from apiglot.changes.acknowledgements import Ack
+from apiglot.changes.notices import Notice
 from apiglot.changes.pages import PageDiff, Problem
-from apiglot.commands.comparing.pages.editions import Edition
-from apiglot.commands.comparing.pages.snapshots import Snapshot
-from apiglot.config import PSEUDO_LOCALE, Diff
-from apiglot.document.sitemap import folder_uri
-from apiglot.site.locale.former_urls import resolve_former_urls
+from apiglot.config import Diff
 
 
-def find_lost_urls(base: Edition, revision: Edition, files: Snapshot) -> Iterator[Problem]:
-    """Yield the URLs of pages and redirects that lead nowhere in the revision. A removed locale is one problem.
-
-    Args:
-        base: The old project.
-        revision: The new project.
-        files: The new side, in which a hand-written page may take over a URL.
-    """
-    locales = [locale for locale in base.config.locale_codes if locale != PSEUDO_LOCALE]
-    kept = [locale for locale in locales if locale in revision.config.locale_codes]
-    yield from (Problem(rule="url-removed", path=f"{each}/", locales=(each,)) for each in locales if each not in kept)
-    lost = sorted(_list_urls(base) - _list_urls(revision))
-    handwritten = set(_iter_handwritten_urls(files)) if lost else set()
-    for url in lost:
-        if without := tuple(locale for locale in kept if f"{locale}/{url}" not in handwritten):
-            yield Problem(rule="url-removed", path=url, locales=without)
+def find_lost_urls(base: Mapping[str, set[str]], revision: Mapping[str, set[str]]) -> Iterator[Problem]:
+    """Yield the URLs that lead nowhere in the revision, given those of each language. A lost language is one URL."""
+    lost: dict[str, list[str]] = {}
+    for language, urls in base.items():
+        if language not in revision:
+            yield Problem(rule="url-removed", path=f"{language}/", locales=(language,))
+            continue
+        for url in urls - revision[language]:
+            lost.setdefault(url or "/", []).append(language)
+    for url, languages in sorted(lost.items()):
+        yield Problem(rule="url-removed", path=url, locales=tuple(languages))
 
 
 def list_other_problems(diff: PageDiff) -> Iterator[Problem]:
@@ -42,7 +31,8 @@ def list_other_problems(diff: PageDiff) -> Iterator[Problem]:
         if each.state == "lost":
             path = ": ".join(filter(None, (each.locale, each.context, each.english)))
             yield Problem(rule="translation-lost", path=path, locales=(each.locale,))
-    yield from (Problem(rule="page-edited", path=page.file, locales=(page.locale,)) for page in diff.edited)
+    for page in diff.edited:
+        yield Problem(rule="page-edited", path=page.file, locales=(page.locale,), edit=page.edit)
 
 
 def judge_problems(diff: PageDiff, policy: Diff, acks: tuple[Ack, ...]) -> PageDiff:
@@ -65,17 +55,13 @@ def drop_used(unused: tuple[Ack, ...], diff: PageDiff) -> tuple[Ack, ...]:
     return tuple(ack for ack in unused if ack.subject not in subjects)
 
 
-def _iter_handwritten_urls(files: Snapshot) -> Iterator[str]:
-    """Yield the URL of each hand-written page, and those that its front matter redirects to it."""
-    for path, content in files.handwritten.items():
-        if path.endswith(".md"):
-            yield folder_uri(path)
-            # The build reports an invalid entry.
-            with suppress(PluginError):
-                yield from resolve_former_urls(path, get_data(content.decode("utf-8-sig", errors="replace"))[1])
-
-
-def _list_urls(edition: Edition) -> set[str]:
-    outline = edition.outline
-    src_uris = (*(page.src_uri for page in outline.pages), *edition.adoption.pages)
-    return set(map(folder_uri, src_uris)) | {redirect.uri for redirect in outline.redirects}
+def report_broad_acks(diff: PageDiff, acks: tuple[Ack, ...]) -> Iterator[Notice]:
+    """Yield a notice for each edited page that is accepted by its path, and so with any later edit too."""
+    subjects = {ack.subject for ack in acks}
+    for problem in diff.problems:
+        if problem.edit and problem.reason and problem.fingerprint not in subjects:
+            explanation = (
+                "its entry accepts every edit of this page; "
+                f"to accept only this one, give it the fingerprint `{problem.fingerprint}`"
+            )
+            yield Notice(reason="broad-acknowledgement", what=problem.path, explanation=explanation)

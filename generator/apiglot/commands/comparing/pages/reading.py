@@ -2,32 +2,34 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from functools import cached_property
-from typing import NamedTuple
+
+from jinja2 import Environment, FileSystemLoader
 
 from apiglot.bundled import bundled_path
 from apiglot.commands.comparing.pages.editions import Edition
 from apiglot.commands.comparing.pages.passages import Passage, split_passages
+from apiglot.document.nodes import Entry, Page, ReferencePage
+from apiglot.document.sitemap import INDEX
 from apiglot.fragments.conversion.standalone import convert_markdown
 from apiglot.fragments.notices import Notices
+from apiglot.fragments.theme import configure_environment
 from apiglot.i18n.entries import Catalog
 from apiglot.i18n.texts import UI
 from apiglot.indexes.coverage import measure_page
+from apiglot.indexes.home import build_home
 from apiglot.indexes.records import MessageLink
 from apiglot.workspace.documents import build_document
 from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.plain_markdown import strip_front_matter
 from apiglot.writers.sandbox import Sandbox
 from apiglot.writers.snippets import Snippet, expand_snippets
-from apiglot.writers.templates import create_environment
+from apiglot.writers.template_context import PageMarkdown
+from apiglot.writers.templates import create_environment, render_template
 
-
-class Content(NamedTuple):
-    """A rendered page or partial."""
-
-    html: str
-    passages: list[Passage]
+_KIND_ON_HOME_PAGE = re.compile(r'<\w+ class="marks"')
 
 
 class PageReader:
@@ -43,17 +45,20 @@ class PageReader:
         self.document = build_document(edition, locale)
         self._locale = locale
         self._use_overrides = use_overrides
+        self._pages: dict[str, str] = {}
         self._notices = Notices(locale, self.document.locale.translations.ui)
 
     @cached_property
-    def _writer(self) -> MkDocsWriter:
+    def _jinja(self) -> Environment:
         translations = self.document.locale.translations
         if self._use_overrides and self.edition.sources["template"].page_templates:
             # Either side can be a stranger's branch, so its templates never run outside the sandbox.
-            jinja = create_environment(self.edition.template_folders, translations, Sandbox)
-        else:
-            jinja = create_environment((bundled_path("templates"),), translations)
-        return MkDocsWriter(self.document, jinja)
+            return create_environment(self.edition.template_folders, translations, Sandbox)
+        return create_environment((bundled_path("templates"),), translations)
+
+    @cached_property
+    def _writer(self) -> MkDocsWriter:
+        return MkDocsWriter(self.document, self._jinja)
 
     @cached_property
     def layout(self) -> object:
@@ -77,7 +82,30 @@ class PageReader:
 
     def render_page(self, src_uri: str) -> str:
         """Return the Markdown file of a page."""
-        return self._writer.render_page(src_uri)
+        if src_uri not in self._pages:
+            self._pages[src_uri] = self._writer.render_page(src_uri)
+        return self._pages[src_uri]
+
+    def render_excerpt(self, page: Page, field: Entry | None) -> str:
+        """Return the HTML of a part of the reference that a host's page embeds."""
+        md = PageMarkdown(page.src_uri, self.document)
+        markdown = render_template(self._jinja, page.template, page.src_uri, md=md, page=page, field=field)
+        html = self._notices.annotate(convert_markdown(strip_front_matter(self.expand(markdown, {}))), None)
+        has_built_in = self.document.shows_built_in((page, field) if field else page)
+        return html + self._notices.format_built_in_notice() if has_built_in else html
+
+    def render_home(self) -> str:
+        """Return the HTML of the kinds and links on the home page, as the built-in theme shows them."""
+        root = self.document.page(INDEX) if self.document.has_page(INDEX) else None
+        if not isinstance(root, ReferencePage):
+            return ""
+        theme = Environment(loader=FileSystemLoader(bundled_path("templates", "theme")))  # noqa: S701 - as in MkDocs
+        configure_environment(theme, self.document.locale.translations)
+        theme.filters["url"] = str
+        template = theme.get_template("partials/home.html")
+        html = template.render(reference=build_home(root, self.document), page_urls={}, page={})
+        # The theme's styles set each kind apart, so each is a passage.
+        return _KIND_ON_HOME_PAGE.sub(r"<div></div>\g<0>", html)
 
     def render_notices(self, src_uri: str) -> str:
         """Return the translation notices that the build adds to a page."""
@@ -94,20 +122,19 @@ class PageReader:
 
         return expand_snippets(markdown, include)
 
-    def read_page(self, src_uri: str, expanded: str) -> Content:
-        """Return the content of a page, given its Markdown with the included files pasted in."""
-        html = self._add_notices(convert_markdown(strip_front_matter(expanded)), src_uri)
-        return Content(html, split_passages(html))
+    def convert_page(self, src_uri: str, expanded: str) -> str:
+        """Return the HTML of a page, given its Markdown with the included files pasted in."""
+        return self._add_notices(convert_markdown(strip_front_matter(expanded)), src_uri)
 
     def _add_notices(self, html: str, src_uri: str) -> str:
         coverage = measure_page(self.document.page(src_uri), self.document, lambda *_: MessageLink())
         return self._notices.annotate(html, coverage)
 
 
-def read_partial(markdown: str) -> Content:
-    """Return the content of a partial, which is a definition without its term."""
+def read_partial(markdown: str) -> list[Passage]:
+    """Return the passages of a partial, which is a definition without its term."""
     html = convert_markdown(f"term\n{markdown}")
-    return Content(html, split_passages(html.replace("term", "", 1)))
+    return split_passages(html.replace("term", "", 1))
 
 
 def list_includes(markdown: str) -> set[str]:

@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping
 
 from apiglot.changes.pages import Skipped
 from apiglot.commands.comparing.pages.hand_edits import list_changed_files
+from apiglot.commands.comparing.pages.sites import Site
 from apiglot.commands.comparing.pages.snapshots import OTHER_TEMPLATES, Snapshot
 from apiglot.config import ConfigFile
 from apiglot.output import format_list
@@ -13,7 +14,7 @@ from apiglot.output import format_list
 _NAMED_FILES = 5
 
 
-def list_skipped(base: Snapshot, revision: Snapshot) -> Iterator[Skipped]:
+def list_skipped(base: Snapshot, revision: Snapshot, sites: tuple[Site, Site]) -> Iterator[Skipped]:
     """Yield what differs between two sides outside the content of reference pages."""
     yield from (*base.skipped, *revision.skipped)
     paths = revision.config.paths
@@ -29,18 +30,18 @@ def list_skipped(base: Snapshot, revision: Snapshot) -> Iterator[Skipped]:
         ),
         (
             "mkdocs-config",
-            _list_differences(base.mkdocs_files, revision.mkdocs_files),
+            _list_differences(sites[0].config_files, sites[1].config_files),
             "changed, but MkDocs and its plugins are not run",
         ),
         (
             "handwritten",
-            [f"{paths.docs}/{path}" for path in _list_differences(base.handwritten, revision.handwritten)],
-            "changed, but only generated pages are compared",
+            _list_differences(sites[0].files, sites[1].files),
+            "changed, but only the URLs and the generated parts of hand-written pages are compared",
         ),
         (
             "site-settings",
             [name for name in new if old[name] != new[name]],
-            "changed in apiglot.yml, with effects outside the content of reference pages",
+            "changed in the settings, with effects outside the content of pages",
         ),
     )
     for reason, names, explanation in found:
@@ -53,11 +54,9 @@ def _list_differences(before: Mapping[str, bytes], after: Mapping[str, bytes]) -
 
 
 def _read_site_settings(config: ConfigFile) -> dict[str, object]:
-    """Return the settings that affect the navigation, the home page, the links for translators or other outputs."""
+    """Return the settings that affect the navigation, the links for translators or other outputs."""
     names = (
         "title",
-        "release",
-        "featured_kinds",
         "repo_url",
         "edit_uri",
         "translate_uri",

@@ -1,33 +1,32 @@
-"""The inputs of one side's pages, from a project's folder or from a git commit."""
+"""The inputs of one side's pages, from a folder or from a git commit."""
 
 from __future__ import annotations
 
 import os
-import re
-import tempfile
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager
 from functools import cached_property
-from itertools import takewhile
 from pathlib import Path
+from typing import Any
 
+from apiglot.changes.notices import Notice, report_base_fault
 from apiglot.changes.pages import Cause, Skipped
-from apiglot.commands.comparing.git import GitRevision
-from apiglot.commands.comparing.loading import Side
+from apiglot.commands.comparing.loading import Side, read_side_catalogs
+from apiglot.commands.comparing.site_config import read_site_config
+from apiglot.commands.comparing.trees import CommitTree, strip_glob
 from apiglot.config import FILE_NAME, ConfigFile, load_config
-from apiglot.errors import ConfigError
+from apiglot.errors import ApiglotError, ConfigError
 from apiglot.file_plan import is_generated_page, read_tree
-from apiglot.i18n.shared_catalogs import list_shared_files
+from apiglot.i18n.shared_catalogs import list_shared_files, read_shared_catalogs
 from apiglot.kubernetes.samples import Sample
 from apiglot.model.overlay import FOLDER as OVERLAYS
 from apiglot.site.records import CONFIG_FILE, config_path
 from apiglot.workspace.samples import find_sample_files, read_samples
-from apiglot.workspace.state import ProjectState, path_in_repository
 from apiglot.writers.mkdocs import PARTIALS
 
 OTHER_TEMPLATES = ("theme/", "root/", "formats/")
 """The subfolders of the templates that do not lay out reference pages."""
-_GLOB = re.compile(r"[*?[]")
+_NO_FOLDER = Path(os.devnull)
+"""The root of sources without a project. The `locales`, `templates` and `docs` beside them are not Apiglot's."""
 
 
 class Snapshot:
@@ -36,25 +35,36 @@ class Snapshot:
     Attributes:
         name: The side's name in messages.
         commit: The id of the commit; empty for a folder.
+        inputs: The side's tree, settings and host.
         root: The project's folder, which is temporary for a commit.
         config: The side's own settings.
         imported: The model without its overlays.
         model_texts: The files of the model folder, including the overlays.
+        catalogs: The content of the locales folder.
         shared: The absolute paths of the `translations.shared` setting.
         examples: Each entry of the `examples` setting, with the folder that it is relative to.
-        skipped: Inputs that the commit lacks.
+        site_settings: The content of mkdocs.yml, if the project has its own site.
+        skipped: Inputs that the side lacks.
     """
 
-    def __init__(self, side: Side, root: Path, config: ConfigFile) -> None:
+    def __init__(self, side: Side) -> None:
+        assert side.inputs
         self.name = side.name
         self.commit = side.commit
-        self.root = root
-        self.config = config
+        self.inputs = side.inputs
+        self.root = side.inputs.root if side.inputs.is_project else _NO_FOLDER
+        self.config = side.inputs.config
         self.imported = side.imported or side.api
         self.model_texts = side.texts
-        self.shared = tuple(str((root / source).resolve()) for source in config.translations.shared)
-        self.examples = dict.fromkeys(config.examples, root)
+        self.catalogs = read_side_catalogs(side)
         self.skipped: list[Skipped] = []
+        self.site_settings: Mapping[str, Any] = {}
+        self._site_error: ConfigError | None = None
+        if side.inputs.is_project:
+            self._fetch_project_files()
+            self._read_site_settings()
+        self.shared = tuple(self._locate_shared())
+        self.examples = dict(self._locate_examples())
 
     def read_input(self, cause: Cause) -> object:
         """Return a value that is equal on both sides if the inputs of one kind are."""
@@ -77,6 +87,20 @@ class Snapshot:
         files = self._locale_files.items()
         own = {path: data for path, data in files if path.startswith(f"{locale}/") or not path.endswith(".po")}
         return own, self._shared_files
+
+    def replace_faulty_inputs(self, revision: Snapshot) -> list[Notice]:
+        """Use the revision's shared catalogs and MkDocs settings if this side's cannot be read. Return the notices."""
+        notices = []
+        try:
+            for locale in self.config.locale_codes[1:]:
+                read_shared_catalogs(self.inputs.tree.top, self.shared, locale)
+        except ApiglotError as error:
+            self.shared = revision.shared
+            notices.append(report_base_fault(error.where, error.message))
+        if self._site_error and not revision._site_error:
+            self.site_settings = revision.site_settings
+            notices.append(report_base_fault(self._site_error.where, self._site_error.message))
+        return notices
 
     @cached_property
     def _locale_files(self) -> Mapping[str, bytes]:
@@ -105,10 +129,10 @@ class Snapshot:
 
     @cached_property
     def _docs(self) -> Mapping[str, bytes]:
-        """The files of the docs folder. A report must not quote a file to which a link there leads."""
-        folder = self.root.resolve() / self.config.paths.docs
+        """The files of the docs folder. A link there counts as empty, so that no report quotes its target."""
+        folder = self.root / self.config.paths.docs
         files = read_tree(folder).items()
-        return {path: content for path, content in files if (folder / path).resolve() == folder / path}
+        return {path: b"" if self.inputs.tree.is_link(folder / path) else content for path, content in files}
 
     @cached_property
     def generated(self) -> Mapping[str, bytes]:
@@ -133,98 +157,67 @@ class Snapshot:
         files = (self.root / name for name in _list_mkdocs_files(self.config))
         return {file.name: file.read_bytes() for file in files if file.is_file()}
 
+    def _fetch_project_files(self) -> None:
+        tree, paths = self.inputs.tree, self.config.paths
+        for name in (paths.templates, *_list_mkdocs_files(self.config)):
+            tree.fetch(self.root / name)
+        tree.fetch(self.root / paths.docs)
+        for locale in self.config.locale_codes:
+            tree.require(self.root / paths.docs / locale, ["url-removed"])
 
-@contextmanager
-def open_snapshot(side: Side, project: ProjectState | None) -> Iterator[Snapshot | None]:
-    """Yield the inputs of a side, or None if it is not a project.
-
-    Args:
-        side: A loaded side.
-        project: The project in the working tree, whose repository has the commits.
-
-    Raises:
-        ConfigError: The settings of the commit are invalid, or git cannot read it.
-    """
-    if side.project:
-        yield Snapshot(side, side.project.root, side.project.config)
-    elif side.commit and project:
-        with tempfile.TemporaryDirectory(prefix="apiglot-") as folder:
-            yield _Checkout(side.commit, project.root, Path(folder)).extract(side)
-    else:
-        yield None
-
-
-class _Checkout:
-    """Copies parts of a commit into a folder, laid out like the repository so that `../` keeps its meaning."""
-
-    def __init__(self, commit: str, project: Path, target: Path) -> None:
-        below = Path(path_in_repository(project))
-        self._project = project.resolve()
-        self._top = Path(*self._project.parts[: len(self._project.parts) - len(below.parts)])
-        self._revision = GitRevision(self._top, commit)
-        self._target = target.resolve()
-        self._root = self._target / below
-
-    def extract(self, side: Side) -> Snapshot | None:
-        self._root.mkdir(parents=True, exist_ok=True)
-        self._copy(FILE_NAME)
-        if not (self._root / FILE_NAME).is_file():
-            return None
+    def _read_site_settings(self) -> None:
         try:
-            config = load_config(self._root)
+            self.site_settings = read_site_config(self.inputs.tree, self.root / CONFIG_FILE) if self.config.site else {}
         except ConfigError as error:
-            raise ConfigError(error.message, where=f"{side.name}:{error.where}", pointer=error.pointer) from None
-        paths = config.paths
-        self._copy(paths.locales, paths.templates, paths.docs, *_list_mkdocs_files(config))
-        snapshot = Snapshot(side, self._root, config)
-        snapshot.shared = tuple(self._locate_shared(snapshot))
-        snapshot.examples = dict(self._locate_examples(snapshot))
-        return snapshot
+            self._site_error = error  # The build reports that of the revision.
 
-    def _locate_shared(self, snapshot: Snapshot) -> Iterator[str]:
-        for source in snapshot.config.translations.shared:
-            if self._copy_shared(source) and list_shared_files(self._root, [source]):
-                yield str((self._root / source).resolve())
-            else:
-                exists = (self._project / source).exists()
-                snapshot.skipped.append(_skip_untracked("shared-catalogs", source, snapshot.name, exists=exists))
-                yield from [str((self._project / source).resolve())] if exists else []
+    def _locate_shared(self) -> Iterator[str]:
+        for source in self.config.translations.shared:
+            path = self.inputs.root / source
+            self._fetch_shared(path)
+            if self._is_in_tree(path) and _has_catalogs(path):
+                yield str(path.resolve())
+                continue
+            current = self._locate_working(self.inputs.root) / source
+            exists = _has_catalogs(current)
+            self.skipped.append(_skip_untracked("shared-catalogs", source, self.name, exists=exists))
+            yield from [str(current.resolve())] if exists else []
 
-    def _copy_shared(self, source: str) -> bool:
-        """Copy a folder of catalogs, or only the settings and the catalogs of a project."""
-        if not self._try_copy(f"{source}/{FILE_NAME}"):
-            return False
-        is_project = (self._root / source / FILE_NAME).is_file()
-        return self._try_copy(f"{source}/{load_config(self._root / source).paths.locales}" if is_project else source)
+    def _fetch_shared(self, path: Path) -> None:
+        """Fetch a folder of catalogs, or only the settings and the catalogs of a project."""
+        tree = self.inputs.tree
+        if tree.read(path / FILE_NAME) is not None:
+            try:
+                path /= load_config(path).paths.locales
+            except ConfigError:
+                return
+        tree.fetch(path, ["translation-lost"])
 
-    def _locate_examples(self, snapshot: Snapshot) -> Iterator[tuple[str, Path]]:
-        for entry in snapshot.config.examples:
-            folder = Path(*takewhile(lambda part: not _GLOB.search(part), Path(entry).parts))
-            if self._try_copy(str(folder)) and find_sample_files(self._root, entry):
-                yield entry, self._root
-            else:
-                exists = bool(find_sample_files(self._project, entry))
-                snapshot.skipped.append(_skip_untracked("examples", entry, snapshot.name, exists=exists))
-                yield from [(entry, self._project)] if exists else []
+    def _locate_examples(self) -> Iterator[tuple[str, Path]]:
+        root = self.inputs.root
+        for entry in self.config.examples:
+            self.inputs.tree.fetch(root / strip_glob(entry))
+            if self._is_in_tree(root / entry) and find_sample_files(root, entry):
+                yield entry, root
+                continue
+            exists = bool(find_sample_files(self._locate_working(root), entry))
+            self.skipped.append(_skip_untracked("examples", entry, self.name, exists=exists))
+            yield from [(entry, self._locate_working(root))] if exists else []
 
-    def _try_copy(self, path: str) -> bool:
-        """Copy a file or folder, unless it is outside the repository or in a submodule."""
-        if Path(path).is_absolute() or not self._locate(path).is_relative_to(self._top):
-            return False
-        try:
-            self._copy(path)
-        except ConfigError:
-            return False
-        return True
+    def _is_in_tree(self, path: Path) -> bool:
+        """Return whether a path gives this side's files. A commit has none outside the repository."""
+        return not isinstance(self.inputs.tree, CommitTree) or self.inputs.tree.contains(path)
 
-    def _copy(self, *paths: str) -> None:
-        """Copy files and folders, given relative to the project."""
-        self._revision.write_files(
-            self._target, *(self._locate(path).relative_to(self._top).as_posix() for path in paths)
-        )
+    def _locate_working(self, path: Path) -> Path:
+        tree = self.inputs.tree
+        return tree.locate_working(path) if isinstance(tree, CommitTree) else path
 
-    def _locate(self, path: str) -> Path:
-        return Path(os.path.normpath(self._project / path))
+
+def _has_catalogs(path: Path) -> bool:
+    try:
+        return bool(list_shared_files(path.parent, [path.name]))
+    except ConfigError:
+        return True  # Reading them reports the invalid settings.
 
 
 def _list_mkdocs_files(config: ConfigFile) -> list[str]:

@@ -1,0 +1,57 @@
+"""What a reader must know before trusting a report's verdict."""
+
+from __future__ import annotations
+
+from typing import Literal
+
+from apiglot.changes.change import Level
+from apiglot.record import Record
+
+NoticeReason = Literal["not-checked", "base-fault", "base-empty", "policy-changed", "moved", "broad-acknowledgement"]
+NOTICE_TITLES: dict[NoticeReason, str] = {
+    "not-checked": "Not checked",
+    "base-fault": "Faulty in the base",
+    "base-empty": "Empty base",
+    "policy-changed": "Policy changed",
+    "moved": "Moved",
+    "broad-acknowledgement": "Broad acknowledgement",
+}
+"""In the order of a report."""
+API_RULES = "api"
+"""Stands for all rules that compare the API, in `Notice.rules`."""
+
+
+class Notice(Record, frozen=True, kw_only=True):
+    """A limit of the comparison, or a change to the gate itself."""
+
+    reason: NoticeReason
+    what: str
+    """A file, a revision or a setting."""
+    explanation: str
+    """The consequence and the fix. It is Apiglot's own text, so reports do not escape it."""
+    detail: str = ""
+    """An error message or a value, which may quote the compared files."""
+    rules: tuple[str, ...] = ()
+    """The rules that could not run, if the revision's author can fix the cause."""
+    level: Level = "note"
+    """The highest level of those rules. It fails a run as a change of that level would."""
+
+
+def report_base_fault(file: str, message: str) -> Notice:
+    """Return the notice for an input of the base that has an error. It never fails a run."""
+    return Notice(reason="base-fault", what=file, explanation="changes to it were not compared", detail=message)
+
+
+def report_empty_base(name: str, cause: str) -> Notice:
+    """Return the notice for a base without an API. `cause` is our own text."""
+    explanation = f"{cause} and is treated as empty, so everything counts as new"
+    return Notice(reason="base-empty", what=name, explanation=explanation)
+
+
+def report_unread_submodule(folder: str, rules: tuple[str, ...]) -> Notice:
+    """Return the notice for a submodule whose commit changed, and that is not in the clone on both sides."""
+    explanation = (
+        "this submodule changed, but the clone lacks one of its commits; "
+        "run `git submodule update --init --recursive`, and `git fetch` in it if it is shallow"
+    )
+    return Notice(reason="not-checked", what=f"{folder}/", explanation=explanation, rules=rules)

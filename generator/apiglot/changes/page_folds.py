@@ -1,0 +1,124 @@
+"""Arrange the page diff for the HTML report: by page, with the languages of one change together."""
+
+from __future__ import annotations
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable
+from typing import NamedTuple
+
+from apiglot.changes.page_summary import list_edited_words, sort_pages, sort_translations
+from apiglot.changes.pages import Cause, PageChange, PageDiff, PassageChange, Place, TranslationChange, sort_causes
+
+
+class Edit(NamedTuple):
+    """The change of one passage, in each language in which it differs."""
+
+    versions: tuple[PassageChange, ...]
+    place: Place
+    """The place in the first language."""
+
+    @property
+    def locales(self) -> tuple[str, ...]:
+        """The languages."""
+        return tuple(version.locale for version in self.versions)
+
+    @property
+    def causes(self) -> tuple[Cause, ...]:
+        """The causes in any language."""
+        return sort_causes(cause for version in self.versions for cause in version.causes)
+
+
+class RepeatedEdit(NamedTuple):
+    """The same words changed on several pages, or in a shared partial."""
+
+    edits: tuple[Edit, ...]
+    """One for each distinct text."""
+    places: tuple[Place, ...]
+    """The first place on each page."""
+
+
+class PageFold(NamedTuple):
+    """A page in each language in which it has the same state."""
+
+    versions: tuple[PageChange, ...]
+    edits: tuple[Edit, ...]
+    """Those that no other page has."""
+    repeated: tuple[int, ...]
+    """The positions of the repeated edits that it has too."""
+
+    @property
+    def locales(self) -> tuple[str, ...]:
+        """The languages."""
+        return tuple(version.locale for version in self.versions)
+
+    @property
+    def causes(self) -> tuple[Cause, ...]:
+        """The causes in any language."""
+        return sort_causes(cause for version in self.versions for cause in version.causes)
+
+
+def fold_pages(diff: PageDiff) -> tuple[list[PageFold], list[RepeatedEdit]]:
+    """Return the pages, and the edits that several of them share, those on the most pages first."""
+    own_edits, repeated = _separate_repeats(_join_languages(diff.passages))
+    positions = defaultdict(list)
+    for position, repeat in enumerate(repeated):
+        for place in repeat.places:
+            positions[place.src_uri].append(position)
+    pages = defaultdict(list)
+    for page in sort_pages(sorted(diff.pages, key=lambda page: page.src_uri)):
+        pages[page.src_uri, page.state].append(page)
+    folds = []
+    for (src_uri, state), versions in pages.items():
+        edits, shared = (own_edits[src_uri], positions[src_uri]) if state == "changed" else ([], [])
+        folds.append(PageFold(tuple(versions), tuple(edits), tuple(shared)))
+    return folds, repeated
+
+
+def join_translations(changes: Iterable[TranslationChange]) -> list[list[TranslationChange]]:
+    """Return the translations of each message together, the messages with a lost one first."""
+    messages = defaultdict(list)
+    for change in sort_translations(changes):
+        messages[change.context, change.english, change.previous_english].append(change)
+    return list(messages.values())
+
+
+def _join_languages(passages: Iterable[PassageChange]) -> list[Edit]:
+    """Return an edit for each place. Anchors and the names of partials are the same in every language."""
+    seen: Counter[tuple[str, ...]] = Counter()
+    versions = defaultdict(list)
+    places: dict[object, Place] = {}
+    for passage in passages:
+        for place in passage.places:
+            position = (place.src_uri, place.anchor, passage.partial)
+            seen[passage.locale, *position] += 1
+            key = (position, seen[passage.locale, *position])
+            versions[key].append(passage)
+            places.setdefault(key, place)
+    return [Edit(tuple(versions[key]), place) for key, place in places.items()]
+
+
+def _separate_repeats(edits: Iterable[Edit]) -> tuple[defaultdict[str, list[Edit]], list[RepeatedEdit]]:
+    alike = defaultdict(list)
+    signatures = {}
+    for edit in edits:
+        signature = []
+        for version in edit.versions:
+            if id(version) not in signatures:
+                words = list_edited_words(version)
+                signatures[id(version)] = (version.locale, version.causes, bool(version.partial), words)
+            signature.append(signatures[id(version)])
+        alike[tuple(signature)].append(edit)
+
+    own_edits: defaultdict[str, list[Edit]] = defaultdict(list)
+    repeated = []
+    for group in alike.values():
+        first_places: dict[str, Place] = {}
+        distinct: dict[object, Edit] = {}
+        for edit in group:
+            first_places.setdefault(edit.place.src_uri, edit.place)
+            distinct.setdefault(tuple(map(id, edit.versions)), edit)
+        if len(first_places) > 1:
+            repeated.append(RepeatedEdit(tuple(distinct.values()), tuple(first_places.values())))
+        else:
+            own_edits[group[0].place.src_uri] += group
+    return own_edits, sorted(repeated, key=lambda repeat: -len(repeat.places))

@@ -1,0 +1,100 @@
+"""Load a base that has faulty files. The author of a pull request cannot change the base, so a fault there is no error.
+
+The revision's version of a faulty file takes its place, so that the file causes no differences.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
+from typing import TypeVar
+
+from msgspec.structs import replace
+
+from apiglot.errors import ApiglotError, ModelError
+from apiglot.i18n.catalogs import Catalogs
+from apiglot.model.api import Api
+from apiglot.model.baseline import parse_baseline
+from apiglot.model.files import FORMAT, read_format
+from apiglot.model.paths import Stems
+
+_T = TypeVar("_T")
+Faults = dict[str, str]
+"""The error of each faulty file."""
+MISSING = "the file is missing"
+_HEADER = "api.yaml"
+_NEEDED_BY_OTHERS = (_HEADER, "parameters.yaml")
+
+
+def parse_sound_files(
+    files: Mapping[str, bytes], stand_ins: Mapping[str, bytes], parse: Callable[[Mapping[str, bytes]], _T], folder: str
+) -> tuple[_T, Faults]:
+    """Parse a model, replacing or dropping one faulty file at a time until the rest is valid.
+
+    Args:
+        files: The base's model files, by path.
+        stand_ins: The revision's.
+        parse: Raises an error whose location is a file's path below `folder`.
+        folder: The prefix of those locations.
+
+    Raises:
+        ModelError: The model has a newer format, which an upgrade fixes.
+    """
+    files, unused = dict(files), dict(stand_ins)
+    faults: Faults = {}
+    while True:
+        try:
+            return parse(files), faults
+        except ApiglotError as error:
+            if _has_newer_format(files):
+                raise
+            location = error.where.removeprefix(f"{folder}/")
+            # Without these, the error is found in the files that need them.
+            absent = [path for path in _NEEDED_BY_OTHERS if path in unused and not _has_stem(files, path)]
+            blamed = absent[:1] or [path for path in files if location == path or location.startswith(f"{path}:")]
+            for path in blamed or list(files):
+                faults.setdefault(path, MISSING if absent else error.message)
+                if blamed and path in unused:
+                    files[path] = unused.pop(path)
+                else:
+                    del files[path]
+
+
+def _has_stem(files: Mapping[str, bytes], path: str) -> bool:
+    return path in files or path.replace(".yaml", ".yml") in files
+
+
+def _has_newer_format(files: Mapping[str, bytes]) -> bool:
+    with suppress(ApiglotError):
+        return (read_format(files.get(_HEADER, b"").decode(errors="replace"), _HEADER) or 0) > FORMAT
+    return False
+
+
+def find_missing_pages(baseline: bytes | None, base: Api, revision: Api) -> Iterator[str]:
+    """Yield the model files that the revision has, and that the base imported but lacks."""
+    known = {definition.name for definition in base.definitions()}
+    added = [(stem, page) for stem, page in Stems(revision).pages(revision) if page.definitions[0].name not in known]
+    if not added:
+        return
+    with suppress(ModelError):
+        imported = parse_baseline(baseline, where="").digests
+        yield from (f"{stem}.yaml" for stem, page in added if ("pages", page.definitions[0].name) in imported)
+
+
+def replace_faulty_catalogs(base: Catalogs, revision: Catalogs, folders: tuple[str, str]) -> tuple[Catalogs, Faults]:
+    """Return the base's catalogs with the revision's in place of the unreadable ones.
+
+    `folders` are the locales folders of the base and the revision. The faults are relative to the project.
+    """
+    faults = {re.sub(r":\d+$", "", error.where): error.message for error in base.errors}
+    wanted = {folders[1] + path.removeprefix(folders[0]) for path in faults}
+    glossaries = (each for each in revision.glossaries if f"{folders[1]}/{each[0]}/glossary.csv" in wanted)
+    repaired = replace(
+        base,
+        pots=(*base.pots, *(catalog for catalog in revision.pots if catalog.where in wanted)),
+        catalogs=(*base.catalogs, *(catalog for catalog in revision.catalogs if catalog.where in wanted)),
+        glossaries=(*base.glossaries, *glossaries),
+        errors=(),
+    )
+    return repaired, faults

@@ -1,0 +1,138 @@
+"""Import the sources of a base commit, in which they may be elsewhere, missing or broken."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from itertools import product
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from apiglot.changes.notices import API_RULES, Notice, report_base_fault, report_unread_submodule
+from apiglot.commands.comparing.base_faults import MISSING
+from apiglot.commands.comparing.loading import Inputs, Side, create_empty_side, import_api
+from apiglot.commands.comparing.moves import find_former_documents, is_openapi, looks_like_api
+from apiglot.commands.comparing.referenced_files import find_absent_files, list_missing_references, restore_file
+from apiglot.commands.comparing.source_sides import Imported, check_skipped_files, read_adoption, read_source
+from apiglot.commands.comparing.trees import CommitTree
+from apiglot.config import ConfigFile
+from apiglot.errors import ModelError, SourceError
+from apiglot.model.adoption import STANDALONE
+from apiglot.model.api import Api
+from apiglot.output import format_list
+from apiglot.sources import Document
+
+_NAMED_FILES = 3
+
+
+def import_base(name: str, inputs: Inputs, sources: Sequence[str], revision: Imported) -> Side:
+    """Import the sources of the base commit. Moved ones are followed, and faulty ones become notices.
+
+    Raises:
+        SourceError: A file that the base could import has an error in the revision.
+    """
+    documents, notices = _read_base_documents(inputs, sources, revision)
+    if faults := _restore_referenced_files(documents, inputs, revision):
+        documents, notices = _read_base_documents(inputs, sources, revision)
+        notices += faults
+    api, errors = _import_sound_documents(documents, inputs.config)
+    _refuse_lost_references(api, inputs, revision)
+    side = Side(name=name, api=api, inputs=inputs, notices=tuple(notices))
+    try:
+        side = replace(side, texts=read_adoption(inputs))
+    except ModelError as error:
+        side = replace(side, texts=revision.side.texts).add_notices(report_base_fault(STANDALONE, error.message))
+    side = check_skipped_files(Imported(side, documents, errors), revision)
+    if api == Api():
+        gaps = [report_unread_submodule(folder, (API_RULES,)) for folder in inputs.tree.gaps]
+        empty = create_empty_side(name, "has no readable API at these sources")
+        return empty.add_notices(*side.notices, *gaps)
+    return side
+
+
+def _read_base_documents(
+    inputs: Inputs, sources: Sequence[str], revision: Imported
+) -> tuple[list[Document], list[Notice]]:
+    documents: list[Document] = []
+    notices = []
+    has_missing_source = False
+    for source in sources:
+        try:
+            documents += read_source(inputs, source)
+        except SourceError:
+            has_missing_source = True
+    tree = inputs.tree
+    assert isinstance(tree, CommitTree)
+    known = {document.path for document in documents}
+    if has_missing_source or not any(looks_like_api(document.data) for document in documents):
+        names = {Path(document.name).name for document in revision.documents}
+        former = [path for path in find_former_documents(tree, names) if path not in known]
+        for path in former:
+            documents += read_source(inputs, os.path.relpath(path, inputs.root))
+        if former:
+            what = format_list([tree.describe(path) for path in former], _NAMED_FILES)
+            explanation = "the base lacks a source, so these deleted files were compared in its place"
+            notices.append(Notice(reason="moved", what=what, explanation=explanation))
+    return documents, notices
+
+
+def _restore_referenced_files(documents: Sequence[Document], inputs: Inputs, revision: Imported) -> list[Notice]:
+    """Replace the base's missing and broken files that its documents refer to by those of the revision."""
+    assert revision.side.inputs
+    other, faults = revision.side.inputs, {}
+    roots = [replace(each, found=False) for each in documents if is_openapi(each.data)]
+    while roots:
+        try:
+            api, _ = import_api(roots, replace(inputs.config, strict=False))
+        except SourceError as error:
+            name = error.where.partition(":")[0]
+            found = {} if any(name == each.name for each in roots) else {Path(name): error.message}
+        else:
+            references = list_missing_references(api) - list_missing_references(revision.side.api)
+            found = dict.fromkeys(_find_absent(references, roots, inputs, other), MISSING)
+        restored = {path: message for path, message in found.items() if restore_file(path, inputs, other)}
+        if not restored:
+            break
+        faults |= restored
+    return [report_base_fault(path.as_posix(), message) for path, message in faults.items()]
+
+
+def _refuse_lost_references(base: Api, inputs: Inputs, revision: Imported) -> None:
+    assert revision.side.inputs
+    references = list_missing_references(revision.side.api) - list_missing_references(base)
+    for path in _find_absent(references, revision.documents, revision.side.inputs, inputs):
+        raise SourceError(
+            "is gone, but a document still refers to it; restore it, or correct the $ref", where=str(path)
+        )
+
+
+def _find_absent(references: set[str], documents: Sequence[Document], lacking: Inputs, having: Inputs) -> list[Path]:
+    folders = {Path(having.config.source_root or Path(document.name).parent) for document in documents}
+    searches = product(sorted(references), sorted(folders))
+    return [path for reference, folder in searches for path in find_absent_files(reference, folder, lacking, having)]
+
+
+def _import_sound_documents(documents: Sequence[Document], config: ConfigFile) -> tuple[Api, dict[str, SourceError]]:
+    """Import what can be imported, and return the errors of the rest."""
+    remaining = [replace(document, found=True) for document in documents]
+    errors: dict[str, SourceError] = {}
+    while remaining:
+        try:
+            api, skipped = import_api(remaining, replace(config, strict=False))
+        except SourceError as error:
+            blamed = [each for each in remaining if error.where.partition(":")[0] == each.name] or remaining
+            errors |= {each.name: _explain_failure(each, config) or error for each in blamed}
+            remaining = [each for each in remaining if each.name not in errors]
+        else:
+            return api, errors | skipped
+    return Api(), errors
+
+
+def _explain_failure(document: Document, config: ConfigFile) -> SourceError | None:
+    """Return the error of a document on its own, which is more precise than that of a failed import of several."""
+    try:
+        import_api([replace(document, found=False)], config)
+    except SourceError as error:
+        return error
+    return None

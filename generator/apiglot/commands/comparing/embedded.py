@@ -1,0 +1,140 @@
+"""Compare a reference that is embedded in someone else's site, from its sources or from a project."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from pathlib import Path
+
+import yaml
+from msgspec.structs import replace
+
+from apiglot.changes.notices import Notice, report_base_fault
+from apiglot.commands.comparing.base_sources import import_base
+from apiglot.commands.comparing.hosts import HOST_FILES, Host, HostReader, iter_host_files, iter_nearby_host_files
+from apiglot.commands.comparing.loading import NULL_COMMIT, Inputs, Side, create_empty_side
+from apiglot.commands.comparing.moves import list_lost_files
+from apiglot.commands.comparing.request import DiffRequest
+from apiglot.commands.comparing.source_sides import WORKING_TREE, import_revision
+from apiglot.commands.comparing.trees import CommitTree, Tree
+from apiglot.config import FILE_NAME, ConfigFile, parse_config
+from apiglot.errors import ConfigError
+from apiglot.workspace.state import ProjectState
+
+
+def find_host(request: DiffRequest) -> Host | None:
+    """Return the site in the working directory or above it, if it embeds the reference.
+
+    Raises:
+        ConfigError: Its configuration is invalid.
+    """
+    folder = Path.cwd().resolve()
+    tree = Tree(folder)
+    for file in iter_host_files(tree, folder):
+        if request.read_host and (host := request.read_host(tree, file)):
+            return host
+    return None
+
+
+def load_embedded_sources(request: DiffRequest, host: Host) -> tuple[Side, Side]:
+    """Load the sources that a site names, at the base commit and at the revision or in the working tree.
+
+    Raises:
+        ConfigError: A commit does not exist, or the revision's configuration is invalid.
+        SourceError: A source of the revision cannot be imported.
+    """
+    assert request.read_host
+    if request.settings:
+        raise ConfigError(f"The plugin has its `settings` in {host.file.name}. Leave this out.", where="--settings")
+    folder = host.file.parent
+    base_tree = None if NULL_COMMIT.fullmatch(request.base) else CommitTree(folder, request.base)
+    tree: Tree = Tree(folder)
+    new_host = host.relocate(tree, host.file)
+    if request.revision:
+        tree = CommitTree(folder, request.revision)
+        new_host = _find_host_in_commit(tree, host, request.read_host)
+    inputs = _describe_inputs(tree, new_host if new_host.sources else host.relocate(tree, new_host.file))
+    revision = import_revision(request.revision or WORKING_TREE, inputs, new_host.sources or host.sources)
+    if base_tree is None:
+        return create_empty_side(request.base, "is not a commit"), revision.side
+
+    notices = []
+    try:
+        old_host = _find_host_in_commit(base_tree, host, request.read_host)
+        # A base that embeds a project has no sources of its own, but probably has the revision's.
+        base_inputs = _describe_inputs(base_tree, old_host if old_host.sources else _assume_host(base_tree, host))
+    except ConfigError as error:
+        base_inputs = _describe_inputs(base_tree, _assume_host(base_tree, host))
+        notices.append(report_base_fault(base_tree.working.describe(host.file), error.message))
+    assert base_inputs.host
+    if base_inputs.host.file != base_tree.locate(host.file):
+        explanation = "the site was compared with its former configuration"
+        notices.append(Notice(reason="moved", what=base_tree.describe(base_inputs.host.file), explanation=explanation))
+    base = import_base(request.base, base_inputs, base_inputs.host.sources, revision)
+    return base.add_notices(*notices), revision.side
+
+
+def attach_hosts(base: Side, revision: Side, project: ProjectState, request: DiffRequest) -> tuple[Side, Side]:
+    """Give both sides the site that embeds a project, unless the project has a site of its own."""
+    are_this_project = base.commit and (revision.commit or revision.project is project)
+    if project.config.site or not (are_this_project and request.read_host):
+        return base, revision
+    host = _find_host_of_project(project, request.read_host)
+    if host is None:
+        return base, revision
+    return _attach_host(base, host, request.read_host), _attach_host(revision, host, request.read_host)
+
+
+def _attach_host(side: Side, host: Host, read_host: HostReader) -> Side:
+    assert side.inputs
+    tree = side.inputs.tree
+    if not isinstance(tree, CommitTree):
+        return replace(side, inputs=replace(side.inputs, host=host.relocate(tree, host.file)))
+    try:
+        return replace(side, inputs=replace(side.inputs, host=_find_host_in_commit(tree, host, read_host)))
+    except ConfigError as error:
+        side = replace(side, inputs=replace(side.inputs, host=_assume_host(tree, host)))
+        return side.add_notices(report_base_fault(tree.working.describe(host.file), error.message))
+
+
+def _find_host_of_project(project: ProjectState, read_host: HostReader) -> Host | None:
+    root = project.root.resolve()
+    tree = Tree(root)
+    for file in (
+        *iter_host_files(tree, Path.cwd().resolve()),
+        *iter_host_files(tree, root),
+        *iter_nearby_host_files(tree),
+    ):
+        # A configuration that cannot be read may belong to any site.
+        with suppress(ConfigError):
+            host = read_host(tree, file)
+            if host and host.project and (file.parent / host.project).resolve() in (root, root / FILE_NAME):
+                return host
+    return None
+
+
+def _find_host_in_commit(tree: CommitTree, host: Host, read_host: HostReader) -> Host:
+    """Return a commit's version of a site, from its former folder if it has moved.
+
+    Raises:
+        ConfigError: The configuration is invalid.
+    """
+    if found := read_host(tree, tree.locate(host.file)):
+        return found
+    former = [found for file in list_lost_files(tree, HOST_FILES) if (found := read_host(tree, file))]
+    return former[0] if len(former) == 1 else _assume_host(tree, host)
+
+
+def _assume_host(tree: CommitTree, host: Host) -> Host:
+    """Apply the working tree's configuration to a commit that has no usable one."""
+    return host.relocate(tree, tree.locate(host.file))
+
+
+def _describe_inputs(tree: Tree, host: Host) -> Inputs:
+    return Inputs(tree=tree, root=host.file.parent, config=_parse_settings(tree, host), is_project=False, host=host)
+
+
+def _parse_settings(tree: Tree, host: Host) -> ConfigFile:
+    try:
+        return parse_config(yaml.safe_dump(dict(host.settings)))
+    except ConfigError as error:
+        raise ConfigError(f"settings{error.pointer}: {error.message}", where=tree.describe(host.file)) from None

@@ -1,0 +1,69 @@
+"""Collect the notices of a comparison, and decide which of them fail the run."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from msgspec.structs import replace
+
+from apiglot.changes.change import LEVELS, Level
+from apiglot.changes.notices import API_RULES, NOTICE_TITLES, Notice, report_unread_submodule
+from apiglot.changes.pages import PAGE_RULES
+from apiglot.commands.comparing.loading import Side
+from apiglot.config import Diff
+
+_DEFAULT = "its default"
+
+
+def list_notices(base: Side, revision: Side, policy: Diff, others: Iterable[Notice]) -> tuple[Notice, ...]:
+    """Return the notices of both sides and `others` in the order of the report, each with its level."""
+    notices = [*base.notices, *(each for each in revision.notices if each.reason != "base-empty"), *others]
+    notices += _report_submodules(base, revision)
+    if base.inputs and base.inputs.config.diff != policy:
+        notices += _report_policy(base.inputs.config.diff, policy)
+    judged = (replace(notice, level=_find_level(notice.rules, policy)) for notice in dict.fromkeys(notices))
+    order = list(NOTICE_TITLES)
+    return tuple(sorted(judged, key=lambda notice: (order.index(notice.reason), LEVELS.index(notice.level))))
+
+
+def report_missing_pages(base: Side, revision: Side, policy: Diff) -> list[Notice]:
+    """Return a notice if the project enforces rules of the page diff, but a side cannot have pages."""
+    rules = tuple(rule for rule in PAGE_RULES if _find_level([rule], policy) not in ("note", "hidden"))
+    if not rules or any(notice.reason == "base-empty" for notice in base.notices):
+        return []
+    explanation = "this side is not a project, so pages were not compared; compare two revisions, or pass --api-only"
+    name = revision.name if base.inputs else base.name
+    return [Notice(reason="not-checked", what=name, explanation=explanation, rules=rules)]
+
+
+def keep_api_notices(notices: Iterable[Notice]) -> tuple[Notice, ...]:
+    """Return the notices that matter to a run without the page diff."""
+    return tuple(notice for notice in notices if not notice.rules or API_RULES in notice.rules)
+
+
+def _find_level(rules: Iterable[str], policy: Diff) -> Level:
+    levels: list[Level] = ["error" if rule == API_RULES else policy.levels.get(rule, "note") for rule in rules]
+    return min([*levels, "note"], key=LEVELS.index)
+
+
+def _report_submodules(base: Side, revision: Side) -> Iterator[Notice]:
+    """Yield the unread submodules that rules need. One with the same commit on both sides cannot hide a change."""
+    if not (base.inputs and revision.inputs):
+        return
+    old, new = base.inputs.tree.gaps, revision.inputs.tree.gaps
+    for folder in sorted(old.keys() | new.keys()):
+        gaps = [side[folder] for side in (old, new) if folder in side]
+        is_unchanged = folder in old and folder in new and old[folder].commit == new[folder].commit
+        if not is_unchanged:
+            yield report_unread_submodule(folder, tuple(sorted({rule for gap in gaps for rule in gap.rules})))
+
+
+def _report_policy(old: Diff, new: Diff) -> Iterator[Notice]:
+    """Yield each changed setting. The values are ours, because the settings admit only a few words."""
+    values: dict[str, tuple[str, str]] = {"diff.stability": (old.stability, new.stability)}
+    for rule in sorted(old.levels.keys() | new.levels.keys()):
+        values[f"diff.levels.{rule}"] = (old.levels.get(rule, _DEFAULT), new.levels.get(rule, _DEFAULT))
+    for setting, (before, after) in values.items():
+        if before != after:
+            explanation = f"changed from {before} to {after}; this run uses the new value"
+            yield Notice(reason="policy-changed", what=setting, explanation=explanation)

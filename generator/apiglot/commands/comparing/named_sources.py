@@ -1,0 +1,66 @@
+"""Compare the sources that the user names at two git revisions."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from apiglot.changes.notices import report_base_fault
+from apiglot.commands.comparing.base_sources import import_base
+from apiglot.commands.comparing.loading import NULL_COMMIT, Inputs, Side, create_empty_side
+from apiglot.commands.comparing.request import DiffRequest
+from apiglot.commands.comparing.source_sides import WORKING_TREE, import_revision
+from apiglot.commands.comparing.trees import CommitTree, Tree
+from apiglot.config import ConfigFile, parse_config
+from apiglot.errors import ConfigError
+from apiglot.model.encoding import decode_unicode
+
+
+def load_named_sources(request: DiffRequest) -> tuple[Side, Side]:
+    """Load the request's sources at its base commit, and at its revision or in the working tree.
+
+    Raises:
+        ConfigError: A commit does not exist, or the revision's settings are invalid.
+        SourceError: A source of the revision cannot be imported.
+    """
+    root = Path.cwd().resolve()
+    base_tree = None if NULL_COMMIT.fullmatch(request.base) else CommitTree(root, request.base)
+    tree = CommitTree(root, request.revision) if request.revision else Tree(root)
+    # Like the policy of a project, the settings are those of the working tree.
+    inputs = Inputs(
+        tree=tree, root=tree.locate(root), config=read_settings(Tree(root), request.settings), is_project=False
+    )
+    revision = import_revision(request.revision or WORKING_TREE, inputs, request.sources)
+    if base_tree is None:
+        return create_empty_side(request.base, "is not a commit"), revision.side
+
+    notices = []
+    try:
+        config = _read_base_settings(base_tree, request.settings, inputs.config)
+    except ConfigError as error:
+        config = inputs.config
+        notices.append(report_base_fault(str(request.settings), error.message))
+    base_inputs = replace(inputs, tree=base_tree, root=base_tree.locate(root), config=config)
+    return import_base(request.base, base_inputs, request.sources, revision).add_notices(*notices), revision.side
+
+
+def read_settings(tree: Tree, file: Path | None) -> ConfigFile:
+    """Return the settings in a file of the working tree, as a tree has it. Without a file, return the defaults.
+
+    Raises:
+        ConfigError: The file is missing or invalid.
+    """
+    if file is None:
+        return ConfigFile()
+    content = tree.read(tree.locate(file.resolve()))
+    if content is None:
+        raise ConfigError("No such file. Check the path.", where=str(file))
+    return parse_config(decode_unicode(content, where=str(file), error=ConfigError), where=str(file))
+
+
+def _read_base_settings(tree: CommitTree, file: Path | None, current: ConfigFile) -> ConfigFile:
+    """Return the base's version of the settings. If the file is new, the base had the default policy."""
+    if file and tree.read(tree.locate(file.resolve())) is None:
+        return replace(current, diff=ConfigFile().diff)
+    return read_settings(tree, file)

@@ -1,0 +1,144 @@
+"""Where a side publishes its pages: the URLs of the reference, and the hand-written pages around it."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
+from typing import Any, NamedTuple, Protocol
+
+from mkdocs.config.config_options import PathSpec
+from mkdocs.exceptions import PluginError
+from mkdocs.utils.meta import get_data
+
+from apiglot.commands.comparing.pages.editions import Edition
+from apiglot.commands.comparing.pages.reading import PageReader
+from apiglot.commands.comparing.pages.snapshots import Snapshot
+from apiglot.commands.comparing.site_config import list_redirected_pages, read_site_url
+from apiglot.config import PSEUDO_LOCALE
+from apiglot.document.sitemap import folder_uri
+from apiglot.site.locale.former_urls import resolve_former_urls
+
+PAGE_SUFFIXES = (".md", ".html")
+_HOME = {"index.md": b"---\ntitle: Home\ngroups: true\n---\n"}
+"""The only page that `apiglot build SOURCE` adds to the reference."""
+
+
+class Location(NamedTuple):
+    """A page's file below the docs folder of its language, and its URL relative to the site."""
+
+    src_uri: str
+    url: str
+
+
+class MixedPage(NamedTuple):
+    """A hand-written page with a generated part, such as the list of kinds or an embedded type."""
+
+    location: Location
+    title: str
+    render: Callable[[Callable[[str], PageReader]], str]
+    """Returns the generated part as HTML, given a function that returns one edition's reader for a locale."""
+
+
+class Site(Protocol):
+    """The site of one side."""
+
+    @property
+    def url(self) -> str:
+        """The public URL, or an empty string."""
+
+    @property
+    def locales(self) -> tuple[str, ...]:
+        """The locales of the reference that it shows."""
+
+    @property
+    def has_reference(self) -> bool:
+        """Whether it has the pages of the reference, and not only embedded parts."""
+
+    @property
+    def files(self) -> Mapping[str, bytes]:
+        """The hand-written files, by their path in reports."""
+
+    @property
+    def config_files(self) -> Mapping[str, bytes]:
+        """Its configuration, by file name."""
+
+    def locate(self, locale: str, src_uri: str) -> Location:
+        """Return the place of a page of the reference."""
+
+    def list_urls(self, edition: Edition) -> dict[str, set[str]]:
+        """Return the URLs of all pages and redirects by language, each relative to its language."""
+
+    def list_mixed_pages(self, locale: str) -> Iterable[MixedPage]:
+        """Return the hand-written pages that have a generated part."""
+
+
+def open_site(side: Snapshot) -> Site:
+    """Return the site that embeds a side's reference, or else the one that Apiglot builds for it."""
+    return side.inputs.host.open_site(side.config) if side.inputs.host else OwnSite(side)
+
+
+def select_published(paths: Iterable[str], settings: Mapping[str, Any]) -> list[str]:
+    """Return the pages among the files of a docs folder, without those that its MkDocs settings leave out."""
+    patterns = [text for name in ("exclude_docs", "draft_docs") if isinstance(text := settings.get(name), str)]
+    excluded = PathSpec().run_validation("\n".join([".*", "/templates/", *patterns]))
+    return [path for path in paths if path.endswith(PAGE_SUFFIXES) and not excluded.match_file(path)]
+
+
+def read_title(content: bytes, fallback: str) -> str:
+    """Return the title of a hand-written page."""
+    body, meta = _parse_page(content)
+    headings = (line[2:].strip() for line in body.splitlines() if line.startswith("# "))
+    return str(meta.get("title") or next(headings, fallback))
+
+
+class OwnSite:
+    """The site that Apiglot builds, with one folder per locale."""
+
+    has_reference = True
+
+    def __init__(self, side: Snapshot) -> None:
+        self._side = side
+        self._settings = side.site_settings
+        self.locales = tuple(locale for locale in side.config.locale_codes if locale != PSEUDO_LOCALE)
+        self.files = {f"{side.config.paths.docs}/{path}": content for path, content in side.handwritten.items()}
+        self.config_files = side.mkdocs_files
+        self.url = read_site_url(self._settings)
+
+    def locate(self, locale: str, src_uri: str) -> Location:
+        """Return the place of a page."""
+        return Location(src_uri, f"{locale}/{folder_uri(src_uri)}")
+
+    def list_urls(self, edition: Edition) -> dict[str, set[str]]:
+        """Return the URLs of all pages and redirects by locale."""
+        outline = edition.outline
+        src_uris = (*(page.src_uri for page in outline.pages), *edition.adoption.pages)
+        common = set(map(folder_uri, (*src_uris, *list_redirected_pages(self._settings))))
+        common |= {redirect.uri for redirect in outline.redirects}
+        return {locale: common.union(self._iter_handwritten_urls(locale)) for locale in self.locales}
+
+    def list_mixed_pages(self, locale: str) -> Iterator[MixedPage]:
+        """Yield the pages that list the kinds, which by default is the home page."""
+        for src_uri, content in self._list_pages(locale).items():
+            if _parse_page(content)[1].get("groups"):
+                location, title = self.locate(locale, src_uri), read_title(content, src_uri)
+                yield MixedPage(location, title, lambda find_reader: find_reader(locale).render_home())
+
+    def _list_pages(self, locale: str) -> Mapping[str, bytes]:
+        if not self._side.inputs.is_project:
+            return _HOME
+        files = self._side.handwritten.items() if self._side.config.site else ()
+        own = {posixpath.relpath(path, locale): content for path, content in files if path.startswith(f"{locale}/")}
+        return {path: own[path] for path in select_published(own, self._settings)}
+
+    def _iter_handwritten_urls(self, locale: str) -> Iterator[str]:
+        """Yield the URL of each hand-written page, and those that its front matter redirects to it."""
+        for path, content in self._list_pages(locale).items():
+            yield folder_uri(path) if path.endswith(".md") else path.removesuffix("index.html")
+            # The build reports an invalid entry.
+            with suppress(PluginError):
+                yield from resolve_former_urls(path, _parse_page(content)[1])
+
+
+def _parse_page(content: bytes) -> tuple[str, dict[str, Any]]:
+    return get_data(content.decode("utf-8-sig", errors="replace"))

@@ -1,0 +1,157 @@
+"""Decide what the arguments of a comparison stand for, and load both sides."""
+
+from __future__ import annotations
+
+import glob
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from apiglot.commands.comparing.baseline import resolve_range, warn_if_behind
+from apiglot.commands.comparing.embedded import attach_hosts, find_host, load_embedded_sources
+from apiglot.commands.comparing.git import GitRevision
+from apiglot.commands.comparing.hosts import Host
+from apiglot.commands.comparing.loading import (
+    NULL_COMMIT,
+    Inputs,
+    Side,
+    is_model_directory,
+    load_base_project,
+    load_git_revision,
+    load_project,
+    load_side,
+)
+from apiglot.commands.comparing.named_sources import load_named_sources, read_settings
+from apiglot.commands.comparing.request import DiffRequest
+from apiglot.commands.comparing.source_sides import check_skipped_files, import_path
+from apiglot.commands.comparing.trees import Tree
+from apiglot.commands.comparing.unread_sources import add_unread_sources
+from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, find_project
+from apiglot.errors import ConfigError
+from apiglot.workspace.state import ProjectState
+
+
+def load_sides(project: ProjectState | None, request: DiffRequest) -> tuple[ProjectState | None, Side, Side]:
+    """Return the project, which the site in the working directory may name, and both sides.
+
+    Raises:
+        ConfigError: A side does not exist, or there is nothing to compare.
+        ModelError: A model has a newer format, or the revision's is invalid.
+        SourceError: A document of the revision cannot be imported.
+    """
+    if project is None and not _is_path(request.base):
+        request = _separate_sources(request)
+        host = None if request.sources else find_host(request)
+        if host and host.project:
+            folder = host.file.parent / host.project
+            project = ProjectState(folder.parent if folder.name == FILE_NAME else folder)
+        elif not (host or request.sources):
+            if request.revision:
+                GitRevision(Path.cwd(), request.revision)  # It may be a misspelled source.
+            raise _explain_missing_sources(request.base)
+        else:
+            return None, *_load_commits_of_sources(request, host)
+    if request.sources:
+        message = "Sources can only be named outside a project, after git revisions. Leave this out."
+        raise ConfigError(message, where=request.sources[0])
+    if project is None:
+        if request.revision is None:
+            raise ConfigError("There is no project here to compare with. Give a REVISION too.", where=request.base)
+        return None, *_load_pair(None, request, request.base, request.revision)
+    return project, *_load_in_project(project, request)
+
+
+def _separate_sources(request: DiffRequest) -> DiffRequest:
+    """Tell `BASE REVISION` from `BASE SOURCE`."""
+    second = request.revision
+    if second is None or not (_is_path(second) or glob.glob(second, recursive=True)):  # noqa: PTH207
+        return request
+    if Path(second, FILE_NAME).is_file():
+        raise ConfigError("This is a project, not a source. Pass it with --project.", where=second)
+    return replace(request, revision=None, sources=(second, *request.sources))
+
+
+def _explain_missing_sources(base: str) -> ConfigError:
+    message = (
+        "No such file or directory. To compare with a git revision, name the API's files after it, such as crds/, "
+        "or run in a project or in a site that has the plugin."
+    )
+    try:
+        find_project(Path.cwd())
+    except ConfigError as error:
+        if "subfolder" in error.message:
+            return error
+    return ConfigError(message, where=base)
+
+
+def _load_commits_of_sources(request: DiffRequest, host: Host | None) -> tuple[Side, Side]:
+    root = Path.cwd()
+    base, revision, name = resolve_range(root, request.base, request.revision)
+    request = replace(request, base=base, revision=revision)
+    before, after = load_embedded_sources(request, host) if host else load_named_sources(request)
+    return _name_base(before, name, root, base, revision), after
+
+
+def _load_in_project(project: ProjectState, request: DiffRequest) -> tuple[Side, Side]:
+    base, revision, name = resolve_range(project.root, request.base, request.revision)
+    before, after = _load_pair(project, request, base, revision)
+    before = _name_base(before, name, project.root, base, revision)
+    if revision is None or (_is_commit(revision) and GitRevision(project.root, revision).is_checked_out()):
+        after = add_unread_sources(after, before, project)
+    return (before, after) if request.api_only else attach_hosts(before, after, project, request)
+
+
+def _name_base(side: Side, name: str, root: Path, base: str, revision: str | None) -> Side:
+    """Give the base its name in the report, and a warning if the revision is behind it."""
+    notices = tuple(replace(each, what=name) if each.reason == "base-empty" else each for each in side.notices)
+    side = replace(side, name=name, notices=notices)
+    if _is_commit(base) and (revision is None or _is_commit(revision)) and not side.note:
+        return replace(side, note=warn_if_behind(root, base, revision))
+    return side
+
+
+def _load_pair(
+    project: ProjectState | None, request: DiffRequest, base: str, revision: str | None
+) -> tuple[Side, Side]:
+    are_sources = revision is not None and _is_source(base) and _is_source(revision)
+    if request.settings and (project or not are_sources):
+        raise ConfigError(f"This is for sources without a project. A project uses {FILE_NAME}.", where="--settings")
+    if revision and are_sources:
+        inputs = _describe_plain_inputs(project, request)
+        old, new = import_path(base, inputs), import_path(revision, inputs)
+        return check_skipped_files(old, new), new.side
+    if revision is None:
+        assert project
+        after = load_project(project.config.paths.model, project)
+    else:
+        after = load_side(revision, project)
+    current = project or after.project
+    if current and after.inputs and _is_project(base):
+        return load_base_project(base, after, current), after
+    if project and not _is_path(base):
+        return load_git_revision(base, project, after), after
+    return load_side(base, project), after
+
+
+def _describe_plain_inputs(project: ProjectState | None, request: DiffRequest) -> Inputs:
+    root = (project.root if project else Path.cwd()).resolve()
+    tree = Tree(root)
+    config = replace(project.config, locales=(SOURCE_LANGUAGE,)) if project else read_settings(tree, request.settings)
+    return Inputs(tree=tree, root=root, config=config, is_project=False)
+
+
+def _is_path(name: str) -> bool:
+    return Path(name).exists() or "://" in name
+
+
+def _is_commit(name: str) -> bool:
+    """Return whether a side that could be loaded came from git."""
+    return not Path(name).exists() and not NULL_COMMIT.fullmatch(name)
+
+
+def _is_project(name: str) -> bool:
+    return Path(name, FILE_NAME).is_file() and not is_model_directory(Path(name))
+
+
+def _is_source(name: str) -> bool:
+    return _is_path(name) and not _is_project(name) and not is_model_directory(Path(name))

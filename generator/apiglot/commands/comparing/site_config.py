@@ -1,0 +1,92 @@
+"""Read the configuration of a MkDocs or Zensical site as plain data.
+
+Either side can be a stranger's branch, and MkDocs' own loader would run its Python tags and read the environment.
+"""
+
+from __future__ import annotations
+
+import re
+import tomllib
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from apiglot.commands.comparing.trees import Tree
+from apiglot.errors import ConfigError
+
+_MAX_PARENTS = 8
+
+
+class _Loader(yaml.SafeLoader):
+    """Gives `!ENV [NAME, default]` its default, and any other tag no value."""
+
+    def construct_tagged(self, node: yaml.Node) -> object:
+        if node.tag == "!ENV" and isinstance(node, yaml.SequenceNode) and len(node.value) > 1:
+            return self.construct_object(node.value[-1])
+        return None
+
+
+_Loader.add_constructor(None, _Loader.construct_tagged)  # type: ignore[arg-type]
+
+
+def read_site_config(tree: Tree, file: Path, depth: int = 0) -> dict[str, Any]:
+    """Return the settings in a file, merged with those that it inherits. Empty if the file does not exist.
+
+    Raises:
+        ConfigError: A file cannot be parsed, or an inherited one is not in the repository.
+    """
+    settings = _parse_settings(tree.read(file) or b"", file, tree.describe(file))
+    parent = settings.pop("INHERIT", None)
+    if not isinstance(parent, str):
+        return settings
+    inherited = file.parent / parent
+    if depth == _MAX_PARENTS or not tree.contains(inherited.resolve()) or tree.read(inherited) is None:
+        raise ConfigError(f"INHERIT names {parent}, which is not in the repository.", where=tree.describe(file))
+    return _merge_settings(read_site_config(tree, inherited, depth + 1), settings)
+
+
+def find_options(entries: object, name: str) -> dict[str, Any] | None:
+    """Return the options of a plugin or an extension. MkDocs takes a list of them, or a mapping."""
+    for entry in entries if isinstance(entries, list) else [entries]:
+        if isinstance(entry, dict) and isinstance(options := entry.get(name), dict):
+            return options
+    return None
+
+
+def read_site_url(settings: Mapping[str, Any]) -> str:
+    """Return the public URL of a site with a final slash, or an empty string."""
+    url = settings.get("site_url")
+    return f"{url.rstrip('/')}/" if isinstance(url, str) and re.fullmatch(r"https?://\S+", url) else ""
+
+
+def list_redirected_pages(settings: Mapping[str, Any]) -> list[str]:
+    """Return the former pages that mkdocs-redirects keeps a URL for."""
+    redirects = (find_options(settings.get("plugins"), "redirects") or {}).get("redirect_maps")
+    return [str(path) for path in redirects] if isinstance(redirects, dict) else []
+
+
+def _parse_settings(content: bytes, file: Path, where: str) -> dict[str, Any]:
+    try:
+        if file.suffix == ".toml":
+            document = tomllib.loads(content.decode("utf-8-sig"))
+            settings = document.get("project", document)
+        else:
+            settings = yaml.load(content, _Loader) or {}  # noqa: S506 - a SafeLoader
+    except yaml.MarkedYAMLError as error:
+        line = f":{error.problem_mark.line + 1}" if error.problem_mark else ""
+        raise ConfigError(f"Invalid YAML: {error.problem}. Correct the file.", where=where + line) from None
+    except (yaml.YAMLError, ValueError, RecursionError) as error:
+        raise ConfigError(f"Cannot parse the file: {error}", where=where) from None
+    if not isinstance(settings, dict):
+        raise ConfigError("Expected a mapping of settings.", where=where)
+    return settings
+
+
+def _merge_settings(parent: dict[str, Any], child: dict[str, Any]) -> dict[str, Any]:
+    merged = dict(parent)
+    for name, value in child.items():
+        is_nested = isinstance(value, dict) and isinstance(parent.get(name), dict)
+        merged[name] = _merge_settings(parent[name], value) if is_nested else value
+    return merged

@@ -1,0 +1,118 @@
+"""Load the sides of a comparison straight from source documents, without a project or a committed model."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from apiglot.changes.notices import API_RULES, report_base_fault
+from apiglot.commands.comparing.loading import Inputs, Side, import_api
+from apiglot.commands.comparing.moves import looks_like_api
+from apiglot.commands.comparing.trees import CommitTree, strip_glob
+from apiglot.errors import ConfigError, ModelError, SourceError
+from apiglot.model.adoption import IN_MODEL, STANDALONE, parse_adoption
+from apiglot.model.encoding import decode_unicode
+from apiglot.sources import Document
+from apiglot.workspace.source_files import SUFFIXES, read_documents
+
+WORKING_TREE = "working tree"
+"""The name of that side in reports."""
+_REFERENCED = (*SUFFIXES, ".md", ".markdown", ".txt")
+
+
+class Imported(NamedTuple):
+    """A side, and the files that it was imported from."""
+
+    side: Side
+    documents: Sequence[Document]
+    errors: Mapping[str, SourceError]
+    """The documents that were skipped, by name."""
+
+
+def import_path(name: str, inputs: Inputs) -> Imported:
+    """Import a file or folder that the user named as a side.
+
+    Raises:
+        SourceError: It cannot be imported.
+    """
+    documents = list(read_documents(name, inputs.config, inputs.root))
+    api, errors = import_api(documents, inputs.config)
+    return Imported(Side(name=name, api=api, inputs=inputs), documents, errors)
+
+
+def import_revision(name: str, inputs: Inputs, sources: Sequence[str]) -> Imported:
+    """Import the sources of the working tree or of a commit.
+
+    Raises:
+        SourceError: One is missing or cannot be imported.
+    """
+    documents = [document for source in sources for document in read_source(inputs, source)]
+    api, errors = import_api(documents, inputs.config)
+    side = Side(name=name, api=api, inputs=inputs, texts=read_adoption(inputs))
+    return Imported(side, documents, errors)
+
+
+def check_skipped_files(base: Imported, revision: Imported) -> Side:
+    """Return the base with a notice for each API document that its import skipped.
+
+    Raises:
+        SourceError: The revision skipped a file that the base imported, whose content would pass for removed.
+    """
+    notices = []
+    for document in base.documents:
+        counterpart = _find_counterpart(document, revision)
+        new_error = revision.errors.get(counterpart.name) if counterpart else None
+        if error := base.errors.get(document.name):
+            if looks_like_api(document.data) or (counterpart and not new_error):
+                notices.append(report_base_fault(document.name, error.message))
+        elif looks_like_api(document.data):
+            if new_error:
+                raise new_error
+        elif counterpart and counterpart.name == document.name and looks_like_api(counterpart.data):
+            notices.append(report_base_fault(document.name, "it describes no API"))
+    return base.side.add_notices(*notices)
+
+
+def read_source(inputs: Inputs, source: str) -> Iterator[Document]:
+    """Read a file, folder or glob from a side's tree.
+
+    Raises:
+        ConfigError: The side is a commit, and the source is outside the repository.
+        SourceError: Nothing matches.
+    """
+    tree, root, config = inputs.tree, inputs.root, inputs.config
+    if isinstance(tree, CommitTree):
+        working = Path(os.path.normpath(tree.locate_working(root) / source))
+        if not tree.working.contains(working):
+            raise ConfigError("is outside the repository, so it has no history; name a source inside it", where=source)
+        source = os.path.relpath(tree.locate(working), root)
+    named = Path(os.path.normpath(root / strip_glob(source)))
+    suffixes = _REFERENCED if source.endswith(SUFFIXES) or not Path(source).suffix else ()
+    source_roots = [root / config.source_root] if config.source_root else []
+    tree.fetch(named, [API_RULES], suffixes=suffixes, within=[named, *source_roots])
+    # A document can refer to the files around it.
+    for folder in (*([named.parent] if named.is_file() else []), *source_roots):
+        tree.fetch(folder, None, suffixes=_REFERENCED, within=[folder, *source_roots])
+    try:
+        yield from read_documents(os.path.normpath(root / source), config, root)
+    except SourceError as error:
+        raise SourceError(error.message, where=source) from None
+
+
+def _find_counterpart(document: Document, revision: Imported) -> Document | None:
+    """Return the revision's version of a document: the one with the same path, or else the same name in its source."""
+    same_path = (each for each in revision.documents if each.name == document.name)
+    same_member = (each for each in revision.documents if each.member == document.member)
+    return next(same_path, None) or next(same_member, None)
+
+
+def read_adoption(inputs: Inputs) -> dict[str, str]:
+    """Return the file of `apiglot adopt` as the only file of the model, if there is one."""
+    content = inputs.tree.read(inputs.root / STANDALONE)
+    if content is None:
+        return {}
+    text = decode_unicode(content, where=STANDALONE, error=ModelError)
+    parse_adoption(text, STANDALONE)
+    return {IN_MODEL: text}

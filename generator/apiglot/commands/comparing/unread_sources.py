@@ -1,0 +1,67 @@
+"""Find the sources of a project whose current content may not be in its model."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+
+from msgspec.structs import replace
+
+from apiglot.changes.notices import API_RULES, Notice
+from apiglot.commands.checking.model import check_sources
+from apiglot.commands.comparing.loading import Side
+from apiglot.commands.comparing.trees import CommitTree, strip_glob
+from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources
+from apiglot.errors import ApiglotError
+from apiglot.i18n.checks.suppression import apply_ignores
+from apiglot.model.api import Omission
+from apiglot.workspace.state import ProjectState
+
+_CHANGED, _BROKEN, _UNCHECKED = "source-changed", "source-broken", "source-unchecked"
+
+
+def add_unread_sources(revision: Side, base: Side, project: ProjectState) -> Side:
+    """Return the revision with its unread sources. This runs a trial import.
+
+    Against a commit, a source that may hide a breaking change also gets a notice that fails the run.
+    """
+    unread, notices = _try_import(project)
+    if not any(each.id == _UNCHECKED for each in project.config.checks.ignore):
+        for name, reason in iter_unchecked_sources(project):
+            unread.append(Omission(reason=_UNCHECKED, what=f"changes to {name} since its import", explanation=reason))
+    warnings = (f"warning: {each.what}: {each.explanation}" for each in unread if each.reason != _UNCHECKED)
+    revision = replace(revision, unread=tuple(unread), note=next(warnings, revision.note))
+    if not (base.inputs and isinstance(base.inputs.tree, CommitTree)):
+        return revision
+    if any(each.reason == _UNCHECKED for each in unread):
+        notices += _report_deleted_sources(project, base.inputs.tree)
+    return revision.add_notices(*notices)
+
+
+def _try_import(project: ProjectState) -> tuple[list[Omission], list[Notice]]:
+    """Return an omission if an import would fail or change the model, and a notice unless `check` ignores that."""
+    notice = partial(Notice, reason="not-checked", what="the sources", rules=(API_RULES,))
+    try:
+        findings = [finding for finding in check_sources(project) if finding.check == _CHANGED]
+    except ApiglotError as error:
+        omission = Omission(reason=_BROKEN, what="the sources", explanation=f"they cannot be imported: {error}")
+        return [omission], [notice(explanation="fix them, and run `apiglot import`", detail=str(error))]
+    if not findings:
+        return [], []
+    explanation = "they have changes that were not compared; run `apiglot import` first"
+    remaining = apply_ignores(findings, project.config.checks.ignore, {}, ())
+    is_ignored = not any(finding.check == _CHANGED for finding in remaining)
+    omission = Omission(reason=_CHANGED, what="the sources", explanation=explanation)
+    return [omission], [] if is_ignored else [notice(explanation=explanation)]
+
+
+def _report_deleted_sources(project: ProjectState, base: CommitTree) -> Iterator[Notice]:
+    """Yield the missing sources that the base had. One that was never committed cannot have changed."""
+    explanation = (
+        "this source is gone, so changes to it are unknown; import it from its new place, "
+        f"or add `{_UNCHECKED}` to `checks.ignore`"
+    )
+    for source in list_missing_sources(project).values():
+        path = base.working.describe(project.root.resolve() / strip_glob(source))
+        if base.revision.list_files(path):
+            yield Notice(reason="not-checked", what=path, explanation=explanation, rules=(API_RULES,))

@@ -1,0 +1,208 @@
+"""Describe a host's site to `apiglot diff`: its sources, its URLs and the pages that embed a part of the reference.
+
+Nothing here runs the host's plugins or evaluates its configuration, because either side can be a stranger's branch.
+"""
+
+from __future__ import annotations
+
+import os
+import re
+import textwrap
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
+from functools import cached_property, partial
+from pathlib import Path
+from typing import Any
+from urllib.parse import unquote
+
+from mkdocs.structure.files import File
+
+from apiglot.commands.comparing.pages.editions import Edition
+from apiglot.commands.comparing.pages.reading import PageReader
+from apiglot.commands.comparing.pages.sites import PAGE_SUFFIXES, Location, MixedPage, read_title, select_published
+from apiglot.commands.comparing.site_config import find_options, list_redirected_pages, read_site_config, read_site_url
+from apiglot.commands.comparing.trees import Tree
+from apiglot.config import SOURCE_LANGUAGE, ConfigFile
+from apiglot.document.sitemap import INDEX
+from apiglot.errors import ConfigError, QueryError
+from apiglot.file_plan import read_tree
+from apiglot.guest.directive import DIRECTIVE, parse_options
+from apiglot.guest.excerpt import ExcerptBuilder
+from apiglot.guest.reference import complete_settings, match_locales
+from apiglot.guest.settings import GuestSettings, parse_settings, selects_guest_mode
+from apiglot.guest.stubs import is_stub
+from apiglot.writers.forwarding import is_forwarding_page
+
+_FENCED_CODE = re.compile(r"^ *(`{3,}|~{3,}).*?^ *\1", re.MULTILINE | re.DOTALL)
+_NESTED_DIRECTIVE = re.compile(r"^( +)::: *apiglot.*(?:\n\1 +\S.*)*", re.MULTILINE)
+"""A directive inside an admonition, a tab or a list."""
+
+
+def read_host(tree: Tree, file: Path) -> HostConfig | None:
+    """Return a site's configuration, or None unless it embeds the reference.
+
+    Raises:
+        ConfigError: The file or the options in it are invalid.
+    """
+    values = read_site_config(tree, file)
+    extension = find_options(values.get("markdown_extensions"), "apiglot.guest")
+    options = extension or find_options(values.get("plugins"), "apiglot") or {}
+    if not selects_guest_mode(options):
+        return None
+    try:
+        return HostConfig(tree, file, values, parse_settings(options))
+    except ConfigError as error:
+        raise ConfigError(error.message, where=tree.describe(file)) from None
+
+
+class HostConfig:
+    """The configuration of a host on one side. It is the `Host` of the diff."""
+
+    def __init__(self, tree: Tree, file: Path, values: Mapping[str, Any], guest: GuestSettings) -> None:
+        self.tree = tree
+        self.file = file
+        self.values = values
+        self.guest = guest
+        self.sources = guest.sources
+        self.project = guest.project
+        self.settings = complete_settings(guest)
+
+    def relocate(self, tree: Tree, file: Path) -> HostConfig:
+        """Return the same configuration, applied to the files of another tree."""
+        return HostConfig(tree, file, self.values, self.guest)
+
+    def open_site(self, config: ConfigFile) -> HostSite:
+        """Return the site's pages and URLs, given the settings of its reference."""
+        return HostSite(self, config)
+
+
+class HostSite:
+    """The pages of a host on one side. It is the `Site` of the page diff."""
+
+    def __init__(self, host: HostConfig, config: ConfigFile) -> None:
+        self._host = host
+        self._codes = config.locale_codes
+        self._i18n = find_options(host.values.get("plugins"), "i18n") or {}
+        self._builders: dict[PageReader, ExcerptBuilder] = {}
+        self._folder = Path(os.path.normpath(host.file.parent / str(host.values.get("docs_dir") or "docs")))
+        self._prefixes = self._read_languages()
+        self._languages: dict[str, str] = {}
+        """The first language of the site that shows each locale."""
+        for language in self._prefixes:
+            self._languages.setdefault(self._choose_locale(host.guest.locale or language), language)
+        self.locales = tuple(self._languages)
+        self.url = read_site_url(host.values)
+        self.config_files = {host.file.name: host.tree.read(host.file) or b""}
+        self.files = {self._describe(path): content for path, content in self._pages.items()}
+        has_plugin = find_options(host.values.get("plugins"), "apiglot") is not None
+        self.has_reference = host.guest.pages and (has_plugin or host.guest.host_uri(INDEX) in self._docs)
+
+    def locate(self, locale: str, src_uri: str) -> Location:
+        """Return the place of a page of the reference."""
+        return self._locate_file(self._languages[locale], self._host.guest.host_uri(src_uri))
+
+    def list_urls(self, edition: Edition) -> dict[str, set[str]]:
+        """Return the URLs of all pages and redirects by language."""
+        common = list_redirected_pages(self._host.values)
+        if self.has_reference:
+            common += (self._host.guest.host_uri(page.src_uri) for page in edition.outline.pages)
+            common += edition.adoption.pages
+        return {
+            language: {self._format_url(path) for path in (*common, *self._list_pages(language))}
+            for language in self._prefixes
+        }
+
+    def list_mixed_pages(self, locale: str) -> Iterator[MixedPage]:
+        """Yield the pages that have a directive."""
+        language = self._languages[locale]
+        for path, content in self._list_pages(language).items():
+            if path.endswith(".md") and (directives := _find_directives(content)):
+                render = partial(self._render_directives, directives, locale)
+                yield MixedPage(self._locate_file(language, path), read_title(content, path), render)
+
+    def _render_directives(
+        self, directives: list[tuple[str, str]], locale: str, find_reader: Callable[[str], PageReader]
+    ) -> str:
+        parts = []
+        for target, option_lines in directives:
+            # The target may exist on one side only. The host's build reports that, and invalid options.
+            with suppress(ConfigError, QueryError):
+                options = parse_options(option_lines)
+                reader = find_reader(self._choose_locale(options.locale) if options.locale else locale)
+                if reader not in self._builders:
+                    self._builders[reader] = ExcerptBuilder(reader.document, reader.edition.visible.api)
+                excerpt = self._builders[reader].build(target, options, standalone=not self.has_reference)
+                parts.append(reader.render_excerpt(excerpt.page, excerpt.field))
+        return "\n".join(parts)
+
+    def _choose_locale(self, language: str) -> str:
+        return next(iter(match_locales(language, self._codes)), SOURCE_LANGUAGE)
+
+    def _read_languages(self) -> dict[str, str]:
+        """Return the start of the URLs of each language that is built, the default language first."""
+        entries = self._i18n.get("languages")
+        built = [each for each in entries if isinstance(each, dict)] if isinstance(entries, list) else []
+        prefixes = {}
+        for entry in sorted(built, key=lambda entry: not entry.get("default")):
+            if entry.get("build", True) and (language := str(entry.get("locale"))) != "null":
+                prefixes[language] = "" if entry.get("default") else f"{language}/"
+        theme = self._host.values.get("theme")
+        language = theme.get("language") or theme.get("locale") if isinstance(theme, dict) else None
+        return prefixes or {str(language or SOURCE_LANGUAGE): ""}
+
+    @cached_property
+    def _docs(self) -> Mapping[str, bytes]:
+        """The pages in `docs_dir`. A report must not quote a file outside the repository."""
+        tree, folder = self._host.tree, self._folder
+        if not tree.contains(folder.resolve()):
+            return {}
+        tree.fetch(folder, ["url-removed"], suffixes=PAGE_SUFFIXES)
+        files = read_tree(folder, suffixes=PAGE_SUFFIXES)
+        published = select_published(files, self._host.values)
+        return {path: files[path] for path in published if tree.contains((folder / path).resolve())}
+
+    @cached_property
+    def _pages(self) -> Mapping[str, bytes]:
+        """The hand-written ones among them."""
+        return {path: data for path, data in self._docs.items() if not (is_stub(data) or is_forwarding_page(data))}
+
+    def _list_pages(self, language: str) -> dict[str, bytes]:
+        """Return the hand-written pages of a language, by the path that they have in every language."""
+        default = next(iter(self._prefixes))
+        falls_back = language == default or self._i18n.get("fallback_to_default", True)
+        preference = ["", default, language] if falls_back else [language]
+        pages = {}
+        for wanted in preference:
+            for path, content in self._pages.items():
+                own_language, common_path = self._split_language(path)
+                if own_language == wanted:
+                    pages[common_path] = content
+        return pages
+
+    def _split_language(self, path: str) -> tuple[str, str]:
+        """Return the language that a file's folder or suffix names for mkdocs-static-i18n, and the path without it."""
+        has_folders = self._i18n.get("docs_structure") == "folder"
+        for language in self._prefixes if self._i18n else ():
+            stem, _, extension = path.rpartition(f".{language}.")
+            if has_folders and path.startswith(f"{language}/"):
+                return language, path.removeprefix(f"{language}/")
+            if not has_folders and stem and "/" not in extension:
+                return language, f"{stem}.{extension}"
+        return "", path
+
+    def _locate_file(self, language: str, path: str) -> Location:
+        return Location(path, self._prefixes[language] + self._format_url(path))
+
+    def _format_url(self, path: str) -> str:
+        has_directory_urls = self._host.values.get("use_directory_urls") is not False
+        return unquote(File(path, None, "", has_directory_urls).url).removeprefix("./")
+
+    def _describe(self, path: str) -> str:
+        return Path(os.path.relpath(self._folder / path, self._host.file.parent)).as_posix()
+
+
+def _find_directives(content: bytes) -> list[tuple[str, str]]:
+    """Return the target and the option lines of each directive on a page, except those in code blocks."""
+    text = _FENCED_CODE.sub("", content.decode("utf-8-sig", errors="replace").replace("\r\n", "\n"))
+    text = _NESTED_DIRECTIVE.sub(lambda match: textwrap.dedent(match[0]), text)
+    return [((match["target"] or "").strip(), match["options"]) for match in DIRECTIVE.finditer(text)]
