@@ -1,9 +1,15 @@
 name: Apiglot
-description: Checks an Apiglot project and builds its site.
+description: Reports changes to an API and its pages. In an Apiglot project, also checks it and builds its site.
 inputs:
   project:
-    description: The directory that contains apiglot.yml.
+    description: The directory that contains apiglot.yml, or the mkdocs.yml that has the plugin.
     default: .
+  source:
+    description: Without either file, the CRDs or OpenAPI documents to compare. One file, folder or glob per line.
+    default: ""
+  settings:
+    description: A file with settings for `source`, such as the `diff` policy.
+    default: ""
   package:
     description: A git URL or wheel to install. By default, the action installs its own copy of Apiglot.
     default: ""
@@ -11,7 +17,9 @@ inputs:
     description: Regenerate catalogs and pages before the check. If false, stale committed files fail the run.
     default: "true"
   base:
-    description: A git revision to compare the API with, such as HEAD^1 in a pull request. By default, nothing is compared.
+    description: >-
+      A git revision to compare with, such as HEAD^1 in a pull request. By default, a project is not compared, and
+      anything else is compared with the base of the pull request or merge queue.
     default: ""
   diff-artifact:
     description: The name of the artifact with the page diff. If it is empty, nothing is uploaded.
@@ -43,45 +51,64 @@ runs:
       env:
         PACKAGE: ${{ inputs.package || github.action_path }}
       run: pip install "$PACKAGE"
+    - name: Look for a project
+      id: find
+      shell: bash
+      working-directory: ${{ inputs.project }}
+      env:
+        BASE: ${{ inputs.base }}
+        EVENT_BASE: ${{ github.event_name == 'pull_request' && 'HEAD^1' || github.event.merge_group.base_sha }}
+      run: |
+        if [ -f apiglot.yml ]; then
+          echo "project=true" >> "$GITHUB_OUTPUT"
+        elif [ -z "${BASE:=$EVENT_BASE}" ]; then
+          echo "::error::There is no apiglot.yml to check, and no revision to compare with. Set project or base."
+          exit 1
+        fi
+        echo "base=$BASE" >> "$GITHUB_OUTPUT"
     - name: Regenerate catalogs and pages
-      if: inputs.regenerate == 'true'
+      if: inputs.regenerate == 'true' && steps.find.outputs.project == 'true'
       shell: bash
       working-directory: ${{ inputs.project }}
       run: |
         apiglot update --if-translated
         apiglot generate
     - name: Check
+      if: steps.find.outputs.project == 'true'
       shell: bash
       env:
         PROJECT: ${{ inputs.project }}
       run: apiglot check --format github --project "$PROJECT"
     - name: Report API changes
-      if: ${{ !cancelled() && steps.install.outcome == 'success' && inputs.base != '' }}
+      id: diff
+      if: ${{ !cancelled() && steps.install.outcome == 'success' && steps.find.outputs.base != '' }}
       shell: bash
       working-directory: ${{ inputs.project }}
       env:
         ACK: ${{ inputs.ack }}
-        BASE: ${{ inputs.base }}
+        BASE: ${{ steps.find.outputs.base }}
         FAIL_ON: ${{ inputs.fail-on }}
-      run: apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format github --fail-on "$FAIL_ON"
-    - name: Render the page diff
-      id: pages
-      if: ${{ !cancelled() && steps.install.outcome == 'success' && inputs.base != '' && inputs.diff-artifact != '' }}
-      shell: bash
-      working-directory: ${{ inputs.project }}
-      env:
-        ACK: ${{ inputs.ack }}
-        BASE: ${{ inputs.base }}
-      run: apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format html --fail-on none > "$RUNNER_TEMP/apiglot-diff.html"
+        SETTINGS: ${{ inputs.settings }}
+        SOURCE: ${{ inputs.source }}
+      run: |
+        set --
+        while IFS= read -r path; do [ -z "$path" ] || set -- "$@" "$path"; done <<< "$SOURCE"
+        report=$RUNNER_TEMP/apiglot-diff.html
+        rm -f "$report"
+        status=0
+        apiglot diff "$BASE" "$@" ${ACK:+--ack "$ACK"} ${SETTINGS:+--settings "$SETTINGS"} --fail-on "$FAIL_ON" \
+          --format github --output "html=$report" || status=$?
+        [ ! -f "$report" ] || echo "report=true" >> "$GITHUB_OUTPUT"
+        exit "$status"
     - name: Upload the page diff
-      if: ${{ !cancelled() && steps.pages.outcome == 'success' }}
+      if: ${{ !cancelled() && steps.diff.outputs.report == 'true' && inputs.diff-artifact != '' }}
       uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
       with:
         name: ${{ inputs.diff-artifact }}
         path: ${{ runner.temp }}/apiglot-diff.html
         overwrite: true
     - name: Build the site
-      if: inputs.build == 'true'
+      if: inputs.build == 'true' && steps.find.outputs.project == 'true'
       shell: bash
       env:
         PROJECT: ${{ inputs.project }}

@@ -1,4 +1,4 @@
-# A reusable workflow that checks an Apiglot project, reports its API changes and uploads the built site.
+# A reusable workflow that reports changes to an API and its pages. It also checks an Apiglot project and uploads its site.
 # docs/en/guides/ci.md shows how to call it.
 #
 # GitHub refuses to start a called workflow that requests more than its caller grants, even for a skipped job. So
@@ -8,9 +8,25 @@ on:
   workflow_call:
     inputs:
       project:
-        description: The directory that contains apiglot.yml.
+        description: The directory that contains apiglot.yml, or the mkdocs.yml that has the plugin.
         type: string
         default: .
+      source:
+        description: Without either file, the CRDs or OpenAPI documents to compare. One file, folder or glob per line.
+        type: string
+        default: ""
+      settings:
+        description: A file with settings for `source`, such as the `diff` policy.
+        type: string
+        default: ""
+      name:
+        description: A word that keeps the artifacts and the comment apart from those of other calls in the same run.
+        type: string
+        default: ""
+      submodules:
+        description: Whether to check out submodules.
+        type: boolean
+        default: false
       package:
         description: Where pip gets Apiglot, which is not on PyPI. A git URL, or the path of a wheel in the project.
         type: string
@@ -55,19 +71,32 @@ jobs:
       ACK: ${{ inputs.ack }}
       FAIL_ON: ${{ inputs.fail-on }}
       PACKAGE: ${{ inputs.package }}
+      SETTINGS: ${{ inputs.settings }}
+      SOURCE: ${{ inputs.source }}
+      SUFFIX: ${{ inputs.name && format('-{0}', inputs.name) }}
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
-          # The diff reads the model of the base branch out of git.
+          # The diff reads the base branch out of git.
           fetch-depth: 0
+          submodules: ${{ inputs.submodules && 'recursive' || 'false' }}
           persist-credentials: false
       - uses: actions/setup-python@a309ff8b426b58ec0e2a45f0f869d46889d02405 # v6.2.0
         with:
           python-version: ${{ inputs.python }}
       - name: Install Apiglot
         run: pip install "$PACKAGE"
+      - name: Look for a project
+        id: find
+        run: |
+          if [ -f apiglot.yml ]; then
+            echo "project=true" >> "$GITHUB_OUTPUT"
+          elif [ -z "$BASE" ]; then
+            echo "::error::There is no apiglot.yml to check, and this event has no revision to compare with."
+            exit 1
+          fi
       - name: Regenerate catalogs and pages
-        if: inputs.regenerate
+        if: inputs.regenerate && steps.find.outputs.project == 'true'
         run: |
           apiglot update --if-translated
           apiglot generate
@@ -76,41 +105,38 @@ jobs:
           fi
       - name: Check
         id: check
-        if: ${{ !cancelled() }}
+        if: ${{ !cancelled() && steps.find.outputs.project == 'true' }}
         run: apiglot check --format github
       - name: Report API changes
         id: diff
         if: ${{ !cancelled() && env.BASE != '' }}
         run: |
-          mkdir -p "$RUNNER_TEMP/apiglot"
-          # The second command fails the step for the same reasons as the first.
-          apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format markdown --fail-on "$FAIL_ON" > "$RUNNER_TEMP/apiglot/comment.md" || true
-          apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format github --fail-on "$FAIL_ON"
-      - name: Render the page diff
-        id: pages
-        if: ${{ !cancelled() && env.BASE != '' }}
-        run: apiglot diff "$BASE" ${ACK:+--ack "$ACK"} --format html --fail-on none > "$RUNNER_TEMP/apiglot-diff.html"
+          set --
+          while IFS= read -r path; do [ -z "$path" ] || set -- "$@" "$path"; done <<< "$SOURCE"
+          apiglot diff "$BASE" "$@" ${ACK:+--ack "$ACK"} ${SETTINGS:+--settings "$SETTINGS"} --fail-on "$FAIL_ON" --format github \
+            --output "markdown=$RUNNER_TEMP/apiglot/comment.md" --output "html=$RUNNER_TEMP/apiglot-diff.html"
       - name: Upload the page diff
-        if: ${{ !cancelled() && steps.pages.outcome == 'success' }}
+        if: ${{ !cancelled() && env.BASE != '' }}
         uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
-          name: apiglot-diff
+          name: apiglot-diff${{ env.SUFFIX }}
           path: ${{ runner.temp }}/apiglot-diff.html
+          if-no-files-found: ignore
       - name: Build the site
-        if: ${{ !cancelled() && inputs.build }}
+        if: ${{ !cancelled() && inputs.build && steps.find.outputs.project == 'true' }}
         run: apiglot build --strict --site "$RUNNER_TEMP/apiglot/site"
       - name: Upload the comment
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
-          name: apiglot-comment
+          name: apiglot-comment${{ env.SUFFIX }}
           path: ${{ runner.temp }}/apiglot/comment.md
           if-no-files-found: ignore
       - name: Upload the site
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
-          name: apiglot-pages
+          name: apiglot-pages${{ env.SUFFIX }}
           path: ${{ runner.temp }}/apiglot/site
           include-hidden-files: true
           if-no-files-found: ignore
@@ -126,10 +152,13 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       NUMBER: ${{ github.event.pull_request.number }}
       REPOSITORY: ${{ github.repository }}
+      SUFFIX: ${{ inputs.name && format('-{0}', inputs.name) }}
     steps:
       - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
+        # There is no artifact if the diff could not run.
+        continue-on-error: true
         with:
-          name: apiglot-comment
+          name: apiglot-comment${{ env.SUFFIX }}
           path: comment
       - name: Create or update the comment
         shell: bash
@@ -138,11 +167,20 @@ jobs:
             echo "::warning::Cannot comment. Grant pull-requests: write, or set comment: false. The report is in the job summary."
             exit 0
           }
-          marker='<!-- apiglot diff -->'
+          export MARKER="<!-- apiglot diff$SUFFIX -->"
+          {
+            echo "$MARKER"
+            if [ -s comment/comment.md ]; then
+              tail -n +2 comment/comment.md
+            else
+              echo "### Failed: the diff could not run"
+              echo "[The log]($GITHUB_SERVER_URL/$REPOSITORY/actions/runs/$GITHUB_RUN_ID) has the reason."
+            fi
+          } > body.md
           id=$(gh api --paginate "repos/$REPOSITORY/issues/$NUMBER/comments" \
-            --jq ".[] | select(.user.type == \"Bot\") | select(.body | startswith(\"$marker\")) | .id" | sed -n 1p) || skip
+            --jq '.[] | select(.user.type == "Bot") | select(.body | startswith(env.MARKER)) | .id' | sed -n 1p) || skip
           if [ -n "$id" ]; then
-            gh api --silent --method PATCH "repos/$REPOSITORY/issues/comments/$id" --field body=@comment/comment.md || skip
+            gh api --silent --method PATCH "repos/$REPOSITORY/issues/comments/$id" --field body=@body.md || skip
           else
-            gh api --silent --method POST "repos/$REPOSITORY/issues/$NUMBER/comments" --field body=@comment/comment.md || skip
+            gh api --silent --method POST "repos/$REPOSITORY/issues/$NUMBER/comments" --field body=@body.md || skip
           fi

@@ -130,7 +130,7 @@ def checkout(committed_project, tmp_path):
     return top
 
 
-def run_job(name, top, *, only=(), ack="", package=PACKAGE):
+def run_job(name, top, *, only=(), ack="", package=PACKAGE, **given):
     """Run the shell steps of a CI file for a pull request, with their own variables and directories.
 
     Returns the result of the first step that fails, or of the last one.
@@ -141,8 +141,10 @@ def run_job(name, top, *, only=(), ack="", package=PACKAGE):
         "inputs.base": "HEAD~",
         "inputs.project": PROJECT,
         "inputs.ack": ack,
-    }
+    } | {f"inputs.{key}": value for key, value in given.items()}
+    outputs = top.parent / "outputs"
     variables = {"RUNNER_TEMP": str(top.parent), "GITHUB_STEP_SUMMARY": str(top.parent / "summary.md")}
+    variables["GITHUB_OUTPUT"] = str(outputs)
     variables["PATH"] = f"{top.parent / 'bin'}:{os.environ['PATH']}"
     if name == "scaffold":
         files = dict(project_files(NewProject(locales=("en",), below=f"{PROJECT}/", package=package)))
@@ -163,11 +165,18 @@ def run_job(name, top, *, only=(), ack="", package=PACKAGE):
             r"\${{ (.*?) }}", lambda match: next(filter(None, map(context.get, match[1].split(" || "))), ""), text
         )
 
-    for each in (each for each in job["steps"] if "run" in each and (not only or each["name"] in only)):
+    for each in job["steps"]:
+        if "run" not in each or (only and each["name"] not in (*only, "Look for a project")):
+            continue
+        if "steps.find.outputs.project == 'true'" in each.get("if", "") and "steps.find.outputs.project" not in context:
+            continue
+        outputs.write_text("")
         folder = (job.get("defaults", {}).get("run", {}) | each).get("working-directory", ".")
         own = {key: expand(value) for key, value in (job.get("env", {}) | each.get("env", {})).items()}
         if (result := run(each["run"], top / expand(folder), **variables | own)).returncode:
             break
+        for key, _, value in (line.partition("=") for line in outputs.read_text().splitlines()):
+            context[f"steps.{each['id']}.outputs.{key}"] = value
     return result
 
 
@@ -198,8 +207,36 @@ def load_job(name):
 def test_a_failed_check_does_not_skip_the_reports(name):
     conditions = {each.get("name"): each.get("if", "") for each in load_job(name)["steps"]}
 
-    for title in ("Report API changes", "Render the page diff", "Upload the page diff"):
+    for title in ("Report API changes", "Upload the page diff"):
         assert "!cancelled()" in conditions[title]
+
+
+@pytest.mark.parametrize("name", CI_FILES)
+def test_the_diff_is_computed_once(name):
+    assert 1 == sum(each.get("run", "").count("apiglot diff ") for each in load_job(name)["steps"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["reusable", "action"])
+@pytest.mark.parametrize("way", ["plugin", "sources"])
+def test_a_repository_without_a_project_gets_the_gate(checkout, tmp_path, root, name, way):
+    folder = checkout / "operator"
+    (folder / "my crds").mkdir(parents=True)
+    crd = Path(shutil.copy(root / "tests/guest/lights.yaml", folder / "my crds"))
+    shutil.copy(root / "tests/specs/greenhouse.yaml", folder)
+    if way == "plugin":
+        (folder / "mkdocs.yml").write_text("site_name: A\nplugins: [apiglot: {sources: [my crds]}]\n")
+    for _ in range(2):
+        git(checkout, "add", "-A")
+        git(checkout, "commit", "-qm", "Change")
+        crd.write_text(crd.read_text().replace("offset:", "delay:"))
+    given = {"project": "operator", "base": "", "source": "greenhouse.yaml\nmy crds\n" * (way == "sources")}
+
+    failed, passed = (run_job(name, checkout, **given | {"fail-on": level}) for level in ("error", "none"))
+
+    assert (1, 0) == (failed.returncode, passed.returncode), failed.stderr + passed.stderr
+    assert "::error title=field-removed::" in failed.stdout
+    assert "reference/lights/sunset-timer-v1/" in (tmp_path / "apiglot-diff.html").read_text("utf-8")
 
 
 def test_the_required_check_runs_in_a_merge_queue_and_not_for_a_push():
@@ -325,10 +362,21 @@ def test_a_comment_is_written_once_and_then_updated(tmp_path: Path, standing: st
     assert place in last
 
 
-def test_the_marker_of_the_workflow_is_the_reports_own():
+def test_a_diff_that_could_not_run_replaces_the_comment(tmp_path):
     from apiglot.changes.report_markdown import MARKER  # noqa: PLC0415
 
-    assert f"marker='{MARKER}'" in step("comment", "Create or update the comment")
+    run("gh() { :; }\n" + step("comment", "Create or update the comment"), tmp_path, SUFFIX="")
+
+    assert (tmp_path / "body.md").read_text().startswith(f"{MARKER}\n### Failed: the diff could not run\n")
+
+
+def test_each_call_has_a_comment_of_its_own(tmp_path):
+    (tmp_path / "comment").mkdir()
+    (tmp_path / "comment/comment.md").write_text("<!-- apiglot diff -->\n### Passed\n")
+
+    run("gh() { :; }\n" + step("comment", "Create or update the comment"), tmp_path, SUFFIX="-billing")
+
+    assert "<!-- apiglot diff-billing -->\n### Passed\n" == (tmp_path / "body.md").read_text()
 
 
 def test_the_hooks_name_commands_that_there_are():
