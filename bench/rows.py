@@ -13,7 +13,7 @@ from bench.browser import time_longest_task
 from bench.edits import find_edits
 from bench.measure import BenchError, measure_peak_memory, run
 from bench.preview import serve, time_edit
-from bench.project import LOCALES, Workspace
+from bench.project import LOCALES, BenchProject, Workspace
 from bench.report import Figure, compare
 from bench.sizes import measure_sizes
 
@@ -68,9 +68,7 @@ def measure_rest(workspace: Workspace, rounds: int) -> Iterator[Figure]:
 def measure_rebuilds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Time the everyday commands on the whole API, each against the cold build of the same round."""
     project = workspace.whole_api
-    identity = ("-c", "user.name=Bench", "-c", "user.email=bench@example.org", "-c", "commit.gpgsign=false")
-    for words in (("init", "--quiet"), ("add", "--all"), ("commit", "--quiet", "--message", "Base")):
-        run(("git", *identity, *words), project.root, project.log)
+    _commit(project)
     seconds: defaultdict[str, list[float]] = defaultdict(list)
     for number, edit in enumerate(find_edits(project.root, rounds)):
         project.run("generate")
@@ -91,6 +89,25 @@ def measure_rebuilds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     ):
         pairs = list(zip(seconds[step], seconds["cold"], strict=True))
         yield compare(f"{name}, relative to a cold build", pairs, target)
+
+
+def measure_release_diff(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Time the generated workflow's `diff` for a pull request that updates the whole API from 1.35 to 1.36."""
+    project = workspace.new_project(workspace.apiglot)
+    project.run("init", ".", "--locales", ",".join(LOCALES), "--title", "Bench")
+    for release in ("1.35", "1.36"):
+        document = _require(workspace.data / f"openapi/kubernetes-{release}-swagger.json")
+        shutil.copyfile(document, project.root / "kubernetes.json")
+        for step in (("import", "kubernetes.json"), ("update",), ("generate",)):
+            project.run(*step)
+        _commit(project)
+    # The release has breaking changes, and the benchmark takes any exit code but 0 for a failure.
+    options = ("--format", "github", "--output", f"html={workspace.folder / 'diff.html'}", "--fail-on", "none")
+    pairs = []
+    for _ in range(rounds):
+        project.remove_build()
+        pairs.append((project.run("diff", "HEAD^1", *options).cpu_seconds, project.run("build").cpu_seconds))
+    yield compare("Diff of a Kubernetes release, relative to a cold build", pairs, 1)
 
 
 def measure_crds(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -176,6 +193,12 @@ def _compare_builds(name: str, workspace: Workspace, rounds: int, *sides: Sequen
     yield compare(f"{name}, size of the site", [sizes], 10, "MiB")
 
 
+def _commit(project: BenchProject) -> None:
+    identity = ("-c", "user.name=Bench", "-c", "user.email=bench@example.org", "-c", "commit.gpgsign=false")
+    for words in (("init", "--quiet"), ("add", "--all"), ("commit", "--quiet", "--message", "Change")):
+        run(("git", *identity, *words), project.root, project.log)
+
+
 def _require(path: Path) -> Path:
     if not path.exists():
         raise BenchError(f"{path} is missing; CONTRIBUTING.md lists the data files")
@@ -186,6 +209,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "peer": measure_peer,
     "rest": measure_rest,
     "rebuild": measure_rebuilds,
+    "gate": measure_release_diff,
     "crds": measure_crds,
     "types": measure_types,
     "operations": measure_operations,
