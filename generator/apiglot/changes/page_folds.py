@@ -85,7 +85,7 @@ def join_translations(changes: Iterable[TranslationChange]) -> list[list[Transla
 def _join_languages(passages: Iterable[PassageChange]) -> list[Edit]:
     """Return an edit for each place. Anchors and the names of partials are the same in every language."""
     seen: Counter[tuple[str, ...]] = Counter()
-    versions = defaultdict(list)
+    versions: defaultdict[object, list[PassageChange]] = defaultdict(list)
     places: dict[object, Place] = {}
     for passage in passages:
         for place in passage.places:

@@ -140,7 +140,7 @@ def count_levels(changes: Iterable[Change]) -> dict[Level, int]:
 
 def reaches_threshold(report: Report, fail_on: FailOn) -> bool:
     """Return whether an unacknowledged change, a page problem or a rule that could not run has at least a level."""
-    levels = {finding.level for finding in (*report.changes, *report.notices)}
+    levels = {change.level for change in report.changes} | {notice.level for notice in report.notices}
     levels |= {problem.level for problem in report.pages.open_problems} if report.pages else set()
     return not levels.isdisjoint(list_failing_levels(fail_on))
 

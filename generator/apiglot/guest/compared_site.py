@@ -147,8 +147,8 @@ class HostSite:
             if entry.get("build", True) and (language := str(entry.get("locale"))) != "null":
                 prefixes[language] = "" if entry.get("default") else f"{language}/"
         theme = self._host.values.get("theme")
-        language = theme.get("language") or theme.get("locale") if isinstance(theme, dict) else None
-        return prefixes or {str(language or SOURCE_LANGUAGE): ""}
+        options = theme if isinstance(theme, dict) else {}
+        return prefixes or {str(options.get("language") or options.get("locale") or SOURCE_LANGUAGE): ""}
 
     @cached_property
     def _docs(self) -> Mapping[str, bytes]:

@@ -80,7 +80,8 @@ def _read_base_documents(
 def _restore_referenced_files(documents: Sequence[Document], inputs: Inputs, revision: Imported) -> list[Notice]:
     """Replace the base's missing and broken files that its documents refer to by those of the revision."""
     assert revision.side.inputs
-    other, faults = revision.side.inputs, {}
+    other = revision.side.inputs
+    faults: dict[Path, str] = {}
     roots = [replace(each, found=False) for each in documents if is_openapi(each.data)]
     while roots:
         try:

@@ -96,7 +96,7 @@ class GitRevision:
 
     def find_unread_submodules(self, *paths: str) -> dict[str, str]:
         """Return the commit of each submodule that has files for the given paths, but is not in this clone."""
-        unread = {}
+        unread: dict[str, str] = {}
         for folder, inner_paths in self._find_submodules(paths):
             if submodule := self._open_submodule(folder):
                 nested = submodule.find_unread_submodules(*inner_paths)

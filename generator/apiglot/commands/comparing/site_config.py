@@ -28,7 +28,7 @@ class _Loader(yaml.SafeLoader):
         return None
 
 
-_Loader.add_constructor(None, _Loader.construct_tagged)  # type: ignore[arg-type]
+_Loader.add_constructor(None, _Loader.construct_tagged)
 
 
 def read_site_config(tree: Tree, file: Path, depth: int = 0) -> dict[str, Any]:
