@@ -28,7 +28,7 @@ ALIASES = {
     "reference": "apiglot.commands.publishing.explaining:load_reference",
     "schemas_plan": "apiglot.commands.publishing.schema_files:plan_schemas",
     "serve_site": "apiglot.site.assembly.serve:serve_site",
-    "sides": "apiglot.commands.comparing.loading:load_sides",
+    "sides": "apiglot.commands.comparing.sides:load_sides",
     "site": "apiglot.commands.publishing.building:describe_site",
     "template_plan": "apiglot.commands.starting.planning:plan_template_override",
 }

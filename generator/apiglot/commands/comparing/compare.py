@@ -16,6 +16,7 @@ from apiglot.changes.policy import apply_policy
 from apiglot.changes.report import NotCompared, Report
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.commands.comparing.loading import Side
+from apiglot.commands.comparing.translations import find_side_impacts
 from apiglot.config import Diff
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api, Omission
@@ -31,6 +32,26 @@ _OLD_IMPORT = Omission(
 
 
 def compare_sides(
+    base: Side,
+    revision: Side,
+    project: ProjectState | None,
+    acks: tuple[Ack, ...] = (),
+    *,
+    stability: Literal["by-version", "stable"] | None = None,
+) -> Report:
+    """Do the same as `compare_apis`, and count the affected translations of a project.
+
+    Raises:
+        ConfigError: The policy names an unknown rule.
+        CatalogError: A catalog of the project cannot be read.
+    """
+    report = compare_apis(base, revision, project, acks, stability=stability)
+    if project is None:
+        return report
+    return replace(report, translations=tuple(find_side_impacts(base, revision, project.languages)))
+
+
+def compare_apis(
     base: Side,
     revision: Side,
     project: ProjectState | None,

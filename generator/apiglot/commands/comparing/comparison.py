@@ -10,12 +10,11 @@ from msgspec.structs import replace
 from apiglot.changes.acknowledgements import Ack
 from apiglot.changes.notices import Notice
 from apiglot.changes.report import Report
-from apiglot.commands.comparing.compare import compare_sides, find_policy, read_acknowledgements
+from apiglot.commands.comparing.compare import compare_apis, compare_sides, find_policy, read_acknowledgements
 from apiglot.commands.comparing.gate import keep_api_notices, list_notices, report_missing_pages
 from apiglot.commands.comparing.loading import Side
 from apiglot.commands.comparing.request import DiffRequest
-from apiglot.commands.comparing.sides import load_sides
-from apiglot.commands.comparing.translations import find_side_impacts
+from apiglot.commands.comparing.sides import load_request
 from apiglot.errors import ConfigError
 from apiglot.workspace.state import ProjectState
 
@@ -38,15 +37,14 @@ def run_comparison(project: ProjectState | None, request: DiffRequest, log: Call
     if "" in (request.base, request.revision):
         raise ConfigError("a side of the diff is empty; pass a git revision or a path")
     acks = read_acknowledgements(request.ack)
-    project, before, after = load_sides(project, request)
+    project, before, after = load_request(project, request)
     if log:
         for note in filter(None, (before.note, after.note)):
             log(note)
-    report = compare_sides(before, after, project, acks, stability=request.stability)
+    compare = compare_apis if request.api_only else compare_sides
+    report = compare(before, after, project, acks, stability=request.stability)
     policy = find_policy(after, project)
     page_notices: list[Notice] = []
-    if project and not request.api_only:
-        report = replace(report, translations=tuple(find_side_impacts(before, after, project.languages)))
     if not request.api_only:
         report, page_notices = _add_page_diff(Comparison(report, before, after, project), acks)
     notices = list_notices(before, after, policy, page_notices)

@@ -31,7 +31,13 @@ from apiglot.errors import ConfigError
 from apiglot.workspace.state import ProjectState
 
 
-def load_sides(project: ProjectState | None, request: DiffRequest) -> tuple[ProjectState | None, Side, Side]:
+def load_sides(project: ProjectState | None, base: str, revision: str | None) -> tuple[Side, Side]:
+    """Load both sides. The revision defaults to the project's current model, and `base` can be a range."""
+    _, before, after = load_request(project, DiffRequest(base=base, revision=revision))
+    return before, after
+
+
+def load_request(project: ProjectState | None, request: DiffRequest) -> tuple[ProjectState | None, Side, Side]:
     """Return the project, which the site in the working directory may name, and both sides.
 
     Raises:
