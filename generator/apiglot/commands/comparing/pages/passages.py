@@ -22,7 +22,9 @@ _SPACES = re.compile(r"[ \t\r\n]+")
 """What browsers collapse. A no-break space is text."""
 _SECTION_START = re.compile(r'\n(?=<h[2-6] (?:[^<>]* )?id=")')
 """A heading with an anchor determines the position of all that follows, so each section can be read on its own."""
-_SECTION_HEADING = re.compile(r"\A(?:<h[2-6] .*?</h[2-6]>)?", re.DOTALL)
+_PART_START = re.compile(r'\n(?=<(?:h[2-6]|dt) (?:[^<>]* )?id=")')
+"""A part is a field or a parameter, or the start of a section."""
+_PART_TITLE = re.compile(r"<(h[2-6]|dt) .*?</\1>", re.DOTALL)
 _HIDDEN_TEXT = re.compile(r"<(?:!--(?!.*-->)|script|style|template)")
 """A heading inside one of these starts no section."""
 _CELL_SEPARATOR = " | "
@@ -64,19 +66,21 @@ def split_passages(html: str) -> list[Passage]:
 
 
 def split_versions(versions: Sequence[str]) -> list[list[Passage]]:
-    """Return the passages of each version of a page, leaving out the content of the sections that all share."""
-    has_hidden_text = any(_HIDDEN_TEXT.search(html) for html in versions)
-    sections = [[html] if has_hidden_text else _SECTION_START.split(html) for html in versions]
-    shared = set(sections[0]).intersection(*sections[1:])
-    if len({tuple(filter(shared.__contains__, version)) for version in sections}) > 1:
-        shared = set()  # Sections have moved, which is a change.
-
-    @cache
-    def read_section(html: str) -> list[Passage]:
-        # The heading stays, so that the changes before and after a section remain apart.
-        return split_passages(_SECTION_HEADING.findall(html)[0] if html in shared else html)
-
-    return [[passage for html in version for passage in read_section(html)] for version in sections]
+    """Return the passages of each version of a page. Of the parts that all share, only the title is read."""
+    if any(_HIDDEN_TEXT.search(html) for html in versions):
+        return [split_passages(html) for html in versions]
+    parts = [_PART_START.split(html) for html in versions]
+    shared = set(parts[0]).intersection(*parts[1:])
+    if len({tuple(filter(shared.__contains__, version)) for version in parts}) > 1:
+        shared = set()  # Parts have moved, which is a change.
+    # The title stays, so that the changes before and after a part remain apart.
+    titles = {part: title[0] for part in shared if (title := _PART_TITLE.match(part))}
+    read_section = cache(split_passages)
+    passages = []
+    for version in parts:
+        sections = _SECTION_START.split("\n".join(titles.get(part, part) for part in version))
+        passages.append([passage for section in sections for passage in read_section(section)])
+    return passages
 
 
 def join_passages(passages: Sequence[Passage]) -> Runs:
