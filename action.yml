@@ -71,8 +71,13 @@ runs:
       shell: bash
       working-directory: ${{ inputs.project }}
       run: |
-        apiglot update --if-translated
-        apiglot generate
+        if apiglot import --if-present --check > /dev/null; then
+          apiglot import --if-present --update
+        else
+          # An import would hide a changed source or a manual edit from the check.
+          apiglot update --if-translated
+          apiglot generate
+        fi
     - name: Check
       if: steps.find.outputs.project == 'true'
       shell: bash

@@ -98,10 +98,15 @@ jobs:
       - name: Regenerate catalogs and pages
         if: inputs.regenerate && steps.find.outputs.project == 'true'
         run: |
-          apiglot update --if-translated
-          apiglot generate
+          if apiglot import --if-present --check > /dev/null; then
+            apiglot import --if-present --update
+          else
+            # An import would hide a changed source or a manual edit from the check.
+            apiglot update --if-translated
+            apiglot generate
+          fi
           if [ -n "$(git status --porcelain -- '*.pot')" ]; then
-            echo "::warning::Translators do not have the latest messages. Run apiglot update and commit the result."
+            echo "::warning::Translators do not have the latest messages. Run apiglot import --update and commit the result."
           fi
       - name: Check
         id: check
