@@ -136,3 +136,16 @@ def test_git_does_not_join_the_new_english_with_a_translation_of_the_old(tmp_pat
 
     entry = read_entries(project, "de")[new]
     assert (entry.state, entry.previous, entry.msgstr) == ("outdated", old, german)
+
+
+def test_git_reports_a_conflict_if_only_the_branch_wrapped_the_translation(tmp_path):
+    project = make_project(tmp_path, "en,de", {"heat": "It must not get hot."})
+    file, base, branch = po_file(project, "de"), tmp_path / "base.po", tmp_path / "branch.po"
+    text = file.read_text(encoding="utf-8")
+    base.write_text(text, encoding="utf-8")
+    wrapped = 'hot."\nmsgstr ""\n"Es darf nicht "\n"heiß werden."\n'
+    branch.write_text(text.replace('hot."\nmsgstr ""\n', wrapped), encoding="utf-8")
+
+    run(project, "import", write_crd(project, {"heat": "It must get hot."}), "--update")
+
+    assert git(project, "merge-file", "--stdout", file, base, branch) == 1, "one conflict"

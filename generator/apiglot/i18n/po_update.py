@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from difflib import SequenceMatcher
+
 from msgspec.structs import replace
 
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG
-from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.formats import read_format
 from apiglot.i18n.headers import header_problems
 from apiglot.i18n.po import format_entry, format_po, header_entry, quote, read_po
@@ -37,22 +39,31 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     has_same_head = old.notes == catalog.notes and read_format(old) == read_format(catalog)
     if has_same_head and set(map(_content, old.entries)) == set(map(_content, catalog.entries)):
         return existing
-    if existing == format_po(old).encode():
+    successors = _find_successors(old, catalog)
+    if not successors and existing == format_po(old).encode():
         return canonical
 
     text = existing.decode("utf-8-sig").replace("\r\n", "\n")
     texts, wrapping = _split_entries(text), Wrapping(text)
-    has_lost_entries = catalog.domain != ARCHIVE and not old.by_key.keys() <= catalog.by_key.keys()
 
     def format_changed(entry: Entry) -> str:
-        may_be_successor = has_lost_entries and entry.msgid and entry.key not in old.by_key and not entry.translated
-        return format_entry(entry, _format_for_conflict if may_be_successor else wrapping.format_string)
+        return format_entry(entry, _format_for_conflict if entry.key in successors else wrapping.format_string)
 
     return "\n".join(texts.get(_content(each)) or format_changed(each) for each in entries).encode()
 
 
+def _find_successors(old: Catalog, new: Catalog) -> set[MessageKey]:
+    """Return the new messages without a reviewed translation that stand where the file had other ones."""
+    before, after = list(old.by_key), list(new.by_key)
+    successors: set[MessageKey] = set()
+    for tag, _, _, start, end in SequenceMatcher(None, before, after, autojunk=False).get_opcodes():
+        if tag == "replace" and new.domain != ARCHIVE:
+            successors.update(after[start:end])
+    return {key for key in successors - old.by_key.keys() if not new.by_key[key].translated}
+
+
 def _format_for_conflict(keyword: str, text: str) -> list[str]:
-    """Format a string so that it shares no line with the wrapped entry that had the earlier English.
+    """Format a string so that it shares no line with the entry that had the earlier English.
 
     A wrapped translation starts with the line `msgstr ""`. If that line stayed, Git would see no conflict between a
     new msgid above it and a branch's translation of the old one below it, and would join the two.
