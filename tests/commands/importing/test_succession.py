@@ -6,7 +6,7 @@ import subprocess
 from zlib import crc32
 
 import pytest
-from apiglot import Project
+from apiglot import ConfigError, Project
 
 from tests.small_sources import FAN, LAMP, rest_document, write
 
@@ -118,6 +118,8 @@ def test_a_moved_folder_keeps_its_source(project):
     Project.load(project).import_sources(project / "crds")
     shutil.move(project / "crds", project / "bases")
     (project / "bases/fan.yaml").unlink()
+    with pytest.raises(ConfigError, match="crds: does not exist; restore it, or pass its new place"):
+        Project.load(project).import_sources()
 
     result = Project.load(project).import_sources(project / "bases")
 

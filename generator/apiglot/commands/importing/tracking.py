@@ -69,6 +69,9 @@ def read_tracked_sources(project: ProjectState, *, skip_missing: bool) -> Iterat
     config, root, tracked = project.config, project.root.resolve(), list_tracked_sources(project)
     skipped = [name for name in list_missing_sources(project) if skip_missing or name not in config.sources]
     if len(skipped) == len(tracked):
+        if skipped:
+            path = list_missing_sources(project)[skipped[0]]
+            raise ConfigError("does not exist; restore it, or pass its new place to `apiglot import`", where=path)
         advice = "pass a document to `apiglot import`, or add `sources: {NAME: PATH}`"
         raise ConfigError(f"no sources are configured; {advice}", where=FILE_NAME)
     for name, paths in tracked.items():
