@@ -134,3 +134,14 @@ def test_an_editor_that_wraps_comments_leaves_nothing_of_the_note(tmp_path):
     run(project, "update")
 
     assert read_entries(project, "uk")[english].notes == ""
+
+
+def test_a_draft_that_a_page_shows_as_part_of_another_text_is_not_reported_as_published(tmp_path):
+    project = make_project(tmp_path, "en,de", {"colour": "The colour. Allowed values:", "shade": "Allowed values:"})
+    edit_entry(project, "de", "The colour. Allowed values:", msgstr="Die Farbe. Operationen:")
+    edit_entry(project, "de", "Operations", domain="ui", msgstr="Operationen")
+
+    run(project, "import", "--update")
+
+    assert read_entries(project, "de")["Allowed values:"].state == "draft"
+    assert "fuzzy-published" not in run(project, "check", "--only", "catalogs")
