@@ -312,6 +312,7 @@ class Project(ProjectState):
         credit: str = "",
         source_url: str = "",
         license_name: str = "",
+        accept: bool = False,
     ) -> tuple[Plan, Harvest]:
         """Import translations from existing pages for review, like `apiglot harvest`.
 
@@ -322,6 +323,7 @@ class Project(ProjectState):
             credit: The authors to credit on the site.
             source_url: Where the pages are published. Needs `credit`.
             license_name: Their license, such as CC-BY-4.0. Needs `credit`.
+            accept: Mark the translations as reviewed, except outdated, doubtful and unverified ones.
 
         Returns:
             The changed files, and the report with the `percent` imported and the outcome of each of the `pages`.
@@ -332,7 +334,9 @@ class Project(ProjectState):
         translated, english = tuple(map(Path, pages)), tuple(map(Path, source_pages))
 
         def write_catalogs() -> tuple[Plan, Harvest]:
-            plan, result = plan_harvest(self, locale, translated, source_pages=english, attribution=attribution)
+            plan, result = plan_harvest(
+                self, locale, translated, source_pages=english, attribution=attribution, accept=accept
+            )
             apply_plan(plan, self.root)
             return plan, result
 
@@ -395,12 +399,15 @@ class Project(ProjectState):
 
         return collect_stats(self, locales)
 
-    def generate(self, *, locales: Sequence[str] = (), output: Output | None = None) -> dict[str, Plan]:
+    def generate(
+        self, *, locales: Sequence[str] = (), output: Output | None = None, replace_harvested: bool = False
+    ) -> dict[str, Plan]:
         """Write the Markdown pages, like `apiglot generate`.
 
         Args:
             locales: The locales to write. Default: all.
             output: Write only this export. Default: the site's pages and the `outputs` setting.
+            replace_harvested: Let exports replace the hand-edited pages that `harvest` has read.
 
         Returns:
             The changed files, by output directory.
@@ -412,7 +419,8 @@ class Project(ProjectState):
         with self.lock():
             with_site = self.config.site and not output
             plans = [(self.config.paths.docs, GeneratedFiles(self).plan_pages(selected))] if with_site else []
-            plans += plan_exports(self, selected, (output,) if output else self.config.outputs)
+            outputs = (output,) if output else self.config.outputs
+            plans += plan_exports(self, selected, outputs, replace_harvested=replace_harvested)
             if with_site:
                 self._scaffold_locales()
             for folder, plan in plans:
@@ -454,7 +462,8 @@ class Project(ProjectState):
         Returns:
             The report, with the classified changes in `changes`.
         """
-        from apiglot.commands.comparing.comparison import DiffRequest, run_comparison
+        from apiglot.commands.comparing.comparison import run_comparison
+        from apiglot.commands.comparing.request import DiffRequest
 
         request = DiffRequest(
             base=str(base),
@@ -469,6 +478,8 @@ class Project(ProjectState):
         from apiglot.commands.comparing.releases import record_release, shorten_base_name
         from apiglot.workspace.model_writing import plan_model
 
+        for fault in (notice for notice in report.notices if notice.reason == "base-fault"):
+            raise ModelError(f"{fault.detail}. A release needs a base without faults.", where=fault.what)
         # Readers need to know about an acknowledged change as much as about any other.
         changes = (*report.changes, *(each.change for each in report.acknowledged))
         with self.lock():
@@ -481,7 +492,7 @@ class Project(ProjectState):
         """Record the API changes between git tags for the "What changed" page, like `apiglot history`.
 
         Args:
-            *tags: The releases, oldest first. Default: the repository's version tags, without pre-releases.
+            *tags: Tags or documents, oldest first. Default: the repository's version tags, without pre-releases.
             match: A glob that restricts the default tags.
 
         Returns:
@@ -678,10 +689,10 @@ class MemoryProject(Project):
         self._write_model()
         super()._forget_model()
 
-    def generate(self, *, locales: Sequence[str] = (), output: Output | None = None) -> dict[str, Plan]:
+    def generate(self, *, output: Output | None = None, **options: Any) -> dict[str, Plan]:
         """Write the Markdown pages. `output` is relative to the working directory."""
         return super().generate(
-            locales=locales, output=output and replace(output, folder=str(Path(output.folder).absolute()))
+            output=output and replace(output, folder=str(Path(output.folder).absolute())), **options
         )
 
     def check(self, *, only: Sequence[CheckPart] = ()) -> tuple[Finding, ...]:

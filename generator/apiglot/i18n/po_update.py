@@ -2,24 +2,27 @@
 
 from __future__ import annotations
 
+from difflib import SequenceMatcher
+
 from msgspec.structs import replace
 
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG
-from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.formats import read_format
 from apiglot.i18n.headers import header_problems
-from apiglot.i18n.po import format_entry, format_po, header_entry, read_po
+from apiglot.i18n.po import format_entry, format_po, header_entry, quote, read_po
 from apiglot.i18n.po_syntax import parse_entries
 from apiglot.i18n.po_wrapping import Wrapping
+from apiglot.i18n.texts import ARCHIVE
 
 
 def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     """Return the new content of a PO file.
 
-    If no message changed, and the file records the current format, that is the existing content.
-    Otherwise the header and every unchanged entry keep their
-    text, and the other entries follow the file's line wrapping.
+    If no message changed, and the file records the current format, that is the existing content. Otherwise the header
+    and every unchanged entry keep their text. The other entries follow the file's line wrapping, except those that
+    may have replaced another.
 
     Raises:
         CatalogError: The existing content cannot be parsed.
@@ -36,14 +39,36 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     has_same_head = old.notes == catalog.notes and read_format(old) == read_format(catalog)
     if has_same_head and set(map(_content, old.entries)) == set(map(_content, catalog.entries)):
         return existing
-    if existing == format_po(old).encode():
+    successors = _find_successors(old, catalog)
+    if not successors and existing == format_po(old).encode():
         return canonical
 
     text = existing.decode("utf-8-sig").replace("\r\n", "\n")
     texts, wrapping = _split_entries(text), Wrapping(text)
-    return "\n".join(
-        texts.get(_content(each)) or format_entry(each, wrapping.format_string) for each in entries
-    ).encode()
+
+    def format_changed(entry: Entry) -> str:
+        return format_entry(entry, _format_for_conflict if entry.key in successors else wrapping.format_string)
+
+    return "\n".join(texts.get(_content(each)) or format_changed(each) for each in entries).encode()
+
+
+def _find_successors(old: Catalog, new: Catalog) -> set[MessageKey]:
+    """Return the new messages without a reviewed translation that stand where the file had other ones."""
+    before, after = list(old.by_key), list(new.by_key)
+    successors: set[MessageKey] = set()
+    for tag, _, _, start, end in SequenceMatcher(None, before, after, autojunk=False).get_opcodes():
+        if tag == "replace" and new.domain != ARCHIVE:
+            successors.update(after[start:end])
+    return {key for key in successors - old.by_key.keys() if not new.by_key[key].translated}
+
+
+def _format_for_conflict(keyword: str, text: str) -> list[str]:
+    """Format a string so that it shares no line with the entry that had the earlier English.
+
+    A wrapped translation starts with the line `msgstr ""`. If that line stayed, Git would see no conflict between a
+    new msgid above it and a branch's translation of the old one below it, and would join the two.
+    """
+    return [f"{keyword} {quote(text)}" if text else f'{keyword}  ""']
 
 
 def differ_only_in_hints(before: bytes, after: bytes) -> bool:
