@@ -56,6 +56,16 @@ def test_a_link_title_is_marked_as_english_until_it_is_translated(tmp_path):
     assert URL in run(project, "explain", "lamp.spec.heat", "--locale", "ko")
 
 
+def test_an_export_shows_a_link_inside_bold_words(tmp_path):
+    project = make_lamp(tmp_path, "uk")
+    edit_entry(project, "uk", LINKED, msgstr=f"Тепло. **Докладніше: {URL}**")
+
+    run(project, "generate", "--format", "markdown", "--locale", "uk", "--output", tmp_path / "export")
+
+    pages = "".join(file.read_text("utf-8") for file in (tmp_path / "export").rglob("*.md"))
+    assert f'<strong>Докладніше: <a href="{URL}" lang="en">{TITLE}</a></strong>' in pages
+
+
 def test_comments_titles_and_type_words_are_translated(tmp_path):
     project = make_lamp(tmp_path, "uk")
 

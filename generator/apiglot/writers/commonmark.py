@@ -89,7 +89,7 @@ class CommonMarkPage(PageMarkdown):
                 return _external_link(span.typed or span.text, span.href)
             return _external_link(span.text, span.href, span.lang)
         if span.kind in _TAGS:
-            return f"<{_TAGS[span.kind]}>{escape_text(span.text)}</{_TAGS[span.kind]}>"
+            return f"<{_TAGS[span.kind]}>{self.html(span.text)}</{_TAGS[span.kind]}>"
         before, after = (" " if text.isspace() else "" for text in (span.text[:1], span.text[-1:]))
         return f"{before}{escape_text(span.text)}{after}" if span.text.strip() else " "
 
