@@ -72,6 +72,13 @@ def test_the_first_mention_of_a_kind_is_linked_in_either_script():
     assert [text[start:end] for start, end, _ in mentions.find(text)] == ["데몬셋"]
 
 
+def test_a_name_takes_a_particle_but_is_not_the_start_of_another_word():
+    names = KindNames("ko", parse_glossary("en,pos,term\nRole,kind,롤\nLease,kind,리스\n"))
+
+    assert [kind for kind, _ in names.find("롤을 리스에서도 롤, 리스이다")] == ["Role", "Lease", "Role", "Lease"]
+    assert list(names.find("롤링 업데이트를 롤백하는 리스너")) == []
+
+
 def test_a_model_is_told_the_names_of_the_kinds_in_a_text():
     rows = find_glossary_terms("Lists the DaemonSets of a Lease.", Context(locale="ko", glossary=GLOSSARY))
 

@@ -15,6 +15,8 @@ from apiglot.i18n.glossary import Glossary
 
 _LANGUAGES = frozenset({"ko"})
 """Other languages inflect a translated name, and get it from the `forms` column."""
+_WORD_END = "(?:(?![가-힣])|(?=[은는이가을를의에로으와과도만마당별부까보처인일임입여예였나란라든들끼용씩뿐다며고]))"
+"""Only a particle or an ending may follow a name: 롤링 (rolling) does not mention 롤 (Role)."""
 
 
 class KindNames:
@@ -58,4 +60,4 @@ class KindNames:
     @cached_property
     def _pattern(self) -> re.Pattern[str]:
         longest_first = sorted(self._kinds, key=len, reverse=True)
-        return re.compile(rf"(?<!\w)(?:{'|'.join(map(re.escape, longest_first))})")
+        return re.compile(rf"(?<!\w)(?:{'|'.join(map(re.escape, longest_first))}){_WORD_END}")
