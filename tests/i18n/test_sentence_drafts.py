@@ -134,3 +134,13 @@ def test_an_editor_that_wraps_comments_leaves_nothing_of_the_note(tmp_path):
     run(project, "update")
 
     assert read_entries(project, "uk")[english].notes == ""
+
+
+def test_a_draft_that_equals_a_label_on_the_page_is_not_reported_as_published(tmp_path):
+    project = make_project(tmp_path, "en,uk", {"colour": "The colour. Its methods:", "shade": "Its methods:"})
+    edit_entry(project, "uk", "The colour. Its methods:", msgstr="Колір. Операція:")
+
+    run(project, "import", "--update")
+
+    assert read_entries(project, "uk")["Its methods:"].state == "draft"
+    assert "fuzzy-published" not in run(project, "check", "--only", "catalogs")

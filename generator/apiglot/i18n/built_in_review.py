@@ -16,7 +16,7 @@ from apiglot.i18n.texts import ARCHIVE
 
 def make_copy(entry: Entry, msgstr: str) -> Entry:
     """Return an entry with a copy of a built-in translation as its text."""
-    note = f"{BUILT_IN_COPY}{checksum_text(msgstr)}, model-written. Correct it if needed, then mark it as reviewed."
+    note = f"{BUILT_IN_COPY}{checksum_text(msgstr)}, model-written. Review it."
     return replace(entry.as_reviewed(), msgstr=msgstr).as_fuzzy().with_notes(note)
 
 

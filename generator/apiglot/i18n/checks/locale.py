@@ -33,6 +33,7 @@ from apiglot.i18n.entries import Catalog, Entry, Header
 from apiglot.i18n.grammar import MODIFIERS
 from apiglot.i18n.headers import header_problems
 from apiglot.i18n.plurals import plural_rule
+from apiglot.i18n.supplied import is_supplied
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.record import Record
 from apiglot.text.inline import split_sentences
@@ -192,7 +193,9 @@ def check_published_fuzzy(
     A text is allowed if it is also an English text, a published translation or one of the `built_in` translations.
     """
     entries = [(catalog, entry) for catalog in catalogs for entry in catalog.by_key.values()]
-    fuzzy = {_letters(entry.msgstr): (catalog, entry) for catalog, entry in reversed(entries) if entry.fuzzy}
+    # What Apiglot supplied is made of published text, which a page may well show in another place.
+    pending = [(catalog, entry) for catalog, entry in entries if entry.fuzzy and not is_supplied(entry)]
+    fuzzy = {_letters(entry.msgstr): (catalog, entry) for catalog, entry in reversed(pending)}
     if not fuzzy:
         return
     published = {"translated", "draft"} if context.publish_drafts else {"translated"}
