@@ -137,8 +137,10 @@ def test_an_editor_that_wraps_comments_leaves_nothing_of_the_note(tmp_path):
 
 
 def test_a_draft_that_equals_a_label_on_the_page_is_not_reported_as_published(tmp_path):
-    project = make_project(tmp_path, "en,uk", {"colour": "The colour. Its methods:", "shade": "Its methods:"})
-    edit_entry(project, "uk", "The colour. Its methods:", msgstr="Колір. Операція:")
+    project = make_project(
+        tmp_path, "en,uk", {"colour": "The colour. It is nice. Its methods:", "shade": "Its methods:"}
+    )
+    edit_entry(project, "uk", "The colour. It is nice. Its methods:", msgstr="Колір. Він гарний. Операція:")
 
     run(project, "import", "--update")
 
