@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
+from functools import cache
 from itertools import groupby
 from typing import Any, NamedTuple
 
@@ -19,6 +20,13 @@ _INLINE |= {"s", "strong", "sub", "sup", "td", "th", "u"}
 _INVISIBLE = frozenset({"script", "style", "template"})
 _SPACES = re.compile(r"[ \t\r\n]+")
 """What browsers collapse. A no-break space is text."""
+_SECTION_START = re.compile(r'\n(?=<h[2-6] (?:[^<>]* )?id=")')
+"""A heading with an anchor determines the position of all that follows, so each section can be read on its own."""
+_PART_START = re.compile(r'\n(?=<(?:h[2-6]|dt) (?:[^<>]* )?id=")')
+"""A part is a field or a parameter, or the start of a section."""
+_PART_TITLE = re.compile(r"<(h[2-6]|dt) .*?</\1>", re.DOTALL)
+_HIDDEN_TEXT = re.compile(r"<(?:!--(?!.*-->)|script|style|template)")
+"""A heading inside one of these starts no section."""
 _CELL_SEPARATOR = " | "
 _LABEL_SEPARATOR = " > "
 
@@ -55,6 +63,24 @@ def split_passages(html: str) -> list[Passage]:
     reader = _Reader()
     reader.read(lxml.html.document_fromstring(f"<body>{html}").find("body"))
     return reader.passages
+
+
+def split_versions(versions: Sequence[str]) -> list[list[Passage]]:
+    """Return the passages of each version of a page. Of the parts that all share, only the title is read."""
+    if any(_HIDDEN_TEXT.search(html) for html in versions):
+        return [split_passages(html) for html in versions]
+    parts = [_PART_START.split(html) for html in versions]
+    shared = set(parts[0]).intersection(*parts[1:])
+    if len({tuple(filter(shared.__contains__, version)) for version in parts}) > 1:
+        shared = set()  # Parts have moved, which is a change.
+    # The title stays, so that the changes before and after a part remain apart.
+    titles = {part: title[0] for part in shared if (title := _PART_TITLE.match(part))}
+    read_section = cache(split_passages)
+    passages = []
+    for version in parts:
+        sections = _SECTION_START.split("\n".join(titles.get(part, part) for part in version))
+        passages.append([passage for section in sections for passage in read_section(section)])
+    return passages
 
 
 def join_passages(passages: Sequence[Passage]) -> Runs:
