@@ -1,5 +1,5 @@
 # Model-written translations of the titles that Apiglot gives to the API groups of Kubernetes, and to links.
-API extensions: API 확장
+API extensions: API 익스텐션
 API registration: API 등록
 API server internals: API 서버 내부
 Admission registration: 어드미션 등록
@@ -7,7 +7,7 @@ Apps: 앱
 Authentication: 인증
 Authorization: 인가
 Autoscaling: 오토스케일링
-Batch: 배치
+Batch: 배치 처리
 Certificates: 인증서
 Coordination: 코디네이션
 Core: 코어
