@@ -8,6 +8,7 @@ from apiglot import Project
 
 from tests.fragments.yaml_fragments import Trees
 from tests.indexes.test_site_indexes import crd
+from tests.kubernetes.stages.documents import STORAGE_CLASS, fields_of, kubernetes, opened
 
 KIND = "farm.example.com/v1 Goose"
 TEXT = {"type": "string"}
@@ -59,3 +60,16 @@ def test_a_fragment_has_its_required_siblings_and_real_values(trees, path, value
 
     assert ["name"] == list(spec.pop("owner"))
     assert ({path.partition(".")[0]: value}, is_complete) == (spec, fragment.is_complete)
+
+
+def test_a_named_object_without_fields_is_written_as_an_empty_one(tmp_path):
+    document = kubernetes(36, kinds=(STORAGE_CLASS,))
+    document["definitions"] |= {"Basic": {"type": "object"}, "Colour": TEXT, "Anything": {}}
+    references = {name.lower(): {"$ref": f"#/definitions/{name}"} for name in ("Basic", "Colour", "Anything")}
+    fields_of(document, STORAGE_CLASS).update(references, basics={"type": "array", "items": references["basic"]})
+    kind, expected = "storage.k8s.io/v1 StorageClass", {"basic": {}, "basics": [{}]}
+    expected |= {"colour": "<Colour>", "anything": "<Anything>"}
+
+    fragments = Trees(opened(tmp_path, document)).build_fragments({kind: list(expected)})[kind]
+
+    assert expected == {name: yaml.safe_load(each.text)[name] for name, each in zip(expected, fragments, strict=True)}

@@ -137,6 +137,8 @@ class TypeText(Record, frozen=True, kw_only=True):
     """The lists and maps around the item type, outermost first."""
     item: str = ""
     """The bare name of the type inside them, without its format."""
+    is_empty_object: bool = False
+    """Whether that type is a named object without fields."""
     targets: tuple[Link, ...] = ()
     """The sections that can have fields of the item type."""
     options: tuple[TypeText, ...] = ()

@@ -91,6 +91,9 @@ class SiteMap:
         self._external_urls = external_urls or {}
         self._type_texts: dict[Type, TypeText] = {}
         self._links: dict[str, Link] = {}
+        self._empty_objects = {
+            each.name for each in api.definitions() if isinstance(each.type, Object) and not each.fields
+        }.difference(_GLOSSES)
         self._rest = rest = {each.name: each for page in find_rest_pages(api) for each in page.definitions}
         self._inline = {name: each for name, each in rest.items() if each.heading}
         """The types of a REST API that its author did not name."""
@@ -163,6 +166,7 @@ class SiteMap:
             brief=() if brief == words else brief,
             shapes=tuple(shapes),
             item=self._name_type(item),
+            is_empty_object=isinstance(item, Ref) and item.name in self._empty_objects,
             targets=targets,
             options=tuple(map(self.type_text, item.options)) if isinstance(item, OneOf) else (),
         )

@@ -134,7 +134,7 @@ class TreeBuilder:
             type=tuple(TreeLink(text=_shorten_type(part, entry, inline), url=self._find_url(part)) for part in parts),
             english_type=self._build_english_type(entry, type_) if parts != type_.parts else (),
             shapes=tuple("[]" if shape == "list" else "{}" for shape in type_.shapes),
-            item_type=_hide_inline_name(type_.item, entry) if type_.targets else type_.item,
+            item_type=_name_item_type(type_, entry),
             value=str(type_) if type_.is_value else "",
             targets=tuple(filter(None, map(self._find_url, type_.targets))),
             required=self._locale.phrase(entry.required or ""),
@@ -227,6 +227,12 @@ def _format_default(default_json: str) -> str:
 
 def _shorten_type(part: Link, entry: Entry, word: str) -> str:
     return _hide_inline_name(part.text, entry, word) if part.src_uri else part.text
+
+
+def _name_item_type(type_: TypeText, entry: Entry) -> str:
+    if type_.is_empty_object:
+        return "object"
+    return _hide_inline_name(type_.item, entry) if type_.targets else type_.item
 
 
 def _hide_inline_name(text: str, entry: Entry, word: str = "object") -> str:

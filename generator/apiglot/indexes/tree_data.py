@@ -58,7 +58,7 @@ class TreeField(Record, frozen=True, kw_only=True, rename="camel"):
     shapes: tuple[Literal["[]", "{}"], ...] = ()
     """The lists and maps around the item type, outermost first."""
     item_type: str = ""
-    """The bare name of the type inside the shapes, such as `integer`."""
+    """The bare name of the type inside the shapes, such as `integer`. An object without fields is `object`."""
     value: str = ""
     """The only value that the field can have, such as the name of the kind."""
     targets: tuple[str, ...] = ()
