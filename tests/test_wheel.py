@@ -10,6 +10,7 @@ import zipfile
 from pathlib import Path
 
 import pytest
+from apiglot.kubernetes.stages.tables import FEATURE_GATES, FIELD_GATES, FIELDS
 
 pytestmark = pytest.mark.slow
 
@@ -76,6 +77,7 @@ def test_the_wheel_holds_what_ships_and_nothing_else(wheel: Path):
     assert shipped("templates") == {name for name in names if name.startswith("apiglot/bundled/templates/")}
     assert shipped("locales") == {name for name in names if name.startswith("apiglot/bundled/locales/")}
     assert shipped("model") == {name for name in names if name.startswith("apiglot/bundled/model/")}
+    assert {f"apiglot/kubernetes/stages/{table}" for table in (FIELDS, FIELD_GATES, FEATURE_GATES)} <= set(names)
 
 
 def test_a_field_is_explained_where_no_project_is(environment: Path, tmp_path: Path):
