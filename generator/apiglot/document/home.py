@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 
 from apiglot.document.nodes import GroupPage
-from apiglot.kubernetes.stages.release import find_releases, states_version
+from apiglot.kubernetes.stages.release import find_releases, fits_release, read_release_setting, states_version
+from apiglot.kubernetes.stages.tables import load_tables
 from apiglot.model.api import Api
 
 _MAIN_KUBERNETES_KINDS = (
@@ -31,13 +32,23 @@ def name_release(api: Api, configured: str) -> str:
     # The version of one source says nothing about the others.
     versions = {source.version if states_version(source) else "" for source in api.sources}
     stated = versions.pop() if len(versions) == 1 else ""
-    recorded = api.releases[0].name if api.releases else ""
+    recorded = _find_recorded_release(api)
     # An import can replace Kubernetes with a later release without recording its changes.
     is_kubernetes = any(find_releases(api).values())
     release = configured or (stated if is_kubernetes else "") or recorded
     if " " in release:
         return release
     return f"{api.title} {release or stated}".strip() if release or stated else ""
+
+
+def _find_recorded_release(api: Api) -> str:
+    """Return the newest recorded release, unless the model is Kubernetes alone and has the fields of another one."""
+    name = api.releases[0].name if api.releases else ""
+    release = read_release_setting(api, name) if name and find_releases(api) else None
+    is_outdated = (
+        release is not None and release in load_tables().releases and not fits_release(api.definitions(), release)
+    )
+    return "" if is_outdated else name
 
 
 def kind_names(group: str, kind: str) -> tuple[str, str]:

@@ -576,7 +576,8 @@ class Source(Record, frozen=True, kw_only=True):
     format: Literal["openapi-v2", "openapi-v3", "crd"]
     title: str = ""
     version: str = ""
-    """As the document states it. Otherwise the Kubernetes release that has its fields, or the one in its file name."""
+    """As the document states it. Otherwise the Kubernetes release that has its fields, or the one in its file name.
+    `mixed` if its kinds come from several Kubernetes releases."""
     description: str = ""
     license: tuple[str, ...] = ()
     """Its name and URL."""

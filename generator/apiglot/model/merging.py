@@ -8,7 +8,7 @@ from typing import NamedTuple, TypeVar
 
 from msgspec.structs import replace
 
-from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource, Source
+from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource
 from apiglot.model.files import sort_model
 from apiglot.model.overlay import EntryPath
 from apiglot.model.paths import Stems, record_urls
@@ -49,7 +49,6 @@ def merge_import(
     own = {each.key for each in current.parameters if is_handwritten(("parameters", each.key))}
     imported = _rename_clashes(imported, {each.key: each for each in current.parameters if each.key in in_use | own})
 
-    kept_sources = {page.source for page in resources}
     resources += imported.resources
     operations += imported.discovery
     common = (*_keep_pages(current.common, replaced_sources, types), *imported.common)
@@ -57,12 +56,10 @@ def merge_import(
     names = {each.source for part in (resources, common, operations) for each in part}
     sources = {each.name: each for each in current.sources if each.name in names | replaced_sources}
     parameters = {each.key: each for each in (*current.parameters, *imported.parameters) if each.key in keys}
-    for source in imported.sources:
-        sources[source.name] = _merge_source(sources.get(source.name) if source.name in kept_sources else None, source)
     merged = Api(
         title=current.title or imported.title,
         groups=Stems(current).groups(),
-        sources=tuple(sources.values()),
+        sources=tuple((sources | {each.name: each for each in imported.sources}).values()),
         resources=tuple(resources),
         common=common,
         discovery=tuple(operations),
@@ -70,14 +67,6 @@ def merge_import(
         releases=current.releases,
     )
     return MergedModel(record_urls(sort_model(merged), current), imported, replaced_sources)
-
-
-def _merge_source(kept: Source | None, imported: Source) -> Source:
-    """Return an imported source. It has no version if it keeps kinds of another Kubernetes release."""
-    if kept is None or imported.title != "Kubernetes" or kept.version in ("", "unversioned"):
-        return imported
-    is_same_release = kept.version.lstrip("v").split(".")[:2] == imported.version.lstrip("v").split(".")[:2]
-    return imported if is_same_release else replace(imported, version="")
 
 
 def _keep_pages(pages: Iterable[_Page], replaced_sources: frozenset[str], imported: set[str]) -> Iterator[_Page]:

@@ -12,7 +12,7 @@ import msgspec
 from msgspec.structs import asdict
 
 from apiglot.errors import SourceError
-from apiglot.kubernetes.stages.release import add_recognized_release
+from apiglot.kubernetes.stages.release import add_recognized_release, is_too_old
 from apiglot.model.api import Api, Definition, Omission, Source
 from apiglot.model.order import used_types
 from apiglot.output import format_list
@@ -200,7 +200,10 @@ def _read_versions_from_names(api: Api, documents: Iterable[ParsedDocument]) -> 
     sources = []
     for source in api.sources:
         named = re.match(rf"{re.escape(source.title)}[-_](v?\d+(?:\.\d+)+)", paths.get(source.name, ""), re.IGNORECASE)
-        sources.append(msgspec.structs.replace(source, version=named[1]) if named and not source.version else source)
+        if named and not source.version and not is_too_old(api, source.name, named[1]):
+            sources.append(msgspec.structs.replace(source, version=named[1]))
+        else:
+            sources.append(source)
     return msgspec.structs.replace(api, sources=tuple(sources))
 
 

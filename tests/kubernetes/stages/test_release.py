@@ -1,5 +1,7 @@
 """Knowing the Kubernetes release of a model."""
 
+import re
+
 import pytest
 from apiglot import Project
 from apiglot.document.home import name_release
@@ -17,7 +19,7 @@ from tests.kubernetes.stages.documents import (
     shown,
     widget,
 )
-from tests.security.hostile import run
+from tests.security.hostile import done, run
 from tests.site.projects import write_files
 
 OFF_IN = "Feature gate: ContainerStopSignals (off by default in Kubernetes {})"
@@ -91,14 +93,90 @@ def test_release_is_stored_for_a_part_of_the_document(tmp_path):
     assert "Kubernetes 1.36" == home_label(Project.load(tmp_path))
 
 
-@pytest.mark.slow
-def test_model_that_mixes_two_releases_has_none(tmp_path):
-    import_into(tmp_path, kubernetes(35, kinds=(POD, STORAGE_CLASS)))
-    document = kubernetes(36, kinds=(POD, STORAGE_CLASS))
-    result = import_into(tmp_path, document, only=(parse_selector("storage.k8s.io"),))
+def import_part(folder, release, group, **options):
+    document = kubernetes(release, kinds=(POD, STORAGE_CLASS))
+    return import_into(folder, document, only=(parse_selector(group),), **options).notices
 
-    assert "release: Kubernetes 1.36" not in result.notices
-    assert [OFF_IN.format("1.36")] != stop_signal(Project.load(tmp_path))
+
+def forget_release(folder):
+    """Make the model like one of 0.3.0. An import takes this for a manual edit."""
+    header = folder / "model/api.yaml"
+    header.write_text(re.sub(r"  version: .*\n", "", header.read_text()))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("first", "second", "is_stored"),
+    [("core", "storage.k8s.io", True), ("storage.k8s.io", "core", True), ("core", "storage.k8s.io", False)],
+)
+def test_source_that_mixes_releases_has_none_until_all_its_kinds_are_imported(tmp_path, first, second, is_stored):
+    import_part(tmp_path, 35, first)
+    if not is_stored:
+        forget_release(tmp_path)
+
+    for edits in ("stop" if is_stored else "discard", "stop"):
+        notices = import_part(tmp_path, 36, second, edits=edits)
+        assert ["warning: the source swagger.json mixes Kubernetes releases"] == [
+            line.partition(",")[0] for line in notices if "Kubernetes" in line
+        ]
+        assert "" == home_label(Project.load(tmp_path))
+        assert [] == stop_signal(Project.load(tmp_path))
+
+    import_into(tmp_path, kubernetes(36, kinds=(POD, STORAGE_CLASS)))
+    assert "Kubernetes 1.36" == home_label(Project.load(tmp_path))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_stored", [True, False])
+def test_parts_of_one_release_can_be_imported_in_turn(tmp_path, is_stored):
+    import_part(tmp_path, 36, "storage.k8s.io")
+    if not is_stored:
+        forget_release(tmp_path)
+
+    assert "release: Kubernetes 1.36" in import_part(tmp_path, 36, "core", edits="discard")
+
+
+@pytest.mark.slow
+def test_import_prints_the_release_that_the_pages_show(tmp_path):
+    document = kubernetes(36, kinds=(POD, STORAGE_CLASS))
+    fields_of(document, STORAGE_CLASS)["ours"] = {"type": "string"}
+    notices = import_into(tmp_path, document, only=(parse_selector("core"),)).notices
+
+    assert "Kubernetes 1.36" == home_label(Project.load(tmp_path))
+    assert "release: Kubernetes 1.36" in notices
+
+
+def test_file_name_does_not_count_if_the_fields_are_newer(tmp_path):
+    document = kubernetes(36)
+    fields_of(document, f"{CORE}PodSpec")["ours"] = {"type": "string"}
+
+    assert "Kubernetes 1.36" == home_label(opened(tmp_path, document, "kubernetes-1.36.json"))
+    assert "" == home_label(opened(tmp_path, document, "kubernetes-1.33.json"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("only", [(), ("--only", "storage.k8s.io")])
+@pytest.mark.parametrize("source", [(), ("--source", "kubernetes-1.35-swagger.json")])
+def test_home_page_names_the_release_of_a_newer_file(tmp_path, only, source):
+    write_files(tmp_path, {"apiglot.yml": "{}"})
+    for release, naming in ((35, ()), (36, source)):
+        document = kubernetes(release, kinds=(POD, STORAGE_CLASS))
+        path = save(tmp_path, document, f"kubernetes-1.{release}-swagger.json")
+        done("--project", tmp_path, "import", path, "--update", *only, *naming)
+
+        assert f"Kubernetes 1.{release}" == home_label(Project.load(tmp_path))
+
+
+@pytest.mark.slow
+def test_recorded_release_does_not_name_a_newer_document(tmp_path):
+    documents = [save(tmp_path, kubernetes(release), f"{release}.json") for release in (35, 36)]
+    import_into(tmp_path, kubernetes(36))
+    Project.load(tmp_path).record_history(*map(str, documents))
+    unknown = kubernetes(37)
+    fields_of(unknown, f"{CORE}PodSpec")["next"] = {"type": "string"}
+    import_into(tmp_path, unknown)
+
+    assert "" == home_label(Project.load(tmp_path))
 
 
 @pytest.mark.slow
@@ -135,9 +213,8 @@ def test_model_without_a_stored_release_gets_true_stages_and_passes_the_check(tm
     write_files(tmp_path, {"apiglot.yml": settings})
     save(tmp_path, kubernetes(36))
     Project.load(tmp_path).import_sources()
-    header = tmp_path / "model/api.yaml"
-    assert "  version: '1.36'\n" in header.read_text()
-    header.write_text(header.read_text().replace("  version: '1.36'\n", ""))
+    assert "  version: '1.36'\n" in (tmp_path / "model/api.yaml").read_text()
+    forget_release(tmp_path)
 
     assert [OFF_IN.format("1.36")] == stop_signal(Project.load(tmp_path))
     assert "source-changed" not in run("--project", tmp_path, "check").stdout

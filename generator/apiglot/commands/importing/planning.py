@@ -13,6 +13,7 @@ from apiglot.commands.importing.succession import Succession
 from apiglot.commands.importing.summary import describe_import, describe_unlisted_sources, find_takeovers
 from apiglot.errors import SourceError
 from apiglot.file_plan import File, Plan
+from apiglot.kubernetes.stages.release import mark_mixed_sources
 from apiglot.model import baseline
 from apiglot.model.api import Api
 from apiglot.model.merging import merge_import
@@ -98,7 +99,7 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     sources = frozenset(document.source for document in documents)
     finder = create_edit_finder(project)
     replaced = frozenset(continued.values()) if request.only else sources
-    merged = merge_import(current, result.api, replaced, finder.is_handwritten)
+    merged = merge_import(current, mark_mixed_sources(current, result.api, replaced), replaced, finder.is_handwritten)
     origins.refuse_doubtful_removals(documents, result, current, merged.api)
     guard = EditGuard(project, finder, merged)
     paths = [document.path for document in documents if document.path]

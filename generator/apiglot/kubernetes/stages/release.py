@@ -7,7 +7,7 @@ fields. The result is the `version` of the source.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 
 from msgspec.structs import replace
 
@@ -20,6 +20,8 @@ BUILT_IN_PREFIXES = ("io.k8s.api.", "io.k8s.apiextensions-apiserver.", "io.k8s.k
 KUBERNETES_PREFIXES = (*BUILT_IN_PREFIXES, "io.k8s.apimachinery.")
 _VERSION = re.compile(r"v?1\.(\d{1,3})(?:[.+-]\S*)?")
 """`1.34`, `v1.34.3` or `v1.34.3-gke.100`."""
+MIXED = "mixed"
+"""The version of a source whose kinds were imported from several releases."""
 _POD_SPEC = "io.k8s.api.core.v1.PodSpec"
 
 
@@ -31,7 +33,7 @@ def parse_release(version: str) -> int | None:
 
 def states_version(source: Source) -> bool:
     """Return whether a source has a version. Early models store the `unversioned` of Kubernetes' documents."""
-    return source.version not in {"", "unversioned"}
+    return source.version not in {"", "unversioned", MIXED}
 
 
 def recognize_release(definitions: Iterable[Definition]) -> int | None:
@@ -44,8 +46,6 @@ def recognize_release(definitions: Iterable[Definition]) -> int | None:
     if not shapes:
         return None
     tables = load_tables()
-    if not shapes.keys() <= tables.types.keys():
-        return None
     matches = [
         release
         for release in tables.releases
@@ -58,9 +58,18 @@ def recognize_release(definitions: Iterable[Definition]) -> int | None:
     return None if is_at_edge and _POD_SPEC not in shapes else matches[0]
 
 
+def fits_release(definitions: Iterable[Definition], release: int) -> bool:
+    """Return whether Kubernetes' types among these have exactly the fields of a release."""
+    return all(
+        _has_shape(definition.name, {field.name for field in definition.fields}, release)
+        for definition in definitions
+        if definition.name.startswith(KUBERNETES_PREFIXES)
+    )
+
+
 def _has_shape(type_name: str, fields: set[str], release: int) -> bool:
-    known = load_tables().types[type_name]
-    return known.lifetime.includes(release) and known.list_fields(release) == fields
+    known = load_tables().types.get(type_name)
+    return known is not None and known.lifetime.includes(release) and known.list_fields(release) == fields
 
 
 def find_oldest_possible_release(definitions: Iterable[Definition]) -> int:
@@ -83,11 +92,41 @@ def add_recognized_release(api: Api) -> Api:
         for source in api.sources
         if source.format != "crd" and source.title in (TITLE, "") and not states_version(source)
     }
-    names = unversioned & list_kubernetes_sources(api)
+    names = (unversioned - _list_mixed_sources(api)) & list_kubernetes_sources(api)
     release = recognize_release(iter_definitions(api, names))
-    if release is None:
-        return api
-    version = format_release(release)
+    return api if release is None else _set_version(api, names, format_release(release))
+
+
+def mark_mixed_sources(current: Api, imported: Api, replaced_sources: Collection[str]) -> Api:
+    """Return an import with the version `mixed` for each source that will keep kinds of another release."""
+    before, after, already_mixed = find_releases(current), find_releases(imported), _list_mixed_sources(current)
+    imported_kinds = {page.gvk for page in imported.resources}
+    mixed = set()
+    for page in current.resources:
+        is_kept = page.source not in replaced_sources and page.gvk not in imported_kinds
+        if not (is_kept and page.source in before and page.source in after):
+            continue
+        old, new = before[page.source], after[page.source]
+        # Without a stored release, only the fields can tell.
+        differs = old != new if old else new is not None and not fits_release(page.definitions, new)
+        if differs or page.source in already_mixed:
+            mixed.add(page.source)
+    return _set_version(imported, mixed, MIXED)
+
+
+def _list_mixed_sources(api: Api) -> set[str]:
+    return {source.name for source in api.sources if source.version == MIXED}
+
+
+def is_too_old(api: Api, source: str, version: str) -> bool:
+    """Return whether a source of Kubernetes has fields that were added after a version."""
+    release = parse_release(version)
+    if release is None or source not in list_kubernetes_sources(api):
+        return False
+    return release < find_oldest_possible_release(iter_definitions(api, [source]))
+
+
+def _set_version(api: Api, names: Collection[str], version: str) -> Api:
     sources = (replace(source, version=version) if source.name in names else source for source in api.sources)
     return replace(api, sources=tuple(sources))
 
@@ -130,9 +169,20 @@ def find_releases(api: Api, setting: str = "") -> dict[str, int | None]:
 
 def describe_releases(api: Api, setting: str, sources: Iterable[str]) -> Iterator[str]:
     """Yield one line for each Kubernetes release among some sources. It is a warning if the tables do not cover it."""
-    stated, effective = find_releases(api), find_releases(api, setting)
-    lines = (_describe_release(effective[name], stated[name]) for name in sorted(effective.keys() & set(sources)))
+    api = add_recognized_release(api)
+    stated, effective, mixed = find_releases(api), find_releases(api, setting), _list_mixed_sources(api)
+    lines = (
+        _describe_mixed_source(name) if name in mixed else _describe_release(effective[name], stated[name])
+        for name in sorted(effective.keys() & set(sources))
+    )
     yield from dict.fromkeys(lines)
+
+
+def _describe_mixed_source(name: str) -> str:
+    return (
+        f"warning: the source {name} mixes Kubernetes releases, so its stages can be out of date; "
+        "import all its kinds in one command"
+    )
 
 
 def _describe_release(release: int | None, stated: int | None) -> str:
