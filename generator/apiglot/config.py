@@ -183,8 +183,9 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     title: str = "API reference"
     """The name of the project, and of the site unless mkdocs.yml sets `site_name`."""
     release: str = ""
-    """The release of the API that the site documents, such as `"1.36"`. By default, the newest recorded release, or
-    else the version that the source states."""
+    """The release of the API that the site documents, such as `"1.36"`. By default, the Kubernetes release of the
+    source, the newest recorded release, or the version that the source states. `Kubernetes 1.36` also selects the
+    release for the built-in stages and feature gates."""
     featured_kinds: tuple[str, ...] = ()
     """The kinds that the home page leads with, as `Kind` or `group/Kind`. By default, all kinds of an API with up to
     12, or else the most used Kubernetes kinds."""
