@@ -119,9 +119,11 @@ class BadgeResolver:
         placement = self._stages.place(owner.name, field.name, field.description)
         if placement is None:
             return ()
-        overlay = field.badges or BadgeOverrides()
-        is_corrected = overlay.stage == "stable" or overlay.feature_gate is not None
-        return tuple(map(format_release, list_unusable_releases(placement.subject, ignore_gates=is_corrected)))
+        unusable = set(list_unusable_releases(placement.subject, ignore_gates=_corrects_gates(field.badges)))
+        # A kind that is off by default has no usable field.
+        if owner.kinds and (kind := self._stages.place(owner.name)):
+            unusable.update(list_unusable_releases(kind.subject, ignore_gates=_corrects_gates(owner.badges)))
+        return tuple(map(format_release, sorted(unusable)))
 
     def stated_in_description(self, field: Field, owner: Definition) -> tuple[Badge, ...]:
         """Return the badges of `for_field` that the field's description states, even if another source does too."""
@@ -323,6 +325,10 @@ class BadgeResolver:
             )
             _apply(badges, stated, "inferred")
         return badges
+
+
+def _corrects_gates(overlay: BadgeOverrides | None) -> bool:
+    return overlay is not None and (overlay.stage == "stable" or overlay.feature_gate is not None)
 
 
 def _has_immutability_rule(facts: Facts) -> bool:

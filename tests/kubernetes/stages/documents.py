@@ -11,7 +11,12 @@ from tests.sources.build import crd_data
 CORE = "io.k8s.api.core.v1."
 POD = f"{CORE}Pod"
 STORAGE_CLASS = "io.k8s.api.storage.v1.StorageClass"
+DEVICE_CLASS = "io.k8s.api.resource.v1beta1.DeviceClass"
 _SERVED = {
+    DEVICE_CLASS: (
+        "/apis/resource.k8s.io/v1beta1/deviceclasses",
+        {"group": "resource.k8s.io", "version": "v1beta1", "kind": "DeviceClass"},
+    ),
     POD: ("/api/v1/pods", {"group": "", "version": "v1", "kind": "Pod"}),
     STORAGE_CLASS: (
         "/apis/storage.k8s.io/v1/storageclasses",

@@ -3,7 +3,17 @@
 import pytest
 from apiglot import Project
 
-from tests.kubernetes.stages.documents import CORE, fields_of, inlined, kubernetes, opened, save, shown, widget
+from tests.kubernetes.stages.documents import (
+    CORE,
+    DEVICE_CLASS,
+    fields_of,
+    inlined,
+    kubernetes,
+    opened,
+    save,
+    shown,
+    widget,
+)
 from tests.security.hostile import done
 from tests.site.projects import write_files
 
@@ -76,6 +86,13 @@ def test_wrong_default_in_the_description_is_called_out_of_date(tmp_path, text, 
     project = opened(tmp_path, kubernetes(36, {"Lifecycle.stopSignal": text}))
 
     assert is_wrong == (OUTDATED in shown(project, "Lifecycle", "stopSignal")[1])
+
+
+def test_kind_that_is_off_by_default_has_no_usable_field(tmp_path):
+    project = opened(tmp_path, kubernetes(34, kinds=(DEVICE_CLASS,), version="v1.34.0"))
+    root = next(page for page in project.outline.pages if page.src_uri.endswith("device-class-v1beta1.md")).sections[0]
+
+    assert {("1.28", "1.29", "1.30", "1.31", "1.32", "1.33")} == {entry.unusable_in for entry in root.fields}
 
 
 def test_tables_apply_without_inference(tmp_path):
