@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
+from tests.browser.search_worker import ask_worker
 from tests.browser.test_fields import arrived, click_name, row
 from tests.kubernetes.stages.documents import kubernetes, save
 from tests.security.hostile import done
@@ -73,3 +74,24 @@ def test_selected_field_names_its_gate_once(tab):
     expect(page.locator(".fields-fragment pre")).to_contain_text("podGroupName")
     click_name(page, "spec.hostname")
     expect(gates).to_have_count(0)
+
+
+@pytest.mark.parametrize("width", [360, 520])
+def test_chosen_release_is_readable_on_a_phone(tab, width):
+    page = tab.open(f"{POD}#only=1.30")
+    page.set_viewport_size({"width": width, "height": 760})
+    menu = page.get_by_label("Fields to show")
+    expect(menu).to_have_value("1.30")
+    shown = menu.bounding_box()["width"]
+
+    menu.evaluate("(menu) => Object.assign(menu.style, { flex: 'none', maxWidth: 'none' })")
+
+    assert menu.bounding_box()["width"] <= shown + 1
+    assert width == page.evaluate("document.documentElement.scrollWidth")
+
+
+def test_search_result_says_off_by_default_once(tab):
+    (answer,) = ask_worker(tab.open("en/"), ["podGroupName"])
+    first = answer.rows[0]
+
+    assert 1 == f"{first.title} {first.text}".count("off by default")

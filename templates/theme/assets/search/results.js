@@ -103,9 +103,14 @@ class Results {
     return `${page.url}#path=${pathOf(this.index, fields).replace(/[&+%#]/g, encodeURIComponent)}`;
   }
 
-  // A path as HTML, with the warnings of the fields above the entry.
+  // A path as HTML, with the warnings of the fields above the entry. Each warning appears once in a result.
   #path(fields, entry) {
-    const badges = fields.filter((field) => field !== entry).map((field) => badgesOf(field, `${this.index.textOf(field)}: `));
+    const shown = new Set(entry.warnings);
+    const badges = fields.map((field) => {
+      const warnings = field.warnings.filter((label) => !shown.has(label));
+      for (const label of warnings) shown.add(label);
+      return badgesOf({ warnings }, `${this.index.textOf(field)}: `);
+    });
     return `<code>${broken(pathOf(this.index, fields))}</code>${badges.join("")}`;
   }
 
