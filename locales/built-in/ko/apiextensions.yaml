@@ -15,7 +15,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDef
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition/priority:
 - df04f8c7dbcf6b61 76: 다른 열에 비해 이 열이 얼마나 중요한지를 나타내는 정수이다.
   04b8be7b55728dc9 5b0fa2e6cdcec146 A38: 숫자가 작을수록 우선순위가 높다.
-  c3201e59447963e8 2a5b7c36042fb5f9 A78: 공간이 제한된 상황에서 생략해도 되는 열에는 0보다 큰 우선순위 값을 부여해야 한다.
+  c3201e59447963e8 2a5b7c36042fb5f9 A78: 공간이 부족할 때 생략해도 되는 열에는 0보다 큰 우선순위 값을 부여해야 한다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition/type:
 - b0d4271fc1586ffb 8A3AAA27: 이 열의 OpenAPI 타입 정의이다.
   fcfa021aaca80111 0bcfd63495efea2b A16AAAA3AAAA51: 자세한 내용은 https://github.com/OAI/OpenAPI-Specification/blob/master/versions/2.0.md#data-types 문서를 참고한다.
@@ -87,9 +87,9 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitio
   8cccae16e97b3391 25de0322adfb1281 A40: 사용자 정의 리소스는 `/apis/<group>/...` 아래에서 제공된다.
   68d095f530c48e06 193cb7ce1328d7f0 A20A5A7A34: 커스텀리소스데피니션의 이름(`<names.plural>.<group>` 형식)과 일치해야 한다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec/names:
-- 575979c3ba138222 55: 사용자 정의 리소스의 리소스 이름과 리소스 종류 이름을 지정한다.
+- 575979c3ba138222 55: 사용자 정의 리소스에 사용할 리소스 이름과 리소스 종류의 이름을 지정한다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec/preserveUnknownFields:
-- dbaa32494a56143d 8A6A55A3AAA46: 스토리지에 저장할 때 OpenAPI 스키마에 없는 오브젝트 필드도 보존해야 함을 나타낸다.
+- dbaa32494a56143d 8A6A55A3AAA46: 스토리지에 저장할 때 OpenAPI 스키마에 없는 오브젝트 필드도 보존해야 하는지를 나타낸다.
   53f111f779010f5b ee1d363e279f482e 3A64: apiVersion, kind, metadata와 metadata 안의 알려진 필드는 항상 보존된다.
   72c40991d2d23d39 2ff8e435b26ac291 A88AAAAA5: 이 필드는 사용 중단되었으며, 대신 `spec.versions[*].schema.openAPIV3Schema`에서 `x-preserve-unknown-fields`를 true로 설정한다.
   812ad9ce1df4eb28 f293c0e9340cb541 A106: 자세한 내용은 https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#field-pruning 문서를 참고한다.
@@ -99,7 +99,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitio
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionSpec/versions:
 - cf31700b4e2ec923 22AAA34: 이 사용자 정의 리소스의 모든 API 버전 목록이다.
   8f972cd9ef03c232 32956f7a48465cae A67AAA9: 제공 중인 버전이 API 디스커버리에 나열되는 순서는 버전 이름으로 정한다.
-  4065a1a9448d8736 a618172e1f7eae68 A99: '"kube-like" 형식의 버전 문자열이 그렇지 않은 문자열보다 앞에 오며, 그렇지 않은 문자열끼리는 사전순으로 정렬된다.'
+  4065a1a9448d8736 a618172e1f7eae68 A99: '"kube-like" 형식의 버전 문자열이 먼저 오고, 나머지 문자열은 그 뒤에 사전순으로 정렬된다.'
   999236b7abf66ad7 a8a87d2b289c153b A130: '"kube-like" 버전은 "v"로 시작하고 그 뒤에 숫자(메이저 버전)가 오며, 이어서 문자열 "alpha" 또는 "beta"와 숫자(마이너 버전)가 더 올 수 있다.'
   06055754f99c47bd 67aea9b95c730c4b A20AA14AA85: 이러한 버전은 먼저 GA > beta > alpha 순으로 정렬되고(여기서 GA는 beta나 alpha 같은 접미사가 없는 버전이다), 그다음 메이저 버전, 마이너 버전 순으로 비교하여 정렬된다.
   0df4773bda101461 037250b9ef2d81f9 A64: '정렬된 버전 목록의 예: v10, v2, v1, v11beta2, v10beta3, v3beta1, v12alpha1, v11alpha2, foo1, foo10.'
@@ -114,7 +114,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitio
 - 8f972a414d611c10 A25AAA10: CRD 컨트롤러가 관측한 세대이다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionStatus/storedVersions:
 - 4a4e28584fc3ac25 6A25A5A29: 한 번이라도 저장된 적이 있는 사용자 정의 리소스 버전의 전체 목록이다.
-  b61ea8e9516fe06b 13f2a1c71da2a607 A63: 이 버전을 추적하면 etcd에 저장된 버전의 마이그레이션 경로를 확보할 수 있다.
+  b61ea8e9516fe06b 13f2a1c71da2a607 A63: 이렇게 버전을 기록해 두면 etcd에 저장된 버전을 마이그레이션할 수 있다.
   38fad3168bc869de 4e0b3042b08938b0 A154: 이 필드는 변경할 수 있으므로, 마이그레이션 컨트롤러는 다른 버전으로 마이그레이션을 마쳐 스토리지에 이전 오브젝트가 남지 않게 한 뒤 나머지 버전을 이 목록에서 제거할 수 있다.
   82aac02f6ededeb0 130132ced2b185a4 A62: 이 목록에 있는 버전은 `spec.versions`에서 제거할 수 없다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion:
@@ -124,8 +124,8 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitio
   8bca54349717d73e 3e3483b48636214c A87: 자세한 내용은 https://kubernetes.io/docs/reference/using-api/api-concepts/#receiving-resources-as-tables 문서를 참고한다.
   5e8231ace700e53a c35670706698b03f A76: 열을 지정하지 않으면 사용자 정의 리소스가 생성된 후 경과한 시간을 표시하는 열 하나를 사용한다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/deprecated:
-- 8316420bc3bd1c39 49AAA12: 이 버전의 사용자 정의 리소스 API가 사용 중단되었음을 나타낸다.
-  6d4cc8ade294f704 00c9bc05b07d5129 A12AAA61: true로 설정하면 이 버전으로 보낸 API 요청의 서버 응답에 경고 헤더가 포함된다.
+- 8316420bc3bd1c39 49AAA12: 이 버전의 사용자 정의 리소스 API가 사용 중단되었는지를 나타낸다.
+  6d4cc8ade294f704 00c9bc05b07d5129 A12AAA61: true로 설정하면 이 버전으로 API를 요청할 때 서버가 응답에 경고 헤더를 포함한다.
   2593af90ed2448a5 091922e67c5d0453 A14: 기본값은 false이다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/deprecationWarning:
 - 410c21ec9401cd47 11A42AAA7: API 클라이언트에 반환되는 기본 경고를 오버라이드한다.
@@ -143,7 +143,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitio
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/served:
 - d028d29b875ab42c 59AAAAAAA1: 이 버전을 REST API로 제공할지를 정하는 플래그이다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/storage:
-- ca2fbd3171b96175 77: 사용자 정의 리소스를 스토리지에 저장할 때 이 버전을 사용해야 함을 나타낸다.
+- ca2fbd3171b96175 77: 사용자 정의 리소스를 스토리지에 저장할 때 이 버전을 사용해야 하는지를 나타낸다.
   8e3c684420a06699 54cafed43bbace37 A42: storage=true인 버전이 정확히 하나 있어야 한다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/subresources:
 - e11eed82ae30a656 76: 이 버전의 사용자 정의 리소스에 어떤 하위 리소스가 있는지 지정한다.
@@ -160,7 +160,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresour
 - 8a32cbda44bad7ac 4A7A13AAAA44A16: 사용자 정의 리소스에서 스케일의 `spec.replicas`에 해당하는 JSON 경로를 정의한다.
   bdeabaf4f6a419f1 6daa87f04ee88132 A3AAAA38: 배열 표기법이 없는 JSON 경로만 허용된다.
   38d65effa7d1d9c2 2b7182f09f8a7c77 A6AAAAA12: '`.spec` 아래의 JSON 경로여야 한다.'
-  d03a35e138ed441b 378914490d4d814d A89AAA: 사용자 정의 리소스의 해당 경로에 값이 없으면 `/scale` 하위 리소스는 GET 시 오류를 반환한다.
+  d03a35e138ed441b 378914490d4d814d A89AAA: 사용자 정의 리소스의 해당 경로에 값이 없으면 `/scale` 하위 리소스는 GET 요청에 오류를 반환한다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale/statusReplicasPath:
 - 1e547997fb585ed0 6A7A13AAAA44A18: 사용자 정의 리소스에서 스케일의 `status.replicas`에 해당하는 JSON 경로를 정의한다.
   15358954a3054c69 6daa87f04ee88132 A3AAAA38: 배열 표기법이 없는 JSON 경로만 허용된다.
@@ -191,7 +191,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON:
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps:
 - 9eb4fdcadd4e05a2 AAAAA5A7AAAAA14A12A21: 명세 초안 4(http://json-schema.org/ 참고)를 따르는 JSON-Schema이다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/default:
-- 37a7717ffcd289a3 46: 정의되지 않은 오브젝트 필드의 기본값이다.
+- 37a7717ffcd289a3 46: 오브젝트 필드에 값이 없을 때 적용할 기본값이다.
   f062c0834ee6919e cba5ff9ae7dea8d7 A31A5A7A20: 기본값 적용은 CustomResourceDefaulting 기능 게이트로 제어되는 베타 기능이다.
   75942dced2243dbd b1dc3f10e1e87bf2 A29A6A14: 기본값을 적용하려면 spec.preserveUnknownFields가 false여야 한다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/format:
@@ -219,18 +219,18 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/format:
 - a6bba3c8fdb9a559 10AAA23: 'rgbcolor: "rgb(255,255,2559" 같은 rgb 형태의 RGB 색상 코드'
 - e133f5e084627a0c 25: 'byte: base64로 인코딩된 바이너리 데이터'
 - 8dce2c93ce26978f 23: 'password: 모든 종류의 문자열'
-- c14051db69168b2f 40AAA: 'date: RFC3339의 full-date에 정의된 "2006-01-02" 같은 날짜 문자열'
-- 0ca03bbd3f6f773c 39A9A4A23A18: 'duration: Golang time.ParseDuration으로 파싱되거나 Scala 기간 형식과 호환되는 "22 ns" 같은 기간 문자열'
-- 3b6964b5c78bda37 27AA21AAA: 'datetime: RFC3339의 date-time에 정의된 "2014-12-15T19:30:20.000Z" 같은 날짜 및 시간 문자열.'
+- c14051db69168b2f 40AAA: 'date: RFC3339의 full-date 정의를 따르는 날짜 문자열(예: "2006-01-02")'
+- 0ca03bbd3f6f773c 39A9A4A23A18: 'duration: Golang time.ParseDuration으로 파싱되거나 Scala 기간 형식과 호환되는 기간 문자열(예: "22 ns")'
+- 3b6964b5c78bda37 27AA21AAA: 'datetime: RFC3339의 date-time 정의를 따르는 날짜 및 시간 문자열(예: "2014-12-15T19:30:20.000Z").'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-embedded-resource:
-- 9113ebcb55c65236 58A16A9A3A6A5A3: 값이 TypeMeta와 ObjectMeta를 갖춘 임베디드 쿠버네티스 runtime.Object임을 나타낸다.
+- 9113ebcb55c65236 58A16A9A3A6A5A3: 값이 TypeMeta와 ObjectMeta를 갖춘 임베디드 쿠버네티스 runtime.Object인지를 나타낸다.
   5fb504deaa5693ee 0b4a9038ec071716 A18: 타입은 object여야 한다.
-  af1812bf923bc226 17da9871f2f249b4 A44: 임베디드 오브젝트를 추가로 제한할 수 있다.
+  af1812bf923bc226 17da9871f2f249b4 A44: 임베디드 오브젝트에 제약을 더 둘 수도 있다.
   0a253c481cde6578 559f8b45d154f5e8 7A42: kind, apiVersion, metadata는 자동으로 검증된다.
-  2ff52cf7fc48b5cb e3faf442e153bf89 105A14: x-kubernetes-preserve-unknown-fields는 true일 수 있지만, 오브젝트가 완전히 명시되어 있으면(kind, apiVersion, metadata는 제외) true일 필요는 없다.
+  2ff52cf7fc48b5cb e3faf442e153bf89 105A14: x-kubernetes-preserve-unknown-fields는 true로 설정해도 되지만, 오브젝트의 필드(kind, apiVersion, metadata 제외)를 모두 명시했다면 그럴 필요는 없다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-int-or-string:
-- e3bfbd8b87a533c0 70: 이 값이 정수 또는 문자열임을 나타낸다.
-  45d00b6f534af439 f4d22f305dfa1326 A50A48: true이면 빈 type이 허용되며, 다음 패턴 중 하나를 따르는 경우 anyOf의 하위 항목으로 type을 둘 수 있다.
+- e3bfbd8b87a533c0 70: 값으로 정수와 문자열을 모두 허용할지 지정한다.
+  45d00b6f534af439 f4d22f305dfa1326 A50A48: true이면 type을 비워 둘 수 있으며, 다음 패턴 중 하나를 따르는 경우 anyOf의 하위 항목으로 type을 둘 수 있다.
 - f63f548b5146b8c8 3A1: 'anyOf:'
 - 3d6f29492f10eef2 11: 'type: integer'
 - fa248ef0e70c38aa 10: 'type: string'
@@ -240,7 +240,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kuber
 - 216f5ecdb5274a8d 108: x-kubernetes-list-type이 `map`인 배열에서 맵의 인덱스로 사용할 키를 지정한다.
 - 5c7c381755494b16 A6AAAA64: 이 태그는 반드시 "x-kubernetes-list-type" 익스텐션이 "map"으로 설정된 목록에만 사용해야 한다.
   9e075c0aa534615c 26972649c57bd45e A99: 또한 이 속성에 지정하는 값은 하위 구조의 스칼라 타입 필드여야 한다(중첩은 지원되지 않는다).
-- dac3d2863c0494a5 A108: 지정한 프로퍼티가 모든 목록 항목에 존재하도록, 해당 프로퍼티는 필수이거나 기본값이 있어야 한다.
+- dac3d2863c0494a5 A108: 지정한 프로퍼티는 모든 목록 항목에 존재해야 하므로 필수 프로퍼티이거나 기본값이 있어야 한다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-list-type:
 - b82f6a5a4fa11568 63: 배열의 토폴로지를 더 자세히 나타낸다.
   fee152cf2e7de482 bf7a731c46b08fe3 A57: 이 익스텐션은 목록에만 사용해야 하며 가능한 값은 다음 3가지이다.
@@ -256,13 +256,13 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kuber
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-map-type:
 - c38ba4f4aeca3aff 63: 오브젝트의 토폴로지를 더 자세히 나타낸다.
   edb76448d4d7a4d1 b946b2b541ed916e A66: 이 익스텐션은 type이 object인 경우에만 사용해야 하며 가능한 값은 다음 2가지이다.
-- eb0813d787cc6b7f 8A114: '`granular`: 이 맵은 실제 맵(키-값 쌍)이며 각 필드는 서로 독립적이다(필드마다 별도의 행위자가 조작할 수 있다).'
+- eb0813d787cc6b7f 8A114: '`granular`: 이 맵은 실제 맵(키-값 쌍)이며 각 필드는 서로 독립적이다(필드마다 서로 다른 행위자가 변경할 수 있다).'
   3cb7a0c4da170288 3f3f4256620c493d A34: 모든 맵의 기본 동작이다.
 - 160b9a61d63a623b 48: '`atomic`: 목록이 스칼라처럼 단일 엔티티로 취급된다.'
   f42d431ccada9205 3b91853a903fb1a9 A42: 원자적 맵은 업데이트할 때 전체가 교체된다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-preserve-unknown-fields:
-- 13c2233203002976 40AAA76: API 서버가 디코딩 단계에서 검증 스키마에 없는 필드를 프루닝하지 않게 한다.
-  23fc2c526aea60c5 370b6ee13f55ff87 A96A32: 필드에 재귀적으로 적용되지만, 스키마에 중첩된 properties 또는 additionalProperties가 지정되어 있으면 일반적인 프루닝 동작으로 돌아간다.
+- 13c2233203002976 40AAA76: true이면 API 서버는 검증 스키마에 없는 필드를 디코딩 단계에서 프루닝하지 않는다.
+  23fc2c526aea60c5 370b6ee13f55ff87 A96A32: 하위 필드에도 재귀적으로 적용되지만, 하위 스키마에 properties 또는 additionalProperties가 지정되어 있으면 그 부분에는 다시 일반적인 프루닝이 적용된다.
   7b6d8901a440be22 8b704bbdc9fc2da0 A29: true로 설정하거나 생략할 수 있다.
   bb3bf84966e2f551 37c9f4960a9268f1 A15: false는 허용되지 않는다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-validations:
@@ -282,7 +282,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.SelectableField/jsonPat
   8ac15b636f8beb67 6daa87f04ee88132 A3AAAA38: 배열 표기법이 없는 JSON 경로만 허용된다.
   8fe68e861a8fda09 2221db5a13069586 A44: 문자열, 불리언 또는 정수 타입의 필드를 가리켜야 한다.
   63c020736f18dc39 bff852e49f28c10f A49: 열거형 값이 있는 타입과 형식이 지정된 문자열도 허용된다.
-  9206ddacc8e589c7 82855c430df2e693 A5A40A27: jsonPath가 리소스에 없는 필드를 참조하면 빈 문자열로 평가된다.
+  9206ddacc8e589c7 82855c430df2e693 A5A40A27: jsonPath가 가리키는 필드가 리소스에 없으면 빈 문자열로 평가된다.
   4ed89c872ac5cb35 8953fa4cbd74da13 A26: 메타데이터 필드를 가리켜서는 안 된다.
   23155879b1c87bb5 d0a3630555bbec7f A7: 필수이다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ServiceReference/path:
@@ -290,11 +290,11 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ServiceReference/path:
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ServiceReference/port:
 - 42235ad1d2731b10 59: 웹훅에 접속할 때 사용할 서비스 포트이며 선택 사항이다.
   adab6d387cf130c4 aaf2e0f89173d9d6 37: '`port`는 유효한 포트 번호(1-65535, 양 끝 포함)여야 한다.'
-  cca9076c4270f742 7426bf73fdcbf423 A33: 하위 호환성을 위해 기본값은 443이다.
+  cca9076c4270f742 7426bf73fdcbf423 A33: 하위 호환성을 위해 443을 기본값으로 사용한다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule:
 - 64a98f8f7a639960 A9A39AAA18: CEL 표현식 언어로 작성한 검증 규칙이다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/fieldPath:
-- 67f73da32e638987 5A55A16AAAA173A10A19A5A60A36A3A31A56A6AAAAA12A65A32A51A57A11A19A6: '검증에 실패했을 때 반환하는 필드 경로이다. 스키마에서 이 x-kubernetes-validations 익스텐션이 있는 위치를 기준으로 하는 상대 JSON 경로(즉, 배열 표기법 사용)여야 하며, 존재하는 필드를 참조해야 한다. 예를 들어 맵 `testMap` 아래의 속성 `foo`를 검증한다면 fieldPath를 `.testMap.foo`로 설정할 수 있다. 두 목록의 속성이 고유한지 검증한다면 fieldPath를 두 목록 중 어느 하나(예: `.testList`)로 설정할 수 있다. 목록의 숫자 인덱스는 지원하지 않는다. 현재는 하위 필드에 접근하는 방식으로 기존 필드를 참조할 수 있다. 자세한 내용은 [쿠버네티스의 JSONPath 지원](https://kubernetes.io/docs/reference/kubectl/jsonpath/) 문서를 참고한다. 배열의 숫자 인덱스는 지원하지 않는다. 특수 문자가 포함된 필드 이름은 `[''specialName'']`을 사용하여 참조한다. 예를 들어 목록 `testList`에 있는 속성 `foo.34$`의 경우 fieldPath를 `.testList[''foo.34$'']`로 설정할 수 있다.'
+- 67f73da32e638987 5A55A16AAAA173A10A19A5A60A36A3A31A56A6AAAAA12A65A32A51A57A11A19A6: '검증에 실패했을 때 반환하는 필드 경로이다. 스키마에서 이 x-kubernetes-validations 익스텐션이 있는 위치를 기준으로 하는 상대 JSON 경로(즉, 배열 표기법 사용)여야 하며, 존재하는 필드를 참조해야 한다. 예를 들어 맵 `testMap` 아래의 속성 `foo`를 검증한다면 fieldPath를 `.testMap.foo`로 설정할 수 있다. 두 목록의 속성이 고유한지 검증한다면 fieldPath를 두 목록 중 어느 하나(예: `.testList`)로 설정할 수 있다. 목록의 숫자 인덱스는 지원하지 않는다. 현재는 하위 필드에 접근하는 방식으로 존재하는 필드를 참조할 수 있다. 자세한 내용은 [쿠버네티스의 JSONPath 지원](https://kubernetes.io/docs/reference/kubectl/jsonpath/) 문서를 참고한다. 배열의 숫자 인덱스는 지원하지 않는다. 특수 문자가 포함된 필드 이름은 `[''specialName'']`을 사용하여 참조한다. 예를 들어 목록 `testList`에 있는 속성 `foo.34$`의 경우 fieldPath를 `.testList[''foo.34$'']`로 설정할 수 있다.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/message:
 - 221eae524ce23957 A54: 검증에 실패했을 때 표시하는 메시지이다.
   8083e0ca146f7146 1c8c3f05cd595d82 A24A21: Rule에 줄 바꿈이 있으면 메시지는 필수이다.
@@ -304,13 +304,13 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/message:
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/messageExpression:
 - 5410f520fbccaf1d A6A18AAA83: 이 규칙의 검증에 실패했을 때 반환할 메시지를 만드는 CEL 표현식을 선언한다.
   84a9d92db016d554 9e8a7fd0b01ed176 A11A55: 실패 메시지로 사용되므로 평가 결과는 문자열이어야 한다.
-  4d6f12603c2242a1 4c0c312adba30761 A22A37A36: 규칙에 message와 messageExpression이 둘 다 있으면 검증이 실패할 때 messageExpression이 사용된다.
-  92be595bc6cc19d6 22ae0646e339a9c0 A8A108A23: messageExpression에서 런타임 오류가 발생하면 그 오류는 로그에 남고, 검증 실패 메시지는 messageExpression 필드를 설정하지 않은 것처럼 생성된다.
-  7c5d1780d54e319e 2a6569283260c268 A8A148A44A82: messageExpression이 빈 문자열, 공백만 있는 문자열 또는 줄 바꿈이 있는 문자열로 평가되는 경우에도 검증 실패 메시지는 messageExpression 필드를 설정하지 않은 것처럼 생성되며, messageExpression이 그런 문자열을 생성했다는 사실이 로그에 남는다.
-  76b0dcfaa4d24bdf eb46b6c1c7c2db41 7A80: messageExpression에서는 규칙이 접근할 수 있는 모든 변수에 접근할 수 있으며, 반환 타입만 다르다.
+  4d6f12603c2242a1 4c0c312adba30761 A22A37A36: message와 messageExpression을 둘 다 지정한 규칙의 검증이 실패하면 messageExpression이 사용된다.
+  92be595bc6cc19d6 22ae0646e339a9c0 A8A108A23: messageExpression에서 런타임 오류가 발생하면 그 오류는 로그에 남고, 검증 실패 메시지는 messageExpression 필드를 설정하지 않았을 때와 똑같이 생성된다.
+  7c5d1780d54e319e 2a6569283260c268 A8A148A44A82: messageExpression이 빈 문자열, 공백만 있는 문자열 또는 줄 바꿈이 있는 문자열로 평가되는 경우에도 검증 실패 메시지는 messageExpression 필드를 설정하지 않았을 때와 똑같이 생성되며, messageExpression이 그런 문자열을 생성했다는 사실이 로그에 남는다.
+  76b0dcfaa4d24bdf eb46b6c1c7c2db41 7A80: messageExpression에서는 규칙과 같은 변수를 모두 사용할 수 있으며, 반환 타입만 다르다.
   f4c08695941dda16 aa22eed48012c7f6 A37: '예: "x must be less than max ("+string(self.max)+")"'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/optionalOldSelf:
-- 0e0b0500e2eb3e08 8A2A107: 오브젝트를 처음 생성할 때나 이전 오브젝트에 값이 없을 때에도 전이 규칙을 평가하게 한다.
+- 0e0b0500e2eb3e08 8A2A107: 오브젝트를 처음 생성할 때나 이전 오브젝트에 값이 없을 때에도 전이 규칙을 평가할지 지정한다.
 - f81d09ee071904ba A13A10AAA24A55: 활성화하면 `oldSelf`는 CEL optional이 되며, 이전 값이 없거나 오브젝트가 처음 생성될 때 그 값은 `None`이다.
 - 36f4e59dfc5abbff A26A11A6A36A8A7AAA16A66A7A4: '`oldSelf.hasValue()`로 oldSelf가 있는지 확인할 수 있고, 확인한 후 `oldSelf.value()`로 값을 꺼낼 수 있다. 자세한 내용은 CEL의 Optional 타입 문서를 참고한다. https://pkg.go.dev/github.com/google/cel-go/cel#OptionalTypes'
 - f8b7445facabfdb7 A19A15: '`rule`에서 `oldSelf`를 사용하지 않으면 설정할 수 없다.'
@@ -319,22 +319,22 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/reason:
   b823511f13fbaab6 4400e3b6a1de2853 A2AAAA88: 호출자에게 반환되는 HTTP 상태 코드는 가장 먼저 실패한 검증 규칙의 사유에 따라 정해진다.
   06026734bcdf31ae 3c12f8374df92e92 A30A4A4A6A4A4A8A4A4A7A4A4A8: 현재 지원하는 사유는 "FieldValueInvalid", "FieldValueForbidden", "FieldValueRequired", "FieldValueDuplicate"이다.
   553df4327d7fae69 913e36fc0d5cab6d A19A4A4A6: 설정하지 않으면 기본값은 "FieldValueInvalid"이다.
-  d36149135476606f 8ff20cf27897bc94 A97A4A4A6: 클라이언트는 이 값을 읽을 때 앞으로 추가되는 모든 사유를 받아들여야 하며, 알 수 없는 사유는 FieldValueInvalid로 취급해야 한다.
+  d36149135476606f 8ff20cf27897bc94 A97A4A4A6: 클라이언트는 이 값을 읽을 때 나중에 추가된 사유도 모두 허용해야 하며, 알 수 없는 사유는 FieldValueInvalid로 취급해야 한다.
 - c00a86ec9c5bdd40 56AA1: '고유해야 하는 값(예: 고유 ID)의 충돌을 보고하는 데 사용한다.'
 - 5ffd1991c416e124 149: 형식 규칙상 유효하여 조건에 따라서는 수락될 수 있지만 현재 조건(보안 정책 등)에서는 허용되지 않는 값을 보고하는 데 사용한다.
 - bca884627b9e849f 65: '형식이 잘못된 값(예: 정규식 일치 실패, 너무 긴 값, 범위 초과)을 보고하는 데 사용한다.'
-- f7e1810f08b505a0 83: '필수 값이 제공되지 않았음(예: 빈 문자열, null 값, 빈 배열)을 보고하는 데 사용한다.'
+- f7e1810f08b505a0 83: '지정되지 않은 필수 값(예: 빈 문자열, null 값, 빈 배열)을 보고하는 데 사용한다.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/rule:
-- cdb2f18ec614fdb7 A48AAA: CEL이 평가할 표현식이다.
+- cdb2f18ec614fdb7 A48AAA: CEL로 평가할 표현식이다.
   d623450c97ac32db 0b85d5b8eac5d136 30A2A71: '참고: https://github.com/google/cel-spec Rule의 적용 범위는 스키마에서 x-kubernetes-validations 익스텐션이 있는 위치이다.'
-  95a5648e29eb39e9 47db39f95a054077 A19AAA33: CEL 표현식의 `self` 변수는 그 위치의 값에 바인딩된다.
+  95a5648e29eb39e9 47db39f95a054077 A19AAA33: CEL 표현식의 `self` 변수에는 그 위치의 값이 바인딩된다.
   8dac18f52500d26f 50d858e0985ecc7f A6: '예:'
 - 00ab567806945f6e A82A6: 'status 하위 리소스가 있는 리소스의 루트를 적용 범위로 하는 규칙: {"rule": "self.status.actual <= self.spec.maxDesired"}'
 - e11049ff45b5c6b2 A4A142: Rule을 프로퍼티가 있는 오브젝트에 적용하면, 접근할 수 있는 프로퍼티를 `self.field`로 선택하고 필드가 있는지를 `has(self.field)`로 확인할 수 있다.
   d338bd23188918ec a1039eb31cd12d53 A41AAA11: 값이 null인 필드는 CEL 표현식에서 없는 필드로 취급된다.
   dc896c76cd282d97 003d7537a8414c40 A4A35A54A34A45AAA31: Rule을 additionalProperties가 있는 오브젝트(즉, 맵)에 적용하면, 맵의 값에는 `self[mapKey]`로 접근하고 키가 맵에 있는지는 `mapKey in self`로 확인하며, 맵의 모든 항목에는 `self.all(...)` 같은 CEL 매크로와 함수로 접근할 수 있다.
   7678cdd4bba0589d 502f38e574db9ebd A4A89: Rule을 배열에 적용하면 `self[i]`나 매크로, 함수로 배열의 요소에 접근할 수 있다.
-  2e59319952df48b9 7a38708cc6a055c4 A4A47: Rule을 스칼라에 적용하면 `self`는 그 스칼라 값에 바인딩된다.
+  2e59319952df48b9 7a38708cc6a055c4 A4A47: Rule을 스칼라에 적용하면 `self`에는 그 스칼라 값이 바인딩된다.
   694230178739a5d4 c590b3c924c35c2f A7: '예:'
 - 8d423fe3aeef810e A42A13: '오브젝트의 맵을 적용 범위로 하는 규칙: {"rule": "self.components[''Widget''].priority < 10"}'
 - b6598191b7bd5045 A58: '정수 목록을 적용 범위로 하는 규칙: {"rule": "self.values.all(value, value >= 0 && value < 100)"}'
@@ -343,7 +343,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/rule:
   ee0758325e8e5984 e8f16daf75a74d0d A37: 그 밖의 메타데이터 프로퍼티에는 접근할 수 없다.
 - 61db5dd872c70a08 A88AAA11: x-kubernetes-preserve-unknown-fields로 사용자 정의 리소스에 보존된 알 수 없는 데이터에는 CEL 표현식에서 접근할 수 없다.
   1770df48efa0d0fb 169dd42cf272d330 A11: 여기에는 다음이 포함된다.
-- 19cc8b2b3b70f484 A84: x-kubernetes-preserve-unknown-fields가 있는 오브젝트 스키마가 보존하는 알 수 없는 필드 값.
+- 19cc8b2b3b70f484 A84: x-kubernetes-preserve-unknown-fields가 설정된 오브젝트 스키마에 따라 보존된 알 수 없는 필드의 값.
 - ac9844a31eddc099 A54: 프로퍼티 스키마가 "알 수 없는 타입"인 오브젝트 프로퍼티.
   04497821aad87d1f 7426bca8a21ab29c A34: '"알 수 없는 타입"은 다음과 같이 재귀적으로 정의된다.'
 - 8e9493f54df799d3 A60: 타입이 없고 x-kubernetes-preserve-unknown-fields가 true로 설정된 스키마
@@ -359,7 +359,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/rule:
   932dba8572f72f82 9d708ea4314a7374 A11A2A15A14AAA45: '`optionalOldSelf`가 true이면 `oldSelf` 변수는 CEL optional 변수이며, 그 value()는 `self`와 타입이 같다.'
   7690b7e5dfec2899 6e9b6fccba8ed305 A32A2A18: 자세한 내용은 `optionalOldSelf` 필드의 문서를 참고한다.
 - b1b6cfe345892e9d A39AAAAAA48: 전이 규칙은 기본적으로 UPDATE 요청에만 적용되며, 이전 값을 찾을 수 없으면 건너뛴다.
-  01a662592887e4a2 ada8a7ef9de29669 A67A2A9: '`optionalOldSelf`를 true로 설정하면 전이 규칙이 조건 없이 평가되도록 할 수 있다.'
+  01a662592887e4a2 ada8a7ef9de29669 A67A2A9: '`optionalOldSelf`를 true로 설정하면 전이 규칙이 항상 평가되도록 할 수 있다.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookClientConfig:
 - 7ba6702c01f72af0 A6A5A34AAA24: 웹훅과 TLS 연결을 맺는 데 필요한 정보이다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookClientConfig/service:
@@ -370,7 +370,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookConversion:
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookConversion/clientConfig:
 - 7deeecf3ab2c3d5c 6A56A6: strategy가 `Webhook`일 때 웹훅을 호출하는 방법을 지정한다.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookConversion/conversionReviewVersions:
-- 5e1d4cd237556997 10A5A33A9A16A13: 웹훅이 기대하는 `ConversionReview` 버전을 선호하는 순서대로 나열한 목록이다.
+- 5e1d4cd237556997 10A5A33A9A16A13: 웹훅이 받을 수 있는 `ConversionReview` 버전을 선호하는 순서대로 나열한 목록이다.
   35b5808b014664df 73d3cfa1fe19e357 A2AAA52: API 서버는 목록에서 자신이 지원하는 첫 번째 버전을 사용한다.
   9b130a4efc8454d5 c9876b037cbd4c0a A51AAA44: 이 목록에 API 서버가 지원하는 버전이 없으면 사용자 정의 리소스의 변환이 실패한다.
-  c7c03c24fb23ec7d 9de17504df475870 A11A81AAAA30: 저장된 웹훅 구성에 지정된 허용 버전 중 API 서버가 아는 버전이 없으면 웹훅 호출이 실패한다.
+  c7c03c24fb23ec7d 9de17504df475870 A11A81AAAA30: 저장된 웹훅 구성에 지정된 허용 버전 중 API 서버가 인식하는 버전이 없으면 웹훅 호출이 실패한다.

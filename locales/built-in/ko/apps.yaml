@@ -4,7 +4,7 @@ io.k8s.api.apps.v1.ControllerRevision:
 - fe452b3f304d5531 A9A47: 컨트롤러리비전(ControllerRevision)은 상태 데이터의 스냅샷으로, 변경할 수 없다.
   d626d7f98eebb9f1 6effa60ef3d2a59e A89: 내부 상태가 담긴 오브젝트의 직렬화와 역직렬화는 클라이언트가 담당한다.
   cc6708419089bf88 48acc7a770216634 A4A9A50: 컨트롤러리비전은 일단 생성되면 업데이트할 수 없다.
-  93517df4ebb9eaed 713bb4dbd5322d9e A2AAAA58A8: Data 필드를 변경하려는 요청은 모두 API 서버의 검증에서 실패한다.
+  93517df4ebb9eaed 713bb4dbd5322d9e A2AAAA58A8: Data 필드를 변경하려는 요청은 모두 API 서버의 검증을 통과하지 못한다.
   dc8f1a458fb10899 b31601dc637b050f A9A27: 다만 컨트롤러리비전을 삭제할 수는 있다.
   316257fddcb29d54 401c616df0ae387d A27A5A5A7A49: 데몬셋 컨트롤러와 스테이트풀셋 컨트롤러가 모두 업데이트와 롤백에 사용하므로 이 오브젝트는 베타이다.
   18ace75f16e9af5f d1e59f5d33130647 A105: 그러나 향후 릴리스에서 이름과 표현 방식이 바뀔 수 있으므로, 클라이언트는 이 오브젝트가 안정적이라고 가정해서는 안 된다.
@@ -33,7 +33,7 @@ io.k8s.api.apps.v1.DaemonSetList/items:
 io.k8s.api.apps.v1.DaemonSetSpec:
 - 0a0943e5b658ea96 A5A2A33: 데몬셋의 명세이다.
 io.k8s.api.apps.v1.DaemonSetSpec/minReadySeconds:
-- 2b1d0927380fb2b4 A45A5A78: 새로 생성된 데몬셋 파드가 사용 가능한 것으로 간주되기 위해 컨테이너의 비정상 종료 없이 준비 상태를 유지해야 하는 최소 시간(초)이다.
+- 2b1d0927380fb2b4 A45A5A78: 새로 생성된 데몬셋 파드가 준비 상태를 유지해야 하는 최소 시간(초)으로, 이 시간 동안 비정상 종료된 컨테이너가 없어야 사용 가능한 파드로 간주된다.
   4265149fd25fdfc3 037b61c6f3e74bc4 A54: 기본값은 0이다(파드는 준비되는 즉시 사용 가능한 것으로 간주된다).
 io.k8s.api.apps.v1.DaemonSetSpec/revisionHistoryLimit:
 - ffb95cd1738d3f4b A43: 롤백할 수 있도록 보존할 이전 이력의 개수이다.
@@ -42,7 +42,7 @@ io.k8s.api.apps.v1.DaemonSetSpec/revisionHistoryLimit:
 io.k8s.api.apps.v1.DaemonSetSpec/selector:
 - af29c82b1d83e024 A46: 데몬셋이 관리하는 파드를 선택하는 레이블 쿼리이다.
   0b5e9dc52afa3e1c 46eb59b5ece0b932 A29: 파드가 제어 대상이 되려면 이 쿼리와 일치해야 한다.
-  71a563f5e9b9d95e e8e7e8da5f8598e7 A31: 파드 템플릿의 레이블과 일치해야 한다.
+  71a563f5e9b9d95e e8e7e8da5f8598e7 A31: 이 셀렉터는 파드 템플릿의 레이블과 일치해야 한다.
   2bf60721f3fff009 29fd5591c690d415 A82: '자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors'
 io.k8s.api.apps.v1.DaemonSetSpec/template:
 - 1afd0d9cde481f7a A43: 생성할 파드를 정의하는 오브젝트이다.
@@ -55,7 +55,7 @@ io.k8s.api.apps.v1.DaemonSetStatus:
 - 87130ac18ddde99d A5A2A43: 데몬셋의 현재 상태를 나타낸다.
 io.k8s.api.apps.v1.DaemonSetStatus/collisionCount:
 - 2deb6ff17d824cee A26A5A2: 데몬셋의 해시 충돌 횟수이다.
-  3050c51e646f89a5 f9f5b790f148e396 A2A5A93A9A7: 데몬셋 컨트롤러는 최신 컨트롤러리비전의 이름을 만들어야 할 때 이 필드를 충돌 방지 메커니즘으로 사용한다.
+  3050c51e646f89a5 f9f5b790f148e396 A2A5A93A9A7: 데몬셋 컨트롤러는 최신 컨트롤러리비전의 이름을 만들 때 이 필드를 사용하여 충돌을 피한다.
 io.k8s.api.apps.v1.DaemonSetStatus/conditions:
 - fa122ad0121b9133 A42A5A15: 데몬셋의 현재 상태를 가장 최근에 관측한 결과이다.
 io.k8s.api.apps.v1.DaemonSetStatus/currentNumberScheduled:
@@ -87,7 +87,7 @@ io.k8s.api.apps.v1.DaemonSetUpdateStrategy/type:
   776d55e8656fcb1d 61b8c60527cb0722 A4A6A7A1A5: '"RollingUpdate" 또는 "OnDelete"이다.'
   93a4d9fd4a610b3b 13c94e3cd4eb94dd A8A6A5: 기본값은 RollingUpdate이다.
 - 2a1afe5ce5ecef28 A36: 이전 데몬이 종료되었을 때만 교체한다.
-- 95d84851e00cc6ca A85: 롤링 업데이트로, 즉 노드마다 차례로 이전 데몬을 새 데몬으로 교체한다.
+- 95d84851e00cc6ca A85: 롤링 업데이트 방식으로 한 노드씩 차례로 이전 데몬을 새 데몬으로 교체한다.
 io.k8s.api.apps.v1.Deployment:
 - 96c9a4b5b366617f A37A6A6A3: 디플로이먼트(Deployment)는 파드와 레플리카셋을 선언적으로 업데이트할 수 있게 한다.
 io.k8s.api.apps.v1.DeploymentCondition:
@@ -101,7 +101,7 @@ io.k8s.api.apps.v1.DeploymentList/items:
 io.k8s.api.apps.v1.DeploymentSpec:
 - 557f2a5631d17b08 A9A46A9: 디플로이먼트의 의도한 동작을 정의한 명세이다.
 io.k8s.api.apps.v1.DeploymentSpec/paused:
-- 2128282bc6bd974c A33: 디플로이먼트가 일시 정지되었음을 나타낸다.
+- 2128282bc6bd974c A33: 디플로이먼트가 일시 정지되었는지를 나타낸다.
 io.k8s.api.apps.v1.DeploymentSpec/progressDeadlineSeconds:
 - f5438133a84daa44 A80: 디플로이먼트가 진척 없이 머무를 수 있는 최대 시간(초)으로, 이 시간이 지나면 실패한 것으로 간주된다.
   5b3ac6920a3a3a2b 0c67e710075cee81 A78A7A7A48: 디플로이먼트 컨트롤러는 실패한 디플로이먼트도 계속 처리하며, 디플로이먼트 상태에는 사유가 ProgressDeadlineExceeded인 컨디션이 나타난다.
@@ -117,8 +117,8 @@ io.k8s.api.apps.v1.DeploymentSpec/revisionHistoryLimit:
   796adae1d755d4c6 ce3699353252140b A9: 기본값은 10이다.
 io.k8s.api.apps.v1.DeploymentSpec/selector:
 - 652e3fd7cef5894d A19: 파드의 레이블 셀렉터이다.
-  88c64c4e3dab2973 90d9fe44a3bf9119 A7A6A66: 이 셀렉터로 선택한 파드가 속한 기존 레플리카셋이 이 디플로이먼트의 영향을 받는다.
-  46f6f055c8bd48fc e8e7e8da5f8598e7 A31: 파드 템플릿의 레이블과 일치해야 한다.
+  88c64c4e3dab2973 90d9fe44a3bf9119 A7A6A66: 기존 레플리카셋 중 파드가 이 셀렉터와 일치하는 레플리카셋이 이 디플로이먼트의 영향을 받는다.
+  46f6f055c8bd48fc e8e7e8da5f8598e7 A31: 이 셀렉터는 파드 템플릿의 레이블과 일치해야 한다.
 io.k8s.api.apps.v1.DeploymentSpec/strategy:
 - 021f4e351a128f63 A57: 기존 파드를 새 파드로 교체하는 데 사용할 디플로이먼트 전략이다.
 io.k8s.api.apps.v1.DeploymentSpec/template:
@@ -131,7 +131,7 @@ io.k8s.api.apps.v1.DeploymentStatus/availableReplicas:
 - 80a7627dd6aa0513 A43A4A30: 이 디플로이먼트의 대상 파드 중 사용 가능한(minReadySeconds 이상 준비 상태인) 파드의 총수이다.
 io.k8s.api.apps.v1.DeploymentStatus/collisionCount:
 - a451452050e9c9ec A26A9: 디플로이먼트의 해시 충돌 횟수이다.
-  7f15f0d99e10eb8e 62c3e3de23b19e8b A2A100A6A2: 디플로이먼트 컨트롤러는 최신 레플리카셋의 이름을 만들어야 할 때 이 필드를 충돌 방지 메커니즘으로 사용한다.
+  7f15f0d99e10eb8e 62c3e3de23b19e8b A2A100A6A2: 디플로이먼트 컨트롤러는 최신 레플리카셋의 이름을 만들 때 이 필드를 사용하여 충돌을 피한다.
 io.k8s.api.apps.v1.DeploymentStatus/conditions:
 - a94052f174dc1fcf A65: 디플로이먼트의 현재 상태를 가장 최근에 관측한 결과이다.
 io.k8s.api.apps.v1.DeploymentStatus/observedGeneration:
@@ -199,13 +199,13 @@ io.k8s.api.apps.v1.ReplicaSetSpec/replicas:
   4a403d5df34c9f3f e5be26d324b4226b A105: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller/#what-is-a-replicationcontroller'
 io.k8s.api.apps.v1.ReplicaSetSpec/selector:
 - 2d23e26b2579743e A58: 파드를 선택하는 레이블 쿼리로, 선택된 파드 수가 레플리카 수와 일치해야 한다.
-  1142910b09dd021d 4da01fc7be17a742 A67: 이 레플리카셋이 파드를 제어하려면 이 레이블 키와 값이 일치해야 한다.
-  09840548f68f4151 e8e7e8da5f8598e7 A31: 파드 템플릿의 레이블과 일치해야 한다.
+  1142910b09dd021d 4da01fc7be17a742 A67: 레이블 키와 값이 여기에 지정한 것과 일치하는 파드만 이 레플리카셋의 제어를 받는다.
+  09840548f68f4151 e8e7e8da5f8598e7 A31: 이 셀렉터는 파드 템플릿의 레이블과 일치해야 한다.
   44db9b1aa4cfc616 29fd5591c690d415 A82: '자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors'
 io.k8s.api.apps.v1.ReplicaSetSpec/template:
-- aa99eb8b66195488 A87: 레플리카가 부족한 것으로 감지될 때 생성할 파드를 정의하는 오브젝트이다.
+- aa99eb8b66195488 A87: 레플리카 부족이 감지되면 생성할 파드를 정의하는 오브젝트이다.
   e9965a3043019edb a4f8807951a6ccee A77: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/controllers/replicaset/#pod-template'
-- aa99eb8b66195488 A87: 레플리카가 부족한 것으로 감지될 때 생성할 파드를 정의하는 오브젝트이다.
+- aa99eb8b66195488 A87: 레플리카 부족이 감지되면 생성할 파드를 정의하는 오브젝트이다.
   12cc8088bd548e5e 40c763349b52f946 A88: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller#pod-template'
 io.k8s.api.apps.v1.ReplicaSetStatus:
 - c9c51f4aa7ac298b A6A2A34A6A2: 레플리카셋의 현재 상태를 나타낸다.
@@ -238,23 +238,23 @@ io.k8s.api.apps.v1.RollingUpdateDaemonSet/maxSurge:
   f7039d25f3e288af 5010594d50dd1e91 A13A2A12: MaxUnavailable이 0이면 이 값은 0일 수 없다.
   7161412922e22955 b62b6e69d40beb37 A63: 백분율을 절대 개수로 환산할 때는 올림하며, 최솟값은 1이다.
   526219a106e4b293 e3688a2922734711 A13: 기본값은 0이다.
-  5ea1d46df1d83854 1143e696e14bcb0d A96A5A66: '예: 이 값을 30%로 설정하면 데몬 파드를 실행해야 하는 전체 노드 수(즉, status.desiredNumberScheduled)의 최대 30%에서 이전 파드를 삭제된 것으로 표시하기 전에 새 파드를 생성할 수 있다.'
+  5ea1d46df1d83854 1143e696e14bcb0d A96A5A66: '예: 이 값을 30%로 설정하면 데몬 파드를 실행해야 하는 전체 노드(즉, status.desiredNumberScheduled) 중 최대 30%에서 새 파드를 먼저 생성한 뒤 이전 파드를 삭제된 것으로 표시할 수 있다.'
   460c4614b82cc924 49d8868d7ab5d983 A41: 업데이트가 시작되면 먼저 노드의 30%에서 새 파드를 실행한다.
   21274fc235fe69c0 f8bac6c0d41655a1 A26A17A4A12A5A30: 업데이트된 파드가 사용 가능해지면(minReadySeconds 이상 Ready 상태) 그 노드의 이전 데몬셋 파드는 삭제된 것으로 표시된다.
   17bdce7f3e13fbad 873494f359a70400 A40A113: 어떤 이유로든(Ready가 false로 전환, 축출, 드레이닝) 이전 파드를 사용할 수 없게 되면 초과 생성 한도와 관계없이 그 노드에 업데이트된 파드가 즉시 생성된다.
-  1eab2e78c6800a66 bf7d748620c54d8b A212: 초과 생성을 허용하면 준비성 검사가 실패할 경우 어느 노드에서든 데몬셋이 소비하는 리소스가 두 배가 될 수 있으므로, 리소스를 많이 사용하는 데몬셋은 중단 상황에서 축출을 일으킬 수 있다는 점을 고려해야 한다.
+  1eab2e78c6800a66 bf7d748620c54d8b A212: 초과 생성을 허용하면 준비성 검사가 실패할 경우 어느 노드에서든 데몬셋이 소비하는 리소스가 두 배가 될 수 있으므로, 리소스를 많이 쓰는 데몬셋이라면 중단 상황에서 축출이 일어날 수 있다는 점을 고려해야 한다.
 - e409bbd3c1c83ea6 A45A5A25A5A25: 사용 가능한 기존 데몬셋 파드가 있는 노드 중, 업데이트 도중에 새 버전의 데몬셋 파드도 함께 둘 수 있는 노드의 최대 개수이다.
   408c21db453c6e32 fda936a3eb2c8efd A55: '절대 개수(예: 5) 또는 의도한 파드 수 대비 백분율(예: 10%)로 지정할 수 있다.'
   f7039d25f3e288af 5010594d50dd1e91 A13A2A12: MaxUnavailable이 0이면 이 값은 0일 수 없다.
   7161412922e22955 b62b6e69d40beb37 A63: 백분율을 절대 개수로 환산할 때는 올림하며, 최솟값은 1이다.
   526219a106e4b293 e3688a2922734711 A13: 기본값은 0이다.
-  5ea1d46df1d83854 1143e696e14bcb0d A96A5A66: '예: 이 값을 30%로 설정하면 데몬 파드를 실행해야 하는 전체 노드 수(즉, status.desiredNumberScheduled)의 최대 30%에서 이전 파드를 삭제된 것으로 표시하기 전에 새 파드를 생성할 수 있다.'
+  5ea1d46df1d83854 1143e696e14bcb0d A96A5A66: '예: 이 값을 30%로 설정하면 데몬 파드를 실행해야 하는 전체 노드(즉, status.desiredNumberScheduled) 중 최대 30%에서 새 파드를 먼저 생성한 뒤 이전 파드를 삭제된 것으로 표시할 수 있다.'
   460c4614b82cc924 49d8868d7ab5d983 A41: 업데이트가 시작되면 먼저 노드의 30%에서 새 파드를 실행한다.
   21274fc235fe69c0 f8bac6c0d41655a1 A26A17A4A12A5A30: 업데이트된 파드가 사용 가능해지면(minReadySeconds 이상 Ready 상태) 그 노드의 이전 데몬셋 파드는 삭제된 것으로 표시된다.
   22d182b18d64b8e3 8feb2b6ecd3f91e0 A40A114: 어떤 이유로든(Ready가 false로 전환, 축출, 드레이닝) 이전 파드를 사용할 수 없게 되면 초과 생성 한도와 관계없이 그 노드에 업데이트된 파드가 즉시 생성된다.
-  59872d53a8cfa35b bf7d748620c54d8b A212: 초과 생성을 허용하면 준비성 검사가 실패할 경우 어느 노드에서든 데몬셋이 소비하는 리소스가 두 배가 될 수 있으므로, 리소스를 많이 사용하는 데몬셋은 중단 상황에서 축출을 일으킬 수 있다는 점을 고려해야 한다.
+  59872d53a8cfa35b bf7d748620c54d8b A212: 초과 생성을 허용하면 준비성 검사가 실패할 경우 어느 노드에서든 데몬셋이 소비하는 리소스가 두 배가 될 수 있으므로, 리소스를 많이 쓰는 데몬셋이라면 중단 상황에서 축출이 일어날 수 있다는 점을 고려해야 한다.
 io.k8s.api.apps.v1.RollingUpdateDaemonSet/maxUnavailable:
-- 6a5dc3ae05013a4a A17A5A41A55A5A29A51A13A2A6A13A96A5A56A37A5A24A5A18A48A5A47A5A43: '업데이트하는 동안 사용 불가 상태로 둘 수 있는 데몬셋 파드의 최대 개수이다. 절대 개수(예: 5) 또는 업데이트 시작 시점의 전체 데몬셋 파드 수 대비 백분율(예: 10%)로 지정할 수 있다. 백분율을 절대 개수로 환산할 때는 올림한다. MaxSurge가 0이면 이 값은 0일 수 없다. 기본값은 1이다. 예: 이 값을 30%로 설정하면 어느 시점에서든 데몬 파드를 실행해야 하는 전체 노드 수(즉, status.desiredNumberScheduled)의 최대 30%에서 업데이트를 위해 파드가 중지될 수 있다. 업데이트가 시작되면 먼저 해당 데몬셋 파드의 최대 30%를 중지하고 그 자리에 새 데몬셋 파드를 실행한다. 새 파드가 사용 가능해지면 다른 데몬셋 파드로 넘어가므로, 업데이트하는 동안에도 원래 데몬셋 파드 수의 70% 이상은 항상 사용할 수 있다.'
+- 6a5dc3ae05013a4a A17A5A41A55A5A29A51A13A2A6A13A96A5A56A37A5A24A5A18A48A5A47A5A43: '업데이트하는 동안 사용 불가 상태로 둘 수 있는 데몬셋 파드의 최대 개수이다. 절대 개수(예: 5) 또는 업데이트 시작 시점의 전체 데몬셋 파드 수 대비 백분율(예: 10%)로 지정할 수 있다. 백분율을 절대 개수로 환산할 때는 올림한다. MaxSurge가 0이면 이 값은 0일 수 없다. 기본값은 1이다. 예: 이 값을 30%로 설정하면 업데이트 때문에 파드가 동시에 중지되는 노드는 데몬 파드를 실행해야 하는 전체 노드(즉, status.desiredNumberScheduled)의 30%를 넘지 않는다. 업데이트가 시작되면 먼저 해당 데몬셋 파드의 최대 30%를 중지하고 그 자리에 새 데몬셋 파드를 실행한다. 새 파드가 사용 가능해지면 다른 데몬셋 파드로 넘어가므로, 업데이트하는 동안에도 원래 데몬셋 파드 수의 70% 이상은 항상 사용할 수 있다.'
 io.k8s.api.apps.v1.RollingUpdateDeployment:
 - 52e82dcc326bde97 A45: 롤링 업데이트의 의도한 동작을 제어하는 명세이다.
 io.k8s.api.apps.v1.RollingUpdateDeployment/maxSurge:
@@ -264,14 +264,14 @@ io.k8s.api.apps.v1.RollingUpdateDeployment/maxSurge:
   6c7a1ad384440203 ec038d6ed017213d A51: 백분율을 절대 개수로 환산할 때는 올림한다.
   16ecd0a7c392269a b00b5a67347c04f2 A9: 기본값은 25%이다.
   74774844df72f5e1 bcde3f717a9de7b3 A27A6A113: '예: 이 값을 30%로 설정하면 롤링 업데이트가 시작될 때, 이전 파드와 새 파드의 총수가 의도한 파드 수의 130%를 초과하지 않는 범위에서 새 레플리카셋을 즉시 스케일 업할 수 있다.'
-  3d2178fff1644cb0 64cb046d596e707e A27A6A103: 이전 파드가 종료되면 새 레플리카셋을 더 스케일 업할 수 있으며, 업데이트 중 어느 시점에서든 실행 중인 파드의 총수는 의도한 파드 수의 최대 130%로 유지된다.
+  3d2178fff1644cb0 64cb046d596e707e A27A6A103: 이전 파드가 종료되면 새 레플리카셋을 더 스케일 업할 수 있으며, 업데이트하는 동안 실행 중인 파드의 총수는 항상 의도한 파드 수의 130% 이하로 유지된다.
 io.k8s.api.apps.v1.RollingUpdateDeployment/maxUnavailable:
 - fb6cabd259dbff45 A56: 업데이트하는 동안 사용 불가 상태로 둘 수 있는 파드의 최대 개수이다.
   b2293d36a4fa4e90 fda936a3eb2c8efd A55: '절대 개수(예: 5) 또는 의도한 파드 수 대비 백분율(예: 10%)로 지정할 수 있다.'
   bf18d77817dd6cb5 a761b6e6a6fe6da3 A53: 백분율을 절대 개수로 환산할 때는 내림한다.
   89bf4ea986901293 86e435c50852d00a A13A2A6: MaxSurge가 0이면 이 값은 0일 수 없다.
   9641802206283489 b00b5a67347c04f2 A9: 기본값은 25%이다.
-  025e59619dc25a03 e844779dbdeb7620 A27A6A69: '예: 이 값을 30%로 설정하면 롤링 업데이트가 시작될 때 이전 레플리카셋을 의도한 파드 수의 70%까지 즉시 스케일 다운할 수 있다.'
+  025e59619dc25a03 e844779dbdeb7620 A27A6A69: '예: 이 값을 30%로 설정하면 롤링 업데이트가 시작될 때 이전 레플리카셋을 의도한 파드 수의 70%가 될 때까지 즉시 스케일 다운할 수 있다.'
   6f20b6d84334a85a 0cfe4315f68ae67e A21A6A49A6A90: 새 파드가 준비되면 이전 레플리카셋을 더 스케일 다운하고 이어서 새 레플리카셋을 스케일 업할 수 있으며, 업데이트하는 동안 사용 가능한 파드의 총수는 항상 의도한 파드 수의 70% 이상으로 유지된다.
 io.k8s.api.apps.v1.RollingUpdateStatefulSetStrategy:
 - b2b0cab503beaddd A6A5A7A2A38A6A5A7A2A7A3: RollingUpdateStatefulSetStrategyType의 파라미터를 전달하는 데 사용한다.
@@ -282,18 +282,18 @@ io.k8s.api.apps.v1.RollingUpdateStatefulSetStrategy/maxUnavailable:
   6997a1d75dbac96b 08261490494b9ab9 A11: 이 값은 0일 수 없다.
   0b11604c74af8b81 0b370f0837de1e0a A9: 기본값은 1이다.
   9517812f610d7771 910b64bfaba45003 A40: 베타 필드이며 기본적으로 활성화되어 있다.
-  026746107e266aeb 6e18e8ff3ac6ecb2 A35A7: 이 필드는 0부터 Replicas-1까지 범위의 모든 파드에 적용된다.
-  0c6a981373c7241f 2a909c8201c1aaed A46A29A2A10: 즉, 0부터 Replicas-1까지 범위에 사용할 수 없는 파드가 있으면 MaxUnavailable 계산에 포함된다.
+  026746107e266aeb 6e18e8ff3ac6ecb2 A35A7: 이 필드는 0부터 Replicas-1까지의 모든 파드에 적용된다.
+  0c6a981373c7241f 2a909c8201c1aaed A46A29A2A10: 즉, 0부터 Replicas-1까지의 파드 중 사용할 수 없는 파드가 있으면 MaxUnavailable 계산에 포함된다.
   6643e92188e0918f 4ee81e17db41b8c2 A35A6A7A9A5: 이 설정은 podManagementPolicy가 OrderedReady이면 효과가 없을 수 있다.
-  0474d16781c6ab07 398158d7b021cf01 A54: 그 정책은 파드가 한 번에 하나씩 생성되고 준비되도록 보장한다.
+  0474d16781c6ab07 398158d7b021cf01 A54: 이 정책에서는 파드가 항상 한 번에 하나씩 생성되고 준비된다.
 - fb6cabd259dbff45 A56: 업데이트하는 동안 사용 불가 상태로 둘 수 있는 파드의 최대 개수이다.
   b2293d36a4fa4e90 fda936a3eb2c8efd A55: '절대 개수(예: 5) 또는 의도한 파드 수 대비 백분율(예: 10%)로 지정할 수 있다.'
   7c43714a0b0787bb ec038d6ed017213d A51: 백분율을 절대 개수로 환산할 때는 올림한다.
   6997a1d75dbac96b 08261490494b9ab9 A11: 이 값은 0일 수 없다.
   0b11604c74af8b81 0b370f0837de1e0a A9: 기본값은 1이다.
   639d776d5f13285e 93431a8230b70f1f A58A2A10A7A9: 알파 필드이며 MaxUnavailableStatefulSet 기능을 활성화한 서버에서만 적용된다.
-  d45cd2c8986ec41a 6e18e8ff3ac6ecb2 A35A7: 이 필드는 0부터 Replicas-1까지 범위의 모든 파드에 적용된다.
-  6f347c4c6c6f998b 2a909c8201c1aaed A46A29A2A10: 즉, 0부터 Replicas-1까지 범위에 사용할 수 없는 파드가 있으면 MaxUnavailable 계산에 포함된다.
+  d45cd2c8986ec41a 6e18e8ff3ac6ecb2 A35A7: 이 필드는 0부터 Replicas-1까지의 모든 파드에 적용된다.
+  6f347c4c6c6f998b 2a909c8201c1aaed A46A29A2A10: 즉, 0부터 Replicas-1까지의 파드 중 사용할 수 없는 파드가 있으면 MaxUnavailable 계산에 포함된다.
 io.k8s.api.apps.v1.RollingUpdateStatefulSetStrategy/partition:
 - b01929e19e9eb221 A37A7A31: 업데이트할 때 스테이트풀셋을 나누는 기준이 되는 순번이다.
   6601ee880cac5d60 4d950b144d27f2f2 A37A9A18: 롤링 업데이트 중에는 순번 Replicas-1부터 Partition까지의 모든 파드가 업데이트된다.
@@ -303,11 +303,11 @@ io.k8s.api.apps.v1.RollingUpdateStatefulSetStrategy/partition:
 io.k8s.api.apps.v1.StatefulSet:
 - 6217db126833c5b6 A7A46: 스테이트풀셋(StatefulSet)은 신원이 일관되게 유지되는 파드 집합을 나타낸다.
   27bf9a2d835fbec5 866cab96bce8bf07 A21: 신원은 다음과 같이 정의된다.
-- 825e3af44c677e69 A6A12AAA11: '네트워크: 안정적인 DNS와 호스트네임 하나.'
+- 825e3af44c677e69 A6A12AAA11: '네트워크: 고정된 DNS 이름과 호스트네임 하나.'
 - f0fca53f2cbce1c9 A6A5A5A16: '스토리지: 요청한 만큼의 VolumeClaim.'
 - 1b06396ac9154760 A2A7A74: 스테이트풀셋은 같은 네트워크 신원이 항상 같은 스토리지 신원에 매핑되도록 보장한다.
 io.k8s.api.apps.v1.StatefulSet/spec:
-- 8578a3e4394e4dfd A45: 이 스테이트풀셋에 있는 파드의 의도한 신원을 정의한다.
+- 8578a3e4394e4dfd A45: 이 스테이트풀셋의 파드에 부여하려는 신원을 정의한다.
 io.k8s.api.apps.v1.StatefulSet/status:
 - 999aaee91261468e A25A9A7A2: 이 스테이트풀셋에 있는 파드의 현재 상태이다.
   60d64b669e9bc43d 00ff8fa043eac153 A39: 이 데이터에는 최신 상태가 다소 늦게 반영될 수 있다.
@@ -321,24 +321,24 @@ io.k8s.api.apps.v1.StatefulSetOrdinals:
 - 3c27012523f8b24b A7A2A62A7A2: 이 스테이트풀셋에서 레플리카 순번을 지정하는 정책이다.
 io.k8s.api.apps.v1.StatefulSetOrdinals/start:
 - 03d9426b765ab8b7 49: 첫 번째 레플리카의 인덱스를 나타내는 숫자이다.
-  b22b2b704b8faaae 2463d2f311831598 A132A7A11: '0부터 시작하는 기본 이름 대신 다른 인덱스부터(예: 1부터) 레플리카의 번호를 매기거나, 한 스테이트풀셋에서 다른 스테이트풀셋으로 레플리카를 점진적으로 옮기는 과정을 조율하는 데 사용할 수 있다.'
+  b22b2b704b8faaae 2463d2f311831598 A132A7A11: '레플리카 이름의 번호를 기본값인 0 대신 다른 인덱스(예: 1)부터 매기거나, 한 스테이트풀셋에서 다른 스테이트풀셋으로 레플리카를 점진적으로 옮기는 과정을 조율하는 데 사용할 수 있다.'
   a8a7ec84e01a06c6 5541962f607934de A34: 설정하면 레플리카 인덱스의 범위는 다음과 같다.
 - 795ab6c84a01d4c7 A16: 설정하지 않으면 기본값은 0이다.
   68b0236d614eb479 97f72e9ad31a50ca A29: 레플리카 인덱스의 범위는 다음과 같다.
 io.k8s.api.apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy:
 - 29bf7d09d4b91d94 A7A2A9A5A4A8A30AAA15A7A2A5A4A8: 스테이트풀셋의 VolumeClaimTemplates로 생성한 PVC에 적용하는 정책이다.
 io.k8s.api.apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy/whenDeleted:
-- daca4fcdbde15b61 A3A28AAA12A7A2A5A4A15A7A11: 스테이트풀셋이 삭제될 때 VolumeClaimTemplates로 생성한 PVC를 처리하는 방법을 지정한다.
+- daca4fcdbde15b61 A3A28AAA12A7A2A5A4A15A7A11: 스테이트풀셋이 삭제될 때 그 VolumeClaimTemplates로 생성한 PVC를 처리하는 방법을 지정한다.
   30b179eca7e4ca1c f927bc79beec8556 A17A11AAA18A7A10: 기본 정책인 `Retain`에서는 스테이트풀셋을 삭제해도 PVC에 영향이 없다.
   9a0e9c33fb18ee83 633313f3afeef6e7 A2A22AAA12: '`Delete` 정책에서는 해당 PVC가 삭제된다.'
 io.k8s.api.apps.v1.StatefulSetPersistentVolumeClaimRetentionPolicy/whenScaled:
-- 15d03aa723d072c2 A3A27AAA12A7A2A5A4A15A7A14: 스테이트풀셋이 스케일 다운될 때 VolumeClaimTemplates로 생성한 PVC를 처리하는 방법을 지정한다.
+- 15d03aa723d072c2 A3A27AAA12A7A2A5A4A15A7A14: 스테이트풀셋이 스케일 다운될 때 그 VolumeClaimTemplates로 생성한 PVC를 처리하는 방법을 지정한다.
   092492fd46a09e95 e65d5c0a83362d38 A17A11AAA28: 기본 정책인 `Retain`에서는 스케일 다운해도 PVC에 영향이 없다.
   990c01ac74add36e 5131428e061e5cbd A2A30AAA48: '`Delete` 정책에서는 레플리카 수를 초과하는 파드의 PVC가 모두 삭제된다.'
 io.k8s.api.apps.v1.StatefulSetSpec:
 - 01d6c1efaf277d46 AA7A2A24A7A2: 스테이트풀셋의 명세이다.
 io.k8s.api.apps.v1.StatefulSetSpec/minReadySeconds:
-- a680f7ab6b080d4f A118: 새로 생성된 파드가 사용 가능한 것으로 간주되기 위해 컨테이너의 비정상 종료 없이 준비 상태를 유지해야 하는 최소 시간(초)이다.
+- a680f7ab6b080d4f A118: 새로 생성된 파드가 준비 상태를 유지해야 하는 최소 시간(초)으로, 이 시간 동안 비정상 종료된 컨테이너가 없어야 사용 가능한 파드로 간주된다.
   b125a20bf7747331 037b61c6f3e74bc4 A54: 기본값은 0이다(파드는 준비되는 즉시 사용 가능한 것으로 간주된다).
 io.k8s.api.apps.v1.StatefulSetSpec/ordinals:
 - f873dc1fdd50c0d4 47A7A2: 스테이트풀셋에서 레플리카 인덱스를 매기는 방식을 제어한다.
@@ -346,18 +346,18 @@ io.k8s.api.apps.v1.StatefulSetSpec/ordinals:
 io.k8s.api.apps.v1.StatefulSetSpec/persistentVolumeClaimRetentionPolicy:
 - 20d2d16d3f62e783 10A5A4A8A67A4A8: volumeClaimTemplates로 생성된 퍼시스턴트볼륨클레임의 라이프사이클을 정의한다.
   efd5dd3ae2221929 f28e1084df879d0e A82: 기본적으로 모든 퍼시스턴트볼륨클레임은 필요에 따라 생성되며 수동으로 삭제할 때까지 보존된다.
-  390dcd5693a17ee4 dbeaa36b50db314d A135: 이 정책을 사용하면 라이프사이클을 바꿀 수 있는데, 예를 들어 스테이트풀셋이 삭제되거나 파드가 스케일 다운될 때 해당 퍼시스턴트볼륨클레임을 삭제할 수 있다.
+  390dcd5693a17ee4 dbeaa36b50db314d A135: 이 정책을 사용하면 라이프사이클을 바꿀 수 있는데, 예를 들어 스테이트풀셋이 삭제되거나 스케일 다운으로 파드가 제거될 때 해당 퍼시스턴트볼륨클레임을 삭제할 수 있다.
 io.k8s.api.apps.v1.StatefulSetSpec/podManagementPolicy:
 - af40ba20bfea9c1f 3A9A91: 처음 스케일 업할 때, 노드의 파드를 교체할 때, 스케일 다운할 때 파드를 생성하는 방식을 제어한다.
   3c219e4f19d5263c 6d35444f4c8d6e2f A17A6A112: 기본 정책인 `OrderedReady`에서는 파드를 오름차순(pod-0, pod-1 순)으로 생성하며, 컨트롤러는 각 파드가 준비될 때까지 기다린 후 다음으로 넘어간다.
   b6a81d4e55199d95 bac15e7f55258a10 A49: 스케일 다운할 때는 반대 순서로 파드를 제거한다.
   9fe9716de5f86f7b b2b23880543485e7 A21A109: 또 다른 정책인 `Parallel`에서는 기다리지 않고 의도한 규모에 맞게 파드를 병렬로 생성하며, 스케일 다운할 때는 모든 파드를 한 번에 삭제한다.
-- fcb6d85f760d5960 137: 스케일 업할 때는 엄격한 오름차순으로 파드를 생성하고 스케일 다운할 때는 엄격한 내림차순을 따르며, 이전 파드가 준비되거나 종료된 경우에만 진행한다.
+- fcb6d85f760d5960 137: 스케일 업할 때는 항상 오름차순으로 파드를 생성하고 스케일 다운할 때는 항상 내림차순으로 처리하며, 앞선 파드가 준비되거나 종료되어야 다음으로 넘어간다.
   e73039deeb3b6d4a b2ceec4f61f710fc A33: 파드는 한 번에 최대 하나만 변경된다.
 - 14fbf6db5f9ae1f1 117: 스테이트풀셋의 레플리카 수가 변경되는 즉시 파드를 생성하고 삭제하며, 파드가 준비되거나 종료를 마칠 때까지 기다리지 않는다.
 io.k8s.api.apps.v1.StatefulSetSpec/replicas:
-- f7712cd170bec1a2 46A7: 지정한 Template의 의도한 레플리카 수이다.
-  f412ad0c8543ea22 8915459085f405ba A59A55: 같은 Template으로 만든 인스턴스라는 점에서 레플리카이지만, 각 레플리카에는 일관된 신원도 있다.
+- f7712cd170bec1a2 46A7: 지정한 Template으로 만들려는 레플리카 수이다.
+  f412ad0c8543ea22 8915459085f405ba A59A55: 같은 Template으로 만든 인스턴스라는 점에서 레플리카이지만, 저마다 일관된 신원을 유지한다.
   2b359231ca7a6f0e a95636e8707b5ece A22: 지정하지 않으면 기본값은 1이다.
 io.k8s.api.apps.v1.StatefulSetSpec/revisionHistoryLimit:
 - f45511ca1c26e7ef 8A6A58A7A18: 스테이트풀셋의 리비전 이력에 유지할 리비전의 최대 개수이다.
@@ -365,14 +365,14 @@ io.k8s.api.apps.v1.StatefulSetSpec/revisionHistoryLimit:
   d6dd8afba68305e7 763a26a99bbd71b1 A16: 기본값은 10이다.
 io.k8s.api.apps.v1.StatefulSetSpec/selector:
 - 2d23e26b2579743e 59: 파드를 선택하는 레이블 쿼리로, 선택된 파드 수가 레플리카 수와 일치해야 한다.
-  63d91f16a4d5ceb4 e8e7e8da5f8598e7 A31: 파드 템플릿의 레이블과 일치해야 한다.
+  63d91f16a4d5ceb4 e8e7e8da5f8598e7 A31: 이 셀렉터는 파드 템플릿의 레이블과 일치해야 한다.
   1edcbe1559a489c9 29fd5591c690d415 A82: '자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors'
 io.k8s.api.apps.v1.StatefulSetSpec/serviceName:
 - bd15ed52c0e7faa5 7A39A7A2: 이 스테이트풀셋을 관리하는 서비스의 이름이다.
   a2353654a9f58daa 2064fe421a0775bd A28A7A47: 이 서비스는 스테이트풀셋보다 먼저 존재해야 하며, 스테이트풀셋의 네트워크 신원을 담당한다.
   4b1f9f272f48461f 8797877bb969c509 A6AAA53A61A7A12: 파드에는 pod-specific-string.serviceName.default.svc.cluster.local 패턴을 따르는 DNS/호스트네임이 부여되며, 여기서 "pod-specific-string"은 스테이트풀셋 컨트롤러가 관리한다.
 io.k8s.api.apps.v1.StatefulSetSpec/template:
-- aa99eb8b66195488 88: 레플리카가 부족한 것으로 감지될 때 생성할 파드를 정의하는 오브젝트이다.
+- aa99eb8b66195488 88: 레플리카 부족이 감지되면 생성할 파드를 정의하는 오브젝트이다.
   6ba57a55b9b2c45a 43f7e16b6212321c A21A7A17A45A7A2: 스테이트풀셋이 만들어 내는 각 파드는 이 Template을 따르지만, 스테이트풀셋의 나머지 파드와 구별되는 고유한 신원을 지닌다.
   a44d74ab098d604c 2818b4a6575d82e1 A53: 각 파드의 이름은 <statefulsetname>-<podindex> 형식으로 지정된다.
   4c128c6c059dfd53 afb4847d0a9619c7 A16A7A40: 예를 들어 이름이 "web"인 스테이트풀셋에서 인덱스 번호가 "3"인 파드의 이름은 "web-3"이 된다.
@@ -381,14 +381,14 @@ io.k8s.api.apps.v1.StatefulSetSpec/updateStrategy:
 - 19446bf3ece9ef13 6A19A7A2A5A33A8A7A23A7: Template이 수정되었을 때 스테이트풀셋의 파드를 업데이트하는 데 사용할 StatefulSetUpdateStrategy이다.
 io.k8s.api.apps.v1.StatefulSetSpec/volumeClaimTemplates:
 - cf2e84e484633c73 6A4A52: 파드가 참조할 수 있는 클레임의 목록이다.
-  c61533f9078d5ad1 24b00c2b4f65e5d4 A2A7A96: 스테이트풀셋 컨트롤러는 파드의 신원이 유지되도록 네트워크 신원을 클레임에 매핑하는 일을 담당한다.
-  4f772243ad00dd01 38a76a836285f6d0 A57A31: 이 목록의 클레임마다 이름이 일치하는 volumeMount가 템플릿의 컨테이너 중 하나에 적어도 하나 있어야 한다.
+  c61533f9078d5ad1 24b00c2b4f65e5d4 A2A7A96: 스테이트풀셋 컨트롤러는 파드의 신원이 유지되도록 네트워크 신원을 클레임에 매핑한다.
+  4f772243ad00dd01 38a76a836285f6d0 A57A31: 이 목록의 각 클레임은 템플릿의 컨테이너 중 적어도 한 곳에 같은 이름의 volumeMount가 있어야 한다.
   1f6ad194181c482d 67f5baaa4cec9af7 A72: 이 목록의 클레임은 템플릿에 있는 같은 이름의 볼륨보다 우선한다.
 io.k8s.api.apps.v1.StatefulSetStatus/availableReplicas:
 - 3c5ec85604981efb A43A4A31: 이 스테이트풀셋의 대상 파드 중 사용 가능한(minReadySeconds 이상 준비 상태인) 파드의 총수이다.
 io.k8s.api.apps.v1.StatefulSetStatus/collisionCount:
 - bca9b0a5a1e73422 9A36A7A2: 스테이트풀셋의 해시 충돌 횟수이다.
-  7e694f0a6ac654f6 a96346792d8f09bd A2A7A93A9A7: 스테이트풀셋 컨트롤러는 최신 컨트롤러리비전의 이름을 만들어야 할 때 이 필드를 충돌 방지 메커니즘으로 사용한다.
+  7e694f0a6ac654f6 a96346792d8f09bd A2A7A93A9A7: 스테이트풀셋 컨트롤러는 최신 컨트롤러리비전의 이름을 만들 때 이 필드를 사용하여 충돌을 피한다.
 io.k8s.api.apps.v1.StatefulSetStatus/conditions:
 - c6048d1c0e7ee5e7 A66: 스테이트풀셋의 현재 상태를 가장 최근에 관측한 결과이다.
 io.k8s.api.apps.v1.StatefulSetStatus/currentReplicas:
@@ -414,9 +414,9 @@ io.k8s.api.apps.v1.StatefulSetUpdateStrategy/rollingUpdate:
 io.k8s.api.apps.v1.StatefulSetUpdateStrategy/type:
 - baae3e50d1c493d5 A24A7A2A5A7: StatefulSetUpdateStrategy의 타입을 나타낸다.
   c50e320bc827aba6 13c94e3cd4eb94dd A8A6A5: 기본값은 RollingUpdate이다.
-- 03125686f346c503 25: 레거시 동작을 트리거한다.
-  31c15f8e314ead0c 1acdbe067b248740 A50: 버전 추적과 순서에 따른 롤링 재시작이 비활성화된다.
+- 03125686f346c503 25: 레거시 방식으로 동작한다.
+  31c15f8e314ead0c 1acdbe067b248740 A50: 버전 추적과 순차적 롤링 재시작이 비활성화된다.
   59b3d502ff3bd341 0e19ed416dcc4263 A22A7A2A29: 파드를 수동으로 삭제하면 StatefulSetSpec에 따라 다시 생성된다.
   2317bd3dd6aded23 219622cd539e0a35 A79A7A10A7: 이 전략으로 스케일링하면 스테이트풀셋의 currentRevision이 나타내는 명세 버전을 따른다.
-- 62db75d23512a662 37A8A7A18A7A21: 스테이트풀셋의 순서 제약 조건을 지키면서 모든 파드에 업데이트를 적용한다.
+- 62db75d23512a662 37A8A7A18A7A21: 스테이트풀셋의 모든 파드에 스테이트풀셋의 순서 제약 조건에 따라 업데이트를 적용한다.
   b6ce5623e161220e 982c49d4cf750b43 A48A57A7A9A7: 이 전략으로 스케일링하면 새 파드는 스테이트풀셋의 updateRevision이 나타내는 명세 버전으로 생성된다.

@@ -31,19 +31,19 @@ io.k8s.api.authentication.v1.TokenRequest/status:
 io.k8s.api.authentication.v1.TokenRequestSpec:
 - 6dc6523a75050087 A4A6A50: 토큰 요청에서 클라이언트가 제공한 파라미터를 담는다.
 io.k8s.api.authentication.v1.TokenRequestSpec/attestations:
-- 8cf9e3324318a95e 52: 잘 알려진 키와 문자열 슬라이스 값의 맵이다.
+- 8cf9e3324318a95e 52: 미리 정해진 키를 문자열 슬라이스 값에 매핑한 맵이다.
   41144ea7e773e389 12055dd18af5d6f2 A81: 각 키의 값에는 고유한 의미가 있으며, 그 의미는 키 정의에 문서화되어 있다.
   5c9cef502cf9fc9a 0c0bac93c04be462 A26A9AAAA28: 토큰 요청자는 쿠버네티스 API 서버에 특정 토큰 클레임을 증명해 달라고 요청할 수 있다.
   1f4e815d417504f5 c74cea0109159323 A2AAAA60: API 서버는 이 맵의 키에 따라 인가 검사를 수행할 수 있다.
 io.k8s.api.authentication.v1.TokenRequestSpec/audiences:
 - 869080389e2b9c97 43: 토큰을 받을 오디언스이다.
-  4f79aa6a2982cee9 0a902e243b39e5fb A115: 토큰 수신자는 토큰의 오디언스 목록에 있는 식별자로 자신을 식별해야 하며, 그렇지 않으면 토큰을 거부해야 한다.
-  5e6fad0b608f29d8 0d2f3eeb29a83192 A137: 여러 오디언스용으로 발급된 토큰은 나열된 어느 오디언스에든 인증하는 데 사용할 수 있지만, 오디언스 사이의 높은 신뢰를 전제로 한다.
+  4f79aa6a2982cee9 0a902e243b39e5fb A115: 토큰 수신자는 자신의 식별자가 토큰의 오디언스 목록에 있는지 확인해야 하며, 없으면 토큰을 거부해야 한다.
+  5e6fad0b608f29d8 0d2f3eeb29a83192 A137: 여러 오디언스용으로 발급된 토큰은 그중 어느 오디언스에서든 인증에 사용할 수 있지만, 오디언스끼리 서로 높은 수준으로 신뢰한다는 것이 전제이다.
 io.k8s.api.authentication.v1.TokenRequestSpec/boundObjectRef:
 - e0eddb7712f28a8a 5A5A49: 토큰을 바인딩할 오브젝트를 가리키는 참조이다.
   2f2c3c07723978f7 269cd2c35c1c9150 A53: 토큰은 바인딩된 오브젝트가 존재하는 동안에만 유효하다.
   71b48aea73f18fda c940819d6c73ea06 AAAAA2AAA7A4A28A4A5A25: '참고: API 서버의 토큰리뷰 엔드포인트는 BoundObjectRef를 검증하지만, 다른 오디언스는 검증하지 않을 수도 있다.'
-  fcaa0005d5ab0832 8ee05c25a6f02df7 A3A9A36: 토큰이 신속하게 무효화되게 하려면 ExpirationSeconds를 작게 유지한다.
+  fcaa0005d5ab0832 8ee05c25a6f02df7 A3A9A36: 토큰이 신속하게 무효화되게 하려면 ExpirationSeconds를 짧게 설정한다.
 io.k8s.api.authentication.v1.TokenRequestSpec/expirationSeconds:
 - efba1d84a69878d7 10A50: 요청하는 유효 기간이다.
   f9df77505cfe0c6a 76a9f58a1d526cd9 A108: 토큰 발급자는 유효 기간이 다른 토큰을 반환할 수 있으므로 클라이언트는 응답의 'expiration' 필드를 확인해야 한다.
@@ -52,14 +52,14 @@ io.k8s.api.authentication.v1.TokenRequestStatus:
 io.k8s.api.authentication.v1.TokenRequestStatus/expirationTimestamp:
 - 2bab9c3508e56fd8 10A47: 반환된 토큰의 만료 시각이다.
 io.k8s.api.authentication.v1.TokenReview:
-- ed43360801f81e08 A4A45: 토큰리뷰(TokenReview)는 토큰을 알려진 사용자의 것으로 인증하려고 시도한다.
+- ed43360801f81e08 A4A45: 토큰리뷰(TokenReview)는 토큰 인증을 시도하여 기존 사용자 중 누구의 토큰인지 확인한다.
   e209853154b61fac a9f984d5b67557c1 A3A4A78: '참고: kube-apiserver의 웹훅 토큰 인증자 플러그인이 토큰리뷰 요청을 캐시할 수 있다.'
 io.k8s.api.authentication.v1.TokenReview/status:
 - 21dbf2bf2c535a84 74: 서버가 채우며 요청을 인증할 수 있는지 나타낸다.
 io.k8s.api.authentication.v1.TokenReviewSpec:
 - 652f2925554ffdf2 A4A5A48: 토큰 인증 요청의 내용이다.
 io.k8s.api.authentication.v1.TokenReviewSpec/audiences:
-- efd391a6448efc05 86: 토큰을 제시받은 리소스 서버가 자신을 나타내는 데 쓰는 식별자의 목록이다.
+- efd391a6448efc05 86: 토큰을 받은 리소스 서버가 자신을 나타내는 데 쓰는 식별자의 목록이다.
   810a122493f8cc70 e1b2d7214e7def19 A101: 오디언스를 인식하는 토큰 인증자는 토큰이 이 목록의 오디언스 중 적어도 하나를 대상으로 발급되었는지 검증한다.
   e564ae0cade38f52 1e8f072e99795207 A63A18: 오디언스를 지정하지 않으면 기본값은 쿠버네티스 API 서버의 오디언스이다.
 io.k8s.api.authentication.v1.TokenReviewSpec/token:
@@ -70,9 +70,9 @@ io.k8s.api.authentication.v1.TokenReviewStatus/audiences:
 - e832dd1168167622 83A4A13: 토큰리뷰와 토큰 양쪽에 호환되는 오디언스 식별자로, 인증자가 선택한다.
   83452e2bb021867e 96255a44ef150b54 A48A4A5A33: TokenReviewSpec의 오디언스와 토큰의 오디언스에 공통으로 있는 식별자가 이에 해당한다.
   b2a784466f1c141b 62ee57fe24a20cac A11A4A5AAA126A4A26: spec.audiences 필드를 설정하는 토큰리뷰 API 클라이언트는 status.audiences 필드에 호환되는 오디언스 식별자가 반환되는지 검증하여, 토큰리뷰 서버가 오디언스를 인식하는지 확인해야 한다.
-  6f14852a1215140b c484c542cb44af75 A2A4A106A9AAA6: 토큰리뷰 결과에서 status.authenticated가 "true"이고 status.audience 필드가 비어 있으면, 그 토큰은 쿠버네티스 API 서버의 오디언스에 유효하다.
+  6f14852a1215140b c484c542cb44af75 A2A4A106A9AAA6: 토큰리뷰 결과에서 status.authenticated가 "true"이고 status.audience 필드가 비어 있으면, 그 토큰은 쿠버네티스 API 서버의 오디언스를 기준으로 유효하다.
 io.k8s.api.authentication.v1.TokenReviewStatus/authenticated:
-- ed06b3e4a8e6c6b5 61: 토큰이 알려진 사용자의 것으로 확인되었음을 나타낸다.
+- ed06b3e4a8e6c6b5 61: 기존 사용자의 토큰으로 확인되었는지를 나타낸다.
 io.k8s.api.authentication.v1.TokenReviewStatus/error:
 - b27fea84d07ed543 42: 토큰을 확인할 수 없었음을 나타낸다.
 io.k8s.api.authentication.v1.TokenReviewStatus/user:
@@ -86,9 +86,9 @@ io.k8s.api.authentication.v1.UserInfo/groups:
 - c9c6512e91be3d4c 41: 이 사용자가 속한 그룹의 이름이다.
 - 6d132219f129ee81 A32: 이 사용자가 속한 그룹의 이름이다.
 io.k8s.api.authentication.v1.UserInfo/uid:
-- e404403b5a8f068d 49: 시점에 관계없이 이 사용자를 식별하는 고유한 값이다.
+- e404403b5a8f068d 49: 시간이 지나도 변함없이 이 사용자를 식별하는 고유한 값이다.
   f1eb1f17fcd84c79 fb029ce630a47d11 A73AAA1: 이 사용자가 삭제되고 같은 이름의 다른 사용자가 추가되면 두 사용자의 UID는 서로 다르다.
-- 89b9cffde54a3db9 A43: 시점에 관계없이 이 사용자를 식별하는 고유한 값이다.
+- 89b9cffde54a3db9 A43: 시간이 지나도 변함없이 이 사용자를 식별하는 고유한 값이다.
   6802ba1491a162a0 fb029ce630a47d11 A73AAA1: 이 사용자가 삭제되고 같은 이름의 다른 사용자가 추가되면 두 사용자의 UID는 서로 다르다.
 io.k8s.api.authentication.v1.UserInfo/username:
 - 6cc1bf07ef9b2051 66: 모든 활성 사용자 중에서 이 사용자를 고유하게 식별하는 이름이다.

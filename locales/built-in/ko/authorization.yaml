@@ -7,31 +7,31 @@ io.k8s.api.authorization.v1.FieldSelectorAttributes:
 - 817dd4043e52f016 33: requirements 필드가 설정되어 있으면 이를 고려한다.
 - 04f1ad85480e80b2 29A17: rawSelector 필드가 설정되어 있어도 파싱하거나 고려하지 않는다.
 - d7e934acdd765b2a A19AAA148: 이는 CVE-2022-2880 같은 문제의 재발을 막기 위한 것이며(즉, 서로 다른 시스템이 쿼리 파싱 방식을 정확히 맞춰야 하는 상황은 바람직하지 않다), 자세한 내용은 https://www.oxeye.io/resources/golang-parameter-smuggling-attack 문서를 참고한다.
-  bc0227a963e9663b e2f27bc11ed5c62c A5A6A5A32: kube-apiserver의 *SubjectAccessReview 엔드포인트에서는 다음과 같다.
+  bc0227a963e9663b e2f27bc11ed5c62c A5A6A5A32: kube-apiserver의 *SubjectAccessReview 엔드포인트는 다음과 같이 동작한다.
 - 30dee20fac75a64b A4A59: rawSelector가 비어 있고 requirements도 비어 있으면 요청은 제한되지 않는다.
 - 833a2d7b3db907d5 A4A45A49: rawSelector가 있고 requirements가 비어 있으면 rawSelector를 파싱하고, 파싱에 성공하면 제한을 적용한다.
 - 37358e60028f08f0 A4A69: rawSelector가 비어 있고 requirements가 있으면 requirements를 따라야 한다.
 - f1999eb247bccc95 A4A60: rawSelector가 있고 requirements도 있으면 요청은 유효하지 않다.
 io.k8s.api.authorization.v1.FieldSelectorAttributes/rawSelector:
 - 4e3ebada610e8543 3A77: 쿼리 파라미터에 포함될 필드 셀렉터를 직렬화한 것이다.
-  2f78d0e22f8ad320 0d59ea91f5a88264 A45A7: 웹훅 구현에서는 rawSelector를 무시하는 것이 좋다.
-  f1980e0814c6d15d 305e06d2a42df8e4 A16A6A5A20A43: kube-apiserver의 *SubjectAccessReview는 requirements가 없는 한 rawSelector를 파싱한다.
+  2f78d0e22f8ad320 0d59ea91f5a88264 A45A7: 웹훅 구현체는 rawSelector를 무시하는 것이 좋다.
+  f1980e0814c6d15d 305e06d2a42df8e4 A16A6A5A20A43: kube-apiserver의 *SubjectAccessReview는 requirements가 없으면 rawSelector를 파싱한다.
 io.k8s.api.authorization.v1.FieldSelectorAttributes/requirements:
-- af8cbf5256720568 53: 필드 셀렉터를 파싱하여 해석한 결과이다.
+- af8cbf5256720568 53: 필드 셀렉터를 파싱한 결과이다.
   9ba1e673b53d5310 47c412775d56e67b A61: 리소스 인스턴스가 셀렉터와 일치하려면 모든 요구 사항을 충족해야 한다.
-  dfe9957416c8bf91 a05d5f1f8512b9de A79: 웹훅 구현은 requirements를 처리해야 하지만, 처리 방법은 웹훅에 달려 있다.
-  c148b9a8b25f0c2a b2e659af69fb9361 A108: requirements는 요청을 제한할 수만 있으므로, requirements를 이해하지 못하면 제한 없는 요청으로 간주하고 인가 여부를 판단해도 안전하다.
+  dfe9957416c8bf91 a05d5f1f8512b9de A79: 웹훅 구현체는 requirements를 처리해야 하지만, 처리 방법은 웹훅이 정한다.
+  c148b9a8b25f0c2a b2e659af69fb9361 A108: requirements는 요청의 범위를 좁히기만 하므로, 해석할 수 없으면 제한 없는 요청으로 간주하고 인가 여부를 판단해도 안전하다.
 io.k8s.api.authorization.v1.LabelSelectorAttributes:
 - f2a8ed6984f60205 A4A7A37: 레이블을 기준으로 제한된 접근을 나타낸다.
   818bdefc5974f180 89476bdd6d8023c5 A28: 웹훅 작성자에게는 다음을 권장한다.
 io.k8s.api.authorization.v1.LabelSelectorAttributes/requirements:
-- 7b1108c21e5dd5c3 53: 레이블 셀렉터를 파싱하여 해석한 결과이다.
+- 7b1108c21e5dd5c3 53: 레이블 셀렉터를 파싱한 결과이다.
   2f89b90788f5f4e0 47c412775d56e67b A61: 리소스 인스턴스가 셀렉터와 일치하려면 모든 요구 사항을 충족해야 한다.
-  66ec70e9c6e417c1 a05d5f1f8512b9de A79: 웹훅 구현은 requirements를 처리해야 하지만, 처리 방법은 웹훅에 달려 있다.
-  435be2488917baed b2e659af69fb9361 A108: requirements는 요청을 제한할 수만 있으므로, requirements를 이해하지 못하면 제한 없는 요청으로 간주하고 인가 여부를 판단해도 안전하다.
+  66ec70e9c6e417c1 a05d5f1f8512b9de A79: 웹훅 구현체는 requirements를 처리해야 하지만, 처리 방법은 웹훅이 정한다.
+  435be2488917baed b2e659af69fb9361 A108: requirements는 요청의 범위를 좁히기만 하므로, 해석할 수 없으면 제한 없는 요청으로 간주하고 인가 여부를 판단해도 안전하다.
 io.k8s.api.authorization.v1.LocalSubjectAccessReview:
 - 70bef06c55a5d1e4 A4A6A5A70: 로컬서브젝트액세스리뷰(LocalSubjectAccessReview)는 특정 네임스페이스에서 사용자나 그룹이 액션을 수행할 수 있는지 확인한다.
-  946b1fe018ca153c 9a281eea31b1d1c2 A105: 이 리소스는 네임스페이스 범위이므로, 권한 확인을 포함하는 네임스페이스 범위 정책을 훨씬 쉽게 부여할 수 있다.
+  946b1fe018ca153c 9a281eea31b1d1c2 A105: 이 리소스는 네임스페이스 범위이므로, 권한 확인까지 허용하는 정책을 네임스페이스 단위로 적용하기가 훨씬 쉽다.
 io.k8s.api.authorization.v1.LocalSubjectAccessReview/spec:
 - b253a2aa2b2d9b64 49: 평가할 요청의 정보이다.
   2cc510978255dda8 95fb29b4b965fa6b 62: spec.namespace는 요청 대상 네임스페이스와 같아야 한다.
@@ -47,8 +47,8 @@ io.k8s.api.authorization.v1.NonResourceAttributes/verb:
 io.k8s.api.authorization.v1.NonResourceRule:
 - 7e6171b400d3f11b A2A7A54: 리소스가 아닌 대상에 적용하는 규칙의 정보이다.
 io.k8s.api.authorization.v1.NonResourceRule/nonResourceURLs:
-- 3b3d155afeafb7b2 3A7AAA47: 사용자가 접근할 수 있어야 하는 부분 URL의 집합이다.
-  d11e6bdb2b645a9f c6c541d6b34a1b3b 45: '*는 허용되지만 경로의 마지막 단계 전체로만 사용할 수 있다.'
+- 3b3d155afeafb7b2 3A7AAA47: 사용자에게 접근을 허용할 부분 URL의 집합이다.
+  d11e6bdb2b645a9f c6c541d6b34a1b3b 45: '*는 경로의 마지막 세그먼트에 단독으로만 사용할 수 있다.'
   c0dd6ebc8bdbe807 84cb772f0a80f497 8: '"*"는 전체를 의미한다.'
 io.k8s.api.authorization.v1.NonResourceRule/verbs:
 - 4ea8510da442db60 35AAA41: '리소스가 아닌 대상에 사용하는 쿠버네티스 API 동사(예: get, post, put, delete, patch, head, options)의 목록이다.'
@@ -59,7 +59,7 @@ io.k8s.api.authorization.v1.ResourceAttributes:
 - 41d1dd9d73bbcc78 A7A76A18: 리소스를 요청할 때 Authorizer 인터페이스에 제공되는 인가 속성을 담는다.
 io.k8s.api.authorization.v1.ResourceAttributes/fieldSelector:
 - 2d9112f215d002da 5A49: 필드를 기준으로 한 접근 제한을 나타낸다.
-  5400594d56d8a141 cd64341c96f75c47 A31: 접근을 제한할 수만 있고 넓힐 수는 없다.
+  5400594d56d8a141 cd64341c96f75c47 A31: 접근 범위를 좁힐 수만 있고 넓힐 수는 없다.
 - bab77c45e78b0248 A20: 알파 필드이다.
   93c0a3f3bbc0fcc5 213e4b479e8d3b9d A29A8A3A36: 이 필드를 사용하려면 `AuthorizeWithSelectors` 기능 게이트(기본적으로 비활성화됨)를 활성화해야 한다.
 io.k8s.api.authorization.v1.ResourceAttributes/group:
@@ -67,17 +67,17 @@ io.k8s.api.authorization.v1.ResourceAttributes/group:
   0bf6769b16441e88 84cb772f0a80f497 8: '"*"는 전체를 의미한다.'
 io.k8s.api.authorization.v1.ResourceAttributes/labelSelector:
 - 6417c5961469b02c 5A50: 레이블을 기준으로 한 접근 제한을 나타낸다.
-  32339829742ec0b6 cd64341c96f75c47 A31: 접근을 제한할 수만 있고 넓힐 수는 없다.
+  32339829742ec0b6 cd64341c96f75c47 A31: 접근 범위를 좁힐 수만 있고 넓힐 수는 없다.
 io.k8s.api.authorization.v1.ResourceAttributes/name:
 - c69c261530d4dfe5 66: '"get"으로 요청하거나 "delete"로 삭제하는 리소스의 이름이다.'
   cc07ed27372f85ee 9f60ccaa48ff9d39 13: '""(빈 값)은 전체를 의미한다.'
 io.k8s.api.authorization.v1.ResourceAttributes/namespace:
 - ccf02e376e6a3a17 48A81A4A6A5A88A6A5A7A3A6A5A5: 요청한 액션의 네임스페이스이다. 현재는 네임스페이스가 없는 경우와 모든 네임스페이스인 경우를 구분하지 않는다. 로컬서브젝트액세스리뷰에서 ""(빈 값)에는 기본값이 적용된다. 클러스터 범위의 리소스에서 ""(빈 값)은 그대로 빈 값이다. 서브젝트액세스리뷰 또는 셀프서브젝트액세스리뷰의 네임스페이스 범위 리소스에서 ""(빈 값)은 "전체"를 의미한다.
 io.k8s.api.authorization.v1.ResourceAttributes/resource:
-- 55bf14fc74cbbcf8 39: 기존 리소스 타입 중 하나이다.
+- 55bf14fc74cbbcf8 39: 존재하는 리소스 타입 중 하나이다.
   bd3572d1f998d98b 84cb772f0a80f497 8: '"*"는 전체를 의미한다.'
 io.k8s.api.authorization.v1.ResourceAttributes/subresource:
-- 05d4f2a3400f63d7 42: 기존 리소스 타입 중 하나이다.
+- 05d4f2a3400f63d7 42: 존재하는 리소스 타입 중 하나이다.
   8c8be009a69cc7f8 4d807d3e0d9f87ba 9: '""는 없음을 의미한다.'
 io.k8s.api.authorization.v1.ResourceAttributes/verb:
 - 46498aa6bd8b3a27 25AAA43: get, list, watch, create, update, delete, proxy와 같은 쿠버네티스 리소스 API 동사이다.
@@ -90,7 +90,7 @@ io.k8s.api.authorization.v1.ResourceRule:
   e7077c172a2aa5df 8f64bfba23c9d627 A72: 목록의 순서에는 의미가 없으며, 항목이 중복되거나 빠져 있을 수 있다.
 io.k8s.api.authorization.v1.ResourceRule/apiGroups:
 - 371680ad0fc5faa5 3A19AAAA28: 리소스를 포함하는 APIGroup의 이름이다.
-  9334a50bce5ac3bc c4815815718e3a2e A9AAA75AAA18: API 그룹을 여러 개 지정하면, 그중 어느 그룹에서든 나열된 리소스에 요청한 액션이 모두 허용된다.
+  9334a50bce5ac3bc c4815815718e3a2e A9AAA75AAA18: API 그룹을 여러 개 지정하면, 그중 어느 그룹에서든 나열된 리소스를 대상으로 요청한 액션이 모두 허용된다.
   59f3539cccf0aed3 84cb772f0a80f497 8: '"*"는 전체를 의미한다.'
 io.k8s.api.authorization.v1.ResourceRule/resourceNames:
 - 794ba0109a4a7855 8A52: 규칙이 적용되는 이름의 화이트리스트이며 선택 사항이다.
@@ -108,7 +108,7 @@ io.k8s.api.authorization.v1.ResourceRule/verbs:
 io.k8s.api.authorization.v1.SelfSubjectAccessReview:
 - d9176d157bd62c76 A3A6A5A52: 셀프서브젝트액세스리뷰(SelfSubjectAccessReview)는 현재 사용자가 액션을 수행할 수 있는지 확인한다.
   a7b7ba6f5315ecaf 7032564795a54884 A45: spec.namespace를 비워 두면 "모든 네임스페이스에서"라는 뜻이다.
-  31fb0390be916827 56bcef7fe48997b5 A83: 사용자는 자신이 액션을 수행할 수 있는지 언제나 확인할 수 있어야 하므로 Self는 특수한 경우이다.
+  31fb0390be916827 56bcef7fe48997b5 A83: 사용자는 자신이 액션을 수행할 수 있는지 언제나 확인할 수 있어야 하므로 자신의 권한 확인(Self)은 특별하게 취급한다.
 io.k8s.api.authorization.v1.SelfSubjectAccessReview/spec:
 - b253a2aa2b2d9b64 49: 평가할 요청의 정보이다.
   5f71c97b25e4a7a8 0de0e8ac3f9b0924 24: user와 groups는 비어 있어야 한다.
@@ -141,14 +141,14 @@ io.k8s.api.authorization.v1.SubjectAccessReviewSpec:
 - 64b98f744efbb0e0 A6A5A5A35A11A7A12A12A2A7A12A18: 접근 요청의 내용이다. ResourceAuthorizationAttributes와 NonResourceAuthorizationAttributes 중 정확히 하나를 설정해야 한다.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/extra:
 - d271f68b3869f553 25A3A2A30: 인증자의 user.Info.GetExtra() 메서드에 대응한다.
-  28e870feb7b67cbb 34af17b602abdaaa A52: 그 값이 인가자의 입력이므로 여기에도 반영되어야 한다.
+  28e870feb7b67cbb 34af17b602abdaaa A52: 이 값은 인가자에 입력되므로 여기에도 있어야 한다.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/groups:
 - 235cd8d81db2ab85 32: 검사할 그룹이다.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/uid:
 - 5681cc10a2fd2b5c 36: 요청하는 사용자의 uid 정보이다.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/user:
 - fa9a82116720edae 28: 검사할 사용자이다.
-  a2ec0cfaec265b97 8f8a94a34162f372 A11A9A26A5A28: '"User"는 지정하고 "Groups"는 지정하지 않으면 "User가 어떤 그룹에도 속하지 않는다면 어떻게 되는가"로 해석된다.'
+  a2ec0cfaec265b97 8f8a94a34162f372 A11A9A26A5A28: '"User"는 지정하고 "Groups"는 지정하지 않으면 User가 어느 그룹에도 속하지 않는다고 가정하고 검사한다.'
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus:
 - 7a8d10ffc505f34b A6A5A5A5: SubjectAccessReviewStatus
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/allowed:
@@ -157,13 +157,13 @@ io.k8s.api.authorization.v1.SubjectAccessReviewStatus/denied:
 - 7fc92b7e9f7aebc1 16A41A93A19A12: '선택 사항: 액션이 거부되면 true, 그렇지 않으면 false이다. allowed와 denied가 모두 false이면 인가자가 그 액션의 인가 여부를 판단하지 않은 것이다. Allowed가 true이면 Denied는 true일 수 없다.'
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/evaluationError:
 - 832def818a8e30b7 10A66: 인가 확인 중에 오류가 발생했음을 나타낸다.
-  765cb7c7e903097a 86f49a58e6c91723 A89: 오류가 발생하더라도 인가 상태를 계속 판단할 수 있는 경우는 얼마든지 있다.
+  765cb7c7e903097a 86f49a58e6c91723 A89: 오류가 발생하더라도 인가 여부를 판단할 수 있는 경우는 얼마든지 있다.
   a7a36bd2c819651d eb229c8e2c62e214 A10AAAA77: 예를 들어 RBAC에서 롤 하나가 없더라도, 요청을 판단하기에 충분한 롤이 남아 있고 바인딩되어 있을 수 있다.
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/reason:
 - 1bd07722bbc4ac98 16A39: '선택 사항: 요청이 허용되거나 거부된 이유를 나타낸다.'
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus:
 - aa3005a85a3f02b8 A6A4A5A35: 규칙 확인의 결과이다.
-  5a9fcc0336ef4973 d1d97aa6000af97b A117: 이 확인은 서버에 구성된 인가자의 집합과 평가 중에 발생한 오류에 따라 불완전할 수 있다.
+  5a9fcc0336ef4973 d1d97aa6000af97b A117: 서버에 구성된 인가자와 평가 중에 발생한 오류에 따라 결과가 불완전할 수 있다.
   95aa7feb38668f7f c214d175cf418c3a A124: 인가 규칙은 누적되므로, 규칙이 목록에 있으면 그 목록이 불완전하더라도 주체에게 해당 권한이 있다고 보아도 된다.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/evaluationError:
 - 9a4ec7c9ba93a102 10A30A4: Rules와 함께 나타날 수 있다.

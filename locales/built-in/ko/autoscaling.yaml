@@ -25,7 +25,7 @@ io.k8s.api.autoscaling.v1.HorizontalPodAutoscalerStatus/currentReplicas:
 io.k8s.api.autoscaling.v1.HorizontalPodAutoscalerStatus/desiredReplicas:
 - feaa2f0752b0674d 7A64: 이 오토스케일러가 관리하는 파드의 의도한 레플리카 수이다.
 io.k8s.api.autoscaling.v1.HorizontalPodAutoscalerStatus/lastScaleTime:
-- 99aa7223f67ae9bc 4A4A19A9A2A90: HorizontalPodAutoscaler가 파드 수를 마지막으로 스케일링한 시각이며, 오토스케일러가 파드 수의 변경 빈도를 제어하는 데 사용한다.
+- 99aa7223f67ae9bc 4A4A19A9A2A90: HorizontalPodAutoscaler가 파드 수를 마지막으로 조정한 시각이며, 오토스케일러가 파드 수의 변경 빈도를 제어하는 데 사용한다.
 io.k8s.api.autoscaling.v1.Scale:
 - f27ba1a67f5558bc A41: 스케일(Scale)은 리소스의 스케일링 요청을 나타낸다.
 io.k8s.api.autoscaling.v1.Scale/spec:
@@ -49,9 +49,9 @@ io.k8s.api.autoscaling.v1.ScaleStatus/selector:
   af74b5e22874e56b d6f79fffa24b928b A50: 문자열의 형식은 쿼리 파라미터 구문과 같다.
   f64cb5b651f4f5d0 01aa2c5916eb45f4 A87: '레이블 셀렉터에 관한 자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/'
 io.k8s.api.autoscaling.v2.ContainerResourceMetricSource:
-- a11fc574ae75a67a A8A7A5A48A81AAA8: '요청량과 한도에 지정하는 리소스처럼 쿠버네티스가 인식하는 리소스 메트릭(예: CPU, 메모리)을 현재 스케일링 대상의 파드별로 측정하여 스케일링하는 방법을 나타낸다.'
+- a11fc574ae75a67a A8A7A5A48A81AAA8: 쿠버네티스가 인식하는 리소스 메트릭(요청량과 한도에 지정하는 CPU, 메모리 등)을 현재 스케일링 대상의 각 파드에서 측정하고, 이를 기준으로 스케일링하는 방법을 나타낸다.
   928c248eab2de368 ee09641cf0548fad A60: 값은 평균을 낸 후 목표와 비교한다.
-  e2bb43234fc06227 ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션에 더해 특별한 스케일링 옵션도 지원한다.
+  e2bb43234fc06227 ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션 외에 전용 스케일링 옵션도 지원한다.
   cb3d7ac9afa25f9a b08914fdd367cdf2 A27: '"target" 타입은 하나만 설정해야 한다.'
 io.k8s.api.autoscaling.v2.ContainerResourceMetricSource/container:
 - 77d7c9f0ae5d8774 59: 스케일링 대상의 파드에 있는 컨테이너의 이름이다.
@@ -60,8 +60,8 @@ io.k8s.api.autoscaling.v2.ContainerResourceMetricSource/name:
 io.k8s.api.autoscaling.v2.ContainerResourceMetricSource/target:
 - 679d3a45ec65e216 46: 해당 메트릭의 목표 값을 지정한다.
 io.k8s.api.autoscaling.v2.ContainerResourceMetricStatus:
-- c028a78e1b42a9db A8A7A5A53A99AAA8: '요청량과 한도에 지정하는 리소스처럼 쿠버네티스가 인식하는 리소스 메트릭(예: CPU, 메모리)을 현재 스케일링 대상의 각 파드에 있는 컨테이너 하나에서 측정한 현재 값이다.'
-  973daa3e05b1790e ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션에 더해 특별한 스케일링 옵션도 지원한다.
+- c028a78e1b42a9db A8A7A5A53A99AAA8: 쿠버네티스가 인식하는 리소스 메트릭(요청량과 한도에 지정하는 CPU, 메모리 등)의 현재 값으로, 현재 스케일링 대상의 각 파드에 있는 특정 컨테이너에서 측정한다.
+  973daa3e05b1790e ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션 외에 전용 스케일링 옵션도 지원한다.
 io.k8s.api.autoscaling.v2.ContainerResourceMetricStatus/current:
 - ab5a3aa666bd3265 47: 해당 메트릭의 현재 값이다.
 io.k8s.api.autoscaling.v2.CrossVersionObjectReference:
@@ -79,7 +79,7 @@ io.k8s.api.autoscaling.v2.ExternalMetricSource/metric:
 io.k8s.api.autoscaling.v2.ExternalMetricStatus:
 - 7c25a0abad431204 A7A5A64A15: 쿠버네티스 오브젝트와 연관되지 않은 전역 메트릭의 현재 값을 나타낸다.
 io.k8s.api.autoscaling.v2.HPAScalingPolicy:
-- fb5eeefab9d2d84f AAAA6A62: 지정한 과거 기간 동안 지켜야 하는 정책 하나를 나타낸다.
+- fb5eeefab9d2d84f AAAA6A62: 지정한 길이의 최근 기간 동안 지켜야 하는 정책 하나를 나타낸다.
 io.k8s.api.autoscaling.v2.HPAScalingPolicy/periodSeconds:
 - 6c6f1f76b293d182 6A61: 정책을 지켜야 하는 시간 구간을 지정한다.
   44d5f6b79fd5620f 0a63c19f54b8009a A5A50: PeriodSeconds는 0보다 크고 1800(30분) 이하여야 한다.
@@ -89,7 +89,7 @@ io.k8s.api.autoscaling.v2.HPAScalingPolicy/value:
 - 0ae572433eb7c99b 57: 정책이 허용하는 변경량이다.
   f80e284f27ce592b a87e64efb6e84e1a A22: 0보다 커야 한다.
 io.k8s.api.autoscaling.v2.HPAScalingRules:
-- e85327c8f6e96fa8 AAAA6A57A5A35: 스케일링 정책 규칙과 구성 가능한 메트릭 허용 오차로 한 방향의 스케일링 동작을 구성한다.
+- e85327c8f6e96fa8 AAAA6A57A5A35: 한 방향의 스케일링 동작을 스케일링 정책 규칙과 조정 가능한 메트릭 허용 오차로 구성한다.
 - 87400b7f588b736a A6A5A30A6A24AAA: 스케일링 정책 규칙은 HPA의 메트릭에서 DesiredReplicas를 계산한 후에 적용된다.
   a4b956b9ebbfb6d7 ca0124219f883ebe A56: 스케일링 정책을 지정하여 스케일링 속도를 제한할 수 있다.
   3cf48dfdba045664 656b0a13496b502f A152: 안정화 구간을 지정하면 레플리카 수를 즉시 설정하지 않고 그 구간에서 가장 안전한 값을 선택하므로, 레플리카 수가 요동치는 것을 막을 수 있다.
@@ -97,17 +97,17 @@ io.k8s.api.autoscaling.v2.HPAScalingRules:
   9ffa841a1a1ab3ea a0411e352444ae41 A4A30A6A24AAA: 이 규칙은 HPA의 메트릭에서 DesiredReplicas를 계산한 후에 적용된다.
   bb635caf3cc64226 ca0124219f883ebe A56: 스케일링 정책을 지정하여 스케일링 속도를 제한할 수 있다.
   1d3ac9c209021375 656b0a13496b502f A152: 안정화 구간을 지정하면 레플리카 수를 즉시 설정하지 않고 그 구간에서 가장 안전한 값을 선택하므로, 레플리카 수가 요동치는 것을 막을 수 있다.
-- 88897c686f282603 A89: 허용 오차는 메트릭 값에 적용되며, 메트릭의 작은 변동에 지나치게 민감하게 스케일링하지 않도록 한다.
+- 88897c686f282603 A89: 허용 오차는 메트릭 값에 적용되며, 메트릭이 조금만 변해도 스케일링이 일어나는 것을 막는다.
   492a75d57467006d 025cc8da63516d76 A39AAAA11A30: (허용 오차를 설정하려면 베타 HPAConfigurableTolerance 기능 게이트를 활성화해야 한다.)
-- 88897c686f282603 A89: 허용 오차는 메트릭 값에 적용되며, 메트릭의 작은 변동에 지나치게 민감하게 스케일링하지 않도록 한다.
+- 88897c686f282603 A89: 허용 오차는 메트릭 값에 적용되며, 메트릭이 조금만 변해도 스케일링이 일어나는 것을 막는다.
   1415dd30697c88c6 ee4342751bf75e3f A48AAAA11A19: (허용 오차를 설정하려면 알파 HPAConfigurableTolerance 기능 게이트를 활성화해야 한다.)
-- 88897c686f282603 A89: 허용 오차는 메트릭 값에 적용되며, 메트릭의 작은 변동에 지나치게 민감하게 스케일링하지 않도록 한다.
+- 88897c686f282603 A89: 허용 오차는 메트릭 값에 적용되며, 메트릭이 조금만 변해도 스케일링이 일어나는 것을 막는다.
 io.k8s.api.autoscaling.v2.HPAScalingRules/policies:
 - 5ffff5af8c9bbe64 67: 스케일링 중에 사용할 수 있는 스케일링 정책의 목록이다.
   7bbd2703760e4604 3091db9f1da2bc08 A26: 설정하지 않으면 다음 기본값을 사용한다.
 - 5ffff5af8c9bbe64 67: 스케일링 중에 사용할 수 있는 스케일링 정책의 목록이다.
-  4423026354f91fb8 095846fbf2ae6de7 A42AAAA6A28: 정책을 하나 이상 지정해야 하며, 그렇지 않으면 HPAScalingRules는 유효하지 않은 것으로 간주되어 버려진다.
-- 5d3af91acacbf345 A71: '스케일 업: 15초 구간 안에서 파드 수를 두 배로 늘리거나 파드 4개만큼 변경할 수 있다.'
+  4423026354f91fb8 095846fbf2ae6de7 A42AAAA6A28: 정책을 하나 이상 지정해야 하며, 그렇지 않으면 HPAScalingRules는 유효하지 않은 것으로 간주되어 무시된다.
+- 5d3af91acacbf345 A71: '스케일 업: 15초 구간 안에서 파드 수를 두 배로 늘리거나 4개 늘릴 수 있다.'
 - 1bab614f8feaa1bb A44: '스케일 다운: 15초 구간 안에서 모든 파드를 제거할 수 있다.'
 io.k8s.api.autoscaling.v2.HPAScalingRules/selectPolicy:
 - 22a9e655f586e566 6A43: 사용할 정책을 지정한다.
@@ -122,11 +122,11 @@ io.k8s.api.autoscaling.v2.HPAScalingRules/tolerance:
 - 434b6ab7a83f2173 130: '현재 메트릭 값과 의도한 메트릭 값의 비율에 적용하는 허용 오차로, 이 오차 안에서는 의도한 레플리카 수를 업데이트하지 않는다(예: 1%는 0.01).'
   57184a5cf2f28a2e 76707583836bed48 A29: 0 이상이어야 한다.
   5151aa087055f6a0 a06b27af213d0731 A55: 설정하지 않으면 클러스터 전체의 기본 허용 오차(기본값 10%)가 적용된다.
-- fa4b43daea29b9b4 A64A106A10A1: 예를 들어 메모리 사용량 목표를 100Mi로, 스케일 다운과 스케일 업의 허용 오차를 각각 5%와 1%로 하여 오토스케일링을 구성하면, 실제 사용량이 95Mi 미만으로 떨어지거나 101Mi를 초과할 때 스케일링이 트리거된다.
+- fa4b43daea29b9b4 A64A106A10A1: 예를 들어 메모리 사용량 목표를 100Mi로, 스케일 다운과 스케일 업의 허용 오차를 각각 5%와 1%로 하여 오토스케일링을 구성하면, 실제 사용량이 95Mi 미만으로 떨어지거나 101Mi를 초과할 때 스케일링이 시작된다.
 - 98f01f4218d5dcc0 A30AAAA11A30: 베타 필드이며 HPAConfigurableTolerance 기능 게이트를 활성화해야 한다.
 - 58f1bb9bdf86ab91 A39AAAA11A19: 알파 필드이며 HPAConfigurableTolerance 기능 게이트를 활성화해야 한다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscaler:
-- b18c1b9dc8250b25 A9A2A164: HorizontalPodAutoscaler는 scale 하위 리소스를 구현한 리소스의 레플리카 수를 지정된 메트릭에 따라 자동으로 관리하는 수평 파드 오토스케일러의 구성이다.
+- b18c1b9dc8250b25 A9A2A164: HorizontalPodAutoscaler는 수평 파드 오토스케일러의 구성으로, 이 오토스케일러는 scale 하위 리소스를 구현한 리소스의 레플리카 수를 지정된 메트릭에 따라 자동으로 관리한다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscaler/spec:
 - 84a9768a3b0b2e36 52: 오토스케일러의 동작을 정의한 명세이다.
   d17bee13ef6161bb 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status.'
@@ -136,7 +136,7 @@ io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerBehavior:
 - 221404445c5c8cea A9A2A9A52A4A18A9A21: 대상의 스케일 업과 스케일 다운 동작을 구성한다(각각 scaleUp 필드와 scaleDown 필드).
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerBehavior/scaleDown:
 - ec73a687862bc24d 5A28A3: 스케일 다운 정책이다.
-  ba90ac5ab784294b ec89776ba3ef58d5 A47A86: 설정하지 않으면 기본적으로 300초의 안정화 구간을 두고 파드를 minReplicas개까지 스케일 다운할 수 있다(즉, 최근 300초 동안의 권장 값 중 가장 큰 값을 사용한다).
+  ba90ac5ab784294b ec89776ba3ef58d5 A47A86: 설정하지 않으면 기본적으로 300초의 안정화 구간을 두고 파드 수가 minReplicas가 될 때까지 스케일 다운할 수 있다(즉, 최근 300초 동안의 권장 값 중 가장 큰 값을 사용한다).
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerBehavior/scaleUp:
 - 4f0f5899c9f46b41 5A26A1: 스케일 업 정책이다.
   2945b34e1746ea54 d937a908f3c987d0 A35: 설정하지 않으면 기본값은 다음 중 더 큰 쪽이다.
@@ -158,7 +158,7 @@ io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerList:
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerList/items:
 - ebd8771e249e918d 46: 수평 파드 오토스케일러 오브젝트 목록이다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerSpec:
-- 004967a199f94423 A9A2A9A40A9A2A9: HorizontalPodAutoscaler의 의도한 기능을 정의한다.
+- 004967a199f94423 A9A2A9A40A9A2A9: HorizontalPodAutoscaler의 의도한 동작을 정의한다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerSpec/behavior:
 - 0956524963c26d70 53A4A18A9A21: 대상의 스케일 업과 스케일 다운 동작을 구성한다(각각 scaleUp 필드와 scaleDown 필드).
   ed69001b2746a4c3 dc0ad64cadd918e9 A17AAAA6A33: 설정하지 않으면 스케일 업과 스케일 다운에 기본 HPAScalingRules가 사용된다.
@@ -168,11 +168,11 @@ io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerSpec/maxReplicas:
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerSpec/metrics:
 - f1975f8201cb820d 126: 의도한 레플리카 수를 계산하는 데 사용할 메트릭의 명세이다(메트릭별로 계산한 레플리카 수 중 최댓값을 사용한다).
   d6ff7d2207fe10ba 9964e7fe62dce847 A115: 의도한 레플리카 수는 목표 값과 현재 값의 비율에 현재 파드 수를 곱하여 계산한다.
-  6e6952334c342f7e e139ebd84dc4cf3b A62: 따라서 사용하는 메트릭은 파드 수가 늘어나면 감소해야 하며, 그 반대도 마찬가지이다.
+  6e6952334c342f7e e139ebd84dc4cf3b A62: 따라서 사용하는 메트릭은 파드 수가 늘면 감소하고 파드 수가 줄면 증가해야 한다.
   2a5282d1acb937d3 641e4fb778c3b160 A85: 메트릭이 타입별로 어떻게 반응해야 하는지는 개별 메트릭 소스 타입을 참고한다.
   f093549db9a69f26 e730ba4c6534496d A41AAA11: 설정하지 않으면 기본 메트릭은 평균 CPU 사용률 80%이다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerSpec/minReplicas:
-- 546e149c3fce3869 3A76: 오토스케일러가 스케일 다운할 수 있는 레플리카 수의 하한이다.
+- 546e149c3fce3869 3A76: 오토스케일러가 스케일 다운할 때 유지해야 하는 최소 레플리카 수이다.
   38d21f5f0b789fda 2f6ffdfd321fc7a6 A14: 기본값은 파드 1개이다.
   f84045803893926f 842af72ae9bc69e6 3A41AAAA4A1A25A7A25: 알파 기능 게이트 HPAScaleToZero가 활성화되어 있고 Object 또는 External 메트릭이 적어도 하나 구성되어 있으면 minReplicas는 0일 수 있다.
   752e42166da652ca f1611237bc5fc788 A54: 사용 가능한 메트릭 값이 하나라도 있으면 스케일링은 계속 동작한다.
@@ -189,7 +189,7 @@ io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerStatus/currentReplicas:
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerStatus/desiredReplicas:
 - f099e85c7f787b2a 7A95: 이 오토스케일러가 관리하는 파드의 의도한 레플리카 수로, 오토스케일러가 마지막으로 계산한 값이다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerStatus/lastScaleTime:
-- d33074a62b055cf8 4A4A19A9A2A90: HorizontalPodAutoscaler가 파드 수를 마지막으로 스케일링한 시각이며, 오토스케일러가 파드 수의 변경 빈도를 제어하는 데 사용한다.
+- d33074a62b055cf8 4A4A19A9A2A90: HorizontalPodAutoscaler가 파드 수를 마지막으로 조정한 시각이며, 오토스케일러가 파드 수의 변경 빈도를 제어하는 데 사용한다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerStatus/observedGeneration:
 - 9069d1a6a541afbc 8A58: 이 오토스케일러가 가장 최근에 관측한 세대이다.
 io.k8s.api.autoscaling.v2.MetricIdentifier:
@@ -197,12 +197,12 @@ io.k8s.api.autoscaling.v2.MetricIdentifier:
 io.k8s.api.autoscaling.v2.MetricIdentifier/name:
 - 89f1ada0064a3ca5 29: 해당 메트릭의 이름이다.
 io.k8s.api.autoscaling.v2.MetricIdentifier/selector:
-- e8416ee48459e7d2 81A86A21A28: 해당 메트릭의 표준 쿠버네티스 레이블 셀렉터를 문자열로 인코딩한 것이다. 설정하면 메트릭의 범위를 더 구체적으로 지정하기 위해 메트릭 서버에 추가 파라미터로 전달된다. 설정하지 않으면 metricName만 사용하여 메트릭을 수집한다.
+- e8416ee48459e7d2 81A86A21A28: 해당 메트릭의 표준 쿠버네티스 레이블 셀렉터를 문자열로 인코딩한 것이다. 설정하면 메트릭 서버에 추가 파라미터로 전달되어 메트릭의 범위를 좁힌다. 설정하지 않으면 metricName만 사용하여 메트릭을 수집한다.
 io.k8s.api.autoscaling.v2.MetricSpec:
 - 09291940e0d6b4ae A5A91: 메트릭 하나를 기준으로 스케일링하는 방법을 지정한다(`type`과 그에 대응하는 필드 하나만 함께 설정해야 한다).
 io.k8s.api.autoscaling.v2.MetricSpec/containerResource:
-- d3b8ad524088474b 9A76A69AAA8: '현재 스케일링 대상의 각 파드에서 컨테이너 하나를 측정한 리소스 메트릭(예: CPU, 메모리)으로, 요청량과 한도에 지정하는 리소스처럼 쿠버네티스가 인식하는 메트릭을 가리킨다.'
-  74fdf292788fbd09 ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션에 더해 특별한 스케일링 옵션도 지원한다.
+- d3b8ad524088474b 9A76A69AAA8: 쿠버네티스가 인식하는 리소스 메트릭(요청량과 한도에 지정하는 CPU, 메모리 등)으로, 현재 스케일링 대상의 각 파드에 있는 특정 컨테이너에서 측정한다.
+  74fdf292788fbd09 ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션 외에 전용 스케일링 옵션도 지원한다.
 io.k8s.api.autoscaling.v2.MetricSpec/external:
 - 22b13b925534aed7 55A15: 쿠버네티스 오브젝트와 연관되지 않은 전역 메트릭을 가리킨다.
   cfb82cb0b7a91604 2311980c22fabedb A127AAA39: '클러스터 외부에서 실행되는 컴포넌트의 정보(예: 클라우드 메시징 서비스의 큐 길이, 클러스터 외부 로드 밸런서의 QPS)를 기준으로 오토스케일링할 수 있다.'
@@ -212,28 +212,28 @@ io.k8s.api.autoscaling.v2.MetricSpec/pods:
 - cc4bfad194353573 99: '현재 스케일링 대상의 파드별 메트릭(예: 초당 처리한 트랜잭션 수)을 가리킨다.'
   6b597a42faf2971c ef82ae3ff75cf186 A65: 값은 평균을 낸 후 목표 값과 비교한다.
 io.k8s.api.autoscaling.v2.MetricSpec/resource:
-- 3c05758981beadc6 77A51AAA8: '현재 스케일링 대상의 파드별 리소스 메트릭(예: CPU, 메모리)으로, 요청량과 한도에 지정하는 리소스처럼 쿠버네티스가 인식하는 메트릭을 가리킨다.'
-  518766fcf4cff2cc ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션에 더해 특별한 스케일링 옵션도 지원한다.
+- 3c05758981beadc6 77A51AAA8: 쿠버네티스가 인식하는 리소스 메트릭(요청량과 한도에 지정하는 CPU, 메모리 등)으로, 현재 스케일링 대상의 각 파드에서 측정한다.
+  518766fcf4cff2cc ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션 외에 전용 스케일링 옵션도 지원한다.
 io.k8s.api.autoscaling.v2.MetricSpec/type:
 - 278b4230b3938960 27: 메트릭 소스의 타입이다.
   40efed14695e379d 4977ac728aa49e73 A14A8A7A7A5A5A45: '"ContainerResource", "External", "Object", "Pods", "Resource" 중 하나여야 하며, 각각 오브젝트의 해당 필드에 대응한다.'
 io.k8s.api.autoscaling.v2.MetricStatus:
 - af92efadc60ee129 A5A45: 메트릭 하나를 마지막으로 읽었을 때의 상태이다.
 io.k8s.api.autoscaling.v2.MetricStatus/containerResource:
-- 9b66c48cbe898987 86A69AAA8: '현재 스케일링 대상의 각 파드에서 컨테이너 하나를 측정한 리소스 메트릭(예: CPU, 메모리)으로, 요청량과 한도에 지정하는 리소스처럼 쿠버네티스가 인식하는 메트릭을 가리킨다.'
-  fe19037a4e82f2b4 ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션에 더해 특별한 스케일링 옵션도 지원한다.
-- 00e8ecea3b7628bf 9A76A69AAA8: '현재 스케일링 대상의 각 파드에서 컨테이너 하나를 측정한 리소스 메트릭(예: CPU, 메모리)으로, 요청량과 한도에 지정하는 리소스처럼 쿠버네티스가 인식하는 메트릭을 가리킨다.'
-  43c177369ab6f1bf ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션에 더해 특별한 스케일링 옵션도 지원한다.
+- 9b66c48cbe898987 86A69AAA8: 쿠버네티스가 인식하는 리소스 메트릭(요청량과 한도에 지정하는 CPU, 메모리 등)으로, 현재 스케일링 대상의 각 파드에 있는 특정 컨테이너에서 측정한다.
+  fe19037a4e82f2b4 ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션 외에 전용 스케일링 옵션도 지원한다.
+- 00e8ecea3b7628bf 9A76A69AAA8: 쿠버네티스가 인식하는 리소스 메트릭(요청량과 한도에 지정하는 CPU, 메모리 등)으로, 현재 스케일링 대상의 각 파드에 있는 특정 컨테이너에서 측정한다.
+  43c177369ab6f1bf ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션 외에 전용 스케일링 옵션도 지원한다.
 io.k8s.api.autoscaling.v2.MetricStatus/type:
 - 278b4230b3938960 27: 메트릭 소스의 타입이다.
   8b025e7a48c9baf2 d0dbc1c1179e95dd A12A8A7A7A5A5A49: '"ContainerResource", "External", "Object", "Pods", "Resource" 중 하나이며, 각각 오브젝트의 해당 필드에 대응한다.'
 io.k8s.api.autoscaling.v2.MetricTarget:
 - 8a9dea491c9d8084 A5A75: 특정 메트릭의 목표 값, 목표 평균값 또는 목표 평균 사용률을 정의한다.
 io.k8s.api.autoscaling.v2.MetricTarget/averageUtilization:
-- e6c38288668a0798 7A144: 관련된 모든 파드에 걸친 리소스 메트릭의 목표 평균값이며, 파드의 리소스 요청량 대비 백분율로 나타낸다.
+- e6c38288668a0798 7A144: 관련 파드 전체의 리소스 메트릭 평균에 적용할 목표 값이며, 파드의 리소스 요청량 대비 백분율로 나타낸다.
   ad5df343d4d959d1 e824de9381c80790 A20A23: 현재는 Resource 메트릭 소스 타입에만 유효하다.
 io.k8s.api.autoscaling.v2.MetricTarget/averageValue:
-- 8e553c54f07af717 7A75: 관련된 모든 파드에 걸친 메트릭의 목표 평균값(수량)이다.
+- 8e553c54f07af717 7A75: 관련 파드 전체의 메트릭 평균에 적용할 목표 값(수량)이다.
 io.k8s.api.autoscaling.v2.MetricTarget/type:
 - 80d0952edc525e12 36A10A6A6A4: 메트릭 타입이 Utilization, Value, AverageValue 중 무엇인지 나타낸다.
 io.k8s.api.autoscaling.v2.MetricTarget/value:
@@ -259,10 +259,10 @@ io.k8s.api.autoscaling.v2.PodsMetricSource:
 io.k8s.api.autoscaling.v2.PodsMetricStatus:
 - ecc32d34f567b661 A3A5A118: '현재 스케일링 대상의 파드별 메트릭(예: 초당 처리한 트랜잭션 수)의 현재 값을 나타낸다.'
 io.k8s.api.autoscaling.v2.ResourceMetricSource:
-- 7e9c023c6331d101 A7A5A48A81AAA8: '요청량과 한도에 지정하는 리소스처럼 쿠버네티스가 인식하는 리소스 메트릭(예: CPU, 메모리)을 현재 스케일링 대상의 파드별로 측정하여 스케일링하는 방법을 나타낸다.'
+- 7e9c023c6331d101 A7A5A48A81AAA8: 쿠버네티스가 인식하는 리소스 메트릭(요청량과 한도에 지정하는 CPU, 메모리 등)을 현재 스케일링 대상의 각 파드에서 측정하고, 이를 기준으로 스케일링하는 방법을 나타낸다.
   37b6a1d633c4a222 ee09641cf0548fad A60: 값은 평균을 낸 후 목표와 비교한다.
-  9b82e25bd62351d7 ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션에 더해 특별한 스케일링 옵션도 지원한다.
+  9b82e25bd62351d7 ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션 외에 전용 스케일링 옵션도 지원한다.
   86899ac68dd2f9b1 b08914fdd367cdf2 A27: '"target" 타입은 하나만 설정해야 한다.'
 io.k8s.api.autoscaling.v2.ResourceMetricStatus:
-- 948c6350e249e28e A7A5A53A81AAA8: '요청량과 한도에 지정하는 리소스처럼 쿠버네티스가 인식하는 리소스 메트릭(예: CPU, 메모리)을 현재 스케일링 대상의 파드별로 측정한 현재 값이다.'
-  4cc49775ac7e4cef ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션에 더해 특별한 스케일링 옵션도 지원한다.
+- 948c6350e249e28e A7A5A53A81AAA8: 쿠버네티스가 인식하는 리소스 메트릭(요청량과 한도에 지정하는 CPU, 메모리 등)의 현재 값으로, 현재 스케일링 대상의 각 파드에서 측정한다.
+  4cc49775ac7e4cef ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션 외에 전용 스케일링 옵션도 지원한다.

@@ -33,7 +33,7 @@ io.k8s.api.batch.v1.CronJobSpec/schedule:
 - 628b0cc293457253 A12A35A3: Cron 형식의 스케줄이다(https://en.wikipedia.org/wiki/Cron 참고).
 io.k8s.api.batch.v1.CronJobSpec/startingDeadlineSeconds:
 - ded1f1593f7c760b A76: '선택 사항: 어떤 이유로든 예정된 시각을 놓친 잡을 시작할 수 있는 기한(초)이다.'
-  87cb09aa9bb16a8c 049a571cad208bb6 A44: 놓친 잡 실행은 실패한 것으로 집계된다.
+  87cb09aa9bb16a8c 049a571cad208bb6 A44: 실행 시기를 놓친 잡은 실패한 것으로 집계된다.
 io.k8s.api.batch.v1.CronJobSpec/successfulJobsHistoryLimit:
 - 6c75ae3019ef0bb1 A40: 성공으로 끝난 잡의 보존 개수이다.
   7d883a8fae93f102 32ece9309e362e6a A28: 값은 음이 아닌 정수여야 한다.
@@ -44,9 +44,9 @@ io.k8s.api.batch.v1.CronJobSpec/suspend:
 io.k8s.api.batch.v1.CronJobSpec/timeZone:
 - 1e08f323fbc08c74 A59A24: 지정한 스케줄의 시간대 이름이다(https://en.wikipedia.org/wiki/List_of_tz_database_time_zones 참고).
   b3ab44dba03e37ab e9689e6daf69ef1a A74: 지정하지 않으면 기본값은 kube-controller-manager 프로세스의 시간대이다.
-  bf92255aeb7699ff 7df34585a7337d07 A91AAA12A3A50: 유효한 시간대 이름의 집합과 시간대 오프셋은 크론잡 검증 시에는 API 서버가, 실행 시에는 컨트롤러 매니저가 시스템 전역 시간대 데이터베이스에서 로드한다.
+  bf92255aeb7699ff 7df34585a7337d07 A91AAA12A3A50: 크론잡을 검증할 때는 API 서버가, 실행할 때는 컨트롤러 매니저가 시스템 전역 시간대 데이터베이스에서 유효한 시간대 이름의 집합과 시간대 오프셋을 로드한다.
   1aada221c20bf23e 77c324b7810c8443 A80: 시스템 전역 시간대 데이터베이스를 찾을 수 없으면 번들로 포함된 데이터베이스를 대신 사용한다.
-  1a7056197e3d84e9 4bcc810f06882234 A50A3A70A41A6A3A3: 크론잡의 수명 중에 또는 호스트 구성 변경으로 인해 시간대 이름이 유효하지 않게 되면, 컨트롤러는 새 잡 생성을 중지하고 사유가 UnknownTimeZone인 시스템 이벤트를 생성한다.
+  1a7056197e3d84e9 4bcc810f06882234 A50A3A70A41A6A3A3: 크론잡이 존재하는 동안 시간대 이름이 유효하지 않게 되거나 호스트 구성이 바뀌어 그렇게 되면, 컨트롤러는 새 잡 생성을 중지하고 사유가 UnknownTimeZone인 시스템 이벤트를 생성한다.
   39545df268c2bc8f 7682821a2f2fd9e8 A92: 자세한 내용은 https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#time-zones 문서를 참고한다.
 io.k8s.api.batch.v1.CronJobStatus:
 - 2bd63766c342498c A3A2A40: 크론잡의 현재 상태를 나타낸다.
@@ -75,29 +75,29 @@ io.k8s.api.batch.v1.JobList:
 io.k8s.api.batch.v1.JobList/items:
 - ceb0eb58ceabdd2a 16A3: 잡 목록이다.
 io.k8s.api.batch.v1.JobSchedulingConfiguration:
-- d21c3cfc9f368cc3 A2A9A68: 재사용할 수 있는 워크로드 인식 스케줄링 구성 요소를 조합한다.
+- d21c3cfc9f368cc3 A2A9A68: 워크로드 인식 스케줄링의 재사용 가능한 구성 요소를 조합한 것이다.
 io.k8s.api.batch.v1.JobSchedulingConfiguration/disruptionMode:
-- 2dfe6151296193db A9A27A21: 잡의 파드를 중단할 수 있는 모드를 정의한다.
+- 2dfe6151296193db A9A27A21: 잡의 파드를 어떤 모드로 중단할 수 있는지 정의한다.
   dfbe52bbcaef35e4 58d7305b119278a9 A4A5A2: Single, All 중 하나이다.
-  740d3601570a9fee 2a2912cee7b4929f A89: 생성 후에는 변경할 수 없으므로, 이 필드를 추가하거나 제거할 수 없고 선택한 모드도 바꿀 수 없다.
+  740d3601570a9fee 2a2912cee7b4929f A89: 생성 후에는 이 필드를 변경할 수 없다(필드를 추가하거나 제거할 수 없고 선택한 모드도 바꿀 수 없다).
 io.k8s.api.batch.v1.JobSchedulingConfiguration/resourceClaims:
 - 0748c69d3368be1e A7A17A7A21A8A2: 잡의 파드가 서로 공유할 수 있는 리소스클레임을 정의한다.
-  be46b1537d5f2ab1 0a9f4145baa21297 A32A2A34A3A7A19A2A17: 파드는 파드그룹의 클레임과 정확히 일치하는 클레임을 자신의 Spec.ResourceClaims에 정의하여, 파드그룹의 클레임에 할당된 디바이스를 사용한다.
+  be46b1537d5f2ab1 0a9f4145baa21297 A32A2A34A3A7A19A2A17: 파드그룹의 클레임에 할당된 디바이스를 파드에서 사용하려면, 그와 정확히 일치하는 클레임을 파드의 Spec.ResourceClaims에 정의한다.
   fadc1dae9d9d0065 7fe6507617ace9c1 A43A7A6A7A4A7: 두 클레임은 이름이 같아야 하고 같은 리소스클레임 또는 리소스클레임템플릿을 참조해야 한다.
   0080c169d098f10f 68995d1b01d32a87 A49A2A4: 클레임은 최대 4개까지 설정할 수 있으며, 이는 생성되는 파드그룹의 한도와 같다.
-  4be76e4ec51d5229 e6b36118cc1a1b50 A73: 생성 후에는 이 목록을 변경할 수 없으므로, 항목을 추가하거나 제거하거나 수정할 수 없다.
+  4be76e4ec51d5229 e6b36118cc1a1b50 A73: 생성 후에는 이 목록을 변경할 수 없다(항목 추가, 제거, 수정 모두 불가).
 io.k8s.api.batch.v1.JobSchedulingConfiguration/schedulingConstraints:
 - c15105fb511cdeb8 A9A54A7: '잡의 파드에 적용할 스케줄링 제약 조건(예: 토폴로지)을 정의한다.'
   a18140796a7197ce baeb5e87c393e47c A32: 이 필드는 생성 후에 변경할 수 없다.
 io.k8s.api.batch.v1.JobSchedulingConfiguration/schedulingPolicy:
 - b896dc18223fffa2 A9A38A2: 이 잡의 스케줄링 정책을 정의한다.
   e0a0b75d940132ed a4f344027c719ae2 A11A6A12: Basic과 Gang 중 정확히 하나를 설정해야 한다.
-  3a0cb4cc8c56107e a55f925c4be1f452 A63: 생성 후에는 이 필드를 변경할 수 없으므로, 정책을 추가하거나 제거할 수 없다.
-  6663433db0ba3392 7b763e73de6dc846 A69A12A16: 정책의 종류(basic/gang)는 직접 작성한 검증 로직으로 고정되며, schedulingPolicy.gang.minCount만 변경할 수 있다.
+  3a0cb4cc8c56107e a55f925c4be1f452 A63: 생성 후에는 이 필드를 변경할 수 없다(정책 추가와 제거 모두 불가).
+  6663433db0ba3392 7b763e73de6dc846 A69A12A16: 정책의 종류(basic/gang)는 별도로 작성된 검증 로직이 변경을 막으며, schedulingPolicy.gang.minCount만 변경할 수 있다.
 io.k8s.api.batch.v1.JobSpec:
 - ee8b5218f36a5855 A2A42: 잡의 실행 방식을 정의한다.
 io.k8s.api.batch.v1.JobSpec/activeDeadlineSeconds:
-- dcc98245ff4d5bdb A46A95: 시스템이 잡의 종료를 시도하기 전까지 잡이 계속 액티브 상태로 있을 수 있는 기간(startTime 기준, 초)을 지정하며, 값은 양의 정수여야 한다.
+- dcc98245ff4d5bdb A46A95: 잡이 startTime부터 계속 액티브 상태로 있을 수 있는 기간(초, 양의 정수만 허용)으로, 이 기간이 지나면 시스템이 잡의 종료를 시도한다.
   4fe2cae5c05609ee a1a536433e48fc55 A2A88A16: 잡이 생성 시점에 또는 업데이트로 일시 중지되면 이 타이머는 사실상 멈추고, 잡이 재개될 때 재설정된다.
 io.k8s.api.batch.v1.JobSpec/backoffLimit:
 - f5ed5eee44d893c5 A52: 이 잡을 실패로 표시하기 전까지의 재시도 횟수를 지정한다.
@@ -106,12 +106,12 @@ io.k8s.api.batch.v1.JobSpec/backoffLimit:
 - f5ed5eee44d893c5 A52: 이 잡을 실패로 표시하기 전까지의 재시도 횟수를 지정한다.
   fc92845a9badd86d e79cb4a7f60d2471 A9: 기본값은 6이다.
 io.k8s.api.batch.v1.JobSpec/backoffLimitPerIndex:
-- 001a600a346a7df5 A80: 인덱스를 실패로 표시하기 전까지 그 인덱스 안에서 재시도할 수 있는 횟수의 한도를 지정한다.
-  fb71a7937a8aaeae c387891c24450324 A99: 활성화하면 인덱스별 실패 횟수가 파드의 batch.kubernetes.io/job-index-failure-count 어노테이션에 보관된다.
+- 001a600a346a7df5 A80: 인덱스별 재시도 횟수의 한도로, 이를 넘으면 그 인덱스는 실패로 표시된다.
+  fb71a7937a8aaeae c387891c24450324 A99: 활성화하면 인덱스별 실패 횟수가 파드의 batch.kubernetes.io/job-index-failure-count 어노테이션에 기록된다.
   0f58d72e4ee5b62c 11dc148952516f47 A17A13A3A12A18A4: 잡의 completionMode가 Indexed이고 파드의 재시작 정책이 Never인 경우에만 설정할 수 있다.
   5d738a5f3d28e138 6f9af0fbc0293aec A18: 이 필드는 변경할 수 없다.
-- 001a600a346a7df5 A80: 인덱스를 실패로 표시하기 전까지 그 인덱스 안에서 재시도할 수 있는 횟수의 한도를 지정한다.
-  fb71a7937a8aaeae c387891c24450324 A99: 활성화하면 인덱스별 실패 횟수가 파드의 batch.kubernetes.io/job-index-failure-count 어노테이션에 보관된다.
+- 001a600a346a7df5 A80: 인덱스별 재시도 횟수의 한도로, 이를 넘으면 그 인덱스는 실패로 표시된다.
+  fb71a7937a8aaeae c387891c24450324 A99: 활성화하면 인덱스별 실패 횟수가 파드의 batch.kubernetes.io/job-index-failure-count 어노테이션에 기록된다.
   0f58d72e4ee5b62c 11dc148952516f47 A17A13A3A12A18A4: 잡의 completionMode가 Indexed이고 파드의 재시작 정책이 Never인 경우에만 설정할 수 있다.
   5d738a5f3d28e138 6f9af0fbc0293aec A18: 이 필드는 변경할 수 없다.
   ddafbd059b63627c 3ed75ea74817910f A19: 베타 필드이다.
@@ -120,19 +120,19 @@ io.k8s.api.batch.v1.JobSpec/completionMode:
 - aeaa56c1deed01e4 10A15A23: 파드의 완료를 추적하는 방법을 지정한다.
   2e7477c26f8a0758 5107a04a3d41f466 A6A2A15A6: '`NonIndexed`(기본값) 또는 `Indexed`이다.'
 - 9a743003e97c6a1b A2A18A75A3: '`NonIndexed`에서는 성공적으로 완료된 파드가 .spec.completions개가 되면 잡이 완료된 것으로 간주된다.'
-  0ee6b260194000d3 654cec5548af22d8 A3A35: 각 파드의 완료는 서로 동등하다.
+  0ee6b260194000d3 654cec5548af22d8 A3A35: 어느 파드가 완료되든 똑같이 취급한다.
 - 5cc81f8d1c1199be A18A6A112: '`Indexed`에서는 잡의 각 파드에 0부터 (.spec.completions - 1)까지의 완료 인덱스가 부여되며, 이 인덱스는 batch.kubernetes.io/job-completion-index 어노테이션에서 확인할 수 있다.'
   fe6faaa3a6321743 a150b7a06e7f36f3 A2A57A14: 인덱스마다 성공적으로 완료된 파드가 하나씩 있으면 잡이 완료된 것으로 간주된다.
   30f873a30389d4d6 18d5b90ad683973f A10A77: 값이 `Indexed`이면 .spec.completions를 지정해야 하고 `.spec.parallelism`은 10^5 이하여야 한다.
   2d9cfd1f8a6027c0 ccc8ed8111f4da95 A9A2A45A34: 또한 파드 이름은 `$(job-name)-$(index)-$(random-string)` 형식이 되고, 파드 호스트네임은 `$(job-name)-$(index)` 형식이 된다.
 - d66ccac8f0ddfba7 A39: 앞으로 완료 모드가 더 추가될 수 있다.
-  2024ff2bf11ddf76 58c3221a7eebb31a A4A122A2: 업그레이드 중의 버전 차이(skew) 등으로 잡 컨트롤러가 인식하지 못하는 모드를 만나면, 컨트롤러는 그 잡의 업데이트를 건너뛴다.
+  2024ff2bf11ddf76 58c3221a7eebb31a A4A122A2: 잡 컨트롤러는 모드를 인식하지 못하면(업그레이드 중 버전 차이(skew) 때문에 생길 수 있다) 그 잡의 업데이트를 건너뛴다.
 - ebb90cbe6b776b45 3A16: 잡 완료 모드이다.
   800102a607ba9622 00da5ab1f1971347 A12A6A53: 이 모드에서는 잡의 각 파드에 0부터 (.spec.completions - 1)까지의 완료 인덱스가 부여된다.
   a96fd8792f4a2182 742470ba85c663c7 A2A27A33: 완료 인덱스마다 파드가 하나씩 완료되면 잡이 완료된 것으로 간주된다.
 - ebb90cbe6b776b45 3A16: 잡 완료 모드이다.
   8928b4d790f74fa0 7abcda30687c8160 A12A75A3: 이 모드에서는 성공적으로 완료된 파드가 .spec.completions개가 되면 잡이 완료된 것으로 간주된다.
-  b27028969408f7ac aa6bdaca73feeab1 A37: 파드의 완료는 서로 동등하다.
+  b27028969408f7ac aa6bdaca73feeab1 A37: 어느 파드가 완료되든 똑같이 취급한다.
 io.k8s.api.batch.v1.JobSpec/completions:
 - d49a791366a753da A71: 잡을 실행할 때 성공적으로 끝나야 하는 파드 수를 지정한다.
   a4c9a8c052541fda b27880a93628666f A107: null로 설정하면 파드가 하나라도 성공할 때 모든 파드가 성공한 것으로 보며, parallelism에는 임의의 양수를 지정할 수 있다.
@@ -146,38 +146,38 @@ io.k8s.api.batch.v1.JobSpec/managedBy:
   da2792f5fb3b8e60 52e8470cdc459f83 A29: 값은 63자를 초과할 수 없다.
   af7bb32bdb1ec8f3 b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 - 3ed75ea74817910f A19: 베타 필드이다.
-  08f28f869da08f8f 00ecf5a5e8517a40 A55A2A6A26: 잡 컨트롤러는 JobManagedBy 기능 게이트가 활성화되어 있을 때(기본적으로 활성화됨) 이 필드의 설정을 받아들인다.
+  08f28f869da08f8f 00ecf5a5e8517a40 A55A2A6A26: 잡 컨트롤러는 JobManagedBy 기능 게이트가 활성화되어 있을 때(기본적으로 활성화됨) 이 필드의 설정을 허용한다.
 io.k8s.api.batch.v1.JobSpec/manualSelector:
 - 00c64978f4edc2fe 6A51: 파드 레이블과 파드 셀렉터의 생성을 제어한다.
-  da825641d6c6b719 8d206a475194add2 A10A46: 동작을 확실히 이해하지 못했다면 `manualSelector`를 설정하지 않는다.
+  da825641d6c6b719 8d206a475194add2 A10A46: '`manualSelector`는 그 동작을 확실히 아는 경우가 아니면 설정하지 않는다.'
   9de89dda89a3ae38 019c25f63df5eb1f A86: false이거나 설정하지 않으면 시스템이 이 잡에 고유한 레이블을 골라 파드 템플릿에 추가한다.
-  2016332f719a3824 d25742deae51ec8b A73: true이면 고유한 레이블을 고르고 셀렉터를 지정할 책임이 사용자에게 있다.
-  c771f9f7dcbaeafb ec4937280eb18412 A70: 고유한 레이블을 고르지 못하면 이 잡과 다른 잡이 올바르게 동작하지 않을 수 있다.
+  2016332f719a3824 d25742deae51ec8b A73: true이면 사용자가 직접 고유한 레이블을 고르고 셀렉터를 지정해야 한다.
+  c771f9f7dcbaeafb ec4937280eb18412 A70: 레이블이 고유하지 않으면 이 잡과 다른 잡이 올바르게 동작하지 않을 수 있다.
   ac88581a1daea479 c43ac58a0f10d1e3 A6A14A57AAA: 다만 이전의 `extensions/v1beta1` API로 생성된 잡에서는 `manualSelector=true`로 되어 있을 수 있다.
   3ff575811d6a9d7c fdd1e4b3a85b7eb8 A103: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/#specifying-your-own-pod-selector'
 io.k8s.api.batch.v1.JobSpec/maxFailedIndexes:
-- 0855682397f4683a A55A21A4A2A9: backoffLimitPerIndex가 설정된 경우, 잡을 실패로 표시하기 전까지 실패해도 되는 인덱스의 최대 개수를 지정한다.
+- 0855682397f4683a A55A21A4A2A9: backoffLimitPerIndex가 설정된 경우, 잡을 실패로 표시하기 전까지 허용할 실패 인덱스의 최대 개수를 지정한다.
   033c076580609990 d2677398e74ff69b A53A12A32: 실패한 인덱스 수가 이 값을 초과하면 잡 전체가 Failed로 표시되고 실행이 종료된다.
-  494467a216539f7c f107f419792b82b2 A72A7A11: null로 두면 잡은 모든 인덱스를 계속 실행하며 `Complete` 잡 컨디션으로 표시된다.
+  494467a216539f7c f107f419792b82b2 A72A7A11: null로 두면 모든 인덱스가 계속 실행되며 잡에 `Complete` 컨디션이 설정된다.
   72b7a4441ec046c5 6184321cc48fa1ca A30A4A2A9: backoffLimitPerIndex가 설정된 경우에만 지정할 수 있다.
   7ed87baf9c423b8e 6762ef4d9fd5a2a2 A27: null 또는 completions 이하의 값을 지정할 수 있다.
   cd46522df3dbafc6 31817fb734a83def A65: completions가 10^5보다 크면 필수이며 10^4 이하여야 한다.
-- 0855682397f4683a A55A21A4A2A9: backoffLimitPerIndex가 설정된 경우, 잡을 실패로 표시하기 전까지 실패해도 되는 인덱스의 최대 개수를 지정한다.
+- 0855682397f4683a A55A21A4A2A9: backoffLimitPerIndex가 설정된 경우, 잡을 실패로 표시하기 전까지 허용할 실패 인덱스의 최대 개수를 지정한다.
   033c076580609990 d2677398e74ff69b A53A12A32: 실패한 인덱스 수가 이 값을 초과하면 잡 전체가 Failed로 표시되고 실행이 종료된다.
-  494467a216539f7c f107f419792b82b2 A72A7A11: null로 두면 잡은 모든 인덱스를 계속 실행하며 `Complete` 잡 컨디션으로 표시된다.
+  494467a216539f7c f107f419792b82b2 A72A7A11: null로 두면 모든 인덱스가 계속 실행되며 잡에 `Complete` 컨디션이 설정된다.
   72b7a4441ec046c5 6184321cc48fa1ca A30A4A2A9: backoffLimitPerIndex가 설정된 경우에만 지정할 수 있다.
   7ed87baf9c423b8e 6762ef4d9fd5a2a2 A27: null 또는 completions 이하의 값을 지정할 수 있다.
   cd46522df3dbafc6 31817fb734a83def A65: completions가 10^5보다 크면 필수이며 10^4 이하여야 한다.
   bac68f934b4c725d 3ed75ea74817910f A19: 베타 필드이다.
   77262b5004bda3db fe3d45af1d512ca8 A17A2A6A4A2A40: '`JobBackoffLimitPerIndex` 기능 게이트가 활성화되어 있으면 사용할 수 있다(기본적으로 활성화됨).'
 io.k8s.api.batch.v1.JobSpec/parallelism:
-- c17b847edca3f436 A66: 잡이 동시에 실행할 파드의 최대 개수를 지정한다.
+- c17b847edca3f436 A66: 잡이 동시에 실행할 파드의 의도한 최대 개수를 지정한다.
   961c105ee3c053c9 4a999f3bcae4964b A159: ((.spec.completions - .status.successful) < .spec.parallelism)인 경우, 즉 남은 작업이 최대 병렬 처리 수보다 적은 경우에는 안정 상태에서 실제로 실행되는 파드 수가 이 값보다 적다.
   f61c6342c81627af a76beb9eaa400c7f A75: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/controllers/jobs-run-to-completion/'
 io.k8s.api.batch.v1.JobSpec/podFailurePolicy:
 - ce64b0101cfb9d68 A37: 실패한 파드를 처리하는 정책을 지정한다.
-  de82c23696511625 a57b0fceb9231238 A103: 구체적으로는 액션과 각 액션을 수행하기 위해 충족해야 하는 조건을 지정할 수 있다.
-  4850f28fe31730b1 225737818647868b A136A4: 비어 있으면 기본 동작이 적용되어, 실패한 파드의 카운터(잡의 .status.failed 필드)가 증가하고 backoffLimit과 비교된다.
+  de82c23696511625 a57b0fceb9231238 A103: 구체적으로는 여러 액션과, 각 액션을 수행하려면 충족해야 하는 조건을 지정할 수 있다.
+  4850f28fe31730b1 225737818647868b A136A4: 비어 있으면 기본 동작에 따라 실패한 파드의 카운터(잡의 .status.failed 필드)를 올린 뒤 그 값을 backoffLimit과 비교한다.
   a61321b7dfa6da30 313f61769f082dd1 A44A5A1A6: 이 필드는 restartPolicy=OnFailure와 함께 사용할 수 없다.
 io.k8s.api.batch.v1.JobSpec/podReplacementPolicy:
 - 98a9e7b1ff08ecee 3A10A37A3: 교체 파드를 언제 생성할지 지정한다.
@@ -195,17 +195,17 @@ io.k8s.api.batch.v1.JobSpec/podReplacementPolicy:
 - a486801b3454fcb9 65A16: 파드가 종료 중이거나(metadata.deletionTimestamp가 있음) 실패하면 파드를 다시 생성한다.
 io.k8s.api.batch.v1.JobSpec/scheduling:
 - 04d22c1c16b0a067 20A12A29A2: 이 잡의 워크로드 인식 스케줄링 구성을 정의한다.
-  08031dd4291b2795 73f7a98697efa690 A103: 설정하면 스케줄링 정책(basic 또는 gang), 토폴로지 제약 조건, 중단 모드, 공유 리소스클레임을 지정한다.
+  08031dd4291b2795 73f7a98697efa690 A103: 이 필드로 스케줄링 정책(basic 또는 gang), 토폴로지 제약 조건, 중단 모드, 공유 리소스클레임을 지정할 수 있다.
   0419b3faeba73fa6 5ebefa8289b0b406 A13A76: 생략하면 기본값으로 basic 스케줄링 정책이 적용되어, 표준 방식대로 파드를 하나씩 스케줄링한다.
   35931f1f538977ef 381687978813c9af A34A7A3A13: 알파 필드이며 WorkloadWithJob 기능 게이트를 활성화해야 한다.
-  809e625bc7e3bfc0 d2c2aae924cd5059 A64A29: 이 필드는 설정 여부를 포함하여 변경할 수 없으며, 생성 후에는 policy.gang.minCount만 변경할 수 있다.
+  809e625bc7e3bfc0 d2c2aae924cd5059 A64A29: 생성 후에는 policy.gang.minCount 외에 어떤 값도 변경할 수 없으며, 이 필드를 추가하거나 제거할 수도 없다.
 io.k8s.api.batch.v1.JobSpec/selector:
 - 44a07a07e638f985 A44: 파드를 선택하는 레이블 쿼리로, 선택된 파드의 수가 잡의 파드 수와 일치해야 한다.
   f2232b724be65089 ffdef6313e7a66ed A35: 보통은 시스템이 이 필드를 대신 설정한다.
   65cf0b96d7b7ca7a 29fd5591c690d415 A82: '자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors'
 io.k8s.api.batch.v1.JobSpec/successPolicy:
-- bee5759dbd818f77 7A30A26: 잡을 언제 성공으로 선언할 수 있는지 정하는 정책이다.
-  2959e78ee81a5ad8 1eec426faa388b8f A34A77: 비어 있으면 기본 동작이 적용되어, 성공한 파드 수가 completions와 같을 때만 잡이 성공으로 선언된다.
+- bee5759dbd818f77 7A30A26: 잡을 언제 성공으로 판정할 수 있는지 정하는 정책이다.
+  2959e78ee81a5ad8 1eec426faa388b8f A34A77: 비어 있으면 기본 동작이 적용되어, 성공한 파드 수가 completions와 같을 때만 잡이 성공으로 판정된다.
   d928ebf6affb1d9b 0fd6e1de8d520826 A57A6A3: 이 필드는 일단 지정하면 변경할 수 없으며, Indexed 잡에서만 동작한다.
   dc1f8c07449efd7c 3c307b3897059ae9 A6A10A6A34: 잡이 SuccessPolicy를 충족하면 남아 있는 파드는 종료된다.
 - 3ed75ea74817910f A19: 베타 필드이다.
@@ -224,7 +224,7 @@ io.k8s.api.batch.v1.JobSpec/template:
 io.k8s.api.batch.v1.JobSpec/ttlSecondsAfterFinished:
 - 507ffedb69a17b61 3A6A4A27A32A9A5: 실행이 끝난(Complete 또는 Failed) 잡의 수명을 제한한다.
   d30e4cd9f412bfc0 fece95b1bc90f7dd A18A6A4A15A46: 이 필드를 설정한 잡은 끝난 후 ttlSecondsAfterFinished가 지나면 자동 삭제 대상이 된다.
-  8c22369dbd85ce51 e3f0413c5ab7d9dd A6A63: '잡을 삭제할 때도 라이프사이클 보장(예: 파이널라이저)은 지켜진다.'
+  8c22369dbd85ce51 e3f0413c5ab7d9dd A6A63: '잡을 삭제할 때도 라이프사이클에서 보장하는 절차(예: 파이널라이저)는 그대로 따른다.'
   63eb0c645a1a07df 038dace8eb720fea A20A28: 이 필드를 설정하지 않으면 잡은 자동으로 삭제되지 않는다.
   8602646ce75360c0 f843d487780f9c12 A24A54: 이 필드를 0으로 설정하면 잡은 끝난 직후 삭제 대상이 된다.
 io.k8s.api.batch.v1.JobStatus/active:
@@ -238,7 +238,7 @@ io.k8s.api.batch.v1.JobStatus/completedIndexes:
   d9e76df581a7f01d c1473adce313ed67 A56: 예를 들어 완료된 인덱스가 1, 3, 4, 5, 7이면 "1,3-5,7"로 표현된다.
 io.k8s.api.batch.v1.JobStatus/completionTime:
 - 81e5d642992bbd61 A35: 잡이 완료된 시각을 나타낸다.
-  6ad573d7d637d763 053eb2fdb09fde76 A67: 서로 다른 작업 사이에서 실제 선후 관계대로 설정된다는 보장은 없다.
+  6ad573d7d637d763 053eb2fdb09fde76 A67: 이 시각이 여러 작업의 실제 선후 관계와 일치한다는 보장은 없다.
   c86645559fb1a1e2 4e44f637796ea2d9 A16AAA11AAA: RFC3339 형식으로 표현되며 UTC 기준이다.
   9857893914aa8adb 3b253d708d75641d A62: 완료 시각은 잡이 성공적으로 끝날 때에만 설정된다.
   9a57e019f4b7c94e 740f20585c842083 A31: 값은 업데이트하거나 제거할 수 없다.
@@ -305,7 +305,7 @@ io.k8s.api.batch.v1.PodFailurePolicy/rules:
 - fe75dbbd38face59 A27: 파드 실패 정책 규칙의 목록이다.
   14a2f5b46dd06e60 0ef0e53718898971 A26: 규칙은 순서대로 평가된다.
   cd450fddc119fea7 56d4ad2cb7085761 A16A41: 파드 실패와 일치하는 규칙이 나오면 나머지 규칙은 무시된다.
-  116c4c74a7791a93 3323986bedca3805 A19A101A4: 파드 실패와 일치하는 규칙이 없으면 기본 처리가 적용되어, 파드 실패 카운터가 증가하고 backoffLimit과 비교된다.
+  116c4c74a7791a93 3323986bedca3805 A19A101A4: 파드 실패와 일치하는 규칙이 없으면 기본 동작에 따라 파드 실패 카운터를 올린 뒤 그 값을 backoffLimit과 비교한다.
   e684a7b11bb26c95 1cb745089eae1183 A23: 요소는 최대 20개까지 허용된다.
 io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement:
 - ee647a32d0032557 A2A6A5A1A3A4A82: 실패한 파드를 컨테이너 종료 코드에 따라 처리하기 위한 요구 사항을 정의한다.
@@ -322,7 +322,7 @@ io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/operator:
 - 2c4f8083b991c608 A125A35: 'In: 컨테이너 종료 코드(''containerName'' 필드로 제한하지 않았고 컨테이너가 여럿이면 코드도 여러 개일 수 있다) 중 적어도 하나가 지정된 값의 집합에 있으면 요구 사항이 충족된다.'
 - e249f2ef54910901 A2A125A38: 'NotIn: 컨테이너 종료 코드(''containerName'' 필드로 제한하지 않았고 컨테이너가 여럿이면 코드도 여러 개일 수 있다) 중 적어도 하나가 지정된 값의 집합에 없으면 요구 사항이 충족된다.'
 - fdc07f72f34ea8a8 A48: 앞으로 값이 더 추가될 수 있다.
-  d512215b51463914 30a0d49ac1fc5dea A74: 클라이언트는 알 수 없는 연산자를 만나면 요구 사항이 충족되지 않은 것으로 가정해야 한다.
+  d512215b51463914 30a0d49ac1fc5dea A74: 클라이언트는 알 수 없는 연산자가 있으면 요구 사항이 충족되지 않은 것으로 간주해야 한다.
 io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/values:
 - 05ad8913eb4c0062 A22: 값의 집합을 지정한다.
   fb1729bda03ecf88 8ed9c98f4f934d26 A124: 반환된 각 컨테이너 종료 코드(컨테이너가 여럿이면 코드도 여러 개일 수 있다)는 연산자에 따라 이 값의 집합과 비교된다.
@@ -331,7 +331,7 @@ io.k8s.api.batch.v1.PodFailurePolicyOnExitCodesRequirement/values:
   5dc032e828c3c1af d5ee8d7f7c095bd4 A26: 요소가 적어도 하나 필요하다.
   00bfcb0b2badbc5b 33d3cb1429805e8c A23: 요소는 최대 255개까지 허용된다.
 io.k8s.api.batch.v1.PodFailurePolicyOnPodConditionsPattern:
-- eaf99840d24a0b45 A2A6A5A1A2A9A58: 실제 파드 컨디션 타입과 일치하는지 판단하는 패턴이다.
+- eaf99840d24a0b45 A2A6A5A1A2A9A58: 실제 파드 컨디션의 타입과 대조할 패턴이다.
 io.k8s.api.batch.v1.PodFailurePolicyOnPodConditionsPattern/status:
 - 5ee839e52d5241bd A19A17: 일치해야 하는 파드 컨디션 상태를 지정한다.
   a76d601c51260017 61929437d5452299 A80: 파드 컨디션과 일치하려면 지정한 상태가 파드 컨디션의 상태와 같아야 한다.
@@ -341,7 +341,7 @@ io.k8s.api.batch.v1.PodFailurePolicyOnPodConditionsPattern/type:
   6ae055411718dbc9 d660f74dc9466eaa A73: 파드 컨디션과 일치하려면 지정한 타입이 파드 컨디션의 타입과 같아야 한다.
 io.k8s.api.batch.v1.PodFailurePolicyRule:
 - 015875a2652de488 A2A6A5A60: 요구 사항이 충족될 때 파드 실패를 처리하는 방법을 정의한다.
-  d48a8362a24fd5c4 2fddd5876a3de875 A6A3A9A2A38: 각 규칙에는 onExitCodes와 onPodConditions 중 하나를 사용할 수 있지만 둘 다 사용할 수는 없다.
+  d48a8362a24fd5c4 2fddd5876a3de875 A6A3A9A2A38: 각 규칙에는 onExitCodes와 onPodConditions 중 하나만 사용할 수 있다.
 io.k8s.api.batch.v1.PodFailurePolicyRule/action:
 - 7d8ff8bf459c59a4 A66: 요구 사항이 충족될 때 파드 실패에 적용할 액션을 지정한다.
   0d8cda4cf57813a2 0f48bb7964b96017 A16: 허용 값은 다음과 같다.
@@ -353,9 +353,9 @@ io.k8s.api.batch.v1.PodFailurePolicyRule/action:
 - d45874767c901309 A45A47: 'Ignore: .backoffLimit과 비교하는 카운터를 늘리지 않고 교체 파드를 생성한다.'
 - 3794fe053f850c25 A74A17: 'Count: 파드를 기본 방식으로 처리하여 .backoffLimit과 비교하는 카운터를 늘린다.'
 - fdc07f72f34ea8a8 A48: 앞으로 값이 더 추가될 수 있다.
-  85412968a9fbda3f 4a5a1acb38d81e51 A51: 클라이언트는 알 수 없는 액션을 만나면 그 규칙을 건너뛰어야 한다.
+  85412968a9fbda3f 4a5a1acb38d81e51 A51: 클라이언트는 알 수 없는 액션이 지정된 규칙을 건너뛰어야 한다.
 - 63dd695b88d4557f A104A54: 파드 실패 시 적용할 수 있는 액션으로, 실패를 기본 방식으로 처리하여 .backoffLimit과 비교하는 카운터(잡의 .status.failed 필드)를 늘린다.
-- 9905560f3bd27b55 A50A46: 파드 실패 시 적용할 수 있는 액션으로, 잡의 인덱스를 실패로 표시하여 이 인덱스 안에서 재시작되지 않게 한다.
+- 9905560f3bd27b55 A50A46: 파드 실패 시 적용할 수 있는 액션으로, 잡의 인덱스를 실패로 표시하여 그 인덱스가 재시작되지 않게 한다.
   67ed46e528645a31 f7f65cf4daab58be A33A4A2A9: 이 액션은 backoffLimitPerIndex가 설정된 경우에만 사용할 수 있다.
 - ee58f3a6c4b377a9 A59A31: 파드 실패 시 적용할 수 있는 액션으로, 파드의 잡을 Failed로 표시하고 실행 중인 모든 파드를 종료한다.
 - b81ff3804f105833 A67A84: 파드 실패 시 적용할 수 있는 액션으로, .backoffLimit과 비교하는 카운터(잡의 .status.failed 필드)를 늘리지 않고 교체 파드를 생성한다.
@@ -367,33 +367,33 @@ io.k8s.api.batch.v1.PodFailurePolicyRule/onPodConditions:
   f36e6ac4eddf8752 74d0590aa8b8c62d A70: 패턴이 하나라도 실제 파드 컨디션과 일치하면 요구 사항이 충족된다.
   b6da4dfc7c19a211 1cb745089eae1183 A23: 요소는 최대 20개까지 허용된다.
 io.k8s.api.batch.v1.SuccessPolicy:
-- f79bb35517cd3b8d A6A19A56: 일부 인덱스의 성공을 근거로 잡을 언제 성공으로 선언할 수 있는지 정의한다.
+- f79bb35517cd3b8d A6A19A56: 일부 인덱스의 성공을 근거로 잡을 성공으로 판정하는 조건을 정의한다.
 io.k8s.api.batch.v1.SuccessPolicy/rules:
-- 58c6bdce51286926 58A51: '`.status.succeeded >= .spec.completions`가 되기 전에 잡을 성공으로 선언하는 규칙의 목록으로, 그중 하나만 충족하면 된다.'
+- 58c6bdce51286926 58A51: '`.status.succeeded >= .spec.completions`가 되기 전에 잡을 성공으로 판정하는 규칙의 목록으로, 그중 하나만 충족하면 된다.'
   b21bd5a6a5b50f30 9b371a379ca3f882 A25A6A7A47: 규칙 중 하나라도 충족되면 "SuccessCriteriaMet" 컨디션이 추가되고 남아 있는 파드는 제거된다.
-  ec5c522f4deebfaa 45845084fdc3b9cc A23A8A16: 이러한 잡의 최종 상태에는 "Complete" 컨디션이 있다.
+  ec5c522f4deebfaa 45845084fdc3b9cc A23A8A16: 이러한 잡에는 최종적으로 "Complete" 컨디션이 설정된다.
   18a871d65a85e598 73e05cbd8a690ed8 A40A6A40: 또한 이 규칙은 순서대로 평가되며, 잡이 규칙 중 하나를 충족하면 다른 규칙은 무시된다.
   0c751bf362aad23f 1cb745089eae1183 A23: 요소는 최대 20개까지 허용된다.
-- 58c6bdce51286926 58A51: '`.status.succeeded >= .spec.completions`가 되기 전에 잡을 성공으로 선언하는 규칙의 목록으로, 그중 하나만 충족하면 된다.'
+- 58c6bdce51286926 58A51: '`.status.succeeded >= .spec.completions`가 되기 전에 잡을 성공으로 판정하는 규칙의 목록으로, 그중 하나만 충족하면 된다.'
   08ccce3297f46050 d4a5ea4d98bf34c0 A25A8A7A47: 규칙 중 하나라도 충족되면 "SucceededCriteriaMet" 컨디션이 추가되고 남아 있는 파드는 제거된다.
-  4d4bd7ec776414cf 45845084fdc3b9cc A23A8A16: 이러한 잡의 최종 상태에는 "Complete" 컨디션이 있다.
+  4d4bd7ec776414cf 45845084fdc3b9cc A23A8A16: 이러한 잡에는 최종적으로 "Complete" 컨디션이 설정된다.
   5e73b5366657e618 73e05cbd8a690ed8 A40A6A40: 또한 이 규칙은 순서대로 평가되며, 잡이 규칙 중 하나를 충족하면 다른 규칙은 무시된다.
   e08969fade403f73 1cb745089eae1183 A23: 요소는 최대 20개까지 허용된다.
 io.k8s.api.batch.v1.SuccessPolicyRule:
-- 4a01e6023b643acd A6A5A29A13: 잡을 성공으로 선언하는 규칙을 정의한다.
+- 4a01e6023b643acd A6A5A29A13: 잡을 성공으로 판정하는 규칙을 정의한다.
   797c3de1448f83aa bca44c9ac0fe1e0b A39A17A13: 각 규칙에는 "succeededIndexes"와 "succeededCount" 중 적어도 하나를 지정해야 한다.
 io.k8s.api.batch.v1.SuccessPolicyRule/succeededCount:
 - 1215bd7e027bc783 9A76A2: 잡에서 실제로 성공해야 하는 인덱스의 최소 개수를 지정한다.
   a2b951b3577469ef 06723edeeb483929 A12A28A68A6: succeededCount를 succeededIndexes와 함께 사용하면 succeededIndexes로 지정한 인덱스만 검사한다.
-  a619681f4b3faf79 80440f0c6e9781f1 A27A17A34A70: 예를 들어 succeededIndexes가 "1-4"이고 succeededCount가 "3"이며 완료된 인덱스가 "1", "3", "5"이면, 그 규칙에서는 "1"과 "3" 인덱스만 고려되므로 잡은 성공으로 선언되지 않는다.
+  a619681f4b3faf79 80440f0c6e9781f1 A27A17A34A70: 예를 들어 succeededIndexes가 "1-4"이고 succeededCount가 "3"이며 완료된 인덱스가 "1", "3", "5"이면, 그 규칙에서는 "1"과 "3" 인덱스만 고려되므로 잡은 성공으로 판정되지 않는다.
   246af9bd21a526f9 afdc6138d72f3f58 A73: 이 필드가 null이면 기본값이 적용되지 않으며 평가되지도 않는다.
   e16f7213f34fe7cc 46fca2946efc7e20 A39: 지정하는 경우 양의 정수여야 한다.
 io.k8s.api.batch.v1.SuccessPolicyRule/succeededIndexes:
-- c4233282555c3f6e 9A93A2: 잡에서 실제로 성공한 인덱스에 포함되어야 하는 인덱스의 집합을 지정한다.
+- c4233282555c3f6e 9A93A2: 잡에서 실제로 성공해야 하는 인덱스의 집합을 지정한다.
   778810a8644f7002 f7bab870335b7b45 A71: 인덱스 목록은 0부터 ".spec.completions-1"까지의 범위 안에 있어야 하며 중복이 있어서는 안 된다.
   78fc6fa69a4812c9 d5ee8d7f7c095bd4 A26: 요소가 적어도 하나 필요하다.
   1f8eabcfad1fc4d8 44e23b26fd2e8442 A51: 인덱스는 쉼표로 구분된 구간으로 표현된다.
-  10f78d23fb01cf4b aff8687c6b6c2112 A73: 구간은 10진 정수 하나이거나 하이픈으로 구분된 10진 정수 두 개일 수 있다.
+  10f78d23fb01cf4b aff8687c6b6c2112 A73: 구간은 10진 정수 하나이거나 하이픈으로 이은 10진 정수 두 개이다.
   9cebec9f0c832609 cff132c19650fc51 A83: 연속된 숫자는 첫 숫자와 마지막 숫자를 하이픈으로 이어 나타낸다.
   060a2f3e4dedceca c1473adce313ed67 A56: 예를 들어 완료된 인덱스가 1, 3, 4, 5, 7이면 "1,3-5,7"로 표현된다.
   892251ba0b1c4fc6 56934189ce5327e6 A78: 이 필드가 null이면 기본값이 적용되지 않으며 평가되지도 않는다.
@@ -408,7 +408,7 @@ io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupAllDisruptionMode:
 io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupBasicSchedulingPolicy:
 - b8d09eac6ad3bd82 A7A2A4A4A9A22A27: 쿠버네티스의 표준 스케줄링 동작을 나타낸다.
 io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupDisruptionMode:
-- 14898a9dd74caf43 A7A2A4A9A53: 그룹의 개별 파드를 중단할 수 있는 방식을 정의한다.
+- 14898a9dd74caf43 A7A2A4A9A53: 그룹의 개별 파드를 어떤 방식으로 중단할 수 있는지 정의한다.
   7bdeaeef0dd2caad a00f474dd0500a59 A22: 모드를 정확히 하나 설정해야 한다.
 io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupDisruptionMode/all:
 - 765c873c9e524c10 56: 그룹의 모든 파드를 함께 중단해야 함을 나타낸다.
@@ -417,7 +417,7 @@ io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupDisruptionMode/single:
 io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupGangSchedulingPolicy:
 - 4e73a8c6a4a57674 A7A2A4A3A9A54: 갱(전부 아니면 전무) 스케줄링의 파라미터를 정의한다.
 io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupGangSchedulingPolicy/minCount:
-- 1a789a684e227731 3A96: 스케줄러가 그룹 전체를 수락하기 위해 동시에 스케줄링되어야 하는 파드의 최소 개수이다.
+- 1a789a684e227731 3A96: 스케줄러가 그룹 전체를 수락하려면 동시에 스케줄링되어야 하는 파드의 최소 개수이다.
   dc315f280c04feed 1714f0cded0b1f62 A18: 이 필드는 선택 사항이다.
   cad0de96a027af61 8b87cb23126c2812 A86A2: '지정하지 않으면 컨트롤러가 상황에 맞는 적절한 기본값(예: 잡에서는 parallelism)을 넣어야 한다.'
   67c475e7ad9250df 82010068fdc6b1e2 A28: 설정하는 경우 양의 정수여야 한다.
@@ -438,7 +438,7 @@ io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupResourceClaim/resourceClaimTempla
   3425b8425b125eb8 decb24486730c2f5 A46: 지정하지 않으면 리소스클레임템플릿을 사용하지 않는다.
   ffe81b439d0d54bc dbba1c24bada13d7 A13AAA9: 설정하는 경우 DNS 서브도메인이어야 한다.
 io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupSchedulingConstraints:
-- b53d3ad682179566 A7A2A4A9A61: 토폴로지 같은 리프 수준의 스케줄링 제약 조건을 정의한다.
+- b53d3ad682179566 A7A2A4A9A61: 리프 수준의 스케줄링 제약 조건(토폴로지 등)을 정의한다.
 io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupSchedulingConstraints/topology:
 - 0cb4f2eed67c1bc0 72: 파드그룹의 모든 파드에 적용하려는 토폴로지 배치를 지정한다.
   b609ab4026fab239 e25b5b4c686a3ccb A36: 설정하지 않으면 토폴로지 배치를 요청하지 않는다.
@@ -448,6 +448,6 @@ io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupSchedulingPolicy:
 io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupSchedulingPolicy/basic:
 - da4af7e77158eac6 34A39: 파드를 하나씩 스케줄링하는 쿠버네티스의 표준 동작을 사용하도록 지정한다.
 io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupSchedulingPolicy/gang:
-- 1b81aacf3ab35dca 44: 파드를 모두 스케줄링하거나 하나도 하지 않는 방식을 지정한다.
+- 1b81aacf3ab35dca 44: 파드를 모두 스케줄링하거나 하나도 스케줄링하지 않는 방식을 지정한다.
 io.k8s.api.scheduling.v1alpha3.WorkloadPodGroupSingleDisruptionMode:
 - 5f7039a20d9fa4eb A7A2A4A5A9A57: 개별 파드를 독립적으로 중단할 수 있음을 나타낸다.

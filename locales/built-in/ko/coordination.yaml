@@ -13,7 +13,7 @@ io.k8s.api.coordination.v1.LeaseSpec/holderIdentity:
 - ab5d6f910204dde5 6A52: 현재 리스 보유자의 신원이다.
   26a35a032e50d280 982fe8b04acf699d A1A10A5A53A4A25: 코디네이션 기반 리더 선출을 사용하면 보유자의 신원은 선출된 후보의 LeaseCandidate.metadata.name 필드와 같아야 한다.
 io.k8s.api.coordination.v1.LeaseSpec/leaseDurationSeconds:
-- 98d9c3d58449fdc9 5A7A66: 리스 후보가 리스를 강제로 획득하려면 기다려야 하는 시간이다.
+- 98d9c3d58449fdc9 5A7A66: 리스 후보가 리스를 강제로 획득하기 전에 기다려야 하는 시간이다.
   87d8866f74c8b2c8 e575b27293598b29 A46A3: 마지막으로 관측한 renewTime을 기준으로 측정한다.
 io.k8s.api.coordination.v1.LeaseSpec/leaseTransitions:
 - 02a63e8e9ad6a571 5A56: 리스 보유자가 바뀐 횟수이다.
@@ -32,11 +32,11 @@ io.k8s.api.coordination.v1alpha2.LeaseCandidateSpec/leaseName:
 io.k8s.api.coordination.v1alpha2.LeaseCandidateSpec/strategy:
 - 15e900a45beb25c1 A75: 코디네이션 기반 리더 선출에서 리더를 고르는 데 사용할 전략이다.
   28c1a93226ef5a0d 0dce761119e4121a A29A75A5A16: 같은 리스의 여러 후보가 서로 다른 전략을 반환하면 BinaryVersion이 최신인 후보의 전략을 사용한다.
-  4805b58dcebccf42 4361fa39d823e8e6 A82A17: 그래도 충돌하면 사용자 오류이며, 충돌이 해결될 때까지 코디네이션 기반 리더 선출은 그 리스를 처리하지 않는다.
+  4805b58dcebccf42 4361fa39d823e8e6 A82A17: 그래도 충돌하면 사용자 오류이며, 충돌이 해결될 때까지 그 리스에서는 코디네이션 기반 리더 선출이 동작하지 않는다.
   c06398e58e524177 ea1729a07792f0cf A4A24A10A5A29: (알파) 이 필드를 사용하려면 CoordinatedLeaderElection 기능 게이트를 활성화해야 한다.
 io.k8s.api.coordination.v1beta1.LeaseCandidate:
 - 01537bfe5035156b A4A29A10: 리스캔디데이트(LeaseCandidate)는 리스 오브젝트의 후보를 정의한다.
-  072bb7a8d696b792 61533cf48708b834 A96: 후보를 생성해 두면 코디네이션 기반 리더 선출이 후보 목록에서 가장 적합한 리더를 고른다.
+  072bb7a8d696b792 61533cf48708b834 A96: 후보를 생성해 두면 코디네이션 기반 리더 선출 과정에서 목록에 있는 가장 적합한 후보가 리더로 뽑힌다.
 io.k8s.api.coordination.v1beta1.LeaseCandidateList:
 - 75d7f126caa4f617 A4A8A12A11: 리스 목록이다.
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec:
@@ -67,4 +67,4 @@ io.k8s.api.coordination.v1beta1.LeaseCandidateSpec/renewTime:
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec/strategy:
 - 15e900a45beb25c1 A75: 코디네이션 기반 리더 선출에서 리더를 고르는 데 사용할 전략이다.
   28c1a93226ef5a0d 0dce761119e4121a A29A75A5A16: 같은 리스의 여러 후보가 서로 다른 전략을 반환하면 BinaryVersion이 최신인 후보의 전략을 사용한다.
-  4805b58dcebccf42 4361fa39d823e8e6 A82A17: 그래도 충돌하면 사용자 오류이며, 충돌이 해결될 때까지 코디네이션 기반 리더 선출은 그 리스를 처리하지 않는다.
+  4805b58dcebccf42 4361fa39d823e8e6 A82A17: 그래도 충돌하면 사용자 오류이며, 충돌이 해결될 때까지 그 리스에서는 코디네이션 기반 리더 선출이 동작하지 않는다.

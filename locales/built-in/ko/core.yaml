@@ -16,7 +16,7 @@ io.k8s.api.core.v1.AWSElasticBlockStoreVolumeSource/partition:
 - 7495278d4b9b90aa 52: 볼륨에서 마운트할 파티션이다.
   4e2050a77ddafb08 f88c19697c357007 A39: 생략하면 기본적으로 볼륨 이름으로 마운트한다.
   62cf387073fa2e2d fd74dff392b89d63 A7A38: 예를 들어 /dev/sda1 볼륨은 파티션을 "1"로 지정한다.
-  a0f3902848f1f279 19e2b469f45ca7c2 A66: 마찬가지로 /dev/sda 볼륨의 파티션은 "0"이다(이 속성을 비워 두어도 된다).
+  a0f3902848f1f279 19e2b469f45ca7c2 A66: 마찬가지로 /dev/sda 볼륨의 파티션은 "0"이다(이 필드를 비워 두어도 된다).
 io.k8s.api.core.v1.AWSElasticBlockStoreVolumeSource/readOnly:
 - fd0096eb7e14544e 4A28A12A5A5: true이면 VolumeMounts에도 readOnly 설정이 강제로 적용된다.
   c47b75a0943f5eb6 5144efc71a5c633b A70: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore'
@@ -131,7 +131,7 @@ io.k8s.api.core.v1.CSIVolumeSource/readOnly:
 - 891c7f0575edc159 4A46: 볼륨을 읽기 전용으로 구성할지를 지정한다.
   68590e6babca9594 0d08665a92668c89 A23: 기본값은 false(읽기/쓰기)이다.
 io.k8s.api.core.v1.CSIVolumeSource/volumeAttributes:
-- 2211bc897b4c18cb 6A57AAA6: CSI 드라이버에 전달되는 드라이버별 속성을 저장한다.
+- 2211bc897b4c18cb 6A57AAA6: CSI 드라이버에 전달되는 드라이버별 프로퍼티를 저장한다.
   46f600d5bc580245 ca40a3bb009811d1 A48: 지원되는 값은 드라이버의 문서를 참고한다.
 io.k8s.api.core.v1.Capabilities:
 - de40dd4fd0c2f0c4 A13AAAAA33: 실행 중인 컨테이너에서 POSIX 캐퍼빌리티(capability)를 추가하거나 제거한다.
@@ -189,7 +189,7 @@ io.k8s.api.core.v1.CinderVolumeSource/readOnly:
 io.k8s.api.core.v1.ClientIPConfig:
 - 7bd64d1dc5455ca0 A5AAA34A5AA20: 클라이언트 IP 기반 세션 어피니티의 구성이다.
 io.k8s.api.core.v1.ClientIPConfig/timeoutSeconds:
-- c122fb166e59774b 7A27A5AA21: ClientIP 타입 세션의 고정 시간을 초 단위로 지정한다.
+- c122fb166e59774b 7A27A5AA21: ClientIP 타입의 세션 고정이 유지되는 시간을 초 단위로 지정한다.
   a4acf5eece42adb6 9f6a700efa4bf1fc A21A6A7A5AA: ServiceAffinity == "ClientIP"이면 값은 >0 && <=86400(1일)이어야 한다.
   7ac4154160d8ac7a f31c73c51244171a A21: 기본값은 10800(3시간)이다.
 io.k8s.api.core.v1.ClusterTrustBundleProjection:
@@ -204,9 +204,9 @@ io.k8s.api.core.v1.ClusterTrustBundleProjection/name:
 - a530b605783cbf92 A12A6A4A17: 오브젝트 이름으로 클러스터트러스트번들 하나를 선택한다.
   5319591b5255a61f 6d9d637b3b7f4cc1 A26A11A7: signerName 및 labelSelector와 함께 사용할 수 없다.
 io.k8s.api.core.v1.ClusterTrustBundleProjection/optional:
-- 37d34fed1d5a3b64 A39A6A4A20: true이면 참조한 클러스터트러스트번들을 사용할 수 없어도 파드 시작을 차단하지 않는다.
+- 37d34fed1d5a3b64 A39A6A4A20: true이면 참조한 클러스터트러스트번들을 사용할 수 없어도 파드 시작을 막지 않는다.
   ef28a29ec90deeb3 c51e86f152ddd0e5 A22A6A4A24: name을 사용하는 경우 그 이름의 클러스터트러스트번들이 존재하지 않아도 된다.
-  a58840497616c958 36acb78edc0f2ebf A12A29A11A27A6A4A6: signerName을 사용하는 경우 signerName과 labelSelector의 조합과 일치하는 클러스터트러스트번들이 하나도 없어도 된다.
+  a58840497616c958 36acb78edc0f2ebf A12A29A11A27A6A4A6: signerName을 사용하는 경우 signerName과 labelSelector에 모두 일치하는 클러스터트러스트번들이 하나도 없어도 된다.
 io.k8s.api.core.v1.ClusterTrustBundleProjection/path:
 - c96dca151f2afc18 A44: 번들을 기록할 경로이며 볼륨 루트 기준의 상대 경로이다.
 io.k8s.api.core.v1.ClusterTrustBundleProjection/signerName:
@@ -295,11 +295,11 @@ io.k8s.api.core.v1.ConfigMapNodeConfigSource/uid:
   a2ea696cc21a5e77 806e7206688f5841 A21A3A16A3A5: 이 필드는 Node.Spec에서는 설정할 수 없으며 Node.Status에서는 필수이다.
 io.k8s.api.core.v1.ConfigMapProjection:
 - beee16880c6a8926 A6A5A22: 컨피그맵을 프로젝티드 볼륨으로 변환한다.
-- fe915ef31a590b6d A21A5A3A65A87: items 요소에 키와 경로의 매핑을 따로 지정하지 않으면 대상 컨피그맵의 Data 필드 내용은 각 키를 이름으로 하는 파일로 프로젝티드 볼륨에 나타난다.
+- fe915ef31a590b6d A21A5A3A65A87: items 요소에 키와 경로의 매핑을 따로 지정하지 않으면 대상 컨피그맵의 Data 필드 내용이 프로젝티드 볼륨에 파일로 제공되며, 각 키가 파일 이름이 된다.
   9c08f986d6f54e26 04ff1e156685f26b A67: 참고로 기본 모드가 없다는 점을 제외하면 컨피그맵 볼륨 소스와 동일하다.
 io.k8s.api.core.v1.ConfigMapVolumeSource:
 - 47ed0f78f7eb709f A6A5A13: 컨피그맵을 볼륨으로 변환한다.
-- 8469765bf3d9ca38 A21A5A3A56A87: items 요소에 키와 경로의 매핑을 따로 지정하지 않으면 대상 컨피그맵의 Data 필드 내용은 각 키를 이름으로 하는 파일로 볼륨에 나타난다.
+- 8469765bf3d9ca38 A21A5A3A56A87: items 요소에 키와 경로의 매핑을 따로 지정하지 않으면 대상 컨피그맵의 Data 필드 내용이 볼륨에 파일로 제공되며, 각 키가 파일 이름이 된다.
   551507fe0de9bd61 156b41efa006a631 A5A38AAA14: 컨피그맵 볼륨은 소유권 관리와 SELinux 레이블 재지정을 지원한다.
 io.k8s.api.core.v1.ConfigMapVolumeSource/defaultMode:
 - b2a80b64519dba6f 7A64: '선택 사항: 생성되는 파일의 기본 권한을 설정하는 모드 비트이다.'
@@ -313,8 +313,8 @@ io.k8s.api.core.v1.ConfigMapVolumeSource/defaultUser:
   5e085bcb67650ba5 7e8d50ae0af1a466 A9A61: defaultUser 필드는 항목 수준의 user 필드를 설정하지 않은 경우에만 대신 사용된다.
   de925028495f9986 f0ff3185a86708f8 A4A19A5A4A5A3A27: (알파) 이 필드를 사용하려면 AtomicWriteVolumeUserFields 기능 게이트를 활성화해야 한다.
 io.k8s.api.core.v1.ConfigMapVolumeSource/items:
-- 6bc182783ff46271 39A23A5A74: 지정하지 않으면 참조한 컨피그맵의 Data 필드에 있는 각 키-값 쌍이 키를 이름으로, 값을 내용으로 하는 파일로 볼륨에 프로젝션된다.
-  e46ec81fdfc1e215 9664de2f8066a08b A90: 지정하면 나열한 키는 지정한 경로에 프로젝션되고, 나열하지 않은 키는 나타나지 않는다.
+- 6bc182783ff46271 39A23A5A74: 지정하지 않으면 참조한 컨피그맵의 Data 필드에 있는 각 키-값 쌍이 볼륨에 파일로 프로젝션되며, 키는 파일 이름이 되고 값은 파일 내용이 된다.
+  e46ec81fdfc1e215 9664de2f8066a08b A90: 지정하면 나열한 키는 지정한 경로에 프로젝션되고, 나열하지 않은 키는 제외된다.
   dd275b208b7650ff 1ce7476d94ccbad2 A38A5A49: 컨피그맵에 없는 키를 지정하면, 선택 사항으로 표시하지 않은 한 볼륨을 설정할 때 오류가 발생한다.
   501ddbb14f949270 b9fc8ab05939ac3d A52: 경로는 상대 경로여야 하며 '..' 경로를 포함하거나 '..'으로 시작할 수 없다.
 io.k8s.api.core.v1.ConfigMapVolumeSource/name:
@@ -350,7 +350,7 @@ io.k8s.api.core.v1.Container/env:
   80604ce7e0743ccd d2ca280e92af802b A14: 업데이트할 수 없다.
 io.k8s.api.core.v1.Container/envFrom:
 - db32320309a5ab0f A56: 컨테이너의 환경 변수를 채울 소스 목록이다.
-  631fffaddc37916c 4a0850a06c507322 A50AAAAA16: 소스에 정의하는 키에는 출력 가능한 ASCII 문자를 '='만 빼고 모두 사용할 수 있다.
+  631fffaddc37916c 4a0850a06c507322 A50AAAAA16: 소스에 정의하는 키에는 '='를 제외한 출력 가능한 ASCII 문자를 모두 사용할 수 있다.
   5b17d574f232cb8c f0584c6403d674b2 A83: 같은 키가 여러 소스에 있으면 마지막 소스의 값이 우선한다.
   7b805d0e9df94920 cfe8d13147565079 A16A37: Env에 같은 키가 정의되어 있으면 그 값이 우선한다.
   5b731ff9390f7e24 d2ca280e92af802b A14: 업데이트할 수 없다.
@@ -410,7 +410,7 @@ io.k8s.api.core.v1.Container/restartPolicy:
 - 63c9b57c557960c1 A6A58: 파드에 있는 개별 컨테이너의 재시작 동작을 정의한다.
   5e14055d59b284f7 a391ef90c329734a A36: 파드 수준의 재시작 정책보다 우선한다.
   d6d37ac20dd61e56 d32fd40c60aa26d2 A58A35: 이 필드를 지정하지 않으면 재시작 동작은 파드의 재시작 정책과 컨테이너 타입에 따라 정해진다.
-  dd0e4b164eb95a13 3443a2d018ec0ebe A21A6A7A138: 또한 초기화 컨테이너의 RestartPolicy를 "Always"로 설정하면, 일반 컨테이너가 모두 종료될 때까지는 이 초기화 컨테이너의 실행이 끝나도 계속 재시작된다.
+  dd0e4b164eb95a13 3443a2d018ec0ebe A21A6A7A138: 또한 초기화 컨테이너의 RestartPolicy를 "Always"로 설정하면, 이 초기화 컨테이너는 일반 컨테이너가 모두 종료될 때까지 실행이 끝날 때마다 재시작된다.
   fa08b63065d659f7 f9d6e30a8fe1e3d6 A64A5A19: 모든 일반 컨테이너가 완료되면 restartPolicy가 "Always"인 모든 초기화 컨테이너가 종료된다.
   e61981c2e1a79825 cb2d01085930e85c A82: 이런 컨테이너는 보통의 초기화 컨테이너와 라이프사이클이 다르며, 흔히 "사이드카" 컨테이너라고 한다.
   5967bb829d44ae18 3f50769868ee7aee A137: 이 컨테이너도 다른 초기화 컨테이너처럼 순서대로 시작되지만, 다음 초기화 컨테이너는 이 컨테이너가 완료되기를 기다리지 않는다.
@@ -418,7 +418,7 @@ io.k8s.api.core.v1.Container/restartPolicy:
 - 63c9b57c557960c1 A6A58: 파드에 있는 개별 컨테이너의 재시작 동작을 정의한다.
   5cd0ec5023baa75e 3a01280d61ca781b A61A5: 이 필드는 초기화 컨테이너에만 설정할 수 있으며 허용 값은 "Always"뿐이다.
   3ea3e56cca2ca381 71cb9ffa48762933 A80A35: 초기화 컨테이너가 아니거나 이 필드를 지정하지 않으면 재시작 동작은 파드의 재시작 정책과 컨테이너 타입에 따라 정해진다.
-  f640e793dce8f6a9 a67ed97191c49724 A9A6A7A138: 초기화 컨테이너의 RestartPolicy를 "Always"로 설정하면, 일반 컨테이너가 모두 종료될 때까지는 이 초기화 컨테이너의 실행이 끝나도 계속 재시작된다.
+  f640e793dce8f6a9 a67ed97191c49724 A9A6A7A138: 초기화 컨테이너의 RestartPolicy를 "Always"로 설정하면, 이 초기화 컨테이너는 일반 컨테이너가 모두 종료될 때까지 실행이 끝날 때마다 재시작된다.
   09b35b984c6d9881 f9d6e30a8fe1e3d6 A64A5A19: 모든 일반 컨테이너가 완료되면 restartPolicy가 "Always"인 모든 초기화 컨테이너가 종료된다.
   3b352e6c07cd6778 cb2d01085930e85c A82: 이런 컨테이너는 보통의 초기화 컨테이너와 라이프사이클이 다르며, 흔히 "사이드카" 컨테이너라고 한다.
   a7cce65834faa7c1 3f50769868ee7aee A137: 이 컨테이너도 다른 초기화 컨테이너처럼 순서대로 시작되지만, 다음 초기화 컨테이너는 이 컨테이너가 완료되기를 기다리지 않는다.
@@ -432,13 +432,13 @@ io.k8s.api.core.v1.Container/restartPolicyRules:
 - 090d35fa1305f233 A20: 규칙은 최대 20개까지 허용된다.
 - b0a615c603f9e046 A24: 여러 규칙의 액션이 같아도 된다.
 - 9fadb6c3a80c241f A41: 동일한 규칙이 있어도 검증에서 거부되지 않는다.
-- 295de3c267cb2410 A29AAAA3A6A33A3A6A5: 규칙을 지정할 때는 컨테이너의 RestartPolicy를 파드의 RestartPolicy와 값이 같더라도 반드시 명시해야 한다.
+- 295de3c267cb2410 A29AAAA3A6A33A3A6A5: 규칙을 지정할 때는 파드의 RestartPolicy와 일치하는 값이라도 컨테이너에 RestartPolicy를 반드시 명시해야 한다.
 io.k8s.api.core.v1.Container/securityContext:
 - 1727ee0b1f779d3b A7A58: 컨테이너를 실행할 때 적용할 보안 옵션을 정의한다.
   c185d9f677ebe505 b78bc40dedfb7478 A15A7A35A2A7A6: 설정하면 SecurityContext의 필드가 PodSecurityContext의 해당 필드보다 우선한다.
   53863c045663217f 0bdae3bf83884c1c A69: '자세한 정보: https://kubernetes.io/docs/tasks/configure-pod-container/security-context/'
 io.k8s.api.core.v1.Container/startupProbe:
-- a9e3c74f8e4dc2e2 A6A20A28: 파드가 초기화를 무사히 마쳤는지 알려 주는 프로브이다.
+- a9e3c74f8e4dc2e2 A6A20A28: 파드가 초기화에 성공했는지 알려 주는 프로브이다.
   d1ce8767754e8522 18986b6f9ca392ee A64: 지정하면 이 프로브가 성공할 때까지 다른 프로브는 실행되지 않는다.
   7737b4cffeecb7b8 8e321f9b92ba063f A18A36A10: 이 프로브가 실패하면 livenessProbe가 실패했을 때와 마찬가지로 파드가 재시작된다.
   d8738a20940c979a f8be259b7207a84b A62A88: 파드 라이프사이클 초기에는 데이터 로드나 캐시 워밍에 시간이 오래 걸릴 수 있는데, 이 프로브를 사용하면 그동안 평상시와 다른 프로브 파라미터를 적용할 수 있다.
@@ -449,11 +449,7 @@ io.k8s.api.core.v1.Container/stdin:
   eceef577d7b425aa 84af7772eede7095 A59AAA: 설정하지 않으면 컨테이너에서 stdin을 읽을 때 항상 EOF가 반환된다.
   5f5167ba202ea14b cf7c9b1aedda547a A13: 기본값은 false이다.
 io.k8s.api.core.v1.Container/stdinOnce:
-- 46294de17971f6d9 A86: 어태치가 한 번 끝나면 그때 열린 stdin 채널을 컨테이너 런타임이 닫을지 여부이다.
-  d6b1fedd6ecbbcb6 aae84eca4a02593c A70: stdin이 true이면 stdin 스트림은 어태치 세션이 여러 번 바뀌어도 계속 열려 있다.
-  a56e939c45d67b1d 5854b21d6d07c0b3 A6A209: stdinOnce를 true로 설정하면 stdin은 컨테이너가 시작될 때 열려 첫 번째 클라이언트가 어태치할 때까지 비어 있고, 이후 열린 채로 데이터를 받다가 클라이언트가 연결을 끊으면 닫혀서 컨테이너가 재시작될 때까지 다시 열리지 않는다.
-  7b80f1400f8a4a34 c3c991ec34246a24 A71AAA: 이 플래그가 false이면 stdin을 읽는 컨테이너 프로세스는 EOF를 받지 않는다.
-  bb6384e746222258 cf7c9b1aedda547a A13: 기본값은 false이다.
+- bb6384e746222258 A86A70A6A209A71AAAA13: 어태치가 한 번 끝나면 그때 열린 stdin 채널을 컨테이너 런타임이 닫을지 여부이다. stdin이 true이면 stdin 스트림은 어태치 세션이 여러 번 바뀌어도 계속 열려 있다. stdinOnce를 true로 설정하면 stdin은 컨테이너가 시작될 때 열려 첫 번째 클라이언트가 어태치할 때까지 비어 있다. 이후 열린 채로 데이터를 받다가 클라이언트가 연결을 끊으면 닫히며, 컨테이너가 재시작될 때까지 다시 열리지 않는다. 이 플래그가 false이면 stdin을 읽는 컨테이너 프로세스는 EOF를 받지 않는다. 기본값은 false이다.
 io.k8s.api.core.v1.Container/terminationMessagePath:
 - 4960b5bb1f21c922 A7A104: '선택 사항: 컨테이너의 종료 메시지를 기록할 파일의 경로이며, 파일은 컨테이너 파일시스템의 이 경로에 마운트된다.'
   36b01107fc02b7d6 3d987bdfc4aa50a3 A74: 이 메시지는 어서션 실패 메시지처럼 최종 상태를 간략히 알리는 용도이다.
@@ -511,8 +507,8 @@ io.k8s.api.core.v1.ContainerPort/hostPort:
   dd438a78b5816398 afa7d338e6623d26 A26: 대부분의 컨테이너에는 필요하지 않다.
 io.k8s.api.core.v1.ContainerPort/name:
 - 5dfdd91b6efe41de A22AAAAAAAAAAA21: 지정하는 경우 IANA_SVC_NAME이어야 하며 파드 안에서 고유해야 한다.
-  2b6bd00106602c35 ddac5bfcc6cecb3d A37: 파드에서 이름을 지정한 포트는 이름이 서로 달라야 한다.
-  585a47090085b237 93cc1d3edde51d73 A42: 서비스에서 참조할 수 있는 포트의 이름이다.
+  2b6bd00106602c35 ddac5bfcc6cecb3d A37: 한 파드의 여러 포트에 같은 이름을 붙일 수 없다.
+  585a47090085b237 93cc1d3edde51d73 A42: 서비스에서 이 이름으로 포트를 참조할 수 있다.
 io.k8s.api.core.v1.ContainerPort/protocol:
 - 0d9461f42d3c67b5 A14: 포트의 프로토콜이다.
   42136c4f92ee96da 7f89963190506dcb A5AAAAAA2AAAA: UDP, TCP 또는 SCTP여야 한다.
@@ -543,7 +539,7 @@ io.k8s.api.core.v1.ContainerRestartRuleOnExitCodes/values:
 - 20310b1ed8fa40ea A50: 컨테이너 종료 코드와 대조할 값의 집합을 지정한다.
   a5a1494a7c56bad6 33d3cb1429805e8c A23: 요소는 최대 255개까지 허용된다.
 io.k8s.api.core.v1.ContainerState:
-- 5b093e9f97e5288b A8A34: 컨테이너가 취할 수 있는 상태를 나타낸다.
+- 5b093e9f97e5288b A8A34: 컨테이너의 여러 상태 중 하나를 나타낸다.
   0198d359120461d7 a46dd47496a6c10f A32: 멤버 중 하나만 지정할 수 있다.
   b310955209643f69 0a355b9dc1964f10 A37A8A4A6: 아무것도 지정하지 않으면 기본값은 ContainerStateWaiting이다.
 io.k8s.api.core.v1.ContainerState/running:
@@ -571,7 +567,7 @@ io.k8s.api.core.v1.ContainerStateTerminated/reason:
 io.k8s.api.core.v1.ContainerStateTerminated/signal:
 - 49710478d7ca95bb A41: 컨테이너가 마지막으로 종료되었을 때의 시그널이다.
 io.k8s.api.core.v1.ContainerStateTerminated/startedAt:
-- a646d3f92293af75 A48: 컨테이너의 이전 실행이 시작된 시각이다.
+- a646d3f92293af75 A48: 컨테이너가 이전에 실행을 시작한 시각이다.
 io.k8s.api.core.v1.ContainerStateWaiting:
 - b7d84e7e58800de1 A8A4A33: 컨테이너가 대기 중인 상태이다.
 io.k8s.api.core.v1.ContainerStateWaiting/message:
@@ -590,11 +586,11 @@ io.k8s.api.core.v1.ContainerStatus/containerID:
   6e5002d5aeee00b8 3b79a52d40271a01 A49A12AAAAAA20: '여기서 type은 CRI API의 Version 호출이 반환하는 컨테이너 런타임 식별자이다(예: "containerd").'
 io.k8s.api.core.v1.ContainerStatus/image:
 - ffe4639a8eca4cb8 A54: 컨테이너에서 실행 중인 이미지의 이름이다.
-  37c034752e7dcb42 25246db4a97834d5 A44A2A38: 런타임이 이미지 참조를 확인한 결과일 수 있으므로 PodSpec에 지정한 이미지와 일치하지 않을 수 있다.
+  37c034752e7dcb42 25246db4a97834d5 A44A2A38: 런타임이 실제로 찾아낸 이미지가 표시되기도 하므로 PodSpec에 지정한 이미지와 일치하지 않을 수 있다.
   109855049933acc0 3b6cabd5b9bbe66c A52: '자세한 정보: https://kubernetes.io/docs/concepts/containers/images.'
 io.k8s.api.core.v1.ContainerStatus/imageID:
 - 7e1e4fe5608020de A4AA10AA20: 컨테이너 이미지의 ID이다.
-  91d7d183f6ffade3 7355cd2ea9c182f8 A7AA19AA19A2A38: 런타임이 이미지 참조를 확인한 결과일 수 있으므로 PodSpec에 지정한 이미지의 ID와 일치하지 않을 수 있다.
+  91d7d183f6ffade3 7355cd2ea9c182f8 A7AA19AA19A2A38: 런타임이 실제로 찾아낸 이미지의 ID가 표시되기도 하므로 PodSpec에 지정한 이미지의 ID와 일치하지 않을 수 있다.
 io.k8s.api.core.v1.ContainerStatus/lastState:
 - 5a85db5315a2a95d A3A10A84: 컨테이너의 마지막 종료 상태로, 비정상 종료와 재시작을 디버깅하는 데 도움이 된다.
   e41f50f874896cf5 213fd16d5a68bbca A53A6A6: 컨테이너가 아직 실행 중이고 RestartCount가 0이면 이 필드는 채워지지 않는다.
@@ -611,12 +607,12 @@ io.k8s.api.core.v1.ContainerStatus/resources:
 - 2f7d81a72ead5476 A154: 컨테이너가 시작되거나 크기 조정에 성공한 후, 실행 중인 컨테이너에 실제로 적용된 컴퓨트 리소스 요청량과 한도이다.
 io.k8s.api.core.v1.ContainerStatus/restartCount:
 - 77f884bed950a8d6 A6A53: 컨테이너가 재시작된 횟수이다.
-  fbcf684aa951dd29 3cbd50b6e9b3efd1 A125: Kubelet은 이 값을 항상 증가시키려고 하지만, 노드가 재시작되어 상태가 유실되면 0으로 재설정될 수 있다.
+  fbcf684aa951dd29 3cbd50b6e9b3efd1 A125: Kubelet은 이 값이 줄어들지 않고 계속 누적되도록 노력하지만, 노드가 재시작되어 상태가 유실되면 0으로 재설정될 수 있다.
   6f599635be80fee1 a297cba9f4bfe949 A22: 음수가 되는 일은 없다.
 io.k8s.api.core.v1.ContainerStatus/started:
 - c9aa6b50c3483827 A52A41: 컨테이너가 postStart 라이프사이클 훅을 마치고 스타트업 프로브를 통과했는지를 나타낸다.
   f646a89d7f78e269 6083d1a9b095df60 A40A26: 처음에는 false이며, startupProbe가 성공한 것으로 판정되면 true가 된다.
-  aaf754635b8ff04c 8a049f9a6478657e A71: 컨테이너가 재시작되거나 Kubelet이 일시적으로 상태를 잃으면 false로 재설정된다.
+  aaf754635b8ff04c 8a049f9a6478657e A71: 컨테이너가 재시작되거나 Kubelet이 상태 정보를 일시적으로 잃으면 false로 재설정된다.
   77afe8a35540fecc c96b4a1462e94081 A35: 두 경우 모두 스타트업 프로브가 다시 실행된다.
   77f4d9f4157557c5 063d05c3fd029d6e A24A53A17: startupProbe가 정의되어 있지 않고 컨테이너가 실행 중이며 postStart 라이프사이클 훅을 통과했으면 항상 true이다.
   58710873502b011b 992fa29745de40b9 A38: null 값은 false와 동일하게 취급해야 한다.
@@ -632,7 +628,7 @@ io.k8s.api.core.v1.ContainerUser:
 - a0e62c6f54f8ca2f A8A36: 사용자 신원 정보이다.
 io.k8s.api.core.v1.ContainerUser/linux:
 - f651beaf06be70ad A83A4: 리눅스에서 컨테이너의 첫 번째 프로세스에 처음 부여된 사용자 신원 정보이다.
-  2babd1df8a8f33d7 de507836a1e175b1 A79: 프로세스에 충분한 특권이 있으면 실행 중의 실제 신원은 바뀔 수 있다.
+  2babd1df8a8f33d7 de507836a1e175b1 A79: 프로세스에 충분한 권한이 있으면 실행 도중에 실제 신원이 바뀔 수 있다.
 io.k8s.api.core.v1.DaemonEndpoint:
 - e9dd6bcd294ca0c1 A5A38A13: 데몬 엔드포인트 하나의 정보를 담는다.
 io.k8s.api.core.v1.DaemonEndpoint/Port:
@@ -653,7 +649,7 @@ io.k8s.api.core.v1.DownwardAPIVolumeFile/mode:
   8b3c1d9e19366cd1 cf88f3d682df95c3 A63A37: fsGroup처럼 파일 모드에 영향을 주는 다른 옵션과 충돌할 수 있으며, 그 결과 다른 모드 비트가 설정될 수 있다.
 io.k8s.api.core.v1.DownwardAPIVolumeFile/path:
 - f330fb1af91cc29c A7A44: '필수: 생성할 파일의 상대 경로 이름이다.'
-  03331dabceff8658 a400544d8f608be0 A32: 절대 경로이거나 '..' 경로를 포함해서는 안 된다.
+  03331dabceff8658 a400544d8f608be0 A32: 절대 경로여서는 안 되며 '..' 경로를 포함해서도 안 된다.
   b3196d5f2c8176f3 e7d7b75e961601dd A15: utf-8로 인코딩되어야 한다.
   2c8596a41611c0f3 0ab6de17477410cf A44: 상대 경로의 첫 번째 항목은 '..'으로 시작해서는 안 된다.
 io.k8s.api.core.v1.DownwardAPIVolumeFile/resourceFieldRef:
@@ -663,7 +659,7 @@ io.k8s.api.core.v1.DownwardAPIVolumeSource:
   f34a80a5ac6f26c9 abccd6f531c68291 A7AAA36AAA14: 다운워드 API 볼륨은 소유권 관리와 SELinux 레이블 재지정을 지원한다.
 io.k8s.api.core.v1.DownwardAPIVolumeSource/defaultMode:
 - 1eb67b7c5dcdb851 A43: '선택 사항: 생성되는 파일에 기본적으로 사용할 모드 비트이다.'
-  db54e1f77aa9f02a 1406b591c1378b9a A6A58: 생성되는 파일의 기본 권한을 설정하는 데 쓰이며 선택 사항이다.
+  db54e1f77aa9f02a 1406b591c1378b9a A6A58: 이 값으로 파일의 기본 권한을 설정한다.
   0ca083361b88158c 35cc91b819e96597 A52: 0000에서 0777 사이의 8진수 값이거나 0에서 511 사이의 10진수 값이어야 한다.
   d9953add3576092e 5273ea850a4581df AAAA32AAAA32: YAML은 8진수 값과 10진수 값을 모두 허용하지만, JSON에서는 모드 비트에 10진수 값을 사용해야 한다.
   1cd57e8dafa59bf7 3dd51031ea17b6cb A9: 기본값은 0644이다.
@@ -690,7 +686,7 @@ io.k8s.api.core.v1.EmptyDirVolumeSource/mode:
 io.k8s.api.core.v1.EmptyDirVolumeSource/sizeLimit:
 - 6eed47d94bfba13b 4A49A4A8: 이 EmptyDir 볼륨에 필요한 로컬 스토리지의 총량이다.
   d5b2e7c741d64ab7 86fc6726a9c0cf4c A42: 크기 한도는 메모리 매체에도 적용된다.
-  61ae24ce2d807973 df8193d6a04ccf93 A28A4A34A3A61: 메모리 매체 EmptyDir의 최대 사용량은 여기에 지정한 SizeLimit과 파드에 있는 모든 컨테이너의 메모리 한도 합계 중 작은 값이다.
+  61ae24ce2d807973 df8193d6a04ccf93 A28A4A34A3A61: 메모리를 매체로 쓰는 EmptyDir의 최대 사용량은 여기에 지정한 SizeLimit과 파드에 있는 모든 컨테이너의 메모리 한도 합계 중 작은 값이다.
   59bd4a8ccd8182e4 9b8a87a9b544c86f A47: 기본값은 nil이며, 한도가 정의되지 않았다는 의미이다.
   fe67030f76c47d5f f5822aa409e101e3 A58: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes#emptydir'
 io.k8s.api.core.v1.EndpointAddress:
@@ -761,7 +757,7 @@ io.k8s.api.core.v1.EnvFromSource/configMapRef:
 - ee5e3c78b21e6e6a A2A5A14: 값을 가져올 컨피그맵이다.
 io.k8s.api.core.v1.EnvFromSource/prefix:
 - a387d6f84a6c3974 A54: 각 환경 변수의 이름 앞에 붙일 텍스트이며 선택 사항이다.
-  4830734b01effd40 8493505dcfc69dc2 A23AAAAA16: '''=''를 제외한 출력 가능한 모든 ASCII 문자로 구성할 수 있다.'
+  4830734b01effd40 8493505dcfc69dc2 A23AAAAA16: 출력 가능한 ASCII 문자는 '='를 제외하고 모두 사용할 수 있다.
 - a387d6f84a6c3974 A54: 각 환경 변수의 이름 앞에 붙일 텍스트이며 선택 사항이다.
   15576ad89e25d9f0 b1ace7479ff9856d A6AAAAAAAAAAA: C_IDENTIFIER여야 한다.
 - 3ce96f642122f213 A42A5A2: 컨피그맵의 각 키 앞에 붙일 식별자이며 선택 사항이다.
@@ -772,11 +768,11 @@ io.k8s.api.core.v1.EnvVar:
 - f8b4fa7208638665 A2A43A8: 컨테이너에 있는 환경 변수를 나타낸다.
 io.k8s.api.core.v1.EnvVar/name:
 - f4bdcd1ad6125a18 A27: 환경 변수의 이름이다.
-  24202d7a3c5cf668 8493505dcfc69dc2 A23AAAAA16: '''=''를 제외한 출력 가능한 모든 ASCII 문자로 구성할 수 있다.'
+  24202d7a3c5cf668 8493505dcfc69dc2 A23AAAAA16: 출력 가능한 ASCII 문자는 '='를 제외하고 모두 사용할 수 있다.
 - f4bdcd1ad6125a18 A27: 환경 변수의 이름이다.
   768f2fb30d8cab1a b1ace7479ff9856d A6AAAAAAAAAAA: C_IDENTIFIER여야 한다.
 io.k8s.api.core.v1.EnvVar/value:
-- e393ca331fbfa5fa A17AAAAAAA103: 변수 참조 $(VAR_NAME)은 컨테이너에서 먼저 정의한 환경 변수와 서비스 환경 변수의 값으로 치환된다.
+- e393ca331fbfa5fa A17AAAAAAA103: 변수 참조 $(VAR_NAME)은 컨테이너에서 먼저 정의한 환경 변수와 모든 서비스 환경 변수의 값으로 치환된다.
   f7a402d3b1e8063e 20a433a2d5d47eb8 A69: 변수를 찾을 수 없으면 입력 문자열의 참조는 그대로 남는다.
   b62d9217313b7a40 5bf9b269a48a6436 A49AAAAAAA8AAAAAAA27AAAAAAA: $$는 $ 하나로 바뀌므로 $(VAR_NAME) 구문을 이스케이프할 수 있다(즉, "$$(VAR_NAME)"은 문자열 리터럴 "$(VAR_NAME)"이 된다).
   4156eeb8faeaca2e 6856bfd02a9073fa A76: 이스케이프된 참조는 변수의 존재 여부와 관계없이 치환되지 않는다.
@@ -799,7 +795,7 @@ io.k8s.api.core.v1.EnvVarSource/secretKeyRef:
 - fe6e277bd43fee92 A37: 파드의 네임스페이스에 있는 시크릿의 키를 선택한다.
 io.k8s.api.core.v1.EphemeralContainer:
 - 7fec7e8e884c410d A1A8A54A43: 사용자가 디버깅 같은 작업을 직접 수행하려 할 때 기존 파드에 일시적으로 추가할 수 있는 컨테이너이다.
-  a666c18dbdffe411 c88cffd621354d65 A98A22: 임시 컨테이너는 리소스나 스케줄링을 보장받지 못하며, 실행이 끝나거나 파드가 제거 또는 재시작된 뒤에 다시 시작되지 않는다.
+  a666c18dbdffe411 c88cffd621354d65 A98A22: 임시 컨테이너는 리소스나 스케줄링을 보장받지 못하며, 실행이 끝나거나 파드가 제거 또는 재시작되어도 다시 시작되지 않는다.
   2dcadcd1f41d1072 9678d333b977ea7f A18A33A31: 임시 컨테이너 때문에 파드가 할당받은 리소스를 초과하면 Kubelet이 파드를 축출할 수 있다.
 - 4b4c60ab2b20e5e3 A72A2: 임시 컨테이너를 추가하려면 기존 파드의 ephemeralcontainers 하위 리소스를 사용한다.
   296b389a73c91195 cbb5300402240ad4 A44: 임시 컨테이너는 제거하거나 재시작할 수 없다.
@@ -864,9 +860,9 @@ io.k8s.api.core.v1.EphemeralContainer/volumeMounts:
 io.k8s.api.core.v1.EphemeralVolumeSource:
 - 5d3f11cb128b80ce A61: 일반 스토리지 드라이버가 처리하는 임시 볼륨을 나타낸다.
 io.k8s.api.core.v1.EphemeralVolumeSource/volumeClaimTemplate:
-- 8158e531e4261bd2 A28AAA20A16A8A5A34AAA5AAA31A11AAA54A2A3A16A63AAA17: '볼륨을 프로비저닝할 독립적인 PVC를 생성하는 데 사용된다. 이 EphemeralVolumeSource를 포함하는 파드가 PVC의 소유자가 된다. 즉, PVC는 파드와 함께 삭제된다. PVC의 이름은 `<pod name>-<volume name>`이 되며, 여기서 `<volume name>`은 `PodSpec.Volumes` 배열 항목의 이름이다. 이어 붙인 이름이 PVC 이름으로 유효하지 않으면(예: 너무 긴 경우) 검증 과정에서 파드가 거부된다.'
+- 8158e531e4261bd2 A28AAA20A16A8A5A34AAA5AAA31A11AAA54A2A3A16A63AAA17: '볼륨 프로비저닝에 필요한 별도의 PVC를 생성하는 데 사용된다. 이 EphemeralVolumeSource를 포함하는 파드가 PVC의 소유자가 된다. 즉, PVC는 파드와 함께 삭제된다. PVC의 이름은 `<pod name>-<volume name>`이 되며, 여기서 `<volume name>`은 `PodSpec.Volumes` 배열 항목의 이름이다. 이어 붙인 이름이 PVC 이름으로 유효하지 않으면(예: 너무 긴 경우) 검증 과정에서 파드가 거부된다.'
 - bbe4d3d6d4770a95 A9AAA94: 관련 없는 볼륨을 실수로 사용하지 않도록, 같은 이름의 PVC가 이미 있더라도 파드의 소유가 아니면 파드에 사용하지 *않는다*.
-  3508956407b0f646 309b12b41be247bb A43AAA9: 이 경우 관련 없는 PVC가 제거될 때까지 파드 시작이 차단된다.
+  3508956407b0f646 309b12b41be247bb A43AAA9: 이 경우 관련 없는 PVC가 제거될 때까지 파드가 시작되지 않는다.
   b11c713fb412cd6a c52b387d333f1324 A16AAA26AAA56: 이렇게 미리 생성된 PVC를 파드가 사용하게 하려면, 파드가 생성된 후에 PVC를 업데이트하여 그 파드를 가리키는 소유자 참조를 추가해야 한다.
   5c5e7a00977a7ac0 98b1682f63abb50f A87: 보통은 이럴 필요가 없지만, 손상된 클러스터를 수동으로 재구성할 때 유용할 수 있다.
 - 20809946ee95e3e2 A42A14AAA21: 이 필드는 읽기 전용이며, PVC가 생성된 후에는 쿠버네티스가 PVC를 변경하지 않는다.
@@ -937,7 +933,7 @@ io.k8s.api.core.v1.ExecAction:
 - f36895fd973a5cff A3A35: '"컨테이너에서 실행" 액션을 나타낸다.'
 io.k8s.api.core.v1.ExecAction/command:
 - e54c39a7c7619cb4 A112: 컨테이너 안에서 실행할 커맨드라인이며, 명령의 작업 디렉터리는 컨테이너 파일시스템의 루트('/')이다.
-  2fa93dd2cc056ba0 55c91c973bbaf3a4 A85: 명령은 단순히 exec될 뿐 셸 안에서 실행되지 않으므로, 일반적인 셸 구문('|' 등)은 동작하지 않는다.
+  2fa93dd2cc056ba0 55c91c973bbaf3a4 A85: 명령은 셸을 거치지 않고 exec으로 바로 실행되므로, 일반적인 셸 구문('|' 등)은 동작하지 않는다.
   2f99b40c3205f0e0 94cc51d273a80ae4 A47: 셸을 사용하려면 해당 셸을 명시적으로 호출해야 한다.
   c376dde27d97ccd0 99ea651cb2055d66 A54: 종료 상태 0은 활성/정상으로, 0이 아닌 값은 비정상으로 취급된다.
 io.k8s.api.core.v1.FCVolumeSource:
@@ -960,7 +956,7 @@ io.k8s.api.core.v1.FileKeySelector:
 io.k8s.api.core.v1.FileKeySelector/key:
 - ef7667d90a5fee40 A21: env 파일 안의 키이다.
   eec8f957c4688bc9 dd9af1a7cec9da60 A40: 키가 유효하지 않으면 파드가 시작되지 않는다.
-  d7facbe2659cc9ef 4a0850a06c507322 A50AAAAA16: 소스 안에 정의된 키는 '='를 제외한 출력 가능한 모든 ASCII 문자로 구성할 수 있다.
+  d7facbe2659cc9ef 4a0850a06c507322 A50AAAAA16: 소스에 정의하는 키에는 '='를 제외한 출력 가능한 ASCII 문자를 모두 사용할 수 있다.
   2a237dbdedc42236 8d7614afdcc76b2a A5A14A2A46: EnvFiles 기능 게이트의 알파 단계에서는 키 길이가 128자로 제한된다.
 io.k8s.api.core.v1.FileKeySelector/optional:
 - bbc0a343288007a7 A41: 파일 또는 그 키가 정의되어 있어야 하는지를 지정한다.
@@ -1011,7 +1007,7 @@ io.k8s.api.core.v1.GCEPersistentDiskVolumeSource/partition:
 - 7495278d4b9b90aa 52: 볼륨에서 마운트할 파티션이다.
   4e2050a77ddafb08 f88c19697c357007 A39: 생략하면 기본적으로 볼륨 이름으로 마운트한다.
   62cf387073fa2e2d fd74dff392b89d63 A7A38: 예를 들어 /dev/sda1 볼륨은 파티션을 "1"로 지정한다.
-  a0f3902848f1f279 19e2b469f45ca7c2 A66: 마찬가지로 /dev/sda 볼륨의 파티션은 "0"이다(이 속성을 비워 두어도 된다).
+  a0f3902848f1f279 19e2b469f45ca7c2 A66: 마찬가지로 /dev/sda 볼륨의 파티션은 "0"이다(이 필드를 비워 두어도 된다).
   923cd515f2a4b4ff 3d59d7d9b306107a A67: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk'
 io.k8s.api.core.v1.GCEPersistentDiskVolumeSource/pdName:
 - 26c216b83584ec41 2A20AA10AAA: GCE에 있는 PD 리소스의 고유한 이름이다.
@@ -1044,7 +1040,7 @@ io.k8s.api.core.v1.GitRepoVolumeSource/directory:
 - 92656b71c8dfc695 33: 대상 디렉터리 이름이다.
   5b7b182a904c5e02 a822efff7ede386b A24: '''..''을 포함하거나 ''..''으로 시작해서는 안 된다.'
   fb5707a89b1c226a 7a9decda780b413f A51: '''.''을 지정하면 볼륨 디렉터리가 git 리포지터리가 된다.'
-  d5273058c4efa603 a17c829bb05e3665 A88: 그 밖의 값을 지정하면 볼륨 안에서 그 이름의 하위 디렉터리에 git 리포지터리가 놓인다.
+  d5273058c4efa603 a17c829bb05e3665 A88: 그 밖의 값을 지정하면 볼륨 안에 있는 같은 이름의 하위 디렉터리에 git 리포지터리가 저장된다.
 io.k8s.api.core.v1.GitRepoVolumeSource/repository:
 - d66413fd9cdd9474 15AAA: 리포지터리의 URL이다.
 io.k8s.api.core.v1.GitRepoVolumeSource/revision:
@@ -1075,11 +1071,11 @@ io.k8s.api.core.v1.HTTPGetAction/host:
   b0519081b2266825 2881158be942b9a4 A19A9A13: 대개는 이 필드 대신 httpHeaders에 "Host"를 설정하는 것이 좋다.
 io.k8s.api.core.v1.HTTPGetAction/httpHeaders:
 - 8e1db40ba9657d9e A29: 요청에 설정할 사용자 정의 헤더이다.
-  8758adde460ec852 05bb6a6cb00ecaae AAAA21: HTTP에서는 같은 헤더를 반복할 수 있다.
+  8758adde460ec852 05bb6a6cb00ecaae AAAA21: HTTP에서는 같은 헤더를 여러 번 지정할 수 있다.
 io.k8s.api.core.v1.HTTPGetAction/path:
-- bc99637c0552338a A16AAAA6: HTTP 서버에서 접근할 경로이다.
+- bc99637c0552338a A16AAAA6: 접근할 HTTP 서버의 경로이다.
 io.k8s.api.core.v1.HTTPGetAction/port:
-- f8dced64ba9a3347 A42: 컨테이너에서 접근할 포트의 이름 또는 번호이다.
+- f8dced64ba9a3347 A42: 접근할 컨테이너 포트의 이름 또는 번호이다.
   db53333c12cd1c5f 2848550d3de5ea06 A23: 번호는 1에서 65535 사이여야 한다.
   147f3ef4c74af625 beac2120432c89ee A11AAAAAAAAAAA: 이름은 IANA_SVC_NAME이어야 한다.
 io.k8s.api.core.v1.HTTPGetAction/protocol:
@@ -1175,7 +1171,7 @@ io.k8s.api.core.v1.ImageVolumeSource/reference:
 - 5e82f6590a860657 A7A31: '필수: 사용할 이미지 또는 아티팩트 참조이다.'
   c73fcd6474d2c29b 462f3df1b52b5f5a A42: pod.spec.containers[*].image와 같은 방식으로 동작한다.
   3e586cdc9b7a2627 b2e29944c0b9dc1e A85AA42: 풀(Pull) 시크릿은 컨테이너 이미지와 같은 방식으로 노드 자격증명, SA의 이미지 풀 시크릿, 파드 명세의 이미지 풀 시크릿을 조회하여 구성한다.
-  59a02cebcda9b99a 20ebef53ce2f2202 A52A111A13A7A3: '자세한 정보: https://kubernetes.io/docs/concepts/containers/images 상위 수준의 구성 관리 도구가 디플로이먼트, 스테이트풀셋 같은 워크로드 컨트롤러에서 컨테이너 이미지의 기본값을 정하거나 이미지를 오버라이드할 수 있도록 이 필드는 선택 사항으로 되어 있다.'
+  59a02cebcda9b99a 20ebef53ce2f2202 A52A111A13A7A3: '자세한 정보: https://kubernetes.io/docs/concepts/containers/images 이 필드가 선택 사항인 것은 디플로이먼트, 스테이트풀셋 같은 워크로드 컨트롤러의 컨테이너 이미지를 상위 수준의 구성 관리 도구가 기본값으로 채우거나 오버라이드할 수 있게 하기 위해서이다.'
 io.k8s.api.core.v1.ImageVolumeStatus:
 - 500883e02a591882 A4A5A40: 이미지 기반 볼륨의 상태이다.
 io.k8s.api.core.v1.ImageVolumeStatus/imageRef:
@@ -1203,21 +1199,21 @@ io.k8s.api.core.v1.KeyToPath/user:
   08d357129b4c0c0a f0ff3185a86708f8 A4A19A5A4A5A3A27: (알파) 이 필드를 사용하려면 AtomicWriteVolumeUserFields 기능 게이트를 활성화해야 한다.
 io.k8s.api.core.v1.Lifecycle:
 - 0e067c521aa7cfe7 A93: 컨테이너 라이프사이클 이벤트에 대응하여 관리 시스템이 수행해야 하는 액션을 나타낸다.
-  6e32003f7ab4b1bf 6470551b3ab4938c A5A3A7A2A134: PostStart 및 PreStop 라이프사이클 핸들러는 액션이 완료될 때까지 컨테이너 관리를 차단하지만, 컨테이너 프로세스가 실패하면 완료를 기다리지 않고 중지된다.
+  6e32003f7ab4b1bf 6470551b3ab4938c A5A3A7A2A134: PostStart 및 PreStop 라이프사이클 핸들러의 경우 액션이 완료될 때까지 컨테이너 관리 작업이 대기하지만, 컨테이너 프로세스가 실패하면 대기하지 않고 핸들러가 도중에 중지된다.
 io.k8s.api.core.v1.Lifecycle/postStart:
 - 8217e6e095c51014 A3A47: 컨테이너가 생성된 직후에 호출된다.
   3ff2364bcac36eb4 b9d3cee75ef04aec A79: 핸들러가 실패하면 컨테이너는 종료되고 재시작 정책에 따라 재시작된다.
-  12e1b09b619a0c60 f56805ce581165a5 A55: 그 밖의 컨테이너 관리는 훅이 완료될 때까지 차단된다.
+  12e1b09b619a0c60 f56805ce581165a5 A55: 그 밖의 컨테이너 관리 작업은 훅이 완료될 때까지 대기한다.
   c723c5913cf8f856 c6efcabbc881a944 A83: '자세한 정보: https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/#container-hooks'
 io.k8s.api.core.v1.Lifecycle/preStop:
 - 543211d0f51db84c A2A57AAA88: API 요청 또는 관리 이벤트(활성/스타트업 프로브 실패, 선점, 리소스 경합 등)로 컨테이너가 종료되기 직전에 호출된다.
   f79f17e9f8d429e8 b71caef3dfe27807 A48: 컨테이너가 비정상 종료되거나 스스로 종료하면 핸들러는 호출되지 않는다.
   16764084d45b1c40 0b574f9f32ddba51 A2A49A2A17: 파드의 종료 유예 기간 카운트다운은 PreStop 훅이 실행되기 전에 시작된다.
   d9334fa7d2ed50d3 9d4ec3703c486c9a A77A50: 핸들러의 결과와 관계없이 컨테이너는 결국 파드의 종료 유예 기간 안에 종료된다(파이널라이저 때문에 지연되는 경우는 제외).
-  9b4098a27cc3d3cc ac4493a9281fe9ec A96: 그 밖의 컨테이너 관리는 훅이 완료되거나 종료 유예 기간이 끝날 때까지 차단된다.
+  9b4098a27cc3d3cc ac4493a9281fe9ec A96: 그 밖의 컨테이너 관리 작업은 훅이 완료되거나 종료 유예 기간이 끝날 때까지 대기한다.
   aed71457b42275b5 c6efcabbc881a944 A83: '자세한 정보: https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/#container-hooks'
 io.k8s.api.core.v1.Lifecycle/stopSignal:
-- 1ea0d2fdc0cb5eea A3A65: 컨테이너를 중지할 때 컨테이너에 보낼 시그널을 정의한다.
+- 1ea0d2fdc0cb5eea A3A65: 컨테이너를 중지할 때 보낼 시그널이다.
   a6fa0178cb7c1ebf 804081fbe78ebffc A58: 지정하지 않으면 사용 중인 컨테이너 런타임이 정의한 기본값을 사용한다.
   c07cb8b225071d0a 11128c7987650a75 A3A20A26: StopSignal은 .spec.os.name이 비어 있지 않은 파드에만 설정할 수 있다.
 io.k8s.api.core.v1.LifecycleHandler:
@@ -1272,7 +1268,7 @@ io.k8s.api.core.v1.LoadBalancerIngress/hostname:
 io.k8s.api.core.v1.LoadBalancerIngress/ip:
 - 58823eef3cabcb02 AA40AA14AAA2A3A17: IP 기반 로드 밸런서 인그레스 지점(보통 GCE 또는 OpenStack 로드 밸런서)에 설정되는 IP이다.
 io.k8s.api.core.v1.LoadBalancerIngress/ipMode:
-- 8df21d8779e9615d AAA30AA53: 로드 밸런서 IP의 동작 방식을 지정하며, ip 필드를 지정한 경우에만 지정할 수 있다.
+- 8df21d8779e9615d AAA30AA53: 로드 밸런서 IP의 동작 방식이며, ip 필드가 있을 때만 지정할 수 있다.
   b218c4d912a52126 1b2de7ed36123e6c A12AAA79AA7: '"VIP"로 설정하면 목적지가 로드 밸런서의 IP와 포트로 설정된 채 트래픽이 노드에 전달된다.'
   f84d6cc69a11cc9f 67cfb1e80e2377ad A12A80AA20AA7: '"Proxy"로 설정하면 목적지가 노드의 IP와 노드 포트 또는 파드의 IP와 포트로 설정된 채 트래픽이 노드나 파드에 전달된다.'
   fb890e51c2223e12 72721d542dc3580f A64: 서비스 구현체는 이 정보를 사용하여 트래픽 라우팅을 조정할 수 있다.
@@ -1367,34 +1363,34 @@ io.k8s.api.core.v1.NodeAddress/address:
 io.k8s.api.core.v1.NodeAddress/type:
 - 31d9a6abe8410e97 A19A7A7AA2A7AA: 노드 주소 타입이며 Hostname, ExternalIP, InternalIP 중 하나이다.
 io.k8s.api.core.v1.NodeAffinity:
-- 5ef233f9bd19478b A48: 노드 어피니티 스케줄링 규칙의 그룹이다.
+- 5ef233f9bd19478b A48: 노드 어피니티 스케줄링 규칙의 모음이다.
 io.k8s.api.core.v1.NodeAffinity/preferredDuringSchedulingIgnoredDuringExecution:
-- 24c74bd6e59192d9 A151A135A5A142A54: 스케줄러는 이 필드에 지정된 어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드가 해당 matchExpressions와 일치하면 "weight"를 더해 합계를 구하고, 합계가 가장 큰 노드를 가장 선호한다.
+- 24c74bd6e59192d9 A151A135A5A142A54: 스케줄러는 이 필드에 지정된 어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드가 해당 matchExpressions와 일치하면 합계에 "weight"를 더하고, 최종 합계가 가장 큰 노드를 가장 선호한다.
 io.k8s.api.core.v1.NodeAffinity/requiredDuringSchedulingIgnoredDuringExecution:
 - a65d35106c0bfb24 A104: 스케줄링 시점에 이 필드에 지정된 어피니티 요구 사항이 충족되지 않으면 파드는 해당 노드에 스케줄링되지 않는다.
   b2e2d2ce39df96b8 717fde8b71440ae2 A157: '파드 실행 중에 이 필드에 지정된 어피니티 요구 사항이 더 이상 충족되지 않으면(예: 업데이트가 일어난 경우), 시스템은 이후 파드를 노드에서 축출하려고 시도할 수도 있고 그러지 않을 수도 있다.'
 io.k8s.api.core.v1.NodeAllocatableMappedResources:
-- 9101d8e9f15e9fa7 A3A10A5A57: 매핑된 노드 할당 가능 리소스의 할당 내역이다.
+- 9101d8e9f15e9fa7 A3A10A5A57: 노드 할당 가능 리소스 중 매핑된 리소스의 할당 내역이다.
 io.k8s.api.core.v1.NodeAllocatableMappedResources/name:
 - 5567f8384ff9b7e0 A36: '리소스의 이름이다(예: cpu, memory).'
 io.k8s.api.core.v1.NodeAllocatableMappedResources/quantity:
 - ee606660c2110b2a A68: 클레임에 할당된 노드 할당 가능 리소스의 총용량이다.
   8718cbeef087adf4 e426f89f755f0c22 A70: 이 클레임에 할당된 디바이스는 클레임을 참조하는 모든 컨테이너가 공유한다.
-  a855fc19c0c0ce37 74adf87a557d6a17 A132: Kubelet은 이 값을 파드 수준 cgroup의 요청량과 한도에 모두 더하고, 클레임을 참조하는 각 컨테이너의 컨테이너 수준 cgroup 한도에도 더한다.
+  a855fc19c0c0ce37 74adf87a557d6a17 A132: Kubelet은 이 값을 파드 수준 cgroup의 요청량과 한도에 모두 더하고, 클레임을 참조하는 컨테이너마다 컨테이너 수준 cgroup의 한도에도 더한다.
 io.k8s.api.core.v1.NodeAllocatableOverheadResources:
 - 13e44833726cd15d A3A10A7A53: 부가적인 오버헤드 리소스의 할당 내역이다.
 io.k8s.api.core.v1.NodeAllocatableOverheadResources/perContainer:
-- 4e95fbaeab95ecb4 A2A79A38A10A7A4A17A55A7A2A2A2A8A2A9A38: 클레임을 참조하는 컨테이너마다 적용되는 가변 오버헤드 수량이다. 참조하는 컨테이너는 `nodeAllocatableResourceClaimStatuses.containers`에 기록된다. 클레임에 할당되는 총 오버헤드 수량은 Quantity = PerPod + (PerContainer * NumReferences)로 계산한다. Kubelet은 이 오버헤드를 다음과 같이 cgroup에 반영한다.
+- 4e95fbaeab95ecb4 A2A79A38A10A7A4A17A55A7A2A2A2A8A2A9A38: 클레임을 참조하는 컨테이너마다 적용되는 가변 오버헤드 수량이다. 클레임을 참조하는 컨테이너는 `nodeAllocatableResourceClaimStatuses.containers`에 기록된다. 클레임에 할당되는 총 오버헤드 수량은 Quantity = PerPod + (PerContainer * NumReferences)로 계산한다. Kubelet은 이 오버헤드를 다음과 같이 cgroup에 반영한다.
 - cf389992a196d3fd A103A2A13: 이렇게 하면 어느 컨테이너든 파드 수준 오버헤드를 사용할 수 있고, 상위 cgroup은 PerPod가 정확히 한 번만 반영되도록 총 사용량을 제한한다.
   ab859824b0b84e3e 9c7c02450f3dd522 A11A2A4A2A23: PerPod와 PerContainer 중 하나 이상을 지정해야 한다.
-  8c00ab44c7a56599 3ea328ada2ac0e63 A40: 둘 다 지정하지 않은 구성은 유효하지 않다.
+  8c00ab44c7a56599 3ea328ada2ac0e63 A40: 어느 것도 지정하지 않은 구성은 유효하지 않다.
 io.k8s.api.core.v1.NodeAllocatableOverheadResources/perPod:
 - 8b1d7d565d221b8a A2A42: 파드마다 할당되는 고정 오버헤드 수량이다.
-  9394602bfb29a0a4 1f5b4e3d83d289d1 A178: 이 값을 각 컨테이너의 한도에 더하므로 개별 컨테이너가 오버헤드를 사용할 수 있으며, 오버헤드를 정확히 한 번만 반영하는 상위 파드 수준 cgroup의 한도가 파드 전체의 총 사용량을 제한한다.
+  9394602bfb29a0a4 1f5b4e3d83d289d1 A178: 이 값을 각 컨테이너의 한도에 더하므로 개별 컨테이너가 오버헤드를 사용할 수 있으며, 상위의 파드 수준 cgroup 한도에는 오버헤드가 정확히 한 번만 반영되어 파드 전체의 사용량이 제한된다.
   fa65211bfeba557f 9c7c02450f3dd522 A11A2A4A2A23: PerPod와 PerContainer 중 하나 이상을 지정해야 한다.
-  5ada7b4c502cbe06 3ea328ada2ac0e63 A40: 둘 다 지정하지 않은 구성은 유효하지 않다.
+  5ada7b4c502cbe06 3ea328ada2ac0e63 A40: 어느 것도 지정하지 않은 구성은 유효하지 않다.
 io.k8s.api.core.v1.NodeAllocatableResourceClaimStatus:
-- 3a2c8df137e37680 A3A10A7A4A61AAA: DRA로 할당된 노드 할당 가능 리소스의 상태이다.
+- 3a2c8df137e37680 A3A10A7A4A61AAA: 노드 할당 가능 리소스 중 DRA로 할당한 리소스의 상태이다.
 io.k8s.api.core.v1.NodeAllocatableResourceClaimStatus/containers:
 - 0d59a5ed1994fba2 A67: 이 파드에서 클레임을 참조하는 모든 컨테이너의 이름 목록이다.
 io.k8s.api.core.v1.NodeAllocatableResourceClaimStatus/mapping:
@@ -1404,7 +1400,7 @@ io.k8s.api.core.v1.NodeAllocatableResourceClaimStatus/overhead:
 - f26d0ad2f249a3f3 A66A10A21: 디바이스 명세의 `nodeAllocatableResources[...].overhead` 필드에 매핑된 디바이스를 통해 할당한 내역이다.
   0a5ddbadf65c927a 8001488e03d1304f A63: Kubelet이 파드 수준과 컨테이너 수준의 cgroup 제한을 적용하는 데 사용한다.
 io.k8s.api.core.v1.NodeAllocatableResourceClaimStatus/resourceClaimName:
-- 9c79ba193fa98ff6 A7A4A90: 파드가 참조하는 리소스클레임 중 이 노드 할당 가능 리소스를 할당받은 클레임이다.
+- 9c79ba193fa98ff6 A7A4A90: 파드가 참조하는 리소스클레임으로, 해당 노드 할당 가능 리소스가 이 클레임을 통해 할당되었다.
 io.k8s.api.core.v1.NodeAllocatableResourceClaimStatus/resources:
 - edf8d18f8c48fd62 A87: 노드 할당 가능 리소스의 이름별로 클레임에 할당된 총량을 담은 맵이다.
 io.k8s.api.core.v1.NodeCondition:
@@ -1423,7 +1419,7 @@ io.k8s.api.core.v1.NodeConfigStatus:
 - 8422828c67947c0c A3A5A44A3A3A5A5: Node.Spec.ConfigSource로 지정한 구성의 상태를 나타낸다.
 io.k8s.api.core.v1.NodeConfigStatus/active:
 - 2d65993478dd524d A55: 노드가 실제로 사용 중인 구성 체크포인트를 보고한다.
-  ef34700702d08a2d 74d8e0d4fa9cc029 A46A25A3A4A45A29: Assigned 구성을 적용할 때 오류가 없으면 Assigned 구성의 현재 버전을, 오류가 발생하면 현재의 LastKnownGood 구성을 나타낸다.
+  ef34700702d08a2d 74d8e0d4fa9cc029 A46A25A3A4A45A29: Assigned 구성을 적용하는 데 성공하면 Assigned 구성의 현재 버전을, 오류가 발생하면 현재의 LastKnownGood 구성을 나타낸다.
 io.k8s.api.core.v1.NodeConfigStatus/assigned:
 - bb94ad370e099336 A54: 노드가 사용하려는 구성 체크포인트를 보고한다.
   b63e090d142cc588 d733bad9479b55fd A3A3A3A5A109: Node.Spec.ConfigSource가 업데이트되면 노드는 해당 구성의 페이로드와 어느 구성을 사용할지 기록한 레코드를 로컬 디스크에 체크포인트로 저장한다.
@@ -1485,7 +1481,7 @@ io.k8s.api.core.v1.NodeSelector/nodeSelectorTerms:
   5c7d35310a406ae0 ea0120b36a028d24 A23: 노드 셀렉터 조건의 목록이다.
   1d9755401a88e138 4149ad26bb71ca0a A10AA2: 조건은 OR로 결합된다.
 io.k8s.api.core.v1.NodeSelectorRequirement:
-- 3a867baf9e75b112 A95: 키, 값, 그리고 둘의 관계를 정하는 연산자로 이루어진 노드 셀렉터 요구 사항이다.
+- 3a867baf9e75b112 A95: 키와 값, 둘의 관계를 정하는 연산자로 이루어진 노드 셀렉터 요구 사항이다.
 io.k8s.api.core.v1.NodeSelectorRequirement/operator:
 - 855a3491e85039d9 A40A16A1A2A1A5A3A2A4A4A1: 키와 값 집합의 관계를 나타낸다. 유효한 연산자는 In, NotIn, Exists, DoesNotExist, Gt, Lt이다.
 io.k8s.api.core.v1.NodeSelectorRequirement/values:
@@ -1534,11 +1530,11 @@ io.k8s.api.core.v1.NodeStatus:
 io.k8s.api.core.v1.NodeStatus/addresses:
 - b434dbab9b9dc6d7 A32: 노드에 접근할 때 사용할 수 있는 주소 목록이다.
   943e478e06a8b2eb 36a72fea195efac4 A34: 가능하면 클라우드 공급자에서 조회한다.
-  1942498efb76b6d8 217e1ae8801a714f A60A3A107: '자세한 정보: https://kubernetes.io/docs/reference/node/node-status/#addresses 참고: 이 필드는 병합 가능하다고 선언되어 있지만 병합 키가 중복될 수 있어 병합할 때 데이터가 손상될 수 있다.'
+  1942498efb76b6d8 217e1ae8801a714f A60A3A107: '자세한 정보: https://kubernetes.io/docs/reference/node/node-status/#addresses 참고: 이 필드는 병합 가능하다고 선언되어 있지만 병합 키의 고유성이 보장되지 않아 병합할 때 데이터가 손상될 수 있다.'
   fc1f946ce37cc7aa e084bf7bfec5dfd7 A43: 호출자는 대신 전체 교체 패치를 사용해야 한다.
   e833e6187fd3d357 1951b9288a2d573b A25: 예시는 https://pr.k8s.io/79391 문서를 참고한다.
   9a0b551e6c13ae82 9236ad9bcddcb5c0 A62A3: 이 필드를 사용하는 쪽에서는 노드가 존재하는 동안 주소가 바뀔 수 있다고 가정해야 한다.
-  97a2410cfc143ca5 bdcdccc652a297a3 A59A15A49AAA10AA: 다만 파드가 노드의 주소를 자신의 상태에 그대로 가져오거나 다운워드 API(status.hostIP)를 사용하는 경우처럼 주소 변경에 대응하지 못할 수 있는 예외도 있다.
+  97a2410cfc143ca5 bdcdccc652a297a3 A59A15A49AAA10AA: 다만 파드가 노드의 주소를 자신의 상태에 그대로 가져오거나 다운워드 API(status.hostIP)를 사용하는 경우처럼 주소 변경에 대응하지 못할 수도 있는 예외가 있다.
 io.k8s.api.core.v1.NodeStatus/allocatable:
 - 37fb75582ea46367 A68: 스케줄링에 사용할 수 있는 노드 리소스이다.
   125ed6e6f58d6b07 6afba82816eb9878 A9A7: 기본값은 Capacity이다.
@@ -1555,7 +1551,7 @@ io.k8s.api.core.v1.NodeStatus/daemonEndpoints:
 io.k8s.api.core.v1.NodeStatus/declaredFeatures:
 - 016b5371b32f2ac1 A7A73: 기능 게이트와 관련하여 노드가 선언한 기능이다.
 io.k8s.api.core.v1.NodeStatus/features:
-- 55061ed12967b02a A48AAA14: CRI 구현체가 제공하는 기능의 집합이다.
+- 55061ed12967b02a A48AAA14: CRI 구현체가 구현한 기능의 집합이다.
 io.k8s.api.core.v1.NodeStatus/images:
 - 1676b7bacf509d3f A30: 이 노드에 있는 컨테이너 이미지 목록이다.
 io.k8s.api.core.v1.NodeStatus/nodeInfo:
@@ -1604,7 +1600,7 @@ io.k8s.api.core.v1.NodeSystemInfo/swap:
 io.k8s.api.core.v1.NodeSystemInfo/systemUUID:
 - 6eb2721999015ce3 A5AAAA17A29A6AA11A20A2A84: 노드가 보고한 SystemUUID이다. 머신을 고유하게 식별하려면 MachineID를 사용하는 것이 좋다. 이 필드는 Red Hat 호스트 전용이다. https://access.redhat.com/documentation/en-us/red_hat_subscription_management/1/html/rhsm/uuid
 io.k8s.api.core.v1.ObjectFieldSelector:
-- 5306a790d8745ce1 A5A4A16AAAA23: 오브젝트에서 API 버전에 따른 필드를 선택한다.
+- 5306a790d8745ce1 A5A4A16AAAA23: 특정 API 버전을 기준으로 오브젝트의 필드를 선택한다.
 io.k8s.api.core.v1.ObjectFieldSelector/apiVersion:
 - c6459141d3ef9952 A20A4A32: FieldPath를 작성할 때 기준으로 삼은 스키마의 버전이며 기본값은 "v1"이다.
 io.k8s.api.core.v1.ObjectFieldSelector/fieldPath:
@@ -1613,7 +1609,7 @@ io.k8s.api.core.v1.ObjectReference:
 - af0a0d157acd1e3e A5A73: 참조 대상 오브젝트를 살펴보거나 수정하는 데 필요한 정보를 담는다.
 io.k8s.api.core.v1.ObjectReference/fieldPath:
 - 148af4be84f71bf0 A80AAAAA34A22: 오브젝트 전체가 아닌 일부를 참조하는 경우, 이 문자열은 desiredState.manifest.containers[2] 같은 유효한 JSON/Go 필드 접근 구문을 담아야 한다.
-  5749d1e7dfdcfe48 3e166e86844ff9de A226: 예를 들어 오브젝트 참조가 파드 안의 컨테이너를 가리키면 "spec.containers{name}"(여기서 "name"은 이벤트를 트리거한 컨테이너의 이름을 가리킨다) 같은 값이 되고, 컨테이너 이름을 지정하지 않았으면 "spec.containers[2]"(이 파드에서 인덱스가 2인 컨테이너) 같은 값이 된다.
+  5749d1e7dfdcfe48 3e166e86844ff9de A226: 예를 들어 오브젝트 참조가 파드 안의 컨테이너를 가리키면 "spec.containers{name}"("name"은 이벤트를 일으킨 컨테이너의 이름) 같은 값이 되고, 컨테이너 이름을 지정하지 않았으면 "spec.containers[2]"(이 파드에서 인덱스가 2인 컨테이너) 같은 값이 된다.
   cb445075c7ba8505 7fb3fdbeee31e94d A73: 이 구문은 단지 오브젝트의 일부를 참조하는 방법을 명확히 정해 두려고 선택한 것이다.
 io.k8s.api.core.v1.ObjectReference/name:
 - a22bd279cbfa3500 A16: 참조 대상의 이름이다.
@@ -1622,7 +1618,7 @@ io.k8s.api.core.v1.ObjectReference/namespace:
 - e602de034c17cecb A21: 참조 대상의 네임스페이스이다.
   dbaf50ee6615ebb8 50b79fed62f86b65 A72: '자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/'
 io.k8s.api.core.v1.ObjectReference/resourceVersion:
-- 47805e62bd564324 A15A37: 이 참조가 가리키는 특정 resourceVersion이 있는 경우 그 값이다.
+- 47805e62bd564324 A15A37: 특정 버전을 참조하는 경우 그 resourceVersion이다.
   47582cc10fa9ae86 0f908080681e18c3 A108: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#concurrency-control-and-consistency'
 io.k8s.api.core.v1.ObjectReference/uid:
 - 190e73541192c7e4 AAA13: 참조 대상의 UID이다.
@@ -1723,7 +1719,7 @@ io.k8s.api.core.v1.PersistentVolumeClaimSpec/volumeAttributesClassName:
   b6f08049d2a0813e db25a2d57c7f3e1d A13AAA75A5A9A4: 지정하면 CSI 드라이버가 해당 VolumeAttributesClass에 정의된 속성으로 볼륨을 생성하거나 업데이트한다.
   225eb99a877d5aad e11703667f533dd1 A34A4A39: storageClassName과는 용도가 다르며, 클레임이 생성된 후에도 변경할 수 있다.
   53e798c01ad93a31 b5034a975d01f84b A28A5A9A83: 빈 문자열이면 클레임에 VolumeAttributesClass가 적용되지 않지만, 한 번 설정한 뒤에는 이 필드를 빈 문자열로 재설정할 수 없다.
-  67e11227348a6a8c 2896518a6d0c81cb A18A9A5A23A5A9A54: 바인딩되지 않은 퍼시스턴트볼륨클레임에 이 필드를 지정하지 않으면 퍼시스턴트볼륨 컨트롤러가 기본 VolumeAttributesClass(있는 경우)로 설정한다.
+  67e11227348a6a8c 2896518a6d0c81cb A18A9A5A23A5A9A54: 이 필드를 지정하지 않았고 퍼시스턴트볼륨클레임이 바인딩되지 않았으면, 기본 VolumeAttributesClass가 있을 때 퍼시스턴트볼륨 컨트롤러가 그 클래스로 설정한다.
   95bcf5dae8f72c05 3c130f6571f4abbe A30A9A20A9A5A16A33A5A36: volumeAttributesClass가 가리키는 리소스가 없으면 해당 리소스가 생길 때까지 이 퍼시스턴트볼륨클레임은 Pending 상태로 설정되며 이는 modifyVolumeStatus 필드에 반영된다.
   95813c7819a36f59 363cabe8c8fa63f4 A66A3A24A5A9A38: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volume-attributes-classes/ (베타) 이 필드를 사용하려면 VolumeAttributesClass 기능 게이트를 활성화해야 한다(기본적으로 비활성화됨).'
 io.k8s.api.core.v1.PersistentVolumeClaimSpec/volumeMode:
@@ -1734,7 +1730,7 @@ io.k8s.api.core.v1.PersistentVolumeClaimSpec/volumeName:
 io.k8s.api.core.v1.PersistentVolumeClaimStatus:
 - 81ae710c01a83798 A9A5A4A47: 퍼시스턴트볼륨클레임의 현재 상태이다.
 io.k8s.api.core.v1.PersistentVolumeClaimStatus/accessModes:
-- 472847ca44f1ffac 6A51AAA3: PVC에 바인딩된 볼륨의 실제 접근 모드이다.
+- 472847ca44f1ffac 6A51AAA3: PVC의 기반이 되는 볼륨의 실제 접근 모드이다.
   31e0e270595e7be5 a95268c2c120d92b A71: '자세한 정보: https://kubernetes.io/docs/concepts/storage/persistent-volumes#access-modes-1'
 io.k8s.api.core.v1.PersistentVolumeClaimStatus/allocatedResourceStatuses:
 - bb99e4de9459de6d 9A7A52AAA: 해당 PVC에서 크기를 조정 중인 리소스의 상태를 저장한다.
@@ -1806,12 +1802,12 @@ io.k8s.api.core.v1.PersistentVolumeClaimTemplate/spec:
 io.k8s.api.core.v1.PersistentVolumeClaimVolumeSource:
 - a4c9f4729580dbf7 A9A5A4A5A23AAA18: 같은 네임스페이스에 있는 사용자의 PVC를 참조한다.
   1e5ab78a0cfe446a 463294e4e4a7bae6 A22AA28: 이 볼륨은 바인딩된 PV를 찾아 파드에 마운트한다.
-  6876ecb6195139b3 b5af2d36ca8fd39e AA9A5A4A5A84: PersistentVolumeClaimVolumeSource는 본질적으로 다른 소유자(시스템)에게 속한 다른 타입의 볼륨을 감싸는 래퍼이다.
+  6876ecb6195139b3 b5af2d36ca8fd39e AA9A5A4A5A84: PersistentVolumeClaimVolumeSource는 사실상 다른 타입의 볼륨을 감싸는 래퍼이며, 그 볼륨의 소유자는 따로 있다(시스템).
 io.k8s.api.core.v1.PersistentVolumeClaimVolumeSource/claimName:
 - 519176b78a00da25 5A15A9A5A45: 이 볼륨을 사용하는 파드와 같은 네임스페이스에 있는 퍼시스턴트볼륨클레임의 이름이다.
   9d0c66ec7a35e60e 503a548837497cff A82: '자세한 정보: https://kubernetes.io/docs/concepts/storage/persistent-volumes#persistentvolumeclaims'
 io.k8s.api.core.v1.PersistentVolumeClaimVolumeSource/readOnly:
-- c3f143c79ca61f0a 4A3A11A3A12A5A5: VolumeMounts에 ReadOnly 설정을 강제로 적용한다.
+- c3f143c79ca61f0a 4A3A11A3A12A5A5: true로 설정하면 VolumeMounts에 ReadOnly 설정을 강제로 적용한다.
   0c2b326def1b7a0f 3fd74532dcf62b72 A11: 기본값은 false이다.
 io.k8s.api.core.v1.PersistentVolumeList/items:
 - a1d78130ea6fb538 31: 퍼시스턴트볼륨 목록이다.
@@ -1893,10 +1889,10 @@ io.k8s.api.core.v1.PersistentVolumeSpec/nfs:
   dc04f9fc4125106a 8fac1b7f0f49e27a A19: 관리자가 프로비저닝한다.
   1279d26a4756329e 4ccefcb13b583c49 A53: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes#nfs'
 io.k8s.api.core.v1.PersistentVolumeSpec/nodeAffinity:
-- d965b32d8f16c46a 4A70: 어느 노드에서 이 볼륨에 접근할 수 있는지를 정하는 제약 조건이다.
+- d965b32d8f16c46a 4A70: 제약 조건을 정의하여 이 볼륨에 접근할 수 있는 노드를 제한한다.
   7d09d8a4f7e6a478 c3133465b46414ba A54: 이 필드는 해당 볼륨을 사용하는 파드의 스케줄링에 영향을 준다.
   2b672554a610151f a5571f7f95181d2a A19A6AAA3A27: MutablePVNodeAffinity 기능 게이트가 활성화되어 있으면 이 필드를 변경할 수 있다.
-- d965b32d8f16c46a 4A70: 어느 노드에서 이 볼륨에 접근할 수 있는지를 정하는 제약 조건이다.
+- d965b32d8f16c46a 4A70: 제약 조건을 정의하여 이 볼륨에 접근할 수 있는 노드를 제한한다.
   7d09d8a4f7e6a478 c3133465b46414ba A54: 이 필드는 해당 볼륨을 사용하는 파드의 스케줄링에 영향을 준다.
 io.k8s.api.core.v1.PersistentVolumeSpec/persistentVolumeReclaimPolicy:
 - 32fbf6b6aaab1569 10A5A6A66: 클레임에서 해제된 퍼시스턴트볼륨을 처리하는 방법을 정의한다.
@@ -1935,12 +1931,12 @@ io.k8s.api.core.v1.PersistentVolumeSpec/volumeAttributesClassName:
   2c87356617913cd5 05a421e824b669cd A21: 빈 값은 허용되지 않는다.
   12f796bf3da67039 dd40b09625961866 A63A5A9A4: 이 필드를 설정하지 않으면 이 볼륨은 어떤 VolumeAttributesClass에도 속하지 않는다.
   905eac0143a949c3 f67974a72630759e A37AAA55: 이 필드는 변경할 수 있으며, 볼륨을 새 클래스로 업데이트하는 데 성공하면 CSI 드라이버가 값을 바꿀 수 있다.
-  b5a73c17ee58675f dcb1a25431d395a1 A11A9A14A9A4A27A9A5A28: 퍼시스턴트볼륨이 아직 바인딩되지 않았으면, 바인딩할 때 미바인딩 상태의 퍼시스턴트볼륨클레임 중 volumeAttributesClassName이 일치하는 것을 찾는다.
+  b5a73c17ee58675f dcb1a25431d395a1 A11A9A14A9A4A27A9A5A28: 아직 바인딩되지 않은 퍼시스턴트볼륨을 바인딩할 때는, 바인딩되지 않은 퍼시스턴트볼륨클레임 중 volumeAttributesClassName이 일치하는 것을 찾는다.
 - 0f7f318b26d00e20 A5A5A9A38: 이 퍼시스턴트볼륨이 속한 VolumeAttributesClass의 이름이다.
   2c87356617913cd5 05a421e824b669cd A21: 빈 값은 허용되지 않는다.
   12f796bf3da67039 dd40b09625961866 A63A5A9A4: 이 필드를 설정하지 않으면 이 볼륨은 어떤 VolumeAttributesClass에도 속하지 않는다.
   905eac0143a949c3 f67974a72630759e A37AAA55: 이 필드는 변경할 수 있으며, 볼륨을 새 클래스로 업데이트하는 데 성공하면 CSI 드라이버가 값을 바꿀 수 있다.
-  b5a73c17ee58675f dcb1a25431d395a1 A11A9A14A9A4A27A9A5A28: 퍼시스턴트볼륨이 아직 바인딩되지 않았으면, 바인딩할 때 미바인딩 상태의 퍼시스턴트볼륨클레임 중 volumeAttributesClassName이 일치하는 것을 찾는다.
+  b5a73c17ee58675f dcb1a25431d395a1 A11A9A14A9A4A27A9A5A28: 아직 바인딩되지 않은 퍼시스턴트볼륨을 바인딩할 때는, 바인딩되지 않은 퍼시스턴트볼륨클레임 중 volumeAttributesClassName이 일치하는 것을 찾는다.
   188d445e85dc6e88 1b8af6773a3bf93a A34A5A9A23: 베타 필드이며 VolumeAttributesClass 기능을 활성화해야 한다(기본적으로 비활성화됨).
 io.k8s.api.core.v1.PersistentVolumeSpec/volumeMode:
 - 74f2b479b6e71adf 6A86: 볼륨을 파일시스템으로 포맷하여 사용할지, 원시 블록 상태로 둘지를 정의한다.
@@ -1984,40 +1980,40 @@ io.k8s.api.core.v1.Pod/status:
   ff99f83d060cf0db 4fed3970dcc0d31d A7: 읽기 전용이다.
   fca7ba39e7e2ca2b 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.core.v1.PodAffinity:
-- 7a9f9657b5e9d012 A51: 파드 간 어피니티 스케줄링 규칙의 그룹이다.
+- 7a9f9657b5e9d012 A51: 파드 간 어피니티 스케줄링 규칙의 모음이다.
 io.k8s.api.core.v1.PodAffinity/preferredDuringSchedulingIgnoredDuringExecution:
-- ab47e955cb6bcd8f A151A135A5A152A7A47: 스케줄러는 이 필드에 지정된 어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드에 해당 podAffinityTerm과 일치하는 파드가 있으면 "weight"를 더해 합계를 구하고, 합계가 가장 큰 노드를 가장 선호한다.
+- ab47e955cb6bcd8f A151A135A5A152A7A47: 스케줄러는 이 필드에 지정된 어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드에 해당 podAffinityTerm과 일치하는 파드가 있으면 합계에 "weight"를 더하고, 최종 합계가 가장 큰 노드를 가장 선호한다.
 io.k8s.api.core.v1.PodAffinity/requiredDuringSchedulingIgnoredDuringExecution:
 - 9883b4cc66d73786 A104A164A64A7A42: '스케줄링 시점에 이 필드에 지정된 어피니티 요구 사항이 충족되지 않으면 파드는 해당 노드에 스케줄링되지 않는다. 파드 실행 중에 이 필드에 지정된 어피니티 요구 사항이 더 이상 충족되지 않으면(예: 파드 레이블이 업데이트된 경우), 시스템은 이후 파드를 노드에서 축출하려고 시도할 수도 있고 그러지 않을 수도 있다. 요소가 여러 개이면 각 podAffinityTerm에 해당하는 노드 목록의 교집합을 구한다. 즉, 모든 조건을 충족해야 한다.'
 io.k8s.api.core.v1.PodAffinityTerm:
-- 989a0c5a0a1817bb A43A175A56: 이 파드와 함께 배치해야 하거나(어피니티) 함께 배치하지 않아야 하는(안티-어피니티) 파드 집합, 즉 지정한 네임스페이스에서 labelSelector와 일치하는 파드를 정의한다. 함께 배치한다는 것은 그 집합의 파드가 실행 중인 노드 중 하나와 <topologyKey> 키의 레이블 값이 같은 노드에서 실행한다는 뜻이다.
+- 989a0c5a0a1817bb A43A175A56: 이 파드와 함께 배치해야 하거나(어피니티) 함께 배치하지 않아야 하는(안티-어피니티) 파드 집합, 즉 지정한 네임스페이스에서 labelSelector와 일치하는 파드를 정의한다. 함께 배치한다는 것은 이 파드의 노드와 그 집합에 속한 파드 중 하나가 실행되는 노드에서 <topologyKey> 키의 레이블 값이 서로 같다는 뜻이다.
 io.k8s.api.core.v1.PodAffinityTerm/labelSelector:
 - 57e660a0f324c68f A43: 리소스 집합(여기서는 파드)을 선택하는 레이블 쿼리이다.
   8fc08d61b94a3432 2e03b46012673be6 A12A2A7A16A3: null이면 이 PodAffinityTerm은 어떤 파드와도 일치하지 않는다.
 io.k8s.api.core.v1.PodAffinityTerm/matchLabelKeys:
-- 902a78cc88ae6024 A4A4A68: 고려할 파드를 선택하는 파드 레이블 키의 집합이다.
-  ddfe1b67dd31a1aa d0447aafe72cdbc6 A88A119: 새로 들어오는 파드의 레이블에서 이 키의 값을 조회한 뒤, 그 키-값 레이블을 `key in (value)` 형태로 `labelSelector`와 병합하여 해당 파드의 (안티-)어피니티에서 고려할 기존 파드 집합을 선택한다.
-  937f43779a77ccd9 33f1d2086d5de3c2 A51: 새로 들어오는 파드의 레이블에 없는 키는 무시된다.
+- 902a78cc88ae6024 A4A4A68: 어느 파드를 고려할지 정하는 파드 레이블 키의 집합이다.
+  ddfe1b67dd31a1aa d0447aafe72cdbc6 A88A119: 새 파드의 레이블에서 이 키의 값을 조회한 뒤, 그 키-값 레이블을 `key in (value)` 형태로 `labelSelector`와 병합하여 해당 파드의 (안티-)어피니티에서 고려할 기존 파드 집합을 선택한다.
+  937f43779a77ccd9 33f1d2086d5de3c2 A51: 새 파드의 레이블에 없는 키는 무시된다.
   b3f68e376095e216 f5df72c0d50bf0c3 A21: 기본값은 빈 값이다.
   a41691213bfefdb7 cc2b0f630cf17215 A38A4A11A7: 같은 키가 matchLabelKeys와 labelSelector에 모두 있어서는 안 된다.
   829322763dd194dc 6ed502bb2600322f A8A4A23A14: 또한 labelSelector를 설정하지 않으면 matchLabelKeys를 설정할 수 없다.
-- 902a78cc88ae6024 A4A4A68: 고려할 파드를 선택하는 파드 레이블 키의 집합이다.
-  ddfe1b67dd31a1aa d0447aafe72cdbc6 A88A119: 새로 들어오는 파드의 레이블에서 이 키의 값을 조회한 뒤, 그 키-값 레이블을 `key in (value)` 형태로 `labelSelector`와 병합하여 해당 파드의 (안티-)어피니티에서 고려할 기존 파드 집합을 선택한다.
-  937f43779a77ccd9 33f1d2086d5de3c2 A51: 새로 들어오는 파드의 레이블에 없는 키는 무시된다.
+- 902a78cc88ae6024 A4A4A68: 어느 파드를 고려할지 정하는 파드 레이블 키의 집합이다.
+  ddfe1b67dd31a1aa d0447aafe72cdbc6 A88A119: 새 파드의 레이블에서 이 키의 값을 조회한 뒤, 그 키-값 레이블을 `key in (value)` 형태로 `labelSelector`와 병합하여 해당 파드의 (안티-)어피니티에서 고려할 기존 파드 집합을 선택한다.
+  937f43779a77ccd9 33f1d2086d5de3c2 A51: 새 파드의 레이블에 없는 키는 무시된다.
   b3f68e376095e216 f5df72c0d50bf0c3 A21: 기본값은 빈 값이다.
   a41691213bfefdb7 cc2b0f630cf17215 A38A4A11A7: 같은 키가 matchLabelKeys와 labelSelector에 모두 있어서는 안 된다.
   829322763dd194dc 6ed502bb2600322f A8A4A23A14: 또한 labelSelector를 설정하지 않으면 matchLabelKeys를 설정할 수 없다.
   66ab4319fae7deda 82127493319008fc A34A4A4A3A1A2A34: 베타 필드이며 MatchLabelKeysInPodAffinity 기능 게이트를 활성화해야 한다(기본적으로 활성화됨).
 io.k8s.api.core.v1.PodAffinityTerm/mismatchLabelKeys:
-- f34062a5755332b1 A7A4A68: 고려할 파드를 선택하는 파드 레이블 키의 집합이다.
-  42b3fcdb1f075bc8 5c477995f55a3cde A88A122: 새로 들어오는 파드의 레이블에서 이 키의 값을 조회한 뒤, 그 키-값 레이블을 `key notin (value)` 형태로 `labelSelector`와 병합하여 해당 파드의 (안티-)어피니티에서 고려할 기존 파드 집합을 선택한다.
-  f55e917f034b3ecc 33f1d2086d5de3c2 A51: 새로 들어오는 파드의 레이블에 없는 키는 무시된다.
+- f34062a5755332b1 A7A4A68: 어느 파드를 고려할지 정하는 파드 레이블 키의 집합이다.
+  42b3fcdb1f075bc8 5c477995f55a3cde A88A122: 새 파드의 레이블에서 이 키의 값을 조회한 뒤, 그 키-값 레이블을 `key notin (value)` 형태로 `labelSelector`와 병합하여 해당 파드의 (안티-)어피니티에서 고려할 기존 파드 집합을 선택한다.
+  f55e917f034b3ecc 33f1d2086d5de3c2 A51: 새 파드의 레이블에 없는 키는 무시된다.
   fc91a98641614175 f5df72c0d50bf0c3 A21: 기본값은 빈 값이다.
   001eee8e1d185f3c 37c336bec5a99a97 A41A4A11A7: 같은 키가 mismatchLabelKeys와 labelSelector에 모두 있어서는 안 된다.
   c834256b5b28689f 18a67626156dc655 A11A4A23A14: 또한 labelSelector를 설정하지 않으면 mismatchLabelKeys를 설정할 수 없다.
-- f34062a5755332b1 A7A4A68: 고려할 파드를 선택하는 파드 레이블 키의 집합이다.
-  42b3fcdb1f075bc8 5c477995f55a3cde A88A122: 새로 들어오는 파드의 레이블에서 이 키의 값을 조회한 뒤, 그 키-값 레이블을 `key notin (value)` 형태로 `labelSelector`와 병합하여 해당 파드의 (안티-)어피니티에서 고려할 기존 파드 집합을 선택한다.
-  f55e917f034b3ecc 33f1d2086d5de3c2 A51: 새로 들어오는 파드의 레이블에 없는 키는 무시된다.
+- f34062a5755332b1 A7A4A68: 어느 파드를 고려할지 정하는 파드 레이블 키의 집합이다.
+  42b3fcdb1f075bc8 5c477995f55a3cde A88A122: 새 파드의 레이블에서 이 키의 값을 조회한 뒤, 그 키-값 레이블을 `key notin (value)` 형태로 `labelSelector`와 병합하여 해당 파드의 (안티-)어피니티에서 고려할 기존 파드 집합을 선택한다.
+  f55e917f034b3ecc 33f1d2086d5de3c2 A51: 새 파드의 레이블에 없는 키는 무시된다.
   fc91a98641614175 f5df72c0d50bf0c3 A21: 기본값은 빈 값이다.
   001eee8e1d185f3c 37c336bec5a99a97 A41A4A11A7: 같은 키가 mismatchLabelKeys와 labelSelector에 모두 있어서는 안 된다.
   c834256b5b28689f 18a67626156dc655 A11A4A23A14: 또한 labelSelector를 설정하지 않으면 mismatchLabelKeys를 설정할 수 없다.
@@ -2028,17 +2024,17 @@ io.k8s.api.core.v1.PodAffinityTerm/namespaceSelector:
   10c21c5c0bc46535 20d8c4e09cc0aa19 62: 셀렉터가 null이고 namespaces 목록이 null이거나 비어 있으면 "이 파드의 네임스페이스"를 의미한다.
   331e2d0a09f461af 87991f4f3c480614 A34: 빈 셀렉터({})는 모든 네임스페이스와 일치한다.
 io.k8s.api.core.v1.PodAffinityTerm/namespaces:
-- 20a26af6a53ba21f 66: 이 조건이 적용되는 네임스페이스 이름의 정적 목록을 지정한다.
+- 20a26af6a53ba21f 66: 이 조건이 적용되는 네임스페이스의 이름을 직접 나열한 목록이다.
   924dbd33c969747e ef5e3cb407302799 A86A7: 조건은 이 필드에 나열한 네임스페이스와 namespaceSelector로 선택한 네임스페이스의 합집합에 적용된다.
   4a2177a4b00306da c89e59e429fa7ce9 41A29: namespaces 목록이 null이거나 비어 있고 namespaceSelector가 null이면 "이 파드의 네임스페이스"를 의미한다.
 io.k8s.api.core.v1.PodAffinityTerm/topologyKey:
-- 89cfee65d47eb81c A84A105A58: 이 파드는 지정한 네임스페이스에서 labelSelector와 일치하는 파드와 함께 배치해야 하거나(어피니티) 함께 배치하지 않아야 하며(안티-어피니티), 함께 배치한다는 것은 선택된 파드가 실행 중인 노드 중 하나와 topologyKey 키의 레이블 값이 같은 노드에서 실행한다는 뜻이다.
+- 89cfee65d47eb81c A84A105A58: 이 파드는 지정한 네임스페이스에서 labelSelector와 일치하는 파드와 함께 배치하거나(어피니티) 따로 배치해야 하며(안티-어피니티), 함께 배치한다는 것은 이 파드의 노드와 선택된 파드 중 하나가 실행되는 노드에서 topologyKey 키의 레이블 값이 서로 같다는 뜻이다.
   1501e8f8eab83598 7d0cd273a7a6138f A12A14: topologyKey는 비워 둘 수 없다.
 io.k8s.api.core.v1.PodAntiAffinity:
-- 488e2aa00d571456 A59: 파드 간 안티-어피니티 스케줄링 규칙의 그룹이다.
+- 488e2aa00d571456 A59: 파드 간 안티-어피니티 스케줄링 규칙의 모음이다.
 io.k8s.api.core.v1.PodAntiAffinity/preferredDuringSchedulingIgnoredDuringExecution:
-- ce04223a66b08a7c A155A135A5A163A7A47: 스케줄러는 이 필드에 지정된 안티-어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 안티-어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드에 해당 podAffinityTerm과 일치하는 파드가 있으면 "weight"를 빼서 합계를 구하고, 합계가 가장 큰 노드를 가장 선호한다.
-- 442a0e4ec8023869 A155A135A5A156A7A47: 스케줄러는 이 필드에 지정된 안티-어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 안티-어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드에 해당 podAffinityTerm과 일치하는 파드가 있으면 "weight"를 더해 합계를 구하고, 합계가 가장 큰 노드를 가장 선호한다.
+- ce04223a66b08a7c A155A135A5A163A7A47: 스케줄러는 이 필드에 지정된 안티-어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 안티-어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드에 해당 podAffinityTerm과 일치하는 파드가 있으면 합계에서 "weight"를 차감하고, 최종 합계가 가장 큰 노드를 가장 선호한다.
+- 442a0e4ec8023869 A155A135A5A156A7A47: 스케줄러는 이 필드에 지정된 안티-어피니티 표현식을 충족하는 노드에 파드를 우선 스케줄링하지만, 표현식을 하나 이상 위반하는 노드를 선택할 수도 있다. 가중치의 합이 가장 큰 노드를 가장 선호한다. 즉, 모든 스케줄링 요구 사항(리소스 요청, requiredDuringScheduling 안티-어피니티 표현식 등)을 충족하는 노드마다 이 필드의 요소를 순회하면서 노드에 해당 podAffinityTerm과 일치하는 파드가 있으면 합계에 "weight"를 더하고, 최종 합계가 가장 큰 노드를 가장 선호한다.
 io.k8s.api.core.v1.PodAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution:
 - 27d47ab0a8e6f2da A108A168A64A7A42: '스케줄링 시점에 이 필드에 지정된 안티-어피니티 요구 사항이 충족되지 않으면 파드는 해당 노드에 스케줄링되지 않는다. 파드 실행 중에 이 필드에 지정된 안티-어피니티 요구 사항이 더 이상 충족되지 않으면(예: 파드 레이블이 업데이트된 경우), 시스템은 이후 파드를 노드에서 축출하려고 시도할 수도 있고 그러지 않을 수도 있다. 요소가 여러 개이면 각 podAffinityTerm에 해당하는 노드 목록의 교집합을 구한다. 즉, 모든 조건을 충족해야 한다.'
 io.k8s.api.core.v1.PodCertificateProjection:
@@ -2052,8 +2048,8 @@ io.k8s.api.core.v1.PodCertificateProjection/credentialBundlePath:
 - 99a08a7ad9ef074f A51AAA6: 자격증명 번들은 여러 PEM 블록이 담긴 단일 파일이다.
   771b8e4d7c211506 931427ec0b0518f7 A7AAA8AAAAAAAAAA16AAAA10: 첫 번째 PEM 블록은 PKCS#8 개인 키가 담긴 PRIVATE KEY 블록이다.
 - 2aaf2d9a118cb7cf A20AAAAAAAAAAA77: 나머지 블록은 서명자가 발급한 인증서 체인(리프 인증서와 모든 중간 인증서)이 담긴 CERTIFICATE 블록이다.
-- 241a76677a5bba22 A14A5A11A85: credentialBundlePath를 사용하면 파드의 애플리케이션 코드가 한 번의 원자적 읽기로 서로 맞는 키와 인증서 체인을 가져올 수 있다.
-  9cd77b092a810ccf 8121297a64c88f53 A115: 별도의 파일로 프로젝션하면 애플리케이션 코드는 리프 인증서가 그 키에 발급된 것인지 추가로 확인해야 한다.
+- 241a76677a5bba22 A14A5A11A85: credentialBundlePath를 사용하면 파드의 애플리케이션 코드가 서로 맞는 키와 인증서 체인을 한 번에 원자적으로 읽을 수 있다.
+  9cd77b092a810ccf 8121297a64c88f53 A115: 별도의 파일로 프로젝션하면 애플리케이션 코드는 리프 인증서가 그 키의 인증서인지 추가로 확인해야 한다.
 io.k8s.api.core.v1.PodCertificateProjection/keyPath:
 - 03a80392e7470dee A40: 프로젝티드 볼륨의 이 경로에 키를 기록한다.
 io.k8s.api.core.v1.PodCertificateProjection/keyType:
@@ -2109,7 +2105,7 @@ io.k8s.api.core.v1.PodDNSConfigOption/value:
 - 6b6891c1fa88c4df A10AAA20: 이 DNS 리졸버 옵션의 값이다.
 io.k8s.api.core.v1.PodExtendedResourceClaimStatus:
 - 4b44c3ff8de9f0a2 A2A7A7A4A18A2A43AAA: DRA 기반 확장 리소스 요청의 정보로, PodStatus에 저장된다.
-  9c2fb47a9a5f7e9b 6fb50e12f85d5421 A49A7A25: 스케줄러가 이 요청을 위해 만든 특수 리소스클레임의 자동 생성된 이름을 담는다.
+  9c2fb47a9a5f7e9b 6fb50e12f85d5421 A49A7A25: 스케줄러가 이 요청용으로 만든 특수 리소스클레임에 자동으로 붙은 이름을 담는다.
 io.k8s.api.core.v1.PodExtendedResourceClaimStatus/requestMappings:
 - f3e7a9549e895aec A6A62AAA29A7A4: 생성된 리소스클레임의 디바이스 요청에 <컨테이너, DRA 기반 확장 리소스> 쌍을 대응시키는 매핑이다.
 io.k8s.api.core.v1.PodExtendedResourceClaimStatus/resourceClaimName:
@@ -2150,7 +2146,7 @@ io.k8s.api.core.v1.PodResourceClaim/resourceClaimTemplateName:
   9d59a2d6233ff506 d831976efe30cf18 A7A18A2A17A2A34A2A29: 파드그룹용으로 생성된 리소스클레임은 파드그룹이 소유하며, 그 라이프사이클은 개별 파드가 아닌 파드그룹을 따른다.
 io.k8s.api.core.v1.PodResourceClaimStatus:
 - 5baf0a1bbadf889d A2A7A4A18A2A12A2A7A20A7A4A7: 리소스클레임템플릿을 참조하는 PodResourceClaim마다 PodStatus에 저장되는 정보이다.
-  214a1fb55873af7c 12adde30814e51c0 A42A7A4: 해당 리소스클레임의 자동 생성된 이름을 담는다.
+  214a1fb55873af7c 12adde30814e51c0 A42A7A4: 해당 리소스클레임에 자동으로 붙은 이름을 담는다.
 io.k8s.api.core.v1.PodResourceClaimStatus/name:
 - c359b1ae647849cd A50: 파드 안에서 이 리소스클레임을 고유하게 식별한다.
   1735a9f92602d776 d2bfa99c9da334dc A45A37AAAAAAAA: pod.spec.resourceClaims에 있는 항목의 이름과 일치해야 하므로 DNS_LABEL이어야 한다.
@@ -2167,9 +2163,9 @@ io.k8s.api.core.v1.PodSchedulingGate/name:
 - 689c8182c8dc2b96 A22: 스케줄링 게이트의 이름이다.
   70bbfcb058256065 c15e9d5f861ee8df A41: 스케줄링 게이트마다 name 필드가 고유해야 한다.
 io.k8s.api.core.v1.PodSchedulingGroup:
-- 1a64a04ff4bf7cd6 A2A9A52A11: 파드가 속한 런타임 스케줄링 그룹 인스턴스를 식별한다.
-  2760f300bd0c60f8 34e13452912d24e4 A69: 스케줄러는 이 정보로 워크로드 인식 스케줄링 방식을 적용한다.
-  4591126c3800c11f 1a7c7929f740071c A29: 정확히 하나의 필드를 지정해야 한다.
+- 1a64a04ff4bf7cd6 A2A9A52A11: 파드가 속한 스케줄링 그룹의 런타임 인스턴스를 식별한다.
+  2760f300bd0c60f8 34e13452912d24e4 A69: 스케줄러는 이 정보를 바탕으로 워크로드 인식 스케줄링을 수행한다.
+  4591126c3800c11f 1a7c7929f740071c A29: 필드를 정확히 하나 지정해야 한다.
 io.k8s.api.core.v1.PodSchedulingGroup/podGroupName:
 - f997538bdf0c08ac A2A4A34A2A53: 이 그룹의 런타임 인스턴스를 나타내는 독립적인 파드그룹 오브젝트의 이름을 지정한다.
   516f2ff28af95dc7 26189daf4a6334bf A6AAA9: DNS 서브도메인이어야 한다.
@@ -2183,21 +2179,21 @@ io.k8s.api.core.v1.PodSecurityContext/appArmorProfile:
 io.k8s.api.core.v1.PodSecurityContext/fsGroup:
 - c2654ae260cd9cb9 A56: 파드의 모든 컨테이너에 적용되는 특수한 보조 그룹이다.
   b62262df901f118a f55866920781c5b7 A22A55: 일부 볼륨 타입에서는 파드가 볼륨을 소유하도록 Kubelet이 소유권을 다음과 같이 변경할 수 있다.
-- 54c72ded1465351d A8AAA9AAA4: 소유 GID는 FSGroup이 된다.
+- 54c72ded1465351d A8AAA9AAA4: 소유 그룹의 GID는 FSGroup이 된다.
 - 395bf35c4d7d6a8a A55AAA4: setgid 비트가 설정된다(볼륨에 새로 생성되는 파일은 FSGroup이 소유한다).
-- 6935137e14d8aee1 A19AA9: 권한 비트에 rw-rw---- 값을 OR 연산한다.
+- 6935137e14d8aee1 A19AA9: 권한 비트는 rw-rw---- 값과 OR 연산한 결과로 바뀐다.
 - f10967f5a8cf4bbc A9A56: 설정하지 않으면 Kubelet은 어떤 볼륨의 소유권과 권한도 수정하지 않는다.
   4938ca9f97807140 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSecurityContext/fsGroupChangePolicy:
-- cf904a7c1260d17c 2A4A5A87A2: 볼륨을 파드 안에 노출하기 전에 그 소유권과 권한을 변경하는 동작을 정의한다.
+- cf904a7c1260d17c 2A4A5A87A2: 볼륨을 파드 안에 노출하기 전에 그 소유권과 권한을 어떻게 변경할지 정의한다.
   756874d41bafd331 807e40f2213fc206 A48A32: 이 필드는 fsGroup 기반 소유권(및 권한)을 지원하는 볼륨 타입에만 적용된다.
   95bb8ecb1eeae98b 5c6c4a8a5b188e85 A72: 시크릿, 컨피그맵, emptydir 같은 임시 볼륨 타입에는 아무 효과가 없다.
   cc9a1fe2c931388c 1bc1cd7693ab5a74 A13A1A3A10A5: 허용 값은 "OnRootMismatch"와 "Always"이다.
   e60cc80ca0cd391a 07e9817b28305f52 A13A11: 지정하지 않으면 "Always"가 사용된다.
   721d78808d0e034d 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
-- 39c8691ad0fcb648 94A2: 볼륨이 파드 안에 마운트될 때마다 볼륨의 소유권과 권한을 항상 변경한다.
+- 39c8691ad0fcb648 94A2: 볼륨이 파드 안에 마운트될 때마다 볼륨의 소유권과 권한을 변경한다.
   842b99278d612c01 7a87597fd795ff35 A21: 기본 동작이다.
-- d56a62694f9dc461 147: 루트 디렉터리의 권한과 소유권이 볼륨에 필요한 권한과 일치하지 않을 때만 볼륨의 소유권과 권한을 변경한다.
+- d56a62694f9dc461 147: 루트 디렉터리의 권한과 소유권이 볼륨에 기대되는 권한과 일치하지 않을 때만 볼륨의 소유권과 권한을 변경한다.
   08d7238225d71e3e fca0c785070dee8e A71: 볼륨의 소유권과 권한을 변경하는 데 걸리는 시간을 줄일 수 있다.
 io.k8s.api.core.v1.PodSecurityContext/runAsGroup:
 - 6f48e049840e559d A2AAA39: 컨테이너 프로세스의 진입점을 실행할 때 사용하는 GID이다.
@@ -2206,8 +2202,8 @@ io.k8s.api.core.v1.PodSecurityContext/runAsGroup:
   92ec12327e56e968 ee466e4ae562bd78 A10A7A9A2A7A25A7A37: SecurityContext와 PodSecurityContext에 모두 설정하면 해당 컨테이너에는 SecurityContext에 지정한 값이 우선한다.
   13b29f4c5bd980c8 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSecurityContext/runAsNonRoot:
-- 92d1f40aceda4928 A45: 컨테이너를 root가 아닌 사용자로 실행해야 함을 나타낸다.
-  592e5511062cb9d0 681b42b9e8b16f34 A8A61AAA38: true이면 Kubelet은 실행 시점에 이미지를 검증하여 UID 0(root)으로 실행되지 않는지 확인하고, root로 실행된다면 컨테이너를 시작하지 않고 실패 처리한다.
+- 92d1f40aceda4928 A45: 컨테이너를 root가 아닌 사용자로 실행해야 하는지를 나타낸다.
+  592e5511062cb9d0 681b42b9e8b16f34 A8A61AAA38: true이면 Kubelet은 실행 시점에 이미지를 검증하여, UID 0(root)으로 실행되는 이미지이면 컨테이너를 시작하지 않고 실패로 처리한다.
   2f5bca854babe9b4 b2b0d6043c77fcb0 A44: 설정하지 않거나 false이면 이러한 검증을 수행하지 않는다.
   0795c14ec01dbf4f eed73b8c0a629553 A13A7A6: SecurityContext에도 설정할 수 있다.
   f2850e9f1803cdf8 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
@@ -2223,21 +2219,21 @@ io.k8s.api.core.v1.PodSecurityContext/seLinuxChangePolicy:
   576ff194e6a15701 51e106c31b8c83b9 A13A4A8A8: 허용 값은 "MountOption"과 "Recursive"이다.
 - 2e0356507f4984f2 A38A30: '"Recursive"는 컨테이너 런타임이 파드의 모든 볼륨에 있는 모든 파일의 레이블을 다시 지정한다는 뜻이다.'
   a4d7310cfa93ff22 d47a5785abdcee04 A67A36: 큰 볼륨에서는 느릴 수 있지만, 같은 노드에서 특권 파드와 비특권 파드가 같은 볼륨을 공유할 수 있다.
-- e8786603366a5137 A4A22A32: '"MountOption"은 대상이 되는 모든 파드 볼륨을 `-o context` 마운트 옵션으로 마운트한다.'
+- e8786603366a5137 A4A22A32: '"MountOption"은 파드의 볼륨 중 적용 대상인 볼륨을 모두 `-o context` 마운트 옵션으로 마운트한다.'
   8351664de0a5112d 27cc80d6cbcb07a4 A14A37AAA9: 이 경우 같은 볼륨을 공유하는 모든 파드가 같은 SELinux 레이블을 사용해야 한다.
   694a4ae5112c555f f1c611201ed42fa4 A64A3: 특권 파드와 비특권 파드는 같은 볼륨을 공유할 수 없다.
-  4d1aff8bfb49e42a 4dea665fac4bd448 A23A4A10AAAA13AAA12AAA15AAA26A4A15AAAA13: '대상이 되는 볼륨은 인트리 FibreChannel 및 iSCSI 볼륨, 그리고 CSI드라이버 인스턴스에 spec.seLinuxMount: true를 설정하여 SELinux 지원을 알린 CSI 드라이버의 모든 CSI 볼륨이다.'
+  4d1aff8bfb49e42a 4dea665fac4bd448 A23A4A10AAAA13AAA12AAA15AAA26A4A15AAAA13: '적용 대상은 인트리 FibreChannel 및 iSCSI 볼륨과, 드라이버가 SELinux 지원을 선언한(CSI드라이버 인스턴스에 spec.seLinuxMount: true 설정) 모든 CSI 볼륨이다.'
   857420770bd652e9 954b53632b8f1f4a A41: 그 밖의 볼륨은 항상 재귀적으로 레이블을 다시 지정한다.
   5c74527ad1ddffb2 0dc3d41cb81db2c4 A4A27AAA4A24: '"MountOption" 값은 SELinuxMount 기능 게이트가 활성화된 경우에만 허용된다.'
-- e8786603366a5137 A4A22A32: '"MountOption"은 대상이 되는 모든 파드 볼륨을 `-o context` 마운트 옵션으로 마운트한다.'
+- e8786603366a5137 A4A22A32: '"MountOption"은 파드의 볼륨 중 적용 대상인 볼륨을 모두 `-o context` 마운트 옵션으로 마운트한다.'
   8351664de0a5112d 27cc80d6cbcb07a4 A14A37AAA9: 이 경우 같은 볼륨을 공유하는 모든 파드가 같은 SELinux 레이블을 사용해야 한다.
   694a4ae5112c555f f1c611201ed42fa4 A64A3: 특권 파드와 비특권 파드는 같은 볼륨을 공유할 수 없다.
-  4d1aff8bfb49e42a 4dea665fac4bd448 A23A4A10AAAA13AAA12AAA15AAA26A4A15AAAA13: '대상이 되는 볼륨은 인트리 FibreChannel 및 iSCSI 볼륨, 그리고 CSI드라이버 인스턴스에 spec.seLinuxMount: true를 설정하여 SELinux 지원을 알린 CSI 드라이버의 모든 CSI 볼륨이다.'
+  4d1aff8bfb49e42a 4dea665fac4bd448 A23A4A10AAAA13AAA12AAA15AAA26A4A15AAAA13: '적용 대상은 인트리 FibreChannel 및 iSCSI 볼륨과, 드라이버가 SELinux 지원을 선언한(CSI드라이버 인스턴스에 spec.seLinuxMount: true 설정) 모든 CSI 볼륨이다.'
   857420770bd652e9 954b53632b8f1f4a A41: 그 밖의 볼륨은 항상 재귀적으로 레이블을 다시 지정한다.
-- 33251f512bfa6f94 A16AAA4A24A4A11: 지정하지 않은 경우 SELinuxMount 기능 게이트가 활성화되어 있으면 "MountOption"이 사용된다.
-  d7593550fce0aa5e 6a45cb7e742cd5f9 A16AAA4A25A4A14A3A4A3A12A26: 지정하지 않은 경우 SELinuxMount 기능 게이트가 비활성화되어 있으면 ReadWriteOncePod 볼륨에는 "MountOption"이, 그 밖의 모든 볼륨에는 "Recursive"가 사용된다.
+- 33251f512bfa6f94 A16AAA4A24A4A11: 이 필드를 지정하지 않았고 SELinuxMount 기능 게이트가 활성화되어 있으면 "MountOption"이 사용된다.
+  d7593550fce0aa5e 6a45cb7e742cd5f9 A16AAA4A25A4A14A3A4A3A12A26: 지정하지 않았고 SELinuxMount 기능 게이트가 비활성화되어 있으면 ReadWriteOncePod 볼륨에는 "MountOption"이, 그 밖의 모든 볼륨에는 "Recursive"가 사용된다.
 - 41589382bd2d91f9 A13A4A11: 지정하지 않으면 "MountOption"이 사용된다.
-- c81764277861c7bf A19A11AAA20A2A7A10A7A21: 이 필드는 PodSecurityContext 또는 모든 컨테이너의 SecurityContext에 SELinux 레이블이 설정된 파드에만 영향을 준다.
+- c81764277861c7bf A19A11AAA20A2A7A10A7A21: 이 필드는 파드의 PodSecurityContext에 SELinux 레이블이 설정되어 있거나, 모든 컨테이너의 SecurityContext에 설정되어 있을 때만 적용된다.
 - f0c59c7d5719853a A2A41A4A5A35A8A12: 같은 볼륨을 사용하는 모든 파드는 같은 seLinuxChangePolicy를 사용해야 하며, 그렇지 않으면 일부 파드가 ContainerCreating 상태에서 멈출 수 있다.
   e73f0a4f54edb33b 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSecurityContext/seLinuxOptions:
@@ -2250,9 +2246,9 @@ io.k8s.api.core.v1.PodSecurityContext/seccompProfile:
 - 6d1501634dcb9363 A45: 이 파드의 컨테이너가 사용할 seccomp 옵션이다.
   b3a798694eed7bd5 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSecurityContext/supplementalGroups:
-- 5aed4813b97a9896 A86AAA5A15: 컨테이너의 기본 GID와 fsGroup(지정한 경우)에 더해, 각 컨테이너에서 처음 실행되는 프로세스에 적용되는 그룹의 목록이다.
-  ac057154ae0ddac8 67bfdc4032c7e862 A4A11A5A36A5A103: SupplementalGroupsPolicy 기능이 활성화되어 있으면, 컨테이너 이미지에 정의된 그룹 멤버십에 이 그룹을 추가할지, 아니면 이 그룹으로 대체할지를 supplementalGroupsPolicy 필드가 결정한다.
-  8e63340d37b81b7d b6758c687e323f16 A126A5A10: 지정하지 않으면 그룹이 추가되지 않지만, supplementalGroupsPolicy 필드에 따라 컨테이너 이미지에 정의된 그룹 멤버십은 여전히 사용될 수 있다.
+- 5aed4813b97a9896 A86AAA5A15: 각 컨테이너의 첫 번째 프로세스에 컨테이너의 기본 GID와 fsGroup(지정한 경우) 외에 추가로 적용할 그룹 목록이다.
+  ac057154ae0ddac8 67bfdc4032c7e862 A4A11A5A36A5A103: SupplementalGroupsPolicy 기능이 활성화되어 있으면, 이 그룹을 컨테이너 이미지에 정의된 소속 그룹과 함께 사용할지 그 대신 사용할지가 supplementalGroupsPolicy 필드에 따라 정해진다.
+  8e63340d37b81b7d b6758c687e323f16 A126A5A10: 지정하지 않으면 그룹이 추가되지 않지만, 컨테이너 이미지에 정의된 소속 그룹은 supplementalGroupsPolicy 필드에 따라 그대로 사용될 수 있다.
   61f862dfb1735c0a 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSecurityContext/supplementalGroupsPolicy:
 - 380b27b040e63f6d A68: 컨테이너의 첫 번째 프로세스에 적용할 보조 그룹을 계산하는 방법을 정의한다.
@@ -2260,11 +2256,11 @@ io.k8s.api.core.v1.PodSecurityContext/supplementalGroupsPolicy:
   2b033843d9a20426 f61c6c1901e85f28 A13A10: 지정하지 않으면 "Merge"가 사용된다.
   700fbb7b8715765d 438ed1d8d7da234a A4A23A11A5A83: (알파) 이 필드를 사용하려면 SupplementalGroupsPolicy 기능 게이트를 활성화해야 하며 컨테이너 런타임이 이 기능을 지원해야 한다.
   6fe702d1286375f0 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
-- ef0a67e63f52fb98 30A11A8A1A15A7A81: 컨테이너에 제공된 SupplementalGroups와 FsGroup(SecurityContext에 지정)을 컨테이너 이미지(/etc/group)에 정의된 기본 사용자의 그룹과 병합한다.
-- d3ca429dcc5f0993 30A11A8A1A15A7A60: 컨테이너 이미지에 정의된 그룹 대신 컨테이너에 제공된 SupplementalGroups와 FsGroup(SecurityContext에 지정)을 사용한다.
+- ef0a67e63f52fb98 30A11A8A1A15A7A81: SecurityContext로 컨테이너에 지정한 SupplementalGroups와 FsGroup을 컨테이너 이미지(/etc/group)에 정의된 기본 사용자의 그룹과 병합한다.
+- d3ca429dcc5f0993 30A11A8A1A15A7A60: 컨테이너 이미지에 정의된 그룹 대신 SecurityContext로 컨테이너에 지정한 SupplementalGroups와 FsGroup을 사용한다.
 io.k8s.api.core.v1.PodSecurityContext/sysctls:
 - f1eb839c89ad0446 A47: 파드에 사용할 네임스페이스 범위의 sysctl 목록이다.
-  4ca971a6b6d5c8f6 1518055c2fd5025e A63: 컨테이너 런타임이 지원하지 않는 sysctl이 있는 파드는 시작에 실패할 수 있다.
+  4ca971a6b6d5c8f6 1518055c2fd5025e A63: 컨테이너 런타임이 지원하지 않는 sysctl을 지정하면 파드가 시작되지 못할 수 있다.
   0375f9bebba20c20 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.PodSecurityContext/windowsOptions:
 - f4ed2b90fde413e3 A2A44: 모든 컨테이너에 적용되는 윈도우 전용 설정이다.
@@ -2294,8 +2290,8 @@ io.k8s.api.core.v1.PodSpec/dnsPolicy:
   9092b8cf4bdca7ca 080c3625cb96666b A13A6A4A3A3A2A6A4A8A3: 허용 값은 'ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'이다.
   848a635c9da3326b 7a605040390ff2c4 AAA17AAAA42AAAA5: DNSConfig에 지정한 DNS 파라미터는 DNSPolicy로 선택한 정책과 병합된다.
   4bf9bdc3290e72bf f86e8fe63f58ffd5 A5AAA23A22AAA18A6A4A3A3A2: hostNetwork를 사용하면서 DNS 옵션도 설정하려면 DNS 정책을 'ClusterFirstWithHostNet'으로 명시해야 한다.
-- b058d43938728c42 35AAA15A72AAA8: hostNetwork가 true인 경우를 제외하고, 파드는 가능하면 클러스터 DNS를 먼저 사용하고 여의치 않으면 Kubelet이 정한 기본 DNS 설정을 사용한다.
-- 2439fef776d98b4d 35AAA65AAA8: 파드는 가능하면 클러스터 DNS를 먼저 사용하고 여의치 않으면 Kubelet이 정한 기본 DNS 설정을 사용한다.
+- b058d43938728c42 35AAA15A72AAA8: hostNetwork가 true가 아니면 파드는 클러스터 DNS를 먼저 사용하고, 이를 사용할 수 없을 때는 Kubelet이 정한 기본 DNS 설정을 사용한다.
+- 2439fef776d98b4d 35AAA65AAA8: 파드는 클러스터 DNS를 먼저 사용하고, 이를 사용할 수 없을 때는 Kubelet이 정한 기본 DNS 설정을 사용한다.
 - 6eafd92771048b98 59AAA8: 파드는 Kubelet이 정한 기본 DNS 설정을 사용한다.
 - 225ed23fd6c76c3c 33AAA8: 파드는 빈 DNS 설정을 사용한다.
   1aec4fa98b8b558d 9aa6fbb5fc31b355 AAA59AAAA5: 네임서버와 검색 경로 같은 DNS 파라미터는 DNSConfig로 정의해야 한다.
@@ -2311,39 +2307,39 @@ io.k8s.api.core.v1.PodSpec/evictionResponders:
 - 49799fa8ad154559 8A39A15A7A7: 이빅션리퀘스트로 생성된 이빅션을 처리할 응답자를 참조한다.
   f7e331b1c5df374e 93b3eeb98881f7be A46A7A7AAA38: 응답자는 이빅션 리소스 API로 상태를 확인하고 알리면서 파드가 그레이스풀하게 종료되도록 도와야 한다.
   53dfcc775fdc7e91 8c2301d9a7e13e4c A68: 응답자는 지정된 우선순위에 따라 차례로 선택된다.
-- 3aa01102315f8412 A36: 응답자는 최대 10개까지 지정할 수 있다.
+- 3aa01102315f8412 A36: 목록에는 응답자를 최대 10개까지 지정할 수 있다.
   67a525eab2636f58 dee161b6bcbbcc11 A43A2A18A9: 파드가 파드그룹에 속하면(.spec.schedulingGroup이 설정된 경우) 응답자는 지원되지 않는다.
   e7e55398b8960d30 f2cd3d607fe8ec99 A54: 이 필드는 생성할 때만 설정할 수 있으며 이후에는 변경할 수 없다.
 - 5ac0eccca8c806c8 A91A13A13: 응답자는 이빅션 오브젝트의 .status.responders[].heartbeatTime 필드를 업데이트하여 축출 진행 상황을 주기적으로 보고해야 한다.
-  3203be21f7adfdf1 c89553828f01c9c7 A60A7AAA75: 이빅션 API가 정의한 하트비트 기한(현재 20분) 안에 이 필드가 업데이트되지 않으면 축출은 우선순위가 더 낮은 다음 응답자에게 넘어간다.
-  3069ff58d6a893c9 e0da97fda25e91c9 A124A7AAA27: 다른 응답자가 없으면 마지막으로 우선순위가 100인 기본 응답자 imperative-eviction.k8s.io/evictor가 명령형 이빅션 API(pods/<name>/eviction 하위 리소스)로 파드를 축출한다.
+  3203be21f7adfdf1 c89553828f01c9c7 A60A7AAA75: 축출 API가 정의한 하트비트 기한(현재 20분) 안에 이 필드가 업데이트되지 않으면 축출은 우선순위가 더 낮은 다음 응답자에게 넘어간다.
+  3069ff58d6a893c9 e0da97fda25e91c9 A124A7AAA27: 다른 응답자가 없으면 마지막으로 우선순위가 100인 기본 응답자 imperative-eviction.k8s.io/evictor가 명령형 축출 API(pods/<name>/eviction 하위 리소스)로 파드를 축출한다.
 io.k8s.api.core.v1.PodSpec/hostAliases:
 - 6aa1ebda6f2b390e A3A32AA50: '선택 사항: 파드의 hosts 파일에 주입할 호스트와 IP의 목록이다.'
 io.k8s.api.core.v1.PodSpec/hostIPC:
-- 2e7ad85700712264 A22: 호스트의 ipc 네임스페이스를 사용한다.
+- 2e7ad85700712264 A22: 호스트의 ipc 네임스페이스를 사용할지 지정한다.
   7bd9eaeaebbf10ab 8f5d2e916026ee8c A7A13: '선택 사항: 기본값은 false이다.'
 io.k8s.api.core.v1.PodSpec/hostNetwork:
-- ea6368bd9b3bce30 A32: 이 파드가 호스트 네트워킹을 사용하도록 요청한다.
-  f9a2c99b362177c9 ef131f75450a9808 A26: 호스트의 네트워크 네임스페이스를 사용한다.
+- ea6368bd9b3bce30 A32: 이 파드에 호스트 네트워킹을 사용할지 지정한다.
+  f9a2c99b362177c9 ef131f75450a9808 A26: true이면 호스트의 네트워크 네임스페이스를 사용한다.
   11e66284e99cd592 3503526086440102 A8A3A48: HostNetwork를 사용할 때는 사용할 포트를 지정하여 스케줄러에 알리는 것이 좋다.
   694550a1828fc280 4fd7cb4ca7119297 A7A25A44A21A54A3: '`hostNetwork`가 true이면 포트 정의에 지정한 `hostPort` 필드는 `containerPort`와 일치해야 하며, 지정하지 않은 `hostPort` 필드는 기본적으로 `containerPort`와 같은 값이 된다.'
   765ed6ad5644f0f6 b0da8922bf08d227 A13: 기본값은 false이다.
-- ea6368bd9b3bce30 A32: 이 파드가 호스트 네트워킹을 사용하도록 요청한다.
-  f9a2c99b362177c9 ef131f75450a9808 A26: 호스트의 네트워크 네임스페이스를 사용한다.
+- ea6368bd9b3bce30 A32: 이 파드에 호스트 네트워킹을 사용할지 지정한다.
+  f9a2c99b362177c9 ef131f75450a9808 A26: true이면 호스트의 네트워크 네임스페이스를 사용한다.
   41c3a5207602f4ed 3c99ebcbcd06ef77 A53: 이 옵션을 설정하면 사용할 포트를 지정해야 한다.
   8e20a3762d4880d3 b0da8922bf08d227 A13: 기본값은 false이다.
 io.k8s.api.core.v1.PodSpec/hostPID:
-- b985874c473fd72b A22: 호스트의 pid 네임스페이스를 사용한다.
+- b985874c473fd72b A22: 호스트의 pid 네임스페이스를 사용할지 지정한다.
   8d896b27f253215b 8f5d2e916026ee8c A7A13: '선택 사항: 기본값은 false이다.'
 io.k8s.api.core.v1.PodSpec/hostUsers:
-- 0fe9e25fd0a488dd A23: 호스트의 사용자 네임스페이스를 사용한다.
+- 0fe9e25fd0a488dd A23: 호스트의 사용자 네임스페이스를 사용할지 지정한다.
   cb92ce102e794f0e e3f685390c2d4529 A7A12: '선택 사항: 기본값은 true이다.'
-  af74e092a6d1d20a 41d8642fb2672ac1 A156AAAAAAAAAAAA: 'true로 설정하거나 생략하면 파드는 호스트 사용자 네임스페이스에서 실행되며, 그 네임스페이스에서만 쓸 수 있는 기능(예: CAP_SYS_MODULE로 커널 모듈 로드)이 파드에 필요할 때 유용하다.'
+  af74e092a6d1d20a 41d8642fb2672ac1 A156AAAAAAAAAAAA: 'true로 설정하거나 생략하면 파드는 호스트 사용자 네임스페이스에서 실행되는데, 이 설정은 그 네임스페이스에서만 쓸 수 있는 기능(예: CAP_SYS_MODULE로 커널 모듈 로드)이 파드에 필요할 때 유용하다.'
   7c2eb2e6e434048f a5ad6e1d94b42ff1 A41: false로 설정하면 파드용 사용자 네임스페이스가 새로 생성된다.
   d60d15d6dd88d4fc 75c4c9d22db58509 A151: 이렇게 하면 호스트의 root 권한을 실제로 주지 않고도 사용자가 컨테이너를 root로 실행할 수 있어 컨테이너 탈출 취약점을 완화하는 데 유용하다.
-- 0fe9e25fd0a488dd A23: 호스트의 사용자 네임스페이스를 사용한다.
+- 0fe9e25fd0a488dd A23: 호스트의 사용자 네임스페이스를 사용할지 지정한다.
   cb92ce102e794f0e e3f685390c2d4529 A7A12: '선택 사항: 기본값은 true이다.'
-  af74e092a6d1d20a 41d8642fb2672ac1 A156AAAAAAAAAAAA: 'true로 설정하거나 생략하면 파드는 호스트 사용자 네임스페이스에서 실행되며, 그 네임스페이스에서만 쓸 수 있는 기능(예: CAP_SYS_MODULE로 커널 모듈 로드)이 파드에 필요할 때 유용하다.'
+  af74e092a6d1d20a 41d8642fb2672ac1 A156AAAAAAAAAAAA: 'true로 설정하거나 생략하면 파드는 호스트 사용자 네임스페이스에서 실행되는데, 이 설정은 그 네임스페이스에서만 쓸 수 있는 기능(예: CAP_SYS_MODULE로 커널 모듈 로드)이 파드에 필요할 때 유용하다.'
   7c2eb2e6e434048f a5ad6e1d94b42ff1 A41: false로 설정하면 파드용 사용자 네임스페이스가 새로 생성된다.
   d60d15d6dd88d4fc 75c4c9d22db58509 A151: 이렇게 하면 호스트의 root 권한을 실제로 주지 않고도 사용자가 컨테이너를 root로 실행할 수 있어 컨테이너 탈출 취약점을 완화하는 데 유용하다.
   683b716656d04c65 3041769ed668bad1 A58A3A9A13: 알파 필드이며 UserNamespacesSupport 기능을 활성화한 서버에서만 적용된다.
@@ -2489,11 +2485,11 @@ io.k8s.api.core.v1.PodSpec/schedulingGates:
 io.k8s.api.core.v1.PodSpec/schedulingGroup:
 - 1e6578231639b867 A9A75A11: 이 파드가 직접 속한 그룹을 나타내는 스케줄링용 런타임 오브젝트를 참조한다.
   0ffac0781b48a675 4521bfac254207e5 A87: 스케줄러는 이 필드로 그룹을 식별하고 그에 맞는 그룹 스케줄링 정책을 적용한다.
-  055ff8188c486f48 08ad7fee7ecabc43 A58A79: 그룹 소속 여부는 파드 라이프사이클에서 선점, 리소스 연결처럼 넓게 보아 스케줄링과 관련된 다른 동작에도 영향을 준다.
+  055ff8188c486f48 08ad7fee7ecabc43 A58A79: 그룹 소속 여부는 파드 라이프사이클의 다른 동작 중 넓은 의미에서 스케줄링과 관련된 동작(선점, 리소스 연결 등)에도 영향을 준다.
   f8368ec980221ec2 a951daee3ab7b7f9 A16A43: 지정하지 않으면 파드는 이러한 동작 모두에서 독립된 단위로 취급된다.
   f6b4c1533fa0b1b2 c4ea54ed0a568ec8 A57A11: 이 필드가 참조하는 그룹 오브젝트는 파드가 생성되는 시점에 아직 없을 수도 있다.
   59b3b0f52c8d01f7 088916d52c986899 A84: 이 필드는 변경할 수 없지만, 같은 이름의 그룹 오브젝트를 다른 정책으로 다시 생성할 수는 있다.
-  19def76f6ec29d13 f8db8750b4875246 A84: 파드 스케줄링 도중에 그렇게 하면 파드가 기대한 정책과 다르게 배치될 수 있다.
+  19def76f6ec29d13 f8db8750b4875246 A84: 파드 스케줄링 도중에 그렇게 하면 배치 결과가 예상한 정책에 맞지 않을 수 있다.
 io.k8s.api.core.v1.PodSpec/securityContext:
 - ba0096748d3f0348 A7A63: 파드 수준의 보안 속성과 공통 컨테이너 설정이다.
   0a0c73b6f9f64599 b00d5bb0ac4f8cc4 A7A14: '선택 사항: 기본값은 빈 값이다.'
@@ -2511,7 +2507,7 @@ io.k8s.api.core.v1.PodSpec/setHostnameAsFQDN:
   a65f373b2ae783ac 4841b42568f3ee42 A16AAAA15: 파드에 FQDN이 없으면 아무 효과가 없다.
   08266c8a95b26625 b0da8922bf08d227 A13: 기본값은 false이다.
 io.k8s.api.core.v1.PodSpec/shareProcessNamespace:
-- 7a3b924ec08440e4 A58: 파드의 모든 컨테이너가 하나의 프로세스 네임스페이스를 공유한다.
+- 7a3b924ec08440e4 A58: 파드의 모든 컨테이너가 프로세스 네임스페이스 하나를 공유할지 지정한다.
   322087e303072d8a 87b738378adbfcb9 A137AAA: 이 필드를 설정하면 컨테이너가 같은 파드에 있는 다른 컨테이너의 프로세스를 조회하고 그 프로세스에 시그널을 보낼 수 있으며, 각 컨테이너의 첫 번째 프로세스에 PID 1이 할당되지 않는다.
   f6096081d3d96463 51a8bf829817020a A3AAA3A4A6A23: HostPID와 ShareProcessNamespace를 둘 다 설정할 수는 없다.
   a45d851c715047f3 8f5d2e916026ee8c A7A13: '선택 사항: 기본값은 false이다.'
@@ -2541,7 +2537,7 @@ io.k8s.api.core.v1.PodSpec/workloadRef:
   71eab74872cd7bdb 52f65731cefec2ec A41A2A45: 스케줄러는 이 필드로 파드그룹을 식별하고 그에 맞는 그룹 스케줄링 정책을 적용한다.
   8722d694ace62560 b54dfd56b9be5332 A2A57A11: 이 필드가 참조하는 워크로드 오브젝트는 파드가 생성되는 시점에 아직 없을 수도 있다.
   a2e3b970b52e6e0e 6da91154611e74cc A23A63: 이 필드는 변경할 수 없지만, 같은 이름의 워크로드 오브젝트를 다른 정책으로 다시 생성할 수는 있다.
-  7fb7e5763d404043 f8db8750b4875246 A84: 파드 스케줄링 도중에 그렇게 하면 파드가 기대한 정책과 다르게 배치될 수 있다.
+  7fb7e5763d404043 f8db8750b4875246 A84: 파드 스케줄링 도중에 그렇게 하면 배치 결과가 예상한 정책에 맞지 않을 수 있다.
 io.k8s.api.core.v1.PodStatus:
 - 5496c904ad95befc A2A46: 파드의 상태 정보를 나타낸다.
   4ae96c39cf61503c 0c23ad8a028dc0e3 A98: 이 정보에는 시스템의 실제 상태가 늦게 반영될 수 있으며, 특히 파드를 호스팅하는 노드가 컨트롤 플레인과 통신할 수 없을 때 그렇다.
@@ -2600,11 +2596,11 @@ io.k8s.api.core.v1.PodStatus/observedGeneration:
   d3da51c7c7587a78 0abc4ae801489d3d A17: 알파 필드이다.
   22358e9b8c67ffde a9a110c05f334199 A5A2A7A9A29: 이 필드를 사용하려면 PodObservedGenerationTracking을 활성화해야 한다.
 io.k8s.api.core.v1.PodStatus/phase:
-- eee83781b2e2f111 A10A37A18: 파드의 단계는 파드가 라이프사이클의 어느 지점에 있는지를 간단히 요약한 것이다.
+- eee83781b2e2f111 A10A37A18: 파드의 단계는 파드가 라이프사이클의 어느 지점에 있는지를 간단하고 개괄적으로 요약한 것이다.
   9b3ed8c598d2a944 397bbd36a952a621 A114: conditions 배열, reason 및 message 필드, 개별 컨테이너 상태 배열에는 더 자세한 파드 상태가 들어 있다.
   13e2438f363d1c35 e6fd5f9baf5d8ad3 A30: 단계의 값은 다음 다섯 가지이다.
 - d58f3cb91f9fe3ad A6A25A64: 'Pending: 쿠버네티스 시스템이 파드를 수락했지만 아직 생성되지 않은 컨테이너 이미지가 하나 이상 있다.'
-  da4c6b1d62078d91 a587abf6ff8f61ae A103: 스케줄링을 기다리는 동안과 네트워크로 이미지를 다운로드하는 동안이 이 단계에 해당하며, 다운로드는 다소 오래 걸릴 수 있다.
+  da4c6b1d62078d91 a587abf6ff8f61ae A103: 스케줄링을 기다리는 시간과 네트워크로 이미지를 다운로드하는 시간도 이 단계에 포함되며, 다운로드는 다소 오래 걸릴 수 있다.
   50ae81abddf285e1 48f5e69ec41a3bb0 A6A60: 'Running: 파드가 노드에 바인딩되었고 모든 컨테이너가 생성되었다.'
   8c6da926f2f8f8db 990f2b1ad33a5402 A70: 하나 이상의 컨테이너가 아직 실행 중이거나 시작 또는 재시작하는 중이다.
   760ac064e4be8a74 19afe746d030a213 A8A64: 'Succeeded: 파드의 모든 컨테이너가 성공적으로 종료되었으며 재시작되지 않는다.'
@@ -2614,7 +2610,7 @@ io.k8s.api.core.v1.PodStatus/phase:
 - 27702b35779b9dd5 A69: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#pod-phase'
 - e3b3a9159a722229 138: 파드의 모든 컨테이너가 종료되었고 그중 하나 이상이 실패로 종료되었다(종료 코드가 0이 아니거나 시스템이 컨테이너를 중지한 경우).
 - 689d9b5d97df6dcd 81: 시스템이 파드를 수락했지만 아직 시작되지 않은 컨테이너가 하나 이상 있다.
-  e5b2ed3ec6914cc7 c2f8700970a7147f A79: 노드에 바인딩되기를 기다리는 동안과 호스트로 이미지를 가져오는 동안이 이 단계에 해당한다.
+  e5b2ed3ec6914cc7 c2f8700970a7147f A79: 노드에 바인딩되기를 기다리는 시간과 호스트로 이미지를 가져오는 시간도 이 단계에 포함된다.
 - 582fdbb1bb82c310 66: 파드가 노드에 바인딩되었고 모든 컨테이너가 시작되었다.
   909f68a8849d954b ef9c69584694d059 A64: 하나 이상의 컨테이너가 아직 실행 중이거나 재시작되는 중이다.
 - ffb27fe5b343c96f 130: 파드의 모든 컨테이너가 종료 코드 0으로 스스로 종료했으며, 시스템은 그중 어느 컨테이너도 재시작하지 않는다.
@@ -2665,7 +2661,7 @@ io.k8s.api.core.v1.PodTemplateSpec/metadata:
 io.k8s.api.core.v1.PodVolumeHealth:
 - 04f6fb5746d1b9b5 A2A5A63AAA23: 파드가 사용하는 볼륨의 헬스 정보로, CSI 노드 플러그인이 Kubelet을 통해 보고한다.
 io.k8s.api.core.v1.PodVolumeHealth/healthConditions:
-- 14064a0e15f34ec8 50AAA33: CSI 노드 플러그인이 이 노드의 이 볼륨에 관해 보고한 비정상 컨디션의 집합이다.
+- 14064a0e15f34ec8 50AAA33: CSI 노드 플러그인이 이 노드에서 해당 볼륨에 관해 보고한 비정상 컨디션의 집합이다.
   06d7139590ca46be 96af74948b026d28 A28: 컨디션은 최대 16개까지 보고할 수 있다.
 io.k8s.api.core.v1.PodVolumeHealth/name:
 - 0274dff6cfa49420 34: pod.spec.volumes의 항목 중 하나와 일치하는 이름이다.
@@ -2674,9 +2670,9 @@ io.k8s.api.core.v1.PortStatus:
 io.k8s.api.core.v1.PortStatus/error:
 - f0af9fc49ea3a687 A42A50: 서비스 포트의 문제를 기록한다. 오류 형식은 다음 규칙을 따라야 한다.
 io.k8s.api.core.v1.PortStatus/port:
-- 0417d5bbd79ad59c A61: 여기에 상태를 기록하는 서비스 포트의 번호이다.
+- 0417d5bbd79ad59c A61: 여기에 상태가 기록되는 서비스 포트의 번호이다.
 io.k8s.api.core.v1.PortStatus/protocol:
-- aa1b140f59a7a8d6 A63A20AAAAAAAAAA: 여기에 상태를 기록하는 서비스 포트의 프로토콜이다. 지원하는 값은 "TCP", "UDP", "SCTP"이다.
+- aa1b140f59a7a8d6 A63A20AAAAAAAAAA: 여기에 상태가 기록되는 서비스 포트의 프로토콜이다. 지원하는 값은 "TCP", "UDP", "SCTP"이다.
 io.k8s.api.core.v1.PortworxVolumeSource:
 - 5b5fdd3c548f93cb A7A5A16A21: Portworx 볼륨 리소스를 나타낸다.
 io.k8s.api.core.v1.PortworxVolumeSource/fsType:
@@ -2684,10 +2680,10 @@ io.k8s.api.core.v1.PortworxVolumeSource/fsType:
 io.k8s.api.core.v1.PortworxVolumeSource/volumeID:
 - 8a5c91b3b2a08fc6 6AA19A13: Portworx 볼륨을 고유하게 식별한다.
 io.k8s.api.core.v1.PreferredSchedulingTerm:
-- e377923b9cc3509c A74: 비어 있는 선호 스케줄링 조건은 암시적 가중치 0으로 모든 오브젝트와 일치한다(즉, 아무 효과가 없다).
+- e377923b9cc3509c A74: 비어 있는 선호 스케줄링 조건은 모든 오브젝트와 일치하며 가중치는 0으로 간주된다(즉, 아무 효과가 없다).
   70fe01f77c5706fc aa5157332b5e5e08 A56: null인 선호 스케줄링 조건은 어떤 오브젝트와도 일치하지 않는다(즉, 역시 아무 효과가 없다).
 io.k8s.api.core.v1.PreferredSchedulingTerm/preference:
-- e2f7085998dff719 A52: 해당 가중치와 연결된 노드 셀렉터 조건이다.
+- e2f7085998dff719 A52: 해당 가중치가 적용되는 노드 셀렉터 조건이다.
 io.k8s.api.core.v1.PreferredSchedulingTerm/weight:
 - b2e4282fed7373ba A47A7A13: 해당 nodeSelectorTerm과 일치할 때 부여되는 가중치이며, 범위는 1에서 100까지이다.
 io.k8s.api.core.v1.Probe:
@@ -2719,7 +2715,7 @@ io.k8s.api.core.v1.Probe/tcpSocket:
 io.k8s.api.core.v1.Probe/terminationGracePeriodSeconds:
 - fd0859d7f4b3543b A72: 프로브가 실패했을 때 파드가 그레이스풀하게 종료되는 데 필요한 기간(초)이며 선택 사항이다.
   5bd746e51910f28c 4c7d8aeffaafaf04 A150: 유예 기간은 파드에서 실행 중인 프로세스에 종료 시그널을 보낸 뒤부터 kill 시그널로 프로세스를 강제 중지할 때까지의 기간(초)이다.
-  6478276cff517d8d afe8fd39e9c8959a A57: 이 값은 프로세스의 예상 정리 시간보다 길게 설정한다.
+  6478276cff517d8d afe8fd39e9c8959a A57: 이 값은 프로세스의 정리 작업에 걸릴 것으로 예상되는 시간보다 길게 설정한다.
   456eac39ac26e500 3972ad94defb3b31 A33A4A5A16: 이 값이 nil이면 파드의 terminationGracePeriodSeconds가 사용된다.
   ba26712938f9ca67 998ff9da2b119353 A54: 그렇지 않으면 이 값이 파드 명세에 지정한 값보다 우선한다.
   8e40ccec37bb9834 32ece9309e362e6a A28: 값은 음이 아닌 정수여야 한다.
@@ -2827,10 +2823,10 @@ io.k8s.api.core.v1.ReplicationControllerSpec/replicas:
 io.k8s.api.core.v1.ReplicationControllerSpec/selector:
 - c916edce833ea4bd A46A12: 파드를 선택하는 레이블 쿼리로, 선택된 파드 수가 Replicas와 일치해야 한다.
   684bc6da43749b1a bbdac7bfc9965cb9 A1A50A10: 비어 있으면 기본값은 파드 템플릿의 레이블이다.
-  41b3f2e29edfb52a ed5a7b0b6bb76b6a A104A10: 이 레플리케이션컨트롤러가 파드를 제어하려면 이 레이블 키와 값이 일치해야 하며, 비어 있으면 파드 템플릿의 레이블이 기본값으로 설정된다.
+  41b3f2e29edfb52a ed5a7b0b6bb76b6a A104A10: 레이블 키와 값이 여기에 지정한 것과 일치하는 파드만 이 레플리케이션컨트롤러의 제어를 받으며, 비어 있으면 파드 템플릿의 레이블이 기본값으로 설정된다.
   afa4126317a06c1a 29fd5591c690d415 A82: '자세한 정보: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors'
 io.k8s.api.core.v1.ReplicationControllerSpec/template:
-- aa99eb8b66195488 A87: 레플리카가 부족한 것으로 감지될 때 생성할 파드를 정의하는 오브젝트이다.
+- aa99eb8b66195488 A87: 레플리카 부족이 감지되면 생성할 파드를 정의하는 오브젝트이다.
   23390eb57e162a1b 56b0277a71f11c32 A23A7A2: TemplateRef보다 우선한다.
   9b527160011bd4b2 b1cf055c4386493a A32A12A5: 허용되는 template.spec.restartPolicy 값은 "Always"뿐이다.
   065457caad548708 40c763349b52f946 A88: '자세한 정보: https://kubernetes.io/docs/concepts/workloads/controllers/replicationcontroller#pod-template'
@@ -2855,7 +2851,7 @@ io.k8s.api.core.v1.ResourceClaim/name:
 - 6d62ca31781d75f3 A46A10A22: 이 필드를 사용하는 파드의 pod.spec.resourceClaims 항목 중 하나와 이름이 일치해야 한다.
   8eea4a3f4add52f7 fb341f328d28225a A43: 해당 리소스를 컨테이너 안에서 사용할 수 있게 한다.
 io.k8s.api.core.v1.ResourceClaim/request:
-- 1c78eb73efa4098f A52: 참조한 클레임의 요청에 붙인 이름이다.
+- 1c78eb73efa4098f A52: 참조하는 클레임에 정의된 요청의 이름이다.
   431618c3c20257c8 b5a13045e25f182d A78: 비어 있으면 클레임 전체를 사용할 수 있고, 그렇지 않으면 이 요청의 결과만 사용할 수 있다.
 io.k8s.api.core.v1.ResourceFieldSelector:
 - afbac55248c82991 A7A4A64: 컨테이너 리소스(cpu, memory)와 그 출력 형식을 나타낸다.
@@ -2879,13 +2875,13 @@ io.k8s.api.core.v1.ResourceHealth/health:
   014e94b37c6776f4 ee166855a4fd441d A9A5A49: 예를 들어 디바이스 플러그인의 등록이 해제된 후 다시 등록되지 않은 경우이다.
 - e309d8b34cfbbb15 A30A10A8A5: 앞으로 PermanentlyUnhealthy 상태를 도입할 수도 있다.
 io.k8s.api.core.v1.ResourceHealth/message:
-- 0d8184908f432658 A37A7AAA27: 'Health 값의 맥락을 사람이 읽을 수 있게 설명한다(예: "ECC error count exceeded threshold").'
+- 0d8184908f432658 A37A7AAA27: 'Health 값에 관한 부연 설명으로, 사람이 읽을 수 있는 형식이다(예: "ECC error count exceeded threshold").'
   f1f299536a9b4998 bfe41a9c23fafa67 A35A7A5A5A20AAA39: ResourceHealthStatusMessage가 활성화되어 있고 DRA 플러그인이 메시지를 반환하면 Kubelet이 채우며, 그렇지 않으면 null이다.
 io.k8s.api.core.v1.ResourceHealth/resourceID:
 - 20ce1bb328fc6013 A7AA34: 리소스의 고유 식별자이다.
   7c231cb64b10878f 7de54fffad5726e2 A5A7AA22: 자세한 내용은 ResourceID 타입을 참고한다.
 io.k8s.api.core.v1.ResourceQuota:
-- 4b33b74f7a080fcb A7A54: 리소스쿼터(ResourceQuota)는 네임스페이스별로 적용할 총량 쿼터 제한을 설정한다.
+- 4b33b74f7a080fcb A7A54: 리소스쿼터(ResourceQuota)는 네임스페이스별로 총사용량을 제한하는 쿼터를 설정한다.
 io.k8s.api.core.v1.ResourceQuota/spec:
 - 894844f4b5b1b868 A25: 의도한 쿼터를 정의한다.
   ef4b3576aa6fd6cb 832d4b5326edb487 82: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
@@ -2901,11 +2897,11 @@ io.k8s.api.core.v1.ResourceQuotaSpec/hard:
 - ddc78dc0420a424e 51: 이름으로 지정한 리소스별로 적용하려는 하드 한도의 집합이다.
   2a84aa1ffc776313 2fef739e6f0a34bb A56: '자세한 정보: https://kubernetes.io/docs/concepts/policy/resource-quotas/'
 io.k8s.api.core.v1.ResourceQuotaSpec/scopeSelector:
-- d5db606b9cd6e317 5A98A4A7A38: scopes처럼 쿼터가 추적하는 각 오브젝트와 일치해야 하는 필터의 모음이지만, ScopeSelectorOperator와 가능한 값을 조합하여 표현한다.
+- d5db606b9cd6e317 5A98A4A7A38: scopes와 마찬가지로 쿼터의 추적 대상이 되려면 오브젝트가 충족해야 하는 필터의 모음이지만, ScopeSelectorOperator와 가능한 값을 조합하여 표현한다.
   a9815734671be351 fc87278709928d66 A28AAA5A37: scopes와 scopeSelector(명세에 지정한 경우)를 모두 충족하는 리소스만 일치하는 것으로 본다.
 io.k8s.api.core.v1.ResourceQuotaSpec/scopes:
-- cf223a74ce764ca9 A57: 쿼터가 추적하는 각 오브젝트와 일치해야 하는 필터의 모음이다.
-  e4d31ad00294d0e8 c971f3aa3f8870dd A38: 지정하지 않으면 쿼터는 모든 오브젝트와 일치한다.
+- cf223a74ce764ca9 A57: 쿼터의 추적 대상이 되려면 오브젝트가 충족해야 하는 필터의 모음이다.
+  e4d31ad00294d0e8 c971f3aa3f8870dd A38: 지정하지 않으면 쿼터가 모든 오브젝트에 적용된다.
 io.k8s.api.core.v1.ResourceQuotaStatus:
 - 435e348732a49e64 A7A4A47: 적용되는 하드 한도와 관측된 사용량을 나타낸다.
 io.k8s.api.core.v1.ResourceQuotaStatus/hard:
@@ -2933,9 +2929,9 @@ io.k8s.api.core.v1.ResourceStatus/name:
   5b62cf17de7ccf70 e9ff5c2a99fa77d5 A2AAA110A7A4A5: DRA 기반 확장 리소스의 경우 클레임 이름과 요청 이름이 pod.status.extendedResourceClaimStatus에 기록되어 있으면 "claim:<claim_name>/<request>"를 사용한다.
   4841595f5516d5df ee821f057f61510b A98: 컨테이너의 상태로 보고할 때는 "claim_name"과 "request"가 이 컨테이너의 클레임 중 하나와 일치해야 한다.
 io.k8s.api.core.v1.ResourceStatus/resources:
-- 49a0756e67e78792 A26: 고유한 리소스별 헬스 상태의 목록이다.
+- 49a0756e67e78792 A26: 리소스별 헬스 상태를 중복 없이 나열한 목록이다.
   a10613fb4ce03c02 5afe22a50c8019c4 A43AA12: 목록의 각 요소는 고유한 리소스 ID와 그 헬스 상태를 담는다.
-  31cc1dee9dfeed48 50e813c27e0af258 A26A10AA45A7A3: 리소스 ID는 적어도 파드의 수명 동안에는 노드에서 파드에 할당된 리소스를 고유하게 식별해야 한다.
+  31cc1dee9dfeed48 50e813c27e0af258 A26A10AA45A7A3: 리소스 ID는 적어도 파드가 존재하는 동안에는 노드에서 파드에 할당된 리소스를 고유하게 식별해야 한다.
   3143a5d9debbb9d1 7f0e36f8eb605925 A6A11A38AA32: 같은 노드의 다른 파드가 같은 리소스 ID로 상태를 보고하면, 그 리소스는 두 파드가 공유하는 동일한 리소스여야 한다.
   8c63dbc239f5145f 6f7452ec817f2232 A2A7AA54: 유스케이스별 구체적인 형식은 ResourceID 타입 정의를 참고한다.
 io.k8s.api.core.v1.SELinuxOptions:
@@ -2975,11 +2971,11 @@ io.k8s.api.core.v1.ScaleIOVolumeSource:
 io.k8s.api.core.v1.ScaleIOVolumeSource/sslEnabled:
 - 5cec6d8bfe1ae5ca 3A6A16AAA17A18: 게이트웨이와의 SSL 통신을 활성화하거나 비활성화하는 플래그이며 기본값은 false이다.
 io.k8s.api.core.v1.ScopeSelector:
-- da64cd58becdc9b0 A26AAA64: 적용 범위별 리소스 셀렉터 요구 사항이 나타내는 각 셀렉터를 AND로 결합한 셀렉터이다.
+- da64cd58becdc9b0 A26AAA64: 적용 범위별 리소스 셀렉터의 요구 사항을 모두 AND로 결합한 셀렉터이다.
 io.k8s.api.core.v1.ScopeSelector/matchExpressions:
-- 09b0a489926dbc15 A52: 리소스의 적용 범위를 기준으로 하는 셀렉터 요구 사항의 목록이다.
+- 09b0a489926dbc15 A52: 리소스의 적용 범위별로 지정한 적용 범위 셀렉터 요구 사항의 목록이다.
 io.k8s.api.core.v1.ScopedResourceSelectorRequirement:
-- f886184845af2d0c A117: 적용 범위별 리소스 셀렉터 요구 사항은 값, 적용 범위 이름, 그리고 이 둘의 관계를 정하는 연산자로 이루어진 셀렉터이다.
+- f886184845af2d0c A117: 적용 범위 이름과 값, 그리고 이 둘의 관계를 정하는 연산자로 이루어진 셀렉터이다.
 io.k8s.api.core.v1.ScopedResourceSelectorRequirement/operator:
 - 17439a3bdce542f5 A42: 적용 범위와 값 집합의 관계를 나타낸다.
   bb06395b80ec3ffa 033cddc20727dc9b A16A1A2A1A5A3A2A4: 유효한 연산자는 In, NotIn, Exists, DoesNotExist이다.
@@ -3031,10 +3027,10 @@ io.k8s.api.core.v1.Secret/immutable:
 io.k8s.api.core.v1.Secret/stringData:
 - e8087104b255dcfa 6A50: 바이너리가 아닌 시크릿 데이터를 문자열 형식으로 지정할 수 있다.
   a0641904afbe2a7e 8dc0b064269c2278 A47: 편의상 제공하는 쓰기 전용 입력 필드이다.
-  421907668c454a1c 0182858b1dfc7286 A75: 쓸 때 모든 키와 값이 data 필드에 병합되며 기존 값을 덮어쓴다.
+  421907668c454a1c 0182858b1dfc7286 A75: 오브젝트를 저장할 때 모든 키와 값이 data 필드에 병합되며 기존 값을 덮어쓴다.
   ee3de0eee83b84eb b583f8512f52c359 A8A39AAA: API에서 읽을 때는 stringData 필드가 출력되지 않는다.
 io.k8s.api.core.v1.Secret/type:
-- 5be34e1e0db4607f A47: 프로그램에서 시크릿 데이터를 쉽게 처리하기 위해 사용한다.
+- 5be34e1e0db4607f A47: 프로그램에서 시크릿 데이터를 쉽게 처리할 수 있게 해 준다.
   6033e2919060ff03 ebdabfc4d2e4910c A66: '자세한 정보: https://kubernetes.io/docs/concepts/configuration/secret/#secret-types'
 io.k8s.api.core.v1.SecretEnvSource:
 - 4d858a8cac07d285 A5A2A13A42: 환경 변수를 채우는 데 사용할 시크릿을 선택한다.
@@ -3053,7 +3049,7 @@ io.k8s.api.core.v1.SecretList/items:
   d577d80cb695dc5d efaba6f6fb4ee34b A55: '자세한 정보: https://kubernetes.io/docs/concepts/configuration/secret'
 io.k8s.api.core.v1.SecretProjection:
 - 4a45c0fc4dd9bfd0 A32: 시크릿을 프로젝티드 볼륨으로 변환한다.
-- ae7209960d0c5cd8 A21A6A65A22: 대상 시크릿의 Data 필드 내용은 각 키를 이름으로 하는 파일로 프로젝티드 볼륨에 나타난다.
+- ae7209960d0c5cd8 A21A6A65A22: 대상 시크릿의 Data 필드 내용이 프로젝티드 볼륨에 파일로 제공되며, 각 키가 파일 이름이 된다.
   8acf20ce17c1d5c7 dfaa542e78ded32f A64: 참고로 기본 모드가 없다는 점을 제외하면 시크릿 볼륨 소스와 동일하다.
 io.k8s.api.core.v1.SecretProjection/optional:
 - 81cdcc2beaab308c 30A26: 시크릿 또는 그 키가 정의되어 있어야 하는지를 지정한다.
@@ -3066,17 +3062,17 @@ io.k8s.api.core.v1.SecretReference/namespace:
 - b0f1c0397b780b0e 60: 시크릿이 속한 네임스페이스이며, 시크릿 이름은 이 안에서 고유해야 한다.
 io.k8s.api.core.v1.SecretVolumeSource:
 - 2748fa6629734e56 A6A16: 시크릿을 볼륨으로 변환한다.
-- ac91da682eadde57 A21A6A56A22: 대상 시크릿의 Data 필드 내용은 각 키를 이름으로 하는 파일로 볼륨에 나타난다.
+- ac91da682eadde57 A21A6A56A22: 대상 시크릿의 Data 필드 내용이 볼륨에 파일로 제공되며, 각 키가 파일 이름이 된다.
   33c226d00d900428 f6f7309ae9367323 A41AAA14: 시크릿 볼륨은 소유권 관리와 SELinux 레이블 재지정을 지원한다.
 io.k8s.api.core.v1.SecretVolumeSource/items:
-- 9c429b886e6ce597 5A33A23A77: 지정하지 않으면 참조한 시크릿의 Data 필드에 있는 각 키-값 쌍이 키를 이름으로, 값을 내용으로 하는 파일로 볼륨에 프로젝션된다.
-  13848f7684e7e30f 9664de2f8066a08b A90: 지정하면 나열한 키는 지정한 경로에 프로젝션되고, 나열하지 않은 키는 나타나지 않는다.
+- 9c429b886e6ce597 5A33A23A77: 지정하지 않으면 참조한 시크릿의 Data 필드에 있는 각 키-값 쌍이 볼륨에 파일로 프로젝션되며, 키는 파일 이름이 되고 값은 파일 내용이 된다.
+  13848f7684e7e30f 9664de2f8066a08b A90: 지정하면 나열한 키는 지정한 경로에 프로젝션되고, 나열하지 않은 키는 제외된다.
   34fdbc6f89d5eb02 8ee9e1328fd08d75 A38A52: 시크릿에 없는 키를 지정하면, 선택 사항으로 표시하지 않은 한 볼륨을 설정할 때 오류가 발생한다.
   e54de559a4a32be6 b9fc8ab05939ac3d A52: 경로는 상대 경로여야 하며 '..' 경로를 포함하거나 '..'으로 시작할 수 없다.
 io.k8s.api.core.v1.SecretVolumeSource/optional:
 - 684babe1e0ff8fc6 30A27: 시크릿 또는 그 키가 정의되어 있어야 하는지를 지정한다.
 io.k8s.api.core.v1.SecretVolumeSource/secretName:
-- 4925a306b677b635 6A46: 파드의 네임스페이스에 있는 시크릿 중 사용할 시크릿의 이름이다.
+- 4925a306b677b635 6A46: 사용할 시크릿의 이름이며, 파드와 같은 네임스페이스의 시크릿을 가리킨다.
   a5dbc7a14343ffc4 ba338c3839a7f576 A56: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes#secret'
 io.k8s.api.core.v1.SecurityContext:
 - 0623d0ac34bfdefd A7A61: 컨테이너에 적용할 보안 구성을 담는다.
@@ -3098,16 +3094,16 @@ io.k8s.api.core.v1.SecurityContext/capabilities:
   3c809d32995ca8a4 573bd7f67af3684d A64: 기본값은 컨테이너 런타임이 부여하는 기본 캐퍼빌리티 집합이다.
   89221eefff27e083 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.SecurityContext/privileged:
-- 2dafd080c09c28f8 A27: 컨테이너를 특권 모드로 실행한다.
+- 2dafd080c09c28f8 A27: 컨테이너를 특권 모드로 실행할지 지정한다.
   77a63904ca47de33 14b91a77b28dde47 A69: 특권 컨테이너의 프로세스는 사실상 호스트의 root와 동등하다.
   ff8eafae874292b0 091922e67c5d0453 A14: 기본값은 false이다.
   d1fb4a0968d0dc61 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.SecurityContext/procMount:
 - ad77c3b3cf3eb252 4A50: 컨테이너에 사용할 proc 마운트의 타입이다.
-  c9eb3e159d6be104 e72e17faea0f61c3 A16A72: 기본값은 Default이며, 읽기 전용 경로와 마스킹된 경로에 컨테이너 런타임의 기본값을 사용한다.
+  c9eb3e159d6be104 e72e17faea0f61c3 A16A72: 기본값은 Default이며, 이 경우 읽기 전용 경로와 마스킹된 경로에 컨테이너 런타임의 기본값을 사용한다.
   0548e56d21178f09 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 - ad77c3b3cf3eb252 4A50: 컨테이너에 사용할 proc 마운트의 타입이다.
-  c9eb3e159d6be104 e72e17faea0f61c3 A16A72: 기본값은 Default이며, 읽기 전용 경로와 마스킹된 경로에 컨테이너 런타임의 기본값을 사용한다.
+  c9eb3e159d6be104 e72e17faea0f61c3 A16A72: 기본값은 Default이며, 이 경우 읽기 전용 경로와 마스킹된 경로에 컨테이너 런타임의 기본값을 사용한다.
   57775eebda07c894 533c5ba98813d451 A14A3A4A25: ProcMountType 기능 플래그를 활성화해야 한다.
   a19f0d43240ace03 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 - 545aa0b83c267cba 63: /proc의 읽기 전용 경로와 마스킹된 경로에 컨테이너 런타임의 기본값을 사용한다.
@@ -3124,8 +3120,8 @@ io.k8s.api.core.v1.SecurityContext/runAsGroup:
   bbc24fa333af68f4 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
   b685245660c4a43e 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.SecurityContext/runAsNonRoot:
-- 92d1f40aceda4928 A45: 컨테이너를 root가 아닌 사용자로 실행해야 함을 나타낸다.
-  592e5511062cb9d0 681b42b9e8b16f34 A8A61AAA38: true이면 Kubelet은 실행 시점에 이미지를 검증하여 UID 0(root)으로 실행되지 않는지 확인하고, root로 실행된다면 컨테이너를 시작하지 않고 실패 처리한다.
+- 92d1f40aceda4928 A45: 컨테이너를 root가 아닌 사용자로 실행해야 하는지를 나타낸다.
+  592e5511062cb9d0 681b42b9e8b16f34 A8A61AAA38: true이면 Kubelet은 실행 시점에 이미지를 검증하여, UID 0(root)으로 실행되는 이미지이면 컨테이너를 시작하지 않고 실패로 처리한다.
   2f5bca854babe9b4 b2b0d6043c77fcb0 A44: 설정하지 않거나 false이면 이러한 검증을 수행하지 않는다.
   506a9348f5e8ec66 ea893e070db97479 A13A2A7A6: PodSecurityContext에도 설정할 수 있다.
   f93ac75616b553a9 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
@@ -3151,7 +3147,7 @@ io.k8s.api.core.v1.SecurityContext/windowsOptions:
   620edb979c2d3333 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
   7fcf5efa86a37809 326be444ef9ea8c8 A48: spec.os.name이 linux이면 이 필드를 설정할 수 없다.
 io.k8s.api.core.v1.Service:
-- a56407e0ff497b3c A183: '서비스는 소프트웨어 서비스(예: mysql)에 이름을 붙여 추상화한 것으로, 프록시가 수신 대기하는 로컬 포트(예: 3306)와 프록시를 통해 전송된 요청에 어떤 파드가 응답할지 결정하는 셀렉터로 구성된다.'
+- a56407e0ff497b3c A183: '서비스는 소프트웨어 서비스(예: mysql)에 이름을 붙여 추상화한 것으로, 프록시가 수신 대기하는 로컬 포트(예: 3306), 그리고 프록시를 거친 요청에 응답할 파드를 정하는 셀렉터로 구성된다.'
 io.k8s.api.core.v1.Service/spec:
 - ede20d262f29de1e A31: 서비스의 동작을 정의한다.
   a0076f62eedc4384 832d4b5326edb487 82: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
@@ -3169,7 +3165,7 @@ io.k8s.api.core.v1.ServiceAccount/automountServiceAccountToken:
 - 4798f24abc2909d1 A8A6A6A63AAA25: 이 서비스어카운트로 실행되는 파드에 API 토큰을 자동으로 마운트해야 하는지를 나타낸다.
   70443adcb1e351ec 0ca989a6d8cb7d59 A27: 파드 수준에서 오버라이드할 수 있다.
 io.k8s.api.core.v1.ServiceAccount/imagePullSecrets:
-- 2be98e117fcafd8e A4A3A99A6A6: 같은 네임스페이스의 시크릿 중 이 서비스어카운트를 참조하는 파드의 이미지를 가져올 때 사용할 시크릿의 참조 목록이다.
+- 2be98e117fcafd8e A4A3A99A6A6: 같은 네임스페이스에 있는 시크릿의 참조 목록으로, 이 서비스어카운트를 참조하는 파드에서 이미지를 가져올 때 사용한다.
   b97dff1ace2aa3a3 6a54e2cad072f0e6 A4A3A21A13A29A4A3A33: 파드에 마운트할 수 있는 Secrets와 달리 ImagePullSecrets에는 Kubelet만 접근한다.
   28bbdddf498078f9 560a9e51ea15f9f4 A84: '자세한 정보: https://kubernetes.io/docs/concepts/containers/images/#specifying-imagepullsecrets-on-a-pod'
 io.k8s.api.core.v1.ServiceAccount/secrets:
@@ -3186,14 +3182,14 @@ io.k8s.api.core.v1.ServiceAccountList/items:
 - 8cb9f87c30d266a9 A5A6A7: 서비스어카운트 목록이다.
   dba2a363f8512322 13fdba67112387cb A77: '자세한 정보: https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/'
 io.k8s.api.core.v1.ServiceAccountTokenProjection:
-- f5bfa1a782ae0b06 A6A6A4A54: 서비스어카운트 토큰 프로젝티드 볼륨을 나타낸다.
-  350d8559358c2eff 4af43d8cebc5e24e A91AAA1A9AAAA16: 이 프로젝션을 사용하면 API(쿠버네티스 API 서버 또는 그 밖의 API)에 사용할 서비스어카운트 토큰을 파드의 런타임 파일시스템에 넣을 수 있다.
+- f5bfa1a782ae0b06 A6A6A4A54: 서비스어카운트 토큰을 프로젝션한 볼륨을 나타낸다.
+  350d8559358c2eff 4af43d8cebc5e24e A91AAA1A9AAAA16: 이 프로젝션으로 API(쿠버네티스 API 서버 등)를 호출할 때 사용할 서비스어카운트 토큰을 파드의 런타임 파일시스템에 넣을 수 있다.
 io.k8s.api.core.v1.ServiceAccountTokenProjection/audience:
-- ff08941e2893151c 39: 토큰이 대상으로 하는 오디언스이다.
-  8973bfc5516e17a5 76115b94e1663c85 A115: 토큰 수신자는 토큰의 오디언스에 지정된 식별자로 자신을 식별해야 하며, 그럴 수 없으면 토큰을 거부해야 한다.
+- ff08941e2893151c 39: 토큰을 받을 오디언스이다.
+  8973bfc5516e17a5 76115b94e1663c85 A115: 토큰 수신자는 자신의 식별자가 토큰의 오디언스에 있는지 확인해야 하며, 없으면 토큰을 거부해야 한다.
   5744a0bd341ef853 7f33703ee569f0b2 A47: 기본값은 API 서버의 식별자이다.
 io.k8s.api.core.v1.ServiceAccountTokenProjection/expirationSeconds:
-- ce43a76758bdb1dd 10A62A94A111A36: 서비스어카운트 토큰에 요청하는 유효 기간이다. 토큰의 만료가 가까워지면 Kubelet 볼륨 플러그인이 서비스어카운트 토큰을 미리 교체한다. 토큰이 발급된 후 수명의 80% 또는 24시간이 지나면 Kubelet이 토큰 교체를 시도하기 시작한다. 기본값은 1시간이며, 값은 10분 이상이어야 한다.
+- ce43a76758bdb1dd 10A62A94A111A36: 서비스어카운트 토큰을 요청할 때 지정하는 유효 기간이다. 토큰의 만료가 가까워지면 Kubelet 볼륨 플러그인이 서비스어카운트 토큰을 미리 교체한다. 토큰 수명의 80%가 지났거나 발급 후 24시간이 지나면 그때부터 Kubelet이 교체를 시도한다. 기본값은 1시간이며, 값은 10분 이상이어야 한다.
 io.k8s.api.core.v1.ServiceAccountTokenProjection/path:
 - 33060487feac0688 66: 토큰을 프로젝션할 파일의 경로이며 마운트 지점 기준의 상대 경로이다.
 io.k8s.api.core.v1.ServiceList:
@@ -3223,11 +3219,11 @@ io.k8s.api.core.v1.ServicePort/protocol:
   2a05494f3f0f861b e1999cc2cf52fc64 A7AAAAAA3AAAA: '"TCP", "UDP", "SCTP"를 지원한다.'
   725de316203433ff 9ffe818fc107bf8e A8AAA: 기본값은 TCP이다.
 io.k8s.api.core.v1.ServicePort/targetPort:
-- 89f53767a233ea6a A57: 서비스의 대상 파드에서 접근할 포트의 번호 또는 이름이다.
+- 89f53767a233ea6a A57: 서비스가 대상 파드에 접근할 때 사용할 포트의 번호 또는 이름이다.
   0121552eb816e752 2848550d3de5ea06 A23: 번호는 1에서 65535 사이여야 한다.
   c5a431558bd1ea03 beac2120432c89ee A11AAAAAAAAAAA: 이름은 IANA_SVC_NAME이어야 한다.
   47dc0c0e500c18da edf09390ec27d8b8 A53A17: 문자열이면 대상 파드의 컨테이너 포트 중에서 그 이름의 포트를 찾는다.
-  3f26e3f2e6c28b0f 08d7f1038a94cc00 A60: 지정하지 않으면 'port' 필드의 값이 사용된다(항등 매핑).
+  3f26e3f2e6c28b0f 08d7f1038a94cc00 A60: 지정하지 않으면 'port' 필드의 값이 그대로 사용된다(같은 포트로 매핑).
   db0f620dbd389893 ef9a367b58121c25 A39AAA45: clusterIP=None인 서비스에서는 이 필드가 무시되며, 생략하거나 'port' 필드와 같게 설정해야 한다.
   f1743be9f39943a6 ba820525a965ebff A77: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service'
 io.k8s.api.core.v1.ServiceSpec:
@@ -3240,8 +3236,8 @@ io.k8s.api.core.v1.ServiceSpec/allocateLoadBalancerNodePorts:
   62488f24cc5b1c29 0cf2f6f410174e11 A39A3A55: 이 필드는 LoadBalancer 타입의 서비스에만 설정할 수 있으며, 다른 타입으로 변경하면 지워진다.
 io.k8s.api.core.v1.ServiceSpec/clusterIP:
 - 4128ad4e0fca7974 7AA5AA47: 서비스의 IP 주소이며 보통 무작위로 할당된다.
-  b095190977cba776 4644f48770a02632 A141: 직접 지정한 주소는 시스템에 구성된 범위 안에 있고 사용 중이 아니면 서비스에 할당되며, 그렇지 않으면 서비스 생성이 실패한다.
-  b50830e3866784cc 47a6a81d40bae36c A75A7A66A7A62: 이 필드는 type 필드를 ExternalName으로 함께 변경할 때(이 필드를 비워야 한다)나 ExternalName에서 다른 값으로 변경할 때(위에서 설명한 대로 이 필드를 지정할 수도 있다)를 제외하면 업데이트로 변경할 수 없다.
+  b095190977cba776 4644f48770a02632 A141: 직접 지정한 주소는 시스템에 구성된 범위 안에 있고 사용 중이 아니면 서비스에 할당되며, 이 조건에 맞지 않으면 서비스 생성이 실패한다.
+  b50830e3866784cc 47a6a81d40bae36c A75A7A66A7A62: 생성 후에는 type 필드를 ExternalName으로 바꿀 때(이 필드를 비워야 한다)나 ExternalName에서 다른 값으로 바꿀 때(위에서 설명한 대로 이 필드를 지정할 수도 있다)에만 이 필드를 변경할 수 있다.
   3d05016cb9e87475 edf4bc2973a5eef6 A13A22AA7: 허용 값은 "None", 빈 문자열("") 또는 유효한 IP 주소이다.
   cdcd603dd2792778 4a1f8686c4060335 A12A33AA78: '"None"으로 설정하면 "헤드리스 서비스"(가상 IP 없음)가 되며, 엔드포인트에 직접 접속하는 편이 낫고 프록시가 필요 없을 때 유용하다.'
   d01e10c3b546ecc5 cb7da28433bf7d39 A17A6AAA3A6A3A7: ClusterIP, NodePort, LoadBalancer 타입에만 적용된다.
@@ -3249,9 +3245,9 @@ io.k8s.api.core.v1.ServiceSpec/clusterIP:
   5e28113aeea1b6ce 14bdb59f611fb790 A32A12A7A3: 서비스를 ExternalName 타입으로 업데이트하면 이 필드는 지워진다.
   f1963f82dbc258f3 669625faa14ee43c A88: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
 io.k8s.api.core.v1.ServiceSpec/clusterIPs:
-- 6b8cdececf8e4ab0 A6AA10AA59: 이 서비스에 할당된 IP 주소의 목록이며 보통 무작위로 할당된다.
-  832dc25648204067 4644f48770a02632 A141: 직접 지정한 주소는 시스템에 구성된 범위 안에 있고 사용 중이 아니면 서비스에 할당되며, 그렇지 않으면 서비스 생성이 실패한다.
-  e993555421fdcf01 aa63edb20fe955fb A75A7A66A7A62: 이 필드는 type 필드를 ExternalName으로 함께 변경할 때(이 필드를 비워야 한다)나 ExternalName에서 다른 값으로 변경할 때(위에서 설명한 대로 이 필드를 지정할 수도 있다)를 제외하면 업데이트로 변경할 수 없다.
+- 6b8cdececf8e4ab0 A6AA10AA59: 이 서비스의 IP 주소 목록이며, 주소는 보통 무작위로 할당된다.
+  832dc25648204067 4644f48770a02632 A141: 직접 지정한 주소는 시스템에 구성된 범위 안에 있고 사용 중이 아니면 서비스에 할당되며, 이 조건에 맞지 않으면 서비스 생성이 실패한다.
+  e993555421fdcf01 aa63edb20fe955fb A75A7A66A7A62: 생성 후에는 type 필드를 ExternalName으로 바꿀 때(이 필드를 비워야 한다)나 ExternalName에서 다른 값으로 바꿀 때(위에서 설명한 대로 이 필드를 지정할 수도 있다)에만 이 필드를 변경할 수 있다.
   eca22ba9ac85f137 edf4bc2973a5eef6 A13A22AA7: 허용 값은 "None", 빈 문자열("") 또는 유효한 IP 주소이다.
   b665af6fae3307b6 4a1f8686c4060335 A12A33AA78: '"None"으로 설정하면 "헤드리스 서비스"(가상 IP 없음)가 되며, 엔드포인트에 직접 접속하는 편이 낫고 프록시가 필요 없을 때 유용하다.'
   4754e8df9e343465 cb7da28433bf7d39 A17A6AAA3A6A3A7: ClusterIP, NodePort, LoadBalancer 타입에만 적용된다.
@@ -3264,19 +3260,19 @@ io.k8s.api.core.v1.ServiceSpec/clusterIPs:
   ec71e8732032cc4b c5585d491eed2c7b A10AA6A25A5A10: clusterIPs와 ipFamilies는 모두 ipFamilyPolicy 필드를 따른다.
   e596345337cde70c 669625faa14ee43c A88: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
 io.k8s.api.core.v1.ServiceSpec/externalIPs:
-- de417250aeef86d4 8AA10AA69: 클러스터의 노드가 이 서비스의 트래픽을 추가로 수신할 IP 주소의 목록이다.
+- de417250aeef86d4 8AA10AA69: 클러스터의 노드가 이 서비스의 트래픽을 받는 데 추가로 사용할 IP 주소 목록이다.
   6c9ccb3bd8304cd6 033e65c4df63999d A4AA16A9: 쿠버네티스는 이 IP를 관리하지 않는다.
   4ed11ac50a26a59b 8129979d6efb0c1b A63AA: 이 IP로 향하는 트래픽이 노드에 도달하게 하는 것은 사용자의 책임이다.
   36748dc0c00a712c 74ac59981a8d93aa A55A15: 쿠버네티스 시스템에 속하지 않는 외부 로드 밸런서가 흔한 예이다.
 io.k8s.api.core.v1.ServiceSpec/externalName:
 - 10a6df88452e9946 8A84AAAAAAAA6: '디스커버리 메커니즘이 이 서비스의 별칭으로 반환할 외부 참조이다(예: DNS CNAME 레코드).'
-  c3123d067ed48cc5 508b89784d0161cf A23: 프록시는 관여하지 않는다.
+  c3123d067ed48cc5 508b89784d0161cf A23: 프록시는 거치지 않는다.
   bbe74941f5209cff 69e64a402d40a3cf A15AAA51A7A3: 소문자 RFC-1123 호스트네임(https://tools.ietf.org/html/rfc1123 참고)이어야 하며 `type`이 "ExternalName"이어야 한다.
 io.k8s.api.core.v1.ServiceSpec/externalTrafficPolicy:
-- e65dc72b8c8abd23 8A6A67A32A3A4A7AA4A3A7AA1: 노드가 서비스의 "외부에 노출되는" 주소(NodePort, ExternalIP, LoadBalancer IP) 중 하나로 받은 서비스 트래픽을 분배하는 방식을 정의한다.
-  a95b99e4513157c8 102ab618797931cf A6A233AA: '"Local"로 설정하면 프록시는 외부 로드 밸런서가 노드 간의 서비스 트래픽 분산을 담당한다고 가정하여 서비스를 구성하므로, 각 노드는 클라이언트 소스 IP를 마스커레이딩하지 않고 서비스의 노드 로컬 엔드포인트에만 트래픽을 전달한다.'
+- e65dc72b8c8abd23 8A6A67A32A3A4A7AA4A3A7AA1: 서비스의 "외부에 노출되는" 주소(NodePort, ExternalIP, LoadBalancer IP)로 들어온 트래픽을 노드가 분배하는 방식을 정의한다.
+  a95b99e4513157c8 102ab618797931cf A6A233AA: '"Local"로 설정하면 프록시는 외부 로드 밸런서가 서비스 트래픽을 여러 노드에 분산한다는 전제로 서비스를 구성하므로, 각 노드는 클라이언트 소스 IP를 마스커레이딩하지 않고 그 노드에 있는 서비스 엔드포인트에만 트래픽을 전달한다.'
   54da59337dd9b8ff f6f7f6f1d1b45a96 A55: (엔드포인트가 없는 노드로 잘못 전송된 트래픽은 버려진다.)
-  bde4ea6411e9428c af47af682828c2f8 A14A100: 기본값인 "Cluster"는 모든 엔드포인트로 균등하게 라우팅하는 표준 동작을 사용한다(토폴로지와 그 밖의 기능에 따라 달라질 수 있다).
+  bde4ea6411e9428c af47af682828c2f8 A14A100: 기본값인 "Cluster"에서는 표준 동작대로 모든 엔드포인트에 균등하게 라우팅한다(토폴로지와 그 밖의 기능에 따라 달라질 수 있다).
   08de4928eed6d85d 181a966665e002f1 A22A7AA2A3A7AA33A35A3A76: 참고로 클러스터 내부에서 외부 IP나 LoadBalancer IP로 보낸 트래픽에는 항상 "Cluster" 방식이 적용되지만, 클러스터 내부에서 NodePort로 트래픽을 보내는 클라이언트는 노드를 선택할 때 트래픽 정책을 고려해야 할 수 있다.
 - ac16a7578ec06d36 27: 트래픽을 모든 엔드포인트로 라우팅한다.
 - 44f85973f7fcd6f4 18AA118: 트래픽을 받은 노드에 있는 엔드포인트로만 라우팅하여 트래픽의 소스 IP를 보존한다(로컬 엔드포인트가 없으면 트래픽을 버린다).
@@ -3290,14 +3286,14 @@ io.k8s.api.core.v1.ServiceSpec/healthCheckNodePort:
   4e9bc83bc219d124 6a4029bac60cfa39 A32A36: '서비스를 업데이트하여 이 필드가 필요 없어지면(예: 타입 변경) 값이 지워진다.'
   c8dd62e002031c74 f95b324b49360811 A30: 이 필드는 한번 설정하면 업데이트할 수 없다.
 io.k8s.api.core.v1.ServiceSpec/internalTrafficPolicy:
-- aa2c27a514826ee4 A7A6A62A6AA: 노드가 ClusterIP로 받은 서비스 트래픽을 분배하는 방식을 정의한다.
+- aa2c27a514826ee4 A7A6A62A6AA: ClusterIP로 들어온 서비스 트래픽을 노드가 분배하는 방식을 정의한다.
   4100186a0ade4d68 72b7217b841d0a11 A6A132: '"Local"로 설정하면 프록시는 파드가 자신과 같은 노드에 있는 서비스 엔드포인트와만 통신하려 한다고 가정하며, 로컬 엔드포인트가 없으면 트래픽을 버린다.'
-  7fda1dc12555ef73 af47af682828c2f8 A14A100: 기본값인 "Cluster"는 모든 엔드포인트로 균등하게 라우팅하는 표준 동작을 사용한다(토폴로지와 그 밖의 기능에 따라 달라질 수 있다).
+  7fda1dc12555ef73 af47af682828c2f8 A14A100: 기본값인 "Cluster"에서는 표준 동작대로 모든 엔드포인트에 균등하게 라우팅한다(토폴로지와 그 밖의 기능에 따라 달라질 수 있다).
 - 76a020ff70f9e7df 99: 클라이언트 파드와 같은 노드의 엔드포인트로만 트래픽을 라우팅한다(로컬 엔드포인트가 없으면 트래픽을 버린다).
 io.k8s.api.core.v1.ServiceSpec/ipFamilies:
 - 6844480d22e4838d AAA16AA10AA1AA22: '이 서비스에 할당된 IP 패밀리(예: IPv4, IPv6)의 목록이다.'
   e3d7ab17816a4087 df2379be921ff1dc A73A5A10: 이 필드는 보통 클러스터 구성과 ipFamilyPolicy 필드에 따라 자동으로 할당된다.
-  8f0aacd4d85e533a 6281cdfca25fa060 A75A5A62: 직접 지정한 값은 요청한 패밀리를 클러스터에서 사용할 수 있고 ipFamilyPolicy가 허용하면 그대로 사용되며, 그렇지 않으면 서비스 생성이 실패한다.
+  8f0aacd4d85e533a 6281cdfca25fa060 A75A5A62: 직접 지정한 경우, 클러스터가 그 패밀리를 지원하고 ipFamilyPolicy도 허용하면 지정한 값이 사용되며, 그렇지 않으면 서비스 생성이 실패한다.
   e480ccf84b947562 472043aa633d9d94 A67AA41AA11A6: 이 필드는 조건부로 변경할 수 있는데, 보조 IP 패밀리를 추가하거나 제거할 수는 있지만 서비스의 주 IP 패밀리를 변경할 수는 없다.
   a506db085b2e6df6 2ac76e06e430dbf7 A13AA4AA1: 허용 값은 "IPv4"와 "IPv6"이다.
   fbf5c269bcbbf780 97af169114d17779 A21A14A6AAA3A6A3A37: 이 필드는 ClusterIP, NodePort, LoadBalancer 타입의 서비스에만 적용되며, "헤드리스" 서비스에도 적용된다.
@@ -3306,7 +3302,7 @@ io.k8s.api.core.v1.ServiceSpec/ipFamilies:
   a93ffd4eb5707149 bba366ec573f6a3e A49AA17: clusterIPs 필드를 지정한 경우 이 패밀리는 그 필드의 값에 대응해야 한다.
   a390b0197f8164e1 c5585d491eed2c7b A10AA6A25A5A10: clusterIPs와 ipFamilies는 모두 ipFamilyPolicy 필드를 따른다.
 io.k8s.api.core.v1.ServiceSpec/ipFamilyPolicy:
-- 4c4721f86aa8bb28 AAA5A56A6: 이 서비스가 이중 스택을 요청하거나 필수로 요구하는지를 나타낸다.
+- 4c4721f86aa8bb28 AAA5A56A6: 이 서비스가 이중 스택을 선호하는지 또는 필수로 요구하는지를 나타낸다.
   e796a9778665e0e0 f4abbbac0596e39c A47A5A4: 값을 지정하지 않으면 이 필드는 SingleStack으로 설정된다.
   32c3193059082b26 3b807018a65fb3d3 A12A5A11AA6A5A3A7AA46AA29A6A3A7AA50: 값은 "SingleStack"(단일 IP 패밀리), "PreferDualStack"(이중 스택으로 구성된 클러스터에서는 IP 패밀리 두 개, 단일 스택 클러스터에서는 단일 IP 패밀리) 또는 "RequireDualStack"(이중 스택으로 구성된 클러스터에서는 IP 패밀리 두 개, 그렇지 않으면 실패)이다.
   56b74ac0a7d875b0 12459e7762ba253d A4A17AA34: ipFamilies 및 clusterIPs 필드는 이 필드의 값에 따라 달라진다.
@@ -3322,10 +3318,10 @@ io.k8s.api.core.v1.ServiceSpec/ipFamilyPolicy:
 - 2047fe1695c01895 47AAA5: 이 서비스에는 IPFamily가 하나만 있어야 한다.
   c688056b4a4cb646 9beab64ff8e3a836 A2AAA32AAA50A12: 할당되는 IPFamily는 클러스터가 사용하는 기본 IPFamily 또는 service.spec.ipFamilies 필드에 지정된 값을 따른다.
 io.k8s.api.core.v1.ServiceSpec/loadBalancerClass:
-- d0ca9058df7105d8 4A7A49A15A112A36A27A12A3A7A148A59A25A63A23A43A12A3A7A23A46A3A11: '이 서비스가 속한 로드 밸런서 구현체의 클래스이다. 지정하는 경우 이 필드의 값은 레이블 형식의 식별자여야 하며 접두사는 선택 사항이다(예: "internal-vip" 또는 "example.com/internal-vip"). 접두사가 없는 이름은 최종 사용자용으로 예약되어 있다. 이 필드는 서비스 타입이 ''LoadBalancer''일 때만 설정할 수 있다. 설정하지 않으면 기본 로드 밸런서 구현체가 사용된다. 현재는 보통 클라우드 공급자 통합이 이 역할을 하지만, 다른 기본 구현체에도 똑같이 적용되어야 한다. 설정하면 클래스가 일치하는 서비스를 로드 밸런서 구현체가 감시하고 있다고 가정한다. 모든 기본 로드 밸런서 구현체(예: 클라우드 공급자)는 이 필드를 설정한 서비스를 무시해야 한다. 이 필드는 서비스를 ''LoadBalancer'' 타입으로 생성하거나 업데이트할 때만 설정할 수 있다. 한번 설정하면 변경할 수 없다. 서비스를 ''LoadBalancer''가 아닌 타입으로 업데이트하면 이 필드는 지워진다.'
+- d0ca9058df7105d8 4A7A49A15A112A36A27A12A3A7A148A59A25A63A23A43A12A3A7A23A46A3A11: '이 서비스가 속한 로드 밸런서 구현체의 클래스이다. 지정하는 경우 이 필드의 값은 레이블 형식의 식별자여야 하며 접두사는 선택 사항이다(예: "internal-vip" 또는 "example.com/internal-vip"). 접두사가 없는 이름은 최종 사용자용으로 예약되어 있다. 이 필드는 서비스 타입이 ''LoadBalancer''일 때만 설정할 수 있다. 설정하지 않으면 기본 로드 밸런서 구현체가 사용된다. 현재는 보통 클라우드 공급자 연동 기능이 기본 구현체 역할을 하지만, 기본 구현체가 무엇이든 이 규칙은 똑같이 적용되어야 한다. 설정하면 해당 클래스의 서비스를 감시하는 로드 밸런서 구현체가 있다고 가정한다. 모든 기본 로드 밸런서 구현체(예: 클라우드 공급자)는 이 필드를 설정한 서비스를 무시해야 한다. 이 필드는 서비스를 ''LoadBalancer'' 타입으로 생성하거나 업데이트할 때만 설정할 수 있다. 한번 설정하면 변경할 수 없다. 서비스를 ''LoadBalancer''가 아닌 타입으로 업데이트하면 이 필드는 지워진다.'
 io.k8s.api.core.v1.ServiceSpec/loadBalancerIP:
 - 3b83bce7c18139f7 A12A6A3A3A7: 서비스 타입이 LoadBalancer인 경우에만 적용된다.
-  c15f940fcaef5f73 250da8fe2a4c3630 A77A7AA26: 기반 클라우드 공급자가 로드 밸런서를 생성할 때 loadBalancerIP 지정을 지원해야 이 기능을 사용할 수 있다.
+  c15f940fcaef5f73 250da8fe2a4c3630 A77A7AA26: 로드 밸런서를 생성할 때 loadBalancerIP를 지정할 수 있는 클라우드 공급자에서만 이 기능을 사용할 수 있다.
   b1f380c20a7de859 0585d2b0ce58d126 A63: 클라우드 공급자가 이 기능을 지원하지 않으면 이 필드는 무시된다.
   994bd14eff1967b0 e26911c398209ba5 A9A65: '사용 중단: 이 필드는 명세가 불충분하여 구현체마다 의미가 다르다.'
   14b179fc17519a8c cc66af3ceceaa985 A46: 이식성이 없으며 이중 스택을 지원하지 않을 수 있다.
@@ -3338,10 +3334,10 @@ io.k8s.api.core.v1.ServiceSpec/ports:
 - 9ef26c27d90c5306 A40: 이 서비스가 노출하는 포트의 목록이다.
   de743fcd135e61f8 669625faa14ee43c A88: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#virtual-ips-and-service-proxies'
 io.k8s.api.core.v1.ServiceSpec/publishNotReadyAddresses:
-- 65fe58060675f6c3 7A2A4A59A50: 이 서비스의 엔드포인트를 다루는 모든 에이전트가 준비 여부 표시를 무시해야 함을 나타낸다.
-  16bf85af8a6ee13e 998c8ede3f1398d4 A41A7A3A7A17AAAAAA13A31: 주된 유스케이스는 스테이트풀셋의 헤드리스 서비스가 피어 디스커버리를 위해 파드의 SRV DNS 레코드를 전파하는 것이다.
+- 65fe58060675f6c3 7A2A4A59A50: 이 서비스의 엔드포인트를 다루는 모든 에이전트가 준비 여부 표시를 무시해야 하는지를 나타낸다.
+  16bf85af8a6ee13e 998c8ede3f1398d4 A41A7A3A7A17AAAAAA13A31: 주로 스테이트풀셋의 헤드리스 서비스에서 피어 디스커버리용으로 파드의 SRV DNS 레코드를 전파할 때 설정한다.
   2e7c9058e54efd0f ad753a0a30d967f4 A2A32A11A7A16A69A19: 서비스의 Endpoints 및 엔드포인트슬라이스 리소스를 생성하는 쿠버네티스 컨트롤러는 이 필드가 설정되면 파드 자체가 준비되지 않았더라도 모든 엔드포인트를 "준비된" 것으로 간주한다.
-  2a374e545685d9bb 909ae06a3fb014bc A21A37A10A7A40: 쿠버네티스가 생성한 엔드포인트만 Endpoints 또는 엔드포인트슬라이스 리소스로 받아 사용하는 에이전트는 이 동작을 전제해도 된다.
+  2a374e545685d9bb 909ae06a3fb014bc A21A37A10A7A40: 쿠버네티스가 생성한 엔드포인트만 Endpoints 또는 엔드포인트슬라이스 리소스로 받아 사용하는 에이전트는 이 동작을 전제로 해도 된다.
 io.k8s.api.core.v1.ServiceSpec/selector:
 - 87dba707428bbdc2 A66: 레이블 키와 값이 이 셀렉터와 일치하는 파드로 서비스 트래픽을 라우팅한다.
   44656b491c97de6a c141c14f41b7d047 A85A22: 비어 있거나 없으면 서비스의 엔드포인트를 관리하는 외부 프로세스가 있다고 가정하며, 쿠버네티스는 그 엔드포인트를 수정하지 않는다.
@@ -3375,14 +3371,14 @@ io.k8s.api.core.v1.ServiceSpec/type:
   8f2722091d187d56 4a9d9ab7f2c7c4d7 A14A7A3A6AAA3A6A3A7: 허용 값은 ExternalName, ClusterIP, NodePort, LoadBalancer이다.
   506fa7ad2615b91e 96adc7da10e9e7c5 A6AA25AA34: '"ClusterIP"는 엔드포인트로 로드 밸런싱하기 위한 클러스터 내부 IP 주소를 할당한다.'
   cf4b0766b94cc9ce 612f8f367e9a3dbb A80A16A7A11: 엔드포인트는 셀렉터로 결정되며, 셀렉터를 지정하지 않으면 수동으로 만든 Endpoints 오브젝트나 엔드포인트슬라이스 오브젝트로 결정된다.
-  a795d6bf2c123af2 deb11d8b97724c6c A8AA2A12AA73AA: clusterIP가 "None"이면 가상 IP가 할당되지 않으며, 엔드포인트는 가상 IP가 아닌 엔드포인트 집합으로 게시된다.
+  a795d6bf2c123af2 deb11d8b97724c6c A8AA2A12AA73AA: clusterIP가 "None"이면 가상 IP가 할당되지 않으며, 가상 IP 대신 엔드포인트 집합이 그대로 게시된다.
   12a779fa0308dbaa ddadcc409344c7d3 A3A11A6AA69AA: '"NodePort"는 ClusterIP를 기반으로 하며, clusterIP와 같은 엔드포인트로 라우팅하는 포트를 모든 노드에 할당한다.'
   dae874fc59ec7005 1454dedc88ea5e8b A3A15A3A104AA: '"LoadBalancer"는 NodePort를 기반으로 하며, (현재 클라우드에서 지원하는 경우) clusterIP와 같은 엔드포인트로 라우팅하는 외부 로드 밸런서를 생성한다.'
   34989dcea9500067 f2a90c7ab7d9a1f2 A7A43A3: '"ExternalName"은 이 서비스를 externalName에 지정한 이름의 별칭으로 만든다.'
   6d9ba9b580b9f28a ce16152be0c1db65 A29A7A11: 그 밖의 몇몇 필드는 ExternalName 서비스에 적용되지 않는다.
   a5c3de52b834169d 905626c92367b03b A91: '자세한 정보: https://kubernetes.io/docs/concepts/services-networking/service/#publishing-services-service-types'
 - 983e5c611046c293 62AA: 클러스터 내부에서만 클러스터 IP로 서비스에 접근할 수 있다.
-- 4a1ea496482acfd0 89AAAAA47: 서비스가 외부 이름의 참조로만 구성되며, kubedns나 그에 상응하는 시스템이 이 이름을 CNAME 레코드로 반환할 뿐 파드를 노출하거나 프록시하지는 않는다.
+- 4a1ea496482acfd0 89AAAAA47: 서비스가 외부 이름의 참조로만 구성되며, kubedns나 같은 역할을 하는 시스템이 이 이름을 CNAME 레코드로 반환할 뿐 파드를 노출하거나 프록시하지는 않는다.
 - 7dd05a6d60b2f6b9 91A3A7: '''NodePort'' 타입의 동작에 더해, 클라우드 공급자가 지원하면 외부 로드 밸런서로도 서비스를 노출한다.'
 - e9ef7a6511bea25f 58A6AA4: '''ClusterIP'' 타입의 동작에 더해, 모든 노드의 포트 하나로도 서비스를 노출한다.'
 io.k8s.api.core.v1.ServiceStatus:
@@ -3417,15 +3413,15 @@ io.k8s.api.core.v1.StorageOSPersistentVolumeSource/volumeNamespace:
 io.k8s.api.core.v1.Sysctl:
 - f446f02999a6026c A35: 설정할 커널 파라미터를 정의한다.
 io.k8s.api.core.v1.Sysctl/name:
-- 714f00c5085993a0 A19: 설정할 속성의 이름이다.
+- 714f00c5085993a0 A19: 설정할 프로퍼티의 이름이다.
 io.k8s.api.core.v1.Sysctl/value:
-- 3c7e7c3ecc05608d A20: 설정할 속성의 값이다.
+- 3c7e7c3ecc05608d A20: 설정할 프로퍼티의 값이다.
 io.k8s.api.core.v1.TCPSocketAction:
 - 19f5f8c9e1978293 AAAA5A43: 소켓을 여는 방식의 액션을 나타낸다.
 io.k8s.api.core.v1.TCPSocketAction/host:
 - 724b9f49825b2e1f A7A34AA: '선택 사항: 접속할 호스트네임이며 기본값은 파드 IP이다.'
 io.k8s.api.core.v1.TCPSocketAction/port:
-- 8bbcb29d696fa23a A42: 컨테이너에서 접근할 포트의 번호 또는 이름이다.
+- 8bbcb29d696fa23a A42: 접근할 컨테이너 포트의 번호 또는 이름이다.
   0c97671b32391f3e 2848550d3de5ea06 A23: 번호는 1에서 65535 사이여야 한다.
   5543c85997555829 beac2120432c89ee A11AAAAAAAAAAA: 이름은 IANA_SVC_NAME이어야 한다.
 io.k8s.api.core.v1.Taint:
@@ -3450,9 +3446,9 @@ io.k8s.api.core.v1.Taint/timeAdded:
 io.k8s.api.core.v1.Taint/value:
 - 004737acda4c764d A38: 테인트 키에 대응하는 테인트 값이다.
 io.k8s.api.core.v1.Toleration:
-- d4879ea9cc20e36b A9A104: 이 톨러레이션(toleration)이 지정된 파드는 일치 연산자 <operator>로 비교했을 때 세 값 <key,value,effect>와 일치하는 모든 테인트를 용인한다.
+- d4879ea9cc20e36b A9A104: 이 톨러레이션(toleration)이 지정된 파드는 일치 연산자 <operator>로 비교했을 때 <key,value,effect> 조합과 일치하는 모든 테인트를 용인한다.
 io.k8s.api.core.v1.Toleration/effect:
-- 2b795a2f35adab73 A35: 일치해야 할 테인트 효과를 나타낸다.
+- 2b795a2f35adab73 A35: 비교할 테인트 효과이다.
   532de83d02af6e3a b50316abc578bae3 A29: 비어 있으면 모든 테인트 효과와 일치한다.
   819446514d70ea85 7aa15ab5171a742f A28A1A7A5A1A10A1A6: 지정하는 경우 허용 값은 NoSchedule, PreferNoSchedule, NoExecute이다.
 io.k8s.api.core.v1.Toleration/key:
@@ -3464,7 +3460,7 @@ io.k8s.api.core.v1.Toleration/operator:
   e7aa899f62b54784 f5e99e8bf539b980 A16A5A4A4A1: 유효한 연산자는 Exists, Equal, Lt, Gt이다.
   cbab2039e89ddb04 788849e58a32c02b A9A4: 기본값은 Equal이다.
   c35595be86bba760 cd9a9914020587cd A86: Exists는 값에 와일드카드를 쓴 것과 같으므로, 파드가 특정 범주의 모든 테인트를 용인할 수 있다.
-  683870a207b386e3 60083b59d543485e A4A45A4A9A9A8: Lt와 Gt는 숫자 비교를 수행한다(TaintTolerationComparisonOperators 기능 게이트를 활성화해야 한다).
+  683870a207b386e3 60083b59d543485e A4A45A4A9A9A8: Lt와 Gt는 값을 숫자로 비교한다(TaintTolerationComparisonOperators 기능 게이트를 활성화해야 한다).
 - 8a005186e0437974 A44: 키와 값의 관계를 나타낸다.
   055db9be78771dc6 16ec58c3fe97a53c A16A8A4: 유효한 연산자는 Exists와 Equal이다.
   c598eca122442ab5 788849e58a32c02b A9A4: 기본값은 Equal이다.
@@ -3477,34 +3473,34 @@ io.k8s.api.core.v1.Toleration/value:
 - 21f4defe3ea75d75 A41: 톨러레이션과 일치하는 테인트 값이다.
   a2ae274d18280c76 eb799664b9ca6b11 A14A53: 연산자가 Exists이면 값은 비어 있어야 하며, 그렇지 않으면 일반 문자열이다.
 io.k8s.api.core.v1.TopologySpreadConstraint:
-- 4db084b9692994f5 A7A5A62: 일치하는 파드를 주어진 토폴로지에 분배하는 방법을 지정한다.
+- 4db084b9692994f5 A7A5A62: 조건에 맞는 파드를 지정한 토폴로지에 어떻게 분배할지 정한다.
 io.k8s.api.core.v1.TopologySpreadConstraint/labelSelector:
-- b610e317794de487 A4A31: 일치하는 파드를 찾는 데 사용된다.
-  7daefe567b03a104 a68b181b1937214c A99: 이 레이블 셀렉터와 일치하는 파드를 세어 해당 토폴로지 도메인의 파드 수를 결정한다.
+- b610e317794de487 A4A31: 조건에 맞는 파드를 찾는 데 사용된다.
+  7daefe567b03a104 a68b181b1937214c A99: 각 토폴로지 도메인의 파드 수는 이 레이블 셀렉터와 일치하는 파드를 세어 구한다.
 io.k8s.api.core.v1.TopologySpreadConstraint/matchLabelKeys:
 - 9154b5f4df134d2e A4A4A72: 분배 계산에 포함할 파드를 선택하는 파드 레이블 키의 집합이다.
-  f41a26d4fa934aa9 f7c06a512b744060 A73AAA11A88: 새로 들어오는 파드의 레이블에서 이 키의 값을 조회한 뒤, 그 키-값 레이블을 labelSelector와 AND로 결합하여 해당 파드의 분배 계산에 포함할 기존 파드 집합을 선택한다.
+  f41a26d4fa934aa9 f7c06a512b744060 A73AAA11A88: 새 파드의 레이블에서 이 키의 값을 조회한 뒤, 그 키-값 레이블을 labelSelector와 AND로 결합하여 해당 파드의 분배 계산에 포함할 기존 파드 집합을 선택한다.
   c37b315255120ca7 cc2b0f630cf17215 A33A4A4A6A4A7: 같은 키가 MatchLabelKeys와 LabelSelector에 모두 있어서는 안 된다.
   02fea8216acbd1a3 21c4509724f5aaa7 A4A4A18A4A14: LabelSelector를 설정하지 않으면 MatchLabelKeys를 설정할 수 없다.
-  588a7a6140292d44 33f1d2086d5de3c2 A51: 새로 들어오는 파드의 레이블에 없는 키는 무시된다.
+  588a7a6140292d44 33f1d2086d5de3c2 A51: 새 파드의 레이블에 없는 키는 무시된다.
   aa101147d574eb05 ce74fbe47aa9900a A41A7: null이거나 빈 목록이면 labelSelector와의 일치 여부만 확인한다.
 - f9837ed6ee62417e A29A4A4A3A1A2A7A43: 베타 필드이며 MatchLabelKeysInPodTopologySpread 기능 게이트를 활성화해야 한다(기본적으로 활성화됨).
 io.k8s.api.core.v1.TopologySpreadConstraint/maxSkew:
-- 6191e0d5f9019fc3 A2A56A7A12A1A2A108A109A2A6A23A2A33A15A39AAAAA: 파드의 불균등한 분배를 허용하는 정도이다. `whenUnsatisfiable=DoNotSchedule`이면 대상 토폴로지에서 일치하는 파드의 수와 전역 최솟값 사이에 허용되는 최대 차이를 뜻한다. 전역 최솟값은 적격 도메인에서 일치하는 파드 수의 최솟값이며, 적격 도메인의 수가 MinDomains보다 적으면 0이다. 예를 들어 영역이 3개인 클러스터에서 MaxSkew가 1로 설정되어 있고 labelSelector가 같은 파드가 2/2/1로 분배되어 있다고 하자. 이 경우 전역 최솟값은 1이다. | zone1 | zone2 | zone3 | | P P | P P | P |
-- 0bd39afbb8cbe4e0 2A2A84A5A20A2A3: MaxSkew가 1이면 새로 들어오는 파드는 zone3에만 스케줄링할 수 있으며 그 결과 2/2/2가 된다. zone1(zone2)에 스케줄링하면 zone1(zone2)의 ActualSkew(3-1)가 MaxSkew(1)를 위반하게 된다.
-- 5f6bbb58e6f2a3d9 2A2A41: MaxSkew가 2이면 새로 들어오는 파드는 어느 영역에나 스케줄링할 수 있다.
-- 933c0fe33ddfc339 A7A12A7A60: '`whenUnsatisfiable=ScheduleAnyway`이면 이 값을 충족하는 토폴로지를 우선하는 데 사용된다.'
+- 6191e0d5f9019fc3 A2A56A7A12A1A2A108A109A2A6A23A2A33A15A39AAAAA: 파드가 고르지 않게 분배되는 것을 어느 정도까지 허용할지 나타낸다. `whenUnsatisfiable=DoNotSchedule`이면 대상 토폴로지에서 일치하는 파드의 수와 전역 최솟값 사이에 허용되는 최대 차이를 뜻한다. 전역 최솟값은 일치하는 파드를 적격 도메인별로 세었을 때 가장 작은 값이며, 적격 도메인의 수가 MinDomains보다 적으면 0이다. 예를 들어 영역이 3개인 클러스터에서 MaxSkew가 1로 설정되어 있고 labelSelector가 같은 파드가 2/2/1로 분배되어 있다고 하자. 이 경우 전역 최솟값은 1이다. | zone1 | zone2 | zone3 | | P P | P P | P |
+- 0bd39afbb8cbe4e0 2A2A84A5A20A2A3: MaxSkew가 1이면 새 파드는 zone3에만 스케줄링할 수 있으며 그 결과 2/2/2가 된다. zone1(zone2)에 스케줄링하면 zone1(zone2)의 ActualSkew(3-1)가 MaxSkew(1)를 초과하게 된다.
+- 5f6bbb58e6f2a3d9 2A2A41: MaxSkew가 2이면 새 파드는 어느 영역에나 스케줄링할 수 있다.
+- 933c0fe33ddfc339 A7A12A7A60: '`whenUnsatisfiable=ScheduleAnyway`이면 이 기준을 충족하는 토폴로지가 우선적으로 선택된다.'
   131869efdd17673f e3d57ef04f48a19d A16: 필수 필드이다.
   2e2b54fd436c77fd 0f26a311104bedf6 A28: 기본값은 1이며 0은 허용되지 않는다.
 io.k8s.api.core.v1.TopologySpreadConstraint/minDomains:
 - d34ca89d36f227da A2A46: 적격 도메인의 최소 개수이다.
-  6479f191e005f0fc 6cf5ccbdc38bd5ef A66A6A2A7A49A14: 토폴로지 키가 일치하는 적격 도메인의 수가 minDomains보다 적으면 파드 토폴로지 분배는 "전역 최솟값"을 0으로 취급한 다음 차이(skew)를 계산한다.
+  6479f191e005f0fc 6cf5ccbdc38bd5ef A66A6A2A7A49A14: 토폴로지 키가 일치하는 적격 도메인의 수가 minDomains보다 적으면 파드 토폴로지 분배 기능은 "전역 최솟값"을 0으로 놓고 차이(skew)를 계산한다.
   f67d14bf795cefdb e7a172f33b1043d6 A78A38: 반면 토폴로지 키가 일치하는 적격 도메인의 수가 minDomains 이상이면 이 값은 스케줄링에 영향을 주지 않는다.
-  1923584c256dbc83 688c5255f8b60cb7 A51A38A3A17: 따라서 적격 도메인의 수가 minDomains보다 적으면 스케줄러는 해당 도메인에 maxSkew개를 초과하는 파드를 스케줄링하지 않는다.
+  1923584c256dbc83 688c5255f8b60cb7 A51A38A3A17: 따라서 적격 도메인의 수가 minDomains보다 적으면 스케줄러는 해당 도메인에 파드를 maxSkew개보다 많이 스케줄링하지 않는다.
   e47bbf99719a7752 3c43a26705d9c83c A35A2A15: 값이 nil이면 제약 조건은 MinDomains가 1인 것처럼 동작한다.
   cfaa78b3e83b84f5 9f20aa39afe385d9 A32: 허용 값은 0보다 큰 정수이다.
   c6bcbd5872325e86 b7cbe87e59cb7832 A16A3A18A1A2A7: 값이 nil이 아니면 WhenUnsatisfiable은 DoNotSchedule이어야 한다.
-- f54a7f1e3c0beff5 A23A2A10A2A36A27AAAAAAA27A2A32A36A54A46A2A3: 예를 들어 영역이 3개인 클러스터에서 MaxSkew가 2로, MinDomains가 5로 설정되어 있고 labelSelector가 같은 파드가 2/2/2로 분배되어 있다고 하자. | zone1 | zone2 | zone3 | | P P | P P | P P | 도메인의 수가 5(MinDomains)보다 적으므로 "전역 최솟값"은 0으로 취급된다. 이 상황에서는 새 파드를 세 영역 중 어디에 스케줄링하더라도 차이(skew)가 3(3 - 0)이 되어 MaxSkew를 위반하므로, labelSelector가 같은 새 파드를 스케줄링할 수 없다.
+- f54a7f1e3c0beff5 A23A2A10A2A36A27AAAAAAA27A2A32A36A54A46A2A3: 예를 들어 영역이 3개인 클러스터에서 MaxSkew가 2로, MinDomains가 5로 설정되어 있고 labelSelector가 같은 파드가 2/2/2로 분배되어 있다고 하자. | zone1 | zone2 | zone3 | | P P | P P | P P | 도메인의 수가 5(MinDomains)보다 적으므로 "전역 최솟값"은 0으로 취급된다. 이 상황에서는 새 파드를 세 영역 중 어디에 스케줄링하더라도 계산된 차이(skew)가 3(3 - 0)이 되어 MaxSkew를 위반하므로, labelSelector가 같은 새 파드를 스케줄링할 수 없다.
 io.k8s.api.core.v1.TopologySpreadConstraint/nodeAffinityPolicy:
 - b24c6702a53ec020 A3A7A28A7A11A43: 파드 토폴로지 분배의 차이(skew)를 계산할 때 파드의 nodeAffinity/nodeSelector를 처리하는 방법이다.
   11ad184c8f87df2a 8c6dfb9e90bcd7d5 A9: 옵션은 다음과 같다.
@@ -3514,12 +3510,12 @@ io.k8s.api.core.v1.TopologySpreadConstraint/nodeAffinityPolicy:
 - c9625497358bcfe5 A43A10: 이 값이 nil이면 Honor 정책과 동일하게 동작한다.
 - c9625497358bcfe5 A43A10: 이 값이 nil이면 Honor 정책과 동일하게 동작한다.
   6309b8175e4b5ac9 8ccd9cbe3aa96a3f A41A3A8A5A1A2A7A16: 베타 기능이며 NodeInclusionPolicyInPodTopologySpread 기능 플래그로 기본 활성화된다.
-- 9a75ed5b18097302 67: 파드 토폴로지 분배의 차이(skew)를 계산할 때 이 스케줄링 지시를 사용한다.
-- 6176acfc33d331b6 70: 파드 토폴로지 분배의 차이(skew)를 계산할 때 이 스케줄링 지시를 무시한다.
+- 9a75ed5b18097302 67: 파드 토폴로지 분배의 차이(skew)를 계산할 때 이 스케줄링 조건을 반영한다.
+- 6176acfc33d331b6 70: 파드 토폴로지 분배의 차이(skew)를 계산할 때 이 스케줄링 조건을 무시한다.
 io.k8s.api.core.v1.TopologySpreadConstraint/nodeTaintsPolicy:
 - 1e0149bf8965c50e A3A5A74: 파드 토폴로지 분배의 차이(skew)를 계산할 때 노드 테인트를 처리하는 방법이다.
   c9041a03d4a9da37 8c6dfb9e90bcd7d5 A9: 옵션은 다음과 같다.
-- 0142851188da2999 A90: 'Honor: 테인트가 없는 노드와, 테인트가 있더라도 새로 들어오는 파드에 해당 톨러레이션이 있는 노드가 포함된다.'
+- 0142851188da2999 A90: 'Honor: 테인트가 없는 노드가 포함되며, 테인트가 있는 노드도 새 파드에 해당 톨러레이션이 있으면 포함된다.'
 - 9bc84fe6fec4c9ae A25: 'Ignore: 노드 테인트가 무시된다.'
   b64b7e7369f383ba f66471559def2408 A18: 모든 노드가 포함된다.
 - 55a3134d87d61ab7 A43A11: 이 값이 nil이면 Ignore 정책과 동일하게 동작한다.
@@ -3528,16 +3524,16 @@ io.k8s.api.core.v1.TopologySpreadConstraint/nodeTaintsPolicy:
 io.k8s.api.core.v1.TopologySpreadConstraint/topologyKey:
 - a055ec6de8cadb96 A7A22: 노드 레이블의 키이다.
   2b8f62c1a7bea304 5f60e0ec5512501c A81: 이 키의 레이블이 있고 그 값이 동일한 노드는 같은 토폴로지에 있는 것으로 간주된다.
-  f9cb786e29f6dae2 950e9c4f3e6b646a A75: 각 <key, value>를 "버킷"으로 보고, 버킷마다 파드 수가 고르도록 배치하려고 시도한다.
-  857c6bf1f631df32 944e80bc0598f78f A46: 도메인은 토폴로지의 특정 인스턴스로 정의한다.
-  3c5261e6425fcc52 aa863bd7eaad65e7 A71A7A12A5A5: 또한 적격 도메인은 노드가 nodeAffinityPolicy와 nodeTaintsPolicy의 요구 사항을 충족하는 도메인으로 정의한다.
+  f9cb786e29f6dae2 950e9c4f3e6b646a A75: 각 <key, value>를 "버킷"으로 보고, 파드를 각 버킷에 가능한 한 고르게 배치한다.
+  857c6bf1f631df32 944e80bc0598f78f A46: 도메인이란 토폴로지의 개별 인스턴스를 말한다.
+  3c5261e6425fcc52 aa863bd7eaad65e7 A71A7A12A5A5: 적격 도메인이란 소속 노드가 nodeAffinityPolicy와 nodeTaintsPolicy의 요구 사항을 충족하는 도메인을 말한다.
   b3822ba051ee7235 f093315fda95c3af 2A1A7A28A26: 예를 들어 TopologyKey가 "kubernetes.io/hostname"이면 각 노드가 그 토폴로지의 도메인이다.
   f76ebb57e6e72ac7 6cef066cea3e80da A4A7A59: TopologyKey가 "topology.kubernetes.io/zone"이면 각 영역이 그 토폴로지의 도메인이다.
   c3a69ab5487eeb8d e3d57ef04f48a19d A16: 필수 필드이다.
 io.k8s.api.core.v1.TopologySpreadConstraint/whenUnsatisfiable:
 - 1fa1a90dab44e494 A3A74: 파드가 분배 제약 조건을 충족하지 않을 때 파드를 처리하는 방법이다.
-- 7777030511a65a7a A1A2A46: DoNotSchedule(기본값)은 스케줄러에 파드를 스케줄링하지 않도록 지시한다.
-- 47b1748ce83b7051 A7A114: ScheduleAnyway는 스케줄러에 파드를 어느 위치에든 스케줄링하되, 차이(skew)를 줄이는 데 도움이 되는 토폴로지를 우선하도록 지시한다.
+- 7777030511a65a7a A1A2A46: DoNotSchedule(기본값)은 파드를 스케줄링하지 않도록 스케줄러에 지시한다.
+- 47b1748ce83b7051 A7A114: ScheduleAnyway는 파드를 어느 위치에든 스케줄링하되, 차이(skew)를 줄이는 데 도움이 되는 토폴로지를 우선하도록 스케줄러에 지시한다.
 - 0221433524d1c031 A22A88A2A17A23A2A33A27AAAAAA1A3A19A1A2A56A5A22A2A3A77A16: 새로 들어오는 파드를 어느 노드에 배정하더라도 하나 이상의 토폴로지에서 "MaxSkew"를 위반하는 경우에 한하여 그 파드의 제약 조건을 "Unsatisfiable"(충족 불가)로 간주한다. 예를 들어 영역이 3개인 클러스터에서 MaxSkew가 1로 설정되어 있고 labelSelector가 같은 파드가 3/1/1로 분배되어 있다고 하자. | zone1 | zone2 | zone3 | | P P P | P | P | WhenUnsatisfiable이 DoNotSchedule로 설정되어 있으면, zone2(zone3)의 ActualSkew(2-1)가 MaxSkew(1)를 충족하므로 새로 들어오는 파드는 zone2(zone3)에만 스케줄링할 수 있으며 그 결과 3/2/1(3/1/2)이 된다. 다시 말해 클러스터는 여전히 불균형할 수 있지만, 스케줄러가 클러스터를 *더욱* 불균형하게 만들지는 않는다. 필수 필드이다.
 - d4f438dff9c00d6b 70: 제약 조건이 충족되지 않으면 파드를 스케줄링하지 않도록 스케줄러에 지시한다.
 - 1298b3af474589d0 69: 제약 조건이 충족되지 않더라도 파드를 스케줄링하도록 스케줄러에 지시한다.
@@ -3558,7 +3554,7 @@ io.k8s.api.core.v1.Volume/configMap:
 io.k8s.api.core.v1.Volume/csi:
 - f4b49b72f07a6295 3A8A6A64AAA7: 특정 외부 CSI 드라이버가 처리하는 CSI(Container Storage Interface) 임시 스토리지이다.
 io.k8s.api.core.v1.Volume/downwardAPI:
-- 8f325ddf9d129aa2 8AAA18AAA39: 이 볼륨을 파드 정보로 채울 다운워드 API이다.
+- 8f325ddf9d129aa2 8AAA18AAA39: 이 볼륨에 파드 정보를 채워 넣을 다운워드 API이다.
 io.k8s.api.core.v1.Volume/emptyDir:
 - cf8f97c843a0c9bf 5A54: 파드와 수명을 같이하는 임시 디렉터리이다.
   10a47817bc54f547 f5822aa409e101e3 A58: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes#emptydir'
@@ -3567,7 +3563,7 @@ io.k8s.api.core.v1.Volume/ephemeral:
   956fdea5d4d87b54 d9df246b7fab724c A107: 볼륨의 라이프사이클은 이를 정의한 파드를 따르므로, 볼륨은 파드가 시작되기 전에 생성되고 파드가 제거될 때 삭제된다.
 - aa26fd08a5ed6dad A230A9A5A7A8A5A62A9A5A4: a) 파드가 실행되는 동안에만 볼륨이 필요하고, b) 스냅샷 복원이나 용량 추적 같은 일반 볼륨의 기능이 필요하고, c) 스토리지 드라이버를 스토리지클래스로 지정하며, d) 스토리지 드라이버가 퍼시스턴트볼륨클레임을 통한 동적 볼륨 프로비저닝을 지원하는 경우에 사용한다(이 볼륨 타입과 퍼시스턴트볼륨클레임의 관계는 EphemeralVolumeSource 참고).
 - cb4a0a7ecca8dcfb A2A9A5A28AAA64: 개별 파드의 라이프사이클보다 오래 유지되는 볼륨에는 퍼시스턴트볼륨클레임이나 벤더별 API 중 하나를 사용한다.
-- 0148e222a2103e0e A2AAA40AAA76: CSI 드라이버가 경량 로컬 임시 볼륨용으로 만들어졌다면 그런 볼륨에는 CSI를 사용한다. 자세한 내용은 드라이버의 문서를 참고한다.
+- 0148e222a2103e0e A2AAA40AAA76: CSI 드라이버가 경량 로컬 임시 볼륨용으로 만들어졌다면 그런 볼륨에는 CSI를 사용한다. 자세한 내용은 드라이버 문서를 참고한다.
 - 4f267ac7abd341fa A69: 파드는 두 타입의 임시 볼륨을 퍼시스턴트볼륨과 동시에 사용할 수 있다.
 io.k8s.api.core.v1.Volume/flocker:
 - 7d1494acd1ab6ccf 18A42: Kubelet의 호스트 머신에 연결된 Flocker 볼륨이다.
@@ -3590,40 +3586,40 @@ io.k8s.api.core.v1.Volume/glusterfs:
   76c90806831c72e6 9e923b9eab3bc5b8 A40AAAAAA2: '자세한 정보: https://examples.k8s.io/volumes/glusterfs/README.md'
 io.k8s.api.core.v1.Volume/hostPath:
 - 001f87adee468f0f 4A91: 호스트 머신에 이미 있는 파일이나 디렉터리이며 컨테이너에 직접 노출된다.
-  cff585fdf0f5d344 d0848a57a8d869aa A89: 일반적으로 호스트 머신을 볼 수 있도록 허용된 시스템 에이전트나 그 밖의 특권 컴포넌트에 사용된다.
+  cff585fdf0f5d344 d0848a57a8d869aa A89: 일반적으로 호스트 머신에 접근하도록 허용된 시스템 에이전트나 그 밖의 특권 컴포넌트에 사용된다.
   08ee907292046401 d37fb4e660545c40 A17AAA8: 대부분의 컨테이너에는 필요하지 않다.
   c223df6bb201d376 2bdc2722e53a4a0d A58: '자세한 정보: https://kubernetes.io/docs/concepts/storage/volumes#hostpath'
 io.k8s.api.core.v1.Volume/image:
 - 2aec3d3a4bcd8787 17AAA71: Kubelet의 호스트 머신에 가져와 마운트하는 OCI 오브젝트(컨테이너 이미지 또는 아티팩트)이다.
-  6d75a3ea652c0cb7 79884f6cdc4f416e A46A3A20: 볼륨의 참조는 지정한 PullPolicy 값에 따라 파드 시작 시 확인한다.
+  6d75a3ea652c0cb7 79884f6cdc4f416e A46A3A20: 볼륨이 참조하는 대상은 파드가 시작될 때 PullPolicy 값에 따라 다음과 같이 확인한다.
 - c1430fa130cbfc16 A47: 'Always: Kubelet이 항상 참조 대상을 가져오려고 시도한다.'
   e9d535506aa1bd42 2dc89b92b2cae710 A24A13: 가져오지 못하면 컨테이너 생성이 실패한다.
 - 36e98cfd3d85dd2c A68: 'Never: Kubelet이 참조 대상을 가져오지 않고 로컬 이미지나 아티팩트만 사용한다.'
   d05ea40a82c90c73 8b78d817a291f022 A49: 참조 대상이 없으면 컨테이너 생성이 실패한다.
 - 6eb55d8da16fdbb6 A1A2A59: 'IfNotPresent: 참조 대상이 아직 디스크에 없으면 Kubelet이 가져온다.'
   dc628759d2a2785d 0c663cdd41b7a671 A64: 참조 대상이 없는데 가져오지도 못하면 컨테이너 생성이 실패한다.
-- 473c44c9adcbbf51 A117: 파드를 삭제하고 다시 생성하면 볼륨의 참조를 다시 확인하므로 새 원격 콘텐츠를 사용할 수 있게 된다.
-  5d1d13afdbd02927 dddef7858eb734ae A104: 파드 시작 중에 이미지를 찾거나 가져오지 못하면 컨테이너 시작이 차단되며 상당한 지연이 생길 수 있다.
+- 473c44c9adcbbf51 A117: 파드를 삭제하고 다시 생성하면 볼륨이 참조하는 대상을 다시 확인하므로 새 원격 콘텐츠를 사용할 수 있게 된다.
+  5d1d13afdbd02927 dddef7858eb734ae A104: 파드 시작 중에 이미지를 찾거나 가져오지 못하면 컨테이너가 시작되지 않으며 상당한 지연이 생길 수 있다.
   087c4aaa5375046b e5a9ece2a383756d A85: 실패하면 일반적인 볼륨 백오프에 따라 재시도하며, 실패 내용은 파드의 reason과 message에 보고된다.
   75b701174ac62ae3 b999df47e57b9488 A172: 이 볼륨으로 마운트할 수 있는 오브젝트의 타입은 호스트 머신의 컨테이너 런타임 구현체가 정의하며, 최소한 컨테이너 image 필드가 지원하는 유효한 타입을 모두 포함해야 한다.
-  22b54e0aa8a6fee1 c46827d8b9728668 A2AAA55A10A61: OCI 오브젝트는 컨테이너 이미지와 같은 방식으로 매니페스트 레이어를 병합하여 단일 디렉터리(spec.containers[*].volumeMounts.mountPath)에 마운트된다.
+  22b54e0aa8a6fee1 c46827d8b9728668 A2AAA55A10A61: OCI 오브젝트는 컨테이너 이미지처럼 매니페스트 레이어가 병합된 후 단일 디렉터리(spec.containers[*].volumeMounts.mountPath)에 마운트된다.
   772aca22cdd4fea2 fe17ae10b7c92dfe A31: 볼륨은 읽기 전용(ro)으로 마운트된다.
   0c66dbf27bc47b17 ef2eae93d7db52d2 A60A18: 1.33 이전에는 컨테이너의 하위 경로 마운트(spec.containers[*].volumeMounts.subpath)가 지원되지 않는다.
   3d2609b3620a652b 24a76364e66e4f70 A19A8A4A5A32: spec.securityContext.fsGroupChangePolicy 필드는 이 볼륨 타입에 아무 효과가 없다.
-- 473c44c9adcbbf51 A117: 파드를 삭제하고 다시 생성하면 볼륨의 참조를 다시 확인하므로 새 원격 콘텐츠를 사용할 수 있게 된다.
-  5d1d13afdbd02927 dddef7858eb734ae A104: 파드 시작 중에 이미지를 찾거나 가져오지 못하면 컨테이너 시작이 차단되며 상당한 지연이 생길 수 있다.
+- 473c44c9adcbbf51 A117: 파드를 삭제하고 다시 생성하면 볼륨이 참조하는 대상을 다시 확인하므로 새 원격 콘텐츠를 사용할 수 있게 된다.
+  5d1d13afdbd02927 dddef7858eb734ae A104: 파드 시작 중에 이미지를 찾거나 가져오지 못하면 컨테이너가 시작되지 않으며 상당한 지연이 생길 수 있다.
   087c4aaa5375046b e5a9ece2a383756d A85: 실패하면 일반적인 볼륨 백오프에 따라 재시도하며, 실패 내용은 파드의 reason과 message에 보고된다.
   75b701174ac62ae3 b999df47e57b9488 A172: 이 볼륨으로 마운트할 수 있는 오브젝트의 타입은 호스트 머신의 컨테이너 런타임 구현체가 정의하며, 최소한 컨테이너 image 필드가 지원하는 유효한 타입을 모두 포함해야 한다.
-  22b54e0aa8a6fee1 c46827d8b9728668 A2AAA55A10A61: OCI 오브젝트는 컨테이너 이미지와 같은 방식으로 매니페스트 레이어를 병합하여 단일 디렉터리(spec.containers[*].volumeMounts.mountPath)에 마운트된다.
-  a787a5f5e9c3830c 41d50fa0205ed09b A58: 볼륨은 읽기 전용(ro) 및 파일 실행 불가(noexec)로 마운트된다.
+  22b54e0aa8a6fee1 c46827d8b9728668 A2AAA55A10A61: OCI 오브젝트는 컨테이너 이미지처럼 매니페스트 레이어가 병합된 후 단일 디렉터리(spec.containers[*].volumeMounts.mountPath)에 마운트된다.
+  a787a5f5e9c3830c 41d50fa0205ed09b A58: 볼륨은 읽기 전용(ro)이며 파일을 실행할 수 없는(noexec) 상태로 마운트된다.
   5641e3b0defb2478 ef2eae93d7db52d2 A60A18: 1.33 이전에는 컨테이너의 하위 경로 마운트(spec.containers[*].volumeMounts.subpath)가 지원되지 않는다.
   3e4803386b5e285f 24a76364e66e4f70 A19A8A4A5A32: spec.securityContext.fsGroupChangePolicy 필드는 이 볼륨 타입에 아무 효과가 없다.
-- 473c44c9adcbbf51 A117: 파드를 삭제하고 다시 생성하면 볼륨의 참조를 다시 확인하므로 새 원격 콘텐츠를 사용할 수 있게 된다.
-  5d1d13afdbd02927 dddef7858eb734ae A104: 파드 시작 중에 이미지를 찾거나 가져오지 못하면 컨테이너 시작이 차단되며 상당한 지연이 생길 수 있다.
+- 473c44c9adcbbf51 A117: 파드를 삭제하고 다시 생성하면 볼륨이 참조하는 대상을 다시 확인하므로 새 원격 콘텐츠를 사용할 수 있게 된다.
+  5d1d13afdbd02927 dddef7858eb734ae A104: 파드 시작 중에 이미지를 찾거나 가져오지 못하면 컨테이너가 시작되지 않으며 상당한 지연이 생길 수 있다.
   087c4aaa5375046b e5a9ece2a383756d A85: 실패하면 일반적인 볼륨 백오프에 따라 재시도하며, 실패 내용은 파드의 reason과 message에 보고된다.
   75b701174ac62ae3 b999df47e57b9488 A172: 이 볼륨으로 마운트할 수 있는 오브젝트의 타입은 호스트 머신의 컨테이너 런타임 구현체가 정의하며, 최소한 컨테이너 image 필드가 지원하는 유효한 타입을 모두 포함해야 한다.
-  22b54e0aa8a6fee1 c46827d8b9728668 A2AAA55A10A61: OCI 오브젝트는 컨테이너 이미지와 같은 방식으로 매니페스트 레이어를 병합하여 단일 디렉터리(spec.containers[*].volumeMounts.mountPath)에 마운트된다.
-  a787a5f5e9c3830c 41d50fa0205ed09b A58: 볼륨은 읽기 전용(ro) 및 파일 실행 불가(noexec)로 마운트된다.
+  22b54e0aa8a6fee1 c46827d8b9728668 A2AAA55A10A61: OCI 오브젝트는 컨테이너 이미지처럼 매니페스트 레이어가 병합된 후 단일 디렉터리(spec.containers[*].volumeMounts.mountPath)에 마운트된다.
+  a787a5f5e9c3830c 41d50fa0205ed09b A58: 볼륨은 읽기 전용(ro)이며 파일을 실행할 수 없는(noexec) 상태로 마운트된다.
   885f6087405505ab 6ce000844eb3ea32 A60A12: 컨테이너의 하위 경로 마운트(spec.containers[*].volumeMounts.subpath)는 지원되지 않는다.
   853a71037d1b44f9 24a76364e66e4f70 A19A8A4A5A32: spec.securityContext.fsGroupChangePolicy 필드는 이 볼륨 타입에 아무 효과가 없다.
 io.k8s.api.core.v1.Volume/iscsi:
@@ -3658,7 +3654,7 @@ io.k8s.api.core.v1.VolumeDevice/devicePath:
 io.k8s.api.core.v1.VolumeDevice/name:
 - 26307ee3be6c949a 33A5A12: 파드에 있는 퍼시스턴트볼륨클레임의 이름과 일치해야 한다.
 io.k8s.api.core.v1.VolumeHealthCondition:
-- 561c949fcce77af9 A5A5A60: 볼륨에 관해 보고된 비정상 헬스 컨디션을 나타낸다.
+- 561c949fcce77af9 A5A5A60: 볼륨에서 보고된 비정상 헬스 컨디션을 나타낸다.
 io.k8s.api.core.v1.VolumeHealthCondition/message:
 - 253e9ad03aef1f3f 34: 사람이 읽을 수 있는 설명이다.
   c9fb3caa7fe13510 0b74c37abe0ba989 A38: 메시지의 최대 길이는 1024바이트이다.
@@ -3697,11 +3693,11 @@ io.k8s.api.core.v1.VolumeMount/mountPropagation:
   b3611ed328ff6702 de5c8035ef853ac3 A9A4A10A9: 설정하지 않으면 MountPropagationNone이 사용된다.
   ed50ee32082fae3b 8f47dea774fca1e8 A16: 이 필드는 1.10에서 베타이다.
   6c7d382575dea84f 2ac0a3381ab08784 A3A8A3A10A1A11A6A4A16A31A3: RecursiveReadOnly를 IfPossible 또는 Enabled로 설정하면 MountPropagation은 None으로 설정하거나 생략해야 한다(생략하면 기본값은 None이다).
-- e80067854f1701f5 151: 컨테이너의 볼륨이 호스트나 다른 컨테이너의 새 마운트를 전달받고, 이 볼륨의 마운트도 컨테이너에서 호스트나 다른 컨테이너로 전파된다.
+- e80067854f1701f5 151: 호스트나 다른 컨테이너의 새 마운트가 컨테이너의 볼륨으로 전파되고, 이 볼륨의 마운트도 컨테이너에서 호스트나 다른 컨테이너로 전파된다.
   b3610a4b87295d5f 7da924ed1fbc912c A66A15: 참고로 이 모드는 볼륨의 모든 마운트에 재귀적으로 적용된다(리눅스 용어로 "rshared").
-- 98ca1ac708e806e9 159: 컨테이너의 볼륨이 호스트나 다른 컨테이너의 새 마운트를 전달받지만, 컨테이너 안에서 마운트된 파일시스템은 호스트나 다른 컨테이너로 전파되지 않는다.
+- 98ca1ac708e806e9 159: 호스트나 다른 컨테이너의 새 마운트는 컨테이너의 볼륨으로 전파되지만, 컨테이너 안에서 마운트된 파일시스템은 호스트나 다른 컨테이너로 전파되지 않는다.
   385ae4e7b3896786 d88d10e5ebfc33ae A65A15: 참고로 이 모드는 볼륨의 모든 마운트에 재귀적으로 적용된다(리눅스 용어로 "rslave").
-- c1fb828188991ff7 162: 컨테이너의 볼륨이 호스트나 다른 컨테이너의 새 마운트를 전달받지 않으며, 컨테이너 안에서 마운트된 파일시스템도 호스트나 다른 컨테이너로 전파되지 않는다.
+- c1fb828188991ff7 162: 호스트나 다른 컨테이너의 새 마운트가 컨테이너의 볼륨으로 전파되지 않으며, 컨테이너 안에서 마운트된 파일시스템도 호스트나 다른 컨테이너로 전파되지 않는다.
   21254036c358a165 d6831421e06b453d A37A15: 참고로 이 모드는 리눅스 용어의 "private"에 해당한다.
 io.k8s.api.core.v1.VolumeMount/name:
 - 221264ae41296c09 A15A6A5: 볼륨의 Name과 일치해야 한다.
@@ -3711,9 +3707,9 @@ io.k8s.api.core.v1.VolumeMount/readOnly:
 io.k8s.api.core.v1.VolumeMount/recursiveReadOnly:
 - 5c24b84065b0a99f A8A3A59: 읽기 전용 마운트를 재귀적으로 처리할지 여부를 지정한다.
 - 37e7a883e2184b05 A1A3A51: ReadOnly가 false이면 이 필드는 의미가 없으며 지정해서는 안 된다.
-- 0744bbe784a19605 A1A3A28A43: ReadOnly가 true이고 이 필드를 Disabled로 설정하면 마운트는 재귀적 읽기 전용이 되지 않는다.
-  2d26760cd76a258a f73342a79f7df498 A17A1A76: 이 필드를 IfPossible로 설정하면 컨테이너 런타임이 지원하는 경우 마운트가 재귀적 읽기 전용이 된다.
-  7894fe8f0c7d906f 8ac8b3370b8328b1 A17A150: 이 필드를 Enabled로 설정하면 컨테이너 런타임이 지원하는 경우 마운트가 재귀적 읽기 전용이 되며, 지원하지 않으면 파드가 시작되지 않고 그 이유를 나타내는 오류가 생성된다.
+- 0744bbe784a19605 A1A3A28A43: ReadOnly가 true이고 이 필드가 Disabled이면 마운트에 읽기 전용 설정이 재귀적으로 적용되지 않는다.
+  2d26760cd76a258a f73342a79f7df498 A17A1A76: 이 필드가 IfPossible이면 컨테이너 런타임이 지원하는 경우 읽기 전용 설정이 재귀적으로 적용된다.
+  7894fe8f0c7d906f 8ac8b3370b8328b1 A17A150: 이 필드가 Enabled이면 컨테이너 런타임이 지원하는 경우 읽기 전용 설정이 재귀적으로 적용되며, 지원하지 않는 경우 파드가 시작되지 않고 그 이유를 알리는 오류가 발생한다.
 - f9d2b0fd1393dcca A17A1A9A6A4A21A33A3: 이 필드를 IfPossible 또는 Enabled로 설정하면 MountPropagation은 None으로 설정하거나 생략해야 한다(생략하면 기본값은 None이다).
 - dfa5e7eb41f31f60 A51A7: 이 필드를 지정하지 않으면 Disabled와 동일하게 취급된다.
 io.k8s.api.core.v1.VolumeMount/subPath:
@@ -3738,7 +3734,7 @@ io.k8s.api.core.v1.VolumeMountStatus/recursiveReadOnly:
 io.k8s.api.core.v1.VolumeMountStatus/volumeStatus:
 - 65130cd0a05fe0f6 6A60: 마운트된 볼륨의 상태이며, 그 내용은 볼륨 타입에 따라 다르다.
 io.k8s.api.core.v1.VolumeNodeAffinity:
-- 35215a6a7a9dca2c A5A3A70: 어느 노드에서 이 볼륨에 접근할 수 있는지를 정하는 제약 조건이다.
+- 35215a6a7a9dca2c A5A3A70: 제약 조건을 정의하여 이 볼륨에 접근할 수 있는 노드를 제한한다.
 io.k8s.api.core.v1.VolumeNodeAffinity/required:
 - a69f174d55b51ec4 49: 노드가 충족해야 하는 필수 제약 조건을 지정한다.
 io.k8s.api.core.v1.VolumeProjection:
@@ -3748,7 +3744,7 @@ io.k8s.api.core.v1.VolumeProjection/clusterTrustBundle:
 - 60cf939296051c5f A6A4A35A12A6A4A32: 자동으로 업데이트되는 파일을 통해 파드가 클러스터트러스트번들 오브젝트의 `.spec.trustBundle` 필드에 접근할 수 있게 한다.
 - 0d7222c36bbffdae A14A6A4A5A20: 알파 기능이며 ClusterTrustBundleProjection 기능 게이트로 제어된다.
 - 4a2913980e7d3611 A6A4A84: 클러스터트러스트번들 오브젝트는 이름으로 선택하거나, 서명자 이름과 레이블 셀렉터의 조합으로 선택할 수 있다.
-- 47302489074171c0 A42AAA35: Kubelet은 파드 파일시스템에 기록되는 PEM 내용을 적극적으로 정규화한다.
+- 47302489074171c0 A42AAA35: Kubelet은 파드 파일시스템에 기록되는 PEM 내용을 엄격하게 정규화한다.
   417ddbfef82478ae 8c4e4e4fe377eda4 A7AAA58: 블록 사이의 주석이나 블록 헤더처럼 드물게 쓰이는 PEM 기능은 제거된다.
   c4b1f3a408f349cd 0963cff9ac33a4fc A26: 중복된 인증서도 제거된다.
   70cc2b2cd754c84c 5f9246f945e088d0 A51A31: 파일 안의 인증서 순서는 정해져 있지 않으며, Kubelet이 나중에 순서를 바꿀 수 있다.
@@ -3760,14 +3756,14 @@ io.k8s.api.core.v1.VolumeProjection/podCertificate:
 - 5bc928a8263102ef A91AAA14: 자동으로 교체되는 자격증명 번들(개인 키와 인증서 체인)을 파드에 프로젝션하여, 파드가 TLS 클라이언트나 서버로 동작할 때 사용할 수 있게 한다.
 - 0b03d9c90f39e531 A42A2A10A22: Kubelet은 개인 키를 생성하고 이 키를 사용하여 지정된 서명자에게 PodCertificateRequest를 보낸다.
   9aa24069dd0a1d7c 08e63d4a33ac2405 A56A55: 서명자가 요청을 승인하고 인증서 체인을 발급하면 Kubelet은 키와 인증서 체인을 파드 파일시스템에 기록한다.
-  632eb04bef8de110 08d0fbe9db579662 A58A40: 명세에 있는 모든 podCertificate 프로젝티드 볼륨 소스의 인증서가 발급되기 전에는 파드가 시작되지 않는다.
+  632eb04bef8de110 08d0fbe9db579662 A58A40: 명세에 있는 podCertificate 프로젝티드 볼륨 소스마다 인증서가 발급될 때까지 파드는 시작되지 않는다.
 - 3a06596058a7a841 A80A2A10A6A5A4A6A10: Kubelet은 서명자가 PodCertificateRequest.Status.BeginRefreshAt 타임스탬프로 지정한 시각부터 인증서 교체를 시도한다.
-- 9c6c071864a681fe A49A5A40A17A4A9: Kubelet은 credentialBundlePath 필드로 지정한 단일 파일을 기록하거나, keyPath 및 certificateChainPath 필드로 지정한 별도의 파일을 기록할 수 있다.
+- 9c6c071864a681fe A49A5A40A17A4A9: Kubelet은 파일 하나(credentialBundlePath 필드로 지정)에 모두 기록할 수도 있고, 별도의 파일(keyPath 및 certificateChainPath 필드로 지정)에 나누어 기록할 수도 있다.
 - 558d669d1c31e60b A33AAA6: 자격증명 번들은 PEM 형식의 단일 파일이다.
   5ac9fdd469c28a7a ed0e38047503e67c A7AAA22AAAA21AAA110: 첫 번째 PEM 항목은 개인 키(PKCS#8 형식)이고, 나머지 PEM 항목은 서명자가 발급한 인증서 체인이다(보통 서명자는 인증서 체인을 리프에서 루트 순서로 반환한다).
 - 0e47a5d0c44be978 A78: 애플리케이션 코드가 원자적으로 읽을 수 있으므로 자격증명 번들 형식을 사용하는 것이 좋다.
   000703b7a1fac708 fa6b7904061395e9 A10A17A4A46: keyPath와 certificateChainPath를 사용하면 애플리케이션은 파일을 두 번 따로 읽어야 한다.
-  5e0f48163ee14173 20fdf403a339b772 A119: 읽는 시점이 인증서 교체와 겹치면 읽어 들인 개인 키와 리프 인증서가 서로 대응하지 않을 수 있다.
+  5e0f48163ee14173 20fdf403a339b772 A119: 읽는 시점이 인증서 교체와 겹치면 읽어 들인 개인 키와 리프 인증서가 서로 맞지 않을 수 있다.
   b8125c67122396b6 32d62a870ec88a4a A76: 애플리케이션은 이런 상황인지 확인하고, 둘이 서로 맞을 때까지 다시 읽어야 한다.
 - 19d77478512dc56f A143: 발급할 인증서의 형식은 지정된 서명자가 정한다. 발급된 인증서의 사용 방법은 서명자 구현체의 문서를 참고한다.
 io.k8s.api.core.v1.VolumeProjection/secret:
@@ -3800,8 +3796,7 @@ io.k8s.api.core.v1.VsphereVirtualDiskVolumeSource/volumePath:
 io.k8s.api.core.v1.WeightedPodAffinityTerm:
 - 24485b24bc882e9c A26A7A2A7A51: 일치하는 모든 WeightedPodAffinityTerm 필드의 가중치를 노드별로 더하여 가장 선호하는 노드를 찾는다.
 io.k8s.api.core.v1.WeightedPodAffinityTerm/podAffinityTerm:
-- d0a3630555bbec7f A7: 필수이다.
-  d5a94ce58723a5cc 7b418c0ffd873ca5 A51: 해당 가중치와 연결된 파드 어피니티 조건이다.
+- d5a94ce58723a5cc A7A51: '필수: 해당 가중치가 적용되는 파드 어피니티 조건이다.'
 io.k8s.api.core.v1.WeightedPodAffinityTerm/weight:
 - ac46b4e1f3c0507e 47A7A13: 해당 podAffinityTerm과 일치할 때 부여되는 가중치이며, 범위는 1에서 100까지이다.
 io.k8s.api.core.v1.WindowsSecurityContextOptions:
@@ -3820,16 +3815,16 @@ io.k8s.api.core.v1.WindowsSecurityContextOptions/runAsUserName:
   9ac3d7a8bc82d385 ea893e070db97479 A13A2A7A6: PodSecurityContext에도 설정할 수 있다.
   1232425902bab701 77cfcfcd870b08e2 A10A7A9A2A7A25A7A21: SecurityContext와 PodSecurityContext에 모두 설정하면 SecurityContext에 지정한 값이 우선한다.
 io.k8s.api.core.v1.WorkloadReference:
-- a4387107603c79a4 A7A21A16A2A19A11: 파드가 속한 워크로드 오브젝트와 파드그룹 멤버십을 식별한다.
-  e9c01a662a4c34ed 34e13452912d24e4 A69: 스케줄러는 이 정보로 워크로드 인식 스케줄링 방식을 적용한다.
+- a4387107603c79a4 A7A21A16A2A19A11: 파드가 속한 워크로드 오브젝트와 파드그룹을 나타낸다.
+  e9c01a662a4c34ed 34e13452912d24e4 A69: 스케줄러는 이 정보를 바탕으로 워크로드 인식 스케줄링을 수행한다.
 io.k8s.api.core.v1.WorkloadReference/name:
-- 06eec29824435739 A22A17A11: 이 파드가 속한 워크로드 오브젝트의 이름을 정의한다.
+- 06eec29824435739 A22A17A11: 이 파드가 속한 워크로드 오브젝트의 이름이다.
   28757599093a5a6f ece4f633034d8877 A36A2: 워크로드는 파드와 같은 네임스페이스에 있어야 한다.
-  7d6d90d558f3b698 b2b8ce1944264864 A25A10A31A51: 일치하는 기존 워크로드가 없으면 워크로드 오브젝트가 생성되고 kube-scheduler가 이를 관측할 때까지 파드는 스케줄링할 수 없는 상태로 남는다.
+  7d6d90d558f3b698 b2b8ce1944264864 A25A10A31A51: 이름이 일치하는 워크로드가 없으면 워크로드 오브젝트가 생성되고 kube-scheduler가 이를 관측할 때까지 파드는 스케줄링할 수 없는 상태로 남는다.
   ff3dec18861e8ec9 c2bc9f6e311bea22 A8AAA9: DNS 서브도메인이어야 한다.
 io.k8s.api.core.v1.WorkloadReference/podGroup:
 - daa4d77bcc3c8788 A2A18A2A13A15A11: 워크로드 안에서 이 파드가 속한 파드그룹의 이름이다.
-  011943e3f94a6133 b291c0fa9808e63d A25A2A13A10A33A53: 워크로드 안에 일치하는 기존 파드그룹이 없으면 워크로드 오브젝트가 다시 생성되고 kube-scheduler가 이를 관측할 때까지 파드는 스케줄링할 수 없는 상태로 남는다.
+  011943e3f94a6133 b291c0fa9808e63d A25A2A13A10A33A53: 워크로드 안에 이름이 일치하는 파드그룹이 없으면 워크로드 오브젝트가 다시 생성되고 kube-scheduler가 이를 관측할 때까지 파드는 스케줄링할 수 없는 상태로 남는다.
   e30f6fb71d2bee47 ab9e0f31eb2efba5 A8AAA5: DNS 레이블이어야 한다.
 io.k8s.api.core.v1.WorkloadReference/podGroupReplicaKey:
 - 22a173ee55b34f3d A2A4A6A29A2A15A9: 이 파드가 속한 파드그룹의 레플리카 키를 지정한다.

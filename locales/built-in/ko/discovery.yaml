@@ -1,7 +1,7 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.discovery.v1.Endpoint:
-- ef0a7025e2eed297 A58: 서비스를 구현하는 하나의 논리적 "백엔드"를 나타낸다.
+- ef0a7025e2eed297 A58: 서비스를 구성하는 논리적 "백엔드" 하나를 나타낸다.
 io.k8s.api.discovery.v1.Endpoint/addresses:
 - 96eac208bc538c24 23: 이 엔드포인트의 주소이다.
   286a0e77f52c0d5c d311906ef9abcf72 A2A7A14A3AA3AA13AA24: addressType이 "IPv4" 또는 "IPv6"인 엔드포인트슬라이스에서는 값이 표준 형식의 IP 주소이다.
@@ -39,28 +39,28 @@ io.k8s.api.discovery.v1.Endpoint/zone:
 io.k8s.api.discovery.v1.EndpointConditions:
 - 2ccc531d654bc565 A7A50: 엔드포인트의 현재 컨디션을 나타낸다.
 io.k8s.api.discovery.v1.EndpointConditions/ready:
-- 6af7c3704db46b59 99: 엔드포인트를 관리하는 시스템이 보기에 이 엔드포인트가 트래픽을 받을 준비가 되었음을 나타낸다.
+- 6af7c3704db46b59 99: 엔드포인트를 관리하는 시스템의 기준으로 이 엔드포인트가 트래픽을 받을 준비가 되었는지를 나타낸다.
   89acf11a365336df ea670de566235d4b A33: nil 값은 "true"로 해석해야 한다.
-  fe5da742b35559a3 d6d76fe6b9c66c4e A126A22A2A4A12: 일반적으로 엔드포인트가 서비스를 제공 중이고 종료 중이 아니면 준비된 것으로 표시해야 하지만, 연결된 서비스에 publishNotReadyAddresses 플래그가 설정된 경우 등에는 이 동작이 오버라이드될 수 있다.
-- 00c4bd690d87e5e9 102: 엔드포인트를 관리하는 시스템이 보기에 이 엔드포인트가 트래픽을 받을 준비가 되었음을 나타낸다.
+  fe5da742b35559a3 d6d76fe6b9c66c4e A126A22A2A4A12: 일반적으로 엔드포인트가 서비스를 제공 중이고 종료 중이 아니면 준비된 것으로 표시해야 하지만, 연결된 서비스에 publishNotReadyAddresses 플래그가 설정된 경우처럼 예외가 있을 수 있다.
+- 00c4bd690d87e5e9 102: 엔드포인트를 관리하는 시스템의 기준으로 이 엔드포인트가 트래픽을 받을 준비가 되었는지를 나타낸다.
   f2276e15fd67c77f e4cad631d2839406 A31: nil 값은 상태를 알 수 없다는 뜻이다.
   cfbf7ad212d851e9 e870d1a8675da235 A57: 대부분의 경우 소비자는 알 수 없는 상태를 준비된 것으로 해석해야 한다.
   a1af2c14da4a7615 9b25ff8d33b504a4 A157A22A2A4A12: 호환성을 위해 종료 중인 엔드포인트에서는 ready가 "true"여서는 안 되지만, 연결된 서비스에 publishNotReadyAddresses 플래그가 설정된 경우처럼 일반적인 준비성 동작을 명시적으로 오버라이드할 때는 예외이다.
 io.k8s.api.discovery.v1.EndpointConditions/serving:
-- 4ecbdc39c1a23bba 100: 엔드포인트를 관리하는 시스템이 보기에 이 엔드포인트가 트래픽을 받을 수 있음을 나타낸다.
+- 4ecbdc39c1a23bba 100: 엔드포인트를 관리하는 시스템의 기준으로 이 엔드포인트가 트래픽을 받을 수 있는지를 나타낸다.
   85953d59295c779b 404c99718916e0cb A26A7A51A15A3: 파드 기반 엔드포인트는 파드의 Ready 컨디션이 True이면 엔드포인트슬라이스 컨트롤러가 서비스 제공 중으로 표시한다.
   e155989c3ba847d9 ea670de566235d4b A33: nil 값은 "true"로 해석해야 한다.
 - eff3f144a8c86a85 84: 엔드포인트가 종료 중인지와 관계없이 설정된다는 점을 제외하면 ready와 같다.
   99bc3ba86b6d05c2 8905b50fb4963341 A63: 준비된 엔드포인트가 종료 중이면 이 컨디션을 true로 설정해야 한다.
   01eb4df42e19796b 917f9f398be24c16 A43: nil이면 소비자는 ready 컨디션을 따라야 한다.
 io.k8s.api.discovery.v1.EndpointConditions/terminating:
-- b9dd586dcf8c6107 49: 이 엔드포인트가 종료 중임을 나타낸다.
+- b9dd586dcf8c6107 49: 이 엔드포인트가 종료 중인지를 나타낸다.
   6c05e6910732b1fe 999d0df8a4e626c1 A34: nil 값은 "false"로 해석해야 한다.
-- b9dd586dcf8c6107 49: 이 엔드포인트가 종료 중임을 나타낸다.
+- b9dd586dcf8c6107 49: 이 엔드포인트가 종료 중인지를 나타낸다.
   14adf8c740b03054 e4cad631d2839406 A31: nil 값은 상태를 알 수 없다는 뜻이다.
   5f9d510cbd826414 cbfbd9010e40a358 A76: 소비자는 상태를 알 수 없으면 엔드포인트가 종료 중이 아니라고 해석해야 한다.
 io.k8s.api.discovery.v1.EndpointHints:
-- 9f8280b8b1f5bf5b A7A56: 엔드포인트를 어떻게 사용해야 하는지 알려 주는 힌트를 제공한다.
+- 9f8280b8b1f5bf5b A7A56: 엔드포인트를 어떻게 사용해야 하는지 알려 주는 힌트이다.
 io.k8s.api.discovery.v1.EndpointHints/forNodes:
 - 2a50f82b8df28f7c 3A80: 토폴로지 인식 라우팅에서 이 엔드포인트를 사용해야 하는 노드이다.
   6e725e226adb206c 9fb0c8f08677efe1 A26: 항목을 최대 8개까지 포함할 수 있다.
@@ -87,14 +87,14 @@ io.k8s.api.discovery.v1.EndpointPort/port:
   435161705356cdf7 d3aeac10b49088de A4A7A18A52: 엔드포인트슬라이스가 쿠버네티스 서비스에서 파생된 경우 서비스의 대상 포트로 설정해야 한다.
   3e6cb80090ffc798 a8cf339b09e27185 A7A40: 다른 용도로 사용되는 엔드포인트슬라이스는 포트가 nil일 수 있다.
 - 6a2f09c7b270b619 40: 엔드포인트의 포트 번호이다.
-  2e36d2cf123ff296 60a91699e8a4b86c A93: 지정하지 않으면 포트가 제한되지 않으며, 각 소비자의 맥락에 맞게 해석해야 한다.
+  2e36d2cf123ff296 60a91699e8a4b86c A93: 지정하지 않으면 포트가 제한되지 않으며, 소비자가 각자의 상황에 맞게 해석해야 한다.
 io.k8s.api.discovery.v1.EndpointPort/protocol:
 - c671c8ccb0bed6a9 21AA19: 이 포트의 IP 프로토콜이다.
   36fc6d10103ae4a4 7f89963190506dcb A5AAAAAA2AAAA: UDP, TCP 또는 SCTP여야 한다.
   f6ebbaaec66c452f 9ffe818fc107bf8e A8AAA: 기본값은 TCP이다.
 io.k8s.api.discovery.v1.EndpointSlice:
-- a8024332c9e29508 A7A36A3A7A20A7A28A13A13A33A7A107A7A83: 엔드포인트슬라이스(EndpointSlice)는 서비스 엔드포인트 집합을 나타낸다. 대부분의 엔드포인트슬라이스는 서비스 오브젝트가 선택한 파드를 나타내기 위해 엔드포인트슬라이스 컨트롤러가 생성한다. 한 서비스에 엔드포인트슬라이스 오브젝트가 여러 개 있을 수 있으며, 전체 엔드포인트 집합을 얻으려면 이를 합쳐야 한다. 특정 서비스의 슬라이스를 모두 찾으려면 그 서비스의 네임스페이스에서 `kubernetes.io/service-name` 레이블에 서비스 이름이 들어 있는 엔드포인트슬라이스를 조회하면 된다.
-- cbdc85e7f97de7fc A7A56: 엔드포인트슬라이스(EndpointSlice)는 서비스를 구현하는 엔드포인트의 부분 집합을 나타낸다.
+- a8024332c9e29508 A7A36A3A7A20A7A28A13A13A33A7A107A7A83: 엔드포인트슬라이스(EndpointSlice)는 서비스 엔드포인트 집합을 나타낸다. 대부분의 엔드포인트슬라이스는 엔드포인트슬라이스 컨트롤러가 생성하며, 서비스 오브젝트가 선택한 파드를 나타낸다. 한 서비스에 엔드포인트슬라이스 오브젝트가 여러 개 있을 수 있으며, 전체 엔드포인트 집합을 얻으려면 이를 합쳐야 한다. 특정 서비스의 슬라이스를 모두 찾으려면 그 서비스의 네임스페이스에서 `kubernetes.io/service-name` 레이블에 서비스 이름이 들어 있는 엔드포인트슬라이스를 조회하면 된다.
+- cbdc85e7f97de7fc A7A56: 엔드포인트슬라이스(EndpointSlice)는 서비스를 구성하는 엔드포인트 중 일부를 나타낸다.
   fd6849d9f940b26b 248db7f676a38d3e A33A7A74: 한 서비스에 레이블로 선택되는 엔드포인트슬라이스 오브젝트가 여러 개 있을 수 있으며, 전체 엔드포인트 집합을 얻으려면 이를 합쳐야 한다.
 io.k8s.api.discovery.v1.EndpointSlice/addressType:
 - 339be8b53f7ff974 7A41A7A4: 이 엔드포인트슬라이스에 담긴 주소의 타입이다.
@@ -105,13 +105,13 @@ io.k8s.api.discovery.v1.EndpointSlice/addressType:
 - 67d7f7ccace1f90b AA1A11AA1A6: 'IPv6: IPv6 주소를 나타낸다.'
 - 8c5b0a1dcbcfba23 AAAAA10A4A8A5A3: 'FQDN: 정규화된 도메인 이름을 나타낸다.'
   fe8c5f4cb997677f 774d1fb01039b0e4 A9A2A7A67A3AA4AA1: (사용 중단) 엔드포인트슬라이스 컨트롤러는 addressType이 "IPv4" 또는 "IPv6"인 슬라이스만 생성하며, kube-proxy도 이런 슬라이스만 처리한다.
-  6927ae5cf1753d02 74502a79b1d51eac A26AAAA4: '"FQDN" 타입에는 정의된 의미가 없다.'
+  6927ae5cf1753d02 74502a79b1d51eac A26AAAA4: '"FQDN" 타입의 동작은 정의되어 있지 않다.'
 - 8c5b0a1dcbcfba23 AAAAA10A4A8A5A3: 'FQDN: 정규화된 도메인 이름을 나타낸다.'
 - 009556fe38817818 11AAAA: FQDN을 나타낸다.
 - 5834c3713110b6b7 12AA1A6: IPv4 주소를 나타낸다.
 - 91b00996982ea28f 12AA1A6: IPv6 주소를 나타낸다.
 io.k8s.api.discovery.v1.EndpointSlice/endpoints:
-- 24cb7d1594ce758d 44: 이 슬라이스에 있는 고유한 엔드포인트의 목록이다.
+- 24cb7d1594ce758d 44: 이 슬라이스의 엔드포인트를 중복 없이 나열한 목록이다.
   f94ed0074f59300e 8be1455cec007406 A37: 각 슬라이스는 엔드포인트를 최대 1000개까지 포함할 수 있다.
 io.k8s.api.discovery.v1.EndpointSlice/ports:
 - 872ce5415e450393 67: 이 슬라이스의 각 엔드포인트가 노출하는 네트워크 포트 목록이다.

@@ -23,17 +23,17 @@ io.k8s.api.events.v1.Event/eventTime:
   38f9b77e90ee00b1 70eebe1fc1d5944d A11: 필수이다.
 io.k8s.api.events.v1.Event/note:
 - fe5a117f0d37f89a 57: 이 작업의 상태를 사람이 읽을 수 있게 쓴 설명이다.
-  bdcf0d997151df60 aa766519654e11eb A24A47A: note의 최대 길이는 1kB이지만, 라이브러리는 최대 64kB의 값을 처리할 수 있도록 대비해야 한다.
+  bdcf0d997151df60 aa766519654e11eb A24A47A: note의 최대 길이는 1kB이지만, 라이브러리는 최대 64kB의 값을 처리할 수 있어야 한다.
 io.k8s.api.events.v1.Event/reason:
 - d111609b8618cb40 28: 액션을 수행한 이유이다.
   f3526085d18c93be a09e13a0b0fb1ee5 A16: 사람이 읽을 수 있는 값이다.
   0c4bf7de0c1a832b f95cd05a6919c3e6 A27A33: 새 이벤트에서는 이 필드를 비워 둘 수 없으며 길이는 최대 128자이다.
 io.k8s.api.events.v1.Event/regarding:
 - 3750a9874e157db4 30A11: 이 이벤트의 대상 오브젝트이다.
-  a2e664aebf1b8be3 e66b722ba021aa12 A15A36A6A2A19A6A53A6A8: 대개는 이벤트를 보고하는 컨트롤러가 구현하는 오브젝트로, 예를 들어 레플리카셋을 구현하는 ReplicaSetController는 레플리카셋 오브젝트의 변경 사항을 처리하면서 이 이벤트를 발생시킨다.
+  a2e664aebf1b8be3 e66b722ba021aa12 A15A36A6A2A19A6A53A6A8: 대개는 이벤트를 보고하는 컨트롤러가 담당하는 오브젝트로, 예를 들어 레플리카셋을 담당하는 ReplicaSetController는 레플리카셋 오브젝트의 변경 사항을 처리하면서 이 이벤트를 발생시킨다.
 io.k8s.api.events.v1.Event/related:
 - 395418ffadcb566c 56: 더 복잡한 액션에 사용하는 보조 오브젝트이며 선택 사항이다.
-  39b2f7485eb367d0 81d1a5a978ba4dd3 A62: 예를 들어 regarding 오브젝트가 related 오브젝트의 생성이나 삭제를 트리거하는 경우이다.
+  39b2f7485eb367d0 81d1a5a978ba4dd3 A62: 예를 들어 regarding 오브젝트 때문에 related 오브젝트가 생성되거나 삭제되는 경우에 쓰인다.
 io.k8s.api.events.v1.Event/reportingController:
 - 47ad5e5d1f38370d 9A48A25: '이 이벤트를 발생시킨 컨트롤러의 이름이다(예: `kubernetes.io/kubelet`).'
   acbebd4b41a0acb7 f6f6db7bee5552b9 A27A5: 새 이벤트에서는 이 필드를 비워 둘 수 없다.
@@ -49,7 +49,7 @@ io.k8s.api.events.v1.Event/type:
 io.k8s.api.events.v1.EventSeries:
 - 8ceebe558bfd06f5 A4A87: 이벤트 시리즈, 즉 일정 시간 동안 계속 발생했거나 발생하고 있는 일에 관한 정보를 담는다.
   a990911176b91fb2 061f4e192d6cd772 A18A4A28: EventSeries를 얼마나 자주 업데이트할지는 이벤트 보고자가 정한다.
-  99ae6f1d427b5664 f4b2c201b9f11ef6 A148: '"k8s.io/client-go/tools/events/event_broadcaster.go"의 기본 이벤트 보고자는 하트비트 시 이 구조체가 어떻게 업데이트되는지 보여 주며, 보고자를 직접 구현할 때 참고할 수 있다.'
+  99ae6f1d427b5664 f4b2c201b9f11ef6 A148: '"k8s.io/client-go/tools/events/event_broadcaster.go"의 기본 이벤트 보고자를 보면 하트비트 시 이 구조체가 어떻게 업데이트되는지 알 수 있으므로, 보고자를 직접 구현할 때 참고하면 된다.'
 io.k8s.api.events.v1.EventSeries/count:
 - 5876e91a28690523 65: 마지막 하트비트 시각까지 이 시리즈의 이벤트가 발생한 횟수이다.
 io.k8s.api.events.v1.EventSeries/lastObservedTime:

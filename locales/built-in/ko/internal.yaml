@@ -32,12 +32,12 @@ io.k8s.api.apiserverinternal.v1alpha1.StorageVersion/status:
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionCondition:
 - aad94ba55f9a2003 A28A21: 특정 시점의 스토리지버전 상태를 나타낸다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionCondition/message:
-- 1c0e51e7b10c6840 64: 전환의 세부 정보를 사람이 읽을 수 있게 쓴 문자열이다.
+- 1c0e51e7b10c6840 64: 상태 전환의 세부 정보를 사람이 읽을 수 있게 설명한 문자열이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionCondition/observedGeneration:
 - a9bb86a7412036b2 8A83: 값이 있으면, 컨디션을 설정할 때 기준이 된 .metadata.generation을 나타낸다.
 - c02a9111b16ac064 A70: 값이 있으면, 컨디션을 설정할 때 기준이 된 .metadata.generation을 나타낸다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionCondition/reason:
-- 049266505b67a228 36: 컨디션의 마지막 전환 사유이다.
+- 049266505b67a228 36: 컨디션의 상태가 마지막으로 바뀐 사유이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionCondition/type:
 - 030ac03b86d74132 18: 컨디션의 타입이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionList:
@@ -51,10 +51,10 @@ io.k8s.api.apiserverinternal.v1alpha1.StorageVersionStatus:
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionStatus/commonEncodingVersion:
 - 0a35ae746f2c3adc 6A7A42AAA35: 모든 API 서버 인스턴스가 같은 인코딩 스토리지 버전을 사용하면 그 버전으로 설정된다.
   fabb10a9a82bb14e 86bb67f405c93159 A51: 스토리지 버전이 서로 같지 않으면 이 필드는 빈 채로 남는다.
-  32d50b33c2e940fd 66fc7798917c6e06 AAA37A6A79: 이 필드가 실제 상황과 동기화되도록, API 서버는 쓰기 작업을 처리하기 전에 자신의 storageVersionStatus 항목 업데이트를 마쳐야 한다.
+  32d50b33c2e940fd 66fc7798917c6e06 AAA37A6A79: 이 필드가 실제 상태와 일치하도록, API 서버는 쓰기 작업을 처리하기 전에 자신의 storageVersionStatus 항목 업데이트를 마쳐야 한다.
 - 63977f2d8710398d A4AAA82: 모든 API 서버 인스턴스의 인코딩 스토리지 버전이 같으면 이 필드는 그 버전으로 설정된다.
   2ced39c354549e01 20e3145661a5fc8f A28: 그렇지 않으면 이 필드는 빈 채로 남는다.
-  7ca05bb69fa40565 66fc7798917c6e06 AAA37A6A79: 이 필드가 실제 상황과 동기화되도록, API 서버는 쓰기 작업을 처리하기 전에 자신의 storageVersionStatus 항목 업데이트를 마쳐야 한다.
+  7ca05bb69fa40565 66fc7798917c6e06 AAA37A6A79: 이 필드가 실제 상태와 일치하도록, API 서버는 쓰기 작업을 처리하기 전에 자신의 storageVersionStatus 항목 업데이트를 마쳐야 한다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionStatus/conditions:
 - 3b78a61d2c05ad35 57A12: 스토리지버전의 상태를 가장 최근에 관측한 결과이다.
 - f5e97dd00d6afe17 A41A12: 스토리지버전의 상태를 가장 최근에 관측한 결과이다.

@@ -2,15 +2,15 @@
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.networking.v1.HTTPIngressPath:
 - ae557560d407b080 AAAAA6A30: 경로를 백엔드에 연결한다.
-  ac761e90f3efc655 5ff5cf99ebe42668 A50: 들어오는 URL이 경로와 일치하면 백엔드로 전달된다.
+  ac761e90f3efc655 5ff5cf99ebe42668 A50: URL이 이 경로와 일치하는 요청은 백엔드로 전달된다.
 io.k8s.api.networking.v1.HTTPIngressPath/backend:
-- a2d713b87c52e5e0 76: 트래픽을 전달받을 참조 대상 서비스 엔드포인트를 정의한다.
+- a2d713b87c52e5e0 76: 트래픽을 전달받을 서비스 엔드포인트를 참조한다.
 io.k8s.api.networking.v1.HTTPIngressPath/path:
 - 4c2c63e4b789a796 46: 들어오는 요청의 경로와 비교할 경로이다.
   8e8ce92e80741514 ff128f8efa0c5933 A70AAA11AAA: 현재는 RFC 3986에 정의된 URL의 통상적인 "path" 부분에 허용되지 않는 문자를 포함할 수 있다.
-  3c5e80f215c1fb96 a2382ec7fb0d76a0 A43A3A12A6A5: 경로는 '/'로 시작해야 하며, 값이 "Exact" 또는 "Prefix"인 PathType을 사용할 때는 경로가 있어야 한다.
+  3c5e80f215c1fb96 a2382ec7fb0d76a0 A43A3A12A6A5: 경로는 '/'로 시작해야 하며, PathType이 "Exact" 또는 "Prefix"이면 경로를 지정해야 한다.
 io.k8s.api.networking.v1.HTTPIngressPath/pathType:
-- 86c8ac994497cde2 4A47: 경로 일치 여부를 판단하는 방식을 결정한다.
+- 86c8ac994497cde2 4A47: 경로 일치 여부를 판단하는 방식이다.
   d72f3b237c0ee9c0 d9cc38b240d3fa4e A3A31: PathType은 다음 값 중 하나이다.
 - 8dfa52f236fbd66d A4A9AAA11: 'Exact: URL 경로와 정확히 일치하는지 판단한다.'
 - 017a00eb376ad60e A5A14AAA17: 'Prefix: ''/''로 나눈 URL 경로 접두사를 기준으로 일치 여부를 판단한다.'
@@ -26,11 +26,11 @@ io.k8s.api.networking.v1.HTTPIngressPath/pathType:
   b43f66a7d06fd84e cae6673bff81e1b4 A37A3A25A7A13: 구현체는 이를 별도의 PathType으로 취급하거나 Prefix 또는 Exact 경로 타입과 동일하게 취급할 수 있다.
 - 6a718efbfd54f1f9 15AAA17A57A62A71A134A31A47A121A24A50: '''/''로 나눈 URL 경로 접두사를 기준으로 일치 여부를 판단한다. 일치 여부는 대소문자를 구분하여 경로 요소별로 판단한다. 경로 요소는 경로를 ''/'' 구분자로 나눈 레이블 목록을 가리킨다. 경로 p가 요소 단위로 요청 경로의 접두사이면 요청은 경로 p와 일치한다. 경로의 마지막 요소가 요청 경로의 마지막 요소에 부분 문자열로만 포함되면 일치하지 않는다는 점에 유의한다(예: /foo/bar는 /foo/bar/baz와 일치하지만 /foo/barbaz와는 일치하지 않는다). 인그레스 명세에 일치하는 경로가 여러 개 있으면 그중 가장 긴 경로가 우선한다. 예: - /foo/bar는 /foo/barbaz 요청과 일치하지 않는다. - /foo/bar는 /foo/bar 및 /foo/bar/baz 요청과 일치한다. - /foo 및 /foo/ 경로는 둘 다 /foo 및 /foo/ 요청과 일치한다. 두 경로가 모두 인그레스 명세에 있으면 일치하는 가장 긴 경로(/foo/)가 우선한다.'
 io.k8s.api.networking.v1.HTTPIngressRuleValue:
-- 6c3ba9c68b94f43a AAAAA6A3A44A75AAA77: 백엔드를 가리키는 http 셀렉터 목록이다. 예를 들어 http://<host>/<path>?<searchpart> -> backend에서(URL의 각 부분은 RFC 3986을 따른다) 이 리소스는 마지막 '/' 뒤부터 첫 번째 '?' 또는 '#' 앞까지의 전체 내용과 일치하는지 비교하는 데 사용된다.
+- 6c3ba9c68b94f43a AAAAA6A3A44A75AAA77: 백엔드를 가리키는 http 셀렉터 목록이다. 예를 들어 http://<host>/<path>?<searchpart> -> backend에서는 마지막 '/' 뒤부터 첫 번째 '?' 또는 '#' 앞까지의 부분 전체를 이 리소스와 비교하여 일치 여부를 판단한다(URL의 각 부분은 RFC 3986을 따른다).
 io.k8s.api.networking.v1.HTTPIngressRuleValue/paths:
 - 3daaa41f69161584 50: 요청을 백엔드에 매핑하는 경로의 모음이다.
 io.k8s.api.networking.v1.IPAddress:
-- c223f788a29b612c AAA23AA9AAA5A28AAA14AA9A19A10AAA15AA9A1AA70AA23AA82AA30AAA3AA1A32A10: 'IP어드레스(IPAddress)는 한 IP 패밀리에 속한 IP 하나를 나타낸다. IP 주소를 다루는 API에서 사용하도록 설계된 오브젝트이다. 서비스 코어 API는 IP 주소를 할당할 때 이 오브젝트를 사용한다. IP 주소는 여러 형식으로 표현할 수 있으므로 IP의 고유성을 보장하기 위해 표준 형식의 IP 주소를 오브젝트 이름으로 사용하며, 표준 형식은 IPv4의 경우 앞자리 0을 생략한 10진수 네 개를 점으로 구분한 것이고 IPv6의 경우 RFC 5952에 정의된 표현이다. 유효한 예: 192.168.1.5, 2001:db8::1, 2001:db8:aaaa:bbbb:cccc:dddd:eeee:1. 유효하지 않은 예: 10.01.2.3, 2001:db8:0:0:0::1'
+- c223f788a29b612c AAA23AA9AAA5A28AAA14AA9A19A10AAA15AA9A1AA70AA23AA82AA30AAA3AA1A32A10: 'IP어드레스(IPAddress)는 한 IP 패밀리에 속한 IP 하나를 나타낸다. IP 주소를 다루는 API에서 사용하도록 설계된 오브젝트이다. 서비스 코어 API는 IP 주소를 할당할 때 이 오브젝트를 사용한다. IP 주소는 여러 형식으로 표현할 수 있으므로 IP의 고유성을 보장하기 위해 표준 형식의 IP 주소를 오브젝트 이름으로 사용한다. 표준 형식은 IPv4의 경우 앞자리 0을 생략한 10진수 네 개를 점으로 구분한 것이고 IPv6의 경우 RFC 5952에 정의된 표현이다. 유효한 예: 192.168.1.5, 2001:db8::1, 2001:db8:aaaa:bbbb:cccc:dddd:eeee:1. 유효하지 않은 예: 10.01.2.3, 2001:db8:0:0:0::1'
 io.k8s.api.networking.v1.IPAddress/spec:
 - 9ffdd6350e965678 26AAA6: IP어드레스의 의도한 상태이다.
   a7035c3c44d32842 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
@@ -68,7 +68,7 @@ io.k8s.api.networking.v1.IngressBackend/service:
 - 6c2dc6990121d3e4 35: 서비스를 백엔드로 참조한다.
   ef99430bbf6c349b dd20cb00feef5ded A34A7: 이 설정은 "Resource"와 함께 사용할 수 없다.
 io.k8s.api.networking.v1.IngressClass:
-- 70831d2d7420717c A6A27A21A6A3: 인그레스클래스(IngressClass)는 인그레스의 클래스를 나타내며 인그레스 명세에서 참조한다.
+- 70831d2d7420717c A6A27A21A6A3: 인그레스클래스(IngressClass)는 인그레스의 클래스를 나타내며, 인그레스 명세에서 이 클래스를 참조한다.
   79fa1c4e764e7121 9d9d76dc211657f2 A75A6A29: '`ingressclass.kubernetes.io/is-default-class` 어노테이션으로 인그레스클래스를 기본 클래스로 표시할 수 있다.'
   cf47c1d6e8b9c32b cd040152258dc339 A10A6A41A67: 이 어노테이션이 true인 인그레스클래스 리소스가 하나뿐이면, 클래스를 지정하지 않은 새 인그레스 리소스에 이 기본 클래스가 지정된다.
 io.k8s.api.networking.v1.IngressClass/spec:
@@ -92,7 +92,7 @@ io.k8s.api.networking.v1.IngressClassSpec:
 io.k8s.api.networking.v1.IngressClassSpec/controller:
 - e868cbba819ac4c8 65: 이 클래스를 처리해야 하는 컨트롤러의 이름이다.
   f0b9de9b2d4f0c6b 577ac4785d29bcf6 A64: 이 필드를 사용하면 같은 컨트롤러가 제어하는 여러 "변형"을 둘 수 있다.
-  582606a16063a29e 87686cdf481d6799 A70: 예를 들어 구현을 맡은 컨트롤러는 같아도 파라미터를 서로 다르게 지정할 수 있다.
+  582606a16063a29e 87686cdf481d6799 A70: 예를 들어 같은 컨트롤러 구현체에 파라미터를 서로 다르게 지정할 수 있다.
   6d8a414d7c276caf 4c727e702aaa152a A94: '"acme.io/ingress-controller"처럼 도메인 접두사가 붙은 250자 이하의 경로로 지정해야 한다.'
   cf70d4d3f26dd5e9 b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.networking.v1.IngressClassSpec/parameters:
@@ -129,13 +129,13 @@ io.k8s.api.networking.v1.IngressRule/host:
   ca7bf069805b9d11 52c881705d0fb36b A45AAA11AAA: RFC 3986에 정의된 URI의 "host" 부분과 다음과 같은 차이가 있다는 점에 유의한다.
 - 2fdf859b43a25d5e AA14: IP는 허용되지 않는다.
   5c48ce543ef4398c 5ec5949318e7d831 A10A6A3A21AA5A14A6: 현재 IngressRuleValue는 상위 인그레스의 Spec에 있는 IP에만 적용할 수 있다.
-- 2233564583b6dcb6 A50: 포트가 허용되지 않으므로 `:` 구분자는 인정되지 않는다.
+- 2233564583b6dcb6 A50: 포트가 허용되지 않으므로 `:` 구분자는 인식되지 않는다.
   2382d6628d162180 b322b405a7ae7bab A19A36: 현재 인그레스의 포트는 암묵적으로 http는 :80, https는 :443이다.
 - 15e78f0d5bfda52b A28: 이 두 가지는 모두 앞으로 바뀔 수 있다.
   905590f0ee49abe1 358bc5929619f56e A48A6A3A4: 들어오는 요청은 먼저 호스트와 비교한 후 IngressRuleValue와 비교한다.
   458d9890bb0d8a6e e17a939678acd19d A24A41A6A3A4: 호스트를 지정하지 않으면 인그레스는 지정된 IngressRuleValue에 따라 모든 트래픽을 라우팅한다.
 - 99e557cd9474ffb8 151: 'host에는 네트워크 호스트의 도메인 이름을 끝의 점 없이 쓴 "precise" 형태(예: "foo.bar.com")나, 도메인 이름 앞에 와일드카드 레이블 하나를 붙인 "wildcard" 형태(예: "*.foo.com")를 사용할 수 있다.'
-  5ce93b0c2df47fb1 05fb3c9c54b506e0 A47AAA31: 와일드카드 문자 '*'는 첫 번째 DNS 레이블에 단독으로 나와야 하며 레이블 하나와만 일치한다.
+  5ce93b0c2df47fb1 05fb3c9c54b506e0 A47AAA31: 와일드카드 문자 '*'는 첫 번째 DNS 레이블에 단독으로 써야 하며, 일치하는 레이블은 하나뿐이다.
   8fe0c6053c2cc9fa 3d1fb2264711d8a5 A36A3: '와일드카드 레이블만 단독으로 사용할 수는 없다(예: Host == "*").'
   d75e665159e2aaf5 64e3b889769262f3 A30A25: 요청과 Host 필드의 일치 여부는 다음과 같이 판단한다.
 - 27c314d2be7252bb A67A3: host가 precise 형태이면, http 호스트 헤더가 Host와 같을 때 요청이 이 규칙과 일치한다.
@@ -157,11 +157,11 @@ io.k8s.api.networking.v1.IngressSpec/defaultBackend:
   b46def75fd036f18 70fefa4fd5b35930 A1A19A6A21: Rules를 지정하지 않으면 DefaultBackend를 지정해야 한다.
   7c4db355e5b4918b f720dd6badf3cb64 A1A6A75A16: DefaultBackend를 설정하지 않으면 어떤 규칙과도 일치하지 않는 요청을 어떻게 처리할지는 인그레스 컨트롤러가 정한다.
 io.k8s.api.networking.v1.IngressSpec/ingressClassName:
-- c1ba36294d5d2980 7A4A16A6A19: 인그레스클래스 클러스터 리소스의 이름이다.
+- c1ba36294d5d2980 7A4A16A6A19: 클러스터 리소스인 인그레스클래스의 이름이다.
   b93c91bef3d95e1d e26e65707004eb10 A79A47A6A4A14: 인그레스 컨트롤러 구현체는 이 필드로 이어지는 간접 연결(컨트롤러 -> 인그레스클래스 -> 인그레스 리소스)을 따라 자신이 이 인그레스 리소스를 처리해야 하는지 파악한다.
   0dbaa15fcb3b36a3 05fc40a486da6e01 A107A46A19A15: '`kubernetes.io/ingress.class` 어노테이션(단순한 상수 이름)은 공식적으로 정의된 적이 없지만, 여러 인그레스 컨트롤러가 컨트롤러와 인그레스 리소스를 직접 바인딩하는 용도로 널리 지원해 왔다.'
-  63c281dc95d2329b 0d15e76e8a3d43fb A11A40: 새로 생성하는 인그레스 리소스는 이 필드를 우선 사용하는 것이 좋다.
-  511c2f45eb50e346 22612193bad4e761 A140: 다만 이 어노테이션이 공식적으로 사용 중단되었더라도, 하위 호환성을 위해 인그레스 컨트롤러는 어노테이션이 있으면 여전히 이를 따라야 한다.
+  63c281dc95d2329b 0d15e76e8a3d43fb A11A40: 새로 생성하는 인그레스 리소스에는 이 필드를 우선 사용하는 것이 좋다.
+  511c2f45eb50e346 22612193bad4e761 A140: 이 어노테이션은 공식적으로 사용 중단되었지만, 지정되어 있으면 인그레스 컨트롤러는 하위 호환성을 위해 계속 따라야 한다.
 io.k8s.api.networking.v1.IngressSpec/rules:
 - 3f9a530ac487df74 41A6: 인그레스를 구성하는 데 사용되는 호스트 규칙 목록이다.
   348bc5ce1d1fc028 a28c7caca778b6ed A62: 지정하지 않거나 일치하는 규칙이 없으면 모든 트래픽이 기본 백엔드로 전송된다.
@@ -174,14 +174,14 @@ io.k8s.api.networking.v1.IngressStatus:
 io.k8s.api.networking.v1.IngressStatus/loadBalancer:
 - 86ecd3ddf769f123 4A48: 로드 밸런서의 현재 상태를 담는다.
 io.k8s.api.networking.v1.IngressTLS:
-- d200fd6ee4aa9a6c A6AAA57: 인그레스와 관련된 전송 계층 보안을 나타낸다.
+- d200fd6ee4aa9a6c A6AAA57: 인그레스의 전송 계층 보안 설정을 나타낸다.
 io.k8s.api.networking.v1.IngressTLS/hosts:
 - 3944c4bb4dbe5cfd 32AAA11: TLS 인증서에 포함된 호스트 목록이다.
   5c62e93cec07d80d 9d8c177e10fc0039 A47A5: 이 목록의 값은 tlsSecret에 사용된 이름과 일치해야 한다.
   e4913e6c2e39d77f 5a119e37c54b52a9 A73A23: 지정하지 않으면 기본값은 이 인그레스를 처리하는 로드 밸런서 컨트롤러의 와일드카드 호스트 설정이다.
 io.k8s.api.networking.v1.IngressTLS/secretName:
 - 4518bd8ff81b0293 6A38AAA13: 포트 443에서 TLS 트래픽을 종료하는 데 사용되는 시크릿의 이름이다.
-  dbf1d24f4888c12d 1aed5dc95e4ffecc A25AAA14AAA13: SNI 호스트네임만으로 TLS 라우팅을 할 수 있도록 이 필드는 선택 사항이다.
+  dbf1d24f4888c12d 1aed5dc95e4ffecc A25AAA14AAA13: SNI 호스트네임만으로 TLS 라우팅을 할 수 있도록 이 필드는 선택 사항으로 두었다.
   321f3777c8a22b63 f5e1bd116fc12046 A4AAA31A22A6A6AAA37A25: 리스너의 SNI 호스트가 IngressRule이 사용하는 "Host" 헤더 필드와 충돌하면, TLS 종료에는 SNI 호스트가 사용되고 라우팅에는 "Host" 헤더의 값이 사용된다.
 io.k8s.api.networking.v1.NetworkPolicy:
 - 01f114ca844dc33a A6A50A3: 네트워크폴리시(NetworkPolicy)는 파드 집합에 허용할 네트워크 트래픽을 정의한다.
@@ -197,7 +197,7 @@ io.k8s.api.networking.v1.NetworkPolicyEgressRule/ports:
   53ab560d9f6675d2 a5c51dd6b745cdfa A75: 이 필드가 비어 있거나 없으면 이 규칙은 모든 포트와 일치한다(포트에 따라 트래픽을 제한하지 않는다).
   26adf01b912377d4 3a8f2aae6e25a611 A115: 이 필드에 항목이 하나 이상 있으면 이 규칙은 목록의 포트 중 하나 이상과 일치하는 트래픽만 허용한다.
 io.k8s.api.networking.v1.NetworkPolicyEgressRule/to:
-- a780230484ab870e 66: 이 규칙에서 선택한 파드가 보내는 송신 트래픽의 목적지 목록이다.
+- a780230484ab870e 66: 이 규칙이 적용되는 파드가 보내는 트래픽의 목적지 목록이다.
   413bc32c07b71fa7 e67aa17b06cd409b A38AA9: 이 목록의 항목은 논리 OR로 결합된다.
   1bb93041ecaa5373 98a5d301dd5ba456 A89: 이 필드가 비어 있거나 없으면 이 규칙은 모든 목적지와 일치한다(목적지에 따라 트래픽을 제한하지 않는다).
   f83699a6de5eb04e 158dcf656bbcd4a1 A113: 이 필드에 항목이 하나 이상 있으면 이 규칙은 to 목록의 항목 중 하나 이상과 일치하는 트래픽만 허용한다.
@@ -205,12 +205,12 @@ io.k8s.api.networking.v1.NetworkPolicyIngressRule:
 - 31a61472822c7d3d A6A5A6A67A6A5A7A7: NetworkPolicySpec의 podSelector와 일치하는 파드에서 수신을 허용할 특정 트래픽 집합을 나타낸다.
   e480a64589294c38 98e879fb9fa77613 A34: 트래픽은 ports와 from에 모두 일치해야 한다.
 io.k8s.api.networking.v1.NetworkPolicyIngressRule/from:
-- 7173d4f78d06b72d 71: 이 규칙에서 선택한 파드에 접근할 수 있어야 하는 출발지 목록이다.
+- 7173d4f78d06b72d 71: 이 규칙이 적용되는 파드에 접근하도록 허용할 출발지 목록이다.
   93ac385209810ec8 e67aa17b06cd409b A38AA9: 이 목록의 항목은 논리 OR로 결합된다.
   445dc5dcb2e914bd 2d894ead69c7948f A79: 이 필드가 비어 있거나 없으면 이 규칙은 모든 출발지와 일치한다(출발지에 따라 트래픽을 제한하지 않는다).
   e331a5bab4a70cf4 0a07d043d1862d8b A115: 이 필드에 항목이 하나 이상 있으면 이 규칙은 from 목록의 항목 중 하나 이상과 일치하는 트래픽만 허용한다.
 io.k8s.api.networking.v1.NetworkPolicyIngressRule/ports:
-- 2ae9308d37474828 74: 이 규칙에서 선택한 파드의 포트 중 접근을 허용해야 하는 포트 목록이다.
+- 2ae9308d37474828 74: 이 규칙이 적용되는 파드의 포트 중 접근을 허용해야 하는 포트 목록이다.
   f031b8aacff3ea5c 53d9e68506be7bbf A40AA: 이 목록의 각 항목은 논리 OR로 결합된다.
   18b708a47f0f635e a5c51dd6b745cdfa A75: 이 필드가 비어 있거나 없으면 이 규칙은 모든 포트와 일치한다(포트에 따라 트래픽을 제한하지 않는다).
   358660ae6c14ff62 3a8f2aae6e25a611 A115: 이 필드에 항목이 하나 이상 있으면 이 규칙은 목록의 포트 중 하나 이상과 일치하는 트래픽만 허용한다.
@@ -222,18 +222,18 @@ io.k8s.api.networking.v1.NetworkPolicyPeer/ipBlock:
   563e4ab43d6bb5cc 3664aa34f19fec25 A47: 이 필드를 설정하면 나머지 두 필드는 설정할 수 없다.
 io.k8s.api.networking.v1.NetworkPolicyPeer/namespaceSelector:
 - 879b55aa2a71f8bc 9A48: 클러스터 범위의 레이블을 사용하여 네임스페이스를 선택한다.
-  35ecc4fecba997aa 560fa9c2f6b27b47 A84: 이 필드는 표준 레이블 셀렉터의 동작 방식을 따르며, 필드가 있지만 비어 있으면 모든 네임스페이스를 선택한다.
-- e76765bf631339e3 A4A23A6A5A36A41A7: podSelector도 설정되어 있으면 NetworkPolicyPeer 전체는 namespaceSelector가 선택한 네임스페이스에서 podSelector와 일치하는 파드를 선택한다.
+  35ecc4fecba997aa 560fa9c2f6b27b47 A84: 이 필드는 표준 레이블 셀렉터의 동작 방식을 따르며, 빈 값으로 지정하면 모든 네임스페이스를 선택한다.
+- e76765bf631339e3 A4A23A6A5A36A41A7: podSelector도 설정되어 있으면 NetworkPolicyPeer는 두 조건을 함께 적용하여, namespaceSelector가 선택한 네임스페이스에서 podSelector와 일치하는 파드를 선택한다.
   ed694dee5fe97455 73d277bf12a5c4b4 A58A7: 그렇지 않으면 namespaceSelector가 선택한 네임스페이스의 모든 파드를 선택한다.
 io.k8s.api.networking.v1.NetworkPolicyPeer/podSelector:
 - a8855761cda04f95 3A39: 파드를 선택하는 레이블 셀렉터이다.
-  80724e5dea71cb1f 21f5a49c2f445792 A78: 이 필드는 표준 레이블 셀렉터의 동작 방식을 따르며, 필드가 있지만 비어 있으면 모든 파드를 선택한다.
-- 74c20e63b131137f A10A23A6A5A36A12A19A8A7: namespaceSelector도 설정되어 있으면 NetworkPolicyPeer 전체는 NamespaceSelector가 선택한 네임스페이스에서 podSelector와 일치하는 파드를 선택한다.
+  80724e5dea71cb1f 21f5a49c2f445792 A78: 이 필드는 표준 레이블 셀렉터의 동작 방식을 따르며, 빈 값으로 지정하면 모든 파드를 선택한다.
+- 74c20e63b131137f A10A23A6A5A36A12A19A8A7: namespaceSelector도 설정되어 있으면 NetworkPolicyPeer는 두 조건을 함께 적용하여, NamespaceSelector가 선택한 네임스페이스에서 podSelector와 일치하는 파드를 선택한다.
   de130cc2f5cdad27 20ac0d0a8130fb09 A35A31: 그렇지 않으면 정책이 속한 네임스페이스에서 podSelector와 일치하는 파드를 선택한다.
 io.k8s.api.networking.v1.NetworkPolicyPort:
 - 94128bded49866df A6A5A33: 트래픽을 허용할 포트를 나타낸다.
 io.k8s.api.networking.v1.NetworkPolicyPort/endPort:
-- ace7a0b79a1d6f88 3A44A43: 설정하면 정책이 port부터 endPort까지(양 끝 포함)의 포트 범위를 허용해야 함을 나타낸다.
+- ace7a0b79a1d6f88 3A44A43: 설정하면 port부터 endPort까지(양 끝 포함)가 정책에서 허용할 포트 범위가 된다.
   b50abbcb2ba965db 0c32978b1a88b1f1 A92: port 필드를 정의하지 않았거나 포트 이름(문자열)으로 정의했으면 이 필드를 정의할 수 없다.
   af18127204a24943 23400ef459514ca8 A5A31: endPort는 port 이상이어야 한다.
 io.k8s.api.networking.v1.NetworkPolicyPort/port:
@@ -248,12 +248,12 @@ io.k8s.api.networking.v1.NetworkPolicySpec:
 - 77281899c35fd0fa A6A5A30A6A5: 네트워크폴리시의 명세이다.
 io.k8s.api.networking.v1.NetworkPolicySpec/egress:
 - 4acb67dd0ae04250 54: 선택된 파드에 적용할 송신 규칙 목록이다.
-  253c373939d21b3e 6f355537e3bf96af A35A6A63AA53A6A20A20: 송신 트래픽은 파드를 선택하는 네트워크폴리시가 없거나(클러스터 정책도 그 트래픽을 허용해야 한다), podSelector가 파드와 일치하는 모든 네트워크폴리시 오브젝트의 송신 규칙 중 하나 이상과 일치하면 허용된다.
+  253c373939d21b3e 6f355537e3bf96af A35A6A63AA53A6A20A20: 파드를 선택하는 네트워크폴리시가 없고 클러스터 정책에서도 허용하는 경우, 또는 podSelector로 그 파드를 선택하는 모든 네트워크폴리시 오브젝트를 통틀어 트래픽과 일치하는 송신 규칙이 하나라도 있는 경우에 송신 트래픽이 허용된다.
   d8e37466fedbea65 fd78f72c796fe74a A25A6A92: 이 필드가 비어 있으면 이 네트워크폴리시는 모든 송신 트래픽을 제한한다(선택한 파드를 기본적으로 격리하는 역할만 한다).
   8ea46c2605b31114 2954552fabc4a5e6 A21: 1.8에서는 베타 필드이다.
 io.k8s.api.networking.v1.NetworkPolicySpec/ingress:
 - f82fd805ca495348 56: 선택된 파드에 적용할 수신 규칙 목록이다.
-  851dd109aee2d845 129c1629f53a9786 A33A6A63AA36AA54A6A20A20: 파드로 들어오는 트래픽은 파드를 선택하는 네트워크폴리시가 없거나(클러스터 정책도 그 트래픽을 허용해야 한다), 출발지가 파드의 로컬 노드이거나, podSelector가 파드와 일치하는 모든 네트워크폴리시 오브젝트의 수신 규칙 중 하나 이상과 일치하면 허용된다.
+  851dd109aee2d845 129c1629f53a9786 A33A6A63AA36AA54A6A20A20: 파드를 선택하는 네트워크폴리시가 없고 클러스터 정책에서도 허용하는 경우, 출발지가 파드의 로컬 노드인 경우, 또는 podSelector로 그 파드를 선택하는 모든 네트워크폴리시 오브젝트를 통틀어 트래픽과 일치하는 수신 규칙이 하나라도 있는 경우에 파드로 들어오는 트래픽이 허용된다.
   ae5c7a7328271bca 35b65e897e3fd455 A25A6A90: 이 필드가 비어 있으면 이 네트워크폴리시는 어떤 트래픽도 허용하지 않는다(선택한 파드를 기본적으로 격리하는 역할만 한다).
 io.k8s.api.networking.v1.NetworkPolicySpec/podSelector:
 - bd61680beaa7cdea 3A32A6A18: 이 네트워크폴리시 오브젝트를 적용할 파드를 선택한다.
@@ -308,7 +308,7 @@ io.k8s.api.networking.v1.ServiceCIDRList:
 io.k8s.api.networking.v1.ServiceCIDRList/items:
 - d40253d1ce142dbb 16A6AAAA1: 서비스CIDR 목록이다.
 io.k8s.api.networking.v1.ServiceCIDRSpec:
-- 3196b9599b8655bc A6AAAAA12AAAA31A6AA4A7: 서비스에 ClusterIP를 할당할 때 사용할 CIDR를 정의한다.
+- 3196b9599b8655bc A6AAAAA12AAAA31A6AA4A7: 사용자가 서비스의 ClusterIP 할당에 쓰려는 CIDR를 정의한다.
 io.k8s.api.networking.v1.ServiceCIDRSpec/cidrs:
 - ed3158b6543af869 AAAA11AA8AAAA45AA1: '서비스 클러스터 IP를 할당하는 데 사용할 IP 블록을 CIDR 표기법(예: "192.168.0.0/24" 또는 "2001:db8::/64")으로 정의한다.'
   2b0bc3e3d52266b8 2cd915563c9ddead A7AAAA19AA6: CIDR는 IP 패밀리마다 하나씩, 최대 두 개까지 허용된다.

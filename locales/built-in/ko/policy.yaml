@@ -37,23 +37,23 @@ io.k8s.api.policy.v1.PodDisruptionBudgetSpec/selector:
 - 20638262fb370cc6 74: 중단 예산으로 축출을 관리할 파드를 선택하는 레이블 쿼리이다.
   df9f163109d815e0 25eb6bae22a14a26 A82: null 셀렉터는 어떤 파드와도 일치하지 않지만, 빈({}) 셀렉터는 네임스페이스 안의 모든 파드를 선택한다.
 io.k8s.api.policy.v1.PodDisruptionBudgetSpec/unhealthyPodEvictionPolicy:
-- 031bc7aea928474a A8A2A7A72: 비정상 파드를 축출 대상으로 고려하는 기준을 정의한다.
+- 031bc7aea928474a A8A2A7A72: 비정상 파드를 축출 대상으로 삼을지 판단하는 기준을 정의한다.
   33e6f3cf8e54dd74 aabe34b92c4f1ad5 A82A10A3: 현재 구현은 type="Ready",status="True"인 status.conditions 항목이 있는 파드를 정상 파드로 간주한다.
 - e2cd66a26a021f68 A15A1A6A8A5A4: 유효한 정책은 IfHealthyBudget과 AlwaysAllow이다.
-  c56e030d2141a5f3 37de0eb9b427320d A69A1A6A11: 정책을 지정하지 않으면 IfHealthyBudget 정책에 해당하는 기본 동작이 사용된다.
+  c56e030d2141a5f3 37de0eb9b427320d A69A1A6A11: 정책을 지정하지 않으면 기본적으로 IfHealthyBudget 정책과 같이 동작한다.
 - 3ed75ea74817910f A19: 베타 필드이다.
-  77db19f74409ab20 2b535add44c95955 A10AAA31AAAA8A2A7A30: PDBUnhealthyPodEvictionPolicy 기능 게이트가 활성화되어 있으면(기본적으로 활성화됨) 이빅션 API가 이 필드를 사용한다.
-- 807caff5e43817e0 A1A6A42A88A35A6: IfHealthyBudget 정책에서는 보호 대상 애플리케이션이 중단되지 않은 경우(status.currentHealthy가 status.desiredHealthy 이상인 경우)에만, 실행 중이지만(status.phase="Running") 아직 정상이 아닌 파드를 축출할 수 있다.
+  77db19f74409ab20 2b535add44c95955 A10AAA31AAAA8A2A7A30: PDBUnhealthyPodEvictionPolicy 기능 게이트가 활성화되어 있으면(기본적으로 활성화됨) 축출 API가 이 필드를 사용한다.
+- 807caff5e43817e0 A1A6A42A88A35A6: IfHealthyBudget 정책에서는 실행 중이지만(status.phase="Running") 아직 정상이 아닌 파드를, 보호 대상 애플리케이션이 중단되지 않은 경우(status.currentHealthy가 status.desiredHealthy 이상인 경우)에만 축출할 수 있다.
   b86d4eb749eb5cc3 709e251b17c51669 A28AAA11: 정상 파드의 축출에는 PDB가 적용된다.
 - e96fa3215633299c A5A44A92AAA5: AlwaysAllow 정책에서는 실행 중이지만(status.phase="Running") 아직 정상이 아닌 모든 파드를 중단된 것으로 간주하여, PDB의 기준 충족 여부와 관계없이 축출할 수 있다.
-  c8d5cb2b323a3e03 5767b25378f8f7c4 A86: 따라서 중단된 애플리케이션에서 실행 중인 파드는 정상이 될 기회를 얻지 못할 수도 있다.
+  c8d5cb2b323a3e03 5767b25378f8f7c4 A86: 따라서 중단된 애플리케이션에서 실행 중인 파드는 정상 상태가 되지 못한 채 축출될 수도 있다.
   c3415dcfd29a6acf 709e251b17c51669 A28AAA11: 정상 파드의 축출에는 PDB가 적용된다.
 - e15b489433e825ca A38: 앞으로 정책이 더 추가될 수 있다.
   16ce2cfba7ec4703 22eb71cc03639a4c A112: 축출을 결정하는 클라이언트는 이 필드에 알 수 없는 정책이 있으면 비정상 파드의 축출을 허용하지 않아야 한다.
 - 7cddb7f2bad29942 40A92AAA5: 이 정책에서는 실행 중이지만(status.phase="Running") 아직 정상이 아닌 모든 파드를 중단된 것으로 간주하여, PDB의 기준 충족 여부와 관계없이 축출할 수 있다.
-  5f3bd34d66e3aa58 5767b25378f8f7c4 A86: 따라서 중단된 애플리케이션에서 실행 중인 파드는 정상이 될 기회를 얻지 못할 수도 있다.
+  5f3bd34d66e3aa58 5767b25378f8f7c4 A86: 따라서 중단된 애플리케이션에서 실행 중인 파드는 정상 상태가 되지 못한 채 축출될 수도 있다.
   fa8ec5237ddcc605 709e251b17c51669 A28AAA11: 정상 파드의 축출에는 PDB가 적용된다.
-- 69c016ea1ff736cb 37A88A35A6: 이 정책에서는 보호 대상 애플리케이션이 중단되지 않은 경우(status.currentHealthy가 status.desiredHealthy 이상인 경우)에만, 실행 중이지만(status.phase="Running") 아직 정상이 아닌 파드를 축출할 수 있다.
+- 69c016ea1ff736cb 37A88A35A6: 이 정책에서는 실행 중이지만(status.phase="Running") 아직 정상이 아닌 파드를, 보호 대상 애플리케이션이 중단되지 않은 경우(status.currentHealthy가 status.desiredHealthy 이상인 경우)에만 축출할 수 있다.
   99e0aa9faf794bfc 709e251b17c51669 A28AAA11: 정상 파드의 축출에는 PDB가 적용된다.
 io.k8s.api.policy.v1.PodDisruptionBudgetStatus:
 - bcb92fc471262ba8 A2A9A5A43A2A9A5: PodDisruptionBudget의 상태 정보를 나타낸다.
@@ -71,12 +71,12 @@ io.k8s.api.policy.v1.PodDisruptionBudgetStatus/conditions:
 io.k8s.api.policy.v1.PodDisruptionBudgetStatus/currentHealthy:
 - dec0fac3c1f6d2ab 26: 현재 정상인 파드 수이다.
 io.k8s.api.policy.v1.PodDisruptionBudgetStatus/desiredHealthy:
-- 4b3de2a4411137f9 33: 유지해야 하는 정상 파드의 최소 개수이다.
+- 4b3de2a4411137f9 33: 정상 파드 수의 의도한 최솟값이다.
 io.k8s.api.policy.v1.PodDisruptionBudgetStatus/disruptedPods:
-- 387e3cdea3298238 A8A61AAA61A2A9A15: API 서버의 이빅션 하위 리소스 핸들러가 축출을 처리했지만 PodDisruptionBudget 컨트롤러가 아직 그 축출을 관측하지 못한 파드의 정보를 담는다.
+- 387e3cdea3298238 A8A61AAA61A2A9A15: API 서버의 축출 하위 리소스 핸들러가 축출을 처리했지만 PodDisruptionBudget 컨트롤러가 아직 그 축출을 관측하지 못한 파드의 정보를 담는다.
   f217ac44e5e4c6c5 0efc49786a61db48 A36AAA60AAA54: 파드는 API 서버가 축출 요청을 처리한 시점부터 파드의 삭제 표시를 PDB 컨트롤러가 확인할 때까지(또는 타임아웃될 때까지) 이 맵에 남는다.
   6b974174b0054fa4 b0c05ba9de737642 A57AAA33: 맵의 키는 파드의 이름이고 값은 API 서버가 축출 요청을 처리한 시각이다.
-  dcde4f09a89ee004 def1365a24ca858b A82A2A9A28: 삭제가 일어나지 않아 파드가 여전히 남아 있으면, 일정 시간 후 PodDisruptionBudget 컨트롤러가 그 파드를 목록에서 자동으로 제거한다.
+  dcde4f09a89ee004 def1365a24ca858b A82A2A9A28: 파드가 삭제되지 않고 남아 있으면, 일정 시간 후 PodDisruptionBudget 컨트롤러가 그 파드를 목록에서 자동으로 제거한다.
   cc447e4de9076a59 dd39e55f00d22b66 A60: 문제가 없다면 이 맵은 대개 비어 있어야 한다.
   418171a64416ebac 02f84134bee0c2d0 A62: 맵에 항목이 많으면 파드 삭제에 문제가 있다는 신호일 수 있다.
 io.k8s.api.policy.v1.PodDisruptionBudgetStatus/disruptionsAllowed:

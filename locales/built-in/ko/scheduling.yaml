@@ -1,7 +1,7 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.scheduling.v1.PriorityClass:
-- fdb9e22ca01b9b81 A7A65: 프라이어리티클래스(PriorityClass)는 프라이어리티클래스 이름과 정수 우선순위 값의 매핑을 정의한다.
+- fdb9e22ca01b9b81 A7A65: 프라이어리티클래스(PriorityClass)는 클래스 이름을 정수 우선순위 값에 매핑한다.
   a0b54732b1c05fce ef564d124edce0b0 A27: 유효한 정수이면 어떤 값이든 쓸 수 있다.
 io.k8s.api.scheduling.v1.PriorityClass/description:
 - ce1ca943ec14ffe0 94: 임의의 문자열이며, 보통 이 프라이어리티클래스를 언제 사용해야 하는지 안내한다.
@@ -11,7 +11,7 @@ io.k8s.api.scheduling.v1.PriorityClass/globalDefault:
   ae1684110aa94ce6 1784585586072446 A19A7A27A55A7A36: 다만 `globalDefault` 필드가 true인 프라이어리티클래스가 둘 이상 있으면 그중 가장 작은 값이 기본 우선순위로 사용된다.
 io.k8s.api.scheduling.v1.PriorityClass/value:
 - 60dd80068ed3297f 49: 이 프라이어리티클래스의 정수 값이다.
-  797e0d6081ae5c19 6f68379eec69d8cc A81: 명세에 이 클래스의 이름을 지정한 파드가 실제로 받는 우선순위이다.
+  797e0d6081ae5c19 6f68379eec69d8cc A81: 명세에 이 클래스의 이름을 지정한 파드에 실제로 부여되는 우선순위이다.
 io.k8s.api.scheduling.v1.PriorityClassList:
 - 1467d399cc42d5bc A7A4A33: 프라이어리티클래스 목록이다.
 io.k8s.api.scheduling.v1alpha1.PodGroup:
@@ -25,7 +25,7 @@ io.k8s.api.scheduling.v1alpha1.PodGroup/policy:
 io.k8s.api.scheduling.v1alpha1.PodGroupPolicy:
 - f235d8799c44f41c A2A4A42A2A4: 파드그룹의 스케줄링 구성을 정의한다.
 io.k8s.api.scheduling.v1alpha1.Workload:
-- ae9c66fc483dd48a A171: 워크로드(Workload)는 스케줄링, 선점, 축출 등 워크로드의 라이프사이클 단계를 스케줄링 관점에서 관리할 때 적용할 스케줄링 제약 조건을 표현한다.
+- ae9c66fc483dd48a A171: 워크로드(Workload)는 스케줄링, 선점, 축출 등 워크로드 라이프사이클의 각 단계를 스케줄링 관점에서 관리할 때 적용할 스케줄링 제약 조건을 정의한다.
 io.k8s.api.scheduling.v1alpha1.Workload/metadata:
 - cf1cbd5172c28ada A10AAA9: 이름은 DNS 서브도메인이어야 한다.
 io.k8s.api.scheduling.v1alpha1.WorkloadSpec/controllerRef:
@@ -41,7 +41,7 @@ io.k8s.api.scheduling.v1alpha2.BasicSchedulingPolicy:
 io.k8s.api.scheduling.v1alpha2.GangSchedulingPolicy:
 - 1538b92135d2f1af A3A9A42: 갱 스케줄링의 파라미터를 정의한다.
 io.k8s.api.scheduling.v1alpha2.GangSchedulingPolicy/minCount:
-- 28845b9ca837f6df A2A109: 스케줄러가 그룹 전체를 받아들이려면 동시에 스케줄링 가능하거나 이미 스케줄링되어 있어야 하는 파드의 최소 개수이다.
+- 28845b9ca837f6df A2A109: 스케줄러가 그룹 전체를 받아들이는 데 필요한 최소 파드 수로, 같은 시점에 스케줄링 가능하거나 이미 스케줄링된 파드를 센다.
   823e04e4683d255f bb17e2c356bc2ecc A23: 양의 정수여야 한다.
 io.k8s.api.scheduling.v1alpha2.PodGroup:
 - 01a61de2b9714e5d A2A51: 파드그룹(PodGroup)은 여러 파드를 하나로 묶은 런타임 인스턴스를 나타낸다.
@@ -56,7 +56,7 @@ io.k8s.api.scheduling.v1alpha2.PodGroupList:
 io.k8s.api.scheduling.v1alpha2.PodGroupList/items:
 - e77effb8fee703b1 A15A2A5: 파드그룹 목록이다.
 io.k8s.api.scheduling.v1alpha2.PodGroupResourceClaim:
-- 3b1929b06c76657d A2A4A7A24A7A29A7A4A29A7A10A2A4: 리소스클레임을 직접 지정하거나, 파드그룹용 리소스클레임으로 변환될 리소스클레임템플릿의 이름을 지정하여 리소스클레임을 정확히 하나 참조한다.
+- 3b1929b06c76657d A2A4A7A24A7A29A7A4A29A7A10A2A4: 리소스클레임을 정확히 하나 참조하며, 리소스클레임을 직접 지정할 수도 있고 리소스클레임템플릿의 이름을 지정하여 파드그룹용 리소스클레임이 생성되게 할 수도 있다.
 - 38e97457eab6896a A39A7A13A2A4: 파드그룹 안에서 리소스클레임을 고유하게 식별하는 이름을 이 참조에 붙인다.
   85e3e66cac4fc50e 1a7cc66f5212a6d2 A22A7A36A3A7A5: 리소스클레임에 접근해야 하는 파드는 이와 일치하는 참조를 자신의 Spec.ResourceClaims에 정의한다.
   b11c7e04aaa4aad9 87aec26ee7993ba4 A2A31A2A17: 파드의 클레임은 파드그룹의 클레임과 모든 필드가 정확히 일치해야 한다.
@@ -65,7 +65,7 @@ io.k8s.api.scheduling.v1alpha2.PodGroupResourceClaim/name:
   7b6373502001f3be 56f4467b1a5a808e A10AAAAAAAA: DNS_LABEL이어야 한다.
 io.k8s.api.scheduling.v1alpha2.PodGroupResourceClaim/resourceClaimName:
 - d939c0355018a30b A7A4A15A7A34A2A4: 이 파드그룹과 같은 네임스페이스에 있는 리소스클레임 오브젝트의 이름이다.
-  1863208f07d4b48b b8ac50bd584b7e11 A2A7A24A2A30: 리소스클레임은 개별 파드가 아니라 파드그룹을 위해 예약된다.
+  1863208f07d4b48b b8ac50bd584b7e11 A2A7A24A2A30: 리소스클레임은 개별 파드가 아니라 파드그룹 단위로 예약된다.
 io.k8s.api.scheduling.v1alpha2.PodGroupResourceClaim/resourceClaimTemplateName:
 - b764b927fc1bfb7e A7A4A7A15A7A4A37A2A4: 이 파드그룹과 같은 네임스페이스에 있는 리소스클레임템플릿 오브젝트의 이름이다.
 - 66b592aeb8eb9996 A32A7A26A2A4: 이 템플릿으로 새 리소스클레임이 생성되어 이 파드그룹에 바인딩된다.
@@ -73,7 +73,7 @@ io.k8s.api.scheduling.v1alpha2.PodGroupResourceClaim/resourceClaimTemplateName:
   8d9fc5d25087ac0a 571c4cc3c3e46c0f A2A2A84A7A47A4A7: 리소스클레임의 고유한 이름은 파드그룹 이름, 리소스 이름, 자동 생성된 부분을 조합하여 만들며, podgroup.status.resourceClaimStatuses에 기록된다.
 io.k8s.api.scheduling.v1alpha2.PodGroupResourceClaimStatus:
 - d6131ba3bf656d17 A2A4A7A4A18A2A4A12A2A4A7A20A7A4A7: 리소스클레임템플릿을 참조하는 PodGroupResourceClaim마다 PodGroupStatus에 저장되는 상태이다.
-  2cd5158f6086dcf4 12adde30814e51c0 A42A7A4: 해당 리소스클레임의 자동 생성된 이름을 담는다.
+  2cd5158f6086dcf4 12adde30814e51c0 A42A7A4: 해당 리소스클레임에 자동으로 붙은 이름을 담는다.
 io.k8s.api.scheduling.v1alpha2.PodGroupResourceClaimStatus/name:
 - 54d7128f77355c1c A47A2A4: 파드그룹 안에서 이 리소스클레임을 고유하게 식별한다.
   1c2912e12ca3633b 03c6a2a5fe3d9c8f A50A37AAAAAAAA: podgroup.spec.resourceClaims에 있는 항목의 이름과 일치해야 하므로 DNS_LABEL이어야 한다.
@@ -107,7 +107,7 @@ io.k8s.api.scheduling.v1alpha2.PodGroupSpec/disruptionMode:
   83c8b0828110ec30 f86dbc4ae9930e53 A51A2A4: 현재 이 파드그룹에서 정확히 어떤 파드가 실행 중인지와는 관계없다.
 - 7b9811ce6faef37e 17A2A41: 파드그룹 전체를 함께 중단하거나 선점해야 한다.
 io.k8s.api.scheduling.v1alpha2.PodGroupSpec/podGroupTemplateRef:
-- b52519adf20f5a6d A2A4A7A22A2A31A29A2A4: '다른 오브젝트(예: 워크로드)에서 이 파드그룹을 생성하는 데 사용된 파드그룹 템플릿을 참조하며 선택 사항이다.'
+- b52519adf20f5a6d A2A4A7A22A2A31A29A2A4: '선택 사항: 다른 오브젝트(예: 워크로드)에 있는 파드그룹 템플릿 중 이 파드그룹을 생성할 때 사용한 템플릿을 참조한다.'
   89dd4daf27fb2790 b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.scheduling.v1alpha2.PodGroupSpec/priority:
 - 128e85fa3268243d A41: 이 파드그룹의 우선순위 값이다.
@@ -120,13 +120,13 @@ io.k8s.api.scheduling.v1alpha2.PodGroupSpec/priority:
 io.k8s.api.scheduling.v1alpha2.PodGroupSpec/priorityClassName:
 - 58e6d1d41b3f47b3 A7A4A69: 이 파드그룹을 스케줄링할 때 고려할 우선순위를 정의한다.
   ea622c57c58bdb04 deca199fac7ada98 A52A2A4A7: 컨트롤러가 PodGroupTemplate에서 값을 복사하여 이 필드를 채워야 한다.
-  96409a7fced26c82 99a65835657cc6bb A46A7A4A5A2A4A104: 그렇지 않으면 PodGroupTemplate의 PriorityClassName과 비슷한 방식으로 검증되고 결정된다(즉, 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
-  2f963e1f848f3f5c 3bfe55e6fd18bc28 A38: 그렇지 않으면 파드그룹의 우선순위는 0이 된다).
+  96409a7fced26c82 99a65835657cc6bb A46A7A4A5A2A4A104: 복사하지 않은 경우에는 PodGroupTemplate의 PriorityClassName과 비슷한 방식으로 검증되고 결정된다(즉, 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
+  2f963e1f848f3f5c 3bfe55e6fd18bc28 A38: 기본 클래스도 없으면 파드그룹의 우선순위는 0이 된다).
   7fb5bd6d90a2250a b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
   db53650cdc9545e1 491d218cd2c8d22b A30A7A4A29: 이 필드는 WorkloadAwarePreemption 기능 게이트가 활성화된 경우에만 사용할 수 있다.
 io.k8s.api.scheduling.v1alpha2.PodGroupSpec/resourceClaims:
 - 41d2ce6247265320 A7A17A7A21A13: 그룹 내 파드가 공유할 수 있는 리소스클레임을 정의한다.
-  301c45aae8f7abb5 0a9f4145baa21297 A32A2A34A3A7A19A2A17: 파드는 파드그룹의 클레임과 정확히 일치하는 클레임을 자신의 Spec.ResourceClaims에 정의하여, 파드그룹의 클레임에 할당된 디바이스를 사용한다.
+  301c45aae8f7abb5 0a9f4145baa21297 A32A2A34A3A7A19A2A17: 파드그룹의 클레임에 할당된 디바이스를 파드에서 사용하려면, 그와 정확히 일치하는 클레임을 파드의 Spec.ResourceClaims에 정의한다.
   e312cb41ceaa8937 7fe6507617ace9c1 A43A7A6A7A4A7: 두 클레임은 이름이 같아야 하고 같은 리소스클레임 또는 리소스클레임템플릿을 참조해야 한다.
 - 7374ed1805251876 A40AAAA7A7A25: 알파 필드이며 DRAWorkloadResourceClaims 기능 게이트를 활성화해야 한다.
 io.k8s.api.scheduling.v1alpha2.PodGroupSpec/schedulingConstraints:
@@ -143,14 +143,14 @@ io.k8s.api.scheduling.v1alpha2.PodGroupStatus:
 io.k8s.api.scheduling.v1alpha2.PodGroupStatus/conditions:
 - a14c10419cce4448 A44A2A10: 파드그룹의 상태를 가장 최근에 관측한 결과이다.
 - 0894d1f93205e100 A2A4A8A55: '"PodGroupScheduled": 스케줄링 요구 사항이 충족되었는지 나타낸다.'
-- 1c0fd843224653f5 A9A5A18A2A56: '"DisruptionTarget": 선점 같은 중단 때문에 파드그룹이 곧 종료될 예정인지 나타낸다.'
+- 1c0fd843224653f5 A9A5A18A2A56: '"DisruptionTarget": 선점 같은 중단 때문에 파드그룹이 곧 종료되는지 나타낸다.'
 - d0683e697306c66e A17A2A4A17: 'PodGroupScheduled 컨디션의 알려진 사유:'
 - 998e45ed3d84e944 A12A2A2A102: '"Unschedulable": 리소스 제약이나 어피니티/안티-어피니티 규칙 때문에, 또는 갱에 필요한 용량이 부족하여 파드그룹을 스케줄링할 수 없다.'
 - ff04f187734d8f0d A8A4A2A2A90A20: '"SchedulerError": nodeAffinity 파싱 오류처럼 스케줄링 중에 발생한 내부 오류로 파드그룹을 스케줄링할 수 없다.'
 - 0ec97ccb9906afa6 A17A9A14: 'DisruptionTarget 컨디션의 알려진 사유:'
 - a41ca008dd3f85d7 A9A1A8A2A2A57A2A7A3: '"PreemptionByScheduler": 우선순위가 더 높은 파드그룹이나 파드의 자리를 마련하기 위해 스케줄러가 파드그룹을 선점했다.'
 io.k8s.api.scheduling.v1alpha2.PodGroupTemplate:
-- 337f47a7b92125fa A2A4A60: 스케줄링 정책이 있는 파드 집합의 템플릿을 나타낸다.
+- 337f47a7b92125fa A2A4A60: 파드 집합의 템플릿이며 스케줄링 정책을 포함한다.
 io.k8s.api.scheduling.v1alpha2.PodGroupTemplate/disruptionMode:
 - 723b68ddf0ee0e0e A9A30A2A18: 해당 파드그룹의 중단 모드를 정의한다.
   69609a8396242878 d26903eb54a33573 A4A2A2A4: Pod, PodGroup 중 하나이다.
@@ -169,7 +169,7 @@ io.k8s.api.scheduling.v1alpha2.PodGroupTemplate/priority:
 io.k8s.api.scheduling.v1alpha2.PodGroupTemplate/priorityClassName:
 - 555a7c9ecd24ad98 A7A4A91: 이 템플릿으로 생성되는 파드그룹을 스케줄링할 때 고려할 우선순위를 나타낸다.
   7ddf963ae0e12f3a 457ce252b6e28315 A94: 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
-  af84610a852b6a5a e1cfbb87025ec807 A68: 그렇지 않으면 이 템플릿으로 생성되는 파드그룹의 우선순위는 0으로 설정된다.
+  af84610a852b6a5a e1cfbb87025ec807 A68: 기본 클래스도 없으면 이 템플릿으로 생성되는 파드그룹의 우선순위는 0으로 설정된다.
   8cf0346c73dd3450 491d218cd2c8d22b A30A7A4A29: 이 필드는 WorkloadAwarePreemption 기능 게이트가 활성화된 경우에만 사용할 수 있다.
 io.k8s.api.scheduling.v1alpha2.PodGroupTemplate/schedulingConstraints:
 - 079541745e2c6679 A9A63A2A4A7: '이 PodGroupTemplate의 스케줄링 제약 조건(예: 토폴로지)을 정의하며 선택 사항이다.'
@@ -180,16 +180,16 @@ io.k8s.api.scheduling.v1alpha2.PodGroupTemplateReference:
 - 6ef363b5888a9650 A2A4A7A19A2A33A7: '오브젝트(예: 워크로드)에 정의된 파드그룹 템플릿을 참조한다.'
   8b9393d35768e3f7 af7edea21742d999 A27: 참조를 정확히 하나 설정해야 한다.
 io.k8s.api.scheduling.v1alpha2.PodGroupTemplateReference/workload:
-- 4528166547714c4b A20A2A4A16A35A2A4: 워크로드 오브젝트에서 파드그룹을 생성하는 데 사용된 PodGroupTemplate을 참조한다.
+- 4528166547714c4b A20A2A4A16A35A2A4: 워크로드 오브젝트에 있는 PodGroupTemplate 중 파드그룹을 생성할 때 사용한 템플릿을 참조한다.
 io.k8s.api.scheduling.v1alpha2.TopologyConstraint:
 - 30eca3724a87bf3f A7A39A2A4: 파드그룹의 토폴로지 제약 조건을 정의한다.
 io.k8s.api.scheduling.v1alpha2.TopologyConstraint/key:
 - 6328a5960ce08052 A60: 토폴로지 도메인을 나타내는 노드 레이블의 키이다.
   8b0b482083084462 d2f9378e390368cf A15A2A46: 파드그룹의 모든 파드는 같은 도메인 인스턴스에 함께 배치되어야 한다.
-  6a5824a49316369a cf688def528f2005 A8A2A65A2A4A7: 파드그룹이 다르면 같은 PodGroupTemplate에서 파생되었더라도 서로 다른 도메인 인스턴스에 배치될 수 있다.
+  6a5824a49316369a cf688def528f2005 A8A2A65A2A4A7: 같은 PodGroupTemplate으로 만든 파드그룹이라도 서로 다른 도메인 인스턴스에 배치될 수 있다.
   02c91cb6cc450001 b9566d4018b387f5 A31: '예: "topology.kubernetes.io/rack"'
 io.k8s.api.scheduling.v1alpha2.TypedLocalObjectReference:
-- 8a80b13a5ca9e478 A4A4A5A58: 같은 네임스페이스에 있는 오브젝트를 타입과 함께 참조한다.
+- 8a80b13a5ca9e478 A4A4A5A58: 같은 네임스페이스에 있는 오브젝트를 타입을 명시하여 참조한다.
 io.k8s.api.scheduling.v1alpha2.TypedLocalObjectReference/apiGroup:
 - d9f2a21e04d5efe4 AAAA43: 참조 대상 리소스의 그룹이다.
   912b015fd046c2c0 b2aa7e531fdadbd1 A1AAAA23A18AAA5: APIGroup이 비어 있으면 지정한 Kind는 코어 API 그룹에 속해야 한다.
@@ -202,7 +202,7 @@ io.k8s.api.scheduling.v1alpha2.TypedLocalObjectReference/name:
 - e02d8320284438cc A37: 참조 대상 리소스의 이름이다.
   21967f45559d92aa 9b9613b958f07c87 A23: 경로 세그먼트 이름이어야 한다.
 io.k8s.api.scheduling.v1alpha2.Workload:
-- 7eded58f18881a59 A177: 워크로드(Workload)는 스케줄링, 선점, 축출 등 워크로드의 라이프사이클 단계를 스케줄링 관점에서 관리할 때 적용할 스케줄링 제약 조건을 표현한다.
+- 7eded58f18881a59 A177: 워크로드(Workload)는 스케줄링, 선점, 축출 등 워크로드 라이프사이클의 각 단계를 스케줄링 관점에서 관리할 때 적용할 스케줄링 제약 조건을 정의한다.
   46151ed61357206c 6fd875c3a5cf4c74 A7AAA24A6A18: 워크로드 API는 GenericWorkload 기능 게이트로 활성화하거나 비활성화한다.
 io.k8s.api.scheduling.v1alpha2.Workload/spec:
 - d6cbf642607ba3a4 A31A7: 워크로드의 의도한 동작을 정의한다.
@@ -223,11 +223,11 @@ io.k8s.api.scheduling.v1alpha2.WorkloadSpec/podGroupTemplates:
   a7a1aafc6001ad92 291e112a64862f72 A28: 템플릿은 최대 8개이다.
   6553dc25a349dd8f b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.scheduling.v1alpha3.AllCompositeDisruptionMode:
-- 6807fb151fa1a30a A2A8A9A23A8A2A41: 컴포지트파드그룹의 하위 그룹을 중단하거나 선점할 때는 모두 함께 해야 함을 나타낸다.
+- 6807fb151fa1a30a A2A8A9A23A8A2A41: 컴포지트파드그룹의 하위 그룹은 모두 한꺼번에만 중단하거나 선점할 수 있음을 나타낸다.
 io.k8s.api.scheduling.v1alpha3.CompositeBasicSchedulingPolicy:
 - eba9618eed7b496d A8A4A9A85: 컴포지트파드그룹에 속한 그룹을 각각 독립적으로 스케줄링해야 함을 나타낸다.
 io.k8s.api.scheduling.v1alpha3.CompositeDisruptionMode:
-- 52658d3828d93e6e A8A9A69: 컴포지트파드그룹의 개별 엔티티를 중단할 수 있는 방식을 정의한다.
+- 52658d3828d93e6e A8A9A69: 컴포지트파드그룹의 개별 엔티티를 어떤 방식으로 중단할 수 있는지 정의한다.
   4147406642292678 a00f474dd0500a59 A22: 모드를 정확히 하나 설정해야 한다.
 io.k8s.api.scheduling.v1alpha3.CompositeDisruptionMode/all:
 - 779fbfd8933cc496 59: 하위 그룹을 중단할 때는 모두 함께 중단해야 함을 나타낸다.
@@ -236,7 +236,7 @@ io.k8s.api.scheduling.v1alpha3.CompositeDisruptionMode/single:
 io.k8s.api.scheduling.v1alpha3.CompositeGangSchedulingPolicy:
 - 0401322cc4d3d1b8 A8A3A9A98: 컴포지트파드그룹에 속한 그룹을 모두 스케줄링하거나 하나도 하지 않아야 함을 나타낸다.
 io.k8s.api.scheduling.v1alpha3.CompositeGangSchedulingPolicy/minGroupCount:
-- 891fddc2408464d2 3A4A116: 스케줄러가 그룹 전체를 받아들이려면 동시에 스케줄링 가능하거나 이미 스케줄링되어 있어야 하는 하위 그룹의 최소 개수이다.
+- 891fddc2408464d2 3A4A116: 스케줄러가 그룹 전체를 받아들이는 데 필요한 최소 하위 그룹 수로, 같은 시점에 스케줄링 가능하거나 이미 스케줄링된 하위 그룹을 센다.
   ab9fad684a4f058d bb17e2c356bc2ecc A23: 양의 정수여야 한다.
 io.k8s.api.scheduling.v1alpha3.CompositePodGroup:
 - eee76c45445b2f65 A8A2A56: 컴포지트파드그룹(CompositePodGroup)은 여러 파드그룹을 하나로 묶은 런타임 인스턴스를 나타낸다.
@@ -293,7 +293,7 @@ io.k8s.api.scheduling.v1alpha3.CompositePodGroupSpec/priorityClassName:
 - 21ce26ca0508c942 8A4A61A8A2A4: 이 컴포지트파드그룹을 스케줄링할 때 고려할 우선순위를 정의한다.
   da6a21bb6c864820 72182cb7951d5e00 A52A8A2A4A7: 컨트롤러가 CompositePodGroupTemplate에서 값을 복사하여 이 필드를 채워야 한다.
   7469ee17bfedac8e 833510fdf5786c70 A54A7A4A10A100: 지정하지 않으면 파드의 PriorityClassName 필드와 비슷한 방식으로 검증되고 결정된다(즉, 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
-  20855bbf2860bd9d 6b3c8dea781bdb9e A47: 그렇지 않으면 컴포지트파드그룹의 우선순위는 0이 된다).
+  20855bbf2860bd9d 6b3c8dea781bdb9e A47: 기본 클래스도 없으면 컴포지트파드그룹의 우선순위는 0이 된다).
   3a2b0c57239cbe04 b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.scheduling.v1alpha3.CompositePodGroupSpec/schedulingConstraints:
 - c8597f88fe5b7712 10A63A8A2A4: '이 컴포지트파드그룹의 스케줄링 제약 조건(예: 토폴로지)을 정의하며 선택 사항이다.'
@@ -304,7 +304,7 @@ io.k8s.api.scheduling.v1alpha3.CompositePodGroupSpec/schedulingPolicy:
   b18faf83e5d969dd 72182cb7951d5e00 A52A8A2A4A7: 컨트롤러가 CompositePodGroupTemplate에서 값을 복사하여 이 필드를 채워야 한다.
   003e243c254319b2 b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.scheduling.v1alpha3.CompositePodGroupSpec/workloadRef:
-- 611b0d70b70d6c6e 8A22A8A2A21A35A8A2A4: 워크로드 오브젝트에서 이 컴포지트파드그룹을 생성하는 데 사용된 컴포지트파드그룹 템플릿(선택 사항)을 참조한다.
+- 611b0d70b70d6c6e 8A22A8A2A21A35A8A2A4: 워크로드 오브젝트에 있는 컴포지트파드그룹 템플릿 중 이 컴포지트파드그룹을 생성할 때 사용한 템플릿(선택 사항)을 참조한다.
   239f732940aa605a 7d4dd646b1f8e531 A18: 이 필드는 필수이다.
   8652b0d24c24bd86 b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.scheduling.v1alpha3.CompositePodGroupStatus:
@@ -313,9 +313,9 @@ io.k8s.api.scheduling.v1alpha3.CompositePodGroupStatus/conditions:
 - 7bd0135f0a79a42c 45A8A2A10: 컴포지트파드그룹의 상태를 가장 최근에 관측한 결과이다.
 - 1fc4a285b85a0faa A6A4A70: '"Invalid": kube-scheduler가 런타임 검증 중에 유효하지 않은 그룹 구조를 감지하면 True로 설정된다.'
   8d9b1b84b68f4562 56027ee3e6d474a6 A122A8: 구체적인 위반 내용(순환 감지, 최대 깊이 4 초과, 서로 다른 여러 워크로드 참조 등)은 `message` 필드에 담긴다.
-- 478fa4d62440b585 A8A2A4A8A8A68A8A2A20: '"CompositePodGroupInitiallyScheduled": 이 컴포지트파드그룹 아래의 하위 트리가 전체 스케줄링 요구 사항을 충족했는지 나타낸다.'
+- 478fa4d62440b585 A8A2A4A8A8A68A8A2A20: '"CompositePodGroupInitiallyScheduled": 이 컴포지트파드그룹의 하위 트리가 전체 스케줄링 요구 사항을 충족했는지 나타낸다.'
   26bc38fcc558dd7e 8b81c5ef15564518 A29A47A69: 이 컨디션은 한번 True가 되면 그것이 최종 상태이며, 이후 파드가 삭제되어 그룹 제약 조건을 더 이상 충족하지 못하더라도 False로 돌아가지 않는다.
-- ca91ba42b4f31c00 A9A5A18A8A2A56: '"DisruptionTarget": 선점 같은 중단 때문에 컴포지트파드그룹이 곧 종료될 예정인지 나타낸다.'
+- ca91ba42b4f31c00 A9A5A18A8A2A56: '"DisruptionTarget": 선점 같은 중단 때문에 컴포지트파드그룹이 곧 종료되는지 나타낸다.'
 - f1a0553b17d2c549 A8A4A2A8A2A71: '"SchedulerError": 스케줄링 중에 발생한 내부 오류로 컴포지트파드그룹을 스케줄링할 수 없다.'
 - 6dc941313b36b4c3 A9A1A8A2A8A2A87: '"PreemptionByScheduler": 우선순위가 더 높은 선점자가 쓸 용량을 확보하려고 스케줄러의 선점 루프가 이 컴포지트파드그룹을 대상으로 선택했다.'
 - 9f117f8c6fcc7232 A12A2A8A2A96: '"Unschedulable": 리소스 제약, 어피니티/안티-어피니티 또는 토폴로지 제약 조건 때문에 컴포지트파드그룹의 하위 트리를 배치하지 못했다.'
@@ -325,7 +325,7 @@ io.k8s.api.scheduling.v1alpha3.SingleCompositeDisruptionMode:
 io.k8s.api.scheduling.v1beta1.AllDisruptionMode:
 - 1f09f7d6cb9e983b A2A9A50: 하위 항목을 중단할 때는 모두 함께 중단해야 함을 나타낸다.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate:
-- eddb43d24db4c148 A8A2A4A30A8A2A25: 스케줄링 정책이 있는 컴포지트파드그룹의 템플릿을 나타낸다.
+- eddb43d24db4c148 A8A2A4A30A8A2A25: 컴포지트파드그룹의 템플릿이며 스케줄링 정책을 포함한다.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/compositePodGroupTemplates:
 - 04df7b43fcc67b83 9A2A4A39A8A2A5: 하위 컴포지트파드그룹의 템플릿 목록이다.
   b97aae7315470157 291e112a64862f72 A28: 템플릿은 최대 8개이다.
@@ -357,7 +357,7 @@ io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/priority:
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/priorityClassName:
 - 0285c5a7d70ba90a 8A4A100: 이 템플릿으로 생성되는 컴포지트파드그룹을 스케줄링할 때 고려할 우선순위를 나타낸다.
   46bae437e5bed02a 457ce252b6e28315 A94: 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
-  195c8bf6dff1d79c e97f4109db191eba A77: 그렇지 않으면 이 템플릿으로 생성되는 컴포지트파드그룹의 우선순위는 0으로 설정된다.
+  195c8bf6dff1d79c e97f4109db191eba A77: 기본 클래스도 없으면 이 템플릿으로 생성되는 컴포지트파드그룹의 우선순위는 0으로 설정된다.
   db1e841f943dc238 b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/schedulingConstraints:
 - 439f7a9cc9160bb8 10A63A8A2A4A7: '이 CompositePodGroupTemplate의 스케줄링 제약 조건(예: 토폴로지)을 정의하며 선택 사항이다.'
@@ -372,13 +372,13 @@ io.k8s.api.scheduling.v1beta1.DisruptionMode/all:
 io.k8s.api.scheduling.v1beta1.DisruptionMode/single:
 - 9e20ac0119abf0dc 67: 하위 엔티티를 각각 따로 중단할 수 있다.
 io.k8s.api.scheduling.v1beta1.GangSchedulingPolicy/minCount:
-- 28845b9ca837f6df 3A109: 스케줄러가 그룹 전체를 받아들이려면 동시에 스케줄링 가능하거나 이미 스케줄링되어 있어야 하는 파드의 최소 개수이다.
+- 28845b9ca837f6df 3A109: 스케줄러가 그룹 전체를 받아들이는 데 필요한 최소 파드 수로, 같은 시점에 스케줄링 가능하거나 이미 스케줄링된 파드를 센다.
   823e04e4683d255f bb17e2c356bc2ecc A23: 양의 정수여야 한다.
-  4ebf8f3b893be347 83d208c3f4e390cc A41: 워크로드 스케일링을 지원하기 위해 이 필드는 변경이 허용된다.
+  4ebf8f3b893be347 83d208c3f4e390cc A41: 워크로드 스케일링을 위해 이 필드는 변경할 수 있다.
 - 5f62f32938bfa6a9 A56: 스케줄러는 최종적 일관성 모델로 동작한다는 점에 유의한다.
   e1c3121908b0404b 684e3d776bc25b2e A11A75: 전파 지연 때문에 minCount 업데이트가 스케줄링 결정에 즉시 반영되지 않을 수 있다.
   9e7f4eeedf206e76 7ac6ff4e1e3e0298 A4A102: 해당 그룹의 스케줄링 사이클이 진행되는 동안 minCount를 업데이트하면 새 값이 다음 사이클 전까지는 적용되지 않을 수 있다.
-  5ddeb7f6009cb057 d8bc06d94c293adc A10A142: 또한 minCount는 스케줄링 중에만 적용되므로, 이 필드를 수정해도 이미 스케줄링된 파드에는 영향이 없고 이후 사이클에서 평가되는 파드에만 적용된다.
+  5ddeb7f6009cb057 d8bc06d94c293adc A10A142: 또한 minCount는 스케줄링 중에만 적용되므로, 이 필드의 변경은 이미 스케줄링된 파드에는 영향을 주지 않고 이후 사이클에서 평가되는 파드에만 반영된다.
 io.k8s.api.scheduling.v1beta1.PodGroupSchedulingPolicy:
 - 196f8c65ada0c51d A2A4A9A42A2A4: 파드그룹의 스케줄링 구성을 정의한다.
   31857f2a8d2979b0 5dd9d013ae92b088 A24: 정책을 정확히 하나 설정해야 한다.
@@ -413,8 +413,8 @@ io.k8s.api.scheduling.v1beta1.PodGroupSpec/priority:
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/priorityClassName:
 - 58e6d1d41b3f47b3 8A4A69: 이 파드그룹을 스케줄링할 때 고려할 우선순위를 정의한다.
   ea622c57c58bdb04 deca199fac7ada98 A52A2A4A7: 컨트롤러가 PodGroupTemplate에서 값을 복사하여 이 필드를 채워야 한다.
-  96409a7fced26c82 99a65835657cc6bb A46A7A4A5A2A4A104: 그렇지 않으면 PodGroupTemplate의 PriorityClassName과 비슷한 방식으로 검증되고 결정된다(즉, 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
-  2f963e1f848f3f5c 3bfe55e6fd18bc28 A38: 그렇지 않으면 파드그룹의 우선순위는 0이 된다).
+  96409a7fced26c82 99a65835657cc6bb A46A7A4A5A2A4A104: 복사하지 않은 경우에는 PodGroupTemplate의 PriorityClassName과 비슷한 방식으로 검증되고 결정된다(즉, 프라이어리티클래스를 지정하지 않았고 전역 기본 프라이어리티클래스가 있으면, 어드미션 제어가 이 필드를 그 클래스로 설정할 수 있다.
+  2f963e1f848f3f5c 3bfe55e6fd18bc28 A38: 기본 클래스도 없으면 파드그룹의 우선순위는 0이 된다).
   7fb5bd6d90a2250a b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/resourceClaims:
 - 5ca33153a82e23c2 A38AAAA7A7A25: 베타 필드이며 DRAWorkloadResourceClaims 기능 게이트를 활성화해야 한다.
@@ -422,7 +422,7 @@ io.k8s.api.scheduling.v1beta1.PodGroupSpec/schedulingPolicy:
 - 9dba5cac24352a22 10A51A2A4: 이 파드그룹 인스턴스의 스케줄링 정책을 정의한다.
   94007f4797f32ca0 deca199fac7ada98 A52A2A4A7: 컨트롤러가 PodGroupTemplate에서 값을 복사하여 이 필드를 채워야 한다.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/workloadRef:
-- e143ac7454d15fd3 8A22A2A21A35A2A4: 워크로드 오브젝트에서 이 파드그룹을 생성하는 데 사용된 파드그룹 템플릿을 참조하며 선택 사항이다.
+- e143ac7454d15fd3 8A22A2A21A35A2A4: '선택 사항: 워크로드 오브젝트에 있는 파드그룹 템플릿 중 이 파드그룹을 생성할 때 사용한 템플릿을 참조한다.'
   49a58afe9bda9f47 b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.scheduling.v1beta1.PodGroupStatus/conditions:
 - d19b1e2ee1ec7b4c A2A4A8A8A55: '"PodGroupInitiallyScheduled": 스케줄링 요구 사항이 충족되었는지 나타낸다.'
@@ -449,9 +449,9 @@ io.k8s.api.scheduling.v1beta1.PodGroupTemplate/schedulingConstraints:
 io.k8s.api.scheduling.v1beta1.SingleDisruptionMode:
 - 5cb2d262cce4d786 A5A9A51: 하위 항목을 독립적으로 중단할 수 있음을 나타낸다.
 io.k8s.api.scheduling.v1beta1.WorkloadReference:
-- 90c028a54167ad05 A7A21A66A2A4: 워크로드 오브젝트와, 특정 파드그룹을 생성하는 데 사용된 템플릿을 함께 참조한다.
+- 90c028a54167ad05 A7A21A66A2A4: 특정 파드그룹을 생성할 때 사용한 템플릿과 워크로드 오브젝트를 함께 참조한다.
 io.k8s.api.scheduling.v1beta1.WorkloadReference/templateName:
-- 2753b3c2ecb2e73c 8A32A41: 워크로드 오브젝트에서 파드그룹을 생성하는 데 사용된 템플릿의 이름이다.
+- 2753b3c2ecb2e73c 8A32A41: 워크로드 오브젝트에 있는 템플릿 중 파드그룹을 생성할 때 사용한 템플릿의 이름이다.
   a2324c31f54622bf ab9e0f31eb2efba5 A8AAA5: DNS 레이블이어야 한다.
   559fe5159f911702 7d4dd646b1f8e531 A18: 이 필드는 필수이다.
 io.k8s.api.scheduling.v1beta1.WorkloadReference/workloadName:

@@ -5,7 +5,7 @@ io.k8s.api.core.v1.TopologySelectorLabelRequirement:
   4687be41aa9cad39 cf6a442e44b2b578 A42: 알파 기능이며 앞으로 변경될 수 있다.
 io.k8s.api.core.v1.TopologySelectorLabelRequirement/values:
 - 4d9a587b42213e41 A20: 문자열 값의 배열이다.
-  aeb26280e6bb7cda 818ec1be515b8d5d A36: 선택되려면 값 중 하나가 레이블과 일치해야 한다.
+  aeb26280e6bb7cda 818ec1be515b8d5d A36: 값 중 하나가 레이블과 일치해야 선택된다.
   b03f9788e40745ff d460338f054708dd A10A7AA2: Values의 각 항목은 OR로 결합된다.
 io.k8s.api.core.v1.TopologySelectorTerm:
 - ed08f5e5f70ac2ea A53: 레이블 쿼리의 결과를 나타내는 토폴로지 셀렉터 조건이다.
@@ -33,47 +33,47 @@ io.k8s.api.storage.v1.CSIDriverSpec/fsGroupPolicy:
   ac68484177d2b89e fb20ebce9c59ae91 A17AAA4A31: 자세한 내용은 각 FSGroupPolicy 값을 참고한다.
 - 7efb7bda577cd2bd A22A24: 쿠버네티스 1.29 미만 버전에서는 이 필드를 변경할 수 없었지만 이제는 변경할 수 있다.
 - dafee30fa4f7583f A9A3A4A3A3AAA42A55: 기본값은 ReadWriteOnceWithFSType이며, 이 정책에서는 각 볼륨을 검사하여 쿠버네티스가 소유권과 권한을 수정해야 하는지 판단한다.
-  c1c76b51288889e9 2db397ad60a617b5 A31A70A3A4A3: 기본 정책에서는 fstype이 정의되어 있고 볼륨의 접근 모드에 ReadWriteOnce가 포함된 경우에만 정의된 fsGroup이 적용된다.
+  c1c76b51288889e9 2db397ad60a617b5 A31A70A3A4A3: 기본 정책에서는 fstype이 정의되어 있고 볼륨의 접근 모드에 ReadWriteOnce가 포함된 경우에만 지정한 fsGroup이 적용된다.
 io.k8s.api.storage.v1.CSIDriverSpec/nodeAllocatableUpdatePeriodSeconds:
 - c38f3f85934aa85b 4A10A5A5A53AAAA35: CSI노드에 기록된 이 드라이버의 할당 가능 용량을 주기적으로 업데이트하는 간격을 지정한다.
-  32549966d2bffde0 0879d9427e1dd01f A79: 설정하면 주기적인 업데이트와 용량 관련 실패로 트리거되는 업데이트가 모두 활성화된다.
+  32549966d2bffde0 0879d9427e1dd01f A79: 설정하면 주기적으로 업데이트하고, 용량 관련 실패가 발생했을 때도 업데이트한다.
   2a97ad1bd920dae3 38c0c93d98f560e7 A110: 설정하지 않으면 주기적으로도, 용량 관련 실패가 감지될 때도 업데이트하지 않으며 allocatable.count는 고정된다.
   9e3ea3df96569cec cdb9a977f8c61422 A42: 이 필드의 최솟값은 10초이다.
 - 37aa97efb107d015 A21A6AAAA3A10A26: 이 기능을 사용하려면 MutableCSINodeAllocatableCount 기능 게이트를 활성화해야 한다.
 - 068b88c0622ee788 A31A6AAAA3A10A26: 베타 기능이며 MutableCSINodeAllocatableCount 기능 게이트를 활성화해야 한다.
 - 58b74b5ccfb0c063 A33A6AAAA3A10A26: 알파 기능이며 MutableCSINodeAllocatableCount 기능 게이트를 활성화해야 한다.
 io.k8s.api.storage.v1.CSIDriverSpec/podInfoOnMount:
-- 1e62d71417f8746a 3A3A1A17AAA51A6AAA35: true이면 이 CSI 볼륨 드라이버가 마운트 작업 중에 추가 파드 정보(podName, podUID 등)를 요구함을 나타낸다.
+- 1e62d71417f8746a 3A3A1A17AAA51A6AAA35: true이면 마운트 작업 중에 이 CSI 볼륨 드라이버에 추가 파드 정보(podName, podUID 등)가 필요하다는 뜻이다.
   2f15ac88c2351e2a 0fe6eb029bfff378 A47: false이면 마운트할 때 파드 정보가 전달되지 않는다.
   bd2d3da9f4ec9ac0 cf7c9b1aedda547a A13: 기본값은 false이다.
-- 4d0741b661df1ec9 A2AAA18A3A1A28: CSI 드라이버는 배포될 때 podInfoOnMount를 지정한다.
+- 4d0741b661df1ec9 A2AAA18A3A1A28: podInfoOnMount는 CSI 드라이버가 배포 과정에서 지정한다.
   909c585c527fd86e 3f0f67c81a05a4ea A5A30A5A11AAAA3A6A10: true이면 Kubelet은 CSI NodePublishVolume() 호출에서 파드 정보를 VolumeContext로 전달한다.
   3adae51f3d617c10 71307114b5c04afe A2AAA66A5A6: VolumeContext로 전달된 정보의 파싱과 검증은 CSI 드라이버가 담당한다.
 - 80cd758af7fa12db A11A5A23A3A1A15: podInfoOnMount를 true로 설정하면 다음 VolumeContext가 전달된다.
-  5cd3de90cf851b53 90beb7f13b0d6b32 A38: 이 목록은 늘어날 수 있지만 접두사는 계속 사용된다.
+  5cd3de90cf851b53 90beb7f13b0d6b32 A38: 이 목록은 늘어날 수 있지만 접두사는 그대로 유지된다.
   57f2c5746bf5ecf5 7175c57469416e15 24A32A37AAA73AAAA5A19: '"csi.storage.k8s.io/pod.name": pod.Name "csi.storage.k8s.io/pod.namespace": pod.Namespace "csi.storage.k8s.io/pod.uid": string(pod.UID) "csi.storage.k8s.io/ephemeral": 볼륨이 CSIVolumeSource로 정의된 임시 인라인 볼륨이면 "true", 그렇지 않으면 "false"'
 - 18b15152c90d0a7f 38A9: '"csi.storage.k8s.io/ephemeral"은 쿠버네티스 1.16에 도입된 기능이다.'
   6bf520d4c52f276b 392a79a876601b7e A44A12A8A5A8A3: '"Persistent"와 "Ephemeral" VolumeLifecycleMode를 모두 지원하는 드라이버에만 필요하다.'
   c925f3e4bf1ab1ed 887d6be88e2352d8 A54: 다른 드라이버는 파드 정보를 비활성화해 두어도 되고 이 필드를 무시해도 된다.
   13da50bbb48f2aed c384abbc48235d0c A1A171: 쿠버네티스 1.15는 이 필드를 지원하지 않으므로 그러한 클러스터에 배포된 드라이버는 한 가지 모드만 지원할 수 있으며, 어떤 모드인지는 배포할 때 드라이버의 커맨드라인 파라미터 등으로 정한다.
 io.k8s.api.storage.v1.CSIDriverSpec/preventPodSchedulingIfMissing:
-- 13caab1235c51731 A6A2A9A1A22AAA38AAA24: CSI 드라이버가 없는 노드에는 파드를 스케줄링하지 않도록 드라이버가 요청함을 나타낸다.
+- 13caab1235c51731 A6A2A9A1A22AAA38AAA24: 노드에 이 CSI 드라이버가 없으면 파드를 스케줄링하지 않도록 드라이버가 요청하는 설정이다.
 - 3a239578d1d1b030 A139AAA20: 이 옵션을 활성화하면 스케줄러(또는 cluster-autoscaler처럼 기본 스케줄러를 내장한 다른 컴포넌트)는 CSI 드라이버가 설치되지 않은 노드에 파드를 스케줄링하지 못한다.
-- b0eeabf822408ac2 A110AAAA9AAA32AAAA9A22AAAA22A47A6A2A9A1A26AAAA73AAA28: 스케줄러를 내장하고 스케줄러 플러그인으로 파드 배치 시뮬레이션을 실행하는 컴포넌트(cluster-autoscaler 등)는 반드시 CSI노드 오브젝트를 통해 CSI 드라이버 등록 정보를 알고 있어야 한다. 이러한 컴포넌트는 스케줄링 시뮬레이션 중에 노드 오브젝트뿐 아니라 시뮬레이션용 CSI노드 오브젝트도 생성해야 한다. 그렇지 않으면 CSI드라이버 오브젝트에 PreventPodSchedulingIfMissing이 전역으로 활성화된 경우, 노드에 CSI 드라이버 정보가 없다는 이유로 스케줄러가 새로 생성된 노드를 모두 거부할 수 있다.
+- b0eeabf822408ac2 A110AAAA9AAA32AAAA9A22AAAA22A47A6A2A9A1A26AAAA73AAA28: 스케줄러를 내장하고 스케줄러 플러그인으로 파드 배치 시뮬레이션을 실행하는 컴포넌트(cluster-autoscaler 등)는 반드시 CSI노드 오브젝트를 통해 CSI 드라이버 등록 정보를 파악해야 한다. 이러한 컴포넌트는 스케줄링 시뮬레이션 중에 노드 오브젝트뿐 아니라 시뮬레이션용 CSI노드 오브젝트도 생성해야 한다. 그렇지 않으면 CSI드라이버 오브젝트에 PreventPodSchedulingIfMissing이 전역으로 활성화된 경우, 노드에 CSI 드라이버 정보가 없다는 이유로 스케줄러가 새로 생성된 노드를 모두 거부할 수 있다.
 - 44d6254b8744d730 A33A5A4A28: 알파 기능이며 VolumeLimitScaling 기능 게이트를 활성화해야 한다.
   377065fad77e276a ef5a39e8c6249616 A13: 기본값은 "false"이다.
 - d228595180547497 A31A5A4A28: 베타 기능이며 VolumeLimitScaling 기능 게이트를 활성화해야 한다.
   d60907ce2e81c7db ef5a39e8c6249616 A13: 기본값은 "false"이다.
 io.k8s.api.storage.v1.CSIDriverSpec/requiresRepublish:
-- 50dffa7ed3f33677 8A20AAA11A3A6A72: 마운트된 볼륨의 변경 사항이 반영되도록 CSI 드라이버가 주기적인 `NodePublishVolume` 호출을 요청함을 나타낸다.
+- 50dffa7ed3f33677 8A20AAA11A3A6A72: CSI 드라이버가 마운트된 볼륨에 변경 사항을 반영할 수 있도록 `NodePublishVolume`을 주기적으로 호출해 달라고 요청하는 설정이다.
   a926ccbf771e0a40 ddf97b41f60b273a A23: 이 필드의 기본값은 false이다.
-- 484e8e590b988270 A3A22A3A6A26A3A6A43: '참고: 첫 NodePublishVolume 호출이 성공한 후의 NodePublishVolume 호출은 볼륨의 내용만 업데이트해야 한다.'
+- 484e8e590b988270 A3A22A3A6A26A3A6A43: '참고: 첫 NodePublishVolume 호출이 성공하고 나면, 이후의 호출에서는 볼륨의 내용만 업데이트해야 한다.'
   511d988b5deac238 b0418023b09a9789 A45: 실행 중인 컨테이너에는 새 마운트 지점이 보이지 않는다.
 io.k8s.api.storage.v1.CSIDriverSpec/seLinuxMount:
 - a79518ae44f2756b 2A4A18AAA33: CSI 드라이버가 "-o context" 마운트 옵션을 지원하는지 지정한다.
 - 93c0d8053ed4af04 A10AAA44AAA56: '"true"이면 CSI 드라이버는 자신이 제공하는 모든 볼륨을 서로 다른 `-o context` 옵션으로 따로 마운트할 수 있도록 보장해야 한다.'
   48beac2d75607d9f c3a4053ebdd932c8 A103: 볼륨을 블록 디바이스의 파일시스템이나 독립적인 공유 볼륨으로 제공하는 스토리지 백엔드가 대개 여기에 해당한다.
-  56b33ed36c8e78ec fa6b59e1289abb42 A17A3A4A3A45A3A4A3A14A22AAA11: 쿠버네티스는 SELinux 컨텍스트를 명시적으로 설정한 파드의 ReadWriteOncePod 볼륨을 마운트할 때 "-o context=xyz" 마운트 옵션으로 NodeStage / NodePublish를 호출한다.
+  56b33ed36c8e78ec fa6b59e1289abb42 A17A3A4A3A45A3A4A3A14A22AAA11: 파드에 SELinux 컨텍스트가 명시적으로 설정되어 있으면, 쿠버네티스는 그 파드의 ReadWriteOncePod 볼륨을 마운트할 때 "-o context=xyz" 마운트 옵션으로 NodeStage / NodePublish를 호출한다.
   4c9ffd36bc9b060f 6ebbc8ef5952253f A38A5A4: 앞으로 다른 볼륨 AccessModes에도 확대 적용될 수 있다.
   fef459e9eba07493 6bc2d69973d887fd A8A56AAA11: 어떤 경우에도 쿠버네티스는 볼륨이 단 하나의 SELinux 컨텍스트로만 마운트되도록 보장한다.
 - 1b96a26896b36af0 A8A27AAA27: '"false"이면 쿠버네티스는 드라이버에 특별한 SELinux 마운트 옵션을 전달하지 않는다.'
@@ -81,7 +81,7 @@ io.k8s.api.storage.v1.CSIDriverSpec/seLinuxMount:
 - ef5a39e8c6249616 A13: 기본값은 "false"이다.
 io.k8s.api.storage.v1.CSIDriverSpec/serviceAccountTokenInSecrets:
 - e57dfb482bf39508 7A6A4A1A18AAA61A13A3A6A5A18A5A11: CSI 드라이버가 서비스어카운트 토큰을 VolumeContext 필드 대신 NodePublishVolumeRequest의 Secrets 필드로 전달받도록 선택하는 설정이다.
-  c65940dced2d4254 a386b641cd582cae A2AAA31A96: CSI 명세에는 토큰 같은 민감한 정보 전용의 Secrets 필드가 있으며, 자격증명은 이 필드로 처리하는 것이 적절하다.
+  c65940dced2d4254 a386b641cd582cae A2AAA31A96: CSI 명세에는 토큰 같은 민감한 정보를 담는 전용 Secrets 필드가 있으며, 자격증명은 이 필드로 처리하는 것이 적절하다.
   2e2aa998da64e3be 2a344f935bb7ab82 A84: 이렇게 하면 민감한 토큰이 볼륨 컨텍스트에 포함되어 로그에 남던 보안 문제가 해소된다.
 - a4a509b26ec1faeb A40A42A12: '"true"이면 Kubelet은 토큰을 Secrets 필드에만 "csi.storage.k8s.io/serviceAccount.tokens" 키로 담아 전달한다.'
   8ae7ec0a83fb54ce 6d4ece3c2ea5049f A2AAA38A20A5A6: VolumeContext 대신 Secrets 필드에서 토큰을 읽도록 CSI 드라이버를 업데이트해야 한다.
@@ -91,23 +91,23 @@ io.k8s.api.storage.v1.CSIDriverSpec/serviceAccountTokenInSecrets:
   53e37fd9a36e3577 2b5da33ee05059f3 A2AAA16AAAA33A4A7: API 서버는 TokenRequests 없이 이 필드를 설정한 CSI드라이버 명세를 거부한다.
 - d94259d6c620208d A40A5A11: 설정하지 않으면 기본적으로 토큰을 VolumeContext 필드로 전달한다.
 io.k8s.api.storage.v1.CSIDriverSpec/storageCapacity:
-- a89965dee486b7dd 7A23AAA101AAAA6A48: true이면 파드 스케줄링 시 스토리지 용량을 고려하도록 CSI 볼륨 드라이버가 요청함을 나타내며, 이 용량은 배포된 드라이버가 용량 정보를 담은 CSI스토리지커패시티 오브젝트를 생성하여 보고한다.
+- a89965dee486b7dd 7A23AAA101AAAA6A48: true이면 파드를 스케줄링할 때 스토리지 용량을 고려해 달라는 CSI 볼륨 드라이버의 요청을 뜻하며, 배포된 드라이버는 CSI스토리지커패시티 오브젝트를 생성하여 용량 정보를 보고한다.
 - c904fb1a71f41b68 A50: 이 검사는 드라이버를 배포할 때 바로 활성화할 수 있다.
   c5fa1c732af82409 159b3fa0956ebb77 A103AAAA6A13: 그러면 지연 바인딩을 사용하는 새 볼륨의 프로비저닝은 배포된 드라이버가 적합한 CSI스토리지커패시티 오브젝트를 게시할 때까지 일시 정지된다.
 - 260b445b747d5f9f A126: 또는 이 필드를 설정하지 않거나 false로 둔 채 드라이버를 배포하고, 나중에 스토리지 용량 정보가 게시되면 값을 바꿀 수 있다.
 - 9fd64d669b1e033d A22A24: 쿠버네티스 1.22 이하 버전에서는 이 필드를 변경할 수 없었지만 이제는 변경할 수 있다.
 io.k8s.api.storage.v1.CSIDriverSpec/tokenRequests:
-- 3fc9d388211165c2 5A19AAA83: CSI 드라이버가 인증을 수행하는 데 볼륨 마운트 대상 파드의 서비스어카운트 토큰이 필요함을 나타낸다.
+- 3fc9d388211165c2 5A19AAA83: 볼륨을 마운트할 파드의 서비스어카운트 토큰이 CSI 드라이버의 인증 작업에 필요함을 나타낸다.
   f6975dd45d281837 bbd9eca2ea58ff98 A25A5A11AAAA3A6A10: Kubelet은 CSI NodePublishVolume 호출에서 토큰을 VolumeContext로 전달한다.
   a040a21e96427485 af0219f016b8bb93 A2AAA40A5A6: CSI 드라이버는 다음 VolumeContext를 파싱하고 검증해야 한다.
 - 78d5e0121d05ca32 A3A13A4A53: '참고: 각 TokenRequest의 오디언스는 서로 달라야 하며, 빈 문자열인 토큰은 최대 하나이다.'
-  ea926866cc543ae2 6900b979f5c49c80 A28A7A26A3A6A17: 만료 후에 새 토큰을 받으려면 RequiresRepublish를 사용하여 NodePublishVolume을 주기적으로 트리거할 수 있다.
+  ea926866cc543ae2 6900b979f5c49c80 A28A7A26A3A6A17: RequiresRepublish로 NodePublishVolume이 주기적으로 호출되게 하면 토큰이 만료된 후 새 토큰을 받을 수 있다.
 io.k8s.api.storage.v1.CSIDriverSpec/volumeLifecycleModes:
 - 4361b3c255413a50 6A8A32AAA20: 이 CSI 볼륨 드라이버가 지원하는 볼륨의 종류를 정의한다.
   778af00572d76511 f4f2a362fdfdaa62 A27A36AAA29A20AAAAA9: 목록이 비어 있으면 기본값은 "Persistent"이며, 이 모드는 CSI 명세에 정의된 사용 방식으로 쿠버네티스에서는 일반적인 PV/PVC 메커니즘으로 구현된다.
-- 76dcace4b0781709 A13A8: 다른 모드는 "Ephemeral"이다.
+- 76dcace4b0781709 A13A8: 또 다른 모드는 "Ephemeral"이다.
   4190a3bbe8cde81f 9c9aa7f0d21f19ed A52AAAA5A51: 이 모드에서는 볼륨이 CSIVolumeSource를 사용하여 파드 명세 안에 인라인으로 정의되며, 볼륨의 라이프사이클은 그 파드의 라이프사이클을 따른다.
-  79b470931ef07499 4259ecc2c4be246d A50A3A6A23: 이러한 볼륨에는 NodePublishVolume만 호출되므로 드라이버는 이 점을 알고 있어야 한다.
+  79b470931ef07499 4259ecc2c4be246d A50A3A6A23: 이러한 볼륨에는 NodePublishVolume만 호출되므로 드라이버는 이 점을 고려해야 한다.
 - 389b59755f26521d A100A70: 이 모드를 구현하는 자세한 방법은 https://kubernetes-csi.github.io/docs/ephemeral-local-volumes.html 문서를 참고한다. 드라이버는 이러한 모드 중 하나 이상을 지원할 수 있으며, 앞으로 모드가 더 추가될 수 있다.
 - 77b0c369667ea8f6 A14: 베타 필드이다.
   8405b9d09e2121f9 b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
@@ -133,15 +133,15 @@ io.k8s.api.storage.v1.CSINodeDriver/name:
 - 0f7a294041f5308d 26AAA28: 이 오브젝트가 가리키는 CSI 드라이버의 이름이다.
   a14e04b26364fa1b eaf45e634d8b74e4 A3AAAA26AAAA2A5A20: 반드시 해당 드라이버의 CSI GetPluginName() 호출이 반환하는 이름과 같아야 한다.
 io.k8s.api.storage.v1.CSINodeDriver/nodeID:
-- 218f105da8ff9c2d 4AA33: 드라이버 관점에서 본 노드의 ID이다.
-  13acd4112dfd3147 ba1dc7fdbc3bcb11 A15A81: 이 필드 덕분에 쿠버네티스는 노드 명명 체계가 같지 않은 스토리지 시스템과도 통신할 수 있다.
+- 218f105da8ff9c2d 4AA33: 드라이버가 인식하는 노드의 ID이다.
+  13acd4112dfd3147 ba1dc7fdbc3bcb11 A15A81: 쿠버네티스는 이 필드를 사용하여 노드 명명 체계가 같지 않은 스토리지 시스템과도 통신할 수 있다.
   54c0eb2c2aa2eeaa e797c5c0d34dfe8f A9A81A: 예를 들어 쿠버네티스가 "node1"이라고 부르는 노드를 스토리지 시스템은 "nodeA"라고 부를 수 있다.
   400c5325ed93c995 3ca84745f84ed438 A3A116AA40A13: '쿠버네티스는 특정 노드에 볼륨을 연결하라는 명령을 스토리지 시스템에 보낼 때, 이 필드를 사용하여 스토리지 시스템이 인식하는 ID(예: "node1" 대신 "nodeA")로 노드를 가리킬 수 있다.'
   e32e04a13067bb67 7d4dd646b1f8e531 A18: 이 필드는 필수이다.
 io.k8s.api.storage.v1.CSINodeDriver/topologyKeys:
 - 4ab5bc9e55d8d675 8A38: 드라이버가 지원하는 키의 목록이다.
   2388971de72faef0 3582275da2418c1a A110: '드라이버는 클러스터에서 초기화될 때 자신이 인식하는 토폴로지 키의 집합(예: "company.com/zone", "company.com/region")을 제공한다.'
-  e5cac032efff981b 84dc55c3c757df1a A74: 드라이버는 노드에서 초기화될 때 같은 토폴로지 키를 값과 함께 제공한다.
+  e5cac032efff981b 84dc55c3c757df1a A74: 노드에서 초기화될 때는 같은 토폴로지 키를 값과 함께 제공한다.
   116435019df1d204 2908b1c544b613ad A59: Kubelet은 이 토폴로지 키를 자신의 노드 오브젝트에 레이블로 노출한다.
   e18e96af79780dac d526d78fdd0aa058 A3A131: 쿠버네티스는 토폴로지 인식 프로비저닝을 수행할 때 이 목록을 사용하여, 노드 오브젝트에서 어떤 레이블을 가져와 드라이버에 다시 전달해야 하는지 판단할 수 있다.
   e2ea5ebceb7f48bf 95db56c38978cdd5 A54: 노드마다 서로 다른 토폴로지 키를 사용할 수 있다.
@@ -154,29 +154,29 @@ io.k8s.api.storage.v1.CSINodeSpec/drivers:
 io.k8s.api.storage.v1.CSINodeStatus:
 - e47ad5094f154858 AAAA3A56: 노드에 있는 스토리지의 헬스 및 상태 정보를 담는다.
 io.k8s.api.storage.v1.CSINodeStatus/storageHealth:
-- 15f3650eeb6a8b4d 7A36AAA26: 노드에 등록된 CSI 드라이버의 백엔드 헬스 보고를 담는다.
+- 15f3650eeb6a8b4d 7A36AAA26: 노드에 등록된 CSI 드라이버의 백엔드 헬스 보고 내용을 담는다.
 io.k8s.api.storage.v1.CSIStorageCapacity:
 - bf996c17568601c4 AAAA6A27AAAA2A11: CSI스토리지커패시티(CSIStorageCapacity)는 CSI GetCapacity를 한 번 호출한 결과를 저장한다.
-  ad1989dc70579475 89878efcdb1557e8 A8A6A65: 해당 스토리지클래스가 특정 토폴로지 세그먼트에서 사용할 수 있는 용량을 나타낸다.
+  ad1989dc70579475 89878efcdb1557e8 A8A6A65: 특정 토폴로지 세그먼트에서 사용할 수 있는 스토리지클래스별 용량을 나타낸다.
   aa9ef3c0c92b2f96 4c52facb178bea69 A48A9A6: 새 퍼시스턴트볼륨을 어디에 생성할지 결정할 때 사용할 수 있다.
 - a0ff656d8a61e5c6 A33: 예를 들어 다음과 같은 내용을 표현할 수 있다.
-- 43e0f4b94f3aa8d5 A6A15A1A41: '"topology.kubernetes.io/zone=us-east1"에서 스토리지클래스 "standard"에 사용 가능한 용량은 "1234 GiB"이다.'
-- 572fe92ef1eb7bc0 A6A15A1A39: '"kubernetes.io/hostname=knode-abc123"에서 스토리지클래스 "localssd"에 사용 가능한 용량은 "10 GiB"이다.'
+- 43e0f4b94f3aa8d5 A6A15A1A41: '"topology.kubernetes.io/zone=us-east1"에서 스토리지클래스 "standard"의 가용 용량은 "1234 GiB"이다.'
+- 572fe92ef1eb7bc0 A6A15A1A39: '"kubernetes.io/hostname=knode-abc123"에서 스토리지클래스 "localssd"의 가용 용량은 "10 GiB"이다.'
 - 85f513a1824d1790 A76: 다음 세 가지 경우는 모두 특정 조합에 사용할 수 있는 용량이 없음을 의미한다.
-- 96401c672d4c4276 53: 토폴로지와 스토리지클래스 이름이 적합한 오브젝트가 존재하지 않는다.
-- 5892af433555c8bb 39: 그러한 오브젝트가 존재하지만 용량이 설정되어 있지 않다.
-- 6b8b3e6de48873fe 38: 그러한 오브젝트가 존재하지만 용량이 0이다.
+- 96401c672d4c4276 53: 토폴로지와 스토리지클래스 이름이 맞는 오브젝트가 없다.
+- 5892af433555c8bb 39: 그러한 오브젝트가 있지만 용량이 설정되어 있지 않다.
+- 6b8b3e6de48873fe 38: 그러한 오브젝트가 있지만 용량이 0이다.
 - a05931bba07ddac9 A60: 어느 방식이 더 적합한지는 이러한 오브젝트를 만드는 쪽이 결정할 수 있다.
-- c907189db74a7e4a A37AAA41AAAA5A3A6A7: CSI 드라이버가 CSIDriverSpec.StorageCapacity로 용량 인식 스케줄링을 사용하도록 선택하면 kube-scheduler가 이러한 오브젝트를 사용한다.
+- c907189db74a7e4a A37AAA41AAAA5A3A6A7: CSI 드라이버가 CSIDriverSpec.StorageCapacity로 용량 인식 스케줄링을 활성화하면 kube-scheduler가 이러한 오브젝트를 사용한다.
   f45443eb813f334c 48a14cbf88eff87f A22A6A5A68: 스케줄러는 MaximumVolumeSize를 대기 중인 볼륨의 요청 크기와 비교하여 적합하지 않은 노드를 걸러 낸다.
   f719007ed0d7c4cf 37bad382db78c721 A1A6A5A55A7: MaximumVolumeSize가 설정되어 있지 않으면 대신 덜 정밀한 Capacity와 비교한다.
-  221f230031ab8d41 84097595d46d0555 A82: 그 값도 설정되어 있지 않으면 스케줄러는 용량이 부족하다고 가정하고 다른 노드를 시도한다.
+  221f230031ab8d41 84097595d46d0555 A82: 그 값도 설정되어 있지 않으면 스케줄러는 용량이 부족하다고 가정하고 다른 노드를 찾는다.
 io.k8s.api.storage.v1.CSIStorageCapacity/capacity:
-- 5b906465b554a2c1 31AAA11A2A7A11A2A7A57: 토폴로지와 파라미터가 앞의 필드와 일치하는 GetCapacityRequest를 받고 CSI 드라이버가 GetCapacityResponse로 보고한 값이다.
+- 5b906465b554a2c1 31AAA11A2A7A11A2A7A57: 앞의 필드와 일치하는 토폴로지와 파라미터로 GetCapacityRequest를 보냈을 때 CSI 드라이버가 GetCapacityResponse로 보고한 값이다.
 - 7bf72c08ba1c6c49 A21AAA13A69: 현재(CSI 명세 1.2) 이 값은 볼륨 프로비저닝에 사용할 수 있는 스토리지의 가용 용량(바이트)으로 정의된다.
   5c4b0190dddb521c efc6e998f017dba7 A44: 설정되어 있지 않으면 현재 이 정보를 알 수 없다는 뜻이다.
 io.k8s.api.storage.v1.CSIStorageCapacity/maximumVolumeSize:
-- 17bfc5e35de60bc7 7A5A26AAA11A2A7A11A2A7A57: 토폴로지와 파라미터가 앞의 필드와 일치하는 GetCapacityRequest를 받고 CSI 드라이버가 GetCapacityResponse로 보고한 값이다.
+- 17bfc5e35de60bc7 7A5A26AAA11A2A7A11A2A7A57: 앞의 필드와 일치하는 토폴로지와 파라미터로 GetCapacityRequest를 보냈을 때 CSI 드라이버가 GetCapacityResponse로 보고한 값이다.
 - bde7cf4b32a834dd A17AAA36A5A5A82A2A7A6: CSI 명세 1.4.0부터 이 값은 GetCapacityRequest와 같은 파라미터로 볼륨을 생성할 때 CreateVolumeRequest.capacity_range.required_bytes 필드에 지정할 수 있는 최대 크기로 정의된다.
   94dc47e721952062 c8fa9e9580518bb0 A25A9AAA2A7A11A21: 쿠버네티스 API에서 이에 대응하는 값은 볼륨 클레임의 ResourceRequirements.Requests이다.
 io.k8s.api.storage.v1.CSIStorageCapacity/metadata:
@@ -191,7 +191,7 @@ io.k8s.api.storage.v1.CSIStorageCapacity/nodeTopology:
   99b226ceb6b56015 b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.storage.v1.CSIStorageCapacity/storageClassName:
 - 1a79f35ad945639e 7A4A25A6A36: 보고된 용량이 적용되는 스토리지클래스의 이름이다.
-  62f73eb136554815 7c65cdd6daede134 A40A6A18AAA9: 스토리지클래스 오브젝트의 이름과 같은 요구 사항(비어 있지 않음, DNS 서브도메인)을 충족해야 한다.
+  62f73eb136554815 7c65cdd6daede134 A40A6A18AAA9: 스토리지클래스 오브젝트의 이름에 적용되는 요구 사항(비어 있지 않음, DNS 서브도메인)을 충족해야 한다.
   2a5c572976107678 28ff4a8f8189613c A28AAAA6A53: 그 오브젝트가 더 이상 존재하지 않으면 CSI스토리지커패시티 오브젝트는 쓸모가 없어지며, 생성한 쪽에서 제거해야 한다.
   74544837406dad1c b42f8eab4ad6d16b A19: 이 필드는 변경할 수 없다.
 io.k8s.api.storage.v1.CSIStorageCapacityList/items:
@@ -207,15 +207,15 @@ io.k8s.api.storage.v1.StorageClass/allowedTopologies:
   3b2e47b8b969d66d 7ed47e3e2dda8320 A6A7A7A40: TopologySelectorTerm 목록이 비어 있으면 토폴로지 제한이 없다.
   56c1a6c83c1d988f e22b21a55c6f4df4 A43A5A16: 이 필드는 VolumeScheduling 기능을 활성화한 서버에서만 적용된다.
 io.k8s.api.storage.v1.StorageClass/mountOptions:
-- 767372ffb0b861df 5A22A31A9A24: 이 스토리지클래스로 동적 프로비저닝되는 퍼시스턴트볼륨의 mountOptions를 제어한다.
+- 767372ffb0b861df 5A22A31A9A24: 이 스토리지클래스로 동적 프로비저닝되는 퍼시스턴트볼륨의 mountOptions를 지정한다.
   b2bf24bf1f34edfc f4a13b2103012a4a 8: '예: ["ro", "soft"].'
-  2c7a162bfe341b36 63b9b54508692f12 A21AA29: 옵션은 검증하지 않으며, 유효하지 않은 옵션이 있으면 PV 마운트가 실패할 뿐이다.
+  2c7a162bfe341b36 63b9b54508692f12 A21AA29: 옵션은 검증하지 않으며, 유효하지 않은 옵션이 있으면 PV 마운트가 실패한다.
 io.k8s.api.storage.v1.StorageClass/parameters:
 - 40c74b6333f59a65 86: 이 스토리지클래스의 볼륨을 생성할 프로비저너에 전달하는 파라미터이다.
 io.k8s.api.storage.v1.StorageClass/provisioner:
 - e64dcc84b99d773f 43: 프로비저너의 타입이다.
 io.k8s.api.storage.v1.StorageClass/reclaimPolicy:
-- 96a20d91ff7e72df 7A23A30A9A24: 이 스토리지클래스로 동적 프로비저닝되는 퍼시스턴트볼륨의 reclaimPolicy를 제어한다.
+- 96a20d91ff7e72df 7A23A30A9A24: 이 스토리지클래스로 동적 프로비저닝되는 퍼시스턴트볼륨의 reclaimPolicy를 지정한다.
   9b16c49c6392922d 2d28b9206c30e686 A9A5: 기본값은 Delete이다.
 io.k8s.api.storage.v1.StorageClass/volumeBindingMode:
 - 0ced2e5d26dddd48 6A6A15A9A5A32: 퍼시스턴트볼륨클레임을 프로비저닝하고 바인딩하는 방식이다.
@@ -235,12 +235,12 @@ io.k8s.api.storage.v1.StorageHealth/healthConditions:
 io.k8s.api.storage.v1.StorageHealth/name:
 - 3bf8169709aedece 9AAA18AAAA3A9: CSI 드라이버의 이름이며 CSINodeDriver.name과 일치한다.
 io.k8s.api.storage.v1.StorageHealthCondition:
-- 4ad92b15aeab1a8d A6A5A53AAA33: CSI 드라이버가 노드에서 자신의 스토리지 백엔드에 관해 보고한 비정상 헬스 컨디션을 나타낸다.
+- 4ad92b15aeab1a8d A6A5A53AAA33: 노드의 CSI 드라이버가 보고한 스토리지 백엔드의 비정상 헬스 컨디션을 나타낸다.
 io.k8s.api.storage.v1.StorageHealthCondition/accessMode:
 - 1b0f7e71f0bdb06f 6A26: 영향을 받는 접근 모드이다.
   3485c546b8f8a670 885919764d50ecc1 A32: nil이면 모든 접근 모드가 영향을 받는다는 뜻이다.
 io.k8s.api.storage.v1.StorageHealthCondition/lastTransitionTime:
-- 8f38539687932299 4A9A52: 이 컨디션이 현재 상태로 처음 나타난 시각이다.
+- 8f38539687932299 4A9A52: 이 컨디션이 처음으로 현재 상태가 된 시각이다.
 io.k8s.api.storage.v1.StorageHealthCondition/message:
 - 253e9ad03aef1f3f 34: 사람이 읽을 수 있는 설명이다.
   c09a680593904335 444ba526b18b9aed A43: 메시지의 최대 길이는 1024자이다.
@@ -262,10 +262,10 @@ io.k8s.api.storage.v1.TokenRequest/expirationSeconds:
 - 74a7101c33198b9f 10A41A4A6A3: '"TokenRequestSpec"에 지정할 토큰의 유효 기간이다.'
   f08ff931fce40227 a4fa4f1b0261b295 A25A9A8A4A6A3: 기본값은 "TokenRequestSpec"에 있는 "ExpirationSeconds"의 기본값과 같다.
 io.k8s.api.storage.v1.VolumeAttachment:
-- 4c596ff30a6e9152 A5A82: 볼륨어태치먼트(VolumeAttachment)는 지정된 볼륨을 지정된 노드에 연결하거나 그 노드에서 분리하려는 의도를 담는다.
+- 4c596ff30a6e9152 A5A82: 볼륨어태치먼트(VolumeAttachment)는 지정된 볼륨을 지정된 노드에 연결하거나 그 노드에서 분리하라는 요청을 나타낸다.
 - d8c8e73bebc19aec A5A32: 볼륨어태치먼트 오브젝트는 네임스페이스에 속하지 않는다.
 io.k8s.api.storage.v1.VolumeAttachment/spec:
-- 6aa6d1778add2001 65: 볼륨 연결/분리의 의도한 동작을 정의한 명세이다.
+- 6aa6d1778add2001 65: 의도한 볼륨 연결/분리 동작을 정의한 명세이다.
   2f93d267367e0773 6adba20c7d8a76e6 A13A15: 쿠버네티스 시스템이 채운다.
 io.k8s.api.storage.v1.VolumeAttachment/status:
 - 58d7f1dbf4e86ae6 27A5A16: 볼륨어태치먼트 요청의 상태이다.
@@ -293,16 +293,16 @@ io.k8s.api.storage.v1.VolumeAttachmentSpec/source:
 io.k8s.api.storage.v1.VolumeAttachmentStatus:
 - bdfa2a0671c2cda3 A5A9A19A5A16: 볼륨어태치먼트 요청의 상태이다.
 io.k8s.api.storage.v1.VolumeAttachmentStatus/attachError:
-- dc56d0de95a9bfe1 6A63: 연결 작업 중에 발생한 오류가 있는 경우 그중 마지막 오류이다.
+- dc56d0de95a9bfe1 6A63: 연결 작업 중에 오류가 발생했다면 마지막 오류를 담는다.
   285c08ddbd5288df eecb08d431b5a4cb A81: 이 필드는 연결 작업을 완료하는 엔티티, 즉 external-attacher만 설정해야 한다.
 io.k8s.api.storage.v1.VolumeAttachmentStatus/attached:
-- 45223861ba19f775 48: 볼륨이 성공적으로 연결되었음을 나타낸다.
+- 45223861ba19f775 48: 볼륨이 성공적으로 연결되었는지를 나타낸다.
   390ddd76da25fa7f eecb08d431b5a4cb A81: 이 필드는 연결 작업을 완료하는 엔티티, 즉 external-attacher만 설정해야 한다.
 io.k8s.api.storage.v1.VolumeAttachmentStatus/attachmentMetadata:
 - a15473f5d8f37434 10A114A3A2A7A9: 연결에 성공하면, 연결 작업이 반환한 정보 중 이후의 WaitForAttach 또는 Mount 호출에 전달해야 하는 내용이 모두 여기에 채워진다.
   14fd4bcd6a674173 eecb08d431b5a4cb A81: 이 필드는 연결 작업을 완료하는 엔티티, 즉 external-attacher만 설정해야 한다.
 io.k8s.api.storage.v1.VolumeAttachmentStatus/detachError:
-- 3f82dfb097e9c885 6A63: 분리 작업 중에 발생한 오류가 있는 경우 그중 마지막 오류이다.
+- 3f82dfb097e9c885 6A63: 분리 작업 중에 오류가 발생했다면 마지막 오류를 담는다.
   c85a0efec590c9b2 a82d7a1d21531dbf A81: 이 필드는 분리 작업을 완료하는 엔티티, 즉 external-attacher만 설정해야 한다.
 io.k8s.api.storage.v1.VolumeAttributesClass:
 - 87d76540801c9a01 A5A9A65AAA6: VolumeAttributesClass는 CSI 드라이버가 정의한 변경 가능 볼륨 속성의 명세이다.
@@ -313,10 +313,10 @@ io.k8s.api.storage.v1.VolumeAttributesClass/driverName:
 io.k8s.api.storage.v1.VolumeAttributesClass/parameters:
 - 4f4f044a1f09e4d5 42AAA6: CSI 드라이버가 정의한 볼륨 속성을 담는다.
   c2d94ded4f29edd5 e10fe308f5d07866 A24A34AAA6: 쿠버네티스는 이 값을 해석하지 않고 CSI 드라이버에 그대로 전달한다.
-  0e9e9265b2d6a640 8476bb4980ec7e88 A118: 기반 스토리지 공급자는 기존 볼륨의 이러한 속성을 변경할 수 있도록 지원하지만, parameters 필드 자체는 변경할 수 없다.
+  0e9e9265b2d6a640 8476bb4980ec7e88 A118: 기반 스토리지 공급자는 기존 볼륨의 속성 변경을 지원하지만, parameters 필드 자체는 변경할 수 없다.
   aef907d1e1b21752 31444deb86e2fae2 A24A5A9A42A9A5A36A5A9A4: 볼륨을 업데이트하려면 새 파라미터로 VolumeAttributesClass를 새로 생성하고, 이를 참조하도록 퍼시스턴트볼륨클레임을 업데이트해야 한다.
 - c9fd9424703b42fc A54: 이 필드는 필수이며 키/값 쌍을 하나 이상 담아야 한다.
-  95deaae1a50a4f87 3861676b28195da4 A76A: 키는 비어 있을 수 없고, 파라미터는 최대 512개이며 누적 크기는 최대 256K이다.
+  95deaae1a50a4f87 3861676b28195da4 A76A: 키는 비어 있을 수 없고, 파라미터는 최대 512개이며 전체 크기는 최대 256K이다.
   846e9e53259e1273 99af03ee12086c67 A4AAA39A9A5A17A25A5A10: CSI 드라이버가 유효하지 않은 파라미터를 거부하면 대상 퍼시스턴트볼륨클레임의 modifyVolumeStatus 필드가 "Infeasible" 상태로 설정된다.
 io.k8s.api.storage.v1.VolumeError:
 - 6138b86377ad2d55 A5A52: 볼륨 작업 중에 발생한 오류를 담는다.
@@ -333,7 +333,7 @@ io.k8s.api.storage.v1.VolumeError/time:
 io.k8s.api.storage.v1.VolumeNodeResources:
 - fa1eab5532b8d64a A5A3A52: 볼륨 스케줄링에 적용되는 리소스 한도의 집합이다.
 io.k8s.api.storage.v1.VolumeNodeResources/count:
-- adef366c25d02e3d 57AAA26: CSI 드라이버가 관리하는 고유 볼륨을 한 노드에서 최대 몇 개까지 사용할 수 있는지 나타낸다.
+- adef366c25d02e3d 57AAA26: CSI 드라이버가 관리하는 볼륨을 한 노드에서 최대 몇 개까지(중복 제외) 사용할 수 있는지 나타낸다.
   5d3bde7ba4fd13e7 6d57a45ef3db4d7d A73: 노드에 연결되고 마운트까지 된 볼륨은 두 번이 아니라 한 번 사용한 것으로 센다.
-  27fdea043b7735f6 19f05feb55bc0b56 A75: 같은 노드의 여러 파드가 하나의 고유 볼륨을 공유할 때도 마찬가지이다.
+  27fdea043b7735f6 19f05feb55bc0b56 A75: 같은 노드의 여러 파드가 볼륨 하나를 공유할 때도 마찬가지이다.
   d5f0f5a3b3813cb0 fbfd25890860f384 A76: 이 필드를 지정하지 않으면 이 노드가 지원하는 볼륨 수에 제한이 없다.

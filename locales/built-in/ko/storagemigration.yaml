@@ -33,4 +33,4 @@ io.k8s.api.storagemigration.v1beta1.StorageVersionMigrationStatus/conditions:
 - 51e22b7f0f7f68fe A56: 마이그레이션의 현재 상태를 가장 최근에 관측한 결과이다.
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigrationStatus/resourceVersion:
 - 6135afd554ea1366 A7A22AA30: 마이그레이션을 수행하기 위해 GC 캐시와 비교할 ResourceVersion이다.
-  5d4ccc702e786d7f 26fd5efa1fca066b A102A6A6A16: kube-controller-manager가 이 스토리지버전마이그레이션 리소스를 처음 관측했을 당시 해당 그룹, 버전, 리소스의 리소스 버전이다.
+  5d4ccc702e786d7f 26fd5efa1fca066b A102A6A6A16: kube-controller-manager가 이 스토리지버전마이그레이션 리소스를 처음 관측했을 때 대상(그룹, 버전, 리소스)의 리소스 버전이다.

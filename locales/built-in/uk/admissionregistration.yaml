@@ -8,11 +8,11 @@ io.k8s.api.admissionregistration.v1.ApplyConfiguration/expression:
 - b700540cf8190a57 A31AAA25: Конфігурації для операції apply оголошують у CEL через ініціалізацію обʼєктів.
   fafe31df22417880 ab5cd3679dc2787e A13AAA54: 'Наприклад, цей вираз CEL повертає конфігурацію, яка задає одне поле:'
 - ed2bdc9aa31ae6e7 A129: Конфігурації для операції apply не можуть змінювати атомарні структури, мапи або масиви через ризик випадково видалити значення, яких немає в такій конфігурації.
-- 77696db16d9f0ebe AAA70: 'У виразах CEL доступні типи обʼєктів, потрібні, щоб створювати конфігурації для операції apply:'
+- 77696db16d9f0ebe AAA70: 'У виразах CEL доступні типи обʼєктів, потрібні для створення конфігурацій операції apply:'
 - c1ce9e65d1220d84 A5AAA23: '''Object'' — тип CEL для обʼєкта ресурсу.'
 - 50244d00cca9a054 A10A3AAA23A9: '''Object.<fieldName>'' — тип CEL для поля обʼєкта (наприклад, ''Object.spec'')'
 - 37ebf6b9bb80c028 A10A8A8A3AAAA23A19: '''Object.<fieldName1>.<fieldName2>...<fieldNameN>` — тип CEL для вкладеного поля (наприклад, ''Object.spec.containers'')'
-- 9980c8cdf40a5781 AAA39AAA20AAA41: 'У виразах CEL доступні змінні з вмістом запиту API, а також деякі інші корисні змінні:'
+- 9980c8cdf40a5781 AAA39AAA20AAA41: 'У виразах CEL доступні змінні CEL із вмістом запиту API, а також деякі інші корисні змінні:'
 - f717e433db917871 6A30: '''object'' — обʼєкт із вхідного запиту.'
   4ff126619c1a0cf0 cbb6053d6ba615db A16AAAAAA8: Для запитів DELETE значення дорівнює null.
 - 7d39b57f6f2761f5 3A5A16: '''oldObject'' — наявний обʼєкт.'
@@ -25,7 +25,7 @@ io.k8s.api.admissionregistration.v1.ApplyConfiguration/expression:
 - 7b9cba180407b65f 9A59: '''variables'' — мапа змінних, що використовуються у складі виразів, у якій ключ — імʼя змінної, а значення обчислюється лише за потреби.'
   6644c39f664cd693 cbd55b5d22a3d8fe A53: Наприклад, до змінної з іменем 'foo' можна звернутися як до 'variables.foo'.
 - 20e7f199d01ae763 10AAAAA9: '''authorizer'' — авторизатор CEL.'
-  a10f45e1e2f23ab2 260680ff3ab8766c A83: Дає змогу перевіряти повноваження субʼєкта запиту (користувача або службового облікового запису).
+  a10f45e1e2f23ab2 260680ff3ab8766c A83: Дає змогу перевіряти, чи авторизовано субʼєкта запиту (користувача або службовий обліковий запис).
   f8596ce890e9fd53 339e33ca64510df5 A41A4: Див. https://pkg.go.dev/k8s.io/apiserver/pkg/cel/library#Authz
 - 49186064a40916d4 17A7AAAAA7A67: '''authorizer.requestResource'' — обʼєкт CEL ResourceCheck, створений на основі ''authorizer'' і налаштований на ресурс запиту.'
 - b6eea3fff19e56c7 A5A41A44: '`apiVersion`, `kind`, `metadata.name` і `metadata.generateName` завжди доступні на верхньому рівні обʼєкта.'
@@ -37,9 +37,9 @@ io.k8s.api.admissionregistration.v1.AuditAnnotation:
 io.k8s.api.admissionregistration.v1.AuditAnnotation/key:
 - 00c58949f8d7d27d 33: Ключ анотації аудиту.
   bb2521994d864d7f 790c9f6f6a0999a8 A24A9A8A17: Ключі анотацій аудиту в обʼєкті ValidatingAdmissionPolicy мають бути унікальними.
-  db11645b3b80bd53 704d3c0d0b74cf0c A25AA2AA25: Ключ має бути кваліфікованим іменем ([A-Za-z0-9][-A-Za-z0-9_.]*) завдовжки не більше ніж 63 байти.
-- 453db337f21c4d1e A39A9A8A36A9A8A12: 'З цього ключа та імені ресурсу ValidatingAdmissionPolicy утворюється ключ анотації аудиту: "{ValidatingAdmissionPolicy name}/{key}".'
-- 3dc92a215d2ed8d8 A48A9A8A64: Якщо вебхук допуску використовує те саме імʼя ресурсу, що й цей обʼєкт ValidatingAdmissionPolicy, і той самий ключ анотації аудиту, ключі анотацій збігатимуться.
+  db11645b3b80bd53 704d3c0d0b74cf0c A25AA2AA25: Ключ має бути кваліфікованим імʼям ([A-Za-z0-9][-A-Za-z0-9_.]*) завдовжки не більше ніж 63 байти.
+- 453db337f21c4d1e A39A9A8A36A9A8A12: 'З цього ключа та імені ресурсу ValidatingAdmissionPolicy утворюється повний ключ анотації аудиту: "{ValidatingAdmissionPolicy name}/{key}".'
+- 3dc92a215d2ed8d8 A48A9A8A64: Якщо вебхук допуску має те саме імʼя ресурсу, що й цей обʼєкт ValidatingAdmissionPolicy, і той самий ключ анотації аудиту, повні ключі анотацій збігатимуться.
   4ece66d05338543e 282af0e1ca750739 A129: У такому разі до події аудиту потрапить перша анотація, записана з цим ключем, а всі наступні анотації з тим самим ключем буде відкинуто.
 io.k8s.api.admissionregistration.v1.AuditAnnotation/valueExpression:
 - 363cc38b478423fe 5A50AAA31: Вираз, що обчислюється засобами CEL і дає значення анотації аудиту.
@@ -58,9 +58,9 @@ io.k8s.api.admissionregistration.v1.ExpressionWarning/fieldRef:
 - cfb15231686d047a A39: Шлях до поля, яке посилається на вираз.
   481f049a3269a015 90268150e0a7aebd A90: Наприклад, посилання на вираз першого елемента validations — це "spec.validations[0].expression"
 io.k8s.api.admissionregistration.v1.ExpressionWarning/warning:
-- 6e15dda19b3c7f6a 70: Відомості про перевірку типів у зрозумілій людині формі.
+- 6e15dda19b3c7f6a 70: Відомості про перевірку типів у формі, зрозумілій людині.
   8aa12d375fba1caa 9a06bc3eac7f232a A109: У кожному рядку попередження вказано тип, для якого перевірявся вираз, а за ним — помилку перевірки типів, яку повернув компілятор.
-- 62c1e8e53726fcf4 A54: Відомості про перевірку типів у зрозумілій людині формі.
+- 62c1e8e53726fcf4 A54: Відомості про перевірку типів у формі, зрозумілій людині.
   1819899de9f74f66 9a06bc3eac7f232a A109: У кожному рядку попередження вказано тип, для якого перевірявся вираз, а за ним — помилку перевірки типів, яку повернув компілятор.
 io.k8s.api.admissionregistration.v1.JSONPatch:
 - c51f11059f3d95be AAAAA12AAAAA4: Визначає патч JSON.
@@ -85,7 +85,7 @@ io.k8s.api.admissionregistration.v1.JSONPatch/expression:
 io.k8s.api.admissionregistration.v1.MatchCondition:
 - c4f67785f4d0be42 A4A77: Умова, яка має виконуватися, щоб запит було надіслано вебхуку.
 io.k8s.api.admissionregistration.v1.MatchResources:
-- 2a5dde1e6e0aa2a7 A4A99: Визначає, чи запускати політику контролю допуску для обʼєкта, залежно від того, чи задовольняє він критерії відповідності.
+- 2a5dde1e6e0aa2a7 A4A99: Визначає за критеріями відповідності, чи запускати для обʼєкта політику контролю допуску.
   f1a95b21f63314ea 146beb0a9d93e307 A78: Правила виключення мають перевагу над правилами включення (якщо ресурс відповідає і тим, і тим, його буде виключено).
 io.k8s.api.admissionregistration.v1.MatchResources/excludeResourceRules:
 - 778a21c7e2392532 7A7A57A9A8A23: Описує, які операції з якими ресурсами й підресурсами ValidatingAdmissionPolicy не має розглядати.
@@ -100,13 +100,13 @@ io.k8s.api.admissionregistration.v1.MatchResources/matchPolicy:
 io.k8s.api.admissionregistration.v1.MatchResources/namespaceSelector:
 - 00c5b30125248f22 9A118: Визначає, чи запускати політику контролю допуску для обʼєкта, залежно від того, чи відповідає селектору простір імен цього обʼєкта.
   3703dcf44f86bdb2 e9555416eef28741 A72: Якщо сам обʼєкт є простором імен, відповідність перевіряється за object.metadata.labels.
-  e1c39fe96914203f 30555a1dee588540 A61: Для інших ресурсів рівня кластера політика ніколи не пропускається.
+  e1c39fe96914203f 30555a1dee588540 A61: Інші ресурси рівня кластера ніколи не оминають політику.
 - 221d0bad1bbc0141 A134: 'Якщо ж потрібно запускати політику лише для обʼєктів, простір імен яких має мітку "environment" зі значенням "prod" або "staging", задайте селектор так:'
 io.k8s.api.admissionregistration.v1.MatchResources/objectSelector:
 - fa397fd7503b695a 6A74: Визначає, чи запускати перевірку, залежно від того, чи має обʼєкт відповідні мітки.
   516ba478be8a2bc4 8d7eda8738aaffdd 6A35A11A92: Селектор objectSelector перевіряється і для oldObject, і для newObject, які було б надіслано на перевірку CEL, і спрацьовує, якщо йому відповідає хоча б один із цих обʼєктів.
   1b433b9d59f81ec7 3e98a06505118676 A13A27A57A9A10A2A4A34: Обʼєкт null (oldObject у разі створення або newObject у разі видалення) чи обʼєкт, який не може мати міток (як-от DeploymentRollback або PodProxyOptions), селектору не відповідає.
-  696f882b6e02cf98 b8cf4db630e2e21f A101: Використовуйте селектор обʼєктів, лише якщо застосування вебхука добровільне, оскільки кінцеві користувачі можуть оминути вебхук допуску, задавши мітки.
+  696f882b6e02cf98 b8cf4db630e2e21f A101: Використовуйте селектор обʼєктів, лише якщо вебхук застосовується за бажанням користувача, оскільки кінцеві користувачі можуть оминути вебхук допуску, задавши мітки.
   dee52f4844205cc2 45bdcbd47c1aa58b A16A4A29: Стандартно — порожній LabelSelector, який охоплює все.
 io.k8s.api.admissionregistration.v1.MatchResources/resourceRules:
 - e07c7b0938ec8ca9 8A57A9A8A12: Описує, на які операції з якими ресурсами й підресурсами поширюється ValidatingAdmissionPolicy.
@@ -124,14 +124,8 @@ io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicyBinding:
 io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicyBindingSpec:
 - 130e408a8828fddb A7A8A5A6A31A7A8A5A6: Специфікація обʼєкта MutatingAdmissionPolicyBinding.
 io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicyBindingSpec/matchResources:
-- 4e079c1eeb96ba28 5A62: Обмежує коло ресурсів, які ця привʼязка охоплює й може змінювати.
-  772dfaa409ba74b8 50addfb55740b30c A14A61A18A38: Зауважте, що ресурс, який відповідає matchResources, можна змінити, лише якщо він відповідає також matchConstraints і matchConditions політики.
-  0a4f1a25f43f4354 7b9a4a6e8fdc99f3 A8A71A18A43: 'Якщо matchResources не задано, добір ресурсів додатково не обмежується: для мутації достатньо, щоб ресурс відповідав matchConstraints і matchConditions політики.'
-  d534442c599684a2 e699d9fd160dee17 A16A16A50: Крім того, правила matchResources.resourceRules необовʼязкові й не обмежують добору, якщо їх не задано.
-  2440fa73cbea23c2 3f9d419d7932eedd A24A7A8A10A23A15: Зауважте, що цим поле відрізняється від matchConstraints у MutatingAdmissionPolicy, де правила resourceRules обовʼязкові.
-  394818ae0b968fa1 5d4c888409216e62 A2AAAAAAAAAAAA3AAAAAAA20: Дозволено операції CREATE, UPDATE і CONNECT.
-  d9c1c4debcce840c 0199a98e13cb8d4d A2AAAAAA24: Вказувати операцію DELETE не можна.
-  4d966348ce5aa3b0 096f046f938c880c 7AAAAAAAAAAAA3AAAAAAA: '''*'' охоплює CREATE, UPDATE і CONNECT.'
+- ? 4d966348ce5aa3b0 5A62A14A61A18A38A8A71A18A43A16A16A50A24A7A8A10A23A15A2AAAAAAAAAAAA3AAAAAAA20A2AAAAAA31AAAAAAAAAAAA3AAAAAAA
+  : 'Обмежує коло ресурсів, які ця привʼязка охоплює й може змінювати. Зауважте, що ресурс, який відповідає matchResources, можна змінити, лише якщо він відповідає також matchConstraints і matchConditions політики. Якщо matchResources не задано, добір ресурсів додатково не обмежується: для мутації достатньо, щоб ресурс відповідав matchConstraints і matchConditions політики. Крім того, правила matchResources.resourceRules необовʼязкові й не обмежують добору, якщо їх не задано. Зауважте: цим matchResources відрізняється від matchConstraints у MutatingAdmissionPolicy, де правила resourceRules обовʼязкові. Дозволено операції CREATE, UPDATE і CONNECT. Вказувати операцію DELETE не можна. ''*'' охоплює CREATE, UPDATE і CONNECT.'
 io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicyBindingSpec/paramRef:
 - f67bc7e124f6b32c 5A71: Ресурс параметрів, за допомогою якого налаштовують політику контролю допуску.
   4aa9b1bbdcae3489 e09300f5bf173f7a A47A4A13A7A8A5: Це поле має вказувати на ресурс типу, зазначеного в spec.ParamKind привʼязаної політики MutatingAdmissionPolicy.
@@ -190,7 +184,7 @@ io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicySpec/reinvocationPoli
 - 4b56911bbf58cb43 A1A5A192: 'IfNeeded: у межах одного запиту на допуск ці мутації можуть викликатися кілька разів для кожної привʼязки, причому їхній порядок відносно інших втулків допуску, вебхуків допуску, привʼязок цієї політики та політик допуску не гарантується.'
   37f6b86a09565f6d d27e0752531a547e A78: Мутацію буде викликано повторно, лише якщо після її виклику обʼєкт зазнав подальших мутацій.
   a643aa8d75f14a0b d0a3630555bbec7f A7: Обовʼязкове поле.
-- b07c8130fbe24b49 173: вказує, що в межах процедури допуску мутацію може бути викликано ще принаймні один раз, якщо після її першого виклику обʼєкт буде змінено в інших втулках допуску.
+- b07c8130fbe24b49 173: вказує, що в межах процедури допуску мутацію може бути викликано ще принаймні один раз, якщо після її першого виклику інші втулки допуску змінять обʼєкт.
 - 8b93e427307cc525 79: вказує, що мутацію не можна викликати більше ніж один раз у межах однієї процедури допуску.
 io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicySpec/variables:
 - 6dbb459bdd124422 82: Визначення змінних, які можна використовувати у складі інших виразів.
@@ -209,7 +203,7 @@ io.k8s.api.admissionregistration.v1.MutatingWebhook/clientConfig:
 - e94203bbb6eaae3b 6A39: Визначає, як взаємодіяти з хуком.
   d783e3653358002b d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.admissionregistration.v1.MutatingWebhook/failurePolicy:
-- aee7de02fc0a4366 7A83A7A3: 'Визначає, як обробляти нерозпізнані помилки, які повертає точка доступу вебхука; дозволені значення: Ignore або Fail.'
+- aee7de02fc0a4366 7A83A7A3: 'Визначає, як обробляти нерозпізнані помилки, отримані від точки доступу вебхука допуску; дозволені значення: Ignore або Fail.'
   2dd4209a5c4c60b8 e75119005826fc14 A9A3: Стандартно — Fail.
 io.k8s.api.admissionregistration.v1.MutatingWebhook/matchConditions:
 - 158251cf748288d4 5A73: Список умов, які мають виконуватися, щоб запит було надіслано цьому вебхуку.
@@ -237,7 +231,7 @@ io.k8s.api.admissionregistration.v1.MutatingWebhook/name:
   7adade41e1f2ffcf 7edc27fd37d27016 A128: Імʼя має бути повним (fully qualified), наприклад imagepolicy.kubernetes.io, де "imagepolicy" — імʼя вебхука, а kubernetes.io — назва організації.
   6be81d3df9329b48 d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.admissionregistration.v1.MutatingWebhook/namespaceSelector:
-- 8aecc8f089f1b5a7 9A103: Вебхук запускається лише для обʼєктів, простір імен яких відповідає цьому селектору.
+- 8aecc8f089f1b5a7 9A103: 'Визначає, чи запускати вебхук для обʼєкта: простір імен обʼєкта має відповідати цьому селектору.'
   f46412e4f5aea2cd e9555416eef28741 A72: Якщо сам обʼєкт є простором імен, відповідність перевіряється за object.metadata.labels.
   670391f143c5b2a7 041df5637969d203 A62: Для інших ресурсів рівня кластера вебхук ніколи не пропускається.
 - 5b765b830d5e054e A111: 'Наприклад, щоб запускати вебхук для всіх обʼєктів, простір імен яких не має мітки "runlevel" зі значенням "0" або "1", задайте селектор так:'
@@ -245,16 +239,16 @@ io.k8s.api.admissionregistration.v1.MutatingWebhook/namespaceSelector:
 - 7ef2e3979892b5d1 A94: 'Інші приклади селекторів міток: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/.'
 - 45bdcbd47c1aa58b A16A4A29: Стандартно — порожній LabelSelector, який охоплює все.
 io.k8s.api.admissionregistration.v1.MutatingWebhook/objectSelector:
-- f660a744aebd3ebf 6A71: Визначає, чи запускати вебхук, залежно від того, чи має обʼєкт відповідні мітки.
-  dbe9152ec888779b 2687cb408aa44c5f 6A35A11A86: Селектор objectSelector перевіряється і для oldObject, і для newObject, призначених для надсилання вебхуку, і спрацьовує, якщо йому відповідає хоча б один із них.
+- f660a744aebd3ebf 6A71: Визначає за мітками обʼєкта, чи запускати вебхук.
+  dbe9152ec888779b 2687cb408aa44c5f 6A35A11A86: Селектор objectSelector застосовується до обох обʼєктів, які отримав би вебхук (oldObject і newObject), і спрацьовує, якщо йому відповідає хоча б один із них.
   78615064029282de 3e98a06505118676 A13A27A57A9A10A2A4A34: Обʼєкт null (oldObject у разі створення або newObject у разі видалення) чи обʼєкт, який не може мати міток (як-от DeploymentRollback або PodProxyOptions), селектору не відповідає.
-  49ef15c767f63405 b8cf4db630e2e21f A101: Використовуйте селектор обʼєктів, лише якщо застосування вебхука добровільне, оскільки кінцеві користувачі можуть оминути вебхук допуску, задавши мітки.
+  49ef15c767f63405 b8cf4db630e2e21f A101: Використовуйте селектор обʼєктів, лише якщо вебхук застосовується за бажанням користувача, оскільки кінцеві користувачі можуть оминути вебхук допуску, задавши мітки.
   8f7a4ae3ffb75220 45bdcbd47c1aa58b A16A4A29: Стандартно — порожній LabelSelector, який охоплює все.
 io.k8s.api.admissionregistration.v1.MutatingWebhook/reinvocationPolicy:
 - 97c12e317aabb5d5 12A93: Вказує, чи слід викликати цей вебхук кілька разів у межах однієї процедури допуску.
   d83b498b24efe7e4 5bfe4723cccfbb92 A15A7A1A5: 'Дозволені значення: "Never" і "IfNeeded".'
 - e89bd7ad25df396a A69: 'Never: вебхук не викликатиметься більше ніж один раз у межах однієї процедури допуску.'
-- 6a71eea098061898 A1A164: 'IfNeeded: у межах процедури допуску вебхук буде викликано ще принаймні один раз, якщо після його першого виклику інші втулки допуску змінять обʼєкт, що проходить допуск.'
+- 6a71eea098061898 A1A164: 'IfNeeded: у межах процедури допуску вебхук буде викликано ще принаймні один раз, якщо після його першого виклику інші втулки допуску змінять обʼєкт.'
   9cbc477a9e613829 ea15462c3eb1576f A86: Вебхуки, для яких вказано цей варіант, *повинні* бути ідемпотентними, тобто здатними обробляти обʼєкти, які вони вже допустили раніше.
   fd4ac85c653156ad edb465624291e405 A3: 'Примітка:'
 - de604c8056bf50b4 61: не гарантується, що додатковий виклик буде рівно один.
@@ -270,9 +264,9 @@ io.k8s.api.admissionregistration.v1.MutatingWebhook/sideEffects:
 - 76c04eaa599d608b 4A44: Вказує, чи має цей вебхук побічні ефекти.
   b853195da8885659 af860a9e9f4099da A18A3A3A1A2A39A5A6: 'Допустимі значення: None, NoneOnDryRun (для вебхуків, створених через v1beta1, можна також вказати Some або Unknown).'
   f82fd00303a2987c 26e2dd09ccfe4594 A22AAAA128: Вебхуки з побічними ефектами ПОВИННІ мати механізм узгодження, оскільки запит може бути відхилено на одному з наступних кроків ланцюжка допуску, і тоді побічні ефекти доведеться скасувати.
-  29d69ee4871ee082 4e7b77e30e75311e A17A56A6A8A3: Запити з атрибутом dryRun буде автоматично відхилено, якщо вони відповідають вебхуку з sideEffects == Unknown або Some.
+  29d69ee4871ee082 4e7b77e30e75311e A17A56A6A8A3: Запити з атрибутом dryRun буде автоматично відхилено, якщо на них поширюється вебхук із sideEffects == Unknown або Some.
 - e9441217d902d2f7 47: означає, що виклик вебхука не матиме побічних ефектів.
-- 29e42556fe4e4281 132: означає, що виклик вебхука може мати побічні ефекти, але для запитів з атрибутом пробного запуску ці ефекти буде вимкнено.
+- 29e42556fe4e4281 132: означає, що виклик вебхука може мати побічні ефекти, але для запитів з атрибутом пробного запуску їх буде заблоковано.
 - d9e2bb2c2c9d388e 53: означає, що виклик вебхука може мати побічні ефекти.
   b1b8fd99a8629134 73b80989ab08e1a9 A86: Якщо запит з атрибутом пробного запуску мав би спричинити виклик цього вебхука, такий запит завершиться помилкою.
 - 0b2c6fb98a5c0460 67: означає, що про побічні ефекти виклику вебхука нічого не відомо.
@@ -314,7 +308,7 @@ io.k8s.api.admissionregistration.v1.NamedRuleWithOperations/apiVersions:
   b390a8cbbe987c52 617b2a42a6124577 A38: Якщо вказано '*', список має містити лише один елемент.
   589786f77ed9cb95 d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.admissionregistration.v1.NamedRuleWithOperations/operations:
-- 09123e346b1d3b1f 51AAAAAAAAAAAAAAAAAAAAAAAAA68: 'Операції, на які реагує хук допуску: CREATE, UPDATE, DELETE, CONNECT або * для всіх цих операцій і будь-яких операцій допуску, які буде додано в майбутньому.'
+- 09123e346b1d3b1f 51AAAAAAAAAAAAAAAAAAAAAAAAA68: 'Операції, на які реагує хук допуску: CREATE, UPDATE, DELETE, CONNECT або * (усі ці операції, а також будь-які операції допуску, що зʼявляться в майбутньому).'
   eb37c1185d6cb08b 617b2a42a6124577 A38: Якщо вказано '*', список має містити лише один елемент.
   ae9a6339689a7457 d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.admissionregistration.v1.NamedRuleWithOperations/resourceNames:
@@ -329,17 +323,17 @@ io.k8s.api.admissionregistration.v1.NamedRuleWithOperations/resources:
   b027dc6de6adc024 7d2cc0b5f49f0429 30: '''*/scale'' означає всі підресурси scale.'
   91aed0acbb0ec033 177377de33a1dd26 37: '''*/*'' означає всі ресурси та їхні підресурси.'
 - 7c27f9054e7f6164 A79: Якщо є символ підстановки, правило перевірки гарантує, що ресурси не перетинаються.
-- df1fe9b00fc8b954 A57: Залежно від обʼєкта, що містить це поле, підресурси можуть бути не дозволені.
+- df1fe9b00fc8b954 A57: У деяких обʼєктах, що містять це поле, підресурси можуть бути заборонені.
   73649c81fdb785cd d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.admissionregistration.v1.NamedRuleWithOperations/scope:
-- 1170cb47c084968b 32A13A6A12A58A8AAA23A94A45A8: 'Область дії цього правила. Допустимі значення: "Cluster", "Namespaced" і "*". "Cluster" означає, що цьому правилу відповідатимуть лише ресурси рівня кластера. Обʼєкти API Namespace є обʼєктами рівня кластера. "Namespaced" означає, що цьому правилу відповідатимуть лише ресурси в просторі імен. "*" означає, що обмежень щодо області дії немає. Підресурси мають ту саму область дії, що й батьківський ресурс. Стандартно — "*".'
+- 1170cb47c084968b 32A13A6A12A58A8AAA23A94A45A8: 'Область дії цього правила. Допустимі значення: "Cluster", "Namespaced" і "*". "Cluster" означає, що цьому правилу відповідатимуть лише ресурси рівня кластера. Обʼєкти API Namespace належать до рівня кластера. "Namespaced" означає, що цьому правилу відповідатимуть лише ресурси рівня простору імен. "*" означає, що обмежень щодо області дії немає. Підресурси мають ту саму область дії, що й батьківський ресурс. Стандартно — "*".'
 - 285c0ae066ee678b 29: означає, що охоплено всі області дії.
 - 57d4740196dc58bf 45: означає, що область дії обмежено обʼєктами рівня кластера.
-  bfb742e3ad1fcef8 7ca5dd8fee810f70 A31: Обʼєкти Namespace є обʼєктами рівня кластера.
-- b9654c39f1be1c50 42: означає, що область дії обмежено обʼєктами в просторі імен.
+  bfb742e3ad1fcef8 7ca5dd8fee810f70 A31: Обʼєкти Namespace належать до рівня кластера.
+- b9654c39f1be1c50 42: означає, що область дії обмежено обʼєктами рівня простору імен.
 io.k8s.api.admissionregistration.v1.RuleWithOperations:
 - a054ceb4bec0db5d A3A3A19A12A8: Кортеж з Operations і Resources.
-  d28fda93a683720f 5ed521c55f875f2f A57: Рекомендовано переконатися, що всі комбінації, у які розгортається кортеж, допустимі.
+  d28fda93a683720f 5ed521c55f875f2f A57: Рекомендовано переконатися, що допустимі всі комбінації, які утворює цей кортеж.
 io.k8s.api.admissionregistration.v1.ServiceReference/path:
 - c8bf396c60d8dafa 16AAA44: Необовʼязковий шлях URL, який надсилатиметься в кожному запиті до цього сервісу.
 io.k8s.api.admissionregistration.v1.ServiceReference/port:
@@ -349,8 +343,8 @@ io.k8s.api.admissionregistration.v1.ServiceReference/port:
 io.k8s.api.admissionregistration.v1.TypeChecking:
 - 757ca952d03acc66 A3A55A9A8A5: Результати перевірки типів для виразів у ValidatingAdmissionPolicy
 io.k8s.api.admissionregistration.v1.TypeChecking/expressionWarnings:
-- b5ffe7c491c2fbb0 10A55: Попередження перевірки типів для кожного виразу.
-- 01a90e81f2f3e310 A39: Попередження перевірки типів для кожного виразу.
+- b5ffe7c491c2fbb0 10A55: Попередження, отримані під час перевірки типів у кожному виразі.
+- 01a90e81f2f3e310 A39: Попередження, отримані під час перевірки типів у кожному виразі.
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicy:
 - f2ab10b76fefdaf9 A9A8A101: Визначення валідаційної політики допуску, яка приймає або відхиляє обʼєкт, не змінюючи його.
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicy/status:
@@ -363,14 +357,14 @@ io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicy/status:
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicyBinding:
 - e2de1e3aa7c78bc0 A9A8A5A14A9A8A29: Привʼязує ValidatingAdmissionPolicy до параметризованих ресурсів.
   9cf15a3dc1e91850 e190bf0686be0336 A9A8A5A18AAA67: ValidatingAdmissionPolicyBinding і CRD параметрів разом визначають, як адміністратори налаштовують політики для своїх кластерів.
-- 267b01c0debc1c0d A66A10A47A43: Для кожного запиту на допуск кожна привʼязка спричиняє N обчислень своєї політики, де N дорівнює 1, якщо політика й привʼязка не використовують параметрів, а інакше — кількості параметрів, які вибирає привʼязка.
-- 4b313cf86ef5ea6b A2AAA37AAA19AAA6: Розрахована вартість виразів CEL у політиці має бути нижчою за максимальний бюджет CEL.
-  aced769ef141064b 90b0f46f44b0d82c A44AAA10: Кожне обчислення політики отримує незалежний бюджет вартості CEL.
+- 267b01c0debc1c0d A66A10A47A43: Під час обробки запиту на допуск політика виконується N разів для кожної привʼязки, де N дорівнює 1, якщо політика й привʼязка не використовують параметрів, а інакше — кількості параметрів, які вибирає привʼязка.
+- 4b313cf86ef5ea6b A2AAA37AAA19AAA6: Розраховані обчислювальні витрати на вирази CEL у політиці мають бути меншими за максимальний бюджет CEL.
+  aced769ef141064b 90b0f46f44b0d82c A44AAA10: На кожне виконання політики виділяється окремий бюджет CEL.
   f4c68b0f78e6cb4e d60e0ee3c3627671 A105AAA6: Додавання або вилучення політик, привʼязок чи параметрів не може вплинути на те, чи вкладається певна комбінація (політика, привʼязка, параметр) у власний бюджет CEL.
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec:
 - d35c5bd1fc39e766 A9A8A5A6A26A9A8A5A6: Специфікація обʼєкта ValidatingAdmissionPolicyBinding.
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec/matchResources:
-- 287c25961ea8f739 5A67A43A68A67A11A45A64A24A9A8A10A23A15: Визначає, які ресурси ця привʼязка охоплює й перевіряє. Зауважте, що діє перетин цього поля з matchConstraints політики, тож вибрати можна лише запити, які охоплює політика. Якщо не задано, привʼязка перевіряє всі ресурси, які охоплює політика. Якщо поле resourceRules не задано, воно не обмежує добору ресурсів. Якщо ресурс відповідає іншим полям цього обʼєкта, його буде перевірено. Зауважте, що цим поле відрізняється від matchConstraints у ValidatingAdmissionPolicy, де правила resourceRules обовʼязкові.
+- 287c25961ea8f739 5A67A43A68A67A11A45A64A24A9A8A10A23A15: Визначає, які ресурси ця привʼязка охоплює й перевіряє. Зауважте, що це поле діє разом із matchConstraints політики, тож вибрати можна лише ті запити, які охоплює політика. Якщо не задано, привʼязка перевіряє всі ресурси, які охоплює політика. Якщо поле resourceRules не задано, воно не обмежує добору ресурсів. Якщо ресурс відповідає іншим полям цього обʼєкта, його буде перевірено. Зауважте, що в matchConstraints обʼєкта ValidatingAdmissionPolicy, на відміну від цього поля, правила resourceRules обовʼязкові.
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec/paramRef:
 - f67bc7e124f6b32c 5A71: Ресурс параметрів, за допомогою якого налаштовують політику контролю допуску.
   d4a0637c13b72508 1e2201988c849d3f A43A4A13A9A8A5: Це поле має вказувати на ресурс типу, зазначеного в ParamKind привʼязаної політики ValidatingAdmissionPolicy.
@@ -379,10 +373,10 @@ io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec/paramRe
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec/policyName:
 - 87704c4855d29040 6A14A9A8A17A9A8A5A13A80A7: Імʼя політики ValidatingAdmissionPolicy, якої стосується привʼязка ValidatingAdmissionPolicyBinding. Якщо такого ресурсу не існує, привʼязка вважається недопустимою та ігнорується. Обовʼязкове поле.
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec/validationActions:
-- 3f6f49dcdea8d935 10A17A25A9A8A16: Дії, якими забезпечується дотримання перевірок (Validations) вказаної політики ValidatingAdmissionPolicy.
-  846bcbba2203db14 e8e36073c4ffeddc A69: Якщо результат перевірки — false, ці дії виконуються завжди.
+- 3f6f49dcdea8d935 10A17A25A9A8A16: Визначає, як реагувати на невдалі перевірки (Validations) вказаної політики ValidatingAdmissionPolicy.
+  846bcbba2203db14 e8e36073c4ffeddc A69: Якщо результат перевірки — false, задані тут дії виконуються завжди.
 - 3239d0ffdc8c9337 A19A9A8A6A6A48A6A12A33: У разі збоїв, визначених у FailurePolicy обʼєкта ValidatingAdmissionPolicy, ці дії виконуються, лише якщо FailurePolicy має значення Fail; інакше збої ігноруються.
-  e74cf1140f5ef822 2d2cbe56c7e9e765 A72: Це стосується, зокрема, помилок компіляції, помилок часу виконання та помилок у налаштуваннях політики.
+  e74cf1140f5ef822 2d2cbe56c7e9e765 A72: Це стосується, зокрема, помилок компіляції, помилок під час виконання та помилок у налаштуваннях політики.
 - 40314269d4b0b8e0 10A36: validationActions задається як множина дій.
   83fb6486b1567c13 ba75ab2f7845c667 A17: Порядок не має значення.
   6a742d80c7ff2b29 9c98e75ff4e3dd1f 10A44: Дії у validationActions не можуть повторюватися.
@@ -390,19 +384,19 @@ io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicyBindingSpec/validat
 - d3798a634d069371 A57: '"Deny" вказує, що невдала перевірка призводить до відхилення запиту.'
 - d80d5216072b7c02 A64AAAAA31: '"Warn" вказує, що клієнт, який надіслав запит, отримає повідомлення про невдалу перевірку в заголовках HTTP Warning з кодом попередження 299.'
   cac5d20831d9ed95 a0d07d1a7676ab12 A56: Попередження можуть надсилатися і тоді, коли запит допущено, і тоді, коли його відхилено.
-- a8666628cd50439f A82: '"Audit" вказує, що відомості про невдалу перевірку додаються до опублікованої події аудиту для запиту.'
-  1068b4d5db749f5f 9ac150b184f9bcc5 A150AAAA39: 'Подія аудиту міститиме анотацію аудиту `validation.policy.admission.k8s.io/validation_failure` з подробицями невдалих перевірок у вигляді списку обʼєктів JSON із такими полями:'
+- a8666628cd50439f A82: '"Audit" вказує, що відомості про невдалу перевірку додаються до події аудиту, яка публікується для запиту.'
+  1068b4d5db749f5f 9ac150b184f9bcc5 A150AAAA39: 'Ця подія міститиме анотацію аудиту `validation.policy.admission.k8s.io/validation_failure` з подробицями невдалих перевірок у вигляді списку обʼєктів JSON із такими полями:'
 - c733ff067651b42e 7A32: 'message: рядок повідомлення про невдалу перевірку'
 - 1826085df97df898 6A19A9A8A5: 'policy: імʼя ресурсу ValidatingAdmissionPolicy'
 - 7e53a491eb822e98 7A19A9A8A5A6: 'binding: імʼя ресурсу ValidatingAdmissionPolicyBinding'
 - f53e662f60e87b46 10A4A34A9A8A5: 'expressionIndex: індекс невдалих перевірок у ValidatingAdmissionPolicy'
 - 139d8e6747eb7c48 10A6A50A74A73A14A6A4: 'validationActions: дії, виконані у відповідь на невдалу перевірку. Приклад анотації аудиту: `"validation.policy.admission.k8s.io/validation_failure": "[{\"message\": \"Invalid value\", {\"policy\": \"policy.example.com\", {\"binding\": \"policybinding.example.com\", {\"expressionIndex\": \"1\", {\"validationActions\": [\"Audit\"]}]"`'
 - a9cbc64b6670eee0 A74: Клієнтам слід бути готовими до появи інших значень та ігнорувати ті, яких вони не розпізнають.
-- ec256121d9d9c213 A6A92AAA18AAAA14: '"Deny" і "Warn" не можна використовувати разом, оскільки ця комбінація без потреби дублює відомості про невдалу перевірку і в тілі відповіді API, і в заголовках попереджень HTTP.'
+- ec256121d9d9c213 A6A92AAA18AAAA14: '"Deny" і "Warn" не можна використовувати разом, оскільки відомості про невдалу перевірку без потреби дублюватимуться в тілі відповіді API та в заголовках попереджень HTTP.'
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicySpec:
 - 5d8c9d944b85ab33 A9A8A5A46A8A5: Специфікація бажаної поведінки AdmissionPolicy.
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicySpec/auditAnnotations:
-- d223ec719f3c6e11 5A18AAA69AAA7: Вирази CEL, що створюють анотації для події аудиту запиту API.
+- d223ec719f3c6e11 5A18AAA69AAA7: Вирази CEL, що створюють анотації для події аудиту, повʼязаної із запитом до API.
   56e55bb72a08163e c2c88c5dd1a12cab 19A56A20: 'Поля validations і auditAnnotations не можуть бути порожніми одночасно: потрібно задати принаймні одне з них.'
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicySpec/failurePolicy:
 - 298325e4cdf6dcc2 A26A23A3: Політика недопустима, якщо spec.paramKind посилається на вид, якого не існує.
@@ -421,7 +415,7 @@ io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicySpec/matchConstrain
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicySpec/paramKind:
 - bfcdc2af0bf59b8f 5A58: Вид ресурсів, що задають параметри цієї політики.
   b296e4c5ce95ab24 697dc55303f09ae8 A51AAA48: Якщо не вказано, політика не має параметрів, а змінна CEL param недоступна у виразах перевірки.
-  db873244830f6ee2 7687f6fdddd64e92 A1A4A68A6A14: Якщо ParamKind посилається на вид, якого не існує, визначення політики вважається неправильно налаштованим і застосовується FailurePolicy.
+  db873244830f6ee2 7687f6fdddd64e92 A1A4A68A6A14: Якщо ParamKind посилається на вид, якого не існує, політика вважається неправильно налаштованою, і застосовується FailurePolicy.
   5cf2e2bf86409173 606801eac006cdb0 A6A22A11A9A8A5A33: Якщо paramKind вказано, але paramRef у ValidatingAdmissionPolicyBinding не задано, змінна params матиме значення null.
 io.k8s.api.admissionregistration.v1.ValidatingAdmissionPolicySpec/validations:
 - 8f8743cdd739b5a6 18AAA42: Вирази CEL, за допомогою яких виконується перевірка.
@@ -448,7 +442,7 @@ io.k8s.api.admissionregistration.v1.ValidatingWebhookConfiguration:
 io.k8s.api.admissionregistration.v1.Validation:
 - c10e88415214b184 A21AAA41: Вираз CEL, за допомогою якого виконується перевірка.
 io.k8s.api.admissionregistration.v1.Validation/expression:
-- 416b6e0f9066f743 55AAA30AAA39AAA28AAA41: 'Вираз, що обчислюється засобами CEL. Див. https://github.com/google/cel-spec. У виразах CEL доступні змінні з вмістом запиту й відповіді API, а також деякі інші корисні змінні:'
+- 416b6e0f9066f743 55AAA30AAA39AAA28AAA41: 'Вираз, що обчислюється засобами CEL. Див. https://github.com/google/cel-spec. У виразах CEL доступні змінні CEL із вмістом запиту й відповіді API, а також деякі інші корисні змінні:'
 - ac85313b9a29d081 A41A24: 'Вираз, що звертається до властивості з іменем "namespace": {"Expression": "object.__namespace__ > 0"}'
 - b5b9a2378a90808f A37A24: 'Вираз, що звертається до властивості з іменем "x-prop": {"Expression": "object.x__dash__prop > 0"}'
 - 18824cf5d0e80efb A39A33: 'Вираз, що звертається до властивості з іменем "redact__d": {"Expression": "object.redact__underscores__d > 0"}'
@@ -464,12 +458,12 @@ io.k8s.api.admissionregistration.v1.Validation/message:
   f8d779846f29aec2 42d65804c14147f3 A33: Повідомлення не повинно містити розривів рядків.
   d8fb47d93aeb811d 08f5929475672a11 A24A9A9: 'Якщо не задано, повідомлення має вигляд "failed Expression: {Expression}".'
 io.k8s.api.admissionregistration.v1.Validation/messageExpression:
-- 5410f520fbccaf1d 7A18AAA83: Вираз CEL, що формує повідомлення про невдалу перевірку, яке повертається в разі порушення цього правила.
+- 5410f520fbccaf1d 7A18AAA83: Вираз CEL, результат якого повертається як повідомлення про невдалу перевірку, коли це правило порушено.
   84a9d92db016d554 9e8a7fd0b01ed176 A11A55: Оскільки messageExpression слугує повідомленням про помилку, його результатом має бути рядок.
   ce58e3b2c9cc3ec2 9425123f7784955e A22A43A36: Якщо в перевірці є і message, і messageExpression, то в разі невдалої перевірки буде використано messageExpression.
-  6a33d9f6b3314099 22ae0646e339a9c0 A8A108A23: Якщо messageExpression спричиняє помилку часу виконання, ця помилка записується в журнал, а повідомлення про невдалу перевірку формується так, ніби поле messageExpression не задано.
+  6a33d9f6b3314099 22ae0646e339a9c0 A8A108A23: Якщо під час виконання messageExpression виникає помилка, вона записується в журнал, а повідомлення про невдалу перевірку формується так, ніби поле messageExpression не задано.
   338e252c6e7e720e 2a6569283260c268 A8A148A44A82: Якщо результат messageExpression порожній, складається лише з пробілів або містить розриви рядків, повідомлення також формується так, ніби поле messageExpression не задано, а в журнал записується, що вираз повернув такий результат.
-  ed2408715a9c6a85 a8eb29752b571c8e 7A93A7: messageExpression має доступ до тих самих змінних, що й `expression`, крім 'authorizer' і 'authorizer.requestResource'.
+  ed2408715a9c6a85 a8eb29752b571c8e 7A93A7: У messageExpression доступні ті самі змінні, що й в `expression`, крім 'authorizer' і 'authorizer.requestResource'.
   9fa2b66b5b586ca4 4250952c38ba4665 A45: 'Приклад: "object.x must be less than max ("+string(params.max)+")"'
 io.k8s.api.admissionregistration.v1.Validation/reason:
 - a0c4b73df13ad386 68: Машиночитаний опис причини, з якої цю перевірку не пройдено.
@@ -495,7 +489,7 @@ io.k8s.api.admissionregistration.v1alpha1.MatchResources/objectSelector:
 - ddbe9f34a3054837 6A70: Визначає, чи запускати політику, залежно від того, чи має обʼєкт відповідні мітки.
   0956f766815a631b 181622ba743f8bbb 6A35A11A42AAA54: Селектор objectSelector перевіряється і для oldObject, і для newObject, які було б передано виразу політики (CEL), і спрацьовує, якщо йому відповідає хоча б один із цих обʼєктів.
   1262546dd4773749 3e98a06505118676 A13A27A57A9A10A2A4A34: Обʼєкт null (oldObject у разі створення або newObject у разі видалення) чи обʼєкт, який не може мати міток (як-от DeploymentRollback або PodProxyOptions), селектору не відповідає.
-  a54ec00b2a9043cf b8cf4db630e2e21f A101: Використовуйте селектор обʼєктів, лише якщо застосування вебхука добровільне, оскільки кінцеві користувачі можуть оминути вебхук допуску, задавши мітки.
+  a54ec00b2a9043cf b8cf4db630e2e21f A101: Використовуйте селектор обʼєктів, лише якщо вебхук застосовується за бажанням користувача, оскільки кінцеві користувачі можуть оминути вебхук допуску, задавши мітки.
   4981cd2f3a87e33b 45bdcbd47c1aa58b A16A4A29: Стандартно — порожній LabelSelector, який охоплює все.
 io.k8s.api.admissionregistration.v1alpha1.MatchResources/resourceRules:
 - 5ca708203389041c 8A79: Описує, на які операції з якими ресурсами й підресурсами поширюється політика допуску.
@@ -524,7 +518,7 @@ io.k8s.api.admissionregistration.v1beta1.MatchCondition/expression:
 io.k8s.api.admissionregistration.v1beta1.MatchCondition/name:
 - 03732ef42d828cad 64A4A56: Ідентифікатор цієї умови відповідності, який використовується для стратегічного злиття MatchConditions і в записах журналу.
   a8d577d3a9d5a59f cb1a544bbb44483b A52: Бажано, щоб імʼя передавало зміст виразу.
-  2353cec1efeaaac7 c7dd0c98a0e26480 A106A1A40AA2AA2AA16AAA30A1A3: 'Імʼя має відповідати формату qualified name: складатися з латинських літер, цифр і символів ''-'', ''_'' або ''.'', починатися й закінчуватися латинською літерою або цифрою (наприклад, ''MyName'', ''my.name'' або ''123-abc''; для перевірки використовується регулярний вираз ''([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]''); перед ним може стояти префікс — піддомен DNS із символом ''/'' (наприклад, ''example.com/MyName'')'
+  2353cec1efeaaac7 c7dd0c98a0e26480 A106A1A40AA2AA2AA16AAA30A1A3: 'Імʼя має бути кваліфікованим (qualified name): складатися з латинських літер, цифр і символів ''-'', ''_'' або ''.'', починатися й закінчуватися латинською літерою або цифрою (наприклад, ''MyName'', ''my.name'' або ''123-abc''; для перевірки використовується регулярний вираз ''([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]''); перед ним може стояти префікс — піддомен DNS із символом ''/'' (наприклад, ''example.com/MyName'')'
 io.k8s.api.admissionregistration.v1beta1.MutatingAdmissionPolicyBindingSpec:
 - eeb05f7e4b64b479 A7A8A5A6A26A7A8A5A6: Специфікація обʼєкта MutatingAdmissionPolicyBinding.
 io.k8s.api.admissionregistration.v1beta1.MutatingAdmissionPolicySpec:

@@ -6,10 +6,10 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDef
 - 272cdaeae67285ed 50: Зрозумілий людині опис цього стовпця.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition/format:
 - d4d4f8fbb1b43efc 18A3AAA27: Необовʼязкове визначення типу OpenAPI для цього стовпця.
-  14af016bb412e74f a69864c4723818ba A100: Формат 'name' застосовується до стовпця основного ідентифікатора, щоб клієнти могли розпізнати, що цей стовпець містить імʼя ресурсу.
+  14af016bb412e74f a69864c4723818ba A100: Формат 'name' застосовується до стовпця з основним ідентифікатором, щоб клієнти знали, де міститься імʼя ресурсу.
   e938db91f521eef8 0bcfd63495efea2b A16AAAA3AAAA51: 'Докладніше: https://github.com/OAI/OpenAPI-Specification/blob/master/versions/2.0.md#data-types.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition/jsonPath:
-- 9a66c54086fe2eb3 4A12AAAA94: Простий шлях JSON (тобто з нотацією масивів), який обчислюється для кожного власного ресурсу, щоб отримати значення цього стовпця.
+- 9a66c54086fe2eb3 4A12AAAA94: Простий шлях JSON (тобто з нотацією масивів), за яким із кожного власного ресурсу береться значення для цього стовпця.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition/name:
 - b7c9cfbb16df4682 36: Зрозуміле людині імʼя стовпця.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDefinition/priority:
@@ -20,20 +20,20 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceColumnDef
 - b0d4271fc1586ffb 8A3AAA27: Визначення типу OpenAPI для цього стовпця.
   fcfa021aaca80111 0bcfd63495efea2b A16AAAA3AAAA51: 'Докладніше: https://github.com/OAI/OpenAPI-Specification/blob/master/versions/2.0.md#data-types.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceConversion:
-- 91dd4aeba4a369f8 A5A7A50AA: Описує, як перетворювати різні версії власного ресурсу (CR).
+- 91dd4aeba4a369f8 A5A7A50AA: Описує, як перетворювати власний ресурс (CR) з однієї версії на іншу.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceConversion/strategy:
 - 93e4d9588f8bdd51 62: Визначає, як власні ресурси перетворюються з однієї версії на іншу.
   bd0841925370f6dd 89bf8485249bf900 A15: 'Дозволені значення:'
 - eb968ab3f5a10440 A3A27A54: '`"None"`: перетворювач змінює лише apiVersion і не зачіпає жодного іншого поля власного ресурсу.'
 - fbe222f232e82118 A6AAAA49: '`"Webhook"`: для перетворення сервер API викликатиме зовнішній вебхук.'
   a1e321c2ded7e067 45a03024507a706a A41: Для цього варіанта потрібна додаткова інформація.
-  33cdac11e908558d d9931ad9058cce2e A23A6A45: Поле spec.preserveUnknownFields повинно мати значення false, а поле spec.conversion.webhook потрібно задати.
+  33cdac11e908558d d9931ad9058cce2e A23A6A45: Потрібно встановити для spec.preserveUnknownFields значення false і задати spec.conversion.webhook.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceConversion/webhook:
 - 8db41a79535198d0 45: Описує, як викликати вебхук перетворення.
   bc3bff3421540d12 dd1c8aad58220df8 A26A6: Обовʼязкове поле, якщо `strategy` має значення `"Webhook"`.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition:
 - ce930f0138b99195 A5A7A52AAA6: Описує ресурс, який має бути доступним на сервері API.
-  00a2ee02fcc30656 3c14d64f57a9c538 A6AAAA30: Його імʼя МАЄ бути у форматі <.spec.name>.<.spec.group>.
+  00a2ee02fcc30656 3c14d64f57a9c538 A6AAAA30: Імʼя цього обʼєкта МАЄ бути у форматі <.spec.name>.<.spec.group>.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition/spec:
 - 3226e70400952a59 48: Описує, якими мають бути ресурси за задумом користувача
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinition/status:
@@ -60,14 +60,14 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitio
 - 896c8456633401bf 67: Список груп ресурсів, до яких належить цей власний ресурс (наприклад, 'all').
   6baab7d91955736e 1558c5c4590c6a87 A16AAA71: Він публікується в документах виявлення API, і клієнти використовують його для викликів на кшталт `kubectl get all`.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames/kind:
-- c15e1ed59499224b 36: Серіалізований вид ресурсу.
+- c15e1ed59499224b 36: Вид ресурсу, який вказується в серіалізованих даних.
   e149933a83d5c68f 02619b1fd8852333 A11A4A14: Зазвичай його записують у форматі CamelCase в однині.
   68170434f3202c22 11701b79c078b9c2 A58AAA5: Екземпляри власного ресурсу використовуватимуть це значення як атрибут `kind` у викликах API.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames/listKind:
-- 1ec523646b52a140 4A46: Серіалізований вид списку для цього ресурсу.
+- 1ec523646b52a140 4A46: Вид, який вказується в серіалізованому списку таких ресурсів.
   52298d742b5d4df5 7d1d15728fc4a6db A13A3: Стандартно — "`kind`List".
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionNames/plural:
-- 95e27a8c94c79055 41: Імʼя ресурсу в множині, під яким він буде доступний.
+- 95e27a8c94c79055 41: Імʼя в множині, під яким буде доступний ресурс.
   e77a05ac27c3a7bf 2f138deb8e06b450 A53: Власні ресурси доступні за шляхом `/apis/<group>/<version>/.../<plural>`.
   6254e0ce29cee0f5 193cb7ce1328d7f0 A20A5A7A34: Має відповідати імені CustomResourceDefinition (у форматі `<names.plural>.<group>`).
   1ef569ea8f91b6df 2f2022bcb6040fdc A17: Має бути повністю в нижньому регістрі.
@@ -100,7 +100,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitio
 - cf31700b4e2ec923 22AAA34: Список усіх версій API цього власного ресурсу.
   8f972cd9ef03c232 32956f7a48465cae A67AAA9: Імена версій визначають, у якому порядку доступні версії перелічено в даних виявлення API.
   4065a1a9448d8736 a618172e1f7eae68 A99: Версії у стилі Kubernetes ("kube-like") стоять перед рештою версій, які впорядковуються лексикографічно.
-  999236b7abf66ad7 a8a87d2b289c153b A130: Версія у стилі "kube-like" починається з "v" і числа (основна версія), після яких можуть іти рядок "alpha" або "beta" і ще одне число (додаткова версія).
+  999236b7abf66ad7 a8a87d2b289c153b A130: Версія у стилі Kubernetes починається з "v" і числа (основна версія), після яких можуть іти рядок "alpha" або "beta" і ще одне число (додаткова версія).
   06055754f99c47bd 67aea9b95c730c4b A20AA14AA85: Такі версії сортуються спочатку за правилом GA > beta > alpha (де GA — це версія без суфікса на кшталт beta чи alpha), потім за основною версією і, нарешті, за додатковою.
   0df4773bda101461 037250b9ef2d81f9 A64: 'Приклад відсортованого списку версій: v10, v2, v1, v11beta2, v10beta3, v3beta1, v12alpha1, v11alpha2, foo1, foo10.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionStatus:
@@ -114,7 +114,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitio
 - 8f972a414d611c10 A25AAA10: Покоління, яке зафіксував контролер CRD.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionStatus/storedVersions:
 - 4a4e28584fc3ac25 6A25A5A29: Усі версії, у яких будь-коли зберігалися обʼєкти CustomResource.
-  b61ea8e9516fe06b 13f2a1c71da2a607 A63: Завдяки їх відстеженню можлива міграція версій, збережених в etcd.
+  b61ea8e9516fe06b 13f2a1c71da2a607 A63: Облік цих версій дає змогу переводити збережені в etcd дані на іншу версію.
   38fad3168bc869de 4e0b3042b08938b0 A154: Це поле можна змінювати, щоб контролер міграції міг завершити перехід на іншу версію (переконавшись, що у сховищі не залишилося старих обʼєктів), а потім вилучити решту версій із цього списку.
   82aac02f6ededeb0 130132ced2b185a4 A62: Версії не можна вилучати зі `spec.versions`, доки вони є в цьому списку.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion:
@@ -130,12 +130,12 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitio
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/deprecationWarning:
 - 410c21ec9401cd47 11A42AAA7: Перевизначає стандартне попередження, що повертається клієнтам API.
   5ee2ad1305292726 608e0de91b76f369 A31: Можна задавати лише тоді, коли `deprecated` має значення true.
-  33ac7d23972d485d 28968d19c803c254 A124: Стандартне попередження повідомляє, що ця версія застаріла, і рекомендує найновішу доступну версію з такою самою або вищою стабільністю, якщо така є.
+  33ac7d23972d485d 28968d19c803c254 A124: Стандартне попередження повідомляє, що ця версія застаріла, і рекомендує найновішу доступну версію з таким самим або вищим рівнем стабільності, якщо вона є.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/name:
 - 7fa6cb50b2640dcd 31: Імʼя версії, наприклад “v1”, “v2beta1” тощо.
   b27cfffe2cfbb24d b89a09172d224722 A74: Власні ресурси доступні в цій версії за шляхом `/apis/<group>/<version>/...`, якщо `served` має значення true.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/schema:
-- 9281b7e204f20d9f 93: Схема, за якою в цій версії власного ресурсу виконуються перевірка, відкидання полів і встановлення стандартних значень.
+- 9281b7e204f20d9f 93: Схема, за якою система перевіряє власний ресурс цієї версії, відкидає невідомі поля й підставляє стандартні значення.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitionVersion/selectableFields:
 - e56c54167482e98f 10A56: Шляхи до полів, які можна використовувати в селекторах полів.
   0e650a606b246255 a972666a1fe4fc37 A35: Дозволено щонайбільше 8 таких полів.
@@ -150,12 +150,12 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceDefinitio
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale:
 - c6bb51d38cc1a9d8 A5A7A10A43A5A8: Визначає, як надавати підресурс scale для обʼєктів CustomResource.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale/labelSelectorPath:
-- e2682a3a83f73857 5A7A13AAAA44A18A3AAAA38A6AAAAA20A18A9A2A9A20AAAA96A108A121: 'Шлях JSON у власному ресурсі, що відповідає полю `status.selector` обʼєкта Scale. Дозволено лише шляхи JSON без нотації масивів. Має бути шляхом JSON у межах `.status` або `.spec`. Для роботи з HorizontalPodAutoscaler його потрібно задати. Поле, на яке вказує цей шлях JSON, має бути рядком (а не складною структурою селектора) із серіалізованим селектором міток. Докладніше: https://kubernetes.io/docs/tasks/access-kubernetes-api/custom-resources/custom-resource-definitions#scale-subresource. Якщо у власному ресурсі за вказаним шляхом немає значення, значенням `status.selector` у підресурсі `/scale` стандартно буде порожній рядок.'
+- e2682a3a83f73857 5A7A13AAAA44A18A3AAAA38A6AAAAA20A18A9A2A9A20AAAA96A108A121: 'Шлях JSON у власному ресурсі, що відповідає полю `status.selector` обʼєкта Scale. Дозволено лише шляхи JSON без нотації масивів. Має бути шляхом JSON у межах `.status` або `.spec`. Цей шлях потрібно задати, щоб ресурс працював із HorizontalPodAutoscaler. Поле, на яке вказує цей шлях JSON, має бути рядком (а не складною структурою селектора) із серіалізованим селектором міток. Докладніше: https://kubernetes.io/docs/tasks/access-kubernetes-api/custom-resources/custom-resource-definitions#scale-subresource. Якщо у власному ресурсі за вказаним шляхом немає значення, значенням `status.selector` у підресурсі `/scale` стандартно буде порожній рядок.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale/specReplicasPath:
 - 8a32cbda44bad7ac 4A7A13AAAA44A16: Шлях JSON у власному ресурсі, що відповідає полю `spec.replicas` обʼєкта Scale.
   bdeabaf4f6a419f1 6daa87f04ee88132 A3AAAA38: Дозволено лише шляхи JSON без нотації масивів.
   38d65effa7d1d9c2 2b7182f09f8a7c77 A6AAAAA12: Має бути шляхом JSON у межах `.spec`.
-  d03a35e138ed441b 378914490d4d814d A89AAA: Якщо у власному ресурсі за вказаним шляхом немає значення, підресурс `/scale` повертатиме помилку на запит GET.
+  d03a35e138ed441b 378914490d4d814d A89AAA: Якщо у власному ресурсі за вказаним шляхом немає значення, підресурс `/scale` повертатиме помилку у відповідь на запит GET.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresourceScale/statusReplicasPath:
 - 1e547997fb585ed0 6A7A13AAAA44A18: Шлях JSON у власному ресурсі, що відповідає полю `status.replicas` обʼєкта Scale.
   15358954a3054c69 6daa87f04ee88132 A3AAAA38: Дозволено лише шляхи JSON без нотації масивів.
@@ -172,12 +172,12 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresour
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceSubresources/status:
 - 20a0abe8d11eb55d 61: Вказує, що для власного ресурсу слід надавати підресурс `/status`.
   fb292b81efe2be3b 87534d1e6109fa03 A10: 'Якщо ввімкнено:'
-- 5817933253ea320c 83: запити до основної точки доступу власного ресурсу ігнорують зміни в розділі `status` обʼєкта.
-- 905a84787c7157ae 102: запити до підресурсу `/status` власного ресурсу ігнорують зміни в усьому, крім розділу `status` обʼєкта.
+- 5817933253ea320c 83: у запитах до основної точки доступу власного ресурсу зміни в розділі `status` обʼєкта ігноруються.
+- 905a84787c7157ae 102: у запитах до підресурсу `/status` власного ресурсу ігноруються всі зміни поза розділом `status` обʼєкта.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceValidation:
 - 98ea3ca17c5ea128 A5A7A38A5A8: Список методів перевірки для обʼєктів CustomResource.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.CustomResourceValidation/openAPIV3Schema:
-- d1dbb22ad5e22e5c 4AAAAA10A3AAA35: Схема OpenAPI v3, за якою виконуються перевірка й відкидання полів.
+- d1dbb22ad5e22e5c 4AAAAA10A3AAA35: Схема OpenAPI v3, за якою система перевіряє обʼєкти й відкидає невідомі поля.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ExternalDocumentation:
 - 6afadc53903d334f A7A71: Дає змогу послатися на зовнішній ресурс із розширеною документацією.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON:
@@ -186,8 +186,8 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSON:
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps:
 - 9eb4fdcadd4e05a2 AAAAA5A7AAAAA14A12A21: Схема JSON, що відповідає специфікації Draft 4 (http://json-schema.org/).
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/default:
-- 37a7717ffcd289a3 46: Стандартне значення для невизначених полів обʼєкта.
-  f062c0834ee6919e cba5ff9ae7dea8d7 A31A5A7A20: Встановлення стандартних значень — це бета-функція, що залежить від функціональної можливості CustomResourceDefaulting.
+- 37a7717ffcd289a3 46: Стандартне значення для незаданих полів обʼєкта.
+  f062c0834ee6919e cba5ff9ae7dea8d7 A31A5A7A20: Встановлення стандартних значень — це бета-функція, яку вмикає функціональна можливість CustomResourceDefaulting.
   75942dced2243dbd b1dc3f10e1e87bf2 A29A6A14: Для неї потрібно, щоб поле spec.preserveUnknownFields мало значення false.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/format:
 - 8d0734cd2eabe79b 10A3AAA13: Рядок формату OpenAPI v3.
@@ -196,7 +196,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/format:
 - 4369a49971ba6e4f 23AA22: 'bsonobjectid: ідентифікатор обʼєкта bson, тобто шістнадцятковий рядок із 24 символів'
 - 3a926f8603f0a790 5AAA10A11A4A6AAA: 'uri: URI у форматі, який приймає net/url.ParseRequestURI у Golang'
 - 83f64e2b47e8358c 29A12A4A6: 'email: адреса електронної пошти у форматі, який приймає net/mail.ParseAddress у Golang'
-- 9b9892afbc13b6fa 33A26AAA7AAA: 'hostname: допустиме подання імені хоста в інтернеті згідно з RFC 1034, розділ 3.1 [RFC1034].'
+- 9b9892afbc13b6fa 33A26AAA7AAA: 'hostname: допустиме імʼя хоста в інтернеті згідно з RFC 1034, розділ 3.1 [RFC1034].'
 - c5f252463830e411 5AA1AA10A8A4AA: 'ipv4: адреса IPv4 у форматі, який приймає net.ParseIP у Golang'
 - f114095a0e1678e2 5AA1AA10A8A4AA: 'ipv6: адреса IPv6 у форматі, який приймає net.ParseIP у Golang'
 - 88fa992690f17e64 5AAAA10A8A4AAAA: 'cidr: CIDR у форматі, який приймає net.ParseCIDR у Golang'
@@ -215,12 +215,12 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/format:
 - e133f5e084627a0c 25: 'byte: двійкові дані в кодуванні base64'
 - 8dce2c93ce26978f 23: 'password: будь-який рядок'
 - c14051db69168b2f 40AAA: 'date: рядок дати, як-от "2006-01-02", згідно з визначенням full-date у RFC3339'
-- 0ca03bbd3f6f773c 39A9A4A23A18: 'duration: рядок тривалості, як-от "22 ns", у форматі, який приймає time.ParseDuration у Golang, або сумісний із форматом тривалості Scala'
+- 0ca03bbd3f6f773c 39A9A4A23A18: 'duration: рядок тривалості, як-от "22 ns", який приймає time.ParseDuration у Golang або який сумісний із форматом тривалості Scala'
 - 3b6964b5c78bda37 27AA21AAA: 'datetime: рядок дати й часу, як-от "2014-12-15T19:30:20.000Z", згідно з визначенням date-time у RFC3339.'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-embedded-resource:
 - 9113ebcb55c65236 58A16A9A3A6A5A3: Вказує, що значення є вбудованим обʼєктом Kubernetes runtime.Object з TypeMeta і ObjectMeta.
   5fb504deaa5693ee 0b4a9038ec071716 A18: Тип має бути object.
-  af1812bf923bc226 17da9871f2f249b4 A44: Дозволено додатково обмежувати вбудований обʼєкт.
+  af1812bf923bc226 17da9871f2f249b4 A44: На вбудований обʼєкт можна накласти додаткові обмеження.
   0a253c481cde6578 559f8b45d154f5e8 7A42: kind, apiVersion і metadata перевіряються автоматично.
   2ff52cf7fc48b5cb e3faf442e153bf89 105A14: x-kubernetes-preserve-unknown-fields може мати значення true, але це не обовʼязково, якщо обʼєкт описано повністю (за винятком kind, apiVersion, metadata).
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-int-or-string:
@@ -234,8 +234,8 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kuber
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-list-map-keys:
 - 216f5ecdb5274a8d 108: Для масиву, у якого x-kubernetes-list-type має значення `map`, задає ключі, що слугують індексом мапи.
 - 5c7c381755494b16 A6AAAA64: Цей тег ДОЗВОЛЕНО використовувати лише для списків, у яких розширення "x-kubernetes-list-type" має значення "map".
-  9e075c0aa534615c 26972649c57bd45e A99: Крім того, значення, вказані для цього атрибута, мають бути полями скалярного типу в дочірній структурі (вкладеність не підтримується).
-- dac3d2863c0494a5 A108: Вказані властивості повинні або бути обовʼязковими, або мати стандартне значення, щоб вони гарантовано були в усіх елементах списку.
+  9e075c0aa534615c 26972649c57bd45e A99: Крім того, у цьому атрибуті потрібно вказувати поля дочірньої структури, що мають скалярний тип (вкладеність не підтримується).
+- dac3d2863c0494a5 A108: Щоб вказані властивості гарантовано були в усіх елементах списку, вони повинні або бути обовʼязковими, або мати стандартне значення.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-list-type:
 - b82f6a5a4fa11568 63: Уточнює топологію масиву.
   fee152cf2e7de482 bf7a731c46b08fe3 A57: 'Це розширення дозволено використовувати лише для списків, і воно може мати одне з 3 значень:'
@@ -251,14 +251,14 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kuber
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-map-type:
 - c38ba4f4aeca3aff 63: Уточнює топологію обʼєкта.
   edb76448d4d7a4d1 b946b2b541ed916e A66: 'Це розширення дозволено використовувати лише тоді, коли тип — object, і воно може мати одне з 2 значень:'
-- eb0813d787cc6b7f 8A114: '`granular`: це справжні мапи (пари «ключ — значення»), у яких усі поля незалежні одне від одного (різні виконавці можуть змінювати кожне з них окремо).'
+- eb0813d787cc6b7f 8A114: '`granular`: це справжні мапи (пари «ключ — значення»), у яких усі поля незалежні одне від одного (кожне з них може змінювати окремий виконавець).'
   3cb7a0c4da170288 3f3f4256620c493d A34: Це стандартна поведінка для всіх мап.
 - 160b9a61d63a623b 48: '`atomic`: список розглядається як єдине ціле, подібно до скаляра.'
   f42d431ccada9205 3b91853a903fb1a9 A42: Під час оновлення атомарні мапи замінюються повністю.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-preserve-unknown-fields:
 - 13c2233203002976 40AAA76: Не дає серверу API на етапі декодування відкидати поля, не зазначені в схемі перевірки.
-  23fc2c526aea60c5 370b6ee13f55ff87 A96A32: Діє рекурсивно, але якщо в схемі вказано вкладені properties або additionalProperties, відновлюється звичайне відкидання.
-  7b6d8901a440be22 8b704bbdc9fc2da0 A29: Значення може бути або true, або невизначеним.
+  23fc2c526aea60c5 370b6ee13f55ff87 A96A32: Діє рекурсивно, але якщо в схемі вказано вкладені properties або additionalProperties, поля знову відкидаються як зазвичай.
+  7b6d8901a440be22 8b704bbdc9fc2da0 A29: Може або мати значення true, або бути незаданим.
   bb3bf84966e2f551 37c9f4960a9268f1 A15: Значення false заборонено.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps/x-kubernetes-validations:
 - 0c82f55aa8e9c497 65AAA18: Список правил перевірки, написаних мовою виразів CEL.
@@ -273,10 +273,10 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrString
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.SelectableField:
 - b2a4062bc6d5fb63 A9A16AAAA43: Шлях JSON до поля, яке можна використовувати в селекторах полів.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.SelectableField/jsonPath:
-- b00ccb20b5c2fd74 4A12AAAA73: Простий шлях JSON, який обчислюється для кожного власного ресурсу, щоб отримати значення для селектора полів.
+- b00ccb20b5c2fd74 4A12AAAA73: Простий шлях JSON, за яким із кожного власного ресурсу береться значення для селектора полів.
   8ac15b636f8beb67 6daa87f04ee88132 A3AAAA38: Дозволено лише шляхи JSON без нотації масивів.
   8fe68e861a8fda09 2221db5a13069586 A44: Шлях має вказувати на поле типу string, boolean або integer.
-  63c020736f18dc39 bff852e49f28c10f A49: Дозволено типи зі значеннями enum і рядки з форматами.
+  63c020736f18dc39 bff852e49f28c10f A49: Дозволено типи зі значеннями enum і рядки із заданим форматом.
   9206ddacc8e589c7 82855c430df2e693 A5A40A27: Якщо jsonPath посилається на поле, якого немає в ресурсі, результатом буде порожній рядок.
   4ed89c872ac5cb35 8953fa4cbd74da13 A26: Шлях не повинен вказувати на поля метаданих.
   23155879b1c87bb5 d0a3630555bbec7f A7: Обовʼязкове поле.
@@ -289,7 +289,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ServiceReference/port:
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule:
 - 64a98f8f7a639960 A9A39AAA18: Правило перевірки, написане мовою виразів CEL.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/fieldPath:
-- 67f73da32e638987 5A55A16AAAA173A10A19A5A60A36A3A31A56A6AAAAA12A65A32A51A57A11A19A6: 'Шлях до поля, який повертається, якщо перевірку не пройдено. Це має бути шлях JSON (тобто з нотацією масивів), що веде до наявного поля й заданий відносно місця цього розширення x-kubernetes-validations у схемі. Наприклад, коли перевірка стосується певного атрибута `foo` у мапі `testMap`, для fieldPath можна задати `.testMap.foo`. Якщо перевірка вимагає, щоб два списки мали унікальні атрибути, у fieldPath можна вказати будь-який із цих списків, наприклад `.testList`. Числові індекси списків не підтримуються. Наразі на наявне поле можна послатися операцією доступу до дочірнього елемента. Докладніше: [Підтримка JSONPath у Kubernetes](https://kubernetes.io/docs/reference/kubectl/jsonpath/). Числові індекси масивів не підтримуються. Щоб послатися на поле, імʼя якого містить спеціальні символи, використовуйте `[''specialName'']`. Наприклад, для атрибута `foo.34$` у списку `testList` у fieldPath можна вказати `.testList[''foo.34$'']`'
+- 67f73da32e638987 5A55A16AAAA173A10A19A5A60A36A3A31A56A6AAAAA12A65A32A51A57A11A19A6: 'Шлях до поля, який повертається, якщо перевірку не пройдено. Це має бути шлях JSON (тобто з нотацією масивів) до наявного поля, заданий відносно того місця у схемі, де розташовано це розширення x-kubernetes-validations. Наприклад, коли перевірка стосується певного атрибута `foo` у мапі `testMap`, для fieldPath можна задати `.testMap.foo`. Якщо перевірка вимагає, щоб два списки мали унікальні атрибути, у fieldPath можна вказати будь-який із цих списків, наприклад `.testList`. Числові індекси списків не підтримуються. Наразі для посилання на наявне поле підтримується оператор доступу до дочірнього елемента. Докладніше: [Підтримка JSONPath у Kubernetes](https://kubernetes.io/docs/reference/kubectl/jsonpath/). Числові індекси масивів не підтримуються. Щоб послатися на поле, імʼя якого містить спеціальні символи, використовуйте `[''specialName'']`. Наприклад, для атрибута `foo.34$` у списку `testList` у fieldPath можна вказати `.testList[''foo.34$'']`'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/message:
 - 221eae524ce23957 A54: Повідомлення, яке показується, якщо перевірку не пройдено.
   8083e0ca146f7146 1c8c3f05cd595d82 A24A21: Повідомлення обовʼязкове, якщо Rule містить розриви рядків.
@@ -297,16 +297,16 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/message:
   9faa5ff4ec366e16 ea73f8e2466190ed A28A3: 'Якщо не задано, повідомлення має вигляд "failed rule: {Rule}".'
   c311913ae140c1e4 05efd7a5aa63bbba 9AAA27: Наприклад, "must be a URL with the host matching spec.host"
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/messageExpression:
-- 5410f520fbccaf1d A6A18AAA83: Вираз CEL, що формує повідомлення про невдалу перевірку, яке повертається в разі порушення цього правила.
+- 5410f520fbccaf1d A6A18AAA83: Вираз CEL, результат якого повертається як повідомлення про невдалу перевірку, коли це правило порушено.
   84a9d92db016d554 9e8a7fd0b01ed176 A11A55: Оскільки messageExpression слугує повідомленням про помилку, його результатом має бути рядок.
   4d6f12603c2242a1 4c0c312adba30761 A22A37A36: Якщо в правилі є і message, і messageExpression, то в разі невдалої перевірки буде використано messageExpression.
-  92be595bc6cc19d6 22ae0646e339a9c0 A8A108A23: Якщо messageExpression спричиняє помилку часу виконання, ця помилка записується в журнал, а повідомлення про невдалу перевірку формується так, ніби поле messageExpression не задано.
+  92be595bc6cc19d6 22ae0646e339a9c0 A8A108A23: Якщо під час виконання messageExpression виникає помилка, вона записується в журнал, а повідомлення про невдалу перевірку формується так, ніби поле messageExpression не задано.
   7c5d1780d54e319e 2a6569283260c268 A8A148A44A82: Якщо результат messageExpression порожній, складається лише з пробілів або містить розриви рядків, повідомлення також формується так, ніби поле messageExpression не задано, а в журнал записується, що вираз повернув такий результат.
   76b0dcfaa4d24bdf eb46b6c1c7c2db41 7A80: messageExpression має доступ до тих самих змінних, що й правило; єдина відмінність — тип результату.
   f4c08695941dda16 aa22eed48012c7f6 A37: 'Приклад: "x must be less than max ("+string(self.max)+")"'
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/optionalOldSelf:
 - 0e0b0500e2eb3e08 8A2A107: Вмикає обчислення правила переходу навіть тоді, коли обʼєкт тільки створюється або в старому обʼєкті немає значення.
-- f81d09ee071904ba A13A10AAA24A55: Якщо ввімкнено, `oldSelf` буде необовʼязковим значенням CEL (optional), яке дорівнюватиме `None`, якщо старого значення немає або обʼєкт тільки створюється.
+- f81d09ee071904ba A13A10AAA24A55: Якщо ввімкнено, `oldSelf` матиме тип CEL optional і дорівнюватиме `None`, коли старого значення немає або обʼєкт тільки створюється.
 - 9202add97564e5d4 A26A11A6A36A8: Перевірити наявність oldSelf можна за допомогою `oldSelf.hasValue()`, а після цього отримати значення через `oldSelf.value()`.
   36f4e59dfc5abbff 66d3069ee611d246 A7AAA16A66A7A4: 'Докладніше — у документації CEL про типи Optional: https://pkg.go.dev/github.com/google/cel-go/cel#OptionalTypes'
 - f8b7445facabfdb7 A19A15: Не можна задавати, якщо `oldSelf` не використовується в `rule`.
@@ -315,13 +315,13 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/reason:
   b823511f13fbaab6 4400e3b6a1de2853 A2AAAA88: Код статусу HTTP, що повертається клієнту, відповідатиме причині першого порушеного правила перевірки.
   06026734bcdf31ae 3c12f8374df92e92 A30A4A4A6A4A4A8A4A4A7A4A4A8: 'Наразі підтримуються такі причини: "FieldValueInvalid", "FieldValueForbidden", "FieldValueRequired", "FieldValueDuplicate".'
   553df4327d7fae69 913e36fc0d5cab6d A19A4A4A6: Якщо не задано, стандартно використовується "FieldValueInvalid".
-  d36149135476606f 8ff20cf27897bc94 A97A4A4A6: Читаючи це значення, клієнти повинні приймати всі причини, додані в майбутньому, а невідомі причини слід трактувати як FieldValueInvalid.
+  d36149135476606f 8ff20cf27897bc94 A97A4A4A6: Читаючи це значення, клієнти повинні приймати всі причини, які буде додано в майбутньому, а невідомі причини слід трактувати як FieldValueInvalid.
 - c00a86ec9c5bdd40 56AA1: повідомляє про збіг значень, які мають бути унікальними (наприклад, унікальних ідентифікаторів).
-- 5ffd1991c416e124 149: повідомляє про правильно відформатовані значення, які було б прийнято за певних умов, але які не дозволено за поточних (наприклад, через політику безпеки).
-- bca884627b9e849f 65: повідомляє про неправильно сформовані значення (наприклад, такі, що не відповідають регулярному виразу, задовгі або виходять за межі).
+- 5ffd1991c416e124 149: повідомляє про правильно відформатовані значення, прийнятні за певних умов, але не дозволені за поточних (наприклад, через політику безпеки).
+- bca884627b9e849f 65: повідомляє про некоректні значення (наприклад, значення не відповідає регулярному виразу, задовге або виходить за допустимі межі).
 - f7e1810f08b505a0 83: повідомляє про відсутність обовʼязкових значень (наприклад, про порожні рядки, значення null або порожні масиви).
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/rule:
-- 8dac18f52500d26f A48AAA30A2A71A19AAA33A6: 'Вираз, що обчислюється засобами CEL. Див. https://github.com/google/cel-spec. Область дії правила визначається місцем розширення x-kubernetes-validations у схемі. Змінна `self` у виразі CEL містить значення з цієї області дії. Приклад:'
+- 8dac18f52500d26f A48AAA30A2A71A19AAA33A6: 'Вираз, що обчислюється засобами CEL. Див. https://github.com/google/cel-spec. Область дії правила — те місце у схемі, де розташовано розширення x-kubernetes-validations. Змінна `self` у виразі CEL містить значення з цієї області дії. Приклад:'
 - 00ab567806945f6e A82A6: 'Правило, область дії якого — корінь ресурсу з підресурсом status: {"rule": "self.status.actual <= self.spec.maxDesired"}'
 - e11049ff45b5c6b2 A4A142: Якщо область дії правила — обʼєкт із властивостями, до його доступних властивостей можна звертатися через `self.field`, а наявність поля можна перевірити через `has(self.field)`.
   d338bd23188918ec a1039eb31cd12d53 A41AAA11: Поля зі значенням null у виразах CEL вважаються відсутніми.
@@ -337,7 +337,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/rule:
 - 61db5dd872c70a08 A88AAA11: Невідомі дані, збережені у власних ресурсах завдяки x-kubernetes-preserve-unknown-fields, недоступні у виразах CEL.
   1770df48efa0d0fb 169dd42cf272d330 A11: 'До них належать:'
 - 19cc8b2b3b70f484 A84: Значення невідомих полів, збережені завдяки схемам обʼєктів з x-kubernetes-preserve-unknown-fields.
-- ac9844a31eddc099 A54: Властивості обʼєкта, схема яких має «невідомий тип».
+- ac9844a31eddc099 A54: Властивості обʼєкта, описані схемою, що має «невідомий тип».
   04497821aad87d1f 7426bca8a21ab29c A34: '«Невідомий тип» рекурсивно визначається так:'
 - 8e9493f54df799d3 A60: Схема без типу, у якій x-kubernetes-preserve-unknown-fields має значення true
 - 890bcedc13ce9ce3 A42: Масив, у якого схема items має «невідомий тип»
@@ -347,9 +347,9 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.ValidationRule/rule:
 - 8278f1a692daf15a A59: 'Правило, що звертається до властивості з іменем "redact__d": {"rule": "self.redact__underscores__d > 0"}'
 - 7c9d82c9ac362f22 A69: Під час порівняння масивів, у яких x-kubernetes-list-type має значення 'set' або 'map', порядок елементів ігнорується, тобто [1, 2] == [2, 1].
   c624a99b650af335 2485811c4016b5b5 A71: 'Конкатенація масивів з x-kubernetes-list-type залежить від типу списку:'
-- e0a4372bc347002e A21A40: Якщо `rule` використовує змінну `oldSelf`, воно неявно є правилом переходу (`transition rule`).
+- e0a4372bc347002e A21A40: Якщо `rule` використовує змінну `oldSelf`, воно автоматично вважається правилом переходу (`transition rule`).
 - 5431f3e386075ec6 A14A30: Стандартно змінна `oldSelf` має той самий тип, що й `self`.
-  932dba8572f72f82 9d708ea4314a7374 A11A2A15A14AAA45: Коли `optionalOldSelf` має значення true, змінна `oldSelf` є необовʼязковою змінною CEL (optional), у якої value() має той самий тип, що й `self`.
+  932dba8572f72f82 9d708ea4314a7374 A11A2A15A14AAA45: Коли `optionalOldSelf` має значення true, змінна `oldSelf` має тип CEL optional, а її метод value() повертає значення того самого типу, що й `self`.
   7690b7e5dfec2899 6e9b6fccba8ed305 A32A2A18: Докладніше — в описі поля `optionalOldSelf`.
 - b1b6cfe345892e9d A39AAAAAA48: Стандартно правила переходу застосовуються лише до запитів UPDATE і пропускаються, якщо старого значення не вдалося знайти.
   01a662592887e4a2 ada8a7ef9de29669 A67A2A9: Щоб правило переходу обчислювалося завжди, можна задати для `optionalOldSelf` значення true.
@@ -363,7 +363,7 @@ io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookConversion:
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookConversion/clientConfig:
 - 7deeecf3ab2c3d5c 6A56A6: Описує, як викликати вебхук, якщо вибрано стратегію `Webhook`.
 io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.WebhookConversion/conversionReviewVersions:
-- 5e1d4cd237556997 10A5A33A9A16A13: Впорядкований список бажаних версій `ConversionReview`, яких очікує вебхук.
-  35b5808b014664df 73d3cfa1fe19e357 A2AAA52: Сервер API використає першу версію зі списку, яку він підтримує.
+- 5e1d4cd237556997 10A5A33A9A16A13: Список версій `ConversionReview`, які очікує отримати вебхук, у порядку пріоритету.
+  35b5808b014664df 73d3cfa1fe19e357 A2AAA52: Сервер API використає першу підтримувану версію зі списку.
   9b130a4efc8454d5 c9876b037cbd4c0a A51AAA44: Якщо сервер API не підтримує жодної версії з цього списку, перетворення власного ресурсу завершиться помилкою.
   c7c03c24fb23ec7d 9de17504df475870 A11A81AAAA30: Якщо у збереженій конфігурації вебхука вказано дозволені версії, але жодна з них не відома серверу API, виклики вебхука завершуватимуться помилкою.

@@ -6,20 +6,20 @@ io.k8s.api.authorization.v1.FieldSelectorAttributes:
 - 81304624a93e7779 9A35: стежити, щоб rawSelector і requirements не було задано одночасно
 - 817dd4043e52f016 33: враховувати поле requirements, якщо його задано
 - 04f1ad85480e80b2 29A17: не намагатися розбирати чи враховувати поле rawSelector, якщо його задано.
-- d7e934acdd765b2a A19AAA148: 'Це потрібно, щоб уникнути ще однієї вразливості на зразок CVE-2022-2880 (тобто небажано покладатися на те, що різні системи розбиратимуть запит однаково); докладніше: https://www.oxeye.io/resources/golang-parameter-smuggling-attack.'
+- d7e934acdd765b2a A19AAA148: 'Це потрібно, щоб не допустити нової вразливості на зразок CVE-2022-2880 (тобто небажано покладатися на те, що різні системи розбиратимуть запит однаково); докладніше: https://www.oxeye.io/resources/golang-parameter-smuggling-attack.'
   bc0227a963e9663b e2f27bc11ed5c62c A5A6A5A32: 'Для точок доступу *SubjectAccessReview у kube-apiserver:'
 - 30dee20fac75a64b A4A59: Якщо поля rawSelector і requirements порожні, запит не обмежується.
 - 833a2d7b3db907d5 A4A45A49: Якщо rawSelector задано, а поле requirements порожнє, rawSelector буде розібрано, і в разі успіху запит буде обмежено.
 - 37358e60028f08f0 A4A69: Якщо поле rawSelector порожнє, а requirements задано, слід враховувати requirements.
 - f1999eb247bccc95 A4A60: Якщо задано і rawSelector, і requirements, запит недопустимий.
 io.k8s.api.authorization.v1.FieldSelectorAttributes/rawSelector:
-- 4e3ebada610e8543 3A77: Серіалізований селектор полів, який було б передано в параметрі запиту.
+- 4e3ebada610e8543 3A77: Селектор полів, серіалізований так, як його передають у параметрі запиту.
   2f78d0e22f8ad320 0d59ea91f5a88264 A45A7: Реалізаціям вебхуків рекомендовано ігнорувати rawSelector.
   f1980e0814c6d15d 305e06d2a42df8e4 A16A6A5A20A43: '*SubjectAccessReview у kube-apiserver розбиратиме rawSelector, якщо requirements не задано.'
 io.k8s.api.authorization.v1.FieldSelectorAttributes/requirements:
 - af8cbf5256720568 53: Результат розбору селектора полів.
   9ba1e673b53d5310 47c412775d56e67b A61: Щоб екземпляр ресурсу відповідав селектору, мають виконуватися всі вимоги.
-  dfe9957416c8bf91 a05d5f1f8512b9de A79: Реалізаціям вебхуків слід обробляти вимоги, але як саме їх обробляти, вирішує вебхук.
+  dfe9957416c8bf91 a05d5f1f8512b9de A79: Вебхук має обробляти вимоги, але сам вирішує, як саме.
   c148b9a8b25f0c2a b2e659af69fb9361 A108: Оскільки вимоги можуть лише обмежувати запит, запит із нерозпізнаними вимогами можна безпечно авторизувати як необмежений.
 io.k8s.api.authorization.v1.LabelSelectorAttributes:
 - f2a8ed6984f60205 A4A7A37: Описує доступ, обмежений за мітками.
@@ -27,11 +27,11 @@ io.k8s.api.authorization.v1.LabelSelectorAttributes:
 io.k8s.api.authorization.v1.LabelSelectorAttributes/requirements:
 - 7b1108c21e5dd5c3 53: Результат розбору селектора міток.
   2f89b90788f5f4e0 47c412775d56e67b A61: Щоб екземпляр ресурсу відповідав селектору, мають виконуватися всі вимоги.
-  66ec70e9c6e417c1 a05d5f1f8512b9de A79: Реалізаціям вебхуків слід обробляти вимоги, але як саме їх обробляти, вирішує вебхук.
+  66ec70e9c6e417c1 a05d5f1f8512b9de A79: Вебхук має обробляти вимоги, але сам вирішує, як саме.
   435be2488917baed b2e659af69fb9361 A108: Оскільки вимоги можуть лише обмежувати запит, запит із нерозпізнаними вимогами можна безпечно авторизувати як необмежений.
 io.k8s.api.authorization.v1.LocalSubjectAccessReview:
 - 70bef06c55a5d1e4 A4A6A5A70: Перевіряє, чи може користувач або група виконати дію в заданому просторі імен.
-  946b1fe018ca153c 9a281eea31b1d1c2 A105: Оскільки цей ресурс належить до простору імен, значно простіше задати для простору імен політику, яка дає право перевіряти дозволи.
+  946b1fe018ca153c 9a281eea31b1d1c2 A105: Оскільки цей ресурс належить до простору імен, на рівні простору імен значно простіше задати політику, яка дає право перевіряти дозволи.
 io.k8s.api.authorization.v1.LocalSubjectAccessReview/spec:
 - b253a2aa2b2d9b64 49: Відомості про запит, що перевіряється.
   2cc510978255dda8 95fb29b4b965fa6b 62: spec.namespace має збігатися з простором імен, до якого надіслано запит.
@@ -39,7 +39,7 @@ io.k8s.api.authorization.v1.LocalSubjectAccessReview/spec:
 io.k8s.api.authorization.v1.LocalSubjectAccessReview/status:
 - 5aa30e46d7df4b52 70: Сервер вказує в цьому полі, чи дозволено запит
 io.k8s.api.authorization.v1.NonResourceAttributes:
-- 04b8ef2e857a1deb A2A7A79A18: Атрибути авторизації, доступні для нересурсних запитів до інтерфейсу Authorizer.
+- 04b8ef2e857a1deb A2A7A79A18: Доступні інтерфейсу Authorizer атрибути авторизації для нересурсних запитів.
 io.k8s.api.authorization.v1.NonResourceAttributes/path:
 - e3587bb700256f44 9AAA16: Шлях URL запиту.
 io.k8s.api.authorization.v1.NonResourceAttributes/verb:
@@ -48,7 +48,7 @@ io.k8s.api.authorization.v1.NonResourceRule:
 - 7e6171b400d3f11b A2A7A54: Відомості про правило, що не стосується ресурсів
 io.k8s.api.authorization.v1.NonResourceRule/nonResourceURLs:
 - 3b3d155afeafb7b2 3A7AAA47: Набір часткових URL-адрес, до яких користувач повинен мати доступ.
-  d11e6bdb2b645a9f c6c541d6b34a1b3b 45: Символи * дозволено, але лише як повний останній сегмент шляху.
+  d11e6bdb2b645a9f c6c541d6b34a1b3b 45: Символ * дозволено, але лише замість усього останнього сегмента шляху.
   c0dd6ebc8bdbe807 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.NonResourceRule/verbs:
 - 4ea8510da442db60 35AAA41: Список дієслів API Kubernetes для нересурсних запитів, як-от get, post, put, delete, patch, head, options.
@@ -56,7 +56,7 @@ io.k8s.api.authorization.v1.NonResourceRule/verbs:
 - f12a4b188a4ecf02 A33AAA41: Список дієслів API Kubernetes для нересурсних запитів, як-от get, post, put, delete, patch, head, options.
   ea14db1d366671e1 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceAttributes:
-- 41d1dd9d73bbcc78 A7A76A18: Атрибути авторизації, доступні для ресурсних запитів до інтерфейсу Authorizer.
+- 41d1dd9d73bbcc78 A7A76A18: Доступні інтерфейсу Authorizer атрибути авторизації для ресурсних запитів.
 io.k8s.api.authorization.v1.ResourceAttributes/fieldSelector:
 - 2d9112f215d002da 5A49: Обмеження доступу за полями.
   5400594d56d8a141 cd64341c96f75c47 A31: Може лише звужувати доступ, а не розширювати його.
@@ -90,7 +90,7 @@ io.k8s.api.authorization.v1.ResourceRule:
   e7077c172a2aa5df 8f64bfba23c9d627 A72: Порядок у списку не має значення; список може містити дублікати й бути неповним.
 io.k8s.api.authorization.v1.ResourceRule/apiGroups:
 - 371680ad0fc5faa5 3A19AAAA28: Імʼя групи API (APIGroup), що містить ресурси.
-  9334a50bce5ac3bc c4815815718e3a2e A9AAA75AAA18: Якщо вказано кілька груп API, буде дозволено будь-яку запитану дію з одним із перелічених ресурсів у будь-якій групі API.
+  9334a50bce5ac3bc c4815815718e3a2e A9AAA75AAA18: Якщо вказано кілька груп API, буде дозволено будь-яку запитану дію з переліченими ресурсами в будь-якій із цих груп.
   59f3539cccf0aed3 84cb772f0a80f497 8: '"*" означає всі.'
 io.k8s.api.authorization.v1.ResourceRule/resourceNames:
 - 794ba0109a4a7855 8A52: Необовʼязковий список дозволених імен, до яких застосовується правило.
@@ -108,7 +108,7 @@ io.k8s.api.authorization.v1.ResourceRule/verbs:
 io.k8s.api.authorization.v1.SelfSubjectAccessReview:
 - d9176d157bd62c76 A3A6A5A52: Перевіряє, чи може поточний користувач виконати дію.
   a7b7ba6f5315ecaf 7032564795a54884 A45: Якщо spec.namespace не заповнено, це означає «у всіх просторах імен».
-  31fb0390be916827 56bcef7fe48997b5 A83: Перевірка щодо себе (Self) — особливий випадок, оскільки користувачі завжди повинні мати змогу перевірити, чи можуть вони виконати дію
+  31fb0390be916827 56bcef7fe48997b5 A83: Перевірка власних дозволів (Self) — особливий випадок, оскільки користувачі завжди повинні мати змогу перевірити, чи можуть вони виконати дію
 io.k8s.api.authorization.v1.SelfSubjectAccessReview/spec:
 - b253a2aa2b2d9b64 49: Відомості про запит, що перевіряється.
   5f71c97b25e4a7a8 0de0e8ac3f9b0924 24: Поля user і groups мають бути порожніми
@@ -125,8 +125,8 @@ io.k8s.api.authorization.v1.SelfSubjectAccessReviewSpec/resourceAttributes:
 io.k8s.api.authorization.v1.SelfSubjectRulesReview:
 - 6c26840fd95a0915 A3A6A4A70: Перелічує дії, які поточний користувач може виконувати в просторі імен.
   933ca143fb1499b5 bc0ebf5061a2cfd2 A118: Повернутий список може бути неповним залежно від режиму авторизації сервера та помилок, що виникли під час обчислення.
-  a566a4c64e9f9491 a8c367c44de4a41c A3A6A4A19AA68: SelfSubjectRulesReview слід використовувати в інтерфейсах користувача, щоб показувати або приховувати дії чи щоб кінцевий користувач міг швидко зорієнтуватися у своїх дозволах.
-  5fd01a41b3b425f7 c44e5f2d1a377d2f A7AAAA122: Його НЕ слід використовувати в зовнішніх системах для ухвалення рішень про авторизацію, оскільки це створює ризики, повʼязані з проблемою «заплутаного заступника» (confused deputy), строком дії та відкликанням кешованих даних, а також коректністю.
+  a566a4c64e9f9491 a8c367c44de4a41c A3A6A4A19AA68: SelfSubjectRulesReview слід використовувати в інтерфейсах користувача, щоб показувати чи приховувати дії або давати кінцевому користувачеві змогу швидко зорієнтуватися у своїх дозволах.
+  5fd01a41b3b425f7 c44e5f2d1a377d2f A7AAAA122: 'Зовнішні системи НЕ повинні ухвалювати на його основі рішення про авторизацію: це загрожує проблемою «заплутаного заступника» (confused deputy), труднощами зі строком дії кешу й відкликанням дозволів, а також хибними рішеннями.'
   5d2bdd1c9c34ec42 b85979dd6dc21339 A6A5A8A4A5A55AAA6: Щоб делегувати рішення про авторизацію серверу API, слід використовувати SubjectAccessReview і LocalAccessReview.
 io.k8s.api.authorization.v1.SelfSubjectRulesReview/status:
 - 267c42bebd1ca4ca 69: Сервер вказує в цьому полі набір дій, які може виконувати користувач.
@@ -151,7 +151,7 @@ io.k8s.api.authorization.v1.SubjectAccessReviewSpec/uid:
 - 5681cc10a2fd2b5c 36: Відомості про uid користувача, що надсилає запит.
 io.k8s.api.authorization.v1.SubjectAccessReviewSpec/user:
 - fa9a82116720edae 28: Користувач, для якого виконується перевірка.
-  a2ec0cfaec265b97 8f8a94a34162f372 A11A9A26A5A28: Якщо вказати "User", але не "Groups", це тлумачиться як «Що було б, якби User не належав до жодної групи»
+  a2ec0cfaec265b97 8f8a94a34162f372 A11A9A26A5A28: Якщо вказати "User", але не "Groups", перевірка виконується так, ніби User не належить до жодної групи
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus:
 - 7a8d10ffc505f34b A6A5A5A5: SubjectAccessReviewStatus
 io.k8s.api.authorization.v1.SubjectAccessReviewStatus/allowed:
@@ -174,8 +174,8 @@ io.k8s.api.authorization.v1.SubjectRulesReviewStatus:
   5a9fcc0336ef4973 d1d97aa6000af97b A117: Перевірка може бути неповною залежно від набору авторизаторів, налаштованих на сервері, та помилок, що виникли під час обчислення.
   95aa7feb38668f7f c214d175cf418c3a A124: Правила авторизації лише додають дозволи, тому, якщо правило є в списку, можна впевнено вважати, що субʼєкт має цей дозвіл, навіть якщо список неповний.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/evaluationError:
-- 9a4ec7c9ba93a102 10A30A4: Може зʼявлятися разом із Rules.
-  8a925f6aeb3964ba 991d1c6a0bdd42ee A101A7A9A2A7A19: Це поле вказує, що під час обчислення правил сталася помилка (наприклад, авторизатор не підтримує обчислення правил) і що ResourceRules та/або NonResourceRules можуть бути неповними.
+- 9a4ec7c9ba93a102 10A30A4: Це поле може бути заповнене одночасно з Rules.
+  8a925f6aeb3964ba 991d1c6a0bdd42ee A101A7A9A2A7A19: Воно вказує, що під час обчислення правил сталася помилка (наприклад, авторизатор не підтримує обчислення правил) і що ResourceRules та/або NonResourceRules можуть бути неповними.
 io.k8s.api.authorization.v1.SubjectRulesReviewStatus/incomplete:
 - 8080410e1fc58236 59: Має значення true, якщо цей виклик повернув неповний список правил.
   2749511031da7908 098e26c05e86c7ce A98: Найчастіше це трапляється, коли авторизатор, наприклад зовнішній, не підтримує обчислення правил.

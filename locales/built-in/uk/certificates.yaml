@@ -5,7 +5,7 @@ io.k8s.api.certificates.v1.CertificateSigningRequest:
 - 581358d3f98ed73c A14AAA8: 'Екземпляри kubelet використовують цей API, щоб отримувати:'
 - 33ef6fbc87590388 98A3: клієнтські сертифікати для автентифікації в kube-apiserver (із signerName "kubernetes.io/kube-apiserver-client-kubelet").
 - 29202aebe2b8db75 22AAA81A3: серверні сертифікати для точок доступу TLS, до яких kube-apiserver може безпечно підключатися (із signerName "kubernetes.io/kubelet-serving").
-- 20f9ae46f6d1ca4b A3AAA109A38A16: За допомогою цього API можна запитувати клієнтські сертифікати для автентифікації в kube-apiserver (із signerName "kubernetes.io/kube-apiserver-client") або отримувати сертифікати від власних підписувачів, що не належать до Kubernetes.
+- 20f9ae46f6d1ca4b A3AAA109A38A16: За допомогою цього API можна запитувати клієнтські сертифікати для автентифікації в kube-apiserver (із signerName "kubernetes.io/kube-apiserver-client") або отримувати сертифікати від сторонніх підписувачів, які не входять до складу Kubernetes.
 io.k8s.api.certificates.v1.CertificateSigningRequest/spec:
 - abbf4d4742187d86 60: Запит на сертифікат; після створення це поле незмінне.
   0da7ac312b680dfe 48d89b1c614dd21c A19A13A39: Під час створення можна задати лише поля request, signerName, expirationSeconds і usages.
@@ -42,25 +42,25 @@ io.k8s.api.certificates.v1.CertificateSigningRequestList/items:
 io.k8s.api.certificates.v1.CertificateSigningRequestSpec:
 - 3c139507c98caca1 A10A6A6A32: Запит на сертифікат.
 io.k8s.api.certificates.v1.CertificateSigningRequestSpec/expirationSeconds:
-- e16e3f2d5b18b871 10A60: Запитаний строк дії виданого сертифіката.
-  ae6f161e7b419823 88a55c3577462236 A108A14A60: Підписувач сертифікатів може видати сертифікат з іншим строком дії, тож, щоб визначити фактичний строк, клієнт повинен перевірити різницю між полями notBefore і notAfter у виданому сертифікаті.
-- 8e422b2bddb5e11f A38A137AAA9A26: Вбудовані (in-tree) реалізації загальновідомих підписувачів Kubernetes у v1.22+ враховуватимуть це поле, якщо запитаний строк не перевищує максимального, заданого прапорцем командного рядка --cluster-signing-duration менеджера контролерів Kubernetes.
+- e16e3f2d5b18b871 10A60: Запитаний строк дії сертифіката, який буде видано.
+  ae6f161e7b419823 88a55c3577462236 A108A14A60: Підписувач може видати сертифікат з іншим строком дії, тож, щоб визначити фактичний строк, клієнт повинен перевірити різницю між полями notBefore і notAfter у виданому сертифікаті.
+- 8e422b2bddb5e11f A38A137AAA9A26: У v1.22+ вбудовані реалізації загальновідомих підписувачів Kubernetes враховують це поле, якщо запитаний строк не перевищує максимального, який задано для менеджера контролерів Kubernetes прапорцем командного рядка --cluster-signing-duration.
 - 771744184d348886 A54: 'Підписувачі сертифікатів можуть не враховувати це поле з різних причин:'
-- fb02612b87e7b30a A69: Старий підписувач, якому невідоме це поле (як-от вбудовані (in-tree) реалізації до v1.22)
-- 2b0b021fccf9f95c A60: Підписувач, у якого налаштований максимум коротший за запитаний строк
-- 0a8be28075fcaae0 A59: Підписувач, у якого налаштований мінімум довший за запитаний строк
+- fb02612b87e7b30a A69: Підписувач старий і не знає про це поле (як-от вбудовані реалізації до v1.22)
+- 2b0b021fccf9f95c A60: Максимальний строк у налаштуваннях підписувача коротший за запитаний
+- 0a8be28075fcaae0 A59: Мінімальний строк у налаштуваннях підписувача довший за запитаний
 - c9a9a8073997c0b8 A32A17: Мінімальне допустиме значення expirationSeconds — 600, тобто 10 хвилин.
 io.k8s.api.certificates.v1.CertificateSigningRequestSpec/extra:
 - c005f6ab3e079289 51A10A6A6: Додаткові атрибути користувача, який створив CertificateSigningRequest.
-  450d79d3641ca2ac ef3162058469d2d8 A13AAA28: Сервер API заповнює це поле під час створення, і воно незмінне.
+  450d79d3641ca2ac ef3162058469d2d8 A13AAA28: Сервер API заповнює це поле під час створення, і надалі воно незмінне.
 io.k8s.api.certificates.v1.CertificateSigningRequestSpec/groups:
 - 393e7097b26590b2 52A10A6A6: Групи, до яких належить користувач, що створив CertificateSigningRequest.
-  909b97ffeb260aaa ef3162058469d2d8 A13AAA28: Сервер API заповнює це поле під час створення, і воно незмінне.
+  909b97ffeb260aaa ef3162058469d2d8 A13AAA28: Сервер API заповнює це поле під час створення, і надалі воно незмінне.
 io.k8s.api.certificates.v1.CertificateSigningRequestSpec/request:
 - 4c8347451c9acdbb 53AAAAAAAAAAAAAAAAAAAAA5: Запит на підписання сертифіката x509, закодований у блоці PEM "CERTIFICATE REQUEST".
   40b9a102f5be4428 b8d434834f8c50f2 A15AAAA2AAAA32: У разі серіалізації в JSON або YAML дані додатково кодуються в base64.
 io.k8s.api.certificates.v1.CertificateSigningRequestSpec/signerName:
-- ad4d00684a2d8bef 6A49: Кваліфіковане імʼя запитаного підписувача.
+- ad4d00684a2d8bef 6A49: Кваліфіковане імʼя підписувача, якому адресовано запит.
 - 8c9e558e3db96ef8 A19A10A6A43A3AAAA5A7: У запитах на отримання списку обʼєктів CertificateSigningRequest або спостереження за ними можна фільтрувати результати за цим полем, вказавши у fieldSelector "spec.signerName=NAME".
 - 0ab5cc9efd12b5a4 A8A19: 'Загальновідомі підписувачі Kubernetes:'
 - 5e19bf3736080513 97: '"kubernetes.io/kube-apiserver-client": видає клієнтські сертифікати, які можна використовувати для автентифікації в kube-apiserver.'
@@ -72,23 +72,23 @@ io.k8s.api.certificates.v1.CertificateSigningRequestSpec/signerName:
 - 7ee753194311668b A105: 'Докладніше: https://k8s.io/docs/reference/access-authn-authz/certificate-signing-requests/#kubernetes-signers'
 - 05becde5acbb2fdf A11A22: Можна також вказувати власні значення signerName.
   149a3450c5774a88 f4f9c2066adf20f8 A15: 'Підписувач визначає:'
-- 5355c9564d6493fa A24AA21: 'Поширення довіри: як розповсюджуються довірені набори сертифікатів CA.'
-- 7498cff560088475 A60: Дозволених субʼєктів, а також поведінку, коли запитано недозволеного субʼєкта.
-- 11042dbee1f34e41 A73A2A97: Обовʼязкові, дозволені або заборонені розширення x509 у запиті (зокрема, чи дозволено subjectAltNames, яких саме типів і з якими обмеженнями значень), а також поведінку, коли запитано недозволене розширення.
+- 5355c9564d6493fa A24AA21: 'Спосіб поширення довіри: як розповсюджуються набори довірених сертифікатів CA.'
+- 7498cff560088475 A60: Дозволених субʼєктів, а також дії в разі, якщо в запиті вказано недозволеного субʼєкта.
+- 11042dbee1f34e41 A73A2A97: Обовʼязкові, дозволені або заборонені розширення x509 у запиті (зокрема, чи дозволено subjectAltNames, яких саме типів і з якими обмеженнями значень), а також дії в разі, якщо в запиті вказано недозволене розширення.
 - 5597feff8017d3d9 A53: Обовʼязкові, дозволені або заборонені призначення ключа, зокрема розширені.
 - ab93453d944d6833 A77: 'Строк дії сертифіката: чи його жорстко задає підписувач, чи його може налаштувати адміністратор.'
 - a5cb94fa400db3e5 A22AA22: Чи дозволено запити на сертифікати CA.
 io.k8s.api.certificates.v1.CertificateSigningRequestSpec/uid:
 - fb0bfe9fde401df9 40A10A6A6: UID користувача, який створив CertificateSigningRequest.
-  49a2556cdbfbb33a ef3162058469d2d8 A13AAA28: Сервер API заповнює це поле під час створення, і воно незмінне.
+  49a2556cdbfbb33a ef3162058469d2d8 A13AAA28: Сервер API заповнює це поле під час створення, і надалі воно незмінне.
 io.k8s.api.certificates.v1.CertificateSigningRequestSpec/usages:
-- b74f21b96fa873dc 61: Набір призначень ключа, запитаних для сертифіката, який буде видано.
+- b74f21b96fa873dc 61: Призначення ключа, які запитують для майбутнього сертифіката.
 - 05f9594b83ce1e38 A10AAA75: 'У запитах на клієнтські сертифікати TLS зазвичай вказують: "digital signature", "key encipherment", "client auth".'
 - 843c4f7879edc439 A10AAA76: 'У запитах на серверні сертифікати TLS зазвичай вказують: "key encipherment", "digital signature", "server auth".'
 - 6df1e48a0fd5316a A269: 'Допустимі значення: "signing", "digital signature", "content commitment", "key encipherment", "key agreement", "data encipherment", "cert sign", "crl sign", "encipher only", "decipher only", "any", "server auth", "client auth", "code signing", "email protection", "s/mime", "ipsec end system", "ipsec tunnel", "ipsec user", "timestamping", "ocsp signing", "microsoft sgc", "netscape sgc"'
 io.k8s.api.certificates.v1.CertificateSigningRequestSpec/username:
 - 3da2e6002ae24b9d 46A10A6A6: Імʼя користувача, який створив CertificateSigningRequest.
-  71929bdaacd125e4 ef3162058469d2d8 A13AAA28: Сервер API заповнює це поле під час створення, і воно незмінне.
+  71929bdaacd125e4 ef3162058469d2d8 A13AAA28: Сервер API заповнює це поле під час створення, і надалі воно незмінне.
 io.k8s.api.certificates.v1.CertificateSigningRequestStatus:
 - 7a65513db0c35b37 A10A6A6A98: Умови, що вказують статус запиту (схвалено, відхилено або стався збій), і виданий сертифікат.
 io.k8s.api.certificates.v1.CertificateSigningRequestStatus/certificate:
@@ -97,28 +97,28 @@ io.k8s.api.certificates.v1.CertificateSigningRequestStatus/certificate:
   dc431f1d8d9d86a4 9dd50ce04e1df285 A32: Після заповнення це поле незмінне.
 - 68d445fa57b36a80 A53A36: Якщо запит на підписання сертифіката відхилено, додається умова типу "Denied", а це поле залишається порожнім.
   5e514beb9211cb47 fbdb421561430b2f A51A36: Якщо підписувач не може видати сертифікат, додається умова типу "Failed", а це поле залишається порожнім.
-- 80653c5dac4793f6 A21: 'Вимоги перевірки:'
+- 80653c5dac4793f6 A21: 'Вимоги, які перевіряються:'
 - 7e4c4bb257581af7 31AAA6: certificate має містити один або кілька блоків PEM.
 - 81b93d9897aaed36 A2AAA17AAAAAAAAAAA45AAA7AAAA41AAA: Усі блоки PEM повинні мати мітку "CERTIFICATE" і не повинні містити заголовків, а закодовані дані мають бути структурою ASN.1 Certificate у кодуванні BER, як описано в розділі 4 RFC5280.
 - 5f8d9727f2251cbd A2AAA32AAAAAAAAAAAAAA69AAA: Перед блоками PEM "CERTIFICATE" або після них може бути вміст не у форматі PEM; він не перевіряється, тож туди можна додавати пояснення, як описано в розділі 5.2 RFC7468.
-- e205acc29ed1c61c A12AAA54A136AAA10: Якщо блоків PEM кілька, а у визначенні запитаного spec.signerName не зазначено інше, перший блок є виданим сертифікатом, а наступні блоки слід розглядати як проміжні сертифікати й надавати під час рукостискань TLS.
+- e205acc29ed1c61c A12AAA54A136AAA10: Якщо блоків PEM кілька, а в описі підписувача, вказаного в spec.signerName, не зазначено інше, перший блок є виданим сертифікатом, а наступні блоки слід розглядати як проміжні сертифікати й надавати під час рукостискань TLS.
 - 2794b13e7de0fd07 A24AAA6: Сертифікат закодовано у форматі PEM.
 - 17ddcc44a194f4f2 A15AAAA2AAAA46: 'Під час серіалізації в JSON або YAML дані додатково кодуються в base64, тож вони мають такий вигляд:'
 io.k8s.api.certificates.v1.CertificateSigningRequestStatus/conditions:
-- a50a1c00d6232498 29: Умови, застосовані до запиту.
+- a50a1c00d6232498 29: Умови, встановлені для запиту.
   d5093b0e21db6f3b 12ffe7a9052d2d32 A17A7A8A5: 'Відомі умови: "Approved", "Denied" і "Failed".'
 io.k8s.api.certificates.v1.ClusterTrustBundle:
-- 3fed9af667ec13f4 A106: За бажанням цей обʼєкт можна повʼязати з певним підписувачем — тоді він містить один дійсний набір якорів довіри для цього підписувача.
+- 3fed9af667ec13f4 A106: За потреби цей обʼєкт можна повʼязати з певним підписувачем — тоді він містить один дійсний набір якорів довіри для цього підписувача.
   6445909e032b2e22 6c37c7d68cc86ac5 A31A6A4A55: Підписувач може мати кілька повʼязаних обʼєктів ClusterTrustBundle; кожен із них є незалежним набором якорів довіри для цього підписувача.
-  9d93d5c49478febf b9c32bd1f4f39069 A108: Контроль допуску дозволяє створювати або змінювати відповідний набір лише користувачам із дозволами щодо цього підписувача.
+  9d93d5c49478febf b9c32bd1f4f39069 A108: Контроль допуску гарантує, що створювати або змінювати відповідний набір можуть лише користувачі, які мають дозволи для цього підписувача.
 io.k8s.api.certificates.v1beta1.ClusterTrustBundle:
 - 5207059c4ec1dea6 A6A4A33A28: Контейнер рівня кластера для якорів довіри X.509 (кореневих сертифікатів).
 - d36f3d0f5de98cf9 A6A4A115A4A15: Обʼєкти ClusterTrustBundle вважаються доступними для читання всім автентифікованим користувачам кластера, оскільки поди можуть монтувати їх за допомогою проєкції `clusterTrustBundle`.
   6b1d842136eb7e06 aa9f76ccf6a27fea A33A6A4A15: Усі службові облікові записи стандартно можуть читати обʼєкти ClusterTrustBundle.
   5d77ad633485ab9b cf767169cf827857 A52A6A4A56: Користувачі, які мають доступ до кластера лише на рівні простору імен, можуть читати обʼєкти ClusterTrustBundle, діючи від імені службового облікового запису, до якого мають доступ.
-- 9b4661282a6713be A108: За бажанням цей обʼєкт можна повʼязати з певним підписувачем — тоді він містить один дійсний набір якорів довіри для цього підписувача.
+- 9b4661282a6713be A108: За потреби цей обʼєкт можна повʼязати з певним підписувачем — тоді він містить один дійсний набір якорів довіри для цього підписувача.
   2a7941f94c71efeb 6c37c7d68cc86ac5 A31A6A4A55: Підписувач може мати кілька повʼязаних обʼєктів ClusterTrustBundle; кожен із них є незалежним набором якорів довіри для цього підписувача.
-  95112bb01491920d b9c32bd1f4f39069 A108: Контроль допуску дозволяє створювати або змінювати відповідний набір лише користувачам із дозволами щодо цього підписувача.
+  95112bb01491920d b9c32bd1f4f39069 A108: Контроль допуску гарантує, що створювати або змінювати відповідний набір можуть лише користувачі, які мають дозволи для цього підписувача.
 io.k8s.api.certificates.v1beta1.ClusterTrustBundle/spec:
 - ba179edcbeea2ccb 41: Підписувач (якщо він є) і якорі довіри.
 io.k8s.api.certificates.v1beta1.ClusterTrustBundleSpec:
@@ -129,18 +129,18 @@ io.k8s.api.certificates.v1beta1.ClusterTrustBundleSpec/signerName:
 - 8e65c172f6e077f0 A7A20A6A4A74: Якщо signerName не порожнє, імʼя обʼєкта ClusterTrustBundle має починатися з імені підписувача (у якому скісні риски замінено двокрапками).
   98e5d65d5b0db05e 9a097dc5eeaa4c1c A43A6A4A56: 'Наприклад, для імені підписувача `example.com/foo` допустимі, зокрема, такі імена обʼєктів ClusterTrustBundle: `example.com:foo:abc` і `example.com:foo:v1`.'
 - 2e08c3ea7cab0897 A7A17A6A4A38: Якщо signerName порожнє, імʼя обʼєкта ClusterTrustBundle не повинно мати такого префікса.
-- 04d38e990d649406 A19A6A4A42A3AAAA13: У запитах на отримання списку обʼєктів ClusterTrustBundle або на спостереження за ними можна фільтрувати обʼєкти за цим полем, вказавши селектор полів `spec.signerName=NAME`.
+- 04d38e990d649406 A19A6A4A42A3AAAA13: У запитах на отримання списку обʼєктів ClusterTrustBundle або спостереження за ними можна фільтрувати результати за цим полем, вказавши селектор полів `spec.signerName=NAME`.
 io.k8s.api.certificates.v1beta1.ClusterTrustBundleSpec/trustBundle:
 - d7aa6df4f2a1ec02 5A26A27AAA8AAA7AAA9A12: 'Окремі якорі довіри X.509 цього набору: послідовність блоків PEM із сертифікатами X.509 у форматі DER.'
-- 79019c95e3368cf0 A23AAA33A12: Дані мають складатися лише з блоків сертифікатів PEM, які розбираються як коректні сертифікати X.509.
+- 79019c95e3368cf0 A23AAA33A12: Дані мають складатися лише з блоків PEM, що містять коректні сертифікати X.509.
   5dd35930dc20da62 45db77517e10f2a3 A58AA6: Кожен сертифікат має містити розширення основних обмежень (basic constraints) зі встановленим бітом CA.
   f75ab51f1961732b 16c95c198c276009 A2AAA64AAA12: Сервер API відхилятиме обʼєкти, що містять дублікати сертифікатів або заголовки блоків PEM.
-- 07d77ad0d58584df A6A6A4A15A101AAA29: Користувачі обʼєктів ClusterTrustBundle, зокрема kubelet, можуть на власний розсуд змінювати порядок блоків сертифікатів у цьому файлі й усувати їхні дублікати, а також відкидати заголовки блоків PEM і дані між блоками.
+- 07d77ad0d58584df A6A6A4A15A101AAA29: Споживачі обʼєктів ClusterTrustBundle, зокрема kubelet, можуть на власний розсуд змінювати порядок блоків сертифікатів у цьому файлі й усувати їхні дублікати, а також відкидати заголовки блоків PEM і дані між блоками.
 io.k8s.api.certificates.v1beta1.PodCertificateRequest:
-- 1927c8807c59525a A2A10A55: Запит пода на сертифікат від заданого підписувача.
+- 1927c8807c59525a A2A10A55: Запит, у якому под просить заданого підписувача видати сертифікат.
 - ec0d905a980440a3 A14AAA14A26: kubelet використовує цей API для реалізації проєцьованих томів podCertificate.
 io.k8s.api.certificates.v1beta1.PodCertificateRequest/spec:
-- 1f4e93bbf6e19559 55: Подробиці про запитуваний сертифікат.
+- 1f4e93bbf6e19559 55: Відомості про запитуваний сертифікат.
 io.k8s.api.certificates.v1beta1.PodCertificateRequest/status:
 - 4dca9e88b7bbdf93 61: Виданий сертифікат і стандартний набір умов.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec:
@@ -160,7 +160,7 @@ io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/pkixPublicKey:
   3793de3d17ccdec9 05208b04275a1c83 A57: Він також може запропонувати в полі message тип ключа, який підтримує.
 - 8e924a53ab88a46a A9A20A3AAAAA6: 'Застаріло: це поле замінено на StubPKCS10Request.'
   0fa7dbcb2957db05 10fbb90bc97f94da A1A3AAAAA31: Якщо задано StubPKCS10Request, це поле має бути порожнім.
-  65c8eddb303332fc 85cf4b5fc28ac058 A52A3AAAAA11: Реалізації підписувачів мають видобувати відкритий ключ із поля StubPKCS10Request.
+  65c8eddb303332fc 85cf4b5fc28ac058 A52A3AAAAA11: Реалізації підписувачів мають брати відкритий ключ із поля StubPKCS10Request.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/podName:
 - b9debb0fb2edbeab 3A56: Імʼя пода, у який буде змонтовано сертифікат.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/podUID:
@@ -180,24 +180,24 @@ io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/serviceAccountName:
 io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/serviceAccountUID:
 - 38ab9ffc931b9ed2 7A6AAA5AAA36: UID службового облікового запису, від імені якого працює под.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/signerName:
-- 8f84e2961a069a23 6A30: Запитаний підписувач.
+- 8f84e2961a069a23 6A30: Підписувач, якому адресовано запит.
 - 34706588658877ae A60A16: Усі імена підписувачів, що починаються з `kubernetes.io`, зарезервовано для потреб проєкту Kubernetes.
-  8ecbd752885188be a40eed864bda345f A48A107: Наразі проєкт Kubernetes задокументував одного загальновідомого підписувача, `kubernetes.io/kube-apiserver-client-pod`, який видаватиме клієнтські сертифікати, зрозумілі kube-apiserver.
-  a3a06114bec3f0b6 9e70fbb00cda2ba8 A25: Його поки що не реалізовано.
+  8ecbd752885188be a40eed864bda345f A48A107: Наразі в документації проєкту Kubernetes описано одного загальновідомого підписувача, `kubernetes.io/kube-apiserver-client-pod`, який видаватиме клієнтські сертифікати, зрозумілі для kube-apiserver.
+  a3a06114bec3f0b6 9e70fbb00cda2ba8 A25: Цього підписувача поки що не реалізовано.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/stubPKCS10Request:
 - c285ec7d67692b3c AAAAA25AAA21A31: Запит на підписання сертифіката PKCS#10 (серіалізований у DER), який kubelet згенерував за допомогою приватного ключа субʼєкта.
-- 1e71d501537fa107 A50AAA34: Більшість реалізацій підписувачів лише видобуває з CSR відкритий ключ субʼєкта, а решту вмісту ігнорує.
+- 1e71d501537fa107 A50AAA34: Більшість реалізацій підписувачів бере з CSR лише відкритий ключ субʼєкта, а решту вмісту ігнорує.
   7190ded6f63d7ec4 8795bc4dacbc687f A2AAA30AAA69: Сервер API автоматично перевіряє підпис CSR під час допуску, тож підписувачу не потрібно повторювати перевірку.
   cf5028b2b89dce1d 5b369da4d1812c19 AAA37: CSR, які генерує kubelet, цілком порожні.
 - 6894a44b925eae7a A29AAAAAAAAAAAAAAAAAAAAAAAA2AA: Відкритий ключ субʼєкта має бути одного з типів RSA3072, RSA4096, ECDSAP256, ECDSAP384, ECDSAP521 або ED25519.
   f8ffe2de9c965dea 18bfe7fdc791ccce A39: Зауважте, що в майбутньому цей список може розширитися.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestSpec/unverifiedUserAnnotations:
-- 5963d2a4b3eb9c7b 10A3A77: Дає авторам подів змогу передавати додаткову інформацію в реалізацію підписувача.
+- 5963d2a4b3eb9c7b 10A3A77: Дає авторам подів змогу передавати підписувачу додаткову інформацію.
   dfd34321f36a49c3 2ada6e2af291a707 A54: Kubernetes ніяк не обмежує й не перевіряє ці метадані.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestStatus:
 - b6d989d8c927b5c9 A2A10A6A81: Статус запиту й дані сертифіката, якщо його видано.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestStatus/beginRefreshAt:
-- f1e2eb0745c1086e 5A6A67: Час, коли kubelet має почати спроби оновити сертифікат.
+- f1e2eb0745c1086e 5A6A67: Час, починаючи з якого kubelet має намагатися оновити сертифікат.
   f859fdb8aa0d9d8c 3d078f3e1ba96cec A74A4: Це поле задають через підресурс /status, обовʼязково одночасно з certificateChain.
   7b9624bfa75643c7 9dd50ce04e1df285 A32: Після заповнення це поле незмінне.
 - f8e019eeb73b2dbc A19: Це поле — лише підказка.
@@ -207,13 +207,13 @@ io.k8s.api.certificates.v1beta1.PodCertificateRequestStatus/certificateChain:
   7a95f487f1484774 51ed718f6039d326 A36: Це поле задають через підресурс /status.
   2f75bdbf4a3a5327 9dd50ce04e1df285 A32: Після заповнення це поле незмінне.
 - 71f5baff38e339e8 11A26AAA21: certificateChain має складатися з одного або кількох сертифікатів у форматі PEM.
-- fea6073de9bdfb29 A20AAA7AAA7AAAA32AAA: Кожен запис має бути коректною структурою ASN.1 Certificate у кодуванні DER, загорнутою в PEM, як описано в розділі 4 RFC5280.
-- 54934fc0e4c5e093 A66A136AAA10: Якщо блоків кілька, а у визначенні запитаного spec.signerName не зазначено інше, перший блок є виданим сертифікатом, а наступні блоки слід розглядати як проміжні сертифікати й надавати під час рукостискань TLS.
+- fea6073de9bdfb29 A20AAA7AAA7AAAA32AAA: Кожен запис має бути коректною структурою ASN.1 Certificate у кодуванні DER, вміщеною в блок PEM, як описано в розділі 4 RFC5280.
+- 54934fc0e4c5e093 A66A136AAA10: Якщо блоків кілька, а в описі підписувача, вказаного в spec.signerName, не зазначено інше, перший блок є виданим сертифікатом, а наступні блоки слід розглядати як проміжні сертифікати й надавати під час рукостискань TLS.
   831e78a5b7c908e4 2a99900d16339215 A69AAA17AAA12: Проєціюючи ланцюжок у том пода, kubelet відкине всі дані між блоками PEM, а також усі заголовки блоків PEM.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestStatus/conditions:
-- a50a1c00d6232498 29: Умови, застосовані до запиту.
+- a50a1c00d6232498 29: Умови, встановлені для запиту.
 - ff01e9b5fb09e561 A7A5A8A24: Типи "Issued", "Denied" і "Failed" обробляються особливим чином.
-  2224327e9bf6a248 a8cd0c0eb6621fe2 A58A3: Може бути щонайбільше одна з цих умов, і вона повинна мати статус "True".
+  2224327e9bf6a248 a8cd0c0eb6621fe2 A58A3: Одночасно допускається щонайбільше одна з цих умов, і вона повинна мати статус "True".
 - 1688b49589ad1bf9 A23A5A10A2A59: Якщо запит відхилено з `Reason=UnsupportedKeyType`, підписувач може запропонувати в полі message придатний тип ключа.
 io.k8s.api.certificates.v1beta1.PodCertificateRequestStatus/notAfter:
 - 9801a75b25b46027 3A41: Час, коли закінчується строк дії сертифіката.

@@ -16,15 +16,15 @@ io.k8s.api.coordination.v1.LeaseSpec/leaseDurationSeconds:
 - 98d9c3d58449fdc9 5A7A66: Час, який кандидати на оренду мають зачекати, щоб отримати її примусово.
   87d8866f74c8b2c8 e575b27293598b29 A46A3: Відлічується від останнього зафіксованого значення renewTime.
 io.k8s.api.coordination.v1.LeaseSpec/leaseTransitions:
-- 02a63e8e9ad6a571 5A56: Кількість переходів оренди між утримувачами.
+- 02a63e8e9ad6a571 5A56: Скільки разів оренда переходила від одного утримувача до іншого.
 io.k8s.api.coordination.v1.LeaseSpec/preferredHolder:
-- 42d8da55ecf9247e A8A77: Повідомляє утримувачу оренди, що є кращий утримувач і оренду слід звільнити.
+- 42d8da55ecf9247e A8A77: Повідомляє утримувачу оренди, що на неї є кращий претендент і оренду слід звільнити.
   27c69eb764f3c4e4 021db4d9fd58aa19 A22A16: Це поле можна задати, лише якщо задано також Strategy.
 io.k8s.api.coordination.v1.LeaseSpec/renewTime:
 - 4de2b9a2c7b185d2 5A60: Час, коли поточний утримувач оренди востаннє її поновив.
 io.k8s.api.coordination.v1.LeaseSpec/strategy:
 - 4e906dc170a7a9b9 A74: Стратегія, за якою визначається лідер під час координованих виборів.
-  98bd7edbf618a968 ba0f0fc74aa26da5 A62: Якщо не вказано, ця оренда активно не координується.
+  98bd7edbf618a968 ba0f0fc74aa26da5 A62: Якщо не вказано, координація для цієї оренди не діє.
   a5317b8db9c01c4d ea1729a07792f0cf A4A24A10A5A29: (Альфа-версія) Потребує ввімкненої функціональної можливості CoordinatedLeaderElection.
 io.k8s.api.coordination.v1alpha2.LeaseCandidateSpec/leaseName:
 - af4d1be8aabf2249 A4A55: Імʼя оренди, на яку претендує цей кандидат.
@@ -36,7 +36,7 @@ io.k8s.api.coordination.v1alpha2.LeaseCandidateSpec/strategy:
   c06398e58e524177 ea1729a07792f0cf A4A24A10A5A29: (Альфа-версія) Потребує ввімкненої функціональної можливості CoordinatedLeaderElection.
 io.k8s.api.coordination.v1beta1.LeaseCandidate:
 - 01537bfe5035156b A4A29A10: Кандидат на оренду (обʼєкт Lease).
-  072bb7a8d696b792 61533cf48708b834 A96: Кандидатів створюють, щоб під час координованих виборів із їхнього списку було обрано найкращого лідера.
+  072bb7a8d696b792 61533cf48708b834 A96: Кандидатів створюють, щоб під час координованих виборів обрати найкращого лідера зі списку кандидатів.
 io.k8s.api.coordination.v1beta1.LeaseCandidateList:
 - 75d7f126caa4f617 A4A8A12A11: Список обʼєктів Lease.
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec:
@@ -57,13 +57,13 @@ io.k8s.api.coordination.v1beta1.LeaseCandidateSpec/leaseName:
   0fe1cb8ce0a1d32e b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec/pingTime:
 - 6176b023db919819 A3A44A4A15: Час, коли сервер востаннє надсилав обʼєкту LeaseCandidate запит на поновлення.
-  3fa424e445b5899e 843f8f0660942bdb A43A4A29: Це робиться лише під час виборів лідера, щоб перевірити, чи не втратив хтось із кандидатів LeaseCandidate права на обрання.
+  3fa424e445b5899e 843f8f0660942bdb A43A4A29: Це робиться лише під час виборів лідера, щоб перевірити, чи не втратив якийсь LeaseCandidate права на обрання.
   f4a63caa2c139e78 87f6cca8814d9655 A3A3A15A4A29A4A3: У відповідь на оновлення PingTime обʼєкт LeaseCandidate оновлює RenewTime.
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec/renewTime:
 - f8c6c5592fb32101 A4A19A4A22: Час останнього оновлення LeaseCandidate.
   67a67a638ee8f6a0 939013bbb293b035 A7A30A3A30A4A31A4A3: Щоразу, коли для Lease потрібно провести вибори лідера, поле PingTime оновлюється, і це сигнал для LeaseCandidate оновити RenewTime.
   1a5d869590c35b8e 236e1f61475cd092 A2A4A71: Крім того, збирач сміття видаляє старі обʼєкти LeaseCandidate, якщо від останнього поновлення минуло кілька годин.
-  987068daef15dc5c a004f434d0832a9f A2A3A66A4A9: Поле PingTime регулярно оновлюється, щоб збирач сміття не видалив ще активних обʼєктів LeaseCandidate.
+  987068daef15dc5c a004f434d0832a9f A2A3A66A4A9: Поле PingTime регулярно оновлюється, щоб збирач сміття не видалив обʼєктів LeaseCandidate, які досі активні.
 io.k8s.api.coordination.v1beta1.LeaseCandidateSpec/strategy:
 - 15e900a45beb25c1 A75: Стратегія, за якою визначається лідер під час координованих виборів.
   28c1a93226ef5a0d 0dce761119e4121a A29A75A5A16: Якщо кілька кандидатів на той самий Lease повертають різні стратегії, буде використано стратегію кандидата з найновішою версією BinaryVersion.

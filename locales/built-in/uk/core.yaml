@@ -117,7 +117,7 @@ io.k8s.api.core.v1.CSIPersistentVolumeSource/volumeHandle:
 - d273b6afb50d670d 6A39AAA13A5A43: Унікальне імʼя, яке втулок томів CSI повертає у відповідь на CreateVolume; воно позначає том у всіх наступних викликах.
   59a5cb726c0597e3 d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.core.v1.CSIVolumeSource:
-- b654582d5b47d933 A59AAA6: Джерело монтованого тому, яким керує зовнішній драйвер CSI
+- b654582d5b47d933 A59AAA6: Джерело тому, який потрібно змонтувати; ним керує зовнішній драйвер CSI
 io.k8s.api.core.v1.CSIVolumeSource/driver:
 - 00946202c3f3bf62 20AAA27: Імʼя драйвера CSI, що керує цим томом.
   6030a57821fbb0de 24fea434917c68d2 A60: Правильне імʼя, зареєстроване в кластері, уточніть у свого адміністратора.
@@ -414,7 +414,7 @@ io.k8s.api.core.v1.Container/restartPolicy:
   dd0e4b164eb95a13 3443a2d018ec0ebe A21A6A7A138: Крім того, контейнер ініціалізації зі значенням "Always" у RestartPolicy перезапускатиметься після кожного завершення, доки всі звичайні контейнери не завершать роботу.
   fa08b63065d659f7 f9d6e30a8fe1e3d6 A64A5A19: Щойно всі звичайні контейнери завершаться, усі контейнери ініціалізації з restartPolicy "Always" буде зупинено.
   e61981c2e1a79825 cb2d01085930e85c A82: Такий контейнер має інший життєвий цикл, ніж звичайні контейнери ініціалізації, і його часто називають sidecar-контейнером.
-  5967bb829d44ae18 3f50769868ee7aee A137: Він так само запускається в загальній послідовності контейнерів ініціалізації, але наступний контейнер не чекає на його завершення.
+  5967bb829d44ae18 3f50769868ee7aee A137: Він теж запускається в загальній послідовності контейнерів ініціалізації, але наступний контейнер не чекає на його завершення.
   3589540cb69a6330 5632adf1159be24e A91A28: Натомість наступний контейнер ініціалізації стартує, щойно запуститься цей або щойно успішно завершиться проба startupProbe, якщо її задано.
 - 63c9b57c557960c1 A6A58: Визначає, як перезапускаються окремі контейнери пода.
   5cd0ec5023baa75e 3a01280d61ca781b A61A5: Це поле можна задавати лише для контейнерів ініціалізації, і єдине дозволене значення — "Always".
@@ -422,13 +422,13 @@ io.k8s.api.core.v1.Container/restartPolicy:
   f640e793dce8f6a9 a67ed97191c49724 A9A6A7A138: Контейнер ініціалізації зі значенням "Always" у RestartPolicy перезапускатиметься після кожного завершення, доки всі звичайні контейнери не завершать роботу.
   09b35b984c6d9881 f9d6e30a8fe1e3d6 A64A5A19: Щойно всі звичайні контейнери завершаться, усі контейнери ініціалізації з restartPolicy "Always" буде зупинено.
   3b352e6c07cd6778 cb2d01085930e85c A82: Такий контейнер має інший життєвий цикл, ніж звичайні контейнери ініціалізації, і його часто називають sidecar-контейнером.
-  a7cce65834faa7c1 3f50769868ee7aee A137: Він так само запускається в загальній послідовності контейнерів ініціалізації, але наступний контейнер не чекає на його завершення.
+  a7cce65834faa7c1 3f50769868ee7aee A137: Він теж запускається в загальній послідовності контейнерів ініціалізації, але наступний контейнер не чекає на його завершення.
   dec352e7510a68a5 5632adf1159be24e A91A28: Натомість наступний контейнер ініціалізації стартує, щойно запуститься цей або щойно успішно завершиться проба startupProbe, якщо її задано.
 io.k8s.api.core.v1.Container/restartPolicyRules:
 - 3dae59d6b3306f30 A80: Список правил, які визначають, чи слід перезапустити контейнер після його завершення.
   cc16b5a11ecc2372 0ef0e53718898971 A26: Правила перевіряються по черзі.
   890febcf2ea7fb50 0ed7adece835d79a A65: Щойно одне з них відповідає обставинам завершення контейнера, решта ігнорується.
-  184f5db5acab6f1a 2470999d5924c5c2 A42A74: Якщо не відповідає жодне, рішення про перезапуск залежить від політики, заданої на рівні контейнера.
+  184f5db5acab6f1a 2470999d5924c5c2 A42A74: Якщо не відповідає жодне, рішення залежить від політики перезапуску, заданої на рівні контейнера.
   e9bb50d5648f1c89 6e04372b3e3d8854 A20: 'Обмеження для правил:'
 - 090d35fa1305f233 A20: Дозволено щонайбільше 20 правил.
 - b0a615c603f9e046 A24: У різних правилах може бути вказано однакову дію.
@@ -583,7 +583,7 @@ io.k8s.api.core.v1.ContainerStatus:
 - 59f63bf54803d828 A8A54: Відомості про поточний статус цього контейнера.
 io.k8s.api.core.v1.ContainerStatus/allocatedResources:
 - 755cd5fd6fd5f73b A8A71: Обчислювальні ресурси, які вузол виділив цьому контейнеру.
-  cf0a1920a310ef24 d0f85087ddb66f14 A21A8A8A78: Kubelet записує в це поле значення Container.Resources.Requests після того, як допустить под до запуску або схвалить запитану зміну його розміру.
+  cf0a1920a310ef24 d0f85087ddb66f14 A21A8A8A78: Kubelet записує в це поле значення Container.Resources.Requests щоразу, коли под або бажана зміна його розміру успішно проходить допуск.
 io.k8s.api.core.v1.ContainerStatus/allocatedResourcesStatus:
 - 2961a6ca3b11efcc A8A8A58A2: Статус різних ресурсів, виділених цьому поду.
 io.k8s.api.core.v1.ContainerStatus/containerID:
@@ -591,7 +591,7 @@ io.k8s.api.core.v1.ContainerStatus/containerID:
   6e5002d5aeee00b8 3b79a52d40271a01 A49A12AAAAAA20: Тут type — ідентифікатор середовища виконання контейнерів, який повертає виклик Version у CRI API (наприклад, "containerd").
 io.k8s.api.core.v1.ContainerStatus/image:
 - ffe4639a8eca4cb8 A54: Імʼя образу, з якого запущено контейнер.
-  37c034752e7dcb42 25246db4a97834d5 A44A2A38: Цей образ може відрізнятися від вказаного в PodSpec, оскільки середовище виконання могло уточнити посилання на нього.
+  37c034752e7dcb42 25246db4a97834d5 A44A2A38: Цей образ може не збігатися з вказаним у PodSpec, оскільки середовище виконання могло уточнити посилання на нього.
   109855049933acc0 3b6cabd5b9bbe66c A52: 'Докладніше: https://kubernetes.io/docs/concepts/containers/images.'
 io.k8s.api.core.v1.ContainerStatus/imageID:
 - 7e1e4fe5608020de A4AA10AA20: Ідентифікатор образу контейнера.
@@ -632,7 +632,7 @@ io.k8s.api.core.v1.ContainerStatus/volumeMounts:
 io.k8s.api.core.v1.ContainerUser:
 - a0e62c6f54f8ca2f A8A36: Ідентифікаційні дані користувача
 io.k8s.api.core.v1.ContainerUser/linux:
-- f651beaf06be70ad A83A4: Ідентифікаційні дані користувача, початково призначені першому процесу контейнерів у Linux.
+- f651beaf06be70ad A83A4: Ідентифікаційні дані користувача, початково призначені першому процесу кожного контейнера у Linux.
   2babd1df8a8f33d7 de507836a1e175b1 A79: Зауважте, що під час роботи фактичні ідентифікаційні дані можуть змінитися, якщо процес має для цього достатньо привілеїв.
 io.k8s.api.core.v1.DaemonEndpoint:
 - e9dd6bcd294ca0c1 A5A38A13: Відомості про одну точку доступу демона.
@@ -838,7 +838,7 @@ io.k8s.api.core.v1.EphemeralContainer/restartPolicy:
 - e62285b3d7119879 A78: Політика, що керує перезапуском кожного окремого контейнера в поді.
   8ff3a25e82b7f5db 1db0c092a48cfaa9 A41: Це поле не можна задавати для ефемерних контейнерів.
 - e62285b3d7119879 A78: Політика, що керує перезапуском кожного окремого контейнера в поді.
-  539f07691cd81180 90fe4c9f8580a5be A32: Її можна задавати лише для контейнерів ініціалізації.
+  539f07691cd81180 90fe4c9f8580a5be A32: Таку політику можна задавати лише для контейнерів ініціалізації.
   0ab40c1ddaa79b2f 1db0c092a48cfaa9 A41: Це поле не можна задавати для ефемерних контейнерів.
 io.k8s.api.core.v1.EphemeralContainer/restartPolicyRules:
 - 3dae59d6b3306f30 A80: Список правил, які визначають, чи слід перезапустити контейнер після його завершення.
@@ -872,8 +872,8 @@ io.k8s.api.core.v1.EphemeralVolumeSource/volumeClaimTemplate:
 io.k8s.api.core.v1.Event:
 - 7fad34821c256a52 A43: Звіт про подію в кластері.
   0d270e8741abada0 a33aa2c963c6ecd2 A69: Події зберігаються обмежений час, а їхні тригери й повідомлення можуть із часом змінюватися.
-  369e6316220002fd 2e07b6044c6f2d35 A56A82A5: Споживачам не слід розраховувати, що час події з певним значенням Reason завжди відповідатиме тому самому тригеру або що події з таким Reason існуватимуть і надалі.
-  1768e4f34bb1b076 faad5dea342e56c6 A59: Події слід розглядати як довідкові допоміжні дані, що надаються без гарантій.
+  369e6316220002fd 2e07b6044c6f2d35 A56A82A5: Споживачам не слід розраховувати, що поява події з певним значенням Reason щоразу означатиме спрацювання того самого тригера або що події з таким Reason існуватимуть і надалі.
+  1768e4f34bb1b076 faad5dea342e56c6 A59: Події слід розглядати як допоміжні дані, що надаються для довідки й без гарантій.
 io.k8s.api.core.v1.Event/action:
 - 2aa54fa79fe37008 A37A14: Дія, яку було виконано або не вдалося виконати щодо обʼєкта Regarding.
 io.k8s.api.core.v1.Event/count:
@@ -1013,7 +1013,7 @@ io.k8s.api.core.v1.GCEPersistentDiskVolumeSource/partition:
   923cd515f2a4b4ff 3d59d7d9b306107a A67: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk'
 io.k8s.api.core.v1.GCEPersistentDiskVolumeSource/pdName:
 - 26c216b83584ec41 2A20AA10AAA: Унікальне імʼя ресурсу PD у GCE.
-  454426c3848be9a2 0f9d6c4391d24e6a A22AAA: За ним GCE ідентифікує диск.
+  454426c3848be9a2 0f9d6c4391d24e6a A22AAA: За ним диск ідентифікують у GCE.
   1ebb9d0e6731ae46 3d59d7d9b306107a A67: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk'
 io.k8s.api.core.v1.GCEPersistentDiskVolumeSource/readOnly:
 - f80df0f5d2668e13 4A19A3A12A5A5: Значення true примусово вмикає ReadOnly у VolumeMounts.
@@ -1036,7 +1036,8 @@ io.k8s.api.core.v1.GitRepoVolumeSource:
 - e1c357a2b2e54ea4 A62: Том, заповнений вмістом репозиторію git.
   00d3a58e0b22664c 5d8bb71e64f67df0 A44: Такі томи не підтримують керування правами власності.
   7cae288c45cbfac8 e79465e3fd0e6020 A20AAA14: Вони підтримують зміну міток SELinux.
-- fe41b3bf48b40b39 AAAAAAAAAAA2A15A39A4A8A3A45A4A9A12: 'ЗАСТАРІЛО: щоб надати контейнеру репозиторій git, замість GitRepo змонтуйте EmptyDir в InitContainer, який клонує репозиторій за допомогою git, а потім змонтуйте EmptyDir у контейнер пода.'
+- 77fdf4ad3c14d832 AAAAAAAAAAA2A15: 'ЗАСТАРІЛО: тип тому GitRepo не рекомендовано використовувати.'
+  fe41b3bf48b40b39 608ba8fa4631a012 A39A4A8A3A45A4A9A12: Щоб надати контейнеру репозиторій git, змонтуйте EmptyDir в InitContainer, який клонує репозиторій за допомогою git, а потім змонтуйте EmptyDir у контейнер пода.
 io.k8s.api.core.v1.GitRepoVolumeSource/directory:
 - 92656b71c8dfc695 33: Імʼя цільової теки.
   5b7b182a904c5e02 a822efff7ede386b A24: Не повинно містити '..' або починатися з цих символів.
@@ -1374,10 +1375,10 @@ io.k8s.api.core.v1.NodeAffinity/preferredDuringSchedulingIgnoredDuringExecution:
 - 365de54c13783c65 A151: Планувальник намагатиметься розміщувати поди на вузлах, які задовольняють вирази спорідненості, вказані в цьому полі, але може вибрати вузол, який порушує один або кілька з них.
   24c74bd6e59192d9 267f07b7487aa9c4 A135A5A142A54: 'Найкращим вважається вузол із найбільшою сумою ваг: для кожного вузла, що відповідає всім вимогам планування (запит ресурсів, вирази спорідненості requiredDuringScheduling тощо), планувальник перебирає елементи цього поля й додає "weight" до суми, якщо вузол задовольняє відповідні matchExpressions; перевагу отримують вузли з найбільшою сумою.'
 io.k8s.api.core.v1.NodeAffinity/requiredDuringSchedulingIgnoredDuringExecution:
-- a65d35106c0bfb24 A104: Якщо вимоги спорідненості, вказані в цьому полі, не виконуються на момент планування, под не буде заплановано на вузол.
+- a65d35106c0bfb24 A104: Якщо вимоги спорідненості, вказані в цьому полі, не виконуються на момент планування, планувальник не розмістить под на вузлі.
   b2e2d2ce39df96b8 717fde8b71440ae2 A157: Якщо вони перестануть виконуватися під час роботи пода (наприклад, через оновлення), система згодом може спробувати виселити под із вузла, але це не гарантовано.
 io.k8s.api.core.v1.NodeAllocatableMappedResources:
-- 9101d8e9f15e9fa7 A3A10A5A57: Ресурси вузла (allocatable), виділені відповідно до зіставлення.
+- 9101d8e9f15e9fa7 A3A10A5A57: Обсяги, виділені за зіставленням із доступних для виділення ресурсів вузла.
 io.k8s.api.core.v1.NodeAllocatableMappedResources/name:
 - 5567f8384ff9b7e0 A36: Імʼя ресурсу (наприклад, cpu, memory).
 io.k8s.api.core.v1.NodeAllocatableMappedResources/quantity:
@@ -1439,7 +1440,7 @@ io.k8s.api.core.v1.NodeConfigStatus/error:
   388eee25a352552d 1e9155b1f3baf61c A48: Вони трапляються на різних етапах синхронізації конфігурації.
   c032bef7b109a3c9 ed90e4bc35b8315f A69A3A4A22A13: Помилки на ранніх етапах (наприклад, під час отримання конфігурації або її збереження в контрольній точці) не призведуть до відкату до LastKnownGood і можуть зникнути, коли kubelet повторить спробу.
   04032aed405c22d8 1470bfa506ca6597 A73A3A4A3: Помилки на пізніших етапах (наприклад, під час завантаження або перевірки конфігурації з контрольної точки) призведуть до відкату до LastKnownGood.
-  e84b1e4e0989d921 ee455190f23dc8d2 A77A3A5A5: В останньому випадку помилку зазвичай можна усунути, виправивши конфігурацію, призначену в Spec.ConfigSource.
+  e84b1e4e0989d921 ee455190f23dc8d2 A77A3A5A5: У такому разі помилку зазвичай можна усунути, виправивши конфігурацію, призначену в Spec.ConfigSource.
   0855e55c55494408 d0fd0d098b768d63 A73A9: Додаткову інформацію для налагодження можна знайти в журналі kubelet за текстом помилки.
   e2d7d5a70cd57975 554cfe3d6454ac15 A74A46A14A14: Поле Error описує помилку у формі, зрозумілій людині; програми можуть перевіряти, чи воно порожнє, але їм не слід покладатися на те, що його текст буде однаковим у різних версіях kubelet.
 io.k8s.api.core.v1.NodeConfigStatus/lastKnownGood:
@@ -1448,7 +1449,7 @@ io.k8s.api.core.v1.NodeConfigStatus/lastKnownGood:
   f5e08d1cc505c79b 6194a5a34be4ab60 A72A22: Наразі для цього передбачено 10-хвилинний випробувальний період, що починається з оновлення локального запису про конфігурацію Assigned.
   9712e365ab5af685 b1be51ca804c2e5c A4A15A37A3A4A3: Якщо наприкінці цього періоду конфігурація Assigned активна (Active), вона стає LastKnownGood.
   9304afbd99fcce9a 206196555de22587 A9A3A5A36A3A4A77: 'Зауважте: якщо Spec.ConfigSource скинуто до nil (тобто діють локальні стандартні значення), LastKnownGood також негайно скидається до nil, оскільки локальна стандартна конфігурація завжди вважається правильною.'
-  c97711bc8cd56337 cd66d6d2026f093c A133: Не слід робити припущень про те, як вузол визначає стабільність і правильність конфігурації, оскільки в майбутньому цей механізм може змінитися або його можна буде налаштовувати.
+  c97711bc8cd56337 cd66d6d2026f093c A133: Не слід робити припущень про те, як вузол визначає стабільність і правильність конфігурації, оскільки в майбутньому цей механізм може змінитися або стати налаштовуваним.
 io.k8s.api.core.v1.NodeDaemonEndpoints:
 - e5d33ac89c9423c4 A3A5A45A3: Список портів, які відкрили запущені на вузлі демони.
 io.k8s.api.core.v1.NodeDaemonEndpoints/kubeletEndpoint:
@@ -1482,7 +1483,7 @@ io.k8s.api.core.v1.NodeRuntimeHandlerFeatures/recursiveReadOnlyMounts:
 io.k8s.api.core.v1.NodeRuntimeHandlerFeatures/userNamespaces:
 - 6e04a18588e4e8cd A3A47A3A28: Має значення true, якщо обробник середовища виконання підтримує UserNamespaces, зокрема для томів.
 io.k8s.api.core.v1.NodeSelector:
-- dec0e7061188211b A101AA47: Селектор вузлів описує обʼєднання результатів одного або кількох запитів за мітками до множини вузлів, тобто поєднує логічним «АБО» селектори, задані умовами селектора вузлів.
+- dec0e7061188211b A101AA47: Селектор вузлів обʼєднує результати одного або кількох запитів, що відбирають вузли за мітками, тобто поєднує умови селектора логічним «АБО».
 io.k8s.api.core.v1.NodeSelector/nodeSelectorTerms:
 - d0a3630555bbec7f A7: Обовʼязкове поле.
   5c7d35310a406ae0 ea0120b36a028d24 A23: Список умов селектора вузлів.
@@ -1499,12 +1500,12 @@ io.k8s.api.core.v1.NodeSelectorRequirement/values:
   19a0faf48ad7e5f1 358b2386333545fc A44: Патч стратегічного злиття замінює цей масив.
 io.k8s.api.core.v1.NodeSelectorTerm:
 - 965e600883065175 A43: Умова селектора вузлів, яка порожня або має значення null, не охоплює жодного обʼєкта.
-  9ddd6f4b6a3a891e cc146bf1a7be1951 A23AAA2: Її вимоги поєднуються логічним «І».
-  c580be16484fb13e 7f0860ba8faa6e41 A2A7A7A29A3A7A3: Тип TopologySelectorTerm реалізує підмножину NodeSelectorTerm.
+  9ddd6f4b6a3a891e cc146bf1a7be1951 A23AAA2: Вимоги умови селектора поєднуються логічним «І».
+  c580be16484fb13e 7f0860ba8faa6e41 A2A7A7A29A3A7A3: Тип TopologySelectorTerm реалізує частину можливостей NodeSelectorTerm.
 io.k8s.api.core.v1.NodeSelectorTerm/matchExpressions:
-- 91821ebe5a36ab5c A43: Список вимог селектора вузлів за мітками вузла.
+- 91821ebe5a36ab5c A43: Список вимог селектора до міток вузла.
 io.k8s.api.core.v1.NodeSelectorTerm/matchFields:
-- ef961705c838ba36 A43: Список вимог селектора вузлів за полями вузла.
+- ef961705c838ba36 A43: Список вимог селектора до полів вузла.
 io.k8s.api.core.v1.NodeSpec:
 - 1ffae8e3c5acccf9 A3A47: Атрибути, з якими створюється вузол.
 io.k8s.api.core.v1.NodeSpec/configSource:
@@ -1513,7 +1514,7 @@ io.k8s.api.core.v1.NodeSpec/configSource:
 io.k8s.api.core.v1.NodeSpec/externalID:
 - f5e65825147c4ee3 A9: Застаріло.
   15d3405b0b94cd7e a22ea12a13d939da A29: Не кожен kubelet задає це поле.
-  2c0faaede3dc0552 4c22ad5dd7cd2fc4 A15: Його слід вилучити після версії 1.13.
+  2c0faaede3dc0552 4c22ad5dd7cd2fc4 A15: Поле слід вилучити після версії 1.13.
   0ce76e3d108b9c67 728b2b6dd31e0286 18: 'Див.: https://issues.k8s.io/61966'
 io.k8s.api.core.v1.NodeSpec/podCIDR:
 - 8392869734a4668e A2AAAA16AA22: Діапазон IP-адрес для подів, призначений вузлу.
@@ -1537,11 +1538,11 @@ io.k8s.api.core.v1.NodeStatus:
 io.k8s.api.core.v1.NodeStatus/addresses:
 - b434dbab9b9dc6d7 A32: Список адрес, за якими доступний вузол.
   943e478e06a8b2eb 36a72fea195efac4 A34: Ці дані надає хмарний провайдер, якщо він доступний.
-  1942498efb76b6d8 217e1ae8801a714f A60A3A107: 'Докладніше: https://kubernetes.io/docs/reference/node/node-status/#addresses Примітка: для цього поля оголошено підтримку злиття, але ключ злиття не гарантує унікальності, тому така операція може пошкодити дані.'
+  1942498efb76b6d8 217e1ae8801a714f A60A3A107: 'Докладніше: https://kubernetes.io/docs/reference/node/node-status/#addresses Примітка: для цього поля оголошено підтримку злиття, але ключ злиття не гарантує унікальності, тому злиття може пошкодити дані.'
   fc1f946ce37cc7aa e084bf7bfec5dfd7 A43: Натомість клієнтам слід використовувати патч із повною заміною.
   e833e6187fd3d357 1951b9288a2d573b A25: 'Приклад: https://pr.k8s.io/79391.'
   9a0b551e6c13ae82 9236ad9bcddcb5c0 A62A3: Споживачам слід виходити з того, що адреси можуть змінюватися протягом існування вузла.
-  97a2410cfc143ca5 bdcdccc652a297a3 A59A15A49AAA10AA: Однак подекуди це може бути неможливо, наприклад для подів, у статус яких переноситься адреса вузла, або для споживачів downward API (status.hostIP).
+  97a2410cfc143ca5 bdcdccc652a297a3 A59A15A49AAA10AA: 'Однак врахувати таку зміну не завжди можливо: це стосується, наприклад, подів, у статус яких переноситься адреса вузла, і споживачів downward API (status.hostIP).'
 io.k8s.api.core.v1.NodeStatus/allocatable:
 - 37fb75582ea46367 A68: Ресурси вузла, доступні для планування.
   125ed6e6f58d6b07 6afba82816eb9878 A9A7: Стандартно — значення Capacity.
@@ -1591,7 +1592,7 @@ io.k8s.api.core.v1.NodeSystemInfo/containerRuntimeVersion:
 io.k8s.api.core.v1.NodeSystemInfo/kernelVersion:
 - 8fb1e0dfde8f5cb7 A5A41: Версія ядра, яку вузол повідомляє за даними 'uname -r' (наприклад, 3.16.0-0.bpo.4-amd64).
 io.k8s.api.core.v1.NodeSystemInfo/kubeProxyVersion:
-- 324de79a28ed01db A9A3A4A23: 'Застаріло: версія KubeProxy, яку повідомляє вузол.'
+- 324de79a28ed01db A9A3A4A23: 'Застаріло: поле містить версію KubeProxy, яку повідомляє вузол.'
 io.k8s.api.core.v1.NodeSystemInfo/kubeletVersion:
 - 447a77eb8dc90b5d A6A23: Версія kubelet, яку повідомляє вузол.
 io.k8s.api.core.v1.NodeSystemInfo/machineID:
@@ -1650,7 +1651,7 @@ io.k8s.api.core.v1.PersistentVolume/status:
 io.k8s.api.core.v1.PersistentVolumeClaim:
 - 7254edbc6c733d36 A9A5A49: Заявка, якою користувач запитує постійний том і закріплює його за собою
 io.k8s.api.core.v1.PersistentVolumeClaim/spec:
-- cb9f33f4b04a0597 66: Бажані характеристики тому, запитаного автором пода.
+- cb9f33f4b04a0597 66: Бажані характеристики тому, який запитує автор пода.
   5016de3fe9a4b0f9 503a548837497cff A82: 'Докладніше: https://kubernetes.io/docs/concepts/storage/persistent-volumes#persistentvolumeclaims'
 io.k8s.api.core.v1.PersistentVolumeClaim/status:
 - c5a2a565b2f74d92 67: Поточні відомості про заявку на постійний том та її статус.
@@ -1693,7 +1694,7 @@ io.k8s.api.core.v1.PersistentVolumeClaimSpec/dataSource:
   473818d5042e64ad 2333381615077b36 4A31A5A9A5A28A13A5A25: Вміст dataSource копіюватиметься в dataSourceRef, а якщо не вказано dataSourceRef.namespace, то й вміст dataSourceRef — у dataSource.
   963ea3d45cc8aeb5 df84325ba802f8b6 A32A5A23A5: Якщо простір імен вказано, dataSourceRef не копіюватиметься в dataSource.
 io.k8s.api.core.v1.PersistentVolumeClaimSpec/dataSourceRef:
-- 16e011ee79dfbd86 4A5A82: Обʼєкт, даними з якого слід заповнити том, якщо той не має бути порожнім.
+- 16e011ee79dfbd86 4A5A82: Обʼєкт, даними з якого слід заповнити том, якщо потрібен непорожній том.
   93eaaebcce0ae72b 0eed650e6ccd75e7 A30AAA21A9A5A10: Це може бути будь-який обʼєкт із групи API з непорожнім іменем (тобто не з основної) або обʼєкт PersistentVolumeClaim.
   031885fad581243a b3c2a065207383b8 A135: Якщо поле задано, том вдасться привʼязати, лише коли тип вказаного обʼєкта відповідає одному зі встановлених заповнювачів томів або динамічних постачальників.
   b7a6fae764f4ee52 44ffba9d46bfdba3 A44A66: Це поле замінить dataSource, тож якщо обидва поля непорожні, їхні значення мають збігатися.
@@ -1829,19 +1830,29 @@ io.k8s.api.core.v1.PersistentVolumeSpec/accessModes:
 - 866ffadc285fb153 6A40: Усі можливі способи монтування тому.
   8da1ce0dd88d5cf1 ebab16b368d57c52 A71: 'Докладніше: https://kubernetes.io/docs/concepts/storage/persistent-volumes#access-modes'
 io.k8s.api.core.v1.PersistentVolumeSpec/awsElasticBlockStore:
-- 4a24c88a0ad03e84 3A6A4A16AAAA69A9AAAA6A4A16A27A6A4A38AAA6A70: 'Дисковий ресурс AWS, який приєднується до хоста kubelet, а потім надається поду. Застаріло: усі операції для вбудованого (in-tree) типу awsElasticBlockStore переспрямовуються до драйвера CSI ebs.csi.aws.com. Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore'
+- 3d0bfb6b0b02a89c 3A6A4A16AAAA69: Дисковий ресурс AWS, який приєднується до хоста kubelet, а потім надається поду.
+  129331dbbad64fdb 9ea336820ed58805 A9AAAA6A4A16: 'Застаріло: тип тому AWSElasticBlockStore не рекомендовано використовувати.'
+  fddbb918d031dce9 833336e68437d281 A27A6A4A38AAA6: Усі операції для вбудованого (in-tree) типу awsElasticBlockStore переспрямовуються до драйвера CSI ebs.csi.aws.com.
+  4a24c88a0ad03e84 5144efc71a5c633b A70: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore'
 io.k8s.api.core.v1.PersistentVolumeSpec/azureDisk:
-- b0224be3c26a366d 5A15A4A3A37A9A4A15A29A40AAA6: 'Диск Azure Data Disk, змонтований на хості й підключений до пода через bind mount. Застаріло: усі операції для вбудованого (in-tree) типу azureDisk переспрямовуються до драйвера CSI disk.csi.azure.com.'
+- ce80b44bce4c397a 5A15A4A3A37: Диск Azure Data Disk, змонтований на хості й підключений до пода через bind mount.
+  66517055773bba45 9e3489e8922a34f3 A9A4A15: 'Застаріло: тип тому AzureDisk не рекомендовано використовувати.'
+  b0224be3c26a366d 83bbb5dbc74f1107 A29A40AAA6: Усі операції для вбудованого (in-tree) типу azureDisk переспрямовуються до драйвера CSI disk.csi.azure.com.
 io.k8s.api.core.v1.PersistentVolumeSpec/azureFile:
-- c6d4b77954d3144f 5A15A4A3A40A9A4A15A29A40AAA6: 'Ресурс Azure File Service, змонтований на хості й підключений до пода через bind mount. Застаріло: усі операції для вбудованого (in-tree) типу azureFile переспрямовуються до драйвера CSI file.csi.azure.com.'
+- 84d3a164d05d1232 5A15A4A3A40: Ресурс Azure File Service, змонтований на хості й підключений до пода через bind mount.
+  3682c5e53273ff7f 95b89597c1073fd9 A9A4A15: 'Застаріло: тип тому AzureFile не рекомендовано використовувати.'
+  c6d4b77954d3144f 99c3281419b21b03 A29A40AAA6: Усі операції для вбудованого (in-tree) типу azureFile переспрямовуються до драйвера CSI file.csi.azure.com.
 io.k8s.api.core.v1.PersistentVolumeSpec/capacity:
 - cdd075e326ea5346 66: Опис ресурсів і ємності постійного тому.
   891df08a545d9933 513d6024b61be47b A68: 'Докладніше: https://kubernetes.io/docs/concepts/storage/persistent-volumes#capacity'
 io.k8s.api.core.v1.PersistentVolumeSpec/cephfs:
 - bc9af3495c06fd81 4AA11A3AA37: Том Ceph FS, змонтований на хості на час існування пода.
-  7b63e7903d0f59b3 d3f675403639343c A9A3AA53: 'Застаріло: вбудований (in-tree) тип cephfs більше не підтримується.'
+  7b63e7903d0f59b3 d3f675403639343c A9A3AA53: 'Застаріло: тип тому CephFS не рекомендовано використовувати, а вбудований (in-tree) тип cephfs більше не підтримується.'
 io.k8s.api.core.v1.PersistentVolumeSpec/cinder:
-- bbcb3287b062bb0c 68A9A17A73AAA6A37AAAAAA2: 'Том cinder, приєднаний до хоста kubelet і змонтований на ньому. Застаріло: усі операції для вбудованого (in-tree) типу cinder переспрямовуються до драйвера CSI cinder.csi.openstack.org. Докладніше: https://examples.k8s.io/mysql-cinder-pd/README.md'
+- 477a59f14947a9f8 68: Том cinder, приєднаний до хоста kubelet і змонтований на ньому.
+  85edf1fa7fca9488 1de7f70a5c7c673f A9A17: 'Застаріло: тип тому Cinder не рекомендовано використовувати.'
+  f68d10782bec3d83 1a1dffb154c2c4ab A73AAA6: Усі операції для вбудованого (in-tree) типу cinder переспрямовуються до драйвера CSI cinder.csi.openstack.org.
+  bbcb3287b062bb0c a4e1edb433da0425 A37AAAAAA2: 'Докладніше: https://examples.k8s.io/mysql-cinder-pd/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/claimRef:
 - e68879f8d086e937 5A38A9A8A9A5A4: Частина двосторонньої привʼязки між PersistentVolume і PersistentVolumeClaim.
   7efeef9d457a4704 c55aa5a91fd1887a A26: Якщо том привʼязано, значення має бути відмінним від nil.
@@ -1852,27 +1863,33 @@ io.k8s.api.core.v1.PersistentVolumeSpec/csi:
 io.k8s.api.core.v1.PersistentVolumeSpec/fc:
 - 27f46bc74dbe8ee4 13A4A72: Ресурс Fibre Channel, який приєднується до хоста kubelet, а потім надається поду.
 io.k8s.api.core.v1.PersistentVolumeSpec/flexVolume:
-- 81aade89c64d136d 4A84A9A3A17A13AAAA12: 'Універсальний том, який створюється або приєднується за допомогою втулка на основі exec. Застаріло: замість FlexVolume варто використовувати CSIDriver.'
+- 11e2023c2e7f2cc1 4A84: Універсальний том, який створюється або приєднується за допомогою втулка на основі exec.
+  6bc4e449eaa23e83 bf727a954007bfdc A9A3A17: 'Застаріло: тип тому FlexVolume не рекомендовано використовувати.'
+  81aade89c64d136d 02a475fb0957419e A13AAAA12: Натомість варто використовувати CSIDriver.
 io.k8s.api.core.v1.PersistentVolumeSpec/flocker:
 - 86851a49647d4483 18A71: Том Flocker, який приєднується до хоста kubelet і надається поду.
   3b77707bbd84d350 a9866b3f23ff9aaa A15A32: Для цього має працювати сервіс керування Flocker.
-  adaa5a2e4731044b c182949010cf05fb A9A60: 'Застаріло: вбудований (in-tree) тип flocker більше не підтримується.'
+  adaa5a2e4731044b c182949010cf05fb A9A60: 'Застаріло: тип тому Flocker не рекомендовано використовувати, а вбудований (in-tree) тип flocker більше не підтримується.'
 io.k8s.api.core.v1.PersistentVolumeSpec/gcePersistentDisk:
-- 12240aa0c1918ebe 3A9A14AAAA69A19A9AAAA9A15A27A9A42AAA6A67: 'Дисковий ресурс GCE, який приєднується до хоста kubelet, а потім надається поду. Його створює адміністратор. Застаріло: усі операції для вбудованого (in-tree) типу gcePersistentDisk переспрямовуються до драйвера CSI pd.csi.storage.gke.io. Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk'
+- 2091665afb7b9481 3A9A14AAAA69: Дисковий ресурс GCE, який приєднується до хоста kubelet, а потім надається поду.
+  f5d22fc57940a4e3 8fac1b7f0f49e27a A19: Цей том створює адміністратор.
+  8bf241394d049e3b 99bd0e43df77b2e0 A9AAAA9A15: 'Застаріло: тип тому GCEPersistentDisk не рекомендовано використовувати.'
+  1573314d5220ab08 2eeebcdfe7abd652 A27A9A42AAA6: Усі операції для вбудованого (in-tree) типу gcePersistentDisk переспрямовуються до драйвера CSI pd.csi.storage.gke.io.
+  12240aa0c1918ebe 3d59d7d9b306107a A67: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk'
 io.k8s.api.core.v1.PersistentVolumeSpec/glusterfs:
 - a6c0570c1c4b9404 20A53: Том Glusterfs, який приєднується до хоста й надається поду.
-  5cec0f7ff90ede31 8fac1b7f0f49e27a A19: Його створює адміністратор.
-  231ab46e3000cf88 519120f86ac5f5a3 A9A64: 'Застаріло: вбудований (in-tree) тип glusterfs більше не підтримується.'
+  5cec0f7ff90ede31 8fac1b7f0f49e27a A19: Цей том створює адміністратор.
+  231ab46e3000cf88 519120f86ac5f5a3 A9A64: 'Застаріло: тип тому Glusterfs не рекомендовано використовувати, а вбудований (in-tree) тип glusterfs більше не підтримується.'
   0cb7eaf6c48f4e6e 9e923b9eab3bc5b8 A40AAAAAA2: 'Докладніше: https://examples.k8s.io/volumes/glusterfs/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/hostPath:
 - 19b64fb698f50908 4A32: Тека на хості.
-  bcfb9b6a080b3735 919303f208bc8b69 A30: Її створює розробник або тестувальник.
+  bcfb9b6a080b3735 919303f208bc8b69 A30: Цю теку створює розробник або тестувальник.
   cedc525ea1517a96 edb37661e608a0a4 A49: Придатна лише для розробки й тестування на одному вузлі!
   14b3ee21ebcb6924 c7f50e558d60f84d A37AAAAAAAAAAA19: Сховище на хості взагалі не підтримується і НЕ ПРАЦЮВАТИМЕ в кластері з кількох вузлів.
   ad3ae10f15975fe4 2bdc2722e53a4a0d A58: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#hostpath'
 io.k8s.api.core.v1.PersistentVolumeSpec/iscsi:
 - 6ff7211ad740515a 17AAAAAA69: Дисковий ресурс ISCSI, який приєднується до хоста kubelet, а потім надається поду.
-  17d081eed4cc379a 8fac1b7f0f49e27a A19: Його створює адміністратор.
+  17d081eed4cc379a 8fac1b7f0f49e27a A19: Цей том створює адміністратор.
 io.k8s.api.core.v1.PersistentVolumeSpec/local:
 - dee377bf4b07a581 54: Безпосередньо приєднане сховище, що має спорідненість із вузлом
 io.k8s.api.core.v1.PersistentVolumeSpec/mountOptions:
@@ -1881,7 +1898,7 @@ io.k8s.api.core.v1.PersistentVolumeSpec/mountOptions:
   08287c90ab45cc9a ae738f6117599724 A72: 'Докладніше: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#mount-options'
 io.k8s.api.core.v1.PersistentVolumeSpec/nfs:
 - c77f49e45069a2e1 15AAA14: Том NFS, змонтований на хості.
-  dc04f9fc4125106a 8fac1b7f0f49e27a A19: Його створює адміністратор.
+  dc04f9fc4125106a 8fac1b7f0f49e27a A19: Цей том створює адміністратор.
   1279d26a4756329e 4ccefcb13b583c49 A53: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#nfs'
 io.k8s.api.core.v1.PersistentVolumeSpec/nodeAffinity:
 - d965b32d8f16c46a 4A70: Обмежує коло вузлів, з яких доступний цей том.
@@ -1890,44 +1907,48 @@ io.k8s.api.core.v1.PersistentVolumeSpec/nodeAffinity:
 - d965b32d8f16c46a 4A70: Обмежує коло вузлів, з яких доступний цей том.
   7d09d8a4f7e6a478 c3133465b46414ba A54: Це поле впливає на планування подів, які використовують цей том.
 io.k8s.api.core.v1.PersistentVolumeSpec/persistentVolumeReclaimPolicy:
-- 32fbf6b6aaab1569 10A5A6A66: Визначає, що відбувається з постійним томом, після його звільнення від заявки.
+- 32fbf6b6aaab1569 10A5A6A66: Визначає, що відбувається з постійним томом після його звільнення від заявки.
   8acb530059cffbc0 c23bb5f477e7f075 A14A30A9A6A37A9A9A16: 'Допустимі варіанти: Retain (стандартно для обʼєктів PersistentVolume, створених вручну), Delete (стандартно для динамічно створених обʼєктів PersistentVolume) і Recycle (застарілий).'
   b33fdcde3cbdafad d55e3db93cfa4983 A52A9A5: Для варіанта Recycle потрібно, щоб його підтримував втулок томів, який обслуговує цей PersistentVolume.
   29c5f1112cef3dbc 8772abd51e8890e6 A70: 'Докладніше: https://kubernetes.io/docs/concepts/storage/persistent-volumes#reclaiming'
 io.k8s.api.core.v1.PersistentVolumeSpec/photonPersistentDisk:
 - 732bda86cd00db8e 6A9A14A5A62: Постійний диск PhotonController, приєднаний до хоста kubelet і змонтований на ньому.
-  2137da68f2252c32 2f0e46d586974038 A9A5A9A33A9A26: 'Застаріло: вбудований (in-tree) тип photonPersistentDisk більше не підтримується.'
+  2137da68f2252c32 2f0e46d586974038 A9A5A9A33A9A26: 'Застаріло: тип тому PhotonPersistentDisk не рекомендовано використовувати, а вбудований (in-tree) тип photonPersistentDisk більше не підтримується.'
 io.k8s.api.core.v1.PersistentVolumeSpec/portworxVolume:
-- 8f5ed35f71c038a4 8A69A9A7A17A32A41AAA6: 'Том portworx, приєднаний до хоста kubelet і змонтований на ньому. Застаріло: усі операції для вбудованого (in-tree) типу portworxVolume переспрямовуються до драйвера CSI pxd.portworx.com.'
-- d0d2be7c01dfdedb 8A69A9A7A17A32A41AAA13AAAA8A22: 'Том portworx, приєднаний до хоста kubelet і змонтований на ньому. Застаріло: усі операції для вбудованого (in-tree) типу portworxVolume переспрямовуються до драйвера CSI pxd.portworx.com, коли ввімкнено функціональну можливість CSIMigrationPortworx.'
+- 03e248dee989fda7 8A69: Том portworx, приєднаний до хоста kubelet і змонтований на ньому.
+  46aea65a0aa8bfcd db50a97dd8ef0eb7 A9A7A17: 'Застаріло: тип тому PortworxVolume не рекомендовано використовувати.'
+  8f5ed35f71c038a4 00c23b94fe511417 A32A41AAA6: Усі операції для вбудованого (in-tree) типу portworxVolume переспрямовуються до драйвера CSI pxd.portworx.com.
+- 03e248dee989fda7 8A69: Том portworx, приєднаний до хоста kubelet і змонтований на ньому.
+  46aea65a0aa8bfcd db50a97dd8ef0eb7 A9A7A17: 'Застаріло: тип тому PortworxVolume не рекомендовано використовувати.'
+  d0d2be7c01dfdedb 3ef1e6457f810a36 A32A41AAA13AAAA8A22: Усі операції для вбудованого (in-tree) типу portworxVolume переспрямовуються до драйвера CSI pxd.portworx.com, коли ввімкнено функціональну можливість CSIMigrationPortworx.
 io.k8s.api.core.v1.PersistentVolumeSpec/quobyte:
 - f6accc7e070f78e5 18A43: Том Quobyte, змонтований на хості на час існування пода.
-  39eb7da9be6b5311 07b1335df6d1b867 A9A60: 'Застаріло: вбудований (in-tree) тип quobyte більше не підтримується.'
+  39eb7da9be6b5311 07b1335df6d1b867 A9A60: 'Застаріло: тип тому Quobyte не рекомендовано використовувати, а вбудований (in-tree) тип quobyte більше не підтримується.'
 io.k8s.api.core.v1.PersistentVolumeSpec/rbd:
 - 86dbec30ef1df298 14A4A4A42: Том Rados Block Device, змонтований на хості на час існування пода.
-  aa5cefb0297ad265 79f79e0c3b0a7b50 A9AAA50: 'Застаріло: вбудований (in-tree) тип rbd більше не підтримується.'
+  aa5cefb0297ad265 79f79e0c3b0a7b50 A9AAA50: 'Застаріло: тип тому RBD не рекомендовано використовувати, а вбудований (in-tree) тип rbd більше не підтримується.'
   8a75513304eb570d b3c4a5f7d8e2ed05 A34AAAAAA2: 'Докладніше: https://examples.k8s.io/volumes/rbd/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/scaleIO:
 - 305138e3787917d6 5AA11A4AA36A14: Постійний том ScaleIO, приєднаний до вузлів Kubernetes і змонтований на них.
-  6050dcb87a43eb09 24a248d810c3be8c A9A4AA29AA23: 'Застаріло: вбудований (in-tree) тип scaleIO більше не підтримується.'
+  6050dcb87a43eb09 24a248d810c3be8c A9A4AA29AA23: 'Застаріло: тип тому ScaleIO не рекомендовано використовувати, а вбудований (in-tree) тип scaleIO більше не підтримується.'
 io.k8s.api.core.v1.PersistentVolumeSpec/storageClassName:
 - 50b7b10a368603be 7A4A14A6A38: Імʼя обʼєкта StorageClass, до якого належить цей постійний том.
   c7262514a0d6cd16 848b1390c4e81737 A46A6A4: Порожнє значення означає, що цей том не належить до жодного StorageClass.
 io.k8s.api.core.v1.PersistentVolumeSpec/storageos:
 - d0ddd38990284aa6 7AA11A6AA64: Том StorageOS, який приєднується до хоста kubelet і монтується в под.
-  dd55acc3a18aaefe abd56a2ffadf5654 A9A6AA56: 'Застаріло: вбудований (in-tree) тип storageos більше не підтримується.'
+  dd55acc3a18aaefe abd56a2ffadf5654 A9A6AA56: 'Застаріло: тип тому StorageOS не рекомендовано використовувати, а вбудований (in-tree) тип storageos більше не підтримується.'
   99da569a19340220 f042ff0ce7e1a169 A40AAAAAA2: 'Докладніше: https://examples.k8s.io/volumes/storageos/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/volumeAttributesClassName:
 - 0f7f318b26d00e20 A5A5A9A38: Імʼя обʼєкта VolumeAttributesClass, до якого належить цей постійний том.
   2c87356617913cd5 05a421e824b669cd A21: Порожнє значення не допускається.
   12f796bf3da67039 dd40b09625961866 A63A5A9A4: Якщо поле не задано, том не належить до жодного VolumeAttributesClass.
   905eac0143a949c3 f67974a72630759e A37AAA55: Поле можна змінювати; зокрема, це може зробити драйвер CSI після успішного переведення тому до нового класу.
-  b5a73c17ee58675f dcb1a25431d395a1 A11A9A14A9A4A27A9A5A28: Якщо PersistentVolume ще не привʼязано, під час привʼязування для нього добиратимуться вільні обʼєкти PersistentVolumeClaim за значенням volumeAttributesClassName.
+  b5a73c17ee58675f dcb1a25431d395a1 A11A9A14A9A4A27A9A5A28: Якщо PersistentVolume ще не привʼязано, під час привʼязування його volumeAttributesClassName зіставлятиметься з непривʼязаними обʼєктами PersistentVolumeClaim.
 - 0f7f318b26d00e20 A5A5A9A38: Імʼя обʼєкта VolumeAttributesClass, до якого належить цей постійний том.
   2c87356617913cd5 05a421e824b669cd A21: Порожнє значення не допускається.
   12f796bf3da67039 dd40b09625961866 A63A5A9A4: Якщо поле не задано, том не належить до жодного VolumeAttributesClass.
   905eac0143a949c3 f67974a72630759e A37AAA55: Поле можна змінювати; зокрема, це може зробити драйвер CSI після успішного переведення тому до нового класу.
-  b5a73c17ee58675f dcb1a25431d395a1 A11A9A14A9A4A27A9A5A28: Якщо PersistentVolume ще не привʼязано, під час привʼязування для нього добиратимуться вільні обʼєкти PersistentVolumeClaim за значенням volumeAttributesClassName.
+  b5a73c17ee58675f dcb1a25431d395a1 A11A9A14A9A4A27A9A5A28: Якщо PersistentVolume ще не привʼязано, під час привʼязування його volumeAttributesClassName зіставлятиметься з непривʼязаними обʼєктами PersistentVolumeClaim.
   188d445e85dc6e88 1b8af6773a3bf93a A34A5A9A23: Це бета-поле, яке потребує ввімкненої функції VolumeAttributesClass (стандартно її вимкнено).
 io.k8s.api.core.v1.PersistentVolumeSpec/volumeMode:
 - 74f2b479b6e71adf 6A86: Визначає, чи том використовуватиметься з файловою системою, чи залишиться неформатованим блоковим пристроєм.
@@ -1935,7 +1956,9 @@ io.k8s.api.core.v1.PersistentVolumeSpec/volumeMode:
 - b11545e942d78c03 75: означає, що на томі не буде створено файлової системи й він залишиться неформатованим блоковим пристроєм.
 - 87686dcba78b0092 48: означає, що на томі буде створено або вже створено файлову систему.
 io.k8s.api.core.v1.PersistentVolumeSpec/vsphereVolume:
-- 2a1afe4253f37f2d 7A17A50A9A6A17A31A46AAA6: 'Том vSphere, приєднаний до хоста kubelet і змонтований на ньому. Застаріло: усі операції для вбудованого (in-tree) типу vsphereVolume переспрямовуються до драйвера CSI csi.vsphere.vmware.com.'
+- f9d36fb4c04cfeeb 7A17A50: Том vSphere, приєднаний до хоста kubelet і змонтований на ньому.
+  bd9a14f5ebdd85df e6e48eb7d3bae075 A9A6A17: 'Застаріло: тип тому VsphereVolume не рекомендовано використовувати.'
+  2a1afe4253f37f2d d0e939e636afae4b A31A46AAA6: Усі операції для вбудованого (in-tree) типу vsphereVolume переспрямовуються до драйвера CSI csi.vsphere.vmware.com.
 io.k8s.api.core.v1.PersistentVolumeStatus:
 - 1d228ad832af37f1 A9A5A42: Поточний статус постійного тому.
 io.k8s.api.core.v1.PersistentVolumeStatus/lastPhaseTransitionTime:
@@ -1974,7 +1997,7 @@ io.k8s.api.core.v1.PodAffinity/preferredDuringSchedulingIgnoredDuringExecution:
 - 365de54c13783c65 A151: Планувальник намагатиметься розміщувати поди на вузлах, які задовольняють вирази спорідненості, вказані в цьому полі, але може вибрати вузол, який порушує один або кілька з них.
   ab47e955cb6bcd8f 532d4ac4adc0e090 A135A5A152A7A47: 'Найкращим вважається вузол із найбільшою сумою ваг: для кожного вузла, що відповідає всім вимогам планування (запит ресурсів, вирази спорідненості requiredDuringScheduling тощо), планувальник перебирає елементи цього поля й додає "weight" до суми, якщо на вузлі є поди, які задовольняють відповідний podAffinityTerm; перевагу отримують вузли з найбільшою сумою.'
 io.k8s.api.core.v1.PodAffinity/requiredDuringSchedulingIgnoredDuringExecution:
-- a65d35106c0bfb24 A104: Якщо вимоги спорідненості, вказані в цьому полі, не виконуються на момент планування, под не буде заплановано на вузол.
+- a65d35106c0bfb24 A104: Якщо вимоги спорідненості, вказані в цьому полі, не виконуються на момент планування, планувальник не розмістить под на вузлі.
   5871bba135844de1 46fd25f53df57531 A164: Якщо вони перестануть виконуватися під час роботи пода (наприклад, через оновлення мітки пода), система згодом може спробувати виселити под із вузла, але це не гарантовано.
   9883b4cc66d73786 f603dbedd75c958c A64A7A42: Якщо елементів кілька, береться перетин списків вузлів, що відповідають кожному podAffinityTerm, тобто мають виконуватися всі умови селектора.
 io.k8s.api.core.v1.PodAffinityTerm:
@@ -1995,7 +2018,7 @@ io.k8s.api.core.v1.PodAffinityTerm/matchLabelKeys:
   b3f68e376095e216 f5df72c0d50bf0c3 A21: Стандартно — порожнє значення.
   a41691213bfefdb7 cc2b0f630cf17215 A38A4A11A7: Заборонено вказувати той самий ключ і в matchLabelKeys, і в labelSelector.
   829322763dd194dc 6ed502bb2600322f A8A4A23A14: Крім того, matchLabelKeys не можна задавати, коли labelSelector не задано.
-  66ab4319fae7deda 82127493319008fc A34A4A4A3A1A2A34: Це бета-поле, яке потребує ввімкненої функціональної можливості MatchLabelKeysInPodAffinity (стандартно ввімкнена).
+  66ab4319fae7deda 82127493319008fc A34A4A4A3A1A2A34: Це бета-поле, яке потребує ввімкненої функціональної можливості MatchLabelKeysInPodAffinity (стандартно її ввімкнено).
 io.k8s.api.core.v1.PodAffinityTerm/mismatchLabelKeys:
 - f34062a5755332b1 A7A4A68: Набір ключів міток, що визначає, які поди враховувати.
   42b3fcdb1f075bc8 5c477995f55a3cde A88A122: Значення цих ключів беруться з міток нового пода; отримані пари «ключ — значення» обʼєднуються з `labelSelector` як `key notin (value)` і визначають групу наявних подів, щодо яких перевіряється (анти)спорідненість нового пода.
@@ -2009,7 +2032,7 @@ io.k8s.api.core.v1.PodAffinityTerm/mismatchLabelKeys:
   fc91a98641614175 f5df72c0d50bf0c3 A21: Стандартно — порожнє значення.
   001eee8e1d185f3c 37c336bec5a99a97 A41A4A11A7: Заборонено вказувати той самий ключ і в mismatchLabelKeys, і в labelSelector.
   c834256b5b28689f 18a67626156dc655 A11A4A23A14: Крім того, mismatchLabelKeys не можна задавати, коли labelSelector не задано.
-  bfdaebe5c665cba8 82127493319008fc A34A4A4A3A1A2A34: Це бета-поле, яке потребує ввімкненої функціональної можливості MatchLabelKeysInPodAffinity (стандартно ввімкнена).
+  bfdaebe5c665cba8 82127493319008fc A34A4A4A3A1A2A34: Це бета-поле, яке потребує ввімкненої функціональної можливості MatchLabelKeysInPodAffinity (стандартно її ввімкнено).
 io.k8s.api.core.v1.PodAffinityTerm/namespaceSelector:
 - 1e845691348c27d0 A52: Запит, що відбирає за мітками простори імен, у яких діє умова.
   c65019ac0e87c791 16ff141745425b4e A95: Умова діє і в просторах імен, вибраних цим селектором, і в тих, що перелічені в полі namespaces.
@@ -2030,7 +2053,7 @@ io.k8s.api.core.v1.PodAntiAffinity/preferredDuringSchedulingIgnoredDuringExecuti
 - b9f1d98ed0c8b456 A155: Планувальник намагатиметься розміщувати поди на вузлах, які задовольняють вирази антиспорідненості, вказані в цьому полі, але може вибрати вузол, який порушує один або кілька з них.
   442a0e4ec8023869 43e84c584681a33f A135A5A156A7A47: 'Найкращим вважається вузол із найбільшою сумою ваг: для кожного вузла, що відповідає всім вимогам планування (запит ресурсів, вирази антиспорідненості requiredDuringScheduling тощо), планувальник перебирає елементи цього поля й додає "weight" до суми, якщо на вузлі є поди, які задовольняють відповідний podAffinityTerm; перевагу отримують вузли з найбільшою сумою.'
 io.k8s.api.core.v1.PodAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution:
-- 976bfce5e458e607 A108: Якщо вимоги антиспорідненості, вказані в цьому полі, не виконуються на момент планування, под не буде заплановано на вузол.
+- 976bfce5e458e607 A108: Якщо вимоги антиспорідненості, вказані в цьому полі, не виконуються на момент планування, планувальник не розмістить под на вузлі.
   fc22d6128c572920 561904f65797fc0f A168: Якщо вони перестануть виконуватися під час роботи пода (наприклад, через оновлення мітки пода), система згодом може спробувати виселити под із вузла, але це не гарантовано.
   27d47ab0a8e6f2da f603dbedd75c958c A64A7A42: Якщо елементів кілька, береться перетин списків вузлів, що відповідають кожному podAffinityTerm, тобто мають виконуватися всі умови селектора.
 io.k8s.api.core.v1.PodCertificateProjection:
@@ -2081,16 +2104,16 @@ io.k8s.api.core.v1.PodDNSConfig:
 - 5982185ae78b12f2 A2AAAA15AAA46AAAA5: Параметри DNS пода на додачу до згенерованих на основі DNSPolicy.
 io.k8s.api.core.v1.PodDNSConfig/nameservers:
 - 72de9062aa7914af A6AAA10AA9: Список IP-адрес DNS-серверів.
-  e66220ba68a26d11 bb24a765ba5e91b1 A50AAAA5: Його буде дописано до базового списку серверів імен, сформованого на основі DNSPolicy.
+  e66220ba68a26d11 bb24a765ba5e91b1 A50AAAA5: Цей список буде дописано до базового списку серверів імен, сформованого на основі DNSPolicy.
   6d90dd4b2bbeef36 6a1ee38094dca16d A33: Дублікати серверів імен буде вилучено.
 io.k8s.api.core.v1.PodDNSConfig/options:
 - 787972f6a445353c A6AAA15: Список параметрів резолвера DNS.
-  ff8bde8cde796bb9 2fc6277844edbab1 A46AAAA5: Його буде обʼєднано з базовими параметрами, згенерованими на основі DNSPolicy.
+  ff8bde8cde796bb9 2fc6277844edbab1 A46AAAA5: Цей список буде обʼєднано з базовими параметрами, згенерованими на основі DNSPolicy.
   19e2dbd48d16b9f8 9da1bb71c09065fb A29: Дублікати записів буде вилучено.
   1dcad22f7fef1179 8d34567ebe6f2846 A23A42AAAA5: Параметри розпізнавання імен, задані в Options, матимуть пріоритет над параметрами з базової DNSPolicy.
 io.k8s.api.core.v1.PodDNSConfig/searches:
 - b631004a6b5f177d A6AAA30: Список доменів DNS, у яких виконується пошук імен хостів.
-  b33fda9a78591387 c95de0dfbd2e0bcf A50AAAA5: Його буде дописано до базових шляхів пошуку, згенерованих на основі DNSPolicy.
+  b33fda9a78591387 c95de0dfbd2e0bcf A50AAAA5: Цей список буде дописано до базових шляхів пошуку, згенерованих на основі DNSPolicy.
   16532016114ef5b6 7ab1b532714a1b9f A33: Дублікати шляхів пошуку буде вилучено.
 io.k8s.api.core.v1.PodDNSConfigOption:
 - 3446670ccd60aa69 A2AAAA5A12AAA21: Параметри резолвера DNS пода.
@@ -2139,7 +2162,7 @@ io.k8s.api.core.v1.PodResourceClaim/resourceClaimTemplateName:
 - 472ea34fd2523e01 A32A7A29: За шаблоном буде створено новий ResourceClaim, привʼязаний до цього пода.
   16992d539337b447 00d6d4142dc68938 A22A7A21: Разом із подом буде видалено й ResourceClaim.
   e8646ca211309202 a47d7e681f7026e8 A85A7A42A4A7: Унікальне імʼя обʼєкта ResourceClaim складатиметься з імені пода, імені ресурсу та згенерованої частини; його буде записано в pod.status.resourceClaimStatuses.
-- 90bd99e60519c096 A6AAAA7A7A44A2A16A2A4A7A15A6A7A4A7A7A2A7A17A7A19A2A4: Коли функціональну можливість DRAWorkloadResourceClaims увімкнено й под належить до PodGroup, де визначено PodGroupResourceClaim із такими самими Name і ResourceClaimTemplateName, цей PodResourceClaim вказує на ResourceClaim, згенерований для PodGroup.
+- 90bd99e60519c096 A6AAAA7A7A44A2A16A2A4A7A15A6A7A4A7A7A2A7A17A7A19A2A4: Коли функціональну можливість DRAWorkloadResourceClaims увімкнено й под належить до PodGroup, де визначено PodGroupResourceClaim із такими самими значеннями Name і ResourceClaimTemplateName, цей PodResourceClaim вказує на ResourceClaim, згенерований для PodGroup.
   605a6188fc1a42f9 35d2f88b5de792e8 A38A2A7A15A2A4A7A5A6A7A4A7A24A7A4: Цей згенерований ResourceClaim спільний для всіх подів групи, у яких є рівнозначний PodResourceClaim із тими самими Name і ResourceClaimTemplateName, що й у PodGroupResourceClaim.
   9d59a2d6233ff506 d831976efe30cf18 A7A18A2A17A2A34A2A29: Обʼєкти ResourceClaim, згенеровані для PodGroup, належать цій групі, і їхній життєвий цикл повʼязано з нею, а не з окремим подом.
 io.k8s.api.core.v1.PodResourceClaimStatus:
@@ -2200,7 +2223,7 @@ io.k8s.api.core.v1.PodSecurityContext/runAsGroup:
   92ec12327e56e968 ee466e4ae562bd78 A10A7A9A2A7A25A7A37: Якщо задано і в SecurityContext, і в PodSecurityContext, для цього контейнера перевагу має значення із SecurityContext.
   13b29f4c5bd980c8 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.PodSecurityContext/runAsNonRoot:
-- 92d1f40aceda4928 A45: Вказує, що контейнер має працювати від імені користувача, відмінного від root.
+- 92d1f40aceda4928 A45: Вказує, що контейнер не повинен працювати від імені користувача root.
   592e5511062cb9d0 681b42b9e8b16f34 A8A61AAA38: Якщо true, kubelet під час виконання перевірить образ і не запустить контейнер, якщо той мав би працювати з UID 0 (root).
   2f5bca854babe9b4 b2b0d6043c77fcb0 A44: Якщо не задано або false, така перевірка не виконуватиметься.
   0795c14ec01dbf4f eed73b8c0a629553 A13A7A6: Це значення також можна задати в SecurityContext.
@@ -2213,7 +2236,7 @@ io.k8s.api.core.v1.PodSecurityContext/runAsUser:
   7f12dbb087279944 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.PodSecurityContext/seLinuxChangePolicy:
 - 04e2fe834ff17fde 2A4A5A28AAA39A2: Визначає, як мітка SELinux контейнера застосовується до всіх томів пода.
-  36605f4db6632a9a 2ac8308f0cb42ed5 A35AAA29AAA4: Поле не діє для вузлів і томів, які не підтримують SELinux.
+  36605f4db6632a9a 2ac8308f0cb42ed5 A35AAA29AAA4: Поле не діє на вузлах, які не підтримують SELinux, і для томів, які його не підтримують.
   576ff194e6a15701 51e106c31b8c83b9 A13A4A8A8: 'Допустимі значення: "MountOption" і "Recursive".'
 - 2e0356507f4984f2 A38A30: '"Recursive" означає, що середовище виконання контейнерів змінює мітки всіх файлів на всіх томах пода.'
   a4d7310cfa93ff22 d47a5785abdcee04 A67A36: Для великих томів це може тривати довго, зате привілейовані й непривілейовані поди можуть спільно використовувати той самий том на тому самому вузлі.
@@ -2332,12 +2355,12 @@ io.k8s.api.core.v1.PodSpec/hostPID:
 io.k8s.api.core.v1.PodSpec/hostUsers:
 - 0fe9e25fd0a488dd A23: Використовувати простір імен користувачів хоста.
   cb92ce102e794f0e e3f685390c2d4529 A7A12: 'Необовʼязкове поле: стандартно — true.'
-  af74e092a6d1d20a 41d8642fb2672ac1 A156AAAAAAAAAAAA: Якщо true або поля немає, под буде запущено в просторі імен користувачів хоста; це корисно, коли под потребує функції, доступної лише там, як-от завантаження модуля ядра з CAP_SYS_MODULE.
+  af74e092a6d1d20a 41d8642fb2672ac1 A156AAAAAAAAAAAA: Якщо значення дорівнює true або його не задано, под буде запущено в просторі імен користувачів хоста; це корисно, коли под потребує функції, доступної лише там, як-от завантаження модуля ядра з CAP_SYS_MODULE.
   7c2eb2e6e434048f a5ad6e1d94b42ff1 A41: Якщо false, для пода створюється новий простір імен користувачів (userns).
   d60d15d6dd88d4fc 75c4c9d22db58509 A151: Значення false послаблює наслідки вразливостей, через які можна вийти за межі контейнера, і водночас дає змогу запускати контейнери від імені root без справжніх привілеїв root на хості.
 - 0fe9e25fd0a488dd A23: Використовувати простір імен користувачів хоста.
   cb92ce102e794f0e e3f685390c2d4529 A7A12: 'Необовʼязкове поле: стандартно — true.'
-  af74e092a6d1d20a 41d8642fb2672ac1 A156AAAAAAAAAAAA: Якщо true або поля немає, под буде запущено в просторі імен користувачів хоста; це корисно, коли под потребує функції, доступної лише там, як-от завантаження модуля ядра з CAP_SYS_MODULE.
+  af74e092a6d1d20a 41d8642fb2672ac1 A156AAAAAAAAAAAA: Якщо значення дорівнює true або його не задано, под буде запущено в просторі імен користувачів хоста; це корисно, коли под потребує функції, доступної лише там, як-от завантаження модуля ядра з CAP_SYS_MODULE.
   7c2eb2e6e434048f a5ad6e1d94b42ff1 A41: Якщо false, для пода створюється новий простір імен користувачів (userns).
   d60d15d6dd88d4fc 75c4c9d22db58509 A151: Значення false послаблює наслідки вразливостей, через які можна вийти за межі контейнера, і водночас дає змогу запускати контейнери від імені root без справжніх привілеїв root на хості.
   683b716656d04c65 3041769ed668bad1 A58A3A9A13: Це альфа-поле, і його враховують лише сервери, на яких увімкнено функцію UserNamespacesSupport.
@@ -2387,7 +2410,7 @@ io.k8s.api.core.v1.PodSpec/nodeName:
   f6ef2ca8f6af2b03 334727788eed64e6 68: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#nodename
 io.k8s.api.core.v1.PodSpec/nodeSelector:
 - 72deff31f9f27a6c A3A54: Селектор, якому має відповідати вузол, щоб на ньому можна було розмістити под.
-  4fd9a4b3f1831b0c e763838ae933affb A65: Под буде заплановано на вузол, лише якщо мітки вузла відповідають селектору.
+  4fd9a4b3f1831b0c e763838ae933affb A65: Планувальник розмістить под на вузлі, лише якщо мітки вузла відповідають селектору.
   792a2298f8f5ba17 aa401186dfab09dc A62: 'Докладніше: https://kubernetes.io/docs/concepts/configuration/assign-pod-node/'
 io.k8s.api.core.v1.PodSpec/os:
 - 1adfb793a6458125 A11AA23: ОС контейнерів у поді.
@@ -2481,11 +2504,11 @@ io.k8s.api.core.v1.PodSpec/schedulingGates:
   d585c06e26480043 3b9d668bff9e3189 A11A33A9A54: Якщо список schedulingGates не порожній, под залишатиметься в стані SchedulingGated, а планувальник не намагатиметься його запланувати.
 - 494b11f7556a7140 A9A59: SchedulingGates можна задати лише під час створення пода, а надалі їх можна тільки вилучати.
 io.k8s.api.core.v1.PodSpec/schedulingGroup:
-- 1e6578231639b867 A9A75A11: Посилання на обʼєкт групи, до якої безпосередньо належить цей под; такий обʼєкт обʼєднує поди для планування під час виконання.
-  0ffac0781b48a675 4521bfac254207e5 A87: За цим полем планувальник визначає групу й застосовує відповідні політики групового планування.
-  055ff8188c486f48 08ad7fee7ecabc43 A58A79: Належність до групи впливає також на інші аспекти життєвого циклу пода, важливі в ширшому контексті планування, як-от витіснення, приєднання ресурсів тощо.
+- 1e6578231639b867 A9A75A11: Посилання на групу, до якої безпосередньо належить цей под, — обʼєкт часу виконання, що обʼєднує поди для планування.
+  0ffac0781b48a675 4521bfac254207e5 A87: За цим полем планувальник визначає групу й застосовує відповідні політики планування групи.
+  055ff8188c486f48 08ad7fee7ecabc43 A58A79: Належність до групи впливає також на інші аспекти життєвого циклу пода, важливі в ширшому контексті планування, як-от витіснення та приєднання ресурсів.
   f8368ec980221ec2 a951daee3ab7b7f9 A16A43: Якщо не вказано, в усіх цих аспектах под розглядається як окрема одиниця.
-  f6b4c1533fa0b1b2 c4ea54ed0a568ec8 A57A11: На момент створення пода вказаного обʼєкта групи може ще не існувати.
+  f6b4c1533fa0b1b2 c4ea54ed0a568ec8 A57A11: Коли створюють под, обʼєкта групи, на який посилається це поле, може ще не бути.
   59b3b0f52c8d01f7 088916d52c986899 A84: Це поле незмінне, але обʼєкт групи з тим самим імʼям можна створити заново з іншими політиками.
   19def76f6ec29d13 f8db8750b4875246 A84: Якщо зробити це під час планування пода, розміщення може не відповідати очікуваним політикам.
 io.k8s.api.core.v1.PodSpec/securityContext:
@@ -2514,12 +2537,12 @@ io.k8s.api.core.v1.PodSpec/subdomain:
   539256b1ccf08cee 0806bd275b684c28 A46: Якщо не вказано, под узагалі не матиме доменного імені.
 io.k8s.api.core.v1.PodSpec/terminationGracePeriodSeconds:
 - 747251f293cc03b5 A56: 'Необовʼязкове поле: час у секундах, потрібний поду для належного завершення роботи.'
-  80817f77c026f2d7 6069fb2bbfbcbcd2 A28: Його можна зменшити в запиті на видалення.
+  80817f77c026f2d7 6069fb2bbfbcbcd2 A28: Цей час можна зменшити в запиті на видалення.
   6aee03c5936655c9 32ece9309e362e6a A28: Значення має бути невідʼємним цілим числом.
   19aa1df3aa57ab0e bf073d3e2e0128f3 A74: Нульове значення означає негайну зупинку сигналом kill (без можливості коректно завершити роботу).
   a14511cd5c46b364 a8a310e15a0f1fa7 A53: Якщо це значення дорівнює nil, діє стандартний період належного завершення.
   1e9f8c82318ae066 4c7d8aeffaafaf04 A150: Період належного завершення — це час у секундах від надсилання процесам пода сигналу завершення до їх примусової зупинки сигналом kill.
-  977c9816cedf4c3f afe8fd39e9c8959a A57: Задайте значення, що перевищує час, який, за вашою оцінкою, потрібен процесу на завершальні дії.
+  977c9816cedf4c3f afe8fd39e9c8959a A57: Задайте значення, більше за очікувану тривалість завершальних дій вашого процесу.
   6c3c36ccfb4aca6b 4e11cdec1c3d7bb3 A16: Стандартно — 30 секунд.
 io.k8s.api.core.v1.PodSpec/tolerations:
 - 0ba3ba04d69539ec A28: Толерантності пода, якщо їх вказано.
@@ -2532,8 +2555,8 @@ io.k8s.api.core.v1.PodSpec/volumes:
   90e99f1a7b8b40be 6e582a9ac8278c4a A50: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes'
 io.k8s.api.core.v1.PodSpec/workloadRef:
 - a3ae2d6245eaeae1 A7A25A21A11: Посилання на обʼєкт Workload, до якого належить цей под.
-  71eab74872cd7bdb 52f65731cefec2ec A41A2A45: За цим полем планувальник визначає PodGroup і застосовує відповідні політики групового планування.
-  8722d694ace62560 b54dfd56b9be5332 A2A57A11: На момент створення пода вказаного обʼєкта Workload може ще не існувати.
+  71eab74872cd7bdb 52f65731cefec2ec A41A2A45: За цим полем планувальник визначає PodGroup і застосовує відповідні політики планування групи.
+  8722d694ace62560 b54dfd56b9be5332 A2A57A11: Коли створюють под, обʼєкта Workload, на який посилається це поле, може ще не бути.
   a2e3b970b52e6e0e 6da91154611e74cc A23A63: Це поле незмінне, але обʼєкт Workload із тим самим імʼям можна створити заново з іншими політиками.
   7fb7e5763d404043 f8db8750b4875246 A84: Якщо зробити це під час планування пода, розміщення може не відповідати очікуваним політикам.
 io.k8s.api.core.v1.PodStatus:
@@ -2549,13 +2572,13 @@ io.k8s.api.core.v1.PodStatus/containerStatuses:
 - 6b2f97362d9feff8 A28: Статуси контейнерів у цьому поді.
   d7afa1dc8982ae0c 8e55adb158b3d6e2 A98: Кожен контейнер у поді повинен мати щонайбільше один статус у цьому списку, а всі статуси мають стосуватися контейнерів пода.
   aba366d3d1375ed4 a54d8cc035cd0e42 A23: Проте система цього не перевіряє.
-  619a7e73d908db96 8ea2e574fed24d4f A96A61: 'Якщо список містить статус контейнера, якого не існує, або повторювані імена, то поведінку компонентів Kubernetes не визначено: такі статуси може бути проігноровано.'
+  619a7e73d908db96 8ea2e574fed24d4f A96A61: 'Якщо список містить статус контейнера, якого не існує, або повторювані імена, то поведінку компонентів Kubernetes не визначено: вони можуть ігнорувати такі статуси.'
   47ca38745b991fcb 825ac8215a60887a A82: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#pod-and-container-status'
 io.k8s.api.core.v1.PodStatus/ephemeralContainerStatuses:
 - 213c8826ff29db8e A52: Статуси всіх ефемерних контейнерів, які запускалися в цьому поді.
   101b22622b54ac2f bb67e4941ea7c9b4 A107: Кожен ефемерний контейнер у поді повинен мати щонайбільше один статус у цьому списку, а всі статуси мають стосуватися контейнерів пода.
   3d90b6915e47d62d a54d8cc035cd0e42 A23: Проте система цього не перевіряє.
-  ec5363de0d334c15 8ea2e574fed24d4f A96A61: 'Якщо список містить статус контейнера, якого не існує, або повторювані імена, то поведінку компонентів Kubernetes не визначено: такі статуси може бути проігноровано.'
+  ec5363de0d334c15 8ea2e574fed24d4f A96A61: 'Якщо список містить статус контейнера, якого не існує, або повторювані імена, то поведінку компонентів Kubernetes не визначено: вони можуть ігнорувати такі статуси.'
   a6e074244de9c798 825ac8215a60887a A82: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle#pod-and-container-status'
 io.k8s.api.core.v1.PodStatus/extendedResourceClaimStatus:
 - 0d86cbb2f3369a35 A36AAA: Статус заявки на розширений ресурс, який надається через DRA.
@@ -2573,7 +2596,7 @@ io.k8s.api.core.v1.PodStatus/initContainerStatuses:
   df5267b59c58745d f01558009c40534b A110A6: Останній успішно завершений контейнер ініціалізації, що не підлягає перезапуску, матиме ready = true, а в останнього запущеного контейнера буде задано startTime.
   4dbaf7ebb8666e0f 0c88d92d4cb61718 A102: Кожен контейнер ініціалізації в поді повинен мати щонайбільше один статус у цьому списку, а всі статуси мають стосуватися контейнерів пода.
   b622d074963e448c a54d8cc035cd0e42 A23: Проте система цього не перевіряє.
-  6e97ee2c80087632 8ea2e574fed24d4f A96A61: 'Якщо список містить статус контейнера, якого не існує, або повторювані імена, то поведінку компонентів Kubernetes не визначено: такі статуси може бути проігноровано.'
+  6e97ee2c80087632 8ea2e574fed24d4f A96A61: 'Якщо список містить статус контейнера, якого не існує, або повторювані імена, то поведінку компонентів Kubernetes не визначено: вони можуть ігнорувати такі статуси.'
   56957c8fcc356947 323cde052e1a92bd A82: 'Докладніше: https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-and-container-status'
 io.k8s.api.core.v1.PodStatus/message:
 - f503e35bfa67f5a2 A68: Зрозуміле людині повідомлення з подробицями про те, чому под перебуває в цьому стані.
@@ -2583,7 +2606,7 @@ io.k8s.api.core.v1.PodStatus/nodeAllocatableResourceClaimStatuses:
   3ebce6a7110fd1bd 9f0c49a37ca4c9e5 A51: 'Приклади: "cpu", "memory", "ephemeral-storage" і hugepages.'
 io.k8s.api.core.v1.PodStatus/nominatedNodeName:
 - d5b182ef470a09c9 9A3A137: Задається лише тоді, коли цей под витісняє інші поди на вузлі, але його не можна запланувати відразу, бо для витіснених подів триває період належного завершення.
-  090bf4cf6169bc40 5dc53e35ccc8a196 A59: Це поле не гарантує, що под буде заплановано на цей вузол.
+  090bf4cf6169bc40 5dc53e35ccc8a196 A59: Це поле не гарантує, що под буде розміщено на цьому вузлі.
   ec3cad1610beba96 98f63fcec06279e8 A72: Планувальник може вирішити розмістити под деінде, якщо інші вузли стануть доступними раніше.
   c2d82608a370d38c 74be448c6266fa09 A97: Планувальник також може вирішити віддати ресурси цього вузла поду з вищим пріоритетом, створеному після витіснення.
   b107d5f960cdef5c af21a78713324044 A35A2A7A24: Тож після планування пода це поле може відрізнятися від PodSpec.nodeName.
@@ -2598,7 +2621,7 @@ io.k8s.api.core.v1.PodStatus/phase:
   9b3ed8c598d2a944 397bbd36a952a621 A114: Масив conditions, поля reason і message та масиви статусів окремих контейнерів містять докладнішу інформацію про статус пода.
   13e2438f363d1c35 e6fd5f9baf5d8ad3 A30: 'Є пʼять можливих значень фази:'
 - d58f3cb91f9fe3ad A6A25A64: 'Pending: система Kubernetes прийняла под, але щонайменше один образ контейнера ще не створено.'
-  da4c6b1d62078d91 a587abf6ff8f61ae A103: Ця фаза охоплює очікування планування, а також завантаження образів через мережу, яке може тривати досить довго.
+  da4c6b1d62078d91 a587abf6ff8f61ae A103: Ця фаза охоплює час до планування пода, а також завантаження образів через мережу, яке може тривати досить довго.
   50ae81abddf285e1 48f5e69ec41a3bb0 A6A60: 'Running: под привʼязано до вузла, і всі контейнери створено.'
   8c6da926f2f8f8db 990f2b1ad33a5402 A70: Принаймні один контейнер усе ще працює або саме запускається чи перезапускається.
   760ac064e4be8a74 19afe746d030a213 A8A64: 'Succeeded: усі контейнери в поді успішно завершили роботу, і їх не буде перезапущено.'
@@ -2613,7 +2636,7 @@ io.k8s.api.core.v1.PodStatus/phase:
   909f68a8849d954b ef9c69584694d059 A64: Принаймні один контейнер усе ще працює або саме перезапускається.
 - ffb27fe5b343c96f 130: означає, що всі контейнери в поді самостійно припинили роботу з кодом завершення 0 і система не перезапускатиме жодного з них.
 - 7e5ba2dcc16994d3 111: означає, що з якоїсь причини не вдалося отримати стан пода (зазвичай через помилку звʼязку з хостом пода).
-  8e76589e5a72e123 317a982ba97d0456 A9A33: 'Застаріло: не встановлюється з 2015 року (74da3b14b0c0f658b3bb8d2def5094686d0e9095)'
+  8e76589e5a72e123 317a982ba97d0456 A9A33: 'Застаріло: це значення не встановлюється з 2015 року (74da3b14b0c0f658b3bb8d2def5094686d0e9095)'
 io.k8s.api.core.v1.PodStatus/podIP:
 - 0aacee06e52c2ed1 3AA24: IP-адреса, виділена поду.
   5bfdf1528c2436ae 7653858220f68045 A30: Маршрутизується принаймні в межах кластера.
@@ -2642,7 +2665,7 @@ io.k8s.api.core.v1.PodStatus/startTime:
   c47165acb3aab15c 3476f1874a148f65 A14A39: Це відбувається до того, як kubelet завантажить образи контейнерів для пода.
 io.k8s.api.core.v1.PodStatus/volumeHealth:
 - a386e3823bcf9ead 6A57: Отримані від вузла відомості про справність кожного з томів, якими користується под.
-  372ec331ccef3279 4c5c0999842f628f A33: Заповнює kubelet на вузлі пода.
+  372ec331ccef3279 4c5c0999842f628f A33: Це поле заповнює kubelet на вузлі пода.
 io.k8s.api.core.v1.PodTemplate:
 - 61887949e47e7827 A2A58: Шаблон для створення копій заздалегідь визначеного пода.
 io.k8s.api.core.v1.PodTemplate/template:
@@ -3229,7 +3252,7 @@ io.k8s.api.core.v1.ServiceSpec/allocateLoadBalancerNodePorts:
 - 05a9af92ddf822ab 8A3A7A3A13A3A51A3A7: Визначає, чи виділяти автоматично порти NodePort для сервісів типу LoadBalancer.
   7b015c29b983dd28 8dd33b227cfbad27 A12: Стандартно — "true".
   3946104187bf24bc 1c3032be207bb06d A53A3A4: Можна задати "false", якщо балансувальник навантаження кластера не використовує порти NodePort.
-  8d74cd50c1b49996 0e1f42dc029736f2 A26A3A71: Якщо клієнт явно вказує потрібні порти NodePort, їх буде виділено незалежно від значення цього поля.
+  8d74cd50c1b49996 0e1f42dc029736f2 A26A3A71: Якщо клієнт запитує конкретні порти NodePort (вказавши їхні номери), їх буде виділено незалежно від значення цього поля.
   62488f24cc5b1c29 0cf2f6f410174e11 A39A3A55: Це поле можна задавати лише для сервісів типу LoadBalancer; у разі зміни типу на будь-який інший його буде очищено.
 io.k8s.api.core.v1.ServiceSpec/clusterIP:
 - 4128ad4e0fca7974 7AA5AA47: IP-адреса сервісу; зазвичай система вибирає її випадково.
@@ -3281,7 +3304,7 @@ io.k8s.api.core.v1.ServiceSpec/healthCheckNodePort:
   e73060605d18ba71 13cc2dc0a2c9c4ab A99: Зовнішні системи (наприклад, балансувальники навантаження) можуть використовувати цей порт, щоб визначити, чи є на певному вузлі точки доступу цього сервісу.
   cf27698665a545c8 48c5a40549efd044 A34A40: Якщо вказати це поле для сервісу, якому воно не потрібне, створити сервіс не вдасться.
   4e9bc83bc219d124 6a4029bac60cfa39 A32A36: Це поле буде очищено, якщо після оновлення сервіс його більше не потребуватиме (наприклад, через зміну типу).
-  c8dd62e002031c74 f95b324b49360811 A30: Задане значення не можна оновити.
+  c8dd62e002031c74 f95b324b49360811 A30: Щойно значення задано, його не можна оновити.
 io.k8s.api.core.v1.ServiceSpec/internalTrafficPolicy:
 - aa2c27a514826ee4 A7A6A62A6AA: Описує, як вузли розподіляють трафік сервісу, що надходить на ClusterIP.
   4100186a0ade4d68 72b7217b841d0a11 A6A132: Якщо задано "Local", проксі вважатиме, що подам потрібно взаємодіяти лише з точками доступу сервісу на своєму вузлі, і відкидатиме трафік, якщо локальних точок доступу немає.
@@ -3323,14 +3346,14 @@ io.k8s.api.core.v1.ServiceSpec/loadBalancerClass:
   9930842cbb03ab25 aa7ae252b6d2775e A59A25: Якщо задано, вважається, що певна реалізація балансувальника навантаження спостерігає за сервісами з відповідним класом.
   89f5c4ba71118f0e 3b5ca0c622f97683 A63A23: Будь-яка стандартна реалізація балансувальника навантаження (наприклад, від хмарного провайдера) має ігнорувати сервіси, у яких задано це поле.
   d6f8e6a4a3d3fe3b 084122e52175e1f8 A43A12A3A7: Це поле можна задавати лише під час створення сервісу типу 'LoadBalancer' або зміни типу сервісу на 'LoadBalancer'.
-  991973d4e6b7f42a 77ca6c4bde60aa3a A23: Задане значення не можна змінити.
+  991973d4e6b7f42a 77ca6c4bde60aa3a A23: Щойно значення задано, його не можна змінити.
   d0ca9058df7105d8 a8fbb1f2251bd301 A46A3A11: Це поле буде очищено в разі зміни типу сервісу на будь-який, крім 'LoadBalancer'.
 io.k8s.api.core.v1.ServiceSpec/loadBalancerIP:
 - 3b83bce7c18139f7 A12A6A3A3A7: Застосовується лише до сервісів типу LoadBalancer.
   c15f940fcaef5f73 250da8fe2a4c3630 A77A7AA26: Робота цієї функції залежить від того, чи дає хмарний провайдер змогу вказати loadBalancerIP під час створення балансувальника навантаження.
   b1f380c20a7de859 0585d2b0ce58d126 A63: Це поле ігноруватиметься, якщо хмарний провайдер не підтримує цю функцію.
   994bd14eff1967b0 e26911c398209ba5 A9A65: 'Застаріло: це поле визначено недостатньо чітко, і різні реалізації тлумачать його по-різному.'
-  14b179fc17519a8c cc66af3ceceaa985 A46: З ним конфігурація втрачає переносність між реалізаціями; до того ж воно може не підтримувати двостековий режим.
+  14b179fc17519a8c cc66af3ceceaa985 A46: Конфігурація з ним непереносна, і воно може не підтримувати двостековий режим.
   e5872934791be142 7fb72da7e2ceebe0 A68: Радимо використовувати анотації конкретної реалізації, якщо вони є.
 io.k8s.api.core.v1.ServiceSpec/loadBalancerSourceRanges:
 - 34d738593314ed1c A129AA1: Якщо поле вказано й платформа його підтримує, балансувальник навантаження хмарного провайдера пропускатиме трафік лише від клієнтів із переліченими IP-адресами.
@@ -3343,7 +3366,7 @@ io.k8s.api.core.v1.ServiceSpec/publishNotReadyAddresses:
 - 65fe58060675f6c3 7A2A4A59A50: Вказує, що будь-який агент, який працює з точками доступу цього сервісу, має ігнорувати всі ознаки готовності чи неготовності.
   16bf85af8a6ee13e 998c8ede3f1398d4 A41A7A3A7A17AAAAAA13A31: Це поле задають насамперед для того, щоб сервіс без кластерної IP-адреси (headless), який належить до StatefulSet, публікував записи DNS SRV своїх подів і поди могли виявляти один одного.
   2e7c9058e54efd0f ad753a0a30d967f4 A2A32A11A7A16A69A19: Контролери Kubernetes, які генерують ресурси Endpoints і EndpointSlice для сервісів, у такому разі вважають усі точки доступу готовими ("ready"), навіть якщо самі поди не готові.
-  2a374e545685d9bb 909ae06a3fb014bc A21A37A10A7A40: Якщо агент отримує з ресурсів Endpoints або EndpointSlice лише точки доступу, які згенерував Kubernetes, він може покладатися на цю поведінку.
+  2a374e545685d9bb 909ae06a3fb014bc A21A37A10A7A40: На цю поведінку можуть покладатися агенти, які отримують із ресурсів Endpoints або EndpointSlice лише точки доступу, згенеровані в Kubernetes.
 io.k8s.api.core.v1.ServiceSpec/selector:
 - 87dba707428bbdc2 A66: Спрямовує трафік сервісу до подів, у яких ключі та значення міток відповідають цьому селектору.
   44656b491c97de6a c141c14f41b7d047 A85A22: Якщо поле порожнє або його немає, вважається, що точками доступу сервісу керує зовнішній процес, і Kubernetes їх не змінюватиме.
@@ -3454,7 +3477,7 @@ io.k8s.api.core.v1.Taint/value:
 io.k8s.api.core.v1.Toleration:
 - d4879ea9cc20e36b A9A104: Под, до якого додано цей обʼєкт Toleration, має толерантність до будь-якої позначки taint, що відповідає трійці <key,value,effect> за оператором зіставлення <operator>.
 io.k8s.api.core.v1.Toleration/effect:
-- 2b795a2f35adab73 A35: Ефект позначки taint для зіставлення.
+- 2b795a2f35adab73 A35: Ефект позначки taint, якого стосується толерантність.
   532de83d02af6e3a b50316abc578bae3 A29: Порожнє значення охоплює всі ефекти позначок taint.
   819446514d70ea85 7aa15ab5171a742f A28A1A7A5A1A10A1A6: Якщо вказано, дозволені значення — NoSchedule, PreferNoSchedule і NoExecute.
 io.k8s.api.core.v1.Toleration/key:
@@ -3493,7 +3516,7 @@ io.k8s.api.core.v1.TopologySpreadConstraint/matchLabelKeys:
 - f9837ed6ee62417e A29A4A4A3A1A2A7A43: Це бета-поле, яке потребує ввімкненої функціональної можливості MatchLabelKeysInPodTopologySpread (стандартно її ввімкнено).
 io.k8s.api.core.v1.TopologySpreadConstraint/maxSkew:
 - a4a2f65e1f0f6862 A2A56: Визначає, наскільки нерівномірно можна розподіляти поди.
-  972c138029503e59 15ac5b6cb8928640 A7A12A1A2A108: Коли `whenUnsatisfiable=DoNotSchedule`, це максимально дозволена різниця між кількістю відповідних подів у цільовій топології та глобальним мінімумом.
+  972c138029503e59 15ac5b6cb8928640 A7A12A1A2A108: Коли `whenUnsatisfiable=DoNotSchedule`, це найбільша дозволена різниця між кількістю відповідних подів у цільовій топології та глобальним мінімумом.
   a91c53d5abb0e283 e272c8d1db28d53c A109A2A6: Глобальний мінімум — це мінімальна кількість відповідних подів у придатному домені або нуль, якщо кількість придатних доменів менша за MinDomains.
   ed432ce9ae9912f8 8b662ee83a979035 A23A2A33A15A27: 'Наприклад, у кластері з 3 зонами для MaxSkew задано 1, а поди з однаковим labelSelector розподілено як 2/2/1: у цьому випадку глобальний мінімум дорівнює 1.'
   6191e0d5f9019fc3 d1bca1ee8e9383a1 12AAAAA: '| zone1 | zone2 | zone3 | | P P | P P | P |'
@@ -3504,34 +3527,34 @@ io.k8s.api.core.v1.TopologySpreadConstraint/maxSkew:
   2e2b54fd436c77fd 0f26a311104bedf6 A28: Стандартно — 1; значення 0 не дозволено.
 io.k8s.api.core.v1.TopologySpreadConstraint/minDomains:
 - d34ca89d36f227da A2A46: Мінімальна кількість придатних доменів.
-  6479f191e005f0fc 6cf5ccbdc38bd5ef A66A6A2A7A49A14: Коли кількість придатних доменів із відповідними ключами топології менша за minDomains, механізм топологічного розподілу подів вважає «глобальний мінімум» нульовим і вже тоді обчислює перекіс.
+  6479f191e005f0fc 6cf5ccbdc38bd5ef A66A6A2A7A49A14: Коли кількість придатних доменів із відповідними ключами топології менша за minDomains, механізм топологічного розподілу подів обчислює перекіс, вважаючи «глобальний мінімум» нульовим.
   f67d14bf795cefdb e7a172f33b1043d6 A78A38: Коли таких доменів не менше ніж minDomains, це значення не впливає на планування.
-  1923584c256dbc83 688c5255f8b60cb7 A51A38A3A17: Отже, коли придатних доменів менше ніж minDomains, планувальник не запланує в ці домени більше ніж maxSkew подів.
+  1923584c256dbc83 688c5255f8b60cb7 A51A38A3A17: Отже, коли придатних доменів менше ніж minDomains, планувальник не розмістить у цих доменах більше ніж maxSkew подів.
   e47bbf99719a7752 3c43a26705d9c83c A35A2A15: Якщо значення дорівнює nil, обмеження діє так, ніби MinDomains дорівнює 1.
   cfaa78b3e83b84f5 9f20aa39afe385d9 A32: Допустимі значення — цілі числа, більші за 0.
   c6bcbd5872325e86 b7cbe87e59cb7832 A16A3A18A1A2A7: Коли значення не дорівнює nil, WhenUnsatisfiable має дорівнювати DoNotSchedule.
 - 167e33d7b5532076 A23A2A10A2A36A27AAAAAAA27A2A32: 'Наприклад, у кластері з 3 зонами для MaxSkew задано 2, для MinDomains задано 5, а поди з однаковим labelSelector розподілено як 2/2/2: | zone1 | zone2 | zone3 | | P P | P P | P P | Кількість доменів менша за 5 (MinDomains), тож «глобальний мінімум» вважається нульовим.'
   f54a7f1e3c0beff5 fc026dd6ec8bc535 A36A54A46A2A3: У цій ситуації новий под із таким самим labelSelector не можна запланувати, бо в будь-якій із трьох зон він спричинить перекіс 3 (3 - 0), а це перевищує MaxSkew.
 io.k8s.api.core.v1.TopologySpreadConstraint/nodeAffinityPolicy:
-- b24c6702a53ec020 A3A7A28A7A11A43: Вказує, як враховуватимуться nodeAffinity/nodeSelector пода під час обчислення перекосу топологічного розподілу подів.
+- b24c6702a53ec020 A3A7A28A7A11A43: Вказує, як враховувати nodeAffinity/nodeSelector пода, обчислюючи перекіс у топологічному розподілі подів.
   11ad184c8f87df2a 8c6dfb9e90bcd7d5 A9: 'Варіанти:'
 - b284e19e146f593a A25A11A35: 'Honor: в обчисленнях враховуються лише вузли, що відповідають nodeAffinity/nodeSelector.'
 - be8f364a6da4ea14 A9A11A17: 'Ignore: nodeAffinity/nodeSelector ігноруються.'
   a7894428ef1d73fe a9a57c9d64e33bf3 A35: В обчисленнях враховуються всі вузли.
 - c9625497358bcfe5 A43A10: Якщо значення дорівнює nil, діє політика Honor.
 - c9625497358bcfe5 A43A10: Якщо значення дорівнює nil, діє політика Honor.
-  6309b8175e4b5ac9 8ccd9cbe3aa96a3f A41A3A8A5A1A2A7A16: Це бета-функція, яку стандартно вмикає функціональна можливість NodeInclusionPolicyInPodTopologySpread.
-- 9a75ed5b18097302 67: означає, що цю директиву планування потрібно враховувати під час обчислення перекосу топологічного розподілу подів.
-- 6176acfc33d331b6 70: означає, що цю директиву планування потрібно ігнорувати під час обчислення перекосу топологічного розподілу подів.
+  6309b8175e4b5ac9 8ccd9cbe3aa96a3f A41A3A8A5A1A2A7A16: Це бета-функція, яку стандартно ввімкнено через функціональну можливість NodeInclusionPolicyInPodTopologySpread.
+- 9a75ed5b18097302 67: означає, що цю директиву планування потрібно враховувати, обчислюючи перекіс у топологічному розподілі подів.
+- 6176acfc33d331b6 70: означає, що цю директиву планування потрібно ігнорувати, обчислюючи перекіс у топологічному розподілі подів.
 io.k8s.api.core.v1.TopologySpreadConstraint/nodeTaintsPolicy:
-- 1e0149bf8965c50e A3A5A74: Вказує, як враховуватимуться позначки taint вузлів під час обчислення перекосу топологічного розподілу подів.
+- 1e0149bf8965c50e A3A5A74: Вказує, як враховувати позначки taint вузлів, обчислюючи перекіс у топологічному розподілі подів.
   c9041a03d4a9da37 8c6dfb9e90bcd7d5 A9: 'Варіанти:'
 - 0142851188da2999 A90: 'Honor: враховуються вузли без позначок taint, а також вузли з позначками taint, до яких новий под має толерантність.'
 - 9bc84fe6fec4c9ae A25: 'Ignore: позначки taint вузлів ігноруються.'
   b64b7e7369f383ba f66471559def2408 A18: Враховуються всі вузли.
 - 55a3134d87d61ab7 A43A11: Якщо значення дорівнює nil, діє політика Ignore.
 - 55a3134d87d61ab7 A43A11: Якщо значення дорівнює nil, діє політика Ignore.
-  5937d170a92224b0 8ccd9cbe3aa96a3f A41A3A8A5A1A2A7A16: Це бета-функція, яку стандартно вмикає функціональна можливість NodeInclusionPolicyInPodTopologySpread.
+  5937d170a92224b0 8ccd9cbe3aa96a3f A41A3A8A5A1A2A7A16: Це бета-функція, яку стандартно ввімкнено через функціональну можливість NodeInclusionPolicyInPodTopologySpread.
 io.k8s.api.core.v1.TopologySpreadConstraint/topologyKey:
 - a055ec6de8cadb96 A7A22: Ключ міток вузлів.
   2b8f62c1a7bea304 5f60e0ec5512501c A81: Вузли, що мають мітку з цим ключем і тим самим значенням, належать до однієї топології.
@@ -3544,9 +3567,9 @@ io.k8s.api.core.v1.TopologySpreadConstraint/topologyKey:
 io.k8s.api.core.v1.TopologySpreadConstraint/whenUnsatisfiable:
 - 1fa1a90dab44e494 A3A74: Вказує, що робити з подом, якщо він не задовольняє обмеження розподілу.
 - 7777030511a65a7a A1A2A46: DoNotSchedule (стандартно) наказує планувальнику не планувати його.
-- 47b1748ce83b7051 A7A114: ScheduleAnyway наказує планувальнику запланувати под у будь-якому місці, але надавати перевагу топологіям, які допоможуть зменшити перекіс.
+- 47b1748ce83b7051 A7A114: ScheduleAnyway наказує планувальнику розмістити под будь-де, але надати перевагу топологіям, які допоможуть зменшити перекіс.
 - aabd43b545452c6b A22A88A2A17: Обмеження вважається нездійсненним ("Unsatisfiable") для нового пода тоді й лише тоді, коли кожен можливий варіант його розміщення на вузлі порушив би "MaxSkew" хоча б в одній топології.
-  27469b049ca9c630 6ea65131ed8f5d4e A23A2A33A27AAAAAA1A3A19A1A2A56A5A22A2A3: 'Наприклад, у кластері з 3 зонами для MaxSkew задано 1, а поди з однаковим labelSelector розподілено як 3/1/1: | zone1 | zone2 | zone3 | | P P P | P | P | Якщо для WhenUnsatisfiable задано DoNotSchedule, новий под можна запланувати лише в zone2 (zone3), щоб розподіл став 3/2/1 (3/1/2), оскільки ActualSkew(2-1) у zone2 (zone3) задовольняє MaxSkew(1).'
+  27469b049ca9c630 6ea65131ed8f5d4e A23A2A33A27AAAAAA1A3A19A1A2A56A5A22A2A3: 'Наприклад, у кластері з 3 зонами для MaxSkew задано 1, а поди з однаковим labelSelector розподілено як 3/1/1: | zone1 | zone2 | zone3 | | P P P | P | P | Якщо для WhenUnsatisfiable задано DoNotSchedule, новий под можна розмістити лише в zone2 (zone3), щоб розподіл став 3/2/1 (3/1/2), оскільки ActualSkew(2-1) у zone2 (zone3) задовольняє MaxSkew(1).'
   51047393382ed437 30fe555d0c9d98bd A77: Інакше кажучи, кластер може залишатися незбалансованим, але планувальник не *посилить* дисбалансу.
   0221433524d1c031 e3d57ef04f48a19d A16: Обовʼязкове поле.
 - d4f438dff9c00d6b 70: наказує планувальнику не планувати под, якщо обмеження не виконуються.
@@ -3577,21 +3600,26 @@ io.k8s.api.core.v1.Volume/ephemeral:
   956fdea5d4d87b54 d9df246b7fab724c A107: 'Життєвий цикл цього тому повʼязано з подом, у якому його визначено: том буде створено перед запуском пода й видалено разом із подом.'
 - aa26fd08a5ed6dad A230A9A5A7A8A5A62A9A5A4: 'Використовуйте його, якщо: а) том потрібен лише під час роботи пода, б) потрібні функції звичайних томів, як-от відновлення зі знімка або відстеження ємності, в) драйвер сховища вказано через клас сховища та г) драйвер сховища підтримує динамічне створення томів через PersistentVolumeClaim (докладніше про звʼязок між цим типом томів і PersistentVolumeClaim див. в EphemeralVolumeSource).'
 - cb4a0a7ecca8dcfb A2A9A5A28AAA64: Для томів, які зберігаються довше, ніж існує окремий под, використовуйте PersistentVolumeClaim або API конкретного виробника.
-- 0148e222a2103e0e A2AAA40AAA76: Для простих локальних ефемерних томів використовуйте CSI, якщо драйвер CSI призначено для такого використання; докладніше див. у документації драйвера.
+- 0148e222a2103e0e A2AAA40AAA76: Для легких локальних ефемерних томів використовуйте CSI, якщо драйвер CSI призначено для такого використання; докладніше див. у документації драйвера.
 - 4f267ac7abd341fa A69: Под може одночасно використовувати ефемерні томи обох типів і постійні томи.
 io.k8s.api.core.v1.Volume/flocker:
 - 7d1494acd1ab6ccf 18A42: Том Flocker, приєднаний до хоста kubelet.
   92bc54d924cbb800 a9866b3f23ff9aaa A15A32: Для цього має працювати сервіс керування Flocker.
-  3bce5fbf25ff6794 c182949010cf05fb A9A60: 'Застаріло: вбудований (in-tree) тип flocker більше не підтримується.'
+  3bce5fbf25ff6794 c182949010cf05fb A9A60: 'Застаріло: тип тому Flocker не рекомендовано використовувати, а вбудований (in-tree) тип flocker більше не підтримується.'
 io.k8s.api.core.v1.Volume/gcePersistentDisk:
-- 93457288294f4f41 3A9A14AAAA69A9AAAA9A15A27A9A42AAA6A67: 'Дисковий ресурс GCE, який приєднується до хоста kubelet, а потім надається поду. Застаріло: усі операції для вбудованого (in-tree) типу gcePersistentDisk переспрямовуються до драйвера CSI pd.csi.storage.gke.io. Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk'
+- 2091665afb7b9481 3A9A14AAAA69: Дисковий ресурс GCE, який приєднується до хоста kubelet, а потім надається поду.
+  6744ef136306a791 99bd0e43df77b2e0 A9AAAA9A15: 'Застаріло: тип тому GCEPersistentDisk не рекомендовано використовувати.'
+  2063934bece5afae 2eeebcdfe7abd652 A27A9A42AAA6: Усі операції для вбудованого (in-tree) типу gcePersistentDisk переспрямовуються до драйвера CSI pd.csi.storage.gke.io.
+  93457288294f4f41 3d59d7d9b306107a A67: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#gcepersistentdisk'
 io.k8s.api.core.v1.Volume/gitRepo:
-- 041282221b52a424 3A48A9A2A15A39A4A8A3A45A4A9A12: 'Репозиторій git у певній ревізії. Застаріло: щоб надати контейнеру репозиторій git, замість GitRepo змонтуйте EmptyDir в InitContainer, який клонує репозиторій за допомогою git, а потім змонтуйте EmptyDir у контейнер пода.'
+- c6b2ac324d2322a1 3A48: Репозиторій git у певній ревізії.
+  269b9581f44b6b12 77fdf4ad3c14d832 A9A2A15: 'Застаріло: тип тому GitRepo не рекомендовано використовувати.'
+  041282221b52a424 608ba8fa4631a012 A39A4A8A3A45A4A9A12: Щоб надати контейнеру репозиторій git, змонтуйте EmptyDir в InitContainer, який клонує репозиторій за допомогою git, а потім змонтуйте EmptyDir у контейнер пода.
 io.k8s.api.core.v1.Volume/glusterfs:
 - 6e2169c4b2a179f6 20A45: Том Glusterfs, змонтований на хості на час існування пода.
-  ad991ed701b83f59 519120f86ac5f5a3 A9A64: 'Застаріло: вбудований (in-tree) тип glusterfs більше не підтримується.'
+  ad991ed701b83f59 519120f86ac5f5a3 A9A64: 'Застаріло: тип тому Glusterfs не рекомендовано використовувати, а вбудований (in-tree) тип glusterfs більше не підтримується.'
 - 6e2169c4b2a179f6 20A45: Том Glusterfs, змонтований на хості на час існування пода.
-  ad991ed701b83f59 519120f86ac5f5a3 A9A64: 'Застаріло: вбудований (in-tree) тип glusterfs більше не підтримується.'
+  ad991ed701b83f59 519120f86ac5f5a3 A9A64: 'Застаріло: тип тому Glusterfs не рекомендовано використовувати, а вбудований (in-tree) тип glusterfs більше не підтримується.'
   76c90806831c72e6 9e923b9eab3bc5b8 A40AAAAAA2: 'Докладніше: https://examples.k8s.io/volumes/glusterfs/README.md'
 io.k8s.api.core.v1.Volume/hostPath:
 - 001f87adee468f0f 4A91: Наявний файл або тека на хості, до яких контейнер отримує прямий доступ.
@@ -3600,32 +3628,32 @@ io.k8s.api.core.v1.Volume/hostPath:
   c223df6bb201d376 2bdc2722e53a4a0d A58: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#hostpath'
 io.k8s.api.core.v1.Volume/image:
 - 2aec3d3a4bcd8787 17AAA71: Обʼєкт OCI (образ контейнера або артефакт), завантажений і змонтований на хості kubelet.
-  6d75a3ea652c0cb7 79884f6cdc4f416e A46A3A20: 'Звідки взяти цей обʼєкт під час запуску пода, залежить від значення PullPolicy:'
+  6d75a3ea652c0cb7 79884f6cdc4f416e A46A3A20: 'Звідки взяти обʼєкт для тому під час запуску пода, залежить від значення PullPolicy:'
 - c1430fa130cbfc16 A47: 'Always: kubelet завжди намагається завантажити вказаний обʼєкт.'
   e9d535506aa1bd42 2dc89b92b2cae710 A24A13: Якщо завантаження не вдасться, контейнер не буде створено.
 - 36e98cfd3d85dd2c A68: 'Never: kubelet ніколи не завантажує вказаний обʼєкт і використовує лише локальний образ або артефакт.'
   d05ea40a82c90c73 8b78d817a291f022 A49: Якщо локально обʼєкта немає, контейнер не буде створено.
 - 6eb55d8da16fdbb6 A1A2A59: 'IfNotPresent: kubelet завантажує вказаний обʼєкт, якщо його ще немає на диску.'
   dc628759d2a2785d 0c663cdd41b7a671 A64: Якщо обʼєкта немає на диску й завантажити його не вдасться, контейнер не буде створено.
-- 473c44c9adcbbf51 A117: Якщо под видалити й створити знову, образ для тому буде знайдено за посиланням заново, тож новий под отримає оновлений вміст із віддаленого джерела.
+- 473c44c9adcbbf51 A117: Якщо под видалити й створити заново, система повторно визначить, на який образ вказує посилання, тож новий под отримає оновлений вміст із віддаленого джерела.
   5d1d13afdbd02927 dddef7858eb734ae A104: Якщо під час запуску пода не вдасться знайти або завантажити образ, це заблокує запуск контейнерів і може спричинити значну затримку.
-  087c4aaa5375046b e5a9ece2a383756d A85: Спроби повторюватимуться зі звичайними для томів паузами, а відомості про збої зʼявлятимуться в полях reason і message пода.
+  087c4aaa5375046b e5a9ece2a383756d A85: Після збою система повторюватиме спроби зі звичайною для томів затримкою (backoff), а відомості про збої зʼявлятимуться в полях reason і message пода.
   75b701174ac62ae3 b999df47e57b9488 A172: Які типи обʼєктів можна змонтувати як такий том, залежить від реалізації середовища виконання контейнерів на хості; серед них мають бути щонайменше всі типи, допустимі в полі image контейнера.
   22b54e0aa8a6fee1 c46827d8b9728668 A2AAA55A10A61: 'Обʼєкт OCI монтується в одну теку (spec.containers[*].volumeMounts.mountPath): шари маніфесту обʼєднуються так само, як для образів контейнерів.'
   772aca22cdd4fea2 fe17ae10b7c92dfe A31: Том буде змонтовано лише для читання (ro).
   0c66dbf27bc47b17 ef2eae93d7db52d2 A60A18: Монтування підшляхів для контейнерів (spec.containers[*].volumeMounts.subpath) не підтримується у версіях, що передують 1.33.
   3d2609b3620a652b 24a76364e66e4f70 A19A8A4A5A32: Поле spec.securityContext.fsGroupChangePolicy не впливає на цей тип томів.
-- 473c44c9adcbbf51 A117: Якщо под видалити й створити знову, образ для тому буде знайдено за посиланням заново, тож новий под отримає оновлений вміст із віддаленого джерела.
+- 473c44c9adcbbf51 A117: Якщо под видалити й створити заново, система повторно визначить, на який образ вказує посилання, тож новий под отримає оновлений вміст із віддаленого джерела.
   5d1d13afdbd02927 dddef7858eb734ae A104: Якщо під час запуску пода не вдасться знайти або завантажити образ, це заблокує запуск контейнерів і може спричинити значну затримку.
-  087c4aaa5375046b e5a9ece2a383756d A85: Спроби повторюватимуться зі звичайними для томів паузами, а відомості про збої зʼявлятимуться в полях reason і message пода.
+  087c4aaa5375046b e5a9ece2a383756d A85: Після збою система повторюватиме спроби зі звичайною для томів затримкою (backoff), а відомості про збої зʼявлятимуться в полях reason і message пода.
   75b701174ac62ae3 b999df47e57b9488 A172: Які типи обʼєктів можна змонтувати як такий том, залежить від реалізації середовища виконання контейнерів на хості; серед них мають бути щонайменше всі типи, допустимі в полі image контейнера.
   22b54e0aa8a6fee1 c46827d8b9728668 A2AAA55A10A61: 'Обʼєкт OCI монтується в одну теку (spec.containers[*].volumeMounts.mountPath): шари маніфесту обʼєднуються так само, як для образів контейнерів.'
   a787a5f5e9c3830c 41d50fa0205ed09b A58: Том буде змонтовано лише для читання (ro) і без можливості виконувати файли (noexec).
   5641e3b0defb2478 ef2eae93d7db52d2 A60A18: Монтування підшляхів для контейнерів (spec.containers[*].volumeMounts.subpath) не підтримується у версіях, що передують 1.33.
   3e4803386b5e285f 24a76364e66e4f70 A19A8A4A5A32: Поле spec.securityContext.fsGroupChangePolicy не впливає на цей тип томів.
-- 473c44c9adcbbf51 A117: Якщо под видалити й створити знову, образ для тому буде знайдено за посиланням заново, тож новий под отримає оновлений вміст із віддаленого джерела.
+- 473c44c9adcbbf51 A117: Якщо под видалити й створити заново, система повторно визначить, на який образ вказує посилання, тож новий под отримає оновлений вміст із віддаленого джерела.
   5d1d13afdbd02927 dddef7858eb734ae A104: Якщо під час запуску пода не вдасться знайти або завантажити образ, це заблокує запуск контейнерів і може спричинити значну затримку.
-  087c4aaa5375046b e5a9ece2a383756d A85: Спроби повторюватимуться зі звичайними для томів паузами, а відомості про збої зʼявлятимуться в полях reason і message пода.
+  087c4aaa5375046b e5a9ece2a383756d A85: Після збою система повторюватиме спроби зі звичайною для томів затримкою (backoff), а відомості про збої зʼявлятимуться в полях reason і message пода.
   75b701174ac62ae3 b999df47e57b9488 A172: Які типи обʼєктів можна змонтувати як такий том, залежить від реалізації середовища виконання контейнерів на хості; серед них мають бути щонайменше всі типи, допустимі в полі image контейнера.
   22b54e0aa8a6fee1 c46827d8b9728668 A2AAA55A10A61: 'Обʼєкт OCI монтується в одну теку (spec.containers[*].volumeMounts.mountPath): шари маніфесту обʼєднуються так само, як для образів контейнерів.'
   a787a5f5e9c3830c 41d50fa0205ed09b A58: Том буде змонтовано лише для читання (ro) і без можливості виконувати файли (noexec).
@@ -3649,13 +3677,13 @@ io.k8s.api.core.v1.Volume/projected:
 - 3b4ff8843eb739a8 62AAA: Елементи проєцьованого тому, який обʼєднує ресурси Secret, ConfigMap і downward API
 io.k8s.api.core.v1.Volume/rbd:
 - 86dbec30ef1df298 14A4A4A42: Том Rados Block Device, змонтований на хості на час існування пода.
-  aa5cefb0297ad265 79f79e0c3b0a7b50 A9AAA50: 'Застаріло: вбудований (in-tree) тип rbd більше не підтримується.'
+  aa5cefb0297ad265 79f79e0c3b0a7b50 A9AAA50: 'Застаріло: тип тому RBD не рекомендовано використовувати, а вбудований (in-tree) тип rbd більше не підтримується.'
 io.k8s.api.core.v1.Volume/secret:
 - 3431d99482ae7413 51: Обʼєкт Secret, даними з якого слід заповнити цей том.
   4f203be79f1ed2b0 ba338c3839a7f576 A56: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#secret'
 io.k8s.api.core.v1.Volume/storageos:
 - 857dfe9791638c60 7AA11A6AA26A14: Том StorageOS, приєднаний до вузлів Kubernetes і змонтований на них.
-  09a80721b4a08cf1 abd56a2ffadf5654 A9A6AA56: 'Застаріло: вбудований (in-tree) тип storageos більше не підтримується.'
+  09a80721b4a08cf1 abd56a2ffadf5654 A9A6AA56: 'Застаріло: тип тому StorageOS не рекомендовано використовувати, а вбудований (in-tree) тип storageos більше не підтримується.'
 io.k8s.api.core.v1.VolumeDevice:
 - 7d152a1371e41768 6A55: Описує, як неформатований блоковий пристрій підключається всередині контейнера.
 io.k8s.api.core.v1.VolumeDevice/devicePath:
@@ -3663,9 +3691,9 @@ io.k8s.api.core.v1.VolumeDevice/devicePath:
 io.k8s.api.core.v1.VolumeDevice/name:
 - 26307ee3be6c949a 33A5A12: Має збігатися з імʼям persistentVolumeClaim у поді
 io.k8s.api.core.v1.VolumeHealthCondition:
-- 561c949fcce77af9 A5A5A60: Несправність, про яку повідомлено для цього тому.
+- 561c949fcce77af9 A5A5A60: Несправність тому, про яку надійшло повідомлення.
 io.k8s.api.core.v1.VolumeHealthCondition/message:
-- 253e9ad03aef1f3f 34: Зрозумілий людині опис.
+- 253e9ad03aef1f3f 34: Опис, зрозумілий людині.
   c9fb3caa7fe13510 0b74c37abe0ba989 A38: Максимальна дозволена довжина повідомлення — 1024 байти.
 io.k8s.api.core.v1.VolumeHealthCondition/reason:
 - 8a496990ce902338 14A4A25: Стисла машиночитана причина у форматі CamelCase.
@@ -3765,7 +3793,7 @@ io.k8s.api.core.v1.VolumeProjection/podCertificate:
 - 5bc928a8263102ef A91AAA14: Проєціює набір облікових даних (приватний ключ і ланцюжок сертифікатів) з автоматичною ротацією; з ним под може працювати як клієнт або сервер TLS.
 - 0b03d9c90f39e531 A42A2A10A22: Kubelet генерує приватний ключ і з його допомогою надсилає PodCertificateRequest вказаному підписувачу.
   9aa24069dd0a1d7c 08e63d4a33ac2405 A56A55: Щойно підписувач схвалить запит і видасть ланцюжок сертифікатів, kubelet запише ключ і ланцюжок сертифікатів у файлову систему пода.
-  632eb04bef8de110 08d0fbe9db579662 A58A40: Под не запускається, доки не буде видано сертифікати для всіх джерел podCertificate в його проєцьованих томах.
+  632eb04bef8de110 08d0fbe9db579662 A58A40: Под не запускається, доки не буде видано сертифікати для всіх джерел podCertificate у проєцьованих томах із його специфікації.
 - 3a06596058a7a841 A80A2A10A6A5A4A6A10: Kubelet почне намагатися виконати ротацію сертифіката з моменту, який підписувач вказав у позначці часу PodCertificateRequest.Status.BeginRefreshAt.
 - 9c6c071864a681fe A49A5A40A17A4A9: Kubelet може записати або один файл, вказаний у полі credentialBundlePath, або окремі файли, вказані в полях keyPath і certificateChainPath.
 - 558d669d1c31e60b A33AAA6: Набір облікових даних — це один файл у форматі PEM.

@@ -2,16 +2,16 @@
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.flowcontrol.v1.ExemptPriorityLevelConfiguration:
 - 0adf37c81ce8c077 A5A7A4A72: Налаштування обробки запитів, звільнених від обмежень.
-  8c604ec7b7f00843 bbac3d833539e747 A114: В обовʼязковому обʼєкті конфігурації exempt авторизовані користувачі можуть змінювати значення цих полів, на відміну від решти `spec`.
+  8c604ec7b7f00843 bbac3d833539e747 A114: В обовʼязковому обʼєкті конфігурації exempt авторизовані користувачі можуть змінювати значення цих полів, але не решту `spec`.
 io.k8s.api.flowcontrol.v1.ExemptPriorityLevelConfiguration/lendablePercent:
 - f5ee85b353d0f8aa 8A38A6AA38: Частка NominalCL цього рівня, яку можуть позичити в нього інші рівні пріоритету.
   6a5128125bb5c9f3 25991c4a00931102 A59: Значення має бути в межах від 0 до 100 включно; стандартно — 0.
   3653d6f225a04795 7a29842c444a3079 A69A7A10A4A7AA18: Кількість місць, які інші рівні можуть позичити в цього рівня, називається його LendableConcurrencyLimit (LendableCL) і визначається так.
 - d45e0b3dd6b94b7c A7AA6A6AA9A7: '`LendableCL(i) = round( NominalCL(i) * lendablePercent(i)/100.0 )`'
 io.k8s.api.flowcontrol.v1.ExemptPriorityLevelConfiguration/nominalConcurrencyShares:
-- 0489dde39753ce64 7A10A5AAA32A6A10A4A6AA11: '`nominalConcurrencyShares` (NCS) враховується в обчисленні NominalConcurrencyLimit (NominalCL) цього рівня.'
-  e671fc4166d0e780 88d73be1679f3b20 A67: Це кількість місць виконання, номінально зарезервованих для цього рівня пріоритету.
-  6f8c3244d8045dd8 08f4b20a08d07650 A3AAAAAAA100: Вона НЕ обмежує передавання на виконання запитів цього рівня пріоритету, але впливає на інші рівні пріоритету через механізм позичання.
+- 0489dde39753ce64 7A10A5AAA32A6A10A4A6AA11: '`nominalConcurrencyShares` (NCS) враховується під час обчислення NominalConcurrencyLimit (NominalCL) цього рівня.'
+  e671fc4166d0e780 88d73be1679f3b20 A67: Це кількість номінально зарезервованих для цього рівня пріоритету місць для виконання запитів.
+  6f8c3244d8045dd8 08f4b20a08d07650 A3AAAAAAA100: Це значення НЕ обмежує запуск запитів цього рівня, але впливає на інші рівні пріоритету через механізм позичання.
   0e2ef5735f4a5e70 37b791e017e3ee7c A25A5AA53AAA6: 'Ліміт паралелізму сервера (ServerCL) ділиться між усіма рівнями пріоритету пропорційно їхнім значенням NCS:'
 - 5c051c7ab0c72d88 A6AA5A5AAAAA30AAA1: '`NominalCL(i) = ceil( ServerCL * NCS(i) / sum_ncs )` `sum_ncs = sum[priority level k] NCS(k)`'
 - 737f62a33f7155b1 A83: Що більше число, то більший номінальний ліміт паралелізму — коштом усіх інших рівнів пріоритету.
@@ -19,10 +19,10 @@ io.k8s.api.flowcontrol.v1.ExemptPriorityLevelConfiguration/nominalConcurrencySha
 io.k8s.api.flowcontrol.v1.FlowDistinguisherMethod:
 - 82703949a0dfe8b0 A3A12A43: Метод обчислення розрізнювача потоку.
 io.k8s.api.flowcontrol.v1.FlowDistinguisherMethod/type:
-- 734c6b8c1f0fe503 38A19A1A6A1A8A7: Тип методу обчислення розрізнювача потоку. Підтримуються типи "ByUser" і "ByNamespace". Обовʼязкове поле.
+- 734c6b8c1f0fe503 38A19A1A6A1A8A7: Тип методу, за яким обчислюють розрізнювач потоку. Підтримуються типи "ByUser" і "ByNamespace". Обовʼязкове поле.
 io.k8s.api.flowcontrol.v1.FlowSchema:
 - af0155172d534405 A3A36: Схема групи потоків.
-  c1a57e3e5f4fb300 abe8ddd440312d49 A35AAA72A3A26: 'Зауважте, що потік складається з набору вхідних запитів API з подібними атрибутами й ідентифікується парою рядків: імʼям FlowSchema та «розрізнювачем потоку».'
+  c1a57e3e5f4fb300 abe8ddd440312d49 A35AAA72A3A26: 'Зауважте, що потік складається з вхідних запитів API з подібними атрибутами й ідентифікується парою рядків: імʼям FlowSchema та «розрізнювачем потоку».'
 io.k8s.api.flowcontrol.v1.FlowSchema/spec:
 - 1f3dc5505421a608 45A3A5: Специфікація бажаної поведінки обʼєкта FlowSchema.
   a821646d0c1203a3 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
@@ -48,13 +48,13 @@ io.k8s.api.flowcontrol.v1.FlowSchemaSpec/distinguisherMethod:
 - 6176b6f8c9370664 13A74: Визначає, як обчислювати розрізнювач потоку для запитів, що відповідають цій схемі.
   2cd3127236f34a9f 7f427994cbc5c671 75: '`nil` означає, що розрізнювач вимкнено, тож він завжди буде порожнім рядком.'
 io.k8s.api.flowcontrol.v1.FlowSchemaSpec/matchingPrecedence:
-- b87284b783f93d8c 8A31A3A28: Використовується для вибору серед обʼєктів FlowSchema, що відповідають певному запиту.
+- b87284b783f93d8c 8A31A3A28: Визначає, який обʼєкт FlowSchema вибрати, якщо запиту відповідає кілька.
   174b47f1f4a815d1 cc7e77accb493e78 A8A3A72A7A9: Вибирається один з обʼєктів FlowSchema з найменшим числовим значенням MatchingPrecedence (воно означає найвищий пріоритет).
   5c63d484d24d1841 1e9800698b1ca74a A3A7A28: Кожне значення MatchingPrecedence має бути в діапазоні [1,10000].
   899068afae19fcbb 0c4fa48012f3d7d9 A58: 'Зауважте: якщо значення не вказано, використовується 1000.'
 io.k8s.api.flowcontrol.v1.FlowSchemaSpec/priorityLevelConfiguration:
 - 7dabec22d3fb21e1 8A4A28A7A4A24: Має посилатися на PriorityLevelConfiguration у кластері.
-  30a25c77a46f04a8 53099675d388f6b6 A32A3A47: Якщо обʼєкт за посиланням не вдасться знайти, FlowSchema ігноруватиметься, а в його статусі буде зазначено, що він недійсний.
+  30a25c77a46f04a8 53099675d388f6b6 A32A3A47: Якщо такого обʼєкта не вдасться знайти, FlowSchema ігноруватиметься, а в його статусі буде зазначено, що він недійсний.
   5eda96735b7565ed d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.flowcontrol.v1.FlowSchemaSpec/rules:
 - 168378f260e57d3f 50: Описує, які запити відповідатимуть цій схемі потоків.
@@ -71,7 +71,7 @@ io.k8s.api.flowcontrol.v1.GroupSubject/name:
 io.k8s.api.flowcontrol.v1.LimitResponse:
 - 6ad98a6c81971d50 A4A61: Визначає, як обробляти запити, які неможливо виконати негайно.
 io.k8s.api.flowcontrol.v1.LimitResponse/queuing:
-- f0dbfadb3b9ce3b3 48: Параметри конфігурації черг.
+- f0dbfadb3b9ce3b3 48: Параметри черг.
   85c813a1109d5b9a 29409a8d43e94ab7 A33A4: Це поле може бути непорожнім, лише якщо `type` має значення `"Queue"`.
 io.k8s.api.flowcontrol.v1.LimitResponse/type:
 - 6ca5e46cbe34c260 6A6A5: Має значення "Queue" або "Reject".
@@ -90,7 +90,7 @@ io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/borrowingLimitPercen
   142b3bc986c9b2b6 cd0b15df1dd1072d A81: Якщо поле не дорівнює nil, воно має містити невідʼємне ціле число, а ліміт обчислюється так.
 - 2732c6e9a5a295cb A8AA6A6AA10A4A7: '`BorrowingCL(i) = round( NominalCL(i) * borrowingLimitPercent(i)/100.0 )`'
 - 74696abfa1a4eccf A129A6AA: Значення цього поля може бути більшим за 100, тобто цей рівень пріоритету може позичити більше місць, ніж передбачає його власний номінальний ліміт паралелізму (NominalCL).
-  e56fc496cc03321c 35d2d104f0f64479 A50: Якщо залишити `nil`, ліміт фактично нескінченний.
+  e56fc496cc03321c 35d2d104f0f64479 A50: Якщо залишити `nil`, ліміту фактично немає.
 io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/lendablePercent:
 - f5ee85b353d0f8aa 8A38A6AA38: Частка NominalCL цього рівня, яку можуть позичити в нього інші рівні пріоритету.
   67f90530be03a8e7 889989b9e636b563 A58: Значення має бути в межах від 0 до 100 включно; стандартно — 0.
@@ -98,16 +98,16 @@ io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/lendablePercent:
 io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/limitResponse:
 - c2443193719f6e12 5A64: Вказує, що робити із запитами, які неможливо виконати негайно.
 io.k8s.api.flowcontrol.v1.LimitedPriorityLevelConfiguration/nominalConcurrencyShares:
-- 0489dde39753ce64 7A10A5AAA32A6A10A4A6AA11: '`nominalConcurrencyShares` (NCS) враховується в обчисленні NominalConcurrencyLimit (NominalCL) цього рівня.'
-  4c1d7323d7d06532 41e811e4142e8701 A58: Це кількість місць виконання, доступних на цьому рівні пріоритету.
-  47086be5b5de71d1 14f006b7494080cc A131: Ці місця займають як запити цього рівня пріоритету, так і запити інших рівнів, що позичають у нього місця.
+- 0489dde39753ce64 7A10A5AAA32A6A10A4A6AA11: '`nominalConcurrencyShares` (NCS) враховується під час обчислення NominalConcurrencyLimit (NominalCL) цього рівня.'
+  4c1d7323d7d06532 41e811e4142e8701 A58: Це кількість доступних на цьому рівні пріоритету місць для виконання запитів.
+  47086be5b5de71d1 14f006b7494080cc A131: Ці місця займають як запити цього рівня, так і запити інших рівнів, які їх позичають.
   fd5dc841be8acbc4 a885eb6c70dadbff A25A5AA17A39AAA6: 'Ліміт паралелізму сервера (ServerCL) ділиться між рівнями пріоритету Limited пропорційно їхнім значенням NCS:'
 - 737f62a33f7155b1 A83: Що більше число, то більший номінальний ліміт паралелізму — коштом усіх інших рівнів пріоритету.
 - 5684367dc0eb775f A40: Якщо не вказано, використовується значення 30.
 - 4752a57730df4b91 A99: Нульове значення цього поля дає змогу створити для цього рівня пріоритету «вʼязницю», у якій утримуються деякі запити.
 io.k8s.api.flowcontrol.v1.NonResourcePolicyRule:
 - a448790815817e38 A2A7A5A88AAA: Предикат, який відбирає нересурсні запити за дієсловом і цільовим нересурсним URL.
-  1a2a86e9b0334a90 d1079e7e9d7f7fcd AA2A7A5A99A7AAA18: Запит відповідає NonResourcePolicyRule тоді й лише тоді, коли водночас (a) принаймні один елемент verbs відповідає запиту і (b) принаймні один елемент nonResourceURLs відповідає запиту.
+  1a2a86e9b0334a90 d1079e7e9d7f7fcd AA2A7A5A99A7AAA18: Запит відповідає NonResourcePolicyRule тоді й лише тоді, коли він відповідає водночас (a) принаймні одному елементу verbs і (b) принаймні одному елементу nonResourceURLs.
 io.k8s.api.flowcontrol.v1.NonResourcePolicyRule/nonResourceURLs:
 - d1a3c5c65a0b4dfe 3A7AAA63: Набір префіксів URL, до яких користувач повинен мати доступ; не може бути порожнім.
   f932b6e3234c245d e67a8d131efbc2ae A9: 'Наприклад:'
@@ -125,9 +125,9 @@ io.k8s.api.flowcontrol.v1.NonResourcePolicyRule/verbs:
   8349f74b3730d310 85540a86f00f7dfa A32: Якщо це значення вказано, воно має бути єдиним елементом.
   8c591452a0aa0e47 d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.flowcontrol.v1.PolicyRulesWithSubjects:
-- c13d29359b8033ed A5A4A3A56: Перевірка, яку проходить запит до сервера API.
-  13cb2012e6c964c4 f154a114bac336f2 A89: Вона враховує субʼєкта, який надсилає запит, запитане дієслово та ресурс, над яким потрібно виконати дію.
-  98199e7db9457534 55d139efef2c43b3 A3A5A4A3A111A9A7A21: Запит відповідає цьому PolicyRulesWithSubjects тоді й лише тоді, коли водночас (a) принаймні один елемент subjects відповідає запиту і (b) принаймні один елемент resourceRules або nonResourceRules відповідає запиту.
+- c13d29359b8033ed A5A4A3A56: Перевірка, яка застосовується до запитів, надісланих серверу API.
+  13cb2012e6c964c4 f154a114bac336f2 A89: Вона враховує, який субʼєкт надсилає запит, яке дієслово в ньому вказано й над яким ресурсом потрібно виконати дію.
+  98199e7db9457534 55d139efef2c43b3 A3A5A4A3A111A9A7A21: Запит відповідає цьому PolicyRulesWithSubjects тоді й лише тоді, коли він відповідає водночас (a) принаймні одному елементу subjects і (b) принаймні одному елементу resourceRules або nonResourceRules.
 io.k8s.api.flowcontrol.v1.PolicyRulesWithSubjects/nonResourceRules:
 - 20fb675f73a6ccb3 3A7A13A2A7A5A75AAA: Список правил NonResourcePolicyRule, які відбирають запити за дієсловом і цільовим нересурсним URL.
 io.k8s.api.flowcontrol.v1.PolicyRulesWithSubjects/resourceRules:
@@ -167,19 +167,19 @@ io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec/limited:
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationSpec/type:
 - bb81fab8a021f1a9 76: Вказує, чи діють для цього рівня пріоритету обмеження на виконання запитів.
   9b4e9883decc41af 6b9f7597fbc15278 A7A147: Значення `"Exempt"` означає, що для запитів цього рівня пріоритету не діє ліміт (а отже, їх ніколи не ставлять у чергу) і вони не зменшують пропускної здатності, доступної іншим рівням пріоритету.
-  2868a7a6048efdae c077935519326c08 A7A141: Значення `"Limited"` означає, що (a) для запитів цього рівня пріоритету ліміти _діють_ і (b) частина обмеженої пропускної здатності сервера доступна лише цьому рівню пріоритету.
+  2868a7a6048efdae c077935519326c08 A7A141: Значення `"Limited"` означає, що (a) для запитів цього рівня пріоритету ліміти _діють_ і (b) сервер відводить частину своєї обмеженої пропускної здатності лише цьому рівню пріоритету.
   38ce629d4151f494 d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationStatus:
 - 52f1c090fe65f15c A7A4A12A48: Поточний стан «пріоритету запитів».
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationStatus/conditions:
 - 6808f317c353f539 44: Поточний стан «пріоритету запитів».
 io.k8s.api.flowcontrol.v1.QueuingConfiguration:
-- edd42131d0502f31 A6A53: Параметри конфігурації черг.
+- edd42131d0502f31 A6A53: Параметри черг.
 io.k8s.api.flowcontrol.v1.QueuingConfiguration/handSize:
-- 363c2970883ffdb5 4A77: Невелике додатне число, що налаштовує розподіл запитів між чергами методом shuffle sharding.
-  3000210ed1e8a3a0 7a978ffdc408aadd A162: Коли запит ставиться в чергу на цьому рівні пріоритету, ідентифікатор його потоку (пара рядків) хешується, а за значенням хешу список черг тасується і з нього роздається набір («рука») вказаного тут розміру.
+- 363c2970883ffdb5 4A77: Невелике додатне число, від якого залежить розподіл запитів між чергами методом shuffle sharding.
+  3000210ed1e8a3a0 7a978ffdc408aadd A162: Коли запит ставиться в чергу на цьому рівні пріоритету, ідентифікатор його потоку (пара рядків) хешується, а потім за значенням хешу список черг перемішується і з нього вибирається набір вказаного тут розміру.
   dc336a6fab40f6a9 d4c00edf68b92e5e A50: Запит потрапляє в одну з найкоротших черг цього набору.
-  78040ed1bc8ed04f ee398bd63c9d034d 4A106: Значення `handSize` не повинно перевищувати `queues`, і його слід робити значно меншим (щоб кілька інтенсивних потоків не заповнили більшість черг).
+  78040ed1bc8ed04f ee398bd63c9d034d 4A106: Значення `handSize` не повинно перевищувати `queues`, а бажано, щоб воно було значно меншим (щоб кілька інтенсивних потоків не заповнили більшість черг).
   892518822ab5f8dc aa0336271f7bb2f9 A70: Докладніші поради щодо налаштування цього поля див. у документації для користувачів.
   f09ea857e80f57b2 01bf92f61b3050f5 A26: Стандартно — 8.
 io.k8s.api.flowcontrol.v1.QueuingConfiguration/queueLengthLimit:
@@ -190,22 +190,22 @@ io.k8s.api.flowcontrol.v1.QueuingConfiguration/queues:
 - b4854c80b6ff6d7a 45: Кількість черг для цього рівня пріоритету.
   f75b43c01bab1716 5e031faec5e77c23 A41: Кожен сервер API має власні, незалежні черги.
   a6476640b0f7b01f 0d9c4b4543fd99e3 A21: Значення має бути додатним.
-  be4ca14d7c9781ff 8e33b11be603ac07 A112: Значення 1 фактично унеможливлює shuffle sharding, а отже, метод обчислення розрізнювача в повʼязаних схемах потоків ні на що не впливає.
+  be4ca14d7c9781ff 8e33b11be603ac07 A112: Значення 1 фактично унеможливлює shuffle sharding, а отже, заданий у повʼязаних схемах метод розрізнення потоків ні на що не впливає.
   5a6c8e9d83b621d0 dfaa6a59e09133c9 A26: Стандартно — 64.
 io.k8s.api.flowcontrol.v1.ResourcePolicyRule:
-- 4a147486b6f3226e A7A5A88: Предикат, який відбирає деякі ресурсні запити, перевіряючи дієслово запиту та цільовий ресурс.
+- 4a147486b6f3226e A7A5A88: Предикат, який відбирає ресурсні запити за дієсловом і цільовим ресурсом.
   3d749d99eb286cd3 e8bd9a85ed5b8c9f AA7A5A100A114A18A98: 'Ресурсний запит відповідає ResourcePolicyRule тоді й лише тоді, коли: (a) принаймні один елемент verbs відповідає запиту, (b) принаймні один елемент apiGroups відповідає запиту, (c) принаймні один елемент resources відповідає запиту і (d) або (d1) у запиті не вказано простору імен (тобто `Namespace==""`) і clusterScope має значення true, або (d2) у запиті вказано простір імен і принаймні один елемент namespaces відповідає простору імен запиту.'
 io.k8s.api.flowcontrol.v1.ResourcePolicyRule/apiGroups:
 - 511d772fa78d3f09 3A22AAA22: Список груп API, на які поширюється правило; не може бути порожнім.
   7e6071a75fc2d16b 2b5f1792d5a54fbf 10AAA36: '"*" охоплює всі групи API; якщо це значення вказано, воно має бути єдиним елементом.'
   e66dbcb25eaedd01 d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.flowcontrol.v1.ResourcePolicyRule/clusterScope:
-- ffa37f4dfc8a9e39 7A144: Вказує, чи поширюється правило на запити, у яких не вказано простору імен (так буває, коли ресурс не належить до простору імен або запит спрямовано на всі простори імен).
+- ffa37f4dfc8a9e39 7A144: Вказує, чи поширюється правило на запити, у яких не вказано простору імен (так буває, коли ресурс не належить до простору імен або запит стосується всіх просторів імен).
   7ffbbd468510e38f ece22967a98a0ec6 A72: Якщо це поле пропущено або воно має значення false, поле `namespaces` має містити непорожній список.
 io.k8s.api.flowcontrol.v1.ResourcePolicyRule/namespaces:
 - 99acf704a1497c5a 55: Список цільових просторів імен, якими обмежено дію правила.
   c1c3a5c0ace1c7f7 5e8846b69e866b70 A110: Запит, у якому вказано цільовий простір імен, відповідає правилу, лише якщо список містить (a) цей простір імен або (b) "*".
-  699193a22a1f9af9 ee31174a12375b3e A99A16: Зауважте, що "*" охоплює будь-який вказаний простір імен, але не охоплює запиту, у якому простору імен _не вказано_ (для цього див. поле `clusterScope`).
+  699193a22a1f9af9 ee31174a12375b3e A99A16: Зауважте, що "*" охоплює будь-який вказаний простір імен, але не охоплює запиту, у якому простору імен _не вказано_ (щодо таких запитів див. поле `clusterScope`).
   7249be361d14eb21 653fc518057d16af A33A10: Цей список може бути порожнім, але лише якщо `clusterScope` має значення true.
 io.k8s.api.flowcontrol.v1.ResourcePolicyRule/resources:
 - 78847ad8ceee970d 79: Список ресурсів, на які поширюється правило (імена в нижньому регістрі й у множині), за потреби з підресурсом.
@@ -220,14 +220,14 @@ io.k8s.api.flowcontrol.v1.ResourcePolicyRule/verbs:
 io.k8s.api.flowcontrol.v1.ServiceAccountSubject:
 - fb04115af382db28 A6A6A58: Докладні відомості про субʼєкта виду «службовий обліковий запис».
 io.k8s.api.flowcontrol.v1.ServiceAccountSubject/name:
-- 4b4b4de785de6c60 23A6A38: Імʼя відповідних обʼєктів ServiceAccount або "*", щоб охопити їх незалежно від імені.
+- 4b4b4de785de6c60 23A6A38: Імʼя обʼєктів ServiceAccount, на які поширюється правило, або "*", щоб охопити їх незалежно від імені.
   6d75a671d8233bd8 d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.flowcontrol.v1.ServiceAccountSubject/namespace:
-- ff4170b52236c901 33A6A13: Простір імен відповідних обʼєктів ServiceAccount.
+- ff4170b52236c901 33A6A13: Простір імен обʼєктів ServiceAccount, на які поширюється правило.
   5628d8a72b79c609 d0a3630555bbec7f A7: Обовʼязкове поле.
 io.k8s.api.flowcontrol.v1.Subject:
-- 725568f55484578e A80: Зіставляється з ініціатором запиту, якого ідентифікувала система автентифікації запитів.
-  286d03c63bea4546 ae6da3582fa65260 A65: 'Є три способи зіставлення з ініціатором: за користувачем, групою або службовим обліковим записом.'
+- 725568f55484578e A80: Визначає, яким має бути ініціатор запиту за даними системи автентифікації.
+  286d03c63bea4546 ae6da3582fa65260 A65: 'Ініціатора можна зіставляти трьома способами: за користувачем, групою або службовим обліковим записом.'
 io.k8s.api.flowcontrol.v1.Subject/group:
 - c63764d7fb7a51a9 32: Зіставлення за імʼям групи користувачів.
 io.k8s.api.flowcontrol.v1.Subject/kind:

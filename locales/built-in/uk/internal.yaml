@@ -3,8 +3,8 @@
 io.k8s.api.apiserverinternal.v1alpha1.ServerStorageVersion:
 - b70660953afe7dcc A1AAA106: Екземпляр сервера API повідомляє, яку версію він може декодувати і в яку версію кодує обʼєкти, зберігаючи їх у бекенді.
 io.k8s.api.apiserverinternal.v1alpha1.ServerStorageVersion/apiServerID:
-- e664117629b190b1 3A5AA5AA14AAA6: Ідентифікатор сервера API, що звітує.
-- 70c46d369f241883 A2AA14AAA6: Ідентифікатор сервера API, що звітує.
+- e664117629b190b1 3A5AA5AA14AAA6: Ідентифікатор сервера API, який надав ці відомості.
+- 70c46d369f241883 A2AA14AAA6: Ідентифікатор сервера API, який надав ці відомості.
 io.k8s.api.apiserverinternal.v1alpha1.ServerStorageVersion/decodableVersions:
 - 36df772bda29c295 9A32AAA23: Версії кодування, які сервер API підтримує під час декодування.
   e6660408531b6af2 fe2b3ff4f194ce64 A2AAA44: Сервер API може декодувати обʼєкти, закодовані в цих версіях.
@@ -25,7 +25,7 @@ io.k8s.api.apiserverinternal.v1alpha1.StorageVersion/metadata:
 - 86f3d6eaae99da3b A21: Імʼя має вигляд <group>.<resource>.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersion/spec:
 - d665fd224c71434e 17: Порожня специфікація.
-  553ea49bacb0232e 479e7dc85e55b0e4 A19A9AAA5: Потрібна для відповідності стилю API Kubernetes.
+  553ea49bacb0232e 479e7dc85e55b0e4 A19A9AAA5: Її додано, щоб дотриматися стилю API Kubernetes.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersion/status:
 - ab2672dd68675541 21AAA78: Відомості про версію, з якої екземпляр сервера API може декодувати обʼєкти і в яку може їх кодувати, зберігаючи в бекенді.
 - ee1633b5508daa65 AAA109: Екземпляри сервера API повідомляють, яку версію вони можуть декодувати і в яку версію кодують обʼєкти, зберігаючи їх у бекенді.
@@ -56,8 +56,8 @@ io.k8s.api.apiserverinternal.v1alpha1.StorageVersionStatus/commonEncodingVersion
   2ced39c354549e01 20e3145661a5fc8f A28: Інакше це поле залишається порожнім.
   7ca05bb69fa40565 66fc7798917c6e06 AAA37A6A79: Щоб це поле відповідало дійсності, сервери API мають завершити оновлення свого елемента storageVersionStatus, перш ніж обслуговувати операції запису.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionStatus/conditions:
-- 3b78a61d2c05ad35 57A12: Останні доступні спостереження за станом storageVersion.
-- f5e97dd00d6afe17 A41A12: Останні доступні спостереження за станом storageVersion.
+- 3b78a61d2c05ad35 57A12: Останні доступні відомості про стан storageVersion.
+- f5e97dd00d6afe17 A41A12: Останні доступні відомості про стан storageVersion.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionStatus/storageVersions:
-- 77e4c2fa90c5479b 7A34AAA14: Версії, які повідомив кожен екземпляр сервера API.
-- 4269dff2cb5f8107 A21AAA14: Версії, які повідомив кожен екземпляр сервера API.
+- 77e4c2fa90c5479b 7A34AAA14: Версії, про які повідомив кожен екземпляр сервера API.
+- 4269dff2cb5f8107 A21AAA14: Версії, про які повідомив кожен екземпляр сервера API.

@@ -1,14 +1,14 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.lifecycle.v1alpha1.Eviction:
-- 10535dfe6d6ec15b A108: Запускає процес, який в ідеалі має закінчитися належним виселенням цілі .spec.target (наприклад, завершенням роботи пода).
+- 10535dfe6d6ec15b A108: Запускає процес, який в ідеалі має закінчитися належним виселенням цілі, вказаної в .spec.target (наприклад, завершенням роботи пода).
 - 39760adb32cf05f9 A47A7A28A8: Контролер evictionrequest-controller відстежує наміри в усіх обʼєктах EvictionRequest і перетворює їх на обʼєкти Eviction.
   35e6ef0941551db6 90453f813a980941 A11A16: Він керує життєвим циклом обʼєкта Eviction.
   0771bd39c3b9240a bcfb1c77ce22047d A77: Ініціатори залишаються в .status.requesters навіть після того, як відкликали свій запит.
-  36f3a8e3c2945dec 4bbb6bdc272f0bc3 A82: Якщо всі ініціатори відкличуть намір виселити спільну ціль, виселення буде скасовано.
+  36f3a8e3c2945dec 4bbb6bdc272f0bc3 A82: Якщо всі ініціатори відкличуть намір виселити спільну для них ціль, виселення буде скасовано.
   2d2c03311a4a22d9 2c4b5c3d8725fd8c A6A7A25A36A45: Коли буде вилучено всі обʼєкти EvictionRequest, що відповідають .spec.target цього Eviction, збирач сміття згодом видалить і сам обʼєкт Eviction.
 - c771a6155215fe3c A31A24A15A9: Якщо ціль — под, .status.targetResponders заповнюється з поля .spec.evictionResponders цього пода.
-- a4013b38730167df A144A7AAA27: Якщо інших обробників немає, а ціль — под, його виселить через імперативний API Eviction (підресурс pods/<name>/eviction) останній у черзі стандартний обробник imperative-eviction.k8s.io/evictor із пріоритетом 100.
+- a4013b38730167df A144A7AAA27: 'Якщо інших обробників немає, а ціль — под, спрацює останній, стандартний обробник imperative-eviction.k8s.io/evictor із пріоритетом 100: він виселить под через імперативний API Eviction (підресурс pods/<name>/eviction).'
 - cded4b53afd71491 A105A19A9: Обробникам слід стежити за .status і обмінюватися через нього даними, а коли в .status.targetResponders для них вказано state == Active — допомагати виселити ціль.
   13a0b10c9f539cad 5947675607f4d436 A8A128: Далі кожному обробнику слід періодично оновлювати структуру ResponderStatus у .status.responders, повідомляючи про перебіг або завершення виселення.
   5c6b4fd229a752f5 3b6e2cc8c00f7620 A26A53A7AAA75: Якщо .status.responders[].heartbeatTime не оновлено протягом строку, який API Eviction відводить на сигнал активності (наразі 20 хвилин), виселення передається наступному обробнику з нижчим пріоритетом.
@@ -19,13 +19,13 @@ io.k8s.api.lifecycle.v1alpha1.Eviction/metadata:
 - 679c366c6bf86af8 27: 'acme.io/foo: "requester-responder"'
 - 16f424dd0355ba24 18: 'acme.io/foo: "responder"'
 - 676a0a7cc02fcb07 A107: 'Імена ініціаторів і обробників стануть ключами міток, які буде додано до обʼєкта виселення в одному з таких форматів:'
-- a4a810183064cc76 A8A7A10A30: Доступні значення міток для ролей див. в EvictionParticipantRole.
+- a4a810183064cc76 A8A7A10A30: Ролі, які можуть бути значеннями цих міток, наведено в EvictionParticipantRole.
 io.k8s.api.lifecycle.v1alpha1.Eviction/spec:
 - 164370d87aa53b89 35: Специфікація виселення.
   23e7f498b3778a64 832d4b5326edb487 82: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status
 io.k8s.api.lifecycle.v1alpha1.Eviction/status:
 - 9d67be14982b7d07 58: Останній зафіксований статус виселення.
-  9604fbafb14e6382 9bd314fba2d1c1ac A48: Заповнюють обробники виселення та evictionrequest-controller.
+  9604fbafb14e6382 9bd314fba2d1c1ac A48: Це поле заповнюють обробники виселення та evictionrequest-controller.
   bc923b22c23a40c3 3f352d57887df2f4 A89: 'Докладніше: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status'
 io.k8s.api.lifecycle.v1alpha1.EvictionList/items:
 - 024c802c9e5d96fe 16A8: Список обʼєктів Eviction.
@@ -39,8 +39,8 @@ io.k8s.api.lifecycle.v1alpha1.EvictionPodReference/uid:
   2f279b8283507352 b3de576b343404c2 A50AAAA8: Міститься в її полі .metadata.uid; це UUID у нижньому регістрі у форматі 8-4-4-4-12.
   66e5d95085c81685 7d4dd646b1f8e531 A18: Обовʼязкове поле.
 io.k8s.api.lifecycle.v1alpha1.EvictionRequest:
-- 5babb8cf19df1432 A7A95: Запит, який в ідеалі має привести до належного виселення цілі .spec.target (наприклад, завершення роботи пода).
-- 4bbb6bdc272f0bc3 A82: Якщо всі ініціатори відкличуть намір виселити спільну ціль, виселення буде скасовано.
+- 5babb8cf19df1432 A7A95: Запит, результатом якого в ідеалі має стати належне виселення цілі .spec.target (наприклад, завершення роботи пода).
+- 4bbb6bdc272f0bc3 A82: Якщо всі ініціатори відкличуть намір виселити спільну для них ціль, виселення буде скасовано.
   43d0729e12941e80 cca30ee358a347bc A9A7A29: Видалення EvictionRequest теж вважається відкликанням.
   536ee40987833e2d 26681a65f335c64f A6A7A41A37: Коли буде вилучено всі обʼєкти EvictionRequest для цілі, збирач сміття згодом видалить відповідні обʼєкти Eviction.
 - 13038cc6e1803bcc 31A22: Значення .spec.requester додається до Eviction як мітка, щоб спростити пошук.
@@ -64,8 +64,8 @@ io.k8s.api.lifecycle.v1alpha1.EvictionRequestPodReference:
 io.k8s.api.lifecycle.v1alpha1.EvictionRequestSpec:
 - 524a5a316701f9d1 A7A6A23A7A6: Специфікація обʼєкта EvictionRequest.
 io.k8s.api.lifecycle.v1alpha1.EvictionRequestSpec/intent:
-- 9d4e9ece5c08529e A73: Withdrawn означає, що ініціатор більше не зацікавлений у виселенні цілі.
-  25dc0a6723ff461c 882e42c71d9b2aab A74: Якщо всі ініціатори відкличуть свої наміри щодо спільної цілі, виселення буде скасовано.
+- 9d4e9ece5c08529e A73: Withdrawn означає, що ініціатор більше не хоче виселяти ціль.
+  25dc0a6723ff461c 882e42c71d9b2aab A74: Якщо всі ініціатори відкличуть свої наміри щодо тієї самої цілі, виселення буде скасовано.
   021d3dc8c2b6a5ae 4beacc9e4faefb20 A23: 'Наслідки скасування:'
 io.k8s.api.lifecycle.v1alpha1.EvictionRequestSpec/requester:
 - 8e086771809ebc59 A45: Має бути допустимим ключем із доменним префіксом (наприклад, "acme.io/foo").
@@ -74,8 +74,8 @@ io.k8s.api.lifecycle.v1alpha1.EvictionRequestSpec/requester:
 io.k8s.api.lifecycle.v1alpha1.EvictionRequestStatus:
 - 7d4bc7e44adf4a30 A7A6A56: Останній зафіксований статус запиту на виселення.
 io.k8s.api.lifecycle.v1alpha1.EvictionRequestStatus/conditions:
-- e57b78b948d35ef2 A59A29: Ці умови можуть скидатися, якщо виселення не вдалося й подано новий намір Eviction.
-- 21cba835391f1c36 A7A27A5A8A39: 'Власні умови обʼєкта EvictionRequest: TargetEvicted або Failed (ними керує evictionrequest-controller).'
+- e57b78b948d35ef2 A59A29: Ці умови можуть скидатися, якщо виселення не вдалося й надійшов новий намір Eviction.
+- 21cba835391f1c36 A7A27A5A8A39: 'Умови, специфічні для EvictionRequest: TargetEvicted або Failed (ними керує evictionrequest-controller).'
 io.k8s.api.lifecycle.v1alpha1.EvictionRequestStatus/observedGeneration:
 - 9dac74db868b994f 8A11A7A63: Значення .metadata.generation обʼєкта EvictionRequest, яке зафіксував evictionrequest-controller.
   407b0fbf2abe5121 96c1e6e670bc1fff A64: Воно не може бути відʼємним і може лише зростати.
@@ -95,8 +95,8 @@ io.k8s.api.lifecycle.v1alpha1.EvictionStatus/conditions:
 - 7e4a2e5f960becaf A36: Максимальна довжина списку умов — 100.
 - 13860136cf088483 A78: Failed означає, що запит на виселення більше не опрацьовує жоден обробник.
   d8a31420b9545d3f 018e7a7c6230343e A95: Так може статися, якщо запит скасовано або жодному обробнику не вдалося виселити ціль (наприклад, завершити роботу пода чи видалити його).
-- b23334c1880a9e42 A28A5A8A39: 'Власні умови обʼєкта Eviction: TargetEvicted або Failed (ними керує evictionrequest-controller).'
-- 84e728d9b01150b8 A5A70: TargetEvicted означає, що ціль виселено (наприклад, роботу пода завершено або його видалено).
+- b23334c1880a9e42 A28A5A8A39: 'Умови, специфічні для Eviction: TargetEvicted або Failed (ними керує evictionrequest-controller).'
+- 84e728d9b01150b8 A5A70: TargetEvicted означає, що ціль виселено (наприклад, под завершив роботу або його видалено).
 io.k8s.api.lifecycle.v1alpha1.EvictionStatus/observedGeneration:
 - 01f90a16c6aaf2aa 8A11A64: Значення .metadata.generation обʼєкта Eviction, яке зафіксував evictionrequest-controller.
   7dbf9f6326397549 96c1e6e670bc1fff A64: Воно не може бути відʼємним і може лише зростати.
@@ -108,11 +108,11 @@ io.k8s.api.lifecycle.v1alpha1.EvictionStatus/requesters:
 - 98d8c2f1282d9811 A36: Максимальна довжина списку ініціаторів — 100.
   ffe57e401469a470 aff196a8638dcd00 A34A34: Якщо цей ліміт перевищено, першими слід вилучати ініціаторів із наміром Withdrawn.
 io.k8s.api.lifecycle.v1alpha1.EvictionStatus/responders:
-- d160e742343100e2 67: Статус процесу виселення для кожного оголошеного обробника.
+- d160e742343100e2 67: Статус виселення для кожного оголошеного обробника.
 - 0c54064757b86e65 A3A8A83: Контролер evictionrequest-controller ініціалізує кожен ResponderStatus, а далі цим статусом керує призначений обробник.
 - a6f8bf96403691eb A74A9: Список обробників має збігатися з .status.targetResponders за довжиною та значеннями полів .name.
-  4f4e9feab6795071 9478157e11981cc9 A29A18A44: Оновлювати слід лише записи обробників, чиєму імені .name у .targetResponders[].state відповідає стан Active; змінювати інші не можна.
-  9183e0f00ae1b063 1d5c1f2e12d0c18e A36: Початкову ініціалізацію списку дозволено.
+  4f4e9feab6795071 9478157e11981cc9 A29A18A44: Оновлювати слід лише записи тих обробників (за полем .name), які в .targetResponders[].state мають стан Active; змінювати інші не можна.
+  9183e0f00ae1b063 1d5c1f2e12d0c18e A36: Першу ініціалізацію списку дозволено.
 io.k8s.api.lifecycle.v1alpha1.EvictionStatus/targetResponders:
 - 8f7bd20ebe902ce5 6A107: Посилання на обробники, які мають згодом відреагувати на це виселення й допомогти виселити ціль належним чином.
   8fb0c4a0f3f4f5b8 ccdcc2811edc37fa A82A15A5A18: 'Обробники вибираються по черзі за вказаним пріоритетом: у полі .state відповідного TargetResponder задається стан Active.'
@@ -132,14 +132,14 @@ io.k8s.api.lifecycle.v1alpha1.EvictionStatus/targetResponders:
 io.k8s.api.lifecycle.v1alpha1.EvictionTarget:
 - c4b491879afea6ba A7A52: Посилання на обʼєкт, який слід виселити.
 io.k8s.api.lifecycle.v1alpha1.EvictionTarget/pod:
-- fdd7a6daa80844e1 51: Посилання на под, який підлягає виселенню або завершенню роботи.
+- fdd7a6daa80844e1 51: Посилання на под, який потрібно виселити або роботу якого потрібно завершити.
   66e11f36bf5a6e0b 542ceb229ff12f50 A17A2A18A24: Поди, що входять до PodGroup (задано .spec.schedulingGroup), не підтримуються.
 io.k8s.api.lifecycle.v1alpha1.Requester:
 - c9689d013b45f024 A71: Дає змогу визначити, хто ініціював виселення цілі.
 io.k8s.api.lifecycle.v1alpha1.Requester/intent:
 - f8e614bc409bbfbd 62: Дія, яку слід виконати щодо вказаної цілі.
-- 3bdcdc8abf9d53f2 A64: Eviction означає, що ініціатор зацікавлений у виселенні цілі.
-- 9d4e9ece5c08529e A73: Withdrawn означає, що ініціатор більше не зацікавлений у виселенні цілі.
+- 3bdcdc8abf9d53f2 A64: Eviction означає, що ініціатор хоче виселити ціль.
+- 9d4e9ece5c08529e A73: Withdrawn означає, що ініціатор більше не хоче виселяти ціль.
   d83fc2a93247f343 6472d0f5c8b547d3 A58: Якщо всі ініціатори відкличуть свої наміри, виселення буде скасовано.
   830a530b7683c28f 4beacc9e4faefb20 A23: 'Наслідки скасування:'
 - bfbbd0c4c3d87726 A29: Обробники в стані Inactive ніколи не буде запущено.
@@ -155,7 +155,7 @@ io.k8s.api.lifecycle.v1alpha1.ResponderStatus:
   8117f1a98e7f7e32 962d805e893bd9a4 A64: Оновлювати цей статус має лише призначений обробник, імʼя якого вказано в полі .name.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/completionTime:
 - d02786635d902e98 10A26A43: Час, коли обробник припинив опрацьовувати запит на виселення.
-  7d6887a1553addc5 6dcaaf449bdd9de8 A135: Завершення означає, що обробник повністю або частково виконав процес виселення, і це могло привести до виселення цілі (наприклад, до завершення роботи пода).
+  7d6887a1553addc5 6dcaaf449bdd9de8 A135: Завершення означає, що обробник повністю або частково виконав процес виселення, і це могло призвести до виселення цілі (наприклад, до завершення роботи пода).
   2086a920031a5ba2 a62a0fcaefadaabf A35: Задаючи це поле, слід вказувати поточний час.
   1993427f4b8c63d7 f124a21d22808965 A31: Після заповнення це поле незмінне.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/expectedCompletionTime:
@@ -167,10 +167,10 @@ io.k8s.api.lifecycle.v1alpha1.ResponderStatus/heartbeatTime:
   8213ebfcce6d246b a62a0fcaefadaabf A35: Задаючи це поле, слід вказувати поточний час.
   b9bb425deac98c3d 9ef2c0b96d9be51b A86: Щоб не перевантажувати площину управління, обробникам не слід надсилати сигнали активності частіше ніж раз на 20 секунд.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/message:
-- 2c2c91c59594fec4 83: Зрозумілі людині подробиці про стан обробника й процесу виселення.
+- 2c2c91c59594fec4 83: Докладні відомості про стан обробника й процесу виселення у формі, зрозумілій людині.
   39d48343fbd8ca1c 6ede358448d4afb7 A24: Максимальна довжина — 4000 символів.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/name:
-- 37b4c5e053f998e8 48A7: Дає змогу визначити обробник виселення, який реагує на Eviction.
+- 37b4c5e053f998e8 48A7: Ідентифікує обробник виселення, який реагує на Eviction.
 - 8e086771809ebc59 A45: Має бути допустимим ключем із доменним префіксом (наприклад, "acme.io/foo").
   88dab1a7bee4c694 289ff1e96a5495eb A23A40: Це поле ініціалізує Kubernetes; значення має бути унікальним для кожного обробника.
   b1b11ba16cd3bce8 7d4dd646b1f8e531 A18: Обовʼязкове поле.

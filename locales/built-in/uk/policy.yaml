@@ -7,8 +7,8 @@ io.k8s.api.policy.v1.Eviction:
 io.k8s.api.policy.v1.Eviction/deleteOptions:
 - 67348bcf9da6bc97 A5A19: Можна вказати DeleteOptions.
 io.k8s.api.policy.v1.Eviction/metadata:
-- 28d3f6b80ce7c730 A5A36: Метадані (ObjectMeta), що описують под, який виселяють.
-- 26d9cc1481ab0244 41: Метадані, що описують под, який виселяють.
+- 28d3f6b80ce7c730 A5A36: Метадані (ObjectMeta) пода, який виселяють.
+- 26d9cc1481ab0244 41: Метадані пода, який виселяють.
 io.k8s.api.policy.v1.PodDisruptionBudget:
 - 4fd9272113796e9b A2A9A73: Визначає максимально допустимий масштаб розладу для набору подів.
 io.k8s.api.policy.v1.PodDisruptionBudget/spec:
@@ -80,9 +80,9 @@ io.k8s.api.policy.v1.PodDisruptionBudgetStatus/disruptedPods:
   cc447e4de9076a59 dd39e55f00d22b66 A60: Якщо все гаразд, ця мапа здебільшого має бути порожньою.
   418171a64416ebac 02f84134bee0c2d0 A62: Велика кількість записів у мапі може свідчити про проблеми з видаленням подів.
 io.k8s.api.policy.v1.PodDisruptionBudgetStatus/disruptionsAllowed:
-- 87898c8822b4e6e8 A44: Кількість подів, які наразі можуть зазнати розладу.
+- 87898c8822b4e6e8 A44: Допустима наразі кількість розладів подів.
 io.k8s.api.policy.v1.PodDisruptionBudgetStatus/expectedPods:
 - 1e3788693230e6be 46: Загальна кількість подів, які враховує цей бюджет розладів.
 io.k8s.api.policy.v1.PodDisruptionBudgetStatus/observedGeneration:
 - 0b68bdd7188ca67a A43AAA6: Найновіше покоління, зафіксоване під час оновлення статусу цього PDB.
-  622d38d9722374ac d5dc57d580e88e58 A10A52A17AAA17: DisruptionsAllowed та інші відомості статусу дійсні, лише якщо observedGeneration дорівнює поколінню обʼєкта PDB.
+  622d38d9722374ac d5dc57d580e88e58 A10A52A17AAA17: DisruptionsAllowed та інші відомості в статусі дійсні, лише якщо observedGeneration дорівнює поколінню обʼєкта PDB.

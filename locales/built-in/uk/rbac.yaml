@@ -6,7 +6,7 @@ io.k8s.api.rbac.v1.AggregationRule/clusterRoleSelectors:
 - 0cf964dbda293c12 A6A3A50A6A21: Список селекторів, за якими буде знайдено обʼєкти ClusterRole і створено правила.
   0c4c3ad18412d96a 463b865c8cf57171 A30A6A26: Якщо ClusterRole відповідає хоча б одному із селекторів, його дозволи буде додано.
 io.k8s.api.rbac.v1.ClusterRole:
-- f87923ef83e7b195 A6A35A5A33A3A8A6A3A6: Логічна група правил PolicyRule рівня кластера, на яку RoleBinding або ClusterRoleBinding може посилатися як на єдине ціле.
+- f87923ef83e7b195 A6A35A5A33A3A8A6A3A6: Логічна група правил PolicyRule, яка діє на рівні кластера й на яку RoleBinding або ClusterRoleBinding може посилатися як на єдине ціле.
 io.k8s.api.rbac.v1.ClusterRole/aggregationRule:
 - e056dc47d8fe9655 A10A46A11A6A3: 'Необовʼязкове поле: описує, як формувати Rules для цього обʼєкта ClusterRole.'
   a47cd1caf3f5f891 eadee0a6009cc144 A1A10A15A42A32: Якщо AggregationRule задано, полем Rules керує контролер, і він перезапише зміни, внесені безпосередньо до Rules.
@@ -29,7 +29,7 @@ io.k8s.api.rbac.v1.PolicyRule:
 - 78dae84155704370 A5A127: Описує правило політики, але не вказує, до кого чи до якого простору імен воно застосовується.
 io.k8s.api.rbac.v1.PolicyRule/apiGroups:
 - 371680ad0fc5faa5 AAAA19AAAA28: Імʼя групи API (APIGroup), що містить ресурси.
-  9334a50bce5ac3bc c4815815718e3a2e A9AAA75AAA18: Якщо вказано кілька груп API, буде дозволено будь-яку запитану дію з одним із перелічених ресурсів у будь-якій групі API.
+  9334a50bce5ac3bc c4815815718e3a2e A9AAA75AAA18: Якщо вказано кілька груп API, буде дозволено будь-яку запитану дію з переліченими ресурсами в будь-якій із цих груп.
   225dc31cb636f368 d80fcc0563609e84 17AAA21AAA6: '"" позначає основну групу API, а "*" — усі групи API.'
 io.k8s.api.rbac.v1.PolicyRule/nonResourceURLs:
 - 9cce744765bfc129 A2A7AAA92A15AAA45A6A19A6A3A6A20AAA41AAA24: Набір часткових URL-адрес, до яких користувачу слід надати доступ. Символи * дозволено, але лише як повний останній сегмент шляху. Оскільки нересурсні URL не належать до просторів імен, це поле застосовне лише до обʼєктів ClusterRole, на які посилається ClusterRoleBinding. Правила можуть застосовуватися або до ресурсів API (як-от "pods" чи "secrets"), або до нересурсних шляхів URL (як-от "/api"), але не до тих і тих одночасно.
@@ -40,7 +40,7 @@ io.k8s.api.rbac.v1.PolicyRule/verbs:
 - 1566c80943c56481 A13A15AAA3A7A23: Список дієслів, що застосовуються до ВСІХ ResourceKinds, які містить це правило.
   7d9f08f168f6d31e 2435e18a93fcf28e 18: '''*'' позначає всі дієслова.'
 io.k8s.api.rbac.v1.Role:
-- 1411371bdb115b3d A33A5A33A3A6: Логічна група правил PolicyRule у просторі імен, на яку RoleBinding може посилатися як на єдине ціле.
+- 1411371bdb115b3d A33A5A33A3A6: Логічна група правил PolicyRule, яка діє на рівні простору імен і на яку RoleBinding може посилатися як на єдине ціле.
 io.k8s.api.rbac.v1.Role/rules:
 - 2cf1aaba1dcd1d23 A15A5A11A3: Усі правила PolicyRule цього обʼєкта Role.
 io.k8s.api.rbac.v1.RoleBinding:
@@ -57,7 +57,7 @@ io.k8s.api.rbac.v1.RoleBindingList/items:
 io.k8s.api.rbac.v1.RoleList/items:
 - e2bb7960f7e6693e A13A4: Список обʼєктів Role.
 io.k8s.api.rbac.v1.RoleRef:
-- 4daf04f63df290cb A3A49: Відомості, що вказують на роль, яка використовується.
+- 4daf04f63df290cb A3A49: Відомості про те, яка роль використовується.
 io.k8s.api.rbac.v1.RoleRef/apiGroup:
 - d9f2a21e04d5efe4 AAAA43: Група ресурсу, на який вказує посилання.
 io.k8s.api.rbac.v1.Subject:
@@ -75,4 +75,4 @@ io.k8s.api.rbac.v1.Subject/name:
 - 3a7ac4924a68e797 A29: Імʼя обʼєкта, на який вказує посилання.
 io.k8s.api.rbac.v1.Subject/namespace:
 - aeab9f732891e4b1 A29: Простір імен обʼєкта, на який вказує посилання.
-  ffb9225bb473f017 6d1919d422af9ddf A34A5A29A28: Якщо обʼєкти цього виду (як-от "User" або "Group") не належать до простору імен, а це значення не порожнє, авторизатор має повідомити про помилку.
+  ffb9225bb473f017 6d1919d422af9ddf A34A5A29A28: Якщо обʼєкти цього виду (як-от "User" або "Group") не належать до жодного простору імен, а це значення не порожнє, авторизатор має повідомити про помилку.

@@ -6,7 +6,7 @@ io.k8s.api.scheduling.v1.PriorityClass:
 io.k8s.api.scheduling.v1.PriorityClass/description:
 - ce1ca943ec14ffe0 94: Довільний рядок, який зазвичай пояснює, коли слід використовувати цей клас пріоритету.
 io.k8s.api.scheduling.v1.PriorityClass/globalDefault:
-- 2d7dabd4374cb603 6A26A7A78: Визначає, чи слід вважати цей PriorityClass стандартним пріоритетом для подів, що не мають жодного класу пріоритету.
+- 2d7dabd4374cb603 6A26A7A78: Визначає, чи має цей PriorityClass задавати стандартний пріоритет для подів, що не мають жодного класу пріоритету.
   c4167cf277f64970 ae7bbe64c839501c A6A7A23A6: Лише один PriorityClass можна позначити як `globalDefault`.
   ae1684110aa94ce6 1784585586072446 A19A7A27A55A7A36: Проте якщо поле `globalDefault` має значення true в кількох обʼєктах PriorityClass, стандартним пріоритетом стане найменше з їхніх значень пріоритету.
 io.k8s.api.scheduling.v1.PriorityClass/value:
@@ -25,12 +25,12 @@ io.k8s.api.scheduling.v1alpha1.PodGroup/policy:
 io.k8s.api.scheduling.v1alpha1.PodGroupPolicy:
 - f235d8799c44f41c A2A4A42A2A4: Конфігурація планування для обʼєкта PodGroup.
 io.k8s.api.scheduling.v1alpha1.Workload:
-- ae9c66fc483dd48a A171: 'Дає змогу задати обмеження планування, які слід враховувати в повʼязаних із плануванням фазах життєвого циклу робочих навантажень: під час власне планування, витіснення, виселення тощо.'
+- ae9c66fc483dd48a A171: 'Дає змогу задати обмеження планування, які слід враховувати в тих фазах життєвого циклу робочих навантажень, що стосуються планування: під час самого планування, витіснення, виселення тощо.'
 io.k8s.api.scheduling.v1alpha1.Workload/metadata:
 - cf1cbd5172c28ada A10AAA9: Імʼя має бути піддоменом DNS.
 io.k8s.api.scheduling.v1alpha1.WorkloadSpec/controllerRef:
 - 33f2f91bb4969fc9 A9A52A11A2: Необовʼязкове посилання на керівний обʼєкт, як-от Deployment або Job.
-  874bb052d9c85e5b 0eb14934a26d4241 A35AAA50: Завдяки цьому полю інструменти на зразок CLI можуть вказати на початкове визначення робочого навантаження.
+  874bb052d9c85e5b 0eb14934a26d4241 A35AAA50: Завдяки цьому полю інструменти на зразок CLI можуть надати посилання на початкове визначення робочого навантаження.
   0b40af621ae5ba0e a40dc82148b52836 A23: Задане значення не можна змінити.
 io.k8s.api.scheduling.v1alpha1.WorkloadSpec/podGroups:
 - 26bbc9aa2d04086d A2A38A7: Список груп подів, з яких складається Workload.
@@ -41,10 +41,10 @@ io.k8s.api.scheduling.v1alpha2.BasicSchedulingPolicy:
 io.k8s.api.scheduling.v1alpha2.GangSchedulingPolicy:
 - 1538b92135d2f1af A3A9A42: Параметри групового планування (gang scheduling).
 io.k8s.api.scheduling.v1alpha2.GangSchedulingPolicy/minCount:
-- 28845b9ca837f6df A2A109: Мінімальна кількість подів, які мають бути одночасно придатними до планування або запланованими, щоб планувальник допустив усю групу.
+- 28845b9ca837f6df A2A109: Мінімальна кількість подів, які водночас мають бути вже заплановані або придатні до планування, щоб планувальник допустив усю групу.
   823e04e4683d255f bb17e2c356bc2ecc A23: Значення має бути додатним цілим числом.
 io.k8s.api.scheduling.v1alpha2.PodGroup:
-- 01a61de2b9714e5d A2A51: Екземпляр групи подів, що існує під час виконання.
+- 01a61de2b9714e5d A2A51: Конкретна група подів, яка існує під час виконання.
   47e4d764933a6271 eaaaf1fbfef5c376 A2A36A2AAAA2A9A10A4A8: Контролери робочих навантажень (Job, LWS, JobSet тощо) створюють обʼєкти PodGroup з Workload.podGroupTemplates.
   1599789b8ceff708 e8f18a741f7bc84b A2A4AAA24A6A18: Доступність API PodGroup залежить від функціональної можливості GenericWorkload.
 io.k8s.api.scheduling.v1alpha2.PodGroup/spec:
@@ -65,11 +65,11 @@ io.k8s.api.scheduling.v1alpha2.PodGroupResourceClaim/name:
   7b6373502001f3be 56f4467b1a5a808e A10AAAAAAAA: Значення має бути у форматі DNS_LABEL.
 io.k8s.api.scheduling.v1alpha2.PodGroupResourceClaim/resourceClaimName:
 - d939c0355018a30b A7A4A15A7A34A2A4: Імʼя обʼєкта ResourceClaim у тому самому просторі імен, що й цей PodGroup.
-  1863208f07d4b48b b8ac50bd584b7e11 A2A7A24A2A30: ResourceClaim буде зарезервовано для PodGroup, а не для його окремих подів.
+  1863208f07d4b48b b8ac50bd584b7e11 A2A7A24A2A30: ResourceClaim буде зарезервовано для PodGroup, а не для окремих подів групи.
 io.k8s.api.scheduling.v1alpha2.PodGroupResourceClaim/resourceClaimTemplateName:
 - b764b927fc1bfb7e A7A4A7A15A7A4A37A2A4: Імʼя обʼєкта ResourceClaimTemplate у тому самому просторі імен, що й цей PodGroup.
 - 66b592aeb8eb9996 A32A7A26A2A4: За шаблоном буде створено новий ResourceClaim, привʼязаний до цього PodGroup.
-  29eed29df0de64f5 1c5f175f4be6982d A7A2A16A7A21: Разом із цим PodGroup буде видалено й ResourceClaim.
+  29eed29df0de64f5 1c5f175f4be6982d A7A2A16A7A21: Коли цей обʼєкт PodGroup видалять, буде видалено й ResourceClaim.
   8d9fc5d25087ac0a 571c4cc3c3e46c0f A2A2A84A7A47A4A7: Унікальне імʼя ResourceClaim буде утворено з імені PodGroup, імені ресурсу та згенерованої частини й записано в podgroup.status.resourceClaimStatuses.
 io.k8s.api.scheduling.v1alpha2.PodGroupResourceClaimStatus:
 - d6131ba3bf656d17 A2A4A7A4A18A2A4A12A2A4A7A20A7A4A7: Зберігається в PodGroupStatus для кожного PodGroupResourceClaim, що посилається на ResourceClaimTemplate.
@@ -103,11 +103,11 @@ io.k8s.api.scheduling.v1alpha2.PodGroupSpec/disruptionMode:
   9562afcf17e0f763 f72233c9d353e53a A9A9: Якщо не задано, використовується Pod.
   72c42a65c1e62c23 b42f8eab4ad6d16b A19: Це поле незмінне.
   a2bd91a55c29e55a 491d218cd2c8d22b A30A7A4A29: Це поле доступне, лише коли ввімкнено функціональну можливість WorkloadAwarePreemption.
-- 4a0bc1ed02488fee 61: означає, що окремі поди можуть зазнавати розладу або витіснення незалежно один від одного.
+- 4a0bc1ed02488fee 61: означає, що розлад або витіснення допустимі для кожного пода незалежно від інших.
   83c8b0828110ec30 f86dbc4ae9930e53 A51A2A4: Це не залежить від того, які саме поди зараз працюють у цьому PodGroup.
-- 7b9811ce6faef37e 17A2A41: означає, що весь PodGroup має зазнавати розладу або витіснення як одне ціле.
+- 7b9811ce6faef37e 17A2A41: означає, що розлад або витіснення мають охоплювати відразу весь PodGroup.
 io.k8s.api.scheduling.v1alpha2.PodGroupSpec/podGroupTemplateRef:
-- b52519adf20f5a6d A2A4A7A22A2A31A29A2A4: Необовʼязкове посилання на шаблон PodGroup в іншому обʼєкті (наприклад, Workload), за яким створено цей PodGroup.
+- b52519adf20f5a6d A2A4A7A22A2A31A29A2A4: Необовʼязкове посилання на шаблон PodGroup, який міститься в іншому обʼєкті (наприклад, Workload) і за яким створено цей PodGroup.
   89dd4daf27fb2790 b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.scheduling.v1alpha2.PodGroupSpec/priority:
 - 128e85fa3268243d A41: Значення пріоритету цієї групи подів.
@@ -118,14 +118,14 @@ io.k8s.api.scheduling.v1alpha2.PodGroupSpec/priority:
   e05099428a8eb7d7 b42f8eab4ad6d16b A19: Це поле незмінне.
   14ba0f6df0311bdd 491d218cd2c8d22b A30A7A4A29: Це поле доступне, лише коли ввімкнено функціональну можливість WorkloadAwarePreemption.
 io.k8s.api.scheduling.v1alpha2.PodGroupSpec/priorityClassName:
-- db53650cdc9545e1 A7A4A69A52A2A4A7A46A7A4A5A2A4A104A38A19A30A7A4A29: Пріоритет, який слід враховувати під час планування цієї групи подів. Контролери мають заповнювати це поле, копіюючи його з PodGroupTemplate. Інакше його значення перевіряється й визначається подібно до PriorityClassName у PodGroupTemplate (тобто якщо клас пріоритету не вказано, контроль допуску може задати тут глобальний стандартний клас пріоритету, якщо такий існує; інакше пріоритет групи подів дорівнюватиме нулю). Це поле незмінне. Це поле доступне, лише коли ввімкнено функціональну можливість WorkloadAwarePreemption.
+- db53650cdc9545e1 A7A4A69A52A2A4A7A46A7A4A5A2A4A104A38A19A30A7A4A29: Пріоритет, який слід враховувати під час планування цієї групи подів. Контролери мають заповнювати це поле, копіюючи його з PodGroupTemplate. Інакше його значення перевіряється й визначається подібно до PriorityClassName у PodGroupTemplate (тобто якщо клас пріоритету не вказано, контроль допуску може задати тут глобальний стандартний клас за його наявності; інакше пріоритет групи подів дорівнюватиме нулю). Це поле незмінне. Це поле доступне, лише коли ввімкнено функціональну можливість WorkloadAwarePreemption.
 io.k8s.api.scheduling.v1alpha2.PodGroupSpec/resourceClaims:
 - 41d2ce6247265320 A7A17A7A21A13: Визначає, які обʼєкти ResourceClaim можуть бути спільними для подів групи.
   301c45aae8f7abb5 0a9f4145baa21297 A32A2A34A3A7A19A2A17: Щоб використовувати пристрої, виділені за заявкою PodGroup, под оголошує у власному полі Spec.ResourceClaims заявку, яка точно збігається із заявкою PodGroup.
   e312cb41ceaa8937 7fe6507617ace9c1 A43A7A6A7A4A7: Заявка повинна мати те саме імʼя й посилатися на той самий обʼєкт ResourceClaim або ResourceClaimTemplate.
 - 7374ed1805251876 A40AAAA7A7A25: Це альфа-поле, яке потребує ввімкненої функціональної можливості DRAWorkloadResourceClaims.
 io.k8s.api.scheduling.v1alpha2.PodGroupSpec/schedulingConstraints:
-- 32db14b3df5f79d7 A9A63A2A4: Необовʼязкові обмеження планування (наприклад, топологія) для цього обʼєкта PodGroup.
+- 32db14b3df5f79d7 A9A63A2A4: Необовʼязкові обмеження планування (наприклад, топологічні) для цього обʼєкта PodGroup.
   d225211d5e60c23d deca199fac7ada98 A52A2A4A7: Контролери мають заповнювати це поле, копіюючи його з PodGroupTemplate.
   e22a7bfc2b0bf4bc b42f8eab4ad6d16b A19: Це поле незмінне.
   f4289306ae89c4ea aa2335fa1ed19361 A30A7A4A7A29: Це поле доступне, лише коли ввімкнено функціональну можливість TopologyAwareWorkloadScheduling.
@@ -136,7 +136,7 @@ io.k8s.api.scheduling.v1alpha2.PodGroupSpec/schedulingPolicy:
 io.k8s.api.scheduling.v1alpha2.PodGroupStatus:
 - 8edc9fb5f6a319b0 A2A4A51: Відомості про статус групи подів.
 io.k8s.api.scheduling.v1alpha2.PodGroupStatus/conditions:
-- a14c10419cce4448 A44A2A10: Останні спостереження за станом обʼєкта PodGroup.
+- a14c10419cce4448 A44A2A10: Останні зафіксовані відомості про стан обʼєкта PodGroup.
 - 0894d1f93205e100 A2A4A8A55: '"PodGroupScheduled": вказує, чи задоволено вимогу планування.'
 - 1c0fd843224653f5 A9A5A18A2A56: '"DisruptionTarget": вказує, чи буде роботу PodGroup невдовзі завершено через розлад, як-от витіснення.'
 - d0683e697306c66e A17A2A4A17: 'Відомі причини для умови PodGroupScheduled:'
@@ -188,7 +188,7 @@ io.k8s.api.scheduling.v1alpha2.TypedLocalObjectReference:
 io.k8s.api.scheduling.v1alpha2.TypedLocalObjectReference/apiGroup:
 - d9f2a21e04d5efe4 AAAA43: Група ресурсу, на який вказує посилання.
   912b015fd046c2c0 b2aa7e531fdadbd1 A1AAAA23A18AAA5: Якщо поле APIGroup порожнє, вказаний Kind має належати до основної групи API.
-  d5dd11ddb6fd964e cf4bbd8a44af9176 A32AAAA14: Для будь-яких інших сторонніх типів задавати APIGroup обовʼязково.
+  d5dd11ddb6fd964e cf4bbd8a44af9176 A32AAAA14: Для всіх інших, сторонніх типів задавати APIGroup обовʼязково.
   b6609f902bd2a137 c2bc9f6e311bea22 A8AAA9: Значення має бути піддоменом DNS.
 io.k8s.api.scheduling.v1alpha2.TypedLocalObjectReference/kind:
 - 5d1ee27aca32028e A37: Вид ресурсу, на який вказує посилання.
@@ -197,7 +197,7 @@ io.k8s.api.scheduling.v1alpha2.TypedLocalObjectReference/name:
 - e02d8320284438cc A37: Імʼя ресурсу, на який вказує посилання.
   21967f45559d92aa 9b9613b958f07c87 A23: Значення має бути імʼям, допустимим як сегмент шляху.
 io.k8s.api.scheduling.v1alpha2.Workload:
-- 7eded58f18881a59 A177: 'Дає змогу задати обмеження планування, які слід враховувати в повʼязаних із плануванням фазах життєвого циклу робочих навантажень: під час власне планування, витіснення, виселення тощо.'
+- 7eded58f18881a59 A177: 'Дає змогу задати обмеження планування, які слід враховувати в тих фазах життєвого циклу робочих навантажень, що стосуються планування: під час самого планування, витіснення, виселення тощо.'
   46151ed61357206c 6fd875c3a5cf4c74 A7AAA24A6A18: Доступність API Workload залежить від функціональної можливості GenericWorkload.
 io.k8s.api.scheduling.v1alpha2.Workload/spec:
 - d6cbf642607ba3a4 A31A7: Бажана поведінка обʼєкта Workload.
@@ -211,30 +211,30 @@ io.k8s.api.scheduling.v1alpha2.WorkloadPodGroupTemplateReference/workloadName:
 - 114620e000a8b163 A7A22A13: Імʼя обʼєкта Workload.
 io.k8s.api.scheduling.v1alpha2.WorkloadSpec/controllerRef:
 - 33f2f91bb4969fc9 A9A52A11A2: Необовʼязкове посилання на керівний обʼєкт, як-от Deployment або Job.
-  874bb052d9c85e5b 0eb14934a26d4241 A35AAA50: Завдяки цьому полю інструменти на зразок CLI можуть вказати на початкове визначення робочого навантаження.
+  874bb052d9c85e5b 0eb14934a26d4241 A35AAA50: Завдяки цьому полю інструменти на зразок CLI можуть надати посилання на початкове визначення робочого навантаження.
   81bc504592053018 b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.scheduling.v1alpha2.WorkloadSpec/podGroupTemplates:
 - c16ef48a3c85e9bb A2A4A41A7: Список шаблонів, з яких складається Workload.
   a7a1aafc6001ad92 291e112a64862f72 A28: Максимальна кількість шаблонів — 8.
   6553dc25a349dd8f b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.scheduling.v1alpha3.AllCompositeDisruptionMode:
-- 6807fb151fa1a30a A2A8A9A23A8A2A41: Означає, що дочірні елементи CompositePodGroup можуть зазнавати розладу або витіснення лише разом.
+- 6807fb151fa1a30a A2A8A9A23A8A2A41: Означає, що розлад або витіснення допустимі лише для всіх дочірніх елементів CompositePodGroup разом.
 io.k8s.api.scheduling.v1alpha3.CompositeBasicSchedulingPolicy:
 - eba9618eed7b496d A8A4A9A85: Вказує, що групи, які належать до складеної групи, слід планувати незалежно одна від одної.
 io.k8s.api.scheduling.v1alpha3.CompositeDisruptionMode:
-- 52658d3828d93e6e A8A9A69: Визначає, як окремі сутності в складеній групі подів можуть зазнавати розладу.
+- 52658d3828d93e6e A8A9A69: Визначає, які розлади допустимі для окремих компонентів складеної групи подів.
   4147406642292678 a00f474dd0500a59 A22: Потрібно задати рівно один режим.
 io.k8s.api.scheduling.v1alpha3.CompositeDisruptionMode/all:
-- 779fbfd8933cc496 59: Вказує, що всі дочірні групи можуть зазнавати розладу лише разом.
+- 779fbfd8933cc496 59: Вказує, що розлад допустимий лише для всіх дочірніх груп разом.
 io.k8s.api.scheduling.v1alpha3.CompositeDisruptionMode/single:
-- 160176fb8c2d825b 73: Вказує, що дочірні групи можуть зазнавати розладу незалежно одна від одної.
+- 160176fb8c2d825b 73: Вказує, що розлад допустимий для кожної дочірньої групи незалежно від інших.
 io.k8s.api.scheduling.v1alpha3.CompositeGangSchedulingPolicy:
 - 0401322cc4d3d1b8 A8A3A9A98: Вказує, що групи, які належать до складеної групи, слід планувати за принципом «усе або нічого».
 io.k8s.api.scheduling.v1alpha3.CompositeGangSchedulingPolicy/minGroupCount:
-- 891fddc2408464d2 3A4A116: Мінімальна кількість дочірніх груп, які мають бути одночасно придатними до планування або запланованими, щоб планувальник допустив усю групу.
+- 891fddc2408464d2 3A4A116: Мінімальна кількість дочірніх груп, які водночас мають бути вже заплановані або придатні до планування, щоб планувальник допустив усю групу.
   ab9fad684a4f058d bb17e2c356bc2ecc A23: Значення має бути додатним цілим числом.
 io.k8s.api.scheduling.v1alpha3.CompositePodGroup:
-- eee76c45445b2f65 A8A2A56: Екземпляр обʼєднання груп подів, що існує під час виконання.
+- eee76c45445b2f65 A8A2A56: Конкретне обʼєднання груп подів, яке існує під час виконання.
   2ed081c282e961cf 7b49ba7ec270069f A8A2A36AAAA2A9A16A2A4A8: Контролери робочих навантажень (LWS, JobSet тощо) створюють обʼєкти CompositePodGroup з Workload.compositePodGroupTemplates.
   12ef3db3379d1b33 79946138ee0055cd A8A2A4AAA24A8A2A15: Доступність API CompositePodGroup залежить від функціональної можливості CompositePodGroup.
 io.k8s.api.scheduling.v1alpha3.CompositePodGroup/spec:
@@ -285,7 +285,7 @@ io.k8s.api.scheduling.v1alpha3.CompositePodGroupSpec/priority:
   16313a34a637da7c 8a09108236d0e20b A36: Що більше значення, то вищий пріоритет.
   9eb16405fe053774 b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.scheduling.v1alpha3.CompositePodGroupSpec/priorityClassName:
-- 3a2b0c57239cbe04 8A4A61A8A2A4A52A8A2A4A7A54A7A4A10A100A47A19: Пріоритет, який слід враховувати під час планування цього CompositePodGroup. Контролери мають заповнювати це поле, копіюючи його з CompositePodGroupTemplate. Якщо не вказано, значення перевіряється й визначається подібно до поля PriorityClassName у подах (тобто якщо клас пріоритету не вказано, контроль допуску може задати тут глобальний стандартний клас пріоритету, якщо такий існує; інакше пріоритет складеної групи подів дорівнюватиме нулю). Це поле незмінне.
+- 3a2b0c57239cbe04 8A4A61A8A2A4A52A8A2A4A7A54A7A4A10A100A47A19: Пріоритет, який слід враховувати під час планування цього CompositePodGroup. Контролери мають заповнювати це поле, копіюючи його з CompositePodGroupTemplate. Якщо не вказано, значення перевіряється й визначається подібно до поля PriorityClassName у подах (тобто якщо клас пріоритету не вказано, контроль допуску може задати тут глобальний стандартний клас за його наявності; інакше пріоритет складеної групи подів дорівнюватиме нулю). Це поле незмінне.
 io.k8s.api.scheduling.v1alpha3.CompositePodGroupSpec/schedulingConstraints:
 - c8597f88fe5b7712 10A63A8A2A4: Необовʼязкові обмеження планування (наприклад, топологічні) для цього CompositePodGroup.
   c99d7efef135429a 72182cb7951d5e00 A52A8A2A4A7: Контролери мають заповнювати це поле, копіюючи його з CompositePodGroupTemplate.
@@ -301,20 +301,20 @@ io.k8s.api.scheduling.v1alpha3.CompositePodGroupSpec/workloadRef:
 io.k8s.api.scheduling.v1alpha3.CompositePodGroupStatus:
 - 70858a171480f95c A8A2A4A60: Відомості про статус складеної групи подів.
 io.k8s.api.scheduling.v1alpha3.CompositePodGroupStatus/conditions:
-- 7bd0135f0a79a42c 45A8A2A10: Останні спостереження за станом обʼєкта CompositePodGroup.
+- 7bd0135f0a79a42c 45A8A2A10: Останні зафіксовані відомості про стан обʼєкта CompositePodGroup.
 - 1fc4a285b85a0faa A6A4A70: '"Invalid": набуває значення True, коли kube-scheduler, перевіряючи групу під час виконання, виявляє недопустиму структуру.'
   8d9b1b84b68f4562 56027ee3e6d474a6 A122A8: Поле `message` описує конкретне порушення структури (як-от виявлений цикл, перевищення максимальної глибини 4 або посилання на кілька різних обʼєктів Workload).
 - 478fa4d62440b585 A8A2A4A8A8A68A8A2A20: '"CompositePodGroupInitiallyScheduled": вказує, чи задоволено загальну вимогу планування для піддерева цього CompositePodGroup.'
   26bc38fcc558dd7e 8b81c5ef15564518 A29A47A69: Щойно ця умова набуває статусу True, вона вже ніколи не повертається до False (цей стан остаточний), навіть якщо згодом поди буде видалено й обмеження групи більше не виконуватимуться.
 - ca91ba42b4f31c00 A9A5A18A8A2A56: '"DisruptionTarget": вказує, чи буде роботу CompositePodGroup невдовзі завершено через розлад, як-от витіснення.'
 - f1a0553b17d2c549 A8A4A2A8A2A71: '"SchedulerError": CompositePodGroup неможливо запланувати через внутрішню помилку, що сталася під час планування.'
-- 6dc941313b36b4c3 A9A1A8A2A8A2A87: '"PreemptionByScheduler": у циклі витіснення планувальник вибрав CompositePodGroup, щоб звільнити місце для обʼєктів із вищим пріоритетом.'
+- 6dc941313b36b4c3 A9A1A8A2A8A2A87: '"PreemptionByScheduler": у циклі витіснення планувальник вибрав CompositePodGroup як ціль, щоб звільнити місце для обʼєктів із вищим пріоритетом.'
 - 9f117f8c6fcc7232 A12A2A8A2A96: '"Unschedulable": піддерево CompositePodGroup не вдалося розмістити через брак ресурсів, правила спорідненості чи антиспорідненості або топологічні обмеження.'
 - e1a7d4884bf63162 A17A8A2A4A8A17: 'Відомі причини для умови CompositePodGroupInitiallyScheduled:'
 io.k8s.api.scheduling.v1alpha3.SingleCompositeDisruptionMode:
-- ea5781b72502ca7c A5A8A9A33A8A2A42: Означає, що окремі дочірні елементи CompositePodGroup можуть зазнавати розладу або витіснення незалежно один від одного.
+- ea5781b72502ca7c A5A8A9A33A8A2A42: Означає, що розлад або витіснення допустимі для кожного дочірнього елемента CompositePodGroup незалежно від інших.
 io.k8s.api.scheduling.v1beta1.AllDisruptionMode:
-- 1f09f7d6cb9e983b A2A9A50: Вказує, що дочірні елементи можуть зазнавати розладу лише разом.
+- 1f09f7d6cb9e983b A2A9A50: Вказує, що розлад допустимий лише для всіх дочірніх елементів разом.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate:
 - eddb43d24db4c148 A8A2A4A30A8A2A25: Шаблон обʼєкта CompositePodGroup із політикою планування.
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/compositePodGroupTemplates:
@@ -356,26 +356,26 @@ io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/schedulingConstraints:
 io.k8s.api.scheduling.v1beta1.CompositePodGroupTemplate/schedulingPolicy:
 - 41949eddf1b40529 10A46: Політика планування для цього шаблону.
 io.k8s.api.scheduling.v1beta1.DisruptionMode:
-- 4474357789858726 A9A57: Визначає, як окремі компоненти групи можуть зазнавати розладу.
+- 4474357789858726 A9A57: Визначає, які розлади допустимі для окремих компонентів групи.
   631a95ee4bc6d97c 534ea97dea41c4ba A21: Можна задати рівно один режим.
 io.k8s.api.scheduling.v1beta1.DisruptionMode/all:
-- 7e8f8c3ea376ecf9 53: Вказує, що всі дочірні елементи можуть зазнавати розладу лише разом.
+- 7e8f8c3ea376ecf9 53: Вказує, що розлад допустимий лише для всіх дочірніх елементів разом.
 io.k8s.api.scheduling.v1beta1.DisruptionMode/single:
-- 9e20ac0119abf0dc 67: Вказує, що дочірні елементи можуть зазнавати розладу незалежно один від одного.
+- 9e20ac0119abf0dc 67: Вказує, що розлад допустимий для кожного дочірнього елемента незалежно від інших.
 io.k8s.api.scheduling.v1beta1.GangSchedulingPolicy/minCount:
-- 28845b9ca837f6df 3A109: Мінімальна кількість подів, які мають бути одночасно придатними до планування або запланованими, щоб планувальник допустив усю групу.
+- 28845b9ca837f6df 3A109: Мінімальна кількість подів, які водночас мають бути вже заплановані або придатні до планування, щоб планувальник допустив усю групу.
   823e04e4683d255f bb17e2c356bc2ecc A23: Значення має бути додатним цілим числом.
   4ebf8f3b893be347 83d208c3f4e390cc A41: Це поле можна змінювати, щоб масштабувати робоче навантаження.
-- 5f62f32938bfa6a9 A56: Зауважте, що планувальник працює за моделлю узгодженості з часом (eventual consistency).
+- 5f62f32938bfa6a9 A56: Зауважте, що планувальник працює за моделлю кінцевої узгодженості (eventual consistency).
   e1c3121908b0404b 684e3d776bc25b2e A11A75: Зміни minCount поширюються із затримкою, тож можуть впливати на рішення планувальника не відразу.
   9e7f4eeedf206e76 7ac6ff4e1e3e0298 A4A102: Якщо оновити minCount під час циклу планування цієї групи, нове значення може набути чинності лише в наступному циклі.
-  5ddeb7f6009cb057 d8bc06d94c293adc A10A142: Крім того, minCount враховується лише під час планування, тож зміни цього поля не впливають на вже заплановані поди й стосуються лише тих, які розглядатимуться в наступних циклах.
+  5ddeb7f6009cb057 d8bc06d94c293adc A10A142: 'Крім того, minCount враховується лише під час планування: зміни цього поля стосуються тільки подів, які розглядатимуться в наступних циклах, і не впливають на вже заплановані.'
 io.k8s.api.scheduling.v1beta1.PodGroupSchedulingPolicy:
 - 196f8c65ada0c51d A2A4A9A42A2A4: Конфігурація планування для обʼєкта PodGroup.
   31857f2a8d2979b0 5dd9d013ae92b088 A24: Потрібно задати рівно одну політику.
   b51a4ddba333eee9 288acce95ce0e6ab A48A6A8: Політику вибирають під час створення, задаючи поле Basic або Gang.
   9b4823870ac4bc67 ca0a6e6d03797ca0 A2A2A35: Після створення PodGroup змінити його політику не можна.
-  c02a3d97cbeec8eb ed89958e4010ebbe A80: Поля вибраної політики можна оновлювати й після створення, якщо це дозволено для відповідного поля.
+  c02a3d97cbeec8eb ed89958e4010ebbe A80: Після створення можна оновлювати ті поля вибраної політики, для яких це дозволено.
 io.k8s.api.scheduling.v1beta1.PodGroupSchedulingPolicy/basic:
 - c26d177a35070762 66A27: Вказує, що поди цієї групи слід планувати стандартним для Kubernetes способом.
   ad5b159d9c291b08 6fd2e87bf4b5f0cc A97: Якщо задати це поле під час створення групи, для неї діятиме базове планування; згодом змінити це поле не можна.
@@ -402,7 +402,7 @@ io.k8s.api.scheduling.v1beta1.PodGroupSpec/priority:
   b8a39bd36217d2bb 8a09108236d0e20b A36: Що більше значення, то вищий пріоритет.
   e05099428a8eb7d7 b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/priorityClassName:
-- 7fb5bd6d90a2250a 8A4A69A52A2A4A7A46A7A4A5A2A4A104A38A19: Пріоритет, який слід враховувати під час планування цієї групи подів. Контролери мають заповнювати це поле, копіюючи його з PodGroupTemplate. Інакше його значення перевіряється й визначається подібно до PriorityClassName у PodGroupTemplate (тобто якщо клас пріоритету не вказано, контроль допуску може задати тут глобальний стандартний клас пріоритету, якщо такий існує; інакше пріоритет групи подів дорівнюватиме нулю). Це поле незмінне.
+- 7fb5bd6d90a2250a 8A4A69A52A2A4A7A46A7A4A5A2A4A104A38A19: Пріоритет, який слід враховувати під час планування цієї групи подів. Контролери мають заповнювати це поле, копіюючи його з PodGroupTemplate. Інакше його значення перевіряється й визначається подібно до PriorityClassName у PodGroupTemplate (тобто якщо клас пріоритету не вказано, контроль допуску може задати тут глобальний стандартний клас за його наявності; інакше пріоритет групи подів дорівнюватиме нулю). Це поле незмінне.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/resourceClaims:
 - 5ca33153a82e23c2 A38AAAA7A7A25: Це бета-поле, яке потребує ввімкненої функціональної можливості DRAWorkloadResourceClaims.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/schedulingPolicy:
@@ -434,7 +434,7 @@ io.k8s.api.scheduling.v1beta1.PodGroupTemplate/schedulingConstraints:
   36334874e3e42fb2 aa2335fa1ed19361 A30A7A4A7A29: Це поле доступне, лише коли ввімкнено функціональну можливість TopologyAwareWorkloadScheduling.
   fa072cbe5c3e438c b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.scheduling.v1beta1.SingleDisruptionMode:
-- 5cb2d262cce4d786 A5A9A51: Вказує, що дочірні елементи можуть зазнавати розладу незалежно один від одного.
+- 5cb2d262cce4d786 A5A9A51: Вказує, що розлад допустимий для кожного дочірнього елемента незалежно від інших.
 io.k8s.api.scheduling.v1beta1.WorkloadReference:
 - 90c028a54167ad05 A7A21A66A2A4: Посилання на обʼєкт Workload і на шаблон, за яким створено певний PodGroup.
 io.k8s.api.scheduling.v1beta1.WorkloadReference/templateName:
@@ -455,5 +455,5 @@ io.k8s.api.scheduling.v1beta1.WorkloadSpec/podGroupTemplates:
 - c16ef48a3c85e9bb 3A4A41A7: Список шаблонів, з яких складається Workload.
   a7a1aafc6001ad92 291e112a64862f72 A28: Максимальна кількість шаблонів — 8.
   4cf5795a73196c73 a17aa5109c4fddb3 A55: Після створення робочого навантаження шаблони не можна додавати чи вилучати.
-  01bd95b652b19fd5 fbdde5a726fc65d5 A66: Наявні шаблони можна оновлювати, якщо це дозволено для відповідних полів.
+  01bd95b652b19fd5 fbdde5a726fc65d5 A66: У наявних шаблонах можна оновлювати ті поля, для яких це дозволено.
   81078fa9af431133 4ca1e5ab14c19768 A11A8A2A4A11A2A4A17: Потрібно задати рівно одне з полів CompositePodGroupTemplates і PodGroupTemplates.

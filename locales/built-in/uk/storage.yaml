@@ -10,19 +10,19 @@ io.k8s.api.core.v1.TopologySelectorLabelRequirement/values:
 io.k8s.api.core.v1.TopologySelectorTerm:
 - ed08f5e5f70ac2ea A53: Умова селектора топології описує результат запитів за мітками.
   73bb0ebe37bf9f82 02413b09789663b1 A47: Якщо вона порожня або має значення null, то не охоплює жодного обʼєкта.
-  4b1c6b8f0fe9693e cc146bf1a7be1951 A23AAA2: Її вимоги поєднуються логічним «І».
-  20df630f9ed161bf f61fb9d65119e399 A33A3A7A3: Вона надає частину можливостей NodeSelectorTerm.
+  4b1c6b8f0fe9693e cc146bf1a7be1951 A23AAA2: Вимоги умови селектора поєднуються логічним «І».
+  20df630f9ed161bf f61fb9d65119e399 A33A3A7A3: Така умова має лише частину можливостей NodeSelectorTerm.
   8c9c2f239978beae cf6a442e44b2b578 A42: Це альфа-функція, яка може змінитися в майбутньому.
 io.k8s.api.core.v1.TopologySelectorTerm/matchLabelExpressions:
-- e6aaca1ef6cbc08a A42: Список вимог селектора топології за мітками.
+- e6aaca1ef6cbc08a A42: Список вимог до міток у селекторі топології.
 io.k8s.api.storage.v1.CSIDriver:
 - 2fd730bf63b261a0 AAAA30A8A6A8AAA32: Містить інформацію про драйвер томів Container Storage Interface (CSI), розгорнутий у кластері.
   75635e4c6f87d455 159ad72afcf39cc5 A79: За цим обʼєктом контролер приєднання та відʼєднання в Kubernetes визначає, чи потрібне приєднання.
   e7b304b98c76384d e9499ebe11b56d00 A74: За цим самим обʼєктом kubelet визначає, чи потрібно передавати інформацію про под під час монтування.
-  20ac06495ea51aba 4a6d90d0ce477935 AAAA28: Обʼєкти CSIDriver не належать до простору імен.
+  20ac06495ea51aba 4a6d90d0ce477935 AAAA28: Обʼєкти CSIDriver не належать до жодного простору імен.
 io.k8s.api.storage.v1.CSIDriver/metadata:
 - 45a402f4dc042f7e 8A24AAA30AAAA26AAAA2A5A20: Поле metadata.Name містить імʼя драйвера CSI, на який посилається цей обʼєкт; воно МАЄ збігатися з імʼям, яке повертає виклик CSI GetPluginName() для цього драйвера.
-  a7ca4f518b888c35 a6cba773a0e53083 A81AA37: Імʼя драйвера має містити щонайбільше 63 символи, починатися й закінчуватися латинською літерою або цифрою ([a-z0-9A-Z]), а між ними можуть бути дефіси (-), крапки (.), латинські літери й цифри.
+  a7ca4f518b888c35 a6cba773a0e53083 A81AA37: Імʼя драйвера має містити щонайбільше 63 символи, починатися й закінчуватися латинською літерою або цифрою ([a-z0-9A-Z]), а всередині може мати дефіси (-), крапки (.), латинські літери й цифри.
 io.k8s.api.storage.v1.CSIDriver/spec:
 - ed46d1cd3d334877 35AAAA5: Специфікація драйвера CSI.
 io.k8s.api.storage.v1.CSIDriverSpec/attachRequired:
@@ -41,7 +41,7 @@ io.k8s.api.storage.v1.CSIDriverSpec/fsGroupPolicy:
 - dafee30fa4f7583f A9A3A4A3A3AAA42A55: 'Стандартно — ReadWriteOnceWithFSType: для кожного тому перевіряється, чи має Kubernetes змінювати його власника та права доступу.'
   c1c76b51288889e9 2db397ad60a617b5 A31A70A3A4A3: За стандартної політики заданий fsGroup застосовуватиметься, лише якщо визначено fstype, а серед режимів доступу до тому є ReadWriteOnce.
 io.k8s.api.storage.v1.CSIDriverSpec/nodeAllocatableUpdatePeriodSeconds:
-- c38f3f85934aa85b 4A10A5A5A53AAAA35: Інтервал між періодичними оновленнями доступної для виділення ємності цього драйвера в обʼєкті CSINode.
+- c38f3f85934aa85b 4A10A5A5A53AAAA35: Інтервал, з яким в обʼєкті CSINode для цього драйвера оновлюється ємність, доступна для виділення.
   32549966d2bffde0 0879d9427e1dd01f A79: Якщо задано, оновлення відбуваються і періодично, і після збоїв, повʼязаних з ємністю.
   2a97ad1bd920dae3 38c0c93d98f560e7 A110: Якщо не задано, оновлення не відбуваються (ні періодично, ні після виявлення таких збоїв), а allocatable.count не змінюється.
   9e3ea3df96569cec cdb9a977f8c61422 A42: Мінімальне дозволене значення цього поля — 10 секунд.
@@ -57,16 +57,16 @@ io.k8s.api.storage.v1.CSIDriverSpec/podInfoOnMount:
   3adae51f3d617c10 71307114b5c04afe A2AAA66A5A6: Драйвер CSI відповідає за розбір і перевірку інформації, переданої як VolumeContext.
 - 80cd758af7fa12db A11A5A23A3A1A15: Якщо podInfoOnMount має значення true, буде передано такий VolumeContext.
   5cd3de90cf851b53 90beb7f13b0d6b32 A38: Цей список може розширитися, але префікс залишиться тим самим.
-  57f2c5746bf5ecf5 7175c57469416e15 24A32A37AAA73AAAA5A19: '"csi.storage.k8s.io/pod.name": pod.Name; "csi.storage.k8s.io/pod.namespace": pod.Namespace; "csi.storage.k8s.io/pod.uid": string(pod.UID); "csi.storage.k8s.io/ephemeral": "true", якщо том є ефемерним вбудованим (inline) томом, визначеним через CSIVolumeSource, інакше — "false"'
+  57f2c5746bf5ecf5 7175c57469416e15 24A32A37AAA73AAAA5A19: '"csi.storage.k8s.io/pod.name": pod.Name; "csi.storage.k8s.io/pod.namespace": pod.Namespace; "csi.storage.k8s.io/pod.uid": string(pod.UID); "csi.storage.k8s.io/ephemeral": "true", якщо це ефемерний вбудований (inline) том, визначений через CSIVolumeSource, інакше — "false"'
 - 18b15152c90d0a7f 38A9: '"csi.storage.k8s.io/ephemeral" — це нова функція в Kubernetes 1.16.'
   6bf520d4c52f276b 392a79a876601b7e A44A12A8A5A8A3: Вона потрібна лише драйверам, які підтримують обидва режими VolumeLifecycleMode — "Persistent" і "Ephemeral".
-  c925f3e4bf1ab1ed 887d6be88e2352d8 A54: Інші драйвери можуть не вмикати передавання інформації про под або ігнорувати це поле (чи і те, й інше).
+  c925f3e4bf1ab1ed 887d6be88e2352d8 A54: Інші драйвери можуть не вмикати передавання інформації про под, а також можуть ігнорувати це поле.
   13da50bbb48f2aed c384abbc48235d0c A1A171: Оскільки Kubernetes 1.15 не підтримує цього поля, драйвери, розгорнуті в такому кластері, можуть підтримувати лише один режим, а який саме — визначають під час розгортання, наприклад параметром командного рядка драйвера.
 io.k8s.api.storage.v1.CSIDriverSpec/preventPodSchedulingIfMissing:
 - 13caab1235c51731 A6A2A9A1A22AAA38AAA24: Вказує, що драйвер CSI забороняє планувати поди на вузол, на якому цього драйвера немає.
 - 3a239578d1d1b030 A139AAA20: Якщо цей параметр увімкнено, планувальник (або будь-який інший компонент із вбудованим стандартним планувальником, як-от cluster-autoscaler) не плануватиме поди на вузли, де не встановлено драйвер CSI.
 - 727d7ec1600dc08e A110AAAA9AAA32AAAA9: Компоненти (як-от cluster-autoscaler), у які вбудовано планувальник і які моделюють розміщення подів за допомогою втулків планувальника, МАЮТЬ враховувати інформацію про реєстрацію драйверів CSI з обʼєкта CSINode.
-  b0eeabf822408ac2 5fcf8531c717950a A22AAAA22A47A6A2A9A1A26AAAA73AAA28: Під час моделювання планування вони мають створювати не лише обʼєкти Node, а й змодельовані обʼєкти CSINode; інакше, якщо PreventPodSchedulingIfMissing увімкнено глобально для обʼєкта CSIDriver, планувальник може відхилити будь-який новостворений вузол через брак інформації про драйвер CSI на цьому вузлі.
+  b0eeabf822408ac2 5fcf8531c717950a A22AAAA22A47A6A2A9A1A26AAAA73AAA28: Моделюючи планування, вони мають імітувати не лише обʼєкти Node, а й обʼєкти CSINode; інакше, якщо PreventPodSchedulingIfMissing увімкнено глобально для обʼєкта CSIDriver, планувальник може відхилити будь-який новостворений вузол через брак інформації про драйвер CSI на цьому вузлі.
 - 44d6254b8744d730 A33A5A4A28: Це альфа-функція, яка потребує ввімкненої функціональної можливості VolumeLimitScaling.
   377065fad77e276a ef5a39e8c6249616 A13: Стандартно — "false".
 - d228595180547497 A31A5A4A28: Це бета-функція, яка потребує ввімкненої функціональної можливості VolumeLimitScaling.
@@ -78,11 +78,11 @@ io.k8s.api.storage.v1.CSIDriverSpec/requiresRepublish:
   511d988b5deac238 b0418023b09a9789 A45: Запущений контейнер не бачитиме нових точок монтування.
 io.k8s.api.storage.v1.CSIDriverSpec/seLinuxMount:
 - a79518ae44f2756b 2A4A18AAA33: Визначає, чи підтримує драйвер CSI параметр монтування "-o context".
-- 93c0d8053ed4af04 A10AAA44AAA56: Якщо "true", драйвер CSI повинен забезпечити, щоб усі його томи можна було монтувати окремо з різними параметрами `-o context`.
+- 93c0d8053ed4af04 A10AAA44AAA56: Якщо "true", драйвер CSI повинен гарантувати, що всі його томи можна монтувати окремо з різними параметрами `-o context`.
   48beac2d75607d9f c3a4053ebdd932c8 A103: Це характерно для бекендів сховищ, які надають томи як файлові системи на блокових пристроях або як незалежні спільні томи.
   56b33ed36c8e78ec fa6b59e1289abb42 A17A3A4A3A45A3A4A3A14A22AAA11: Kubernetes викликатиме NodeStage / NodePublish із параметром монтування "-o context=xyz" для тому ReadWriteOncePod, який монтується в под з явно заданим контекстом SELinux.
-  4c9ffd36bc9b060f 6ebbc8ef5952253f A38A5A4: У майбутньому це можуть поширити на інші режими доступу до томів (AccessModes).
-  fef459e9eba07493 6bc2d69973d887fd A8A56AAA11: У будь-якому разі Kubernetes забезпечить, щоб том було змонтовано лише з одним контекстом SELinux.
+  4c9ffd36bc9b060f 6ebbc8ef5952253f A38A5A4: У майбутньому цю поведінку може бути поширено на інші режими доступу до томів (AccessModes).
+  fef459e9eba07493 6bc2d69973d887fd A8A56AAA11: У будь-якому разі Kubernetes гарантує, що том буде змонтовано лише з одним контекстом SELinux.
 - 1b96a26896b36af0 A8A27AAA27: Якщо "false", Kubernetes не передаватиме драйверу жодних спеціальних параметрів монтування SELinux.
   025dd2f2bf2412b9 25c17f2b223a4546 A74: Це характерно для томів, які є підтеками більшої спільної файлової системи.
 - ef5a39e8c6249616 A13: Стандартно — "false".
@@ -98,13 +98,13 @@ io.k8s.api.storage.v1.CSIDriverSpec/serviceAccountTokenInSecrets:
   53e37fd9a36e3577 2b5da33ee05059f3 A2AAA16AAAA33A4A7: Сервер API відхилятиме специфікації CSIDriver, у яких це поле задано без TokenRequests.
 - d94259d6c620208d A40A5A11: Якщо поле не задано, токени стандартно передаються в полі VolumeContext.
 io.k8s.api.storage.v1.CSIDriverSpec/storageCapacity:
-- a89965dee486b7dd 7A23AAA101AAAA6A48: Якщо true, драйверу томів CSI потрібно, щоб під час планування подів враховувалася ємність сховища, про яку розгорнутий драйвер повідомлятиме, створюючи обʼєкти CSIStorageCapacity з відповідними даними.
+- a89965dee486b7dd 7A23AAA101AAAA6A48: Якщо true, драйвер томів CSI вимагає враховувати під час планування подів ємність сховища; дані про неї розгорнутий драйвер публікуватиме в обʼєктах CSIStorageCapacity.
 - c904fb1a71f41b68 A50: Перевірку можна ввімкнути відразу під час розгортання драйвера.
   c5fa1c732af82409 159b3fa0956ebb77 A103AAAA6A13: У такому разі створення нових томів із пізньою привʼязкою призупиниться, доки розгорнутий драйвер не опублікує придатний обʼєкт CSIStorageCapacity.
-- 260b445b747d5f9f A126: Також можна розгорнути драйвер, не задаючи цього поля або задавши в ньому false, і перемкнути поле пізніше, коли інформацію про ємність сховища буде опубліковано.
+- 260b445b747d5f9f A126: Також можна розгорнути драйвер, не задаючи цього поля або задавши в ньому false, і змінити значення на true пізніше, коли інформацію про ємність сховища буде опубліковано.
 - 9fd64d669b1e033d A22A24: У Kubernetes <= 1.22 це поле було незмінним, а тепер його можна змінювати.
 io.k8s.api.storage.v1.CSIDriverSpec/tokenRequests:
-- 3fc9d388211165c2 5A19AAA83: Вказує, що для автентифікації драйверу CSI потрібні токени службових облікових записів тих подів, для яких він монтує том.
+- 3fc9d388211165c2 5A19AAA83: Вказує, що драйверу CSI, який монтує том для подів, потрібні для автентифікації токени їхніх службових облікових записів.
   f6975dd45d281837 bbd9eca2ea58ff98 A25A5A11AAAA3A6A10: kubelet передаватиме токени у VolumeContext у викликах CSI NodePublishVolume.
   a040a21e96427485 af0219f016b8bb93 A2AAA40A5A6: 'Драйвер CSI має розібрати й перевірити такий VolumeContext:'
 - 78d5e0121d05ca32 A3A13A4A53: 'Примітка: значення Audience в усіх TokenRequest мають бути різними, і щонайбільше один токен може бути порожнім рядком.'
@@ -141,7 +141,7 @@ io.k8s.api.storage.v1.CSINodeDriver/name:
   a14e04b26364fa1b eaf45e634d8b74e4 A3AAAA26AAAA2A5A20: Воно МАЄ збігатися з імʼям, яке повертає виклик CSI GetPluginName() для цього драйвера.
 io.k8s.api.storage.v1.CSINodeDriver/nodeID:
 - 218f105da8ff9c2d 4AA33: Ідентифікатор вузла з погляду драйвера.
-  13acd4112dfd3147 ba1dc7fdbc3bcb11 A15A81: Це поле дає Kubernetes змогу взаємодіяти із системами зберігання, у яких імена вузлів не збігаються з його власними.
+  13acd4112dfd3147 ba1dc7fdbc3bcb11 A15A81: Це поле дає Kubernetes змогу взаємодіяти із системами зберігання, у яких вузли називаються не так, як у кластері.
   54c0eb2c2aa2eeaa e797c5c0d34dfe8f A9A81A: Наприклад, у Kubernetes вузол може називатися "node1", а в системі зберігання — "nodeA".
   400c5325ed93c995 3ca84745f84ed438 A3A116AA40A13: Надсилаючи системі зберігання команду приєднати том до певного вузла, Kubernetes може взяти з цього поля зрозумілий їй ідентифікатор вузла, наприклад "nodeA" замість "node1".
   e32e04a13067bb67 7d4dd646b1f8e531 A18: Обовʼязкове поле.
@@ -156,12 +156,12 @@ io.k8s.api.storage.v1.CSINodeDriver/topologyKeys:
 io.k8s.api.storage.v1.CSINodeSpec:
 - 6b75b8ad06a22378 AAAA3A45AAA23: Відомості про специфікацію всіх драйверів CSI, встановлених на вузлі.
 io.k8s.api.storage.v1.CSINodeSpec/drivers:
-- 127506fbe56a2e95 32AAAA21: Список відомостей про всі драйвери CSI, наявні на вузлі.
+- 127506fbe56a2e95 32AAAA21: Список із відомостями про всі драйвери CSI, наявні на вузлі.
   984b5e11cce5d504 faaa57247e795db7 A52: Він може стати порожнім, якщо всі ці драйвери буде видалено.
 io.k8s.api.storage.v1.CSINodeStatus:
 - e47ad5094f154858 AAAA3A56: Відомості про справність і статус сховища на вузлі.
 io.k8s.api.storage.v1.CSINodeStatus/storageHealth:
-- 15f3650eeb6a8b4d 7A36AAA26: Звіти про справність бекендів для драйверів CSI, зареєстрованих на вузлі.
+- 15f3650eeb6a8b4d 7A36AAA26: Звіти про справність бекендів від драйверів CSI, зареєстрованих на вузлі.
 io.k8s.api.storage.v1.CSIStorageCapacity:
 - bf996c17568601c4 AAAA6A27AAAA2A11: Зберігає результат одного виклику CSI GetCapacity.
   ad1989dc70579475 89878efcdb1557e8 A8A6A65: Для заданого StorageClass цей обʼєкт описує доступну ємність у певному сегменті топології.
@@ -173,9 +173,9 @@ io.k8s.api.storage.v1.CSIStorageCapacity:
 - 96401c672d4c4276 53: немає жодного обʼєкта з відповідними топологією та імʼям класу сховища
 - 5892af433555c8bb 39: такий обʼєкт існує, але ємність не задано
 - 6b8b3e6de48873fe 38: такий обʼєкт існує, але ємність дорівнює нулю
-- a05931bba07ddac9 A60: Доречніший підхід може вибрати компонент, що створює ці обʼєкти.
-- c907189db74a7e4a A37AAA41AAAA5A3A6A7: Ці обʼєкти використовує kube-scheduler, коли драйвер CSI вмикає планування з урахуванням ємності через CSIDriverSpec.StorageCapacity.
-  f45443eb813f334c 48a14cbf88eff87f A22A6A5A68: Щоб відсіяти непридатні вузли, планувальник порівнює MaximumVolumeSize із запитаним розміром томів, що перебувають в очікуванні.
+- a05931bba07ddac9 A60: Компонент, що створює ці обʼєкти, може сам вирішити, який підхід доречніший.
+- c907189db74a7e4a A37AAA41AAAA5A3A6A7: kube-scheduler використовує ці обʼєкти, коли драйвер CSI вмикає планування з урахуванням ємності через CSIDriverSpec.StorageCapacity.
+  f45443eb813f334c 48a14cbf88eff87f A22A6A5A68: Щоб відсіяти непридатні вузли, планувальник порівнює MaximumVolumeSize із запитаним розміром томів, які очікують на створення.
   f719007ed0d7c4cf 37bad382db78c721 A1A6A5A55A7: Якщо MaximumVolumeSize не задано, для порівняння береться менш точне значення Capacity.
   221f230031ab8d41 84097595d46d0555 A82: Якщо не задано і його, планувальник припускає, що ємності недостатньо, і переходить до іншого вузла.
 io.k8s.api.storage.v1.CSIStorageCapacity/capacity:
@@ -187,17 +187,17 @@ io.k8s.api.storage.v1.CSIStorageCapacity/maximumVolumeSize:
 - bde7cf4b32a834dd A17AAA36A5A5A82A2A7A6: Починаючи зі специфікації CSI 1.4.0, це значення визначено як найбільший розмір, який можна вказати в полі CreateVolumeRequest.capacity_range.required_bytes, щоб створити том із тими самими параметрами, що й у GetCapacityRequest.
   94dc47e721952062 c8fa9e9580518bb0 A25A9AAA2A7A11A21: В API Kubernetes йому відповідає значення ResourceRequirements.Requests у заявці на том.
 io.k8s.api.storage.v1.CSIStorageCapacity/metadata:
-- 0fb412e354579e14 A28: Імʼя не має особливого значення.
+- 0fb412e354579e14 A28: Імʼя не несе особливого змісту.
   5b7249280805a29b 5d0e66ac5d9136c4 A8AAA30: Воно має бути піддоменом DNS (крапки дозволено, до 253 символів).
   68d60833ade75d84 ab5ebb301c78c24a A39AAA108AAA10: Щоб уникнути конфліктів з іншими драйверами CSI у кластері, рекомендовано використовувати csisc-<uuid>, згенероване імʼя або імʼя у зворотному доменному записі, що закінчується унікальним імʼям драйвера CSI.
-- 25e32f3608f72608 A19: Обʼєкти належать до простору імен.
+- 25e32f3608f72608 A19: Це обʼєкти рівня простору імен.
 io.k8s.api.storage.v1.CSIStorageCapacity/nodeTopology:
 - 86f7188794283ac6 4A73: Визначає, які вузли мають доступ до сховища, про ємність якого повідомлено.
   c214dc4b6c64fe4e 1c75901c71711dfd A55: Якщо поле не задано, сховище недоступне з жодного вузла кластера.
   5be9fb680ad7d46d 0389c2f7c377353d A40: Якщо воно порожнє, сховище доступне з усіх вузлів.
   99b226ceb6b56015 b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.storage.v1.CSIStorageCapacity/storageClassName:
-- 1a79f35ad945639e 7A4A25A6A36: Імʼя обʼєкта StorageClass, для якого повідомлено ємність.
+- 1a79f35ad945639e 7A4A25A6A36: Імʼя обʼєкта StorageClass, якого стосуються дані про ємність.
   62f73eb136554815 7c65cdd6daede134 A40A6A18AAA9: Воно має відповідати тим самим вимогам, що й імʼя обʼєкта StorageClass (непорожнє, піддомен DNS).
   2a5c572976107678 28ff4a8f8189613c A28AAAA6A53: Якщо цього обʼєкта більше не існує, обʼєкт CSIStorageCapacity стає неактуальним, і його має вилучити той, хто його створив.
   74544837406dad1c b42f8eab4ad6d16b A19: Це поле незмінне.
@@ -205,7 +205,7 @@ io.k8s.api.storage.v1.CSIStorageCapacityList/items:
 - 1a3367ec464a3f52 27: Список обʼєктів {kind}.
 io.k8s.api.storage.v1.StorageClass:
 - 63a4a633bf8d277d A6A52A9A33: Описує параметри класу сховища, для якого можна динамічно створювати обʼєкти PersistentVolume.
-- e4d9940e1cf18bb3 A6A65A5A3A3: Обʼєкти StorageClass не належать до простору імен; імʼя, під яким клас сховища записано в etcd, міститься в ObjectMeta.Name.
+- e4d9940e1cf18bb3 A6A65A5A3A3: Обʼєкти StorageClass не належать до жодного простору імен; імʼя, під яким клас сховища записано в etcd, міститься в ObjectMeta.Name.
 io.k8s.api.storage.v1.StorageClass/allowVolumeExpansion:
 - c35f0d7fb2e102dc 5A5A52: Вказує, чи дозволяє клас сховища розширювати томи.
 io.k8s.api.storage.v1.StorageClass/allowedTopologies:
@@ -242,14 +242,14 @@ io.k8s.api.storage.v1.StorageHealth/healthConditions:
 io.k8s.api.storage.v1.StorageHealth/name:
 - 3bf8169709aedece 9AAA18AAAA3A9: Імʼя драйвера CSI, що збігається з CSINodeDriver.name.
 io.k8s.api.storage.v1.StorageHealthCondition:
-- 4ad92b15aeab1a8d A6A5A53AAA33: Несправність бекенда сховища, про яку повідомив драйвер CSI цього бекенда на вузлі.
+- 4ad92b15aeab1a8d A6A5A53AAA33: Несправність бекенда сховища на вузлі, про яку повідомив відповідний драйвер CSI.
 io.k8s.api.storage.v1.StorageHealthCondition/accessMode:
 - 1b0f7e71f0bdb06f 6A26: Режим доступу, якого стосується несправність.
   3485c546b8f8a670 885919764d50ecc1 A32: Значення nil означає, що вона стосується всіх режимів доступу.
 io.k8s.api.storage.v1.StorageHealthCondition/lastTransitionTime:
 - 8f38539687932299 4A9A52: Час, коли ця умова вперше перейшла в поточний стан.
 io.k8s.api.storage.v1.StorageHealthCondition/message:
-- 253e9ad03aef1f3f 34: Зрозумілий людині опис.
+- 253e9ad03aef1f3f 34: Опис, зрозумілий людині.
   c09a680593904335 444ba526b18b9aed A43: Максимальна дозволена довжина повідомлення — 1024 символи.
 io.k8s.api.storage.v1.StorageHealthCondition/reason:
 - 8a496990ce902338 14A4A25: Стисла машиночитана причина у форматі CamelCase.
@@ -270,13 +270,13 @@ io.k8s.api.storage.v1.TokenRequest/expirationSeconds:
   f08ff931fce40227 a4fa4f1b0261b295 A25A9A8A4A6A3: Це поле має таке саме стандартне значення, як "ExpirationSeconds" у "TokenRequestSpec".
 io.k8s.api.storage.v1.VolumeAttachment:
 - 4c596ff30a6e9152 A5A82: Фіксує намір приєднати вказаний том до вказаного вузла або відʼєднати його від цього вузла.
-- d8c8e73bebc19aec A5A32: Обʼєкти VolumeAttachment не належать до простору імен.
+- d8c8e73bebc19aec A5A32: Обʼєкти VolumeAttachment не належать до жодного простору імен.
 io.k8s.api.storage.v1.VolumeAttachment/spec:
 - 6aa6d1778add2001 65: Специфікація бажаної поведінки під час приєднання або відʼєднання тому.
   2f93d267367e0773 6adba20c7d8a76e6 A13A15: Заповнює система Kubernetes.
 io.k8s.api.storage.v1.VolumeAttachment/status:
 - 58d7f1dbf4e86ae6 27A5A16: Статус запиту VolumeAttachment.
-  77bf9f7573ba1b47 b77c5d0e1fdea5b7 A76: Заповнює компонент, який завершує операцію приєднання або відʼєднання, тобто external-attacher.
+  77bf9f7573ba1b47 b77c5d0e1fdea5b7 A76: Це поле заповнює компонент, який завершує операцію приєднання або відʼєднання, тобто external-attacher.
 io.k8s.api.storage.v1.VolumeAttachmentSource:
 - 459b74be0abb52fc A5A9A42: Том, який слід приєднати.
   09a9b5d8a412e7d5 76155058d96e4b68 A11A9A82: Наразі через external-attacher можна приєднувати лише обʼєкти PersistentVolume; у майбутньому можуть дозволити й вбудовані (inline) томи в подах.
@@ -285,7 +285,7 @@ io.k8s.api.storage.v1.VolumeAttachmentSource/inlineVolumeSpec:
 - c3e9bf962ed62be2 6A5A82A5A5: Уся інформація, потрібна для приєднання постійного тому, який визначено у вбудованому (inline) VolumeSource пода.
   e9fdc9e77cb49114 8e0c2e66180e1ebf A29AAAA15: Це поле заповнюється лише для функції CSIMigration.
   0bfa21dc1082cc49 e73c2b9d41f35d1b A40A5A8A9A5A3: Воно містить поля вбудованого VolumeSource пода, перетворені на PersistentVolumeSpec.
-  7b9c41bc1d13de3e 16ab1bba69984fb6 A58AAAA15: Це бета-поле, яке враховують лише сервери, на яких увімкнено функцію CSIMigration.
+  7b9c41bc1d13de3e 16ab1bba69984fb6 A58AAAA15: Це бета-поле; його враховують лише сервери з увімкненою функцією CSIMigration.
 io.k8s.api.storage.v1.VolumeAttachmentSource/persistentVolumeName:
 - b38a576543e9e6ca 10A5A49: Імʼя постійного тому, який потрібно приєднати.
 io.k8s.api.storage.v1.VolumeAttachmentSpec:
@@ -319,8 +319,8 @@ io.k8s.api.storage.v1.VolumeAttributesClass/driverName:
 - 3c3087445408437b 6A17AAA6A19: Імʼя драйвера CSI. Це поле незмінне.
 io.k8s.api.storage.v1.VolumeAttributesClass/parameters:
 - 4f4f044a1f09e4d5 42AAA6: Атрибути тому, які визначає драйвер CSI.
-  c2d94ded4f29edd5 e10fe308f5d07866 A24A34AAA6: Ці значення непрозорі для Kubernetes і передаються безпосередньо драйверу CSI.
-  0e9e9265b2d6a640 8476bb4980ec7e88 A118: Базовий провайдер сховища підтримує зміну цих атрибутів для наявного тому, проте саме поле parameters незмінне.
+  c2d94ded4f29edd5 e10fe308f5d07866 A24A34AAA6: Kubernetes не інтерпретує цих значень і передає їх безпосередньо драйверу CSI.
+  0e9e9265b2d6a640 8476bb4980ec7e88 A118: Провайдер базового сховища дає змогу змінювати ці атрибути в наявному томі, проте саме поле parameters незмінне.
   aef907d1e1b21752 31444deb86e2fae2 A24A5A9A42A9A5A36A5A9A4: Щоб ініціювати оновлення тому, слід створити новий VolumeAttributesClass із новими параметрами й оновити PersistentVolumeClaim так, щоб він посилався на новий VolumeAttributesClass.
 - c9fd9424703b42fc A54: Це поле обовʼязкове й має містити принаймні одну пару «ключ — значення».
   95deaae1a50a4f87 3861676b28195da4 A76A: Ключі не можуть бути порожніми, параметрів може бути щонайбільше 512, а їхній сукупний розмір — щонайбільше 256K.
@@ -328,13 +328,13 @@ io.k8s.api.storage.v1.VolumeAttributesClass/parameters:
 io.k8s.api.storage.v1.VolumeError:
 - 6138b86377ad2d55 A5A52: Помилка, що сталася під час операції з томом.
 io.k8s.api.storage.v1.VolumeError/errorCode:
-- d4af25557b6681d5 5A14AAA41A7A15: Числовий код gRPC, що позначає помилку, яка сталася під час операції приєднання (Attach) або відʼєднання (Detach).
+- d4af25557b6681d5 5A14AAA41A7A15: Числовий код gRPC для помилки, що сталася під час операції приєднання (Attach) або відʼєднання (Detach).
 - 9a6b97775953bea5 A19A6AAAA3A10A34: Щоб це поле можна було задати, потрібно ввімкнути функціональну можливість MutableCSINodeAllocatableCount.
 - bc58ec078761ebe9 A39A6AAAA3A10A34: Це необовʼязкове бета-поле, яке можна задати, лише якщо ввімкнено функціональну можливість MutableCSINodeAllocatableCount.
 - 2aaed190375394fe A40A6AAAA3A10A34: Це необовʼязкове альфа-поле, яке можна задати, лише якщо ввімкнено функціональну можливість MutableCSINodeAllocatableCount.
 io.k8s.api.storage.v1.VolumeError/message:
 - 8e5832dd5130eac0 42A7A14: Помилка, що сталася під час операції приєднання (Attach) або відʼєднання (Detach).
-  73f1ad64af31b9a7 10284085ff4e2a70 A60: Цей рядок може потрапити до журналу, тож у ньому не слід вказувати конфіденційну інформацію.
+  73f1ad64af31b9a7 10284085ff4e2a70 A60: Цей рядок може потрапити до журналу, тож він не повинен містити конфіденційної інформації.
 io.k8s.api.storage.v1.VolumeError/time:
 - ed256a1ae4012a2e 43: Час, коли сталася помилка.
 io.k8s.api.storage.v1.VolumeNodeResources:

@@ -30,7 +30,7 @@ io.k8s.api.storagemigration.v1beta1.StorageVersionMigrationSpec/resource:
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigrationStatus:
 - 02571066fc8d0c48 A33: Статус міграції версії зберігання.
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigrationStatus/conditions:
-- 51e22b7f0f7f68fe A56: Останні доступні спостереження за поточним станом міграції.
+- 51e22b7f0f7f68fe A56: Останні зафіксовані відомості про поточний стан міграції.
 io.k8s.api.storagemigration.v1beta1.StorageVersionMigrationStatus/resourceVersion:
-- 6135afd554ea1366 A7A22AA30: Значення ResourceVersion, яке порівнюється з кешем збирача сміття для виконання міграції.
+- 6135afd554ea1366 A7A22AA30: Значення ResourceVersion, яке порівнюють із кешем збирача сміття, щоб виконати міграцію.
   5d4ccc702e786d7f 26fd5efa1fca066b A102A6A6A16: Це значення для заданого поєднання групи, версії та ресурсу, чинне на момент, коли kube-controller-manager уперше виявляє цей ресурс StorageVersionMigration.
