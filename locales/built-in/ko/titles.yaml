@@ -7,7 +7,7 @@ Apps: 앱
 Authentication: 인증
 Authorization: 인가
 Autoscaling: 오토스케일링
-Batch: 배치
+Batch: 배치 처리
 Certificates: 인증서
 Coordination: 코디네이션
 Core: 코어
