@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
@@ -26,6 +26,8 @@ from apiglot.writers.hugo_layout import (
     name_version,
     page_url,
 )
+
+_DISCOVERY_STEM = "discovery-endpoints"
 
 
 class WebsiteLayout:
@@ -68,19 +70,16 @@ class WebsiteLayout:
             return replace(usual, file=f"{safe_segment(package)}/{INDEX_FILE}") if package else usual
         if page.src_uri == DISCOVERY:
             # Its usual URL is that of the group discovery.k8s.io.
-            return replace(usual, file="discovery-endpoints.md", is_hidden=True)
+            return replace(usual, file=f"{_DISCOVERY_STEM}.md", is_hidden=True)
         return replace(usual, is_hidden=page.src_uri in {DEFINITIONS, CHANGES})
 
     def _relocate_type(self, page: ResourcePage | DefinitionPage, name: TypeName, usual: HugoLocation) -> HugoLocation:
-        stem = f"{to_kebab_case(name.name)}-{name.version}"
-        if isinstance(page, ResourcePage) and page.gvk not in self._unlistable:
-            folder = safe_segment(name.package)
-        else:
-            folder, stem = "definitions", stem if name.package == "core" else f"{stem}-{name.package}"
+        is_in_group = isinstance(page, ResourcePage) and page.gvk not in self._unlistable
+        stem = _name_kind_stem(name) if is_in_group else _name_definition_stem(name)
         group = self._groups.get(name.package, "" if name.package == "core" else name.package)
         return replace(
             usual,
-            file=f"{folder}/{safe_segment(stem)}.md",
+            file=f"{stem}.md",
             is_hidden=self._owners.is_superseded(page.sections[0].definition),
             api_version=f"{group}/{name.version}".removeprefix("/"),
             anchors=map_operation_anchors(page.operations) if isinstance(page, ResourcePage) else {},
@@ -91,6 +90,24 @@ class WebsiteLayout:
         if isinstance(page, GroupPage):
             return False, True, self._group_order.get(page.group, 0), page_url(location.file)
         return location.is_hidden, page.src_uri != GROUP_VERSIONS, 0, ""
+
+
+def list_website_stems(type_names: Iterable[str]) -> Iterator[str]:
+    """Yield the stems that the site's layout can give to the pages of these types, and those of its other pages."""
+    for name in filter(None, map(parse_type_name, type_names)):
+        yield _name_kind_stem(name)
+        yield _name_definition_stem(name)
+    yield _DISCOVERY_STEM
+    yield posixpath.basename(GROUP_VERSIONS).removesuffix(".md")
+
+
+def _name_kind_stem(name: TypeName) -> str:
+    return f"{safe_segment(name.package)}/{safe_segment(f'{to_kebab_case(name.name)}-{name.version}')}"
+
+
+def _name_definition_stem(name: TypeName) -> str:
+    group = "" if name.package == "core" else f"-{name.package}"
+    return f"definitions/{safe_segment(f'{to_kebab_case(name.name)}-{name.version}{group}')}"
 
 
 def _keep_former_addresses(

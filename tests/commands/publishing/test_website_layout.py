@@ -4,7 +4,9 @@ from __future__ import annotations
 
 import json
 import re
+import shutil
 
+import pytest
 import yaml
 from apiglot import Output, Project
 
@@ -146,3 +148,29 @@ def test_versions_of_a_custom_resource_have_different_titles_in_the_sidebar(tmp_
     assert newer["weight"] < older["weight"]
     assert "toc_hide" not in older
     assert "The kind of this object." in pages["light/lamp-v1.md"]
+
+
+@pytest.mark.parametrize("has_list", [True, False])
+def test_unlisted_pages_are_removed_at_the_paths_of_the_website(tmp_path, has_list):
+    def publish(document):
+        write(tmp_path, {"api.json": document})
+        Project.load(tmp_path).import_sources(tmp_path / "api.json")
+        Project.load(tmp_path).generate()
+        return {page.relative_to(out).as_posix() for page in out.rglob("*.md")}
+
+    out = tmp_path / "out"
+    settings = "locales: [en]\nsite: false\noutputs: [{format: hugo, folder: out}]\n"
+    write(tmp_path, {"apiglot.yml": settings, "out/_index.md": "---\ntitle: Ours\n---\n"})
+    small = describe_api({"core.v1.Pod": []}, listable=["core.v1.Pod"])
+    expected, old_list = publish(small), (out / ".apiglot-export").read_bytes()
+    types = {"core.v1.Pod": [], "harbour.v1.Buoy": [], "harbour.v1.Review": ["harbour.v1.Rule"], "harbour.v1.Rule": []}
+    added = publish(describe_api(types, listable=["core.v1.Pod", "harbour.v1.Buoy"], creatable=["harbour.v1.Review"]))
+    assert {"harbour/_index.md", "harbour/buoy-v1.md", "definitions/rule-v1-harbour.md"} <= added
+    shutil.copy(out / "harbour/buoy-v1.md", out / "harbour/notes.md")
+    (out / ".apiglot-export").unlink()
+    if has_list:
+        (out / ".apiglot-export").write_bytes(old_list)
+
+    assert expected | {"harbour/notes.md"} == publish(small)
+    findings = Project.load(tmp_path).check(only=["pages"])
+    assert [("page-unlisted", "out/harbour/notes.md")] == [(finding.check, finding.file) for finding in findings]

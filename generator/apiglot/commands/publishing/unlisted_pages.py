@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from pathlib import Path
 
 from apiglot.config import Output
@@ -19,10 +19,12 @@ from apiglot.model.api import Api
 from apiglot.model.paths import Stems, former_operation_stem, operation_stem
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.forwarding import is_forwarding_page
+from apiglot.writers.website_layout import list_website_stems
 
 _FIXED_STEMS = ("changes", "discovery")
 _INDEX_NAMES = ("index.md", "_index.md")
 _SUBPAGE_TITLE = re.compile(r"^title: [\"']?\S+ (?P<field>[^\s\"']+)", re.MULTILINE)
+_GO_TYPE = re.compile(r'^  import: "k8s\.io/(?P<package>\S+)"\s+kind: "(?P<name>\w+)"', re.MULTILINE)
 _TYPE_IN_GROUP = re.compile(r"definitions/(?P<group>[^-]+)-(?P<name>.+)-(?P<version>v\d\w*)")
 
 
@@ -41,6 +43,8 @@ def find_unlisted_exports(
     if not pages:
         return {}
     stems = _list_stems(project)
+    if output.format == "hugo":
+        stems.update(list_website_stems(_iter_type_names(project.api, pages.values())))
     folders = {stem.partition("/")[0] for stem in stems} | {group.folder for group in project.imported.groups}
     if output.format == "hugo":
         stems.update(filter(None, map(_rename_for_hugo, tuple(stems))))
@@ -88,6 +92,18 @@ def _rename_for_hugo(stem: str) -> str:
         return ""
     group = "" if parts["group"] == "core" else f"-{parts['group']}"
     return f"definitions/{parts['name']}-{parts['version']}{group}"
+
+
+def _iter_type_names(api: Api, hugo_pages: Iterable[bytes]) -> Iterator[str]:
+    """Yield the full names of the types that can have a page in the layout of kubernetes.io.
+
+    That layout gives pages to types that have none in the model, so only the page itself names a removed one.
+    """
+    yield from (definition.name for definition in api.definitions())
+    yield from (page.type for page in api.former)
+    for content in hugo_pages:
+        if found := _GO_TYPE.search(content.decode(errors="replace")):
+            yield f"io.k8s.{found['package'].replace('/', '.')}.{found['name']}"
 
 
 def _list_stems(project: ProjectState) -> set[str]:
