@@ -78,7 +78,7 @@ def generate(
         if not run.quiet:
             print_plan(plan, name, limit=20)
         if output or place != project.config.paths.docs:
-            _report_hand_edited(run, project.root / place, name, plan)
+            report_hand_edited(run, project.root / place, name, plan)
     if not plans:
         missing = f"`outputs` for {', '.join(chosen)}" if outputs else "`outputs`"
         run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no {missing}.")
@@ -93,7 +93,7 @@ def _require_own_folders(folder: str | None, locales: tuple[str, ...]) -> None:
         raise click.UsageError(f"each language needs its own folder; {advice}")
 
 
-def _report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> None:
+def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> None:
     """List every hand-edited page that an export replaced, and warn of the reference pages that remain beside it."""
     from apiglot.commands.publishing.hand_edited import find_reference_pages, list_replaced
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
@@ -12,6 +13,9 @@ from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import summarize_plan
 from apiglot.errors import ConfigError
 from apiglot.output import format_count, sanitize_json, sanitize_line
+
+if TYPE_CHECKING:
+    from apiglot.harvest.results import Harvest
 
 
 @click.command()
@@ -102,6 +106,7 @@ def harvest(
     run.info(summarize_plan(plan))
     if accept:
         run.info(f"{locale}: {format_count(result.accepted, 'message')} accepted, {result.unaccepted} left for review")
+    _report_omissions(run, result)
     summary = summarize(result.pages)
     if summary["unverified"]:
         run.info(
@@ -115,3 +120,11 @@ def harvest(
     if result.percent < fail_under:
         run.info(f"{result.percent}% imported, which is below --fail-under {fail_under}")
         sys.exit(FINDINGS)
+
+
+def _report_omissions(run: Run, result: Harvest) -> None:
+    if result.skipped:
+        run.info(f"skipped {format_count(result.skipped, 'page')} that Apiglot generated")
+    for place in result.unused_edits:
+        advice = "to use the page's, copy it into the PO file before you replace the page"
+        click.echo(sanitize_line(f"warning: {place}: the catalog keeps its own translation; {advice}"), err=True)

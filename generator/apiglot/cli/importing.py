@@ -9,7 +9,7 @@ import click
 
 from apiglot.cli.context import Run
 from apiglot.cli.exit_codes import FINDINGS
-from apiglot.cli.generate import print_generation_notices
+from apiglot.cli.generate import print_generation_notices, report_hand_edited
 from apiglot.cli.printing import print_plan, summarize_plan
 from apiglot.output import sanitize_line
 
@@ -131,6 +131,9 @@ def _print_intake(run: Run, project: Project, intake: Intake) -> None:
     paths = project.config.paths
     _print_import(run, intake.imported, f"{paths.model}: ")
     print_generation_notices(run, project, project.root, project.config.outputs)
+    for folder, plan in intake.generated.items():
+        if folder != paths.docs:
+            report_hand_edited(run, project.root / folder, folder, plan)
     plans = {paths.locales: intake.update.plan} if intake.update else {}
     for folder, plan in (*plans.items(), *intake.generated.items()):
         run.info(f"{folder}: {summarize_plan(plan)}")

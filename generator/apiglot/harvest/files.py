@@ -31,6 +31,8 @@ class Page(NamedTuple):
     """The identity of a hand-edited Markdown page, which an export could replace. Empty for any other file."""
     is_reference: bool = False
     """Whether its front matter says that it documents a type."""
+    generated_file: Path | None = None
+    """The resolved path of a page that Apiglot wrote."""
 
 
 def load_pages(paths: Iterable[Path], source_paths: Sequence[Path], index: ApiIndex) -> Iterator[Page]:
@@ -60,7 +62,7 @@ def _identify(page: Page, file: Path) -> Page:
         return page
     content = file.read_bytes()
     if is_generated_page(page.name, content):
-        return page
+        return page._replace(generated_file=file.resolve())
     return page._replace(digest=digest_page(content), is_reference=is_reference_page(content))
 
 

@@ -31,14 +31,14 @@ def is_reference_page(content: bytes) -> bool:
     return _API_METADATA.search(content.partition(b"\n---")[0]) is not None
 
 
-def read_harvested(root: Path, locales_folder: str, locale: str) -> frozenset[str]:
-    """Return the digests of a locale's harvested pages.
+def read_harvested(root: Path, locales_folder: str, locale: str) -> dict[str, str]:
+    """Return the names of a locale's harvested pages by digest.
 
     Raises:
         CatalogError: The record has a newer format.
     """
     path = _record_path(locales_folder, locale)
-    return frozenset(_parse_record(read_files(root, [path]).get(path, b""), path))
+    return _parse_record(read_files(root, [path]).get(path, b""), path)
 
 
 def plan_record(root: Path, locales_folder: str, locale: str, pages: Mapping[str, str]) -> Plan:

@@ -77,6 +77,10 @@ class Harvest(Record, frozen=True, kw_only=True):
     """The number of messages that were marked as reviewed on request."""
     unaccepted: int = 0
     """The number of messages from these pages that still need a review despite that request."""
+    skipped: int = 0
+    """The number of generated pages that were not read."""
+    unused_edits: tuple[str, ...] = ()
+    """The descriptions that differ from the catalogs, on pages that changed since their harvest: `page: label`."""
 
     @property
     def percent(self) -> int:

@@ -61,3 +61,9 @@ def mark_kept(outcome: Outcome, entries: Mapping[MessageKey, Entry]) -> Outcome:
     if outcome.state == "taken" and not any(entry.msgstr == msgstr for entry, msgstr in stored):
         return replace(outcome, state="kept", why="the catalog has a different translation")
     return outcome
+
+
+def is_stored(outcome: Outcome, entries: Mapping[MessageKey, Entry]) -> bool:
+    """Return whether the catalogs have all the translations of a description, at least as alternatives in comments."""
+    pairs = ((entries[each.key], each.msgstr) for each in outcome.found if each.key in entries)
+    return all(entry.msgstr == msgstr or " ".join(msgstr.split()) in entry.notes for entry, msgstr in pairs)

@@ -75,6 +75,38 @@ def test_a_page_that_changed_after_the_harvest_is_not_replaced(team, tmp_path):
     assert before == snapshot(tmp_path / "site")
 
 
+def test_harvesting_a_changed_page_warns_of_the_edits_that_the_catalog_does_not_take(team, tmp_path):
+    assert "warning" not in harvest(team, tmp_path, "--accept").stderr
+    write(tmp_path, {"site/uk/light/lamp-v1.md": page("Лампа яскраво світить.")})
+
+    result = harvest(team, tmp_path, "--accept")
+
+    assert "warning: light/lamp-v1.md: Lamp: the catalog keeps its own translation; " in result.stderr
+
+
+@pytest.mark.parametrize(("folder", "options"), [("site/uk", ()), ("site/uk", ("--accept",)), ("copy", ("--accept",))])
+def test_an_export_is_not_harvested_as_the_work_of_the_team(team, tmp_path, folder, options):
+    (tmp_path / "site/uk/light/lamp-v1.md").unlink()
+    team("update")
+    team("generate")
+    team("generate", "--format", "hugo", "--output", "english", "--locale", "en")
+    shutil.copytree(tmp_path / "site/uk", tmp_path / "copy")
+    before = snapshot(tmp_path / "locales/uk/LC_MESSAGES")
+
+    result = team("harvest", "--locale", "uk", tmp_path / folder, "--source-pages", tmp_path / "english", *options)
+
+    assert before == snapshot(tmp_path / "locales/uk/LC_MESSAGES")
+    assert "skipped 2 pages that Apiglot generated" in result.stderr
+
+
+def test_an_import_with_update_warns_of_hand_edited_pages(team, tmp_path):
+    (tmp_path / "site/uk/light/lamp-v1.md").rename(tmp_path / "site/uk/lamp.md")
+
+    result = team("import", tmp_path / "lamp.yaml", "--update")
+
+    assert "warning: site/uk still has hand-edited reference pages (lamp.md)" in result.stderr
+
+
 def test_the_record_survives_other_line_endings_and_a_merge_conflict(team, tmp_path):
     harvest(team, tmp_path)
     for file in (tmp_path / "site/uk/light/lamp-v1.md", tmp_path / "locales/uk/harvested.txt"):

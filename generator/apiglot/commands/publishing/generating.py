@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Container, Iterator, Mapping
+from collections.abc import Callable, Collection, Container, Iterator, Mapping
 from functools import cache, partial
 from pathlib import Path
 
@@ -93,7 +93,7 @@ def _plan_export(
     root: Path,
     files: Mapping[str, str],
     find_unlisted: Callable[..., dict[str, bool]],
-    harvested: frozenset[str],
+    harvested: Collection[str],
     *,
     replace_harvested: bool,
 ) -> Plan:

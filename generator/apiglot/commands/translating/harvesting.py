@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import glob
-from collections.abc import Iterable, Mapping
+import posixpath
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
 from msgspec.structs import replace
@@ -14,13 +15,13 @@ from apiglot.file_plan import Plan, merge_plans, plan_files, read_files
 from apiglot.harvest.api_index import ApiIndex
 from apiglot.harvest.files import Page, load_pages
 from apiglot.harvest.outcomes import Harvester
-from apiglot.harvest.record import plan_record
+from apiglot.harvest.record import plan_record, read_harvested
 from apiglot.harvest.results import Harvest, PageReport
-from apiglot.harvest.storing import mark_kept, rank_candidates, store_candidates
+from apiglot.harvest.storing import is_stored, mark_kept, rank_candidates, store_candidates
 from apiglot.i18n.attribution import Attribution, add_attribution, attribution_path, find_license_url, read_attributions
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.drafts import accept_drafts
-from apiglot.i18n.entries import Catalog
+from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.workspace.state import ProjectState
 
@@ -69,7 +70,8 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     credited = read_attributions(project.root, project.config.paths.locales, locale)
     merged = merge_project(project)
     harvester = Harvester(api, languages.messages, languages.check_context(locale))
-    loaded = list(load_pages(pages, tuple(source_pages), ApiIndex(api)))
+    found = list(load_pages(pages, tuple(source_pages), ApiIndex(api)))
+    loaded = [page for page in found if not _is_skipped(page, project, locale, accept=accept)]
     for page in loaded:
         harvester.add_page(page.name, page.texts, page.problem)
     reports = harvester.finish()
@@ -81,7 +83,9 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     }
     entries = {entry.key: entry for catalog in filled.values() for entry in catalog.entries}
     reports = tuple(replace(page, texts=tuple(mark_kept(text, entries) for text in page.texts)) for page in reports)
-    result = Harvest(locale=locale, pages=reports)
+    recorded = read_harvested(project.root, project.config.paths.locales, locale)
+    unused_edits = tuple(_find_unused_edits(zip(loaded, reports, strict=True), recorded, entries))
+    result = Harvest(locale=locale, pages=reports, skipped=len(found) - len(loaded), unused_edits=unused_edits)
     if accept:
         filled, result = _accept_pages(filled, result, languages.check_context(locale))
     changes = plan_catalogs(project, replace(merged, catalogs=tuple(filled.get(c.where, c) for c in merged.catalogs)))
@@ -93,6 +97,25 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
         credit = _plan_attribution(project, locale, attribution)
         changes = merge_plans(changes, credit)
     return changes, result
+
+
+def _is_skipped(page: Page, project: ProjectState, locale: str, *, accept: bool) -> bool:
+    """Return whether a page could pass off model-written text as a team's. An export does not mark such text."""
+    if page.generated_file is None:
+        return False
+    own_exports = (project.root / output.folder.replace("{locale}", locale) for output in project.config.outputs)
+    return accept or any(page.generated_file.is_relative_to(folder.resolve()) for folder in own_exports)
+
+
+def _find_unused_edits(
+    pages: Iterable[tuple[Page, PageReport]], recorded: Mapping[str, str], entries: Mapping[MessageKey, Entry]
+) -> Iterator[str]:
+    """Yield the descriptions that would be lost with a page that was edited after an earlier harvest."""
+    # A page has a shorter name if it is given by itself, instead of with its folder.
+    file_names = set(map(posixpath.basename, recorded.values()))
+    for page, report in pages:
+        if page.digest and page.digest not in recorded and posixpath.basename(page.name) in file_names:
+            yield from (f"{page.name}: {text.label}" for text in report.texts if not is_stored(text, entries))
 
 
 def _accept_pages(
