@@ -8,23 +8,24 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterator
 from pathlib import Path
 
 from apiglot.config import Output
 from apiglot.document.inline_types import shared_page_stem
 from apiglot.document.splitting import make_slugs
+from apiglot.document.website.names import parse_type_name
 from apiglot.file_plan import is_generated_page, read_tree
 from apiglot.model.api import Api
 from apiglot.model.paths import Stems, former_operation_stem, operation_stem
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.forwarding import is_forwarding_page
-from apiglot.writers.website_layout import list_website_stems
+from apiglot.writers.website_layout import website_stem
 
 _FIXED_STEMS = ("changes", "discovery")
+_WEBSITE_STEMS = ("discovery-endpoints", "group-versions")
 _INDEX_NAMES = ("index.md", "_index.md")
 _SUBPAGE_TITLE = re.compile(r"^title: [\"']?\S+ (?P<field>[^\s\"']+)", re.MULTILINE)
-_GO_TYPE = re.compile(r'^  import: "k8s\.io/(?P<package>\S+)"\s+kind: "(?P<name>\w+)"', re.MULTILINE)
 _TYPE_IN_GROUP = re.compile(r"definitions/(?P<group>[^-]+)-(?P<name>.+)-(?P<version>v\d\w*)")
 
 
@@ -44,11 +45,9 @@ def find_unlisted_exports(
         return {}
     stems = _list_stems(project)
     if output.format == "hugo":
-        stems.update(list_website_stems(_iter_type_names(project.api, pages.values())))
+        stems |= {*filter(None, map(_rename_for_hugo, stems)), *_iter_website_stems(project.imported)}
     folders = {stem.partition("/")[0] for stem in stems} | {group.folder for group in project.imported.groups}
-    if output.format == "hugo":
-        stems.update(filter(None, map(_rename_for_hugo, tuple(stems))))
-    elif output.by == "group":
+    if output.format == "markdown" and output.by == "group":
         stems |= folders
     recognized = set(recognize())
     unlisted = {}
@@ -94,16 +93,13 @@ def _rename_for_hugo(stem: str) -> str:
     return f"definitions/{parts['name']}-{parts['version']}{group}"
 
 
-def _iter_type_names(api: Api, hugo_pages: Iterable[bytes]) -> Iterator[str]:
-    """Yield the full names of the types that can have a page in the layout of kubernetes.io.
-
-    That layout gives pages to types that have none in the model, so only the page itself names a removed one.
-    """
-    yield from (definition.name for definition in api.definitions())
-    yield from (page.type for page in api.former)
-    for content in hugo_pages:
-        if found := _GO_TYPE.search(content.decode(errors="replace")):
-            yield f"io.k8s.{found['package'].replace('/', '.')}.{found['name']}"
+def _iter_website_stems(api: Api) -> Iterator[str]:
+    """Yield the stems that the pages of Kubernetes' own API can have in the layout of kubernetes.io."""
+    yield from _WEBSITE_STEMS
+    for full_name in (*(definition.name for definition in api.definitions()), *(page.type for page in api.former)):
+        if name := parse_type_name(full_name):
+            yield website_stem(name, is_listed=True)
+            yield website_stem(name, is_listed=False)
 
 
 def _list_stems(project: ProjectState) -> set[str]:
