@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from pathlib import Path
 
 from apiglot.config import Output
@@ -26,6 +26,7 @@ _FIXED_STEMS = ("changes", "discovery")
 _WEBSITE_STEMS = ("discovery-endpoints", "group-versions")
 _INDEX_NAMES = ("index.md", "_index.md")
 _SUBPAGE_TITLE = re.compile(r"^title: [\"']?\S+ (?P<field>[^\s\"']+)", re.MULTILINE)
+_GO_TYPE = re.compile(r'^  import: "k8s\.io/(?P<package>\S+)"\s+kind: "(?P<name>\w+)"', re.MULTILINE)
 _TYPE_IN_GROUP = re.compile(r"definitions/(?P<group>[^-]+)-(?P<name>.+)-(?P<version>v\d\w*)")
 
 
@@ -45,7 +46,7 @@ def find_unlisted_exports(
         return {}
     stems = _list_stems(project)
     if output.format == "hugo":
-        stems |= {*filter(None, map(_rename_for_hugo, stems)), *_iter_website_stems(project.imported)}
+        stems |= {*filter(None, map(_rename_for_hugo, stems)), *_iter_website_stems(project.imported, pages.values())}
     folders = {stem.partition("/")[0] for stem in stems} | {group.folder for group in project.imported.groups}
     if output.format == "markdown" and output.by == "group":
         stems |= folders
@@ -93,13 +94,25 @@ def _rename_for_hugo(stem: str) -> str:
     return f"definitions/{parts['name']}-{parts['version']}{group}"
 
 
-def _iter_website_stems(api: Api) -> Iterator[str]:
+def _iter_website_stems(api: Api, pages: Iterable[bytes]) -> Iterator[str]:
     """Yield the stems that the pages of Kubernetes' own API can have in the layout of kubernetes.io."""
     yield from _WEBSITE_STEMS
-    for full_name in (*(definition.name for definition in api.definitions()), *(page.type for page in api.former)):
+    for full_name in _iter_type_names(api, pages):
         if name := parse_type_name(full_name):
             yield website_stem(name, is_listed=True)
             yield website_stem(name, is_listed=False)
+
+
+def _iter_type_names(api: Api, hugo_pages: Iterable[bytes]) -> Iterator[str]:
+    """Yield the full names of the types that can have a page in the layout of kubernetes.io.
+
+    That layout gives pages to types that have none in the model, so only the page itself names a removed one.
+    """
+    yield from (definition.name for definition in api.definitions())
+    yield from (page.type for page in api.former)
+    for content in hugo_pages:
+        if found := _GO_TYPE.search(content.decode(errors="replace")):
+            yield f"io.k8s.{found['package'].replace('/', '.')}.{found['name']}"
 
 
 def _list_stems(project: ProjectState) -> set[str]:
