@@ -40,7 +40,7 @@ def test_most_unchanged_words_are_taken(data, releases, api, pages, state, targe
     context, extracted = Context(locale=locale, names=collect_api_names(api)), extract_api_messages(api)
     harvester = Harvester(api, extracted, context)
     for page in load_pages([data / "website" / pages], [data / "website/en"] * (pages == "uk"), ApiIndex(api)):
-        harvester.add_page(*page)
+        harvester.add_page(page.name, page.texts, page.problem)
     reports = harvester.finish()
     candidates = rank_candidates(reports)
     entries = {
