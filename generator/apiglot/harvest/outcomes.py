@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -127,13 +127,18 @@ class Harvester:
         translation = match_markup(match.english, match.translation, self._context.names)
         doubt = match.doubt or _find_damage(translation, match.english)
         pattern = match_pattern(match.english)
-        msgstr = insert_placeholders(translation, pattern[1]) if pattern else translation
+        msgstr = self._insert_names(translation, pattern[1]) if pattern else translation
         if msgstr is None:
             msgstr, doubt = translation, "the name that the placeholder replaces is missing"
         entry = apply_safe_fixes(Entry(msgid=message.msgid, msgstr=msgstr), self._context.locale)
         is_verified = match.source == match.english
         previous = "" if is_verified else match.source
         return Candidate(key=message.key, msgstr=entry.msgstr, previous=previous, verified=is_verified, doubt=doubt)
+
+    def _insert_names(self, translation: str, names: Mapping[str, str]) -> str | None:
+        """Replace names with their placeholders. A language can spell the name of a kind in its own script."""
+        in_prose = {placeholder: self._context.kind_names.in_prose(name) for placeholder, name in names.items()}
+        return insert_placeholders(translation, names) or insert_placeholders(translation, in_prose)
 
     def _check_placement(self, text: str, path: Path, same_text: set[Path]) -> str:
         """Return why a text seems to belong to another field, or an empty string."""
