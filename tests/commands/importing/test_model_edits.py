@@ -259,12 +259,15 @@ def test_a_format_1_edit_is_backed_up_without_git(lamp):
     assert "Our words." in lamp.read(BACKUP)
 
 
-@pytest.mark.parametrize("path", [PAGE, "lamp.yaml"])
-def test_git_tells_a_format_1_edit_from_a_source_change(lamp, path):
+@pytest.mark.parametrize(("path", "is_in_hook"), [(PAGE, False), (PAGE, True), ("lamp.yaml", False)])
+def test_git_tells_a_format_1_edit_from_a_source_change(lamp, monkeypatch, path, is_in_hook):
     lamp.downgrade()
     lamp.commit()
     lamp.edit(path, WATTS, "New words.")
     lamp.commit()
+    if is_in_hook:
+        monkeypatch.setenv("GIT_DIR", ".git")
+        monkeypatch.setenv("GIT_INDEX_FILE", ".git/index")
 
     lamp.run("import")
 

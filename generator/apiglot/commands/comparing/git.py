@@ -5,7 +5,6 @@ from __future__ import annotations
 import io
 import os
 import posixpath
-import re
 import subprocess
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -14,15 +13,12 @@ from pathlib import Path, PurePath
 from typing import NamedTuple
 
 from apiglot.errors import ConfigError
+from apiglot.git_process import run_git
 from apiglot.sources.gate import Gate, OutsideRootError
 
 _LINK, _SUBMODULE = "120000", "160000"
 _MAX_STEPS = 256
 """A path that takes more steps to follow has a loop of links."""
-_REPOSITORY_VARIABLES = re.compile(
-    r"GIT_(DIR|WORK_TREE|IMPLICIT_WORK_TREE|COMMON_DIR|INDEX_FILE|PREFIX|OBJECT_DIRECTORY|\w+_PATHSPECS)"
-)
-"""Git sets these for hooks. They would make it take the current folder for the top of the repository."""
 
 
 class _Entry(NamedTuple):
@@ -220,7 +216,7 @@ class GitRevision:
 
     def _run(self, *arguments: str, stdin: bytes = b"") -> subprocess.CompletedProcess[bytes]:
         try:
-            return _run_git(self._root, *arguments, stdin=stdin)
+            return run_git(self._root, *arguments, stdin=stdin)
         except FileNotFoundError:
             message = "No such file or directory. To compare with a revision, install git."
             raise ConfigError(message, where=self._name) from None
@@ -229,17 +225,11 @@ class GitRevision:
 def list_submodules(root: Path) -> dict[str, str]:
     """Return the commit that the index has for each submodule below a folder. Empty outside a repository."""
     try:
-        listing = os.fsdecode(_run_git(root, "ls-files", "--stage", "-z").stdout)
+        listing = os.fsdecode(run_git(root, "ls-files", "--stage", "-z").stdout)
     except FileNotFoundError:
         return {}
     entries = (line.partition("\t") for line in listing.split("\0") if line.startswith(_SUBMODULE))
     return {name: details.split()[1] for details, _, name in entries}
-
-
-def _run_git(folder: Path, *arguments: str, stdin: bytes = b"") -> subprocess.CompletedProcess[bytes]:
-    environment = {name: value for name, value in os.environ.items() if not _REPOSITORY_VARIABLES.fullmatch(name)}
-    command = ["git", "--literal-pathspecs", "-C", str(folder), *arguments]
-    return subprocess.run(command, input=stdin, capture_output=True, check=False, env=environment)  # noqa: S603
 
 
 def _match_paths(paths: Sequence[str]) -> Callable[[str], bool]:

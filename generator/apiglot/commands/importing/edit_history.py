@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 
 from apiglot.errors import ModelError
+from apiglot.git_process import run_git
 from apiglot.model.baseline import Entries, flatten_model
 from apiglot.model.edits import Edit
 from apiglot.model.files import load_model
@@ -36,8 +37,9 @@ def confirm_edits(edits: Iterable[Edit], result: Entries, model: Path, source_fi
 
 def _read_model_at_last_change(model: Path, sources: list[str]) -> Entries:
     def git(*arguments: str) -> bytes:
-        command = ["git", "--literal-pathspecs", *arguments]
-        return subprocess.run(command, cwd=model, capture_output=True, check=True).stdout  # noqa: S603
+        result = run_git(model, *arguments)
+        result.check_returncode()
+        return result.stdout
 
     git("ls-files", "--error-unmatch", "--", *sources)
     git("diff", "--quiet", "HEAD", "--", *sources)

@@ -1,0 +1,24 @@
+"""Run git so that it finds the repository from a folder, even inside a git hook."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+from pathlib import Path
+
+_REPOSITORY_VARIABLES = re.compile(
+    r"GIT_(DIR|WORK_TREE|IMPLICIT_WORK_TREE|COMMON_DIR|INDEX_FILE|PREFIX|OBJECT_DIRECTORY|\w+_PATHSPECS)"
+)
+"""Git sets these for hooks. They would make it take the current folder for the top of the repository."""
+
+
+def run_git(folder: Path, *arguments: str, stdin: bytes = b"") -> subprocess.CompletedProcess[bytes]:
+    """Run git in a folder and capture its output. Paths are not patterns.
+
+    Raises:
+        FileNotFoundError: Git is not installed.
+    """
+    environment = {name: value for name, value in os.environ.items() if not _REPOSITORY_VARIABLES.fullmatch(name)}
+    command = ["git", "--literal-pathspecs", "-C", str(folder), *arguments]
+    return subprocess.run(command, input=stdin, capture_output=True, check=False, env=environment)  # noqa: S603
