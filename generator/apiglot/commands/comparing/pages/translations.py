@@ -11,6 +11,7 @@ from apiglot.changes.pages import TranslationChange, TranslationState, Wording
 from apiglot.commands.comparing.pages.editions import Step, blame_steps
 from apiglot.commands.comparing.pages.reading import PageReader
 from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.messages import extract_link_titles
 from apiglot.i18n.predecessors import find_predecessors
 from apiglot.i18n.texts import UI
 from apiglot.i18n.translations import Translations
@@ -57,10 +58,7 @@ class _Comparison:
             is_supplied = is_new and not before and after and after.origin == "built-in"
             if before != after and not is_supplied:
                 history = [_read_message(reader, key, previous) for reader in self._readers]
-                reference = (
-                    self._messages[key].comment.partition("\n")[0] if key in self._messages else "Navigation title"
-                )
-                yield self._describe(history, reference, tuple(sorted(src_uris)))
+                yield self._describe(history, self._name_message(key, "Navigation title"), tuple(sorted(src_uris)))
 
     def compare_ui_strings(self) -> Iterator[TranslationChange]:
         catalogs = (*self._base.ui_catalogs, *self._revision.ui_catalogs)
@@ -70,7 +68,17 @@ class _Comparison:
         for key in (key for key in keys if key not in self._revision.edition.message_keys):
             history = [_Shown(key, _read_ui_wording(reader, key)) for reader in self._readers]
             if history[0] != history[-1] and (history[-1].wording or key in in_use):
-                yield self._describe(history, "UI string", ())
+                yield self._describe(history, self._name_message(key, "UI string"), ())
+
+    def _name_message(self, key: MessageKey, default: str) -> str:
+        if key in self._messages:
+            return self._messages[key].comment.partition("\n")[0]
+        return "Link title" if key in self._link_titles else default
+
+    @cached_property
+    def _link_titles(self) -> set[MessageKey]:
+        url_map = self._revision.document.locale.url_map
+        return {title.key for title in extract_link_titles(self._messages.values(), url_map)}
 
     def _map_messages(self) -> dict[MessageKey, set[str]]:
         """Return the pages of each message. Texts that differ only in a name share the message of their pattern."""
@@ -134,5 +142,7 @@ def _read_ui_wording(reader: PageReader, key: MessageKey) -> Wording | None:
     entry = translations.entry(key[1], key[0])
     if entry is None or not entry.translated:
         return None
-    is_supplied = all(catalog.by_key.get(key) is not entry for catalog in reader.ui_catalogs)
+    # The project's catalogs include the archive, which gets the title of a link that is gone.
+    catalogs = (*reader.ui_catalogs, *reader.edition.languages.catalogs.of(translations.locale))
+    is_supplied = all(catalog.by_key.get(key) is not entry for catalog in catalogs)
     return Wording(text="\n".join(entry.forms), origin="built-in" if is_supplied else translations.origin(key))
