@@ -16,6 +16,7 @@ from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.baseline import FILE
 from apiglot.model.files import index_files, split_into_files
+from apiglot.model.jsonschema import FOLDER as SCHEMAS
 from apiglot.model.order import used_types
 from apiglot.model.overlay import FOLDER, Content, index_targets, split_model
 from apiglot.model.suggestions import suggest_name
@@ -55,10 +56,11 @@ def check_sources(project: ProjectState) -> Iterator[Finding]:
     # Earlier releases did not store the Kubernetes release. That is no change if the model's fields tell it.
     if split_into_files(planned.api)["api"] == split_into_files(add_recognized_release(project.imported))["api"]:
         paths = [path for path in paths if path != index_files(project.model_texts).get("api")]
-    changed = [f"{folder}/{path}" for path in paths if not path.startswith((FILE, BACKUP_FOLDER, FOLDER))]
+    # The schemas for editors change with Apiglot's releases, not with the sources.
+    changed = [f"{folder}/{path}" for path in paths if not path.startswith((FILE, BACKUP_FOLDER, FOLDER, SCHEMAS))]
     unedited = [where for where in changed if where not in edited]
-    # The baseline holds what the sources said last, so it shows a change that hides behind a mere warning.
-    is_hidden = not is_configured and not unedited and FILE in paths
+    # The baseline holds what the sources said last, so it shows a change that hides behind a manual edit.
+    is_hidden = not unedited and FILE in paths
     yield from (create_finding("source-changed", where) for where in (changed if is_hidden else unedited))
 
 

@@ -9,9 +9,10 @@ from msgspec.structs import replace
 
 from apiglot.changes.notices import API_RULES, Notice
 from apiglot.commands.checking.model import check_sources
-from apiglot.commands.comparing.loading import Side
+from apiglot.commands.comparing.loading import Inputs, Side
 from apiglot.commands.comparing.trees import CommitTree, strip_glob
-from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources
+from apiglot.commands.importing.origins import read_origins
+from apiglot.commands.importing.tracking import iter_unchecked_sources, list_missing_sources, list_tracked_sources
 from apiglot.errors import ApiglotError
 from apiglot.i18n.checks.suppression import apply_ignores
 from apiglot.model.api import Omission
@@ -35,6 +36,7 @@ def add_unread_sources(revision: Side, base: Side, project: ProjectState) -> Sid
         return revision
     if any(each.reason == _UNCHECKED for each in unread):
         notices += _report_deleted_sources(project, base.inputs.tree)
+        notices += _report_untracked_sources(project, base.inputs)
     return revision.add_notices(*notices)
 
 
@@ -65,3 +67,18 @@ def _report_deleted_sources(project: ProjectState, base: CommitTree) -> Iterator
         path = base.working.describe(project.root.resolve() / strip_glob(source))
         if base.revision.list_files(path):
             yield Notice(reason="not-checked", what=path, explanation=explanation, rules=(API_RULES,))
+
+
+def _report_untracked_sources(project: ProjectState, base: Inputs) -> list[Notice]:
+    """Return a notice for each source of the model whose files the base knew, and the revision no longer does."""
+    try:
+        recorded = {name for name, origin in read_origins(ProjectState(base.root)).items() if origin.paths}
+    except ApiglotError:
+        recorded = set()
+    untracked = {source.name for source in project.imported.sources} - list_tracked_sources(project).keys()
+    explanation = (
+        "the project no longer knows this source's files, so changes to them are unknown; import it again, "
+        f"or add `{_UNCHECKED}` to `checks.ignore`"
+    )
+    names = sorted(untracked & {*recorded, *base.config.sources})
+    return [Notice(reason="not-checked", what=name, explanation=explanation, rules=(API_RULES,)) for name in names]
