@@ -12,12 +12,12 @@ from msgspec.structs import replace
 from apiglot.changes.notices import API_RULES, Notice, report_base_fault, report_unread_submodule
 from apiglot.commands.comparing.base_faults import MISSING
 from apiglot.commands.comparing.loading import Inputs, Side, create_empty_side, import_api
-from apiglot.commands.comparing.moves import find_former_documents, is_openapi, looks_like_api
+from apiglot.commands.comparing.moves import find_deleted_siblings, find_former_documents, is_openapi, looks_like_api
 from apiglot.commands.comparing.referenced_files import find_absent_files, list_missing_references, restore_file
 from apiglot.commands.comparing.source_sides import Imported, check_skipped_files, read_adoption, read_source
 from apiglot.commands.comparing.trees import CommitTree
 from apiglot.config import ConfigFile
-from apiglot.errors import ModelError, SourceError
+from apiglot.errors import ConfigError, ModelError, SourceError
 from apiglot.model.adoption import STANDALONE
 from apiglot.model.api import Api
 from apiglot.output import format_list
@@ -36,7 +36,7 @@ def import_base(name: str, inputs: Inputs, sources: Sequence[str], revision: Imp
     if faults := _restore_referenced_files(documents, inputs, revision):
         documents, notices = _read_base_documents(inputs, sources, revision)
         notices += faults
-    api, errors = _import_sound_documents(documents, inputs.config)
+    api, errors = _import_sound_documents(documents, inputs.config, revision)
     _refuse_lost_references(api, inputs, revision)
     side = Side(name=name, api=api, inputs=inputs, notices=tuple(notices))
     try:
@@ -54,27 +54,62 @@ def import_base(name: str, inputs: Inputs, sources: Sequence[str], revision: Imp
 def _read_base_documents(
     inputs: Inputs, sources: Sequence[str], revision: Imported
 ) -> tuple[list[Document], list[Notice]]:
-    documents: list[Document] = []
+    documents, missing = _read_sources(inputs, sources, revision)
     notices = []
-    has_missing_source = False
+    if inputs.host and (wrong := [source for source in missing if source not in revision.sources]):
+        replacements, _ = _read_sources(inputs, [each for each in revision.sources if each not in sources], revision)
+        known = {document.path for document in documents}
+        documents += (each for each in replacements if each.path not in known)
+        detail = f"the source {wrong[0]} is not in the repository"
+        notices.append(report_base_fault(inputs.tree.describe(inputs.host.file), detail))
+
+    tree = inputs.tree
+    assert isinstance(tree, CommitTree)
+    deleted = [] if inputs.host else find_deleted_siblings(tree, [inputs.root / source for source in sources])
+    has_api = any(looks_like_api(document.data) for document in documents)
+    if missing or not has_api:
+        names = {Path(document.name).name for document in revision.documents}
+        former = find_former_documents(tree, names)
+        # Beside other documents, a new one is no reason to compare whatever the revision deletes.
+        is_renamed = has_api and names.isdisjoint(path.name for path in former)
+        deleted += (path for path in former if not is_renamed or _has_successor(path, inputs, revision))
+    known = {document.path for document in documents}
+    if deleted := [path for path in dict.fromkeys(deleted) if path not in known]:
+        for path in deleted:
+            documents += read_source(inputs, os.path.relpath(path, inputs.root))
+        what = format_list([tree.describe(path) for path in deleted], _NAMED_FILES)
+        explanation = "these deleted files seem to have been among the sources, so they were compared too"
+        notices.append(Notice(reason="moved", what=what, explanation=explanation))
+    return documents, notices
+
+
+def _read_sources(inputs: Inputs, sources: Sequence[str], revision: Imported) -> tuple[list[Document], list[str]]:
+    """Return the documents of the sources that the base has, and the other sources."""
+    documents: list[Document] = []
+    missing = []
     for source in sources:
         try:
             documents += read_source(inputs, source)
         except SourceError:
-            has_missing_source = True
-    tree = inputs.tree
-    assert isinstance(tree, CommitTree)
-    known = {document.path for document in documents}
-    if has_missing_source or not any(looks_like_api(document.data) for document in documents):
-        names = {Path(document.name).name for document in revision.documents}
-        former = [path for path in find_former_documents(tree, names) if path not in known]
-        for path in former:
-            documents += read_source(inputs, os.path.relpath(path, inputs.root))
-        if former:
-            what = format_list([tree.describe(path) for path in former], _NAMED_FILES)
-            explanation = "the base lacks a source, so these deleted files were compared in its place"
-            notices.append(Notice(reason="moved", what=what, explanation=explanation))
-    return documents, notices
+            missing.append(source)
+        except ConfigError:
+            if source in revision.sources:
+                raise
+            missing.append(source)
+    return documents, missing
+
+
+def _has_successor(path: Path, inputs: Inputs, revision: Imported) -> bool:
+    """Return whether the revision has a kind or an operation of a deleted document."""
+    try:
+        old, _ = import_api(list(read_source(inputs, os.path.relpath(path, inputs.root))), inputs.config)
+    except SourceError:
+        return False
+    return not _list_subjects(old).isdisjoint(_list_subjects(revision.side.api))
+
+
+def _list_subjects(api: Api) -> set[object]:
+    return {*(page.gvk.kind for page in api.resources), *(operation.request for operation in api.operations())}
 
 
 def _restore_referenced_files(documents: Sequence[Document], inputs: Inputs, revision: Imported) -> list[Notice]:
@@ -114,16 +149,24 @@ def _find_absent(references: set[str], documents: Sequence[Document], lacking: I
     return [path for reference, folder in searches for path in find_absent_files(reference, folder, lacking, having)]
 
 
-def _import_sound_documents(documents: Sequence[Document], config: ConfigFile) -> tuple[Api, dict[str, SourceError]]:
+def _import_sound_documents(
+    documents: Sequence[Document], config: ConfigFile, revision: Imported
+) -> tuple[Api, dict[str, SourceError]]:
     """Import what can be imported, and return the errors of the rest."""
     remaining = [replace(document, found=True) for document in documents]
+    kept = {document.name for document in revision.documents}
     errors: dict[str, SourceError] = {}
     while remaining:
         try:
             api, skipped = import_api(remaining, replace(config, strict=False))
         except SourceError as error:
             blamed = [each for each in remaining if error.where.partition(":")[0] == each.name] or remaining
-            errors |= {each.name: _explain_failure(each, config) or error for each in blamed}
+            # Of two documents that conflict, the faulty one is the one that the revision deletes.
+            rivals = [each for each in remaining if f" in {each.name};" in error.message and each.name not in kept]
+            if rivals and blamed[0].name in kept:
+                errors[rivals[0].name] = SourceError(f"it conflicts with {blamed[0].name}", where=rivals[0].name)
+            else:
+                errors |= {each.name: _explain_failure(each, config) or error for each in blamed}
             remaining = [each for each in remaining if each.name not in errors]
         else:
             return api, errors | skipped

@@ -188,7 +188,13 @@ def _load_stored(name: str, tree: Tree, root: Path, current: ProjectState, revis
     inputs = Inputs(tree=tree, root=root, config=config)
     _fetch_model_and_catalogs(inputs)
     files = read_tree(root / config.paths.model, suffixes=_MODEL_SUFFIXES)
-    if all(path.startswith((OVERLAYS, ".")) for path in files):
+    if revision and not _has_model(files) and config.paths.model != current.config.paths.model:
+        config_fault = f"paths.model names {config.paths.model}, which has no model"
+        config = replace(config, paths=replace(config.paths, model=current.config.paths.model))
+        inputs = replace(inputs, config=config)
+        _fetch_model_and_catalogs(inputs)
+        files = read_tree(root / config.paths.model, suffixes=_MODEL_SUFFIXES)
+    if not _has_model(files):
         return _report_unread_model(create_empty_side(name, "does not contain this project's model"), tree)
     side, faults = _load_model(name, inputs, files, current, revision)
     catalogs, catalog_faults = _load_catalogs(side, inputs, current, revision)
@@ -204,6 +210,10 @@ def _load_stored(name: str, tree: Tree, root: Path, current: ProjectState, revis
         return side.add_notices(unchecked) if config_fault else side
     faults |= catalog_faults | ({FILE_NAME: config_fault} if config_fault else {})
     return side.add_notices(*(report_base_fault(tree.describe(root / path), text) for path, text in faults.items()))
+
+
+def _has_model(files: Mapping[str, bytes]) -> bool:
+    return not all(path.startswith((OVERLAYS, ".")) for path in files)
 
 
 def _report_unread_model(side: Side, tree: Tree) -> Side:

@@ -62,3 +62,19 @@ def find_former_documents(tree: CommitTree, current_names: Collection[str]) -> l
     documents = [Path(path) for path, content in tree.revision.read_files(*lost).items() if looks_like_api(content)]
     folders = {path.parent for path in documents if path.name in current_names}
     return [tree.top / path for path in documents if not folders or not folders.isdisjoint(path.parents)]
+
+
+def find_deleted_siblings(tree: CommitTree, sources: Sequence[Path]) -> list[Path]:
+    """Return the deleted documents that a pattern such as `crds/*.yaml` would match, had the shell not expanded it.
+
+    Files count as such a pattern if they are all the API documents that their folder has with their suffix.
+    """
+    named = {path for path in map(tree.locate_working, sources) if path.is_file() and tree.working.contains(path)}
+    lost = []
+    for folder, suffix in sorted({(path.parent, path.suffix) for path in named}):
+        others = (path for path in folder.glob(f"*{suffix}") if path not in named and path.is_file())
+        if not any(looks_like_api(path.read_bytes()) for path in others):
+            former = (tree.working.top / path for path in tree.revision.list_files(tree.working.describe(folder)))
+            siblings = (path for path in former if (path.parent, path.suffix) == (folder, suffix))
+            lost += [tree.working.describe(path) for path in siblings if not os.path.lexists(path)]
+    return [tree.top / path for path, content in tree.revision.read_files(*lost).items() if looks_like_api(content)]

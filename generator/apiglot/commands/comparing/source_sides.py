@@ -29,6 +29,8 @@ class Imported(NamedTuple):
     documents: Sequence[Document]
     errors: Mapping[str, SourceError]
     """The documents that were skipped, by name."""
+    sources: Sequence[str] = ()
+    """The files, folders and globs that name the documents."""
 
 
 def import_path(name: str, inputs: Inputs) -> Imported:
@@ -51,7 +53,7 @@ def import_revision(name: str, inputs: Inputs, sources: Sequence[str]) -> Import
     documents = [document for source in sources for document in read_source(inputs, source)]
     api, errors = import_api(documents, inputs.config)
     side = Side(name=name, api=api, inputs=inputs, texts=read_adoption(inputs))
-    return Imported(side, documents, errors)
+    return Imported(side, documents, errors, sources)
 
 
 def check_skipped_files(base: Imported, revision: Imported) -> Side:
