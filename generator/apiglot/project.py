@@ -450,6 +450,7 @@ class Project(ProjectState):
         *,
         ack: str | Path | None = None,
         stability: Literal["by-version", "stable"] | None = None,
+        api_only: bool = False,
     ) -> Report:
         """Report API changes and affected translations, like `apiglot diff`.
 
@@ -458,9 +459,10 @@ class Project(ProjectState):
             revision: The newer side, in the same forms. Default: this project's model.
             ack: A file of acknowledged changes.
             stability: Overrides the `diff.stability` setting.
+            api_only: Skip the pages and the translations.
 
         Returns:
-            The report, with the classified changes in `changes`.
+            The report, with the classified changes in `changes`, and what could not be checked in `notices`.
         """
         from apiglot.commands.comparing.comparison import run_comparison
         from apiglot.commands.comparing.request import DiffRequest
@@ -470,6 +472,7 @@ class Project(ProjectState):
             revision=None if revision is None else str(revision),
             ack=Path(ack) if ack else None,
             stability=stability,
+            api_only=api_only,
         )
         return run_comparison(self, request, None).report
 

@@ -8,7 +8,7 @@ from apiglot import Output, Project, SourceError
 from apiglot.commands.starting.planning import create_project
 from apiglot.commands.starting.scaffold import NewProject
 from apiglot.guest.reference import GuestReference
-from apiglot.guest.settings import GuestSettings
+from apiglot.hosting.settings import GuestSettings
 
 from tests.commands.conftest import git
 from tests.small_sources import FAN, LAMP, rest_document, snapshot, write

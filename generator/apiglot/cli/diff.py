@@ -15,8 +15,6 @@ from apiglot.output import format_count, sanitize_json
 
 if TYPE_CHECKING:
     from apiglot.changes.report import FailOn, Report
-    from apiglot.commands.comparing.hosts import Host
-    from apiglot.commands.comparing.trees import Tree
     from apiglot.project import Project
 
 _FILE_FORMATS = ("text", "markdown", "json", "html")
@@ -136,7 +134,6 @@ def diff(
         stability=stability,
         fail_on=threshold,
         api_only=api_only,
-        read_host=_read_host,
     )
     report, before, after, compared = run_comparison(project, request, run.info)
     written = _record(project, report, record) if project and record else ""
@@ -151,13 +148,6 @@ def diff(
         run.info(written)
     if reaches_threshold(report, report.fail_on):
         sys.exit(FINDINGS)
-
-
-def _read_host(tree: Tree, file: Path) -> Host | None:
-    """Load the guest's code only if there is a site to read."""
-    from apiglot.guest.compared_site import read_host
-
-    return read_host(tree, file)
 
 
 def _record(project: Project, report: Report, name: str) -> str:

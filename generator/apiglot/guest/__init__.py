@@ -2,11 +2,8 @@
 
 Independent of the site generator:
 
-    settings.py     the settings of the plugin and the extension
     reference.py    loads the API, and reloads it when an input changes
-    directive.py    the syntax of `::: apiglot`
-    excerpt.py      selects the part of a Document that a directive names
-    renderer.py     renders it through the page templates and conversion.py; links.py adapts its ids and links
+    renderer.py     renders an excerpt through the templates and conversion.py; links.py adapts its ids and links
     extension.py    inserts the result into a Markdown document, with embedding.py
     stubs.py        one-line pages for a whole reference; assets.py has their styles and scripts
 
@@ -14,7 +11,6 @@ Specific to a site generator:
 
     plugin.py       adds the stubs and assets to a MkDocs build; navigation.py places them in the navigation
     site_config.py  reads mkdocs.yml or zensical.toml for `apiglot stubs`
-    compared_site.py  describes a host's pages and URLs to `apiglot diff`
     hosts.py        every use of an undocumented part of MkDocs, mkdocs-static-i18n or Zensical
 """
 
@@ -31,6 +27,6 @@ def makeExtension(**options: object) -> Extension:  # noqa: N802 - the name that
     """
     # Every build imports this package to choose the plugin's mode, but only a guest needs the renderer.
     from apiglot.guest.extension import ApiglotExtension  # noqa: PLC0415
-    from apiglot.guest.settings import parse_settings  # noqa: PLC0415
+    from apiglot.hosting.settings import parse_settings  # noqa: PLC0415
 
     return ApiglotExtension(parse_settings(options))

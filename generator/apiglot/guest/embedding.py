@@ -6,13 +6,13 @@ from functools import cache, partial
 
 from apiglot.document.sitemap import ROOT
 from apiglot.guest.assets import SCRIPT
-from apiglot.guest.directive import Options
 from apiglot.guest.hosts import HostPage
 from apiglot.guest.links import PageUrl
 from apiglot.guest.reference import GuestReference
 from apiglot.guest.renderer import Fragment, Placement
 from apiglot.guest.site_config import find_unwatched
 from apiglot.guest.stubs import embeds_page
+from apiglot.hosting.directive import Options
 
 
 class Embedder:

@@ -19,12 +19,12 @@ from markdown.extensions.toc import slugify
 from markdown.treeprocessors import Treeprocessor
 
 from apiglot.errors import ApiglotError, ConfigError
-from apiglot.guest.directive import DEEPEST_HEADING, DIRECTIVE, parse_options
 from apiglot.guest.embedding import Embedder
 from apiglot.guest.hosts import OWN_HEADING, HostPage, find_host_page
 from apiglot.guest.reference import GuestReference, load_reference
 from apiglot.guest.renderer import Fragment
-from apiglot.guest.settings import GuestSettings
+from apiglot.hosting.directive import DEEPEST_HEADING, DIRECTIVE, parse_options
+from apiglot.hosting.settings import GuestSettings
 from apiglot.writers.markdown import UNDER
 
 _BEFORE_MKDOCSTRINGS = 76

@@ -4,18 +4,14 @@ from __future__ import annotations
 
 import glob
 import logging
-from collections.abc import Sequence
 from itertools import takewhile
 from pathlib import Path
-from typing import Any
 
-from apiglot.bundled import bundled_path
-from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, language_of
+from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
 from apiglot.errors import ConfigError
 from apiglot.file_stamps import Stamp, stamp_files
-from apiglot.fragments.theme_strings import language_tag
 from apiglot.guest.renderer import Renderer
-from apiglot.guest.settings import GuestSettings
+from apiglot.hosting.settings import GuestSettings, complete_settings, match_locales
 from apiglot.i18n.shared_catalogs import list_shared_folders
 from apiglot.model.adoption import STANDALONE, find_stale_paths
 from apiglot.output import format_list, sanitize_line
@@ -106,20 +102,6 @@ def load_reference(settings: GuestSettings, root: Path) -> GuestReference:
         _loaded.clear()
         known = _loaded[root] = GuestReference(settings, root)
     return known
-
-
-def match_locales(language: str, codes: Sequence[str]) -> list[str]:
-    """Return the locales that can serve a site's language, the best first."""
-    wanted = language_tag(language).lower()
-    matches = [code for tag in (wanted, language_of(wanted)) for code in codes if language_tag(code).lower() == tag]
-    # Themes and catalogs often disagree on whether a language has a region: `zh` and `zh-CN`.
-    return matches + [code for code in codes if language_of(code) == wanted]
-
-
-def complete_settings(settings: GuestSettings) -> dict[str, Any]:
-    """Return the settings of apiglot.yml for `sources`. By default, they have every built-in language."""
-    built_in = sorted(path.parent.name for path in bundled_path("locales").glob("*/LC_MESSAGES"))
-    return {"locales": list(dict.fromkeys([SOURCE_LANGUAGE, *built_in])), **settings.settings}
 
 
 def _load_project(root: Path, settings: GuestSettings) -> Project:

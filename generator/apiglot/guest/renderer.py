@@ -19,9 +19,9 @@ from apiglot.fragments.theme import configure_environment
 from apiglot.fragments.theme_strings import language_tag, load_attributions
 from apiglot.fragments.tree import render_field_tree
 from apiglot.guest.conversion import convert_page
-from apiglot.guest.excerpt import Excerpt, ExcerptBuilder
 from apiglot.guest.links import LinkResolver, PageUrl, claim_ids
-from apiglot.guest.settings import GuestSettings
+from apiglot.hosting.excerpt import Excerpt, ExcerptBuilder
+from apiglot.hosting.settings import GuestSettings
 from apiglot.indexes.coverage import measure_page
 from apiglot.indexes.field_tree import Locate, TreeBuilder
 from apiglot.indexes.records import FieldTree

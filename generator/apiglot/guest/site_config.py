@@ -17,7 +17,7 @@ from apiglot.config import SOURCE_LANGUAGE
 from apiglot.errors import ConfigError
 from apiglot.file_plan import relative_path
 from apiglot.guest.assets import SCRIPT, STYLES
-from apiglot.guest.settings import parse_settings, selects_guest_mode
+from apiglot.hosting.settings import parse_settings, selects_guest_mode
 
 _EXTENSION = "apiglot.guest"
 _PLUGIN = "apiglot"

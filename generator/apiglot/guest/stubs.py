@@ -16,12 +16,12 @@ import yaml
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ResourcePage
 from apiglot.document.sitemap import ROOT
-from apiglot.file_plan import Plan, apply_plan, is_generated_page, read_files, read_tree
+from apiglot.file_plan import Plan, apply_plan, read_files, read_tree
 from apiglot.guest.assets import is_asset, read_assets
-from apiglot.guest.directive import PAGE_PREFIX, page_target
 from apiglot.guest.renderer import Renderer
-from apiglot.guest.settings import GuestSettings
 from apiglot.guest.site_config import SiteConfig
+from apiglot.hosting.directive import embeds_page, is_stub, page_target
+from apiglot.hosting.settings import GuestSettings
 from apiglot.indexes.navigation import build_navigation
 from apiglot.ownership import plan_output
 from apiglot.writers.forwarding import is_forwarding_page
@@ -44,17 +44,6 @@ def render_stubs(document: Document, settings: GuestSettings) -> dict[str, str]:
         front_matter = yaml.safe_dump(meta, allow_unicode=True, sort_keys=False)
         stubs[settings.host_uri(src_uri)] = f"---\n{front_matter}---\n\n::: apiglot {page_target(src_uri)}\n"
     return stubs
-
-
-def embeds_page(content: bytes) -> bool:
-    """Return whether a Markdown file shows a whole page of the reference."""
-    return f"::: apiglot {PAGE_PREFIX}".encode() in content
-
-
-def is_stub(content: bytes) -> bool:
-    """Return whether a file is a stub to which nobody has added text."""
-    body = content.partition(b"\n---")[2].strip()
-    return is_generated_page("", content) and embeds_page(body) and b"\n" not in body
 
 
 def plan_stubs(renderer: Renderer, settings: GuestSettings, docs: Path) -> Plan:

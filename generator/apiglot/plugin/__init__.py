@@ -12,7 +12,7 @@ from mkdocs.exceptions import PluginError
 
 from apiglot.config import FILE_NAME, is_locale_code
 from apiglot.errors import ApiglotError
-from apiglot.guest.settings import selects_guest_mode
+from apiglot.hosting.settings import selects_guest_mode
 from apiglot.indexes.records import Indexes
 from apiglot.site.locale.plugin import LocalePlugin
 

@@ -6,6 +6,7 @@ import json
 import shutil
 
 import pytest
+from apiglot import Project
 
 from tests.commands.comparing.bakery import FIELDS, diff, list_notices, list_rules, read_report, write_crd
 from tests.commands.comparing.pages.lamps import commit, configure, regenerate, substitute, write
@@ -210,3 +211,6 @@ def test_embedded_project_has_the_urls_of_its_host(bakery, monkeypatch, folder):
     monkeypatch.chdir(top / folder)
 
     assert {"", "crds/example/oven-v1/"} == list_urls(read_report("main..."))
+    project = Project.load(top / "api")
+    assert {"", "crds/example/oven-v1/"} == {page.url for page in project.diff("main...").pages.pages}
+    assert project.diff("main...", api_only=True).pages is None

@@ -10,18 +10,18 @@ from msgspec.structs import replace
 
 from apiglot.changes.notices import Notice, report_base_fault
 from apiglot.commands.comparing.base_sources import import_base
-from apiglot.commands.comparing.hosts import HOST_FILES, Host, HostReader, iter_host_files, iter_nearby_host_files
+from apiglot.commands.comparing.hosts import HOST_FILES, Host, iter_host_files, iter_nearby_host_files, read_host
 from apiglot.commands.comparing.loading import NULL_COMMIT, Inputs, Side, create_empty_side
 from apiglot.commands.comparing.moves import list_lost_files
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.source_sides import WORKING_TREE, import_revision
 from apiglot.commands.comparing.trees import CommitTree, Tree
 from apiglot.config import FILE_NAME, ConfigFile, parse_config
-from apiglot.errors import ConfigError
+from apiglot.errors import ConfigError, ModelError, SourceError
 from apiglot.workspace.state import ProjectState
 
 
-def find_host(request: DiffRequest) -> Host | None:
+def find_host() -> Host | None:
     """Return the site in the working directory or above it, if it embeds the reference.
 
     Raises:
@@ -30,7 +30,7 @@ def find_host(request: DiffRequest) -> Host | None:
     folder = Path.cwd().resolve()
     tree = Tree(folder)
     for file in iter_host_files(tree, folder):
-        if request.read_host and (host := request.read_host(tree, file)):
+        if host := read_host(tree, file):
             return host
     return None
 
@@ -42,7 +42,6 @@ def load_embedded_sources(request: DiffRequest, host: Host) -> tuple[Side, Side]
         ConfigError: A commit does not exist, or the revision's configuration is invalid.
         SourceError: A source of the revision cannot be imported.
     """
-    assert request.read_host
     if request.settings:
         raise ConfigError(f"The plugin has its `settings` in {host.file.name}. Leave this out.", where="--settings")
     folder = host.file.parent
@@ -51,7 +50,7 @@ def load_embedded_sources(request: DiffRequest, host: Host) -> tuple[Side, Side]
     new_host = host.relocate(tree, host.file)
     if request.revision:
         tree = CommitTree(folder, request.revision)
-        new_host = _find_host_in_commit(tree, host, request.read_host)
+        new_host = _find_host_in_commit(tree, host)
     inputs = _describe_inputs(tree, new_host if new_host.sources else host.relocate(tree, new_host.file))
     revision = import_revision(request.revision or WORKING_TREE, inputs, new_host.sources or host.sources)
     if base_tree is None:
@@ -59,7 +58,7 @@ def load_embedded_sources(request: DiffRequest, host: Host) -> tuple[Side, Side]
 
     notices = []
     try:
-        old_host = _find_host_in_commit(base_tree, host, request.read_host)
+        old_host = _find_host_in_commit(base_tree, host)
         # A base that embeds a project has no sources of its own, but probably has the revision's.
         base_inputs = _describe_inputs(base_tree, old_host if old_host.sources else _assume_host(base_tree, host))
     except ConfigError as error:
@@ -73,30 +72,44 @@ def load_embedded_sources(request: DiffRequest, host: Host) -> tuple[Side, Side]
     return base.add_notices(*notices), revision.side
 
 
-def attach_hosts(base: Side, revision: Side, project: ProjectState, request: DiffRequest) -> tuple[Side, Side]:
+def load_former_sources(name: str, project: ProjectState) -> Side | None:
+    """Load a commit at which the site that embeds a project still named its sources. Otherwise, return None."""
+    host = None if project.config.site or NULL_COMMIT.fullmatch(name) else _find_host_of_project(project)
+    if host is None:
+        return None
+    tree = CommitTree(project.root, name)
+    with suppress(ConfigError, ModelError, SourceError):
+        if (former := _find_host_in_commit(tree, host)).sources:
+            return import_revision(name, _describe_inputs(tree, former), former.sources).side
+    return None
+
+
+def attach_hosts(base: Side, revision: Side, project: ProjectState) -> tuple[Side, Side]:
     """Give both sides the site that embeds a project, unless the project has a site of its own."""
-    are_this_project = base.commit and (revision.commit or revision.project is project)
-    if project.config.site or not (are_this_project and request.read_host):
+    are_this_project = (base.commit or (base.inputs and base.inputs.host)) and (
+        revision.commit or revision.project is project
+    )
+    if project.config.site or not are_this_project:
         return base, revision
-    host = _find_host_of_project(project, request.read_host)
+    host = _find_host_of_project(project)
     if host is None:
         return base, revision
-    return _attach_host(base, host, request.read_host), _attach_host(revision, host, request.read_host)
+    return _attach_host(base, host), _attach_host(revision, host)
 
 
-def _attach_host(side: Side, host: Host, read_host: HostReader) -> Side:
+def _attach_host(side: Side, host: Host) -> Side:
     assert side.inputs
     tree = side.inputs.tree
     if not isinstance(tree, CommitTree):
         return replace(side, inputs=replace(side.inputs, host=host.relocate(tree, host.file)))
     try:
-        return replace(side, inputs=replace(side.inputs, host=_find_host_in_commit(tree, host, read_host)))
+        return replace(side, inputs=replace(side.inputs, host=_find_host_in_commit(tree, host)))
     except ConfigError as error:
         side = replace(side, inputs=replace(side.inputs, host=_assume_host(tree, host)))
         return side.add_notices(report_base_fault(tree.working.describe(host.file), error.message))
 
 
-def _find_host_of_project(project: ProjectState, read_host: HostReader) -> Host | None:
+def _find_host_of_project(project: ProjectState) -> Host | None:
     root = project.root.resolve()
     tree = Tree(root)
     for file in (
@@ -112,7 +125,7 @@ def _find_host_of_project(project: ProjectState, read_host: HostReader) -> Host 
     return None
 
 
-def _find_host_in_commit(tree: CommitTree, host: Host, read_host: HostReader) -> Host:
+def _find_host_in_commit(tree: CommitTree, host: Host) -> Host:
     """Return a commit's version of a site, from its former folder if it has moved.
 
     Raises:

@@ -1,8 +1,8 @@
-"""What the diff needs from a site that embeds the reference. `guest/compared_site.py` provides it."""
+"""What the diff needs from a site that embeds the reference. `host_site.py` provides it."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Protocol
 
@@ -41,8 +41,12 @@ class Host(Protocol):
         """Return the site's pages and URLs, given the settings of its reference."""
 
 
-HostReader = Callable[[Tree, Path], Host | None]
-"""Reads a configuration file. Returns None unless it embeds the reference, and raises ConfigError if it is invalid."""
+def read_host(tree: Tree, file: Path) -> Host | None:
+    """Return a site's configuration, or None unless it embeds the reference. Raises ConfigError if it is invalid."""
+    # This loads MkDocs, which only a run that finds a site needs.
+    from apiglot.commands.comparing.host_site import read_host_config  # noqa: PLC0415
+
+    return read_host_config(tree, file)
 
 
 def iter_host_files(tree: Tree, folder: Path) -> Iterator[Path]:

@@ -6,7 +6,6 @@ from pathlib import Path
 from typing import Literal
 
 from apiglot.changes.report import FailOn
-from apiglot.commands.comparing.hosts import HostReader
 from apiglot.record import Record
 
 
@@ -23,5 +22,3 @@ class DiffRequest(Record, frozen=True, kw_only=True):
     stability: Literal["by-version", "stable"] | None = None
     fail_on: FailOn = "error"
     api_only: bool = False
-    read_host: HostReader | None = None
-    """Without it, sites that embed the reference are not looked for."""

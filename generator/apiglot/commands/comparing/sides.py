@@ -8,7 +8,7 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.commands.comparing.baseline import resolve_range, warn_if_behind
-from apiglot.commands.comparing.embedded import attach_hosts, find_host, load_embedded_sources
+from apiglot.commands.comparing.embedded import attach_hosts, find_host, load_embedded_sources, load_former_sources
 from apiglot.commands.comparing.git import GitRevision
 from apiglot.commands.comparing.hosts import Host
 from apiglot.commands.comparing.loading import (
@@ -47,7 +47,7 @@ def load_request(project: ProjectState | None, request: DiffRequest) -> tuple[Pr
     """
     if project is None and not _is_path(request.base):
         request = _separate_sources(request)
-        host = None if request.sources else find_host(request)
+        host = None if request.sources else find_host()
         if host and host.project:
             folder = host.file.parent / host.project
             project = ProjectState(folder.parent if folder.name == FILE_NAME else folder)
@@ -104,7 +104,7 @@ def _load_in_project(project: ProjectState, request: DiffRequest) -> tuple[Side,
     before = _name_base(before, name, project.root, base, revision)
     if revision is None or (_is_commit(revision) and GitRevision(project.root, revision).is_checked_out()):
         after = add_unread_sources(after, before, project)
-    return (before, after) if request.api_only else attach_hosts(before, after, project, request)
+    return (before, after) if request.api_only else attach_hosts(before, after, project)
 
 
 def _name_base(side: Side, name: str, root: Path, base: str, revision: str | None) -> Side:
@@ -135,7 +135,9 @@ def _load_pair(
     if current and after.inputs and _is_project(base):
         return load_base_project(base, after, current), after
     if project and not _is_path(base):
-        return load_git_revision(base, project, after), after
+        before = load_git_revision(base, project, after)
+        is_empty = [notice.reason for notice in before.notices] == ["base-empty"]
+        return (is_empty and load_former_sources(base, project)) or before, after
     return load_side(base, project), after
 
 

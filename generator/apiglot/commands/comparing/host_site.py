@@ -26,11 +26,9 @@ from apiglot.config import SOURCE_LANGUAGE, ConfigFile
 from apiglot.document.sitemap import INDEX
 from apiglot.errors import ConfigError, QueryError
 from apiglot.file_plan import read_tree
-from apiglot.guest.directive import DIRECTIVE, parse_options
-from apiglot.guest.excerpt import ExcerptBuilder
-from apiglot.guest.reference import complete_settings, match_locales
-from apiglot.guest.settings import GuestSettings, parse_settings, selects_guest_mode
-from apiglot.guest.stubs import is_stub
+from apiglot.hosting.directive import DIRECTIVE, is_stub, parse_options
+from apiglot.hosting.excerpt import ExcerptBuilder
+from apiglot.hosting.settings import GuestSettings, complete_settings, match_locales, parse_settings, selects_guest_mode
 from apiglot.writers.forwarding import is_forwarding_page
 
 _FENCED_CODE = re.compile(r"^ *(`{3,}|~{3,}).*?^ *\1", re.MULTILINE | re.DOTALL)
@@ -38,7 +36,7 @@ _NESTED_DIRECTIVE = re.compile(r"^( +)::: *apiglot.*(?:\n\1 +\S.*)*", re.MULTILI
 """A directive inside an admonition, a tab or a list."""
 
 
-def read_host(tree: Tree, file: Path) -> HostConfig | None:
+def read_host_config(tree: Tree, file: Path) -> HostConfig | None:
     """Return a site's configuration, or None unless it embeds the reference.
 
     Raises:

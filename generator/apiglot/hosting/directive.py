@@ -9,7 +9,8 @@ import msgspec
 
 from apiglot.document.sitemap import ROOT
 from apiglot.errors import ConfigError
-from apiglot.guest.settings import convert_options
+from apiglot.file_plan import is_generated_page
+from apiglot.hosting.settings import convert_options
 from apiglot.model.yaml_reader import parse_yaml
 from apiglot.record import Record
 
@@ -49,3 +50,14 @@ def parse_options(text: str) -> Options:
 def page_target(src_uri: str) -> str:
     """Return the target that names a page of the Document: `page:lights/lamp-v1`."""
     return PAGE_PREFIX + src_uri.removeprefix(f"{ROOT}/").removesuffix(".md")
+
+
+def embeds_page(content: bytes) -> bool:
+    """Return whether a Markdown file shows a whole page of the reference."""
+    return f"::: apiglot {PAGE_PREFIX}".encode() in content
+
+
+def is_stub(content: bytes) -> bool:
+    """Return whether a file is a stub to which nobody has added text."""
+    body = content.partition(b"\n---")[2].strip()
+    return is_generated_page("", content) and embeds_page(body) and b"\n" not in body

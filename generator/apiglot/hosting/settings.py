@@ -3,14 +3,17 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, TypeVar
 
 import msgspec
 from msgspec.structs import replace
 
+from apiglot.bundled import bundled_path
+from apiglot.config import SOURCE_LANGUAGE, language_of
 from apiglot.document.sitemap import ROOT
 from apiglot.errors import ConfigError
+from apiglot.fragments.theme_strings import language_tag
 from apiglot.model.suggestions import suggest_name
 from apiglot.record import Record
 
@@ -79,3 +82,17 @@ def convert_options(options: Mapping[str, object], cls: type[_R]) -> _R:
     except msgspec.ValidationError as error:
         problem, _, name = str(error).partition(" - at `$.")
         raise ConfigError(f"Invalid option {name.rstrip('`')!r}. {problem}.") from None
+
+
+def match_locales(language: str, codes: Sequence[str]) -> list[str]:
+    """Return the locales that can serve a site's language, the best first."""
+    wanted = language_tag(language).lower()
+    matches = [code for tag in (wanted, language_of(wanted)) for code in codes if language_tag(code).lower() == tag]
+    # Themes and catalogs often disagree on whether a language has a region: `zh` and `zh-CN`.
+    return matches + [code for code in codes if language_of(code) == wanted]
+
+
+def complete_settings(settings: GuestSettings) -> dict[str, Any]:
+    """Return the settings of apiglot.yml for `sources`. By default, they have every built-in language."""
+    built_in = sorted(path.parent.name for path in bundled_path("locales").glob("*/LC_MESSAGES"))
+    return {"locales": list(dict.fromkeys([SOURCE_LANGUAGE, *built_in])), **settings.settings}

@@ -14,7 +14,7 @@ from apiglot.document.localize import Document
 from apiglot.document.nodes import DefinitionPage, Entry, Link, Page, ResourcePage, Section
 from apiglot.document.query import Reference, build_reference, resolve_query
 from apiglot.errors import QueryError
-from apiglot.guest.directive import PAGE_PREFIX, Options, page_target
+from apiglot.hosting.directive import PAGE_PREFIX, Options, page_target
 from apiglot.model.api import Api
 from apiglot.output import format_list
 from apiglot.record import Record
