@@ -11,8 +11,7 @@ from apiglot.guest.links import PageUrl
 from apiglot.guest.reference import GuestReference
 from apiglot.guest.renderer import Fragment, Placement
 from apiglot.guest.site_config import find_unwatched
-from apiglot.guest.stubs import embeds_page
-from apiglot.hosting.directive import Options
+from apiglot.hosting.directive import Options, embeds_page
 
 
 class Embedder:

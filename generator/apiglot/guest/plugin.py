@@ -22,7 +22,8 @@ from apiglot.guest.extension import ApiglotExtension
 from apiglot.guest.hosts import create_page_file, label_search_entries, site_language, site_root, uses_static_i18n
 from apiglot.guest.navigation import insert_reference
 from apiglot.guest.reference import load_reference
-from apiglot.guest.stubs import embeds_page, iter_titles, render_stubs
+from apiglot.guest.stubs import iter_titles, render_stubs
+from apiglot.hosting.directive import embeds_page
 from apiglot.hosting.settings import parse_settings
 
 _BEFORE_OTHER_PLUGINS, _BEFORE_STATIC_I18N, _AFTER_STATIC_I18N = 50, -99, -101
