@@ -104,6 +104,7 @@ RESTATED = [
     "TypeText.item",
     "TypeText.targets",
     "TypeText.is_value",
+    "TypeText.is_empty_object",
 ]
 """Attributes that repeat another attribute or page in a different form. Facts at a path have their own tests."""
 
