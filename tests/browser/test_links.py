@@ -80,7 +80,7 @@ def test_type_on_another_page_is_shown_in_its_language(opened: Opener):
     shown.locator(PREVIEW).wait_for()
     said = shown.locator(PREVIEW).inner_text()
 
-    assert "ObjectMeta — це метадані" in said
+    assert "Метадані, обовʼязкові" in said
     assert "annotations map[string]string" in said
     assert [] == tab.troubles
 
@@ -142,7 +142,7 @@ def test_text_that_is_said_elsewhere_is_a_link_there_without_script(opened: Open
     assert shown.url.endswith(f"en/{RESOURCE}#create-query-dryRun")
 
 
-@pytest.mark.parametrize(("locale", "text"), [("en", "error response"), ("uk", "відповіді з помилкою"), ("ko", "오류")])
+@pytest.mark.parametrize(("locale", "text"), [("en", "error response"), ("uk", "помилкою"), ("ko", "오류")])
 def test_repeated_parameter_expands_like_any_other(opened: Opener, locale: str, text: str):
     tab = opened()
     shown = tab.open(f"{locale}/{RESOURCE}")

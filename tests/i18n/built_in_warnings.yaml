@@ -1,16 +1,25 @@
 # Warnings about built-in translations that are false alarms: language -> reason -> digest of the English and check.
 uk:
-  The English runs several sentences together without a full stop.:
-  - 33ddd256debaf146 sentence-added  # authorization/v1 ResourceAttributes.namespace
-  - 29a116a69a1cf45a sentence-added  # authorization/v1 ResourceAttributes.namespace
-  - 07d4671a5a22eb5c sentence-added  # query parameter ports
-  The negation became «неповним» or «інакше».:
-  - 70abd956f19599ae negation-missing  # query parameter limitBytes
-  - d396833f630cecd9 negation-missing  # storage/v1 CSINodeDriver.nodeID
+  The English runs sentences together without full stops, and the translation separates them.:
+  - aa929b8697abb6e3 sentence-added  # v1 QuobyteVolumeSource.user
+  - ccf02e376e6a3a17 sentence-added  # authorization/v1 ResourceAttributes.namespace
+  - c8c3d7cecc1d63b5 sentence-added  # v1 PersistentVolumeStatus.phase
+  - 8fb1d088b7a793df sentence-added  # v1 PersistentVolumeStatus.phase
+  A descending path is explained as one that must not leave the directory.:
+  - a8e701fc8359a0e8 negation-added  # v1 SeccompProfile.localhostProfile
+  The English repeats its first sentence by mistake, and the translation says it once.:
+  - c752749ef16bf10e sentence-missing  # v1 DownwardAPIVolumeSource.defaultMode
+  The translation has the negation, but the check does not recognise its wording.:
+  - a409b9c9aa7a55ac negation-missing  # resource/v1alpha3 ResourcePoolStatusRequestStatus.conditions
+  - 7a32008d50888700 negation-missing  # resource/v1 DeviceCounterConsumption.compatibilityGroups
 ko:
-  Korean needs a negation for "fine".:
-  - c2b5f199ee989c92 negation-added  # resource/v1 ResourcePool.generation
-  The English example after "e.g." is a sentence of its own in Korean.:
-  - 815dd40cde875f01 sentence-added  # events/v1 Event.regarding
-  Korean has one word for "greater than or equal to".:
-  - d7fe970fbc60a2e8 length-unusual  # resource/v1 CapacityRequestPolicyRange.min
+  The English runs sentences together without full stops, and the translation separates them.:
+  - ccf02e376e6a3a17 sentence-added  # authorization/v1 ResourceAttributes.namespace
+  The opening repeats the value, which the page shows beside the text.:
+  - 9d6ae0f318a769ab value-different  # admissionregistration/v1 Mutation.patchType
+  - 3b2422f8971a4be7 value-different  # admissionregistration/v1 Mutation.patchType
+  PodGroup is translated where it names the kind and kept where it is a value.:
+  - a2bd91a55c29e55a value-different  # scheduling/v1alpha2 PodGroupSpec.disruptionMode
+  - 83c8b0828110ec30 value-different  # scheduling/v1alpha2 PodGroupSpec.disruptionMode
+  - 7b9811ce6faef37e value-different  # scheduling/v1alpha2 PodGroupSpec.disruptionMode
+  - db9f47b198d0ef50 value-different  # scheduling/v1alpha2 PodGroupTemplate.disruptionMode

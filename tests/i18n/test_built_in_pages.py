@@ -30,10 +30,7 @@ QUOTED = re.compile(r"«[^«»\n]*»|(?<=[ (])\"[^\"\n]*\"|'[^'\n]*'")
 NOTATION = re.compile(r"(?<=[^\x00-\x7f]) ?\([A-Za-z]+(?: [A-Za-z]+){1,2}\)|&lt;[^<>\n]+>|\bsum\[[^\]]+\]")
 """The English name of a term after its translation, a placeholder in angle brackets, and a formula."""
 LATIN_RUN = re.compile(r"(?<![\w./:=-])[A-Za-z]+(?: [A-Za-z]+)*(?![A-Za-z0-9_/=-]|\.\w)")
-TERMS = re.compile(
-    r"shuffle sharding|gang scheduling|Huge page|[Ss]erver-[Ss]ide [Aa]pply"
-    r"|best effort|bind mount|prior knowledge|qualified name|structured merge diff"
-)
+TERMS = re.compile(r"shuffle sharding|gang scheduling|Huge page|[Ss]erver-[Ss]ide [Aa]pply")
 """The names of features, classes, formats and libraries that the translations keep in English."""
 TERSE = ("expirationSeconds is the requested duration", "fSType represents the filesystem type to mount Must")
 """Summaries that are short but complete. The second English sentence is really two."""

@@ -186,7 +186,7 @@ io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicySpec/paramKind:
 io.k8s.api.admissionregistration.v1.MutatingAdmissionPolicySpec/reinvocationPolicy:
 - b9ea0c8ac0bcac42 12A57A7A8A5A40: 한 번의 어드미션 평가에서 MutatingAdmissionPolicyBinding마다 변형을 여러 번 호출할 수 있는지를 나타낸다.
   8b3c83c80f0a898f 5bfe4723cccfbb92 A15A7A1A5: 허용 값은 "Never"와 "IfNeeded"이다.
-- 41980074bc280d97 A4A78: 'Never: 이 변형은 한 번의 어드미션 평가에서 바인딩마다 최대 한 번만 호출된다.'
+- 41980074bc280d97 A4A78: 'Never: 이 변형은 한 번의 어드미션 평가에서 바인딩마다 두 번 이상 호출되지 않는다.'
 - 4b56911bbf58cb43 A1A5A192: 'IfNeeded: 이 변형은 어드미션 요청 하나에서 바인딩마다 두 번 이상 호출될 수 있으며, 다른 어드미션 플러그인, 어드미션 웹훅, 이 정책의 바인딩, 어드미션 정책 사이에서 어떤 순서로 호출될지는 보장되지 않는다.'
   37f6b86a09565f6d d27e0752531a547e A78: 이 변형이 호출된 후 다른 변형이 오브젝트를 변경한 경우에만 다시 호출된다.
   a643aa8d75f14a0b d0a3630555bbec7f A7: 필수이다.
@@ -227,7 +227,7 @@ io.k8s.api.admissionregistration.v1.MutatingWebhook/matchPolicy:
 - 44d8309889f54e31 A68AAA14: 'Equivalent: 다른 API 그룹이나 버전을 통하더라도 요청이 규칙에 나열된 리소스를 수정하면 일치하는 것으로 본다.'
   9688847a56d47411 89102f5ad61a0523 A93A12A106: '예를 들어 디플로이먼트를 apps/v1, apps/v1beta1, extensions/v1beta1로 수정할 수 있고 "rules"에 `apiGroups:["apps"], apiVersions:["v1"], resources: ["deployments"]`만 포함되어 있으면, apps/v1beta1 또는 extensions/v1beta1로 보낸 요청은 apps/v1로 변환되어 웹훅으로 전송된다.'
 - cee2bf989d593590 A9A9: 기본값은 "Equivalent"이다.
-- 26fc767cf9f77485 81AAA14: 규칙에 나열된 리소스를 다른 API 그룹이나 버전으로 수정하는 요청도 웹훅으로 보내야 한다.
+- 26fc767cf9f77485 81AAA14: 규칙에 나열된 리소스를 다른 API 그룹이나 버전을 통해 수정하는 요청도 웹훅으로 보내야 한다.
 - 31557becfa1826d2 69: 지정된 규칙과 정확히 일치하는 요청만 웹훅으로 보내야 한다.
 io.k8s.api.admissionregistration.v1.MutatingWebhook/name:
 - 2ccd9201b4aacb82 34: 어드미션 웹훅의 이름이다.
@@ -253,7 +253,7 @@ io.k8s.api.admissionregistration.v1.MutatingWebhook/objectSelector:
 io.k8s.api.admissionregistration.v1.MutatingWebhook/reinvocationPolicy:
 - 97c12e317aabb5d5 12A93: 한 번의 어드미션 평가에서 이 웹훅을 여러 번 호출해야 하는지를 나타낸다.
   d83b498b24efe7e4 5bfe4723cccfbb92 A15A7A1A5: 허용 값은 "Never"와 "IfNeeded"이다.
-- e89bd7ad25df396a A69: 'Never: 웹훅은 한 번의 어드미션 평가에서 최대 한 번만 호출된다.'
+- e89bd7ad25df396a A69: 'Never: 웹훅은 한 번의 어드미션 평가에서 두 번 이상 호출되지 않는다.'
 - 6a71eea098061898 A1A164: 'IfNeeded: 웹훅을 처음 호출한 후 다른 어드미션 플러그인이 어드미션 대상 오브젝트를 수정하면, 어드미션 평가 중에 웹훅이 한 번 이상 더 호출된다.'
   9cbc477a9e613829 ea15462c3eb1576f A86: 이 옵션을 지정하는 웹훅은 *반드시* 멱등성이 있어야 하며, 이미 허용한 오브젝트도 처리할 수 있어야 한다.
   fd4ac85c653156ad edb465624291e405 A3: '참고:'
@@ -288,7 +288,7 @@ io.k8s.api.admissionregistration.v1.Mutation:
 - c28f8ba2dfbe8c16 A19AAA31A7: 변형을 적용하는 데 사용하는 CEL 표현식을 지정한다.
 io.k8s.api.admissionregistration.v1.Mutation/applyConfiguration:
 - 6a36239f312ccfd1 5A58: 오브젝트의 의도한 구성 값을 정의한다.
-  a40a45ce3402f923 bbace230d0d279ee A115: 구성은 [structured merge diff](https://github.com/kubernetes-sigs/structured-merge-diff) 방식으로 어드미션 오브젝트에 적용된다.
+  a40a45ce3402f923 bbace230d0d279ee A115: 구성은 [구조적 병합 및 비교](https://github.com/kubernetes-sigs/structured-merge-diff) 방식으로 어드미션 오브젝트에 적용된다.
   7cb18e98047463f9 8a252634fc03754a AAAA42: 적용 구성은 CEL 표현식으로 만든다.
 io.k8s.api.admissionregistration.v1.Mutation/jsonPatch:
 - 786f0a7c3d9fc0d4 4A12AAAA60: 오브젝트를 변형하는 [JSON 패치](https://jsonpatch.com/) 작업을 정의한다.

@@ -63,7 +63,7 @@ io.k8s.api.authentication.v1.TokenReviewSpec/audiences:
   810a122493f8cc70 e1b2d7214e7def19 A101: 오디언스를 인식하는 토큰 인증자는 토큰이 이 목록의 오디언스 중 적어도 하나를 대상으로 발급되었는지 검증한다.
   e564ae0cade38f52 1e8f072e99795207 A63A18: 오디언스를 지정하지 않으면 기본값은 쿠버네티스 API 서버의 오디언스이다.
 io.k8s.api.authentication.v1.TokenReviewSpec/token:
-- 1cb53140ece9abd7 27: 클라이언트가 해석해서는 안 되는 베어러 토큰이다.
+- 1cb53140ece9abd7 27: 내부 구조를 해석하지 않고 그대로 다루는 베어러 토큰이다.
 io.k8s.api.authentication.v1.TokenReviewStatus:
 - f72386a68bef40f3 A4A5A47: 토큰 인증 요청의 결과이다.
 io.k8s.api.authentication.v1.TokenReviewStatus/audiences:

@@ -6,7 +6,7 @@ io.k8s.api.autoscaling.v1.HorizontalPodAutoscaler/spec:
 - 015d88e09dc831b7 35: 오토스케일러의 동작을 정의한다.
   9b78741d49033c25 3f352d57887df2f4 A89: '자세한 정보: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#spec-and-status.'
 io.k8s.api.autoscaling.v1.HorizontalPodAutoscalerList:
-- b7b147dfbeca4f71 36: 수평 파드 오토스케일러 오브젝트 목록이다.
+- b7b147dfbeca4f71 36: HorizontalPodAutoscaler 오브젝트 목록이다.
 io.k8s.api.autoscaling.v1.HorizontalPodAutoscalerSpec:
 - ba568f4252c5a66b 39: 수평 파드 오토스케일러의 명세이다.
 io.k8s.api.autoscaling.v1.HorizontalPodAutoscalerSpec/maxReplicas:
@@ -154,9 +154,9 @@ io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition/status:
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerCondition/type:
 - 872749f023886a26 32: 현재 컨디션을 나타낸다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerList:
-- 1a9f80e1abffaf3c A9A2A9A42: 수평 파드 오토스케일러 오브젝트 목록이다.
+- 1a9f80e1abffaf3c A9A2A9A42: HorizontalPodAutoscaler 오브젝트 목록이다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerList/items:
-- ebd8771e249e918d 46: 수평 파드 오토스케일러 오브젝트 목록이다.
+- ebd8771e249e918d 46: HorizontalPodAutoscaler 오브젝트 목록이다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerSpec:
 - 004967a199f94423 A9A2A9A40A9A2A9: HorizontalPodAutoscaler의 의도한 동작을 정의한다.
 io.k8s.api.autoscaling.v2.HorizontalPodAutoscalerSpec/behavior:
@@ -210,7 +210,7 @@ io.k8s.api.autoscaling.v2.MetricSpec/object:
 - 6ee4e66d30e199dd 81A12: '쿠버네티스 오브젝트 하나에 관한 메트릭(예: 인그레스 오브젝트의 초당 히트 수)을 가리킨다.'
 io.k8s.api.autoscaling.v2.MetricSpec/pods:
 - cc4bfad194353573 99: '현재 스케일링 대상의 파드별 메트릭(예: 초당 처리한 트랜잭션 수)을 가리킨다.'
-  6b597a42faf2971c ef82ae3ff75cf186 A65: 값은 평균을 낸 후 목표 값과 비교한다.
+  6b597a42faf2971c ef82ae3ff75cf186 A65: 값들의 평균을 먼저 구한 다음, 그 평균을 목표 값과 비교한다.
 io.k8s.api.autoscaling.v2.MetricSpec/resource:
 - 3c05758981beadc6 77A51AAA8: 쿠버네티스가 인식하는 리소스 메트릭(요청량과 한도에 지정하는 CPU, 메모리 등)으로, 현재 스케일링 대상의 각 파드에서 측정한다.
   518766fcf4cff2cc ef79f034c094acd3 A22A97: 이러한 메트릭은 쿠버네티스에 내장되어 있으며, "pods" 소스를 사용하는 일반 파드별 메트릭의 옵션 외에 전용 스케일링 옵션도 지원한다.
@@ -255,7 +255,7 @@ io.k8s.api.autoscaling.v2.ObjectMetricStatus:
 - dadf76056627ece9 A5A5A92A12: '쿠버네티스 오브젝트에 관한 메트릭(예: 인그레스 오브젝트의 초당 히트 수)의 현재 값을 나타낸다.'
 io.k8s.api.autoscaling.v2.PodsMetricSource:
 - 30bb6ca92bf2285a A3A5A113: '현재 스케일링 대상의 파드별 메트릭(예: 초당 처리한 트랜잭션 수)을 기준으로 스케일링하는 방법을 나타낸다.'
-  5e05e30d5e696e99 ef82ae3ff75cf186 A65: 값은 평균을 낸 후 목표 값과 비교한다.
+  5e05e30d5e696e99 ef82ae3ff75cf186 A65: 값들의 평균을 먼저 구한 다음, 그 평균을 목표 값과 비교한다.
 io.k8s.api.autoscaling.v2.PodsMetricStatus:
 - ecc32d34f567b661 A3A5A118: '현재 스케일링 대상의 파드별 메트릭(예: 초당 처리한 트랜잭션 수)의 현재 값을 나타낸다.'
 io.k8s.api.autoscaling.v2.ResourceMetricSource:

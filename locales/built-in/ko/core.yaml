@@ -918,7 +918,7 @@ io.k8s.api.core.v1.EventSource/host:
 - 2133b6cb499c5ef3 A33: 이벤트가 생성된 노드의 이름이다.
 io.k8s.api.core.v1.EvictionResponder:
 - dae6eb08e6c41bcc A7A50A7: 이빅션을 처리할 응답자를 지정한다.
-  6f2189d3234fe610 241b46b290f9fdcc A46A7A7AAA57: '응답자는 이빅션 리소스 API로 상태를 확인하고 알리면서 대상이 그레이스풀하게 축출되도록(예: 파드 종료) 도와야 한다.'
+  6f2189d3234fe610 241b46b290f9fdcc A46A7A7AAA57: '응답자는 이빅션 리소스 API로 상황을 관찰하고 정보를 주고받으며 대상의 그레이스풀 축출(예: 파드 종료)을 도와야 한다.'
 io.k8s.api.core.v1.EvictionResponder/name:
 - ea393a755137c995 50A7: 이빅션을 처리하는 응답자를 식별하는 이름이다.
 - 8e086771809ebc59 A45: '도메인 접두사가 있는 유효한 키(예: "acme.io/foo")여야 한다.'
@@ -1170,7 +1170,7 @@ io.k8s.api.core.v1.ImageVolumeSource/pullPolicy:
 io.k8s.api.core.v1.ImageVolumeSource/reference:
 - 5e82f6590a860657 A7A31: '필수: 사용할 이미지 또는 아티팩트 참조이다.'
   c73fcd6474d2c29b 462f3df1b52b5f5a A42: pod.spec.containers[*].image와 같은 방식으로 동작한다.
-  3e586cdc9b7a2627 b2e29944c0b9dc1e A85AA42: 풀(Pull) 시크릿은 컨테이너 이미지와 같은 방식으로 노드 자격증명, SA의 이미지 풀 시크릿, 파드 명세의 이미지 풀 시크릿을 조회하여 구성한다.
+  3e586cdc9b7a2627 b2e29944c0b9dc1e A85AA42: 풀(Pull) 시크릿은 컨테이너 이미지를 가져올 때와 마찬가지로 노드 자격증명, SA의 이미지 풀 시크릿, 파드 명세의 이미지 풀 시크릿을 조회하여 구성한다.
   59a02cebcda9b99a 20ebef53ce2f2202 A52A111A13A7A3: '자세한 정보: https://kubernetes.io/docs/concepts/containers/images 이 필드가 선택 사항인 것은 디플로이먼트, 스테이트풀셋 같은 워크로드 컨트롤러의 컨테이너 이미지를 상위 수준의 구성 관리 도구가 기본값으로 채우거나 오버라이드할 수 있게 하기 위해서이다.'
 io.k8s.api.core.v1.ImageVolumeStatus:
 - 500883e02a591882 A4A5A40: 이미지 기반 볼륨의 상태이다.
@@ -1334,7 +1334,7 @@ io.k8s.api.core.v1.NamespaceList/items:
 io.k8s.api.core.v1.NamespaceSpec:
 - a5df459d058717f0 A8A28A8: 네임스페이스의 속성을 나타낸다.
 io.k8s.api.core.v1.NamespaceSpec/finalizers:
-- e4c5fcddc5e8b019 A82: 클라이언트가 해석해서는 안 되는 값의 목록이며, 이 목록이 비어 있어야 스토리지에서 오브젝트를 영구적으로 제거할 수 있다.
+- e4c5fcddc5e8b019 A82: 내부 구조를 해석하지 않고 그대로 다루는 값의 목록이며, 이 목록이 비어 있어야 스토리지에서 오브젝트를 영구적으로 제거할 수 있다.
   3db51d65b835644c 24e722b4663b0320 A60: '자세한 정보: https://kubernetes.io/docs/tasks/administer-cluster/namespaces/'
 io.k8s.api.core.v1.NamespaceStatus:
 - 1f42db571300eb84 A8A42A8: 네임스페이스의 현재 상태 정보이다.
@@ -1418,10 +1418,10 @@ io.k8s.api.core.v1.NodeConfigSource/configMap:
 io.k8s.api.core.v1.NodeConfigStatus:
 - 8422828c67947c0c A3A5A44A3A3A5A5: Node.Spec.ConfigSource로 지정한 구성의 상태를 나타낸다.
 io.k8s.api.core.v1.NodeConfigStatus/active:
-- 2d65993478dd524d A55: 노드가 실제로 사용 중인 구성 체크포인트를 보고한다.
+- 2d65993478dd524d A55: 노드가 실제로 사용 중인 구성 체크포인트이다.
   ef34700702d08a2d 74d8e0d4fa9cc029 A46A25A3A4A45A29: Assigned 구성을 적용하는 데 성공하면 Assigned 구성의 현재 버전을, 오류가 발생하면 현재의 LastKnownGood 구성을 나타낸다.
 io.k8s.api.core.v1.NodeConfigStatus/assigned:
-- bb94ad370e099336 A54: 노드가 사용하려는 구성 체크포인트를 보고한다.
+- bb94ad370e099336 A54: 노드가 사용하려는 구성 체크포인트이다.
   b63e090d142cc588 d733bad9479b55fd A3A3A3A5A109: Node.Spec.ConfigSource가 업데이트되면 노드는 해당 구성의 페이로드와 어느 구성을 사용할지 기록한 레코드를 로컬 디스크에 체크포인트로 저장한다.
   feaa5f232f6116df fd60688a73b11ad8 A73A7: 노드는 이 레코드를 참조하여 구성 체크포인트를 선택하고, 이 레코드를 Assigned에 보고한다.
   1f2c4ea5cb182759 f12baf96df207be0 A68: 상태의 Assigned는 레코드가 디스크에 체크포인트로 저장된 후에만 업데이트된다.
@@ -1436,7 +1436,7 @@ io.k8s.api.core.v1.NodeConfigStatus/error:
   0855e55c55494408 d0fd0d098b768d63 A73A9: Kubelet 로그에서 오류 메시지를 검색하면 디버깅에 필요한 추가 정보를 찾을 수 있다.
   e2d7d5a70cd57975 554cfe3d6454ac15 A74A46A14A14: Error는 오류 상태를 사람이 읽을 수 있게 설명한 내용이므로, 프로그램에서 Error가 비어 있는지 확인할 수는 있지만 Kubelet 버전이 바뀌어도 텍스트가 같다고 가정해서는 안 된다.
 io.k8s.api.core.v1.NodeConfigStatus/lastKnownGood:
-- ba32acaff7e58d45 A3A4A93A13: Assigned 구성을 적용하다 오류가 발생하면 노드가 대신 사용할 구성 체크포인트를 보고한다.
+- ba32acaff7e58d45 A3A4A93A13: Assigned 구성을 적용하다 오류가 발생했을 때 노드가 대신 사용할 구성 체크포인트이다.
   bd3a3685f0d16562 901a00ae1a9ab32b A2A23A3A4A37A31: Assigned 구성이 안정적이고 올바르다고 노드가 판단하면 그 구성이 LastKnownGood 구성이 된다.
   f5e08d1cc505c79b 6194a5a34be4ab60 A72A22: 현재는 Assigned 구성의 로컬 레코드가 업데이트된 때부터 10분간 관찰 기간을 두는 방식으로 구현되어 있다.
   9712e365ab5af685 b1be51ca804c2e5c A4A15A37A3A4A3: 이 기간이 끝날 때 Assigned 구성이 Active이면 그 구성이 LastKnownGood이 된다.
@@ -1534,7 +1534,7 @@ io.k8s.api.core.v1.NodeStatus/addresses:
   fc1f946ce37cc7aa e084bf7bfec5dfd7 A43: 호출자는 대신 전체 교체 패치를 사용해야 한다.
   e833e6187fd3d357 1951b9288a2d573b A25: 예시는 https://pr.k8s.io/79391 문서를 참고한다.
   9a0b551e6c13ae82 9236ad9bcddcb5c0 A62A3: 이 필드를 사용하는 쪽에서는 노드가 존재하는 동안 주소가 바뀔 수 있다고 가정해야 한다.
-  97a2410cfc143ca5 bdcdccc652a297a3 A59A15A49AAA10AA: 다만 파드가 노드의 주소를 자신의 상태에 그대로 가져오거나 다운워드 API(status.hostIP)를 사용하는 경우처럼 주소 변경에 대응하지 못할 수도 있는 예외가 있다.
+  97a2410cfc143ca5 bdcdccc652a297a3 A59A15A49AAA10AA: 다만 파드가 노드의 주소를 자신의 상태에 그대로 가져오거나 다운워드 API(status.hostIP)를 사용하는 경우 등에는 예외적으로 주소 변경에 대응하지 못할 수 있다.
 io.k8s.api.core.v1.NodeStatus/allocatable:
 - 37fb75582ea46367 A68: 스케줄링에 사용할 수 있는 노드 리소스이다.
   125ed6e6f58d6b07 6afba82816eb9878 A9A7: 기본값은 Capacity이다.
@@ -2187,7 +2187,7 @@ io.k8s.api.core.v1.PodSecurityContext/fsGroup:
 io.k8s.api.core.v1.PodSecurityContext/fsGroupChangePolicy:
 - cf904a7c1260d17c 2A4A5A87A2: 볼륨을 파드 안에 노출하기 전에 그 소유권과 권한을 어떻게 변경할지 정의한다.
   756874d41bafd331 807e40f2213fc206 A48A32: 이 필드는 fsGroup 기반 소유권(및 권한)을 지원하는 볼륨 타입에만 적용된다.
-  95bb8ecb1eeae98b 5c6c4a8a5b188e85 A72: 시크릿, 컨피그맵, emptydir 같은 임시 볼륨 타입에는 아무 효과가 없다.
+  95bb8ecb1eeae98b 5c6c4a8a5b188e85 A72: secret, configMap, emptyDir 같은 임시 볼륨 타입에는 아무 효과가 없다.
   cc9a1fe2c931388c 1bc1cd7693ab5a74 A13A1A3A10A5: 허용 값은 "OnRootMismatch"와 "Always"이다.
   e60cc80ca0cd391a 07e9817b28305f52 A13A11: 지정하지 않으면 "Always"가 사용된다.
   721d78808d0e034d 90ef0b4c90a79448 A50: spec.os.name이 windows이면 이 필드를 설정할 수 없다.
@@ -2291,7 +2291,7 @@ io.k8s.api.core.v1.PodSpec/dnsPolicy:
   848a635c9da3326b 7a605040390ff2c4 AAA17AAAA42AAAA5: DNSConfig에 지정한 DNS 파라미터는 DNSPolicy로 선택한 정책과 병합된다.
   4bf9bdc3290e72bf f86e8fe63f58ffd5 A5AAA23A22AAA18A6A4A3A3A2: hostNetwork를 사용하면서 DNS 옵션도 설정하려면 DNS 정책을 'ClusterFirstWithHostNet'으로 명시해야 한다.
 - b058d43938728c42 35AAA15A72AAA8: hostNetwork가 true가 아니면 파드는 클러스터 DNS를 먼저 사용하고, 이를 사용할 수 없을 때는 Kubelet이 정한 기본 DNS 설정을 사용한다.
-- 2439fef776d98b4d 35AAA65AAA8: 파드는 클러스터 DNS를 먼저 사용하고, 이를 사용할 수 없을 때는 Kubelet이 정한 기본 DNS 설정을 사용한다.
+- 2439fef776d98b4d 35AAA65AAA8: 파드는 클러스터 DNS를 사용할 수 있으면 이를 먼저 사용하고, 그다음 대안으로 Kubelet이 정한 기본 DNS 설정을 사용한다.
 - 6eafd92771048b98 59AAA8: 파드는 Kubelet이 정한 기본 DNS 설정을 사용한다.
 - 225ed23fd6c76c3c 33AAA8: 파드는 빈 DNS 설정을 사용한다.
   1aec4fa98b8b558d 9aa6fbb5fc31b355 AAA59AAAA5: 네임서버와 검색 경로 같은 DNS 파라미터는 DNSConfig로 정의해야 한다.
@@ -2300,12 +2300,12 @@ io.k8s.api.core.v1.PodSpec/enableServiceLinks:
   5f5d73f26260380a b5cc62f82b1f409b A7A13: '선택 사항: 기본값은 true이다.'
 io.k8s.api.core.v1.PodSpec/ephemeralContainers:
 - c8b48b0d1119c2ed A36: 이 파드에서 실행되는 임시 컨테이너 목록이다.
-  559cbe856c60c86e 43137bc4bb1273cb A85: 사용자가 디버깅 같은 액션을 직접 수행하려 할 때 기존 파드에서 임시 컨테이너를 실행할 수 있다.
+  559cbe856c60c86e 43137bc4bb1273cb A85: 사용자가 디버깅 같은 작업을 직접 하려 할 때 기존 파드에서 임시 컨테이너를 실행할 수 있다.
   ba9df8fcbc8e4b20 e6aa56f34cfa7232 A81: 이 목록은 파드를 생성할 때 지정할 수 없으며, 파드 명세를 업데이트하여 수정할 수도 없다.
   46604340f7e08c7e 951ddb879cbe9789 A86: 기존 파드에 임시 컨테이너를 추가하려면 파드의 ephemeralcontainers 하위 리소스를 사용한다.
 io.k8s.api.core.v1.PodSpec/evictionResponders:
 - 49799fa8ad154559 8A39A15A7A7: 이빅션리퀘스트로 생성된 이빅션을 처리할 응답자를 참조한다.
-  f7e331b1c5df374e 93b3eeb98881f7be A46A7A7AAA38: 응답자는 이빅션 리소스 API로 상태를 확인하고 알리면서 파드가 그레이스풀하게 종료되도록 도와야 한다.
+  f7e331b1c5df374e 93b3eeb98881f7be A46A7A7AAA38: 응답자는 이빅션 리소스 API로 상황을 관찰하고 정보를 주고받으며 파드의 그레이스풀 종료를 도와야 한다.
   53dfcc775fdc7e91 8c2301d9a7e13e4c A68: 응답자는 지정된 우선순위에 따라 차례로 선택된다.
 - 3aa01102315f8412 A36: 목록에는 응답자를 최대 10개까지 지정할 수 있다.
   67a525eab2636f58 dee161b6bcbbcc11 A43A2A18A9: 파드가 파드그룹에 속하면(.spec.schedulingGroup이 설정된 경우) 응답자는 지원되지 않는다.
@@ -2479,7 +2479,7 @@ io.k8s.api.core.v1.PodSpec/schedulerName:
 - 6a6c415b8c8eabb5 A52: 지정하면 해당 스케줄러가 파드를 배치한다.
   aa9c8868bedbcf22 95fbd30e8736b799 A53: 지정하지 않으면 기본 스케줄러가 파드를 배치한다.
 io.k8s.api.core.v1.PodSpec/schedulingGates:
-- 5f4c564a66ba6600 A9A66: 클라이언트가 해석해서는 안 되는 값의 목록이며, 지정하면 파드의 스케줄링이 차단된다.
+- 5f4c564a66ba6600 A9A66: 내부 구조를 해석하지 않고 그대로 다루는 값의 목록이며, 지정하면 파드의 스케줄링이 차단된다.
   d585c06e26480043 3b9d668bff9e3189 A11A33A9A54: schedulingGates가 비어 있지 않으면 파드는 SchedulingGated 상태에 머물며 스케줄러는 파드의 스케줄링을 시도하지 않는다.
 - 494b11f7556a7140 A9A59: SchedulingGates는 파드를 생성할 때만 설정할 수 있으며, 그 후에는 제거만 할 수 있다.
 io.k8s.api.core.v1.PodSpec/schedulingGroup:
@@ -3247,7 +3247,7 @@ io.k8s.api.core.v1.ServiceSpec/clusterIP:
 io.k8s.api.core.v1.ServiceSpec/clusterIPs:
 - 6b8cdececf8e4ab0 A6AA10AA59: 이 서비스의 IP 주소 목록이며, 주소는 보통 무작위로 할당된다.
   832dc25648204067 4644f48770a02632 A141: 직접 지정한 주소는 시스템에 구성된 범위 안에 있고 사용 중이 아니면 서비스에 할당되며, 이 조건에 맞지 않으면 서비스 생성이 실패한다.
-  e993555421fdcf01 aa63edb20fe955fb A75A7A66A7A62: 생성 후에는 type 필드를 ExternalName으로 바꿀 때(이 필드를 비워야 한다)나 ExternalName에서 다른 값으로 바꿀 때(위에서 설명한 대로 이 필드를 지정할 수도 있다)에만 이 필드를 변경할 수 있다.
+  e993555421fdcf01 aa63edb20fe955fb A75A7A66A7A62: type 필드를 ExternalName으로 바꿀 때(이 필드를 비워야 한다)나 ExternalName에서 다른 값으로 바꿀 때(위에서 설명한 대로 이 필드를 지정할 수도 있다)가 아니면 업데이트로 이 필드를 변경할 수 없다.
   eca22ba9ac85f137 edf4bc2973a5eef6 A13A22AA7: 허용 값은 "None", 빈 문자열("") 또는 유효한 IP 주소이다.
   b665af6fae3307b6 4a1f8686c4060335 A12A33AA78: '"None"으로 설정하면 "헤드리스 서비스"(가상 IP 없음)가 되며, 엔드포인트에 직접 접속하는 편이 낫고 프록시가 필요 없을 때 유용하다.'
   4754e8df9e343465 cb7da28433bf7d39 A17A6AAA3A6A3A7: ClusterIP, NodePort, LoadBalancer 타입에만 적용된다.
@@ -3404,7 +3404,7 @@ io.k8s.api.core.v1.StorageOSPersistentVolumeSource/volumeName:
 - 6231d4a22b44c8a6 6A30A6AA6: 사람이 읽을 수 있는 StorageOS 볼륨 이름이다.
   98eea35bb67b1f6e d895d90ec52613f9 A39: 볼륨 이름은 네임스페이스 안에서만 고유하다.
 io.k8s.api.core.v1.StorageOSPersistentVolumeSource/volumeNamespace:
-- c5dcf8032e982815 6A42A6AA: StorageOS 안에서 볼륨의 적용 범위를 지정한다.
+- c5dcf8032e982815 6A42A6AA: StorageOS 안에서 볼륨이 속할 범위를 지정한다.
   9dce1a730a8b9a66 b65e9f1416f5e46c A30A22: 네임스페이스를 지정하지 않으면 파드의 네임스페이스가 사용된다.
   4161cea1ce7b830c da1413d49074785c A12A38A6AA21: 이렇게 하면 쿠버네티스에서 이름의 범위를 나누는 방식이 StorageOS에도 그대로 반영되어 두 시스템이 더 긴밀하게 통합된다.
   3cc956875a06c50d 37f7b7b59ae7fb37 A2A5A41: 기본 동작을 오버라이드하려면 VolumeName을 원하는 이름으로 설정한다.
@@ -3654,7 +3654,7 @@ io.k8s.api.core.v1.VolumeDevice/devicePath:
 io.k8s.api.core.v1.VolumeDevice/name:
 - 26307ee3be6c949a 33A5A12: 파드에 있는 퍼시스턴트볼륨클레임의 이름과 일치해야 한다.
 io.k8s.api.core.v1.VolumeHealthCondition:
-- 561c949fcce77af9 A5A5A60: 볼륨에서 보고된 비정상 헬스 컨디션을 나타낸다.
+- 561c949fcce77af9 A5A5A60: 볼륨의 헬스 이상을 보고하는 컨디션이다.
 io.k8s.api.core.v1.VolumeHealthCondition/message:
 - 253e9ad03aef1f3f 34: 사람이 읽을 수 있는 설명이다.
   c9fb3caa7fe13510 0b74c37abe0ba989 A38: 메시지의 최대 길이는 1024바이트이다.

@@ -1,7 +1,7 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.apiserverinternal.v1alpha1.ServerStorageVersion:
-- b70660953afe7dcc A1AAA106: API 서버 인스턴스는 자신이 디코딩할 수 있는 버전과 오브젝트를 백엔드에 저장할 때 인코딩에 사용하는 버전을 보고한다.
+- b70660953afe7dcc A1AAA106: API 서버 인스턴스는 오브젝트를 백엔드에 저장할 때 인코딩에 사용하는 버전과 자신이 디코딩할 수 있는 버전을 보고한다.
 io.k8s.api.apiserverinternal.v1alpha1.ServerStorageVersion/apiServerID:
 - e664117629b190b1 3A5AA5AA14AAA6: 버전을 보고하는 API 서버의 ID이다.
 - 70c46d369f241883 A2AA14AAA6: 버전을 보고하는 API 서버의 ID이다.
@@ -27,8 +27,8 @@ io.k8s.api.apiserverinternal.v1alpha1.StorageVersion/spec:
 - d665fd224c71434e 17: 빈 명세이다.
   553ea49bacb0232e 479e7dc85e55b0e4 A19A9AAA5: 쿠버네티스 API 스타일을 따르기 위해 둔 필드이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersion/status:
-- ab2672dd68675541 21AAA78: API 서버 인스턴스가 디코딩할 수 있는 버전과 오브젝트를 백엔드에 저장할 때 인코딩에 사용하는 버전을 나타내는 상태이다.
-- ee1633b5508daa65 AAA109: API 서버 인스턴스는 자신이 디코딩할 수 있는 버전과 오브젝트를 백엔드에 저장할 때 인코딩에 사용하는 버전을 보고한다.
+- ab2672dd68675541 21AAA78: API 서버 인스턴스가 오브젝트를 백엔드에 저장할 때 인코딩에 사용하는 버전과 이 인스턴스가 디코딩할 수 있는 버전을 나타내는 상태이다.
+- ee1633b5508daa65 AAA109: API 서버 인스턴스는 오브젝트를 백엔드에 저장할 때 인코딩에 사용하는 버전과 자신이 디코딩할 수 있는 버전을 보고한다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionCondition:
 - aad94ba55f9a2003 A28A21: 특정 시점의 스토리지버전 상태를 나타낸다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionCondition/message:
@@ -47,7 +47,7 @@ io.k8s.api.apiserverinternal.v1alpha1.StorageVersionList/items:
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionSpec:
 - b8f33bb139ba2cde A6A6A16: 빈 명세이다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionStatus:
-- 4241fc7f36a8ca2e AAA110: API 서버 인스턴스는 자신이 디코딩할 수 있는 버전과 오브젝트를 백엔드에 저장할 때 인코딩에 사용하는 버전을 보고한다.
+- 4241fc7f36a8ca2e AAA110: API 서버 인스턴스는 오브젝트를 백엔드에 저장할 때 인코딩에 사용하는 버전과 자신이 디코딩할 수 있는 버전을 보고한다.
 io.k8s.api.apiserverinternal.v1alpha1.StorageVersionStatus/commonEncodingVersion:
 - 0a35ae746f2c3adc 6A7A42AAA35: 모든 API 서버 인스턴스가 같은 인코딩 스토리지 버전을 사용하면 그 버전으로 설정된다.
   fabb10a9a82bb14e 86bb67f405c93159 A51: 스토리지 버전이 서로 같지 않으면 이 필드는 빈 채로 남는다.

@@ -165,7 +165,7 @@ io.k8s.api.lifecycle.v1alpha1.ResponderStatus/expectedCompletionTime:
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/heartbeatTime:
 - 865aae93a8ef784a 9A80: 응답자가 축출 절차를 진행 중이라고 마지막으로 보고한 시각이다.
   8213ebfcce6d246b a62a0fcaefadaabf A35: 설정할 때는 그 시점의 시각을 기록해야 한다.
-  b9bb425deac98c3d 9ef2c0b96d9be51b A86: 컨트롤 플레인에 과부하가 걸리지 않도록 응답자는 하트비트를 20초 이상의 간격으로 보내는 것이 좋다.
+  b9bb425deac98c3d 9ef2c0b96d9be51b A86: 컨트롤 플레인에 과부하가 걸리지 않도록 응답자는 하트비트를 20초에 한 번보다 자주 보내지 않는 것이 좋다.
 io.k8s.api.lifecycle.v1alpha1.ResponderStatus/message:
 - 2c2c91c59594fec4 83: 응답자와 축출 절차의 상태에 관한 세부 정보를 사람이 읽을 수 있는 형태로 제공한다.
   39d48343fbd8ca1c 6ede358448d4afb7 A24: 최대 길이는 4000자이다.

@@ -209,7 +209,7 @@ io.k8s.api.resource.v1.DeviceAllocationResult:
 io.k8s.api.resource.v1.DeviceAllocationResult/config:
 - 44572e8bd2a4c0d5 A66: 클레임과 클래스의 모든 구성 파라미터를 합친 것이다.
   4c73535f422290a8 0633e036291f7462 A44: 드라이버는 플래그를 기준으로 어느 쪽의 파라미터인지 구별할 수 있다.
-- b47a748cc8e094a4 A146: 어떤 구성 파라미터를 지원할지는 드라이버가 정하므로, 여기에는 결과에 할당된 디바이스가 하나도 없는 드라이버의 구성 파라미터도 포함된다.
+- b47a748cc8e094a4 A146: 어떤 구성 파라미터를 지원할지는 드라이버가 정하므로, 여기에는 할당 결과에 자신의 디바이스가 하나도 없는 드라이버의 구성 파라미터도 포함된다.
   3ff84218d09308c3 38515d645cfb4dca A50: 드라이버는 알 수 없는 구성 파라미터를 경고 없이 무시할 수 있다.
 io.k8s.api.resource.v1.DeviceAllocationResult/results:
 - 126ab18e912a1674 A30: 할당된 모든 디바이스를 나열한다.
@@ -362,7 +362,7 @@ io.k8s.api.resource.v1.DeviceRequest:
   1c0691cba4e8633c 21e7bf57255d1dce A90: 보통 디바이스 같은 리소스 하나를 요청하지만, 동일한 디바이스 여러 개를 요청할 수도 있다.
   8efb5b919ccfced1 b0446ce007797c4f A3A4A59: FirstAvailable을 사용하면 우선순위를 매긴 요청 목록을 지정할 수도 있다.
 io.k8s.api.resource.v1.DeviceRequest/exactly:
-- 306eafee7278bd84 A88: 요청이 충족되려면 지정한 그대로 만족해야 하는 단일 요청의 세부 사항이다.
+- 306eafee7278bd84 A88: 단일 요청의 세부 사항이며, 이 내용을 정확히 만족해야 요청이 충족된다.
 - 153501ae5db24ccd A4A8A4A17: Exactly와 FirstAvailable 중 하나를 설정해야 한다.
 io.k8s.api.resource.v1.DeviceRequest/firstAvailable:
 - 8c6ea3adf9c5db5c A4A72: 하위 요청 목록이며, 스케줄러는 그중 정확히 하나를 선택한다.
@@ -544,16 +544,16 @@ io.k8s.api.resource.v1.NodeAllocatableMapping/capacityKey:
   6e618eec9a337668 7717cbeef2ee8937 A89A91: 이 필드를 설정하면 (특정 클레임 할당의) `status.allocation.devices.results[*].consumedCapacity` 맵에서 이 키에 해당하는 값이 노드 할당 가능 리소스의 기준 수량이 된다.
   73bc3ef351c80ee0 520dcac03183a1f7 8A56: '`capacityMultiplier`도 설정해야 하며, 기준 수량에 그 값을 곱한다.'
   d53d418bac078e73 d4410bb0cfd5cb4a A59A93A58A1: '예를 들어 `spec.devices[*].capacity`에 "dra.example.com/memory": "128Gi" 항목이 있고 이 필드가 "dra.example.com/memory"로 설정되어 있으면, { "dra.example.com/memory": "4Gi" }를 소비하는 클레임 할당의 경우 노드 할당 가능 리소스 매핑의 기준 수량은 "4Gi"가 된다.'
-  0c7f2d0d0036e973 37146c1f5386c356 A46A15A10A9: 노드 할당 가능 리소스의 최종 양은 `consumedCapacity[capacityKey]` * `capacityMultiplier`이다.
+  0c7f2d0d0036e973 37146c1f5386c356 A46A15A10A9: 노드 할당 가능 리소스의 양은 최종적으로 `consumedCapacity[capacityKey]` * `capacityMultiplier`이다.
 io.k8s.api.resource.v1.NodeAllocatableMapping/capacityMultiplier:
 - 9a2abb86d1e22f9a A7A59: 할당된 용량의 소비량에 곱하는 배수이다.
   41f8b4f167ded01b 15a964aec704b1f2 A22A7: '`capacityKey`가 설정된 경우에만 유효하다.'
-  9842b0df9c1e9f89 37146c1f5386c356 A46A15A10A9: 노드 할당 가능 리소스의 최종 양은 `consumedCapacity[capacityKey]` * `capacityMultiplier`이다.
+  9842b0df9c1e9f89 37146c1f5386c356 A46A15A10A9: 노드 할당 가능 리소스의 양은 최종적으로 `consumedCapacity[capacityKey]` * `capacityMultiplier`이다.
   548f73a9d53b9103 ad5a452f585be2dd A12A82A7A14A28A9: '예를 들어 디바이스의 용량 "dra.example.com/cores"가 소비되고 각 "core"가 "cpu" 2개를 제공하면 매핑은 {ResourceName: "cpu", capacityKey: "dra.example.com/cores", capacityMultiplier: "2"} 형태가 된다.'
   4d5a841ad64ecc59 6396dccace916a9d A36AAA11: 클레임이 "dra.example.com/cores" 8개를 소비하면 CPU 점유량은 8 * 2 = 16이다.
 io.k8s.api.resource.v1.NodeAllocatableMapping/deviceMultiplier:
 - d25e8e9c92c51135 A5A64: 클레임에 할당된 디바이스 수에 곱하는 배수이다.
-  2a26ac7eb5d629c9 e4ffde0cfd09073c A44A10A9: 노드 할당 가능 리소스의 최종 양은 `deviceCount` * `deviceMultiplier`이다.
+  2a26ac7eb5d629c9 e4ffde0cfd09073c A44A10A9: 노드 할당 가능 리소스의 양은 최종적으로 `deviceCount` * `deviceMultiplier`이다.
   fb40274125062ef1 73323bb1d82625a4 A10AAA34AAA18A7A12A18A10A8: '예를 들어 각 캐시 콤플렉스(CCX)를 디바이스로 나타내는 DRA 드라이버는 `nodeAllocatableResources`에 {ResourceName: "cpu", deviceMultiplier: "8"} 항목을 둔다.'
   62512a77ce0e154f fae24740fb3a1b04 A8AAA22AAA29: 클레임에 디바이스(CCX) 2개가 할당되면 CPU 2 * 8 = 16개가 할당된 것으로 간주한다.
   fc2ad2eaf99eba3c d83cb04015668f7a A24A13A18: '`capacityKey`와 `capacityMultiplier`가 설정되지 않은 경우에만 유효하다.'
@@ -595,7 +595,7 @@ io.k8s.api.resource.v1.NodeAllocatableResourceMapping/allocationMultiplier:
   01cc728b8ac49897 d5fa497d0484d8bc AAAA38AAA19A7A19A9A1: '할당할 때마다 노드 메모리가 추가로 필요한 GPU 디바이스는 {ResourceName: "memory", allocationMultiplier: "2Gi"} 항목을 둔다.'
   1725559ed5e61722 c3f02cd21d5b0366 A12AAA38A9: 이 타입의 GPU 디바이스는 인스턴스가 하나 할당될 때마다 메모리 2Gi를 차지하는 것으로 계산된다.
 - c30685e968e9d7c7 A9A2AA13A54: '`capacityKey`가 설정된 경우: 그 용량의 소비량에 `allocationMultiplier`를 곱한다.'
-  b784129410106282 ed88f98982c05f08 A46A15A12A9: 노드 할당 가능 리소스의 최종 양은 `consumedCapacity[capacityKey]` * `allocationMultiplier`이다.
+  b784129410106282 ed88f98982c05f08 A46A15A12A9: 노드 할당 가능 리소스의 양은 최종적으로 `consumedCapacity[capacityKey]` * `allocationMultiplier`이다.
   cb0d2eed30524b74 52dbae0329e2c323 A12A82A7A14A30A9: '예를 들어 디바이스의 용량 "dra.example.com/cores"가 소비되고 각 "core"가 "cpu" 2개를 제공하면 매핑은 {ResourceName: "cpu", capacityKey: "dra.example.com/cores", allocationMultiplier: "2"} 형태가 된다.'
   50266e6dd33ce172 6396dccace916a9d A36AAA11: 클레임이 "dra.example.com/cores" 8개를 소비하면 CPU 점유량은 8 * 2 = 16이다.
 io.k8s.api.resource.v1.NodeAllocatableResourceMapping/capacityKey:
@@ -687,7 +687,7 @@ io.k8s.api.resource.v1.ResourcePool/generation:
 - e271d42ffcc3eba4 A39: 풀의 변경을 추적하는 세대 번호이다.
   b97110a149a90122 bb0599e8e28802d1 A95A7A27: 드라이버는 풀의 리소스를 하나라도 변경할 때마다 그 풀에 속한 모든 리소스슬라이스의 세대를 변경해야 한다.
   291ccca818da3a64 de3b5f489db30996 A10A7A73: 리소스슬라이스의 소비자는 세대 번호가 가장 높은 풀의 리소스만 고려해야 한다.
-  417115fe8fb1f52d f27a4d321c0505fe A75A7A38: 드라이버는 세대를 재설정할 수 있으며, 풀의 모든 리소스슬라이스가 그에 맞게 업데이트되거나 삭제되기만 하면 소비자에게는 지장이 없다.
+  417115fe8fb1f52d f27a4d321c0505fe A75A7A38: 드라이버는 세대를 재설정할 수 있으며, 풀의 모든 리소스슬라이스가 그에 맞게 업데이트되거나 삭제되기만 하면 소비자 입장에서는 괜찮을 것이다.
 - f39bb8de1a3e20f3 A11A7A4A73A7A30: 이 메커니즘을 ResourceSliceCount와 함께 사용하면, 소비자는 여러 리소스슬라이스로 구성된 풀이 불완전한 상태인지 감지할 수 있다.
 io.k8s.api.resource.v1.ResourcePool/name:
 - de928e7c614be621 A26: 풀을 식별하는 데 사용된다.

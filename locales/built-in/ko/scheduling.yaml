@@ -389,9 +389,7 @@ io.k8s.api.scheduling.v1beta1.PodGroupSchedulingPolicy/basic:
 - c26d177a35070762 66A27: 이 그룹의 파드를 쿠버네티스의 표준 스케줄링 동작에 따라 스케줄링하도록 지정한다.
   ad5b159d9c291b08 6fd2e87bf4b5f0cc A97: 그룹을 생성할 때 이 필드를 설정하면 그룹에 기본 스케줄링이 적용되며, 이후에는 이 필드를 변경할 수 없다.
 io.k8s.api.scheduling.v1beta1.PodGroupSchedulingPolicy/gang:
-- 167930501cb4b16c 78: 이 그룹의 파드를 모두 스케줄링하거나 하나도 하지 않도록 지정한다.
-  0d5fa0ded2740bf2 3689d87a34cff181 A99: 그룹을 생성할 때 이 필드를 설정하면 그룹에 갱 스케줄링이 적용되며, 이후에는 이 필드를 설정하거나 해제할 수 없다.
-  e714f30490958ec1 0dcc1eb607652ff3 A5A15A51: Gang 스케줄링 정책의 minCount 필드는 그룹을 생성한 후에도 변경할 수 있다.
+- e714f30490958ec1 78A99A5A15A51: 이 그룹의 파드를 모두 스케줄링하거나 하나도 하지 않도록 지정한다. 그룹을 생성할 때 이 필드를 설정하면 그룹에 갱 스케줄링이 적용된다. 이후에는 이 필드를 설정하거나 해제할 수 없다. 갱 스케줄링 정책의 minCount 필드는 그룹을 생성한 후에도 변경할 수 있다.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/disruptionMode:
 - 723b68ddf0ee0e0e 10A30A2A18: 해당 파드그룹의 중단 모드를 정의한다.
   af2a33445c2a36e7 deca199fac7ada98 A52A2A4A7: 컨트롤러가 PodGroupTemplate에서 값을 복사하여 이 필드를 채워야 한다.

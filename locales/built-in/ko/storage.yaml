@@ -235,7 +235,7 @@ io.k8s.api.storage.v1.StorageHealth/healthConditions:
 io.k8s.api.storage.v1.StorageHealth/name:
 - 3bf8169709aedece 9AAA18AAAA3A9: CSI 드라이버의 이름이며 CSINodeDriver.name과 일치한다.
 io.k8s.api.storage.v1.StorageHealthCondition:
-- 4ad92b15aeab1a8d A6A5A53AAA33: 노드의 CSI 드라이버가 보고한 스토리지 백엔드의 비정상 헬스 컨디션을 나타낸다.
+- 4ad92b15aeab1a8d A6A5A53AAA33: CSI 드라이버가 노드에서 자신의 스토리지 백엔드에 생긴 헬스 이상을 보고하는 컨디션이다.
 io.k8s.api.storage.v1.StorageHealthCondition/accessMode:
 - 1b0f7e71f0bdb06f 6A26: 영향을 받는 접근 모드이다.
   3485c546b8f8a670 885919764d50ecc1 A32: nil이면 모든 접근 모드가 영향을 받는다는 뜻이다.

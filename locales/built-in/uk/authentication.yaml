@@ -45,7 +45,7 @@ io.k8s.api.authentication.v1.TokenRequestSpec/boundObjectRef:
   71b48aea73f18fda c940819d6c73ea06 AAAAA2AAA7A4A28A4A5A25: 'ПРИМІТКА: точка доступу TokenReview сервера API перевірятиме BoundObjectRef, але інші аудиторії можуть цього не робити.'
   fcaa0005d5ab0832 8ee05c25a6f02df7 A3A9A36: Якщо потрібне швидке відкликання, задавайте невелике значення ExpirationSeconds.
 io.k8s.api.authentication.v1.TokenRequestSpec/expirationSeconds:
-- efba1d84a69878d7 10A50: Запитаний строк дії.
+- efba1d84a69878d7 10A50: Бажаний строк дії запиту.
   f9df77505cfe0c6a 76a9f58a1d526cd9 A108: Видавець токена може повернути токен з іншим строком дії, тож клієнту потрібно перевіряти поле 'expiration' у відповіді.
 io.k8s.api.authentication.v1.TokenRequestStatus:
 - 6c40a5048352d727 A4A6A31: Результат запиту токена.
@@ -72,7 +72,7 @@ io.k8s.api.authentication.v1.TokenReviewStatus/audiences:
   b2a784466f1c141b 62ee57fe24a20cac A11A4A5AAA126A4A26: 'Клієнту API TokenReview, який задає поле spec.audiences, слід перевіряти, чи повернуто в полі status.audiences сумісний ідентифікатор: так він переконається, що сервер TokenReview враховує аудиторію.'
   6f14852a1215140b c484c542cb44af75 A2A4A106A9AAA6: Якщо TokenReview повертає порожнє поле status.audience, а status.authenticated має значення "true", токен дійсний для аудиторії сервера API Kubernetes.
 io.k8s.api.authentication.v1.TokenReviewStatus/authenticated:
-- ed06b3e4a8e6c6b5 61: Вказує, що токен належить відомому користувачеві.
+- ed06b3e4a8e6c6b5 61: Вказує, що токен повʼязано з відомим користувачем.
 io.k8s.api.authentication.v1.TokenReviewStatus/error:
 - b27fea84d07ed543 42: Вказує, що токен не вдалося перевірити
 io.k8s.api.authentication.v1.TokenReviewStatus/user:

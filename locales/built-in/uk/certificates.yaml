@@ -1,7 +1,7 @@
 # Model-written translations of Kubernetes descriptions; no native speaker has reviewed them. See NOTICE.
 # Each key identifies an English sentence by digests and letter case. See "Built-in translations" in CONTRIBUTING.md.
 io.k8s.api.certificates.v1.CertificateSigningRequest:
-- d84ea361baf01854 A10A6A131: 'Дає змогу отримувати сертифікати x509: клієнт подає запит на підписання сертифіката, а схвалення запиту й видача сертифіката відбуваються асинхронно.'
+- d84ea361baf01854 A10A6A131: 'Дає змогу отримувати сертифікати x509: для цього подають запит на підписання сертифіката, а схвалення запиту й видача сертифіката відбуваються асинхронно.'
 - 581358d3f98ed73c A14AAA8: 'Екземпляри kubelet використовують цей API, щоб отримувати:'
 - 33ef6fbc87590388 98A3: клієнтські сертифікати для автентифікації в kube-apiserver (із signerName "kubernetes.io/kube-apiserver-client-kubelet").
 - 29202aebe2b8db75 22AAA81A3: серверні сертифікати для точок доступу TLS, до яких kube-apiserver може безпечно підключатися (із signerName "kubernetes.io/kubelet-serving").

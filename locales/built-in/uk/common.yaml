@@ -35,7 +35,7 @@ io.k8s.api.core.v1.EndpointPort/appProtocol:
   54c53c32d921d237 b024a043b4926bca A19: 'Допустимі значення:'
 - f0ff9e429eaa99e0 A33AAAA25AAA41: Імена протоколів без префікса — зарезервовані для стандартних імен сервісів IANA (згідно з RFC-6335 і https://www.iana.org/assignments/service-names).
 - ad68c9fa349ddcd7 A29: 'Імена з префіксом, визначені в Kubernetes:'
-- 55f0a4a807ad673e 14AAAA95: '''kubernetes.io/h2c'' — HTTP/2 без шифрування в режимі prior knowledge (підтримка протоколу відома заздалегідь), як описано в https://www.rfc-editor.org/rfc/rfc9113.html#name-starting-http-2-with-prior-'
+- 55f0a4a807ad673e 14AAAA95: '''kubernetes.io/h2c'' — HTTP/2 без шифрування із заздалегідь відомою підтримкою протоколу (prior knowledge), як описано в https://www.rfc-editor.org/rfc/rfc9113.html#name-starting-http-2-with-prior-'
 - a5915e834b8e6978 14A2A57: '''kubernetes.io/ws'' — WebSocket без шифрування, як описано в https://www.rfc-editor.org/rfc/rfc6455'
 - 991378d2e25b5f49 15A2A9AAA39: '''kubernetes.io/wss'' — WebSocket поверх TLS, як описано в https://www.rfc-editor.org/rfc/rfc6455'
 - 6dc3dda86c8a7788 A90: Для інших протоколів слід використовувати визначені реалізацією імена з префіксом, як-от mycompany.com/my-custom-protocol.
@@ -678,10 +678,10 @@ parameters/continue:
   636ecd67bcd5dbdf fcd0db38e0a30bb1 A39A56: Клієнти можуть розпочати спостереження від останнього значення resourceVersion, яке повернув сервер, і не пропустити жодних змін.
 parameters/fieldManager:
 - 11ebc6f17a9d2de1 5A67: Імʼя виконавця або сутності, що вносить ці зміни.
-  69771de63948db0d 27418941d242bfdc A105A1A4: Значення має містити щонайбільше 128 символів, причому лише друкованих згідно з визначенням у https://golang.org/pkg/unicode/#IsPrint.
+  69771de63948db0d 27418941d242bfdc A105A1A4: 'Значення має містити щонайбільше 128 символів; дозволено лише друковані символи (визначення: https://golang.org/pkg/unicode/#IsPrint).'
 parameters/fieldManager.patch:
 - 11ebc6f17a9d2de1 5A67: Імʼя виконавця або сутності, що вносить ці зміни.
-  69771de63948db0d 27418941d242bfdc A105A1A4: Значення має містити щонайбільше 128 символів, причому лише друкованих згідно з визначенням у https://golang.org/pkg/unicode/#IsPrint.
+  69771de63948db0d 27418941d242bfdc A105A1A4: 'Значення має містити щонайбільше 128 символів; дозволено лише друковані символи (визначення: https://golang.org/pkg/unicode/#IsPrint).'
   e1342f7261838542 6a383b95a5217487 A87A3A4A4A4A8A4A4: Це поле обовʼязкове для запитів apply (application/apply-patch), але необовʼязкове для інших типів патчів (JsonPatch, MergePatch, StrategicMergePatch).
 parameters/fieldSelector:
 - 2d4f7a17b388afea A55: Селектор, що обмежує список повернених обʼєктів за їхніми полями.

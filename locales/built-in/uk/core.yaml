@@ -54,7 +54,7 @@ io.k8s.api.core.v1.AttachedVolume/devicePath:
 io.k8s.api.core.v1.AttachedVolume/name:
 - 82f5290d34b8175b A22: Імʼя приєднаного тому
 io.k8s.api.core.v1.AzureDiskVolumeSource:
-- ce80b44bce4c397a A4A15A4A3A37: Диск Azure Data Disk, змонтований на хості й підключений до пода через bind mount.
+- ce80b44bce4c397a A4A15A4A3A37: Диск Azure Data Disk, змонтований на хості й підключений до пода монтуванням із привʼязкою (bind mount).
 io.k8s.api.core.v1.AzureDiskVolumeSource/cachingMode:
 - 972f44557e6ed86c 7A8A3A10A3A3A3A3A4: 'Режим кешування на хості: None, Read Only, Read Write.'
 io.k8s.api.core.v1.AzureDiskVolumeSource/diskName:
@@ -70,7 +70,7 @@ io.k8s.api.core.v1.AzureDiskVolumeSource/readOnly:
 - 2500c29fcecbb91d 4A3A23: Стандартно — false (читання й запис).
   7712e5d4c4296854 f80df0f5d2668e13 A3A19A3A12A5A5: Значення true примусово вмикає ReadOnly у VolumeMounts.
 io.k8s.api.core.v1.AzureFilePersistentVolumeSource:
-- 84d3a164d05d1232 A4A15A4A3A40: Ресурс Azure File Service, змонтований на хості й підключений до пода через bind mount.
+- 84d3a164d05d1232 A4A15A4A3A40: Ресурс Azure File Service, змонтований на хості й підключений до пода монтуванням із привʼязкою (bind mount).
 io.k8s.api.core.v1.AzureFilePersistentVolumeSource/secretName:
 - 144012fdb11a4fa2 6A32A4A6A6A6A2: Імʼя обʼєкта Secret, що містить імʼя та ключ облікового запису сховища Azure
 io.k8s.api.core.v1.AzureFilePersistentVolumeSource/secretNamespace:
@@ -311,7 +311,7 @@ io.k8s.api.core.v1.ConfigMapVolumeSource/defaultMode:
   2eccd226a41fb7d4 cf88f3d682df95c3 A63A37: Це налаштування може конфліктувати з іншими параметрами, що впливають на права доступу до файлу, як-от fsGroup, тож у результаті може бути встановлено інші біти.
 io.k8s.api.core.v1.ConfigMapVolumeSource/defaultUser:
 - 35af4895d8b0b2c6 7A5A7A7AAA26: 'Необовʼязкове поле: стандартний UID власника створених файлів.'
-  5e085bcb67650ba5 7e8d50ae0af1a466 A9A61: Поле defaultUser використовується, лише якщо для елемента не задано поле user.
+  5e085bcb67650ba5 7e8d50ae0af1a466 A9A61: Поле defaultUser використовується як запасне, лише якщо для елемента не задано поле user.
   de925028495f9986 f0ff3185a86708f8 A4A19A5A4A5A3A27: (Альфа) Це поле потребує ввімкненої функціональної можливості AtomicWriteVolumeUserFields.
 io.k8s.api.core.v1.ConfigMapVolumeSource/items:
 - 6bc182783ff46271 39A23A5A74: Якщо items не задано, кожну пару «ключ — значення» з поля Data вказаного обʼєкта ConfigMap буде спроєцьовано в том як файл, імʼям якого є ключ, а вмістом — значення.
@@ -452,7 +452,7 @@ io.k8s.api.core.v1.Container/stdin:
 io.k8s.api.core.v1.Container/stdinOnce:
 - 46294de17971f6d9 A86: Чи має середовище виконання контейнерів закривати канал stdin після одного сеансу приєднання.
   d6b1fedd6ecbbcb6 aae84eca4a02593c A70: Коли stdin дорівнює true, потік stdin залишатиметься відкритим протягом кількох сеансів приєднання.
-  a56e939c45d67b1d 5854b21d6d07c0b3 A6A209: Якщо для stdinOnce задано true, stdin відкривається під час запуску контейнера, залишається порожнім, доки перший клієнт не приєднається до stdin, а потім приймає дані, доки клієнт не відʼєднається; після цього stdin закривається й залишається закритим до перезапуску контейнера.
+  a56e939c45d67b1d 5854b21d6d07c0b3 A6A209: Якщо для stdinOnce задано true, stdin відкривається під час запуску контейнера, залишається порожнім, доки перший клієнт не приєднається до stdin, а потім залишається відкритим і приймає дані, доки клієнт не відʼєднається; після цього stdin закривається й залишається закритим до перезапуску контейнера.
   7b80f1400f8a4a34 c3c991ec34246a24 A71AAA: Якщо цей прапорець дорівнює false, процес контейнера, що читає зі stdin, ніколи не отримає EOF.
   bb6384e746222258 cf7c9b1aedda547a A13: Стандартно — false
 io.k8s.api.core.v1.Container/terminationMessagePath:
@@ -1138,7 +1138,7 @@ io.k8s.api.core.v1.ISCSIPersistentVolumeSource/initiatorName:
 - 71cbb6b3ef354e79 9A15AAAAA8A3: Імʼя ініціатора iSCSI, яке задає користувач.
   b92de73479a140c9 25dc6eb2aa5340f9 A10A23A26AAAA60: Якщо initiatorName вказано одночасно з iscsiInterface, для зʼєднання буде створено новий інтерфейс iSCSI <target portal>:<volume name>.
 io.k8s.api.core.v1.ISCSIPersistentVolumeSource/iqn:
-- fde1164fbe2b1293 5A6AAAAA8A3: Повне імʼя цільового пристрою iSCSI (iSCSI Qualified Name).
+- fde1164fbe2b1293 5A6AAAAA8A3: Кваліфіковане імʼя iSCSI цільового пристрою.
 io.k8s.api.core.v1.ISCSIPersistentVolumeSource/iscsiInterface:
 - 2ee59512528f5b31 5A22A14AAAA9: Імʼя інтерфейсу, який використовує транспорт iSCSI.
   67326d3e33666d53 dffead60bc800654 A19: Стандартно — 'default' (tcp).
@@ -1160,7 +1160,7 @@ io.k8s.api.core.v1.ISCSIVolumeSource:
   b1d60fc93c3c159f 5208b026590a9638 AAAAA38: Для читання й запису том ISCSI можна змонтувати лише в одному місці.
   f608e015c6cf62e5 5b228e516002b6b7 AAAAA36AAA14: Томи ISCSI підтримують керування правами власності та зміну міток SELinux.
 io.k8s.api.core.v1.ISCSIVolumeSource/iqn:
-- 3fbb771f2725d51a 15AAAAA8A3: Повне імʼя цільового пристрою iSCSI (iSCSI Qualified Name).
+- 3fbb771f2725d51a 15AAAAA8A3: Кваліфіковане імʼя iSCSI цільового пристрою.
 io.k8s.api.core.v1.ISCSIVolumeSource/lun:
 - 5382b06023611a8c 14AAAAA5A8: Номер LUN цільового пристрою iSCSI.
 io.k8s.api.core.v1.ImageVolumeSource:
@@ -1184,7 +1184,7 @@ io.k8s.api.core.v1.ImageVolumeStatus:
 io.k8s.api.core.v1.ImageVolumeStatus/imageRef:
 - 51c49695a0cee4ae A4A40: Дайджест образу, використаного для цього тому.
   e1c3d546e094764f 63efc907f83219af A53A13AA: Значення має бути подібним до status.containerStatuses[i].imageID пода.
-  a153b760d0a7b8d2 665d72389af9acde A2A4A33: Довжина ImageRef не повинна перевищувати 256 символів.
+  a153b760d0a7b8d2 665d72389af9acde A2A4A33: Довжина ImageRef не має перевищувати 256 символів.
 io.k8s.api.core.v1.KeyToPath:
 - bd2ba390356ad155 A33: Зіставляє рядковий ключ зі шляхом у томі.
 io.k8s.api.core.v1.KeyToPath/key:
@@ -1206,7 +1206,7 @@ io.k8s.api.core.v1.KeyToPath/user:
   08d357129b4c0c0a f0ff3185a86708f8 A4A19A5A4A5A3A27: (Альфа) Це поле потребує ввімкненої функціональної можливості AtomicWriteVolumeUserFields.
 io.k8s.api.core.v1.Lifecycle:
 - 0e067c521aa7cfe7 A93: Дії, які система керування має виконувати у відповідь на події життєвого циклу контейнера.
-  6e32003f7ab4b1bf 6470551b3ab4938c A5A3A7A2A134: Обробники PostStart і PreStop блокують керування контейнером, доки дія не завершиться; якщо ж процес контейнера зазнає збою, роботу обробника буде перервано.
+  6e32003f7ab4b1bf 6470551b3ab4938c A5A3A7A2A134: 'Обробники PostStart і PreStop блокують керування контейнером, доки дія не завершиться, якщо тільки процес контейнера не зазнає збою: тоді роботу обробника буде перервано.'
 io.k8s.api.core.v1.Lifecycle/postStart:
 - 8217e6e095c51014 A3A47: Викликається відразу після створення контейнера.
   3ff2364bcac36eb4 b9d3cee75ef04aec A79: Якщо обробник зазнає збою, контейнер буде зупинено й перезапущено відповідно до його політики перезапуску.
@@ -1221,11 +1221,11 @@ io.k8s.api.core.v1.Lifecycle/preStop:
   aed71457b42275b5 c6efcabbc881a944 A83: 'Докладніше: https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/#container-hooks'
 io.k8s.api.core.v1.Lifecycle/stopSignal:
 - 1ea0d2fdc0cb5eea A3A65: Сигнал, який буде надіслано контейнеру під час його зупинки.
-  a6fa0178cb7c1ebf 804081fbe78ebffc A58: Якщо не вказано, стандартне значення залежить від середовища виконання контейнерів.
+  a6fa0178cb7c1ebf 804081fbe78ebffc A58: Якщо не вказано, стандартне значення залежить від використовуваного середовища виконання контейнерів.
   c07cb8b225071d0a 11128c7987650a75 A3A20A26: StopSignal можна задавати лише для подів із непорожнім .spec.os.name
 io.k8s.api.core.v1.LifecycleHandler:
 - 19cbcccf9fe54f18 A8A61: Конкретна дія, яку слід виконати в хуку життєвого циклу.
-  0496ef20ac59cbc2 38734a680e7c693a A29AAAA20: Потрібно вказати рівно одне поле, і це має бути не TCPSocket.
+  0496ef20ac59cbc2 38734a680e7c693a A29AAAA20: Потрібно вказати рівно одне поле — будь-яке, крім TCPSocket.
 io.k8s.api.core.v1.LifecycleHandler/sleep:
 - 0e4c280546d5cabe A50: Тривалість паузи, яку має витримати контейнер.
 io.k8s.api.core.v1.LifecycleHandler/tcpSocket:
@@ -1306,7 +1306,7 @@ io.k8s.api.core.v1.ModifyVolumeStatus/status:
 - d2f388671fc920c2 A61AAA6: Infeasible означає, що драйвер CSI відхилив запит як недопустимий.
   64a6abe2e528de36 07570db95a9b508b A22A5A9A22: Щоб усунути помилку, потрібно вказати допустимий VolumeAttributesClass.
 - 71cd54bea3a158e4 A3A31: 'Примітка: у майбутньому можуть зʼявитися нові статуси.'
-  dd1bb41713ea0f73 13045281d54c1b5a A57: Споживачам слід перевіряти, чи немає невідомих статусів, і в разі їх появи коректно повідомляти про помилку.
+  dd1bb41713ea0f73 13045281d54c1b5a A57: Споживачам слід перевіряти, чи немає невідомих статусів, і в разі їх появи коректно завершувати операцію з помилкою.
 io.k8s.api.core.v1.ModifyVolumeStatus/targetVolumeAttributesClassName:
 - d0dc1b065dac8391 6A5A9A4A17A5A9A7AAA24: Імʼя обʼєкта VolumeAttributesClass, з яким зараз узгоджується PVC
 io.k8s.api.core.v1.NFSVolumeSource:
@@ -1436,7 +1436,7 @@ io.k8s.api.core.v1.NodeConfigStatus/assigned:
   d203070b1725d553 8e0f4869e9033ea1 A6A33A16A67A7: 'Після перезапуску kubelet намагається зробити конфігурацію Assigned активною (Active): завантажує й перевіряє вміст контрольної точки, на яку вказує Assigned.'
 io.k8s.api.core.v1.NodeConfigStatus/error:
 - 4ab862e4b64e4ac1 A38A3A5A10A11: Опис проблем, що виникли під час узгодження Spec.ConfigSource з конфігурацією Active.
-  f854e849bc9a5392 6a07d2e7030f6027 A45A3A5A15A59A3A5A34A16: Помилки можуть виникати, наприклад, під час збереження Spec.ConfigSource у локальному записі Assigned, збереження в контрольній точці вмісту, повʼязаного зі Spec.ConfigSource, завантаження чи перевірки конфігурації Assigned тощо.
+  f854e849bc9a5392 6a07d2e7030f6027 A45A3A5A15A59A3A5A34A16: Помилки можуть виникати, наприклад, під час збереження Spec.ConfigSource у локальному записі Assigned, збереження повʼязаного зі Spec.ConfigSource вмісту в контрольній точці, завантаження чи перевірки конфігурації Assigned тощо.
   388eee25a352552d 1e9155b1f3baf61c A48: Вони трапляються на різних етапах синхронізації конфігурації.
   c032bef7b109a3c9 ed90e4bc35b8315f A69A3A4A22A13: Помилки на ранніх етапах (наприклад, під час отримання конфігурації або її збереження в контрольній точці) не призведуть до відкату до LastKnownGood і можуть зникнути, коли kubelet повторить спробу.
   04032aed405c22d8 1470bfa506ca6597 A73A3A4A3: Помилки на пізніших етапах (наприклад, під час завантаження або перевірки конфігурації з контрольної точки) призведуть до відкату до LastKnownGood.
@@ -1755,7 +1755,7 @@ io.k8s.api.core.v1.PersistentVolumeClaimStatus/allocatedResourceStatuses:
 - 73b2f09b5429da1c A4A7A32: 'ClaimResourceStatus може вказувати на один із таких станів:'
 - f81ed03184415560 A9A5A1A7A64: 'ControllerResizeInProgress: встановлюється, коли контролер зміни розміру починає змінювати розмір тому на боці площини управління.'
 - 4418efa91c3c0a65 A9A5A5A62: 'ControllerResizeFailed: встановлюється, коли контролер зміни розміру не зміг виконати операцію через невиправну помилку.'
-- 6bc232f15343452b A3A5A6A98: 'NodeResizePending: встановлюється, коли контролер зміни розміру завершив свою роботу з томом, але розмір тому ще потрібно змінити на вузлі.'
+- 6bc232f15343452b A3A5A6A98: 'NodeResizePending: встановлюється, коли контролер зміни розміру завершив змінювати розмір тому, але потрібна подальша зміна розміру на вузлі.'
 - c95e580face3710a A3A5A1A7A41: 'NodeResizeInProgress: встановлюється, коли kubelet починає змінювати розмір тому.'
 - 3aaabbfe3153843d A3A5A5A55: 'NodeResizeFailed: встановлюється, коли kubelet не зміг змінити розмір через невиправну помилку.'
   13789afcff7adaef d2b8dbf4ebc687b4 A21A3A5A5: У разі тимчасових помилок NodeResizeFailed не встановлюється.
@@ -1767,7 +1767,7 @@ io.k8s.api.core.v1.PersistentVolumeClaimStatus/allocatedResourceStatuses:
 - c3bdd1eed64065f1 18A7A12A3A5A1A7: pvc.status.allocatedResourceStatus['storage'] = "NodeResizeInProgress"
 - 407ca7fa5a2ad6c6 18A7A12A3A5A5: pvc.status.allocatedResourceStatus['storage'] = "NodeResizeFailed"
 - c08bd0446ea91558 A71AAA: Якщо поле не задано, розмір цього PVC зараз не змінюється.
-- 4b54540f41a0a145 A22AAA35A5A4A7A52: Контролер, який отримує оновлення PVC з раніше невідомим resourceName або ClaimResourceStatus, не повинен враховувати це оновлення у своїй роботі.
+- 4b54540f41a0a145 A22AAA35A5A4A7A52: Контролер, який отримує оновлення PVC з раніше невідомим resourceName або ClaimResourceStatus, має ігнорувати це оновлення, виконуючи своє завдання.
   5b183758dfb5b792 564d056b61fbf58b A83AAA50AAA: Наприклад, контролер, що відповідає лише за зміну ємності тому, має ігнорувати оновлення PVC, які змінюють інші допустимі ресурси, повʼязані з PVC.
 io.k8s.api.core.v1.PersistentVolumeClaimStatus/allocatedResources:
 - 7fe344ad33cf513d 9A38AAA20: Ресурси, виділені для PVC, зокрема його ємність.
@@ -1777,7 +1777,7 @@ io.k8s.api.core.v1.PersistentVolumeClaimStatus/allocatedResources:
   21ac3e9e5a04daa2 afff41cae653b30d A41A11AAA19: У квоті сховища враховується більше зі значень allocatedResources і PVC.spec.resources.
   9553b6bd53a63570 61ced446f2ed0734 A10A16AAA43: Якщо allocatedResources не задано, для обчислення квоти використовується лише PVC.spec.resources.
   8cc71e7b6f6ab3a0 873dba65472eb444 A50A128: Якщо ємність у запиті на розширення тому зменшено, allocatedResources зменшується лише тоді, коли не виконується жодна операція розширення і фактична ємність тому не перевищує запитаної.
-- d64da507015c7ef2 A22AAA35A50: Контролер, який отримує оновлення PVC з раніше невідомим resourceName, не повинен враховувати це оновлення у своїй роботі.
+- d64da507015c7ef2 A22AAA35A50: Контролер, який отримує оновлення PVC з раніше невідомим resourceName, має ігнорувати це оновлення, виконуючи своє завдання.
   577cee84c9d520c2 564d056b61fbf58b A83AAA50AAA: Наприклад, контролер, що відповідає лише за зміну ємності тому, має ігнорувати оновлення PVC, які змінюють інші допустимі ресурси, повʼязані з PVC.
 io.k8s.api.core.v1.PersistentVolumeClaimStatus/capacity:
 - 8ec3288d20bfef64 57: Фактичні ресурси тому, що надає сховище для заявки.
@@ -1835,11 +1835,11 @@ io.k8s.api.core.v1.PersistentVolumeSpec/awsElasticBlockStore:
   fddbb918d031dce9 833336e68437d281 A27A6A4A38AAA6: Усі операції для вбудованого (in-tree) типу awsElasticBlockStore переспрямовуються до драйвера CSI ebs.csi.aws.com.
   4a24c88a0ad03e84 5144efc71a5c633b A70: 'Докладніше: https://kubernetes.io/docs/concepts/storage/volumes#awselasticblockstore'
 io.k8s.api.core.v1.PersistentVolumeSpec/azureDisk:
-- ce80b44bce4c397a 5A15A4A3A37: Диск Azure Data Disk, змонтований на хості й підключений до пода через bind mount.
+- ce80b44bce4c397a 5A15A4A3A37: Диск Azure Data Disk, змонтований на хості й підключений до пода монтуванням із привʼязкою (bind mount).
   66517055773bba45 9e3489e8922a34f3 A9A4A15: 'Застаріло: тип тому AzureDisk не рекомендовано використовувати.'
   b0224be3c26a366d 83bbb5dbc74f1107 A29A40AAA6: Усі операції для вбудованого (in-tree) типу azureDisk переспрямовуються до драйвера CSI disk.csi.azure.com.
 io.k8s.api.core.v1.PersistentVolumeSpec/azureFile:
-- 84d3a164d05d1232 5A15A4A3A40: Ресурс Azure File Service, змонтований на хості й підключений до пода через bind mount.
+- 84d3a164d05d1232 5A15A4A3A40: Ресурс Azure File Service, змонтований на хості й підключений до пода монтуванням із привʼязкою (bind mount).
   3682c5e53273ff7f 95b89597c1073fd9 A9A4A15: 'Застаріло: тип тому AzureFile не рекомендовано використовувати.'
   c6d4b77954d3144f 99c3281419b21b03 A29A40AAA6: Усі операції для вбудованого (in-tree) типу azureFile переспрямовуються до драйвера CSI file.csi.azure.com.
 io.k8s.api.core.v1.PersistentVolumeSpec/capacity:
@@ -1855,7 +1855,7 @@ io.k8s.api.core.v1.PersistentVolumeSpec/cinder:
   bbcb3287b062bb0c a4e1edb433da0425 A37AAAAAA2: 'Докладніше: https://examples.k8s.io/mysql-cinder-pd/README.md'
 io.k8s.api.core.v1.PersistentVolumeSpec/claimRef:
 - e68879f8d086e937 5A38A9A8A9A5A4: Частина двосторонньої привʼязки між PersistentVolume і PersistentVolumeClaim.
-  7efeef9d457a4704 c55aa5a91fd1887a A26: Якщо том привʼязано, значення має бути відмінним від nil.
+  7efeef9d457a4704 c55aa5a91fd1887a A26: Якщо том привʼязано, очікується значення, відмінне від nil.
   8770d018cab73188 760410a2e17bb1db 5A5A32AA3AAA: Визначальним для привʼязки між PV і PVC є поле claim.VolumeName.
   a283a32049a8d271 dbbbb9c148d55cf7 A67: 'Докладніше: https://kubernetes.io/docs/concepts/storage/persistent-volumes#binding'
 io.k8s.api.core.v1.PersistentVolumeSpec/csi:
@@ -2214,7 +2214,7 @@ io.k8s.api.core.v1.PodSecurityContext/fsGroupChangePolicy:
   721d78808d0e034d 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 - 39c8691ad0fcb648 94A2: вказує, що власника тому й права доступу слід змінювати щоразу, коли том монтується в поді.
   842b99278d612c01 7a87597fd795ff35 A21: Це стандартна поведінка.
-- d56a62694f9dc461 147: вказує, що власника й права доступу цього тому буде змінено, лише якщо власник і права доступу кореневої теки не відповідають очікуваним.
+- d56a62694f9dc461 147: вказує, що власника й права доступу цього тому буде змінено, лише якщо власник і права доступу кореневої теки не відповідають очікуваним для тому.
   08d7238225d71e3e fca0c785070dee8e A71: Це може пришвидшити зміну власника й прав доступу.
 io.k8s.api.core.v1.PodSecurityContext/runAsGroup:
 - 6f48e049840e559d A2AAA39: GID, з яким запускається точка входу процесу контейнера.
@@ -2335,7 +2335,7 @@ io.k8s.api.core.v1.PodSpec/evictionResponders:
   3203be21f7adfdf1 c89553828f01c9c7 A60A7AAA75: Якщо поле не оновлено протягом строку, який Eviction API відводить на сигнал активності (наразі 20 хвилин), виселення передається наступному обробнику з нижчим пріоритетом.
   3069ff58d6a893c9 e0da97fda25e91c9 A124A7AAA27: 'Якщо інших обробників немає, останнім спрацює стандартний обробник imperative-eviction.k8s.io/evictor із пріоритетом 100: він виселить под через імперативний Eviction API (підресурс pods/<name>/eviction).'
 io.k8s.api.core.v1.PodSpec/hostAliases:
-- 6aa1ebda6f2b390e A3A32AA50: Необовʼязковий список хостів та IP-адрес, які буде додано до файлу hosts пода.
+- 6aa1ebda6f2b390e A3A32AA50: Необовʼязковий список хостів та IP-адрес, які буде додано до файлу hosts пода, якщо їх вказано.
 io.k8s.api.core.v1.PodSpec/hostIPC:
 - 2e7ad85700712264 A22: Використовувати простір імен IPC хоста.
   7bd9eaeaebbf10ab 8f5d2e916026ee8c A7A13: 'Необовʼязкове поле: стандартно — false.'
@@ -2365,7 +2365,7 @@ io.k8s.api.core.v1.PodSpec/hostUsers:
   d60d15d6dd88d4fc 75c4c9d22db58509 A151: Значення false послаблює наслідки вразливостей, через які можна вийти за межі контейнера, і водночас дає змогу запускати контейнери від імені root без справжніх привілеїв root на хості.
   683b716656d04c65 3041769ed668bad1 A58A3A9A13: Це альфа-поле, і його враховують лише сервери, на яких увімкнено функцію UserNamespacesSupport.
 io.k8s.api.core.v1.PodSpec/hostname:
-- 49fd6126c4fae1be A24A2A58: Імʼя хоста пода. Якщо не вказано, його визначає система.
+- 49fd6126c4fae1be A24A2A58: Імʼя хоста пода. Якщо не вказано, под отримає імʼя хоста, визначене системою.
 io.k8s.api.core.v1.PodSpec/hostnameOverride:
 - b4d7be2bb296d06f A7A71: Явно перевизначає імʼя хоста, яке бачить сам под.
   96d82da3ea79691a 1dde7ef869abd927 A55AAA7: Це поле визначає лише імʼя хоста пода й не впливає на його записи DNS.
@@ -2378,7 +2378,7 @@ io.k8s.api.core.v1.PodSpec/hostnameOverride:
   2085ca6a3dc6bc3e dddb543e4b6f6997 A10A7A29: Потребує ввімкненої функціональної можливості HostnameOverride.
 - 600efeb1fc25e6f8 A20AAA20AAA26: Значення має бути допустимим піддоменом DNS за визначенням RFC 1123 і містити щонайбільше 64 символи.
 io.k8s.api.core.v1.PodSpec/imagePullSecrets:
-- 21e8fc357c287eaa A4A3A100A2A3: Необовʼязковий список посилань на обʼєкти Secret із того самого простору імен, потрібні для завантаження образів, вказаних у цьому PodSpec.
+- 21e8fc357c287eaa A4A3A100A2A3: Необовʼязковий список посилань на обʼєкти Secret із того самого простору імен, за допомогою яких завантажують образи, вказані у цьому PodSpec.
   97ab01adb843b6cd ecdd68197700bbed A79: Якщо список задано, ці обʼєкти буде передано відповідним завантажувачам образів.
   c97715cca63fafe0 82bfda277e80628c A84: 'Докладніше: https://kubernetes.io/docs/concepts/containers/images#specifying-imagepullsecrets-on-a-pod'
 io.k8s.api.core.v1.PodSpec/initContainers:
@@ -2504,7 +2504,7 @@ io.k8s.api.core.v1.PodSpec/schedulingGates:
   d585c06e26480043 3b9d668bff9e3189 A11A33A9A54: Якщо список schedulingGates не порожній, под залишатиметься в стані SchedulingGated, а планувальник не намагатиметься його запланувати.
 - 494b11f7556a7140 A9A59: SchedulingGates можна задати лише під час створення пода, а надалі їх можна тільки вилучати.
 io.k8s.api.core.v1.PodSpec/schedulingGroup:
-- 1e6578231639b867 A9A75A11: Посилання на групу, до якої безпосередньо належить цей под, — обʼєкт часу виконання, що обʼєднує поди для планування.
+- 1e6578231639b867 A9A75A11: Посилання на обʼєкт часу виконання, який обʼєднує поди в групу для планування і до якого безпосередньо належить цей под.
   0ffac0781b48a675 4521bfac254207e5 A87: За цим полем планувальник визначає групу й застосовує відповідні політики планування групи.
   055ff8188c486f48 08ad7fee7ecabc43 A58A79: Належність до групи впливає також на інші аспекти життєвого циклу пода, важливі в ширшому контексті планування, як-от витіснення та приєднання ресурсів.
   f8368ec980221ec2 a951daee3ab7b7f9 A16A43: Якщо не вказано, в усіх цих аспектах под розглядається як окрема одиниця.
@@ -2516,7 +2516,7 @@ io.k8s.api.core.v1.PodSpec/securityContext:
   0a0c73b6f9f64599 b00d5bb0ac4f8cc4 A7A14: 'Необовʼязкове поле: стандартно — порожнє значення.'
   ded4b5314689374a 7b1a19ad806927af A44: Стандартні значення кожного поля див. в описі типу.
 io.k8s.api.core.v1.PodSpec/serviceAccount:
-- abc40c0e4f64571f A9A6A27A6A6A3: Псевдонім для ServiceAccountName.
+- abc40c0e4f64571f A9A6A27A6A6A3: Застарілий псевдонім для ServiceAccountName.
   f9daffbd2e761904 f5f2cea433e9b90e A9A9A6A10: 'Застаріло: натомість використовуйте serviceAccountName.'
 io.k8s.api.core.v1.PodSpec/serviceAccountName:
 - 1d39c3aba3e0f5ed A6A6A17A6A23: Імʼя обʼєкта ServiceAccount, з яким працюватиме цей под.
@@ -2774,7 +2774,7 @@ io.k8s.api.core.v1.QuobyteVolumeSource/tenant:
 io.k8s.api.core.v1.QuobyteVolumeSource/user:
 - aa929b8697abb6e3 23A27: Користувач, від імені якого відбувається доступ до тому. Стандартно — користувач службового облікового запису
 io.k8s.api.core.v1.QuobyteVolumeSource/volume:
-- b52133ad106a60f3 45A18: Імʼя вже створеного тому Quobyte.
+- b52133ad106a60f3 45A18: Рядок, що вказує за іменем на вже створений том Quobyte.
 io.k8s.api.core.v1.RBDPersistentVolumeSource:
 - bb60fb501fe31de1 A10A4A4A36: Том Rados Block Device, змонтований на час існування пода.
   aaeb0925217e7deb 873daa73407809df AAA36AAA14: Томи RBD підтримують керування правами власності та зміну міток SELinux.
@@ -3001,9 +3001,9 @@ io.k8s.api.core.v1.ScopedResourceSelectorRequirement/operator:
   bb06395b80ec3ffa 033cddc20727dc9b A16A1A2A1A5A3A2A4: 'Допустимі оператори: In, NotIn, Exists, DoesNotExist.'
 io.k8s.api.core.v1.ScopedResourceSelectorRequirement/scopeName:
 - a6dc9899dfaa3680 A40: Імʼя області дії, до якої застосовується селектор.
-- 2f0639fb299a39b4 A51: Охоплює всі поди з класом якості обслуговування best effort (без гарантій)
+- 2f0639fb299a39b4 A51: Охоплює всі поди з класом якості обслуговування «без гарантій» (best effort)
 - 43995de3e8948725 A63: Охоплює всі поди, у яких зазначено (анти)спорідненість із подами з інших просторів імен.
-- 0adbd39f1ac004f7 A56: Охоплює всі поди з класом якості обслуговування, відмінним від best effort (без гарантій)
+- 0adbd39f1ac004f7 A56: Охоплює всі поди з класом якості обслуговування, відмінним від «без гарантій» (best effort)
 - 8448c9c12f590a45 A32A7A11: Охоплює всі поди, у яких spec.activeDeadlineSeconds дорівнює nil
 - 09bbcee6ec1b0631 A47: Охоплює всі поди, у яких зазначено клас пріоритету
 - da2f66d2d0e46382 A32A7A6: Охоплює всі поди, у яких spec.activeDeadlineSeconds >=0
@@ -3111,7 +3111,7 @@ io.k8s.api.core.v1.SecurityContext/appArmorProfile:
   6707472641045d29 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.SecurityContext/capabilities:
 - feadc86cab08a928 A44: Можливості Linux, які потрібно додати або вилучити під час запуску контейнерів.
-  3c809d32995ca8a4 573bd7f67af3684d A64: Стандартно — набір можливостей, який надає середовище виконання контейнерів.
+  3c809d32995ca8a4 573bd7f67af3684d A64: Стандартно — стандартний набір можливостей, який надає середовище виконання контейнерів.
   89221eefff27e083 90ef0b4c90a79448 A50: Це поле не можна задавати, якщо spec.os.name має значення windows.
 io.k8s.api.core.v1.SecurityContext/privileged:
 - 2dafd080c09c28f8 A27: Запускати контейнер у привілейованому режимі.
@@ -3206,7 +3206,7 @@ io.k8s.api.core.v1.ServiceAccountTokenProjection:
   350d8559358c2eff 4af43d8cebc5e24e A91AAA1A9AAAA16: За допомогою цієї проєкції можна помістити токен службового облікового запису у файлову систему запущеного пода, щоб використовувати його у зверненнях до сервера API Kubernetes або інших API.
 io.k8s.api.core.v1.ServiceAccountTokenProjection/audience:
 - ff08941e2893151c 39: Аудиторія, для якої призначено токен.
-  8973bfc5516e17a5 76115b94e1663c85 A115: Ідентифікатор отримувача має бути вказано в аудиторії токена, інакше отримувачу слід відхилити токен.
+  8973bfc5516e17a5 76115b94e1663c85 A115: Отримувач токена повинен ідентифікувати себе за ідентифікатором, вказаним в аудиторії токена, інакше йому слід відхилити токен.
   5744a0bd341ef853 7f33703ee569f0b2 A47: Стандартно аудиторією є ідентифікатор сервера API.
 io.k8s.api.core.v1.ServiceAccountTokenProjection/expirationSeconds:
 - ce43a76758bdb1dd 10A62A94A111A36: Запитаний строк дії токена службового облікового запису. Коли строк дії токена наближатиметься до кінця, втулок томів kubelet завчасно виконає його ротацію. Kubelet почне намагатися виконати ротацію, коли мине понад 80 відсотків строку дії токена або понад 24 години від його видачі. Стандартно — 1 година; значення має становити щонайменше 10 хвилин.
@@ -3304,7 +3304,7 @@ io.k8s.api.core.v1.ServiceSpec/healthCheckNodePort:
   e73060605d18ba71 13cc2dc0a2c9c4ab A99: Зовнішні системи (наприклад, балансувальники навантаження) можуть використовувати цей порт, щоб визначити, чи є на певному вузлі точки доступу цього сервісу.
   cf27698665a545c8 48c5a40549efd044 A34A40: Якщо вказати це поле для сервісу, якому воно не потрібне, створити сервіс не вдасться.
   4e9bc83bc219d124 6a4029bac60cfa39 A32A36: Це поле буде очищено, якщо після оновлення сервіс його більше не потребуватиме (наприклад, через зміну типу).
-  c8dd62e002031c74 f95b324b49360811 A30: Щойно значення задано, його не можна оновити.
+  c8dd62e002031c74 f95b324b49360811 A30: Задане значення оновити не можна.
 io.k8s.api.core.v1.ServiceSpec/internalTrafficPolicy:
 - aa2c27a514826ee4 A7A6A62A6AA: Описує, як вузли розподіляють трафік сервісу, що надходить на ClusterIP.
   4100186a0ade4d68 72b7217b841d0a11 A6A132: Якщо задано "Local", проксі вважатиме, що подам потрібно взаємодіяти лише з точками доступу сервісу на своєму вузлі, і відкидатиме трафік, якщо локальних точок доступу немає.
@@ -3346,14 +3346,14 @@ io.k8s.api.core.v1.ServiceSpec/loadBalancerClass:
   9930842cbb03ab25 aa7ae252b6d2775e A59A25: Якщо задано, вважається, що певна реалізація балансувальника навантаження спостерігає за сервісами з відповідним класом.
   89f5c4ba71118f0e 3b5ca0c622f97683 A63A23: Будь-яка стандартна реалізація балансувальника навантаження (наприклад, від хмарного провайдера) має ігнорувати сервіси, у яких задано це поле.
   d6f8e6a4a3d3fe3b 084122e52175e1f8 A43A12A3A7: Це поле можна задавати лише під час створення сервісу типу 'LoadBalancer' або зміни типу сервісу на 'LoadBalancer'.
-  991973d4e6b7f42a 77ca6c4bde60aa3a A23: Щойно значення задано, його не можна змінити.
+  991973d4e6b7f42a 77ca6c4bde60aa3a A23: Задане значення змінити не можна.
   d0ca9058df7105d8 a8fbb1f2251bd301 A46A3A11: Це поле буде очищено в разі зміни типу сервісу на будь-який, крім 'LoadBalancer'.
 io.k8s.api.core.v1.ServiceSpec/loadBalancerIP:
 - 3b83bce7c18139f7 A12A6A3A3A7: Застосовується лише до сервісів типу LoadBalancer.
   c15f940fcaef5f73 250da8fe2a4c3630 A77A7AA26: Робота цієї функції залежить від того, чи дає хмарний провайдер змогу вказати loadBalancerIP під час створення балансувальника навантаження.
   b1f380c20a7de859 0585d2b0ce58d126 A63: Це поле ігноруватиметься, якщо хмарний провайдер не підтримує цю функцію.
   994bd14eff1967b0 e26911c398209ba5 A9A65: 'Застаріло: це поле визначено недостатньо чітко, і різні реалізації тлумачать його по-різному.'
-  14b179fc17519a8c cc66af3ceceaa985 A46: Конфігурація з ним непереносна, і воно може не підтримувати двостековий режим.
+  14b179fc17519a8c cc66af3ceceaa985 A46: Це поле робить конфігурацію непереносною й може не підтримувати двостековий режим.
   e5872934791be142 7fb72da7e2ceebe0 A68: Радимо використовувати анотації конкретної реалізації, якщо вони є.
 io.k8s.api.core.v1.ServiceSpec/loadBalancerSourceRanges:
 - 34d738593314ed1c A129AA1: Якщо поле вказано й платформа його підтримує, балансувальник навантаження хмарного провайдера пропускатиме трафік лише від клієнтів із переліченими IP-адресами.
@@ -3462,9 +3462,9 @@ io.k8s.api.core.v1.Taint/effect:
 - cc7c0e82b776bfa4 A50: Виселяти всі вже запущені поди, які не мають толерантності до позначки taint.
   c6bdeed06e466416 b3a0b0d1019df1ab A18A3A9: Наразі це забезпечує NodeController.
 - f715ef3ce42d23c0 A89A90: Не планувати на вузол нові поди без толерантності до позначки taint, але дозволяти запуск усіх подів, переданих до kubelet в обхід планувальника, і подальшу роботу всіх уже запущених подів.
-  1e88c917b3d4470b cf74ad549028ce09 A21: Це забезпечує планувальник.
+  1e88c917b3d4470b cf74ad549028ce09 A21: За дотримання цього правила відповідає планувальник.
 - e55c893cc96205b1 A3A4A5A1A119: 'Діє як TaintEffectNoSchedule, але без повної заборони: планувальник лише намагається не розміщувати нові поди на вузлі.'
-  27f43fe648fb282b cf74ad549028ce09 A21: Це забезпечує планувальник.
+  27f43fe648fb282b cf74ad549028ce09 A21: За дотримання цього правила відповідає планувальник.
 io.k8s.api.core.v1.Taint/key:
 - d0a3630555bbec7f A7: Обовʼязкове поле.
   7858fe67efe8bfd0 96ebab7c71237adf A28: Ключ позначки taint, яку буде застосовано до вузла.
@@ -3716,7 +3716,7 @@ io.k8s.api.core.v1.VolumeHealthStatus/lastTransitionTime:
 io.k8s.api.core.v1.VolumeMount:
 - bd64f27c982a0e47 A5A25A21: Монтування тому всередині контейнера.
 io.k8s.api.core.v1.VolumeMount/bindMountOptions:
-- 34374a5e0e55bbc8 4A4A88: Список додаткових параметрів bind mount, які застосовуються під час монтування цього тому в контейнер.
+- 34374a5e0e55bbc8 4A4A88: Список додаткових параметрів монтування з привʼязкою (bind mount), які застосовуються, коли цей том монтується в контейнер.
   3fde7ef764b3b2e0 b05277cf81e07062 A35: 'Дозволені значення: noexec, nodev і nosuid.'
   a99860e1a9897e7f 938214ae541a9903 A7A33A11: Це параметри монтування Linux, і на вузлах Windows вони не діють.
   e84b9ea3e16575c0 4946cff6c5e452c8 A38: Поле не підтримується для томів на основі образу.

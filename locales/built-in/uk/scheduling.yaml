@@ -100,7 +100,7 @@ io.k8s.api.scheduling.v1alpha2.PodGroupSpec/disruptionMode:
 - 723b68ddf0ee0e0e A9A30A2A18: Режим розладу, допустимий для цього обʼєкта PodGroup.
   af2a33445c2a36e7 deca199fac7ada98 A52A2A4A7: Контролери мають заповнювати це поле, копіюючи його з PodGroupTemplate.
   310531b01155a1c1 d26903eb54a33573 A4A2A2A4: 'Одне зі значень: Pod, PodGroup.'
-  9562afcf17e0f763 f72233c9d353e53a A9A9: Якщо не задано, використовується Pod.
+  9562afcf17e0f763 f72233c9d353e53a A9A9: Якщо не задано, стандартно використовується Pod.
   72c42a65c1e62c23 b42f8eab4ad6d16b A19: Це поле незмінне.
   a2bd91a55c29e55a 491d218cd2c8d22b A30A7A4A29: Це поле доступне, лише коли ввімкнено функціональну можливість WorkloadAwarePreemption.
 - 4a0bc1ed02488fee 61: означає, що розлад або витіснення допустимі для кожного пода незалежно від інших.
@@ -140,7 +140,7 @@ io.k8s.api.scheduling.v1alpha2.PodGroupStatus/conditions:
 - 0894d1f93205e100 A2A4A8A55: '"PodGroupScheduled": вказує, чи задоволено вимогу планування.'
 - 1c0fd843224653f5 A9A5A18A2A56: '"DisruptionTarget": вказує, чи буде роботу PodGroup невдовзі завершено через розлад, як-от витіснення.'
 - d0683e697306c66e A17A2A4A17: 'Відомі причини для умови PodGroupScheduled:'
-- 998e45ed3d84e944 A12A2A2A102: '"Unschedulable": PodGroup неможливо запланувати через брак ресурсів, правила спорідненості чи антиспорідненості або недостатню ємність для всієї групи.'
+- 998e45ed3d84e944 A12A2A2A102: '"Unschedulable": PodGroup неможливо запланувати через ресурсні обмеження, правила спорідненості чи антиспорідненості або недостатню ємність для всієї групи.'
 - ff04f187734d8f0d A8A4A2A2A90A20: '"SchedulerError": PodGroup неможливо запланувати через внутрішню помилку, що сталася під час планування, наприклад через помилки розбору nodeAffinity.'
 - 0ec97ccb9906afa6 A17A9A14: 'Відомі причини для умови DisruptionTarget:'
 - a41ca008dd3f85d7 A9A1A8A2A2A57A2A7A3: '"PreemptionByScheduler": планувальник витіснив PodGroup, щоб звільнити місце для обʼєктів PodGroup або подів із вищим пріоритетом.'
@@ -263,7 +263,7 @@ io.k8s.api.scheduling.v1alpha3.CompositePodGroupSpec/disruptionMode:
 - ffebd21ac48d7d78 10A30A8A2A18: Режим розладу, допустимий для цього обʼєкта CompositePodGroup.
   bbab37bcacc81a76 72182cb7951d5e00 A52A8A2A4A7: Контролери мають заповнювати це поле, копіюючи його з CompositePodGroupTemplate.
   c48b2770b2a2b417 58d7305b119278a9 A4A5A2: 'Одне зі значень: Single, All.'
-  f61bd114bf8187bb c4fcb003f1339ac3 A9A12: Якщо не задано, використовується Single.
+  f61bd114bf8187bb c4fcb003f1339ac3 A9A12: Якщо не задано, стандартно використовується Single.
   2a06db5a6f30941e b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.scheduling.v1alpha3.CompositePodGroupSpec/parentCompositePodGroupName:
 - 8e42fe2c8935dff9 6A8A2A4A91: Імʼя батьківської складеної групи подів у тому самому просторі імен, що й ця складена група подів.
@@ -309,7 +309,7 @@ io.k8s.api.scheduling.v1alpha3.CompositePodGroupStatus/conditions:
 - ca91ba42b4f31c00 A9A5A18A8A2A56: '"DisruptionTarget": вказує, чи буде роботу CompositePodGroup невдовзі завершено через розлад, як-от витіснення.'
 - f1a0553b17d2c549 A8A4A2A8A2A71: '"SchedulerError": CompositePodGroup неможливо запланувати через внутрішню помилку, що сталася під час планування.'
 - 6dc941313b36b4c3 A9A1A8A2A8A2A87: '"PreemptionByScheduler": у циклі витіснення планувальник вибрав CompositePodGroup як ціль, щоб звільнити місце для обʼєктів із вищим пріоритетом.'
-- 9f117f8c6fcc7232 A12A2A8A2A96: '"Unschedulable": піддерево CompositePodGroup не вдалося розмістити через брак ресурсів, правила спорідненості чи антиспорідненості або топологічні обмеження.'
+- 9f117f8c6fcc7232 A12A2A8A2A96: '"Unschedulable": піддерево CompositePodGroup не вдалося розмістити через ресурсні обмеження, правила спорідненості чи антиспорідненості або топологічні обмеження.'
 - e1a7d4884bf63162 A17A8A2A4A8A17: 'Відомі причини для умови CompositePodGroupInitiallyScheduled:'
 io.k8s.api.scheduling.v1alpha3.SingleCompositeDisruptionMode:
 - ea5781b72502ca7c A5A8A9A33A8A2A42: Означає, що розлад або витіснення допустимі для кожного дочірнього елемента CompositePodGroup незалежно від інших.
@@ -387,7 +387,7 @@ io.k8s.api.scheduling.v1beta1.PodGroupSpec/disruptionMode:
 - 723b68ddf0ee0e0e 10A30A2A18: Режим розладу, допустимий для цього обʼєкта PodGroup.
   af2a33445c2a36e7 deca199fac7ada98 A52A2A4A7: Контролери мають заповнювати це поле, копіюючи його з PodGroupTemplate.
   32b68f07cb8254e3 58d7305b119278a9 A4A5A2: 'Одне зі значень: Single, All.'
-  a04b405ec1af2fa9 c4fcb003f1339ac3 A9A12: Якщо не задано, використовується Single.
+  a04b405ec1af2fa9 c4fcb003f1339ac3 A9A12: Якщо не задано, стандартно використовується Single.
   a06548ba5ad493f6 b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/parentCompositePodGroupName:
 - 7b65082e951c13b0 6A8A2A4A82: Імʼя батьківської складеної групи подів у тому самому просторі імен, що й ця група подів.
@@ -409,7 +409,7 @@ io.k8s.api.scheduling.v1beta1.PodGroupSpec/schedulingPolicy:
 - 9dba5cac24352a22 10A51A2A4: Політика планування для цього екземпляра PodGroup.
   94007f4797f32ca0 deca199fac7ada98 A52A2A4A7: Контролери мають заповнювати це поле, копіюючи його з PodGroupTemplate.
 io.k8s.api.scheduling.v1beta1.PodGroupSpec/workloadRef:
-- e143ac7454d15fd3 8A22A2A21A35A2A4: Необовʼязкове посилання на шаблон PodGroup в обʼєкті Workload, за яким створено цей PodGroup.
+- e143ac7454d15fd3 8A22A2A21A35A2A4: Посилання на необовʼязковий шаблон PodGroup в обʼєкті Workload, за яким створено цей PodGroup.
   49a58afe9bda9f47 b42f8eab4ad6d16b A19: Це поле незмінне.
 io.k8s.api.scheduling.v1beta1.PodGroupStatus/conditions:
 - d19b1e2ee1ec7b4c A2A4A8A8A55: '"PodGroupInitiallyScheduled": вказує, чи задоволено вимогу планування.'
