@@ -71,7 +71,7 @@ io.k8s.api.flowcontrol.v1.GroupSubject/name:
 io.k8s.api.flowcontrol.v1.LimitResponse:
 - 6ad98a6c81971d50 A4A61: Визначає, як обробляти запити, які неможливо виконати негайно.
 io.k8s.api.flowcontrol.v1.LimitResponse/queuing:
-- f0dbfadb3b9ce3b3 48: Параметри черг.
+- f0dbfadb3b9ce3b3 48: Параметри конфігурації черг.
   85c813a1109d5b9a 29409a8d43e94ab7 A33A4: Це поле може бути непорожнім, лише якщо `type` має значення `"Queue"`.
 io.k8s.api.flowcontrol.v1.LimitResponse/type:
 - 6ca5e46cbe34c260 6A6A5: Має значення "Queue" або "Reject".
@@ -174,7 +174,7 @@ io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationStatus:
 io.k8s.api.flowcontrol.v1.PriorityLevelConfigurationStatus/conditions:
 - 6808f317c353f539 44: Поточний стан «пріоритету запитів».
 io.k8s.api.flowcontrol.v1.QueuingConfiguration:
-- edd42131d0502f31 A6A53: Параметри черг.
+- edd42131d0502f31 A6A53: Параметри конфігурації черг.
 io.k8s.api.flowcontrol.v1.QueuingConfiguration/handSize:
 - 363c2970883ffdb5 4A77: Невелике додатне число, від якого залежить розподіл запитів між чергами методом shuffle sharding.
   3000210ed1e8a3a0 7a978ffdc408aadd A162: Коли запит ставиться в чергу на цьому рівні пріоритету, ідентифікатор його потоку (пара рядків) хешується, а потім за значенням хешу список черг перемішується і з нього вибирається набір вказаного тут розміру.
