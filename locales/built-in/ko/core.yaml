@@ -137,6 +137,8 @@ io.k8s.api.core.v1.Capabilities:
 - de40dd4fd0c2f0c4 A13AAAAA33: 실행 중인 컨테이너에서 POSIX 캐퍼빌리티(capability)를 추가하거나 제거한다.
 io.k8s.api.core.v1.Capabilities/add:
 - feda8e73ecd746a3 A16: 추가할 캐퍼빌리티이다.
+io.k8s.api.core.v1.Capabilities/add/items:
+- e24a1935eb2f8220 A18AAAAA16: POSIX 캐퍼빌리티의 타입이다.
 io.k8s.api.core.v1.Capabilities/drop:
 - ffe2be76f9d8ce51 A18: 제거할 캐퍼빌리티이다.
 io.k8s.api.core.v1.CephFSPersistentVolumeSource:
@@ -1167,6 +1169,9 @@ io.k8s.api.core.v1.ImageVolumeSource:
 - ec07f9908b455a00 A4A5A35: 이미지 볼륨 리소스를 나타낸다.
 io.k8s.api.core.v1.ImageVolumeSource/pullPolicy:
 - 985c9a188614e3d7 A15AAA7A16A47A24A13A68A49A1A2A59A64A9A29A1A2A15: 'OCI 오브젝트의 풀(Pull) 정책이다. 허용 값은 다음과 같다. Always: Kubelet이 항상 참조 대상을 가져오려고 시도한다. 가져오지 못하면 컨테이너 생성이 실패한다. Never: Kubelet이 참조 대상을 가져오지 않고 로컬 이미지나 아티팩트만 사용한다. 참조 대상이 없으면 컨테이너 생성이 실패한다. IfNotPresent: 참조 대상이 아직 디스크에 없으면 Kubelet이 가져온다. 참조 대상이 없는데 가져오지도 못하면 컨테이너 생성이 실패한다. 기본값은 :latest 태그를 지정하면 Always이고, 그렇지 않으면 IfNotPresent이다.'
+- 6999a2dbfbb95901 A15AAA7: OCI 오브젝트의 풀(Pull) 정책이다.
+  00c58f2d51d621d2 0f48bb7964b96017 A16: 허용 값은 다음과 같다.
+- f22988417261ea89 A9A29A1A2A15: 기본값은 :latest 태그를 지정하면 Always이고, 그렇지 않으면 IfNotPresent이다.
 io.k8s.api.core.v1.ImageVolumeSource/reference:
 - 5e82f6590a860657 A7A31: '필수: 사용할 이미지 또는 아티팩트 참조이다.'
   c73fcd6474d2c29b 462f3df1b52b5f5a A42: pod.spec.containers[*].image와 같은 방식으로 동작한다.
@@ -3012,6 +3017,8 @@ io.k8s.api.core.v1.SeccompProfile/type:
   a4e6bec945f551f7 775c517920525629 A46: 파일의 위치는 <kubelet-root-dir>/seccomp 기준의 상대 경로이다.
 - a48b99dc9b0c807c 50: 컨테이너 런타임의 기본 seccomp 프로파일을 나타낸다.
 - 450cb955a77a7acc 34AAA10: seccomp 프로파일을 적용하지 않는다(unconfined라고도 한다).
+- 941bea1554ae469b A6A51: RuntimeDefault - 컨테이너 런타임의 기본 프로파일을 사용한다.
+- 4c9b83ba0156b8bd A33: Unconfined - 프로파일을 적용하지 않는다.
 io.k8s.api.core.v1.Secret:
 - 426256f8fba426f5 A34: 시크릿(Secret)은 특정 타입의 시크릿 데이터를 담는다.
   fbe2521bf6954f2f f8427e06e58d233f A28A22A2A5A8: Data 필드에 있는 값의 총크기는 MaxSecretSize 바이트 미만이어야 한다.
@@ -3301,6 +3308,9 @@ io.k8s.api.core.v1.ServiceSpec/ipFamilies:
 - 6dbe53185ee2f4ab A65: 이 필드에는 항목을 최대 두 개(이중 스택 패밀리, 순서 무관) 담을 수 있다.
   a93ffd4eb5707149 bba366ec573f6a3e A49AA17: clusterIPs 필드를 지정한 경우 이 패밀리는 그 필드의 값에 대응해야 한다.
   a390b0197f8164e1 c5585d491eed2c7b A10AA6A25A5A10: clusterIPs와 ipFamilies는 모두 ipFamilyPolicy 필드를 따른다.
+io.k8s.api.core.v1.ServiceSpec/ipFamilies/items:
+- 0da289b1de23d2c2 AAA18AAA5AA3AA1: IP 패밀리(IPv4 또는 IPv6)를 나타낸다.
+  40dc3b43ff18f759 3cdd1561eab35c75 A35AA31A7: '이 타입은 다른 타입으로 표현된 IP의 패밀리를 나타낼 때 사용한다(예: service.spec.ipFamilies).'
 io.k8s.api.core.v1.ServiceSpec/ipFamilyPolicy:
 - 4c4721f86aa8bb28 AAA5A56A6: 이 서비스가 이중 스택을 선호하는지 또는 필수로 요구하는지를 나타낸다.
   e796a9778665e0e0 f4abbbac0596e39c A47A5A4: 값을 지정하지 않으면 이 필드는 SingleStack으로 설정된다.
@@ -3486,7 +3496,11 @@ io.k8s.api.core.v1.TopologySpreadConstraint/matchLabelKeys:
   aa101147d574eb05 ce74fbe47aa9900a A41A7: null이거나 빈 목록이면 labelSelector와의 일치 여부만 확인한다.
 - f9837ed6ee62417e A29A4A4A3A1A2A7A43: 베타 필드이며 MatchLabelKeysInPodTopologySpread 기능 게이트를 활성화해야 한다(기본적으로 활성화됨).
 io.k8s.api.core.v1.TopologySpreadConstraint/maxSkew:
-- 6191e0d5f9019fc3 A2A56A7A12A1A2A108A109A2A6A23A2A33A15A39AAAAA: 파드가 고르지 않게 분배되는 것을 어느 정도까지 허용할지 나타낸다. `whenUnsatisfiable=DoNotSchedule`이면 대상 토폴로지에서 일치하는 파드의 수와 전역 최솟값 사이에 허용되는 최대 차이를 뜻한다. 전역 최솟값은 일치하는 파드를 적격 도메인별로 세었을 때 가장 작은 값이며, 적격 도메인의 수가 MinDomains보다 적으면 0이다. 예를 들어 영역이 3개인 클러스터에서 MaxSkew가 1로 설정되어 있고 labelSelector가 같은 파드가 2/2/1로 분배되어 있다고 하자. 이 경우 전역 최솟값은 1이다. | zone1 | zone2 | zone3 | | P P | P P | P |
+- a4a2f65e1f0f6862 A2A56: 파드가 고르지 않게 분배되는 것을 어느 정도까지 허용할지 나타낸다.
+  972c138029503e59 15ac5b6cb8928640 A7A12A1A2A108: '`whenUnsatisfiable=DoNotSchedule`이면 대상 토폴로지에서 일치하는 파드의 수와 전역 최솟값 사이에 허용되는 최대 차이를 뜻한다.'
+  a91c53d5abb0e283 e272c8d1db28d53c A109A2A6: 전역 최솟값은 일치하는 파드를 적격 도메인별로 세었을 때 가장 작은 값이며, 적격 도메인의 수가 MinDomains보다 적으면 0이다.
+  ed432ce9ae9912f8 8b662ee83a979035 A23A2A33A15A27: 예를 들어 영역이 3개인 클러스터에서 MaxSkew가 1로 설정되어 있고 labelSelector가 같은 파드가 2/2/1로 분배되어 있다면 전역 최솟값은 1이다.
+  6191e0d5f9019fc3 d1bca1ee8e9383a1 12AAAAA: '| zone1 | zone2 | zone3 | | P P | P P | P |'
 - 0bd39afbb8cbe4e0 2A2A84A5A20A2A3: MaxSkew가 1이면 새 파드는 zone3에만 스케줄링할 수 있으며 그 결과 2/2/2가 된다. zone1(zone2)에 스케줄링하면 zone1(zone2)의 ActualSkew(3-1)가 MaxSkew(1)를 초과하게 된다.
 - 5f6bbb58e6f2a3d9 2A2A41: MaxSkew가 2이면 새 파드는 어느 영역에나 스케줄링할 수 있다.
 - 933c0fe33ddfc339 A7A12A7A60: '`whenUnsatisfiable=ScheduleAnyway`이면 이 기준을 충족하는 토폴로지가 우선적으로 선택된다.'
@@ -3501,6 +3515,7 @@ io.k8s.api.core.v1.TopologySpreadConstraint/minDomains:
   cfaa78b3e83b84f5 9f20aa39afe385d9 A32: 허용 값은 0보다 큰 정수이다.
   c6bcbd5872325e86 b7cbe87e59cb7832 A16A3A18A1A2A7: 값이 nil이 아니면 WhenUnsatisfiable은 DoNotSchedule이어야 한다.
 - f54a7f1e3c0beff5 A23A2A10A2A36A27AAAAAAA27A2A32A36A54A46A2A3: 예를 들어 영역이 3개인 클러스터에서 MaxSkew가 2로, MinDomains가 5로 설정되어 있고 labelSelector가 같은 파드가 2/2/2로 분배되어 있다고 하자. | zone1 | zone2 | zone3 | | P P | P P | P P | 도메인의 수가 5(MinDomains)보다 적으므로 "전역 최솟값"은 0으로 취급된다. 이 상황에서는 새 파드를 세 영역 중 어디에 스케줄링하더라도 계산된 차이(skew)가 3(3 - 0)이 되어 MaxSkew를 위반하므로, labelSelector가 같은 새 파드를 스케줄링할 수 없다.
+- 28fc18755f076d64 A23A2A10A2A36A15: 예를 들어 영역이 3개인 클러스터에서 MaxSkew가 2로, MinDomains가 5로 설정되어 있고 labelSelector가 같은 파드가 2/2/2로 분배되어 있다고 하자.
 io.k8s.api.core.v1.TopologySpreadConstraint/nodeAffinityPolicy:
 - b24c6702a53ec020 A3A7A28A7A11A43: 파드 토폴로지 분배의 차이(skew)를 계산할 때 파드의 nodeAffinity/nodeSelector를 처리하는 방법이다.
   11ad184c8f87df2a 8c6dfb9e90bcd7d5 A9: 옵션은 다음과 같다.
@@ -3537,6 +3552,8 @@ io.k8s.api.core.v1.TopologySpreadConstraint/whenUnsatisfiable:
 - 0221433524d1c031 A22A88A2A17A23A2A33A27AAAAAA1A3A19A1A2A56A5A22A2A3A77A16: 새로 들어오는 파드를 어느 노드에 배정하더라도 하나 이상의 토폴로지에서 "MaxSkew"를 위반하는 경우에 한하여 그 파드의 제약 조건을 "Unsatisfiable"(충족 불가)로 간주한다. 예를 들어 영역이 3개인 클러스터에서 MaxSkew가 1로 설정되어 있고 labelSelector가 같은 파드가 3/1/1로 분배되어 있다고 하자. | zone1 | zone2 | zone3 | | P P P | P | P | WhenUnsatisfiable이 DoNotSchedule로 설정되어 있으면, zone2(zone3)의 ActualSkew(2-1)가 MaxSkew(1)를 충족하므로 새로 들어오는 파드는 zone2(zone3)에만 스케줄링할 수 있으며 그 결과 3/2/1(3/1/2)이 된다. 다시 말해 클러스터는 여전히 불균형할 수 있지만, 스케줄러가 클러스터를 *더욱* 불균형하게 만들지는 않는다. 필수 필드이다.
 - d4f438dff9c00d6b 70: 제약 조건이 충족되지 않으면 파드를 스케줄링하지 않도록 스케줄러에 지시한다.
 - 1298b3af474589d0 69: 제약 조건이 충족되지 않더라도 파드를 스케줄링하도록 스케줄러에 지시한다.
+- aabd43b545452c6b A22A88A2A17: 새로 들어오는 파드를 어느 노드에 배정하더라도 하나 이상의 토폴로지에서 "MaxSkew"를 위반하는 경우에 한하여 그 파드의 제약 조건을 "Unsatisfiable"(충족 불가)로 간주한다.
+  1d68a97a262c444e 1f6a31a8d60eb47b A23A2A33A15: 예를 들어 영역이 3개인 클러스터에서 MaxSkew가 1로 설정되어 있고 labelSelector가 같은 파드가 3/1/1로 분배되어 있다고 하자.
 io.k8s.api.core.v1.TypedLocalObjectReference:
 - c9000faf5c3618e8 A4A4A5A93: 같은 네임스페이스에서 지정된 타입의 참조 대상 오브젝트를 찾는 데 필요한 정보를 담는다.
 io.k8s.api.core.v1.TypedObjectReference:
@@ -3565,6 +3582,11 @@ io.k8s.api.core.v1.Volume/ephemeral:
 - cb4a0a7ecca8dcfb A2A9A5A28AAA64: 개별 파드의 라이프사이클보다 오래 유지되는 볼륨에는 퍼시스턴트볼륨클레임이나 벤더별 API 중 하나를 사용한다.
 - 0148e222a2103e0e A2AAA40AAA76: CSI 드라이버가 경량 로컬 임시 볼륨용으로 만들어졌다면 그런 볼륨에는 CSI를 사용한다. 자세한 내용은 드라이버 문서를 참고한다.
 - 4f267ac7abd341fa A69: 파드는 두 타입의 임시 볼륨을 퍼시스턴트볼륨과 동시에 사용할 수 있다.
+- 505bc00fa0d435cc A8: 다음과 같은 경우에 사용한다.
+- ba2e28aa1faef508 36: 파드가 실행되는 동안에만 볼륨이 필요하고,
+- 86f387b6b502b162 75: 스냅샷 복원이나 용량 추적 같은 일반 볼륨의 기능이 필요하고,
+- f914c14f021d9423 50: 스토리지 드라이버를 스토리지클래스로 지정하며,
+- 5b73ceb16432b446 57A9A5A7A8A5A62A9A5A4: 스토리지 드라이버가 퍼시스턴트볼륨클레임을 통한 동적 볼륨 프로비저닝을 지원하는 경우(이 볼륨 타입과 퍼시스턴트볼륨클레임의 관계는 EphemeralVolumeSource 참고).
 io.k8s.api.core.v1.Volume/flocker:
 - 7d1494acd1ab6ccf 18A42: Kubelet의 호스트 머신에 연결된 Flocker 볼륨이다.
   92bc54d924cbb800 a9866b3f23ff9aaa A15A32: Flocker 제어 서비스가 실행 중이어야 한다.

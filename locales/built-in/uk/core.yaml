@@ -137,6 +137,8 @@ io.k8s.api.core.v1.Capabilities:
 - de40dd4fd0c2f0c4 A13AAAAA33: Додає та вилучає можливості POSIX для запущених контейнерів.
 io.k8s.api.core.v1.Capabilities/add:
 - feda8e73ecd746a3 A16: Додані можливості Linux
+io.k8s.api.core.v1.Capabilities/add/items:
+- e24a1935eb2f8220 A18AAAAA16: Тип можливостей (capabilities) POSIX
 io.k8s.api.core.v1.Capabilities/drop:
 - ffe2be76f9d8ce51 A18: Вилучені можливості Linux
 io.k8s.api.core.v1.CephFSPersistentVolumeSource:
@@ -1174,6 +1176,9 @@ io.k8s.api.core.v1.ImageVolumeSource/pullPolicy:
   6ee27f19a3e8a61a 6eb55d8da16fdbb6 A1A2A59: 'IfNotPresent: kubelet завантажує вказаний обʼєкт, якщо його ще немає на диску.'
   8dff60b84b26c6a8 0c663cdd41b7a671 A64: Якщо обʼєкта немає на диску й завантажити його не вдасться, контейнер не буде створено.
   985c9a188614e3d7 f22988417261ea89 A9A29A1A2A15: Стандартно — Always, якщо вказано тег :latest, інакше — IfNotPresent.
+- 6999a2dbfbb95901 A15AAA7: Політика завантаження обʼєктів OCI.
+  00c58f2d51d621d2 0f48bb7964b96017 A16: 'Можливі значення:'
+- f22988417261ea89 A9A29A1A2A15: Стандартно — Always, якщо вказано тег :latest, інакше — IfNotPresent.
 io.k8s.api.core.v1.ImageVolumeSource/reference:
 - 5e82f6590a860657 A7A31: 'Обовʼязкове поле: посилання на образ або артефакт, який потрібно використовувати.'
   c73fcd6474d2c29b 462f3df1b52b5f5a A42: Діє так само, як pod.spec.containers[*].image.
@@ -3032,6 +3037,8 @@ io.k8s.api.core.v1.SeccompProfile/type:
   a4e6bec945f551f7 775c517920525629 A46: Розташування файлу задається відносно <kubelet-root-dir>/seccomp.
 - a48b99dc9b0c807c 50: позначає профіль seccomp, стандартний для середовища виконання контейнерів.
 - 450cb955a77a7acc 34AAA10: вказує, що жоден профіль seccomp не застосовується (режим unconfined).
+- 941bea1554ae469b A6A51: RuntimeDefault — слід використовувати стандартний профіль середовища виконання контейнерів.
+- 4c9b83ba0156b8bd A33: Unconfined — не слід застосовувати жодного профілю.
 io.k8s.api.core.v1.Secret:
 - 426256f8fba426f5 A34: Містить секретні дані певного типу.
   fbe2521bf6954f2f f8427e06e58d233f A28A22A2A5A8: Загальний розмір значень у полі Data має бути меншим за MaxSecretSize байтів.
@@ -3321,6 +3328,9 @@ io.k8s.api.core.v1.ServiceSpec/ipFamilies:
 - 6dbe53185ee2f4ab A65: Це поле може містити щонайбільше два записи (сімейства обох стеків у будь-якому порядку).
   a93ffd4eb5707149 bba366ec573f6a3e A49AA17: Ці сімейства мають відповідати значенням поля clusterIPs, якщо його вказано.
   a390b0197f8164e1 c5585d491eed2c7b A10AA6A25A5A10: Обидва поля, clusterIPs та ipFamilies, залежать від ipFamilyPolicy.
+io.k8s.api.core.v1.ServiceSpec/ipFamilies/items:
+- 0da289b1de23d2c2 AAA18AAA5AA3AA1: Сімейство IP-адрес (IPv4 або IPv6).
+  40dc3b43ff18f759 3cdd1561eab35c75 A35AA31A7: Цей тип позначає сімейство IP-адреси, заданої в іншому типі (наприклад, service.spec.ipFamilies).
 io.k8s.api.core.v1.ServiceSpec/ipFamilyPolicy:
 - 4c4721f86aa8bb28 AAA5A56A6: Визначає, чи є двостековий режим бажаним або обовʼязковим для цього сервісу.
   e796a9778665e0e0 f4abbbac0596e39c A47A5A4: Якщо значення не вказано, це поле отримає значення SingleStack.
@@ -3535,6 +3545,7 @@ io.k8s.api.core.v1.TopologySpreadConstraint/minDomains:
   c6bcbd5872325e86 b7cbe87e59cb7832 A16A3A18A1A2A7: Коли значення не дорівнює nil, WhenUnsatisfiable має дорівнювати DoNotSchedule.
 - 167e33d7b5532076 A23A2A10A2A36A27AAAAAAA27A2A32: 'Наприклад, у кластері з 3 зонами для MaxSkew задано 2, для MinDomains задано 5, а поди з однаковим labelSelector розподілено як 2/2/2: | zone1 | zone2 | zone3 | | P P | P P | P P | Кількість доменів менша за 5 (MinDomains), тож «глобальний мінімум» вважається нульовим.'
   f54a7f1e3c0beff5 fc026dd6ec8bc535 A36A54A46A2A3: У цій ситуації новий под із таким самим labelSelector не можна запланувати, бо в будь-якій із трьох зон він спричинить перекіс 3 (3 - 0), а це перевищує MaxSkew.
+- 28fc18755f076d64 A23A2A10A2A36A15: 'Наприклад, у кластері з 3 зонами для MaxSkew задано 2, для MinDomains задано 5, а поди з однаковим labelSelector розподілено як 2/2/2:'
 io.k8s.api.core.v1.TopologySpreadConstraint/nodeAffinityPolicy:
 - b24c6702a53ec020 A3A7A28A7A11A43: Вказує, як враховувати nodeAffinity/nodeSelector пода, обчислюючи перекіс у топологічному розподілі подів.
   11ad184c8f87df2a 8c6dfb9e90bcd7d5 A9: 'Варіанти:'
@@ -3574,6 +3585,8 @@ io.k8s.api.core.v1.TopologySpreadConstraint/whenUnsatisfiable:
   0221433524d1c031 e3d57ef04f48a19d A16: Обовʼязкове поле.
 - d4f438dff9c00d6b 70: наказує планувальнику не планувати под, якщо обмеження не виконуються.
 - 1298b3af474589d0 69: наказує планувальнику запланувати под, навіть якщо обмеження не виконуються.
+- aabd43b545452c6b A22A88A2A17: Обмеження вважається нездійсненним ("Unsatisfiable") для нового пода тоді й лише тоді, коли кожен можливий варіант його розміщення на вузлі порушив би "MaxSkew" хоча б в одній топології.
+  1d68a97a262c444e 1f6a31a8d60eb47b A23A2A33A15: 'Наприклад, у кластері з 3 зонами для MaxSkew задано 1, а поди з однаковим labelSelector розподілено як 3/1/1:'
 io.k8s.api.core.v1.TypedLocalObjectReference:
 - c9000faf5c3618e8 A4A4A5A93: Містить достатньо інформації, щоб знайти в тому самому просторі імен типізований обʼєкт, на який вказує посилання.
 io.k8s.api.core.v1.TypedObjectReference:
@@ -3602,6 +3615,11 @@ io.k8s.api.core.v1.Volume/ephemeral:
 - cb4a0a7ecca8dcfb A2A9A5A28AAA64: Для томів, які зберігаються довше, ніж існує окремий под, використовуйте PersistentVolumeClaim або API конкретного виробника.
 - 0148e222a2103e0e A2AAA40AAA76: Для легких локальних ефемерних томів використовуйте CSI, якщо драйвер CSI призначено для такого використання; докладніше див. у документації драйвера.
 - 4f267ac7abd341fa A69: Под може одночасно використовувати ефемерні томи обох типів і постійні томи.
+- 505bc00fa0d435cc A8: 'Використовуйте його, якщо:'
+- ba2e28aa1faef508 36: том потрібен лише під час роботи пода,
+- 86f387b6b502b162 75: потрібні функції звичайних томів, як-от відновлення зі знімка або відстеження ємності,
+- f914c14f021d9423 50: драйвер сховища вказано через клас сховища та
+- 5b73ceb16432b446 57A9A5A7A8A5A62A9A5A4: драйвер сховища підтримує динамічне створення томів через PersistentVolumeClaim (докладніше про звʼязок між цим типом томів і PersistentVolumeClaim див. в EphemeralVolumeSource).
 io.k8s.api.core.v1.Volume/flocker:
 - 7d1494acd1ab6ccf 18A42: Том Flocker, приєднаний до хоста kubelet.
   92bc54d924cbb800 a9866b3f23ff9aaa A15A32: Для цього має працювати сервіс керування Flocker.

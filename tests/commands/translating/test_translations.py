@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import shutil
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -99,7 +99,11 @@ def test_shipped_translations_are_offered_to_the_official_document(
     official: Path, root: Path, apiglot: Apiglot, locale: str
 ):
     """Their English differs from the official one: each comes by its path, with the English that it was made for."""
-    shipped = {entry.msgstr: entry.msgid for entry in entries(root, locale) if entry.translated}
+    shipped = defaultdict(set)
+    for catalog in catalogs(root, locale):
+        for entry in catalog.entries:
+            if entry.translated and catalog.domain != "archive":
+                shipped[entry.msgstr].add(entry.msgid)
 
     result = apiglot("--project", official, "update", "--proposals")
 
@@ -109,7 +113,7 @@ def test_shipped_translations_are_offered_to_the_official_document(
     for entry in proposals:
         assert entry.fuzzy
         assert PROPOSED in entry.notes
-        assert shipped.get(entry.msgstr, entry.previous) == entry.previous
+        assert entry.previous in shipped.get(entry.msgstr, {entry.previous})
     assert len(proposals) / 2 < sum(entry.msgstr in shipped for entry in proposals)
 
 
