@@ -52,6 +52,10 @@ class SearchIndex {
   // Takes the texts that did not come with the index.
   add(rest) {
     this.#say(rest, "rest");
+    for (const entry of this.entries) {
+      const isCut = this.strings[entry.text].text.endsWith("…");
+      entry.sentence = isCut ? this.#string(this.strings[entry.rest].text.split(/\.\s/, 1)[0]) : entry.text;
+    }
     this.answered.clear();
     this.whole = true;
     this.sentences = new SentenceSearch(this, rest.words);

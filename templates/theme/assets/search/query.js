@@ -116,7 +116,7 @@ class Query {
     const [best] = hits;
     // `patch deployment image`: the last word says what is patched.
     if (best.anchor === "patch" && group.scoped && asked[0].word === "patch") return true;
-    if (group.partial) return false;
+    if (group.partial || (this.hasQualifier && asked.length > 1)) return false;
     const hasMark = (term, entry) => entry.marks.some((mark) => term.answers[mark] === 1);
     const isNamed = (entry) => asked.every((term) => hasMark(term, entry) || [entry, entry.section ?? entry, group.page.entry].some((each) => matches(term, each)));
     // `load balancer service` spells a field of the status, but asks for something to write.
@@ -157,6 +157,7 @@ class Query {
       }
       const others = terms.some(({ optional }, at) => !optional && (at < from || at >= to));
       if (others && english.some((meaning) => meaning.every((word) => OPTIONAL.has(word)))) for (const term of terms.slice(from, to)) term.optional = true;
+      this.hasQualifier ||= others && english.some((meaning) => meaning[0] === "default") && !this.words.some(({ parts }) => parts.length);
     }
     for (const term of terms) term.above = this.#above(term.answers);
     // `requests limits` are two fields of one type.

@@ -6,19 +6,40 @@
 globalThis.SentenceSearch = (() => {
   // What a word is worth in each place. These figures were tuned on tests/browser/sentences.tsv.
   const PLACE = { name: 1, pageName: 0.89, synonym: 0.73, inPhrase: 0.58, owner: 0.95, kind: 0.91, kindAbove: 0.5, above: 0.14, text: 0.51, rest: 0.44 };
-  // What is added to the weighted share of the query that an entry matches.
-  const BONUS = { name: 0.1, synonym: 0.32, phrase: 0.51, longName: 0.19, ownKind: 0.08, everyday: 0.03, usage: 0.003, usualKind: 0.15 };
-  const PENALTY = { partOfName: 0.06, missing: 0.1, status: 0.16, unstable: 0.3, type: 0.37, page: 0.01, parameter: 0.32, operation: 0.02, depth: 0.015 };
+  // What each piece of evidence adds to the score. `#weighWords`, `#weighWholes` and `#describeUse` say what they are.
+  // The pieces overlap and were fitted together, so a negative weight may only offset another piece.
+  const WEIGHT = {
+    matched: 1.22, missing: -0.48, complete: 0.22, inSentence: 0.06, inRest: -0.18, inParentText: 0.31, inPhrases: 0.23, inKind: 0.17,
+    wholeName: 0.1, name: 0.32, longName: -0.13, synonym: 0.2, synonymShare: 0.53, phrase: 0.3, wholePhrase: 0.35, explained: -0.25,
+    ownKind: 0.19, belowKind: -0.13, everyday: -0.04, usage: 0.01, usualKind: -0.01, status: -0.08, askedStatus: 0.18, askedSwitch: 0.16,
+    unstable: -0.52, depth: -0.03, type: -0.42, page: -0.01, parameter: -0.48, operation: -0.18,
+  };
   // How a word that is not the one typed counts, and how much more a rare word counts than a common one.
-  const WORD = { prefix: 0.7, paraphrase: 0.86, contrast: 0.85 };
+  const WORD = { prefix: 0.7, paraphrase: 0.86, sameMeaning: 0.85, related: 0.75, contrast: 0.85 };
+  // Words that ask what has happened, which the status of an object tells.
+  const ASKS_FOR_STATUS = new Set(["last", "current", "time", "status", "state", "reason", "observed", "view", "who"]);
+  // A field that turns something on or off is described once, but asked for both ways.
+  const ASKS_FOR_SWITCH = new Set(["not", "without", "disable", "enable", "skip", "ignore", "support"]);
+  const DESCRIBES_SWITCH = /whether|\btrue|(?:^Ч|, ч)и |여부|[는할될을인]지/;
+  const SHORTEST_INSIDE = 4;
+  const SHORTEST_FAMILY = 5;
   const [REST_OPERATION, OTHER_PAGE, SUPERSEDED] = [0.25, 0.1, 0.3];
   // Longer ones, such as `limits`, are ordinary words.
   const LONGEST_SHORT_NAME = 4;
   const MOST_DEPTH = 5;
+  const MOST_PARENTS = 3;
   const MOST_FIELDS = 200;
   const MOST_RESULTS = 60;
   // Of the best score.
   const LEAST_SHARE = 0.3;
+
+  const sumShares = (terms) => terms.reduce((sum, { share }) => sum + share, 0);
+
+  function findBest(found, strings) {
+    let best = 0;
+    for (const string of strings) if (found[string] > best) best = found[string];
+    return best;
+  }
 
   return class {
     /** @param words the glossary's everyday words: `synonyms` by entry number, and `translations` into English. */
@@ -27,7 +48,10 @@ globalThis.SentenceSearch = (() => {
       this.vocabulary = new Vocabulary(index.language, [...translations, ...this.#listKindNames()], (word) => this.strings.has(word));
       this.shortNames = new Map(index.kinds.map((page) => [index.keyOf(page.entry), this.#listShortNames(page).map((name) => [name])]));
       this.strings = new Map();
+      this.tokensByLetter = new Map();
       for (const [token, number] of index.tokens) {
+        if (!this.tokensByLetter.has(token[0])) this.tokensByLetter.set(token[0], []);
+        this.tokensByLetter.get(token[0]).push([token, number]);
         const root = this.vocabulary.findRoot(token);
         this.strings.set(root, (this.strings.get(root) ?? []).concat(index.holding[number]));
       }
@@ -42,6 +66,26 @@ globalThis.SentenceSearch = (() => {
         for (const [type, { fields }] of page.ways) this.kindsAbove.set(type, [...(this.kindsAbove.get(type) ?? []), { page, fields }]);
       }
       this.candidates = index.entries.filter((entry) => !this.#repeatsPage(entry)).map((entry) => this.#describe(entry));
+      this.#listUsers();
+    }
+
+    /** Note which candidates have each string and each root of a phrase, so that a word is weighed only for those. */
+    #listUsers() {
+      this.users = new Map();
+      this.candidates.forEach(({ entry, names, phrases, owners, kinds, kindsAbove, above }, at) => {
+        for (const key of new Set([entry.sentence, entry.rest, entry.marks, names, owners, kinds, kindsAbove, above, phrases].flat(2))) {
+          if (!this.users.has(key)) this.users.set(key, []);
+          this.users.get(key).push(at);
+        }
+      });
+    }
+
+    #findUsers(found, root) {
+      const users = new Set(this.users.get(root));
+      found.forEach((worth, string) => {
+        if (worth) for (const at of this.users.get(string) ?? []) users.add(at);
+      });
+      return users;
     }
 
     /** Return rows that make one term of `cron job`, `cronjob` and `cj`. */
@@ -78,7 +122,9 @@ globalThis.SentenceSearch = (() => {
         kinds: kind === PAGE ? [] : [page.entry.name],
         kindsAbove: ways.map((way) => way.page.entry.name),
         above: [...new Set(ways.flatMap((way) => way.fields.map(({ name }) => name)))],
+        parentTexts: [...new Set([...(section ? [section.sentence] : []), ...parents.map(({ sentence }) => sentence)])].slice(0, MOST_PARENTS),
         isStatus,
+        isSwitch: kind === FIELD && !entry.type && DESCRIBES_SWITCH.test(index.strings[entry.sentence].text),
         depth: Math.min(MOST_DEPTH, ...ways.map(({ fields }) => fields.length), kind === FIELD || kind === TYPE ? Infinity : 0),
         isUsual: [page, ...ways.map((way) => way.page)].some((each) => each.usual || this.phrases.has(each.entry)),
         isList: index.textOf(section ?? entry) === `${index.textOf(page.entry)}List`,
@@ -86,21 +132,31 @@ globalThis.SentenceSearch = (() => {
       };
     }
 
-    /** How likely it is that somebody looks for an entry at all, given the kinds that the query names. */
-    #estimateUse({ entry, phrases, isStatus, isUsual, isList, depth, usage }, kinds) {
+    /** Evidence of how likely it is that somebody looks for an entry at all, given the kinds that the query names. */
+    #describeUse({ entry, phrases, isStatus, isSwitch, isUsual, depth, usage }, { kinds, asksForStatus, asksForSwitch }) {
       const { kind, section, page } = entry;
-      let worth = BONUS.usage * usage - PENALTY.depth * depth;
-      if (phrases.length) worth += BONUS.everyday;
-      if (isUsual) worth += BONUS.usualKind;
-      if (isStatus) worth -= PENALTY.status;
-      if (entry.loud || section?.loud || page.loud) worth -= PENALTY.unstable;
+      return {
+        usage,
+        depth,
+        everyday: phrases.length > 0,
+        usualKind: isUsual,
+        status: isStatus,
+        askedStatus: isStatus && asksForStatus,
+        unstable: Boolean(entry.loud || section?.loud || page.loud),
+        type: kind === TYPE,
+        page: kind === PAGE,
+        parameter: kind === PARAMETER,
+        operation: kind === OPERATION && !page.rest,
+        askedSwitch: isSwitch && asksForSwitch,
+        ownKind: kind !== PAGE && kinds.includes(page),
+        belowKind: kind === FIELD && kinds.some(({ ways }) => ways.has(section)),
+      };
+    }
+
+    #weighPage({ entry: { kind, page }, isList }) {
+      let worth = kind === OPERATION && page.rest ? REST_OPERATION : 0;
       if (page.older || isList) worth -= SUPERSEDED;
-      if (kind === TYPE) worth -= PENALTY.type;
-      if (kind === PAGE) worth -= PENALTY.page;
-      if (kind === PARAMETER) worth -= PENALTY.parameter;
-      if (kind === OPERATION) worth += page.rest ? REST_OPERATION : -PENALTY.operation;
       if (!page.kind && kind !== FIELD && kind !== OPERATION) worth -= OTHER_PAGE;
-      if (kind !== PAGE && kinds.includes(page)) worth += BONUS.ownKind;
       return worth;
     }
 
@@ -142,20 +198,45 @@ globalThis.SentenceSearch = (() => {
       const total = terms.reduce((sum, { rarity }) => sum + rarity ** WORD.contrast, 0);
       for (const term of terms) term.share = term.rarity ** WORD.contrast / total;
       const roots = new Set(terms.flatMap((term) => [...term.roots]));
+      const said = terms.flatMap(({ words, meanings }) => [words, ...meanings]).map((words) => words.join(" "));
+      const asksFor = (words) => said.some((word) => words.has(word));
+      const query = { terms, kinds, roots, asksForStatus: asksFor(ASKS_FOR_STATUS), asksForSwitch: asksFor(ASKS_FOR_SWITCH) };
       return this.candidates.flatMap((candidate, at) => {
         if (!terms.some(({ isOwn }) => isOwn[at])) return [];
-        const matched = terms.reduce((sum, { share, worths }) => sum + share * (worths[at] || -PENALTY.missing), 0);
         const missing = terms.filter(({ worths }) => !worths[at]).map((term) => term.text);
-        const covered = terms.reduce((sum, { share, worths }) => sum + (worths[at] ? share : 0), 0);
-        const score = 1 + matched + covered * this.#rewardWholes(candidate, roots, terms) + this.#estimateUse(candidate, kinds);
+        const covered = sumShares(terms.filter(({ worths }) => worths[at]));
+        const evidence = [this.#weighWords(candidate, at, terms), this.#weighWholes(candidate, query, covered), this.#describeUse(candidate, query)];
+        let score = 1 + this.#weighPage(candidate);
+        for (const group of evidence) for (const name in group) score += WEIGHT[name] * group[name];
         return [{ entry: candidate.entry, missing, score }];
       });
+    }
+
+    /** Evidence of how much of the query an entry has: each word at its best place, and then place by place. */
+    #weighWords({ entry, names, phrases, owners, kinds, parentTexts }, at, terms) {
+      const evidence = { matched: 0, missing: 0, inSentence: 0, inRest: 0, inParentText: 0, inPhrases: 0, inKind: 0 };
+      let sharedFacts = 0;
+      for (const { share, worths, found, roots } of terms) {
+        const [inSentence, inKind] = [found[entry.sentence], findBest(found, kinds)];
+        const inFacts = Math.max(findBest(found, names), inSentence, findBest(found, owners), inKind);
+        evidence.matched += share * worths[at];
+        evidence.missing += worths[at] ? 0 : share;
+        evidence.inSentence += share * inSentence;
+        sharedFacts += share * inFacts;
+        evidence.inPhrases += phrases.some((phrase) => phrase.some((root) => roots.has(root))) ? share : 0;
+        evidence.inKind += share * inKind;
+        evidence.inRest += inFacts ? 0 : share * found[entry.rest];
+        evidence.inParentText += inFacts ? 0 : share * findBest(found, parentTexts);
+      }
+      // The name, the first sentence and the owner together say what a field is. Having the whole query there is rarely chance.
+      evidence.complete = terms.length > 1 ? sharedFacts ** 3 : 0;
+      return evidence;
     }
 
     /** Each term gets its `readings`, which are lists of roots: those of its own words, and those of each meaning. */
     #readTerms(text) {
       return this.vocabulary.read(text).map((term) => {
-        const isKnown = term.meanings.length || this.everydayRoots.has(this.vocabulary.findRoot(term.text)) || term.words.length > 1;
+        const isKnown = term.meanings.length || this.everydayRoots.has(this.vocabulary.findRoot(term.text)) || term.words.length > 1 || this.#isPartOfWord(term.text);
         const words = isKnown ? term.words : [this.index.corrected(term.text)];
         const direct = isKnown ? term.meanings : (this.vocabulary.read(words[0])[0]?.meanings ?? []);
         const meanings = [...direct, ...direct.flatMap((meaning) => this.shortNames.get(meaning.join("")) ?? [])];
@@ -165,17 +246,68 @@ globalThis.SentenceSearch = (() => {
         // A phrase may also mean what its words mean one by one.
         const parts = words.length > 1 && !/^[a-z]/.test(term.text) ? words.flatMap((word) => this.vocabulary.read(word)) : [];
         const literal = this.vocabulary.listRoots(parts.flatMap((part) => part.meanings.flat()).join(" "));
-        return { text: term.text, words, meanings, readings, roots: new Set([...readings.flat(), ...literal]) };
+        const related = /^[a-z]/.test(term.text) ? [] : this.#listRelated(direct);
+        const relatedRoots = new Set(this.vocabulary.listRoots(related.flat().join(" ")));
+        return { text: term.text, words, meanings, readings, related, relatedRoots, roots: new Set([...readings.flat(), ...literal]) };
       });
+    }
+
+    /** Whether the texts have a word inside a longer one. Then it is no typo. */
+    #isPartOfWord(word) {
+      const root = this.vocabulary.findRoot(word);
+      if (this.strings.has(root) || /^[a-z]/.test(root) || root.length < SHORTEST_INSIDE) return false;
+      return [...this.strings.keys()].some((other) => other.includes(root));
+    }
+
+    /** Return what the API may say for some English meanings, as `max` for `maximum`. */
+    #listRelated(meanings) {
+      const terms = meanings.map((meaning) => this.vocabulary.read(meaning.join(" "))).filter((each) => each.length === 1);
+      return terms.flatMap(([term]) => term.meanings);
+    }
+
+    /** How well each string has a term in other words: a translation may use any word of the same meaning. */
+    #findOtherWords({ text, meanings, related }) {
+      const found = new Float32Array(this.index.strings.length);
+      if (/^[a-z]/.test(text)) return found;
+      for (const word of [text, ...meanings.filter((meaning) => meaning.length === 1).flat()]) {
+        for (const string of this.#listStrings(this.#findFamily(word))) found[string] = WORD.related;
+      }
+      for (const [some, closeness] of [[related, WORD.related], [meanings, WORD.sameMeaning]]) {
+        const terms = some.flatMap((meaning) => [meaning, ...this.index.language.translations(meaning)]).map((words) => words.join(" "));
+        for (const phrase of new Set([...terms, ...some.flatMap((meaning) => this.vocabulary.listWords(meaning))])) {
+          for (const string of this.#listStrings(phrase)) found[string] = closeness;
+        }
+      }
+      return found;
+    }
+
+    /** Return a pattern for the words that derive from the same root, which stemming alone does not join. */
+    #findFamily(word) {
+      const root = this.vocabulary.findRoot(word);
+      if (/^[a-z]/.test(root)) return root.length < SHORTEST_FAMILY ? `${root}er` : `${root}*`;
+      return root.length < SHORTEST_FAMILY ? word : `${root.slice(0, Math.max(SHORTEST_FAMILY + 1, root.length - 2))}*`;
+    }
+
+    /** Return the strings that have every word of a glossary phrase. */
+    #listStrings(phrase) {
+      const [first, ...others] = phrase.split(" ").map((pattern) => {
+        const isStart = pattern.endsWith("*") || (JOINED.test(pattern) && pattern.length > 1);
+        if (!isStart) return this.strings.get(this.vocabulary.findRoot(pattern)) ?? [];
+        const start = pattern.replace("*", "");
+        return (this.tokensByLetter.get(start[0]) ?? []).flatMap(([token, number]) => (token.startsWith(start) ? this.index.holding[number] : []));
+      });
+      const sets = others.map((strings) => new Set(strings));
+      return first.filter((string) => sets.every((set) => set.has(string)));
     }
 
     /** How well each string has a root. Only a word that nothing knows can be the start of a longer one. */
     #findRoot(root, isKnown) {
       const found = new Float32Array(this.index.strings.length);
       const isJoined = JOINED.test(root) && root.length > 1;
+      const canBeInside = isJoined || (!/^[a-z]/.test(root) && root.length >= SHORTEST_INSIDE);
       if (isJoined || !isKnown) {
         for (const [other, strings] of this.strings) {
-          if (isJoined ? other.includes(root) : other.startsWith(root)) for (const string of strings) found[string] = WORD.prefix;
+          if (canBeInside ? other.includes(root) : other.startsWith(root)) for (const string of strings) found[string] = WORD.prefix;
         }
       }
       for (const string of this.strings.get(root) ?? []) found[string] = 1;
@@ -187,10 +319,16 @@ globalThis.SentenceSearch = (() => {
       const isKnown = term.meanings.length > 0 || [...term.roots].some((root) => this.strings.has(root) || this.everydayRoots.has(root));
       term.worths = new Float32Array(this.candidates.length);
       term.isOwn = new Uint8Array(this.candidates.length);
+      const otherWords = this.#findOtherWords(term);
+      term.found = otherWords.slice();
       for (const roots of new Map(term.readings.map((each) => [each.join(), each])).values()) {
         const closeness = /^[a-z]/.test(term.text) && roots.join() !== term.readings[0].join() ? WORD.paraphrase : 1;
         const found = roots.map((root) => this.#findRoot(root, isKnown));
-        this.candidates.forEach((candidate, at) => {
+        found[0].forEach((worth, string) => {
+          if (worth) term.found[string] = Math.max(term.found[string], closeness * Math.min(...found.map((each) => each[string])));
+        });
+        this.#findUsers(found[0], roots[0]).forEach((at) => {
+          const candidate = this.candidates[at];
           let [sum, least, isOwn] = [0, 1, false];
           roots.forEach((root, each) => {
             const own = this.#weighOwn(candidate, root, found[each]);
@@ -202,12 +340,20 @@ globalThis.SentenceSearch = (() => {
           term.isOwn[at] ||= isOwn;
         });
       }
-      const count = term.isOwn.reduce((sum, each) => sum + each, 0);
+      const countOwn = () => term.isOwn.reduce((sum, each) => sum + each, 0);
+      const direct = countOwn();
+      this.#findUsers(otherWords).forEach((at) => {
+        const candidate = this.candidates[at];
+        const own = this.#weighOwn(candidate, "", otherWords);
+        term.worths[at] = Math.max(term.worths[at], own, this.#weighAround(candidate, otherWords));
+        term.isOwn[at] ||= own > 0;
+      });
+      const count = (direct + countOwn()) / 2;
       term.rarity = Math.log(2 + this.candidates.length / (count + 8)) * (count ? 1 : 0.3);
     }
 
     #weighOwn({ entry, names, phrases }, root, found) {
-      let worth = Math.max(found[entry.text] * PLACE.text, found[entry.rest] * PLACE.rest);
+      let worth = Math.max(found[entry.sentence] * PLACE.text, found[entry.rest] * PLACE.rest);
       for (const mark of entry.marks) worth = Math.max(worth, found[mark] * PLACE.text);
       for (const name of names) worth = Math.max(worth, found[name] * (entry.kind === PAGE ? PLACE.pageName : PLACE.name));
       for (const roots of phrases) if (roots.includes(root)) worth = Math.max(worth, roots.length > 1 ? PLACE.inPhrase : PLACE.synonym);
@@ -222,20 +368,28 @@ globalThis.SentenceSearch = (() => {
       return 0;
     }
 
-    /** Reward an entry whose name, or one of whose everyday phrases, is in the query as a whole. */
-    #rewardWholes({ entry, nameRoots, phrases }, roots, terms) {
-      const isWhole = (some) => some.length > 0 && some.every((root) => roots.has(root));
+    /** Evidence that the name of an entry, or one of its everyday phrases, is in the query as a whole. */
+    #weighWholes({ entry, nameRoots, phrases, owners, kinds }, { roots, terms }, covered) {
       const findTerms = (some) => terms.filter((term) => some.some((root) => term.roots.has(root)));
-      const sumShares = (some) => findTerms(some).reduce((sum, { share }) => sum + share, 0);
-      const isLong = (some) => some.length > 1 && findTerms(some).length > 1;
-      const named = nameRoots.filter((root) => roots.has(root));
-      const wholes = phrases.filter(isWhole);
-      // Beside other words, the name of a kind only says where to look.
-      const forName = BONUS.name * (named.length / Math.max(1, nameRoots.length)) ** 2 * (entry.kind === PAGE ? sumShares(named) : 1);
-      const forLongName = isLong(named) ? BONUS.longName * sumShares(named) : 0;
-      const forPhrases = wholes.length ? BONUS.phrase * sumShares(wholes.filter(isLong).flat()) : 0;
-      const forUnnamed = named.length && !wholes.length ? PENALTY.partOfName * (1 - named.length / nameRoots.length) : 0;
-      return Math.max(forName, wholes.length ? BONUS.synonym : 0) + Math.max(forLongName, forPhrases) - forUnnamed;
+      const wholes = phrases.filter((some) => some.every((root) => roots.has(root)));
+      const longWholes = wholes.filter((some) => some.length > 1 && findTerms(some).length > 1);
+      const named = nameRoots.filter((root) => roots.has(root) || terms.some(({ relatedRoots }) => relatedRoots.has(root)));
+      const naming = terms.filter((term) => named.some((root) => term.roots.has(root) || term.relatedRoots.has(root)));
+      const partNamed = named.length / Math.max(1, nameRoots.length);
+      const placing = terms.filter((term) => naming.includes(term) || findBest(term.found, owners) || findBest(term.found, kinds));
+      const inPhrases = sumShares(findTerms(longWholes.flat()));
+      const inWholes = sumShares(findTerms(wholes.flat()));
+      return {
+        // Beside other words, the name of a kind only says where to look.
+        name: wholes.length ? 0 : covered * partNamed ** 2 * (entry.kind === PAGE ? sumShares(naming) : 1),
+        wholeName: naming.length > 1 && named.length > 1 ? partNamed ** 2 * sumShares(placing) ** 2 : 0,
+        longName: named.length > 1 && naming.length > 1 ? covered * Math.max(0, sumShares(naming) - inPhrases) : 0,
+        synonym: wholes.length ? covered : 0,
+        synonymShare: inWholes,
+        phrase: covered * inPhrases,
+        wholePhrase: inWholes ** 3,
+        explained: wholes.length ? covered ** 4 : 0,
+      };
     }
 
     #findNamedKinds(terms) {

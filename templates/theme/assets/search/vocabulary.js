@@ -16,14 +16,18 @@ globalThis.Vocabulary = (() => {
     як і й та а але або чи в у на з із зі до для що щоб де це цей ця ці за який яка яке які якому якій яких яким по при о про
     я ми мені мій моя мого моїх свій свої свого його її їх він вона воно вони би б же є бути був буде має мають можна може можуть
     треба потрібно потрібен хочу зробити задати вказати встановити налаштувати налаштування використати використовувати дати поле
-    чому того йому коли якщо від ще вже
+    робити стоїть чому того йому коли якщо від ще вже
   `));
   const KOREAN_FILLERS = new Set([...PARTICLES, ...split(`
     방법 법 어떻게 어디 어디서 무엇 뭐 왜 하기 하려면 하는법 하게 하도록 하지 할 한 해 해서 해야 하면 하나요 합니다 되게 되도록 되면 되지 된 될 됨 되기
-    시키기 싶어요 싶다 싶을 있는 있게 있도록 있나요 수 것 때 좀 및 또는 내 안에 안의 위한 위해 대한 대해 통해 설정 지정 사용 쓰기 주기 두기 걸기 정하기
-    기 게 고 지 서 면 도록 는지 인지 할지 별로 적 용 쿠버네티스 필드 시 어느 어떤 주는 있는지 방식 기준
+    시키기 싶어요 싶다 싶을 있는 있게 있도록 있나요 수 것 때 좀 및 또는 내 안에 안의 위한 위해 대한 대해 통해 설정 지정 사용 쓰기 두기 걸기 정하기
+    기 게 고 지 서 면 도록 는지 인지 할지 별로 적 용 쿠버네티스 필드 시 어느 어떤 주는 있는지 방식 기준 기반 여부 유무 된 인 당
   `)]);
-  const SUFFIXES = /(?:ically|ability|ation|ment|able|ator|ing|ion|ity|ive|ly|er|or|al|at|ed|y|i|e)$/;
+  // `주기` is an interval, but means "giving" after an object or a verb.
+  const BEFORE_GIVING = /(?:권한|[을를만게아어여해])$/;
+  // Filler words that say, at the start or the end of a sentence, what sort of value is asked for.
+  const QUESTIONS = [[/^(?:коли|언제)(?= )/, "time"], [/(?<= )수$/, "number"]];
+  const SUFFIXES = /(?:ically|ability|ation|e?ment|ful|able|ator|ing|ion|ity|ive|ly|er|or|al|at|ed|y|i|e)$/;
 
   /** Reduce an English word further than `english` does, so that `tolerate` meets `toleration`. */
   function findEnglishRoot(word) {
@@ -46,6 +50,7 @@ globalThis.Vocabulary = (() => {
       this.isIndexed = isIndexed;
       this.phrases = new Map();
       this.joined = new Map();
+      this.wordsByMeaning = new Map();
       for (const [local, words] of language.joinedTerms) this.#addJoined(local, words);
       for (const [meaning, ...phrases] of rows) {
         for (const phrase of phrases) this.#add(plain(phrase).toLowerCase(), listParts(meaning));
@@ -57,6 +62,7 @@ globalThis.Vocabulary = (() => {
     }
 
     #add(phrase, meaning) {
+      if (!/^[a-z]/.test(phrase)) append(this.wordsByMeaning, meaning.join(" "), phrase);
       if (JOINED.test(phrase)) this.#addJoined(phrase, meaning);
       else append(this.phrases, phrase[0], { patterns: phrase.split(/[\s-]+/), meaning });
     }
@@ -71,6 +77,11 @@ globalThis.Vocabulary = (() => {
       return listParts(text).filter((word) => !FILLERS.has(word)).map((word) => this.findRoot(word));
     }
 
+    /** Return the everyday words and phrases of the site's language that have a meaning. */
+    listWords(meaning) {
+      return this.wordsByMeaning.get(meaning.join(" ")) ?? [];
+    }
+
     /** Return the terms of a sentence, each as {text, words, meanings}. A meaning is a list of English words. */
     read(sentence) {
       const words = wordsOf(sentence.replace(/n['’]t\b/g, " not"));
@@ -79,6 +90,10 @@ globalThis.Vocabulary = (() => {
         const { length, found } = HANGUL.test(words[at].word) ? this.#readKorean(words.slice(at)) : this.#readPhrase(words.slice(at));
         terms.push(...found);
         at += length;
+      }
+      for (const [pattern, meaning] of QUESTIONS) {
+        const [text] = sentence.trim().toLowerCase().match(pattern) ?? [];
+        if (text && terms.length) terms.push({ text, words: [meaning], meanings: [[meaning]] });
       }
       return terms.filter(({ text }, at) => terms.findIndex((other) => other.text === text) === at);
     }
@@ -99,7 +114,10 @@ globalThis.Vocabulary = (() => {
       if (words.length === 1 && /^\d\d?$/.test(words[0])) return [["number"]];
       const fits = (pattern, word) => (pattern.endsWith("*") ? word.startsWith(pattern.slice(0, -1)) : this.findRoot(pattern) === this.findRoot(word));
       const rows = (this.phrases.get(words[0][0]) ?? []).filter(({ patterns }) => patterns.length === words.length);
-      const everyday = rows.filter(({ patterns }) => patterns.every((pattern, at) => fits(pattern, words[at])));
+      // A form of a glossary term is no other word that starts like it: `образи` (images) is not `обра*` (choose).
+      const termRoot = words.length === 1 && this.language.forms.has(words[0]) ? this.findRoot(words[0]) : "";
+      const isTooShort = ([first]) => first.endsWith("*") && first.length <= termRoot.length;
+      const everyday = rows.filter(({ patterns }) => !isTooShort(patterns) && patterns.every((pattern, at) => fits(pattern, words[at])));
       const terms = /^[a-z]/.test(words.join("")) && !CYRILLIC.test(words.at(-1)) ? [] : this.language.toEnglish(words);
       return [...everyday.map(({ meaning }) => meaning), ...terms];
     }
@@ -117,11 +135,14 @@ globalThis.Vocabulary = (() => {
           const piece = text.slice(from, to);
           const spansWords = [...starts].some((start) => start > from && start < to);
           if (spansWords && !(starts.has(from) && this.joined.has(piece))) continue;
+          // A particle ends a word. The same syllable at its start belongs to the word.
+          if (piece.length === 1 && KOREAN_FILLERS.has(piece) && starts.has(from) && !starts.has(to) && to < text.length && !this.joined.has(piece)) continue;
           const worth = this.#weighPiece(piece, starts.has(from));
           if (worth && best[from].score + worth > best[to].score) best[to] = { score: best[from].score + worth, pieces: [...best[from].pieces, piece] };
         }
       }
-      const pieces = best.at(-1).pieces.filter((piece) => !KOREAN_FILLERS.has(piece));
+      const isFiller = (piece, at, all) => KOREAN_FILLERS.has(piece) || (piece === "주기" && BEFORE_GIVING.test(all[at - 1] ?? ""));
+      const pieces = best.at(-1).pieces.filter((...each) => !isFiller(...each));
       return { length: words.length, found: pieces.map((piece) => ({ text: piece, words: [piece], meanings: this.joined.get(piece) ?? [] })) };
     }
 
