@@ -133,8 +133,9 @@ globalThis.SentenceSearch = (() => {
     }
 
     /** Evidence of how likely it is that somebody looks for an entry at all, given the kinds that the query names. */
-    #describeUse({ entry, phrases, isStatus, isSwitch, isUsual, depth, usage }, { kinds, asksForStatus, asksForSwitch }) {
+    #describeUse({ entry, phrases, isStatus, isSwitch, isUsual, depth, usage }, { terms, kinds, asksForStatus, asksForSwitch }) {
       const { kind, section, page } = entry;
+      const isOnlyKind = terms.every(({ found }) => found[page.entry.name]);
       return {
         usage,
         depth,
@@ -148,7 +149,8 @@ globalThis.SentenceSearch = (() => {
         parameter: kind === PARAMETER,
         operation: kind === OPERATION && !page.rest,
         askedSwitch: isSwitch && asksForSwitch,
-        ownKind: kind !== PAGE && kinds.includes(page),
+        // A query that only names a kind asks for its page, and a longer one for something on that page.
+        ownKind: kinds.includes(page) && (kind === PAGE) === isOnlyKind,
         belowKind: kind === FIELD && kinds.some(({ ways }) => ways.has(section)),
       };
     }
