@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from difflib import SequenceMatcher
 
 from msgspec.structs import replace
@@ -11,7 +12,7 @@ from apiglot.i18n.catalogs import PLACEHOLDER_FLAG
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.formats import read_format
 from apiglot.i18n.headers import header_problems
-from apiglot.i18n.po import format_entry, format_po, header_entry, quote, read_po
+from apiglot.i18n.po import format_entry, format_po, format_string, header_entry, quote, read_po
 from apiglot.i18n.po_syntax import parse_entries
 from apiglot.i18n.po_wrapping import Wrapping
 from apiglot.i18n.texts import ARCHIVE
@@ -39,17 +40,25 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     has_same_head = old.notes == catalog.notes and read_format(old) == read_format(catalog)
     if has_same_head and set(map(_content, old.entries)) == set(map(_content, catalog.entries)):
         return existing
-    successors = _find_successors(old, catalog)
-    if not successors and existing == format_po(old).encode():
-        return canonical
 
-    text = existing.decode("utf-8-sig").replace("\r\n", "\n")
-    texts, wrapping = _split_entries(text), Wrapping(text)
+    successors = _find_successors(old, catalog)
+    texts, format_usual = _learn_layout(existing, old)
 
     def format_changed(entry: Entry) -> str:
-        return format_entry(entry, _format_for_conflict if entry.key in successors else wrapping.format_string)
+        return format_entry(entry, _format_for_conflict if entry.key in successors else format_usual)
 
     return "\n".join(texts.get(_content(each)) or format_changed(each) for each in entries).encode()
+
+
+def _learn_layout(
+    existing: bytes, old: Catalog
+) -> tuple[dict[tuple[object, ...], str], Callable[[str, str], list[str]]]:
+    """Return the text of a file's entries by their content, and a function that wraps a string as the file does."""
+    if existing == format_po(old).encode():
+        # No other tool has saved the file, so there is nothing to keep.
+        return {}, format_string
+    text = existing.decode("utf-8-sig").replace("\r\n", "\n")
+    return _split_entries(text), Wrapping(text).format_string
 
 
 def _find_successors(old: Catalog, new: Catalog) -> set[MessageKey]:
