@@ -210,6 +210,8 @@ def test_escape_returns_from_search_to_the_row(tab):
     page = tab.open(f"en/{PAGE}")
     row(page, "spec.grid").press("/")
     expect(page.locator(".md-search__input")).to_be_focused()
+    # The theme ignores Escape until it has opened the search, a moment after the focus moves.
+    expect(page.locator("#__search")).to_be_checked()
     page.keyboard.press("Escape")
 
     expect(row(page, "spec.grid")).to_be_focused()
