@@ -481,7 +481,7 @@ class Project(ProjectState):
         from apiglot.commands.comparing.releases import record_release, shorten_base_name
         from apiglot.workspace.model_writing import plan_model
 
-        for fault in (notice for notice in report.notices if notice.reason == "base-fault"):
+        if fault := next((notice for notice in report.notices if notice.reason == "base-fault"), None):
             raise ModelError(f"{fault.detail}. A release needs a base without faults.", where=fault.what)
         # Readers need to know about an acknowledged change as much as about any other.
         changes = (*report.changes, *(each.change for each in report.acknowledged))

@@ -71,8 +71,6 @@ class Update(Record, frozen=True, kw_only=True):
     """(locale, number of messages that have a built-in translation)."""
     skipped: tuple[Skipped, ...] = ()
     """The fuzzy entries that `accept` selected but did not accept."""
-    catalogs: tuple[Catalog, ...] = ()
-    """The PO files after the update."""
 
 
 def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> Update:
@@ -108,12 +106,7 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
         result = replace(result, catalogs=catalogs)
     built_in = tuple((locale, len(project.languages.built_in(locale))) for locale in project.languages.targets)
     return Update(
-        plan=plan_catalogs(project, result),
-        report=result.report,
-        offered=offered,
-        built_in=built_in,
-        skipped=skipped,
-        catalogs=result.catalogs,
+        plan=plan_catalogs(project, result), report=result.report, offered=offered, built_in=built_in, skipped=skipped
     )
 
 
