@@ -212,6 +212,10 @@ def test_explain_keeps_the_earlier_spelling_of_its_format(old, new):
     assert "Lamp" in result.stdout
 
 
+def test_help_of_explain_names_the_earlier_spellings():
+    assert {"-o", "--output"} <= set(invoke("explain --help").stdout.split())
+
+
 @pytest.mark.usefixtures("project")
 def test_explain_refuses_two_different_formats():
     assert invoke("explain lamp --format json -o markdown").exit_code == 2

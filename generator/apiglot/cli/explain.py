@@ -26,7 +26,7 @@ from apiglot.output import sanitize_json, sanitize_text
     "--format",
     "form",
     type=click.Choice(("text", "markdown", "json")),
-    help="The format of the answer. As in kubectl, -o works too. Default: text.",
+    help="The format of the answer. As in kubectl, -o and --output work too. Default: text.",
 )
 @click.option("-o", "--output", "kubectl_form", type=click.Choice(("plaintext", "markdown", "json")), hidden=True)
 @click.pass_obj
