@@ -13,7 +13,6 @@ import msgspec
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
-from mkdocs.utils import get_relative_url
 from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
@@ -21,6 +20,7 @@ from apiglot.fragments.long_pages import batch_sections
 from apiglot.indexes.records import FieldTree
 from apiglot.indexes.tree_data import TreeSchema, TreeTypes, encode_tree_file
 from apiglot.indexes.tree_html import format_first_rows, format_released_rows
+from apiglot.mkdocs_helpers import get_relative_url
 
 TREE_FILE = "tree.json"
 RELEASED_TREE_FILE = "fields.json"

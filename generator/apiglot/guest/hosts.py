@@ -18,10 +18,10 @@ from markdown import Markdown
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import File, InclusionLevel
-from mkdocs.utils import get_relative_url
 
 from apiglot.config import SOURCE_LANGUAGE
 from apiglot.errors import ApiglotError
+from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.output import sanitize_line
 
 OWN_HEADING = "data-apiglot"

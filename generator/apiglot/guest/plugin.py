@@ -17,7 +17,6 @@ from mkdocs.plugins import BasePlugin, CombinedEvent, event_priority
 from mkdocs.structure.files import File, Files, InclusionLevel
 from mkdocs.structure.nav import Navigation
 from mkdocs.structure.pages import Page
-from mkdocs.utils import get_relative_url
 
 from apiglot.errors import ApiglotError
 from apiglot.fragments.originals import move_originals_to_files
@@ -30,6 +29,7 @@ from apiglot.guest.reference import load_reference
 from apiglot.guest.stubs import iter_titles, render_stubs
 from apiglot.hosting.directive import embeds_page
 from apiglot.hosting.settings import parse_settings
+from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.files import write_file
 
 _BEFORE_OTHER_PLUGINS, _BEFORE_STATIC_I18N, _AFTER_STATIC_I18N = 50, -99, -101

@@ -11,13 +11,13 @@ from typing import Any
 import msgspec
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import ConfigurationError
-from mkdocs.utils.yaml import get_yaml_loader, yaml_load
 
 from apiglot.config import SOURCE_LANGUAGE
 from apiglot.errors import ConfigError
 from apiglot.file_plan import relative_path
 from apiglot.guest.assets import SCRIPT, STYLES
 from apiglot.hosting.settings import parse_settings, selects_guest_mode
+from apiglot.mkdocs_helpers import get_yaml_loader, yaml_load
 
 _EXTENSION = "apiglot.guest"
 _PLUGIN = "apiglot"

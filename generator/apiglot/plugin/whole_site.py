@@ -14,12 +14,13 @@ from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import PluginError
-from mkdocs.plugins import EVENTS, BasePlugin, get_plugin_logger
+from mkdocs.plugins import BasePlugin, get_plugin_logger
 from mkdocs.structure.files import Files
 
 from apiglot.commands.publishing.building import create_indexer, list_inputs
 from apiglot.errors import ApiglotError
 from apiglot.indexes.records import Indexes
+from apiglot.mkdocs_helpers import EVENTS
 from apiglot.output import format_count, sanitize_line
 from apiglot.ownership import read_record, record_name
 from apiglot.project import Project

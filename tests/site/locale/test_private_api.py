@@ -7,6 +7,7 @@ import inspect
 from pathlib import Path
 
 import pytest
+from apiglot import mkdocs_helpers
 from apiglot.site.locale.private_api import disable_theme_indexing, replace_search_worker
 from apiglot.site.locale.runner import load_locale_config
 from apiglot.site.locale.worker import build_locale
@@ -16,7 +17,7 @@ from mkdocs.utils import get_theme_dir
 from tests.fragments.conversion import inside
 from tests.site.projects import PAGES, contents, new_project, write_files
 
-PRIVATE_USERS = ("site/locale/private_api.py", "guest/hosts.py")
+PRIVATE_USERS = ("mkdocs_helpers.py", "site/locale/private_api.py", "guest/hosts.py")
 DOCUMENTED_MODULES = (
     "mkdocs.config.",
     "mkdocs.exceptions.",
@@ -24,22 +25,6 @@ DOCUMENTED_MODULES = (
     "mkdocs.structure.",
     "mkdocs.utils.templates.",
 )
-HELPERS = {
-    "mkdocs.commands.build.build",
-    "mkdocs.config.config_options.PathSpec",
-    "mkdocs.plugins.EVENTS",
-    "mkdocs.plugins.PluginCollection",
-    "mkdocs.structure.toc.get_toc",
-    "mkdocs.utils.get_build_date",
-    "mkdocs.utils.get_relative_url",
-    "mkdocs.utils.markdown_extensions",
-    "mkdocs.utils.meta.get_data",
-    "mkdocs.utils.yaml.ConfigDirPlaceholder",
-    "mkdocs.utils.yaml.DocsDirPlaceholder",
-    "mkdocs.utils.yaml.get_yaml_loader",
-    "mkdocs.utils.yaml.yaml_load",
-}
-"""Public names without an entry in MkDocs' API reference, which any module may import. Check them after an upgrade."""
 
 
 def list_host_imports(path):
@@ -51,14 +36,14 @@ def list_host_imports(path):
 
 
 @pytest.mark.slow
-def test_other_modules_import_only_documented_names_and_listed_helpers(root):
+def test_other_modules_import_only_documented_names(root):
     package = root / "generator/apiglot"
     modules = set(package.rglob("*.py")) - {package / name for name in PRIVATE_USERS}
     imported = {name for module in modules for name in list_host_imports(module)}
     documented = {name for name in imported if name.startswith(DOCUMENTED_MODULES) and "._" not in name}
 
-    assert imported - documented - HELPERS == set()
-    assert HELPERS - imported == set()
+    assert imported - documented == set()
+    assert {name for name in imported if name.rpartition(".")[2] in mkdocs_helpers.__all__} == set()
 
 
 def test_private_names_of_mkdocs_take_what_the_preview_hands_them():

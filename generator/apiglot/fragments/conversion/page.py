@@ -16,11 +16,10 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.plugins import get_plugin_logger
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
-from mkdocs.structure.toc import get_toc
-from mkdocs.utils import get_relative_url
 
 from apiglot.fragments.conversion.attributes import UnsupportedSyntaxError
 from apiglot.fragments.conversion.blocks import convert_blocks
+from apiglot.mkdocs_helpers import get_relative_url, get_toc
 from apiglot.writers.snippets import Snippet, expand_snippets
 
 _SNIPPETS = "pymdownx.snippets"

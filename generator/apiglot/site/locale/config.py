@@ -7,11 +7,11 @@ from typing import Any
 
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.exceptions import ConfigurationError
-from mkdocs.utils.yaml import get_yaml_loader, yaml_load
 
 from apiglot.config import PSEUDO_LOCALE, load_config
 from apiglot.errors import ConfigError
 from apiglot.i18n.translations import pseudo
+from apiglot.mkdocs_helpers import get_yaml_loader, yaml_load
 from apiglot.site.languages import theme_language
 from apiglot.site.records import CONFIG_FILE, CONFIG_MISSING, MkDocsOptions, config_path
 

@@ -14,7 +14,6 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import Files
 from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
-from mkdocs.utils import get_relative_url
 
 from apiglot.compat.theme import ReleasedPageLinks
 from apiglot.fragments import theme_strings
@@ -22,6 +21,7 @@ from apiglot.fragments.originals import number_marks
 from apiglot.fragments.theme_strings import Translator, language_tag
 from apiglot.indexes.records import PageIndex
 from apiglot.indexes.urls import relative_url
+from apiglot.mkdocs_helpers import get_relative_url
 from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.files import write_file
 from apiglot.site.locale.former_urls import read_former_urls

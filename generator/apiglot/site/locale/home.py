@@ -7,11 +7,11 @@ import re
 
 from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
-from mkdocs.utils.meta import get_data
 
 from apiglot.document.sitemap import INDEX
 from apiglot.fragments.theme_strings import Translator
 from apiglot.indexes.records import Indexes
+from apiglot.mkdocs_helpers import get_data
 from apiglot.site.languages import DEFAULT_TITLE
 
 INTRODUCTION = "included_overview"

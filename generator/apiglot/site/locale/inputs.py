@@ -14,11 +14,11 @@ from itertools import accumulate
 from pathlib import Path
 
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.utils import get_build_date, markdown_extensions
 
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, load_config
 from apiglot.file_plan import relative_path
+from apiglot.mkdocs_helpers import get_build_date, markdown_extensions
 from apiglot.site.cache import InputFiles, digest_values, read_file
 from apiglot.site.coverage import find_hidden_locales, find_template_folders, progress_path
 from apiglot.site.locale.settings import list_snippet_folders

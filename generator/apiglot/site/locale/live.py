@@ -9,13 +9,12 @@ from collections.abc import Callable, Iterable
 from html import unescape
 from pathlib import Path
 
-from mkdocs.commands.build import build
-from mkdocs.plugins import PluginCollection
 from mkdocs.structure.files import Files
 from mkdocs.structure.pages import Page
 from msgspec.structs import replace
 
 from apiglot.indexes.records import Indexes, decode_indexes
+from apiglot.mkdocs_helpers import PluginCollection, build
 from apiglot.site.coverage import COVERAGE_PAGE
 from apiglot.site.locale.home import find_included_overview, home_variables
 from apiglot.site.locale.private_api import read_page, write_page

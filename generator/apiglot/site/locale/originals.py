@@ -7,11 +7,11 @@ from pathlib import Path
 import jinja2
 from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.pages import Page
-from mkdocs.utils import get_relative_url
 
 from apiglot.config import SOURCE_LANGUAGE
 from apiglot.fragments.originals import ORIGINALS_FILE, digest_order, insert_switch, link_sections, render_switch
 from apiglot.indexes.original_data import PageOriginals
+from apiglot.mkdocs_helpers import get_relative_url
 
 
 def locate_originals(page: Page) -> str:

@@ -1,8 +1,8 @@
 """Every use of an undocumented part of MkDocs or Material, with the reason for it.
 
-pyproject.toml bounds both packages below their next major version.
-tests/site/locale/test_private_api.py fails if a release within the bounds changes one of these parts. The search
-worker's message protocol is the only other such dependency:
+mkdocs_helpers.py lists the public helpers that are only imported. pyproject.toml bounds both packages below their next
+major version. tests/site/locale/test_private_api.py fails if a release within the bounds changes one of these parts.
+The search worker's message protocol is the only other such dependency:
 see templates/theme/assets/search/worker.js, which tests/browser/test_search.py drives through the real search box.
 """
 

@@ -9,7 +9,8 @@ from typing import Any
 
 from babel import Locale
 from mkdocs.config.defaults import MkDocsConfig
-from mkdocs.utils.yaml import ConfigDirPlaceholder, DocsDirPlaceholder
+
+from apiglot.mkdocs_helpers import ConfigDirPlaceholder, DocsDirPlaceholder
 
 _SCALARS = (str, bytes, int, float, dt.date, type(None))
 _PATTERN_SETTINGS = frozenset({"exclude_docs", "draft_docs", "not_in_nav"})

@@ -7,13 +7,13 @@ from functools import cache, partial
 from html import unescape
 from pathlib import Path
 
-from mkdocs.commands.build import build
 from mkdocs.config.defaults import MkDocsConfig
 from msgspec.structs import replace
 
 from apiglot.config import load_config
 from apiglot.file_stamps import stamp_file
 from apiglot.indexes.records import decode_indexes, encode_indexes
+from apiglot.mkdocs_helpers import build
 from apiglot.site.cache import walk
 from apiglot.site.csp import hash_theme_scripts
 from apiglot.site.locale.config import read_locale_settings

@@ -7,9 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import suppress
 from typing import Any, NamedTuple, Protocol
 
-from mkdocs.config.config_options import PathSpec
 from mkdocs.exceptions import PluginError
-from mkdocs.utils.meta import get_data
 
 from apiglot.commands.comparing.pages.editions import Edition
 from apiglot.commands.comparing.pages.reading import PageReader
@@ -17,6 +15,7 @@ from apiglot.commands.comparing.pages.snapshots import Snapshot
 from apiglot.commands.comparing.site_config import list_redirected_pages, read_site_url
 from apiglot.config import PSEUDO_LOCALE
 from apiglot.document.sitemap import folder_uri
+from apiglot.mkdocs_helpers import PathSpec, get_data
 from apiglot.site.locale.former_urls import resolve_former_urls
 
 PAGE_SUFFIXES = (".md", ".html")
