@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource, Source
 from apiglot.model.files import sort_model
+from apiglot.model.order import sort_for_reading
 from apiglot.model.overlay import EntryPath
 from apiglot.model.paths import Stems, record_urls
 
@@ -87,7 +88,8 @@ def _keep_pages(pages: Iterable[_Page], replaced_sources: frozenset[str], import
         if page.source in replaced_sources or page.definitions[0].name in imported_types:
             continue
         definitions = [definition for definition in page.definitions if definition.name not in imported_types]
-        yield replace(page, definitions=tuple(definitions))
+        # The types below a removed one move, as they would when the file is read.
+        yield replace(page, definitions=sort_for_reading(definitions))
 
 
 def _keep_operations(

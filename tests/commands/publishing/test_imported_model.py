@@ -1,5 +1,6 @@
 """The model that an import leaves in the cache is the one that a teammate's clone reads from the files."""
 
+import json
 from pathlib import Path
 
 import pytest
@@ -47,6 +48,26 @@ def test_the_cached_model_of_a_real_document_equals_the_files(tmp_path, data, na
     sources = sorted((data / name).glob("*.yaml")) if name == "crds" else [data / name]
 
     assert_cache_equals_files(import_into(tmp_path, *sources))
+
+
+def write_kind(path, kind, uses):
+    """Write a document with a kind. `uses` maps each of its types to the types of its fields."""
+    definitions = {}
+    for name, used in uses.items():
+        fields = {each.lower(): {"$ref": f"#/definitions/io.light.v1.{each}"} for each in used}
+        definitions[f"io.light.v1.{name}"] = {"type": "object", "properties": fields or {"id": {"type": "string"}}}
+    gvk = {"group": "light.io", "version": "v1", "kind": kind}
+    definitions[f"io.light.v1.{kind}"]["x-kubernetes-group-version-kind"] = [gvk]
+    path.write_text(json.dumps({"swagger": "2.0", "info": {"title": kind}, "paths": {}, "definitions": definitions}))
+    return path
+
+
+def test_the_cached_model_equals_the_files_after_another_source_takes_over_a_type(tmp_path):
+    lamp = {"Lamp": ["Base", "Shade"], "Base": ["Cord"], "Cord": [], "Shade": ["Trim"], "Trim": []}
+    first = write_kind(tmp_path / "lamp.json", "Lamp", lamp)
+    second = write_kind(tmp_path / "vase.json", "Vase", {"Vase": ["Base"], "Base": []})
+
+    assert_cache_equals_files(import_into(tmp_path / "project", first, second))
 
 
 def test_an_edit_of_a_model_file_takes_effect(tmp_path):
