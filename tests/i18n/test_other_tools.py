@@ -11,7 +11,7 @@ from apiglot.i18n.plurals import plural_forms
 from apiglot.i18n.po import format_po, read_po
 from apiglot.i18n.translations import PoPosition
 
-from tests.i18n.projects import DESCRIPTIONS, edit_entry, po_file, read_entries, render_page, run, write_crd
+from tests.i18n.projects import DESCRIPTIONS, configure, edit_entry, po_file, read_entries, render_page, run, write_crd
 
 HEADER = 'msgid ""\nmsgstr "Content-Type: text/plain; charset=UTF-8\\n"\n\n'
 SPELLINGS = [
@@ -154,6 +154,7 @@ def test_update_converts_a_declared_legacy_encoding(lamps):
     [
         ("pt_BR/LC_MESSAGES/light.po", "to the 'pt-BR' folder"),
         ("de/LC_MESSAGES/light.po", "add it to `locales`"),
+        ("built-in/uk.po", "add it to `locales`"),
         ("uk/light.po", "to locales/uk/LC_MESSAGES/light.po"),
         ("uk/LC_MESSAGES/old/light.po", "to locales/uk/LC_MESSAGES/light.po"),
     ],
@@ -168,6 +169,15 @@ def test_a_file_that_nothing_reads_is_reported_and_kept(lamps, path, advice):
 
     assert "locale-unread" in report
     assert advice in report
+
+
+@pytest.mark.parametrize("source", ["locales/upstream", "locales/upstream/uk.po", "./docs/../locales/upstream/"])
+def test_a_shared_catalog_in_the_locales_folder_is_not_reported_as_unread(lamps, source):
+    (lamps / "locales/upstream").mkdir()
+    shutil.copy(po_file(lamps, "uk"), lamps / "locales/upstream/uk.po")
+    configure(lamps, translations={"shared": [source]})
+
+    assert "locale-unread" not in run(lamps, "check", "--only", "catalogs", "--format", "json")
 
 
 def test_the_exported_glossary_includes_the_built_in_terms(lamps):

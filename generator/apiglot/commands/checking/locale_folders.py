@@ -8,6 +8,7 @@ from apiglot.config import FILE_NAME
 from apiglot.file_plan import read_tree
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.headers import primary_language
+from apiglot.i18n.shared_catalogs import list_shared_files
 from apiglot.workspace.state import ProjectState
 
 
@@ -15,10 +16,8 @@ def check_locale_folders(project: ProjectState) -> Iterator[Finding]:
     """Report the folders of unlisted locales, and PO files and glossaries in the wrong place."""
     layout = project.languages.layout
     reported = set()
-    for path in read_tree(project.root / layout.folder, suffixes=(".po", ".PO", "glossary.csv")):
+    for path in _list_own_files(project):
         folder, _, rest = path.partition("/")
-        if project.is_sample and folder == "built-in":
-            continue
         if rest and folder not in layout.locales:
             if folder not in reported:
                 reported.add(folder)
@@ -29,6 +28,16 @@ def check_locale_folders(project: ProjectState) -> Iterator[Finding]:
         expected = layout.glossary_path(locale) if suffix == "csv" else layout.po_path(locale, stem)
         if (where := f"{layout.folder}/{path}") != expected:
             yield create_finding("locale-unread", where, f"this file is not read; move its content to {expected}")
+
+
+def _list_own_files(project: ProjectState) -> Iterator[str]:
+    """Yield the PO files and glossaries in the locales folder, except those read as built-in or shared catalogs."""
+    folder = project.root / project.languages.layout.folder
+    shared = {file.resolve() for file in list_shared_files(project.root, project.config.translations.shared)}
+    for path in read_tree(folder, suffixes=(".po", ".PO", "glossary.csv")):
+        is_built_in = project.is_sample and path.startswith("built-in/")
+        if not is_built_in and (folder / path).resolve() not in shared:
+            yield path
 
 
 def _advise(folder: str, locales: tuple[str, ...]) -> str:
