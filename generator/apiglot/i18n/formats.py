@@ -8,7 +8,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from apiglot.errors import CatalogError
 from apiglot.i18n.entries import Catalog, Header
@@ -41,7 +41,14 @@ def expects_first_format(pots: Iterable[Catalog]) -> bool:
     return not numbered or any(_FIRST_FORMAT_HEADER in pot.header for pot in numbered)
 
 
-def describe_upgrade(pots: Iterable[Catalog]) -> Header:
+def select_own_pots(pots: Sequence[Catalog]) -> list[Catalog]:
+    """Return Apiglot's POT files. The folder may also have those of another program."""
+    numbered = [pot for pot in pots if read_format(pot)]
+    # Before the format was stated, Apiglot's templates differed from those of gettext's tools by having no date.
+    return numbered or [pot for pot in pots if "POT-Creation-Date" not in dict(pot.header)]
+
+
+def describe_upgrade(pots: Sequence[Catalog]) -> Header:
     """Return the header fields that the successors of some POT files need for `expects_first_format`."""
-    own = [pot for pot in pots if read_format(pot) or "POT-Creation-Date" not in dict(pot.header)]
+    own = select_own_pots(pots)
     return (_FIRST_FORMAT_HEADER,) if own and expects_first_format(own) else ()

@@ -26,7 +26,7 @@ from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.drafts import Skipped, accept_drafts
-from apiglot.i18n.formats import read_format
+from apiglot.i18n.formats import select_own_pots
 from apiglot.i18n.glossary_export import export_tbx
 from apiglot.i18n.merge import Merged, MergeReport, merge_catalogs
 from apiglot.i18n.po import Catalog, MessageKey, format_po, read_po
@@ -233,11 +233,7 @@ def plan_catalogs(
 
 def _find_own_catalogs(stored: Catalogs, result: Merged) -> Iterator[str]:
     """Yield the paths of Apiglot's POT and PO files. The folder may also have the catalogs of another program."""
-    # Before the format was stated, Apiglot's templates differed from those of gettext's tools by having no date.
-    has_format = any(map(read_format, stored.pots))
-    pots = [
-        pot for pot in stored.pots if read_format(pot) or not (has_format or "POT-Creation-Date" in dict(pot.header))
-    ]
+    pots = select_own_pots(stored.pots)
     yield from (pot.where for pot in pots)
     domains = {UI, ARCHIVE, *(pot.domain for pot in (*pots, *result.pots))}
     keys = {key for pot in result.pots if pot.domain != UI for key in pot.by_key}
