@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from apiglot.cli.context import Run
+from apiglot.cli.context import Run, report_format_option
 from apiglot.cli.exit_codes import FAILED, FINDINGS
 from apiglot.output import escape_control_codes, sanitize_json, sanitize_text
 
@@ -23,14 +23,7 @@ if TYPE_CHECKING:
     multiple=True,
     help="Run only these checks. Can be repeated.",
 )
-@click.option(
-    "--format",
-    "form",
-    type=click.Choice(("text", "github", "json")),
-    default="text",
-    show_default=True,
-    help="The format of the report.",
-)
+@report_format_option("text", "github", "json")
 @click.option("-v", "--verbose", is_flag=True, help="List every finding. JSON output always does.")
 @click.pass_obj
 def check(run: Run, only: tuple[CheckPart, ...], form: str, *, verbose: bool) -> None:

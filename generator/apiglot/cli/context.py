@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeVar
 
 import click
 
@@ -14,6 +15,8 @@ from apiglot.output import sanitize_line
 
 if TYPE_CHECKING:
     from apiglot.project import Project
+
+_Command = TypeVar("_Command", bound=Callable[..., Any])
 
 
 class Run:
@@ -92,6 +95,18 @@ def print_to_stderr(text: str) -> None:
 def warn_of_no_effect(option: str, reason: str) -> None:
     """Say that an option does nothing in this run. It is no error, because existing scripts may pass it."""
     print_to_stderr(f"warning: {option} has no effect {reason}")
+
+
+def report_format_option(*formats: str) -> Callable[[_Command], _Command]:
+    """Return the `--format` option of a command that prints a report. The first format is the default."""
+    return click.option(
+        "--format",
+        "form",
+        type=click.Choice(formats),
+        default=formats[0],
+        show_default=True,
+        help="The format of the report.",
+    )
 
 
 def choose_last_locale(_context: click.Context, _option: click.Parameter, codes: tuple[str, ...]) -> str:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Literal
 
 import click
 
-from apiglot.cli.context import Run
+from apiglot.cli.context import Run, report_format_option
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import colorize
 from apiglot.output import format_count, sanitize_json
@@ -40,14 +40,7 @@ def _parse_outputs(_context: click.Context, _option: click.Parameter, values: tu
 @click.argument("base")
 @click.argument("revision", required=False)
 @click.argument("sources", nargs=-1, metavar="[SOURCE]...")
-@click.option(
-    "--format",
-    "form",
-    type=click.Choice(("text", "markdown", "github", "json", "html")),
-    default="text",
-    show_default=True,
-    help="The format of the report.",
-)
+@report_format_option("text", "markdown", "github", "json", "html")
 @click.option(
     "--output",
     "outputs",

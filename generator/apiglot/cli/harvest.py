@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from apiglot.cli.context import Run, choose_last_locale, print_to_stderr
+from apiglot.cli.context import Run, choose_last_locale, print_to_stderr, report_format_option
 from apiglot.cli.exit_codes import FINDINGS
 from apiglot.cli.printing import summarize_plan
 from apiglot.errors import ConfigError
@@ -43,14 +43,7 @@ if TYPE_CHECKING:
 @click.option(
     "--accept", is_flag=True, help="Mark the translations as reviewed, except outdated, doubtful and unverified ones."
 )
-@click.option(
-    "--format",
-    "form",
-    type=click.Choice(("text", "json")),
-    default="text",
-    show_default=True,
-    help="The format of the report.",
-)
+@report_format_option("text", "json")
 @click.option(
     "--fail-under",
     type=click.IntRange(0, 100),

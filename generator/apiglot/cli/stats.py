@@ -4,19 +4,12 @@ from __future__ import annotations
 
 import click
 
-from apiglot.cli.context import Run, warn_of_no_effect
+from apiglot.cli.context import Run, report_format_option, warn_of_no_effect
 from apiglot.output import sanitize_json, sanitize_line
 
 
 @click.command()
-@click.option(
-    "--format",
-    "form",
-    type=click.Choice(("text", "json")),
-    default="text",
-    show_default=True,
-    help="The format of the report.",
-)
+@report_format_option("text", "json")
 @click.option("--locale", "locales", multiple=True, metavar="CODE", help="Report only this locale. Can be repeated.")
 @click.option(
     "--next",
