@@ -5,6 +5,7 @@ import shutil
 
 import pytest
 import yaml
+from apiglot import Project
 from apiglot.cli import main
 from click.testing import CliRunner
 from playwright.sync_api import expect
@@ -12,6 +13,7 @@ from playwright.sync_api import expect
 from tests.browser.chromium import serving
 from tests.browser.test_accessibility import barriers
 from tests.guest.hosts import HOSTS, run, write_files
+from tests.i18n.projects import edit_entry
 from tests.rest.ferry import FORM, describe_ferry
 
 PAGE = "en/reference/operations/ferry/"
@@ -252,3 +254,25 @@ def test_an_override_that_lists_the_statuses_hides_no_response(tabs, root, tmp_p
         text = read(tab.open(PAGE).locator(".response").first)
 
     assert [each for each in ("Too many attempts.", "Responses 400, 429", '"abc"') if each not in text] == []
+
+
+def test_a_translated_label_shows_as_written(tabs, tmp_path):
+    labels = {
+        "Example": '"Зразок" l\'API <b>100%</b> %41 &amp;',
+        "Media type": "[형식](x.md) *a* `b` {.c} \\",
+        "Alternatives": "«\xa0选项\xa0» 🚢 :smile: --8<-- a_b_",
+    }
+    write_files(tmp_path, {"api.json": json.dumps(describe_ferry())})
+    project = Project.create(tmp_path / "shop", locales=("en", "nl"))
+    project.import_sources(tmp_path / "api.json")
+    project.update_catalogs()
+    for msgid, label in labels.items():
+        edit_entry(project.root, "nl", msgid, "ui", msgstr=label)
+    Project.load(project.root).build(locales=["nl"])
+
+    with serving(project.root / "site") as served, tabs.lent(served) as tab:
+        request = tab.open(PAGE.replace("en/", "nl/", 1)).locator(".request").first
+        menus = request.locator(".panel-menus label > span").all_text_contents()
+        alternatives = request.locator(".options-head > span").all_text_contents()
+
+    assert [*menus, *alternatives] == list(labels.values())
