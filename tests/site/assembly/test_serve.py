@@ -7,6 +7,7 @@ import http.client
 import json
 import queue
 import re
+import shutil
 import threading
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -329,3 +330,29 @@ def test_build_and_preview_send_startup_and_shutdown_once(tmp_path):
 
     events = (tmp_path / "events.txt").read_text().split()
     assert ["build", "built", "shutdown", "serve", "built", "built", "shutdown"] == events
+
+
+def test_source_folder_is_watched_whenever_it_is_created(tmp_path):
+    site = new_project(tmp_path)
+    model = tmp_path / "model"
+    page = tmp_path / "docs/uk/reference/storage/driver-v1.md"
+
+    def regenerate() -> tuple[Path, ...]:
+        source = model / "page.md"
+        page.write_text(source.read_text() if source.exists() else "# Driver\n\nNO MODEL\n")
+        return (page,)
+
+    def wait_for(text: str) -> None:
+        while text not in watched.page("/uk/reference/storage/driver-v1/"):
+            watched.next_event()
+
+    assert not model.exists()
+    with contextlib.closing(Watched(site, regenerate)) as watched:
+        for text in ("CREATED", "EDITED"):
+            write_files(model, {"page.md": f"# Driver\n\n{text}\n"})
+            wait_for(text)
+
+        shutil.rmtree(model)
+        for text in ("REPLACED", "EDITED AGAIN"):
+            write_files(model, {"page.md": f"# Driver\n\n{text}\n"})
+            wait_for(text)

@@ -21,7 +21,7 @@ import watchfiles
 from apiglot.bundled import bundled_path
 from apiglot.errors import ApiglotError
 from apiglot.file_plan import relative_path
-from apiglot.file_stamps import Stamp, stamp_file
+from apiglot.file_stamps import Stamp, stamp_file, stamp_files
 from apiglot.indexes.records import Indexes, encode_indexes
 from apiglot.output import format_count
 from apiglot.processes import Processes, result
@@ -321,20 +321,38 @@ def _watch(site: Site, stop: threading.Event) -> Iterator[frozenset[Path]]:
     """Yield batches of changed files, and an empty batch whenever nothing has changed for a while."""
     project = site.project.resolve()
     names = [*site.sources, site.docs, *(path.name for path in project.glob("mkdocs*.yml"))]
-    watched = {path for name in names if (path := project / name).exists()} | {bundled_path("templates").resolve()}
+    paths = {project / name for name in names} | {bundled_path("templates").resolve()}
     # A watch on a single file ends when an editor replaces the file, so these are polled instead.
-    files = {path: stamp_file(path) for path in watched if path.is_file()}
+    stamps = _stamp_single_files(paths)
+    changed: set[Path] = set()
     # If watchfiles caught the interrupt itself, it would log a warning.
     with contextlib.suppress(KeyboardInterrupt):
-        for changes in watchfiles.watch(
-            *(watched - files.keys()),
-            step=_QUIET_MS,
-            debounce=_DEBOUNCE_MS,
-            stop_event=stop,
-            rust_timeout=_IDLE_MS,
-            yield_on_timeout=True,
-            raise_interrupt=True,
-        ):
-            before, files = files, {path: stamp_file(path) for path in files}
-            saved = {path for path in files if files[path] != before[path]}
-            yield frozenset(Path(path) for _, path in changes if not path.endswith(".apiglot-tmp")) | saved
+        while not stop.is_set():
+            folders = set(filter(Path.is_dir, paths))
+            for changes in _watch_folders(folders, stop):
+                before, stamps = stamps, _stamp_single_files(paths)
+                changed |= {path for path in paths if stamps.get(path) != before.get(path)} | changes
+                # A folder that is new or was replaced needs a new watch, which then reports the files in it.
+                new_folders = set(filter(Path.is_dir, paths)) - (folders - changes)
+                if new_folders or folders & changes:
+                    changed |= set(map(Path, stamp_files(new_folders)))
+                    break
+                yield frozenset(changed)
+                changed = set()
+
+
+def _stamp_single_files(paths: Iterable[Path]) -> dict[Path, Stamp | None]:
+    return {path: stamp_file(path) for path in paths if path.is_file()}
+
+
+def _watch_folders(folders: Iterable[Path], stop: threading.Event) -> Iterator[set[Path]]:
+    for changes in watchfiles.watch(
+        *folders,
+        step=_QUIET_MS,
+        debounce=_DEBOUNCE_MS,
+        stop_event=stop,
+        rust_timeout=_IDLE_MS,
+        yield_on_timeout=True,
+        raise_interrupt=True,
+    ):
+        yield {Path(path) for _, path in changes if not path.endswith(".apiglot-tmp")}
