@@ -156,3 +156,16 @@ def test_xml_names_do_not_change_the_keys_of_parameters():
         return [each.key for each in api(document({"openapi": "3.1.0", "paths": paths})).parameters]
 
     assert import_keys() == import_keys(xml={"name": "tag"})
+
+
+@pytest.mark.parametrize("wrong", [{"size": "seven"}, "seven"])
+def test_the_label_of_a_types_wrong_example_stays_with_that_example(project, wrong):
+    lamp = {"type": "object", "properties": {"size": {"type": "integer"}}, "example": wrong}
+    content = {"application/json": {"schema": {"$ref": "#/components/schemas/Lamp"}, "example": {"size": 7}}}
+    operation = {"tags": ["Lamps"], "requestBody": {"content": content}}
+    data = {"paths": {"/a": {"post": operation}}, "components": {"schemas": {"Lamp": lamp}}}
+
+    import_document(project, data).generate(locales=["en"])
+
+    assert "does not match the schema" in (project / "docs/en/reference/definitions/lamp.md").read_text()
+    assert "does not match the schema" not in (project / "docs/en/reference/operations/lamps.md").read_text()

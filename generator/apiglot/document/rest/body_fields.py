@@ -21,7 +21,9 @@ from apiglot.text.inline import plain_text
 _MAX_NAME_LENGTH = 48
 _MAX_EXPANDED = 12
 """A body with more alternatives lists them in place of their fields."""
-_ELSEWHERE = frozenset({phrases.EXTENDS.msgid, phrases.EXAMPLE.msgid})
+_ELSEWHERE = frozenset(
+    {phrases.EXTENDS.msgid, phrases.EXAMPLE.msgid, phrases.WRONG_EXAMPLE.msgid, phrases.WRONG_EXAMPLE_AT.msgid}
+)
 """Constraints that an operation does not repeat: it shows the inherited fields, and a sample of the body."""
 
 
