@@ -95,6 +95,18 @@ def test_broken_page_leaves_the_former_site_and_is_named(tmp_path: Path):
     assert [] == list((tmp_path / ".apiglot").glob("*.staging-*"))
 
 
+@pytest.mark.parametrize("sections", ["{Start: [gone.md]}", "{Start: [start.md, start.md]}", "[start.md]"])
+def test_warning_about_nav_sections_names_the_page_that_has_them(tmp_path: Path, sections: str):
+    site = new_project(tmp_path, locales=("en",))
+    index = f"---\nnav_sections: {sections}\n---\n\n# Manual\n"
+    write_files(tmp_path, {"docs/en/manual/index.md": index, "docs/en/manual/start.md": "# Start\n"})
+
+    (warning,) = build_site(site).warnings
+
+    assert "manual/index.md" == warning.page
+    assert "index.md" not in warning.message
+
+
 def test_strict_build_with_a_warning_leaves_the_former_site(tmp_path: Path):
     site = new_project(tmp_path)
     for locale in site.locales:

@@ -98,7 +98,7 @@ def test_the_home_page_can_put_the_whole_reference_in_a_section(tmp_path: Path):
 def test_invalid_sections_warn_and_lose_no_page(tmp_path: Path, caplog, sections, warning):
     nav = navigation(tmp_path, *MANUAL, nav_sections=sections)
 
-    assert f"m/index.md: {warning}" in caplog.text
+    assert f"'m/index.md': {warning}" in caplog.text
     assert sorted(page.file.src_uri for page in nav.pages) == sorted(uri for uri, _ in MANUAL)
 
 

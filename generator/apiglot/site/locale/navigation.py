@@ -139,7 +139,9 @@ def _group_into_sections(items: list[StructureItem], parent: Section | None) -> 
     try:
         layout = msgspec.convert(index.meta["nav_sections"], dict[str, list[str]])
     except msgspec.ValidationError:
-        _log.warning("%s: nav_sections must map titles to lists of pages, such as `Basics: [install.md]`", uri)
+        _log.warning(
+            "Doc file '%s': nav_sections must map titles to lists of pages, such as `Basics: [install.md]`", uri
+        )
         return items
     depth = uri.count("/")
     # At the top level, the groups of the reference all have the name of their shared folder.
@@ -155,10 +157,10 @@ def _group_into_sections(items: list[StructureItem], parent: Section | None) -> 
             if name in unlisted:
                 section.children += unlisted.pop(name)
             elif name in known:
-                _log.warning("%s: nav_sections lists %r twice; remove one", uri, name)
+                _log.warning("Doc file '%s': nav_sections lists %r twice; remove one", uri, name)
             else:
                 hint = suggest_name(name, known) or "; list only the other pages and subfolders of this folder"
-                _log.warning("%s: unknown page %r in nav_sections%s", uri, name, hint)
+                _log.warning("Doc file '%s': unknown page %r in nav_sections%s", uri, name, hint)
         for child in section.children:
             child.parent = section
         if section.children:
