@@ -36,7 +36,7 @@ def test_a_misspelt_template_is_found_with_the_name_that_was_meant(imported: Pat
 
 
 @pytest.mark.parametrize(
-    "name", ["example.md.j2", "parts/example.md", "parts/example.html", "root/index.html", "a/b.j2"]
+    "name", ["example.md.j2", "parts/example.md", "parts/example.html", "root/index.html", "a/b.j2", "guest.css"]
 )
 def test_a_file_that_takes_the_place_of_no_template_of_pages_is_found(imported: Path, apiglot: Apiglot, name: str):
     written(imported, name)
