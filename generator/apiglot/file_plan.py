@@ -92,6 +92,20 @@ def merge_plans(*plans: Plan) -> Plan:
     )
 
 
+def summarize_steps(first: Plan, second: Plan) -> Plan:
+    """Return the net changes of two plans that were applied to the same files in turn. It is only for reporting."""
+    steps = (*first.added, *first.changed, *second.added, *second.changed)
+    written = {file.path: file for file in steps if file.path not in second.removed}
+    new_paths = {*_list_paths(first.added), *_list_paths(second.added)} - set(first.removed)
+    total = len(second.added) + len(second.changed) + second.unchanged
+    return Plan(
+        added=_sort_files(file for file in written.values() if file.path in new_paths),
+        changed=_sort_files(file for file in written.values() if file.path not in new_paths),
+        removed=_sort_paths({*first.removed, *second.removed} - new_paths - written.keys()),
+        unchanged=total - len(written),
+    )
+
+
 def _concatenate(parts: Iterable[tuple[_T, ...]]) -> tuple[_T, ...]:
     return tuple(chain.from_iterable(parts))
 

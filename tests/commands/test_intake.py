@@ -76,3 +76,13 @@ def test_an_english_project_gets_pages_and_no_catalogs(tmp_path):
 
 def test_it_cannot_be_combined_with_check(project):
     assert "either --update or --check" in run(project, "import", "--update", "--check", code=2)
+
+
+def test_it_counts_the_catalogs_that_it_creates_before_the_import(tmp_path):
+    invoke("init", tmp_path, "--locales", "en,uk")
+    run(tmp_path, "import", write_crd(tmp_path, DESCRIPTIONS))
+
+    output = run(tmp_path, "import", write_crd(tmp_path, NEXT), "--update")
+
+    catalogs = list(tmp_path.glob("locales/**/*.po*"))
+    assert f"locales: {len(catalogs)} added, 0 changed, 0 removed, 0 unchanged" in output

@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, Output, load_config, parse_config
 from apiglot.errors import ConfigError, ModelError
-from apiglot.file_plan import Plan, apply_plan, retry_if_changed
+from apiglot.file_plan import Plan, apply_plan, retry_if_changed, summarize_steps
 from apiglot.locking import lock_project
 from apiglot.model.adoption import STANDALONE
 from apiglot.workspace.state import ProjectState
@@ -220,8 +220,7 @@ class Project(ProjectState):
         from apiglot.commands.translating.backlog import collect_backlogs
         from apiglot.commands.translating.updating import UpdateOptions
 
-        if needs_update_first(self):
-            self.update_catalogs()
+        early_update = self.update_catalogs() if needs_update_first(self) else None
         imported = None
         if sources or options.get("cluster") or not if_present or can_import(self):
             imported = self.import_sources(*sources, **options, dry_run=False)
@@ -229,6 +228,8 @@ class Project(ProjectState):
         if uses_catalogs(self):
             update = self._write_catalogs(UpdateOptions(draft=True, mark_labels=True), migrates_model=imported is None)
             self.languages.reload_catalogs()
+            if early_update:
+                update = replace(update, plan=summarize_steps(early_update.plan, update.plan))
         return Intake(imported=imported, update=update, generated=self.generate(), backlogs=collect_backlogs(self))
 
     def adopt(self, page: str | Path, *, path: str = "") -> Adopted:
