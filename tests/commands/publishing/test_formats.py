@@ -13,6 +13,7 @@ from typing import Any
 import lxml.html
 import pytest
 import yaml
+from apiglot import ConfigError, Output, Project
 from apiglot.document.nodes import DefinitionPage, ResourcePage
 from apiglot.workspace.state import ProjectState
 from markdown_it import MarkdownIt
@@ -249,6 +250,15 @@ def test_half_a_wish_is_wrong_usage(root: Path, apiglot: Apiglot, words: tuple[s
     result = apiglot("generate", "--project", root, *words)
 
     assert (2, True) == (result.exit_code, said in result.stderr)
+
+
+def test_python_refuses_one_folder_for_several_languages_before_it_writes(root: Path, tmp_path: Path):
+    output = Output(format="markdown", folder=str(tmp_path / "export"))
+
+    with pytest.raises(ConfigError, match="each language needs its own folder"):
+        Project.load(root).generate(output=output)
+
+    assert not (tmp_path / "export").exists()
 
 
 def test_configured_pages_are_written_and_checked(repository: Path, apiglot: Apiglot):

@@ -18,6 +18,7 @@ from apiglot.config import Output
 from apiglot.document.forwarding import refuse_shared_urls
 from apiglot.document.localize import Document, localize
 from apiglot.document.sitemap import ROOT
+from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, is_generated_page, merge_plans, read_tree, refuse_to_overwrite
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.harvest.record import digest_page, read_harvested
@@ -60,9 +61,14 @@ def plan_exports(
     Raises:
         RenderError: a template fails.
         CatalogError: a catalog cannot be read.
-        ConfigError: an export names a locale that the project does not have.
+        ConfigError: an export names a locale that the project does not have, or has one folder for several.
         OutputError: a generated page would overwrite a hand-written file.
     """
+    for output in outputs:
+        exported = set(locales).intersection(project.config.select_locales(output.locales))
+        if "{locale}" not in output.folder and len(exported) > 1:
+            raise ConfigError("has no {locale}; each language needs its own folder", where=output.folder)
+
     lay_out = cache(partial(lay_out_export, project))
     for locale in locales:
         for output in outputs:
