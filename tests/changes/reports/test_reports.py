@@ -121,6 +121,7 @@ def test_a_growing_enum_is_one_entry_however_many_values_and_operations():
         (("warning",), "base-empty", "error", "Passed: no errors, but the base is empty"),
         ((), "policy-changed", "error", "Passed: no errors, but the policy changed"),
         ((), "not-checked", "error", "Failed: 1 input not checked"),
+        ((), "not-checked", "none", "Passed: --fail-on is none, despite 1 input not checked"),
     ],
 )
 def test_every_format_starts_with_the_verdict_and_its_notices(levels, reason, fail_on, verdict):

@@ -56,6 +56,19 @@ def test_settings_file_holds_the_policy_of_named_sources(bakery):
     assert [] == read_report("main", "crds", "--settings", "gate.yml")["notices"]
 
 
+def test_unknown_rule_is_reported_in_the_settings_file(bakery):
+    write(bakery("folder"), "gate.yml", "diff: {levels: {field-remove: warning}}\n")
+
+    assert "apiglot: gate.yml: Unknown rule" in diff("main", "crds", "--settings", "gate.yml").stderr
+
+
+def test_unknown_rule_is_reported_in_the_configuration_of_the_site(bakery):
+    plugin = "{apiglot: {sources: [crds/], settings: {diff: {levels: {field-remove: warning}}}}}"
+    write(bakery("plugin"), "mkdocs.yml", f"site_name: Bakery\nplugins: [{plugin}]\n")
+
+    assert "apiglot: mkdocs.yml: Unknown rule" in diff("main").stderr
+
+
 def test_offered_acknowledgements_work_without_a_project(bakery):
     top = bakery("plugin")
     write_crd(top, "crds/oven.yaml", *FIELDS[:-1])

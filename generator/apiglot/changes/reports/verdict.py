@@ -28,6 +28,8 @@ def format_verdict(report: Report) -> str:
     if reaches_threshold(report, report.fail_on):
         return f"Failed: {', '.join(_count_findings(report, list_failing_levels(report.fail_on)))}"
     reasons = {notice.reason for notice in report.notices}
+    if any(notice.level == "error" for notice in report.notices):
+        reasons.discard("not-checked")  # It is counted among the errors.
     caveats = [text for reason, text in _CAVEATS.items() if reason in reasons]
     if errors := ", ".join(_count_findings(report, ["error"])):
         verdict = f"Passed: --fail-on is none, despite {errors}"

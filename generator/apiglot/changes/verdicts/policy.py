@@ -20,12 +20,17 @@ def apply_policy(changes: Iterable[Change], policy: Diff) -> list[Change]:
     Raises:
         ConfigError: The policy names an unknown rule.
     """
+    check_policy(policy, where=FILE_NAME)
+    return [_apply(change, policy) for change in changes]
+
+
+def check_policy(policy: Diff, *, where: str) -> None:
+    """Raise a ConfigError if the policy names an unknown rule. `where` is the file that has the policy."""
     known = (*RULE_IDS, *PAGE_RULES)
     for rule in policy.levels:
         if rule not in known:
             hint = suggest_name(rule, known) or "; reports show each rule id in brackets"
-            raise ConfigError(f"Unknown rule {rule!r} in diff.levels{hint}", where=FILE_NAME)
-    return [_apply(change, policy) for change in changes]
+            raise ConfigError(f"Unknown rule {rule!r} in diff.levels{hint}", where=where)
 
 
 def _apply(change: Change, policy: Diff) -> Change:

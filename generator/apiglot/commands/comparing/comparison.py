@@ -8,13 +8,16 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.changes.notices import Notice
+from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.reports.content import Report
 from apiglot.changes.verdicts.acknowledgements import Ack
+from apiglot.changes.verdicts.policy import check_policy
 from apiglot.commands.comparing.compare import compare_apis, compare_sides, find_policy, read_acknowledgements
 from apiglot.commands.comparing.gate import keep_api_notices, list_notices, report_missing_pages
 from apiglot.commands.comparing.loading import Side
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides import load_request
+from apiglot.config import FILE_NAME, Diff
 from apiglot.errors import ConfigError
 from apiglot.workspace.state import ProjectState
 
@@ -41,17 +44,33 @@ def run_comparison(project: ProjectState | None, request: DiffRequest, log: Call
     if log:
         for note in filter(None, (before.note, after.note)):
             log(note)
+    policy = find_policy(after, project)
+    check_policy(policy, where=FILE_NAME if project else _name_policy_file(request, after))
     compare = compare_apis if request.api_only else compare_sides
     report = compare(before, after, project, acks, stability=request.stability)
-    policy = find_policy(after, project)
     page_notices: list[Notice] = []
     if not request.api_only:
         report, page_notices = _add_page_diff(Comparison(report, before, after, project), acks)
     notices = list_notices(before, after, policy, page_notices)
     if request.api_only:
         notices = keep_api_notices(notices)
+        report = replace(report, unused=tuple(ack for ack in report.unused if not _may_accept_page(ack, policy)))
     report = replace(report, fail_on=request.fail_on, notices=notices, is_api_only=request.api_only)
     return Comparison(report, before, after, project)
+
+
+def _name_policy_file(request: DiffRequest, revision: Side) -> str:
+    """Return the file that has the policy of a comparison outside a project."""
+    if revision.inputs and revision.inputs.host:
+        return revision.inputs.host.file.name
+    return str(request.settings or FILE_NAME)
+
+
+def _may_accept_page(ack: Ack, policy: Diff) -> bool:
+    """Return whether the page diff may need an entry. A fingerprint does not tell which rule it belongs to."""
+    if ack.fingerprint:
+        return any(rule in policy.levels for rule in PAGE_RULES)
+    return ack.rule in PAGE_RULES
 
 
 def _add_page_diff(comparison: Comparison, acks: tuple[Ack, ...]) -> tuple[Report, list[Notice]]:

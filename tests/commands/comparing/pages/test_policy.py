@@ -58,6 +58,18 @@ def test_rule_fails_the_run_once_it_has_a_level_and_until_it_is_acknowledged(lam
         result = run(lamps, "diff", "HEAD", "--ack", lamps / "ack.yml")
         assert 0 == result.exit_code
         assert "Unused" not in result.stdout
+        assert "Unused" not in run(lamps, "diff", "HEAD", "--ack", lamps / "ack.yml", "--api-only").stdout
+
+
+def test_api_only_lists_the_unused_acknowledgements_that_no_page_can_need(lamps):
+    entries = "{fingerprint: '0123456789ab', reason: Old.}, {rule: field-removed, path: a.b, reason: Old.}"
+    write(lamps, "ack.yml", f"acknowledgements: [{entries}]")
+    command = ("diff", "HEAD", "--ack", lamps / "ack.yml", "--api-only")
+    assert 2 == run(lamps, *command).stdout.count("Old.")
+
+    configure(lamps, "diff: {levels: {url-removed: error}}")
+
+    assert 1 == run(lamps, *command).stdout.count("Old.")
 
 
 def test_removed_version_redirects_and_loses_no_url(lamps):
