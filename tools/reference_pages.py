@@ -73,7 +73,7 @@ def render_commands() -> str:
     rows = [f"| `{option}` | {meaning} |" for option, meaning in SHARED_OPTIONS.items()]
     parts.append("\n".join([_SHARED_OPTIONS, *rows, ""]))
     for name, command in sorted(main.commands.items()):
-        context = click.Context(command, info_name=name, parent=root, **settings)
+        context = click.Context(command, info_name=name, parent=root, **settings, **command.context_settings)
         parts.append(f"## {name}\n\n```text\n{context.get_help()}\n```\n")
     return "\n".join(parts)
 

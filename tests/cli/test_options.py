@@ -139,6 +139,7 @@ def test_init_still_needs_a_directory(tmp_path):
 @pytest.mark.parametrize(
     ("command", "option"),
     [
+        ("check --only model --format github", "--verbose"),
         ("explain", "--recursive"),
         ("explain", "--api-version v1"),
         ("explain", "--format json"),
@@ -146,10 +147,12 @@ def test_init_still_needs_a_directory(tmp_path):
         ("generate", "--by group"),
         ("generate", "--single-file"),
         ("generate --format hugo --output out/{locale}", "--by kind"),
+        ("generate lamp.yaml --format markdown --output out", "--replace-harvested"),
         ("import", "--source other"),
         ("import lamp.yaml", "--source other"),
         ("import lamp.yaml --update", "--source other"),
         ("import lamp.yaml", "--if-present"),
+        ("init other --no-site", "--no-commit-pages"),
         ("stats --next 1", "--verbose"),
     ],
 )

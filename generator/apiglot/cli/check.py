@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from apiglot.cli.context import Run
+from apiglot.cli.context import Run, warn_of_no_effect
 from apiglot.cli.exit_codes import FAILED, FINDINGS
 from apiglot.output import escape_control_codes, sanitize_json, sanitize_text
 
@@ -44,6 +44,9 @@ def check(run: Run, only: tuple[CheckPart, ...], form: str, *, verbose: bool) ->
       apiglot check --only catalogs --format github
     """
     from apiglot.workspace.state import path_in_repository
+
+    if verbose and form == "github":
+        warn_of_no_effect("--verbose", "with --format github; the text and JSON formats can list every finding")
 
     project = run.project()
     found = project.check(only=only)

@@ -67,10 +67,7 @@ def generate(
         raise click.UsageError("--format and --output must be used together")
     if sources and not folder:
         raise click.UsageError("SOURCE needs an export, such as --format markdown --output docs/api")
-    if by and form != "markdown":
-        warn_of_no_effect(
-            "--by or --single-file", f"without --format markdown; an export in {FILE_NAME} has its own `by`"
-        )
+    _warn_of_idle_options(form, by, has_sources=bool(sources), replace_harvested=replace_harvested)
     project = run.project_or_sources(sources, locales)
     chosen = project.config.select_locales(locales)
     _require_own_folders(folder, chosen)
@@ -91,6 +88,19 @@ def generate(
     print_generation_notices(run, project, Path() if sources else project.root, outputs)
     for _, plan in plans:
         run.info(summarize_plan(plan))
+
+
+def _warn_of_idle_options(
+    form: FormatName | None, by: By | None, *, has_sources: bool, replace_harvested: bool
+) -> None:
+    from apiglot.config import FILE_NAME
+
+    if by and form != "markdown":
+        warn_of_no_effect(
+            "--by or --single-file", f"without --format markdown; an export in {FILE_NAME} has its own `by`"
+        )
+    if replace_harvested and has_sources:
+        warn_of_no_effect("--replace-harvested", "with SOURCE: only a project records harvested pages")
 
 
 def _require_own_folders(folder: str | None, locales: tuple[str, ...]) -> None:

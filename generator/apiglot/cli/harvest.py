@@ -58,7 +58,7 @@ if TYPE_CHECKING:
     metavar="PERCENT",
     help="Exit with code 1 if a smaller share of the API's descriptions for these pages was imported.",
 )
-@click.option("-v", "--verbose", is_flag=True, help="List every page and problem.")
+@click.option("-v", "--verbose", is_flag=True, help="List every page and problem. JSON output always does.")
 @click.pass_obj
 def harvest(
     run: Run,

@@ -32,6 +32,8 @@ def init(run: Run, folder: Path | None, locales: str, title: str, *, no_site: bo
     folder = _choose_folder(folder, run.options["project"])
     codes = tuple(dict.fromkeys(code.strip() for code in locales.split(",") if code.strip()))
     check_locales(codes, "--locales")
+    if no_site and no_commit_pages:
+        warn_of_no_effect("--no-commit-pages", "with --no-site: it applies only to the pages of a site")
     from apiglot.project import Project
 
     def print_files(written: Sequence[str], steps: Sequence[str]) -> None:
