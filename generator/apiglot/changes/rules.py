@@ -113,6 +113,7 @@ _INTRODUCTION = """\
 `apiglot diff` gives every difference a rule. Its level depends on the version: `v1` is stable, `v1beta1` beta and
 `v1alpha1` alpha. The context of a change can replace these levels; see [Adjustments](#adjustments).
 [Detecting breaking changes](diff.md) explains how to override levels and acknowledge an intended change.
+The page diff has [three rules of its own](page-diff.md#policy).
 """
 _DIRECTIONS = {
     "both": "",
@@ -120,8 +121,8 @@ _DIRECTIONS = {
     "responses": " In a REST API, this is breaking in responses and harmless in requests.",
     "strict-readers": " In a REST API, this may break clients in responses and is harmless in requests.",
 }
-_ONLY_IN_REQUESTS = {"parameter-became-optional", "security-loosened", "body-became-optional"}
-_HARMLESS = " In a REST API, this is harmless to the clients that send the request."
+_PARTS_OF_REQUESTS = ("parameter-", "security-", "body-")
+"""The prefixes of the rules about things that no response has."""
 
 
 def render_rules_page() -> str:
@@ -151,11 +152,13 @@ def _tabulate_adjustments() -> Iterator[str]:
 
 
 def _describe_rule(rule: ChangeRule) -> Iterator[str]:
-    direction = _HARMLESS if rule.id in _ONLY_IN_REQUESTS else _DIRECTIONS[rule.affects]
+    has_directions = not rule.id.startswith(_PARTS_OF_REQUESTS)
+    direction = _DIRECTIONS[rule.affects] if has_directions else ""
     yield from ("", f"### {rule.id} {{#{rule.id}}}", "", rule.trigger + direction, "")
     if rule.variants:
         for variant in rule.variants:
-            yield f"- *{variant.id}*: {variant.trigger}.{_DIRECTIONS[variant.affects]}"
+            own_direction = _DIRECTIONS[variant.affects] if has_directions and variant.affects != rule.affects else ""
+            yield f"- *{variant.id}*: {variant.trigger}.{own_direction}"
         yield ""
     yield f"**Fix:** {rule.fix}"
 

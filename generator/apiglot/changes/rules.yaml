@@ -264,7 +264,7 @@ rules:
     levels: [info]
     sentence: '{label} is new: {revision}'
     trigger: An object has a new field.
-    fix: Make the field optional. In a CRD, a default also works.
+    fix: If the field is required, make it optional. In a CRD, a default also works.
     variants:
     - id: required
       levels: [error, error, warning]
@@ -502,6 +502,7 @@ rules:
     affects: strict-readers
     sentence: '{label} no longer has to match {base}'
     trigger: A string no longer has to match a pattern.
+    fix: If clients read the value, check that they handle any string.
   - id: validation-added
     levels: [error, warning, info]
     affects: requests
@@ -593,6 +594,7 @@ rules:
     affects: strict-readers
     sentence: '{label} no longer has to match the schema {base}'
     trigger: A JSON Schema constraint that has no rule of its own is gone.
+    fix: If clients read the value, check that they do not rely on the constraint.
     variants:
     - id: write-only
       levels: [info]
@@ -631,7 +633,7 @@ rules:
     levels: [info]
     sentence: Added the parameter {label}
     trigger: An operation has a new parameter.
-    fix: Make the parameter optional.
+    fix: If the parameter is required, make it optional.
     variants:
     - id: required
       levels: [error, warning, info]
@@ -689,7 +691,7 @@ rules:
     levels: [info]
     sentence: '{label} takes a body: {revision}'
     trigger: An operation now accepts a request body.
-    fix: Make the body optional.
+    fix: If the body is required, make it optional.
     variants:
     - id: required
       levels: [error, warning, info]
