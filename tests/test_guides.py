@@ -37,7 +37,7 @@ def test_sections_are_the_same_in_each_language(root: Path, name: str):
     english, *others = (sorted(re.findall(r"\{(#[a-z-]+)\}$", page, re.MULTILINE)) for page in pages)
 
     assert english
-    assert [english, english] == others
+    assert [english, english] == others, f"give {name}.md the same anchors in docs/en, docs/uk and docs/ko"
 
 
 @pytest.mark.parametrize("locale", LOCALES)

@@ -95,7 +95,10 @@ _UNORDERED = frozenset(
 
 
 def _normalize(record: Any, attribute: str) -> Any:
-    """Return an attribute without insignificant order and duplicates."""
+    """Return an attribute without insignificant order and duplicates.
+
+    `items` also loses its `any_of` and `xml`, so no row runs for list items or map values that differ only in those.
+    """
     value = getattr(record, attribute)
     if isinstance(value, Type):
         return normalize_type(value)

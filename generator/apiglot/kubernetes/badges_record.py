@@ -24,8 +24,8 @@ BadgeName = Literal[
     "feature-gate",
     "outdated-status",
 ]
-"""In display order. Those after `since` are shown among the constraints. `ungated` takes the place of `stable` in an
-API version that is not stable itself."""
+"""In display order. Those after `since` are shown among the constraints, because `document/badges.py` lists them in
+`_AMONG_CONSTRAINTS`. `ungated` takes the place of `stable` in an API version that is not stable itself."""
 STAGES: tuple[BadgeName, ...] = ("alpha", "beta")
 
 
