@@ -41,7 +41,7 @@ from apiglot.i18n.collation import collation_key, has_alphabet
 from apiglot.i18n.group_titles import translate_group_title
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.manifest_yaml import replace_comments
-from apiglot.text.blocks import Block, iter_texts, iter_translatable, map_texts
+from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable, map_texts
 from apiglot.text.description import parse_description
 from apiglot.text.inline import plain_text, rewrite_urls
 from apiglot.text.link_titles import LinkTitle, present_links
@@ -192,7 +192,9 @@ class Document:
         pending: list[Any] = [node]
         while pending:
             each = pending.pop()
-            if isinstance(each, tuple):
+            if isinstance(each, Paragraph):
+                yield each
+            elif isinstance(each, tuple):
                 pending += reversed(each)
             elif isinstance(each, Entry):
                 pending.append(self.details(each) if shared else each.details)

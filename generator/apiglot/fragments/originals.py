@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable
 from hashlib import blake2b
 from html import escape, unescape
+from typing import Any
 from urllib.parse import quote
 
 import jinja2
@@ -63,7 +64,9 @@ def digest_order(originals: PageOriginals) -> str:
 
 def number_marks(html: str, originals: PageOriginals | None) -> str:
     """Replace the id in each mark with the position of its original, which compresses to a third of the size."""
-    positions = {original.id: position for position, original in enumerate(originals.texts if originals else ())}
+    if originals is None:
+        return _MARK.sub(_EMPTY_MARK, html)
+    positions = {original.id: position for position, original in enumerate(originals.texts)}
 
     def number(mark: re.Match[str]) -> str:
         position = positions.get(mark["id"])
@@ -99,10 +102,10 @@ def insert_switch(html: str, switch: str, *, may_use_header: bool) -> str:
 
 def link_sections(html: str, english_url: str, env: jinja2.Environment) -> str:
     """Link each section of a page's article to its English. Without scripts, the switch cannot know the place."""
-    template = env.get_template(_SECTION_TEMPLATE)
+    macros: Any = env.get_template(_SECTION_TEMPLATE).module
 
     def link(heading: re.Match[str]) -> str:
-        return heading[0] + template.render(url=f"{english_url}#{quote(unescape(heading['id']))}").strip()
+        return heading[0] + str(macros.link(f"{english_url}#{quote(unescape(heading['id']))}")).strip()
 
     before, start, article = html.partition("<article")
     return before + start + _SECTION_HEADING.sub(link, article)

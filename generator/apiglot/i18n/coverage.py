@@ -5,16 +5,17 @@ Percentages count words, since a paragraph is more work than a label.
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Iterable
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable
+from functools import cache, partial
+from typing import NamedTuple
 
+from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import Message
 from apiglot.i18n.translations import Translations
 from apiglot.model.api import Api
 from apiglot.record import Record
-
-_INHERITED = {"built-in": "built_in", "shared": "shared"}
-"""The origins that `Coverage` counts separately, with their attributes."""
+from apiglot.text.blocks import TextOrigin
 
 
 class Coverage(Record, frozen=True, kw_only=True):
@@ -114,50 +115,67 @@ def _measure_locale(
     domains: dict[str, list[Message]] = {}
     for message in messages:
         domains.setdefault(message.domain, []).append(message)
+    # A message counts for the total, for its domain and for each of its kinds.
+    find_status = cache(partial(_find_status, translations))
     return LocaleStats(
         locale=translations.locale,
-        total=measure_messages(messages, translations),
-        domains=tuple(
-            Part(name=name, coverage=measure_messages(domains[name], translations)) for name in sorted(domains)
-        ),
-        kinds=tuple(
-            Part(name=name, coverage=measure_messages(members, translations)) for name, members in kinds.items()
-        ),
+        total=_add_up(messages, find_status),
+        domains=tuple(Part(name=name, coverage=_add_up(domains[name], find_status)) for name in sorted(domains)),
+        kinds=tuple(Part(name=name, coverage=_add_up(members, find_status)) for name, members in kinds.items()),
         built_in_labels=len(shown) - len(messages),
     )
 
 
+class _Status(NamedTuple):
+    origin: TextOrigin
+    """Empty if the message is untranslated."""
+    is_fuzzy: bool
+    is_draft: bool
+
+    @property
+    def needs_review(self) -> bool:
+        return self.is_fuzzy or self.origin == "built-in"
+
+
+def _find_status(translations: Translations, key: MessageKey) -> _Status:
+    context, msgid = key
+    entry = translations.entry(msgid, context)
+    if entry is None or not (entry.has_text and entry.fuzzy):
+        return _Status(translations.origin(key), is_fuzzy=False, is_draft=False)
+    return _Status(translations.origin(key), is_fuzzy=True, is_draft=entry.state == "draft")
+
+
 def measure_messages(messages: Iterable[Message], translations: Translations) -> Coverage:
     """Return the coverage of some messages in one locale."""
-    counts: Counter[str] = Counter()
-    for message in messages:
-        words = len(message.msgid.split())
-        counts["messages"] += 1
-        counts["words"] += words
-        if origin := translations.origin(message.key):
-            counts["translated"] += 1
-            counts["translated_words"] += words
-        if name := _INHERITED.get(origin):
-            counts[name] += 1
-            counts[f"{name}_words"] += words
-        if origin and origin != "built-in":
-            counts["reviewed"] += 1
-            counts["reviewed_words"] += words
-        if needs_review(message, translations):
-            counts["unreviewed"] += 1
-            counts["unreviewed_words"] += words
+    return _add_up(messages, partial(_find_status, translations))
 
-        entry = translations.entry(message.msgid, message.msgctxt)
-        if entry is not None and entry.has_text and entry.fuzzy:
-            counts["fuzzy"] += 1
-            if entry.state == "draft":
-                counts["drafts"] += 1
-                counts["draft_words"] += words
+
+def _add_up(messages: Iterable[Message], find_status: Callable[[MessageKey], _Status]) -> Coverage:
+    lengths: defaultdict[_Status, list[int]] = defaultdict(list)
+    for message in messages:
+        lengths[find_status(message.key)].append(len(message.msgid.split()))
+
+    counts: Counter[str] = Counter()
+    for status, word_counts in lengths.items():
+        number, words = len(word_counts), sum(word_counts)
+        counts.update(messages=number, words=words)
+        if status.origin:
+            counts.update(translated=number, translated_words=words)
+        if status.origin == "built-in":
+            counts.update(built_in=number, built_in_words=words)
+        elif status.origin:
+            counts.update(reviewed=number, reviewed_words=words)
+        if status.origin == "shared":
+            counts.update(shared=number, shared_words=words)
+        if status.needs_review:
+            counts.update(unreviewed=number, unreviewed_words=words)
+        if status.is_fuzzy:
+            counts.update(fuzzy=number)
+        if status.is_draft:
+            counts.update(drafts=number, draft_words=words)
     return Coverage(**counts)
 
 
 def needs_review(message: Message, translations: Translations) -> bool:
     """Return whether a message has a text that no one has approved: a fuzzy entry, or a built-in translation in use."""
-    entry = translations.entry(message.msgid, message.msgctxt)
-    is_fuzzy = entry is not None and entry.has_text and entry.fuzzy
-    return is_fuzzy or translations.origin(message.key) == "built-in"
+    return _find_status(translations, message.key).needs_review

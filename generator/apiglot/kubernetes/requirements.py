@@ -109,6 +109,8 @@ def _list_values(field: Field, known: _KnownType | None, definitions: Mapping[st
     stated = next((each.enum for each in layers if each and each.enum), ())
     stated = stated or tuple(Json(each) for rule in field.validations for each in parse_allowed_values(rule.rule))
     usual = tuple(map(Json, known.values.get(field.name, ()))) if known else ()
+    if not (stated or usual):
+        return ()
     values = dict.fromkeys((*(each for each in usual if not stated or each in stated), *stated))
     return tuple(map(format_inline, sorted(values, key=lambda each: each.value in (None, ""))))
 

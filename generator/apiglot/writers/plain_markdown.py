@@ -10,7 +10,7 @@ from __future__ import annotations
 import posixpath
 import re
 from collections.abc import Callable
-from functools import lru_cache
+from functools import cache, lru_cache, partial
 from itertools import takewhile
 
 from apiglot.document.sitemap import folder_uri
@@ -58,7 +58,6 @@ class _Converter:
 
     def __init__(self, src_uri: str, include: Callable[[Snippet], str]) -> None:
         self._src_uri = src_uri
-        self._include = include
         self._lines: list[str] = []
         self._folds: list[int] = []
         """The indentation of the content of each open collapsible section."""
@@ -66,6 +65,7 @@ class _Converter:
         """The positions of the terms that may share a line with their definition."""
         self._fence = ""
         self._is_included = False
+        self._expand_snippet = cache(partial(expand_snippets, include=include))
 
     def convert(self, markdown: str) -> str:
         self._add_lines(markdown)
@@ -109,7 +109,7 @@ class _Converter:
         elif first in "?!" and (fold := _FOLD.match(text)):
             self._folds.append(indent + len(_INDENT))
             self._lines += [margin + self._convert_text(fold[1]), ""] if fold[1] else []
-        elif (follows_text and _ONLY_ATTRIBUTES.fullmatch(text)) or _ONLY_ANCHORS.fullmatch(text):
+        elif first in "{<" and ((follows_text and _ONLY_ATTRIBUTES.fullmatch(text)) or _ONLY_ANCHORS.fullmatch(text)):
             return
         elif first == "#":
             self._lines.append(margin + self._convert_text(_strip_attributes(text)))
@@ -139,7 +139,7 @@ class _Converter:
 
     def _add_snippet(self, line: str) -> bool:
         """Add the text that a line includes, and return whether it is a snippet."""
-        if self._is_included or (text := expand_snippets(line, self._include)) == line:
+        if self._is_included or (text := self._expand_snippet(line)) == line:
             return False
         self._is_included = True
         self._add_lines(text)
@@ -148,17 +148,26 @@ class _Converter:
 
     def _convert_text(self, line: str) -> str:
         """Remove inline attribute lists, and rewrite links."""
-        has_link = ".md" in line
-        if not has_link and not ("{" in line and _INLINE_LIST.search(line)):
-            return line
-        if has_link and (definition := _LINK_DEFINITION.fullmatch(line)):
-            return f"{definition[1]}{_find_url(definition[2], self._src_uri)}{definition[3]}"
-        return _SPANS.sub(self._convert_span, line)
+        if ".md" in line:
+            return _rewrite_links(line, self._src_uri)
+        # Without a link to a file, the result is the same on every page.
+        return _convert_spans(line, "") if "{" in line and _INLINE_LIST.search(line) else line
 
-    def _convert_span(self, span: re.Match[str]) -> str:
+
+def _rewrite_links(line: str, src_uri: str) -> str:
+    if definition := _LINK_DEFINITION.fullmatch(line):
+        return f"{definition[1]}{_find_url(definition[2], src_uri)}{definition[3]}"
+    return _convert_spans(line, src_uri)
+
+
+@lru_cache(maxsize=1024)
+def _convert_spans(line: str, src_uri: str) -> str:
+    def convert(span: re.Match[str]) -> str:
         if span["target"]:
-            return f"]({_find_url(span['target'], self._src_uri)})"
+            return f"]({_find_url(span['target'], src_uri)})"
         return span["escape"] or span["kept"] or span["url"]
+
+    return _SPANS.sub(convert, line)
 
 
 @lru_cache(maxsize=16_384)
@@ -171,6 +180,7 @@ def _find_url(target: str, src_uri: str) -> str:
     return f"{posixpath.relpath(f'/{url}', f'/{folder_uri(src_uri)}')}/{hash_}{anchor}"
 
 
+@lru_cache(maxsize=1024)
 def _strip_attributes(line: str) -> str:
     """Remove the attribute list that ends a heading or a term."""
     text, _, attributes = line.rpartition(" {")

@@ -30,14 +30,22 @@ def expand_snippets(source: str, include: Callable[[Snippet], str | None]) -> st
 
     A line stays as it is if `include` returns None. Included text is not searched for further snippets.
     """
+    expanded: dict[str, str] = {}
 
-    def expand(line: re.Match[str]) -> str:
-        first, last = int(line["first"] or 1), int(line["last"]) if line["last"] else None
-        text = include(Snippet(line["directive"], line["path"], slice(max(first - 1, 0), last)))
-        if text is None:
-            return line[0]
-        if indent := line["indent"]:
-            text = "\n".join(each and indent + each for each in text.split("\n"))
-        return text and text + line["end"]
+    def expand_once(line: re.Match[str]) -> str:
+        # Every operation of a page includes the same parameters.
+        if line[0] not in expanded:
+            expanded[line[0]] = _expand(line, include)
+        return expanded[line[0]]
 
-    return _SNIPPET_LINE.sub(expand, source) if "8<-" in source else source
+    return _SNIPPET_LINE.sub(expand_once, source) if "8<-" in source else source
+
+
+def _expand(line: re.Match[str], include: Callable[[Snippet], str | None]) -> str:
+    first, last = int(line["first"] or 1), int(line["last"]) if line["last"] else None
+    text = include(Snippet(line["directive"], line["path"], slice(max(first - 1, 0), last)))
+    if text is None:
+        return line[0]
+    if indent := line["indent"]:
+        text = "\n".join(each and indent + each for each in text.split("\n"))
+    return text and text + line["end"]
