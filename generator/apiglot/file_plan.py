@@ -170,6 +170,17 @@ def refuse_to_overwrite(
     raise OutputError(reason, where=first)
 
 
+@contextlib.contextmanager
+def locate_errors_in(folder: str | Path) -> Iterator[None]:
+    """Put `folder` before the path of an OutputError, for plans whose paths are relative to that folder."""
+    try:
+        yield
+    except OutputError as error:
+        if error.where:
+            error.where = PurePath(folder, error.where).as_posix()
+        raise
+
+
 def retry_if_changed(step: Callable[[], _T], forget: Callable[[], None] = lambda: None) -> _T:
     """Run a step that reads, plans and writes, and start again if someone saved one of its files meanwhile.
 
@@ -269,11 +280,8 @@ def apply_plan(plan: Plan, root: Path, folder: str = "") -> None:
         FileChangedError: A file is no longer as the plan read it. Nothing was changed.
         OutputError: A path leaves the directory, a target is not writable, or the disk is full.
     """
-    try:
+    with locate_errors_in(folder):
         _apply(plan, Path(os.path.realpath(root / folder)))
-    except OutputError as error:
-        where = f"{folder}/{error.where}" if folder else error.where
-        raise type(error)(error.message, where=where) from None
 
 
 def _apply(plan: Plan, top: Path) -> None:

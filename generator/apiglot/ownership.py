@@ -54,7 +54,7 @@ def read_record(folder: Path, writer: Writer) -> frozenset[str] | None:
     if header is None:
         return None
     if int(header[1]) > FORMAT:
-        raise OutputError("was written by a newer release; upgrade Apiglot", where=str(folder / name))
+        raise OutputError("was written by a newer release; upgrade Apiglot", where=str(folder.absolute() / name))
     paths = (line.removeprefix("./") for line in text.split("\n") if line.startswith("./"))
     return frozenset(filter(is_inner_path, paths))
 

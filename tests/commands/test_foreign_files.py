@@ -138,7 +138,21 @@ def test_a_handwritten_partial_with_the_name_of_a_generated_one_stops_the_comman
     write(project, {"docs/en/_partials/limit.md": ":   Mine."})
     run("import ../crds", cwd=project)
 
-    assert "en/_partials/limit.md: already exists" in run("generate", exit_code=3, cwd=project).stderr
+    assert "docs/en/_partials/limit.md: already exists" in run("generate", exit_code=3, cwd=project).stderr
+
+
+@pytest.mark.parametrize(
+    ("command", "mine"),
+    [
+        ("generate --format markdown --output api/{locale}", "api/en/light/lamp-v1.md"),
+        ("schemas editor", "editor/en/all.json"),
+    ],
+)
+def test_a_file_in_the_way_is_named_with_its_output_folder(run, project, command, mine):
+    run("import ../crds", cwd=project)
+    write(project, {mine: "Mine."})
+
+    assert f"{mine}: already exists" in run(command, exit_code=3, cwd=project).stderr
 
 
 def test_update_keeps_the_catalogs_of_another_program(run, project):

@@ -16,7 +16,7 @@ import yaml
 from apiglot.document.localize import Document
 from apiglot.document.nodes import ResourcePage
 from apiglot.document.sitemap import ROOT
-from apiglot.file_plan import Plan, apply_plan, read_files, read_tree
+from apiglot.file_plan import Plan, apply_plan, locate_errors_in, read_files, read_tree
 from apiglot.guest.assets import is_asset, read_assets
 from apiglot.guest.renderer import Renderer
 from apiglot.guest.site_config import SiteConfig
@@ -83,7 +83,8 @@ def update_stubs(site: SiteConfig, renderer: Renderer, *, dry_run: bool = False)
     Raises:
         OutputError: An unrelated page has the path of a stub, or a file cannot be written.
     """
-    plan = plan_stubs(renderer, site.settings, site.root / site.docs_dir)
+    with locate_errors_in(site.docs_dir):
+        plan = plan_stubs(renderer, site.settings, site.root / site.docs_dir)
     if not dry_run:
         apply_plan(plan, site.root, site.docs_dir)
     return plan

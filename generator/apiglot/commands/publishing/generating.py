@@ -18,7 +18,7 @@ from apiglot.config import Output
 from apiglot.document.forwarding import refuse_shared_urls
 from apiglot.document.localize import Document, localize
 from apiglot.document.sitemap import ROOT
-from apiglot.file_plan import Plan, is_generated_page, merge_plans, read_tree, refuse_to_overwrite
+from apiglot.file_plan import Plan, is_generated_page, locate_errors_in, merge_plans, read_tree, refuse_to_overwrite
 from apiglot.fragments.theme_strings import load_attributions
 from apiglot.harvest.record import digest_page, read_harvested
 from apiglot.ownership import plan_output
@@ -75,7 +75,9 @@ def plan_exports(
             harvested = read_harvested(project.root, project.config.paths.locales, locale)
             unlisted = partial(find_unlisted_exports, project, output)
             root = project.root / folder
-            yield folder, _plan_export(root, files, unlisted, harvested, replace_harvested=replace_harvested)
+            with locate_errors_in(folder):
+                plan = _plan_export(root, files, unlisted, harvested, replace_harvested=replace_harvested)
+            yield folder, plan
 
 
 def _render_export(project: ProjectState, locale: str, output: Output, layout: ExportLayout) -> dict[str, str]:
@@ -156,11 +158,12 @@ def plan_docs(project: ProjectState, locales: tuple[str, ...], desired: Mapping[
         unlisted_inside = partial(find_unlisted_pages, project, docs, pages)
         unlisted_outside = partial(find_unlisted_forwarding_pages, docs, locale, (pages, partials))
         plan_marked = partial(plan_output, docs, has_marker=_has_marker)
-        plans += (
-            plan_marked(pages, "pages", inside, recognize=find_pages, find_unlisted=unlisted_inside),
-            plan_marked(locale, "pages", outside, recognize=tuple, find_unlisted=unlisted_outside),
-            plan_output(docs, partials, "pages", _select(desired, partials), recognize=find_partials),
-        )
+        with locate_errors_in(project.config.paths.docs):
+            plans += (
+                plan_marked(pages, "pages", inside, recognize=find_pages, find_unlisted=unlisted_inside),
+                plan_marked(locale, "pages", outside, recognize=tuple, find_unlisted=unlisted_outside),
+                plan_output(docs, partials, "pages", _select(desired, partials), recognize=find_partials),
+            )
     return merge_plans(*plans)
 
 

@@ -15,7 +15,7 @@ import msgspec
 
 from apiglot.commands.publishing.briefs import add_built_in_types, collect_briefs
 from apiglot.document.localize import Document
-from apiglot.file_plan import Plan, is_inner_path, merge_plans, read_files
+from apiglot.file_plan import Plan, is_inner_path, locate_errors_in, merge_plans, read_files
 from apiglot.fragments.theme_strings import describe_origin, load_attributions
 from apiglot.i18n.built_in import has_built_in
 from apiglot.model.api import Api
@@ -52,7 +52,8 @@ def plan_schemas(project: ProjectState, locales: tuple[str, ...], folder: Path) 
         desired = {f"{locale}/{path}": data for path, data in schema_files(project, locale)}
         find_own = partial(_find_schemas, folder, locale)
         unlisted = partial(_find_unlisted_schemas, folder, locale)
-        plans.append(plan_output(folder, locale, "schemas", desired, recognize=find_own, find_unlisted=unlisted))
+        with locate_errors_in(folder):
+            plans.append(plan_output(folder, locale, "schemas", desired, recognize=find_own, find_unlisted=unlisted))
     return merge_plans(*plans)
 
 
