@@ -95,7 +95,6 @@ def _render(template: str, new: NewProject, locale: str = "") -> str:
             commit_pages=new.commit_pages,
             titles=dict(new.titles),
             package=new.package,
-            version=version("apiglot"),
             locale=_describe_locale(locale or new.locales[0]),
             locales=[_describe_locale(each) for each in new.locales],
         )
@@ -127,6 +126,7 @@ def _describe_locale(code: str) -> dict[str, str]:
     }
 
 
+@cache
 def _load_translator(locale: str) -> Translator:
     return load_ui_translations(locale, bundled_path()).ui
 
@@ -143,6 +143,7 @@ def _create_environment() -> jinja2.Environment:
         optimized=False,
         bytecode_cache=get_bytecode_cache("scaffold"),
     )
+    environment.globals["version"] = version("apiglot")
     environment.filters["plain"] = yaml_scalar
     environment.filters["quoted"] = shlex.quote
     environment.filters["shown"] = markdown.cell

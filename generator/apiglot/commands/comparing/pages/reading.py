@@ -22,6 +22,7 @@ from apiglot.indexes.coverage import measure_page
 from apiglot.indexes.home import build_home
 from apiglot.indexes.records import MessageLink
 from apiglot.workspace.documents import build_document
+from apiglot.writers.bytecode import get_bytecode_cache
 from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.plain_markdown import strip_front_matter
 from apiglot.writers.sandbox import Sandbox
@@ -99,7 +100,8 @@ class PageReader:
         root = self.document.page(INDEX) if self.document.has_page(INDEX) else None
         if not isinstance(root, ReferencePage):
             return ""
-        theme = Environment(loader=FileSystemLoader(bundled_path("templates", "theme")))  # noqa: S701 - as in MkDocs
+        loader = FileSystemLoader(bundled_path("templates", "theme"))
+        theme = Environment(loader=loader, bytecode_cache=get_bytecode_cache("home"))  # noqa: S701 - as in MkDocs
         configure_environment(theme, self.document.locale.translations)
         theme.filters["url"] = str
         template = theme.get_template("partials/home.html")
