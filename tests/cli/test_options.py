@@ -179,6 +179,33 @@ def test_a_command_for_one_locale_names_the_locales_that_it_ignores(command):
     assert (result.exit_code, result.stdout) == (plain.exit_code, plain.stdout)
 
 
+@pytest.mark.parametrize(
+    ("options", "ignored", "page"),
+    [
+        ("--by group --single-file", ["--by group"], "reference.md"),
+        ("--single-file --by group", ["--single-file"], "light.md"),
+        ("--by all --single-file", [], "reference.md"),
+    ],
+)
+@pytest.mark.usefixtures("project")
+def test_generate_uses_the_last_of_two_splits_and_names_the_other(options, ignored, page):
+    result = invoke(f"generate --locale en --format markdown --output out {options}")
+
+    assert re.findall("^warning: (.*) has no effect", result.stderr, re.MULTILINE) == ignored
+    assert result.exit_code == 0
+    assert Path("out", page).is_file()
+
+
+@pytest.mark.parametrize(("locale", "reason"), [("en", "the source language"), ("xx", "the pseudo-locale")])
+@pytest.mark.parametrize("command", ["stats", "update --fix", "translate --dry-run", "harvest lamp.yaml"])
+@pytest.mark.usefixtures("project")
+def test_a_locale_that_cannot_have_catalogs_is_not_said_to_be_missing(command, locale, reason):
+    result = invoke(f"{command} --locale {locale}")
+
+    assert result.exit_code == 3
+    assert result.stderr == f"apiglot: {locale!r} is {reason} and has no catalogs; choose one of uk\n"
+
+
 @pytest.mark.parametrize("name", COMMANDS)
 def test_each_option_has_a_help_text(name):
     assert [get_long_name(option) for option in list_options(name) if not option.help] == []

@@ -33,7 +33,7 @@ _PAGES_NAMED = 8
     type=click.Choice(("kind", "group", "all")),
     help="How to split a Markdown export into files. Default: kind.",
 )
-@click.option("--single-file", "by", flag_value="all", help="The same as --by all.")
+@click.option("--single-file", is_flag=True, help="The same as --by all.")
 @click.option(
     "--replace-harvested", is_flag=True, help="Let the export replace the hand-edited pages that were harvested."
 )
@@ -46,6 +46,7 @@ def generate(
     form: FormatName | None,
     folder: str | None,
     by: By | None,
+    single_file: bool,
     replace_harvested: bool,
 ) -> None:
     """Generate Markdown pages from the model and translations.
@@ -67,6 +68,8 @@ def generate(
         raise click.UsageError("--format and --output must be used together")
     if sources and not folder:
         raise click.UsageError("SOURCE needs an export, such as --format markdown --output docs/api")
+    if single_file:
+        by = _combine_with_single_file(by)
     _warn_of_idle_options(form, by, has_sources=bool(sources), replace_harvested=replace_harvested)
     project = run.project_or_sources(sources, locales)
     chosen = project.config.select_locales(locales)
@@ -88,6 +91,20 @@ def generate(
     print_generation_notices(run, project, Path() if sources else project.root, outputs)
     for _, plan in plans:
         run.info(summarize_plan(plan))
+
+
+def _combine_with_single_file(by: By | None) -> By:
+    """Return the split that the later of --by and --single-file asks for, and warn of the other."""
+    if by is None or by == "all":
+        return "all"
+
+    # Click processes options in the order of the command line.
+    names = list(click.get_current_context().params)
+    if names.index("by") < names.index("single_file"):
+        warn_of_no_effect(f"--by {by}", "here: the later --single-file overrides it")
+        return "all"
+    warn_of_no_effect("--single-file", f"here: the later --by {by} overrides it")
+    return by
 
 
 def _warn_of_idle_options(

@@ -49,6 +49,7 @@ if TYPE_CHECKING:
 
 _MODULES = ("generator/apiglot/document/phrases.py", "generator/apiglot/fragments/theme_strings.py")
 _TEMPLATES = (".j2", ".jinja", ".html")
+_WITHOUT_CATALOGS = {SOURCE_LANGUAGE: "the source language", PSEUDO_LOCALE: "the pseudo-locale"}
 
 
 class Languages:
@@ -57,7 +58,7 @@ class Languages:
     def __init__(self, project: ProjectState) -> None:
         self._project = project
         config = project.config
-        self.targets = tuple(code for code in config.locale_codes if code not in {SOURCE_LANGUAGE, PSEUDO_LOCALE})
+        self.targets = tuple(code for code in config.locale_codes if code not in _WITHOUT_CATALOGS)
         """The locales that have catalogs."""
         self.layout = Layout(locales=self.targets, folder=config.paths.locales, title=config.title)
         self._built_in: dict[str, dict[MessageKey, str]] = {}
@@ -66,9 +67,15 @@ class Languages:
 
     def require_target(self, locale: str) -> None:
         """Raise a ConfigError unless the project has catalogs for a locale."""
-        if locale not in self.targets:
-            choice = f", or choose one of {', '.join(self.targets)}" if self.targets else ""
-            raise ConfigError(f"{locale!r} is not a translated locale; add it to `locales`{choice}", where=FILE_NAME)
+        if locale in self.targets:
+            return
+
+        choice = f"choose one of {', '.join(self.targets)}" if self.targets else ""
+        if role := _WITHOUT_CATALOGS.get(locale):
+            advice = choice or f"add another language to `locales` in {FILE_NAME}, and choose that"
+            raise ConfigError(f"{locale!r} is {role} and has no catalogs; {advice}")
+        advice = f"add it to `locales`, or {choice}" if choice else "add it to `locales`"
+        raise ConfigError(f"{locale!r} is not a translated locale; {advice}", where=FILE_NAME)
 
     def reload_catalogs(self) -> None:
         """Read the locales folder again on next use, keeping everything that depends only on the model."""
