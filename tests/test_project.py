@@ -8,8 +8,9 @@ import sys
 from pathlib import Path
 
 import pytest
-from apiglot import ConfigError, Project
+from apiglot import ConfigError, Output, Project
 from apiglot.cli import main
+from apiglot.commands.comparing.request import DiffRequest
 from click.testing import CliRunner
 
 
@@ -88,6 +89,30 @@ def test_reload_sees_edited_files(project):
 def test_an_invalid_argument_is_an_error(project, call):
     with pytest.raises(ConfigError):
         call(project)
+
+
+@pytest.mark.parametrize(
+    ("argument", "call"),
+    [
+        ("stability", lambda project: project.diff("before.yaml", "crd.yaml", stability="wrong")),
+        ("fail_on", lambda project: project.compare(DiffRequest(base="crd.yaml", fail_on="wrong"))),
+        ("edits", lambda project: project.import_sources("crd.yaml", edits="wrong")),
+        ("edits", lambda project: project.import_and_update("crd.yaml", edits="wrong")),
+        ("output.format", lambda project: project.generate(output=Output(format="wrong", folder="{locale}"))),
+        ("output.by", lambda project: project.generate(output=Output(format="markdown", folder="out", by="wrong"))),
+        ("only", lambda _: Project.from_sources("crd.yaml").check(only=["wrong"])),
+    ],
+)
+def test_an_unknown_choice_is_an_error_that_lists_the_valid_ones(project, argument, call):
+    with pytest.raises(ConfigError, match=rf"^{argument}: unknown .* 'wrong'; choose from \S+, "):
+        call(project)
+
+
+def test_a_release_needs_a_name(project):
+    project.import_sources("crd.yaml")
+
+    with pytest.raises(ConfigError, match=r"^name: is empty"):
+        project.record_release(" ", project.diff("before.yaml", api_only=True))
 
 
 def test_the_smaller_commands_have_methods_that_see_each_other():

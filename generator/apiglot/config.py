@@ -106,10 +106,13 @@ class TranslationSettings(Record, frozen=True, kw_only=True):
     """Publish unreviewed drafts, with a label and the English text one click away."""
 
 
+Stability = Literal["by-version", "stable"]
+
+
 class Diff(Record, frozen=True, kw_only=True):
     """The policy of `apiglot diff`."""
 
-    stability: Literal["by-version", "stable"] = "by-version"
+    stability: Stability = "by-version"
     """`stable` treats alpha and beta versions, and fields behind feature gates, as stable."""
     levels: dict[str, Literal["error", "warning", "info", "note", "hidden"]] = msgspec.field(default_factory=dict)
     """Overrides the level of diff rules, by rule id. The page diff's rules are `translation-lost`, `url-removed`
@@ -336,6 +339,12 @@ def parse_config(text: str, *, where: str = FILE_NAME) -> ConfigFile:
     for pointer, message in _validate_config(config):
         raise locate_error(message, text, pointer, where=where, error=ConfigError)
     return merge_renamed_settings(config)
+
+
+def require_choice(value: str, choices: Collection[str], *, where: str, noun: str = "value") -> None:
+    """Raise a ConfigError unless an argument of the Python API is one of its choices. `where` names the argument."""
+    if value not in choices:
+        raise ConfigError(f"unknown {noun} {value!r}; choose from {', '.join(choices)}", where=where)
 
 
 def compile_globs(patterns: tuple[str, ...]) -> Callable[[str], bool]:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from msgspec.structs import replace
 
-from apiglot.config import FILE_NAME, Output
+from apiglot.config import FILE_NAME, Output, require_choice
 from apiglot.errors import ModelError
 from apiglot.file_plan import File, Plan, apply_plan, plan_files, read_files, read_tree
 from apiglot.file_stamps import stamp_files
@@ -85,6 +85,10 @@ class MemoryProject(Project):
 
     def check(self, *, only: Sequence[CheckPart] = ()) -> tuple[Finding, ...]:
         """Check the model, its examples and the settings. There are no committed files that could be stale."""
+        from apiglot.commands.checking.runner import PARTS
+
+        for part in only:
+            require_choice(part, PARTS, where="only", noun="group of checks")
         return super().check(only=("model",)) if not only or "model" in only else ()
 
     def build(self, *, site_dir: str | Path | None = None, **options: Any) -> BuildReport:

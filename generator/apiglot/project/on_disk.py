@@ -9,11 +9,11 @@ from contextlib import AbstractContextManager
 from functools import cached_property
 from itertools import count
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal, Self
+from typing import TYPE_CHECKING, Any, Literal, Self, get_args
 
 from msgspec.structs import replace
 
-from apiglot.config import FILE_NAME, Output, load_config, parse_config
+from apiglot.config import FILE_NAME, By, FormatName, Output, load_config, parse_config, require_choice
 from apiglot.errors import ConfigError, ModelError
 from apiglot.file_plan import Plan, apply_plan, retry_if_changed, summarize_steps
 from apiglot.locking import lock_project
@@ -169,10 +169,12 @@ class Project(ProjectState):
         Returns:
             The changed files in `plan`, and anything skipped in `notices`.
         """
+        from apiglot.commands.importing.edit_guard import EditPolicy
         from apiglot.commands.importing.planning import ImportRequest, plan_import
         from apiglot.commands.publishing.imported_model import store_imported_model
         from apiglot.sources import parse_selector
 
+        require_choice(edits, get_args(EditPolicy), where="edits")
         try:
             selectors = tuple(parse_selector(each) if isinstance(each, str) else each for each in only)
         except ValueError as error:
@@ -438,6 +440,9 @@ class Project(ProjectState):
         from apiglot.commands.publishing.generated import GeneratedFiles
         from apiglot.commands.publishing.generating import plan_exports
 
+        if output:
+            require_choice(output.format, get_args(FormatName), where="output.format")
+            require_choice(output.by, get_args(By), where="output.by")
         selected = self.config.select_locales(locales)
         with self.lock():
             with_site = self.config.site and not output
@@ -462,8 +467,7 @@ class Project(ProjectState):
         from apiglot.commands.checking.runner import PARTS, run_checks
 
         for part in only:
-            if part not in PARTS:
-                raise ConfigError(f"unknown group of checks {part!r}; choose from {', '.join(PARTS)}", where="only")
+            require_choice(part, PARTS, where="only", noun="group of checks")
         return run_checks(self, tuple(only) or PARTS)
 
     def diff(
@@ -516,6 +520,8 @@ class Project(ProjectState):
         from apiglot.commands.comparing.releases import record_release, shorten_base_name
         from apiglot.workspace.model_writing import plan_model
 
+        if not name.strip():
+            raise ConfigError("is empty; name the release, such as 1.36", where="name")
         if fault := next((notice for notice in report.notices if notice.reason == "base-fault"), None):
             raise ModelError(f"{fault.detail}. A release needs a base without faults.", where=fault.what)
         # Readers need to know about an acknowledged change as much as about any other.

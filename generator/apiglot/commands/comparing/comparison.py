@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import NamedTuple
+from typing import NamedTuple, get_args
 
 from msgspec.structs import replace
 
 from apiglot.changes.notices import Notice
 from apiglot.changes.pages import PAGE_RULES
-from apiglot.changes.reports.content import Report
+from apiglot.changes.reports.content import FailOn, Report
 from apiglot.changes.verdicts.acknowledgements import Ack
 from apiglot.changes.verdicts.policy import check_policy
 from apiglot.commands.comparing.compare import compare_apis, compare_sides, find_policy, read_acknowledgements
@@ -17,7 +17,7 @@ from apiglot.commands.comparing.gate import keep_api_notices, list_notices, repo
 from apiglot.commands.comparing.loading import Side
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides import load_request
-from apiglot.config import FILE_NAME, Diff
+from apiglot.config import FILE_NAME, Diff, Stability, require_choice
 from apiglot.errors import ConfigError
 from apiglot.workspace.state import ProjectState
 
@@ -35,10 +35,13 @@ def run_comparison(project: ProjectState | None, request: DiffRequest, log: Call
     """Compare two sides. `log` gets notes on how they were read, and a warning if the model is behind its sources.
 
     Raises:
-        ApiglotError: A side is empty or does not exist, or the revision cannot be read.
+        ApiglotError: An option is invalid, a side is empty or does not exist, or the revision cannot be read.
     """
     if "" in (request.base, request.revision):
         raise ConfigError("a side of the diff is empty; pass a git revision or a path")
+    if request.stability:
+        require_choice(request.stability, get_args(Stability), where="stability")
+    require_choice(request.fail_on, get_args(FailOn), where="fail_on")
     acks = read_acknowledgements(request.ack)
     project, before, after = load_request(project, request)
     if log:
