@@ -9,6 +9,8 @@ import yaml
 from apiglot.commands.starting.scaffold import NewProject, project_files, theme_language, yaml_scalar
 from apiglot.config import load_config
 
+from tests.commands.conftest import git
+
 OWN = NewProject(
     locales=("en", "uk", "ko"),
     titles=(("en", "Kubernetes API reference"), ("uk", "Довідник API Kubernetes"), ("ko", "쿠버네티스 API 레퍼런스")),
@@ -76,3 +78,27 @@ def test_any_title_is_read_back_as_text(tmp_path, apiglot, title):
     assert apiglot("init", tmp_path, "--title", title).exit_code == 0
 
     assert load_config(tmp_path).title == title
+
+
+@pytest.mark.parametrize("pattern", ["build/", "/build/trial", "*"])
+def test_a_project_that_git_ignores_adds_nothing_to_the_repository(tmp_path, apiglot, pattern):
+    git(tmp_path, "init", "-q")
+    (tmp_path / ".gitignore").write_text(pattern)
+
+    result = apiglot("init", tmp_path / "build/trial", "--locales", "en")
+
+    assert result.exit_code == 0
+    assert {path.name for path in tmp_path.iterdir()} == {".git", ".gitignore", "build"}
+    assert "build/trial" not in (tmp_path / "build/trial/.pre-commit-config.yaml").read_text()
+    assert "Git ignores this project" in result.stderr
+    assert "already exists" not in result.stderr
+
+
+def test_a_project_that_git_does_not_ignore_gets_its_workflow_at_the_top(tmp_path, apiglot):
+    git(tmp_path, "init", "-q")
+    (tmp_path / ".gitignore").write_text("build/*\n!build/docs\n")
+
+    result = apiglot("init", tmp_path / "build/docs", "--locales", "en")
+
+    assert (tmp_path / ".github/workflows/apiglot.yml").is_file()
+    assert "Git ignores" not in result.stderr

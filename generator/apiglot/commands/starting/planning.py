@@ -22,6 +22,7 @@ from apiglot.commands.starting.scaffold import (
 )
 from apiglot.errors import ConfigError, OutputError
 from apiglot.file_plan import Plan, apply_plan, merge_plans, plan_files, plan_new_files
+from apiglot.git_process import run_git
 from apiglot.locking import lock_project
 from apiglot.model.suggestions import suggest_name
 from apiglot.workspace.state import ProjectState, path_in_repository
@@ -34,6 +35,7 @@ def create_project(folder: Path, new: NewProject) -> tuple[str, ...]:
     """Write the missing files of a new project and return their sorted paths, relative to `folder`.
 
     The workflow and the pre-commit hooks go to the top of the git repository, where those tools look for them.
+    A project that git ignores keeps them in its own folder.
 
     Raises:
         OutputError: The directory already contains a project, or cannot be written.
@@ -46,7 +48,7 @@ def create_project(folder: Path, new: NewProject) -> tuple[str, ...]:
         raise OutputError(
             f"Cannot create the directory: {error.strerror}. Choose another one.", where=str(folder)
         ) from None
-    below = path_in_repository(folder)
+    below = "" if _is_ignored_by_git(folder) else path_in_repository(folder)
     up = "../" * below.count("/")
     package = new.package or find_install_source(folder / up)
     written = []
@@ -68,6 +70,9 @@ def list_setup_steps(folder: Path, written: tuple[str, ...], new: NewProject) ->
         )
     if new.site and not new.commit_pages and ".gitignore" not in written:
         yield ".gitignore already exists and was not changed. Add /docs/*/reference/ and /docs/*/_partials/ to it."
+    if _is_ignored_by_git(folder):
+        yield "Git ignores this project, so no workflow or hook was added to the repository around it."
+        return
     below = path_in_repository(folder)
     up, option = "../" * below.count("/"), f" --project {shlex.quote(below)}" if below else ""
     for path, what in zip(OF_THE_REPOSITORY, ("a step", "a local hook"), strict=True):
@@ -80,6 +85,17 @@ def list_setup_steps(folder: Path, written: tuple[str, ...], new: NewProject) ->
             yield f"Set APIGLOT_PACKAGE in {workflow} to a git URL or a committed wheel of Apiglot. It is not on PyPI."
         elif package.startswith("./"):
             yield f"Commit {package}: {workflow} installs Apiglot from it."
+
+
+def _is_ignored_by_git(folder: Path) -> bool:
+    """Return whether the repository around a folder ignores a project in it."""
+    if not path_in_repository(folder):
+        return False
+    try:
+        # check-ignore refuses the literal pathspecs that `run_git` asks for.
+        return run_git(folder, "--no-literal-pathspecs", "check-ignore", "--quiet", "apiglot.yml").returncode == 0
+    except FileNotFoundError:
+        return False
 
 
 def plan_locale_files(project: ProjectState) -> Plan:
