@@ -152,6 +152,18 @@ def test_a_file_that_was_not_downloaded_is_never_replaced(upstream, capsys):
     assert upstream.read_folder() == {**FILES, KETTLE: b"mine"}
 
 
+def test_a_record_that_is_not_utf8_is_reported_and_nothing_is_removed(upstream, capsys):
+    upstream.download()
+    (upstream.folder / RECORD).write_text(KETTLE, encoding="utf-16")
+
+    assert upstream.download() == 1
+    assert capsys.readouterr().err == f"{upstream.folder / RECORD}: is not UTF-8; delete it and run `make data` again\n"
+    assert upstream.read_folder() == FILES
+
+    (upstream.folder / RECORD).unlink()
+    assert upstream.download() == 0
+
+
 @pytest.mark.parametrize("name", ["../outside", "crds/../../outside", "{base}/outside", r"..\outside", RECORD])
 def test_a_name_outside_the_folder_is_refused(upstream, tmp_path, capsys, name):
     upstream.files[name.format(base=tmp_path)] = b"text"

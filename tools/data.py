@@ -73,7 +73,10 @@ def _remove_unlisted(folder: Path, listed: set[str]) -> set[str]:
     for leftover in folder.glob(f"{_PARTIAL}*"):
         leftover.unlink()
     record = folder / RECORD
-    lines = record.read_text(encoding="utf-8").splitlines() if record.exists() else []
+    try:
+        lines = record.read_text(encoding="utf-8").splitlines() if record.exists() else []
+    except UnicodeDecodeError:
+        raise DataError(f"{record}: is not UTF-8; delete it and run `make data` again") from None
     recorded = set(filter(is_data_name, lines))
     for name in recorded - listed:
         _locate(folder, name).unlink(missing_ok=True)
