@@ -306,6 +306,35 @@ def test_a_kind_that_two_documents_define_differently_is_an_error():
         api(v2({"a.Widget": kind}), other)
 
 
+@pytest.mark.parametrize(
+    ("first", "second", "message"),
+    [
+        ("paths", "webhooks", "is both a path and a webhook; rename the webhook"),
+        ("paths", "x-webhooks", "is both a path and a webhook; rename the webhook"),
+        ("webhooks", "x-webhooks", "is the name of two different webhooks; rename or remove one"),
+    ],
+)
+def test_a_webhook_with_a_name_that_its_document_already_uses_is_an_error(first, second, message):
+    sections = {key: {"/pets": {"post": {"summary": key}}} for key in (first, second)}
+
+    with pytest.raises(SourceError, match=rf"^a\.json: POST /pets {message}$"):
+        api(document({"openapi": "3.1.0", **sections}))
+
+
+@pytest.mark.parametrize(
+    ("section", "message"),
+    [
+        ("paths", "has a different definition in a.json; import one release at a time"),
+        ("webhooks", "is both a path and a webhook, here and in a.json; rename the webhook"),
+    ],
+)
+def test_an_operation_that_two_documents_define_differently_is_an_error_that_names_both(section, message):
+    other = document({"openapi": "3.1.0", section: {"/pets": {"post": {"summary": "Newer."}}}}, "b.json")
+
+    with pytest.raises(SourceError, match=rf"^b\.json: POST /pets {message}$"):
+        api(v3({}, {"/pets": {"post": {}}}), other)
+
+
 def test_the_first_of_two_different_common_definitions_counts_and_the_other_is_reported():
     other = document({"swagger": "2.0", "definitions": {"a.Type": {"type": "string"}}}, "b.json")
     imported = result(other, v2({"a.Type": {"type": "object"}}))

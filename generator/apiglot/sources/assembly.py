@@ -42,6 +42,7 @@ class Parts:
         self.customs: dict[GroupVersionKind, CustomResource] = {}
         """What CRDs define; the parameters of their operations have the keys that built-in kinds use."""
         self.samples: defaultdict[GroupVersionKind, list[str]] = defaultdict(list)
+        self._operation_origins: dict[tuple[str, str], ParsedDocument] = {}
         self._notes = notes
 
     def add_definitions(self, definitions: tuple[Definition, ...], document: ParsedDocument) -> None:
@@ -90,11 +91,23 @@ class Parts:
         """Add an operation of an OpenAPI document."""
         key = (found.operation.path, found.operation.method)
         first = self.operations.setdefault(key, found)
+        origin = self._operation_origins.setdefault(key, document)
         if first is not found and (
             first.parameters != found.parameters or _as_kubernetes(first.operation) != _as_kubernetes(found.operation)
         ):
-            message = f"{key[1]} {key[0]} has a different definition in another document; import one release at a time"
+            other_document = "" if origin is document else origin.where
+            message = _describe_conflict(first.operation, found.operation, other_document)
             raise SourceError(message, where=document.where, pointer=document.pointer)
+
+
+def _describe_conflict(first: Operation, second: Operation, other_document: str) -> str:
+    """Explain two operations with the same method and path. `other_document` has the first, unless they share one."""
+    if first.webhook != second.webhook:
+        places = f", here and in {other_document}" if other_document else ""
+        return f"{first.request} is both a path and a webhook{places}; rename the webhook"
+    if other_document:
+        return f"{first.request} has a different definition in {other_document}; import one release at a time"
+    return f"{first.request} is the name of two different webhooks; rename or remove one"
 
 
 class _Page:
