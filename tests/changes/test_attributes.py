@@ -81,7 +81,10 @@ NO_MEANING: dict[type[Record], set[str]] = {
     Response: {"content"},
     Body: {"content", "encoding"},
 }
-"""Where a page came from and what it is on, what was written for it by hand, versions without a page: no difference."""
+"""Where a page came from and what it is on, what was written for it by hand, versions without a page: no difference.
+
+`content`, `encoding` and `xml` count only in the bodies of a REST API, and have tests of their own.
+"""
 IDENTITY: dict[type[Record], set[str]] = {
     Field: {"name"},
     Definition: {"name", "fields"},

@@ -326,7 +326,8 @@ FACTS: tuple[Comparison, ...] = (
     (("other_rules",), _compare_other_rules),
     (("discriminator",), None),  # `SchemaComparer` compares it, because its values depend on the type.
     (("values",), _compare_documented_values),
-    (("badges", "any_of", "go_type", "xml"), None),
+    (("xml",), None),  # `compare_body_encodings` compares it, because it matters only in XML.
+    (("badges", "any_of", "go_type"), None),
     (("items",), _compare_items),
 )
 """How each attribute of `Facts` is compared. A row's function runs only if one of its attributes differs."""

@@ -51,12 +51,12 @@ def compare_response_media_types(base: Operation, revision: Operation, location:
 
 
 def _report_removal(name: str, remaining: Collection[str], location: Location) -> Change:
-    is_covered = _find_successor(name, remaining) is not None
+    is_covered = find_successor(name, remaining) is not None
     adjustment = "implied" if is_covered else "undecided" if "*" in name or not remaining else ""
     return location.compare_optional("media-type", name, None, adjustment=adjustment)
 
 
-def _find_successor(name: str, offered: Collection[str]) -> str | None:
+def find_successor(name: str, offered: Collection[str]) -> str | None:
     """Return the offered media type or range that serves a media type best."""
     by_spelling = {_normalize(each): each for each in offered} | {each: each for each in offered}
     candidates = (name, _normalize(name), f"{name.partition('/')[0]}/*", "*/*")
@@ -73,7 +73,7 @@ def pair_by_media_type(base: _Payload, revision: _Payload) -> Iterator[tuple[str
         yield "", base, revision
         return
     names: dict[tuple[_Payload, _Payload], str] = {}
-    for old, new in _match_media_types(base, revision):
+    for old, new in match_media_types(base, revision):
         names.setdefault((_select(base, old), _select(revision, new)), old.name)
     if not names:
         yield "", replace(base, type=AnyType(), facts=None), replace(revision, type=AnyType(), facts=None)
@@ -82,12 +82,13 @@ def pair_by_media_type(base: _Payload, revision: _Payload) -> Iterator[tuple[str
         yield f" ({name})" if len(names) > 1 else "", before, after
 
 
-def _match_media_types(base: Body | Response, revision: Body | Response) -> Iterator[tuple[MediaType, MediaType]]:
+def match_media_types(base: Body | Response, revision: Body | Response) -> Iterator[tuple[MediaType, MediaType]]:
+    """Yield each format of the base with the formats of the revision that take its place."""
     offered = {each.name: each for each in revision.content}
     for old in base.content:
-        successor = _find_successor(old.name, offered)
+        successor = find_successor(old.name, offered)
         # A range that became more specific is compared with each type that is left of it.
-        names = [successor] if successor else [name for name in offered if _find_successor(name, [old.name])]
+        names = [successor] if successor else [name for name in offered if find_successor(name, [old.name])]
         yield from ((old, offered[name]) for name in names)
 
 

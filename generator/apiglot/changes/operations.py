@@ -11,6 +11,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.changes.access import compare_access
+from apiglot.changes.body_encodings import compare_body_encodings
 from apiglot.changes.change import Change, severity_order
 from apiglot.changes.constraints import compare_descriptions
 from apiglot.changes.location import Location
@@ -133,6 +134,7 @@ def _compare_operation(base: Operation, revision: Operation, location: Location,
         yield from _compare_bodies(base.body, revision.body, request, models)
     if base.responses != revision.responses:
         yield from _compare_responses(base, revision, response, models)
+    yield from compare_body_encodings(base, revision, request, response, models)
 
 
 def _has_derived_id(operation: Operation) -> bool:

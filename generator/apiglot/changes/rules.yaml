@@ -680,8 +680,8 @@ rules:
   - id: serialization-changed
     levels: [error, warning, info]
     sentence: The encoding of {label} changed from {base} to {revision}
-    trigger: The `style` or `explode` of a parameter changed, so old requests are misread.
-    fix: Add a new parameter with the new encoding.
+    trigger: The `style` or `explode` of a parameter, the `encoding` of a form's field, or a name in an XML body changed.
+    fix: Keep the old encoding, and add a new parameter or field for the new one.
   - id: body-removed
     levels: [error, warning, info]
     sentence: '{label} no longer takes a body (it was {base})'

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from typing import Any
 
 from msgspec.structs import replace
 
-from apiglot.model.api import Definition, Facts, Field
+from apiglot.model.api import Definition, Facts, Field, Xml
 from apiglot.model.types import Json, Ref, Type
 
 
@@ -52,6 +53,15 @@ class ResolvedType:
             case {"required": list(names), **rest} if not rest and all(str(name) in self.fields for name in names):
                 return list(map(str, names))
         return []
+
+
+def merge_xml(layers: Sequence[Facts]) -> Xml:
+    """Combine the `xml` beside a reference with that of its type. The outer one wins."""
+    stated = [layer.xml for layer in layers if layer.xml]
+    merged: dict[str, Any] = {}
+    for hints in reversed(stated):
+        merged |= {key: getattr(hints, key) for key in Xml.__struct_fields__ if getattr(hints, key)}
+    return Xml(**merged)
 
 
 def _find_parent_name(rule: Json) -> str | None:

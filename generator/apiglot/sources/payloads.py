@@ -121,8 +121,10 @@ class PayloadReader:
         type_, _ = self._read_schema({"properties": properties, "required": required}, at, f"{owner}.body")
         encodings = []
         for name, data in fields.items():
-            if data.get("type") == "array" and (collection := str(data.get("collectionFormat"))) != "multi":
-                encodings.append(Encoding(field=name, style=_COLLECTION_STYLES.get(collection, ""), explode=False))
+            if data.get("type") == "array":
+                collection = str(data.get("collectionFormat"))
+                style = _COLLECTION_STYLES.get(collection, "")
+                encodings.append(Encoding(field=name, style=style, explode=collection == "multi"))
         return Body(type=type_, required=bool(required), encoding=tuple(encodings))
 
     def read_response(self, code: str, stated: Any, position: Position, owner: str) -> Response:

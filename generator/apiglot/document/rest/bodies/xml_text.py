@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from apiglot.document.rest.bodies.shapes import Shape, ShapeFinder
 from apiglot.model.api import Xml
+from apiglot.model.resolution import merge_xml
 
 if TYPE_CHECKING:
     from lxml.etree import _Element
@@ -79,12 +80,7 @@ class _XmlWriter:
 
 
 def _merge_hints(shape: Shape | None) -> Xml:
-    """Combine the `xml` beside a reference with that of its type. The outer one wins."""
-    stated = [layer.xml for layer in shape.layers if layer.xml] if shape else []
-    merged: dict[str, Any] = {}
-    for hints in reversed(stated):
-        merged |= {key: getattr(hints, key) for key in Xml.__struct_fields__ if getattr(hints, key)}
-    return Xml(**merged)
+    return merge_xml(shape.layers if shape else ())
 
 
 def _qualify(parent: _Element, name: str, hints: Xml) -> str:
