@@ -99,6 +99,7 @@ def test_the_map_names_each_module():
     assert layers() == named
 
 
+@pytest.mark.slow
 def test_documents_and_docstrings_name_files_that_exist():
     files = [f"/{name}" for name in committed()]
     sources = {path: path.read_text(encoding="utf-8") for path in (ROOT / "generator").rglob("*.py")}
@@ -156,6 +157,7 @@ def test_make_names_no_index():
     assert [] == re.findall(r"pypi|--(?:default-|extra-)?index\b|--find-links", text("Makefile"))
 
 
+@pytest.mark.slow
 def test_no_file_names_the_paths_of_one_machine():
     found = {
         (name, match.group())

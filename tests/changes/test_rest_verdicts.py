@@ -96,6 +96,7 @@ type: string, pattern: '' | type: string, pattern: '^[a-z]+$' | breaking | compa
 """  # noqa: E501 - a table
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("old", "new", "in_request", "in_response"), parse_table(SCHEMA_CHANGES))
 def test_a_discriminator_or_raw_keyword(old, new, in_request, in_response):
     sources = (each.replace("KIND", "discriminator: {propertyName: kind") for each in (old, new))

@@ -136,6 +136,7 @@ def test_init_still_needs_a_directory(tmp_path):
         assert invoke("init").exit_code == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "option"),
     [

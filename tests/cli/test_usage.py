@@ -90,6 +90,7 @@ def test_help_of_check_says_which_code_means_what():
     assert "Exits with 1 if it finds an error, and with 3 if a catalog cannot be read." in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("words", [("--help",), ("check", "--help"), ("stats",)])
 def test_a_reader_that_has_gone_ends_the_run_in_silence(words: tuple[str, ...], root: Path):
     reading, writing = os.pipe()

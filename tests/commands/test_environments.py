@@ -33,6 +33,7 @@ def spoil(project: Path) -> None:
     path.write_text(path.read_text(encoding="utf-8").replace("Переклад", "Пeреклад ʼ 번역", 1), encoding="utf-8")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("form", "encoding"), [("text", "cp949"), ("json", "cp1251"), ("json", "ascii"), ("github", "iso-8859-1")]
 )

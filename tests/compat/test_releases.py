@@ -103,6 +103,7 @@ def test_rule_ids_are_kept(interface):
     assert set(interface["rules"]) - {rule.id for rule in RULES} == set()
 
 
+@pytest.mark.slow
 def test_every_check_id_can_still_be_ignored(interface, project):
     ignores = [{"id": check, "path": "nothing", "reason": "A test."} for check in interface["checks"]]
     with (project / "apiglot.yml").open("a") as settings:
@@ -133,6 +134,7 @@ def test_results_keep_their_attributes():
     assert sorted(released - current) == []
 
 
+@pytest.mark.slow
 def test_json_reports_only_gain_fields(interface, project):
     run(project, "update")
     run(project, "generate")
@@ -141,6 +143,7 @@ def test_json_reports_only_gain_fields(interface, project):
         assert set(keys) - list_json_keys(json.loads(run(project, command))) == set(), command
 
 
+@pytest.mark.slow
 def test_acknowledgements_still_match(project):
     run(project, "diff before.yaml crd.yaml", exit_code=1)
     run(project, "diff before.yaml crd.yaml --ack ack.yml")

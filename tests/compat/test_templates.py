@@ -45,6 +45,7 @@ def assert_complete(folder, form):
             assert not re.search(r"\{ \.|\{#|\?\?\?|8<-|^:   ", text, re.MULTILINE), page.src_uri
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("release", "name"), FILES)
 def test_a_released_template_works_alone(tmp_path, release, name):
     (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)

@@ -27,6 +27,7 @@ def find_list_text(project):
     return next(text for text in texts if text.msgid == "A list of Lamp objects.")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("selector", ["Lamp", "light", "uk", "locales/uk/LC_MESSAGES/light.po", "*"])
 def test_review_copies_built_in_text_as_drafts_while_the_page_stays_translated(lamps, selector):
     before = render_page(lamps, "uk")

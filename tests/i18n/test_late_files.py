@@ -28,6 +28,7 @@ def return_late(tmp_path, before, after, *, edit=str, version="v1"):
     return project
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "edit",
     [str, lambda text: HEADER.sub("", text), lambda text: re.sub(r"(?m)^#.*\n", "", text)],
@@ -115,6 +116,7 @@ def git(project, *words):
     return subprocess.run(["git", *identity, *words], cwd=project, check=False, capture_output=True).returncode
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("resolution", ["--theirs", "--union"])
 @pytest.mark.parametrize("width", [0, 60])
 def test_git_does_not_join_the_new_english_with_a_translation_of_the_old(tmp_path, width, resolution):

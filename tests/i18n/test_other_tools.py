@@ -58,6 +58,7 @@ def replace_in(file, old, new):
     file.write_bytes(text.replace(old, new, 1).encode())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("locale", "old", "new"),
     [

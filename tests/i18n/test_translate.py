@@ -128,6 +128,7 @@ def test_a_wrong_answer_is_retried_with_the_findings(lamps, server):
     assert read_entries(lamps, "uk")[DELAY].msgstr == "Вузол чекає 30 секунд."
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("response", "reason"),
     [

@@ -44,6 +44,7 @@ BOMBS = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("unit", REPEATED)
 def test_text_of_one_sign_is_no_slow_page_and_keeps_its_characters(unit: str):
     text = (unit * 40_000)[:40_000]
@@ -55,6 +56,7 @@ def test_text_of_one_sign_is_no_slow_page_and_keeps_its_characters(unit: str):
     assert len(squeezed(read.text)) <= len(squeezed(text))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("locale", ["uk", "ko"])
 @pytest.mark.parametrize(
     "unit", ["x", "д", "ы", "д\u0301", "'", "ʼ", "_", "«", "“", "(", "⟦", "파드", "x는", "PH", "a, b "]

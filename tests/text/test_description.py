@@ -383,6 +383,7 @@ def test_what_is_taken_from_the_real_descriptions_is_marks_only(data: Path):
     }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "repeated", ["word ", "`", "[", "(", ". ", "- a\n", "x: - a ", "{\n", "|\n", "    a\n\n", "a:\n  b\n", "1. a "]
 )

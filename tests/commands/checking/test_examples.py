@@ -53,6 +53,7 @@ def test_a_sound_example_passes(garden: Path, apiglot: Apiglot):
     assert [] == faults(garden, SOUND, apiglot)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("expected", "old", "new"),
     [

@@ -298,6 +298,7 @@ def test_an_edit_of_an_overlay_is_located_in_the_overlay(repository, apiglot):
     assert "model/overlay/light/lantern-v1.yaml:2" in apiglot("--project", repository, "diff", "HEAD").stdout
 
 
+@pytest.mark.slow
 def test_one_run_writes_several_formats(repository, apiglot, tmp_path):
     edited(repository)
     files = {form: tmp_path / "reports" / form for form in ("text", "markdown", "json", "html")}

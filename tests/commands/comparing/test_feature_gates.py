@@ -19,6 +19,7 @@ def diff(tmp_path, apiglot):
     return compare
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("release", "type_name", "field", "gate", "exit_code"),
     [

@@ -43,6 +43,7 @@ def list_not_compared(apiglot, base="HEAD"):
     return [each["reason"] for each in json.loads(apiglot("diff", base, "--format", "json").stdout)["not_compared"]]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("words", ["../crds", "../crds/widget.json", "../crds/*.json", "../crds --source mine"])
 def test_a_source_in_the_repository_is_tracked_without_a_setting(top, apiglot, words):
     apiglot("import", *words.split())

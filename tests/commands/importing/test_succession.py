@@ -47,6 +47,7 @@ def run(project, folder):
     return import_files
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("stored", ["today", "0.3.0", "0.2.0"])
 @pytest.mark.parametrize("command", [("clone", "."), ("worktree", "add")])
 def test_a_removed_kind_fails_the_diff_in_a_checkout_with_another_name(apiglot, tmp_path, command, stored):

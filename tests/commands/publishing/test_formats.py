@@ -80,6 +80,7 @@ def names(tree: lxml.html.HtmlElement) -> set[str]:
     return {" ".join(element.text_content().split()) for element in tree.iter("code")}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("form", "by"), FORMS)
 def test_every_type_field_parameter_and_response_is_there(
     root: Path, tmp_path: Path, apiglot: Apiglot, form: str, by: str
@@ -97,6 +98,7 @@ def test_every_type_field_parameter_and_response_is_there(
                 assert {entry.name for group in operation.groups for entry in group.entries} <= codes
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("by", ["kind", "group", "all"])
 def test_every_link_and_anchor_of_plain_markdown_resolves(root: Path, tmp_path: Path, apiglot: Apiglot, by: str):
     check_links({path: read(text) for path, text in written(apiglot, root, tmp_path, "markdown", by).items()})
