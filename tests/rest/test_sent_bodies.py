@@ -133,6 +133,21 @@ def test_a_list_in_a_swagger_form_is_joined_with_commas(receiver):
     assert [b"a=x,y"] == [request.body for *_, request in send_every_choice(source, receiver)]
 
 
+@pytest.mark.parametrize(
+    ("items", "part"),
+    [
+        (requiring(b=STRING), ("a", '{"b": "string"}', "application/json", None)),
+        ({}, ("a", FILE_CONTENT, "application/octet-stream", "upload")),
+    ],
+)
+def test_a_repeated_field_of_a_swagger_form_is_sent_as_in_openapi_3(receiver, items, part):
+    field = {"name": "a", "in": "formData", "type": "array", "items": items, "collectionFormat": "multi"}
+    operation = {"consumes": [MULTIPART], "parameters": [field | {"required": True}]}
+    source = document({"swagger": "2.0", "paths": {"/a": {"post": operation}}})
+
+    assert [[part]] == [request.parts for *_, request in send_every_choice(source, receiver)]
+
+
 @pytest.mark.parametrize("title", ["Dawn", 'a;type=text/html "b" \\'])
 def test_an_upload_sends_its_optional_file_and_an_object_as_json(receiver, title):
     schema = {"properties": {"image": FILE, "label": requiring(title=STRING)}}

@@ -123,8 +123,9 @@ class PayloadReader:
         for name, data in fields.items():
             if data.get("type") == "array":
                 collection = str(data.get("collectionFormat"))
-                style = _COLLECTION_STYLES.get(collection, "")
-                encodings.append(Encoding(field=name, style=style, explode=collection == "multi"))
+                # `multi` is the default of OpenAPI 3. Its empty entry tells it from a model that stored no encodings.
+                explode = None if collection == "multi" else False
+                encodings.append(Encoding(field=name, style=_COLLECTION_STYLES.get(collection, ""), explode=explode))
         return Body(type=type_, required=bool(required), encoding=tuple(encodings))
 
     def read_response(self, code: str, stated: Any, position: Position, owner: str) -> Response:

@@ -99,7 +99,8 @@ class Form:
     def _may_be_file(self, field: Field) -> bool:
         """Return whether a part has neither a type nor a content type. OpenAPI sends it as raw bytes."""
         has_no_type = field.type in (AnyType(), Array(AnyType())) and not field.other_rules
-        return self._is_multipart and has_no_type and field.name not in self._encodings
+        unstated = Encoding(field=field.name)
+        return self._is_multipart and has_no_type and self._encodings.get(field.name, unstated) == unstated
 
     def _create_file(self, field: Field) -> Any:
         is_list = isinstance(self._finder.list_shapes(field.type, field)[0].type, Array)
