@@ -1,71 +1,128 @@
-"""Compare how the bodies of a REST operation are written: the names in XML, and the encoding of a form's fields.
+"""Compare how the bodies of a REST operation are written: the encoding of a form's fields, and the names in XML.
 
-`xml` and `encoding` matter only in some media types, so they are compared for each body, and not with its schema.
+`xml` and `encoding` matter only in some media types, so the comparison starts at the bodies, not at the schemas.
 """
 
 from __future__ import annotations
 
-from collections import deque
 from collections.abc import Iterator
+from typing import NamedTuple, TypeVar
+
+from msgspec.structs import replace
 
 from apiglot.changes.change import Change
 from apiglot.changes.location import Location
 from apiglot.changes.media_types import find_successor, match_media_types
 from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.nodes import Node
-from apiglot.model.api import Body, Encoding, MediaType, Operation, Response, Xml
-from apiglot.model.resolution import merge_xml
+from apiglot.changes.xml_names import XmlComparer, iter_hints
+from apiglot.model.api import Body, Encoding, MediaType, Operation, Response, Source
 from apiglot.model.types import AnyType, Array, Map, Object, OneOf
 
 _RULE = "serialization-changed"
 _FORM_KEYWORDS = frozenset({"encoding", "collectionFormat"})
+_KEYWORDS = _FORM_KEYWORDS | {"xml"}
+_EXPLODED = "form, exploded"
+_Payload = TypeVar("_Payload", Body, Response)
 
 
-def compare_body_encodings(
-    base: Operation, revision: Operation, request: Location, response: Location, models: ModelPair
-) -> Iterator[Change]:
-    """Yield the changes to the XML and the forms of an operation. The locations carry the two directions."""
-    unknown = _list_unknown_keywords(base, models.base) | _list_unknown_keywords(revision, models.revision)
-
-    for old, new, place in _pair_payloads(base, revision, request, response):
-        for old_media, new_media in match_media_types(old, new):
-            syntax = old_media.name.partition(";")[0].strip().lower()
-            is_xml = syntax.endswith(("/xml", "+xml"))
-            is_form = syntax.startswith("multipart/") or syntax.endswith("/x-www-form-urlencoded")
-            if not (is_xml or is_form):
-                continue
-
-            schemas = _resolve(old, old_media, models.base), _resolve(new, new_media, models.revision)
-            location = place.extend(f" ({old_media.name})").with_schemas(*schemas)
-            if is_xml and "xml" not in unknown:
-                yield from _compare_xml_roots(old_media.xml_root, new_media.xml_root, location)
-                yield from _compare_xml_contents(location)
-            elif is_form and unknown.isdisjoint(_FORM_KEYWORDS) and isinstance(old, Body) and isinstance(new, Body):
-                yield from _compare_forms(_index_encodings(old, old_media), _index_encodings(new, new_media), location)
+class _FormField(NamedTuple):
+    node: Node
+    encoding: Encoding
 
 
-def _list_unknown_keywords(operation: Operation, index: Index) -> set[str]:
-    """Return the keywords that the import left out, as those before model format 4 did with `xml` and `encoding`."""
-    source = index.sources.get(operation.source)
-    if source is None:
-        return set()
-    keywords = {omission.what for omission in source.left_out}
+class EncodingComparer:
+    """Compares the XML and the forms of the operations in two models."""
 
-    # Format 4 has an encoding for each list in a Swagger form, even if the document states none.
-    if source.format == "openapi-v2" and operation.body and not operation.body.encoding:
-        keywords.add("collectionFormat")
-    return keywords
+    def __init__(self, models: ModelPair) -> None:
+        self._models = models
+        self._xml = XmlComparer(models)
+        self._old_unknown, self._new_unknown = (
+            {name: _list_unknown_keywords(source, index) for name, source in index.sources.items()}
+            for index in (models.base, models.revision)
+        )
+
+    def compare(self, base: Operation, revision: Operation, request: Location, response: Location) -> Iterator[Change]:
+        """Yield the changes to one operation. The locations carry the two directions."""
+        # Model format 1 has neither the source of an operation nor a list of omissions.
+        unknown = self._old_unknown.get(base.source, _KEYWORDS) | self._new_unknown.get(revision.source, _KEYWORDS)
+        knows_xml = "xml" not in unknown
+
+        for old, new, place in _pair_payloads(base, revision, request, response):
+            for old_media, new_media in match_media_types(old, new):
+                is_xml = _is_xml(old_media.name) and knows_xml
+                is_form = _is_form(old_media.name) and unknown.isdisjoint(_FORM_KEYWORDS)
+                if not (is_xml or is_form):
+                    continue
+
+                schemas = _resolve(old, old_media, self._models.base), _resolve(new, new_media, self._models.revision)
+                location = place.with_schemas(*schemas)
+                if is_xml:
+                    yield from self._xml.compare(location)
+                elif isinstance(old, Body) and isinstance(new, Body):
+                    old_form = _read_form(old, old_media, self._models.base.sources[base.source], schemas[0])
+                    new_form = _read_form(new, new_media, self._models.revision.sources[revision.source], schemas[1])
+                    yield from self._compare_forms(old_form, new_form, location, knows_xml=knows_xml)
+
+    def _compare_forms(
+        self, base: dict[str, _FormField], revision: dict[str, _FormField], form: Location, *, knows_xml: bool
+    ) -> Iterator[Change]:
+        for name in sorted(base.keys() & revision.keys()):
+            old, new = base[name].encoding, revision[name].encoding
+            # In Swagger 2, one encoding applies to all media types.
+            media_type = old.media_type or new.media_type
+            owner = form.extend(f" ({media_type})") if media_type else form
+            location = owner.enter_field(name, base[name].node, revision[name].node)
+
+            yield from _compare_encodings(old, new, location)
+            if knows_xml and _is_xml(old.content_type) and _is_xml(new.content_type):
+                yield from self._xml.compare(location, name)
+
+
+def _list_unknown_keywords(source: Source, index: Index) -> frozenset[str]:
+    """Return the keywords that the import did not read, as those before model format 4 did not.
+
+    A later import leaves them out only where they are misplaced, and stores the others.
+    """
+    unknown = _KEYWORDS & {omission.what for omission in source.left_out}
+    if not unknown:
+        return unknown
+
+    bodies = (operation.body for operation in index.discovery if operation.source == source.name)
+    if any(body and body.encoding for body in bodies):
+        return frozenset()
+    for name, definition in index.definitions.items():
+        if index.pages[name].source == source.name and any(iter_hints(definition)):
+            return frozenset()
+    return unknown
+
+
+def _is_xml(media_type: str) -> bool:
+    return media_type.partition(";")[0].strip().lower().endswith(("/xml", "+xml"))
+
+
+def _is_form(media_type: str) -> bool:
+    return media_type.lower().startswith(("multipart/", "application/x-www-form-urlencoded"))
 
 
 def _pair_payloads(
     base: Operation, revision: Operation, request: Location, response: Location
 ) -> Iterator[tuple[Body | Response, Body | Response, Location]]:
     if base.body and revision.body:
-        yield base.body, revision.body, request.extend(" body")
+        bodies = _add_content(base.body, base.consumes), _add_content(revision.body, revision.consumes)
+        yield *bodies, request.extend(" body")
     new_responses = {new.code: new for new in revision.responses}
     for old in base.responses:
-        if old.code in new_responses:
-            yield old, new_responses[old.code], response.extend(f" response {old.code}")
+        if new := new_responses.get(old.code):
+            responses = _add_content(old, base.produces), _add_content(new, revision.produces)
+            yield *responses, response.extend(f" response {old.code}")
+
+
+def _add_content(payload: _Payload, media_types: tuple[str, ...]) -> _Payload:
+    """Give a payload of model format 2 the media types of its operation."""
+    if payload.content or not payload.type:
+        return payload
+    return replace(payload, content=tuple(MediaType(name=name) for name in media_types))
 
 
 def _resolve(payload: Body | Response, media: MediaType, index: Index) -> Node:
@@ -73,98 +130,50 @@ def _resolve(payload: Body | Response, media: MediaType, index: Index) -> Node:
     return Node(owner.type or AnyType(), owner.facts, index.definitions)
 
 
-def _enter_shared_fields(owner: Location) -> Iterator[Location]:
-    old, new = owner.context.old, owner.context.new
-    for name in sorted(old.fields.keys() & new.fields.keys()):
-        yield owner.enter_field(name, old.get_child(name), new.get_child(name))
+def _list_alternatives(node: Node) -> list[Node]:
+    if isinstance(node.type, OneOf):
+        return [Node(option, None, node.definitions) for option in node.type.options]
+    return [node]
 
 
-def _compare_xml_roots(old_type_name: str, new_type_name: str, location: Location) -> Iterator[Change]:
-    """Compare the root elements. One that states no name has that of its type, or none that is known."""
-    old, new = location.context.old, location.context.new
-    old_stated, new_stated = merge_xml(old.layers).name, merge_xml(new.layers).name
-    if not ((old_stated or old_type_name) and (new_stated or new_type_name)):
+def _read_form(body: Body, media: MediaType, source: Source, form: Node) -> dict[str, _FormField]:
+    """Return the fields of a form and of its alternatives, each with its encoding."""
+    stated = {encoding.field: encoding for encoding in body.encoding if encoding.media_type in (media.name, "")}
+    fields = {}
+    for owner in (*_list_alternatives(form), form):
+        for name in owner.fields:
+            node = owner.get_child(name)
+            # Swagger 2 joins items with commas by default, which models before format 4 do not store.
+            is_joined = source.format == "openapi-v2" and isinstance(node.type, Array)
+            unstated = Encoding(field=name, explode=False if is_joined else None)
+            fields[name] = _FormField(node, stated.get(name, unstated))
+    return fields
+
+
+def _compare_encodings(old: Encoding, new: Encoding, location: Location) -> Iterator[Change]:
+    """Compare two encodings for the kinds of value that both sides allow. A new type is reported by itself."""
+    if old == new:
         return
-
-    before, after = _format_xml_path(old, old_type_name), _format_xml_path(new, new_type_name)
-    # A type may have been renamed in the document alone.
-    is_renamed_type = old_type_name != new_type_name and not (old_stated or new_stated)
-    if before != after:
-        yield location.create_change(_RULE, before, after, adjustment="undecided" if is_renamed_type else "")
+    new_kinds = {type(node.type) for node in _list_alternatives(location.context.new)}
+    for value in _list_alternatives(location.context.old):
+        if type(value.type) in new_kinds and (change := _compare_value_encodings(old, new, value, location)):
+            yield change
 
 
-def _compare_xml_contents(root: Location) -> Iterator[Change]:
-    """Compare the elements and attributes below the root. Each pair of types is entered once, by its shortest path."""
-    pending = deque([root])
-    entered = set()
-    while pending:
-        location = pending.popleft()
-        old, new = location.context.old, location.context.new
-        key = (old.declared_type, new.declared_type, location.direction, location.is_unused)
-        if key in entered:
-            continue
-        entered.add(key)
+def _compare_value_encodings(old: Encoding, new: Encoding, value: Node, location: Location) -> Change | None:
+    old_style, new_style = _format_style(old, value), _format_style(new, value)
+    old_types, new_types = _list_content_types(old, value), _list_content_types(new, value)
+    if old_style != new_style:
+        # Editions of OpenAPI disagree on whether an object without a style is exploded or sent as JSON.
+        is_default = {old_style, new_style} == {"", _EXPLODED} and not (old.content_type or new.content_type)
+        before, after = old_style or ", ".join(old_types), new_style or ", ".join(new_types)
+        return location.create_change(_RULE, before, after, adjustment="undecided" if is_default else "")
 
-        for field in _enter_shared_fields(location):
-            before = _format_xml_path(field.context.old, field.field)
-            after = _format_xml_path(field.context.new, field.field)
-            if before != after:
-                yield field.create_change(_RULE, before, after)
-            pending.append(field)
-
-        if isinstance(old.type, Array | Map) and isinstance(new.type, Array | Map):
-            pending.append(location.enter_items())
-        elif isinstance(old.type, OneOf) and isinstance(new.type, OneOf):
-            for option in filter(new.type.options.__contains__, old.type.options):
-                schemas = Node(option, None, old.definitions), Node(option, None, new.definitions)
-                pending.append(location.with_schemas(*schemas))
-
-
-def _format_xml_path(node: Node, name: str) -> str:
-    """Return where XML has a value: `title`, `@id` for an attribute, or `tags/tag` for the items of a wrapped list."""
-    steps = []
-    lists = set()  # A list can be its own item.
-    while isinstance(node.type, Array) and node.type not in lists:
-        lists.add(node.type)
-        hints = merge_xml(node.layers)
-        if hints.wrapped:
-            name = hints.name or name
-            steps.append(_qualify(name, hints))
-        node = node.item
-
-    hints = merge_xml(node.layers)
-    marker = "@" if hints.attribute else ""
-    return "/".join((*steps, marker + _qualify(hints.name or name, hints)))
-
-
-def _qualify(name: str, hints: Xml) -> str:
-    """Return a name with its namespace. A prefix counts only if it alone identifies the namespace."""
-    if hints.namespace:
-        return f"{{{hints.namespace}}}{name}"
-    return f"{hints.prefix}:{name}" if hints.prefix else name
-
-
-def _index_encodings(body: Body, media: MediaType) -> dict[str, Encoding]:
-    return {encoding.field: encoding for encoding in body.encoding if encoding.media_type in (media.name, "")}
-
-
-def _compare_forms(base: dict[str, Encoding], revision: dict[str, Encoding], form: Location) -> Iterator[Change]:
-    for location in _enter_shared_fields(form):
-        unstated = Encoding(field=location.field)
-        old, new = base.get(location.field, unstated), revision.get(location.field, unstated)
-        if old == new:
-            continue
-
-        old_node, new_node = location.context.old, location.context.new
-        old_style, new_style = _format_style(old, old_node), _format_style(new, new_node)
-        old_types, new_types = _list_content_types(old, old_node), _list_content_types(new, new_node)
-        sent, accepted = (new_types, old_types) if location.direction == "response" else (old_types, new_types)
-        if old_style != new_style:
-            before, after = old_style or ", ".join(old_types), new_style or ", ".join(new_types)
-            yield location.create_change(_RULE, before, after)
-        elif not all(find_successor(name, accepted) for name in sent):
-            # Many servers ignore the content type of a part.
-            yield location.create_change(_RULE, ", ".join(old_types), ", ".join(new_types), adjustment="undecided")
+    sent, accepted = (new_types, old_types) if location.direction == "response" else (old_types, new_types)
+    if all(find_successor(name, accepted) for name in sent):
+        return None
+    # Many servers ignore the content type of a part.
+    return location.create_change(_RULE, ", ".join(old_types), ", ".join(new_types), adjustment="undecided")
 
 
 def _format_style(encoding: Encoding, node: Node) -> str:
@@ -175,8 +184,9 @@ def _format_style(encoding: Encoding, node: Node) -> str:
         return ""
 
     style = encoding.style or "form"
-    is_exploded = style in ("form", "deepObject") if encoding.explode is None else encoding.explode
-    return f"{style}, exploded" if is_exploded else style
+    is_exploded = style == "form" if encoding.explode is None else encoding.explode
+    # Exploded items have no delimiter, and `deepObject` has one spelling.
+    return _EXPLODED if is_exploded and style != "deepObject" else style
 
 
 def _list_content_types(encoding: Encoding, node: Node) -> list[str]:

@@ -326,7 +326,7 @@ FACTS: tuple[Comparison, ...] = (
     (("other_rules",), _compare_other_rules),
     (("discriminator",), None),  # `SchemaComparer` compares it, because its values depend on the type.
     (("values",), _compare_documented_values),
-    (("xml",), None),  # `compare_body_encodings` compares it, because it matters only in XML.
+    (("xml",), None),  # `XmlComparer` compares it, because it matters only in XML.
     (("badges", "any_of", "go_type"), None),
     (("items",), _compare_items),
 )

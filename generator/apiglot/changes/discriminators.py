@@ -50,6 +50,14 @@ def map_values(node: Node) -> dict[str, str]:
     return dict(sorted(values.items()))
 
 
+def list_subtypes(node: Node) -> set[str]:
+    """Return the names of the types that can take the place of a type with a discriminator."""
+    if not (node.names and node.definitions[node.names[0]].discriminator):
+        return set()
+    mapped = set(map_values(node).values())
+    return {name for name in node.definitions if name in mapped or _selects_subtype(name, node)}
+
+
 def _find_discriminator(node: Node) -> Discriminator | None:
     """On the page of a Kubernetes kind, a model of format 1 or 2 still has the discriminator as a raw rule."""
     rules = (each.value for each in node.facts.other_rules if each.text.startswith('{"discriminator":'))

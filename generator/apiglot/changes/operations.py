@@ -11,7 +11,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.changes.access import compare_access
-from apiglot.changes.body_encodings import compare_body_encodings
+from apiglot.changes.body_encodings import EncodingComparer
 from apiglot.changes.change import Change, severity_order
 from apiglot.changes.constraints import compare_descriptions
 from apiglot.changes.location import Location
@@ -49,11 +49,12 @@ def compare_operations(models: ModelPair) -> Iterator[Change]:
     yield from _report_unmatched("operation-removed", models.base, matched=set(new_requests))
     yield from _report_unmatched("operation-added", models.revision, matched=set(new_requests.values()))
 
+    encodings = EncodingComparer(models)
     groups: defaultdict[tuple[str, ...], list[_Occurrence]] = defaultdict(list)
     for old_request, new_request in sorted(new_requests.items()):
         base, _ = models.base.operations[old_request]
         revision, location = models.revision.operations[new_request]
-        for change in _compare_operation(base, revision, location, models):
+        for change in _compare_operation(base, revision, location, models, encodings):
             key = (change.rule, change.path, change.base, change.revision, change.variant)
             groups[key].append(_Occurrence(new_request, change))
     yield from map(_merge_changes, groups.values())
@@ -88,8 +89,10 @@ def _index_by_template(requests: set[str]) -> dict[str, str]:
 def _merge_changes(occurrences: list[_Occurrence]) -> Change:
     """Merge the same change to several operations. It gets the most severe of their verdicts."""
     changes = [occurrence.change for occurrence in occurrences]
-    requests = sorted(occurrence.request for occurrence in occurrences)
+    requests = sorted({occurrence.request for occurrence in occurrences})
     worst = min(changes, key=severity_order)
+    if worst.type:  # It is a change to a type, which the operations only led to.
+        return worst
 
     path = worst.path.strip()
     if len(requests) == 1:
@@ -110,16 +113,19 @@ def _merge_changes(occurrences: list[_Occurrence]) -> Change:
     )
 
 
-def _compare_operation(base: Operation, revision: Operation, location: Location, models: ModelPair) -> Iterator[Change]:
+def _compare_operation(
+    base: Operation, revision: Operation, location: Location, models: ModelPair, encodings: EncodingComparer
+) -> Iterator[Change]:
     """Yield the changes to one operation, with paths relative to it."""
     if _has_derived_id(base) and _has_derived_id(revision):
         base = replace(base, id=revision.id)
     if _mixes_model_formats(base, revision):
         base, revision = _strip_to_format_1(base), _strip_to_format_1(revision)
+    remaining = base
     if location.direction and knows_each_response(base) and knows_each_response(revision):
         yield from compare_response_media_types(base, revision, location)
-        base = replace(base, produces=revision.produces)
-    yield from compare_records(_join_texts(base), _join_texts(revision), location, OPERATION)
+        remaining = replace(base, produces=revision.produces)
+    yield from compare_records(_join_texts(remaining), _join_texts(revision), location, OPERATION)
 
     request = response = location
     if location.direction:
@@ -134,7 +140,7 @@ def _compare_operation(base: Operation, revision: Operation, location: Location,
         yield from _compare_bodies(base.body, revision.body, request, models)
     if base.responses != revision.responses:
         yield from _compare_responses(base, revision, response, models)
-    yield from compare_body_encodings(base, revision, request, response, models)
+    yield from encodings.compare(base, revision, request, response)
 
 
 def _has_derived_id(operation: Operation) -> bool:

@@ -1,0 +1,213 @@
+"""Compare the elements and attributes of XML bodies. A change is reported at the type or field that states the name."""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Iterator, Mapping
+from functools import cached_property
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.changes.change import Change
+from apiglot.changes.discriminators import list_subtypes
+from apiglot.changes.location import Location
+from apiglot.changes.models import Index, ModelPair
+from apiglot.changes.nodes import Node
+from apiglot.model.api import Definition, Facts, Xml
+from apiglot.model.resolution import merge_xml
+from apiglot.model.types import Array, Map, OneOf, Type
+
+_UNKNOWN_NAME = "*"
+"""Stands for a key of a map, and for the root element of an inline schema."""
+
+
+class _Element(NamedTuple):
+    """An element or attribute, with the wrappers of the lists that it is in."""
+
+    node: Node
+    path: tuple[Xml, ...]
+    """The wrappers, then the element itself. Each has a name."""
+    depth: int
+    """The number of lists, wrapped or not."""
+    is_named_by_type: bool
+
+
+class _Value(NamedTuple):
+    """A value whose names are to be compared."""
+
+    usage: Location
+    """Has its schemas, and knows whether it travels."""
+    place: Location
+    """Where its changes are reported."""
+    name: str
+    """Its name unless the schema states one. Empty for a body, which is named after its type."""
+
+
+class XmlComparer:
+    """Compares XML bodies. It enters each pair of types once, which also ends recursion."""
+
+    def __init__(self, models: ModelPair) -> None:
+        self._models = models
+        self._entered: set[object] = set()
+
+    def compare(self, location: Location, name: str = "") -> Iterator[Change]:
+        """Yield the changes to a body, or to the part of a form that has this name."""
+        pending = deque([_Value(location, location, name)])
+        while pending:
+            value = pending.popleft()
+            for old, new in _pair_elements(value):
+                if self._has_moved(old, new):
+                    yield self._report(old, new, value)
+                pending += self._enter(value.usage.with_schemas(old.node, new.node), value.place)
+
+    @cached_property
+    def _namespaces(self) -> tuple[dict[str, str], dict[str, str]]:
+        return _map_prefixes(self._models.base), _map_prefixes(self._models.revision)
+
+    def _has_moved(self, old: _Element, new: _Element) -> bool:
+        if _format_path(old.path) == _format_path(new.path) or _has_unknown_name(old) != _has_unknown_name(new):
+            return False
+        old_namespaces, new_namespaces = self._namespaces
+        return _format_path(old.path, old_namespaces) != _format_path(new.path, new_namespaces)
+
+    def _report(self, old: _Element, new: _Element, value: _Value) -> Change:
+        old_path, new_path, place = old.path, new.path, value.place
+        has_same_wrappers = _format_path(old_path[:-1]) == _format_path(new_path[:-1])
+        if has_same_wrappers and (owner := _find_renaming_type(old.node, new.node)):
+            old_path, new_path, place = old_path[-1:], new_path[-1:], self._models.locate_definition(owner)
+        elif not value.name and (names := value.usage.context.new.names):
+            place = self._models.locate_definition(names[0])
+
+        # A type may have been renamed in the document alone.
+        is_renamed_type = old.is_named_by_type and new.is_named_by_type and old_path[0].name != new_path[0].name
+        before, after = _format_path(old_path), _format_path(new_path)
+        adjustment = "undecided" if is_renamed_type else ""
+        return place.create_change("serialization-changed", before, after, adjustment=adjustment)
+
+    def _enter(self, usage: Location, place: Location) -> Iterator[_Value]:
+        """Yield the values inside an element, and inside the subtypes that can take its place."""
+        old, new = usage.context.old, usage.context.new
+        if old.names and new.names:
+            key = (*old.names, None, *new.names, usage.direction)
+            if key in self._entered:
+                return
+            self._entered.add(key)
+
+        if isinstance(old.type, Map) and isinstance(new.type, Map):
+            yield _Value(usage.enter_items(), place, _UNKNOWN_NAME)
+        for name in sorted(old.fields.keys() & new.fields.keys()):
+            field = usage.enter_field(name, old.get_child(name), new.get_child(name))
+            if not field.is_unused:
+                owner = self._models.locate_definition(_find_declaring_type(new, name))
+                yield _Value(field, owner.enter_field(name, field.context.old, field.context.new), name)
+        for name in sorted(list_subtypes(old) & list_subtypes(new)):
+            subtypes = self._models.base.get_node(name), self._models.revision.get_node(name)
+            yield from self._enter(usage.with_schemas(*subtypes), place)
+
+
+def iter_hints(definition: Definition) -> Iterator[Xml]:
+    """Yield each `xml` that a definition states for itself, its fields and their items."""
+    pending: list[Facts | None] = [definition, *definition.fields]
+    while pending:
+        if facts := pending.pop():
+            pending.append(facts.items)
+            if facts.xml:
+                yield facts.xml
+
+
+def _map_prefixes(index: Index) -> dict[str, str]:
+    """Return the namespace of each prefix that is declared somewhere."""
+    namespaces = {}
+    for definition in index.definitions.values():
+        for hints in iter_hints(definition):
+            if hints.prefix and hints.namespace:
+                namespaces[hints.prefix] = hints.namespace
+    return namespaces
+
+
+def _pair_elements(value: _Value) -> Iterator[tuple[_Element, _Element]]:
+    """Pair the elements that a value can be. Alternatives are matched by their type, or else by their fields."""
+    base = list(_iter_elements(value.usage.context.old, value.name, set()))
+    revision = list(_iter_elements(value.usage.context.new, value.name, set()))
+    old_types = {old.node.declared_type for old in base}
+    for old in base:
+        candidates = [new for new in revision if new.depth == old.depth]
+        if len(base) > 1 or len(revision) > 1:
+            same = [new for new in candidates if new.node.declared_type == old.node.declared_type]
+            added = [new for new in candidates if new.node.declared_type not in old_types]
+            candidates = same or [new for new in added if _has_same_shape(old.node, new.node)]
+        if candidates:
+            # Several lists among the alternatives can have the same items.
+            yield old, next((new for new in candidates if new.path == old.path), candidates[0])
+
+
+def _has_same_shape(old: Node, new: Node) -> bool:
+    return old.type == new.type and old.fields.keys() == new.fields.keys()
+
+
+def _iter_elements(node: Node, name: str, outer_types: set[Type]) -> Iterator[_Element]:
+    """Yield the elements that a value can be, looking through lists and alternatives."""
+    if node.type in outer_types:  # A list can be its own item.
+        return
+    hints = merge_xml(node.layers)
+    step = replace(hints, name=hints.name or name or _get_type_name(node))
+    is_named_by_type = not (hints.name or name)
+
+    if isinstance(node.type, Array):
+        # The name of a list counts only if it is wrapped.
+        wrappers = (replace(step, attribute=False),) if hints.wrapped else ()
+        items = list(_iter_elements(node.item, step.name if wrappers else name, outer_types | {node.type}))
+        for item in items:
+            is_implied = is_named_by_type if wrappers else item.is_named_by_type
+            yield _Element(item.node, wrappers + item.path, item.depth + 1, is_implied)
+        if wrappers and not items:
+            yield _Element(node, wrappers, 1, is_named_by_type)
+    elif isinstance(node.type, OneOf):
+        for option in node.type.options:
+            alternative = Node(option, Facts(xml=hints), node.definitions)
+            yield from _iter_elements(alternative, name, outer_types | {node.type})
+        if node.fields:  # All alternatives have these.
+            yield _Element(node, (step,), 0, is_named_by_type)
+    else:
+        yield _Element(node, (step,), 0, is_named_by_type)
+
+
+def _get_type_name(node: Node) -> str:
+    """Return the name that the document gives a type. An inline type has a heading instead."""
+    is_named = node.names and not node.definitions[node.names[0]].heading
+    return node.names[0] if is_named else _UNKNOWN_NAME
+
+
+def _has_unknown_name(element: _Element) -> bool:
+    return element.path[0].name == _UNKNOWN_NAME
+
+
+def _find_renaming_type(old: Node, new: Node) -> str:
+    """Return the type whose `xml` changed, or "" if the cause is in the place that uses it."""
+    if merge_xml([old.declared_facts]) == merge_xml([new.declared_facts]):
+        for name in new.names:
+            if name in old.names and old.definitions[name].xml != new.definitions[name].xml:
+                return name
+    return ""
+
+
+def _find_declaring_type(node: Node, field: str) -> str:
+    """Return the type that a field is inherited from, or the one that has it as its own."""
+    parents = [parent for name in node.names for parent in node.definitions[name].bases if parent in node.definitions]
+    owners = [name for name in (*node.names, *parents) if node.fields[field] in node.definitions[name].fields]
+    return owners[-1] if owners else node.names[0]
+
+
+def _format_path(path: tuple[Xml, ...], namespaces: Mapping[str, str] | None = None) -> str:
+    """Return `<title>`, `@id` for an attribute, or `<tags><tag>` for the items of a wrapped list.
+
+    A prefix counts only if it alone identifies the namespace. `namespaces` resolves such prefixes.
+    """
+    text = ""
+    for step in path:
+        name = f"{step.prefix}:{step.name}" if step.prefix else step.name
+        if namespace := step.namespace or (namespaces or {}).get(step.prefix):
+            name = f"{{{namespace}}}{step.name}"
+        text += f"@{name}" if step.attribute else f"<{name}>"
+    return text
