@@ -147,7 +147,7 @@ def test_the_python_api_has_the_same_options(project):
     assert api.update_catalogs(accept=["term:key"], locales=["uk"]).warnings == ()
     assert read_states(project, "ko") == ["draft"] * 2
     assert "(ko: 2, uk: 1)" in api.update_catalogs(accept=["Lamp"]).warnings[0]
-    with pytest.raises(ConfigError, match="not a translated locale"):
+    with pytest.raises(ConfigError, match="is the source language"):
         api.update_catalogs(accept=["Lamp"], locales=["en"])
 
 

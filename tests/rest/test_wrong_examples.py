@@ -92,6 +92,9 @@ def test_diff_ignores_what_format_3_did_not_store(project):
     path.write_text(yaml.safe_dump(stored))
     boat = project / "model/definitions/boat.yaml"
     boat.write_text(re.sub(r"(?: +items:\n)? +xml:\n.*\n", "", boat.read_text()))
+    index = yaml.safe_load((project / "model/api.yaml").read_text())
+    index["sources"][0]["left_out"] = [{"reason": "annotation", "what": "xml", "explanation": "not shown"}]
+    (project / "model/api.yaml").write_text(yaml.safe_dump(index))
 
     assert "xml" not in boat.read_text()
     assert () == Project.load(project).diff(CHOICES).changes
