@@ -14,6 +14,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 import pytest
+import watchfiles
 from apiglot.errors import ModelError
 from apiglot.i18n.coverage import Coverage, LocaleStats
 from apiglot.site.assembly.build import build_site
@@ -21,6 +22,7 @@ from apiglot.site.assembly.preview import EVENTS
 from apiglot.site.assembly.serve import Settings, serve_site
 from apiglot.site.coverage import Progress, encode_progress, progress_path
 from apiglot.site.records import Site
+from msgspec.structs import replace
 
 from tests.site.projects import new_project, write_files
 
@@ -332,27 +334,83 @@ def test_build_and_preview_send_startup_and_shutdown_once(tmp_path):
     assert ["build", "built", "shutdown", "serve", "built", "built", "shutdown"] == events
 
 
+def copy_model_page(project: Path, source: str) -> Callable[[], tuple[Path, ...]]:
+    """Return a regeneration that copies a file, which may be missing, to the Ukrainian page."""
+
+    def regenerate() -> tuple[Path, ...]:
+        text = "# Driver\n"
+        with contextlib.suppress(FileNotFoundError):
+            text += (project / source).read_text()
+        if "mistake" in text:
+            raise ModelError("a mistake", where=source)
+        page = project / "docs/uk/reference/storage/driver-v1.md"
+        page.write_text(text)
+        return (page,)
+
+    return regenerate
+
+
+def wait_for_text(watched: Watched, text: str, url: str = "/uk/reference/storage/driver-v1/") -> None:
+    while text not in watched.page(url):
+        watched.next_event()
+
+
 def test_source_folder_is_watched_whenever_it_is_created(tmp_path):
     site = new_project(tmp_path)
     model = tmp_path / "model"
-    page = tmp_path / "docs/uk/reference/storage/driver-v1.md"
-
-    def regenerate() -> tuple[Path, ...]:
-        source = model / "page.md"
-        page.write_text(source.read_text() if source.exists() else "# Driver\n\nNO MODEL\n")
-        return (page,)
-
-    def wait_for(text: str) -> None:
-        while text not in watched.page("/uk/reference/storage/driver-v1/"):
-            watched.next_event()
 
     assert not model.exists()
-    with contextlib.closing(Watched(site, regenerate)) as watched:
+    with contextlib.closing(Watched(site, copy_model_page(tmp_path, "model/page.md"))) as watched:
         for text in ("CREATED", "EDITED"):
-            write_files(model, {"page.md": f"# Driver\n\n{text}\n"})
-            wait_for(text)
+            write_files(model, {"page.md": text})
+            wait_for_text(watched, text)
 
         shutil.rmtree(model)
         for text in ("REPLACED", "EDITED AGAIN"):
-            write_files(model, {"page.md": f"# Driver\n\n{text}\n"})
-            wait_for(text)
+            write_files(model, {"page.md": text})
+            wait_for_text(watched, text)
+
+
+def test_source_folder_is_watched_after_its_parent_is_replaced(tmp_path):
+    site = replace(new_project(tmp_path), sources=("api/model",))
+    write_files(tmp_path, {"api/model/page.md": "FIRST", "next/model/page.md": "REPLACED"})
+
+    with contextlib.closing(Watched(site, copy_model_page(tmp_path, "api/model/page.md"))) as watched:
+        (tmp_path / "api").rename(tmp_path / "previous")
+        (tmp_path / "next").rename(tmp_path / "api")
+        wait_for_text(watched, "REPLACED")
+
+        write_files(tmp_path, {"api/model/page.md": "EDITED"})
+        wait_for_text(watched, "EDITED")
+
+
+def test_error_ends_when_the_folder_of_the_faulty_file_is_moved_away(tmp_path):
+    site = new_project(tmp_path)
+    write_files(tmp_path, {"model/page.md": ""})
+
+    with contextlib.closing(Watched(site, copy_model_page(tmp_path, "model/page.md"))) as watched:
+        write_files(tmp_path, {"model/page.md": "mistake"})
+        assert "a mistake" in str(watched.next_event()["error"])
+
+        (tmp_path / "model").rename(tmp_path / "previous")
+
+        assert "fixed: model" == watched.heard("fixed: model")[-1]
+
+
+def test_preview_misses_nothing_that_happens_while_a_new_watch_starts(tmp_path, monkeypatch):
+    """A git checkout goes on after it has created the first folder."""
+    site = new_project(tmp_path)
+    model = tmp_path.resolve() / "model"
+    watch = watchfiles.watch
+
+    def change_files_and_watch(*folders, **options):
+        if model in folders:
+            shutil.rmtree(model)
+            write_files(tmp_path, {"docs/en/guides/start.md": "# Start\n\nMEANWHILE\n"})
+        return watch(*folders, **options)
+
+    monkeypatch.setattr(watchfiles, "watch", change_files_and_watch)
+    with contextlib.closing(Watched(site, tuple)) as watched:
+        model.mkdir()
+
+        wait_for_text(watched, "MEANWHILE", "/en/guides/start/")

@@ -21,9 +21,9 @@ import watchfiles
 from apiglot.bundled import bundled_path
 from apiglot.errors import ApiglotError
 from apiglot.file_plan import relative_path
-from apiglot.file_stamps import Stamp, stamp_file, stamp_files
+from apiglot.file_stamps import Stamp, stamp_file
 from apiglot.indexes.records import Indexes, encode_indexes
-from apiglot.output import format_count
+from apiglot.output import format_count, format_list
 from apiglot.processes import Processes, result
 from apiglot.record import Record
 from apiglot.site.assembly.preview import Preview
@@ -38,6 +38,7 @@ _QUIET_MS = 20
 _DEBOUNCE_MS = 200
 _IDLE_MS = 200
 _SHUTDOWN_SECONDS = 5
+_NAMED_FIXES = 5
 
 Regenerate = Callable[[], Iterable[Path]]
 """Updates docs/ and returns the files that it wrote or removed. It may raise ApiglotError."""
@@ -106,7 +107,7 @@ def serve_site(  # noqa: PLR0913 - a released signature, with optional keywords
         stack.callback(shutil.rmtree, session.folder, ignore_errors=True)
         session.workers = {locale: stack.enter_context(Processes(1, "apiglot.site.locale.live")) for locale in locales}
         stack.callback(session.close)
-        batches = _watch(site, stop or threading.Event())
+        batches = _watch(session.watched, stop or threading.Event())
         # Start watching now, so that a save during the first build is not missed.
         next(batches, None)
         say(f"building {format_count(len(locales), 'locale')}: {', '.join(locales)} ...")
@@ -132,6 +133,7 @@ class _Session:
         self._regenerate = regenerate
         self._log = log
         self.folder = locate_state(self._project, f"{STATE_DIR}/preview-{preview.port}")
+        self.watched = _list_watched_paths(site)
         self.workers: dict[str, Processes] = {}
         self._running: list[Future[Rebuilt]] = []
         self._build_count = 0
@@ -164,9 +166,10 @@ class _Session:
             self._log(str(error))
             self._preview.notify(error=str(error))
             return
-        if fixed := sorted(changes & self._failing):
+        if fixed := self._find_fixes(changes):
             self._failing = frozenset()
-            self._log(f"fixed: {', '.join(relative_path(path, self._project) for path in fixed)}")
+            names = [relative_path(path, self._project) for path in fixed]
+            self._log(f"fixed: {format_list(names, _NAMED_FIXES)}")
 
     def run_idle_work(self) -> None:
         """Update the coverage pages, which nobody is waiting for."""
@@ -184,9 +187,11 @@ class _Session:
 
     def _update(self, changes: frozenset[Path]) -> None:
         events = len(self._preview.events)
-        needs_everything = any(map(self._is_setting, changes))
+        # The watcher may have missed files in any folder while it followed one that was replaced.
+        missed_files = any(not path.is_file() for path in changes & self.watched)
+        needs_everything = missed_files or any(map(self._is_setting, changes))
         self._queue(path for path in changes if path.is_relative_to(self._docs))
-        if any(map(self._is_source, changes)):
+        if any(map(self._is_source, changes)) or (missed_files and self._docs.is_dir()):
             if isinstance(self._regenerate, Incremental) and not needs_everything:
                 self._queue(self._regenerate.update_open_pages(dict(self._preview.opened)))
                 self._build_open_pages()
@@ -199,9 +204,17 @@ class _Session:
         if stale:
             self._build_locales(stale)
             self._preview.notify()
-        elif changes & self._failing and events == len(self._preview.events):
+        elif self._find_fixes(changes) and events == len(self._preview.events):
             # No page changed, but the error has to disappear.
             self._preview.notify(pages=())
+
+    def _find_fixes(self, changes: frozenset[Path]) -> list[Path]:
+        """Return the changed paths that caused the error that is shown, or are inside or around one that did."""
+        if not self._failing:
+            return []
+        around = {folder for path in self._failing for folder in path.parents}
+        inside = {path for path in changes if not self._failing.isdisjoint(path.parents)}
+        return sorted(changes & (self._failing | around | inside))
 
     def _queue(self, paths: Iterable[Path]) -> None:
         """Queue changed files of docs/. The watcher reports generated files again, so known versions are skipped."""
@@ -317,25 +330,33 @@ def _call_live_locale(project: Path, locale: str, url: str, call: Callable[[obje
     return call(get_live_locale(project, locale, url))
 
 
-def _watch(site: Site, stop: threading.Event) -> Iterator[frozenset[Path]]:
-    """Yield batches of changed files, and an empty batch whenever nothing has changed for a while."""
+def _list_watched_paths(site: Site) -> set[Path]:
+    """Return the files and folders to watch, which need not exist."""
     project = site.project.resolve()
     names = [*site.sources, site.docs, *(path.name for path in project.glob("mkdocs*.yml"))]
-    paths = {project / name for name in names} | {bundled_path("templates").resolve()}
+    return {project / name for name in names} | {bundled_path("templates").resolve()}
+
+
+def _watch(paths: set[Path], stop: threading.Event) -> Iterator[frozenset[Path]]:
+    """Yield batches of changed files, and an empty batch whenever nothing has changed for a while.
+
+    A folder of `paths` that was created, replaced or removed is in the batch itself. It needs a new watch, and the
+    files that changed while that started are unknown.
+    """
     # A watch on a single file ends when an editor replaces the file, so these are polled instead.
     stamps = _stamp_single_files(paths)
+    folders = _identify_folders(paths)
     changed: set[Path] = set()
     # If watchfiles caught the interrupt itself, it would log a warning.
     with contextlib.suppress(KeyboardInterrupt):
         while not stop.is_set():
-            folders = set(filter(Path.is_dir, paths))
+            previous, folders = folders, _identify_folders(paths)
+            changed |= {path for path, _ in previous.items() ^ folders.items()}
             for changes in _watch_folders(folders, stop):
                 before, stamps = stamps, _stamp_single_files(paths)
                 changed |= {path for path in paths if stamps.get(path) != before.get(path)} | changes
-                # A folder that is new or was replaced needs a new watch, which then reports the files in it.
-                new_folders = set(filter(Path.is_dir, paths)) - (folders - changes)
-                if new_folders or folders & changes:
-                    changed |= set(map(Path, stamp_files(new_folders)))
+                # A new folder can get the inode of the one that it replaces.
+                if folders != _identify_folders(paths) or not changes.isdisjoint(folders):
                     break
                 yield frozenset(changed)
                 changed = set()
@@ -345,14 +366,25 @@ def _stamp_single_files(paths: Iterable[Path]) -> dict[Path, Stamp | None]:
     return {path: stamp_file(path) for path in paths if path.is_file()}
 
 
+def _identify_folders(paths: Iterable[Path]) -> dict[Path, int]:
+    """Return the inode of each path that is a folder. A watch follows the inode, also if a parent is renamed."""
+    inodes = {}
+    for path in filter(Path.is_dir, paths):
+        with contextlib.suppress(FileNotFoundError):
+            inodes[path] = path.stat().st_ino
+    return inodes
+
+
 def _watch_folders(folders: Iterable[Path], stop: threading.Event) -> Iterator[set[Path]]:
-    for changes in watchfiles.watch(
-        *folders,
-        step=_QUIET_MS,
-        debounce=_DEBOUNCE_MS,
-        stop_event=stop,
-        rust_timeout=_IDLE_MS,
-        yield_on_timeout=True,
-        raise_interrupt=True,
-    ):
-        yield {Path(path) for _, path in changes if not path.endswith(".apiglot-tmp")}
+    """Yield batches of changes. There are none if a folder disappears while the watch starts."""
+    with contextlib.suppress(FileNotFoundError):
+        for changes in watchfiles.watch(
+            *folders,
+            step=_QUIET_MS,
+            debounce=_DEBOUNCE_MS,
+            stop_event=stop,
+            rust_timeout=_IDLE_MS,
+            yield_on_timeout=True,
+            raise_interrupt=True,
+        ):
+            yield {Path(path) for _, path in changes if not path.endswith(".apiglot-tmp")}
