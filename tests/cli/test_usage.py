@@ -136,6 +136,19 @@ def test_a_preview_names_the_port_that_it_chose_and_ends_in_silence(tmp_path: Pa
 
 
 @pytest.mark.slow
+def test_a_terminated_preview_cleans_up_and_ends_in_silence(tmp_path: Path):
+    CliRunner().invoke(main, ["init", str(tmp_path), "--locales", "en"])
+    words = program("--project", str(tmp_path), "serve", "--port", "0")
+    with subprocess.Popen(words, cwd=ROOT, stderr=subprocess.PIPE, text=True) as process:
+        assert process.stderr
+        assert any(line.startswith("serving ") for line in iter(process.stderr.readline, ""))
+        process.terminate()
+
+        assert "" == process.stderr.read()
+    assert [] == list(tmp_path.glob(".apiglot/preview-*"))
+
+
+@pytest.mark.slow
 def test_a_quiet_preview_prints_only_warnings_and_errors(tmp_path: Path):
     CliRunner().invoke(main, ["init", str(tmp_path), "--locales", "en"])
     (tmp_path / "model").mkdir()

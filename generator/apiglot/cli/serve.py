@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import signal
+import threading
+
 import click
 
 from apiglot.cli.context import Run, print_to_stderr
@@ -33,7 +36,15 @@ def serve(run: Run, sources: tuple[str, ...], locales: tuple[str, ...], port: in
       apiglot serve crds/
       apiglot serve --locale uk
     """
+    _interrupt_on_sigterm()
     project = run.project_or_sources(sources, locales, title)
     # Only the status lines tell which free port was chosen.
     log = print_to_stderr if port == 0 else run.info
     project.serve(locales=() if sources else locales, host=host, port=port, log=log, warn=print_to_stderr)
+
+
+def _interrupt_on_sigterm() -> None:
+    """Treat `kill` like Ctrl+C until the command ends, so that the preview stops its workers and removes its files."""
+    if threading.current_thread() is threading.main_thread():
+        former = signal.signal(signal.SIGTERM, signal.default_int_handler)
+        click.get_current_context().call_on_close(lambda: signal.signal(signal.SIGTERM, former))
