@@ -86,6 +86,16 @@ def test_a_verbose_build_says_why_it_reused_nothing(project, change, reason):
     assert reason in line
 
 
+def test_a_verbose_build_names_a_failed_build_as_a_reason(project):
+    write_files(project, {"docs/en/notes.md": "[Gone](gone.md)\n"})
+    build(project)
+    assert not Project.load(project).build(strict=True, site_url="https://example.org/").published
+
+    (line,) = build(project, "--site-url", "https://example.org/", "--verbose")
+
+    assert "the last build failed" in line
+
+
 def test_a_language_that_reaches_its_coverage_appears_in_the_switcher_of_unchanged_pages(project):
     write_files(project, {"apiglot.yml": "locales: [en, {code: de, min_coverage: 50}]\n"})
     Project.load(project).update_catalogs()

@@ -240,7 +240,7 @@ class PageReuse:
         if self._frame != self._previous.frame:
             self.obstacle = "the navigation, or the title or front matter of a page, changed"
         elif self._unconverted - self.kept.keys():
-            self.obstacle = "their files in the site were changed or removed"
+            self.obstacle = "the last build failed, or their files in the site were changed or removed"
         changed_groups = {extras.find_print_group(page) for uri, page in pages.items() if uri not in self.kept}
         for group, names in self._previous.print_views.items():
             if self.kept and group not in changed_groups and self._published.are_intact(names):
