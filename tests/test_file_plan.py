@@ -344,3 +344,10 @@ def test_the_lock_ends_with_an_error_inside(tmp_path: Path):
 
     with lock_project(tmp_path):
         pass
+
+
+def test_an_output_folder_that_cannot_be_created_is_named_once(tmp_path: Path):
+    (tmp_path / "api").write_text("mine")
+
+    with pytest.raises(OutputError, match=r"^api/en: expected a folder but found a file"):
+        apply_plan(plan_files({"a": "1"}, {}, everything), tmp_path, "api/en")

@@ -294,17 +294,18 @@ def apply_plan(plan: Plan, root: Path, folder: str = "") -> None:
         FileChangedError: A file is no longer as the plan read it. Nothing was changed.
         OutputError: A path leaves the directory, a target is not writable, or the disk is full.
     """
-    with locate_errors_in(folder):
-        _apply(plan, Path(os.path.realpath(root / folder)))
-
-
-def _apply(plan: Plan, top: Path) -> None:
+    top = Path(os.path.realpath(root / folder))
     try:
         if plan or plan.first:
             # A new project does not have it yet.
             top.mkdir(parents=True, exist_ok=True)
     except OSError as error:
-        raise convert_os_error(error, top.parent) from None
+        raise convert_os_error(error, Path(os.path.realpath(root)) if folder else top.parent) from None
+    with locate_errors_in(folder):
+        _apply(plan, top)
+
+
+def _apply(plan: Plan, top: Path) -> None:
     _check_targets(plan, top)
 
     transaction = _Transaction(top, dict(plan.read))
