@@ -16,6 +16,7 @@ from urllib.parse import quote
 import jinja2
 import msgspec
 
+from apiglot.errors import RenderError
 from apiglot.fragments import theme_strings
 from apiglot.fragments.theme_strings import Translator
 from apiglot.indexes.original_data import PageOriginals
@@ -103,6 +104,8 @@ def insert_switch(html: str, switch: str, *, may_use_header: bool) -> str:
 def link_sections(html: str, english_url: str, env: jinja2.Environment) -> str:
     """Link each section of a page's article to its English. Without scripts, the switch cannot know the place."""
     macros: Any = env.get_template(_SECTION_TEMPLATE).module
+    if not hasattr(macros, "link"):
+        raise RenderError("must define the macro link(url), as the built-in file does", where=_SECTION_TEMPLATE)
 
     def link(heading: re.Match[str]) -> str:
         return heading[0] + str(macros.link(f"{english_url}#{quote(unescape(heading['id']))}")).strip()
