@@ -184,6 +184,8 @@ def test_a_command_for_one_locale_names_the_locales_that_it_ignores(command):
     [
         ("--by group --single-file", ["--by group"], "reference.md"),
         ("--single-file --by group", ["--single-file"], "light.md"),
+        ("--by kind --single-file --by=group", ["--single-file"], "light.md"),
+        ("--single-file --by group --single-file", ["--by group"], "reference.md"),
         ("--by all --single-file", [], "reference.md"),
     ],
 )

@@ -21,9 +21,19 @@ if TYPE_CHECKING:
 
 _MISMATCHES_NAMED = 5
 _PAGES_NAMED = 8
+_LAST_SPLIT = "apiglot.last_split"
 
 
-@click.command()
+class _Generate(click.Command):
+    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        """Note the last option that chooses the split. Click tells only where each option first occurs."""
+        for word in args:
+            if word.partition("=")[0] in {"--by", "--single-file"}:
+                ctx.meta[_LAST_SPLIT] = word
+        return super().parse_args(ctx, args)
+
+
+@click.command(cls=_Generate)
 @click.argument("sources", metavar="[SOURCE]...", nargs=-1)
 @click.option("--locale", "locales", multiple=True, metavar="CODE", help="Generate only this locale. Can be repeated.")
 @click.option("--format", "form", type=click.Choice(("markdown", "hugo")), help="Export in this format.")
@@ -98,9 +108,7 @@ def _combine_with_single_file(by: By | None) -> By:
     if by is None or by == "all":
         return "all"
 
-    # Click processes options in the order of the command line.
-    names = list(click.get_current_context().params)
-    if names.index("by") < names.index("single_file"):
+    if click.get_current_context().meta[_LAST_SPLIT] == "--single-file":
         warn_of_no_effect(f"--by {by}", "here: the later --single-file overrides it")
         return "all"
     warn_of_no_effect("--single-file", f"here: the later --by {by} overrides it")
