@@ -174,6 +174,7 @@ class Project(ProjectState):
         from apiglot.commands.publishing.imported_model import store_imported_model
         from apiglot.sources import parse_selector
 
+        edits = edits or "stop"
         require_choice(edits, get_args(EditPolicy), where="edits")
         try:
             selectors = tuple(parse_selector(each) if isinstance(each, str) else each for each in only)
