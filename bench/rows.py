@@ -228,7 +228,8 @@ def measure_tests(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     clones = [BenchProject(workspace.check_out(commit), ("make",), workspace.log) for commit in ("HEAD", PREVIOUS)]
     for clone in clones:
         clone.run("setup")
-    pairs = [[clone.run("test").cpu_seconds for clone in clones] for _ in range(rounds)]
+    # Otherwise `make test` would inherit the ARGS of `make bench`.
+    pairs = [[clone.run("test", "ARGS=").cpu_seconds for clone in clones] for _ in range(rounds)]
     yield compare("`make test`, relative to 0.3.0", pairs, 1.25)
 
 
