@@ -1,9 +1,9 @@
 """Samples of request and response bodies are valid, or are skeletons."""
 
 import pytest
-from apiglot.document.rest.bodies.media_types import find_syntax
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.model.idioms import resolve_idioms
+from apiglot.model.media_types import find_syntax
 from apiglot.sources import Document
 
 from tests.rest import oracle

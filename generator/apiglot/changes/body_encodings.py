@@ -17,6 +17,7 @@ from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.nodes import Node
 from apiglot.changes.xml_names import XmlComparer, iter_hints
 from apiglot.model.api import Body, Encoding, MediaType, Operation, Response, Source
+from apiglot.model.media_types import find_syntax, is_form
 from apiglot.model.types import AnyType, Array, Map, Object, OneOf
 
 _RULE = "serialization-changed"
@@ -50,14 +51,14 @@ class EncodingComparer:
 
         for old, new, place in _pair_payloads(base, revision, request, response):
             for old_media, new_media in match_media_types(old, new):
-                is_xml = _is_xml(old_media.name) and knows_xml
-                is_form = _is_form(old_media.name) and unknown.isdisjoint(_FORM_KEYWORDS)
-                if not (is_xml or is_form):
+                compares_xml = find_syntax(old_media.name) == "xml" and knows_xml
+                compares_form = is_form(old_media.name) and unknown.isdisjoint(_FORM_KEYWORDS)
+                if not (compares_xml or compares_form):
                     continue
 
                 schemas = _resolve(old, old_media, self._models.base), _resolve(new, new_media, self._models.revision)
                 location = place.with_schemas(*schemas)
-                if is_xml:
+                if compares_xml:
                     yield from self._xml.compare(location)
                 elif isinstance(old, Body) and isinstance(new, Body):
                     old_form = _read_form(old, old_media, self._models.base.sources[base.source], schemas[0])
@@ -75,7 +76,7 @@ class EncodingComparer:
             location = owner.enter_field(name, base[name].node, revision[name].node)
 
             yield from _compare_encodings(old, new, location)
-            if knows_xml and _is_xml(old.content_type) and _is_xml(new.content_type):
+            if knows_xml and find_syntax(old.content_type) == find_syntax(new.content_type) == "xml":
                 yield from self._xml.compare(location, name)
 
 
@@ -95,14 +96,6 @@ def _list_unknown_keywords(source: Source, index: Index) -> frozenset[str]:
         if index.pages[name].source == source.name and any(iter_hints(definition)):
             return frozenset()
     return unknown
-
-
-def _is_xml(media_type: str) -> bool:
-    return media_type.partition(";")[0].strip().lower().endswith(("/xml", "+xml"))
-
-
-def _is_form(media_type: str) -> bool:
-    return media_type.lower().startswith(("multipart/", "application/x-www-form-urlencoded"))
 
 
 def _pair_payloads(

@@ -18,12 +18,12 @@ from msgspec import UNSET
 
 from apiglot.document.rest.bodies.choices import BodySample
 from apiglot.document.rest.bodies.forms import RESERVED, format_plain
-from apiglot.document.rest.bodies.media_types import find_syntax, is_form
 from apiglot.document.rest.bodies.samples import BodySamples
 from apiglot.document.rest.curl_forms import can_send_part, format_form_option, format_multipart_option
 from apiglot.document.rest.shell_variables import ShellVariables
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Body, Field, Operation, Parameter, SecurityScheme, Source
+from apiglot.model.media_types import find_syntax, is_form
 
 _PLACEHOLDER = re.compile(r"\{([^{}]+)\}")
 _DELIMITERS = {"spaceDelimited": "%20", "pipeDelimited": "%7C", "tabDelimited": "%09"}

@@ -11,11 +11,11 @@ from urllib.parse import quote
 from msgspec.structs import replace
 
 from apiglot.document.rest.bodies.choices import Part
-from apiglot.document.rest.bodies.media_types import find_syntax
 from apiglot.document.rest.bodies.placeholders import FILE_PLACEHOLDER
 from apiglot.document.rest.bodies.shapes import FILE, Shape, ShapeFinder
 from apiglot.document.rest.bodies.xml_text import format_xml
 from apiglot.model.api import Encoding, Field
+from apiglot.model.media_types import find_syntax
 from apiglot.model.types import AnyType, Array
 
 RESERVED = ":/?@%,;=*()"

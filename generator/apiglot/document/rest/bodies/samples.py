@@ -12,11 +12,11 @@ from msgspec.structs import replace
 from apiglot.document.rest.bodies.alternatives import Alternative, identify_alternative, list_alternatives, name_type
 from apiglot.document.rest.bodies.author_examples import ExampleReader, list_schema_examples
 from apiglot.document.rest.bodies.choices import BodySample, Choices, Part, find_side
-from apiglot.document.rest.bodies.media_types import rank_media_type
 from apiglot.document.rest.bodies.serializer import Serializer
 from apiglot.document.rest.bodies.shapes import FILE, Shape, ShapeFinder
 from apiglot.document.rest.bodies.values import MAX_LINES, Composed, ValueComposer
 from apiglot.model.api import Body, Definition, Facts, Field, MediaType, Operation, Response
+from apiglot.model.media_types import rank_media_type
 from apiglot.model.types import AnyType, Array, Type
 from apiglot.schema.conversion import Converter, Side
 

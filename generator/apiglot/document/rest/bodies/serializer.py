@@ -8,11 +8,11 @@ from typing import Any, NamedTuple
 
 from apiglot.document.rest.bodies.choices import Part
 from apiglot.document.rest.bodies.forms import Form, UnwritableError, format_plain
-from apiglot.document.rest.bodies.media_types import find_syntax
 from apiglot.document.rest.bodies.shapes import ShapeFinder
 from apiglot.document.rest.bodies.xml_text import format_xml
 from apiglot.kubernetes.schema import NO_FACTS
 from apiglot.model.api import Encoding, MediaType
+from apiglot.model.media_types import find_syntax
 from apiglot.model.types import AnyType
 from apiglot.model.yaml_writer import dump_data
 
