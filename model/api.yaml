@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=.schema/api.json
-format: 4
+format: 5
 title: Kubernetes
 sources:
 - name: kubernetes
