@@ -5,6 +5,7 @@ import json
 import yaml
 from apiglot.cli import main
 from apiglot.i18n.po import format_po, read_po
+from apiglot.i18n.stored_entries import interpret_entry
 from click.testing import CliRunner
 from msgspec.structs import replace
 
@@ -62,7 +63,7 @@ def po_file(project, locale, domain="light"):
 
 def read_entries(project, locale, domain="light"):
     catalog = read_po(po_file(project, locale, domain).read_bytes(), "", domain)
-    return {entry.msgid: entry for entry in catalog.entries}
+    return {entry.msgid: interpret_entry(entry) for entry in catalog.entries}
 
 
 def edit_entry(project, locale, msgid, domain="light", **changes):

@@ -117,7 +117,9 @@ def test_a_proposal_replaces_an_unedited_copy(lamps, team):
     assert " 1 proposed for review" in run(lamps, "update", "--proposals", team)
 
     entry = read_entries(lamps, "uk")[LIST]
-    assert (entry.msgstr, entry.notes) == ("Перелік {kind}.", "Proposed from another project; review it before use.")
+    assert entry.msgstr == "Перелік {kind}."
+    assert entry.notes.startswith("Proposed from another project; review it before use.")
+    assert "built-in" not in entry.notes
     assert BUILT_IN in entry.comment
 
 

@@ -92,7 +92,7 @@ def test_the_checks_know_the_enum_of_a_field(lamps):
     crd.write_text(crd.read_text().replace("type: string", "type: string\n                enum: [Amber, Red]"))
     run(lamps, "import", crd)
     run(lamps, "update")
-    edit_entry(lamps, "uk", "In Amber mode it glows.", msgstr="У бурштиновому режимі вона світиться.")
+    edit_entry(lamps, "uk", "In Amber mode it glows.", msgstr="У бурштиновому режимі вона світиться.", flags=())
 
     assert "the value Amber is missing or translated" in run(lamps, "check", "--only", "catalogs")
 

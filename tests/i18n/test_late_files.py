@@ -131,7 +131,7 @@ def test_git_does_not_join_the_new_english_with_a_translation_of_the_old(tmp_pat
     catalog.find(old).msgstr = german
     catalog.save(str(branch))
     run(project, "import", write_crd(project, {"heat": new}), "--update")
-    assert polib.pofile(str(file)).find(new).msgstr == ""
+    assert read_entries(project, "de")[new].state == "untranslated"
 
     assert git(project, "merge-file", "--stdout", file, base, branch) == 1, "one conflict"
     git(project, "merge-file", resolution, file, base, branch)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 from apiglot.i18n.catalogs import Layout
-from apiglot.i18n.entries import OUTDATED
+from apiglot.i18n.entries import OUTDATED, WRITTEN_FOR
 from apiglot.i18n.merge import Merged, merge_catalogs
 from apiglot.i18n.messages import Message
 from apiglot.i18n.po import Catalog, Entry
@@ -282,7 +282,7 @@ def test_a_translators_note_follows_its_text():
     note = Catalog(domain="storage", locale="uk", entries=(Entry(msgid="A.", msgstr="А.", notes="See the glossary."),))
     state = merge_catalogs(started(message("A.", "x.A:1")).pots, (note,), (message("B.", "x.A:1"),), LAYOUT)
 
-    assert f"See the glossary.\n{OUTDATED}" == entry(state, "B.").notes
+    assert f"See the glossary.\n{OUTDATED}" == entry(state, "B.").without_notes(WRITTEN_FOR).notes
 
 
 def test_a_confirmed_proposal_loses_its_note():
@@ -310,7 +310,7 @@ def test_twenty_one_word_edits_touch_twenty_messages_of_a_locale():
     after = texts(updated(state, *new))["locales/uk/LC_MESSAGES/storage.po"].splitlines()
 
     assert 20 == len(set(before) - set(after))
-    assert 20 + 20 == len(set(after) - set(before) - {"#, fuzzy", f"# {OUTDATED}"})
+    assert 3 * 20 == len(set(after) - set(before) - {"#, fuzzy", f"# {OUTDATED}"})
     assert 20 == after.count("#, fuzzy")
 
 

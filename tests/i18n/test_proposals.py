@@ -19,7 +19,8 @@ def test_a_translation_of_the_same_place_comes_as_fuzzy_with_its_english():
 
     found = entry(add_proposals(started(message("size is a disk.", "x.A/size:1")), other), "size is a disk.")
 
-    assert ("Диск.", ("fuzzy",), "A disk.", PROPOSED) == (found.msgstr, found.flags, found.previous, found.notes)
+    assert ("Диск.", ("fuzzy",), "A disk.") == (found.msgstr, found.flags, found.previous)
+    assert found.has_note(PROPOSED)
 
 
 def test_the_same_english_is_a_proposal_too():

@@ -1,7 +1,39 @@
+"""An entry records the English that its text was written for, and only that record can restore a review."""
+
+import polib
+import pytest
+from apiglot.i18n.entries import WRITTEN_FOR, Entry
+from apiglot.i18n.provenance import is_unedited_machine_draft, record_machine_draft
 from msgspec.structs import replace
 
-from apiglot.i18n.entries import Entry
-from apiglot.i18n.provenance import is_unedited_machine_draft, record_machine_draft
+from tests.i18n.builders import entry, message, started, texts, translated, updated
+from tests.i18n.projects import configure, edit_entry, make_project, po_file, read_entries, render_page, run, write_crd
+
+OPEN, LOCKED, WARM = "The door stays open.", "The door stays locked.", "The door stays warm."
+GERMAN_OPEN, GERMAN_LOCKED = "Die Tür bleibt offen.", "Die Tür bleibt verriegelt."
+
+
+def door(english):
+    return message(english, "x.A/door:1")
+
+
+def edit(state, english, change):
+    catalogs = tuple(each.mapped(lambda e: change(e) if e.msgid == english else e) for each in state.catalogs)
+    return replace(state, catalogs=catalogs)
+
+
+def drop_archive(state):
+    return replace(state, catalogs=tuple(catalog for catalog in state.catalogs if catalog.domain != "archive"))
+
+
+@pytest.fixture
+def outdated():
+    return updated(translated(started(door(OPEN)), {OPEN: GERMAN_OPEN}), door(LOCKED))
+
+
+@pytest.fixture
+def revised(outdated):
+    return edit(outdated, LOCKED, lambda found: replace(found, msgstr=GERMAN_LOCKED))
 
 
 def test_a_machine_draft_is_unedited_until_someone_changes_or_approves_it():
@@ -10,3 +42,109 @@ def test_a_machine_draft_is_unedited_until_someone_changes_or_approves_it():
     assert is_unedited_machine_draft(draft)
     assert not is_unedited_machine_draft(replace(draft, msgstr="Die Klappe."))
     assert not is_unedited_machine_draft(replace(draft, flags=()))
+
+
+@pytest.mark.parametrize("between", [[], [[]], [[door(WARM)]], [[door(WARM)], []]])
+def test_the_reviewed_text_returns_and_an_unfinished_revision_is_archived(revised, between):
+    for messages in between:
+        revised = updated(revised, *messages)
+
+    state = updated(revised, door(OPEN))
+
+    assert (entry(state, OPEN).msgstr, entry(state, OPEN).state) == (GERMAN_OPEN, "translated")
+    archived = entry(state, LOCKED, "archive")
+    assert (archived.msgstr, archived.state) == (GERMAN_LOCKED, "outdated")
+    assert texts(updated(state, door(OPEN))) == texts(state)
+
+
+def test_an_unfinished_revision_returns_as_it_left(revised):
+    state = updated(updated(revised), door(LOCKED))
+
+    found = entry(state, LOCKED)
+    assert (found.msgstr, found.state, found.previous) == (GERMAN_LOCKED, "outdated", OPEN)
+
+
+def test_the_record_restores_a_review_without_the_archive(outdated):
+    assert entry(updated(drop_archive(outdated), door(OPEN)), OPEN).translated
+
+
+def test_an_entry_without_a_record_is_never_taken_for_reviewed(outdated):
+    unrecorded = edit(drop_archive(outdated), LOCKED, lambda found: found.without_notes(WRITTEN_FOR))
+
+    found = entry(updated(unrecorded, door(OPEN)), OPEN)
+
+    assert (found.msgstr, found.fuzzy) == (GERMAN_OPEN, True)
+
+
+def test_a_draft_returns_as_a_draft():
+    state = edit(started(door(OPEN)), OPEN, lambda found: replace(found, msgstr=GERMAN_OPEN).as_fuzzy())
+
+    assert entry(updated(updated(state, door(LOCKED)), door(OPEN)), OPEN).state == "draft"
+
+
+def test_both_revisions_of_a_split_paragraph_survive_its_reversal():
+    whole = f"{OPEN} The fan runs all night."
+    state = translated(started(door(whole)), {whole: "Beides."})
+    state = updated(state, door(OPEN), message("The fan runs all night.", "x.A/door:2"))
+    state = edit(state, OPEN, lambda found: replace(found, msgstr="Erstes."))
+    state = edit(state, "The fan runs all night.", lambda found: replace(found, msgstr="Zweites."))
+
+    state = updated(state, door(whole))
+
+    assert (entry(state, whole).msgstr, entry(state, whole).fuzzy) == ("Beides.", False)
+    assert {each.msgstr for each in state.catalogs[-1].entries} == {"Erstes.", "Zweites."}
+
+
+@pytest.mark.parametrize("msgstr", ["", GERMAN_OPEN])
+def test_comments_and_alternatives_are_archived_and_return(msgstr):
+    notes = "Ask the potters.\nAlso translated as: Die Klappe\nbleibt offen."
+    state = edit(started(door(OPEN)), OPEN, lambda found: replace(found, msgstr=msgstr, notes=notes))
+
+    state = updated(state)
+
+    assert entry(state, OPEN, "archive").notes == notes
+    assert entry(updated(state, door(OPEN)), OPEN, "storage").notes == notes
+
+
+def test_accepting_a_harvested_text_keeps_the_alternatives_of_other_pages():
+    notes = "Proposed from a.md; review it before use.\nProposed from b.md, alternative: Die Klappe bleibt offen."
+
+    accepted = Entry(msgid=OPEN, msgstr=GERMAN_OPEN, flags=("fuzzy",), notes=notes).as_reviewed()
+
+    assert accepted.notes == "Also translated as: Die Klappe bleibt offen."
+
+
+@pytest.mark.slow
+def test_a_project_that_shares_the_catalogs_does_not_publish_an_unfinished_revision(tmp_path):
+    project = make_project(tmp_path / "one", "en,de", {"door": OPEN})
+    edit_entry(project, "de", OPEN, msgstr=GERMAN_OPEN)
+    run(project, "import", write_crd(project, {"door": LOCKED}), "--update")
+    edit_entry(project, "de", LOCKED, msgstr=GERMAN_LOCKED)
+    run(project, "import", write_crd(project, {"tray": "The tray."}), "--update")
+    other = make_project(tmp_path / "two", "en,de", {"door": OPEN})
+    configure(other, translations={"shared": [str(project)]})
+
+    page = render_page(other, "de")
+
+    assert GERMAN_OPEN in page
+    assert GERMAN_LOCKED not in page
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("edited", "is_reported"), [(0, True), (2, False)])
+def test_many_flags_that_vanish_without_an_edit_are_reported(tmp_path, edited, is_reported):
+    before = {f"shelf{number}": f"Shelf {number} is cold." for number in range(4)}
+    project = make_project(tmp_path, "en,de", before)
+    for number, english in enumerate(before.values()):
+        edit_entry(project, "de", english, msgstr=f"Regal {number} ist kalt.")
+    after = {name: english.replace("cold", "hot") for name, english in before.items()}
+    run(project, "import", write_crd(project, after), "--update")
+    catalog = polib.pofile(str(po_file(project, "de")))
+    for position, found in enumerate(catalog.fuzzy_entries()):
+        found.flags, found.previous_msgid = [], None
+        found.msgstr = found.msgstr.replace("kalt", "heiß") if position < edited else found.msgstr
+    catalog.save()
+
+    assert ("warning flags-lost" in run(project, "check", "--only", "catalogs")) == is_reported
+    assert ("4 outdated translations lost their fuzzy flag" in run(project, "update", "--quiet")) == is_reported
+    assert all(read_entries(project, "de")[english].translated for english in after.values())

@@ -144,8 +144,31 @@ def test_the_loop_ends_without_a_conflict(weblate, project):
     translate(weblate, "uk", "The tint of the glass.", "Відтінок скла.")
     synchronize(weblate, project)
     run_workflow(project)
-    assert list_changed_entry_lines(project) == ["-# Outdated: this was translated from a different English text."]
+    assert [line.split()[1] for line in list_changed_entry_lines(project)] == ["Outdated:", "Written"]
     run(project, "check")
+
+
+def test_the_record_of_an_entry_survives_weblate(weblate, project):
+    delay, plug = TEXTS["delay"], "The plug of the cord."
+    translate(weblate, "uk", delay, "Вузол чекає 30 секунд.")
+    synchronize(weblate, project)
+    run(project, "import", write_crd(project, {**TEXTS, "delay": "The node never waits.", "plug": plug}))
+    run_workflow(project)
+    synchronize(weblate, project)
+    assert find_unit(weblate, "uk", plug)["fuzzy"], "a stand-in"
+
+    revised = find_unit(weblate, "uk", "The node never waits.")["id"]
+    weblate("PATCH", f"units/{revised}/", target=["Вузол ніколи не чекає."], state=10)
+    translate(weblate, "uk", plug, "Вилка шнура.")
+    synchronize(weblate, project)
+    run(project, "import", write_crd(project, {**TEXTS, "plug": plug}))
+    run_workflow(project)
+    synchronize(weblate, project)
+
+    entries, archive = read_entries(project, "uk"), read_entries(project, "uk", "archive")
+    assert (entries[delay].msgstr, entries[delay].state) == ("Вузол чекає 30 секунд.", "translated")
+    assert (entries[plug].state, entries[plug].notes) == ("translated", "")
+    assert archive["The node never waits."].state == "outdated"
 
 
 def test_a_reader_corrects_a_built_in_translation_through_its_link(weblate, project, port, token):

@@ -159,6 +159,8 @@ def _print_intake(run: Run, project: Project, intake: Intake) -> None:
         run.info(f"{folder}: {summarize_plan(plan)}")
     for backlog in intake.backlogs:
         run.info(describe_backlog(backlog))
+    for warning in intake.update.warnings if intake.update else ():
+        click.echo(sanitize_line(f"warning: {warning}"), err=True)
 
 
 def _parse_selector(text: str) -> Selector:

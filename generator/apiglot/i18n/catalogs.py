@@ -16,6 +16,7 @@ from apiglot.i18n.glossary import Glossary, parse_glossary
 from apiglot.i18n.headers import make_header, merge_header
 from apiglot.i18n.messages import FLAG, Message
 from apiglot.i18n.po import Catalog, Entry, read_po
+from apiglot.i18n.stored_entries import interpret_entries
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.record import Record
 
@@ -104,7 +105,7 @@ def _read_catalog(
         contents[where] = file.read_bytes()
         catalog = read_po(contents[where], where, file.stem, locale)
         require_known_format(catalog)
-        yield catalog
+        yield interpret_entries(catalog) if locale else catalog
     except CatalogError as error:
         errors.append(error)
     except OSError as error:

@@ -6,6 +6,7 @@ translator's comment tell the cases apart. Comments are used because they surviv
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from functools import cached_property
 from typing import Literal
@@ -29,7 +30,22 @@ BUILT_IN_COPY = "Copy of built-in translation "
 SENTENCE_DRAFT = "Draft from known sentences "
 INCOMPLETE = f"{DOUBTFUL}some sentences are still in English."
 """It starts like a doubt, so that earlier releases do not publish the entry either."""
-STATUS_NOTES = (PROPOSED_FROM, DOUBTFUL, DRAFT, OUTDATED, BUILT_IN_COPY, SENTENCE_DRAFT)
+WRITTEN_FOR = "Written for English "
+STAND_IN = "Not translated yet: replace the English, and remove the fuzzy flag."
+MAYBE_OUTDATED = "Outdated? This may be a translation of a different English text."
+STATUS_NOTES = (
+    PROPOSED_FROM,
+    DOUBTFUL,
+    DRAFT,
+    OUTDATED,
+    BUILT_IN_COPY,
+    SENTENCE_DRAFT,
+    WRITTEN_FOR,
+    STAND_IN,
+    MAYBE_OUTDATED,
+)
+ALTERNATIVE = "Also translated as: "
+_PROPOSED_ALTERNATIVE = re.compile(rf"^{PROPOSED_FROM}.*?, (?:alternative|doubtful):(?: |$)", re.MULTILINE)
 
 # The hints that can follow the name of the field in the extracted comment.
 HAS_BUILT_IN = "Has a built-in translation. Fill this in only to override it."
@@ -65,6 +81,8 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
     """`#~`: commented out by an editor."""
     lineno: int = 0
     """The line of the msgid, from 1; 0 if the entry is obsolete or was not read from a file."""
+    repeats_english: bool = False
+    """Whether the file has the English as the translation. That counts as none, so `msgstr` is empty here."""
 
     @property
     def key(self) -> MessageKey:
@@ -98,11 +116,17 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
             return "untranslated"
         if not self.fuzzy:
             return "translated"
-        if self.previous not in {"", self.msgid} or self.has_note(OUTDATED):
+        if self.previous not in {"", self.msgid} or self.has_note(OUTDATED) or self.has_note(MAYBE_OUTDATED):
             return "outdated"
         if self.has_note(DOUBTFUL):
             return "incomplete" if self.has_note(INCOMPLETE) else "doubtful"
         return "unverified" if not self.previous and self.has_note(PROPOSED_FROM) else "draft"
+
+    @property
+    def remarks(self) -> tuple[str, ...]:
+        """The parts of the translator's comment that people wrote: their own notes, and each alternative."""
+        notes = self.as_reviewed().notes
+        return tuple(filter(None, re.split(rf"\n(?={ALTERNATIVE.strip()})", notes)))
 
     def has_note(self, prefix: str) -> bool:
         """Return whether a line of the translator's comment starts with the prefix."""
@@ -114,6 +138,19 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
         added = [line for line in dict.fromkeys(lines) if line and line not in existing]
         return replace(self, notes="\n".join(existing + added)) if added else self
 
+    def with_remarks(self, *remarks: str) -> Entry:
+        """Return a copy whose translator's comment also has these remarks, however an editor wrapped them."""
+        entry = self
+        for remark in remarks:
+            if "".join(remark.split()) not in "".join(entry.as_reviewed().notes.split()):
+                entry = replace(entry, notes=f"{entry.notes}\n{remark}" if entry.notes else remark)
+        return entry
+
+    def with_alternatives(self, *texts: str) -> Entry:
+        """Return a copy that quotes other translations in its comment."""
+        others = (text for text in texts if text and text not in self.forms)
+        return self.with_remarks(*(ALTERNATIVE + " ".join(text.split()) for text in others))
+
     def without_notes(self, *prefixes: str) -> Entry:
         """Return a copy without the comment lines that start with one of the prefixes."""
         return replace(self, notes="\n".join(line for line in self.notes.split("\n") if not line.startswith(prefixes)))
@@ -123,11 +160,27 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
         return self if self.fuzzy else replace(self, flags=("fuzzy", *self.flags))
 
     def as_reviewed(self) -> Entry:
-        """Return a copy without the fuzzy flag, the previous msgid and the status lines."""
+        """Return a copy without the fuzzy flag, the previous msgid and the status lines. Alternatives stay."""
         if not (self.notes or self.previous or self.fuzzy):
             return self
         flags = tuple(flag for flag in self.flags if flag != "fuzzy")
-        return replace(self.without_notes(*STATUS_NOTES), flags=flags, previous="")
+        notes = _PROPOSED_ALTERNATIVE.sub(ALTERNATIVE, self.notes)
+        return replace(self, notes=notes, flags=flags, previous="").without_notes(*STATUS_NOTES)
+
+    def without_text(self) -> Entry:
+        """Return an untranslated copy that keeps the remarks."""
+        return replace(self.as_reviewed(), msgstr="", plurals=("",) * len(self.plurals))
+
+    def with_english(self) -> Entry:
+        """Return a copy that has the English in every form."""
+        return replace(self, msgstr=self.msgid, plurals=(self.msgid_plural,) * len(self.plurals), repeats_english=False)
+
+    @property
+    def has_english(self) -> bool:
+        """Whether every form is the English, apart from surrounding white space."""
+        if not self.msgid_plural:
+            return bool(self.msgstr) and self.msgstr.strip() == self.msgid.strip()
+        return all(form.strip() in {self.msgid.strip(), self.msgid_plural.strip()} for form in self.forms)
 
 
 class Catalog(Record, frozen=True, kw_only=True, dict=True):

@@ -52,6 +52,11 @@ def have_same_script(locale: str, other: str) -> bool:
 
 
 @cache
+def uses_latin_script(locale: str) -> bool:
+    """Return whether a locale is written in Latin letters, as an unknown one is assumed to be."""
+    return _complete(_parse(locale)).script in {"latn", ""}
+
+
 def _parse(locale: str) -> _Subtags:
     code = locale.lower().replace("-", "_")
     language, *others = _ALIASES.get(code, code).split("_")

@@ -1,6 +1,6 @@
 """Merge the current messages into the existing catalogs.
 
-No translation is lost: it stays in use, becomes fuzzy with the English that it was made for, or moves to the archive.
+Nothing that a person wrote is lost: it stays in use or moves to the archive, and its successor gets an outdated copy.
 Merging the result again changes nothing. Each message takes the first of these that its locale has:
 
 1. the translation of the same text;
@@ -13,27 +13,32 @@ Merging the result again changes nothing. Each message takes the first of these 
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from msgspec.structs import replace
 
+from apiglot.i18n.archive import (
+    MANAGED_FLAGS,
+    Archive,
+    absorb_entry,
+    choose_entry,
+    is_redundant,
+    rank_entry,
+)
 from apiglot.i18n.built_in_review import make_copy
-from apiglot.i18n.catalogs import PLACEHOLDER_FLAG, Layout, message_flags
+from apiglot.i18n.catalogs import Layout, message_flags
 from apiglot.i18n.cosmetic import carry_translation
-from apiglot.i18n.entries import DOUBTFUL, DRAFT, OUTDATED, Catalog, Entry, MessageKey
+from apiglot.i18n.entries import DOUBTFUL, DRAFT, OUTDATED, WRITTEN_FOR, Catalog, Entry, MessageKey
 from apiglot.i18n.formats import describe_upgrade
 from apiglot.i18n.late_files import find_late_predecessors
-from apiglot.i18n.messages import FLAG, Message
+from apiglot.i18n.messages import Message
 from apiglot.i18n.plurals import plural_rule
 from apiglot.i18n.predecessors import Predecessor, find_predecessors
-from apiglot.i18n.proposals import is_proposal
-from apiglot.i18n.supplied import clear_supplied, has_own_text, is_supplied, is_unedited_copy
+from apiglot.i18n.provenance import carry_record, is_unedited_machine_draft, mark_outdated, restore_original
+from apiglot.i18n.supplied import clear_supplied, has_own_text, is_unedited_copy
 from apiglot.i18n.texts import ARCHIVE
 from apiglot.record import Record
-
-_MANAGED_FLAGS = frozenset({FLAG, PLACEHOLDER_FLAG, "python-format"})
-"""The flags that follow from the msgid. All others belong to translators and their tools."""
 
 EarlierText = Callable[[str, MessageKey, MessageKey], str]
 """Takes a locale, a message and the one that it replaced. Returns the built-in translation of the latter, or an empty
@@ -122,14 +127,6 @@ def merge_catalogs(
     )
 
 
-def add_to_archive(archive: Catalog, outdated: Iterable[Entry]) -> Catalog:
-    """Return the archive with outdated translations added, each under the English that it was made for."""
-    entries = {entry.key: entry for entry in archive.entries}
-    for original in map(_restore_original, outdated):
-        entries[original.key] = _choose(original, entries.get(original.key, original))
-    return replace(archive, entries=tuple(sorted(entries.values(), key=lambda entry: (entry.msgid, entry.msgctxt))))
-
-
 def _group_by_domain(messages: Iterable[Message]) -> list[tuple[str, list[Message]]]:
     groups: dict[str, list[Message]] = {}
     for message in messages:
@@ -163,17 +160,15 @@ class _LocaleMerge:
         self._outcomes: defaultdict[str, list[Any]] = defaultdict(list)
         """The attributes of the LocaleReport."""
         self._placed: dict[MessageKey, Entry] = {}
-        self._archive: dict[MessageKey, Entry] = {}
+        self._archive = Archive()
         self._old: dict[MessageKey, tuple[str, Entry]] = {}
-        self._reused = {message.key for message in self._messages}
+        self._current = {message.key for message in self._messages}
+        self._inherited: set[MessageKey] = set()
+        """The old messages whose text another one now has."""
         # The archive comes first, so that what went out of use later takes precedence.
         for catalog in sorted(self._catalogs, key=lambda catalog: (catalog.domain != ARCHIVE, catalog.domain)):
             self._index(catalog)
-        self._outdated_by_previous = {
-            (entry.msgctxt, entry.previous): key
-            for key, (_, entry) in self._old.items()
-            if entry.state == "outdated" and entry.previous and not is_proposal(entry)
-        }
+        self._originals = self._index_originals()
         for message in self._messages:
             self._merge_message(message)
         self._archive_unused()
@@ -186,54 +181,56 @@ class _LocaleMerge:
         for domain, messages in _group_by_domain(self._messages):
             entries = [self._placed[message.key] for message in messages]
             yield _fit_plural_forms(layout.po(self._locale, domain, entries, existing.get(domain)))
-        if self._archive:
-            entries = sorted(self._archive.values(), key=lambda entry: (entry.msgid, entry.msgctxt))
+        if entries := self._archive.list_entries():
             yield layout.po(self._locale, ARCHIVE, entries, existing.get(ARCHIVE))
 
     def _index(self, catalog: Catalog) -> None:
         for stored in catalog.entries:
             entry = stored.as_reviewed() if stored.translated else stored
             if catalog.domain == ARCHIVE or entry.obsolete:
-                self._add_to_archive(entry)
+                self._archive.add(entry)
                 continue
             domain, known = self._old.get(entry.key, (catalog.domain, entry))
-            self._old[entry.key] = (catalog.domain if _rank(entry) > _rank(known) else domain, _choose(known, entry))
+            is_better = rank_entry(entry) > rank_entry(known)
+            self._old[entry.key] = (catalog.domain if is_better else domain, choose_entry(known, entry))
 
-    def _add_to_archive(self, entry: Entry) -> bool:
-        # An unreviewed proposal or copy is nobody's work in this project, and can be entered again from its origin.
-        if not entry.has_text or (entry.fuzzy and entry.previous and is_proposal(entry)) or is_supplied(entry):
-            return False
-        original = _restore_original(entry)
-        self._archive[original.key] = _choose(original, self._archive.get(original.key, original))
-        return True
+    def _index_originals(self) -> dict[MessageKey, tuple[MessageKey, Entry]]:
+        """Return each outdated entry's key and its original, by the English that its record names."""
+        originals = {}
+        for key, (_, entry) in self._old.items():
+            original = restore_original(entry)
+            if original.key != key:
+                originals[original.key] = (key, original)
+        return originals
 
     def _merge_message(self, message: Message) -> None:
         domain, entry = self._old.get(message.key, ("", None))
-        if entry is not None and (message.key in self._archive or self._has_late_translation(message)):
+        if entry is not None and (self._archive.has_text(message.key) or self._has_late_translation(message)):
             entry = clear_supplied(entry)
         if entry is not None and entry.has_text:
             self._outcomes["kept"].append(message.msgid)
             if domain != message.domain:
                 self._outcomes["moved"].append(message.msgid)
-            self._place(message, _note_alternative(entry, self._archive.pop(message.key, None)))
+            self._place(message, entry)
         elif not (self._restore_earlier(message) or self._inherit_from_predecessor(message)):
             # A message that the POT file already has can still be new to this locale.
             if message.key in self._succession.new or entry is None:
                 self._outcomes["untranslated"].append(message.msgid)
             self._place(message, entry or Entry(msgid=message.msgid))
+        else:
+            self._placed[message.key] = absorb_entry(self._placed[message.key], entry)
 
     def _has_late_translation(self, message: Message) -> bool:
         predecessors = self._succession.late.get(message.key, ())
         return any(has_own_text(self._old[predecessor.key][1]) for predecessor in predecessors)
 
     def _restore_earlier(self, message: Message) -> bool:
-        entry = self._archive.pop(message.key, None)
+        entry = self._archive.take(message.key) if self._archive.has_text(message.key) else None
+        if entry is None and message.key in self._originals:
+            key, entry = self._originals[message.key]
+            self._inherited.add(key)
         if entry is None:
-            key = self._outdated_by_previous.get(message.key)
-            if key is None:
-                return False
-            self._reused.add(key)
-            entry = _restore_original(self._old[key][1])
+            return False
         self._outcomes["returned"].append(message.msgid)
         self._place(message, entry)
         return True
@@ -249,24 +246,25 @@ class _LocaleMerge:
                 copies += parts
         if copies and not candidates:
             # Joining or respelling a copy would make it look edited, so it is left for `copy_built_in` to refresh.
-            self._inherit(message, _mark_outdated(copies[0]), "fuzzy")
+            self._inherit(message, copies[0].key, mark_outdated(copies[0]), "fuzzy")
             return True
         for (entry, *joined), field in candidates:
             msgstr = None if joined else carry_translation(entry.msgstr, entry.msgid, message.msgid, field)
             if msgstr is not None:
                 previous = message.msgid if entry.previous == entry.msgid else entry.previous
-                self._inherit(message, replace(entry, msgstr=msgstr, previous=previous), "carried")
+                carried = carry_record(entry, replace(entry, msgid=message.msgid, msgstr=msgstr, previous=previous))
+                self._inherit(message, entry.key, carried, "carried")
                 return True
         if not candidates:
             return self._inherit_built_in(message)
         (entry, *joined), _ = candidates[0]
         if joined:
-            # The parts are left to the archive, from which each returns if the paragraphs are split again.
-            whole = _join_outdated([_mark_outdated(part) for part in (entry, *joined)])
+            # Each part returns from the archive if the paragraphs are split again.
+            whole = _join_outdated([mark_outdated(part) for part in (entry, *joined)])
             self._outcomes["fuzzy"].append(TextChange(whole.previous, message.msgid))
             self._place(message, whole)
         else:
-            self._inherit(message, _mark_outdated(entry), "fuzzy")
+            self._inherit(message, entry.key, mark_outdated(entry), "fuzzy")
         return True
 
     def _inherit_built_in(self, message: Message) -> bool:
@@ -278,23 +276,20 @@ class _LocaleMerge:
             if english := "\n\n".join(msgid for (_, msgid), text in texts.items() if text):
                 copy = make_copy(Entry(msgid=english), " ".join(filter(None, texts.values())))
                 self._outcomes["fuzzy"].append(TextChange(english, message.msgid))
-                self._place(message, _mark_outdated(copy))
+                self._place(message, mark_outdated(copy))
                 return True
         return False
 
-    def _inherit(self, message: Message, entry: Entry, outcome: str) -> None:
-        # Older releases of the API still show the earlier text, and the translator is about to overwrite this copy.
-        if entry.key not in self._reused and (original := self._old[entry.key][1]).translated:
-            self._add_to_archive(original)
-        self._reused.add(entry.key)
-        self._outcomes[outcome].append(TextChange(entry.msgid, message.msgid))
+    def _inherit(self, message: Message, origin: MessageKey, entry: Entry, outcome: str) -> None:
+        self._inherited.add(origin)
+        self._outcomes[outcome].append(TextChange(origin[1], message.msgid))
         self._place(message, entry)
 
     def _place(self, message: Message, entry: Entry) -> None:
         if entry.has_text and entry.msgid_plural and entry.msgid_plural != message.msgid_plural:
             entry = entry.as_fuzzy().with_notes(OUTDATED)
         fuzzy = entry.has_text and entry.fuzzy
-        foreign = (flag for flag in entry.flags if flag not in _MANAGED_FLAGS and flag != "fuzzy")
+        foreign = (flag for flag in entry.flags if flag not in MANAGED_FLAGS and flag != "fuzzy")
         self._placed[message.key] = Entry(
             msgid=message.msgid,
             msgctxt=message.msgctxt,
@@ -304,25 +299,30 @@ class _LocaleMerge:
             flags=tuple(dict.fromkeys((*(["fuzzy"] if fuzzy else []), *message_flags(message), *foreign))),
             previous=entry.previous if fuzzy else "",
             comment=message.comment,
-            notes=entry.notes if entry.has_text else entry.without_notes(OUTDATED, DOUBTFUL, DRAFT).notes,
+            notes=entry.notes if entry.has_text else entry.without_notes(OUTDATED, DOUBTFUL, DRAFT, WRITTEN_FOR).notes,
             references=(message.file,),
         )
 
     def _archive_unused(self) -> None:
-        for key, (_, entry) in self._old.items():
-            if key not in self._reused and self._add_to_archive(entry):
-                self._outcomes["archived"].append(entry.msgid)
-        for key in self._archive.keys() & self._placed.keys():
-            self._placed[key] = _note_alternative(self._placed[key], self._archive.pop(key))
+        """Archive the entries of the messages that are gone, also where a successor has a copy of the text.
 
+        Older releases of the API still show the earlier English, and a translator is about to overwrite the copy.
+        """
+        unused = [entry for key, (_, entry) in self._old.items() if key not in self._current]
+        if unused:
+            settled = [entry for entry in self._placed.values() if entry.state != "outdated"]
+            stored = {entry.forms for entry in (*settled, *self._archive.list_entries())}
+            for entry in unused:
+                self._archive_entry(entry, stored)
+        for key, entry in self._placed.items():
+            self._placed[key] = absorb_entry(entry, self._archive.take(key))
 
-def _mark_outdated(entry: Entry) -> Entry:
-    if entry.state == "outdated":
-        return entry.with_notes(OUTDATED)
-    if entry.fuzzy and not entry.has_note(DRAFT) and not is_proposal(entry):
-        # Without this note, the draft would return as a reviewed translation if its English came back.
-        entry = entry.with_notes(f"{DRAFT}.")
-    return replace(entry, previous=entry.msgid).as_fuzzy().with_notes(OUTDATED)
+    def _archive_entry(self, entry: Entry, stored: Container[tuple[str, ...]]) -> None:
+        is_inherited = entry.key in self._inherited
+        if has_own_text(entry) and not is_inherited:
+            self._outcomes["archived"].append(entry.msgid)
+        if not (is_redundant(entry, stored) or (is_inherited and is_unedited_machine_draft(entry))):
+            self._archive.add(entry)
 
 
 def _join_outdated(parts: list[Entry]) -> Entry:
@@ -332,17 +332,9 @@ def _join_outdated(parts: list[Entry]) -> Entry:
         msgstr=" ".join(part.msgstr for part in parts),
         previous="\n\n".join(part.previous or part.msgid for part in parts),
     )
-    return whole.with_notes(*(line for part in parts for line in part.notes.split("\n")))
-
-
-def _restore_original(entry: Entry) -> Entry:
-    """Return an entry as it was before its English changed, without its position in a file."""
-    flags = tuple(flag for flag in entry.flags if flag not in _MANAGED_FLAGS)
-    bare = replace(entry, flags=flags, previous="", comment="", references=(), obsolete=False, lineno=0)
-    if not entry.fuzzy or entry.previous in {"", entry.msgid}:
-        return bare
-    original = replace(bare, msgid=entry.previous)
-    return original.without_notes(OUTDATED) if entry.has_note(DRAFT) or is_proposal(entry) else original.as_reviewed()
+    for part in parts[1:]:
+        whole = whole.with_remarks(*part.remarks)
+    return whole.without_notes(WRITTEN_FOR)
 
 
 def _fit_plural_forms(catalog: Catalog) -> Catalog:
@@ -355,25 +347,6 @@ def _fit_plural_forms(catalog: Catalog) -> Catalog:
             return entry
         # The last form is the one that readers saw for the missing ones.
         plurals = (*entry.plurals, *[entry.forms[-1]] * wanted)[:wanted]
-        return replace(entry, plurals=plurals).with_notes(*map(_alternative_note, filter(None, entry.plurals[wanted:])))
+        return replace(entry, plurals=plurals).with_alternatives(*entry.plurals[wanted:])
 
     return catalog.mapped(fit)
-
-
-def _rank(entry: Entry) -> int:
-    return entry.has_text + has_own_text(entry) + entry.translated
-
-
-def _choose(entry: Entry, other: Entry) -> Entry:
-    """Return the more complete of two entries for one message, with the other's text in its notes."""
-    return _note_alternative(entry, other) if _rank(entry) >= _rank(other) else _note_alternative(other, entry)
-
-
-def _note_alternative(entry: Entry, other: Entry | None) -> Entry:
-    if other is None or other is entry or is_supplied(other):
-        return entry
-    return entry.with_notes(*(_alternative_note(form) for form in other.forms if form and form not in entry.forms))
-
-
-def _alternative_note(msgstr: str) -> str:
-    return "Also translated as: " + msgstr.replace("\n", " ")

@@ -3,35 +3,35 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from difflib import SequenceMatcher
 
 from msgspec.structs import replace
 
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG
-from apiglot.i18n.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.entries import Catalog, Entry
 from apiglot.i18n.formats import read_format
 from apiglot.i18n.headers import header_problems
-from apiglot.i18n.po import format_entry, format_po, format_string, header_entry, quote, read_po
+from apiglot.i18n.po import format_entry, format_po, format_string, header_entry, read_po
 from apiglot.i18n.po_syntax import parse_entries
 from apiglot.i18n.po_wrapping import Wrapping
-from apiglot.i18n.texts import ARCHIVE
+from apiglot.i18n.stored_entries import interpret_entry, prepare_entries
 
 
 def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     """Return the new content of a PO file.
 
     If no message changed, and the file records the current format, that is the existing content. Otherwise the header
-    and every unchanged entry keep their text. The other entries follow the file's line wrapping, except those that
-    may have replaced another.
+    and every unchanged entry keep their text. The other entries follow the file's line wrapping.
 
     Raises:
         CatalogError: The existing content cannot be parsed.
     """
-    canonical = format_po(catalog).encode()
-    if existing is None or existing == canonical:
-        return canonical
+    if existing is None:
+        return format_po(prepare_entries(catalog, None)).encode()
     old = read_po(existing, catalog.where, catalog.domain, catalog.locale)
+    catalog = prepare_entries(catalog, old)
+    if existing == format_po(catalog).encode():
+        return existing
     entries = (header_entry(catalog), *catalog.entries)
     if _needs_new_header(old):
         # The file may be in another encoding, in which case only its ASCII strings are recognised.
@@ -41,13 +41,8 @@ def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
     if has_same_head and set(map(_content, old.entries)) == set(map(_content, catalog.entries)):
         return existing
 
-    successors = _find_successors(old, catalog)
     texts, format_usual = _learn_layout(existing, old)
-
-    def format_changed(entry: Entry) -> str:
-        return format_entry(entry, _format_for_conflict if entry.key in successors else format_usual)
-
-    return "\n".join(texts.get(_content(each)) or format_changed(each) for each in entries).encode()
+    return "\n".join(texts.get(_content(each)) or format_entry(each, format_usual) for each in entries).encode()
 
 
 def _learn_layout(
@@ -61,29 +56,11 @@ def _learn_layout(
     return _split_entries(text), Wrapping(text).format_string
 
 
-def _find_successors(old: Catalog, new: Catalog) -> set[MessageKey]:
-    """Return the new messages without a reviewed translation that stand where the file had other ones."""
-    before, after = list(old.by_key), list(new.by_key)
-    successors: set[MessageKey] = set()
-    for tag, _, _, start, end in SequenceMatcher(None, before, after, autojunk=False).get_opcodes():
-        if tag == "replace" and new.domain != ARCHIVE:
-            successors.update(after[start:end])
-    return {key for key in successors - old.by_key.keys() if not new.by_key[key].translated}
-
-
-def _format_for_conflict(keyword: str, text: str) -> list[str]:
-    """Format a string so that it shares no line with the entry that had the earlier English.
-
-    A wrapped translation starts with the line `msgstr ""`. If that line stayed, Git would see no conflict between a
-    new msgid above it and a branch's translation of the old one below it, and would join the two.
-    """
-    return [f"{keyword} {quote(text)}" if text else f'{keyword}  ""']
-
-
 def differ_only_in_hints(before: bytes, after: bytes) -> bool:
     """Return whether two versions of a PO file differ only in the header, hints for editors and stale status lines."""
 
-    def strip_hints(entry: Entry) -> tuple[object, ...]:
+    def strip_hints(stored: Entry) -> tuple[object, ...]:
+        entry = interpret_entry(stored)
         entry = entry if entry.has_text and entry.fuzzy else entry.as_reviewed()
         flags = tuple(flag for flag in entry.flags if flag != PLACEHOLDER_FLAG)
         return _content(replace(entry, flags=flags, comment="", references=()))

@@ -14,6 +14,7 @@ from msgspec.structs import replace
 from apiglot.i18n.entries import PROPOSED_FROM, Catalog, Entry, MessageKey
 from apiglot.i18n.messages import FLAG
 from apiglot.i18n.predecessors import Blocks, index_blocks
+from apiglot.i18n.provenance import record_text
 from apiglot.i18n.supplied import clear_supplied, has_own_text, is_unedited_sentence_draft
 from apiglot.i18n.texts import ARCHIVE, UI
 
@@ -64,7 +65,9 @@ def takes_proposal(entry: Entry, msgstr: str, previous: str) -> bool:
 def add_proposal(entry: Entry, msgstr: str, previous: str, notes: Iterable[str]) -> Entry:
     """Fill an untranslated entry with a proposal that was translated from the English `previous`."""
     entry = replace(clear_supplied(entry), msgstr=msgstr, previous=previous).with_notes(*notes)
-    return entry.as_fuzzy() if msgstr else entry
+    if not msgstr:
+        return entry
+    return record_text(entry.as_fuzzy(), previous or entry.msgid, "person")
 
 
 def with_proposals(

@@ -1,18 +1,90 @@
-"""Record whether the text of a fuzzy entry is still the one that a model wrote."""
+"""Record which English the text of a fuzzy entry was written for, and who wrote it.
+
+An entry without the fuzzy flag needs no record: a person approved its text for its msgid. A fuzzy one has a line in its
+translator's comment, with checksums of the English and of the text. If the text no longer has that checksum, a person
+has edited it. An entry without a valid record is therefore a person's unreviewed work, and nothing more is assumed.
+"""
 
 from __future__ import annotations
 
-from apiglot.i18n.entries import DRAFT, Entry
-from apiglot.i18n.supplied import checksum_text
+import re
+from typing import Literal, NamedTuple
 
-_MACHINE_TEXT = f"{DRAFT}; checksum "
+from msgspec.structs import replace
+
+from apiglot.i18n.entries import OUTDATED, WRITTEN_FOR, Entry
+from apiglot.i18n.supplied import checksum_text, is_supplied
+
+Author = Literal["reviewer", "person", "model"]
+
+# The line is short, because the second half of a wrapped one would pass for a translator's comment.
+_RECORD = re.compile(rf"^{WRITTEN_FOR}(\w{{8}}); text (\w{{8}}), (.+)\.[ \t]*$", re.MULTILINE)
+_WORDING: dict[Author, str] = {"reviewer": "then reviewed", "person": "by a person", "model": "by a model"}
+_AUTHORS = {wording: author for author, wording in _WORDING.items()}
+
+
+class Provenance(NamedTuple):
+    """The recorded origin of a text that has not been edited since."""
+
+    english: str
+    """The English that it was written for; empty if the entry no longer quotes it."""
+    author: Author
+    """`reviewer` if it was a reviewed translation of that English."""
+
+
+def record_text(entry: Entry, english: str, author: Author) -> Entry:
+    """Return an entry that records its present text as an author's translation of some English."""
+    note = f"{WRITTEN_FOR}{checksum_text(english)}; text {checksum_text(*entry.forms)}, {_WORDING[author]}."
+    return entry.without_notes(WRITTEN_FOR).with_notes(note)
+
+
+def read_provenance(entry: Entry) -> Provenance | None:
+    """Return what an entry records about its text, or None if it has no record or was edited since."""
+    for english_checksum, text_checksum, wording in _RECORD.findall(entry.notes):
+        if wording in _AUTHORS and text_checksum == checksum_text(*entry.forms):
+            quoted = (text for text in (entry.previous, entry.msgid) if checksum_text(text) == english_checksum)
+            return Provenance(next(quoted, ""), _AUTHORS[wording])
+    return None
 
 
 def record_machine_draft(entry: Entry) -> Entry:
     """Return an entry that records its text as a model's translation of its msgid."""
-    return entry.without_notes(_MACHINE_TEXT).with_notes(_MACHINE_TEXT + checksum_text(*entry.forms))
+    return record_text(entry, entry.msgid, "model")
 
 
 def is_unedited_machine_draft(entry: Entry) -> bool:
     """Return whether a model wrote an entry's text, and nobody has edited or approved it since."""
-    return entry.fuzzy and entry.has_note(_MACHINE_TEXT + checksum_text(*entry.forms))
+    provenance = read_provenance(entry) if entry.fuzzy else None
+    return provenance is not None and provenance.author == "model"
+
+
+def mark_outdated(entry: Entry) -> Entry:
+    """Return an entry for the message that replaces it: fuzzy, and with a record of the English that it had."""
+    if entry.state == "outdated":
+        return entry.with_notes(OUTDATED)
+    outdated = replace(entry, previous=entry.msgid).as_fuzzy().with_notes(OUTDATED)
+    if is_supplied(entry):
+        return outdated
+    if is_unedited_machine_draft(entry):
+        return record_text(outdated, entry.msgid, "model")
+    return record_text(outdated, entry.msgid, "reviewer" if entry.translated else "person")
+
+
+def carry_record(entry: Entry, carried: Entry) -> Entry:
+    """Return `carried`, which is `entry` adapted to a cosmetic change of its msgid, with the same origin."""
+    provenance = read_provenance(entry)
+    if provenance is None or not provenance.english:
+        return carried
+    if provenance.english == entry.msgid:
+        return record_text(carried, carried.msgid, provenance.author)
+    # The respelled text of an outdated entry is no longer the one that was written for the earlier English.
+    return carried
+
+
+def restore_original(entry: Entry) -> Entry:
+    """Return an outdated entry as it was before its English changed, if its record proves that; else unchanged."""
+    provenance = read_provenance(entry) if entry.state == "outdated" else None
+    if provenance is None or not provenance.english:
+        return entry
+    original = replace(entry, msgid=provenance.english)
+    return original.as_reviewed() if provenance.author == "reviewer" else original.without_notes(OUTDATED)

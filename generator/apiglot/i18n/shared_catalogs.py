@@ -22,6 +22,7 @@ from apiglot.i18n.messages import Message, Splits
 from apiglot.i18n.migrations.msgids import migrate_catalogs
 from apiglot.i18n.passages import Match, describe_case, digest_text, find_translation
 from apiglot.i18n.po import read_po
+from apiglot.i18n.stored_entries import interpret_entries
 from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.model.api import Api
 from apiglot.record import Record
@@ -93,7 +94,7 @@ def read_migrated_catalogs(
     """
     migrated: list[Catalog] = []
     for source in sources:
-        catalogs = tuple(replace(catalog, locale=locale) for catalog in read_shared_catalogs(root, [source], locale))
+        catalogs = read_shared_catalogs(root, [source], locale)
         header = _read_format_header(_find_catalog_folder(root, source))
         # Only the format of the POT files matters here, and parsing them would double the time.
         pots = tuple(replace(catalog, header=header) for catalog in catalogs)
@@ -176,7 +177,7 @@ def _read_locale(root: Path, files: Iterable[Path], locale: str) -> Iterator[Cat
         except OSError as error:
             raise CatalogError(f"cannot be read: {error.strerror}; fix that and run again", where=where) from None
         if is_named or _is_same_locale(dict(catalog.header).get("Language", ""), locale):
-            yield catalog
+            yield interpret_entries(replace(catalog, locale=locale))
 
 
 def _is_same_locale(name: str, locale: str) -> bool:

@@ -8,8 +8,6 @@ from __future__ import annotations
 
 import hashlib
 
-from msgspec.structs import replace
-
 from apiglot.i18n.entries import BUILT_IN_COPY, SENTENCE_DRAFT, Entry
 
 
@@ -44,4 +42,4 @@ def has_own_text(entry: Entry) -> bool:
 
 def clear_supplied(entry: Entry) -> Entry:
     """Return an entry without the text that Apiglot put there. The translators' comments and texts stay."""
-    return replace(entry.as_reviewed(), msgstr="", plurals=("",) * len(entry.plurals)) if is_supplied(entry) else entry
+    return entry.without_text() if is_supplied(entry) else entry

@@ -15,6 +15,7 @@ from apiglot.file_plan import read_tree
 from apiglot.i18n.built_in import has_built_in, match_built_in, open_passages
 from apiglot.i18n.built_in_labels import load_built_in_labels
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
+from apiglot.i18n.english_copies import settle_copies
 from apiglot.i18n.entries import Catalog, MessageKey
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.group_titles import group_title_message
@@ -91,10 +92,25 @@ class Languages:
         project = self._project
         stored = read_catalogs(project.root, self.layout)
         try:
-            return migrate_catalogs(stored, lambda: project.visible.api, project.config.splits)
+            migrated = migrate_catalogs(stored, lambda: project.visible.api, project.config.splits)
+            return replace(migrated, catalogs=tuple(map(self.settle_english_copies, migrated.catalogs)))
         except ModelError:
             # Whatever needs the model reports this error; the catalogs can be checked without it.
             return stored
+
+    def settle_english_copies(self, catalog: Catalog) -> Catalog:
+        """Return one of the project's PO files with the rules for copies of the English that need the project."""
+        locale = catalog.locale
+        return settle_copies(
+            catalog,
+            self._project.config.checks.ignore,
+            lambda key: self._references.get(key, ()),
+            lambda key: self.built_in(locale).get(key, "") if self._uses_built_in(locale) else "",
+        )
+
+    @cached_property
+    def _references(self) -> dict[MessageKey, tuple[str, ...]]:
+        return {message.key: message.references for message in self.api_messages}
 
     def translations(self, locale: str) -> Translations:
         """Return the translations of one locale: the project's own, then the shared ones, then the built-in ones.

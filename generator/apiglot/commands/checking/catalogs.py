@@ -21,6 +21,7 @@ from apiglot.i18n.checks.locale import (
     report_catalog_error,
 )
 from apiglot.i18n.drafts import find_errors
+from apiglot.i18n.lost_flags import check_lost_flags
 from apiglot.i18n.messages import unused_splits
 from apiglot.i18n.shared_catalogs import read_shared_catalogs
 from apiglot.workspace.state import ProjectState
@@ -59,6 +60,8 @@ def _check_locale(project: ProjectState, context: Context) -> Iterator[Finding]:
     for finding in check_locale_catalogs(catalogs, context):
         if finding.check != "message-untranslated" or (finding.file, finding.line) not in covered:
             yield finding
+    if lost_flags := check_lost_flags(catalogs):
+        yield lost_flags
     yield from _check_shared(project, context)
     if not project.config.site:
         return

@@ -18,13 +18,13 @@ from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.config import language_of
 from apiglot.errors import QueryError
 from apiglot.file_plan import apply_plan, plan_files, retry_if_changed
+from apiglot.i18n.archive import add_to_archive
 from apiglot.i18n.checks.locale import learn_length_limits
 from apiglot.i18n.coverage import kind_messages
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.machine.client import ChatClient, Endpoint, EndpointError, RequestError
 from apiglot.i18n.machine.drafting import RejectedError, mark_draft, needs_draft, request_draft
 from apiglot.i18n.machine.prompt import Prompter
-from apiglot.i18n.merge import add_to_archive
 from apiglot.i18n.po import read_po
 from apiglot.i18n.po_update import update_po
 from apiglot.i18n.supplied import has_own_text

@@ -28,6 +28,7 @@ from apiglot.i18n.checks.formatting import apply_safe_fixes
 from apiglot.i18n.drafts import Skipped, accept_drafts
 from apiglot.i18n.formats import select_own_pots
 from apiglot.i18n.glossary_export import export_tbx
+from apiglot.i18n.lost_flags import check_lost_flags
 from apiglot.i18n.merge import Merged, MergeReport, merge_catalogs
 from apiglot.i18n.po import Catalog, MessageKey, format_po, read_po
 from apiglot.i18n.po_update import differ_only_in_hints, update_po
@@ -79,7 +80,7 @@ class Update(Record, frozen=True, kw_only=True):
     term_uses: tuple[TermUse, ...] = ()
     """The reviewed and shared translations that have a term in `review`."""
     warnings: tuple[str, ...] = ()
-    """One for each value of `accept` that approved several languages, unless `locales` named them."""
+    """About fuzzy flags that were lost, and values of `accept` that approved several languages unasked."""
 
 
 def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> Update:
@@ -119,8 +120,14 @@ def plan_update(project: ProjectState, options: UpdateOptions | None = None) -> 
         built_in=tuple((locale, len(languages.built_in(locale))) for locale in languages.targets),
         skipped=skipped,
         term_uses=tuple(_add_line_numbers(term_uses, project, plan)),
-        warnings=warnings,
+        warnings=(*_warn_of_lost_flags(project), *warnings),
     )
+
+
+def _warn_of_lost_flags(project: ProjectState) -> Iterator[str]:
+    for locale in project.languages.targets:
+        if finding := check_lost_flags(project.languages.catalogs.of(locale)):
+            yield f"{finding.file}:{finding.line}: {finding.advice}"
 
 
 def _review(

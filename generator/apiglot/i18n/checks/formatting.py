@@ -4,33 +4,23 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from http import HTTPStatus
 from typing import Literal
 
 import msgspec
 
-from apiglot.config import language_of
+from apiglot.config import SOURCE_LANGUAGE, language_of
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import MASK, MaskedText, Pair, apply_edits, split_english_words
 from apiglot.i18n.checks.uk import fix_spelling
 from apiglot.i18n.po import Entry
+from apiglot.i18n.prose import FUNCTION_WORDS, HTTP_REASONS, PRODUCTS
 from apiglot.text.inline import NEVER_FINAL, SELDOM_FINAL
 
 _RUN = re.compile(r"(?<![\w.-])[A-Za-z'’]++(?<=[a-z'’])(?:,? [A-Za-z'’]++(?<=[a-z'’]))+(?![\w-])")
-_COMMON = frozenset(
-    "a an and are as at be by can for from has have if in is it its may must not of "  # noqa: SIM905 - words in a row
-    "on or that the this to use used was when which will with".split()
-)
 _YAML_FIELD = re.compile(r'[\w./-]+: (?:[A-Z]\w+|"[^"\s]*"|string|integer|number|boolean|object|array)')
 _LONGEST_RUN = 4
 _BRACKETED = re.compile(r"\([^()]*\)|\"[^\"]*\"|“[^“”]*”|«[^«»]*»|'[^']*'|<[^<>]*>|\[[^\[\]]*\](?!\()")
 _PLAIN = re.compile(r"(?<![\w.-])[A-Z]?[a-z]{2,}(?![\w.-])")
-_PRODUCTS = frozenset(
-    "Kubernetes Markdown Apiglot Linux Windows Docker Git Python kubectl kubelet etcd "  # noqa: SIM905 - words in a row
-    "curl Ctrl Cmd Esc Enter Shift".split()
-)
-_HTTP_REASONS = frozenset(status.phrase for status in HTTPStatus)
-"""Reason phrases such as "Unauthorized" may stay in English."""
 _LATIN_SCRIPT_LANGUAGES = frozenset(
     "en de fr es it pt nl pl cs sv da no nb nn fi tr id vi ro hu sk sl hr et lv lt ca "  # noqa: SIM905 - words in a row
     "eu gl".split()
@@ -80,16 +70,19 @@ def _describe_ending(text: str) -> str:
 
 
 def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
+    if context.language == SOURCE_LANGUAGE:
+        return
     if pair.entry.msgstr.strip() == pair.entry.msgid.strip():
-        is_formula = "=" in pair.english.prose and _COMMON.isdisjoint(split_english_words(pair.entry.msgid).words)
+        english_words = split_english_words(pair.entry.msgid).words
+        is_formula = "=" in pair.english.prose and FUNCTION_WORDS.isdisjoint(english_words)
         if is_formula or _is_literal(pair, context):
             return
         prose = (
             _BRACKETED.sub(" ", pair.english.prose)
-            if len(split_english_words(pair.entry.msgid).words) > _MIN_WORDS or pair.english.tags
+            if len(english_words) > _MIN_WORDS or pair.english.tags
             else pair.english.prose
         )
-        words = [word for word in _PLAIN.findall(prose) if word not in context.names.kinds and word not in _PRODUCTS]
+        words = [word for word in _PLAIN.findall(prose) if word not in context.names.kinds and word not in PRODUCTS]
         if len(words) >= (_MIN_WORDS if context.language in _LATIN_SCRIPT_LANGUAGES else 1):
             yield hit("english-left", words=" ".join(words[:_LONGEST_RUN]))
         return
@@ -99,7 +92,7 @@ def _check_untranslated(pair: Pair, context: Context) -> Iterator[Hit]:
     for match in _RUN.finditer(prose):
         words = match[0].replace(",", "").split()
         known = match[0].lower() in pair.entry.msgid.lower()
-        common = _COMMON.intersection(map(str.lower, words))
+        common = FUNCTION_WORDS.intersection(map(str.lower, words))
         # A comma-separated run is usually a list of values.
         is_prose = (common or len(words) >= _LONGEST_RUN) and 2 * match[0].count(",") < len(words)
         is_name = not common and all(word[0].isupper() for word in words[1:])
@@ -113,7 +106,7 @@ def _is_literal(pair: Pair, context: Context) -> bool:
     block = context.path(pair.key).rpartition(":")[2]
     is_listed_value = msgid.isalpha() and msgid.istitle() and block.isdecimal() and int(block) > 1
     is_type = pair.entry.msgctxt == "type" and msgid.isalpha()
-    return is_type or is_listed_value or msgid in _HTTP_REASONS or bool(_YAML_FIELD.fullmatch(msgid))
+    return is_type or is_listed_value or msgid in HTTP_REASONS or bool(_YAML_FIELD.fullmatch(msgid))
 
 
 def _check_spaces(pair: Pair) -> Iterator[Hit]:

@@ -64,6 +64,9 @@ _ADVICE_BY_STATE = {
     "doubtful": "doubtful draft (see its comment); review it and remove the fuzzy flag",
     "unverified": "imported without its English source; compare it with the msgid and remove the fuzzy flag",
 }
+_COPY_ADVICE = (
+    "this is the English, so it counts as untranslated; translate it, or add `# apiglot-ignore: text-untranslated`"
+)
 
 
 class _CatalogEntry(NamedTuple):
@@ -116,6 +119,8 @@ def check_locale_catalogs(catalogs: Iterable[Catalog], context: Context) -> Iter
             yield from _locate([pending], catalog.where, entry, context)
         if state not in _UNCHECKED_STATES:
             pairs += [(catalog.where, pair) for pair in _split_forms(entry, catalog)]
+        if entry.repeats_english:
+            yield from _locate([Hit("english-left", "warning", _COPY_ADVICE, 0, 0)], catalog.where, entry, context)
         if entry.notes:
             yield from _locate(check_dismissals(entry), catalog.where, entry, context)
     yield from _check_msgids(entries, context)

@@ -118,6 +118,14 @@ Catalogs:
     message: this msgid is not in the model{better}; restore it if it was edited, otherwise run `apiglot update`
     trigger: A translated msgid matches no English text, usually because it was edited in the PO file.
     fix: Restore the msgid. Otherwise `apiglot update` moves the translation to the archive.
+  flags-lost:
+    severity: warning
+    message: '{count} outdated translations lost their fuzzy flag without an edit, and now count as reviewed; if a
+      tool removed the flags, restore the PO files from Git'
+    trigger: Three or more outdated entries of a language are no longer fuzzy, but still have the text that was
+      written for the earlier English. Some translation platforms drop the flag. `apiglot update` prints the same
+      warning once, and then treats the entries as reviewed.
+    fix: If nobody compared these entries with their new English, restore the files. Otherwise run `apiglot update`.
   fuzzy-published:
     severity: error
     message: a committed page shows this fuzzy translation; review it, or run `apiglot generate`
@@ -296,8 +304,8 @@ Meaning:
     name: text-untranslated
     message: “{words}” is still English; translate it
     trigger: All or part of the translation is English prose. Names, code, quotations and text in parentheses
-      are skipped.
-    fix: Translate the remaining text.
+      are skipped. A translation that only repeats English prose counts as untranslated.
+    fix: Translate the remaining text. To keep the English on purpose, dismiss this check.
 Code, names and numbers:
   number-different:
     severity: error

@@ -1,0 +1,64 @@
+"""Tell English prose, which needs a translation, from names and commands, which are the same in every language."""
+
+from __future__ import annotations
+
+import re
+from http import HTTPStatus
+
+from apiglot.i18n.locale_matching import uses_latin_script
+
+FUNCTION_WORDS = frozenset(
+    "a an and are as at be by can for from has have if in is it its may must not of "  # noqa: SIM905 - words in a row
+    "on or that the this to use used was when which will with".split()
+)
+PRODUCTS = frozenset(
+    "Kubernetes Markdown Apiglot Linux Windows Docker Git Python kubectl kubelet etcd "  # noqa: SIM905 - words in a row
+    "curl Ctrl Cmd Esc Enter Shift".split()
+)
+HTTP_REASONS = frozenset(status.phrase for status in HTTPStatus)
+"""Reason phrases such as "Unauthorized" may stay in English."""
+
+_VERBS = frozenset(
+    "Add Cancel Check Create Delete Download Edit Fetch Find Get List Read Remove "  # noqa: SIM905 - words in a row
+    "Replace Retrieve Run Search Send Set Show Start Stop Update Upload".split()
+)
+"""The title of an operation starts with such a verb, and a name does not."""
+_LITERAL = re.compile(r"`[^`]*`|\"[^\"]*\"|(?<!\w)'[^']*'(?!\w)|\w+://\S+|<[^<>]*>|\{[^{}]*\}|\([^()]*\)")
+_PLAIN_WORD = re.compile(r"(?<![\w./=$-])(?:[A-Z]?[a-z]{2,}|[Aa])(?![\w/=-]|\.\w)")
+_SHELL_SYNTAX = re.compile(
+    r"\A(?:\$|\./\S+|apt|brew|curl|docker|echo|git|go|helm|kubectl|make|npm|pip|sudo) "  # a prompt or a program
+    r"|\s--?[A-Za-z]|\s(?:\||&&|>>?)\s|\$[\w({]"  # an option, a pipe or a variable
+)
+_ASSIGNMENT = re.compile(r"[\w./-]+: \S+|[^=]+=.+")
+_SENTENCE_ENDS = (".", ":", "?", "!")
+_MIN_WORDS_IN_LATIN_SCRIPT = 3
+"""A shorter phrase, such as "Access token", may be a loan."""
+
+
+def is_prose(english: str, locale: str) -> bool:
+    """Return whether a text certainly reads differently in a language. In doubt, it is a name or a command."""
+    text = english.strip()
+    words = list_plain_words(text)
+    is_sentence = text.endswith(_SENTENCE_ENDS) and not text.endswith(" .")
+    if not words or text in HTTP_REASONS:
+        return False
+    is_shell_line = _SHELL_SYNTAX.search(_LITERAL.sub(" ", text)) and not text[0].isupper()
+    if is_shell_line and not is_sentence:
+        return False
+
+    has_function_word = not FUNCTION_WORDS.isdisjoint(word.lower() for word in words)
+    is_phrase = len(text.split()) > 1
+    if is_phrase and (has_function_word or words[0] in _VERBS):
+        return True
+    if _ASSIGNMENT.fullmatch(text):
+        return False
+    if len(words) < _MIN_WORDS_IN_LATIN_SCRIPT and uses_latin_script(locale):
+        return False
+    # A command starts in lower case, and a name has capitals throughout.
+    has_sentence_case = text[0].isupper() and any(word.islower() for word in words)
+    return is_sentence or has_sentence_case
+
+
+def list_plain_words(english: str) -> list[str]:
+    """Return the ordinary words of a text, without code, quotations, identifiers and the names of products."""
+    return [word for word in _PLAIN_WORD.findall(_LITERAL.sub(" ", english)) if word not in PRODUCTS]

@@ -1,0 +1,83 @@
+"""Convert between the entries of a PO file and those that Apiglot works with, so that a Git merge cannot mislead it.
+
+Git merges lines, and can put a branch's translation below a msgid that another branch has changed. Two kinds of
+content prevent that, and both survive any editor:
+
+- Every entry has a checksum of its msgid as its last reference, next to the flags. Removing the fuzzy flag on one
+  branch then conflicts with changing the English on another. If a resolution takes the flags from one side and the
+  msgid from the other, the checksum shows it, and the entry is outdated.
+- An untranslated entry that took the place of another has a fuzzy copy of its English as a stand-in. A translation of
+  the earlier entry then conflicts with it. An empty msgstr would not, and gettext drops the fuzzy flag of one.
+"""
+
+from __future__ import annotations
+
+from msgspec.structs import replace
+
+from apiglot.i18n.displacement import MARKS, trace_displacement
+from apiglot.i18n.english_copies import clear_english_copies
+from apiglot.i18n.entries import MAYBE_OUTDATED, STAND_IN, WRITTEN_FOR, Catalog, Entry
+from apiglot.i18n.supplied import checksum_text
+from apiglot.i18n.texts import ARCHIVE
+
+_CHECKSUM = "msgid-"
+
+
+def interpret_entries(stored: Catalog) -> Catalog:
+    """Return a PO file's catalog without stand-ins, checksums and copies of the English."""
+    return clear_english_copies(stored.mapped(interpret_entry))
+
+
+def interpret_entry(stored: Entry) -> Entry:
+    """Return an entry without its stand-in and its checksum. If its text may be misplaced, it is outdated."""
+    checksums = [reference for reference in stored.references if reference.startswith(_CHECKSUM)]
+    files = tuple(reference for reference in stored.references if reference not in (*checksums, *MARKS))
+    entry = replace(stored, references=files)
+    if _is_stand_in(entry):
+        return entry.without_text()
+
+    is_misplaced = any(checksum != _format_checksum(entry) for checksum in checksums)
+    # A text that replaced a stand-in but left its flag may be a branch's translation of the earlier English.
+    is_unconfirmed = entry.fuzzy and entry.has_note(STAND_IN)
+    if entry.has_text and (is_misplaced or is_unconfirmed):
+        entry = entry.without_notes(WRITTEN_FOR).as_fuzzy().with_notes(MAYBE_OUTDATED)
+    return entry.without_notes(STAND_IN) if entry.notes else entry
+
+
+def prepare_entries(catalog: Catalog, stored: Catalog | None) -> Catalog:
+    """Return a catalog with the entries to write. This is the reverse of `interpret_entries`.
+
+    Args:
+        catalog: The new content of a PO file.
+        stored: Its present content as `read_po` returns it, or None if there is no such file yet.
+    """
+    if catalog.domain == ARCHIVE:
+        return catalog
+    before = stored.by_key if stored else {}
+    marks, displacing = trace_displacement(stored, catalog) if stored else ({}, set())
+
+    def prepare(entry: Entry) -> Entry:
+        if not entry.has_text:
+            entry = _fill_untranslated(entry, before.get(entry.key), is_displacing=entry.key in displacing)
+        return replace(
+            entry, references=(*entry.references, *sorted(marks.get(entry.key, ())), _format_checksum(entry))
+        )
+
+    return catalog.mapped(prepare)
+
+
+def _fill_untranslated(entry: Entry, old: Entry | None, *, is_displacing: bool) -> Entry:
+    if old is not None and old.translated and old.has_english and not is_displacing:
+        # The platform that wrote this copy would only write it again.
+        return replace(entry, msgstr=old.msgstr, plurals=old.plurals)
+    if is_displacing or (old is not None and old.has_note(STAND_IN)):
+        return entry.with_english().as_fuzzy().with_notes(STAND_IN)
+    return entry
+
+
+def _is_stand_in(entry: Entry) -> bool:
+    return entry.fuzzy and entry.has_note(STAND_IN) and entry.has_english
+
+
+def _format_checksum(entry: Entry) -> str:
+    return _CHECKSUM + checksum_text(entry.msgid)
