@@ -138,6 +138,9 @@ def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> None:
     """List every hand-edited page that an export replaced, and warn of the reference pages that remain beside it."""
     from apiglot.commands.publishing.hand_edited import find_reference_pages, list_replaced
 
+    for file in (*plan.added, *plan.changed):
+        if file.path.endswith(".po"):
+            run.info(f"{name}/{file.path} now has the text of the replaced pages that no other catalog has")
     for action, path in () if run.quiet else list_replaced(plan):
         click.echo(sanitize_line(f"{action} the hand-edited {name}/{path}"))
     if remaining := find_reference_pages(folder):

@@ -126,5 +126,5 @@ def _report_omissions(run: Run, result: Harvest) -> None:
     if result.skipped:
         run.info(f"skipped {format_count(result.skipped, 'page')} that Apiglot generated")
     for place in result.unused_edits:
-        advice = "to use the page's, copy it into the PO file before you replace the page"
+        advice = "the page's is in the entry's comment, from where you can copy it"
         click.echo(sanitize_line(f"warning: {place}: the catalog keeps its own translation; {advice}"), err=True)

@@ -97,7 +97,11 @@ def read_text(file: Path) -> tuple[str, str]:
     """Return the content of a file in any encoding, and a note if it is not plain UTF-8."""
     if file.stat().st_size > _MAX_BYTES:
         return "", f"larger than {_MAX_BYTES:,} bytes; split it"
-    data = file.read_bytes()
+    return decode_page(file.read_bytes())
+
+
+def decode_page(data: bytes) -> tuple[str, str]:
+    """Return the text of a page in any encoding, and a note if it is not plain UTF-8."""
     try:
         return data.decode("utf-8-sig"), ""
     except UnicodeDecodeError as error:

@@ -30,14 +30,16 @@ def rank_candidates(pages: Iterable[PageReport]) -> dict[MessageKey, list[Candid
 
 
 def store_candidates(entry: Entry, candidates: Sequence[Candidate]) -> Entry:
-    """Fill an empty entry or an unedited copy with the best candidate, and list the others in its comment."""
+    """Fill an empty entry or an unedited copy with the best candidate, and list all others in its comment."""
     if entry.obsolete or not candidates:
         return entry
     best, *others = candidates
     if not takes_proposal(entry, best.msgstr, best.previous):
         # A later run can supply the English that an earlier one lacked.
         same = next((each for each in candidates if each.msgstr == entry.msgstr), None)
-        return _propose(entry, same, []) if same and entry.state == "unverified" else entry
+        if same and entry.state == "unverified":
+            entry = _propose(entry, same, [])
+        return entry.with_alternatives(*(each.msgstr for each in candidates))
     alternatives = [
         proposal_note(each.page, "alternative" if each.is_usable else "doubtful", " ".join(each.msgstr.split()))
         for each in others
@@ -66,4 +68,4 @@ def mark_kept(outcome: Outcome, entries: Mapping[MessageKey, Entry]) -> Outcome:
 def is_stored(outcome: Outcome, entries: Mapping[MessageKey, Entry]) -> bool:
     """Return whether the catalogs have all the translations of a description, at least as alternatives in comments."""
     pairs = ((entries[each.key], each.msgstr) for each in outcome.found if each.key in entries)
-    return all(entry.msgstr == msgstr or " ".join(msgstr.split()) in entry.notes for entry, msgstr in pairs)
+    return all(entry.with_alternatives(msgstr) == entry for entry, msgstr in pairs)

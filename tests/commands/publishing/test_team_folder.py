@@ -56,6 +56,57 @@ def test_a_harvested_page_is_replaced_only_on_request_and_is_listed(team, tmp_pa
     assert not (tmp_path / "site/ko").exists()
 
 
+def read_catalogs(root):
+    return [entry for file in sorted(root.glob("locales/uk/LC_MESSAGES/*.po")) for entry in polib.pofile(str(file))]
+
+
+def test_an_unreviewed_harvest_is_archived_when_its_english_is_gone(team, tmp_path):
+    harvest(team, tmp_path)
+    team("generate", "--replace-harvested")
+    write(tmp_path, {"lamp.yaml": LAMP.replace(ENGLISH, '""')})
+
+    team("import", "--update")
+
+    archived = polib.pofile(str(tmp_path / "locales/uk/LC_MESSAGES/archive.po")).find(ENGLISH)
+    assert (archived.msgstr, archived.fuzzy) == (UKRAINIAN, True)
+
+
+def test_a_harvested_text_becomes_an_alternative_if_the_entry_has_another(team, tmp_path):
+    team("update")
+    catalog = polib.pofile(str(tmp_path / "locales/uk/LC_MESSAGES/light.po"))
+    catalog.find(ENGLISH).msgstr = "Лампа світить."
+    catalog.save()
+
+    harvest(team, tmp_path, "--accept")
+    harvest(team, tmp_path, "--accept")
+    team("generate", "--replace-harvested")
+
+    (entry,) = (entry for entry in read_catalogs(tmp_path) if entry.msgstr)
+    assert (entry.msgstr, entry.tcomment) == ("Лампа світить.", f"Also translated as: {UKRAINIAN}")
+
+
+def test_text_that_the_harvest_did_not_take_is_archived_before_its_page_is_replaced(team, tmp_path):
+    advice = "Наша порада: не вмикайте `Lamp` [удень](https://example.org/day)."
+    write(tmp_path, {"site/uk/light/lamp-v1.md": f"{page(UKRAINIAN)}\n## Поради\n\n{advice}\n"})
+    harvest(team, tmp_path, "--accept")
+
+    result = team("generate", "--replace-harvested")
+
+    assert "locales/uk/LC_MESSAGES/archive.po now has the text of the replaced pages" in result.output
+    team("update")
+    archive = polib.pofile(str(tmp_path / "locales/uk/LC_MESSAGES/archive.po"))
+    assert [(entry.msgid, entry.msgstr) for entry in archive] == [("light/lamp-v1.md", f"## Поради\n{advice}")]
+
+
+def test_a_harvest_that_was_undone_does_not_cost_the_text_of_its_page(team, tmp_path):
+    harvest(team, tmp_path)
+    shutil.rmtree(tmp_path / "locales/uk/LC_MESSAGES")
+
+    team("generate", "--replace-harvested")
+
+    assert [entry.msgstr for entry in read_catalogs(tmp_path)] == [UKRAINIAN]
+
+
 def test_check_guards_only_the_languages_of_an_output(team, tmp_path):
     harvest(team, tmp_path)
     team("generate", "--replace-harvested")

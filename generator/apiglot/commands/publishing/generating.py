@@ -56,7 +56,8 @@ def plan_exports(
 ) -> Iterator[tuple[str, Plan]]:
     """Yield the folder and the file changes of each export, in each of the locales that it has.
 
-    With `replace_harvested`, the hand-edited pages that `harvest` has read give way to the export.
+    With `replace_harvested`, the hand-edited pages that `harvest` has read give way to the export. If they have text
+    that no catalog has, the locales folder comes first, with the changes that archive it.
 
     Raises:
         RenderError: a template fails.
@@ -69,6 +70,20 @@ def plan_exports(
         if "{locale}" not in output.folder and len(exported) > 1:
             raise ConfigError("has no {locale}; each language needs its own folder", where=output.folder)
 
+    plans = list(_plan_each_export(project, locales, outputs, replace_harvested=replace_harvested))
+    if replace_harvested:
+        from apiglot.commands.publishing.archiving import plan_archiving  # noqa: PLC0415 - loads the harvester
+
+        exports = {locale: [plan for each, _, plan in plans if each == locale] for locale in locales}
+        if archiving := merge_plans(*(plan_archiving(project, locale, exports[locale]) for locale in locales)):
+            yield project.config.paths.locales, archiving
+    yield from ((folder, plan) for _, folder, plan in plans)
+
+
+def _plan_each_export(
+    project: ProjectState, locales: tuple[str, ...], outputs: tuple[Output, ...], *, replace_harvested: bool
+) -> Iterator[tuple[str, str, Plan]]:
+    """Yield the locale, the folder and the file changes of each export."""
     lay_out = cache(partial(lay_out_export, project))
     for locale in locales:
         for output in outputs:
@@ -83,7 +98,7 @@ def plan_exports(
             root = project.root / folder
             with locate_errors_in(folder):
                 plan = _plan_export(root, files, unlisted, harvested, replace_harvested=replace_harvested)
-            yield folder, plan
+            yield locale, folder, plan
 
 
 def _render_export(project: ProjectState, locale: str, output: Output, layout: ExportLayout) -> dict[str, str]:

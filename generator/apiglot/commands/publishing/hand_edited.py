@@ -55,9 +55,15 @@ def plan_removals(folder: Path, harvested: Collection[str], exported: Collection
 
 def list_replaced(plan: Plan) -> Iterator[tuple[str, str]]:
     """Yield `replaced` or `removed` and the path of each hand-edited page that the plan of an export touches."""
+    for path, _ in iter_replaced(plan):
+        yield "removed" if path in plan.removed else "replaced", path
+
+
+def iter_replaced(plan: Plan) -> Iterator[tuple[str, bytes]]:
+    """Yield the path and the content of each hand-edited page that the plan of an export touches."""
     for path, content in sorted(plan.read):
-        if content is not None and not is_generated_page(path, content):
-            yield "removed" if path in plan.removed else "replaced", path
+        if content is not None and path.endswith(".md") and not is_generated_page(path, content):
+            yield path, content
 
 
 def _drop_generated(files: Mapping[str, bytes]) -> dict[str, bytes]:

@@ -83,7 +83,9 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     entries = {entry.key: entry for catalog in filled.values() for entry in catalog.entries}
     reports = tuple(replace(page, texts=tuple(mark_kept(text, entries) for text in page.texts)) for page in reports)
     recorded = read_harvested(project.root, project.config.paths.locales, locale)
-    unused_edits = tuple(_find_unused_edits(zip(loaded, reports, strict=True), recorded, entries))
+    earlier = {entry.key: entry for catalog in merged.catalogs if catalog.where in filled for entry in catalog.entries}
+    kept = {key: entry for key, entry in earlier.items() if entry.msgstr == entries[key].msgstr}
+    unused_edits = tuple(_find_unused_edits(zip(loaded, reports, strict=True), recorded, kept))
     result = Harvest(locale=locale, pages=reports, skipped=len(found) - len(loaded), unused_edits=unused_edits)
     if accept:
         filled, result = _accept_pages(filled, result, languages.check_context(locale))
@@ -109,7 +111,7 @@ def _is_skipped(page: Page, project: ProjectState, locale: str, *, accept: bool)
 def _find_unused_edits(
     pages: Iterable[tuple[Page, PageReport]], recorded: Mapping[str, str], entries: Mapping[MessageKey, Entry]
 ) -> Iterator[str]:
-    """Yield the descriptions that would be lost with a page that was edited after an earlier harvest."""
+    """Yield the descriptions that were edited on a page after an earlier harvest, and whose entries keep their text."""
     # A page has a shorter name if it is given by itself, instead of with its folder.
     file_names = set(map(posixpath.basename, recorded.values()))
     for page, report in pages:

@@ -1,0 +1,43 @@
+"""Archive the text of hand-edited pages before `--replace-harvested` replaces them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+from apiglot.commands.publishing.hand_edited import iter_replaced
+from apiglot.file_plan import Plan, plan_files
+from apiglot.harvest.files import decode_page
+from apiglot.harvest.leftovers import StoredText, collect_leftovers
+from apiglot.i18n.archive import add_to_archive
+from apiglot.i18n.po_update import update_po
+from apiglot.i18n.texts import ARCHIVE
+from apiglot.workspace.state import ProjectState
+
+
+def plan_archiving(project: ProjectState, locale: str, exports: Iterable[Plan]) -> Plan:
+    """Plan adding to a locale's archive the text that only the hand-edited pages have which some exports replace.
+
+    The plan's paths are relative to the locales folder.
+
+    Raises:
+        CatalogError: A catalog cannot be read.
+    """
+    pages = [page for plan in exports for page in iter_replaced(plan)]
+    if not pages:
+        return Plan()
+    languages = project.languages
+    catalogs = languages.catalogs.readable()
+    names: list[str] = []
+    for definition in project.api.definitions():
+        names += (definition.name, *(field.name for field in definition.fields))
+    stored = StoredText(catalogs.of(locale), names)
+    leftovers = [collect_leftovers(path, decode_page(content)[0], stored) for path, content in pages]
+    if not any(leftovers):
+        return Plan()
+
+    old = next((catalog for catalog in catalogs.of(locale) if catalog.domain == ARCHIVE), None)
+    archive = languages.layout.po(locale, ARCHIVE, old.entries if old else (), old)
+    content = dict(catalogs.contents).get(archive.where)
+    path = archive.where.removeprefix(f"{languages.layout.folder}/")
+    desired = {path: update_po(content, add_to_archive(archive, filter(None, leftovers)))}
+    return plan_files(desired, {} if content is None else {path: content}, lambda *_: True)
