@@ -40,7 +40,8 @@ def project(tmp_path: Path) -> Path:
         old, {"A volume.": "Том.", LONG: "Том, " * 40, "name of the {kind}": "назва {kind:gen}", "Changed.": "Змінено."}
     )
     state = merge_catalogs(old.pots, old.catalogs, MESSAGES, LAYOUT)
-    for name, text in format_catalogs(state).items():
+    files = format_catalogs(state) | {PO: update_po(None, state.catalogs[0]).decode()}
+    for name, text in files.items():
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(text, encoding="utf-8", newline="\n")
     return tmp_path
@@ -53,7 +54,8 @@ def run(project: Path, *command: str) -> None:
 
 def normalised(project: Path) -> dict[str, str]:
     read = read_catalogs(project, LAYOUT).readable()
-    return texts(merge_catalogs(read.pots, read.catalogs, MESSAGES, LAYOUT))
+    state = merge_catalogs(read.pots, read.catalogs, MESSAGES, LAYOUT)
+    return texts(state) | {PO: update_po(None, state.catalogs[0]).decode()}
 
 
 def changes_by_update(project: Path) -> list[str]:

@@ -36,7 +36,8 @@ class StoredText:
 
     def __init__(self, catalogs: Iterable[Catalog], english: Iterable[str]) -> None:
         """Index the catalogs. `english` has more text that needs no keeping, such as the names in the API."""
-        english_texts, translations = list(english), []
+        english_texts = list(english)
+        translations: list[str] = []
         for catalog in catalogs:
             for entry in catalog.entries:
                 english_texts += (entry.msgid, entry.previous)

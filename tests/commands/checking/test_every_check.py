@@ -24,12 +24,13 @@ TESTED_ELSEWHERE = {
     "adopted-path-unknown",
     "example-mismatch",
     "example-unchecked",
+    "flags-lost",
     "model-edited",
     "overlay-outdated",
     "source-unchecked",
     "type-undefined",
 }
-"""test_adopt.py, test_examples.py, test_gate.py, test_model_edits.py and test_wrong_examples.py plant these faults."""
+"""The tests of each feature plant these faults, such as test_adopt.py, test_gate.py and test_provenance.py."""
 NEIGHBOURS = (
     ("List of nodes.", "Список вузлів."),
     ("list of nodes", "Перелік вузлів"),

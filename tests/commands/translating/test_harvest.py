@@ -64,7 +64,7 @@ def test_a_translation_comes_as_fuzzy_with_its_page(lanterns: Path, apiglot: Api
 
     assert 0 == done.exit_code
     assert ("Keeper наповнює ліхтар.", True) == (found.msgstr, found.fuzzy)
-    assert "Proposed from lantern-v1.md; review it before use." == found.tcomment
+    assert "Proposed from lantern-v1.md; review it before use." == found.tcomment.splitlines()[0]
 
 
 def test_a_doubtful_text_is_fuzzy_and_never_accepted_in_bulk(lanterns: Path, apiglot: Apiglot):
@@ -110,7 +110,8 @@ def test_a_confirmed_translation_is_never_touched(lanterns: Path, apiglot: Apigl
     done = apiglot("--project", lanterns, "harvest", "--locale", "uk", "--format", "json", lanterns.parent / "pages")
     found = entry(lanterns, KEEPER)
 
-    assert ("Доглядач наповнює ліхтар.", False, "") == (found.msgstr, found.fuzzy, found.tcomment)
+    assert ("Доглядач наповнює ліхтар.", False) == (found.msgstr, found.fuzzy)
+    assert "Also translated as: Keeper наповнює ліхтар." == found.tcomment
     assert 1 == json.loads(done.stdout)["summary"]["kept"]
 
 

@@ -163,7 +163,7 @@ def test_proposals_come_fuzzy_with_their_english_and_are_not_published(
     apiglot("--project", other, "update")
     po = polib.pofile(str(catalog(other)), wrapwidth=0)
     entry = next(entry for entry in po if entry.msgid == "Another English text of the same place.")
-    entry.msgstr = "Переклад іншого тексту."
+    entry.msgstr, entry.flags = "Переклад іншого тексту.", []
     po.save()
 
     assert 0 == apiglot("--project", imported, "update", "--proposals", other).exit_code

@@ -31,7 +31,7 @@ from apiglot.i18n.checks.registry import CATEGORIES, CONTENT_CHECKS
 from apiglot.i18n.checks.suppression import check_dismissals, remove_dismissed
 from apiglot.i18n.checks.terms import check_forbidden_terms, check_terms, check_unlisted_terms
 from apiglot.i18n.checks.uk import check_spelling
-from apiglot.i18n.entries import Catalog, Entry, Header
+from apiglot.i18n.entries import MAYBE_OUTDATED, Catalog, Entry, Header
 from apiglot.i18n.grammar import MODIFIERS
 from apiglot.i18n.headers import header_problems
 from apiglot.i18n.plurals import plural_rule
@@ -236,7 +236,8 @@ def _check_msgids(entries: list[_CatalogEntry], context: Context) -> Iterator[Fi
     present = {entry.key for _, entry in entries}
     absent_msgids = [msgid for msgctxt, msgid in context.paths if (msgctxt, msgid) not in present]
     for catalog, entry in entries:
-        if entry.translated and entry.key not in context.paths:
+        # An edited msgid no longer has its checksum, which makes the entry fuzzy.
+        if (entry.translated or entry.has_note(MAYBE_OUTDATED)) and entry.key not in context.paths:
             similar = get_close_matches(entry.msgid, absent_msgids, n=1)
             better = f", but “{similar[0]}” is" if similar else ""
             yield from _locate([hit("msgid-unknown", better=better)], catalog.where, entry, context)
