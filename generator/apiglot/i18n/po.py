@@ -1,6 +1,6 @@
 """Read a PO file, whichever tool wrote it, and write one in canonical form.
 
-The canonical form is UTF-8 with LF line endings, one reference per line, and no wrapping except at line breaks.
+The canonical form is UTF-8 with LF line endings, one place per line, and no wrapping except at line breaks.
 """
 
 from __future__ import annotations
@@ -24,6 +24,8 @@ _CONFLICT = re.compile(r"^(?:<{7}|={7}|>{7}|\|{7})(?: .*)?$", re.MULTILINE)
 _CHARSET = re.compile(rb"Content-Type:[^\n]{0,40}?charset=([\w.-]+)", re.IGNORECASE)
 _ESCAPED = {character: f"\\{letter}" for letter, character in ESCAPES.items()}
 _LINE_BREAK = re.compile(r"\r\n?|\n")
+_MARK = re.compile(r"[a-z]+-[a-z0-9]+")
+"""A reference that is no place, such as the checksum of the msgid. It shares the line of the one before it."""
 _NEEDS_ESCAPE = re.compile(f"[{re.escape(''.join(_ESCAPED))}]")
 
 
@@ -121,7 +123,11 @@ def format_entry(entry: Entry, format_string: Callable[[str, str], list[str]] = 
         lines += [f"# {line}".rstrip() for line in _LINE_BREAK.split(entry.notes)]
     if entry.comment:
         lines += [f"#. {line}".rstrip() for line in _LINE_BREAK.split(entry.comment)]
-    lines += [f"#: {_LINE_BREAK.sub(' ', reference)}" for reference in entry.references]
+    for position, reference in enumerate(entry.references):
+        if position and _MARK.fullmatch(reference):
+            lines[-1] += f" {reference}"
+        else:
+            lines.append(f"#: {_LINE_BREAK.sub(' ', reference)}")
     if entry.flags:
         lines.append(f"#, {', '.join(entry.flags)}")
     if entry.previous:
