@@ -15,6 +15,11 @@ FIRST = "first"
 """The subfolder of the partials that contains only their first sentences."""
 
 
+def is_partial(path: str) -> bool:
+    """Return whether a file of the docs folder is only included by pages. `html_partials/intro.md` is a page."""
+    return PARTIALS in path.split("/")[:-1]
+
+
 class MkDocsWriter:
     """Renders the pages and partials of one locale. Each method raises `RenderError` if a template fails."""
 

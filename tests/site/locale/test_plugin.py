@@ -37,3 +37,13 @@ def test_hooks_of_a_project_see_the_whole_page(tmp_path: Path):
         build_locale(project, "en", tmp_path / "site")
 
     assert "<!-- parameters: 1 -->" in (tmp_path / "site/index.html").read_text(encoding="utf-8")
+
+
+def test_a_folder_that_only_ends_in_partials_keeps_its_pages(tmp_path: Path):
+    pages = dict.fromkeys(("index.md", "html_partials/intro.md", "_partials/note.md"), "# Title\n")
+    project = new_project(tmp_path / "project", pages, ("en",)).project
+    with inside(project):
+        build_locale(project, "en", tmp_path / "site")
+
+    assert (tmp_path / "site/html_partials/intro/index.html").is_file()
+    assert not (tmp_path / "site/_partials").exists()

@@ -25,6 +25,7 @@ from apiglot.i18n.messages import unused_splits
 from apiglot.i18n.shared_catalogs import read_shared_catalogs
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.markdown import remove_original_slots
+from apiglot.writers.mkdocs import is_partial
 
 
 def check_catalogs(project: ProjectState) -> Iterator[Finding]:
@@ -90,7 +91,7 @@ def _check_user_pages(project: ProjectState, context: Context, pages: Mapping[st
     """Check the translated pages that the project's authors wrote."""
     docs, word = project.config.paths.docs, project.languages.translations(context.locale).ui
     for path, content in pages.items():
-        if not is_generated_page(path, content) and "_partials/" not in path:
+        if not is_generated_page(path, content) and not is_partial(path.removeprefix(f"{docs}/")):
             english = project.root / docs / SOURCE_LANGUAGE / path.removeprefix(f"{docs}/{context.locale}/")
             source = english.read_text(encoding="utf-8", errors="replace") if english.is_file() else ""
             page = WrittenPage(where=path, text=content.decode(errors="replace"), english=source)

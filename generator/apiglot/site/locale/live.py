@@ -20,6 +20,7 @@ from apiglot.site.locale.home import find_included_overview, home_variables
 from apiglot.site.locale.private_api import read_page, write_page
 from apiglot.site.locale.runner import BuildLog, BuildObserver, capture_build, get_plugin, load_locale_config
 from apiglot.site.records import MkDocsOptions, Rebuilt
+from apiglot.writers.mkdocs import is_partial
 
 
 class LiveLocale:
@@ -135,7 +136,7 @@ class LiveLocale:
         uris: set[str] = set()
         for path in paths:
             uri = path.removeprefix(f"{self._locale}/")
-            if "_partials" in Path(uri).parts:
+            if is_partial(uri):
                 pages = (file.page for file in files.documentation_pages() if file.page)
                 uris.update(page.file.src_uri for page in pages if f'--8<-- "{path}' in (page.markdown or ""))
             elif uri.endswith(".md") and uri in files.src_uris and Path(self._config.docs_dir, uri).is_file():

@@ -60,6 +60,7 @@ from apiglot.site.locale.search import SiteSearch
 from apiglot.site.locale.settings import add_page_requirements, configure_theme
 from apiglot.site.old_packages import adapt_snippet_ranges
 from apiglot.writers.bytecode import get_bytecode_cache
+from apiglot.writers.mkdocs import is_partial
 from apiglot.writers.templates import create_environment
 
 _HTML_LANG = re.compile(r'<html lang="[^"]*"')
@@ -102,7 +103,7 @@ class LocalePlugin(BasePlugin[NoSettings]):
 
     def on_files(self, files: Files, /, *, config: MkDocsConfig) -> Files:
         """Drop the partials, add the coverage page unless the project has its own, and enable the fast conversion."""
-        for file in [file for file in files if "_partials/" in file.src_uri]:
+        for file in [file for file in files if is_partial(file.src_uri)]:
             files.remove(file)
         if read_progress(self.project, self.locale).stats and files.get_file_from_path(COVERAGE_PAGE) is None:
             files.append(File.generated(config, COVERAGE_PAGE, content=""))

@@ -21,7 +21,7 @@ from apiglot.kubernetes.samples import Sample
 from apiglot.model.overlay import FOLDER as OVERLAYS
 from apiglot.site.records import CONFIG_FILE, config_path
 from apiglot.workspace.samples import find_sample_files, read_samples
-from apiglot.writers.mkdocs import PARTIALS
+from apiglot.writers.mkdocs import is_partial
 
 OTHER_TEMPLATES = ("theme/", "root/", "formats/")
 """The subfolders of the templates that do not lay out reference pages."""
@@ -138,7 +138,7 @@ class Snapshot:
     def generated(self) -> Mapping[str, bytes]:
         """The generated pages and partials in the docs folder."""
         files = self._docs.items()
-        return {path: data for path, data in files if f"/{PARTIALS}/" in path or is_generated_page(path, data)}
+        return {path: data for path, data in files if is_partial(path) or is_generated_page(path, data)}
 
     @cached_property
     def handwritten(self) -> Mapping[str, bytes]:
