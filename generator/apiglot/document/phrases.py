@@ -57,8 +57,8 @@ DEPRECATED_VERSION = NP_("version", "deprecated")
 THIS_PAGE = NP_("version", "this page")
 # Translators: how objects are converted between API versions: by a webhook
 BY_WEBHOOK = N_("Webhook")
-# Translators: a badge with the release that added a field, such as 1.36
-SINCE = N_("since {release}")
+# Translators: a badge with the release that added a field, such as 1.36; after "beta", it must not read as "beta since"
+SINCE = N_("added in {release}")
 
 # Translators: a field's type; {type} is the type of the items, such as Container or string
 ARRAY = NP_("type", "{type} array")

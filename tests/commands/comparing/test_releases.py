@@ -38,7 +38,7 @@ def pages(project: Path) -> str:
 
 
 def test_a_new_field_says_since_when(released: Path):
-    assert "since `2.0`" in pages(released) or "since 2.0" in pages(released)
+    assert "added in `2.0`" in pages(released)
 
 
 def test_a_removed_field_is_named_where_it_was(released: Path):

@@ -195,7 +195,7 @@ def test_history_that_skips_releases_gives_no_false_since(tmp_path):
     documents = [save(tmp_path, kubernetes(release), f"{release}.json") for release in (32, 36)]
     Project.load(tmp_path).record_history(*map(str, documents))
 
-    assert ["beta", "since 1.34"] == shown(Project.load(tmp_path), "EnvVarSource", "fileKeyRef")[0]
+    assert ["beta", "added in 1.34"] == shown(Project.load(tmp_path), "EnvVarSource", "fileKeyRef")[0]
 
 
 def test_release_in_the_name_of_another_apis_file_follows_too(tmp_path):

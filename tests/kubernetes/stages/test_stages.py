@@ -34,20 +34,20 @@ def pods(tmp_path_factory):
 @pytest.mark.parametrize(
     ("title", "field", "badges", "constraints"),
     [
-        ("Lifecycle", "stopSignal", ["alpha", "off by default", "since 1.33"], [STOP_SIGNALS_OFF]),
+        ("Lifecycle", "stopSignal", ["alpha", "off by default", "added in 1.33"], [STOP_SIGNALS_OFF]),
         (
             "PodSpec",
             "resources",
-            ["beta", "since 1.32"],
+            ["beta", "added in 1.32"],
             ["Feature gate: PodLevelResources (on by default in Kubernetes 1.36)", OUTDATED],
         ),
         (
             "PodSecurityContext",
             "supplementalGroupsPolicy",
-            ["since 1.31"],
+            ["added in 1.31"],
             ["Stable since Kubernetes 1.35", OUTDATED],
         ),
-        ("VolumeMount", "recursiveReadOnly", ["since 1.30"], []),
+        ("VolumeMount", "recursiveReadOnly", ["added in 1.30"], []),
         # Only some of its values are gated.
         ("Toleration", "operator", [], []),
         # Its type replaced another one in 1.29.
@@ -76,7 +76,7 @@ def test_field_is_off_in_its_type_if_other_gates_disable_some_of_its_uses(tmp_pa
     project = opened(tmp_path, kubernetes(32))
 
     assert (
-        ["beta", "off by default", "since 1.26"],
+        ["beta", "off by default", "added in 1.26"],
         ["Feature gate: DynamicResourceAllocation (off by default in Kubernetes 1.32)"],
     ) == shown(project, "ResourceRequirements", "claims")
 
@@ -98,7 +98,7 @@ def test_kind_that_is_off_by_default_has_no_usable_field(tmp_path):
 def test_tables_apply_without_inference(tmp_path):
     project = opened(tmp_path, kubernetes(36, STALE), texts={"infer_badges": False})
 
-    assert ["beta", "since 1.32"] == shown(project, "PodSpec", "resources")[0]
+    assert ["beta", "added in 1.32"] == shown(project, "PodSpec", "resources")[0]
 
 
 @pytest.mark.parametrize(
@@ -122,7 +122,7 @@ def test_overlay_overrides_the_tables(tmp_path, correction, badges, constraints)
     write_files(tmp_path, {"model/overlay/core/pod-v1.yaml": overlay})
     project = Project.load(tmp_path)
 
-    assert ([*badges, "since 1.36"], constraints) == shown(project, "PodSpec", "schedulingGroup")
+    assert ([*badges, "added in 1.36"], constraints) == shown(project, "PodSpec", "schedulingGroup")
     assert ("off by default" in badges) == bool(shown(project, "PodSchedulingGroup", "podGroupName")[0])
 
 
@@ -132,9 +132,9 @@ def test_newer_release_states_only_settled_facts(tmp_path, version):
     fields_of(document, f"{CORE}PodSpec")["teleport"] = {"type": "string"}
     project = opened(tmp_path, document)
 
-    assert (["since 1.33"], []) == shown(project, "Lifecycle", "stopSignal")
+    assert (["added in 1.33"], []) == shown(project, "Lifecycle", "stopSignal")
     assert (
-        ["alpha according to the description", "since 1.32"],
+        ["alpha according to the description", "added in 1.32"],
         ["Feature gate: PodLevelResources (according to the description)"],
     ) == shown(project, "PodSpec", "resources")
     assert "Stable since Kubernetes 1.35" in shown(project, "PodSecurityContext", "supplementalGroupsPolicy")[1]

@@ -10,3 +10,6 @@
 - old: "default {value}"
   new: "default {value} in {kind}"
   suffix: " ({kind})"
+# Beside "beta", the old wording read as "beta since".
+- old: "since {release}"
+  new: "added in {release}"
