@@ -3,7 +3,7 @@
 import json
 
 import pytest
-from apiglot.document.commonmark import simplify_markup
+from apiglot.text.commonmark import simplify_markup
 from apiglot.text.inline import plain_text
 
 from tests.rest.test_documents import generate

@@ -1,8 +1,8 @@
 """HTML tags that only style their text."""
 
 import pytest
-from apiglot.document.commonmark import simplify_markup
 from apiglot.text.blocks import iter_texts
+from apiglot.text.commonmark import simplify_markup
 from apiglot.text.description import parse_description
 from apiglot.text.inline import parse_spans, plain_text
 
@@ -41,9 +41,9 @@ def test_markup_inside_a_wrapper_counts_and_code_keeps_its_tags():
 
 
 def test_a_link_within_the_document_leads_to_its_page():
-    targets = {"tag/lamps": "apiglot:reference/operations/lamps.md"}
+    resolve = {"#tag/Lamps": "apiglot:reference/operations/lamps.md"}.get
 
-    as_html = simplify_markup('See <a href="#tag/Lamps">lamps</a>, not `<a href="#a">b</a>`.', targets)
+    as_html = simplify_markup('See <a href="#tag/Lamps">lamps</a>, not `<a href="#a">b</a>`.', resolve)
 
     assert as_html == 'See [lamps](apiglot:reference/operations/lamps.md), not `<a href="#a">b</a>`.'
 

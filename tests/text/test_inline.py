@@ -69,6 +69,8 @@ def test_a_link_leads_to_its_target():
         ("**굵게**는 *강조*를, **Примітка.**", [("strong", "굵게"), ("emphasis", "강조"), ("strong", "Примітка.")]),
         ("<b>also</b> <em>so</em> <code>x</code> <B>y</b>", [("strong", "also"), ("emphasis", "so"), ("code", "x")]),
         ("## Known limits ##", [("strong", "Known limits")]),
+        ("**`floor`** or **`door` here**", [("strong", "`floor`"), ("strong", "`door` here")]),
+        ("_never_ here, _only_ there", [("emphasis", "never"), ("emphasis", "only")]),
         ("# Heading", [("strong", "Heading")]),
     ],
 )

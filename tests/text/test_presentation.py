@@ -1,10 +1,10 @@
 """The English decides how the links, emphasis and summary of a translation are shown."""
 
 import pytest
-from apiglot.text.emphasis import restore_emphasis
 from apiglot.text.inline import parse_spans, plain_text
 from apiglot.text.link_titles import LinkTitle, iter_link_titles, present_links
 from apiglot.text.summary import split_summary
+from apiglot.text.translation import read_translation
 from apiglot.writers.plain_text import as_typed
 
 URL = "https://example.com/docs/boiling-and-cooling#target-temperature"
@@ -77,14 +77,14 @@ def test_a_title_cannot_end_its_link_or_the_summary():
     ],
 )
 def test_emphasis_may_touch_a_particle_or_punctuation(text, kind, words):
-    spans = parse_spans(restore_emphasis(text, "The **guide**."))
+    spans = parse_spans(read_translation(text, "The **guide**."))
 
     assert [(span.kind, span.text) for span in spans if span.kind != "text"] == [(kind, words)]
 
 
 @pytest.mark.parametrize("text", ["a_b_c와 2*3*4", "`_x_를`", "*.a.io 또는 *.b.io", "імʼя_поля_тут", "__init__를"])
 def test_signs_that_are_not_emphasis_stay(text):
-    assert restore_emphasis(text, "The **guide** to __init__.") == text
+    assert parse_spans(read_translation(text, "The **guide** to __init__.")) == parse_spans(text)
 
 
 @pytest.mark.parametrize(

@@ -35,6 +35,7 @@ from apiglot.document.nodes import (
     ReferencePage,
     Text,
 )
+from apiglot.document.rest.links import resolve_link
 from apiglot.document.traversal import BLOCK_TYPES, attributes_with_text
 from apiglot.document.type_words import join_words
 from apiglot.i18n.collation import collation_key, has_alphabet
@@ -42,9 +43,11 @@ from apiglot.i18n.group_titles import translate_group_title
 from apiglot.i18n.translations import Translations
 from apiglot.kubernetes.manifest_yaml import replace_comments
 from apiglot.text.blocks import Block, Paragraph, iter_texts, iter_translatable, map_texts
+from apiglot.text.commonmark import LinkResolver, keep_target, simplify_markup
 from apiglot.text.description import parse_description
 from apiglot.text.inline import plain_text, rewrite_urls
 from apiglot.text.link_titles import LinkTitle, present_links
+from apiglot.text.translation import read_translation
 
 _T = TypeVar("_T")
 
@@ -87,21 +90,35 @@ class Locale:
             return self.translations.ui_plural(phrase.msgid, phrase.plural, phrase.count, phrase.context, **values)
         return self.translations.ui(phrase.msgid, phrase.context, **values)
 
-    def translate(self, source: Text) -> Text:
-        """Return a text in this language, or in English if it has no published translation."""
+    def translate(self, source: Text, resolve: LinkResolver | None = None) -> Text:
+        """Return a text in this language, or in English if it has no published translation.
+
+        `resolve` is given if the text is CommonMark, and finds the pages that its relative links lead to.
+        """
         if not source.text:
             return source
         if self.translations.locale == SOURCE_LANGUAGE:
-            return replace(source, text=rewrite_urls(source.text, self.url_map))
+            return replace(source, text=self._read(source, None, resolve))
         found = self.translations.lookup(source.text, source.context)
         return replace(
             source,
-            text=rewrite_urls(found.text, self.url_map) if self.url_map else found.text,
+            text=self._read(source, None if found.state == "fallback" else found.text, resolve),
             lang=found.language if found.state == "fallback" else "",
             msgid=source.text,
             state=found.state,
             origin=found.origin,
         )
+
+    def _read(self, source: Text, translation: str | None, resolve: LinkResolver | None) -> str:
+        """Return a translation, or else the English, as its reader gets it."""
+        text = source.text if translation is None else translation
+        if resolve and isinstance(source, Paragraph) and source.level:
+            text = text.strip("# ")
+        if translation is None:
+            text = rewrite_urls(text, self.url_map)
+            return simplify_markup(text, resolve) if resolve else text
+        text = read_translation(text, source.text, is_markdown=bool(resolve), resolve=resolve or keep_target)
+        return rewrite_urls(text, self.url_map)
 
     def title_links(self, text: Text) -> Text:
         """Return a translated text with the link titles that its English has, in this language."""
@@ -170,6 +187,10 @@ class Document:
         """Return the details of a field or parameter, even if they are stored in a partial."""
         return self._shared_details[entry.partial] if entry.partial else entry.details
 
+    def resolve_link(self, target: str) -> str:
+        """Return the place in the reference that a relative link of a description leads to, or ""."""
+        return resolve_link(target, self._link_targets)
+
     def mentions(self, src_uri: str) -> Mentions | None:
         """Return a finder of kind names for one description on a page.
 
@@ -220,7 +241,7 @@ class Document:
         if isinstance(node, Entry) and node.partial:
             return node
         if isinstance(node, BLOCK_TYPES):
-            return map_texts((node,), lambda text: self.locale.title_links(self.locale.translate(text)))[0]
+            return next(iter(self._translate_blocks((node,))), node)
         if isinstance(node, Example):
             return translate_comments(node, self.locale)
         return self._localize_attributes(node)
@@ -243,7 +264,7 @@ class Document:
 
     def _translate_blocks(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
         if (result := self._blocks.get(blocks)) is None:
-            result = translate_commonmark(blocks, self.locale.translate, self.outline.commonmark, self._link_targets)
+            result = translate_commonmark(blocks, self.locale.translate, self.outline.commonmark, self.resolve_link)
             if any("://" in text for text in iter_texts(result)):
                 result = map_texts(result, self.locale.title_links)
             self._blocks[blocks] = result

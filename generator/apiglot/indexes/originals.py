@@ -7,10 +7,10 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
-from apiglot.document.commonmark import simplify_markup
 from apiglot.document.localize import Document, message_id
 from apiglot.document.texts import is_translation
 from apiglot.indexes.original_data import Correction, IssueForm, Original, PageOriginals, Runs, Styled
+from apiglot.text.commonmark import simplify_markup
 from apiglot.text.inline import Span, parse_spans, plain_text, rewrite_urls
 from apiglot.text.summary import split_summary
 
@@ -57,7 +57,7 @@ class OriginalCollector:
         if (msgid, context) not in self._originals:
             english = rewrite_urls(msgid, self._document.locale.url_map)
             if msgid in self._document.outline.commonmark:
-                english = simplify_markup(english, dict(self._document.outline.link_targets))
+                english = simplify_markup(english, self._document.resolve_link)
             first, rest = _split_into_runs(english)
             correction = self._corrections.find(msgid, context) if self._corrections else None
             original = Original(id=message_id(msgid, context), first=first, rest=rest, correction=correction)

@@ -5,7 +5,10 @@
     parser.py        lines to blocks; code.py recognizes code
     blocks.py        the block records and their traversal
     inline.py        code spans, links, emphasis and sentence boundaries
-    link_titles.py   the links of a translation, shown as in its English; emphasis.py and summary.py do likewise
+    urls.py          the end of a bare URL
+    commonmark.py    rewrites CommonMark into what inline.py reads
+    translation.py   `read_translation`, which pages and checks share; emphasis.py and stand_ins.py serve it
+    link_titles.py   the links of a translation, shown as in its English; summary.py does likewise
     inference.py     the status that the prose states, such as a deprecation
     defaults.py      the default that the prose states
 

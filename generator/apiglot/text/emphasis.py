@@ -1,42 +1,109 @@
-"""Keep the emphasis of a translation where Markdown's rules, which expect spaces between words, would lose it."""
+"""Decide which asterisks and underscores of a translation are emphasis, and which are literal.
+
+Markdown's rules cannot: they expect spaces between words, and take two wildcards for a pair of marks. The English can,
+because its page shows how many of these signs are literal.
+"""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 
-from apiglot.text.inline import parse_spans
+from apiglot.text.inline import MASK, iter_nested_spans, mask_code_and_urls, show_prose
+from apiglot.text.stand_ins import make_closing, make_literal, make_opening
+from apiglot.text.urls import UNSPACED
 
-_UNSPACED = "\u0e00-\u0e7f\u3040-\u30ff\u3400-\u9fff\uac00-\ud7a3"
-"""Thai, Japanese, Chinese and Korean letters, which may touch a mark: `_안내서_를`."""
-_WORD_CHARACTER = rf"[^\W{_UNSPACED}]"
-_PAIRED_MARKS = re.compile(
-    r"`[^`]*`|https?://[!-~]+"
-    rf"|(?<!{_WORD_CHARACTER})(?<![*\\/])(?P<mark>\*\*|__|\*|_)(?![\s*_.,/])"
-    r"(?P<words>(?:`[^`<>]*`|[^`<>*]){1,1000}?)"
-    rf"(?<![\s\\_])(?P=mark)(?!{_WORD_CHARACTER})(?![*/])"
+_LOOSE_MARK = re.compile(rf"\*|(?<![^\W_{UNSPACED}])_|_(?![^\W_{UNSPACED}])")
+"""An asterisk, or an underscore that is not inside a word."""
+_QUOTED_MARK = re.compile(
+    "|".join(
+        rf"(?<={re.escape(opening)})(?:\*+|_+)(?={re.escape(closing)})"
+        for opening, closing in ('""', "''", "«»", "»«", "“”", "„“", "„”", "‘’", "()", "[]", "（）", "「」", "『』")  # noqa: RUF001
+    )
 )
-"""Code and URLs are matched so that the marks in them are skipped."""
+_VALUE_CHARACTER = r"[A-Za-z0-9*_]"
+_VALUE = re.compile(rf"(?:{_VALUE_CHARACTER}|[./:-](?=[./:-]{{0,3}}{_VALUE_CHARACTER}))+")
+"""A word with its signs: `*.example.com`, `*/scale`, `__init__`."""
+_WORDS = r"(?![\s*_.,/])[^*]{1,1000}?(?<![\s\\])"
+_WIDE = f"[{UNSPACED}\u3001-\u303f\uff01-\uff1f]"
+"""A letter or punctuation that needs no space beside it."""
+_PAIRED_MARKS = re.compile(
+    # A Latin letter may touch a mark only if the other side shows that this is no formula, such as `2*a*b`.
+    r"(?<![*\\/])(?:(?<![A-Za-z0-9])|(?=\*+[^\x00-\x7f]))"
+    rf"(?P<stars>\*{{1,3}}){_WORDS}(?:(?<![,(\u3001\uff0c\uff08])|(?=\*\*))(?P=stars)(?![*/])"
+    r"(?:(?![A-Za-z0-9])|(?<=[^\x00-\x7f]\*)|(?<=[^A-Za-z0-9]\*\*))"
+    rf"|(?:(?<![^\W{UNSPACED}])|(?<!_)(?=_+{_WIDE}))(?<![\\/])(?P<lines>__?){_WORDS}(?<!_)(?P=lines)(?![_/])"
+    rf"(?:(?![^\W{UNSPACED}])|(?<={_WIDE}_)|(?<={_WIDE}__))"
+)
+_UNSPACED_LETTER = re.compile(f"[{UNSPACED}]")
 
 
-def has_emphasis(text: str) -> bool:
-    """Return whether a page shows some words of a text in bold or italics."""
-    return any(span.kind in {"strong", "emphasis"} for span in parse_spans(text))
+def protect_quoted_marks(text: str) -> str:
+    """Make a mark literal if it stands alone in quotes or brackets, as the wildcard `"*"` does."""
+    characters = list(text)
+    for match in _QUOTED_MARK.finditer(mask_code_and_urls(text)):
+        characters[match.start() : match.end()] = make_literal(match[0])
+    return "".join(characters)
 
 
-def has_paired_marks(text: str) -> bool:
-    """Return whether a text would have emphasis if it were Markdown."""
-    return any(match["mark"] for match in _PAIRED_MARKS.finditer(text))
+def settle_marks(translation: str, english: str, *, is_markdown: bool = False) -> str:
+    """Replace the asterisks and underscores of a translation with stand-ins that record what they mean.
+
+    Args:
+        translation: The msgstr.
+        english: Its English, in the form that `parse_spans` reads.
+        is_markdown: Whether a CommonMark parser reads the result. It gets the marks that the English leaves open.
+    """
+    if "*" not in translation and "_" not in translation:
+        return translation
+    english_prose = show_prose(english)
+    literal_marks = _LOOSE_MARK.findall(english_prose)
+    prose = mask_code_and_urls(translation)
+    marks = _LOOSE_MARK.findall(prose)
+    spare = {sign: marks.count(sign) - literal_marks.count(sign) for sign in "*_"}
+
+    characters = list(translation)
+    prose = _mask_values(prose, english_prose)
+    has_emphasis = bool(_list_emphasis(english))
+    unambiguous = _list_emphasis(translation)
+    for start, end, mark in _find_pairs(prose, 0, len(prose)):
+        sign, width = mark[0], len(mark)
+        if has_emphasis:
+            is_emphasis = True
+        elif sign in literal_marks:
+            # Where words touch marks anyway, two wildcards look just like emphasis.
+            is_emphasis = translation[start:end] in unambiguous and not _UNSPACED_LETTER.search(prose, start, end)
+        else:
+            is_emphasis = mark == "**" or translation[start:end] in unambiguous
+        if is_emphasis and spare[sign] >= 2 * width:
+            spare[sign] -= 2 * width
+            characters[start : start + width] = make_opening(mark)
+            characters[end - width : end] = make_closing(mark)
+
+    for match in _LOOSE_MARK.finditer(mask_code_and_urls(translation)):
+        position = match.start()
+        is_escaped = translation.endswith("\\", 0, position)
+        if not is_escaped and (not is_markdown or match[0] in literal_marks or prose[position] == MASK):
+            characters[position] = make_literal(characters[position])
+    return "".join(characters)
 
 
-def restore_emphasis(translation: str, english: str) -> str:
-    """Rewrite the paired marks that `parse_spans` would show as typed, for an English text that has emphasis."""
-    understood = [span.typed for span in parse_spans(translation) if span.kind in {"strong", "emphasis"}]
-    literal = [span.text for span in parse_spans(english) if span.kind == "text"]
+def _list_emphasis(text: str) -> list[str]:
+    return [span.typed for span in iter_nested_spans(text) if span.kind in {"strong", "emphasis"}]
 
-    def rewrite(match: re.Match[str]) -> str:
-        if not match["mark"] or any(match[0] in text for text in (*understood, *literal)):
-            return match[0]
-        tag = "i" if len(match["mark"]) == 1 else "b"
-        return f"<{tag}>{match['words']}</{tag}>"
 
-    return _PAIRED_MARKS.sub(rewrite, translation)
+def _mask_values(prose: str, english_prose: str) -> str:
+    """Hide the marks that cannot be emphasis: those in quotes, and those in a value that the English has too."""
+    values = {value for value in _VALUE.findall(english_prose) if value.strip("*_") and _LOOSE_MARK.search(value)}
+    prose = _QUOTED_MARK.sub(lambda match: MASK * len(match[0]), prose)
+    return _VALUE.sub(lambda match: MASK * len(match[0]) if match[0] in values else match[0], prose)
+
+
+def _find_pairs(prose: str, start: int, end: int) -> Iterator[tuple[int, int, str]]:
+    """Yield the start, the end and the mark of each pair of marks, and of the pairs inside it."""
+    for match in _PAIRED_MARKS.finditer(prose[start:end]):
+        mark = match["stars"] or match["lines"]
+        first, last = start + match.start(), start + match.end()
+        yield first, last, mark
+        if match["stars"]:
+            yield from _find_pairs(prose, first + len(mark), last - len(mark))

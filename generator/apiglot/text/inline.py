@@ -13,23 +13,31 @@ from itertools import pairwise
 from typing import Literal
 
 from apiglot.record import Record
+from apiglot.text import stand_ins
 from apiglot.text.html_tags import strip_harmless_tags
+from apiglot.text.stand_ins import CLOSING, OPENING, make_literal, restore_signs
+from apiglot.text.urls import BARE_URL, ENCLOSED_URL, strip_url_punctuation
 
-_URL = r"https?://[A-Za-z0-9](?:[A-Za-z0-9.-]*[A-Za-z0-9])?(?::[0-9]+)?(?:[/?#][A-Za-z0-9\-._~:/?#@!$&()*+,;=%]*)?"
+MASK = "\ufffc"
+"""Takes the place of characters that a search must skip."""
+
 _TARGET = r"https?://[^\s()<>\"`\\]+(?:\([^\s()<>\"`\\]*\)[^\s()<>\"`\\]*)*"
 _PAGE_SCHEME = "apiglot:"
 _OUTSIDE = r"(?<![A-Za-z0-9_*/\\.'\"$%{-])"
 """Before the first mark of emphasis: neither a word nor a path, a quote or a variable."""
+_UNMARKED = f"[^{OPENING}{CLOSING}]"
+_SETTLED = rf"(?:{_UNMARKED}++|{OPENING[1]}++{_UNMARKED}++{CLOSING[1]}++)++"
+"""The words between two settled marks. A pair of underscores may be among them."""
 _MARKUP = re.compile(
-    r"(?=[`\[hl<*_])(?:"
+    rf"(?=[`\[hl<*_{OPENING}])(?:"
     # `` `code` ``, `[text](https://host/x)`, `https://host/a_(b)`; `[a](javascript:x)` is none.
     r"(?<!`)(?P<fence>`+)(?!`)(?P<code>.{1,1000}?)(?<!`)(?P=fence)(?!`)"
     rf"|\[(?P<label>[^\[\]]*[^\[\]\s][^\[\]]*)\]\((?P<target>{_TARGET}|{_PAGE_SCHEME}[^\s()]+)\)"
     # `[text](<https://host/x>)`. With a language, which may be empty, it is the result of `titled_url`.
-    rf"|\[(?P<title>[^\[\]]*[^\[\]\s][^\[\]]*)\]\(<(?P<titled>{_URL})>\)(?:\{{lang=(?P<lang>[a-z]*)\}})?"
-    rf"|(?<![A-Za-z0-9])(?P<address>{_URL})"
+    rf"|\[(?P<title>[^\[\]]*[^\[\]\s][^\[\]]*)\]\(<(?P<titled>{ENCLOSED_URL})>\)(?:\{{lang=(?P<lang>[a-z]*)\}})?"
+    rf"|(?<![A-Za-z0-9])(?P<address>{BARE_URL})"
     # `<https://host/x>`, and AsciiDoc's `link:https://host/x[text]`.
-    rf"|<(?P<automatic>{_URL})>"
+    rf"|<(?P<automatic>{ENCLOSED_URL})>"
     r"|\blink:(?P<goal>https?://[^\s\[\]<>\"`\\]+)\[(?P<name>[^\[\]]*[^\[\]\s][^\[\]]*)\]"
     # Protocol Buffers' `[Role][google.iam.v1.Role]`.
     r"|\[(?P<type>[^\[\]\s][^\[\]]*)\]\[(?:[\w-]+\.)+[\w-]+\]"
@@ -37,23 +45,32 @@ _MARKUP = re.compile(
     r"|<(?P<tag>(?i:b|strong|i|em|code|tt))>(?P<inner>[^<>]{0,1000}[^<>\s][^<>]{0,1000})</(?P=tag)>"
     rf"|<[aA] href=(?P<quote>[\"'])(?P<href>{_TARGET})(?P=quote)(?: (?:target|rel|title|class)=\"[^\"<>]*\")*>"
     r"(?P<text>[^<>]*[^<>\s][^<>]*)</[aA]>"
+    # The bold and emphasis that `read_translation` has found.
+    rf"|(?:{OPENING[0]}{{2,3}}|{OPENING[1]}{{2}})(?P<settled_strong>{_SETTLED})(?:{CLOSING[0]}{{2,3}}|{CLOSING[1]}{{2}})"
+    rf"|[{OPENING}](?P<settled>{_SETTLED})[{CLOSING}]"
     # `**two words**`, `__Note__`, `*not*`, `_any_`: one letter between signs is a formula, `__init__` a name.
-    rf"|{_OUTSIDE}(?P<stars>\*\*\*?)(?P<strong>[\w\"'\u201c\u2018(\[`<](?:`[^`]*`|[^*`]){{1,1000}}?(?<!\s)|[\u3040-\ud7a3])(?P=stars)(?![A-Za-z0-9*{{/])"
+    rf"|{_OUTSIDE}(?P<stars>\*\*\*?)(?P<strong>(?:[\w\"'\u201c\u2018(\[<]|(?=`))(?:`[^`]*`|[^*`]){{1,1000}}?(?<!\s)|[\u3040-\ud7a3])(?P=stars)(?![A-Za-z0-9*{{/])"
     rf"|{_OUTSIDE}__(?P<loud>[A-Z][^_`*]{{1,200}}(?<!\s))__(?![\w{{/])"
     rf"|{_OUTSIDE}\*(?P<emphasis>[^\W\d_](?:`[^`]*`|[\w ,:;'\u2019-]){{0,200}}[\w.!?:])\*(?![A-Za-z0-9*{{/_]|\.\w)"
-    rf"|{_OUTSIDE}_(?P<stressed>[^\W\d_](?:`[^`]*`|[\w ,:;'\u2019-]){{0,200}}(?:[^\W_]|[.!?:]))_(?![\w*{{/]|\.\w))",
+    rf"|{_OUTSIDE}_(?P<stressed>[^\W\d_](?:`[^`]*`|(?! _)[\w ,:;'\u2019-]){{0,200}}?(?:[^\W_]|[.!?:]))"
+    r"_(?![\w*{/]|\.\w))",
     re.DOTALL,
 )
 _KINDS: dict[str, Literal["strong", "emphasis", "code"]] = {
     "b": "strong", "strong": "strong", "i": "emphasis", "em": "emphasis", "code": "code", "tt": "code",
 }  # fmt: skip
-_HINTS = re.compile(r"[`*<]|://|\(apiglot:|(?<!\w)_|^#|\\[*_<>#|`\[\]~]|\]\[")
+_HINTS = re.compile(rf"[`*<]|://|\(apiglot:|(?<!\w)_|^#|\\[*_<>#|`\[\]~]|\]\[|{stand_ins.ANY}")
+_CODE_OR_URL = re.compile(
+    r"(?<!`)(?P<fence>`+)(?!`).{1,1000}?(?<!`)(?P=fence)(?!`)|<(?P<tag>(?i:code|tt|kbd|samp|var))>[^<>]*</(?P=tag)>"
+    rf"|(?<=\]\()[^\s()]+(?=\))|(?<=\]\(){_TARGET}|<{ENCLOSED_URL}>|<[A-Za-z]+ [\w-]+=[^<>]*>|(?P<address>{BARE_URL})",
+    re.DOTALL,
+)
 # `matches *foo*`, `e.g. *foo* or *bar*`: patterns for names.
 _PATTERN = re.compile(r"(?:\b(?:globs?|wildcards?|patterns?|match(?:es|ing)?|like)|e\.g\.),?[ :(]+\*\w", re.IGNORECASE)
 # `## Known limits`; `# of nodes` is a number.
 _HEADING = re.compile(r"#{1,6} +(?![a-z])(?=[^\W_])((?:(?!\. ).){1,120}?)(?<![.;,\s])(?: +#+)?")
 # `\*` and its like, which Markdown shows without the backslash; a text with a regular expression has others, too.
-_ESCAPED = re.compile(r"\\([*_<>#|`\[\]~])")
+ESCAPED = re.compile(r"\\([*_<>#|`\[\]~])")
 _EXPRESSION = re.compile(r"\\[^*_<>#|`\[\]~]|\\$|[$^]|\[[^\]]*\w-\w|[.)\]][*+?]")
 # `More info: `, `Докладніше: `, `see `: these introduce further reading, not a value.
 _FURTHER_READING = re.compile(
@@ -66,8 +83,7 @@ _MAX_URL_LENGTH = 40
 _NAMELESS = frozenset({"", "README.md", "index.html"})
 _ACRONYM = re.compile(r"\b(?:api|crd|dns|tls|rbac|csi|json|http|rfc\d+)\b")
 _WORDS = re.compile(r"(?=.*[A-Za-z]{3})[\w .:()+-]{3,70}")
-_FINAL = frozenset(".,;:!?*_~(")
-_PLACEHOLDER = frozenset("<{$*`")
+_PLACEHOLDER = frozenset("<{$*`" + make_literal("<*`"))
 """Characters that show a URL to be a template: `https://host/<id>` leads nowhere."""
 
 
@@ -114,8 +130,8 @@ def parse_spans(text: str) -> tuple[Span, ...]:
     if "<" in text:
         text = strip_harmless_tags(text)
     if heading := _HEADING.fullmatch(text):
-        return (Span(kind="strong", text=heading[1], typed=text),)
-    is_escaped = "\\" in text and not _EXPRESSION.search(text)
+        return (Span(kind="strong", text=heading[1], typed=restore_signs(text)),)
+    is_escaped = resolves_escapes(text)
     found: list[Span] = []
     end = 0
     for match in _MARKUP.finditer(text):
@@ -151,10 +167,53 @@ def iter_leaf_spans(text: str) -> Iterator[Span]:
             yield span
 
 
+def iter_nested_spans(text: str) -> Iterator[Span]:
+    """Yield every span in reading order, each followed by the spans inside it."""
+    for span in parse_spans(text):
+        yield span
+        if span.kind in {"strong", "emphasis"} or (span.kind == "link" and not span.typed and span.text != span.href):
+            yield from iter_nested_spans(span.text)
+
+
+def list_urls(text: str) -> list[str]:
+    """Return the targets of the links in a text."""
+    return [span.href for span in iter_leaf_spans(text) if span.kind == "link"]
+
+
+def show_prose(text: str) -> str:
+    """Return the words and signs that a page shows, with one `MASK` for each code span and link."""
+    spans = (span for span in iter_nested_spans(text) if span.kind not in {"strong", "emphasis"})
+    return "".join(span.text if span.kind == "text" else MASK for span in spans)
+
+
+def resolves_escapes(text: str) -> bool:
+    """Return whether a backslash before a sign is an escape, which it is not in a text with a regular expression."""
+    return "\\" in text and not _EXPRESSION.search(text)
+
+
+def mask_code_and_urls(text: str) -> str:
+    """Return a text of the same length, in which `MASK` replaces the parts whose signs are never marks."""
+
+    def mask(match: re.Match[str]) -> str:
+        hidden = strip_url_punctuation(match[0]) if match["address"] else match[0]
+        return MASK * len(hidden) + match[0][len(hidden) :]
+
+    return _CODE_OR_URL.sub(mask, text)
+
+
+def mask_markup(text: str) -> str:
+    """Return a text of the same length, with letters in place of code, links with a label, bold and emphasis."""
+    if not _HINTS.search(text):
+        return text
+    return _MARKUP.sub(lambda match: match[0] if match["address"] else "x" * len(match[0]), text)
+
+
 def locate_links(text: str) -> Iterator[tuple[int, Span]]:
     """Yield each link with the position of its URL in the text. URLs in code are not links."""
+    spans = iter_leaf_spans(text)
+    text = restore_signs(text, keep_positions=True)
     position = 0
-    for span in iter_leaf_spans(text):
+    for span in spans:
         if span.kind != "link":
             found = text.find(span.text, position)
             position = position if found < 0 else found + len(span.text)
@@ -181,17 +240,18 @@ def rewrite_urls(text: str, url_map: Mapping[str, str]) -> str:
 
 
 def _make_text_span(text: str, *, is_escaped: bool) -> Span:
-    return Span(kind="text", text=_ESCAPED.sub(r"\1", text) if is_escaped else text)
+    return Span(kind="text", text=restore_signs(ESCAPED.sub(r"\1", text) if is_escaped else text))
 
 
 def _make_markup_span(match: re.Match[str], text: str) -> tuple[Span | None, int]:
     """Return the span for a match, or None if it is plain text after all, and its end offset."""
     last = match.lastgroup or ""
     found = match[last]
+    typed = restore_signs(match[0])
     span: Span | None = None
     match last:
         case "code":
-            span = Span(kind="code", text=found.strip()) if found.strip() else None
+            span = Span(kind="code", text=restore_signs(found.strip())) if found.strip() else None
         case "address":
             return _make_url_span(match, text)
         case "lang":
@@ -202,16 +262,15 @@ def _make_markup_span(match: re.Match[str], text: str) -> tuple[Span | None, int
             href = match["target"] or match["titled"] or match["goal"] or match["href"]
             span = Span(kind="link", text=match["label"] or match["title"] or found, href=href)
         case "type":
-            span = Span(
-                kind="code" if found.replace(".", "_").isidentifier() else "emphasis", text=found, typed=match[0]
-            )
+            span = Span(kind="code" if found.replace(".", "_").isidentifier() else "emphasis", text=found, typed=typed)
         case "inner":
-            span = Span(kind=_KINDS[match["tag"].lower()], text=found.strip(), typed=match[0])
-        case "strong" | "loud":
-            span = Span(kind="strong", text=found, typed=match[0])
+            kind = _KINDS[match["tag"].lower()]
+            span = Span(kind=kind, text=(restore_signs(found) if kind == "code" else found).strip(), typed=typed)
+        case "strong" | "loud" | "settled_strong":
+            span = Span(kind="strong", text=found, typed=typed)
         case _:
-            if last == "stressed" or not _PATTERN.search(text):
-                span = Span(kind="emphasis", text=found, typed=match[0])
+            if last != "emphasis" or not _PATTERN.search(text):
+                span = Span(kind="emphasis", text=found, typed=typed)
     return span, match.end()
 
 
@@ -219,7 +278,7 @@ def _make_url_span(match: re.Match[str], text: str) -> tuple[Span | None, int]:
     """Return the span for a bare URL, or None if it is a template, and its end offset."""
     if text[match.end() : match.end() + 1] in _PLACEHOLDER:
         return None, match.end()
-    address = _strip_url_punctuation(match["address"])
+    address = strip_url_punctuation(match["address"])
     is_further = len(address) > _MAX_URL_LENGTH and _FURTHER_READING.search(
         text, max(0, match.start() - _MAX_URL_LENGTH), match.start()
     )
@@ -228,10 +287,10 @@ def _make_url_span(match: re.Match[str], text: str) -> tuple[Span | None, int]:
 
 
 def derive_link_title(address: str) -> str:
-    """Derive a title such as `API conventions: resources` from a URL; return the URL if it has no words."""
+    """Derive a title such as `API conventions: resources` from a URL; return the URL if it has no English words."""
     path, _, section = address.partition("://")[2].partition("#")
     names = [part for part in path.partition("?")[0].split("/")[1:] if part not in _NAMELESS]
-    if not names:
+    if not names or not address.isascii():
         return address
     # `585-runtime-class`: the number is that of a proposal.
     last = re.sub(r"^\d{3,}-(?=[a-z])|\.(?:md|html?)$", "", names[-1])
@@ -241,16 +300,6 @@ def derive_link_title(address: str) -> str:
     shown = re.sub(r"(?<=\w)[-_]+(?=\w)", " ", shown)
     shown = _ACRONYM.sub(lambda match: match[0].upper(), shown)
     return shown if _WORDS.fullmatch(shown) else address
-
-
-def _strip_url_punctuation(address: str) -> str:
-    """Remove the sentence's punctuation from the end of a URL. Balanced parentheses stay."""
-    end = len(address)
-    unopened = address.count(")") - address.count("(")
-    while address[end - 1] in _FINAL or (address[end - 1] == ")" and unopened > 0):
-        unopened -= {")": 1, "(": -1}.get(address[end - 1], 0)
-        end -= 1
-    return address[:end]
 
 
 # The end of `done.`, `done."`, `done…`; not within `X.509` or `a.b`.

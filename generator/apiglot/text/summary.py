@@ -6,7 +6,8 @@ import re
 import unicodedata
 from functools import lru_cache
 
-from apiglot.text.inline import split_sentence, split_sentences
+from apiglot.text.html_tags import strip_harmless_tags
+from apiglot.text.inline import iter_leaf_spans, mask_markup, split_sentence, split_sentences
 
 _LINK = re.compile(r"\[[^\[\]]*\]\(<[^<>]*>\)(?:\{lang=[a-z]*\})?|https?://\S*[^\s.]")
 _MIN_SHARE = 0.6
@@ -20,7 +21,15 @@ def split_summary(text: str, english: str = "") -> tuple[str, str]:
     The summary is the first sentence, unless the translator made several of it: "Mode is optional: the mode bits"
     must not be summarized as "Mode is optional."
     """
-    summary, rest = _split_outside_links(text)
+    summary, rest = _find_summary(strip_harmless_tags(text) if "<" in text else text, english)
+    # A part can read differently on its own: in "Matches *a*. Or *b*.", only the first word makes `*b*` a pattern.
+    if not rest or _list_characters(summary, rest) != _list_characters(text):
+        return text, ""
+    return summary, rest
+
+
+def _find_summary(text: str, english: str) -> tuple[str, str]:
+    summary, rest = _split_outside_markup(text)
     if not rest or english in {"", text}:
         return summary, rest
 
@@ -31,7 +40,7 @@ def split_summary(text: str, english: str = "") -> tuple[str, str]:
     expected = _measure(text) * _measure(first) / _measure(english)
     # Only a sentence that the rest of the English does not account for can belong to the first one.
     while len(split_sentences(rest)) > len(others) and (not others or _measure(summary) < _MIN_SHARE * expected):
-        remainder = _split_outside_links(rest)[1]
+        remainder = _split_outside_markup(rest)[1]
         longer = text[: len(text) - len(remainder)].rstrip()
         if _measure(longer) - expected >= expected - _measure(summary):
             break
@@ -39,11 +48,16 @@ def split_summary(text: str, english: str = "") -> tuple[str, str]:
     return summary, rest
 
 
-def _split_outside_links(text: str) -> tuple[str, str]:
-    """Split off the first sentence. A full stop in the title of a link does not end it."""
-    masked = _LINK.sub(lambda link: "x" * len(link[0]) if link[0][0] == "[" else link[0], text)
-    sentence, rest = split_sentence(masked)
+def _split_outside_markup(text: str) -> tuple[str, str]:
+    """Split off the first sentence. A full stop in a link, code or emphasis does not end it."""
+    sentence, rest = split_sentence(mask_markup(text))
     return text[: len(sentence)], text[len(text) - len(rest) :]
+
+
+def _list_characters(*texts: str) -> str:
+    """Return the characters that a reader gets of some texts, with the URLs of links and without white space."""
+    spans = (span for text in texts for span in iter_leaf_spans(text))
+    return "".join("".join(span.href or span.text for span in spans).split())
 
 
 def _measure(text: str) -> int:

@@ -222,6 +222,7 @@ class Languages:
 
     @cached_property
     def _shared_context(self) -> Context:
+        from apiglot.document.commonmark import find_commonmark_texts  # noqa: PLC0415
         from apiglot.i18n.checks.finding import Context  # noqa: PLC0415 - most builds do not need the checks
         from apiglot.i18n.checks.pair import collect_api_names  # noqa: PLC0415
         from apiglot.i18n.checks.schemas import collect_schemas  # noqa: PLC0415
@@ -232,6 +233,7 @@ class Languages:
             names=collect_api_names(api),
             paths={message.key: message.references for message in self.messages},
             schemas=collect_schemas(api, self.messages),
+            commonmark=find_commonmark_texts(api),
             fillers=tuple(sorted({resource.kind for resource in api.resources})),
             house_style=self._project.config.checks.house_style,
             publish_drafts=self._project.config.translations.publish_drafts,

@@ -19,7 +19,7 @@ from apiglot.document.nodes import Badge, Details, Entry, GroupRow, KindRow, Lin
 from apiglot.document.texts import draft_sources, first_sentence
 from apiglot.record import Record
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
-from apiglot.text.inline import Span, parse_spans, plain_text
+from apiglot.text.inline import Span, iter_leaf_spans, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
 from apiglot.writers.markdown import safe_uri
 from apiglot.writers.plain_text import EMPTY_STRING
@@ -90,13 +90,19 @@ class CommonMarkPage(PageMarkdown):
         if span.page:
             return self.link(Link(text=plain_text(span.text), src_uri=span.page[0], anchor=span.page[1]))
         if span.kind == "link":
-            if not self.is_brief:
-                return _external_link(span.typed or span.text, span.href)
-            return _external_link(span.text, span.href, span.lang)
+            if span.is_bare_url and not self.is_brief:
+                return _external_link(escape_text(span.href), span.href)
+            is_plain = span.is_bare_url or span.text == span.href
+            return _external_link(escape_text(span.text) if is_plain else self._label(span.text), span.href, span.lang)
         if span.kind in _TAGS:
             return f"<{_TAGS[span.kind]}>{self.html(span.text)}</{_TAGS[span.kind]}>"
         before, after = (" " if text.isspace() else "" for text in (span.text[:1], span.text[-1:]))
         return f"{before}{escape_text(span.text)}{after}" if span.text.strip() else " "
+
+    def _label(self, text: str) -> str:
+        """Format the label of a link, which can have code but no other link."""
+        spans = (Span(kind="text", text=span.text) if span.kind == "link" else span for span in iter_leaf_spans(text))
+        return "".join(map(self._span, spans)).strip()
 
     @staticmethod
     def code(text: str) -> str:
@@ -287,7 +293,7 @@ class CommonMarkPage(PageMarkdown):
         """Format a name, linked if it has a target."""
         target = self.target(link)
         if target is None:
-            return _external_link(link.text, link.url) if link.url else escape_text(link.text)
+            return _external_link(escape_text(link.text), link.url) if link.url else escape_text(link.text)
         file, anchor = target
         return f"[{escape_text(link.text)}]({safe_uri(file)}{f'#{anchor}' if anchor else ''})"
 
@@ -302,9 +308,9 @@ def _unlink(markup: str) -> str:
     return _MARKDOWN_LINK.sub(r"\1", markup)
 
 
-def _external_link(text: str, address: str, lang: str = "") -> str:
+def _external_link(label: str, address: str, lang: str = "") -> str:
     language = f' lang="{lang}"' if lang else ""
-    return f'<a href="{html.escape(safe_uri(address))}"{language}>{escape_text(text)}</a>'
+    return f'<a href="{html.escape(safe_uri(address))}"{language}>{label}</a>'
 
 
 def _page_anchor(location: ExportLocation) -> str:

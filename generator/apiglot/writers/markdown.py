@@ -241,7 +241,8 @@ def _inline(text: str, context: _Context = _IN_TEXT) -> str:
     if len(text) > _MANY_ESCAPES and _is_mostly_symbols(len(escape_text(text)) - len(text), len(text)):
         return _code(text)
     parts: list[str] = []
-    for span in parse_spans(text):
+    spans = parse_spans(text)
+    for position, span in enumerate(spans, 1):
         if span.kind == "code":
             parts.append(_code(span.text))
         elif span.kind == "link":
@@ -250,14 +251,28 @@ def _inline(text: str, context: _Context = _IN_TEXT) -> str:
                 parts[-1] = f"{parts[-1][:-1]}\\!"
             parts.append(shown)
         elif span.kind != "text" and context.emphasis != "typed":
-            mark = "" if context.emphasis == "plain" else "**" if span.kind == "strong" else "*"
             shown = _inline(span.text, context._replace(emphasis="plain"))
-            parts.append(f"{mark}{shown}{mark}")
+            if context.emphasis == "shown":
+                following = spans[position].text if position < len(spans) and spans[position].kind == "text" else ""
+                shown = _emphasize(shown, span.kind, parts[-1] if parts else "", following)
+            parts.append(shown)
         else:
             shown = _link_mentions(span.typed or span.text, context)
             # Directly after code or a link, a brace would begin an attribute list.
             parts.append(f"\\{shown}" if parts and shown.startswith("{") else shown)
     return "".join(parts)
+
+
+def _emphasize(markup: str, kind: str, before: str, after: str) -> str:
+    """Return bold or emphasized markup between two texts.
+
+    CommonMark ignores a mark between punctuation and a letter, as in `**警告：**Archive`. There, tags take its place.
+    """  # noqa: RUF002
+    opens = markup[:1].isalnum() or not before[-1:].isalnum()
+    closes = markup[-1:].isalnum() or not after[:1].isalnum()
+    if opens and closes and not before.endswith("*"):
+        return f"**{markup}**" if kind == "strong" else f"*{markup}*"
+    return f"<strong>{markup}</strong>" if kind == "strong" else f"<em>{markup}</em>"
 
 
 def _link_mentions(text: str, context: _Context) -> str:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, Paragraph, Table
-from apiglot.text.inline import iter_leaf_spans
+from apiglot.text.inline import Span, iter_leaf_spans, plain_text
 from apiglot.writers import markdown
 
 EMPTY_STRING = '""'
@@ -33,7 +33,17 @@ def plain_lines(blocks: Iterable[Block]) -> Iterator[str]:
 
 def as_typed(text: str) -> str:
     """Return a text without markup, but with the full URLs that pages would shorten."""
-    return "".join(span.typed or span.text for span in iter_leaf_spans(text))
+    return "".join(map(spell_span, iter_leaf_spans(text)))
+
+
+def spell_span(span: Span) -> str:
+    """Return the characters of code, literal text or a link. A link's label is followed by its URL."""
+    if span.kind != "link":
+        return span.text
+    if span.is_bare_url or span.text == span.href:
+        return span.href
+    label = plain_text(span.text)
+    return label if span.page else f"{label} ({span.href})"
 
 
 def layout_blocks(blocks: Iterable[Block], first: str = "", others: str = "") -> Iterator[Row]:

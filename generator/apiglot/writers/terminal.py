@@ -17,7 +17,7 @@ from apiglot.document.texts import first_sentence
 from apiglot.output import is_displayable, sanitize_value
 from apiglot.text.inline import iter_leaf_spans
 from apiglot.writers.explain import answer_sections, answer_title, flatten_fields
-from apiglot.writers.plain_text import Row, as_typed, layout_blocks
+from apiglot.writers.plain_text import Row, as_typed, layout_blocks, spell_span
 
 _PARTS = re.compile(r"\s+|\S+")
 
@@ -102,10 +102,7 @@ def _split_words(text: str) -> Iterator[list[Styled]]:
     """Yield each word as its styled parts. A link is followed by its URL."""
     word: list[Styled] = []
     for span in iter_leaf_spans(text):
-        shown = span.typed or span.text
-        if span.href not in {"", shown} and not span.page:
-            shown = f"{shown} ({span.href})"
-        for part in _PARTS.findall(_replace_controls(shown)):
+        for part in _PARTS.findall(_replace_controls(spell_span(span))):
             if part.isspace():
                 yield word
                 word = []

@@ -32,7 +32,7 @@ _LIST_ITEM = re.compile(r"\n(?=\S)")
 _NESTED_LIST = re.compile(rf"\n(?={_LIST_MARKER.pattern})")
 _NOT_INDENTED = re.compile(r"\n(?! {4}|\n)")
 _BLOCK_SYNTAX = re.compile(
-    r"[\s#>|:]|<(?!https?://|span |del>|ins>)|[-+*](?: |$)|\d+\.(?: |$)|[-*_= ]+$"
+    r"[\s#>|:]|<(?!https?://|span |del>|ins>|em>|strong>)|[-+*](?: |$)|\d+\.(?: |$)|[-*_= ]+$"
     r"|```|~~~|!!!|\?\?\?|===|///|\*?\[[^\]]*\] ?:|\[TOC\]"
 )
 """The start of a line that Python-Markdown or one of its extensions may read as more than text."""

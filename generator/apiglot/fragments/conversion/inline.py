@@ -39,8 +39,10 @@ _EMPHASIS = "|".join(
 _PORTABLE = re.compile(rf"{_SPAN}|{_EMPHASIS}")
 """One piece of text or markup that both parsers read in the same way."""
 _LIST_AFTER_ELEMENT = re.compile(rf"</(a|em|strong)>({ATTRIBUTE_LIST})")
-_PLAIN_HTML = re.compile(r'&#?\w+;|</?(?:del|ins|span)>|<span (?:lang="[\w-]+"|(?:id|data-original)="[\w.~$-]+")>')
-"""Entities, and the tags of a word diff or an original: raw HTML without links or anchors."""
+_PLAIN_HTML = re.compile(
+    r'&#?\w+;|</?(?:del|em|ins|span|strong)>|<span (?:lang="[\w-]+"|(?:id|data-original)="[\w.~$-]+")>'
+)
+"""Entities, and the tags of emphasis, a word diff or an original: raw HTML without links or anchors."""
 _PREFIX = "x "
 """Put before a text so that neither parser takes its start for block syntax."""
 _CONTENT = slice(len(f"<p>{_PREFIX}"), -len("</p>"))

@@ -5,10 +5,13 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 from difflib import get_close_matches
+from urllib.parse import unquote
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair, singular_candidates
 from apiglot.i18n.grammar import PLACEHOLDER
+from apiglot.text.inline import Span
+from apiglot.text.urls import has_unclear_end
 
 _TOOL_MARKER = re.compile(
     r"[\[(<{]{1,2}(?:mt|gt|ai|auto)[\])>}]{1,2}|\bmt:"  # a label: [mt], (auto)
@@ -18,8 +21,9 @@ _TOOL_MARKER = re.compile(
 )
 _NAME = re.compile(r"[A-Za-z_][\w.-]+")
 _FIRST_WORD = re.compile(r"\w*")
-_ANGLE_BRACKETS = re.compile(r"</?[^\W\d][^<>\n]*>")
+_ANGLE_BRACKETS = re.compile(r"<(?!https?://[^\s<>]*>)/?[^\W\d][^<>\n]*>")
 _TYPO_SIMILARITY = 0.9
+_WIKIPEDIA = "wikipedia"
 
 
 def check_code(pair: Pair, context: Context) -> Iterator[Hit]:
@@ -42,7 +46,9 @@ def check_code(pair: Pair, context: Context) -> Iterator[Hit]:
 
     if len(missing) == len(added) == 1:
         what = f"`{missing[0]}` became `{added[0]}`; copy the code from the English"
-        yield hit("code-different", *_locate(added[0], pair), what=what)
+        replaced = hit("code-different", *_locate(added[0], pair), what=what)
+        # Tags such as <var> and <kbd> are shown as code too, but may hold words that need translating.
+        yield replaced if "`" in pair.entry.msgid else replaced.as_warning()
     else:
         yield from _report_difference("code-different", _add_backticks(missing), _add_backticks(added), pair)
     if context.house_style:
@@ -123,7 +129,20 @@ def _check_urls(pair: Pair, context: Context) -> Iterator[Hit]:
     translated = {_normalize_url(url, context): url for url in sorted(pair.translation.urls)}
     missing = [url for key, url in english.items() if key not in translated]
     added = [url for key, url in translated.items() if key not in english]
-    yield from _report_difference("link-different", missing, added, pair)
+    if missing or added:
+        yield from _report_difference("link-different", _show_urls(missing), _show_urls(added), pair)
+        return
+    # Any article of Wikipedia is accepted, so one that is cut or takes in the next word would pass.
+    for url in sorted(pair.translation.urls - pair.english.urls):
+        if _normalize_url(url, context) == _WIKIPEDIA and has_unclear_end(url, pair.entry.msgstr):
+            what = f"the page links to {url}, but its end is unclear; put the URL between < and >"
+            yield hit("link-different", *_locate(url, pair), what=what)
+
+
+def _show_urls(urls: list[str]) -> list[str]:
+    """Return URLs with their relative targets as they were written."""
+    pages = (Span(kind="link", text="", href=url).page for url in urls)
+    return [unquote("#".join(page)).removesuffix("#") if page else url for url, page in zip(urls, pages, strict=True)]
 
 
 def _check_angle_brackets(pair: Pair, context: Context) -> Iterator[Hit]:
@@ -151,9 +170,9 @@ def _normalize_url(url: str, context: Context) -> str:
     """
     languages = f"(?:en|{re.escape(context.language)})(?:-[a-z]+)?"
     if re.match(rf"https?://{languages}\.wikipedia\.org/", url):
-        return "wikipedia"
+        return _WIKIPEDIA
     # A text fragment quotes the English page, so a translation has reason to drop it.
-    url = url.partition("#:~:")[0]
+    url = unquote(url.partition("#:~:")[0])
     without_scheme = url.partition("://")[2] or url
     without_language = re.sub(rf"/{languages}(?=/)", "", without_scheme)
     return without_language.replace("/#", "#").rstrip("/")

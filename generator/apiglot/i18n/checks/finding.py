@@ -107,6 +107,8 @@ class Context(Record, frozen=True, kw_only=True, dict=True):
     """Every path of each message, the defining one first."""
     schemas: Mapping[MessageKey, FieldSchema] = msgspec.field(default_factory=dict)
     """The values and the default of the field that a message describes, if it has any."""
+    commonmark: frozenset[str] = frozenset()
+    """The msgids that pages read as CommonMark."""
     fillers: tuple[str, ...] = ()
     """The kinds of the API, which fill placeholders."""
     house_style: bool = False

@@ -163,6 +163,8 @@ def _is_serious(problem: Hit) -> bool:
 
 
 def _check_pair(pair: Pair, context: Context, limits: LengthLimits) -> Iterator[Hit]:
+    if pair.entry.msgid in context.commonmark and not pair.ui:
+        pair = Pair(pair.entry, is_markdown=True)
     shortened = drop_unrepeated_opening(pair, context)
     for check in _COMMON_CHECKS:
         yield from check(shortened, context)

@@ -17,13 +17,15 @@ from apiglot.i18n.messages import FLAG
 from apiglot.i18n.po import Entry
 from apiglot.model.api import Api
 from apiglot.record import Record
-from apiglot.text.inline import iter_leaf_spans
+from apiglot.text.inline import iter_nested_spans
+from apiglot.text.translation import read_english, read_translation
 
 MASK = "\ufffc"
 """Replaces each character of code, URLs and placeholders, so positions in the prose match the original text."""
 
 _CODE = re.compile(r"(?<!`)(`+)(?!`)(.+?)(?<!`)\1(?!`)", re.DOTALL)
 _URL = re.compile(r"https?://[^\s<>\"`\u3000-\uffef]*[^\s<>\"`.,;:!?)\]}\u3000-\uffef]")
+_SPAN_HINT = re.compile(r"[`<\]]|://")
 _TAG = re.compile(r"</?[A-Za-z][^<>\n]*/?>")
 _PLACEHOLDER = re.compile(r"\{[a-z_][a-z0-9_]*(?:[:|][^{}\s]*)?\}|%\(\w+\)[sd]")
 _PUNCTUATION = ".,;:!?()[]{}\"'“”‘’«»…*"
@@ -33,9 +35,11 @@ _NONE: frozenset[str] = frozenset()
 class MaskedText:
     """One text, English or translated."""
 
-    __slots__ = ("codes", "lower", "prose", "raw", "tags", "urls")
+    __slots__ = ("codes", "lower", "prose", "raw", "shown", "tags", "urls")
 
     raw: str
+    shown: str
+    """The text as pages get it, for `parse_spans`. The code and URLs below come from it."""
     prose: str
     """The text with code, URLs and placeholders masked."""
     lower: str
@@ -47,15 +51,18 @@ class MaskedText:
     tags: frozenset[str]
     """`<placeholders>` outside code."""
 
-    def __init__(self, raw: str) -> None:
+    def __init__(self, raw: str, shown: str | None = None) -> None:
         self.raw = prose = raw
+        self.shown = raw if shown is None else shown
         self.codes = self.urls = self.tags = _NONE
+        if _SPAN_HINT.search(self.shown):
+            spans = list(iter_nested_spans(self.shown))
+            self.codes = frozenset(span.text for span in spans if span.kind == "code")
+            self.urls = frozenset(span.href for span in spans if span.kind == "link")
         if "`" in raw:
-            self.codes = frozenset(match[2].strip() for match in _CODE.finditer(raw))
             prose = _CODE.sub(_mask, prose)
         if "://" in raw:
-            self.urls = frozenset(span.href for span in iter_leaf_spans(raw) if span.kind == "link")
-            prose = _URL.sub(_mask, prose)
+            prose = _mask_urls(prose, self.urls)
         if "{" in raw or "%(" in raw:
             prose = _PLACEHOLDER.sub(_mask, prose)
         if "<" in prose:
@@ -88,22 +95,28 @@ def split_english_words(msgid: str) -> EnglishWords:
 
 
 @lru_cache(maxsize=65536)
-def mask_english(msgid: str) -> MaskedText:
+def mask_english(msgid: str, *, is_markdown: bool = False) -> MaskedText:
     """Mask a msgid. The result is shared by all locales."""
-    return MaskedText(msgid)
+    return MaskedText(msgid, read_english(msgid, is_markdown=is_markdown))
 
 
 class Pair:
     """One translated message."""
 
-    __slots__ = ("english", "entry", "has_placeholders", "implies_count", "key", "translation", "ui")
+    __slots__ = ("english", "entry", "has_placeholders", "implies_count", "is_markdown", "key", "translation", "ui")
 
-    def __init__(self, entry: Entry, *, ui: bool = False, implies_count: bool = False) -> None:
+    def __init__(
+        self, entry: Entry, *, ui: bool = False, implies_count: bool = False, is_markdown: bool = False
+    ) -> None:
         self.entry = entry
         self.key = entry.key
         """The message in the catalog, even if the checks compare only part of its English."""
-        self.english = mask_english(entry.msgid)
-        self.translation = MaskedText(entry.msgstr)
+        self.is_markdown = is_markdown
+        """Whether pages read the message as CommonMark."""
+        self.english = mask_english(entry.msgid, is_markdown=True) if is_markdown else mask_english(entry.msgid)
+        self.translation = MaskedText(
+            entry.msgstr, read_translation(entry.msgstr, entry.msgid, is_markdown=is_markdown)
+        )
         self.ui = ui
         self.implies_count = implies_count
         """Whether this plural form is used for a single number, and so need not show it."""
@@ -112,7 +125,9 @@ class Pair:
 
     def with_english(self, msgid: str) -> Pair:
         """Return the same message with another English text to compare its translation with."""
-        pair = Pair(replace(self.entry, msgid=msgid), ui=self.ui, implies_count=self.implies_count)
+        entry = replace(self.entry, msgid=msgid)
+        pair = Pair(entry, ui=self.ui, implies_count=self.implies_count, is_markdown=self.is_markdown)
+        pair.translation = self.translation
         pair.key = self.key
         return pair
 
@@ -129,6 +144,15 @@ def apply_edits(text: str, edits: Iterable[tuple[re.Match[str], str]]) -> str:
 def _lower(letter: str) -> str:
     lower = letter.lower()
     return lower if len(lower) == 1 else letter
+
+
+def _mask_urls(prose: str, urls: Iterable[str]) -> str:
+    """Mask what looks like a URL, and the letters outside ASCII that belong to one of `urls`."""
+    characters = list(_URL.sub(_mask, prose))
+    for url in urls:
+        for match in () if url.isascii() else re.finditer(re.escape(url), prose):
+            characters[match.start() : match.end()] = _mask(match)
+    return "".join(characters)
 
 
 def _mask(match: re.Match[str]) -> str:

@@ -318,7 +318,7 @@ Code, names and numbers:
     severity: error
     content: true
     trigger: Code in backticks was replaced by other code. Code that is only missing or only added is a warning.
-      Differences in backticks alone are reported with the house style.
+      So is other code in `<code>` tags. Differences in backticks alone are reported with the house style.
     fix: Copy the code from the English.
   version-missing:
     severity: warning
@@ -343,8 +343,8 @@ Code, names and numbers:
     severity: warning
     content: true
     trigger: A URL is missing, added or changed. A link to the same page, or to Wikipedia, in the locale's language
-      is accepted.
-    fix: Copy the URL from the English.
+      is accepted, unless a word touches it and makes its end unclear.
+    fix: Copy the URL from the English. To show where a URL ends, put it between `<` and `>`.
   tag-different:
     severity: warning
     content: true

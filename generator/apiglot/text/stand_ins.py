@@ -1,0 +1,46 @@
+"""Characters that record how a sign of a text was read, so that no later step reads it differently.
+
+They are Unicode noncharacters, which are reserved for a program's internal use. `parse_spans` turns them back into
+signs, so no output contains one.
+"""
+
+from __future__ import annotations
+
+_SIGNS = "*_<>#|`[]~\\"
+_LITERAL = "".join(chr(0xFDD0 + index) for index in range(len(_SIGNS)))
+OPENING = "\ufde0\ufde1"
+"""The `*` and `_` that open bold or emphasis."""
+CLOSING = "\ufde2\ufde3"
+"""The `*` and `_` that close it."""
+URL_END = "\ufde4"
+"""Separates a bare URL from a word that touches it. It shows nothing."""
+ANY = "[\ufdd0-\ufde4]"
+"""A regular expression for one of these characters."""
+
+_AS_LITERAL = str.maketrans(_SIGNS, _LITERAL)
+_AS_OPENING = str.maketrans("*_", OPENING)
+_AS_CLOSING = str.maketrans("*_", CLOSING)
+_AS_TYPED = str.maketrans(f"{_LITERAL}{OPENING}{CLOSING}", f"{_SIGNS}*_*_", URL_END)
+_AS_TYPED_IN_PLACE = _AS_TYPED | {ord(URL_END): ord(URL_END)}
+
+
+def make_literal(text: str) -> str:
+    """Return a text whose signs are shown, whatever surrounds them."""
+    return text.translate(_AS_LITERAL)
+
+
+def make_opening(mark: str) -> str:
+    """Return a mark such as `**` that opens bold or emphasis, whatever surrounds it."""
+    return mark.translate(_AS_OPENING)
+
+
+def make_closing(mark: str) -> str:
+    """Return the counterpart of `make_opening`."""
+    return mark.translate(_AS_CLOSING)
+
+
+def restore_signs(text: str, *, keep_positions: bool = False) -> str:
+    """Return a text with the signs that were typed. With `keep_positions`, `URL_END` stays in it."""
+    if text.isascii():
+        return text
+    return text.translate(_AS_TYPED_IN_PLACE if keep_positions else _AS_TYPED)

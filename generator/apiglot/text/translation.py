@@ -1,0 +1,58 @@
+"""Read a translation as its reader gets it. Pages, indexes, exports and the checks all start from this reading."""
+
+from __future__ import annotations
+
+import re
+from functools import lru_cache
+
+from apiglot.text.commonmark import LinkResolver, keep_target, simplify_markup
+from apiglot.text.emphasis import settle_marks
+from apiglot.text.inline import ESCAPED, list_urls, mask_code_and_urls, resolves_escapes, show_prose
+from apiglot.text.stand_ins import make_literal
+from apiglot.text.urls import end_known_urls
+
+_HINT = re.compile(r"[*_\\]|://|^[#>]")
+
+
+def read_translation(
+    translation: str, english: str, *, is_markdown: bool = False, resolve: LinkResolver = keep_target
+) -> str:
+    """Return a translation in a form from which `parse_spans` gives the spans that its reader gets.
+
+    The English decides what the translation alone leaves open: whether a sign is literal, and where a URL ends. The
+    result records these decisions, so a part of it, such as its summary, reads as it does in the whole.
+
+    Args:
+        translation: The msgstr.
+        english: The msgid.
+        is_markdown: Whether the English is known to be CommonMark.
+        resolve: Finds the pages that the relative links of a CommonMark text lead to.
+    """
+    if not is_markdown and not _HINT.search(translation):
+        return translation
+    english = read_english(english, is_markdown=is_markdown)
+    text = end_known_urls(translation, list_urls(english)) if "://" in translation else translation
+    text = settle_marks(text, english, is_markdown=is_markdown)
+    # `# of nodes` is no heading, and `> 0` no quotation.
+    if text.startswith(("#", ">")) and show_prose(english).startswith(text[0]):
+        text = make_literal(text[0]) + text[1:]
+    if is_markdown:
+        text = simplify_markup(text, resolve)
+    if "\\" in text:
+        text = _settle_escapes(text, is_escaped=resolves_escapes(english if "\\" in english else translation))
+    return text
+
+
+@lru_cache(maxsize=4096)
+def read_english(english: str, *, is_markdown: bool = False) -> str:
+    """Return a msgid in the form that `read_translation` gives to its translation."""
+    return simplify_markup(english, keep_target) if is_markdown else english
+
+
+def _settle_escapes(text: str, *, is_escaped: bool) -> str:
+    """Make the sign after each backslash literal. The backslash stays unless `is_escaped`."""
+    characters = list(text)
+    for match in ESCAPED.finditer(mask_code_and_urls(text)):
+        characters[match.start()] = "" if is_escaped else make_literal("\\")
+        characters[match.start(1)] = make_literal(match[1])
+    return "".join(characters)
