@@ -1,5 +1,7 @@
 """A built site says what its translators wrote, and `check` agrees with it."""
 
+from urllib.parse import unquote
+
 import lxml.html
 import pytest
 
@@ -54,7 +56,7 @@ def test_a_wildcard_stays_on_the_page_in_the_tree_and_in_explain(project):
 
 
 def test_a_link_keeps_its_korean_letters(project):
-    urls = read_page(project, "ko").xpath("//dd//a/@href")
+    urls = map(unquote, read_page(project, "ko").xpath("//dd//a/@href"))
 
     assert {"https://ko.wikipedia.org/wiki/루멘", "https://example.com/ko/docs/light#색-온도"} <= set(urls)
 
