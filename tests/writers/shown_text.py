@@ -18,6 +18,7 @@ from apiglot.indexes.field_tree import TreeBuilder
 from apiglot.indexes.search import build_search_page
 from apiglot.text.blocks import Paragraph
 from apiglot.writers.explain import format_json, format_markdown
+from apiglot.writers.export import INDEX_PAGES
 from apiglot.writers.plain_markdown import strip_front_matter
 from apiglot.writers.terminal import format_answer
 
@@ -87,11 +88,11 @@ def find_losses(expected: Expected, shown: Shown) -> list[str]:
 
 
 def iter_pages(document, form: str) -> Iterator[tuple[object, Shown]]:
-    """Yield each page of a kind or type with what it shows in one of `FORMATS`."""
+    """Yield each page that has whole descriptions with what it shows in one of `FORMATS`."""
     assert form in FORMATS
     pages = render(document, form)
     for page in document.pages:
-        if hasattr(page, "sections"):
+        if not isinstance(page, INDEX_PAGES):
             markdown = pages[page.src_uri]
             yield page, _read_page(markdown) if form == "site" else read_commonmark(markdown)
 

@@ -31,10 +31,11 @@ MARKDOWN = "\n\n> **Note** in Markdown."
 
 CODE_OR_LINK = re.compile(
     r"(?P<ticks>`+)(?P<code>.+?)(?P=ticks)|\[(?P<label>[^\[\]]+)\]\((?P<target>https?://[^\s)]+)\)"
-    r"|<(?P<enclosed>https?://[^\s>]+)>|(?P<url>https?://[\w.-]+(?:/[\w./#?=%:~&+,@-]*[\w/-])?)(?![\w.]*[<{$*])",
+    r"|<(?P<enclosed>https?://[^\s>]+)>|(?P<url>https?://[\w.-]+(?:/(?:(?:[\w./#?=%:~&+,@-]|\(\w+\))*[\w/-])?)?)"
+    r"(?![\w.]*[<{$*])",
     re.ASCII,
 )
-EMPHASIS = re.compile(r"(?<![\w*\"'/])(\*\*|\*|_)(\w[\w ,:.-]*)\1(?![A-Za-z*])")
+EMPHASIS = re.compile(r"(?<![\w.*\"'/])(\*\*|\*|_)([^\W_][\w ,:.-]*)\1(?![A-Za-z*])")
 
 
 def iter_output(project, document, output):
@@ -147,7 +148,12 @@ def test_an_output_shows_every_translation_of_kubernetes_as_it_was_written(kuber
     compared, losses = compare(kubernetes, document, output, expect)
 
     assert losses == {}
-    assert len(compared) > 2000
+    if output in FORMATS:
+        # A message with a placeholder is compared once for each kind that fills it.
+        msgids = {message.msgid for message in kubernetes.languages.api_messages if "{kind}" not in message.msgid}
+        assert msgids - compared == set()
+    else:  # These have only the descriptions of types and fields, or their first paragraphs.
+        assert len(compared) > 2000
 
 
 @pytest.mark.usefixtures("data")
