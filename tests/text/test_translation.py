@@ -58,6 +58,7 @@ def test_signs_that_are_literal_in_english_stay_literal(english, translation):
         ("__Note:__ a Lamp.", "__注意：__Lampです。", ["注意："]),
         ("A Pod **must** be a Lamp.", "Pod**必须是**Lamp。", ["必须是"]),
         ("Use * for all, *not* some.", "使用*表示全部，*不是*部分。", ["不是"]),
+        ("Use * for all; * is **not** a regex.", "使用*表示全部而*也**不是**正则。", ["不是"]),
         ("**Do _not_ set it.**", "**Її _не_ задають.**", ["Її не задають.", "не"]),
         ("Set **`<name>` here**.", "**`<name>`을 여기에** 설정한다.", ["<name>을 여기에"]),
     ],

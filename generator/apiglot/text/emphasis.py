@@ -7,6 +7,7 @@ because its page shows how many of these signs are literal.
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator
 
 from apiglot.text.inline import MASK, iter_nested_spans, mask_code_and_urls, show_prose
@@ -35,6 +36,9 @@ _PAIRED_MARKS = re.compile(
     rf"|(?:(?<![^\W{UNSPACED}])|(?<!_)(?=_+{_WIDE}))(?<![\\/])(?P<lines>__?){_WORDS}(?<!_)(?P=lines)(?![_/])"
     rf"(?:(?![^\W{UNSPACED}])|(?<={_WIDE}_)|(?<={_WIDE}__))"
 )
+_RUN = re.compile(r"\*+|_+")
+_TOUCHING_LITERAL = re.compile(f"{_WIDE}{make_literal('*')}[{UNSPACED}]")
+_SINGLE_OPENING = re.compile(f"{_WIDE}{make_opening('*')}(?!{make_opening('*')})")
 _UNSPACED_LETTER = re.compile(f"[{UNSPACED}]")
 
 
@@ -59,8 +63,8 @@ def settle_marks(translation: str, english: str, *, is_markdown: bool = False) -
     english_prose = show_prose(english)
     literal_marks = _LOOSE_MARK.findall(english_prose)
     prose = mask_code_and_urls(translation)
-    marks = _LOOSE_MARK.findall(prose)
-    spare = {sign: marks.count(sign) - literal_marks.count(sign) for sign in "*_"}
+    # The marks that remain once the translation has as many literal ones as the English.
+    spare = _count_marks(prose) - _count_marks(english_prose)
 
     characters = list(translation)
     prose = _mask_values(prose, english_prose)
@@ -75,8 +79,8 @@ def settle_marks(translation: str, english: str, *, is_markdown: bool = False) -
             is_emphasis = translation[start:end] in unambiguous and not _UNSPACED_LETTER.search(prose, start, end)
         else:
             is_emphasis = mark == "**" or translation[start:end] in unambiguous
-        if is_emphasis and spare[sign] >= 2 * width:
-            spare[sign] -= 2 * width
+        if is_emphasis and spare[mark] >= 2:  # noqa: PLR2004 - a pair
+            spare[mark] -= 2
             characters[start : start + width] = make_opening(mark)
             characters[end - width : end] = make_closing(mark)
 
@@ -86,6 +90,16 @@ def settle_marks(translation: str, english: str, *, is_markdown: bool = False) -
         if not is_escaped and (not is_markdown or match[0] in literal_marks or prose[position] == MASK):
             characters[position] = make_literal(characters[position])
     return "".join(characters)
+
+
+def has_ambiguous_marks(shown: str) -> bool:
+    """Return whether a result of `settle_marks` has a literal asterisk that could as well be one of its marks."""
+    return bool(_TOUCHING_LITERAL.search(shown) and _SINGLE_OPENING.search(shown))
+
+
+def _count_marks(prose: str) -> Counter[str]:
+    """Count `*`, `**`, `_` and `__` separately, so that two wildcards cannot use up the marks of bold words."""
+    return Counter(run[0] for run in _RUN.finditer(prose) if _LOOSE_MARK.match(prose, run.start()))
 
 
 def _list_emphasis(text: str) -> list[str]:

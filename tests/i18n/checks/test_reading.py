@@ -72,3 +72,12 @@ def test_marks_are_raw_only_if_the_page_shows_them():
 
     assert list_advice(english, translation, "markup-raw", is_markdown=True) == []
     assert list_advice(english, "*안 설정한다.", "markup-raw", is_markdown=True) != []
+
+
+def test_an_asterisk_that_may_be_a_value_or_a_mark_is_reported():
+    english = "Use * for all; * is *not* a regex."
+
+    assert (
+        "put the literal one in quotes" in list_advice(english, "用*表示全部，*也*不是*正则。", "markup-raw", "zh")[0]
+    )
+    assert list_advice(english, "用“*”表示全部，“*”也*不是*正则。", "markup-raw", "zh") == []

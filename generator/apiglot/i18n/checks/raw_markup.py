@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair
+from apiglot.text.emphasis import has_ambiguous_marks
 from apiglot.text.inline import show_prose
 
 _HINT = re.compile(r"[*_`\]<]")
@@ -34,3 +35,6 @@ def check_raw_markup(pair: Pair, _context: Context) -> Iterator[Hit]:
             start = max(pair.entry.msgstr.find(marks[0]), 0)
             yield hit("markup-raw", start, start + len(marks[0]), mark=marks[0])
             return
+    if has_ambiguous_marks(pair.translation.shown):
+        advice = "it is unclear which “*” is literal and which marks emphasis; put the literal one in quotes"
+        yield hit("markup-raw", mark="*")._replace(advice=advice)

@@ -356,7 +356,7 @@ Code, names and numbers:
     severity: warning
     message: the page would show “{mark}” as typed; close the markup, and leave no space inside its marks
     trigger: The translation has a backtick, an emphasis mark or a part of a link that does not work as markup, and
-      that the English does not show as text.
+      that the English does not show as text. Or it is unclear which `*` is a value and which marks emphasis.
     fix: Write the markup as the English does. A Korean particle may follow the closing mark directly.
   tag-left:
     severity: warning
