@@ -326,7 +326,7 @@ Code, names and numbers:
     severity: error
     content: true
     trigger: Code in backticks was replaced by other code. Code that is only missing or only added is a warning.
-      Differences in backticks alone are reported with the house style.
+      So is other code in `<code>` tags. Differences in backticks alone are reported with the house style.
     fix: Copy the code from the English.
   version-missing:
     severity: warning
@@ -351,8 +351,8 @@ Code, names and numbers:
     severity: warning
     content: true
     trigger: A URL is missing, added or changed. A link to the same page, or to Wikipedia, in the locale's language
-      is accepted.
-    fix: Copy the URL from the English.
+      is accepted, unless a word touches it and makes its end unclear.
+    fix: Copy the URL from the English. To show where a URL ends, put it between `<` and `>`.
   tag-different:
     severity: warning
     content: true
@@ -364,7 +364,7 @@ Code, names and numbers:
     severity: warning
     message: the page would show “{mark}” as typed; close the markup, and leave no space inside its marks
     trigger: The translation has a backtick, an emphasis mark or a part of a link that does not work as markup, and
-      that the English does not show as text.
+      that the English does not show as text. Or it is unclear which `*` is a value and which marks emphasis.
     fix: Write the markup as the English does. A Korean particle may follow the closing mark directly.
   tag-left:
     severity: warning
