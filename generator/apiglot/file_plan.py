@@ -12,20 +12,26 @@ import os
 import re
 import stat
 from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping
+from contextvars import ContextVar
+from functools import partial
 from itertools import chain
 from pathlib import Path, PurePath, PurePosixPath
-from typing import NamedTuple, TypeVar
+from typing import TypeVar
 
 from apiglot.errors import FileChangedError, OutputError
+from apiglot.journal import PROJECT_JOURNAL, TEMPORARY_SUFFIX, Journal
 from apiglot.output import format_list
 from apiglot.record import Record
+from apiglot.signals import defer_signals, unwind_on_termination
 
 Owned = Callable[[str, bytes], bool]
 """Whether a file, by its path and content, is apiglot's own: it may be overwritten and removed."""
 _T = TypeVar("_T")
 _ATTEMPTS = 5
 _MAX_LISTED_PATHS = 8
-_TEMPORARY_SUFFIX = ".apiglot-tmp"
+_PLAN_JOURNAL = f".plan{TEMPORARY_SUFFIX}"
+"""The journal of a plan that is applied outside a project's lock. No later command undoes it."""
+_JOURNAL: ContextVar[Journal | None] = ContextVar("journal", default=None)
 _ANY_WRITE_PERMISSION = stat.S_IWUSR | stat.S_IWGRP | stat.S_IWOTH
 _LEFTOVERS = frozenset({".directory", ".ds_store", "desktop.ini", "thumbs.db"})
 _FRONT_MATTER = re.compile(rb"\A---\r?\n(?:.*\r?\n)*?generated_by: *apiglot *\r?\n")
@@ -264,11 +270,11 @@ def read_tree(root: Path, *folders: str, suffixes: tuple[str, ...] = (), skip: C
         try:
             for entry in os.scandir(root / folder):
                 path = f"{folder}/{entry.name}" if folder else entry.name
-                if path in skip:
+                if path in skip or entry.name.endswith(TEMPORARY_SUFFIX):
                     continue
                 if entry.is_dir(follow_symlinks=False):
                     pending_folders.append(path)
-                elif entry.name.endswith(_TEMPORARY_SUFFIX) or is_leftover(path):
+                elif is_leftover(path):
                     continue
                 elif entry.name.endswith(suffixes or "") and entry.is_file():
                     contents[path] = _read(entry.path)
@@ -288,7 +294,7 @@ def apply_plan(plan: Plan, root: Path, folder: str = "") -> None:
     """Write a plan whose paths are relative to `root / folder`.
 
     Predictable failures are raised before the first write. Each file is replaced atomically, so a concurrent reader or
-    an interrupted run never sees a partial file.
+    an interrupted run never sees a partial file. After an error or an interrupt, all files are as before.
 
     Raises:
         FileChangedError: A file is no longer as the plan read it. Nothing was changed.
@@ -305,89 +311,103 @@ def apply_plan(plan: Plan, root: Path, folder: str = "") -> None:
         _apply(plan, top)
 
 
+@contextlib.contextmanager
+def all_or_nothing(root: Path, name: str = PROJECT_JOURNAL) -> Iterator[Journal]:
+    """Undo every plan that a block has applied, in any folder, if the block raises.
+
+    Args:
+        root: The folder in which to keep the journal.
+        name: The name of the journal.
+    """
+    journal = Journal(root, name)
+    token = _JOURNAL.set(journal)
+    try:
+        yield journal
+    except BaseException:
+        with defer_signals():
+            _undo(journal, root)
+            journal.discard()
+        raise
+    else:
+        journal.discard()
+    finally:
+        _JOURNAL.reset(token)
+
+
+def _undo(journal: Journal, root: Path, start: int = 0) -> None:
+    try:
+        journal.undo(start)
+    except OSError as error:
+        message = f"could not be restored after a failed write ({error.strerror}); fix that and run again"
+        raise OutputError(message, where=convert_os_error(error, root).where) from None
+
+
 def _apply(plan: Plan, top: Path) -> None:
     _check_targets(plan, top)
 
-    transaction = _Transaction(top, dict(plan.read))
-    try:
-        _change_files(plan, top, transaction)
-    except FileChangedError:
-        transaction.undo()
-        raise
-    except OSError as error:
-        raise convert_os_error(error, top) from None
+    with contextlib.ExitStack() as stack:
+        journal = _JOURNAL.get()
+        if journal is None:
+            stack.enter_context(unwind_on_termination())
+            journal = stack.enter_context(all_or_nothing(top, _PLAN_JOURNAL))
+        start = len(journal)
+        try:
+            _change_files(plan, top, journal)
+        except (FileChangedError, OSError) as error:
+            # The caller may plan again and go on.
+            _undo(journal, top, start)
+            if isinstance(error, OSError):
+                raise convert_os_error(error, top) from None
+            raise
 
 
-def _change_files(plan: Plan, top: Path, transaction: _Transaction) -> None:
+def _change_files(plan: Plan, top: Path, journal: Journal) -> None:
+    writer = _Writer(top, dict(plan.read), journal)
     for file in plan.changed:
-        transaction.verify(file.path, file.content)
+        writer.verify(file.path, file.content)
     for path in plan.removed:
-        transaction.verify(path)
+        writer.verify(path)
 
     files_to_write = [*plan.first, *plan.added, *plan.changed]
     _remove_temporary_files({(top / file.path).parent for file in files_to_write})
     blocking_paths = _find_blocking_files(plan)
-    transaction.remove(blocking_paths)
-    for file in files_to_write:
-        transaction.write(file)
-    transaction.remove([path for path in plan.removed if path not in blocking_paths])
+    with journal.keep_translations_visible(top / path for path in (*_list_paths(files_to_write), *plan.removed)):
+        writer.remove(blocking_paths)
+        for file in files_to_write:
+            writer.write(file)
+        writer.remove([path for path in plan.removed if path not in blocking_paths])
+    # The copies of PO files may have kept a folder from being empty.
+    remove_empty_folders(top, plan.removed)
 
     for record in plan.last:
         if record.content:
-            transaction.write(record)
-    transaction.remove([record.path for record in plan.last if not record.content])
+            writer.write(record)
+    writer.remove([record.path for record in plan.last if not record.content])
 
 
-class _FileChange(NamedTuple):
-    """A completed change. The content is None where the file does not exist."""
-
-    path: str
-    before: bytes | None
-    after: bytes | None
-
-
-class _Transaction:
+class _Writer:
     """Changes files one by one, and looks at each again just before it does. Editors do not take Apiglot's lock."""
 
-    def __init__(self, top: Path, expected: Mapping[str, bytes | None]) -> None:
+    def __init__(self, top: Path, expected: Mapping[str, bytes | None], journal: Journal) -> None:
         self._top = top
         self._expected = expected
-        self._done: list[_FileChange] = []
+        self._journal = journal
 
-    def verify(self, path: str, desired: bytes | None = None) -> bytes | None:
-        """Return the current content of a file, or None if there is no file.
-
-        Raises:
-            FileChangedError: The content is neither the expected nor the desired one.
-        """
+    def verify(self, path: str, desired: bytes | None = None) -> None:
+        """Raise a FileChangedError if the content of a file is neither the expected nor the desired one."""
         current = _read_if_present(self._top / path)
         # A file that is gone has no content to lose.
         if current is not None and path in self._expected and current not in (desired, self._expected[path]):
             raise FileChangedError(where=path)
-        return current
 
     def write(self, file: File) -> None:
-        with _replacing(self._top / file.path, file.content):
-            before = self.verify(file.path, file.content)
-        self._done.append(_FileChange(file.path, before, file.content))
+        self._journal.write(self._top / file.path, file.content, partial(self.verify, file.path, file.content))
 
     def remove(self, paths: Collection[str]) -> None:
         """Remove files and the folders that they leave empty."""
         for path in paths:
-            before = self.verify(path)
-            (self._top / path).unlink(missing_ok=True)
-            self._done.append(_FileChange(path, before, None))
+            self._journal.remove(self._top / path, partial(self.verify, path))
         remove_empty_folders(self._top, paths)
-
-    def undo(self) -> None:
-        """Restore the files. Half a plan could have taken a translation out of one file but not put it in another."""
-        for path, before, after in reversed(self._done):
-            with contextlib.suppress(OSError, FileChangedError):
-                restore = _Transaction(self._top, {path: after})
-                if before is None:
-                    restore.remove([path])
-                else:
-                    restore.write(File(path=path, content=before))
 
 
 def convert_os_error(error: OSError, root: Path) -> OutputError:
@@ -395,10 +415,6 @@ def convert_os_error(error: OSError, root: Path) -> OutputError:
     # If a rename fails, the second name is its target.
     name = error.filename if error.filename2 is None else error.filename2
     path = root if name is None else Path(os.fsdecode(name))
-    if path.name.endswith(_TEMPORARY_SUFFIX):
-        target_name = path.name.removeprefix(".").removesuffix(_TEMPORARY_SUFFIX)
-        path = path.with_name(target_name)
-
     where = path.relative_to(root).as_posix() if path.is_relative_to(root) else str(path)
     advice = _ADVICE.get(error.errno or 0) or error.strerror or str(error)
     return OutputError(advice, where=where)
@@ -482,29 +498,9 @@ def _find_blocking_files(plan: Plan) -> set[str]:
 def _remove_temporary_files(folders: Iterable[Path]) -> None:
     """Remove the temporary files of a killed run."""
     for folder in folders:
-        for path in folder.glob(f".*{_TEMPORARY_SUFFIX}"):
-            path.unlink()
-
-
-@contextlib.contextmanager
-def _replacing(target: Path, content: bytes) -> Iterator[None]:
-    """Write the content beside a file, and move it into place if the block does not raise."""
-    temporary = target.with_name(f".{target.name}{_TEMPORARY_SUFFIX}")
-    try:
-        target.parent.mkdir(parents=True, exist_ok=True)
-        with temporary.open("xb") as file:
-            file.write(content)
-        with contextlib.suppress(FileNotFoundError):
-            temporary.chmod(stat.S_IMODE(target.stat().st_mode))
-        yield
-        temporary.replace(target)
-    except BaseException as error:
-        with contextlib.suppress(OSError):
-            temporary.unlink()
-        if isinstance(error, OSError) and error.filename is None:
-            # A write, unlike an open, does not say of which file.
-            error.filename = str(target)
-        raise
+        for path in folder.glob(f".*{TEMPORARY_SUFFIX}"):
+            if path.name not in (PROJECT_JOURNAL, _PLAN_JOURNAL):
+                path.unlink()
 
 
 def remove_empty_folders(top: Path, paths: Iterable[str]) -> None:

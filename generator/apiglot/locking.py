@@ -1,4 +1,4 @@
-"""The lock that keeps two processes from writing to one project."""
+"""The lock that keeps two processes from writing to one project, and the recovery from a killed one."""
 
 from __future__ import annotations
 
@@ -10,7 +10,9 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from apiglot.errors import OutputError
-from apiglot.file_plan import convert_os_error
+from apiglot.file_plan import all_or_nothing, convert_os_error
+from apiglot.journal import PROJECT_JOURNAL, Journal
+from apiglot.signals import defer_signals, unwind_on_termination
 
 if sys.platform == "win32":
     import msvcrt
@@ -19,6 +21,54 @@ else:
 
 _POLL = 0.05
 """Seconds between attempts to take the lock."""
+
+
+@contextlib.contextmanager
+def write_project(project: Path, patience: float = 0) -> Iterator[tuple[str, ...]]:
+    """Hold the write lock of a project, and keep either all the plans that the block applies, or none.
+
+    Yields:
+        The notices of `recover_project`. If there are any, files have changed while the lock was being taken.
+
+    Raises:
+        OutputError: Another process holds the lock, or the directory is not writable.
+    """
+    with unwind_on_termination(), lock_project(project, patience):
+        notices = _undo_killed_command(project)
+        with all_or_nothing(project):
+            yield notices
+
+
+def recover_project(project: Path) -> tuple[str, ...]:
+    """Undo the writes of a command that was killed, and return what to tell the user.
+
+    Raises:
+        OutputError: A file cannot be restored.
+    """
+    if not os.path.lexists(project / PROJECT_JOURNAL):
+        return ()
+    with contextlib.ExitStack() as stack:
+        try:
+            stack.enter_context(lock_project(project))
+        except OutputError:
+            # The command is still running, or this user can only read the project.
+            return ()
+        return _undo_killed_command(project)
+
+
+def _undo_killed_command(project: Path) -> tuple[str, ...]:
+    journal = Journal(project)
+    try:
+        journal.load()
+        notices = ["warning: an earlier command was killed, and its changes are now undone"] if len(journal) else []
+        notices += [
+            f"warning: {copy} is the old version of a file that was edited since; `apiglot update` merges the two"
+            for copy in journal.undo()
+        ]
+        journal.discard()
+    except OSError as error:
+        raise convert_os_error(error, project) from None
+    return tuple(notices)
 
 
 @contextlib.contextmanager
@@ -40,9 +90,10 @@ def lock_project(project: Path, patience: float = 0) -> Iterator[None]:
     try:
         yield
     finally:
-        with contextlib.suppress(OSError):
-            path.unlink()
-        os.close(descriptor)
+        with defer_signals():
+            with contextlib.suppress(OSError):
+                path.unlink()
+            os.close(descriptor)
 
 
 def _acquire(path: Path, until: float) -> int:

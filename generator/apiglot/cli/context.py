@@ -34,7 +34,10 @@ class Run:
         """Load the project given by --project, or the nearest one."""
         from apiglot.project import Project
 
-        return Project.load(self._folder(), on_scaffold=lambda plan: print_plan(plan, ""))
+        project = Project.load(self._folder(), on_scaffold=lambda plan: print_plan(plan, ""))
+        for notice in project.recovery_notices:
+            self.info(notice)
+        return project
 
     def project_or_sources(self, sources: tuple[str, ...], locales: tuple[str, ...], title: str = "") -> Project:
         """Import SOURCE arguments into a temporary project in English and `locales`, or else load the project."""

@@ -71,11 +71,13 @@ def update(run: Run, /, *, export_glossary: bool, if_translated: bool, **options
     if if_translated and not uses_catalogs(project):
         run.info("The project is English only, so it needs no catalogs.")
         return
-    result = project.update_catalogs(**options)
+    with project.writing():
+        result = project.update_catalogs(**options)
+        glossaries = project.export_glossaries() if export_glossary else None
     for line in update_lines(result):
         run.info(line)
     run.info(summarize_plan(result.plan))
     for warning in result.warnings:
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
-    if export_glossary:
-        print_plan(project.export_glossaries(), "")
+    if glossaries is not None:
+        print_plan(glossaries, "")

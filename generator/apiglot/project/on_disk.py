@@ -4,8 +4,8 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Mapping, Sequence
-from contextlib import AbstractContextManager
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import AbstractContextManager, contextmanager
 from functools import cached_property
 from itertools import count
 from pathlib import Path
@@ -16,7 +16,7 @@ from msgspec.structs import replace
 from apiglot.config import FILE_NAME, By, FormatName, Output, load_config, parse_config, require_choice
 from apiglot.errors import ConfigError, ModelError
 from apiglot.file_plan import Plan, apply_plan, retry_if_changed, summarize_steps
-from apiglot.locking import lock_project
+from apiglot.locking import lock_project, recover_project, write_project
 from apiglot.model.adoption import STANDALONE
 from apiglot.workspace.state import ProjectState
 
@@ -50,9 +50,13 @@ class Project(ProjectState):
     """An Apiglot project.
 
     Methods that write take the project's lock, and later calls see what they wrote. Call `reload` after changing
-    files by other means. Every method raises a subclass of `ApiglotError` for bad input.
+    files by other means. Every method raises a subclass of `ApiglotError` for bad input. A method that fails or is
+    interrupted undoes its writes.
     """
 
+    recovery_notices: tuple[str, ...] = ()
+    """What `load` did about the unfinished writes of a command that was killed."""
+    _is_writing = False
     _on_scaffold: Callable[[Plan], None] | None = None
 
     @classmethod
@@ -66,7 +70,9 @@ class Project(ProjectState):
         Raises:
             ConfigError: apiglot.yml is missing or invalid.
         """
+        notices = recover_project(Path(path))
         project = cls(Path(path))
+        project.recovery_notices = notices
         project._on_scaffold = on_scaffold
         return project
 
@@ -143,6 +149,26 @@ class Project(ProjectState):
         """Keep other Apiglot processes from writing to the project. The lock is not reentrant."""
         return lock_project(self.root, LOCK_TIMEOUT)
 
+    @contextmanager
+    def writing(self) -> Iterator[None]:
+        """Hold the lock for several methods, and undo the writes of all of them if the block raises."""
+        if self._is_writing:
+            yield
+            return
+        try:
+            with write_project(self.root, LOCK_TIMEOUT) as recovery_notices:
+                self._is_writing = True
+                try:
+                    if recovery_notices:
+                        self._forget_model()
+                    yield
+                finally:
+                    self._is_writing = False
+        except BaseException:
+            if not self.reads_sources_directly:
+                self._forget_model()
+            raise
+
     def import_sources(
         self,
         *sources: str | Path,
@@ -199,7 +225,7 @@ class Project(ProjectState):
                 store_imported_model(self.root, result.files, result.api)
             return result
 
-        with self.lock():
+        with self.writing():
             try:
                 # Standard input cannot be read twice.
                 return write_model() if "-" in request.sources else retry_if_changed(write_model, self._forget_model)
@@ -223,17 +249,20 @@ class Project(ProjectState):
         from apiglot.commands.translating.backlog import collect_backlogs
         from apiglot.commands.translating.updating import UpdateOptions
 
-        early_update = self.update_catalogs() if needs_update_first(self) else None
-        imported = None
-        if sources or options.get("cluster") or not if_present or can_import(self):
-            imported = self.import_sources(*sources, **options, dry_run=False)
-        update = None
-        if uses_catalogs(self):
-            update = self._write_catalogs(UpdateOptions(draft=True, mark_labels=True), migrates_model=imported is None)
-            self.languages.reload_catalogs()
-            if early_update:
-                update = replace(update, plan=summarize_steps(early_update.plan, update.plan))
-        return Intake(imported=imported, update=update, generated=self.generate(), backlogs=collect_backlogs(self))
+        with self.writing():
+            early_update = self.update_catalogs() if needs_update_first(self) else None
+            imported = None
+            if sources or options.get("cluster") or not if_present or can_import(self):
+                imported = self.import_sources(*sources, **options, dry_run=False)
+            update = None
+            if uses_catalogs(self):
+                update = self._write_catalogs(
+                    UpdateOptions(draft=True, mark_labels=True), migrates_model=imported is None
+                )
+                self.languages.reload_catalogs()
+                if early_update:
+                    update = replace(update, plan=summarize_steps(early_update.plan, update.plan))
+            return Intake(imported=imported, update=update, generated=self.generate(), backlogs=collect_backlogs(self))
 
     def adopt(self, page: str | Path, *, path: str = "") -> Adopted:
         """Take the anchors, Go type names and enum descriptions of an old API page, like `apiglot adopt`.
@@ -252,7 +281,7 @@ class Project(ProjectState):
             apply_plan(result.plan, result.file.parent)
             return result
 
-        with self.lock():
+        with self.writing():
             result = retry_if_changed(write_file)
         self._forget_model()
         return result
@@ -312,14 +341,14 @@ class Project(ProjectState):
             apply_plan(result.plan, self.root)
             return result
 
-        with self.lock():
+        with self.writing():
             return retry_if_changed(write_files, self._forget_model)
 
     def export_glossaries(self) -> Plan:
         """Write each glossary in the format of translation tools, like `apiglot update --export-glossary`."""
         from apiglot.commands.translating.updating import plan_glossary_export
 
-        with self.lock():
+        with self.writing():
             plan = plan_glossary_export(self)
             apply_plan(plan, self.root)
         return plan
@@ -360,7 +389,7 @@ class Project(ProjectState):
             apply_plan(plan, self.root)
             return plan, result
 
-        with self.lock():
+        with self.writing():
             written = retry_if_changed(write_catalogs, self.languages.reload_catalogs)
         self.languages.reload_catalogs()
         return written
@@ -445,7 +474,7 @@ class Project(ProjectState):
             require_choice(output.format, get_args(FormatName), where="output.format")
             require_choice(output.by, get_args(By), where="output.by")
         selected = self.config.select_locales(locales)
-        with self.lock():
+        with self.writing():
             with_site = self.config.site and not output
             plans = [(self.config.paths.docs, GeneratedFiles(self).plan_pages(selected))] if with_site else []
             outputs = (output,) if output else self.config.outputs
@@ -527,7 +556,7 @@ class Project(ProjectState):
             raise ModelError(f"{fault.detail}. A release needs a base without faults.", where=fault.what)
         # Readers need to know about an acknowledged change as much as about any other.
         changes = (*report.changes, *(each.change for each in report.acknowledged))
-        with self.lock():
+        with self.writing():
             api = record_release(self.imported, changes, name, shorten_base_name(report.base))
             apply_plan(plan_model(self, api), self.root, self.config.paths.model)
         self._forget_model()
@@ -546,7 +575,7 @@ class Project(ProjectState):
         from apiglot.commands.comparing.history import collect_history
         from apiglot.workspace.model_writing import plan_model
 
-        with self.lock():
+        with self.writing():
             history = collect_history(self, tags, match)
             apply_plan(plan_model(self, history.api), self.root, self.config.paths.model)
         self._forget_model()
@@ -615,7 +644,7 @@ class Project(ProjectState):
 
         selected = self.config.select_locales(locales)
         self._require_site()
-        with self.lock():
+        with self.writing():
             self._scaffold_locales()
         settings = Settings(host=host, port=port, locales=selected)
         serve_site(*self._create_preview(selected), settings, say=log, warn=warn)
@@ -657,7 +686,7 @@ class Project(ProjectState):
         """Copy a built-in template into the project to override it, like `apiglot templates --copy NAME`."""
         from apiglot.commands.starting.planning import plan_template_override
 
-        with self.lock():
+        with self.writing():
             plan = plan_template_override(self, name)
             apply_plan(plan, self.root)
         self._forget_model()
@@ -676,7 +705,7 @@ class Project(ProjectState):
         return list_warnings(self, list(check_rest_examples(self)))
 
     def _write_site_inputs(self, generated: GeneratedFiles, locales: tuple[str, ...]) -> Plan:
-        with self.lock():
+        with self.writing():
             pages, statistics = generated.plan_pages(locales), generated.plan_statistics()
             self._scaffold_locales()
             apply_plan(pages, self.root, self.config.paths.docs)

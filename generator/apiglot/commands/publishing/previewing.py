@@ -13,7 +13,7 @@ from apiglot.document.sitemap import folder_uri
 from apiglot.file_plan import Plan, apply_plan, plan_files, read_tree, retry_if_changed
 from apiglot.i18n.translations import Translations
 from apiglot.indexes.records import Indexes
-from apiglot.locking import lock_project
+from apiglot.locking import write_project
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.languages import Languages
 from apiglot.workspace.samples import read_samples
@@ -83,7 +83,7 @@ class Regeneration:
             pages.update([page.src_uri for page in self._project.outline.pages])
             desired |= pages.files
         self._statistics_are_stale = True
-        with lock_project(self._project.root):
+        with write_project(self._project.root):
             return retry_if_changed(lambda: self._write(plan_docs(self._project, self._locales, desired)))
 
     def update_open_pages(self, urls: Mapping[str, str]) -> tuple[Path, ...]:
@@ -94,7 +94,7 @@ class Regeneration:
         self._reload()
         desired: dict[str, str] = {}
         existing: dict[str, bytes] = {}
-        with lock_project(self._project.root):
+        with write_project(self._project.root):
             for locale, pages in self._pages.items():
                 if src_uris := [uri for uri in pages.indexes if folder_uri(uri) == urls.get(locale)]:
                     before = dict(pages.files)
@@ -112,7 +112,7 @@ class Regeneration:
         """Update the translation statistics, and return whether they changed."""
         if not self._statistics_are_stale:
             return False
-        with lock_project(self._project.root):
+        with write_project(self._project.root):
             plan = plan_progress(self._project)
             apply_plan(plan, self._project.root)
         self._statistics_are_stale = False

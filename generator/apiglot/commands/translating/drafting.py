@@ -29,7 +29,7 @@ from apiglot.i18n.po import read_po
 from apiglot.i18n.po_update import update_po
 from apiglot.i18n.supplied import has_own_text
 from apiglot.i18n.texts import ARCHIVE
-from apiglot.locking import lock_project
+from apiglot.locking import write_project
 from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.state import ProjectState
 
@@ -137,7 +137,7 @@ class TranslationRun:
             EndpointError: The endpoint rejects the key or the model, or keeps giving unusable replies.
         """
         client = ChatClient(self._endpoint)
-        with lock_project(self._project.root, _LOCK_TIMEOUT):
+        with write_project(self._project.root, _LOCK_TIMEOUT):
             retry_if_changed(self._update_catalogs)
         try:
             asyncio.run(self._run_workers(client, tasks, on_done))
@@ -196,7 +196,7 @@ class TranslationRun:
 
     def _save(self) -> None:
         for domain in list(self._unsaved):
-            with lock_project(self._project.root, _LOCK_TIMEOUT):
+            with write_project(self._project.root, _LOCK_TIMEOUT):
                 retry_if_changed(partial(self._save_domain, domain, self._unsaved[domain]))
             del self._unsaved[domain]
 

@@ -23,6 +23,7 @@ from apiglot.errors import ApiglotError
 from apiglot.file_plan import relative_path
 from apiglot.file_stamps import Stamp, stamp_file
 from apiglot.indexes.records import Indexes, encode_indexes
+from apiglot.journal import TEMPORARY_SUFFIX
 from apiglot.output import format_count, format_list
 from apiglot.processes import Processes, result
 from apiglot.record import Record
@@ -387,4 +388,4 @@ def _watch_folders(folders: Iterable[Path], stop: threading.Event) -> Iterator[s
             yield_on_timeout=True,
             raise_interrupt=True,
         ):
-            yield {Path(path) for _, path in changes if not path.endswith(".apiglot-tmp")}
+            yield {Path(path) for _, path in changes if TEMPORARY_SUFFIX not in path}

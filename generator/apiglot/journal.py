@@ -1,0 +1,302 @@
+"""Change files so that the changes can be undone: after an error, or by the next command after a kill.
+
+Before a file changes, a log gets a line about it, and its old version gets a hard link beside the log. Undoing renames
+that link back, which needs no free space. Deleting the log makes the changes final.
+
+A translation can move from one PO file to another, and another one the opposite way, so no order of writes is safe.
+While several PO files change, each old version therefore stays beside its file, as `NAME.before-DIGEST.po`.
+`apiglot update` merges such a file like any other, even if the log is gone.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import hashlib
+import os
+import shutil
+import stat
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from pathlib import Path
+from typing import Literal
+
+import msgspec
+
+from apiglot.record import Record
+from apiglot.signals import defer_signals
+
+TEMPORARY_SUFFIX = ".apiglot-tmp"
+PROJECT_JOURNAL = f".undo{TEMPORARY_SUFFIX}"
+"""The journal's folder in a project. Only the holder of the project's lock may touch it."""
+_FORMAT = 1
+_LOG = "log"
+_STAMP = "stamp"
+
+
+class _Step(Record, frozen=True, kw_only=True):
+    """A line of the log. The step may not have happened yet."""
+
+    action: Literal["add", "replace", "copy"]
+    """`replace` includes a removal, and `copy` is the visible copy of a PO file."""
+    path: str
+    """Relative to the journal's root."""
+    digest: str = ""
+    """Of the new content. Empty for a removal."""
+    new_folders: int = 0
+    """How many of the folders above the file did not exist."""
+
+
+class Journal:
+    """The changes of one command. Nothing is stored until the first one."""
+
+    def __init__(self, root: Path, name: str = PROJECT_JOURNAL) -> None:
+        self._root = Path(os.path.realpath(root))
+        self._folder = self._root / name
+        self._steps: list[_Step] = []
+        self._offsets: list[int] = []
+        """Where each step starts in the log."""
+
+    def __len__(self) -> int:
+        return len(self._steps)
+
+    def write(self, target: Path, content: bytes, verify: Callable[[], object]) -> None:
+        """Create or replace a file atomically. `verify` runs at the last moment, and may raise to prevent it."""
+        with _naming(target):
+            backup = self._announce(target, _digest(content))
+            with _replacing(target, content):
+                _keep_version(target, backup)
+                verify()
+
+    def remove(self, target: Path, verify: Callable[[], object]) -> None:
+        """Remove a file, unless `verify` raises."""
+        with _naming(target):
+            _keep_version(target, self._announce(target, ""))
+            verify()
+            target.unlink(missing_ok=True)
+
+    @contextlib.contextmanager
+    def keep_translations_visible(self, targets: Iterable[Path]) -> Iterator[None]:
+        """Keep copies of the PO files among the targets while a block changes them. After an error, call `undo`."""
+        catalogs = [target for target in targets if target.suffix == ".po"]
+        copies = []
+        for catalog in catalogs if len(catalogs) > 1 else ():
+            if catalog.is_file() and not (copy := _name_copy(catalog, catalog)).exists():
+                with _naming(catalog):
+                    self._log(_Step(action="copy", path=self._name(copy)))
+                    _keep_version(catalog, copy)
+                copies.append(copy)
+        yield
+        for copy in copies:
+            copy.unlink(missing_ok=True)
+
+    def undo(self, start: int = 0) -> list[str]:
+        """Restore the files as they were before step `start`, except those that someone else has changed since.
+
+        Returns:
+            The copies that remain: the old versions of the PO files that someone else has changed.
+
+        Raises:
+            OSError: A file cannot be restored. The log stays, so that a later command can try again.
+        """
+        with defer_signals():
+            history: dict[str, list[int]] = {}
+            copies = set()
+            for index, step in list(enumerate(self._steps))[start:]:
+                if step.action == "copy":
+                    copies.add(self._locate(step.path))
+                else:
+                    history.setdefault(step.path, []).append(index)
+
+            # Undoing moves translations too.
+            originals = {path: self._show_original(path, indexes[0]) for path, indexes in history.items()}
+            needed = set()
+            for path, indexes in reversed(history.items()):
+                if not self._restore(path, indexes) and (original := originals[path]):
+                    needed.add(original)
+            for copy in copies.union(filter(None, originals.values())) - needed:
+                _remove_with_temporary(copy)
+            self._remove_new_folders(start)
+            self._forget(start)
+            return sorted(self._name(copy) for copy in needed)
+
+    def discard(self) -> None:
+        """Make the changes final, and remove the journal."""
+        with defer_signals():
+            if self._folder.is_symlink():
+                self._folder.unlink()
+            elif self._folder.is_dir():
+                (self._folder / _LOG).unlink(missing_ok=True)
+                shutil.rmtree(self._folder, ignore_errors=True)
+            self._steps, self._offsets = [], []
+
+    def load(self) -> None:
+        """Read the log that a killed command left. One from a checkout could name any file, and is ignored."""
+        if self._folder.is_symlink():
+            return
+        try:
+            header, *lines = (self._folder / _LOG).read_bytes().splitlines(keepends=True)
+            if header != self._format_header():
+                return
+        except (FileNotFoundError, NotADirectoryError, ValueError):
+            return
+        offset = len(header)
+        for line in lines:
+            # The last line may be incomplete, and then its step never began.
+            with contextlib.suppress(msgspec.DecodeError):
+                self._steps.append(msgspec.json.decode(line, type=_Step))
+                self._offsets.append(offset)
+            offset += len(line)
+
+    def _format_header(self) -> bytes:
+        # Git does not store the times of files.
+        return f"apiglot journal {_FORMAT} {(self._folder / _STAMP).stat().st_mtime_ns}\n".encode()
+
+    def _announce(self, target: Path, digest: str) -> Path:
+        """Log a change, and return the place for the file's old version."""
+        new_folders = next(count for count, folder in enumerate(target.parents) if folder.is_dir())
+        action: Literal["add", "replace"] = "replace" if target.is_file() else "add"
+        self._log(_Step(action=action, path=self._name(target), digest=digest, new_folders=new_folders))
+        return self._locate_backup(len(self._steps) - 1)
+
+    def _log(self, step: _Step) -> None:
+        if not self._steps:
+            self.discard()
+            self._folder.mkdir()
+            (self._folder / _STAMP).touch()
+            (self._folder / _LOG).write_bytes(self._format_header())
+        with (self._folder / _LOG).open("ab") as log:
+            self._offsets.append(log.tell())
+            self._steps.append(step)
+            log.write(msgspec.json.encode(step) + b"\n")
+
+    def _remove_new_folders(self, start: int) -> None:
+        for step in reversed(self._steps[start:]):
+            for folder in self._locate(step.path).parents[: step.new_folders]:
+                with contextlib.suppress(OSError):
+                    folder.rmdir()
+
+    def _forget(self, start: int) -> None:
+        if start < len(self._steps):
+            os.truncate(self._folder / _LOG, self._offsets[start])
+        for index in range(start, len(self._steps)):
+            self._locate_backup(index).unlink(missing_ok=True)
+        del self._steps[start:], self._offsets[start:]
+
+    def _show_original(self, path: str, index: int) -> Path | None:
+        """Put the old version of a PO file beside it, and return that copy."""
+        target, backup = self._locate(path), self._locate_backup(index)
+        if target.suffix != ".po" or not backup.is_file():
+            return None
+        copy = _name_copy(target, backup)
+        if not copy.exists():
+            # On a full disk, undoing without the copy is still better than not undoing.
+            with contextlib.suppress(OSError):
+                self._log(_Step(action="copy", path=self._name(copy)))
+                _keep_version(backup, copy)
+        return copy
+
+    def _restore(self, path: str, indexes: Sequence[int]) -> bool:
+        """Undo the steps of one file. Return False if someone else has changed it since."""
+        target, first, backup = self._locate(path), self._steps[indexes[0]], self._locate_backup(indexes[0])
+        _remove_file(_name_temporary(target))
+        current = _digest_file(target)
+        is_own = any(self._steps[index].digest == current for index in indexes)
+        if first.action == "add":
+            if is_own:
+                _remove_file(target)
+            return True
+
+        # Without a backup, the file was never replaced, or is restored already.
+        if not backup.is_file() or current == _digest_file(backup):
+            return True
+        if is_own:
+            target.parent.mkdir(parents=True, exist_ok=True)
+            _move_back(backup, target)
+        return is_own
+
+    def _locate_backup(self, index: int) -> Path:
+        return self._folder / str(index)
+
+    def _name(self, target: Path) -> str:
+        try:
+            return os.path.relpath(target, self._root)
+        except ValueError:  # It is on another Windows drive.
+            return str(target)
+
+    def _locate(self, path: str) -> Path:
+        return Path(os.path.normpath(self._root / path))
+
+
+def _digest(content: bytes) -> str:
+    return hashlib.sha256(content).hexdigest()[:16]
+
+
+def _digest_file(path: Path) -> str:
+    return _digest(path.read_bytes()) if path.is_file() else ""
+
+
+def _name_copy(catalog: Path, version: Path) -> Path:
+    return catalog.with_name(f"{catalog.stem}.before-{_digest_file(version)[:8]}.po")
+
+
+def _name_temporary(target: Path) -> Path:
+    return target.with_name(f".{target.name}{TEMPORARY_SUFFIX}")
+
+
+def _remove_file(path: Path) -> None:
+    if os.path.isfile(path):  # noqa: PTH113 - unlike Path, it does not raise for a name that is too long
+        path.unlink(missing_ok=True)
+
+
+def _remove_with_temporary(path: Path) -> None:
+    _remove_file(_name_temporary(path))
+    _remove_file(path)
+
+
+def _keep_version(file: Path, copy: Path) -> None:
+    """Give a file a second name, if it exists. Where there are no hard links, copy it."""
+    if not file.is_file():
+        return
+    try:
+        os.link(file, copy)
+    except OSError:
+        with _replacing(copy, file.read_bytes()):
+            shutil.copymode(file, _name_temporary(copy))
+
+
+def _move_back(backup: Path, target: Path) -> None:
+    try:
+        backup.replace(target)
+    except OSError:
+        # The target is on another file system.
+        with _replacing(target, backup.read_bytes()):
+            shutil.copymode(backup, _name_temporary(target))
+        backup.unlink()
+
+
+@contextlib.contextmanager
+def _naming(target: Path) -> Iterator[None]:
+    """Let an error name the file that was to change, instead of no file or one of the journal."""
+    try:
+        yield
+    except OSError as error:
+        if error.filename is None or TEMPORARY_SUFFIX in str(error.filename):
+            error.filename, error.filename2 = str(target), None
+        raise
+
+
+@contextlib.contextmanager
+def _replacing(target: Path, content: bytes) -> Iterator[None]:
+    """Write the content beside a file, and move it into place if the block does not raise."""
+    temporary = _name_temporary(target)
+    try:
+        target.parent.mkdir(parents=True, exist_ok=True)
+        with temporary.open("xb") as file:
+            file.write(content)
+        with contextlib.suppress(FileNotFoundError):
+            temporary.chmod(stat.S_IMODE(target.stat().st_mode))
+        yield
+        temporary.replace(target)
+    except BaseException:
+        with contextlib.suppress(OSError):
+            temporary.unlink()
+        raise
