@@ -99,6 +99,13 @@ class Parts:
             message = _describe_conflict(first.operation, found.operation, other_document)
             raise SourceError(message, where=document.where, pointer=document.pointer)
 
+        shown, dropped = first.operation.servers, found.operation.servers
+        if shown and dropped and set(shown).isdisjoint(dropped) and not found.operation.action:
+            self._notes.warn(
+                f"{document.where} repeats operations of {origin.where} for another server, but they are shown only "
+                f"for {shown[0]}; to keep both, give each API its own project"
+            )
+
 
 def _describe_conflict(first: Operation, second: Operation, other_document: str) -> str:
     """Explain two operations with the same method and path. `other_document` has the first, unless they share one."""
@@ -106,7 +113,8 @@ def _describe_conflict(first: Operation, second: Operation, other_document: str)
         places = f", here and in {other_document}" if other_document else ""
         return f"{first.request} is both a path and a webhook{places}; rename the webhook"
     if other_document:
-        return f"{first.request} has a different definition in {other_document}; import one release at a time"
+        advice = "import one release at a time, or give each API its own project"
+        return f"{first.request} has a different definition in {other_document}; {advice}"
     return f"{first.request} is the name of two different webhooks; rename or remove one"
 
 

@@ -9,6 +9,7 @@ from pathlib import PurePosixPath
 import msgspec
 from msgspec.structs import replace
 
+from apiglot.commands.importing.other_apis import describe_difference, refuse_to_replace_other_apis
 from apiglot.commands.importing.summary import list_removals
 from apiglot.errors import ModelError, SourceError
 from apiglot.model.api import Api, Source
@@ -100,7 +101,7 @@ def assign_names(documents: Sequence[Document], origins: Mapping[str, Origin]) -
 
 
 def rename_namesakes(
-    documents: Sequence[Document], origins: Mapping[str, Origin], current: Api, result: ImportResult
+    documents: Sequence[Document], origins: Mapping[str, Origin], project: ProjectState, result: ImportResult
 ) -> dict[str, str]:
     """Return new names for the imported sources that share only their name with a source of the model.
 
@@ -109,6 +110,7 @@ def rename_namesakes(
     Raises:
         SourceError: Such a source has no path from which to take another name.
     """
+    current = project.imported
     taken = {*(source.name for source in current.sources), *(each.source for each in documents)}
     renamed: dict[str, str] = {}
     readable = (each for each in documents if each.location and each.name not in result.skipped_files)
@@ -116,6 +118,8 @@ def rename_namesakes(
         has_moved = location == STDIN or origins.get(name, Origin()).location != _checksum(location)
         if has_moved and not _is_next_version(name, current, result.api):
             if location == STDIN:
+                # Another name would not help then.
+                refuse_to_replace_other_apis(project, result.api, [name], frozenset())
                 advice = f"pass --source NAME to add this one, or --source {name} to replace it"
                 raise SourceError(f"the model has a different source named {name}; {advice}", where="<stdin>")
             renamed[name] = _qualify(location, name, {*taken, *renamed.values()})
@@ -126,6 +130,8 @@ def _is_next_version(name: str, current: Api, imported: Api) -> bool:
     """Return whether an import continues a source. Unrelated APIs often share `GET /health`, but never a kind."""
     if kinds := {(page.gvk.group, page.gvk.kind) for page in current.resources if page.source == name}:
         return any((page.gvk.group, page.gvk.kind) in kinds for page in imported.resources)
+    if describe_difference(current, name, imported, name):
+        return False
     old = {each.request for each in current.discovery if each.source == name}
     new = {each.request for each in imported.operations()}
     if not old:

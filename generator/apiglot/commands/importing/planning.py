@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from apiglot.commands.importing import origins, tracking
 from apiglot.commands.importing.cluster import read_cluster
 from apiglot.commands.importing.edit_guard import EditGuard, EditPolicy, create_edit_finder
+from apiglot.commands.importing.other_apis import refuse_to_replace_other_apis
 from apiglot.commands.importing.succession import Succession
 from apiglot.commands.importing.summary import describe_import, describe_unlisted_sources, find_takeovers
 from apiglot.errors import SourceError
@@ -89,7 +90,7 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
     candidates = [
         each for each in documents if (each.path or not request.only) and each.source not in continued.values()
     ]
-    if renamed := origins.rename_namesakes(candidates, known, current, result):
+    if renamed := origins.rename_namesakes(candidates, known, project, result):
         documents = tuple(replace(each, source=renamed.get(each.source, each.source)) for each in documents)
         result = import_documents(documents, only=request.only, options=options)
     if request.only and result.unmatched:
@@ -97,6 +98,10 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
         raise SourceError(f"--only {names} matches nothing in these documents; use GROUP[/VERSION[/KIND]]")
 
     sources = frozenset(document.source for document in documents)
+    # Earlier releases let two APIs overwrite each other, and stopped tracking the loser. Such imports still work.
+    untracked = {source.name for source in current.sources if not known.get(source.name, origins.Origin()).paths}
+    refuse_to_replace_other_apis(project, result.api, sources - untracked, sources)
+
     finder = create_edit_finder(project)
     replaced = frozenset(continued.values()) if request.only else sources
     merged = merge_import(current, mark_mixed_sources(current, result.api, replaced), replaced, finder.is_handwritten)

@@ -12,18 +12,15 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.commands.importing.origins import Origin, read_origins
+from apiglot.commands.importing.other_apis import PROBE, RELEASE, describe_difference
 from apiglot.commands.importing.tracking import is_in_repository, list_tracked_sources, list_vanished_sources
 from apiglot.model.api import Api, Source
 from apiglot.sources import Document, Selector
 from apiglot.workspace.state import ProjectState
 
-_RELEASE = re.compile(r"[-_. ]?v?\d+(?:[-_.]\d+)+(?:-?(?:alpha|beta|rc)\.?\d*)?", re.IGNORECASE)
-"""`-1.37`, `_v2.0.1-rc.1` or a date, but not the API version `v2`."""
 _NUMBER = re.compile(r"[-_. ]?\(?v?\d+\)?", re.IGNORECASE)
 _EXTENSION = re.compile(r"\.(?:json|ya?ml)\Z", re.IGNORECASE)
 _HALF = 0.5
-_PROBE = re.compile(r"/(?:(?:health|live|read[iy]|startup)(?:z|ness|check)?|metrics|ping|status|version|info)/?\Z")
-"""The end of a request that unrelated services have in common."""
 
 
 class _Content(NamedTuple):
@@ -56,7 +53,7 @@ class Succession:
 
     def guess(self) -> dict[str, str]:
         """Map new names to stored ones by their spelling alone. A right guess saves importing the documents twice."""
-        pairs = [(new, old) for new in self._new for old in self._old if self._has_like_name(new, old, _RELEASE)]
+        pairs = [(new, old) for new in self._new for old in self._old if self._has_like_name(new, old, RELEASE)]
         return _keep_unambiguous(pairs)
 
     def confirm(self, imported: Api, guess: dict[str, str]) -> dict[str, str]:
@@ -66,8 +63,12 @@ class Succession:
         before = {old: _describe_content(self._project.imported, old) for old in self._old}
         pairs = []
         for new in self._new:
-            after = _describe_content(imported, guess.get(new, new))
-            pairs += [(new, old) for old in self._old if self._continues(new, old, before[old], after)]
+            name = guess.get(new, new)
+            after = _describe_content(imported, name)
+            for old in self._old:
+                is_other_api = describe_difference(self._project.imported, old, imported, name)
+                if not is_other_api and self._continues(new, old, before[old], after):
+                    pairs.append((new, old))
         return _keep_unambiguous(pairs)
 
     def rename(self, names: dict[str, str]) -> tuple[Document, ...]:
@@ -81,7 +82,7 @@ class Succession:
         kept_kinds = len(before.kinds & after.kinds) / max(len(before.kinds), 1)
         documents = [document for document in self._documents if document.source == new]
         has_moved = old in self._vanished and all(document.path for document in documents)
-        if self._has_like_name(new, old, _RELEASE) or (has_moved and self._shares_a_file(documents, old)):
+        if self._has_like_name(new, old, RELEASE) or (has_moved and self._shares_a_file(documents, old)):
             return keeps_most or kept_kinds >= _HALF
         if has_moved:
             return keeps_most or kept_kinds > _HALF
@@ -109,7 +110,7 @@ class Succession:
     def describe(self, names: dict[str, str]) -> Iterator[str]:
         """Yield a line for each replaced source, and one more if the settings would undo the replacement."""
         for new, old in names.items():
-            yield f"replaced: the source {old} with {new}; to keep both, import each with its own --source"
+            yield f"replaced: the source {old} with {new}; to keep both, give each its own project"
             if path := self._project.config.sources.get(old):
                 yield f"warning: apiglot.yml still reads {old} from {path}; change it, or the next import undoes this"
 
@@ -131,7 +132,7 @@ def _keep_unambiguous(pairs: Sequence[tuple[str, str]]) -> dict[str, str]:
 def _describe_content(api: Api, source: str) -> _Content:
     kinds = [page.gvk for page in api.resources if page.source == source]
     requests = [operation.request for operation in api.discovery if operation.source == source]
-    specific = [request for request in requests if not _PROBE.search(request)]
+    specific = [request for request in requests if not PROBE.search(request)]
     types = [page.definitions[0].name for page in api.common if page.source == source]
     return _Content(
         kinds=frozenset((kind.group, kind.kind) for kind in kinds),
