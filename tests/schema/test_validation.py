@@ -5,7 +5,7 @@ import random
 import pytest
 from apiglot.model.types import Ref
 from apiglot.schema.conversion import Converter
-from apiglot.schema.validation import Validator
+from apiglot.schema.validation import ExampleBudget, Validator
 from jsonschema import Draft202012Validator
 
 from tests.rest.test_bodies import STRING, ref, requiring
@@ -115,3 +115,37 @@ def test_verdicts_on_objects_and_lists_agree_with_plain_jsonschema(schema):
 
     assert list(map(reference.is_valid, values)) == verdicts
     assert {True, False} == set(verdicts)
+
+
+@pytest.mark.parametrize(
+    ("items", "is_unique"),
+    [
+        ([{"id": number} for number in range(2000)], True),
+        ([{"id": number % 1999} for number in range(2000)], False),
+        ([{"a": 1, "b": [2]}, {"b": [2.0], "a": 1}], False),
+        ([1, True, "1", [1], [True], {"1": 1}, {}, [], None, 0, False], True),
+    ],
+)
+def test_unique_items_are_compared_as_json_values(items, is_unique):
+    verdict = judge({"type": "array", "uniqueItems": True}, items)
+
+    assert verdict == ("valid" if is_unique else "$: uniqueItems: true")
+
+
+def test_long_lists_count_towards_the_budget():
+    codes = [f"code-{number}" for number in range(2000)]
+
+    assert judge({"type": "array", "items": {"enum": codes}}, codes) == "undecided"
+
+
+@pytest.mark.slow
+def test_costly_examples_share_a_budget_and_leave_ordinary_ones_decided():
+    alternatives = {f"A{number}": requiring(**{f"field{number}": STRING}) for number in range(200)}
+    costly, ordinary = convert({"oneOf": list(map(ref, alternatives))}, **alternatives), convert(requiring(a=STRING))
+    budget = ExampleBudget()
+
+    violations = [budget.find_violation(costly, {"other": number}) for number in range(200)]
+
+    assert violations[0].keyword == "oneOf"
+    assert violations[-1] is None
+    assert budget.find_violation(ordinary, {"a": 1}).keyword == "type"

@@ -8,7 +8,8 @@ backtracking engine, or take exponential time on nested alternatives.
 from __future__ import annotations
 
 import math
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Hashable, Iterator
+from contextlib import contextmanager
 from contextvars import ContextVar
 from fractions import Fraction
 from functools import cache
@@ -21,6 +22,11 @@ from apiglot.schema.raw_keywords import UNCHECKED, JsonSchema
 from apiglot.schema.verdicts import Verdict, Violation
 
 _MAX_STEPS = 20_000
+_RESERVE = 20_000
+"""The steps that all examples of an API share, beyond those that their size earns them."""
+_STEPS_PER_PART = 10
+_LOOPS_PER_STEP = 20
+"""The items, fields or enum values that a keyword can go through for the price of a step."""
 _Errors = Iterator[Any]
 _Keyword = Callable[[Any, Any, Any, JsonSchema], _Errors]
 
@@ -35,7 +41,7 @@ class Validator:
     A value must not be changed after it was validated.
 
     Attributes:
-        steps: The remaining budget, in references to follow. Once it is spent, every verdict is undecided.
+        steps: The remaining budget, in subschemas to evaluate. Once it is spent, every verdict is undecided.
     """
 
     def __init__(self, steps: int = _MAX_STEPS) -> None:
@@ -88,6 +94,46 @@ class Validator:
 
 _RUNNING: ContextVar[Validator] = ContextVar("validator")
 """The validator that the keywords below work for. jsonschema has no way to pass them a state."""
+
+
+class ExampleBudget:
+    """Bounds the total work on the examples of one API.
+
+    Each example earns steps by its size, which suffice for an ordinary schema. Costly examples share one reserve, and
+    are undecided once it is spent.
+    """
+
+    def __init__(self) -> None:
+        self._reserve = _RESERVE
+        self._violations: dict[tuple[Subschema, str], Violation | None] = {}
+
+    def find_violation(self, schema: Subschema, example: Any) -> Violation | None:
+        """Return a constraint that an example certainly breaks. Media types and operations often repeat an example."""
+        key = (schema, repr(example))
+        if key not in self._violations:
+            with self.lend_validator(example) as validator:
+                self._violations[key] = validator.check(schema, example).violation
+        return self._violations[key]
+
+    @contextmanager
+    def lend_validator(self, example: Any) -> Iterator[Validator]:
+        """Yield a validator for one example, and take from the reserve what it used beyond its own steps."""
+        earned = _STEPS_PER_PART * _count_parts(example)
+        steps = min(earned + self._reserve, _MAX_STEPS)
+        validator = Validator(steps)
+        yield validator
+        used = steps - max(validator.steps, 0)
+        self._reserve -= max(used - earned, 0)
+
+
+def _count_parts(value: Any) -> int:
+    parts = [value]
+    for part in parts:
+        if len(parts) > _MAX_STEPS:
+            break
+        if isinstance(part, dict | list):
+            parts.extend(part.values() if isinstance(part, dict) else part)
+    return len(parts)
 
 
 def is_valid(schema: Any, value: Any) -> bool:
@@ -196,6 +242,39 @@ def _check_multiple(evaluator: Any, step: float, value: Any, _schema: JsonSchema
         yield _report(Violation("multipleOf", step))
 
 
+def _check_unique(_evaluator: Any, is_required: Any, value: Any, _schema: JsonSchema) -> _Errors:
+    """Hash the items, where jsonschema would compare every pair of objects."""
+    if is_required and isinstance(value, list) and len(set(map(_freeze, value))) < len(value):
+        yield _report(Violation("uniqueItems", is_required))
+
+
+def _freeze(value: Any) -> Hashable:
+    """Return a key that is equal for equal JSON values: 1 equals 1.0, but not true."""
+    if isinstance(value, dict):
+        return frozenset((name, _freeze(inner)) for name, inner in value.items())
+    if isinstance(value, list):
+        return ("list", *map(_freeze, value))
+    return (isinstance(value, bool), value)
+
+
+def _charge(check: _Keyword, count_loops: Callable[[Any, Any], int]) -> _Keyword:
+    """Wrap a keyword whose work grows with its content or with the value, so that it counts towards the budget."""
+
+    def wrapper(evaluator: Any, content: Any, value: Any, schema: JsonSchema) -> _Errors:
+        validator = _RUNNING.get()
+        if steps := count_loops(content, value) // _LOOPS_PER_STEP:
+            validator.steps -= steps
+            if validator.steps < 0:
+                raise UndecidedError
+        return check(evaluator, content, value, schema)
+
+    return wrapper
+
+
+def _measure(value: Any) -> int:
+    return len(value) if isinstance(value, dict | list) else 0
+
+
 def _check_part(keyword: str, schema: Any, step: str | int, value: Any) -> _Errors:
     if schema is False:
         yield _report(Violation(keyword, expected=False, path=(step,)))
@@ -235,6 +314,8 @@ def _check_choice(keyword: str) -> _Keyword:
 
         verdicts = []
         for option in options:
+            if _RUNNING.get().steps < 0:
+                raise UndecidedError
             verdicts.append(_RUNNING.get().check_json(option, value))
             if verdicts[-1].is_valid and not is_exclusive:
                 return
@@ -338,6 +419,7 @@ def _create_evaluator() -> Any:
         "pattern": _check_string("pattern", matches),
         "format": _check_string("format", matches_rest_format),
         "multipleOf": _check_multiple,
+        "uniqueItems": _check_unique,
         "properties": _check_properties,
         "patternProperties": _check_pattern_properties,
         "additionalProperties": _check_additional_properties,
@@ -347,6 +429,11 @@ def _create_evaluator() -> Any:
         "oneOf": _check_choice("oneOf"),
         "anyOf": _check_choice("anyOf"),
     }
+    for keyword in ("items", "contains", "propertyNames", "properties", "patternProperties", "additionalProperties"):
+        keywords[keyword] = _charge(keywords[keyword], lambda _content, value: _measure(value))
+    for keyword in ("enum", "allOf", "prefixItems"):
+        keywords[keyword] = _charge(keywords[keyword], lambda content, _value: _measure(content))
+    keywords["uniqueItems"] = _charge(keywords["uniqueItems"], lambda _content, value: _count_parts(value))
     for keyword in ("type", "enum", "const", "$ref", "allOf", "anyOf", "oneOf"):
         keywords[keyword] = _unless_nullable(keywords[keyword])
     return validators.extend(Draft202012Validator, keywords)({})  # type: ignore[no-untyped-call]

@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from apiglot.document.rest.bodies.shapes import Shape, ShapeFinder
 from apiglot.model.types import AnyType, Array, Map, Object, Ref, Scalar, Type
 from apiglot.schema.conversion import Converter
-from apiglot.schema.validation import Validator
+from apiglot.schema.validation import ExampleBudget
 
 _TYPE_NAMES = {Array: "array", Map: "object", Object: "object"}
 
@@ -49,8 +49,13 @@ def list_alternatives(finder: ShapeFinder, shapes: tuple[Shape, ...]) -> list[Al
     return alternatives
 
 
-def identify_alternative(alternatives: list[Alternative], value: Any, converter: Converter) -> Alternative | None:
-    """Return the alternative that a value has: the one that its discriminator selects, else the closest that fits."""
+def identify_alternative(
+    alternatives: list[Alternative], value: Any, converter: Converter, budget: ExampleBudget
+) -> Alternative | None:
+    """Return the alternative that a value has: the one that its discriminator selects, else the closest that fits.
+
+    Returns None if the budget does not suffice to tell.
+    """
     if alternatives and alternatives[0].is_item and isinstance(value, list):
         value = next(iter(value), None)
     fields = value if isinstance(value, dict) else {}
@@ -59,9 +64,12 @@ def identify_alternative(alternatives: list[Alternative], value: Any, converter:
         if selectors and all(fields.get(name) in values for name, values in selectors):
             return alternative
 
-    validator = Validator()
-    accepting = [each for each in alternatives if not validator.check(converter.refer(each.type), value).violation]
-    return max(accepting, key=lambda each: len(fields.keys() & each.shapes[0].fields.keys()), default=None)
+    closest_first = sorted(alternatives, key=lambda each: -len(fields.keys() & each.shapes[0].fields.keys()))
+    with budget.lend_validator(value) as validator:
+        for alternative in closest_first:
+            if not validator.check(converter.refer(alternative.type), value).violation:
+                return alternative if validator.steps >= 0 else None
+    return None
 
 
 def name_type(type_: Type) -> str:

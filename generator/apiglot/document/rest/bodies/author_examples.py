@@ -16,7 +16,7 @@ from apiglot.document.rest.bodies.shapes import FILE, ShapeFinder
 from apiglot.model.api import Example, Facts
 from apiglot.model.types import AnyType, Scalar
 from apiglot.schema.conversion import Converter
-from apiglot.schema.validation import Validator
+from apiglot.schema.validation import ExampleBudget
 from apiglot.schema.verdicts import Violation
 
 
@@ -28,7 +28,8 @@ def list_schema_examples(facts: Facts) -> list[Example]:
 class ExampleReader:
     """Reads the examples of one side."""
 
-    def __init__(self, finder: ShapeFinder, converter: Converter) -> None:
+    def __init__(self, finder: ShapeFinder, converter: Converter, budget: ExampleBudget) -> None:
+        self._budget = budget
         self._converter = converter
         self._adapter = ExampleAdapter(finder, converter)
 
@@ -72,10 +73,10 @@ class ExampleReader:
 
     def _find_violation(self, value: Any, serializer: Serializer) -> Violation | None:
         schema = self._converter.refer(serializer.type, serializer.facts)
-        violation = Validator().check(schema, value).violation
+        violation = self._budget.find_violation(schema, value)
         if violation and serializer.syntax == "json-lines" and isinstance(value, list):
             # The schema may describe one line.
-            violations = (Validator().check(schema, record).violation for record in value)
+            violations = (self._budget.find_violation(schema, record) for record in value)
             return next(filter(None, violations), None)
         return violation
 

@@ -19,6 +19,7 @@ from apiglot.model.api import Body, Definition, Facts, Field, MediaType, Operati
 from apiglot.model.media_types import rank_media_type
 from apiglot.model.types import AnyType, Array, Type
 from apiglot.schema.conversion import Converter, Side
+from apiglot.schema.validation import ExampleBudget
 
 _SIDES: tuple[Side, ...] = ("request", "response")
 _MAX_ALTERNATIVES = 12
@@ -31,6 +32,7 @@ class BodySamples:
     def __init__(self, definitions: Mapping[str, Definition]) -> None:
         self._finder = ShapeFinder(definitions)
         self._converters = {side: Converter(definitions, side) for side in _SIDES}
+        self._budget = ExampleBudget()
         self._composed: dict[tuple[Side, Type, int, Type | None], Composed | None] = {}
         self._choices: dict[tuple[int, int], tuple[Choices, Operation, Body | Response]] = {}
 
@@ -107,7 +109,7 @@ class BodySamples:
 
     def _read_examples(self, payload: Body | Response, serializer: Serializer, side: Side) -> list[BodySample]:
         """Return the examples of a format, then those of its schema. Those of a named type count if none is usable."""
-        reader = ExampleReader(self._finder, self._converters[side])
+        reader = ExampleReader(self._finder, self._converters[side], self._budget)
         stated = [example for example in payload.examples if example.media_type in (serializer.media.name, "")]
         samples = [reader.read(example, serializer) for example in (*stated, *list_schema_examples(serializer.facts))]
         named = self._converters[side].definitions.get(getattr(serializer.type, "name", ""))
@@ -119,10 +121,11 @@ class BodySamples:
         self, examples: list[BodySample], alternatives: list[Alternative], side: Side
     ) -> tuple[list[BodySample], list[Alternative]]:
         """Return the examples with their alternatives, and the alternatives that still need a sample."""
+        converter = self._converters[side]
         assigned, uncovered = [], list(alternatives)
         for example in examples:
             has_data = isinstance(example.value, dict | list) or example.language == "json"
-            found = identify_alternative(alternatives, example.value, self._converters[side]) if has_data else None
+            found = identify_alternative(alternatives, example.value, converter, self._budget) if has_data else None
             if found in uncovered and example.is_sendable:
                 uncovered.remove(found)
             if found:

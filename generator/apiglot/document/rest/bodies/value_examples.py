@@ -18,7 +18,7 @@ from apiglot.document.rest.bodies.shapes import FILE, ShapeFinder
 from apiglot.model.api import Definition, Example, Facts, Field, Parameter
 from apiglot.model.types import Array, Map, Scalar, Type
 from apiglot.schema.conversion import Converter
-from apiglot.schema.validation import Validator
+from apiglot.schema.validation import ExampleBudget
 from apiglot.schema.verdicts import Violation
 
 
@@ -28,6 +28,7 @@ class ValueExamples:
     def __init__(self, definitions: Mapping[str, Definition]) -> None:
         self._finder = ShapeFinder(definitions)
         self._converters = (Converter(definitions, "request"), Converter(definitions, "response"))
+        self._budget = ExampleBudget()
 
     def find_wrong(
         self, of: Definition | Field | Parameter, *, is_text: bool = False
@@ -72,7 +73,7 @@ class ValueExamples:
         violation = None
         for reading in readings:
             for converter in self._converters:
-                violation = Validator().check(converter.refer(type_, facts), reading).violation
+                violation = self._budget.find_violation(converter.refer(type_, facts), reading)
                 if violation is None:
                     return None
         return violation
