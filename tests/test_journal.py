@@ -11,7 +11,7 @@ from pathlib import Path
 
 import polib
 import pytest
-from apiglot import Project, RenderError
+from apiglot import Project, QueryError, RenderError
 from apiglot.journal import PROJECT_JOURNAL
 from apiglot.locking import write_project
 
@@ -187,6 +187,21 @@ def test_an_error_in_the_last_step_undoes_the_first_ones(project):
     assert opened.imported == Project.load(project).imported
 
 
+def test_a_project_in_memory_keeps_its_model_when_its_files_are_undone(original):
+    project = Project.from_sources(original / "crds", settings={"locales": ["en", "uk"]})
+
+    def update_and_fail():
+        with project.writing():
+            project.update_catalogs()
+            project.explain("nothing")
+
+    with pytest.raises(QueryError):
+        update_and_fail()
+
+    assert project.update_catalogs().plan.added
+    assert len(project.imported.resources) == 3
+
+
 def kill_between_the_catalogs(project):
     result = run(project, "import --update", send=signal.SIGKILL, among=".clay.po.")
     assert result.returncode == -signal.SIGKILL
@@ -205,12 +220,14 @@ def test_after_a_kill_even_a_reading_command_restores_the_project(project):
     assert read_files(project) == before
 
 
-@pytest.mark.parametrize("accident", ["edit", "lost journal"])
+@pytest.mark.parametrize("accident", ["edit", "edited copy", "lost journal"])
 def test_the_next_update_merges_what_a_kill_left_if_it_cannot_be_undone(project, accident):
     kill_between_the_catalogs(project)
     expected = dict(TRANSLATIONS)
-    if accident == "edit":
-        with (project / CATALOGS / "arts.po").open("a") as catalog:
+    if accident != "lost journal":
+        (edited,) = (project / CATALOGS).glob("arts.po" if accident == "edit" else "clay.before-*.po")
+        shutil.move(shutil.copy(edited, project / "saved"), edited)  # As an editor does, which breaks a hard link.
+        with edited.open("a") as catalog:
             catalog.write('\nmsgid "A later text."\nmsgstr "Пізніший текст."\n')
         expected["A later text."] = "Пізніший текст."
     else:
@@ -219,7 +236,8 @@ def test_the_next_update_merges_what_a_kill_left_if_it_cannot_be_undone(project,
     Project.load(project).import_and_update()
 
     assert expected.items() <= read_translations(project).items()
-    assert list(project.rglob("*.before-*")) == []
+    # `update` leaves a file alone if half of its messages are unknown, because it may be another program's.
+    assert len(list(project.rglob("*.before-*"))) == (accident == "edited copy")
     assert "Дверцята" in (project / "docs/uk/reference/clay/kiln-v1.md").read_text()
 
 

@@ -31,6 +31,9 @@ Every command prints its report to stdout, and progress and errors to stderr.
 | 3 | The command could not run; stderr gives the location, the cause and the fix |
 | 130 | Interrupted with Ctrl+C |
 | 141 | The output pipe was closed |
+
+A command that fails or is interrupted undoes its writes. If it is killed, the next command does;
+until then, keep any `*.before-*.po` files.
 """
 SHARED_OPTIONS = {
     "--locale": "The language to work on",

@@ -113,7 +113,7 @@ class Journal:
                 if not self._restore(path, indexes) and (original := originals[path]):
                     needed.add(original)
             for copy in copies.union(filter(None, originals.values())) - needed:
-                _remove_with_temporary(copy)
+                _remove_copy(copy)
             self._remove_new_folders(start)
             self._forget(start)
             return sorted(self._name(copy) for copy in needed)
@@ -247,9 +247,12 @@ def _remove_file(path: Path) -> None:
         path.unlink(missing_ok=True)
 
 
-def _remove_with_temporary(path: Path) -> None:
-    _remove_file(_name_temporary(path))
-    _remove_file(path)
+def _remove_copy(copy: Path) -> None:
+    """Remove the copy of a PO file, unless someone has written something into it that the file lacks."""
+    _remove_file(_name_temporary(copy))
+    catalog = copy.with_name(f"{copy.name.rpartition('.before-')[0]}.po")
+    if _name_copy(catalog, copy) == copy or _digest_file(copy) == _digest_file(catalog):
+        _remove_file(copy)
 
 
 def _keep_version(file: Path, copy: Path) -> None:

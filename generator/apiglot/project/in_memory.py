@@ -6,7 +6,8 @@ from __future__ import annotations
 import shutil
 import tempfile
 import weakref
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -76,6 +77,18 @@ class MemoryProject(Project):
     def _forget_model(self) -> None:
         self._write_model()
         super()._forget_model()
+
+    @contextmanager
+    def writing(self) -> Iterator[None]:
+        """Keep the model in memory if the block that first wrote its files is undone."""
+        unwritten = None if self._is_model_written else self.imported
+        try:
+            with super().writing():
+                yield
+        except BaseException:
+            if unwritten is not None:
+                self.imported, self.overlays, self._is_model_written = unwritten, (), False
+            raise
 
     def generate(self, *, output: Output | None = None, **options: Any) -> dict[str, Plan]:
         """Write the Markdown pages. `output` is relative to the working directory."""

@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 import json
+import threading
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from functools import cached_property
@@ -56,7 +57,7 @@ class Project(ProjectState):
 
     recovery_notices: tuple[str, ...] = ()
     """What `load` did about the unfinished writes of a command that was killed."""
-    _is_writing = False
+    _writing_thread: int | None = None
     _on_scaffold: Callable[[Plan], None] | None = None
 
     @classmethod
@@ -152,21 +153,20 @@ class Project(ProjectState):
     @contextmanager
     def writing(self) -> Iterator[None]:
         """Hold the lock for several methods, and undo the writes of all of them if the block raises."""
-        if self._is_writing:
+        if self._writing_thread == threading.get_ident():
             yield
             return
         try:
             with write_project(self.root, LOCK_TIMEOUT) as recovery_notices:
-                self._is_writing = True
+                self._writing_thread = threading.get_ident()
                 try:
                     if recovery_notices:
                         self._forget_model()
                     yield
                 finally:
-                    self._is_writing = False
+                    self._writing_thread = None
         except BaseException:
-            if not self.reads_sources_directly:
-                self._forget_model()
+            super()._forget_model()
             raise
 
     def import_sources(
