@@ -3,7 +3,8 @@
 Usage: python -m tests.compat.freeze NAME VENV CHECKOUT
 
 VENV has the release installed, and CHECKOUT is its source tree. The results, releases/NAME and
-released_templates/NAME, are never edited.
+released_templates/NAME, are never edited. From 0.4.0 on, releases/NAME also has a REST project in `rest`, a project
+with waiting translations in `waiting`, and a site that uses only the plugin in `plugin`.
 """
 
 import json
@@ -12,6 +13,8 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
 import lxml.html
@@ -31,6 +34,20 @@ outputs:
 - {format: markdown, folder: "exports/markdown/{locale}"}
 - {format: hugo, folder: "exports/hugo/{locale}"}
 """
+SETTINGS_WAITING = 'outputs: [{format: markdown, folder: "exports/{locale}"}]\n'
+FIRST_TRANSLATIONS = {
+    "A kiln fires pottery.": "Піч випалює кераміку.",
+    "The settings of the kiln.": "Налаштування печі.",
+    "The door stays open while the kiln cools.": "Дверцята лишаються відчиненими, поки піч холоне.",
+    "The lid may be lifted during a firing.": "Кришку можна підіймати під час випалювання.",
+    "The fan runs slowly.": "Вентилятор працює повільно.",
+    "The name of the tray.": "Назва таці.",
+    "The shelf holds the cups.": "Полиця тримає чашки.",
+}
+ALTERNATIVE = "Чашки стоять на полиці."
+MACHINE_DRAFT = "Колір поливи."
+NOT_STORED = shutil.ignore_patterns("site", ".apiglot", ".git*", ".pre-commit*")
+"""Apiglot does not read the CI files of a project."""
 SHARED = "shared/uk/LC_MESSAGES/light.po"
 CORRECTED = "Виправлено. "
 DRAFT = "A note for the courier."
@@ -161,11 +178,123 @@ def add_features_of_0_3(project, run):
     run("build --strict")
 
 
-def freeze(name, venv, checkout, project):
+def edit_entry(project, msgid, msgstr, *, fuzzy=False):
+    """Type a Ukrainian translation as in a PO editor, which drops the previous English on approval."""
+    for path in project.glob("locales/uk/*/*.po"):
+        catalog = polib.pofile(str(path), wrapwidth=0)
+        if path.stem != "archive" and (entry := catalog.find(msgid)):
+            entry.msgstr, entry.fuzzy = msgstr, fuzzy
+            if not fuzzy:
+                entry.previous_msgid = None
+            catalog.save()
+            return
+    raise LookupError(msgid)
+
+
+class Translator(BaseHTTPRequestHandler):
+    """A chat endpoint that knows two sentences."""
+
+    def do_POST(self):
+        prompt = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["messages"][-1]["content"]
+        draft = "Вентилятор працює тихо." if "runs quietly" in prompt else MACHINE_DRAFT
+        body = json.dumps({"choices": [{"message": {"content": draft}, "finish_reason": "stop"}]}).encode()
+        self.send_response(200)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    def log_message(self, *_):
+        pass
+
+
+def draft_by_machine(run):
+    with HTTPServer(("127.0.0.1", 0), Translator) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        run(f"translate --locale uk --domain pottery --model tiny --base-url http://127.0.0.1:{server.server_port}/v1")
+        server.shutdown()
+
+
+def make_waiting_project(project, run):
+    """Leave a translation in each state that waits for a person, beside reviewed ones."""
+    run("init . --locales en,uk --title Kilns --no-site")
+    shutil.copytree(HERE / "inputs-0.4/waiting", project, dirs_exist_ok=True)
+    write(project / "apiglot.yml", (project / "apiglot.yml").read_text() + SETTINGS_WAITING)
+    run("import kiln.yaml --update")
+    for msgid, msgstr in FIRST_TRANSLATIONS.items():
+        edit_entry(project, msgid, msgstr)
+    run("harvest --locale uk pages/uk --source-pages pages/en")
+    edit_entry(project, "The flue opens at dawn.", "Димохід відчиняється на світанку.", fuzzy=True)
+
+    # A late file with another translation becomes an alternative in a comment.
+    late = polib.pofile(str(project / "locales/uk/LC_MESSAGES/pottery.po"), wrapwidth=0)
+    late[:] = [late.find("The shelf holds the cups.")]
+    late[0].msgstr = ALTERNATIVE
+    late.save(str(project / "locales/uk/LC_MESSAGES/late.po"))
+
+    crd = (project / "kiln.yaml").read_text().replace("runs slowly", "runs quietly")
+    write(project / "kiln.yaml", crd)
+    run("import --update")
+    draft_by_machine(run)
+
+    crd = crd.replace("stays open", "stays locked").replace("may be lifted", "must never be lifted")
+    write(project / "kiln.yaml", re.sub(r".* tray:.*\n", "", crd))
+    run("import --update")
+    revision = "Дверцята лишаються замкненими, поки піч холоне."
+    edit_entry(project, "The door stays locked while the kiln cools.", revision, fuzzy=True)
+    run("import --update")
+    run("check")
+
+
+def make_rest_project(project, run):
+    run("init . --locales en,de --title Parcels")
+    shutil.copy(HERE / "inputs-0.4/parcels.yaml", project)
+    run("import parcels.yaml --update")
+    translate_everything(project)
+    run("import --update")
+    run("build --strict")
+    run("check")
+
+
+def make_plugin_site(site, venv):
+    shutil.copytree(HERE / "inputs-0.4/plugin", site)
+    for source in ("inputs/crd.yaml", "inputs-0.4/parcels.yaml"):
+        shutil.copy(HERE / source, site)
+    subprocess.run([venv / "bin/python", "-m", "mkdocs", "build", "--strict"], cwd=site, check=True)
+
+
+def list_urls(site):
+    """Return the anchors of each file of a site."""
+    return {
+        path.relative_to(site).as_posix(): " ".join(list_anchors(read_page(path)))
+        if path.suffix == ".html" and path.parent.name != "print"
+        else ""
+        for path in sorted(site.rglob("*"))
+        if path.suffix in {".html", ".md", ".txt", ".xml"} and "assets" not in path.parts
+    }
+
+
+def start_project(project, venv):
+    """Create a folder, and return a function that runs the release's commands in it."""
+
     def run(command):
         return subprocess.check_output([venv / "bin/apiglot", *command.split()], cwd=project, text=True)
 
     project.mkdir()
+    return run
+
+
+def freeze_projects_of_0_4(scratch, venv, target):
+    """Store the further projects, and return the URLs of those that have a site."""
+    make_rest_project(scratch / "rest", start_project(scratch / "rest", venv))
+    make_waiting_project(scratch / "waiting", start_project(scratch / "waiting", venv))
+    make_plugin_site(scratch / "plugin", venv)
+    for name in ("rest", "waiting", "plugin"):
+        shutil.copytree(scratch / name, target / name, ignore=NOT_STORED)
+    return {name: list_urls(scratch / name / "site") for name in ("rest", "plugin")}
+
+
+def freeze(name, venv, checkout, project):
+    run = start_project(project, venv)
     make_project(project, run)
     version = tuple(map(int, run("--version").split()[-1].split(".")))
     if version >= (0, 2):
@@ -182,18 +311,11 @@ def freeze(name, venv, checkout, project):
         )
     site = project / "site"
     record["translations"] = list_api_translations(site, project)
-    record["urls"] = {
-        path.relative_to(site).as_posix(): " ".join(list_anchors(read_page(path)))
-        if path.suffix == ".html" and path.parent.name != "print"
-        else ""
-        for path in sorted(site.rglob("*"))
-        if path.suffix in {".html", ".md", ".txt", ".xml"} and "assets" not in path.parts
-    }
+    record["urls"] = list_urls(site)
     target = HERE / "releases" / name
-    # The CI files of a project are not read by Apiglot.
-    shutil.copytree(
-        project, target / "project", ignore=shutil.ignore_patterns("site", ".apiglot", ".git*", ".pre-commit*")
-    )
+    if version >= (0, 4):
+        record["other_urls"] = freeze_projects_of_0_4(project.parent, venv, target)
+    shutil.copytree(project, target / "project", ignore=NOT_STORED)
     templates = checkout / "templates"
     for path in templates.rglob("*.j2"):
         write(HERE / "released_templates" / name / path.relative_to(templates), path.read_text(encoding="utf-8"))

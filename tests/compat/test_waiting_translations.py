@@ -1,0 +1,122 @@
+"""After an upgrade from 0.4.0, reviewed text is still reviewed, and waiting text still waits."""
+
+import json
+import shutil
+import subprocess
+import sys
+
+import polib
+import pytest
+
+from tests.compat.freeze import ALTERNATIVE, FIRST_TRANSLATIONS, HERE, MACHINE_DRAFT, list_anchors
+from tests.compat.test_releases import follow_redirect, run
+
+pytestmark = pytest.mark.slow
+
+FROZEN = HERE / "releases/9e212059"
+STEPS = ("update", "import", "update", "generate", "check")
+"""The steps of the upgrading guide."""
+WAITING = {
+    "outdated": "Кришку можна підіймати під час випалювання.",
+    "revised": "Дверцята лишаються замкненими, поки піч холоне.",
+    "machine draft": MACHINE_DRAFT,
+    "machine revision": "Вентилятор працює тихо.",
+    "harvested": "Вентиляція відкривається вночі.",
+    "harvested and edited": "Димохід відчиняється на світанку.",
+}
+
+
+@pytest.fixture(scope="module")
+def upgraded(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("upgraded")
+    for name in ("rest", "waiting"):
+        shutil.copytree(FROZEN / name, folder / name)
+        for command in STEPS:
+            run(folder / name, command)
+    return folder
+
+
+def read_entries(project):
+    paths = [path for path in project.glob("locales/*/LC_MESSAGES/*.po") if path.stem != "archive"]
+    return [entry for path in paths for entry in polib.pofile(str(path))]
+
+
+def list_reviewed(project):
+    return {(entry.msgid, entry.msgstr) for entry in read_entries(project) if entry.translated() and entry.msgstr}
+
+
+def read_text(folder, pattern):
+    return "".join(path.read_text(encoding="utf-8") for path in folder.rglob(pattern))
+
+
+def assert_urls_are_kept(name, site):
+    urls = json.loads((FROZEN / "interface.json").read_bytes())["other_urls"][name]
+    assert any(urls.values())
+    for url, anchors in urls.items():
+        assert (site / url).is_file(), url
+        if anchors:
+            assert set(anchors.split()) <= set(list_anchors(follow_redirect(site / url))), url
+
+
+@pytest.mark.parametrize(("name", "pages"), [("rest", "docs/de"), ("waiting", "exports/uk")])
+def test_reviewed_text_stays_reviewed_and_published(upgraded, name, pages):
+    before = list_reviewed(FROZEN / name)
+    shown = [text for _, text in before if text.endswith(".") and text in read_text(FROZEN / name / pages, "*.md")]
+    current_pages = read_text(upgraded / name / pages, "*.md")
+
+    assert shown
+    assert [text for text in shown if text not in current_pages] == []
+    # Labels may be reworded or removed by a release, but the API's texts may not.
+    labels = {entry.msgid for entry in polib.pofile(str(FROZEN / name / "locales/ui.pot"))}
+    assert {msgid for msgid, _ in before - list_reviewed(upgraded / name)} <= labels
+
+
+@pytest.mark.parametrize("text", WAITING.values(), ids=WAITING.keys())
+def test_waiting_text_still_waits(upgraded, text):
+    (before,) = [entry for entry in read_entries(FROZEN / "waiting") if entry.msgstr == text]
+    (after,) = [entry for entry in read_entries(upgraded / "waiting") if entry.msgstr == text]
+
+    assert (after.msgid, after.fuzzy) == (before.msgid, True)
+    assert text not in read_text(upgraded / "waiting/exports", "*.md")
+
+
+def test_alternatives_and_archived_text_are_kept(upgraded):
+    catalogs = read_text(upgraded / "waiting/locales", "*.po")
+
+    for text in (ALTERNATIVE, *FIRST_TRANSLATIONS.values()):
+        assert text in catalogs
+
+
+def test_archived_text_returns_as_reviewed_with_its_field(upgraded, tmp_path):
+    project = shutil.copytree(upgraded / "waiting", tmp_path / "project")
+    shutil.copy(HERE / "inputs-0.4/waiting/kiln.yaml", project)
+
+    run(project, "import --update")
+
+    for msgid in ("The name of the tray.", "The lid may be lifted during a firing."):
+        assert (msgid, FIRST_TRANSLATIONS[msgid]) in list_reviewed(project)
+    assert WAITING["revised"] not in read_text(project / "exports", "*.md")
+
+
+def test_the_harvest_record_is_kept(upgraded):
+    (record,) = (FROZEN / "waiting").rglob("harvested.txt")
+    pages = [line for line in record.read_text(encoding="utf-8").splitlines() if "kiln-v1" in line]
+    current = (upgraded / record.relative_to(FROZEN)).read_text(encoding="utf-8")
+
+    assert pages
+    assert all(line in current for line in pages)
+
+
+def test_the_rest_site_keeps_its_urls(upgraded):
+    run(upgraded / "rest", "build --strict")
+
+    assert_urls_are_kept("rest", upgraded / "rest/site")
+
+
+def test_a_site_with_only_the_plugin_keeps_its_urls(tmp_path):
+    site = shutil.copytree(FROZEN / "plugin", tmp_path / "plugin")
+
+    subprocess.run([sys.executable, "-m", "mkdocs", "build", "--strict"], cwd=site, check=True)
+
+    assert_urls_are_kept("plugin", site / "site")
+    assert "The power." in (site / "site/index.html").read_text(encoding="utf-8")
