@@ -11,6 +11,7 @@ from functools import cache
 from babel import Locale
 from babel.core import get_global
 
+from apiglot.i18n.checks.english import is_english_prose
 from apiglot.i18n.checks.finding import Context, Hit, hit
 from apiglot.i18n.checks.pair import Pair
 from apiglot.i18n.checks.vocabulary import COMMENTARY, LANGUAGE_MARKERS
@@ -34,9 +35,18 @@ def check_language(pair: Pair, context: Context) -> Iterator[Hit]:
     """Report a translation that is in another language, or that talks about itself."""
     if other := _name_other_script(pair, context.locale) or _name_other_language(pair, context.language):
         yield hit("language-wrong", language=other)
+    elif _is_reworded_english(pair, context):
+        yield hit("language-wrong", language="English")
 
     if remark := _find_remark(pair, context.language) or _find_lead_in(pair):
         yield hit("commentary-added", *remark.span(), words=pair.translation.prose[slice(*remark.span())])
+
+
+def _is_reworded_english(pair: Pair, context: Context) -> bool:
+    """Return whether English hides in a Latin-script catalog. `english-left` reports a copy, and other scripts."""
+    if context.language == "en" or _find_script(context.locale) != "Latn":
+        return False
+    return pair.entry.msgstr.strip() != pair.entry.msgid.strip() and is_english_prose(pair.translation, pair.english)
 
 
 def _find_remark(pair: Pair, language: str) -> re.Match[str] | None:

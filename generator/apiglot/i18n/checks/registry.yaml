@@ -179,8 +179,8 @@ Meaning:
     severity: warning
     content: true
     message: this looks like {language}; translate it into the language of the catalog
-    trigger: The translation is in another script, or in a related language. Ukrainian is told from Russian, Japanese
-      from Chinese, and French, German, Italian, Polish, Portuguese and Spanish from each other.
+    trigger: The translation is in English, in another script, or in a related language. Ukrainian is told from Russian,
+      Japanese from Chinese, and French, German, Italian, Polish, Portuguese and Spanish from each other.
     fix: Translate the message again.
   commentary-added:
     severity: warning
@@ -403,6 +403,7 @@ Terminology:
     fix: Use the recommended translation, or add or edit the row in your glossary.
   term-forbidden:
     severity: warning
+    content: true
     message: the glossary forbids “{word}” for “{term}”; write {recommended}
     trigger: The translation has a word from the term's `forbidden` column. The word is allowed if it translates
       another term in the text, or if the English has a word from `unless`. So is a word that the glossary recommends
@@ -410,6 +411,7 @@ Terminology:
     fix: Use the recommended translation.
   phrase-unclear:
     severity: warning
+    content: true
     name: phrase-forbidden
     message: '“{phrase}”: {why}; write {recommended}'
     trigger: The translation has a phrase that a glossary row without an English term forbids.

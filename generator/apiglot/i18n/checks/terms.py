@@ -54,7 +54,7 @@ class TermIndex:
         for row in glossary.terms:
             # A row without stems still shadows a shorter term: "subject to" is not "subject".
             if row.pos != "kind":
-                rows_by_name.setdefault(_normalize_term(row), []).append(row)
+                rows_by_name.setdefault(normalize_term(row), []).append(row)
 
         self.rules = {name: _combine_rows(rows) for name, rows in rows_by_name.items()}
         all_rows = chain.from_iterable(rows_by_name.values())
@@ -119,7 +119,7 @@ def _format_choices(words: Iterable[str]) -> str:
     return " or ".join(f"«{word}»" for word in words)
 
 
-def _normalize_term(row: Term) -> str:
+def normalize_term(row: Term) -> str:
     """Return the name of a row's term: `Watch (verb)` becomes `watch`."""
     without_remarks = re.sub(r"\([^()]*\)", "", row.en)
     return " ".join(_WORD.findall(without_remarks.lower()))
@@ -234,12 +234,12 @@ def check_forbidden_terms(pair: Pair, context: Context) -> Iterator[Hit]:
 
 def check_unlisted_terms(msgids: Iterable[str], context: Context) -> Iterator[Hit]:
     """Report, in one hit, the recurring terms that only other locales' glossaries have."""
-    own_names = {_normalize_term(row) for row in context.glossary.terms}
+    own_names = {normalize_term(row) for row in context.glossary.terms}
     foreign_rows: list[Term] = []
     locales_by_name: dict[str, set[str]] = {}
     for locale, glossary in context.others:
         for row in glossary.terms:
-            name = _normalize_term(row)
+            name = normalize_term(row)
             if name not in own_names:
                 foreign_rows.append(row)
                 locales_by_name.setdefault(name, set()).add(locale)
@@ -259,13 +259,13 @@ def check_unlisted_terms(msgids: Iterable[str], context: Context) -> Iterator[Hi
 
 
 def find_glossary_terms(msgid: str, context: Context) -> list[Term]:
-    """Return the glossary rows, built-in ones included, that recommend a translation for a term in an English text."""
+    """Return the glossary rows, built-in ones included, that say something about a term in an English text."""
     names = context.index(TermIndex).terms(msgid)
     words = split_english_words(msgid).written
 
     def is_mentioned(row: Term) -> bool:
         if row.pos != "kind":
-            return _normalize_term(row) in names
+            return normalize_term(row) in names
         return bool(context.kind_names) and any(form in words for form in _inflect_english(row.en))
 
-    return [row for row in context.glossary.terms if row.terms and is_mentioned(row)]
+    return [row for row in context.glossary.terms if (row.terms or row.forbidden or row.note) and is_mentioned(row)]
