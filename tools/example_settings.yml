@@ -28,4 +28,7 @@ strict: true
 texts: {drop_internal: true}
 title: Lamp API
 translate_uri: https://github.com/example/lamps/blob/main/{path}#L{line}
-translations: {shared: [../kubernetes], publish_drafts: true}
+translations:
+  shared: [../kubernetes]
+  publish_drafts: true
+  machine: {base_url: "http://localhost:8000/v1", model: my-model, request_options: {reasoning_effort: low}}

@@ -104,7 +104,8 @@ def _render_rows(setting: dict[str, Any], definitions: dict[str, Any], prefix: s
         for key, child in record["properties"].items():
             default = "required" if key in record.get("required", ()) else _format_default(child)
             yield f"| `{prefix}{key}` | {_format_type(child)} | {default} | {_describe(child)} |"
-            yield from _render_rows(child, definitions, f"{prefix}{key}[].")
+            separator = "." if "$ref" in child else "[]."
+            yield from _render_rows(child, definitions, f"{prefix}{key}{separator}")
 
 
 def _find_records(setting: dict[str, Any], definitions: dict[str, Any]) -> Iterator[dict[str, Any]]:

@@ -11,7 +11,7 @@ import shlex
 from collections.abc import Callable, Collection, Iterator
 from fnmatch import translate
 from pathlib import Path, PurePosixPath
-from typing import Literal
+from typing import Any, Literal
 
 import msgspec
 
@@ -69,8 +69,8 @@ class Locale(Record, frozen=True, kw_only=True):
     offered_from: int = 0
     """Earlier name of `min_coverage`."""
     min_coverage: int = 0
-    """The percentage of words that must be translated before visitors are offered the language. It is built
-    regardless."""
+    """The percentage of words that must be translated before visitors are offered the language. Published
+    drafts count. The language is built regardless."""
 
 
 class Group(Record, frozen=True, kw_only=True):
@@ -93,6 +93,27 @@ class Texts(Record, frozen=True, kw_only=True):
     """Add badges for facts that a description states: default, immutable, read-only, deprecated, alpha or beta."""
 
 
+class MachineTranslation(Record, frozen=True, kw_only=True):
+    """The defaults of `apiglot translate`. The key is never a setting."""
+
+    base_url: str = ""
+    """An OpenAI-compatible endpoint. It gets a key only if `APIGLOT_BASE_URL` or `--base-url` names it too."""
+    model: str = ""
+    """The model to use."""
+    concurrency: int = 4
+    """The maximum number of parallel requests."""
+    timeout: float = 120
+    """Seconds to wait for a reply."""
+    retries: int = 4
+    """Further attempts after a timeout or a server error."""
+    max_tokens: int | None = None
+    """The maximum length of a reply. Default: the server's."""
+    temperature: float | None = None
+    """The sampling temperature. Default: the server's."""
+    request_options: dict[str, Any] = msgspec.field(default_factory=dict)
+    """Further fields of each request, such as `reasoning_effort`."""
+
+
 class TranslationSettings(Record, frozen=True, kw_only=True):
     """The translations that are published."""
 
@@ -103,7 +124,9 @@ class TranslationSettings(Record, frozen=True, kw_only=True):
     """Other Apiglot projects, or folders of PO files, whose reviewed translations apply where the project has none.
     Paths are relative to the project. The first one that has a message wins, also over a built-in translation."""
     publish_drafts: bool = False
-    """Publish unreviewed drafts, with a label and the English text one click away."""
+    """Publish unreviewed drafts, headings and titles included. They are labelled, and the English is one click away."""
+    machine: MachineTranslation = msgspec.field(default_factory=MachineTranslation)
+    """The defaults of `apiglot translate`."""
 
 
 Stability = Literal["by-version", "stable"]
@@ -229,7 +252,7 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     limits: Limits = Limits()
     checks: Checks = Checks()
     diff: Diff = msgspec.field(default_factory=Diff)
-    translations: TranslationSettings = TranslationSettings()
+    translations: TranslationSettings = msgspec.field(default_factory=TranslationSettings)
     split: tuple[Split, ...] = ()
     """Earlier name of `message_contexts`."""
     message_contexts: tuple[Split, ...] = ()
@@ -372,9 +395,25 @@ def _validate_config(config: ConfigFile) -> Iterator[tuple[str, str]]:
         if not ignored.reason.strip():
             yield f"/checks/ignore/{index}/reason", "is empty; explain why the finding is ignored"
     yield from _validate_outputs(config)
+    yield from _validate_machine_translation(config.translations.machine)
     yield from _validate_splits("split", config.split)
     yield from _validate_splits("message_contexts", config.message_contexts)
     yield from find_conflicting_names(config)
+
+
+def _validate_machine_translation(settings: MachineTranslation) -> Iterator[tuple[str, str]]:
+    pointer = "/translations/machine"
+    if re.search("[@?]", settings.base_url):
+        advice = "put the key in APIGLOT_API_KEY. For Azure, use https://RESOURCE.openai.azure.com/openai/v1/"
+        yield f"{pointer}/base_url", f"cannot have credentials or a query; {advice}"
+    for name, lowest, highest in (("concurrency", 1, 64), ("temperature", 0, 2)):
+        if (value := getattr(settings, name)) is not None and not lowest <= value <= highest:
+            yield f"{pointer}/{name}", f"must be between {lowest} and {highest}"
+    for name in ("timeout", "max_tokens"):
+        if (value := getattr(settings, name)) is not None and not value > 0:
+            yield f"{pointer}/{name}", "must be more than 0"
+    if settings.retries < 0:
+        yield f"{pointer}/retries", "must be 0 or more"
 
 
 def _validate_outputs(config: ConfigFile) -> Iterator[tuple[str, str]]:

@@ -24,7 +24,7 @@ USERS = {
     "--accept": "harvest update",
     "--check": "import stubs",
     "--config-file": "adopt stubs",
-    "--format": "check diff explain generate harvest stats",
+    "--format": "check diff explain generate harvest stats translate",
     "--locale": "build explain generate harvest schemas serve stats translate update",
     "--only": "check import",
     "--output": "diff generate",

@@ -1,6 +1,7 @@
 """A small project with one CRD, and the steps that a translator takes in it."""
 
 import json
+from concurrent.futures import ThreadPoolExecutor
 
 import yaml
 from apiglot.cli import main
@@ -23,6 +24,12 @@ def invoke(*words, code=0):
 
 def run(project, *words, code=0):
     return invoke("--project", project, *words, code=code)
+
+
+def run_in_thread(*words, code=0):
+    """Run a command that starts an event loop. Playwright leaves one running in the main thread."""
+    with ThreadPoolExecutor(1) as pool:
+        return pool.submit(run, *words, code=code).result()
 
 
 def write_crd(project, descriptions):

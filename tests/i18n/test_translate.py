@@ -1,4 +1,4 @@
-"""`apiglot translate` against a local server."""
+"""`apiglot translate` against a local server that cannot follow batches, so that each message is sent alone."""
 
 import signal
 import subprocess
@@ -6,13 +6,12 @@ import sys
 import threading
 import time
 from collections import defaultdict
-from concurrent.futures import ThreadPoolExecutor
 from itertools import count
 
 import pytest
+from apiglot.i18n.provenance import is_unedited_machine_draft
 
-from tests.i18n import projects
-from tests.i18n.chat_server import ChatServer, completion
+from tests.i18n.chat_server import completion
 from tests.i18n.projects import (
     DESCRIPTIONS,
     configure,
@@ -24,24 +23,9 @@ from tests.i18n.projects import (
     read_stats,
     write_crd,
 )
+from tests.i18n.projects import run_in_thread as run
 
 COLOUR, DELAY, WATTS = DESCRIPTIONS.values()
-
-
-@pytest.fixture
-def server(monkeypatch):
-    monkeypatch.setenv("no_proxy", "127.0.0.1")
-    with ChatServer() as server:
-        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
-        yield server
-        server.released.set()
-        server.shutdown()
-
-
-def run(*words, code=0):
-    """Run a command in a thread, because Playwright leaves an event loop running in the main one."""
-    with ThreadPoolExecutor(1) as pool:
-        return pool.submit(projects.run, *words, code=code).result()
 
 
 def arguments(server):
@@ -63,19 +47,21 @@ def test_empty_entries_become_drafts_and_a_second_run_sends_nothing(lamps, serve
     assert "nothing to translate" in translate(lamps, server)
     assert sorted(task["text"] for task in server.tasks) == [COLOUR, DELAY, WATTS]
     entry = read_entries(lamps, "uk")[DELAY]
-    assert (entry.state, entry.notes) == ("draft", "Unreviewed draft by tiny.")
+    assert entry.state == "draft"
+    assert entry.has_note("Unreviewed draft by tiny.")
+    assert is_unedited_machine_draft(entry)
     run(lamps, "check", "--only", "catalogs")
 
 
-def test_a_request_has_the_path_the_terms_and_similar_translations(lamps, server):
+def test_a_request_has_the_field_the_terms_and_similar_translations(lamps, server):
     edit_entry(lamps, "uk", COLOUR, msgstr="Колір лампочки.")
 
     translate(lamps, server)
 
     tasks = {task["text"]: task for task in server.tasks}
-    assert tasks[DELAY]["path"].endswith("/delay:1")
-    assert tasks[DELAY]["glossary"] == {"node": "вузол"}
-    assert tasks[WATTS]["similar"] == [{"english": COLOUR, "translation": "Колір лампочки."}]
+    assert ".delay (string)" in tasks[DELAY]["context"]
+    assert [(row["term"], row["use"]) for row in tasks[DELAY]["glossary"]] == [("node", "вузол")]
+    assert {"english": COLOUR, "translation": "Колір лампочки."} in tasks[WATTS]["similar"]
 
 
 def test_an_outdated_translation_is_sent_along_and_not_lost(lamps, server):
@@ -103,7 +89,7 @@ def test_a_copy_that_has_no_built_in_translation_any_more_is_drafted_and_not_arc
 
     translate(lamps, server)
 
-    assert read_entries(lamps, "uk")[new_text or known].notes == "Unreviewed draft by tiny."
+    assert read_entries(lamps, "uk")[new_text or known].has_note("Unreviewed draft by tiny.")
     assert not po_file(lamps, "uk", "archive").exists()
 
 
@@ -234,8 +220,6 @@ def test_a_doubtful_answer_is_kept_if_the_second_is_worse(lamps, server, second)
     ("response", "reason"),
     [
         (completion(None, "length", reasoning="Hm."), "raise --max-tokens"),
-        (completion(None, refusal="Declined by policy."), "Declined by policy."),
-        (completion("Угол лопасти этого вентилятора."), "looks like Russian"),
         ((200, "<html>Sign in</html>"), "not a chat completion"),
     ],
 )
@@ -247,6 +231,25 @@ def test_a_run_stops_after_a_few_unusable_replies(tmp_path, server, response, re
     assert "in a row got no usable reply" in output
     assert reason in output
     assert len(server.tasks) <= 2 * (5 + 3)
+
+
+@pytest.mark.parametrize(
+    ("response", "reason"),
+    [
+        (completion(None, refusal="Declined by policy."), "Declined by policy."),
+        (completion("Угол лопасти этого вентилятора."), "looks like Russian"),
+    ],
+)
+def test_a_model_whose_answers_are_all_rejected_is_given_up_without_blaming_the_endpoint(
+    tmp_path, server, response, reason
+):
+    server.respond = lambda _: response
+
+    output = translate(project_of(tmp_path, BLADES), server, "--concurrency", "1", code=1)
+
+    assert "20 failed, 20 left; one answer after another was rejected" in output
+    assert output.count(reason) == 20
+    assert server.url not in output
 
 
 def test_messages_that_always_fail_do_not_block_the_rest(tmp_path, server):
@@ -314,11 +317,11 @@ def test_a_server_that_never_replies_ends_the_run(lamps, server):
 
 def test_a_rejected_key_ends_the_run_and_is_not_printed(lamps, server, monkeypatch):
     monkeypatch.setenv("APIGLOT_API_KEY", "sesame")
-    server.respond = lambda _: (401, '{"error": {"message": "Bad key sesame"}}')
+    server.intercept = lambda _: (401, '{"error": {"message": "Bad key sesame"}}')
 
     output = translate(lamps, server, "--concurrency", "1", code=3)
 
-    assert (server.keys, len(server.tasks)) == ({"Bearer sesame"}, 1)
+    assert (server.keys, len(server.requests)) == ({"Bearer sesame"}, 1)
     assert "Bad key ***; put a valid key in APIGLOT_API_KEY" in output
 
 
@@ -374,7 +377,7 @@ def interrupt_and_resume(project, server, stop):
     def respond(task):
         # The imitated translation gets warnings, and so second requests, which must not count as further messages.
         with lock:
-            number = order[task["path"], task["text"]]
+            number = order[task.get("context"), task["text"]]
         return server.hang() if number >= half else None
 
     def count_messages():
@@ -407,7 +410,7 @@ def test_a_run_resumes_after_ctrl_c(lamps, server):
     code, errors = interrupt_and_resume(lamps, server, signal.SIGINT)
 
     assert code == 130
-    assert errors.endswith("run the command again to resume\n")
+    assert "run the command again to resume\n" in errors
 
 
 def test_all_of_kubernetes_is_drafted_despite_a_kill(data, tmp_path, server):
@@ -415,7 +418,7 @@ def test_all_of_kubernetes_is_drafted_despite_a_kill(data, tmp_path, server):
     invoke("init", project, "--locales", "en,uk")
     run(project, "import", data / "openapi/kubernetes-1.36-swagger.json")
 
-    assert interrupt_and_resume(project, server, signal.SIGKILL) == (-signal.SIGKILL, "")
+    assert interrupt_and_resume(project, server, signal.SIGKILL)[0] == -signal.SIGKILL
 
 
 def test_known_sentences_are_sent_and_an_incomplete_draft_is_replaced(lamps, server):
@@ -428,4 +431,4 @@ def test_known_sentences_are_sent_and_an_incomplete_draft_is_replaced(lamps, ser
 
     (task,) = (task for task in server.tasks if task["text"] == english)
     assert task["known"] == [{"english": COLOUR, "translation": "Колір лампи."}]
-    assert read_entries(lamps, "uk")[english].notes == "Unreviewed draft by tiny."
+    assert read_entries(lamps, "uk")[english].has_note("Unreviewed draft by tiny.")

@@ -70,16 +70,17 @@ def print_plan(plan: Plan, folder: str, limit: int = 0) -> None:
 
 
 @contextlib.contextmanager
-def progress_bars(*, quiet: bool) -> Iterator[Callable[[str, int, int], None] | None]:
+def progress_bars(*, quiet: bool, with_counts: bool = False) -> Iterator[Callable[[str, int, int], None] | None]:
     """Yield a callback that draws one bar per name, or None if stderr is not a terminal."""
     if quiet or not sys.stderr.isatty():
         yield None
         return
     from rich.console import Console
+    from rich.progress import MofNCompleteColumn, TaskID
     from rich.progress import Progress as Bars
-    from rich.progress import TaskID
 
-    with Bars(console=Console(stderr=True), transient=True) as bars:
+    columns = (*Bars.get_default_columns(), MofNCompleteColumn()) if with_counts else ()
+    with Bars(*columns, console=Console(stderr=True), transient=True) as bars:
         tasks: dict[str, TaskID] = {}
 
         def show(locale: str, done: int, total: int) -> None:

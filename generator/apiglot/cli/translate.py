@@ -4,18 +4,24 @@ from __future__ import annotations
 
 import json
 import os
+import time
 from collections import Counter
+from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
 import click
 
-from apiglot.cli.context import Run, choose_last_locale, warn_of_no_effect
+from apiglot.cli.context import Run, report_format_option, warn_of_no_effect
 from apiglot.cli.printing import progress_bars
 from apiglot.output import format_count, sanitize_line
 
 if TYPE_CHECKING:
-    from apiglot.commands.translating.drafting import Task, TranslationReport
+    from apiglot.commands.translating.drafting import TranslationReport
+    from apiglot.i18n.machine.batches import Task
+    from apiglot.project import Project
 
+_LOG_INTERVAL = 15
+"""The seconds between two lines of progress in a log."""
 _KEY_VARIABLE = "APIGLOT_API_KEY"
 
 
@@ -37,25 +43,36 @@ def _parse_request_options(_context: click.Context, _option: click.Parameter, pa
 @click.command(context_settings={"show_default": True})
 @click.option(
     "--locale",
-    required=True,
+    "locales",
     multiple=True,
-    callback=choose_last_locale,
     metavar="CODE",
-    help="The language to translate into.",
+    help="A language to translate into. Can be repeated. Default: all.",
 )
-@click.option("--base-url", metavar="URL", help="An OpenAI-compatible endpoint. Required unless --dry-run is given.")
-@click.option("--model", metavar="NAME", help="The model to use. Required unless --dry-run is given.")
+@click.option(
+    "--base-url",
+    envvar="APIGLOT_BASE_URL",
+    metavar="URL",
+    help="An OpenAI-compatible endpoint. Default: the variable APIGLOT_BASE_URL, or else the setting.",
+)
+@click.option("--model", metavar="NAME", help="The model to use.")
 @click.option(
     "--domain", "domains", multiple=True, metavar="NAME", help="Translate only this catalog. Can be repeated."
 )
 @click.option(
     "--kind", "kinds", multiple=True, metavar="KIND", help="Translate only this kind's page. Can be repeated."
 )
+@click.option(
+    "--redo",
+    multiple=True,
+    metavar="PATTERN",
+    help="Also replace the unedited drafts that a pattern of `update` selects. Can be repeated.",
+)
+@report_format_option("text", "markdown")
 @click.option("--dry-run", is_flag=True, help="Count the messages and words; send and write nothing.")
 @click.option("--api-key-env", default=_KEY_VARIABLE, metavar="NAME", help="The environment variable with the key.")
-@click.option("--concurrency", type=click.IntRange(1, 64), default=4, help="The maximum number of parallel requests.")
-@click.option("--timeout", type=click.FloatRange(0, min_open=True), default=120, help="Seconds to wait for a reply.")
-@click.option("--retries", type=click.IntRange(0), default=4, help="Retries after a rate limit or a failed request.")
+@click.option("--concurrency", type=click.IntRange(1, 64), help="The maximum number of parallel requests. Default: 4.")
+@click.option("--timeout", type=click.FloatRange(0, min_open=True), help="Seconds to wait for a reply. Default: 120.")
+@click.option("--retries", type=click.IntRange(0), help="Retries after a timeout or a server error. Default: 4.")
 @click.option("--max-tokens", type=click.IntRange(1), help="The maximum length of a reply. Default: the server's.")
 @click.option("--temperature", type=click.FloatRange(0, 2), help="The sampling temperature. Default: the server's.")
 @click.option(
@@ -67,45 +84,81 @@ def _parse_request_options(_context: click.Context, _option: click.Parameter, pa
     help="Add a field to each request. The value is JSON or plain text. Can be repeated.",
 )
 @click.pass_obj
-def translate(
-    run: Run, /, locale: str, domains: tuple[str, ...], kinds: tuple[str, ...], *, dry_run: bool, **options: Any
-) -> None:
+def translate(run: Run, /, locales: tuple[str, ...], form: str, *, dry_run: bool, **options: Any) -> None:
     """Draft missing translations with a language model.
 
-    Every answer is checked and stored as a draft that needs review. Run the command again to resume or to retry
-    failed messages. Exits with 1 if some messages got no draft. Stops early, with exit code 3, if 5 messages in a row
-    get no usable reply.
+    The options override the settings in `translations.machine`. Every answer is checked and stored as a draft that
+    needs review. Run the command again to resume. Exits with 1 if some messages got no draft, and with 3 if the
+    endpoint cannot be used. The Markdown report describes the drafts for a pull request.
 
     \b
     Example:
-      apiglot translate --locale uk --dry-run
-      apiglot translate --locale uk --base-url http://localhost:8000/v1 --model NAME
+      apiglot translate --dry-run
+      apiglot translate --base-url http://localhost:8000/v1 --model NAME
+      apiglot translate --locale uk --redo term:claim
     """
-    if not dry_run and not (options["base_url"] and options["model"]):
-        raise click.UsageError("--base-url and --model are required; there is no default endpoint.")
     project = run.project()
     if dry_run:
-        _print_counts(locale, project.list_untranslated(locale, domains=domains, kinds=kinds))
+        if form != "text":
+            warn_of_no_effect("--format", "with --dry-run")
+        tasks = project.list_untranslated(locales, **{name: options[name] for name in ("domains", "kinds", "redo")})
+        for locale in dict.fromkeys(locales or project.languages.targets):
+            _print_counts(locale, [task for task in tasks if task.catalog.locale == locale])
         return
+
+    settings = project.config.translations.machine
+    if not ((options["base_url"] or settings.base_url) and (options["model"] or settings.model)):
+        raise click.UsageError(
+            "Give --base-url and --model, or set them under `translations.machine`; there is no default endpoint."
+        )
     options["api_key"] = _read_key(options.pop("api_key_env"))
-    summaries: list[str] = []
+
+    finished: list[tuple[TranslationReport, int]] = []
     try:
-        with progress_bars(quiet=run.quiet) as show:
-            report = project.translate(
-                locale,
-                domains=domains,
-                kinds=kinds,
-                progress=show,
-                on_stopped=lambda report, total: summaries.append(_summarize(report, total)),
+        with progress_bars(quiet=run.quiet, with_counts=True) as show:
+            project.translate_all(
+                locales=locales,
+                progress=show or _create_progress_log(run),
+                on_pause=lambda seconds: run.info(f"Rate limit: waiting {max(seconds, 1):.0f} s"),
+                on_stopped=lambda report, total: finished.append((report, total)),
                 **options,
             )
     finally:
-        for summary in summaries:
-            run.info(f"{locale}: {summary}")
-    for (catalog, entry), reason in report.failures:
-        click.echo(sanitize_line(f"{catalog.where}: no draft for {entry.msgid[:60]!r}: {reason}"))
-    if report.failures:
+        _print_results(run, project, finished, form)
+    if options["redo"] and not any(total for _, total in finished):
+        run.info("--redo keeps edited and approved translations, and drafts from before Apiglot 0.5.0.")
+    if any(report.failures for report, _ in finished):
         click.get_current_context().exit(1)
+
+
+def _create_progress_log(run: Run) -> Callable[[str, int, int], None]:
+    """Return a callback that prints a line at the start of each locale, and then at intervals."""
+    printed_at = 0.0
+
+    def log(locale: str, done: int, total: int) -> None:
+        nonlocal printed_at
+        if not done or time.monotonic() - printed_at >= _LOG_INTERVAL:
+            printed_at = time.monotonic()
+            run.info(f"{locale}: {done} of {format_count(total, 'message')}")
+
+    return log
+
+
+def _print_results(run: Run, project: Project, finished: list[tuple[TranslationReport, int]], form: str) -> None:
+    from apiglot.commands.translating.draft_summary import format_draft_summary
+
+    reports = [report for report, _ in finished]
+    if reports and form == "markdown":
+        click.echo(format_draft_summary(project, reports))
+    for report in reports:
+        for (catalog, entry), reason in report.failures:
+            line = sanitize_line(f"{catalog.where}: no draft for {entry.msgid[:60]!r}: {reason}")
+            click.echo(line, err=form != "text")
+
+    for report, total in finished:
+        run.info(f"{report.locale}: {_summarize(report, total)}")
+    if any(report.usage.requests for report in reports):
+        run.info(_describe_usage(reports))
 
 
 def _read_key(variable: str) -> str:
@@ -133,11 +186,23 @@ def _summarize(report: TranslationReport, total: int) -> str:
     if not total:
         return "nothing to translate"
     left = total - report.saved - report.edited - len(report.failures)
+    advice = "run the command again to resume"
+    if report.gave_up:
+        advice = "one answer after another was rejected, so try another model"
     others = (
         (report.edited, "discarded because the entry was edited meanwhile"),
         (len(report.failures), "failed"),
-        (left, "left; run the command again to resume"),
+        (left, f"left; {advice}"),
     )
     doubtful = f" ({report.doubtful} doubtful)" if report.doubtful else ""
     saved = f"{format_count(report.saved, 'draft')} saved{doubtful}"
     return ", ".join([saved, *(f"{n} {label}" for n, label in others if n)])
+
+
+def _describe_usage(reports: list[TranslationReport]) -> str:
+    requests = format_count(sum(report.usage.requests for report in reports), "request")
+    sent = sum(report.usage.input_tokens for report in reports)
+    received = sum(report.usage.output_tokens for report in reports)
+    if not sent and not received:
+        return f"{requests}; the server did not report the tokens used"
+    return f"{requests}, {sent:,} input tokens, {received:,} output tokens"

@@ -7,7 +7,6 @@ import json
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from functools import cached_property
-from itertools import count
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, Self, get_args
 
@@ -32,12 +31,13 @@ if TYPE_CHECKING:
     from apiglot.commands.intake import Intake
     from apiglot.commands.publishing.generated import GeneratedFiles
     from apiglot.commands.publishing.previewing import Regeneration
-    from apiglot.commands.translating.drafting import Task, TranslationReport
+    from apiglot.commands.translating.drafting import TranslationReport
     from apiglot.commands.translating.prioritizing import Stats
     from apiglot.commands.translating.updating import Update, UpdateOptions
     from apiglot.document.query import Reference
     from apiglot.harvest.results import Harvest
     from apiglot.i18n.checks.finding import Finding
+    from apiglot.i18n.machine.batches import Task
     from apiglot.model.api import Api, Release
     from apiglot.site.records import BuildReport, MkDocsOptions, Site
     from apiglot.sources import Selector
@@ -202,9 +202,11 @@ class Project(ProjectState):
         with self.lock():
             try:
                 # Standard input cannot be read twice.
-                return write_model() if "-" in request.sources else retry_if_changed(write_model, self._forget_model)
+                result = write_model() if "-" in request.sources else retry_if_changed(write_model, self._forget_model)
             finally:
                 self._forget_model()
+            self._seed_glossaries()
+        return result
 
     def import_and_update(self, *sources: str | Path, if_present: bool = False, **options: Any) -> Intake:
         """Import, update the catalogs and generate the pages, like `apiglot import --update`.
@@ -310,6 +312,7 @@ class Project(ProjectState):
                 apply_plan(plan_model(self, self.imported), self.root, self.config.paths.model)
             self._scaffold_locales()
             apply_plan(result.plan, self.root)
+            self._seed_glossaries()
             return result
 
         with self.lock():
@@ -365,59 +368,61 @@ class Project(ProjectState):
         self.languages.reload_catalogs()
         return written
 
-    def translate(
+    def translate(self, locale: str, *, base_url: str = "", model: str = "", **options: Any) -> TranslationReport:
+        """Draft the missing translations of one locale. The other arguments are those of `translate_all`."""
+        return self.translate_all(locales=[locale], base_url=base_url, model=model, **options)[locale]
+
+    def translate_all(
         self,
-        locale: str,
         *,
-        base_url: str,
-        model: str,
+        locales: Sequence[str] = (),
         domains: Sequence[str] = (),
         kinds: Sequence[str] = (),
+        redo: Sequence[str] = (),
         progress: Callable[[str, int, int], None] | None = None,
+        on_pause: Callable[[float], None] | None = None,
         on_stopped: Callable[[TranslationReport, int], None] | None = None,
         **endpoint: Any,
-    ) -> TranslationReport:
+    ) -> dict[str, TranslationReport]:
         """Draft missing translations with a language model, like `apiglot translate`.
 
         Args:
-            locale: The language to translate into.
-            base_url: An OpenAI-compatible endpoint.
-            model: The model to use.
+            locales: The languages to translate into. Default: all.
             domains: Translate only these catalogs.
             kinds: Translate only the pages of these kinds.
+            redo: Also replace the unedited drafts that these patterns select.
             progress: Called with the locale, the finished messages and their total.
-            on_stopped: Called with the report and the total when the run ends, even by an error or an interrupt.
-            **endpoint: `api_key`, `concurrency`, `timeout`, `retries`, `max_tokens`, `temperature`, `request_options`.
+            on_pause: Called with the seconds of each wait for a rate limit.
+            on_stopped: Called with the report and the total when a locale ends, even by an error or an interrupt.
+            **endpoint: Overrides the settings in `translations.machine`. An `api_key` needs a `base_url` here too.
 
         Returns:
-            The number of drafts `saved`, and the `failures`.
+            By locale, the number of drafts `saved`, the `failures`, and the tokens in `usage`.
         """
-        from apiglot.commands.translating.drafting import TranslationRun
-        from apiglot.i18n.machine.client import Endpoint
+        from apiglot.commands.translating.draft_tasks import select_tasks
+        from apiglot.commands.translating.drafting import Observer, translate_locales
+        from apiglot.i18n.machine.endpoint import choose_endpoint
 
-        tasks = self.list_untranslated(locale, domains=domains, kinds=kinds)
-        run = TranslationRun(self, locale, Endpoint(base_url=base_url, model=model, **endpoint))
-        done = count()
-
-        def report_progress() -> None:
-            if progress:
-                progress(locale, next(done), len(tasks))
-
+        tasks = select_tasks(self, locales, domains, kinds, redo)
+        chosen = choose_endpoint(self.config.translations.machine, endpoint)
         try:
-            if tasks:
-                report_progress()
-                run.translate(tasks, report_progress)
+            return translate_locales(self, tasks, chosen, Observer(progress, on_pause, on_stopped))
         finally:
             self._forget_model()
-            if on_stopped:
-                on_stopped(run.report, len(tasks))
-        return run.report
 
-    def list_untranslated(self, locale: str, *, domains: Sequence[str] = (), kinds: Sequence[str] = ()) -> list[Task]:
-        """Return each catalog and entry that `translate` would send, like `apiglot translate --dry-run`."""
-        from apiglot.commands.translating.drafting import select_tasks
+    def list_untranslated(
+        self,
+        locale: str | Sequence[str] = (),
+        *,
+        domains: Sequence[str] = (),
+        kinds: Sequence[str] = (),
+        redo: Sequence[str] = (),
+    ) -> list[Task]:
+        """Return each catalog and entry to send for one, several or all locales, like `apiglot translate --dry-run`."""
+        from apiglot.commands.translating.draft_tasks import select_tasks
 
-        return select_tasks(self, locale, tuple(domains), tuple(kinds))
+        by_locale = select_tasks(self, [locale] if isinstance(locale, str) else locale, domains, kinds, redo)
+        return [task for tasks in by_locale.values() for task in tasks]
 
     def stats(self, *, locales: Sequence[str] = ()) -> Stats:
         """Return the `coverage` of each locale, its `steps` and its `review_steps`, like `apiglot stats`."""
@@ -693,6 +698,19 @@ class Project(ProjectState):
         if not self.config.site:
             message = "`site` is false, so there is no site to build. Run `apiglot generate` to write the exports."
             raise ConfigError(message, where=FILE_NAME)
+
+    def _seed_glossaries(self) -> None:
+        """Put the API's terms into the glossaries that are still empty."""
+        if len(self.config.locales) == 1:
+            return
+        from apiglot.commands.starting.glossary_seed import plan_glossary_seeds
+
+        try:
+            plan = plan_glossary_seeds(self)
+        except ModelError:
+            # An overlay does not fit the new model. The commands that need the model report it.
+            return
+        apply_plan(plan, self.root)
 
     def _scaffold_locales(self) -> None:
         """Create the home page and the glossary of newly added locales."""

@@ -9,9 +9,9 @@ from importlib.metadata import version
 import jinja2
 
 from apiglot.bundled import bundled_path
+from apiglot.commands.starting.glossary_seed import EMPTY_GLOSSARY
 from apiglot.config import PSEUDO_LOCALE
 from apiglot.fragments.theme_strings import Translator, language_name, language_tag, load_ui_translations
-from apiglot.i18n.glossary import parse_glossary
 from apiglot.i18n.translations import pseudo
 from apiglot.model.yaml_writer import needs_quotes, quote
 from apiglot.record import Record
@@ -45,11 +45,6 @@ OF_THE_REPOSITORY = (".github/workflows/apiglot.yml", ".pre-commit-config.yaml")
 """Files that GitHub and pre-commit read at the top of a repository only."""
 
 
-_COLUMNS = "en,pos,term,stems,forbidden,unless,forms,note,source\n"
-_EMPTY = _COLUMNS.count(",") - 1
-_WITH_GLOSSARY = ("uk", "ko")
-
-
 def project_files(new: NewProject) -> tuple[tuple[str, str], ...]:
     """Return the path and text of every file of a new project, sorted by path."""
     files = {"locales/README.md": _render("locales.md.jinja", new)}
@@ -60,7 +55,7 @@ def project_files(new: NewProject) -> tuple[tuple[str, str], ...]:
     files[".github/workflows/apiglot.yml"] = _render("workflow.yml.jinja", new)
     for locale in new.locales[1:]:
         if locale != PSEUDO_LOCALE:
-            files[f"locales/{locale}/glossary.csv"] = _new_glossary(locale)
+            files[f"locales/{locale}/glossary.csv"] = EMPTY_GLOSSARY
     for locale in new.locales if new.site else ():
         files[f"docs/{locale}/index.md"] = _render("index.md.jinja", new, locale)
     return tuple(sorted(files.items()))
@@ -99,15 +94,6 @@ def _render(template: str, new: NewProject, locale: str = "") -> str:
             locales=[_describe_locale(each) for each in new.locales],
         )
     )
-
-
-def _new_glossary(locale: str) -> str:
-    """Return a new glossary: the header, and suggested terms if the locale has no built-in glossary."""
-    if bundled_path("locales", locale, "glossary.csv").is_file():
-        return _COLUMNS
-    shipped = (bundled_path("locales", each, "glossary.csv").read_text(encoding="utf-8") for each in _WITH_GLOSSARY)
-    terms = dict.fromkeys((term.en, term.pos) for text in shipped for term in parse_glossary(text).terms)
-    return _COLUMNS + "".join(f"{en},{pos}{',' * _EMPTY}\n" for en, pos in terms if pos != "kind")
 
 
 def _choose_title(new: NewProject, locale: str, words: Translator) -> str:

@@ -1,4 +1,4 @@
-"""Run `apiglot translate`: select messages, request drafts, and save them as they arrive.
+"""Run `apiglot translate`: request drafts, and save them as they arrive.
 
 The PO files are the only state, so an interrupted run resumes by selecting again.
 """
@@ -6,52 +6,43 @@ The PO files are the only state, so an interrupted run resumes by selecting agai
 from __future__ import annotations
 
 import asyncio
-from collections import deque
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
-from difflib import get_close_matches
-from functools import partial
-from typing import NamedTuple
 
 from apiglot.bundled import bundled_path
+from apiglot.commands.translating.draft_store import LOCK_TIMEOUT, DraftStore
 from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.config import language_of
-from apiglot.errors import QueryError
-from apiglot.file_plan import apply_plan, plan_files, retry_if_changed
+from apiglot.file_plan import apply_plan, retry_if_changed
 from apiglot.i18n.checks.locale import learn_length_limits
-from apiglot.i18n.coverage import kind_messages
-from apiglot.i18n.entries import Catalog, Entry, MessageKey
-from apiglot.i18n.machine.client import ChatClient, Endpoint, EndpointError, RequestError
-from apiglot.i18n.machine.drafting import RejectedError, mark_draft, needs_draft, request_draft
+from apiglot.i18n.entries import Entry
+from apiglot.i18n.machine.answers import AnswerChecker, RejectedError
+from apiglot.i18n.machine.batches import Batch, BatchQueue, Task
+from apiglot.i18n.machine.client import ChatClient, EndpointError, RequestError, Usage
+from apiglot.i18n.machine.drafting import UnusableReplyError, mark_draft, request_batch, request_draft
+from apiglot.i18n.machine.endpoint import Endpoint
+from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.prompt import Prompter
-from apiglot.i18n.merge import add_to_archive
-from apiglot.i18n.po import read_po
-from apiglot.i18n.po_update import update_po
-from apiglot.i18n.supplied import has_own_text
-from apiglot.i18n.texts import ARCHIVE
+from apiglot.i18n.texts import UI
 from apiglot.locking import lock_project
+from apiglot.text.inline import split_sentences
 from apiglot.workspace.decoding import decode_utf8
 from apiglot.workspace.state import ProjectState
 
 _SAVE_INTERVAL = 1.0
 """Seconds. A killed run loses at most the answers of this period."""
-_LOCK_TIMEOUT = 60.0
 _MAX_FAILURES = 5
-"""This many messages in a row without a usable reply end the run."""
+"""This many messages in a row without a usable reply from the server end the run."""
+_MAX_REJECTIONS = 20
+"""After this many rejected answers in a row, the rest of a language is not sent."""
 _FAILURES_BEFORE_PROBE = 2
 _STYLE_FILE = "style.md"
-
-
-class Task(NamedTuple):
-    """An entry that needs a draft."""
-
-    catalog: Catalog
-    entry: Entry
+_MAX_API_DESCRIPTION = 300
 
 
 @dataclass
 class TranslationReport:
-    """The progress of a run. It is also accurate after an interruption."""
+    """The progress of a run in one locale. It is also accurate after an interruption."""
 
     saved: int = 0
     doubtful: int = 0
@@ -60,47 +51,41 @@ class TranslationReport:
     """Drafts that were discarded because someone changed the entry during the run."""
     failures: list[tuple[Task, str]] = field(default_factory=list)
     """The messages that got no draft, each with the reason."""
+    locale: str = ""
+    gave_up: bool = False
+    """Whether messages were left unsent because one answer after another was rejected."""
+    usage: Usage = field(default_factory=Usage)
 
 
-def select_tasks(
-    project: ProjectState, locale: str, domains: Sequence[str] = (), kinds: Sequence[str] = ()
-) -> list[Task]:
-    """Return the entries that need a draft, leaving out those with a shared or built-in translation.
+@dataclass(frozen=True)
+class Observer:
+    """The callbacks of a run. `Project.translate_all` documents them."""
+
+    progress: Callable[[str, int, int], None] | None = None
+    on_pause: Callable[[float], None] | None = None
+    on_stopped: Callable[[TranslationReport, int], None] | None = None
+
+
+def translate_locales(
+    project: ProjectState, tasks: dict[str, list[Task]], endpoint: Endpoint, observer: Observer
+) -> dict[str, TranslationReport]:
+    """Update the catalogs and fill the tasks' entries, one locale after another.
+
+    Finished drafts are saved however the run ends. Without tasks, nothing is written.
 
     Raises:
-        ConfigError: The locale has no catalogs in this project.
-        QueryError: A domain or kind is unknown.
+        EndpointError: The endpoint rejects the key or the model, or keeps giving unusable replies.
     """
-    project.languages.require_target(locale)
-    catalogs = [each for each in merge_project(project).catalogs if each.locale == locale and each.domain != ARCHIVE]
-    for domain in domains:
-        _require_known("domain", domain, [catalog.domain for catalog in catalogs])
-    keys = set(_keys_of_kinds(project, kinds)) if kinds else None
-    inherited = project.languages.inherited(locale)
-    return [
-        Task(catalog, entry)
-        for catalog in catalogs
-        if not domains or catalog.domain in domains
-        for entry in catalog.entries
-        if needs_draft(entry) and entry.key not in inherited and (keys is None or entry.key in keys)
-    ]
-
-
-def _keys_of_kinds(project: ProjectState, kinds: Sequence[str]) -> Iterator[MessageKey]:
-    api = project.visible.api
-    by_kind = kind_messages(api, project.languages.messages)
-    for kind in kinds:
-        resources = [resource for resource in api.resources if resource.kind.lower() == kind.lower()]
-        if not resources:
-            _require_known("kind", kind, {resource.kind for resource in api.resources})
-        yield from (message.key for resource in resources for message in by_kind[str(resource.gvk)])
-
-
-def _require_known(noun: str, name: str, known: Collection[str]) -> None:
-    if name not in known:
-        close = get_close_matches(name, sorted(known), n=1)
-        advice = f"Did you mean {close[0]!r}?" if close else "`apiglot stats --verbose` lists them."
-        raise QueryError(f"Unknown {noun} {name!r}. {advice}")
+    reports = {}
+    for locale, own_tasks in tasks.items():
+        report = reports[locale] = TranslationReport(locale=locale)
+        try:
+            if own_tasks:
+                _LocaleRun(project, own_tasks, endpoint, report, observer).translate()
+        finally:
+            if observer.on_stopped:
+                observer.on_stopped(report, len(own_tasks))
+    return reports
 
 
 def _read_style(project: ProjectState, locale: str) -> str:
@@ -111,36 +96,79 @@ def _read_style(project: ProjectState, locale: str) -> str:
     return "\n\n".join(dict.fromkeys(notes))
 
 
-class TranslationRun:
-    """One run of machine translation for a locale. The project is locked only while drafts are saved."""
+def _describe_api(project: ProjectState) -> str:
+    """Return the project's title, the title and the first sentence of each source, and the API groups."""
+    api = project.visible.api
+    parts = [project.config.title]
+    for source in api.sources:
+        parts += [source.title, *split_sentences(" ".join(source.description.split()))[:1]]
+    parts += [resource.group for resource in api.resources]
+    return "; ".join(dict.fromkeys(filter(None, parts)))[:_MAX_API_DESCRIPTION]
 
-    def __init__(self, project: ProjectState, locale: str, endpoint: Endpoint) -> None:
-        self.report = TranslationReport()
-        self._project, self._locale, self._endpoint = project, locale, endpoint
-        self._context = project.languages.check_context(locale)
-        reviewed = {msgid: text for (_, msgid), text in project.languages.inherited(locale).items()}
-        for catalog in project.languages.catalogs.of(locale):
-            reviewed.update((entry.msgid, entry.msgstr) for entry in catalog.entries if entry.translated)
-        sentences = project.languages.collect_sentences(locale, project.languages.catalogs.of(locale))
-        style = _read_style(project, locale)
-        self._prompter = Prompter(self._context, project.languages.messages, reviewed, sentences, style)
-        self._limits = learn_length_limits(project.languages.catalogs.of(locale))
-        self._unsaved: dict[str, list[tuple[Entry, Entry]]] = {}
-        """(original entry, draft), by domain."""
+
+def _collect_memory(project: ProjectState, locale: str, tasks: Sequence[Task]) -> TranslationMemory:
+    """Return the reviewed translations, the inherited descriptions, and the drafts that the run does not replace."""
+    languages = project.languages
+    replaced = {task.entry.key for task in tasks}
+    entries: list[Entry] = []
+    for catalog in languages.catalogs.of(locale):
+        entries += [entry for entry in catalog.entries if entry.key not in replaced]
+
+    memory = TranslationMemory()
+    for entry in entries:
+        if entry.translated:
+            memory.add(entry.msgid, entry.msgstr)
+    # Labels such as "Page not found" say nothing about the API's terms.
+    descriptions = {message.key for message in languages.messages if message.domain != UI}
+    for key, text in languages.inherited(locale).items():
+        if key in descriptions:
+            memory.add(key[1], text)
+    for entry in entries:
+        if entry.state == "draft":
+            memory.add(entry.msgid, entry.msgstr)
+    return memory
+
+
+class _LocaleRun:
+    """The part of a run that translates into one locale."""
+
+    def __init__(
+        self,
+        project: ProjectState,
+        tasks: Sequence[Task],
+        endpoint: Endpoint,
+        report: TranslationReport,
+        observer: Observer,
+    ) -> None:
+        languages, locale = project.languages, report.locale
+        self._project, self._endpoint, self._report, self._observer = project, endpoint, report, observer
+        self._total, self._done = len(tasks), 0
+
+        context, catalogs = languages.check_context(locale), languages.catalogs.of(locale)
+        self._memory = _collect_memory(project, locale, tasks)
+        self._checker = AnswerChecker(context, learn_length_limits(catalogs), self._memory)
+        self._prompter = Prompter(
+            context,
+            languages.messages,
+            self._memory,
+            languages.collect_sentences(locale, catalogs),
+            api=_describe_api(project),
+            style=_read_style(project, locale),
+        )
+
+        owners = {message.key: message.paths[0].owner for message in languages.messages if message.paths}
+        self._queue = BatchQueue(tasks, lambda task: owners.get(task.entry.key, ""))
+        self._store = DraftStore(project, locale)
+        self._client = ChatClient(endpoint, report.usage, observer.on_pause or (lambda _: None))
         self._recent_failures: list[Exception] = []
         """Since the last good answer."""
 
-    def translate(self, tasks: Sequence[Task], on_done: Callable[[], None] = lambda: None) -> None:
-        """Update the catalogs and fill the tasks' entries. Finished drafts are saved however the run ends.
-
-        Raises:
-            EndpointError: The endpoint rejects the key or the model, or keeps giving unusable replies.
-        """
-        client = ChatClient(self._endpoint)
-        with lock_project(self._project.root, _LOCK_TIMEOUT):
+    def translate(self) -> None:
+        with lock_project(self._project.root, LOCK_TIMEOUT):
             retry_if_changed(self._update_catalogs)
+        self._advance(0)
         try:
-            asyncio.run(self._run_workers(client, tasks, on_done))
+            asyncio.run(self._send_all())
         finally:
             self._save()
 
@@ -148,85 +176,84 @@ class TranslationRun:
         self._project.languages.reload_catalogs()
         apply_plan(plan_catalogs(self._project, merge_project(self._project)), self._project.root)
 
-    async def _run_workers(self, client: ChatClient, tasks: Sequence[Task], on_done: Callable[[], None]) -> None:
-        queue = deque(tasks)
-
-        async def work() -> None:
-            while queue:
-                # The messages that failed in an earlier run come first. Trying one from the other end keeps them from
-                # stopping every later run.
-                is_probe = len(self._recent_failures) >= _FAILURES_BEFORE_PROBE
-                await self._draft(client, queue.pop() if is_probe else queue.popleft())
-                on_done()
-                self._stop_if_futile(len(tasks))
-
-        workers = [asyncio.create_task(work()) for _ in range(self._endpoint.concurrency)]
+    def _save(self) -> None:
         try:
-            while not all(worker.done() for worker in workers):
-                done, _ = await asyncio.wait(workers, timeout=_SAVE_INTERVAL, return_when=asyncio.FIRST_EXCEPTION)
-                self._save()
-                for worker in done:
-                    worker.result()
+            self._store.save()
         finally:
-            for worker in workers:
-                worker.cancel()
-            await asyncio.gather(*workers, return_exceptions=True)
-            await client.close()
+            self._report.saved = len(self._store.saved)
+            self._report.doubtful = sum(draft.state == "doubtful" for draft in self._store.saved)
+            self._report.edited = self._store.discarded
 
-    def _stop_if_futile(self, total: int) -> None:
-        failures = self._recent_failures
-        if len(failures) == total and all(isinstance(error, RequestError) for error in failures):
-            raise EndpointError(str(failures[-1]), where=self._endpoint.base_url)
-        if len(failures) >= _MAX_FAILURES:
-            message = f"stopped after {len(failures)} messages in a row got no usable reply; the last: {failures[-1]}"
-            raise EndpointError(message, where=self._endpoint.base_url)
+    def _advance(self, count: int) -> None:
+        self._done += count
+        if self._observer.progress:
+            self._observer.progress(self._report.locale, self._done, self._total)
 
-    async def _draft(self, client: ChatClient, task: Task) -> None:
-        catalog, entry = task
-        chat = self._prompter.build_chat(entry, catalog)
+    async def _send_all(self) -> None:
+        clock = asyncio.get_running_loop().time
+        saved_at = clock()
+        running: set[asyncio.Task[None]] = set()
         try:
-            answer = await request_draft(client, chat, entry, self._context, self._limits)
+            while True:
+                while self._queue and len(running) < self._endpoint.concurrency and not self._report.gave_up:
+                    # The messages that failed in an earlier run come first. Trying one from the other end keeps them
+                    # from stopping every later run.
+                    is_probe = len(self._recent_failures) >= _FAILURES_BEFORE_PROBE
+                    running.add(asyncio.create_task(self._send(self._queue.take(from_end=is_probe))))
+                if not running:
+                    return
+
+                done, _ = await asyncio.wait(running, timeout=_SAVE_INTERVAL, return_when=asyncio.FIRST_COMPLETED)
+                for request in done:
+                    request.result()
+                running -= done
+                self._stop_if_futile()
+                if clock() - saved_at >= _SAVE_INTERVAL:
+                    self._save()
+                    saved_at = clock()
+        finally:
+            for request in running:
+                request.cancel()
+            await asyncio.gather(*running, return_exceptions=True)
+            await self._client.close()
+
+    def _stop_if_futile(self) -> None:
+        errors = [error for error in self._recent_failures if isinstance(error, RequestError | UnusableReplyError)]
+        if len(errors) == self._total and all(isinstance(error, RequestError) for error in errors):
+            raise EndpointError(str(errors[-1]), where=self._endpoint.base_url)
+        if len(errors) >= _MAX_FAILURES:
+            message = f"stopped after {len(errors)} messages in a row got no usable reply; the last: {errors[-1]}"
+            raise EndpointError(message, where=self._endpoint.base_url)
+        if len(self._recent_failures) >= _MAX_REJECTIONS and self._queue:
+            self._report.gave_up = True
+
+    async def _send(self, batch: Batch) -> None:
+        if len(batch) == 1:
+            await self._send_alone(batch[0])
+            return
+        try:
+            answers = await request_batch(self._client, self._prompter.build_chat(batch), batch, self._checker)
+        except (RejectedError, RequestError):
+            self._queue.split(batch)
+            return
+        for position, answer in answers.items():
+            self._keep(batch[position], answer)
+        self._queue.retry_alone(batch, (task for position, task in enumerate(batch) if position not in answers))
+
+    async def _send_alone(self, task: Task) -> None:
+        try:
+            answer = await request_draft(self._client, self._prompter.build_chat([task]), task.entry, self._checker)
         except (RejectedError, RequestError) as error:
             self._recent_failures.append(error)
-            self.report.failures.append((task, str(error)))
-            return
+            self._report.failures.append((task, str(error)))
+            self._advance(1)
+        else:
+            self._keep(task, answer)
+
+    def _keep(self, task: Task, answer: Entry) -> None:
         self._recent_failures.clear()
-        draft = mark_draft(answer, entry, self._endpoint.model)
-        self._unsaved.setdefault(catalog.domain, []).append((entry, draft))
-
-    def _save(self) -> None:
-        for domain in list(self._unsaved):
-            with lock_project(self._project.root, _LOCK_TIMEOUT):
-                retry_if_changed(partial(self._save_domain, domain, self._unsaved[domain]))
-            del self._unsaved[domain]
-
-    def _save_domain(self, domain: str, answers: list[tuple[Entry, Entry]]) -> None:
-        # Read the file again: a translator may have saved it since the run began.
-        data, catalog = self._read(domain)
-        current = {key: _translator_input(entry) for key, entry in catalog.by_key.items()}
-        untouched = [(old, draft) for old, draft in answers if current.get(old.key) == _translator_input(old)]
-        if outdated := [old for old, _ in untouched if has_own_text(old)]:
-            archive_data, archive = self._read(ARCHIVE)
-            self._write(archive_data, add_to_archive(archive, outdated))
-        if drafts := {draft.key: draft for _, draft in untouched}:
-            self._write(data, catalog.mapped(lambda entry: entry if entry.obsolete else drafts.get(entry.key, entry)))
-        self.report.saved += len(untouched)
-        self.report.doubtful += sum(draft.state == "doubtful" for _, draft in untouched)
-        self.report.edited += len(answers) - len(untouched)
-
-    def _read(self, domain: str) -> tuple[bytes | None, Catalog]:
-        layout = self._project.languages.layout
-        where = layout.po_path(self._locale, domain)
-        if not (self._project.root / where).exists():
-            return None, layout.po(self._locale, domain, ())
-        data = (self._project.root / where).read_bytes()
-        stored = read_po(data, where, domain, self._locale)
-        return data, layout.po(self._locale, domain, stored.entries, stored)
-
-    def _write(self, data: bytes | None, catalog: Catalog) -> None:
-        existing = {} if data is None else {catalog.where: data}
-        apply_plan(plan_files({catalog.where: update_po(data, catalog)}, existing, lambda *_: True), self._project.root)
-
-
-def _translator_input(entry: Entry) -> tuple[object, ...]:
-    return entry.forms, entry.notes, frozenset(entry.flags)
+        draft = mark_draft(answer, task.entry, self._endpoint.model)
+        if draft.state == "draft":
+            self._memory.add(draft.msgid, draft.msgstr)
+        self._store.add(task, draft)
+        self._advance(1)

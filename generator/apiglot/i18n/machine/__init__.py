@@ -1,4 +1,5 @@
 """Machine translation through an OpenAI-compatible endpoint.
 
-prompt.py builds the request for a message, client.py sends it, and drafting.py checks the answer and retries.
+batches.py groups the messages, prompt.py builds a request, client.py sends it, answers.py checks each answer, and
+drafting.py retries.
 """

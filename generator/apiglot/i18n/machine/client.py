@@ -1,28 +1,26 @@
-"""Send chat requests with the optional `openai` package, which also retries rate limits and timeouts."""
+"""Send chat requests with the optional `openai` package. Failures are retried, and a rate limit pauses all requests."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
-from http import HTTPStatus
+import asyncio
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from typing import Any, NamedTuple, cast
-from urllib.parse import urlsplit
 
 import msgspec
 
 from apiglot.errors import ApiglotError, ConfigError
+from apiglot.i18n.machine import server_errors
+from apiglot.i18n.machine.endpoint import Endpoint
 
 Chat = Sequence[dict[str, str]]
 """The turns of a conversation, each with `role` and `content`."""
 
 _MAX_DETAIL = 200
-_OWN_FIELDS = frozenset({"messages", "model", "stream"})
-_KEY_ADVICE = "put a valid key in APIGLOT_API_KEY, or name another variable with --api-key-env"
-_FATAL: dict[int, str] = {
-    HTTPStatus.UNAUTHORIZED: _KEY_ADVICE,
-    HTTPStatus.FORBIDDEN: _KEY_ADVICE,
-    HTTPStatus.NOT_FOUND: "check --model, and --base-url, which usually ends in /v1",
-}
+_PATIENCE = 300
+"""Seconds. A rate limit that lets no request through for longer is a used-up quota."""
+_MAX_BACKOFF = 30
 
 
 class EndpointError(ApiglotError):
@@ -33,36 +31,15 @@ class RequestError(Exception):
     """One request failed, even after the client's retries."""
 
 
-@dataclass(frozen=True, kw_only=True)
-class Endpoint:
-    """An OpenAI-compatible server, and the limits for using it."""
+@dataclass
+class Usage:
+    """What a run has consumed."""
 
-    base_url: str
-    model: str
-    api_key: str = field(default="", repr=False)
-    concurrency: int = 4
-    timeout: float = 120
-    """Seconds to wait for a reply."""
-    retries: int = 4
-    """Further attempts after a rate limit, a timeout or a server error."""
-    max_tokens: int | None = None
-    temperature: float | None = None
-    request_options: Mapping[str, Any] = field(default_factory=dict)
-    """Further fields of each request's body, such as `reasoning_effort`."""
-
-    def __post_init__(self) -> None:
-        try:
-            url = urlsplit(self.base_url)
-            valid = url.scheme in {"http", "https"} and bool(url.hostname) and url.port != 0 and "@" not in url.netloc
-        except ValueError:
-            valid = False
-        if not valid or not self.base_url.isprintable():
-            message = "must be an HTTP URL without credentials, such as http://localhost:8000/v1"
-            raise ConfigError(message, where="--base-url")
-        if not (self.api_key.isascii() and self.api_key.isprintable()):
-            raise ConfigError(f"the API key has a character that HTTP does not allow; {_KEY_ADVICE}")
-        if reserved := sorted(_OWN_FIELDS & self.request_options.keys()):
-            raise ConfigError(f"Apiglot sets {reserved[0]} itself; remove the option", where="--request-option")
+    requests: int = 0
+    """The requests that were answered."""
+    input_tokens: int = 0
+    """0 if the server does not report its tokens."""
+    output_tokens: int = 0
 
 
 class Reply(NamedTuple):
@@ -71,6 +48,8 @@ class Reply(NamedTuple):
     text: str
     defect: str = ""
     """Why the answer cannot be used, whatever it says."""
+    blames_endpoint: bool = False
+    """Whether the defect lies in the server or its options, and not in the model's words."""
 
 
 class _Part(msgspec.Struct):
@@ -93,16 +72,31 @@ class _Completion(msgspec.Struct):
     choices: list[_Choice]
 
 
+class _Tokens(msgspec.Struct):
+    prompt_tokens: int = 0
+    completion_tokens: int = 0
+
+
+class _Metered(msgspec.Struct):
+    usage: _Tokens
+
+
 class ChatClient:
     """A connection pool for one endpoint. Call `close` after use."""
 
-    def __init__(self, endpoint: Endpoint) -> None:
+    def __init__(self, endpoint: Endpoint, usage: Usage, on_pause: Callable[[float], None]) -> None:
+        """Add each reply to `usage`, and call `on_pause` with the seconds of each wait for a rate limit."""
         try:
             import openai  # noqa: PLC0415 - optional, and slow to import
         except ImportError:
             raise ConfigError("`translate` needs the openai package; run `pip install openai`") from None
         self._openai = openai
         self._endpoint = endpoint
+        self._usage = usage
+        self._on_pause = on_pause
+        self._paused_until = 0.0
+        self._pauses: list[float] = []
+        """The length of each pause since the last reply."""
         # Not every compatible server knows the newer name, and one that does not may silently ignore it.
         self._limit_field = "max_tokens"
         # Without an explicit key, the library would send OPENAI_API_KEY to whichever server was named.
@@ -110,33 +104,81 @@ class ChatClient:
             base_url=endpoint.base_url,
             api_key=endpoint.api_key or "none",
             timeout=endpoint.timeout,
-            max_retries=endpoint.retries,
+            max_retries=0,
         )
 
     async def close(self) -> None:
         """Close the connections."""
         await self._client.close()
 
-    async def complete(self, chat: Chat) -> Reply:
-        """Return the model's next turn.
+    async def complete(self, chat: Chat, *, retry_timeouts: bool = True) -> Reply:
+        """Return the model's next turn. A caller that can send less instead passes `retry_timeouts=False`.
 
         Raises:
-            EndpointError: The key, the URL or the model is wrong.
+            EndpointError: The key, the URL or the model is wrong, or the quota is used up.
             RequestError: This request failed.
         """
-        endpoint = self._endpoint
+        failures = 0
+        while True:
+            await self._wait_out_pause()
+            delay = None
+            try:
+                return self._read_reply(await self._post(chat))
+            except self._openai.APITimeoutError:
+                problem = f"no reply within {self._endpoint.timeout:g} s; raise --timeout"
+                if not retry_timeouts:
+                    raise RequestError(problem) from None
+            except self._openai.APIConnectionError:
+                problem = "the connection failed; check --base-url and that the server is running"
+            except self._openai.APIStatusError as error:
+                status, body = error.status_code, error.response.text
+                problem = f"HTTP {status}: {_quote(server_errors.read_message(body), self._endpoint)}"
+                delay = server_errors.read_delay(error.response.headers, body)
+                if advice := server_errors.advise_on_fatal_error(status, body):
+                    raise EndpointError(f"{problem}; {advice}", where=self._endpoint.base_url) from None
+                if server_errors.is_rate_limit(status, body):
+                    self._pause(delay, problem)
+                    continue
+                if not server_errors.is_temporary(status):
+                    raise RequestError(problem) from None
+
+            if failures >= self._endpoint.retries:
+                raise RequestError(problem)
+            await asyncio.sleep(min(2**failures / 2 if delay is None else delay, _MAX_BACKOFF))
+            failures += 1
+
+    async def _wait_out_pause(self) -> None:
+        # Another request can extend the pause meanwhile.
+        while (remaining := self._paused_until - time.monotonic()) > 0:  # noqa: ASYNC110 - it sleeps to a deadline
+            await asyncio.sleep(remaining)
+
+    def _pause(self, delay: float | None, problem: str) -> None:
+        """Hold back every request, for the delay that the server asked for or else for a growing one."""
+        now = time.monotonic()
+        # Requests that were already under way report the same limit.
+        remaining = max(self._paused_until - now, 0)
+        if remaining and (delay or 0) < remaining + 1:
+            return
+
+        backoff = min(2 ** len(self._pauses) * (1 if delay is None else 0.05), _MAX_BACKOFF)
+        seconds = max(delay or 0, backoff)
+        if sum(self._pauses) + seconds - remaining > _PATIENCE:
+            advice = f"the limit lasts more than {_PATIENCE // 60} minutes, so run the command again later"
+            raise EndpointError(f"{problem}; {advice}", where=self._endpoint.base_url) from None
+        self._pauses.append(seconds - remaining)
+        self._paused_until = now + seconds
+        self._on_pause(seconds)
+
+    def _read_reply(self, body: bytes) -> Reply:
+        self._pauses.clear()
+        self._usage.requests += 1
         try:
-            return _parse_reply(await self._post(chat), endpoint)
-        except self._openai.APITimeoutError:
-            raise RequestError(f"no reply within {endpoint.timeout:g} s; raise --timeout") from None
-        except self._openai.APIConnectionError:
-            raise RequestError("the connection failed; check --base-url and that the server is running") from None
-        except self._openai.APIStatusError as error:
-            detail = error.body.get("message", error.body) if isinstance(error.body, dict) else error.body
-            problem = f"HTTP {error.status_code}: {_quote(str(detail), endpoint)}"
-            if error.status_code in _FATAL:
-                raise EndpointError(f"{problem}; {_FATAL[error.status_code]}", where=endpoint.base_url) from None
-            raise RequestError(problem) from None
+            tokens = msgspec.json.decode(body, type=_Metered).usage
+        except (msgspec.MsgspecError, UnicodeError):
+            tokens = _Tokens()
+        self._usage.input_tokens += tokens.prompt_tokens
+        self._usage.output_tokens += tokens.completion_tokens
+        return _parse_reply(body, self._endpoint)
 
     async def _post(self, chat: Chat) -> bytes:
         endpoint, limit_field = self._endpoint, self._limit_field
@@ -166,7 +208,7 @@ def _parse_reply(body: bytes, endpoint: Endpoint) -> Reply:
     try:
         choice = msgspec.json.decode(body, type=_Completion).choices[0]
     except (msgspec.MsgspecError, IndexError, UnicodeError):
-        return Reply("", "the reply is not a chat completion; check --base-url")
+        return Reply("", "the reply is not a chat completion; check --base-url", blames_endpoint=True)
 
     content = choice.message.content
     parts = content if isinstance(content, list) else [_Part(text=content)]
@@ -178,7 +220,7 @@ def _parse_reply(body: bytes, endpoint: Endpoint) -> Reply:
     text = text.rpartition("</think>")[2].strip()
     if choice.finish_reason == "length":
         advice = "raise --max-tokens, or limit the model's reasoning with --request-option"
-        return Reply("", f"the reply was cut off at the token limit; {advice}")
+        return Reply("", f"the reply was cut off at the token limit; {advice}", blames_endpoint=True)
     if choice.finish_reason == "content_filter":
         return Reply("", "the reply was cut off by the server's content filter")
     return Reply(text, "" if text else "the reply is empty")

@@ -1,41 +1,30 @@
-"""Turn a model's answer into a draft: check it, and retry once with the findings.
-
-An answer that certainly is wrong is rejected. One that only may be wrong is kept, and marked as doubtful.
-"""
+"""Request the drafts of a batch or of one message, and mark them for review."""
 
 from __future__ import annotations
 
-import re
 from contextlib import suppress
-from typing import Any, NamedTuple
+from itertools import combinations
+from typing import Any
 
-import msgspec
-from msgspec.structs import replace
-
-from apiglot.i18n.checks.finding import Context, Finding
-from apiglot.i18n.checks.length import LengthLimits
-from apiglot.i18n.checks.locale import check_translation
-from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.entries import DOUBTFUL, DRAFT, Entry
+from apiglot.i18n.machine.answers import (
+    Answer,
+    AnswerChecker,
+    RejectedError,
+    describe_problems,
+    parse_answer,
+    say_the_same,
+)
+from apiglot.i18n.machine.batches import Batch, match_reply
 from apiglot.i18n.machine.client import Chat, ChatClient, Reply, RequestError
+from apiglot.i18n.provenance import is_unedited_machine_draft, record_machine_draft
 from apiglot.i18n.supplied import has_own_text
 
-_FENCE = re.compile(r"```\w*\n(.*)\n```", re.DOTALL)
-_CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f]")
-_SENTENCE = re.compile(r"\b[A-Za-z]+(?: [a-z]+){2}\b")
-_CODE = re.compile(r"`[^`]*`|\[[^\]]*\]")
-_NOT_A_TRANSLATION = frozenset({"language-wrong", "commentary-added"})
-"""Warnings that leave a reviewer nothing to correct."""
-_MAX_QUOTED = 80
+_EARLIER = f"{DRAFT}; earlier "
 
 
-class RejectedError(Exception):
-    """An answer cannot be used. The text says why."""
-
-
-class _Answer(NamedTuple):
-    entry: Entry
-    doubts: list[Finding]
+class UnusableReplyError(RejectedError):
+    """The server or its options spoiled a reply, as when it is cut off at the token limit."""
 
 
 def needs_draft(entry: Entry) -> bool:
@@ -43,7 +32,44 @@ def needs_draft(entry: Entry) -> bool:
     return not has_own_text(entry) or (entry.state == "outdated" and bool(entry.previous))
 
 
-async def request_draft(client: ChatClient, chat: Chat, entry: Entry, context: Context, limits: LengthLimits) -> Entry:
+def may_be_persons_text(entry: Entry) -> bool:
+    """Return whether an entry has a text that a person wrote or edited, as far as anything records."""
+    return has_own_text(entry) and not is_unedited_machine_draft(entry)
+
+
+async def request_batch(client: ChatClient, chat: Chat, batch: Batch, checker: AnswerChecker) -> dict[int, Entry]:
+    """Return the flawless answers, by position in the batch. One with a flaw may belong to another message.
+
+    Raises:
+        RejectedError: The reply has no item for any of the messages.
+        RequestError: The request failed.
+    """
+    reply = await client.complete(chat, retry_timeouts=False)
+    values = match_reply(reply.text, batch)
+    if not values:
+        raise RejectedError("the reply does not follow the batch")
+
+    def accept(position: int, value: Any) -> Entry | None:
+        with suppress(RejectedError):
+            answer = checker.check(value, batch[position].entry)
+            return None if answer.doubts else answer.entry
+        return None
+
+    answers = {position: entry for position, value in values.items() if (entry := accept(position, value))}
+    suspects: set[int] = set()
+    for first, second in combinations(values, 2):
+        if values[first] == values[second]:
+            is_suspect = not say_the_same(batch[first].entry.msgid, batch[second].entry.msgid)
+        else:
+            # The checks may notice only one half of a swap.
+            has_one_flaw = (first in answers) != (second in answers)
+            is_suspect = bool(has_one_flaw and accept(first, values[second]) and accept(second, values[first]))
+        if is_suspect:
+            suspects |= {first, second}
+    return {position: entry for position, entry in answers.items() if position not in suspects}
+
+
+async def request_draft(client: ChatClient, chat: Chat, entry: Entry, checker: AnswerChecker) -> Entry:
     """Return the entry with the better of up to two answers, and a note for each doubt about it.
 
     Raises:
@@ -53,10 +79,10 @@ async def request_draft(client: ChatClient, chat: Chat, entry: Entry, context: C
     answers = []
     reply = await client.complete(chat)
     try:
-        answers.append(_check_reply(reply, entry, context, limits))
+        answers.append(_check_reply(reply, entry, checker))
         if not answers[0].doubts:
             return answers[0].entry
-        feedback = f"A check reported: {_describe(answers[0].doubts)}\nIf the answer is right, repeat it."
+        feedback = f"A check reported: {describe_problems(answers[0].doubts)}\nIf the answer is right, repeat it."
     except RejectedError as error:
         feedback = f"That answer was rejected: {error}"
 
@@ -64,7 +90,7 @@ async def request_draft(client: ChatClient, chat: Chat, entry: Entry, context: C
         request = f"{feedback}\nReply with the final translation alone."
         chat = [*chat, {"role": "assistant", "content": reply.text}, {"role": "user", "content": request}]
     try:
-        answers.append(_check_reply(await client.complete(chat), entry, context, limits))
+        answers.append(_check_reply(await client.complete(chat), entry, checker))
     except (RejectedError, RequestError):
         if not answers:
             raise
@@ -73,52 +99,20 @@ async def request_draft(client: ChatClient, chat: Chat, entry: Entry, context: C
     return best.entry.with_notes(*(DOUBTFUL + " ".join(doubt.advice.split()) for doubt in best.doubts))
 
 
-def _describe(findings: list[Finding]) -> str:
-    return "; ".join(f"{finding.check}: {finding.advice}" for finding in findings)
+def _check_reply(reply: Reply, entry: Entry, checker: AnswerChecker) -> Answer:
+    if reply.blames_endpoint:
+        raise UnusableReplyError(reply.defect)
+    if reply.defect:
+        raise RejectedError(reply.defect)
+    return checker.check(parse_answer(reply.text, entry), entry)
 
 
 def mark_draft(answer: Entry, original: Entry, model: str) -> Entry:
-    """Flag an answer for review, naming the model and quoting the outdated translation that it replaces."""
+    """Flag an answer for review, naming the model and quoting the person's translation that it replaces."""
     notes = [f"{DRAFT} by {model}."]
-    if has_own_text(original):
-        notes.append(f"{DRAFT}; earlier English: {original.previous}")
-        notes.append(f"{DRAFT}; earlier translation: {' | '.join(original.forms)}")
-    return answer.as_fuzzy().with_notes(*(" ".join(note.split()) for note in notes))
-
-
-def _check_reply(reply: Reply, entry: Entry, context: Context, limits: LengthLimits) -> _Answer:
-    if reply.defect:
-        raise RejectedError(reply.defect)
-    forms = _parse_forms(reply.text, entry)
-    if any(_CONTROL.search(form) or form.count("\n") > entry.msgid.count("\n") for form in forms):
-        raise RejectedError("the translation must be one line of text")
-    if context.language != "en" and entry.msgid in forms and _SENTENCE.search(_CODE.sub("", entry.msgid)):
-        raise RejectedError("the text is still English")
-    answer = replace(entry.as_reviewed(), msgstr=forms[0], plurals=tuple(forms[1:]))
-    # A translator's dismissals were for another text, so they must not excuse this one.
-    flags = tuple(flag for flag in answer.flags if not flag.startswith("ignore-"))
-    findings = check_translation(replace(answer, notes="", flags=flags), context, limits)
-    if unusable := [each for each in findings if each.check in _NOT_A_TRANSLATION]:
-        raise RejectedError(f"{_describe(unusable)} (the reply starts with {reply.text[:_MAX_QUOTED]!r})")
-    if errors := [each for each in findings if each.severity == "error"]:
-        raise RejectedError(_describe(errors))
-    return _Answer(answer, [each for each in findings if each.check in CONTENT_CHECKS])
-
-
-def _parse_forms(text: str, entry: Entry) -> list[str]:
-    """Return the msgstrs in an answer, without the code fence or the JSON that models like to wrap them in."""
-    fenced = _FENCE.fullmatch(text)
-    text = fenced[1].strip() if fenced else text
-    value: Any = text
-    if entry.msgid_plural or (text.startswith(('"', "{", "[")) and text[0] != entry.msgid[0]) or '"text":' in text:
-        with suppress(msgspec.DecodeError):
-            value = msgspec.json.decode(text)
-    if isinstance(value, dict):
-        value = value.get("translation") or value.get("text")
-    if isinstance(value, str) and re.match(r'\{\s*"', value) and not re.match(r'\{\s*"', entry.msgid):
-        raise RejectedError("the reply is malformed JSON")
-    forms = value if isinstance(value, list) else [value]
-    if len(forms) != len(entry.forms) or not all(isinstance(form, str) and form.strip() for form in forms):
-        wanted = f"a JSON array of {len(entry.forms)} strings" if entry.msgid_plural else "plain text"
-        raise RejectedError(f"the reply must be {wanted}")
-    return [form.strip() for form in forms]
+    if may_be_persons_text(original):
+        notes.append(f"{_EARLIER}English: {original.previous}")
+        notes.append(f"{_EARLIER}translation: {' | '.join(original.forms)}")
+    else:
+        notes += [line for line in original.notes.split("\n") if line.startswith(_EARLIER)]
+    return record_machine_draft(answer.as_fuzzy().with_notes(*(" ".join(note.split()) for note in notes)))

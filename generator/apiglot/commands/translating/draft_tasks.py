@@ -1,0 +1,81 @@
+"""Select the entries that `apiglot translate` sends."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Sequence
+from difflib import get_close_matches
+
+from apiglot.commands.translating.selectors import Selectors
+from apiglot.commands.translating.updating import merge_project
+from apiglot.config import FILE_NAME
+from apiglot.errors import ConfigError, QueryError
+from apiglot.i18n.coverage import kind_messages
+from apiglot.i18n.entries import MessageKey
+from apiglot.i18n.machine.batches import Task
+from apiglot.i18n.machine.drafting import needs_draft
+from apiglot.i18n.provenance import is_unedited_machine_draft
+from apiglot.i18n.texts import ARCHIVE
+from apiglot.workspace.state import ProjectState
+
+
+def select_tasks(
+    project: ProjectState,
+    locales: Sequence[str] = (),
+    domains: Sequence[str] = (),
+    kinds: Sequence[str] = (),
+    redo: Sequence[str] = (),
+) -> dict[str, list[Task]]:
+    """Return the entries that need a draft, by locale. Those with a shared or built-in translation need none.
+
+    Args:
+        project: The project.
+        locales: Default: all that have catalogs.
+        domains: If given, only these catalogs.
+        kinds: If given, only the pages of these kinds.
+        redo: Selects unedited machine drafts to replace, like the values of `update --accept`.
+
+    Raises:
+        ConfigError: A locale has no catalogs in this project, or a value of `redo` matches nothing.
+        QueryError: A domain or kind is unknown.
+    """
+    languages = project.languages
+    for locale in locales:
+        languages.require_target(locale)
+    if not languages.targets:
+        raise ConfigError("there is no language to translate into; add one to `locales`", where=FILE_NAME)
+
+    tasks: dict[str, list[Task]] = {locale: [] for locale in locales or languages.targets}
+    merged = merge_project(project).catalogs
+    catalogs = [catalog for catalog in merged if catalog.locale in tasks and catalog.domain != ARCHIVE]
+    for domain in domains:
+        _require_known("domain", domain, {catalog.domain for catalog in catalogs})
+    keys = set(_keys_of_kinds(project, kinds)) if kinds else None
+    to_redo = Selectors(project, merged, list(tasks)).select_all(redo, "--redo")
+
+    for catalog in catalogs:
+        if domains and catalog.domain not in domains:
+            continue
+        inherited = languages.inherited(catalog.locale)
+        for entry in catalog.entries:
+            is_missing = needs_draft(entry) and entry.key not in inherited
+            is_redone = (catalog.locale, entry.key) in to_redo and is_unedited_machine_draft(entry)
+            if (is_missing or is_redone) and (keys is None or entry.key in keys):
+                tasks[catalog.locale].append(Task(catalog, entry))
+    return tasks
+
+
+def _keys_of_kinds(project: ProjectState, kinds: Sequence[str]) -> Iterator[MessageKey]:
+    api = project.visible.api
+    by_kind = kind_messages(api, project.languages.messages)
+    for kind in kinds:
+        resources = [resource for resource in api.resources if resource.kind.lower() == kind.lower()]
+        if not resources:
+            _require_known("kind", kind, {resource.kind for resource in api.resources})
+        yield from (message.key for resource in resources for message in by_kind[str(resource.gvk)])
+
+
+def _require_known(noun: str, name: str, known: Collection[str]) -> None:
+    if name not in known:
+        close = get_close_matches(name, sorted(known), n=1)
+        advice = f"Did you mean {close[0]!r}?" if close else "`apiglot stats --verbose` lists them."
+        raise QueryError(f"Unknown {noun} {name!r}. {advice}")

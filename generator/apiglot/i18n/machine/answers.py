@@ -1,0 +1,174 @@
+"""Check a model's answer for one message.
+
+An answer that certainly is wrong is rejected. One that only may be wrong is kept with its doubts.
+"""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from typing import Any, NamedTuple
+
+import msgspec
+from msgspec.structs import replace
+
+from apiglot.i18n.checks.english import FUNCTION_WORDS, collect_vocabulary, is_english_prose, list_prose_words
+from apiglot.i18n.checks.finding import Context, Finding
+from apiglot.i18n.checks.length import LengthLimits
+from apiglot.i18n.checks.locale import check_translation
+from apiglot.i18n.checks.pair import MaskedText
+from apiglot.i18n.checks.registry import CONTENT_CHECKS
+from apiglot.i18n.entries import Entry
+from apiglot.i18n.machine.memory import TranslationMemory
+from apiglot.i18n.machine.refusals import is_refusal
+
+_FENCE = re.compile(r"```\w*\n(.*)\n```", re.DOTALL)
+_CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f\ud800-\udfff]")
+_REQUEST_FIELD = re.compile(
+    r"""["“„«'](?:api|context|english|glossary|messages|similar|text|translation)["”“»'] ?[:\uff1a]"""
+)
+_SHELL = re.compile(r"^\$ | --?[a-z]| [|>] | && |\w=\S")
+_PLAIN_WORD = re.compile(r"(?<![\w./-])[A-Z]?[a-z]{2,}(?![\w/-]|\.\w)")
+_NOT_A_TRANSLATION = frozenset({"language-wrong", "commentary-added"})
+"""Warnings that leave a reviewer nothing to correct."""
+_DOUBTS = CONTENT_CHECKS | {"term-missing"}
+_MAX_QUOTED = 80
+_MIN_SENTENCE_WORDS = 3
+
+
+class RejectedError(Exception):
+    """An answer cannot be used. The text says why."""
+
+
+class Doubt(NamedTuple):
+    """A reason to read an answer with care."""
+
+    check: str
+    advice: str
+
+
+class Answer(NamedTuple):
+    """An entry with a model's text."""
+
+    entry: Entry
+    doubts: list[Doubt]
+
+
+def describe_problems(problems: list[Doubt] | list[Finding]) -> str:
+    """Return the checks and their advice on one line."""
+    return "; ".join(f"{problem.check}: {problem.advice}" for problem in problems)
+
+
+def parse_answer(text: str, entry: Entry) -> Any:
+    """Return the translation in a reply, without the code fence or the JSON that models like to wrap it in."""
+    fenced = _FENCE.fullmatch(text)
+    text = fenced[1].strip() if fenced else text
+    value: Any = text
+    if entry.msgid_plural or (text.startswith(('"', "{", "[")) and text[0] != entry.msgid[0]) or '"text":' in text:
+        with suppress(msgspec.DecodeError):
+            value = msgspec.json.decode(text)
+    if isinstance(value, dict):
+        value = value.get("translation") or value.get("text")
+    if isinstance(value, str) and re.match(r'\{\s*"', value) and not re.match(r'\{\s*"', entry.msgid):
+        raise RejectedError("the reply is malformed JSON")
+    return value
+
+
+def say_the_same(english: str, other: str) -> bool:
+    """Return whether two English texts have the same content words, so that one translation may serve both."""
+
+    def collect_stems(text: str) -> set[str]:
+        return {word.removesuffix("s") for word in re.findall(r"\w+", text.lower()) if word not in FUNCTION_WORDS}
+
+    return collect_stems(english) == collect_stems(other)
+
+
+class AnswerChecker:
+    """Judges the answers for one locale."""
+
+    def __init__(self, context: Context, limits: LengthLimits, memory: TranslationMemory) -> None:
+        self._context = context
+        self._limits = limits
+        self._memory = memory
+        self._vocabulary = collect_vocabulary(msgid for _, msgid in context.paths)
+        self._doubts = _DOUBTS - {"english-left"} if context.language == "en" else _DOUBTS
+
+    def check(self, value: Any, entry: Entry) -> Answer:
+        """Return the entry with a translation, which is a string or a list of plural forms.
+
+        Raises:
+            RejectedError: The value is not a translation of the entry.
+        """
+        forms = _list_forms(value, entry)
+        for form in forms:
+            self._reject_other_text(form, entry)
+
+        answer = replace(entry.as_reviewed(), msgstr=forms[0], plurals=tuple(forms[1:]))
+        is_copy = self._context.language != "en" and _is_copy(forms[0], entry.msgid)
+        doubts = _judge_copy(entry.msgid) if is_copy else []
+
+        # A translator's dismissals were for another text, so they must not excuse this one.
+        flags = tuple(flag for flag in answer.flags if not flag.startswith("ignore-"))
+        findings = check_translation(replace(answer, notes="", flags=flags), self._context, self._limits)
+        if unusable := [each for each in findings if each.check in _NOT_A_TRANSLATION]:
+            raise RejectedError(f"{describe_problems(unusable)} (the reply starts with {forms[0][:_MAX_QUOTED]!r})")
+        if errors := [each for each in findings if each.severity == "error"]:
+            raise RejectedError(describe_problems(errors))
+
+        doubts = doubts or [Doubt(each.check, each.advice) for each in findings if each.check in self._doubts]
+        return Answer(answer, doubts + self._find_repetition(forms[0], entry))
+
+    def _reject_other_text(self, form: str, entry: Entry) -> None:
+        """Raise a RejectedError for an echo of the request, a refusal and English prose."""
+        quoted = f"(the reply starts with {form[:_MAX_QUOTED]!r})"
+        repeats_context = " " in entry.comment and entry.comment in form and entry.comment not in entry.msgid
+        if repeats_context or len(_REQUEST_FIELD.findall(form)) > len(_REQUEST_FIELD.findall(entry.msgid)):
+            raise RejectedError(f"the reply repeats the request {quoted}")
+        if is_refusal(form, entry.msgid, self._context.language):
+            raise RejectedError(f"the model refused {quoted}")
+        if self._context.language == "en" or _is_copy(form, entry.msgid):
+            return
+        if is_english_prose(MaskedText(form), MaskedText(entry.msgid), self._vocabulary):
+            raise RejectedError(f"the text is still English {quoted}")
+
+    def _find_repetition(self, translation: str, entry: Entry) -> list[Doubt]:
+        """Doubt an answer that repeats one of the examples. Short labels often share a translation."""
+        other = self._memory.find_source(translation)
+        if not other or other == entry.previous or say_the_same(other, entry.msgid):
+            return []
+        if len(entry.msgid.split()) < _MIN_SENTENCE_WORDS:
+            return []
+        return [Doubt("translation-repeated", f"this is also the translation of “{other[:_MAX_QUOTED]}”")]
+
+
+def _list_forms(value: Any, entry: Entry) -> list[str]:
+    forms = value if isinstance(value, list) else [value]
+    if len(forms) != len(entry.forms) or not all(isinstance(form, str) and form.strip() for form in forms):
+        wanted = f"a JSON array of {len(entry.forms)} strings" if entry.msgid_plural else "plain text"
+        raise RejectedError(f"the reply must be {wanted}")
+    forms = [form.strip() for form in forms]
+    if any(_CONTROL.search(form) or form.count("\n") > entry.msgid.count("\n") for form in forms):
+        raise RejectedError("the translation must be one line of text")
+    return forms
+
+
+def _is_copy(form: str, english: str) -> bool:
+    """Return whether a text is its English, apart from case and punctuation."""
+    return re.findall(r"\w+", form.lower()) == re.findall(r"\w+", english.lower())
+
+
+def _judge_copy(english: str) -> list[Doubt]:
+    """Judge an unchanged text: one name is right, a sentence is wrong, and any other phrase is doubtful.
+
+    Raises:
+        RejectedError: The text is a sentence.
+    """
+    text = MaskedText(english)
+    words = list_prose_words(text)
+    is_written_as_prose = (english[0].isupper() or english.endswith(".")) and not _SHELL.search(text.prose)
+    if is_written_as_prose and len(words) >= _MIN_SENTENCE_WORDS and not FUNCTION_WORDS.isdisjoint(words):
+        raise RejectedError("the text is still English")
+    # A title such as "Create Order" cannot be told from a name.
+    if len(_PLAIN_WORD.findall(text.prose)) > 1:
+        return [Doubt("english-left", "the text is the same as the English, which is right only for a name or command")]
+    return []

@@ -1,0 +1,63 @@
+"""Find the earlier translations whose English resembles a text."""
+
+from __future__ import annotations
+
+import heapq
+import re
+from collections import Counter
+from itertools import chain
+from typing import NamedTuple
+
+_WORD = re.compile(r"\w{4,}")
+_MATCHES = 3
+_MIN_SIMILARITY = 0.3
+
+
+class Match(NamedTuple):
+    """A translated English text, with its similarity from 0 to 1."""
+
+    similarity: float
+    english: str
+
+
+class TranslationMemory:
+    """The translations of one locale, by their English."""
+
+    def __init__(self) -> None:
+        self._translations: dict[str, str] = {}
+        self._sources: dict[str, str] = {}
+        self._words: dict[str, frozenset[str]] = {}
+        self._by_word: dict[str, list[str]] = {}
+
+    def add(self, english: str, translation: str) -> None:
+        """Remember a translation, unless the text has one already."""
+        if english in self._translations:
+            return
+        self._translations[english] = translation
+        self._sources.setdefault(translation, english)
+        self._words[english] = _extract_words(english)
+        for word in self._words[english]:
+            self._by_word.setdefault(word, []).append(english)
+
+    def get(self, english: str) -> str:
+        """Return the translation of a text, or an empty string."""
+        return self._translations.get(english, "")
+
+    def find_source(self, translation: str) -> str:
+        """Return the English that has this translation, or an empty string."""
+        return self._sources.get(translation, "")
+
+    def find_similar(self, text: str) -> list[Match]:
+        """Return up to three translated texts that share many words with a text, the most similar first."""
+        words = _extract_words(text)
+        shared = Counter(chain.from_iterable(self._by_word.get(word, ()) for word in words))
+        matches = []
+        for english, count in shared.items():
+            similarity = 2 * count / (len(words) + len(self._words[english]))
+            if similarity >= _MIN_SIMILARITY:
+                matches.append(Match(similarity, english))
+        return heapq.nlargest(_MATCHES, matches)
+
+
+def _extract_words(text: str) -> frozenset[str]:
+    return frozenset(_WORD.findall(text.lower()))
