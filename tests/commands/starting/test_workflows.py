@@ -41,7 +41,8 @@ def test_a_workflow_has_no_permission_that_a_job_does_not_ask_for(path: Path):
 
     # A called workflow that requests more than its caller grants does not start, so the comment job requests nothing.
     assert ((None, ["comment"]) if path.name == "docs.yml" else ({}, [])) == (document.get("permissions"), inheriting)
-    assert all(job.get("permissions") in (None, {"contents": "read"}) for job in document["jobs"].values())
+    allowed = {"contents": "write", "pull-requests": "write"} if path.name == "translate.yml" else {"contents": "read"}
+    assert all(job.get("permissions") in (None, allowed) for job in document["jobs"].values())
 
 
 @pytest.mark.parametrize("path", [*WORKFLOWS, ROOT / "action.yml"], ids=lambda path: path.name)

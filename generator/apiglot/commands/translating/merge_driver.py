@@ -1,0 +1,34 @@
+"""The git merge driver for PO files that the translation workflow uses.
+
+Git runs it as `python -m apiglot.commands.translating.merge_driver %O %A %B %P`, and expects the result in `%A`.
+"""
+
+from __future__ import annotations
+
+import sys
+from pathlib import Path
+
+from apiglot.errors import CatalogError
+from apiglot.i18n.po import format_po, read_po
+from apiglot.i18n.po_update import update_po
+from apiglot.i18n.three_way import merge_versions
+from apiglot.output import sanitize_line
+
+
+def merge_files(base: Path, ours: Path, theirs: Path, where: str) -> None:
+    """Write the merge of three versions of a PO file to `ours`. `where` is its path, for errors.
+
+    Raises:
+        CatalogError: A version cannot be read.
+    """
+    versions = [read_po(file.read_bytes(), where, Path(where).stem) for file in (base, ours, theirs)]
+    merged = merge_versions(*versions)
+    # Their layout is kept, so that the pull request shows only the changed entries.
+    ours.write_bytes(update_po(theirs.read_bytes() or format_po(merged).encode(), merged))
+
+
+if __name__ == "__main__":
+    try:
+        merge_files(Path(sys.argv[1]), Path(sys.argv[2]), Path(sys.argv[3]), sys.argv[4])
+    except CatalogError as error:
+        sys.exit(sanitize_line(f"error: {error}"))

@@ -1,0 +1,86 @@
+"""Merge two versions of a PO file entry by entry, where git would report a conflict between their lines."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+
+from msgspec.structs import replace
+
+from apiglot.i18n.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.machine.drafting import may_be_persons_text
+from apiglot.i18n.supplied import has_own_text
+
+
+def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
+    """Return their catalog with our changes. Nobody's text is lost.
+
+    If both sides changed an entry, a person's work wins over a model's. Between two people, ours wins and quotes
+    theirs. An entry that one side removed stays if a person on the other has worked on it, for `update` to archive.
+    """
+    additions = _find_additions(base, ours, theirs)
+    entries = list(additions[None])
+    for key, their_entry in theirs.by_key.items():
+        base_entry, our_entry = base.by_key.get(key), ours.by_key.get(key)
+        if our_entry is not None:
+            entries.append(_merge_entry(base_entry, our_entry, their_entry))
+        elif _survives_alone(base_entry, their_entry):
+            entries.append(their_entry)
+        entries += additions[key]
+
+    obsolete = {entry.key: entry for entry in (*theirs.entries, *ours.entries) if entry.obsolete}
+    for entry in entries:
+        obsolete.pop(entry.key, None)
+    return replace(
+        theirs,
+        header=ours.header if theirs.header == base.header and ours.header else theirs.header,
+        notes=ours.notes if theirs.notes == base.notes else theirs.notes,
+        entries=(*entries, *obsolete.values()),
+    )
+
+
+def _find_additions(base: Catalog, ours: Catalog, theirs: Catalog) -> defaultdict[MessageKey | None, list[Entry]]:
+    """Return the entries to keep that only we have, by the shared entry that they follow; None at the start."""
+    additions: defaultdict[MessageKey | None, list[Entry]] = defaultdict(list)
+    last_shared = None
+    for key, entry in ours.by_key.items():
+        if key in theirs.by_key:
+            last_shared = key
+        elif _survives_alone(base.by_key.get(key), entry):
+            additions[last_shared].append(entry)
+    return additions
+
+
+def _survives_alone(base: Entry | None, entry: Entry) -> bool:
+    """Return whether to keep an entry that the other side lacks: it is new, or a person has worked on it."""
+    return base is None or _is_persons_change(base, entry)
+
+
+def _merge_entry(base: Entry | None, ours: Entry, theirs: Entry) -> Entry:
+    if _describe_work(ours) == _describe_work(base):
+        return theirs
+    ours = replace(ours, comment=theirs.comment, references=theirs.references)
+    if _describe_work(theirs) == _describe_work(base):
+        return ours
+
+    winner, loser = (ours, theirs) if _rank(base, ours) >= _rank(base, theirs) else (theirs, ours)
+    notes = [line for line in loser.as_reviewed().notes.split("\n") if base is None or line not in base.notes]
+    if may_be_persons_text(loser):
+        others = (form for form in loser.forms if form and form not in winner.forms)
+        notes += [f"Also translated as: {' '.join(form.split())}" for form in others]
+    return winner.with_notes(*notes)
+
+
+def _rank(base: Entry | None, entry: Entry) -> tuple[bool, bool, bool]:
+    """Order the versions of an entry. An outdated text is a person's, but it is there because the English changed."""
+    return _is_persons_change(base, entry) and entry.state != "outdated", has_own_text(entry), entry.has_text
+
+
+def _is_persons_change(base: Entry | None, entry: Entry) -> bool:
+    return may_be_persons_text(entry) and _describe_work(entry) != _describe_work(base)
+
+
+def _describe_work(entry: Entry | None) -> tuple[object, ...]:
+    """Return the parts of an entry that translators and models write. An absent entry is like an empty one."""
+    if entry is None or not (entry.has_text or entry.notes):
+        return ()
+    return entry.forms, entry.fuzzy, entry.notes, entry.previous, {flag for flag in entry.flags if "ignore" in flag}
