@@ -103,6 +103,10 @@ class Locale:
             origin=found.origin,
         )
 
+    def label_title(self, title: str, *, is_draft: bool) -> str:
+        """Return a title, with the draft label if it needs one. It is plain text, so that it reaches the navigation."""
+        return f"{title} ({self.phrase(phrases.DRAFT)})" if is_draft else title
+
     def title_links(self, text: Text) -> Text:
         """Return a translated text with the link titles that its English has, in this language."""
         if not text.msgid or text.state == "fallback" or "://" not in text.text:
@@ -111,9 +115,9 @@ class Locale:
         return replace(text, text=present_links(text.text, english, self._translate_link_title))
 
     def _translate_link_title(self, title: LinkTitle) -> tuple[str, str]:
-        # `text` ignores drafts, which could not be labelled inside a link.
-        shown, language = self.translations.text(title.text, title.host)
-        return shown, language if language == SOURCE_LANGUAGE else ""
+        found = self.translations.lookup(title.text, title.host)
+        shown = self.label_title(found.text, is_draft=found.state == "draft")
+        return shown, found.language if found.language == SOURCE_LANGUAGE else ""
 
 
 class Document:
@@ -235,10 +239,8 @@ class Document:
                 changes["groups"] = self._sort_groups(changes["groups"])
         elif isinstance(node, OperationSection) and changes.get("summary"):
             (summary,) = changes["summary"]
-            if summary.state != "draft":
-                changes["title"] = node.title.filled(text=plain_text(summary.text))
-            else:  # A heading cannot have the draft label.
-                changes |= {"summary": (), "blocks": (summary, *changes.get("blocks", ()))}
+            title = self.locale.label_title(plain_text(summary.text), is_draft=summary.state == "draft")
+            changes["title"] = node.title.filled(text=title)
         return replace(node, **changes) if changes else node
 
     def _translate_blocks(self, blocks: tuple[Block, ...]) -> tuple[Block, ...]:
@@ -265,19 +267,25 @@ class Document:
 
     def _translate_group_title(self, node: GroupPage | GroupRow) -> str:
         folder = PurePosixPath(node.src_uri).parent.name
-        # `text` ignores drafts, which could not be labelled in the navigation.
-        return translate_group_title(
-            node.title, node.group, folder, lambda text: self.locale.translations.text(text)[0]
-        )
+        states = set()
+
+        def translate(text: str) -> str:
+            found = self.locale.translations.lookup(text)
+            states.add(found.state)
+            return found.text
+
+        title = translate_group_title(node.title, node.group, folder, translate)
+        return self.locale.label_title(title, is_draft="draft" in states and title != node.title)
 
     def _translate_tags(self, page: DiscoveryPage | ReferencePage) -> dict[str, Any]:
         """Return the attributes of a page that have the titles of tags or of their groups, translated."""
 
         def translate(title: str) -> str:
             # The message of `1. Basics` is `Basics`, as in any description.
-            for text in iter_texts(parse_description(title).blocks):
-                title = title.replace(text, self.locale.translations.text(text)[0], 1)
-            return title
+            parts = [self.locale.translations.lookup(text) for text in iter_texts(parse_description(title).blocks)]
+            for part in parts:
+                title = title.replace(part.source, part.text, 1)
+            return self.locale.label_title(title, is_draft=any(part.state == "draft" for part in parts))
 
         def translate_links(links: tuple[Link, ...]) -> tuple[Link, ...]:
             pages = ((link, self._sources[link.src_uri]) for link in links)

@@ -89,9 +89,8 @@ def _read_common_inputs(document: Document) -> object:
 
 
 def _read_text(document: Document, text: str, context: str) -> object:
-    """Return a text both as descriptions show it and as titles do, which ignore drafts."""
-    translations = document.locale.translations
-    return translations.lookup(text, context), translations.text(text, context)
+    """Return a text as descriptions and titles show it."""
+    return document.locale.translations.lookup(text, context)
 
 
 def _record_lookups(outline: Outline, node: object) -> set[MessageKey]:

@@ -60,6 +60,8 @@ class Notices:
         top, bottom = list(self._describe_coverage(coverage)), list[str]()
         if coverage.built_in:
             (top if coverage.built_in == "own" else bottom).append(escape(self._translate(theme_strings.MODEL_WRITTEN)))
+        if coverage.has_draft_labels:
+            (top or bottom).append(escape(self._translate(theme_strings.DRAFT_LABELS)))
         (top or bottom).append(self._format_link(coverage.url, _choose_link_label(coverage)))
         summary = html.find('<p class="summary')
         start, end_tag = (summary, "</p>") if summary >= 0 else (0, "</h1>")

@@ -13,6 +13,7 @@ from apiglot.errors import ConfigError
 from apiglot.i18n.attribution import Attribution, read_attributions
 from apiglot.i18n.built_in_labels import load_built_in_labels
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
+from apiglot.i18n.entries import Catalog, MessageKey
 from apiglot.i18n.glossary import Glossary
 from apiglot.i18n.migrations.template_strings import add_released_wordings
 from apiglot.i18n.migrations.ui_strings import migrate_ui_strings
@@ -35,6 +36,7 @@ GUIDES = N_("Guides")
 
 PAGE_COVERAGE = N_("This page is {share}% translated. The rest is marked and shown in English.")
 PAGE_DRAFTS = N_("Reviewed translations: {share}% of this page. Unreviewed drafts: {drafts}%.")
+DRAFT_LABELS = N_("Some headings and labels are unreviewed drafts.")
 PAGE_UNTRANSLATED = N_("This page is not translated yet; it is shown in English.")
 PAGE_MOSTLY_ENGLISH = N_("Most of this page is not translated yet and is shown in English.")
 # Translators: "model-written" means written by a language model
@@ -77,10 +79,19 @@ def load_ui_translations(locale: str, project: Path) -> Translations:
     if locale == PSEUDO_LOCALE:
         return PseudoTranslations()
     own, built_in = _read_ui_catalogs(locale, project)
-    shared = read_shared_catalogs(project, _load_settings(project).translations.shared, locale, UI)
+    settings = _load_settings(project).translations
+    shared = read_shared_catalogs(project, settings.shared, locale, UI)
     edited = map(migrate_ui_strings, (*own.catalogs, *shared))
     catalogs = (*edited, *map(add_released_wordings, built_in.catalogs))
-    return Translations(locale, catalogs, built_in_labels=load_built_in_labels(locale))
+    drafts = _find_publishable_drafts(locale, own.catalogs) if settings.publish_drafts else ()
+    return Translations(locale, catalogs, built_in_labels=load_built_in_labels(locale), drafts=drafts)
+
+
+def _find_publishable_drafts(locale: str, catalogs: Iterable[Catalog]) -> Iterable[MessageKey]:
+    from apiglot.i18n.checks.finding import Context  # noqa: PLC0415 - most builds do not need the checks
+    from apiglot.i18n.drafts import publishable_drafts  # noqa: PLC0415
+
+    return publishable_drafts(catalogs, Context(locale=locale))
 
 
 def load_glossary(locale: str, project: Path) -> Glossary:

@@ -54,6 +54,18 @@ class Coverage(Record, frozen=True, kw_only=True):
         return self._to_percent(self.reviewed_words)
 
     @property
+    def draft_percent(self) -> int:
+        """The percentage of all words that have a draft, rounded like `percent`."""
+        return self._to_percent(self.draft_words) if self.words else 0
+
+    @property
+    def covered_percent(self) -> int:
+        """The percentage of all words that are translated or have a draft, rounded like `percent`."""
+        # The fuzzy entries include copies of built-in translations, which `unreviewed_words` counts once.
+        drafts_alone = min(self.draft_words, self.unreviewed_words - self.built_in_words)
+        return self._to_percent(min(self.translated_words + drafts_alone, self.words))
+
+    @property
     def is_finished(self) -> bool:
         """Whether nothing is left to translate or to review."""
         return self.reviewed == self.messages and not self.unreviewed

@@ -20,6 +20,7 @@ _ROWS = 8
 _GROUP_SUFFIX = re.compile(r"(?<=\w)\.[\w.-]+(?=/)")
 """Removed to fit a terminal: `.apiserver.k8s.io` in `flowcontrol.apiserver.k8s.io/v1 FlowSchema`."""
 _EXCERPT = 60
+_DRAFTED_COLUMN = 3
 
 Steps = Mapping[str, Sequence[Step]]
 """The remaining work, by locale."""
@@ -60,8 +61,10 @@ def choose_work(steps: Sequence[Step], review_steps: Sequence[Step]) -> tuple[Jo
 def _format_table(locale: LocaleStats, *, verbose: bool) -> Iterator[str]:
     sections = {"domain": _rank(locale.domains), "kind": _rank(locale.kinds)}
     shown = {noun: parts if verbose else _keep_most_urgent(parts) for noun, parts in sections.items()}
-    rows = [("", "translated", "reviewed", "words", "fuzzy"), _format_row(locale.locale, locale.total)]
+    rows = [("", "translated", "reviewed", "drafted", "words", "fuzzy"), _format_row(locale.locale, locale.total)]
     rows += [_format_row(f"  {_GROUP_SUFFIX.sub('', part.name)}", part.coverage) for part in chain(*shown.values())]
+    if not locale.total.drafts:
+        rows = [row[:_DRAFTED_COLUMN] + row[_DRAFTED_COLUMN + 1 :] for row in rows]
 
     lines = _align(rows)
     yield from islice(lines, 2)
@@ -107,7 +110,8 @@ def _rank(parts: Iterable[Part]) -> list[Part]:
 
 
 def _format_row(name: str, coverage: Coverage) -> tuple[str, ...]:
-    return name, f"{coverage.percent:3} %", f"{coverage.reviewed_percent:3} %", f"{coverage.words}", f"{coverage.fuzzy}"
+    shares = (coverage.percent, coverage.reviewed_percent, coverage.draft_percent)
+    return name, *(f"{share:3} %" for share in shares), f"{coverage.words}", f"{coverage.fuzzy}"
 
 
 def _align(rows: Sequence[Sequence[str]]) -> Iterator[str]:

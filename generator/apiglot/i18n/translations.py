@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable, Mapping
+from functools import cached_property
 from typing import Literal
 
 from apiglot.config import PSEUDO_LOCALE, SOURCE_LANGUAGE
@@ -192,12 +193,20 @@ class Translations:
         return self._fill_names(entry.msgstr, values) if entry is not None and entry.fuzzy else ""
 
     def find_label(self, key: MessageKey) -> tuple[Catalog, Entry] | None:
-        """Return the reviewed or built-in translation of a UI string, with the catalog that has it."""
+        """Return a UI string's reviewed or built-in translation, or else its published draft, with its catalog."""
         found = self._entries.get(key)
         if found and found[1].translated:
             return found
         inherited = self._built_in_labels.by_key.get(key)
-        return (self._built_in_labels, inherited) if inherited and inherited.translated else None
+        if inherited and inherited.translated:
+            return self._built_in_labels, inherited
+        return found if found and key in self._drafts and not self._gives_way(found[1]) else None
+
+    @cached_property
+    def has_draft_labels(self) -> bool:
+        """Whether a UI string is shown as a draft. It has no room for a label, so a notice has to say it."""
+        labels = filter(None, map(self.find_label, self._drafts))
+        return any(catalog.domain == UI and entry.fuzzy for catalog, entry in labels)
 
     def inherits_label(self, key: MessageKey) -> bool:
         """Return whether a message is a built-in label for which the project has no text, not even a copy to review."""

@@ -56,6 +56,7 @@ def measure_page(page: Page, document: Document, find_link: LinkFinder) -> PageC
     return PageCoverage(
         percent=Coverage(words=words.total(), translated_words=words["translated"]).percent,
         draft_percent=Coverage(words=words.total() or 1, translated_words=words["draft"]).percent,
+        has_draft_labels=document.locale.translations.has_draft_labels,
         has_fallback="fallback" in states.values(),
         built_in=_locate_built_in(own_texts, all_texts),
         url=next((link.url for link in links.values() if link.url), "") or find_link(*next(iter(states))).url,

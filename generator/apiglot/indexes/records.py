@@ -181,6 +181,8 @@ class PageCoverage(Record, frozen=True, kw_only=True):
 
     percent: int
     draft_percent: int = 0
+    has_draft_labels: bool = False
+    """Whether the site shows drafts of UI strings."""
     has_fallback: bool = False
     """Whether any text on the page is in English, shared texts included."""
     built_in: Literal["", "own", "shared"] = ""

@@ -59,8 +59,10 @@ def find_hidden_locales(project: Path) -> frozenset[str]:
     """Return the locales whose coverage is too low to offer them to visitors."""
     if not (project / FILE_NAME).is_file():
         return frozenset()
-    locales = load_config(project).languages
-    percent = {each.locale: each.total.percent for each in read_progress(project, locales[0].code).stats}
+    config = load_config(project)
+    locales, percent = config.languages, {}
+    for each in read_progress(project, locales[0].code).stats:
+        percent[each.locale] = each.total.covered_percent if config.translations.publish_drafts else each.total.percent
     return frozenset(each.code for each in locales if percent.get(each.code, 100) < each.offered_from)
 
 

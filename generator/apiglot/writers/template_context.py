@@ -125,6 +125,10 @@ class PageMarkdown(ReleasedLayouts):
         """Format a description for a table cell."""
         return " ".join(self._flatten(blocks, in_cell=True))
 
+    def draft_label(self) -> str:
+        """Format the word that marks a draft translation."""
+        return self.phrase(phrases.DRAFT)
+
     def draft_source(self, blocks: tuple[Block, ...], *, expanded: bool = False) -> str:
         """Format the label and the collapsible English original that follow draft translations, if there are any."""
         sources = draft_sources(blocks)

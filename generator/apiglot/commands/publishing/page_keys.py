@@ -57,4 +57,6 @@ def _read_ui_strings(project: ProjectState, translations: Translations) -> list[
     # A description that equals a UI string can supply its translation from any catalog.
     entries = (translations.entry(msgid, context) for context, msgid in keys)
     plural_rules = [dict(catalog.header).get("Plural-Forms") for catalog in catalogs]
-    return [plural_rules, *((entry.key, entry.forms) for entry in entries if entry and entry.translated)]
+    publishes_drafts = project.config.translations.publish_drafts
+    shown = [entry for entry in entries if entry and (entry.translated or (publishes_drafts and entry.has_text))]
+    return [plural_rules, translations.has_draft_labels, *((entry.key, entry.forms, entry.state) for entry in shown)]

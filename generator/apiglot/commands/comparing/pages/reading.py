@@ -66,7 +66,9 @@ class PageReader:
         """The inputs that any page may depend on without its nodes showing it: templates, UI strings and glossary."""
         templates = self.edition.sources["template"].read_input("template") if self._use_overrides else None
         entries = (entry for catalog in self.ui_catalogs for entry in catalog.by_key.values())
-        ui_strings = [(entry.key, entry.forms) for entry in entries if entry.translated]
+        find_label = self.document.locale.translations.find_label
+        shown = (entry for entry in entries if entry.translated or entry in (find_label(entry.key) or ()))
+        ui_strings = [(entry.key, entry.forms) for entry in shown]
         plural_rules = [dict(catalog.header).get("Plural-Forms") for catalog in self.ui_catalogs]
         return templates, ui_strings, plural_rules, self.document.locale.translations.glossary
 

@@ -146,4 +146,5 @@ def _read_ui_wording(reader: PageReader, key: MessageKey) -> Wording | None:
     # The project's catalogs include the archive, which gets the title of a link that is gone.
     catalogs = (*reader.ui_catalogs, *reader.edition.languages.catalogs.of(translations.locale))
     is_supplied = all(catalog.by_key.get(key) is not entry for catalog in catalogs)
-    return Wording(text="\n".join(entry.forms), origin="built-in" if is_supplied else translations.origin(key))
+    origin = "built-in" if is_supplied else translations.origin(key)
+    return Wording(text="\n".join(entry.forms), origin=origin, is_draft=entry.fuzzy)
