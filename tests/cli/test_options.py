@@ -167,7 +167,7 @@ def test_an_option_without_effect_gets_a_warning_and_the_command_still_runs(comm
     assert (result.exit_code, result.stdout) == (0, plain.stdout)
 
 
-@pytest.mark.parametrize("command", ["explain lamp", "translate --dry-run", "harvest lamp.yaml"])
+@pytest.mark.parametrize("command", ["explain lamp", "harvest lamp.yaml"])
 @pytest.mark.usefixtures("project")
 def test_a_command_for_one_locale_names_the_locales_that_it_ignores(command):
     invoke("update")

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 import yaml
+from msgspec import to_builtins
 from msgspec.structs import asdict
 
 from apiglot.commands.importing.summary import describe_import
@@ -42,7 +43,7 @@ def resolve_settings(settings: Mapping[str, object]) -> str:
     paths = {
         "sources": {name: _absolute(path) for name, path in config.sources.items()},
         "translations": {
-            **asdict(config.translations),
+            **to_builtins(config.translations),
             "shared": [_absolute(path) for path in config.translations.shared],
         },
         "source_root": config.source_root and _absolute(config.source_root),
