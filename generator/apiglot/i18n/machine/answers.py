@@ -20,6 +20,7 @@ from apiglot.i18n.checks.pair import MaskedText
 from apiglot.i18n.checks.registry import CONTENT_CHECKS
 from apiglot.i18n.entries import Entry
 from apiglot.i18n.machine.memory import TranslationMemory
+from apiglot.i18n.machine.prompt import describe_context
 from apiglot.i18n.machine.refusals import is_refusal
 
 _FENCE = re.compile(r"```\w*\n(.*)\n```", re.DOTALL)
@@ -121,7 +122,8 @@ class AnswerChecker:
     def _reject_other_text(self, form: str, entry: Entry) -> None:
         """Raise a RejectedError for an echo of the request, a refusal and English prose."""
         quoted = f"(the reply starts with {form[:_MAX_QUOTED]!r})"
-        repeats_context = " " in entry.comment and entry.comment in form and entry.comment not in entry.msgid
+        context = describe_context(entry)
+        repeats_context = " " in context and context in form and context not in entry.msgid
         if repeats_context or len(_REQUEST_FIELD.findall(form)) > len(_REQUEST_FIELD.findall(entry.msgid)):
             raise RejectedError(f"the reply repeats the request {quoted}")
         if is_refusal(form, entry.msgid, self._context.language):

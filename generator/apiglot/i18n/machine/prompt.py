@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import chain, zip_longest
 from typing import Any
@@ -11,7 +12,7 @@ from babel import Locale, UnknownLocaleError
 
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.terms import find_glossary_terms
-from apiglot.i18n.entries import Catalog, MessageKey
+from apiglot.i18n.entries import Catalog, Entry, MessageKey
 from apiglot.i18n.glossary import Term
 from apiglot.i18n.grammar import PARTICLE_PAIRS
 from apiglot.i18n.headers import language_code
@@ -45,8 +46,9 @@ If "previous" is present, the English has changed: revise that translation no mo
 If "plural_forms" is present, the translation is a JSON array with one string for each list of example counts."""
 _PARTICLES = "\nWrite a particle that follows a placeholder inside it, as in {kind|을를}. The pairs are: "
 _STYLE = "\n\nFollow these style notes. Where they disagree, the later one wins.\n"
+_DEEP_PATH = re.compile(r"^\S+/\S+ (\w+)(?:\.\w+)+((?:\.\w+){3})(?=[ ,]|$)")
 _EXAMPLE_COUNTS = 3
-_EXAMPLE_WORDS = 150
+_EXAMPLE_WORDS = 120
 """A request gets no further example once the English of its examples is this long."""
 
 
@@ -128,7 +130,7 @@ class Prompter:
         catalog, entry = task
         known = [sentence for sentence in self._sentences.split(entry.msgid) if sentence.translation]
         message = {
-            "context": "; ".join(filter(None, (entry.msgctxt, entry.comment))),
+            "context": describe_context(entry),
             "known": [{"english": sentence.english, "translation": sentence.translation} for sentence in known],
             "before": self._describe_neighbour(entry.key, -1, batch),
             "after": self._describe_neighbour(entry.key, 1, batch),
@@ -146,6 +148,11 @@ class Prompter:
             return {}
         _, english = neighbour
         return _drop_empty({"english": english, "translation": self._memory.get(english)})
+
+
+def describe_context(entry: Entry) -> str:
+    """Return where a message appears. A deep field path keeps only its kind and its last three fields."""
+    return "; ".join(filter(None, (entry.msgctxt, _DEEP_PATH.sub(r"\1..\2", entry.comment))))
 
 
 def _describe_term(row: Term) -> dict[str, str]:
