@@ -25,7 +25,7 @@ from tests.i18n.ferry import (
     set_machine,
     teach_german,
 )
-from tests.i18n.projects import edit_entry, run
+from tests.i18n.projects import edit_entry, po_file, run
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(not shutil.which("jq"), reason="jq is not installed")]
 
@@ -189,3 +189,23 @@ def test_finished_drafts_are_published_if_the_endpoint_fails_halfway(repository)
 
     entries = read_german(repository.check_out_branch())
     assert (entries[FARE].state, entries[PETS].state, len(repository.pulls)) == ("draft", "untranslated", 2)
+
+
+def test_a_deleted_catalog_is_merged_but_another_conflict_leaves_the_branch_alone(repository):
+    git(repository.clone, "push", "-q", "origin", f"HEAD:refs/heads/{BRANCH}")
+    repository.review(BERTH, msgstr="Der Anleger der Fähre.")
+    po_file(repository.project, "de", "common").unlink()
+    repository.push_main()
+
+    assert repository.run_workflow() is None
+
+    branch = repository.check_out_branch()
+    assert read_german(branch)[BERTH].msgstr == "Der Anleger der Fähre."
+    for project, term in ((branch, "Anleger"), (repository.project, "Liegeplatz")):
+        (project / "locales/de/glossary.csv").write_text(f"en,term\nberth,{term}\n")
+        git(project, "commit", "-qam", "Choose a term")
+        git(project, "push", "-q", "origin", "HEAD")
+    tip = repository.read_tip()
+
+    assert repository.run_workflow() == "Bring the branch up to date"
+    assert repository.read_tip() == tip
