@@ -2,6 +2,7 @@
 
 import json
 
+import polib
 import pytest
 
 from tests.i18n.chat_server import completion
@@ -223,3 +224,22 @@ def test_the_markdown_report_starts_with_the_doubtful_drafts_of_all_runs(ferry, 
 def test_external_secrets_takes_at_most_a_hundred_requests(data, tmp_path, server):
     assert draft_external_secrets(data, tmp_path, server) > 13_000
     assert len(server.requests) <= 100
+
+
+def test_accepted_drafts_survive_a_platform_that_rebuilds_the_file_from_the_template(ferry, server):
+    teach_german(server)
+    translate(ferry, server)
+    run(ferry, "update", "--accept", "*")
+    import_ferry(ferry, FIELDS | {"pets": "Pets are not allowed on this crossing."})
+    kept = {msgid: entry.msgstr for msgid, entry in read_german(ferry).items() if entry.translated}
+    exported = polib.pofile(ferry / "locales/common.pot")
+    exported.metadata = {"Language": "de_DE", "Content-Type": "text/plain; charset=UTF-8", "X-Generator": "a platform"}
+    for entry in exported:
+        entry.msgstr = kept.get(entry.msgid, "")
+    exported.save(po_file(ferry, "de", "common"))
+
+    run(ferry, "update")
+
+    assert "would send 1 message," in run(ferry, "translate", "--dry-run")
+    assert read_german(ferry)[FARE].translated
+    assert read_german(ferry, "archive")[PETS].msgstr == GERMAN[PETS]
