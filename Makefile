@@ -54,6 +54,11 @@ test-all: setup ## run every test
 test-weblate: setup build/weblate/.ready ## run the translation loop against a real Weblate; needs PostgreSQL
 	@APIGLOT_WEBLATE=build/weblate $(BIN)/python -m pytest tests/weblate $(ARGS)
 
+.PHONY: test-model
+test-model: setup build/model/small.gguf ## run `apiglot translate` against a small real model; needs llama-server
+	@command -v llama-server >/dev/null || { echo "Put llama.cpp's llama-server on your path; see CONTRIBUTING.md" >&2; exit 1; }
+	@APIGLOT_GGUF=build/model/small.gguf $(BIN)/python -m pytest --capture no tests/real_model $(ARGS)
+
 .PHONY: data
 data: ## download the real documents for the tests and the benchmark into build/data
 	@$(NEW_ENOUGH) || { echo "Apiglot needs Python 3.11 or newer; name one: make data PYTHON=/path/to/python3" >&2; exit 1; }
@@ -162,6 +167,11 @@ build/weblate/.ready: $(TOOLS)/.ready
 	@echo 'borgbackup; sys_platform == "never"' > $(@D)/overrides.txt
 	@$(TOOLS)/bin/uv pip install --quiet --python $(@D) --override $(@D)/overrides.txt 'weblate[postgres]'
 	@touch $@
+
+build/model/small.gguf:
+	@"$(PYTHON)" -m venv --clear $(@D)/tools
+	@$(@D)/tools/bin/python $(PIP) install gguf huggingface_hub numpy
+	@$(@D)/tools/bin/python tests/real_model/download.py $@
 
 $(TOOLS)/.ready:
 	@"$(PYTHON)" -m venv --clear $(TOOLS)

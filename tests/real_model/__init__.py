@@ -1,0 +1,1 @@
+"""`apiglot translate` against a small real model; see `make test-model`."""
