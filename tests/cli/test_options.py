@@ -24,7 +24,7 @@ USERS = {
     "--accept": "harvest update",
     "--check": "import stubs",
     "--config-file": "adopt stubs",
-    "--format": "check diff explain generate harvest stats",
+    "--format": "check diff explain generate harvest stats translate",
     "--locale": "build explain generate harvest schemas serve stats translate update",
     "--only": "check import",
     "--output": "diff generate",
@@ -167,7 +167,7 @@ def test_an_option_without_effect_gets_a_warning_and_the_command_still_runs(comm
     assert (result.exit_code, result.stdout) == (0, plain.stdout)
 
 
-@pytest.mark.parametrize("command", ["explain lamp", "translate --dry-run", "harvest lamp.yaml"])
+@pytest.mark.parametrize("command", ["explain lamp", "harvest lamp.yaml"])
 @pytest.mark.usefixtures("project")
 def test_a_command_for_one_locale_names_the_locales_that_it_ignores(command):
     invoke("update")
