@@ -31,13 +31,14 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
     """
     named, root = Path(pattern), root.resolve()
     source_root = (root / config.source_root).resolve() if config.source_root else None
-    paths = find_source_files(pattern)
+    files = _find_files(pattern)
     gate = open_gate(named, source_root, pattern)
-    folder = named.resolve() if named.is_dir() else None
-    found = bool(folder) or not named.exists()
-    for path in paths:
+    configured = _ConfiguredSources(config, root)
+    for path, searched in files.items():
+        folder = searched.resolve() if searched else None
+        member = path.relative_to(searched).as_posix() if searched else path.name
         # A link that is not followed is named for itself, not for its target.
-        unfollowed = folder / path.relative_to(named) if folder else path.parent.resolve() / path.name
+        unfollowed = (folder or path.parent.resolve()) / member
         name, real, data, error = _display_path(path, unfollowed, root), unfollowed, b"", None
         try:
             data = gate.read(path, config.limits.size, name)
@@ -45,17 +46,16 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
             name = _display_path(path, real, root)
         except OutsideRootError as refusal:
             error = refusal
-        chosen = _find_configured_source(unfollowed, config, root) or _find_configured_source(real, config, root)
-        chosen = chosen or source
+        chosen = configured.find_name(unfollowed) or configured.find_name(real) or source
         yield Document(
             name=name,
             source=chosen or (_name_folder_source(folder, root) if folder else path.name),
             data=data,
             path=real,
             root=source_root or folder,
-            found=found,
+            found=path != named,
             location="" if chosen else relative_path(folder or unfollowed, root),
-            member=path.relative_to(named).as_posix() if folder else path.name,
+            member=member,
             is_redirected=gate.is_redirected,
             error=error,
         )
@@ -78,21 +78,49 @@ def find_source_files(pattern: str) -> tuple[Path, ...]:
     Raises:
         SourceError: Nothing matches.
     """
+    return tuple(_find_files(pattern))
+
+
+def find_source_folders(pattern: str) -> list[Path]:
+    """Return the folder that a path names, or those that a glob matches.
+
+    A glob that matches YAML or JSON files stands for these alone, so `config/crd/*` leaves out `config/crd/patches`.
+    """
+    path = Path(pattern)
+    if path.exists():
+        return [path] if path.is_dir() else []
+    matches = _expand_glob(pattern)
+    if any(match.suffix.lower() in SUFFIXES and match.is_file() for match in matches):
+        return []
+    return [match for match in matches if match.is_dir()]
+
+
+def _find_files(pattern: str) -> dict[Path, Path | None]:
+    """Map each file that matches, in order, to the folder that was searched for it, if any."""
     if re.match(r"https?://", pattern):
         message = f"URLs are not fetched; download it with `curl -fLO {shlex.quote(pattern)}`, then import the file"
         raise SourceError(message, where=pattern)
-    path = Path(pattern)
-    if path.is_dir():
-        found = sorted(_walk_folder(path))
-        if not found:
-            raise SourceError("the folder contains no .json, .yaml or .yml file; check the path", where=pattern)
-        return tuple(found)
-    if path.exists():
-        return (path,)
-    found = sorted(Path(each) for each in glob.glob(pattern, recursive=True) if Path(each).is_file())  # noqa: PTH207
+    found: dict[Path, Path | None] = {}
+    folders = find_source_folders(pattern)
+    for folder in folders:
+        for file in _walk_folder(folder):
+            found.setdefault(file, folder)
     if not found:
-        raise SourceError("no such file or folder; check the path", where=pattern)
-    return tuple(found)
+        matches = [Path(pattern)] if Path(pattern).exists() else _list_matching_files(pattern)
+        found = {path: None for path in matches if not path.is_dir()}
+    if found:
+        return dict(sorted(found.items()))
+    if folders:
+        raise SourceError("the folder contains no .json, .yaml or .yml file; check the path", where=pattern)
+    raise SourceError("no such file or folder; check the path", where=pattern)
+
+
+def _list_matching_files(pattern: str) -> list[Path]:
+    return [match for match in _expand_glob(pattern) if match.is_file()]
+
+
+def _expand_glob(pattern: str) -> list[Path]:
+    return sorted(map(Path, glob.glob(pattern, recursive=True)))  # noqa: PTH207
 
 
 def _walk_folder(folder: Path) -> Iterator[Path]:
@@ -121,13 +149,21 @@ def read_sources(project: ProjectState, patterns: tuple[str, ...], source: str) 
             yield from read_documents(pattern, config, project.root, source)
 
 
-def _find_configured_source(path: Path, config: ConfigFile, root: Path) -> str:
-    """Return the name of the source in apiglot.yml that includes a file, or ""."""
-    return next((name for name, named in sorted(config.sources.items()) if _includes(named, path, root)), "")
+class _ConfiguredSources:
+    """Tells which source in apiglot.yml a file belongs to."""
 
+    def __init__(self, config: ConfigFile, root: Path) -> None:
+        self._places: dict[str, set[Path]] = {}
+        for name, named in sorted(config.sources.items()):
+            # The folder of a new project does not exist yet, so `..` cannot be followed through it.
+            path = root / named if root.exists() else Path(os.path.normpath(root / named))
+            matches = [path] if path.exists() else find_source_folders(str(path)) or _list_matching_files(str(path))
+            self._places[name] = {match.resolve() for match in matches}
 
-def _includes(named: str, path: Path, root: Path) -> bool:
-    return path.is_relative_to((root / named).resolve()) or path.match(str(root.resolve() / named))
+    def find_name(self, file: Path) -> str:
+        """Return the name of the first source that includes a file, or ""."""
+        enclosing = (file, *file.parents)
+        return next((name for name, places in self._places.items() if not places.isdisjoint(enclosing)), "")
 
 
 def _display_path(given: Path, absolute: Path, root: Path) -> str:

@@ -11,7 +11,7 @@ from apiglot.commands.importing.origins import read_origins
 from apiglot.config import FILE_NAME
 from apiglot.errors import ConfigError
 from apiglot.sources import Document
-from apiglot.workspace.source_files import read_documents
+from apiglot.workspace.source_files import find_source_folders, read_documents
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 
@@ -83,7 +83,7 @@ def find_trackable_paths(
     project: ProjectState, patterns: Sequence[str], documents: Sequence[Document]
 ) -> Mapping[str, tuple[str, ...]]:
     """Return the paths to record for each imported source. They are empty unless all are in the repository."""
-    folders = [Path(each).resolve() for each in patterns if Path(each).is_dir()]
+    folders = [folder.resolve() for pattern in patterns for folder in find_source_folders(pattern)]
     found: dict[str, set[str]] = {}
     for document in documents:
         owners = (
