@@ -1,10 +1,12 @@
 """The field tree and the host's own search work where Apiglot is a guest."""
 
 import pytest
+import yaml
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
-from tests.guest.hosts import ENGLISH, UKRAINIAN, built_site
+from tests.guest.hosts import ENGLISH, MATERIAL, UKRAINIAN, built_site, read_page, run, write_files
+from tests.pottery import write_large_crd
 
 LAMP = "reference/lights/lamp-v1/"
 each_site = pytest.mark.parametrize(
@@ -49,3 +51,16 @@ def test_the_hosts_search_finds_a_field_in_the_language_of_the_page(tab, host, p
 
     page.wait_for_url(f"{tab.host}{prefix}{LAMP}**")
     expect(page.locator("[id='Lamp.spec.tls.issuers-fingerprint'] + dd")).to_contain_text(text)
+
+
+def test_a_large_tree_loads_its_types_from_a_file(tabs, tmp_path):
+    firing = write_large_crd("Firing", branches=("bisque", "glaze", "raku"), description="How hot to fire.")
+    config = {"site_name": "Pottery", "theme": MATERIAL, "plugins": [{"apiglot": {"sources": ["firing.json"]}}]}
+    write_files(tmp_path, {"firing.json": firing, "docs/index.md": "# Home", "mkdocs.yml": yaml.safe_dump(config)})
+    run(tmp_path, "mkdocs", "build", "--strict")
+
+    assert "setting29" not in read_page(tmp_path / "site", "reference/pottery/firing-v1").xpath("//@data-schema")[0]
+    with serving(tmp_path / "site") as address, tabs.lent(address) as tab:
+        page = tab.open("reference/pottery/firing-v1/#path=spec.bisque.step0.setting29")
+
+        expect(find_row(page, "spec.bisque.step0.setting29")).to_contain_text("How hot to fire.")

@@ -10,6 +10,7 @@ from mkdocs.config import load_config
 from mkdocs.exceptions import Abort
 
 from tests.guest.hosts import CRDS, find_broken_links, read_page, write_files
+from tests.pottery import KILN_CRD, write_large_crd
 from tests.security.documents import crd, openapi
 from tests.security.reading import PageReader
 
@@ -127,3 +128,13 @@ def test_markup_in_a_source_stays_text(build_site):
     assert [] == [script for page in pages for script in page.scripts]
     assert [] == [fault for page in pages for fault in page.faults if not re.match("attribute data-", fault)]
     assert [] == find_broken_links(site)
+
+
+@pytest.mark.slow
+def test_a_split_kind_stays_inside_its_group(build_site):
+    firing = write_large_crd("Firing", branches=("bisque", "glaze", "raku"), description="Heat. " * 80)
+
+    site = build_site({"sources": ["crds"]}, {"crds/firing.json": firing, "crds/kiln.json": KILN_CRD})
+
+    navigation = read_page(site, "").findtext(".//nav")
+    assert re.search(r"Pottery\(Pottery, Firing\(Firing, [^()]*spec\.[^()]*\), Kiln\)", navigation), navigation

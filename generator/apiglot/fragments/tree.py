@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
-from html import escape
+from html import escape, unescape
 from pathlib import Path
 
 import jinja2
@@ -41,6 +41,9 @@ SCRIPTS = ("assets/content.js", *OPERATIONS_MODULES, *TREE_MODULES, *EXAMPLE_MOD
 """These assets work in any theme, and affect only elements of the class `apiglot`."""
 _TEMPLATE = "partials/fields.html"
 _ROOT_CLASS = re.compile(r'class="(?:[^"]* )?fields(?: [^"]*)?"')
+_SCHEMA = re.compile(r"(?<= data-schema=')[^']*")
+_MAX_EMBEDDED_SCHEMA = 100_000
+"""In characters. A smaller tree keeps its data in the page, so that it also works in a site opened from disk."""
 _UNSCOPED_ARTICLE = re.compile(r'<article class="(?![^"]*\bapiglot\b)[^"]*')
 
 
@@ -75,9 +78,27 @@ def render_field_tree(
         path_notes=msgspec.json.encode(path_notes).decode() if path_notes else "",
         **variables,
     )
-    # The data is added here, so that it also reaches overrides of the template. Single quotes keep the JSON short.
-    data = escape(msgspec.json.encode(schema or tree.schema).decode(), quote=False).replace("'", "&#39;")
+    # The data is added here, so that it also reaches overrides of the template.
+    data = _encode_attribute(schema or tree.schema)
     return _ROOT_CLASS.sub(lambda root: f"{root[0]} data-schema='{data}'", html, count=1)
+
+
+def move_tree_types_to_files(html: str, publish: Callable[[bytes], str]) -> str:
+    """Replace the types that a large tree carries with their URL, which `publish` returns."""
+
+    def move_types(attribute: re.Match[str]) -> str:
+        schema = msgspec.json.decode(unescape(attribute[0])) if len(attribute[0]) > _MAX_EMBEDDED_SCHEMA else {}
+        if "types" not in schema:
+            return attribute[0]
+        schema["typesUrl"] = publish(msgspec.json.encode(schema.pop("types")))
+        return _encode_attribute(schema)
+
+    return _SCHEMA.sub(move_types, html)
+
+
+def _encode_attribute(data: object) -> str:
+    """Return JSON for an attribute in single quotes, which keep it short."""
+    return escape(msgspec.json.encode(data).decode(), quote=False).replace("'", "&#39;")
 
 
 def _is_overridden(env: jinja2.Environment) -> bool:

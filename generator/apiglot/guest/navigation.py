@@ -33,18 +33,24 @@ def insert_reference(nav: Navigation, files: Files, title: str, titles: Mapping[
     root = _create_root(nav, index, title)
     sections = {posixpath.dirname(index_uri): root}
     for uri, page in added.items():
-        directory = posixpath.dirname(uri)
-        while directory not in sections and f"{directory}/index.md" not in titles:
-            directory = posixpath.dirname(directory)
-        if directory not in sections:
-            sections[directory] = Section(titles[f"{directory}/index.md"], [])
-            _append(root, sections[directory])
-        _append(sections[directory], page)
+        _append(_ensure_section(posixpath.dirname(uri), sections, titles), page)
     nav.pages = list(iter_pages(nav.items))
     ours = {id(page) for page in (index, *added.values())}
     for previous, following in pairwise(nav.pages):
         if ours & {id(previous), id(following)}:
             previous.next_page, following.previous_page = following, previous
+
+
+def _ensure_section(directory: str, sections: dict[str, Section], titles: Mapping[str, str]) -> Section:
+    """Return the section of the nearest directory that has an index page, and create it and its parents if needed."""
+    if directory in sections:
+        return sections[directory]
+    parent = _ensure_section(posixpath.dirname(directory), sections, titles)
+    if f"{directory}/index.md" not in titles:
+        return parent
+    sections[directory] = Section(titles[f"{directory}/index.md"], [])
+    _append(parent, sections[directory])
+    return sections[directory]
 
 
 def _create_root(nav: Navigation, index: Page, title: str) -> Section:

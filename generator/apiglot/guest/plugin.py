@@ -21,6 +21,7 @@ from mkdocs.structure.pages import Page
 from apiglot.errors import ApiglotError
 from apiglot.fragments.originals import move_originals_to_files
 from apiglot.fragments.theme_strings import API_REFERENCE
+from apiglot.fragments.tree import move_tree_types_to_files
 from apiglot.guest.assets import ASSETS, SCRIPT, STYLES, read_assets
 from apiglot.guest.extension import ApiglotExtension
 from apiglot.guest.hosts import create_page_file, label_search_entries, site_language, site_root, uses_static_i18n
@@ -135,8 +136,9 @@ class GuestPlugin(BasePlugin[_NoOptions]):
             insert_reference(nav, files, escape(self._document.locale.translations.ui(API_REFERENCE)), titles)
 
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, **_: Any) -> str:
-        """Let the page load its English originals on demand, and keep the search results of languages apart."""
-        html = move_originals_to_files(html, partial(_publish_originals, page, config))
+        """Let the page load its originals and large trees on demand, and keep the search results of languages apart."""
+        html = move_originals_to_files(html, partial(_publish_data, "originals", page, config))
+        html = move_tree_types_to_files(html, partial(_publish_data, "trees", page, config))
         return label_search_entries(html, config)
 
     def _choose_inclusion(self, src_uri: str, config: MkDocsConfig) -> InclusionLevel:
@@ -145,9 +147,9 @@ class GuestPlugin(BasePlugin[_NoOptions]):
         return InclusionLevel.INCLUDED if is_placeholder else InclusionLevel.NOT_IN_NAV
 
 
-def _publish_originals(page: Page, config: MkDocsConfig, data: bytes) -> str:
-    """Write the originals of one fragment to the site, and return their URL relative to the page."""
-    path = f"{ASSETS}/originals/{blake2b(data, digest_size=8).hexdigest()}.json"
+def _publish_data(folder: str, page: Page, config: MkDocsConfig, data: bytes) -> str:
+    """Write JSON to a folder of the assets, and return its URL relative to the page."""
+    path = f"{ASSETS}/{folder}/{blake2b(data, digest_size=8).hexdigest()}.json"
     write_file(Path(config.site_dir, path), data)
     return get_relative_url(path, page.url)
 

@@ -116,7 +116,8 @@ class TreeSchema(Record, frozen=True, kw_only=True):
     gates: tuple[str, ...] = ()
     """A line about each feature gate that the whole kind needs."""
     types: TreeTypes | None = None
-    """Every type that the tree can reach, by URL. Without them, it loads the tree.json beside each type's page."""
+    """Every type that the tree can reach, by URL. Without them, it loads the tree.json beside each type's page.
+    The MkDocs plugin moves those of a large tree to a file, and gives its URL as `typesUrl`."""
 
 
 def encode_tree_file(types: TreeTypes) -> bytes:

@@ -39,13 +39,21 @@
     };
   }
 
+  /** Returns the fields of a tree's own types by absolute URL. */
+  function indexTypes(types) {
+    return new Map(Object.entries(types).map(([url, fields]) => [new URL(url, location.href).href, fields]));
+  }
+
   /** The fields that one tree can show: those of a kind, of a type, or of any other schema. */
   class Schema {
     #embedded = null;
+    #typesUrl;
     #types = new Map();
     #side;
 
-    constructor({ fields, prefix = "", expanded = {}, paths = {}, absent = [], releases = [], gates = [], types, side }) {
+    constructor(data) {
+      const { fields, prefix = "", expanded = {}, paths = {}, absent = [], releases = [], gates = [] } = data;
+      const { types, typesUrl, side } = data;
       const readAll = (list) => list.map((field) => readField(field, location.href));
       this.#side = side;
       /** The top-level fields, and the path above them. */
@@ -61,13 +69,13 @@
       this.releases = releases;
       /** The lines about the feature gates of the whole kind. */
       this.gates = gates;
-      if (types) {
-        this.#embedded = new Map(Object.entries(types).map(([url, list]) => [new URL(url, location.href).href, list]));
-      }
+      if (types) this.#embedded = indexTypes(types);
+      if (typesUrl) this.#typesUrl = new URL(typesUrl, location.href).href;
     }
 
-    /** Returns the fields of the type at a URL. Unless they are embedded, they are in tree.json beside its page. */
+    /** Returns the fields of the type at a URL. Unless the tree has its own, they are in tree.json beside its page. */
     async loadFields(url) {
+      if (this.#typesUrl) this.#embedded ??= indexTypes(await download(this.#typesUrl, JSON.parse));
       if (!this.#types.has(url)) {
         const fields = this.#embedded ? this.#embedded.get(url) : (await loadTypes(url)).get(anchorOf(url));
         const base = this.#embedded ? location.href : url;
