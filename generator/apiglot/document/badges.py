@@ -62,6 +62,11 @@ LEGEND = tuple(
         ("changed", phrases.CHANGED_IN.filled(release="…"), phrases.CHANGED_MEANING),
     )
 )
+CUSTOM_LEGEND = tuple(
+    LegendRow(badge=row.badge, meaning=phrases.CUSTOM_ALPHA_MEANING) if row.badge.id == "alpha" else row
+    for row in LEGEND
+)
+"""The legend of an API that is not Kubernetes' own. The alpha version of a CRD is served like any other."""
 
 
 def label_badges(resolved: Iterable[ResolvedBadge], labels: Mapping[str, Phrase] = FIELD_LABELS) -> tuple[Badge, ...]:

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from apiglot.config import ConfigFile
 from apiglot.document import phrases
 from apiglot.document.anchors import anchor_id
-from apiglot.document.badges import LEGEND, VERSION_LABELS, label_badges
+from apiglot.document.badges import CUSTOM_LEGEND, LEGEND, VERSION_LABELS, label_badges
 from apiglot.document.commonmark import find_commonmark_texts
 from apiglot.document.details import apply_contexts
 from apiglot.document.header import add_header
@@ -57,6 +57,7 @@ from apiglot.document.sitemap import (
     group_operations_by_page,
 )
 from apiglot.document.splitting import MAX_PAGE_SIZE, Part
+from apiglot.document.website.names import is_built_in_kind
 from apiglot.i18n.group_titles import group_title
 from apiglot.i18n.messages import split_texts
 from apiglot.kubernetes.badges import BadgeResolver
@@ -295,7 +296,7 @@ class _OutlineBuilder:
             changes=CHANGES if self._api.releases else "",
             release=name_release(self._api, self._settings.release),
             featured=choose_featured(sorted(groups, key=self._rank), self._settings.featured_kinds),
-            legend=LEGEND,
+            legend=LEGEND if any(map(is_built_in_kind, self._api.resources)) else CUSTOM_LEGEND,
         )
 
     def _add_overviews(self, tags: Mapping[Link, Operation]) -> tuple[Link, ...]:

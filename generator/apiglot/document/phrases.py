@@ -155,6 +155,10 @@ ALSO_REQUIRED = N_("Also required: {fields}")
 CLOSED = N_("No other fields are allowed")
 # Translators: shown at an entry that has a regular expression in place of the name of a field
 PATTERN_FIELD = N_("Any field whose name matches this pattern")
+# Translators: shown at a required field of a Crossplane resource; to observe is to read without creating or changing
+UNLESS_OBSERVED = N_("Not required if the resource is only observed")
+# Translators: shown at a required field of a Crossplane resource; initProvider is the name of another field
+UNLESS_INITIALIZED = N_("Not required if initProvider sets it, or if the resource is only observed")
 # Translators: {field} holds a word that says of which of several types an object is; {value} is {type} follows for each
 DISCRIMINATOR = N_("Type selected by {field}")
 # Translators: {value} is what the field before holds, {type} the type that it means
@@ -413,6 +417,7 @@ IMMUTABLE_MEANING = N_("The value cannot be changed after the object is created.
 READ_ONLY_MEANING = N_("The server sets the value.")
 DEPRECATED_MEANING = N_("Avoid it: it may have no effect, or be removed in a later release.")
 ALPHA_MEANING = N_("Experimental, and usually disabled by default. It may change or be removed.")
+CUSTOM_ALPHA_MEANING = N_("Experimental. It may change or be removed.")
 BETA_MEANING = N_("Not yet stable. Details may change.")
 SINCE_MEANING = N_("The release that added the field.")
 CHANGED_MEANING = N_("A release that changed the field.")

@@ -23,6 +23,7 @@ from apiglot.document.rest.bodies.value_examples import ValueExamples
 from apiglot.document.sitemap import SiteMap
 from apiglot.kubernetes.badges import Badge as ResolvedBadge
 from apiglot.kubernetes.badges import BadgeResolver
+from apiglot.kubernetes.crossplane import RequiredParameter, find_parameter_types
 from apiglot.kubernetes.requirements import FieldRequirements, find_requirements, is_required
 from apiglot.model.api import Api, Definition, Field, Resource
 from apiglot.model.boilerplate import trim_field_description
@@ -48,6 +49,7 @@ class TypeSections:
         self._badges = badges
         self._definitions = {each.name: each for each in api.definitions()}
         self._rest_types = {each.name for page in find_rest_pages(api) for each in page.definitions}
+        self._parameter_types = find_parameter_types(api.definitions())
         self._examples = ValueExamples(self._definitions)
         self._sitemap = sitemap
         self._path_details: dict[tuple[str, str, tuple[ResolvedBadge, ...]], Details] = {}
@@ -136,7 +138,16 @@ class TypeSections:
             details = replace(details, badges=(*details.badges, Badge(id="changed", label=label)))
         if kind := self._references.kind(owner, field):
             details = replace(details, constraints=(phrases.names_kind(kind), *details.constraints))
+        if parameter := self._find_required_parameter(field, owner):
+            exception = phrases.UNLESS_INITIALIZED if parameter.may_be_initialized else phrases.UNLESS_OBSERVED
+            details = replace(details, constraints=(exception, *details.constraints))
         return details
+
+    def _find_required_parameter(self, field: Field, owner: Definition) -> RequiredParameter | None:
+        """Return what a Crossplane provider's rule says about a field, unless the schema or an overlay decides."""
+        if field.required or (field.badges and field.badges.required is not None):
+            return None
+        return self._parameter_types.get(owner.name, {}).get(field.name)
 
     def _build_entries(self, owner: Definition, type_anchor: str, used: set[str]) -> Iterator[Entry]:
         requirements = find_requirements(owner, self._definitions)
@@ -153,13 +164,14 @@ class TypeSections:
     ) -> Entry:
         details = self._field_details(field, owner, self._badges.for_field(field, owner))
         fixed = fixed_values(owner).get(field.name, "") if field.type == _STRING else ""
+        is_needed = is_required(field, owner) or self._find_required_parameter(field, owner)
         return Entry(
             anchor=anchor,
             name=field.name,
             target=next(iter_references(field.type), ""),
             shape=_SHAPES.get(type(field.type), ""),
             type=TypeText(parts=(Link(text=fixed),), is_value=True) if fixed else self._sitemap.type_text(field.type),
-            required=phrases.REQUIRED_FIELD if is_required(field, owner) else None,
+            required=phrases.REQUIRED_FIELD if is_needed else None,
             details=apply_contexts(details, self._contexts.get((owner.name, field.name), {})),
             only_in=self._find_side(field),
             requirements=requirements,

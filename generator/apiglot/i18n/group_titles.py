@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 
 from apiglot.config import ConfigFile
@@ -22,6 +23,13 @@ _PUBLIC_LABELS = frozenset({"co", "com", "net", "org", "ac", "gov", "edu", "gith
 """Labels below a top-level domain that many owners share."""
 _NO_PRODUCTS = frozenset({"example", "k8s", "kubernetes"})
 _RESERVED_DOMAINS = frozenset({"example", "test", "invalid", "local", "localhost", "internal"})
+_ACRONYMS = frozenset({"aws", "gcp", "http", "ibm", "oci", "sql"})
+_CROSSPLANE_ITSELF = "apiextensions|fn|ops|pkg|protection|secrets"
+_PROVIDER_GROUP = re.compile(
+    rf"(?:(?P<service>[^.]+)\.)??(?!(?:{_CROSSPLANE_ITSELF})\.)(?P<provider>[^.]+)"
+    r"(?:(?P<namespaced>\.m)\.[^.]+\.[^.]+|\.(?:crossplane|upbound)\.io)"
+)
+"""The group of a Crossplane provider: `ec2.aws.upbound.io`, and `ec2.aws.m.upbound.io` for its namespaced kinds."""
 
 
 def group_title(group: str, folder: str, config: ConfigFile) -> str:
@@ -65,6 +73,11 @@ def _name_product(group: str) -> tuple[str, str]:
         # An add-on in an area of Kubernetes, such as gateway.networking.k8s.io.
         title = f"{_format_label(labels[0])} API"
         return title, title
+    if provider := _PROVIDER_GROUP.fullmatch(group):
+        name = provider["provider"]
+        product = name.upper() if name in _ACRONYMS else _format_label(name)
+        words = (product, provider["service"], provider["namespaced"] and "(namespaced)")
+        return product, " ".join(filter(None, words))
     if labels and labels[-1] in _PUBLIC_LABELS:
         labels.pop()
     if not labels or labels[-1] in _NO_PRODUCTS or top_level in _RESERVED_DOMAINS:
@@ -72,8 +85,8 @@ def _name_product(group: str) -> tuple[str, str]:
     owner, *topics = dict.fromkeys(reversed(labels))
     if not topics:
         return "", ""
-    words = ("API extensions" if topic == "apiextensions" else topic for topic in topics)
-    return _format_label(owner), " ".join((_format_label(owner), *words))
+    areas = ("API extensions" if topic == "apiextensions" else topic for topic in topics)
+    return _format_label(owner), " ".join((_format_label(owner), *areas))
 
 
 def _format_label(label: str) -> str:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from itertools import chain, combinations, islice, product
 from typing import Any
 
 from msgspec import UNSET
 
+from apiglot.kubernetes.crossplane import choose_sample_parameters, find_parameter_types
 from apiglot.kubernetes.manifest_yaml import PLACEHOLDER, Commented, format_manifest, strip_comments
 from apiglot.kubernetes.metadata import is_custom_resource
 from apiglot.kubernetes.schema import NO_FACTS, RESOURCE_FIELDS
@@ -63,9 +64,11 @@ class _Generator:
         self._free_text = free_text
         self._attempts = 0
         self._examples_below: dict[str, bool] = {}
+        self._parameter_types: Mapping[str, Collection[str]] = {}
 
     def manifests(self, resource: Resource) -> Iterator[dict[str, Any]]:
         kind = resource.definitions[0]
+        self._parameter_types = find_parameter_types(resource.definitions)
         return self._objects(kind, (kind.name,), manifest_header(resource))
 
     def _value(self, type_: Type, facts: Facts, parents: tuple[str, ...]) -> Any:
@@ -119,9 +122,12 @@ class _Generator:
         if {"matchLabels", "matchExpressions"} <= fields.keys():
             yield {"matchLabels": _LABELS}
         illustrated = [field.name for field in owner.fields if self._is_illustrated(field)]
-        rich = ((*names, *illustrated) for names in islice(_field_sets(owner), 1 if illustrated else 0))
+        needed = tuple(self._parameter_types.get(owner.name, ()))
+        if owner.name in self._parameter_types and not (needed or illustrated):
+            illustrated = choose_sample_parameters(owner)
+        rich = ((*names, *illustrated) for names in islice(_field_sets(owner, needed), 1 if illustrated else 0))
         values = dict(fixed)
-        for names in chain(rich, islice(_field_sets(owner), _MAX_FIELD_SETS)):
+        for names in chain(rich, islice(_field_sets(owner, needed), _MAX_FIELD_SETS)):
             for name in names:
                 if name in fields and name not in values:
                     values[name] = self._value(fields[name].type, fields[name], parents)
@@ -170,9 +176,9 @@ def _stated_values(facts: Facts) -> Iterator[Any]:
     yield from (each.value for each in facts.enum)
 
 
-def _field_sets(owner: Definition) -> Iterator[tuple[str, ...]]:
-    """Yield the required fields with one member of each choice, then with one optional field, then with two."""
-    required = [field.name for field in owner.fields if field.required]
+def _field_sets(owner: Definition, needed: Collection[str]) -> Iterator[tuple[str, ...]]:
+    """Yield the required and `needed` fields with one member of each choice, then with one or two optional fields."""
+    required = [field.name for field in owner.fields if field.required or field.name in needed]
     base = [*required, *(field.name for field in owner.fields if field.name == "spec")]
     choices = [choice.members for choice in owner.required_sets if choice.rule in {"exactly-one", "at-least-one"}]
     choices += [tuple((name,) for name, _ in union.fields) for union in owner.unions if union.discriminator in required]
