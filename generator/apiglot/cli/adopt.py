@@ -9,10 +9,13 @@ import click
 
 from apiglot.cli.context import Run
 from apiglot.cli.printing import print_plan
-from apiglot.output import format_count, sanitize_line
+from apiglot.output import format_count, format_list, sanitize_line
 
 if TYPE_CHECKING:
     from apiglot.commands.importing.adopting import Adopted
+    from apiglot.commands.importing.old_pages import Unmatched
+
+_ANCHORS_NAMED = 5
 
 
 @click.command()
@@ -34,9 +37,9 @@ if TYPE_CHECKING:
 def adopt(run: Run, page: Path, sources: tuple[str, ...], path: str, config_file: Path | None) -> None:
     """Keep the links, type names and enum texts of an old API page.
 
-    PAGE is the output of crd-ref-docs or gen-crd-api-reference-docs. Its types are matched with the project's model,
-    with the CRDs of a site that embeds the reference, or with SOURCE. The result is one YAML file for you to edit and
-    commit. Builds then forward each anchor of the old page to its new place.
+    PAGE is the output of crd-ref-docs, gen-crd-api-reference-docs, genref or crdoc. Its types are matched with the
+    project's model, with the CRDs of a site that embeds the reference, or with SOURCE. The result is one YAML file for
+    you to edit and commit. Builds and exports then forward each anchor of the old page to its new place.
 
     \b
     Example:
@@ -61,9 +64,7 @@ def adopt(run: Run, page: Path, sources: tuple[str, ...], path: str, config_file
 def _print_result(run: Run, result: Adopted) -> None:
     from apiglot.file_plan import relative_path
 
-    for each in result.unmatched:
-        lost = f", with {format_count(each.descriptions, 'enum description')}" if each.descriptions else ""
-        click.echo(sanitize_line(f"not matched: {each.name}{lost}: {each.reason}"))
+    _print_unmatched(result.unmatched)
     if not run.quiet:
         folder = relative_path(result.file.parent)
         print_plan(result.plan, "" if folder == "." else folder)
@@ -73,6 +74,32 @@ def _print_result(run: Run, result: Adopted) -> None:
     if result.superseded:
         types = format_count(result.superseded, "type")
         run.info(f"{types} of versions that the model lacks: their anchors lead to the preferred version")
+    _print_anchors(run, result)
     for file in result.blocking:
         run.info(f"next: move or delete {relative_path(file)}, which the forwarding page replaces")
     run.info(f"next: build the site, in which {result.path} will forward the old anchors")
+
+
+def _print_unmatched(unmatched: tuple[Unmatched, ...]) -> None:
+    """Print a line for each type. Those that are named by a path below it follow it, and are only counted."""
+    nested: dict[Unmatched, int] = {}
+    for each in unmatched:
+        parent = next(reversed(nested), None)
+        if parent and each.name.startswith(f"{parent.name}."):
+            nested[parent] += 1
+        else:
+            nested[each] = 0
+    for each, count in nested.items():
+        lost = f", with {format_count(each.descriptions, 'enum description')}" if each.descriptions else ""
+        lost += f", with {format_count(count, 'nested type')}" if count else ""
+        click.echo(sanitize_line(f"not matched: {each.name}{lost}: {each.reason}"))
+
+
+def _print_anchors(run: Run, result: Adopted) -> None:
+    placed = result.anchors - len(result.approximate_anchors) - len(result.lost_anchors)
+    run.info(f"placed {placed} of {format_count(result.anchors, 'anchor')}")
+    for anchors, outcome in ((result.approximate_anchors, "only to a parent"), (result.lost_anchors, "nowhere")):
+        if anchors:
+            run.info(
+                f"{format_count(len(anchors), 'anchor')} leading {outcome}: {format_list(anchors, _ANCHORS_NAMED)}"
+            )

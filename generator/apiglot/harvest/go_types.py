@@ -1,7 +1,7 @@
-"""Read the Go types on a page that crd-ref-docs or gen-crd-api-reference-docs generated.
+"""Read the Go types on a page that crd-ref-docs, gen-crd-api-reference-docs or genref generated.
 
-Both tools write a heading per package and per type, and a table of fields or values below it. The page can be their
-output, or the HTML that a site generator made of it.
+These tools write a heading per type, and a table of fields or values below it. The first two write a heading per
+package too. genref names the package in the anchor of each type.
 """
 
 from __future__ import annotations
@@ -14,17 +14,17 @@ from urllib.parse import unquote
 
 from lxml.html import HtmlElement
 
-from apiglot.harvest.html_text import extract_text, is_html, iter_nodes, parse_page
+from apiglot.harvest.headings import HEADINGS, PACKAGE, iter_headings, list_api_versions, parse_old_page, read_heading
+from apiglot.harvest.html_text import extract_text, iter_nodes
 from apiglot.record import Record
 
-_HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
-_HTML_HEADING = re.compile(r'^\s*<h[23] id="', re.MULTILINE)
-_FRONT_MATTER = re.compile(r"\A---\n.*?\n---\n", re.DOTALL)
-_CUSTOM_ID = re.compile(r"\s*\{:? *#([^\s{}]+) *\}\Z")
-_PACKAGE = re.compile(r"[a-z0-9][a-z0-9.-]*/v\d\w*")
 _TYPE = re.compile(r"(?P<name>[A-Za-z_]\w*)(?: ?\((?P<underlying>.*) alias\))?")
 _COLLECTION = re.compile(r"\A(?:\[\]|map\[|object\b)| array\Z")
 _UNDERLYING = "Underlying type:"
+_ALIAS_OF = re.compile(r"\(Alias of (.+)\)")
+_PACKAGE_IN_FRONT_MATTER = re.compile(
+    rf"\A---\s(?:(?!^---).)*?^package: *({PACKAGE.pattern})", re.DOTALL | re.MULTILINE
+)
 
 
 class Mention(Record, frozen=True, kw_only=True):
@@ -61,56 +61,47 @@ class GoPage(Record, frozen=True, kw_only=True):
     """The content of a page."""
 
     types: tuple[GoType, ...]
-    other_anchors: tuple[tuple[str, str], ...]
-    """The anchor of each heading that is not a type, and the full name of the type that it is under, if any."""
+    other_headings: tuple[tuple[tuple[str, ...], str], ...]
+    """The anchors of each heading that is not a type, and the full name of the type that it is under, if any."""
 
 
 def read_go_page(text: str) -> GoPage:
     """Return the types and anchors of a page. A page of another kind has no types."""
-    text = _FRONT_MATTER.sub("", text.replace("\r\n", "\n"))
-    # gen-crd-api-reference-docs writes an HTML fragment, usually into a .md file.
-    root = parse_page(f"<html>{text}" if _HTML_HEADING.search(text) and not is_html(text) else text)
-    for permalink in root.xpath("//a[contains(@class, 'headerlink') or contains(@class, 'hash-link')]"):
-        permalink.drop_tree()
-    slugs = Counter[str]()
-    headings = [(element, *_read_heading(element, slugs)) for element in root.iter(*_HEADINGS)]
+    root = parse_old_page(text)
+    headings = list(iter_headings(root))
     # A Go comment can have headings too, but types are the majority.
-    levels = Counter(element.tag for element, title, _ in headings if _TYPE.fullmatch(title))
+    levels = Counter(each.tag for each, title, _ in headings if each.tag in HEADINGS and _TYPE.fullmatch(title))
     type_level = max(sorted(levels, reverse=True), key=levels.__getitem__, default="")
+    stated_packages = [*_PACKAGE_IN_FRONT_MATTER.findall(text)[:1], *list_api_versions(root).values()]
     types: list[GoType] = []
-    others: list[tuple[str, str]] = []
+    others: list[tuple[tuple[str, ...], str]] = []
     package = owner = ""
     for element, title, anchors in headings:
-        if _PACKAGE.fullmatch(title):
+        if PACKAGE.fullmatch(title):
             package, owner = title, ""
-        if package and element.tag == type_level and (signature := _TYPE.fullmatch(title)):
-            types.append(_read_type(package, signature, anchors, element))
+        signature = _TYPE.fullmatch(title) if element.tag == type_level else None
+        own_package = signature and (package or _find_genref_package(signature["name"], anchors[0], stated_packages))
+        if signature and own_package:
+            types.append(_read_type(own_package, signature, anchors, element))
             owner = types[-1].full_name
         else:
-            others += ((anchor, owner) for anchor in anchors)
-    return GoPage(types=tuple(types), other_anchors=tuple(others))
+            others.append((anchors, owner))
+    return GoPage(types=tuple(types), other_headings=tuple(others))
 
 
-def _read_heading(heading: HtmlElement, slugs: Counter[str]) -> tuple[str, tuple[str, ...]]:
-    """Return a heading's text and its anchors, and count the anchor if a site generator would derive it."""
-    title = " ".join(heading.text_content().split())
-    if custom := _CUSTOM_ID.search(title):
-        return title[: custom.start()], (custom[1],)
-    if own := heading.get("id"):
-        return title, (own,)
-    slug = re.sub(r"[^\w -]", "", title.lower()).replace(" ", "-")
-    earlier = slugs[slug]
-    slugs[slug] += 1
-    # MkDocs numbers a repeated heading with `_`. GitHub, Hugo and Docusaurus use `-`.
-    return title, (f"{slug}_{earlier}", f"{slug}-{earlier}") if earlier else (slug,)
+def _find_genref_package(name: str, anchor: str, packages: list[str]) -> str:
+    """Return the package that an anchor such as `lights-example-org-v1-Lamp` names, or "" for another kind of anchor.
+
+    A type of a package that has no kinds gets the page's first package.
+    """
+    if not packages or anchor.rpartition("-")[2] != name:
+        return ""
+    return next((each for each in packages if anchor == re.sub(r"[./]", "-", f"{each}/{name}")), packages[0])
 
 
 def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...], heading: HtmlElement) -> GoType:
     underlying = signature["underlying"] or ""
-    # This form has no link, only an import path: `[]example.org/api/v1.Timer`.
-    aliased: tuple[Mention, ...] = (
-        (Mention(anchor=f"{package}.{underlying.rpartition('.')[2]}"),) if "." in underlying else ()
-    )
+    aliased = _mention_by_name(underlying, f"{package}.")
     appears_in: list[Mention] = []
     rows: list[list[HtmlElement]] = []
     for element in takewhile(lambda each: not _starts_section(each, heading), heading.itersiblings("*")):
@@ -120,6 +111,9 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
             rows += (row.findall("td") for row in tables[0].xpath("tr | tbody/tr"))
         elif text.startswith(_UNDERLYING):
             underlying, aliased = text.removeprefix(_UNDERLYING).strip(), tuple(_iter_mentions(element))
+        elif alias := _ALIAS_OF.fullmatch(text):
+            underlying = alias[1]
+            aliased = _mention_by_name(underlying, anchors[0].removesuffix(signature["name"]))
         else:
             appears_in += _iter_mentions(element)
     rows = [row for row in rows if len(row) > 1]
@@ -135,12 +129,17 @@ def _read_type(package: str, signature: re.Match[str], anchors: tuple[str, ...],
     )
 
 
+def _mention_by_name(underlying: str, anchor_prefix: str) -> tuple[Mention, ...]:
+    """Return the mention of a type that has no link, only an import path: `[]example.org/api/v1.Timer`."""
+    return (Mention(anchor=anchor_prefix + underlying.rpartition(".")[2]),) if "." in underlying else ()
+
+
 def _starts_section(element: HtmlElement, type_heading: HtmlElement) -> bool:
     """Return whether an element is the heading of the next type or package."""
-    if element.tag not in _HEADINGS:
+    if element.tag not in HEADINGS:
         return False
-    title, _ = _read_heading(element, Counter())
-    return bool(_PACKAGE.fullmatch(title) or (element.tag == type_heading.tag and _TYPE.fullmatch(title)))
+    title, _ = read_heading(element, Counter())
+    return bool(PACKAGE.fullmatch(title) or (element.tag == type_heading.tag and _TYPE.fullmatch(title)))
 
 
 def _is_field(cell: HtmlElement) -> bool:

@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from pathlib import Path
 
 import msgspec
 
-from apiglot.errors import ConfigError, ModelError, SourceError
+from apiglot.commands.importing.old_pages import Unmatched, match_old_page
+from apiglot.errors import ConfigError, ModelError
 from apiglot.file_plan import Plan, is_generated_page, plan_files, read_files
-from apiglot.harvest.files import read_text
-from apiglot.harvest.go_matching import Match, match_go_types
-from apiglot.harvest.go_types import GoPage, GoType, read_go_page
-from apiglot.model.adoption import ANCHOR, FORMAT, INDEX, AdoptedType, Adoption, is_page_path, parse_adoption
+from apiglot.model.adoption import ANCHOR, FORMAT, Adoption, is_page_path, parse_adoption
 from apiglot.model.comments import copy_comments
 from apiglot.model.encoding import decode_unicode
 from apiglot.model.yaml_writer import dump_data
 from apiglot.record import Record
+from apiglot.workspace.docs_folders import find_docs_folder
 from apiglot.workspace.state import ProjectState
 
 _HEADER = """\
@@ -24,16 +23,6 @@ _HEADER = """\
 #   types: the Go type of each field, and the descriptions of its values.
 #   pages: the new place of each old anchor. It is a path, `index`, or null for none.
 """
-_Matches = Mapping[str, list[Match]]
-
-
-class Unmatched(Record, frozen=True, kw_only=True):
-    """A type of the old page that the model lacks."""
-
-    name: str
-    reason: str
-    descriptions: int
-    """The number of its values' descriptions, which are not brought along."""
 
 
 class Adopted(Record, frozen=True, kw_only=True):
@@ -53,6 +42,12 @@ class Adopted(Record, frozen=True, kw_only=True):
     descriptions: int
     """The number of descriptions of enum values."""
     unmatched: tuple[Unmatched, ...]
+    anchors: int = 0
+    """The number of the page's anchors."""
+    approximate_anchors: tuple[str, ...] = ()
+    """Those that lead only to a type or field above their subject."""
+    lost_anchors: tuple[str, ...] = ()
+    """Those that lead nowhere."""
 
 
 def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:
@@ -66,47 +61,40 @@ def plan_adoption(project: ProjectState, page: Path, path: str = "") -> Adopted:
     Raises:
         ApiglotError: The page is unreadable or has no kind of the model, or the project's file is invalid.
     """
-    old = _read_page(page)
+    old = match_old_page(page, project.api)
     path = path.removeprefix("./") or _derive_path(page, project)
     if not is_page_path(path):
         raise ConfigError(f"{path!r} is not the path of a page; use --path with one such as api/spec.md")
-    matches = match_go_types(old.types, project.api)
-    if not matches:
-        packages = ", ".join(dict.fromkeys(each.package for each in old.types))
-        raise SourceError(f"the model has none of its kinds; import the CRDs of {packages} first", where=str(page))
-    types = dict(_iter_adopted_types(old, matches))
-    anchors = dict(_iter_anchors(old, matches))
-    unmatched = [each for each in old.types if each.full_name not in matches]
-    superseded = sum(found[0].role == "successor" for found in matches.values())
+    targets: dict[str, str | None] = {}
+    approximate, lost = [], []
+    for forward in old.forwards:
+        usable = list(filter(ANCHOR.fullmatch, forward.anchors))
+        targets |= dict.fromkeys(usable, forward.target)
+        if forward.target is None or not usable:
+            lost.append(forward.anchors[0])
+        elif not forward.is_exact:
+            approximate.append(forward.anchors[0])
     return Adopted(
-        plan=_plan_file(project, Adoption(format=FORMAT, types=types, pages={path: anchors})),
+        plan=_plan_file(project, Adoption(format=FORMAT, types=old.types, pages={path: targets})),
         file=project.adoption_file,
         path=path,
         blocking=tuple(_find_blocking_files(project, path)),
-        matched=len(matches) - superseded,
-        superseded=superseded,
-        descriptions=sum(bool(text) for each in types.values() for text in each.values.values()),
-        unmatched=tuple(map(_explain_unmatched, unmatched)),
+        matched=old.matched,
+        superseded=old.superseded,
+        descriptions=sum(bool(text) for each in old.types.values() for text in each.values.values()),
+        unmatched=old.unmatched,
+        anchors=len(old.forwards),
+        approximate_anchors=tuple(approximate),
+        lost_anchors=tuple(lost),
     )
 
 
-def _read_page(page: Path) -> GoPage:
-    if not page.is_file():
-        raise SourceError("no such file; pass the page that the other generator wrote", where=str(page))
-    text, problem = read_text(page)
-    old = read_go_page(text)
-    if not old.types:
-        expected = "has no Go types; pass the Markdown of crd-ref-docs, or the HTML of gen-crd-api-reference-docs"
-        raise SourceError(problem if problem and not text else expected, where=str(page))
-    return old
-
-
 def _derive_path(page: Path, project: ProjectState) -> str:
-    """Return a page's path in a locale of the project, or else below the nearest folder `docs`, or else its name."""
+    """Return a page's path in a locale of the project, or else in the docs folder around it, or else its name."""
     page = page.resolve().with_suffix(".md")
     own = [(project.root / project.config.paths.docs / code).resolve() for code in project.config.locale_codes]
-    docs = next((folder for folder in page.parents if folder in own or folder.name == "docs"), page.parent)
-    return page.relative_to(docs).as_posix()
+    docs = next((folder for folder in page.parents if folder in own or folder.name == "docs"), None)
+    return page.relative_to(docs or find_docs_folder(page.parent, project)).as_posix()
 
 
 def _find_blocking_files(project: ProjectState, path: str) -> Iterator[Path]:
@@ -114,29 +102,6 @@ def _find_blocking_files(project: ProjectState, path: str) -> Iterator[Path]:
         file = project.root / project.config.paths.docs / code / path
         if file.is_file() and not is_generated_page(path, file.read_bytes()):
             yield file
-
-
-def _iter_adopted_types(old: GoPage, matches: _Matches) -> Iterator[tuple[str, AdoptedType]]:
-    for go_type in old.types:
-        found = [match for match in matches.get(go_type.full_name, ()) if match.path.fields]
-        values = dict(go_type.values) if any(text for _, text in go_type.values) else {}
-        paths = sorted(str(match.path) for match in found if match.role == "own")
-        key_paths = sorted(str(match.path) for match in found if match.role == "key" and values)
-        if paths or key_paths:
-            yield go_type.full_name, AdoptedType(paths=tuple(paths), key_paths=tuple(key_paths), values=values)
-
-
-def _iter_anchors(old: GoPage, matches: _Matches) -> Iterator[tuple[str, str | None]]:
-    owners = (*old.other_anchors, *((anchor, each.full_name) for each in old.types for anchor in each.anchors))
-    for anchor, name in owners:
-        if ANCHOR.fullmatch(anchor):
-            yield anchor, str(matches[name][0].path) if name in matches else None if name else INDEX
-
-
-def _explain_unmatched(go_type: GoType) -> Unmatched:
-    reason = "the model has no field of this type" if go_type.appears_in else "no kind of the model uses it"
-    descriptions = sum(bool(text) for _, text in go_type.values)
-    return Unmatched(name=go_type.full_name, reason=reason, descriptions=descriptions)
 
 
 def _plan_file(project: ProjectState, new: Adoption) -> Plan:

@@ -1,0 +1,136 @@
+"""Match the page of another generator with the model: its types, and the new place of each of its anchors."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from pathlib import Path
+
+from apiglot.errors import SourceError
+from apiglot.harvest.files import read_text
+from apiglot.harvest.go_matching import Match, match_go_types
+from apiglot.harvest.go_types import GoPage, GoType, read_go_page
+from apiglot.harvest.path_sections import PathSection, match_path, read_path_sections
+from apiglot.model.adoption import INDEX, AdoptedType
+from apiglot.model.api import Api
+from apiglot.model.field_paths import FieldPathResolver
+from apiglot.record import Record
+
+_Matches = Mapping[str, list[Match]]
+_UNKNOWN_LAYOUT = "has no Go types or CRDs; pass a page of crd-ref-docs, gen-crd-api-reference-docs, genref or crdoc"
+
+
+class Unmatched(Record, frozen=True, kw_only=True):
+    """A type of the old page that the model lacks."""
+
+    name: str
+    reason: str
+    descriptions: int
+    """The number of its values' descriptions, which are not brought along."""
+
+
+class Forward(Record, frozen=True, kw_only=True):
+    """The new place of one heading."""
+
+    anchors: tuple[str, ...]
+    """Site generators spell the anchor of a repeated heading in two ways."""
+    target: str | None
+    """A path, `index`, or None if the reference has no counterpart."""
+    is_exact: bool
+    """False if the target is missing, or is only a type that contains the heading's subject."""
+
+
+class MatchedPage(Record, frozen=True, kw_only=True):
+    """What an old page has in common with the model."""
+
+    types: dict[str, AdoptedType]
+    forwards: tuple[Forward, ...]
+    matched: int
+    superseded: int
+    unmatched: tuple[Unmatched, ...]
+
+
+def match_old_page(page: Path, api: Api) -> MatchedPage:
+    """Read a page in any of the known layouts, and match it with a model.
+
+    Raises:
+        SourceError: The page is unreadable, has another layout, or has no kind of the model.
+    """
+    if not page.is_file():
+        raise SourceError("no such file; pass the page that the other generator wrote", where=str(page))
+    text, problem = read_text(page)
+    if sections := read_path_sections(text):
+        packages = [section.kind.api_version for section in sections if section.kind]
+        result = _match_sections(sections, api)
+    else:
+        old = read_go_page(text)
+        packages = [go_type.package for go_type in old.types]
+        result = _match_go_page(old, api)
+    if not packages:
+        raise SourceError(problem if problem and not text else _UNKNOWN_LAYOUT, where=str(page))
+    if not result.matched + result.superseded:
+        names = ", ".join(dict.fromkeys(packages))
+        raise SourceError(f"the model has none of its kinds; import the CRDs of {names} first", where=str(page))
+    return result
+
+
+def _match_sections(sections: tuple[PathSection, ...], api: Api) -> MatchedPage:
+    resolver = FieldPathResolver(api)
+    forwards, unmatched = [], []
+    matched = superseded = 0
+    for section in sections:
+        if section.kind is None:
+            forwards.append(Forward(anchors=section.anchors, target=INDEX, is_exact=True))
+            continue
+        path, is_whole = match_path(section, resolver)
+        target = str(path) if path else None
+        forwards.append(Forward(anchors=section.anchors, target=target, is_exact=is_whole and section.is_type))
+        if not section.is_type:
+            continue
+        if path is None or not is_whole:
+            reason = "the model has no such field" if path else "the model has no such kind"
+            name = f"{section.kind.api_version}.{section.title}"
+            unmatched.append(Unmatched(name=name, reason=reason, descriptions=0))
+        elif path.kind == section.kind:
+            matched += 1
+        else:
+            superseded += 1
+    return MatchedPage(
+        types={}, forwards=tuple(forwards), matched=matched, superseded=superseded, unmatched=tuple(unmatched)
+    )
+
+
+def _match_go_page(old: GoPage, api: Api) -> MatchedPage:
+    matches = match_go_types(old.types, api)
+    superseded = sum(found[0].role == "successor" for found in matches.values())
+    return MatchedPage(
+        types=dict(_iter_adopted_types(old, matches)),
+        forwards=tuple(_iter_forwards(old, matches)),
+        matched=len(matches) - superseded,
+        superseded=superseded,
+        unmatched=tuple(_explain_unmatched(each) for each in old.types if each.full_name not in matches),
+    )
+
+
+def _iter_adopted_types(old: GoPage, matches: _Matches) -> Iterator[tuple[str, AdoptedType]]:
+    for go_type in old.types:
+        found = [match for match in matches.get(go_type.full_name, ()) if match.path.fields]
+        values = dict(go_type.values) if any(text for _, text in go_type.values) else {}
+        paths = sorted(str(match.path) for match in found if match.role == "own")
+        key_paths = sorted(str(match.path) for match in found if match.role == "key" and values)
+        if paths or key_paths:
+            yield go_type.full_name, AdoptedType(paths=tuple(paths), key_paths=tuple(key_paths), values=values)
+
+
+def _iter_forwards(old: GoPage, matches: _Matches) -> Iterator[Forward]:
+    targets = {name: str(found[0].path) for name, found in matches.items()}
+    for anchors, owner in old.other_headings:
+        yield Forward(anchors=anchors, target=targets.get(owner) if owner else INDEX, is_exact=not owner)
+    for go_type in old.types:
+        target = targets.get(go_type.full_name)
+        yield Forward(anchors=go_type.anchors, target=target, is_exact=target is not None)
+
+
+def _explain_unmatched(go_type: GoType) -> Unmatched:
+    reason = "the model has no field of this type" if go_type.appears_in else "no kind of the model uses it"
+    descriptions = sum(bool(text) for _, text in go_type.values)
+    return Unmatched(name=go_type.full_name, reason=reason, descriptions=descriptions)

@@ -1,0 +1,85 @@
+"""`apiglot adopt` reads the pages of crdoc and genref, and says which anchors it could not place."""
+
+import markdown
+import pytest
+import yaml
+
+from tests.pottery import CRDOC, GENREF, GROUP, KILN, KILN_CRD
+from tests.small_sources import write
+
+
+@pytest.fixture
+def adopt(apiglot, tmp_path, monkeypatch):
+    """Adopts a page, and returns the output, the targets of its anchors and its types."""
+    monkeypatch.chdir(tmp_path)
+
+    def run(page):
+        write(tmp_path, {"kiln.json": KILN_CRD, "docs/api.md": page})
+        result = apiglot("adopt", "docs/api.md", "kiln.json")
+        assert result.exit_code == 0, result.output
+        adopted = yaml.safe_load((tmp_path / "apiglot-adopted.yaml").read_text())
+        return result.output, adopted["pages"]["api.md"], adopted.get("types", {})
+
+    return run
+
+
+@pytest.mark.parametrize(
+    "page",
+    [
+        CRDOC,
+        CRDOC.replace("### Kiln.spec.door", '<span id="kilnspecdoor">`Kiln.spec.door`</span>'),
+        CRDOC.replace(f"# {GROUP}/v1\n", ""),
+        "<!doctype html><nav><h2>Menu</h2></nav><main>" + markdown.markdown(CRDOC, extensions=["toc"]),
+    ],
+    ids=["default", "spans", "no-package-heading", "published"],
+)
+def test_nested_anchors_of_crdoc_lead_to_their_fields(adopt, page):
+    output, anchors, types = adopt(page)
+
+    assert {anchor: target for anchor, target in anchors.items() if target != "index"} == {
+        "kiln": KILN,
+        "kilnspec": f"{KILN}.spec",
+        "kilnspecdoor": f"{KILN}.spec.door",
+        "kilnspecshelvesindex": f"{KILN}.spec.shelves",
+        "kilnspecexampleorgvent": f"{KILN}.spec.example\\.org/vent",
+    }
+    assert "matched 5 of 5 types" in output
+    assert f"placed {len(anchors)} of {len(anchors)} anchors" in output
+    assert "menu" not in anchors
+    assert not types
+
+
+def test_every_anchor_that_missed_is_counted(adopt):
+    gone = "### Kiln.spec.door.lock\n\n### Kiln.spec.door.lock.key\n\n#### See also\n\n## Urn\n\n### Urn.spec\n"
+
+    output, anchors, _ = adopt(f"{CRDOC}\n{gone}")
+
+    assert (anchors["kilnspecdoorlockkey"], anchors["urnspec"]) == (f"{KILN}.spec.door", None)
+    assert f"not matched: {GROUP}/v1.Kiln.spec.door.lock, with 1 nested type: the model has no such field" in output
+    assert "matched 5 of 9 types" in output
+    assert "placed 7 of 12 anchors" in output
+    assert "3 anchors leading only to a parent: kilnspecdoorlock, kilnspecdoorlockkey" in output
+    assert "2 anchors leading nowhere: urn" in output
+
+
+def test_a_genref_page_gives_anchors_and_type_names(adopt):
+    output, anchors, types = adopt(GENREF)
+
+    assert anchors == {
+        "resource-types": "index",
+        "pottery-example-org-v1-Kiln": KILN,
+        "pottery-example-org-v1-KilnSpec": f"{KILN}.spec",
+        "pottery-example-org-v1-Shelves": f"{KILN}.spec.shelves",
+        "pottery-example-org-v1-Shelf": f"{KILN}.spec.shelves",
+    }
+    assert types[f"{GROUP}/v1.Shelf"] == {"paths": [f"{KILN}.spec.shelves"]}
+    assert "matched 4 of 4 types" in output
+
+
+def test_anchors_beside_the_headings_of_a_go_page_are_kept(adopt):
+    page = GENREF.replace("## `KilnSpec`", '<a name="spec"></a>\n\n## `KilnSpec`') + 'See <a id="note"></a>this.\n'
+
+    output, anchors, _ = adopt(page)
+
+    assert (anchors["spec"], anchors["note"]) == (f"{KILN}.spec", f"{KILN}.spec.shelves")
+    assert "1 anchor leading only to a parent: note" in output
