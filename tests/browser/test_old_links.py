@@ -5,7 +5,8 @@ from apiglot import Project
 from playwright.sync_api import expect
 
 from tests.browser.chromium import serving
-from tests.guest.hosts import CRDS, OLD_ANCHOR, OLD_PAGE, built_site_with_old_page
+from tests.guest.hosts import CRDS, OLD_ANCHOR, OLD_PAGE, built_site_with_old_page, run, write_files
+from tests.pottery import CRDOC, KILN_CRD
 
 LAMP = "reference/lights/lamp-v1/"
 
@@ -46,3 +47,19 @@ def test_a_type_without_a_counterpart_stays_on_the_list(tab):
     expect(tab.page.get_by_text("These types are not part of the reference")).to_be_visible()
     tab.page.wait_for_load_state("networkidle")
     assert "api/spec/" in tab.page.url
+
+
+def test_an_export_forwards_without_apiglots_scripts(tabs, tmp_path):
+    config = "site_name: Kilns\ntheme: {name: mkdocs, highlightjs: false}\nvalidation: {anchors: warn}\n"
+    write_files(tmp_path, {"kiln.json": KILN_CRD, "docs/api.md": CRDOC, "mkdocs.yml": config})
+    run(tmp_path, "apiglot", "adopt", "docs/api.md", "kiln.json")
+    (tmp_path / "docs/api.md").unlink()
+    run(tmp_path, "apiglot", "generate", "kiln.json", "--format", "markdown", "--output", "docs/reference")
+    run(tmp_path, "mkdocs", "build", "--strict")
+
+    with serving(tmp_path / "site") as address, tabs.lent(address) as tab:
+        tab.page.route(lambda url: not url.startswith(address), lambda route: route.abort())
+        for anchor, target in (("#kilnspecdoor", "pottery/kiln-v1/#Kiln.spec.door"), ("#api-reference", ""), ("", "")):
+            tab.page.goto(f"{tab.host}api/{anchor}", wait_until="commit")
+
+            tab.page.wait_for_url(f"{tab.host}reference/{target}")

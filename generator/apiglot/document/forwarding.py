@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
 
-from apiglot.document.nodes import Link, Outline, ResourcePage
+from apiglot.document.nodes import Link, Outline, ResourcePage, Section
 from apiglot.document.sitemap import INDEX, folder_uri
 from apiglot.errors import ConfigError
 from apiglot.model import adoption
 from apiglot.model.api import Api
-from apiglot.model.field_paths import FieldPathResolver, parse_field_path
+from apiglot.model.field_paths import FieldPath, FieldPathResolver, parse_field_path
 from apiglot.record import Record
 
 
@@ -29,18 +29,15 @@ def build_forwarding_pages(adopted: adoption.Adoption, api: Api, outline: Outlin
     if not adopted.pages:
         return ()
     resolver = FieldPathResolver(api)
-    locations = _index_locations(outline)
+    sections = _SectionFinder(outline)
 
     def locate(target: str | None) -> tuple[str, str] | None:
         if target == adoption.INDEX:
             return INDEX, ""
         path = parse_field_path(target or "")
-        place = resolver.resolve_nearest(path) if path else None
-        if not place:
-            return None
-        if place.field and not place.target:
-            return locations[place.owner.name, place.field.name]
-        return locations[(place.target or place.owner).name, ""]
+        kind = resolver.find_kind(path.kind) if path else None
+        root = resolver.resolve(FieldPath(kind=kind)) if kind else None
+        return sections.locate(root.owner.name, path.fields) if path and root else None
 
     def build(src_uri: str, anchors: Mapping[str, str | None]) -> ForwardingPage:
         found = {anchor: locate(target) for anchor, target in anchors.items()}
@@ -53,15 +50,39 @@ def build_forwarding_pages(adopted: adoption.Adoption, api: Api, outline: Outlin
     return tuple(build(src_uri, anchors) for src_uri, anchors in adopted.pages.items())
 
 
-def _index_locations(outline: Outline) -> dict[tuple[str, str], tuple[str, str]]:
-    """Map (type, field or "") to its page and anchor. A kind has no anchor, so that its page opens at the top."""
-    locations = {}
-    for page in outline.pages:
-        for section in getattr(page, "sections", ()):
-            is_kind = isinstance(page, ResourcePage) and section is page.sections[0]
-            locations[section.definition, ""] = (page.src_uri, "" if is_kind else section.anchor)
-            locations |= {(section.definition, each.name): (page.src_uri, each.anchor) for each in section.fields}
-    return locations
+class _SectionFinder:
+    """Follows field paths through the sections of an outline, so it finds a field wherever a layout shows it."""
+
+    def __init__(self, outline: Outline) -> None:
+        self._sections: dict[str, dict[str, Section]] = {}
+        """The sections of each type, by the page that they are on."""
+        self._tops: set[tuple[str, str]] = set()
+        for page in outline.pages:
+            for section in getattr(page, "sections", ()):
+                self._sections.setdefault(section.definition, {})[page.src_uri] = section
+            if isinstance(page, ResourcePage):
+                self._tops.add((page.src_uri, page.sections[0].anchor))
+
+    def locate(self, definition: str, fields: tuple[str, ...]) -> tuple[str, str] | None:
+        """Return the page and anchor of a path below a type, or else of the closest parent that a page shows."""
+        src_uri, section = self._find_section(definition, near="")
+        if section is None:
+            return None
+        for name in fields:
+            entry = next((each for each in section.fields if each.name == name), None)
+            if entry is None:
+                break
+            inner_uri, inner = self._find_section(entry.target, near=src_uri)
+            if inner is None:
+                return src_uri, entry.anchor
+            src_uri, section = inner_uri, inner
+        # A kind has no anchor, so that its page opens at the top.
+        return src_uri, "" if (src_uri, section.anchor) in self._tops else section.anchor
+
+    def _find_section(self, definition: str, near: str) -> tuple[str, Section | None]:
+        by_page = self._sections.get(definition, {})
+        src_uri = near if near in by_page else next(iter(by_page), "")
+        return src_uri, by_page.get(src_uri)
 
 
 def refuse_shared_urls(pages: Iterable[ForwardingPage], taken: Iterable[str], advice: str) -> None:

@@ -71,9 +71,3 @@ class FieldPathResolver:
                 return None
             place = Place(owner=owner, field=field, target=self._definitions.get(next(iter_references(field.type), "")))
         return place
-
-    def resolve_nearest(self, path: FieldPath) -> Place | None:
-        """Like `resolve`, but fall back to the preferred version of the kind, and to the closest parent field."""
-        kind = self.find_kind(path.kind) or path.kind
-        parents = (FieldPath(kind=kind, fields=path.fields[:end]) for end in range(len(path.fields), -1, -1))
-        return next(filter(None, map(self.resolve, parents)), None)

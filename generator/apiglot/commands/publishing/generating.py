@@ -9,6 +9,7 @@ from pathlib import Path
 
 from apiglot.commands.publishing.export_layouts import ExportLayout, lay_out_export
 from apiglot.commands.publishing.hand_edited import find_hand_edited, plan_removals
+from apiglot.commands.publishing.old_links import plan_old_links
 from apiglot.commands.publishing.unlisted_pages import (
     find_unlisted_exports,
     find_unlisted_forwarding_pages,
@@ -54,7 +55,7 @@ def render_pages(project: ProjectState, locale: str) -> dict[str, str]:
 def plan_exports(
     project: ProjectState, locales: tuple[str, ...], outputs: tuple[Output, ...], *, replace_harvested: bool = False
 ) -> Iterator[tuple[str, Plan]]:
-    """Yield the folder and the file changes of each export, in each of the locales that it has.
+    """Yield the folder and the file changes of each export, in each of its locales, then those of old links.
 
     With `replace_harvested`, the hand-edited pages that `harvest` has read give way to the export.
 
@@ -84,6 +85,7 @@ def plan_exports(
             with locate_errors_in(folder):
                 plan = _plan_export(root, files, unlisted, harvested, replace_harvested=replace_harvested)
             yield folder, plan
+    yield from plan_old_links(project, locales, outputs)
 
 
 def _render_export(project: ProjectState, locale: str, output: Output, layout: ExportLayout) -> dict[str, str]:

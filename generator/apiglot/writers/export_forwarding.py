@@ -1,0 +1,65 @@
+"""Write the page that forwards an adopted page's links to an export, with the links of the export's own format."""
+
+from __future__ import annotations
+
+import posixpath
+
+from jinja2 import Environment
+from msgspec.structs import replace
+
+from apiglot.config import FormatName
+from apiglot.document.forwarding import ForwardingPage
+from apiglot.document.localize import Document
+from apiglot.document.nodes import Link
+from apiglot.document.sitemap import INDEX
+from apiglot.model.yaml_writer import format_scalar
+from apiglot.writers.commonmark import ExportLocation
+from apiglot.writers.export import FORMATS, Locations
+from apiglot.writers.templates import render_template
+
+_OLD_PAGE = "old-page"
+"""Stands for the `src_uri` of the forwarding page, whose own can be that of a page of the reference."""
+
+
+def move_locations(locations: Locations, folder: str) -> Locations:
+    """Return the locations of an export, relative to the docs folder in which the export is `folder`."""
+    return {
+        src_uri: replace(location, file=posixpath.normpath(posixpath.join(folder, location.file)))
+        for src_uri, location in locations.items()
+    }
+
+
+def render_export_forwarding(
+    page: ForwardingPage, name: FormatName, document: Document, jinja: Environment, locations: Locations
+) -> str:
+    """Return the content of a forwarding page.
+
+    Args:
+        page: The old page.
+        name: The format of the export.
+        document: The exported reference.
+        jinja: The templates of its language.
+        locations: The export's files, relative to the docs folder.
+
+    Raises:
+        RenderError: The template fails.
+    """
+    stand_in = replace(document.pages[0], src_uri=_OLD_PAGE)
+    md = FORMATS[name].page(stand_in, {**locations, _OLD_PAGE: ExportLocation(file=page.src_uri)}, document)
+    # An export by group, or in a single file, has no index.
+    first = INDEX if INDEX in locations else next(iter(locations))
+
+    def format_link(link: Link) -> str:
+        return md.link(link if link.src_uri in locations else replace(link, src_uri=first, anchor=""))
+
+    return render_template(
+        jinja,
+        "formats/forwarding.md.j2",
+        page.src_uri,
+        format=name,
+        md=md,
+        index=format_link(Link(text=document.locale.translations.ui("API reference"), src_uri=INDEX)),
+        links=[(link.text, format_link(link)) for link in page.links],
+        missing=page.missing,
+        yaml=format_scalar,
+    )
