@@ -42,13 +42,13 @@ def measure_peer(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         theirs = peer.run("build", "--strict").cpu_seconds
         ours = workspace.new_project(apiglot).run("build", crds, "--strict").cpu_seconds
         project = workspace.new_project(apiglot)
-        steps = (("init", ".", "--locales", "en"), ("import", crds), ("build", "--strict"))
+        steps = (("init", ".", crds, "--locales", "en"), ("build", "--strict"))
         first.append((ours_first, theirs))
         direct.append((ours, theirs))
         in_project.append((sum(project.run(*step).cpu_seconds for step in steps), theirs))
     yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", direct, 0.35)
     yield compare("25 CRDs, first run on a machine", first, None)
-    yield compare("25 CRDs with `init`, `import` and `build`", in_project, 0.5)
+    yield compare("25 CRDs through a project, by the README's commands", in_project, 0.5)
 
 
 def measure_rest(workspace: Workspace, rounds: int) -> Iterator[Figure]:

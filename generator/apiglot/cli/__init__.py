@@ -49,12 +49,10 @@ def main(ctx: click.Context, project: Path | None, *, quiet: bool) -> None:
 
     \b
     Example:
-      apiglot build crds/
-      apiglot init docs-site --locales en,uk,ko
-      cd docs-site
-      apiglot import swagger.json
-      apiglot update
+      apiglot init api crds/ --locales en,de
+      cd api
       apiglot build
+      apiglot import --update   # after the API has changed
     """
     escape_unencodable_output(sys.stdout, sys.stderr)
     ctx.obj = Run(project=project, quiet=quiet)

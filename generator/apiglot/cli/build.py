@@ -70,7 +70,7 @@ def build(
             on_generated=None if sources else lambda plan: run.info(summarize_plan(plan)),
             site_url=site_url,
         )
-    for warning in report.warnings:
+    for warning in filter(None, (report.source_warning, *report.warnings)):
         click.echo(sanitize_line(f"warning: {warning}"))
     print_wrong_examples(report.wrong_examples, has_project=not sources)
     for detail in (*report.rebuild_reasons, *report.details) if verbose else ():

@@ -98,9 +98,17 @@ def generate(
     if not plans:
         missing = f"`outputs` for {', '.join(chosen)}" if outputs else "`outputs`"
         run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no {missing}.")
+    _warn_of_stale_model(project)
     print_generation_notices(run, project, Path() if sources else project.root, outputs)
     for _, plan in plans:
         run.info(summarize_plan(plan))
+
+
+def _warn_of_stale_model(project: Project) -> None:
+    from apiglot.commands.checking.source_status import find_source_warning
+
+    if warning := find_source_warning(project):
+        click.echo(sanitize_line(f"warning: {warning}"), err=True)
 
 
 def _combine_with_single_file(by: By | None) -> By:
@@ -152,9 +160,10 @@ def print_generation_notices(run: Run, project: Project, root: Path, outputs: tu
     from apiglot.commands.checking.rest_examples import CHECK, format_warning, list_warnings
     from apiglot.commands.checking.settings import find_unused_hide_rules
     from apiglot.commands.publishing.generating import find_misplaced_exports
+    from apiglot.commands.publishing.old_links import find_unforwarded_pages
     from apiglot.config import FILE_NAME
 
-    for warning in find_misplaced_exports(root, outputs):
+    for warning in (*find_misplaced_exports(root, outputs), *find_unforwarded_pages(project, root, outputs)):
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
     if hidden := project.visible.hidden:
         run.info(f"hidden by {FILE_NAME}: {len(hidden)} of the model's types and fields")

@@ -5,51 +5,92 @@ from __future__ import annotations
 import os
 import shlex
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
 from apiglot.cli.context import Run, check_locales, warn_of_no_effect
 from apiglot.output import format_count
 
+if TYPE_CHECKING:
+    from apiglot.commands.intake import Intake
+
 
 @click.command()
 @click.argument("folder", metavar="DIR", required=False, type=click.Path(path_type=Path, file_okay=False))
+@click.argument("sources", metavar="[SOURCE]...", nargs=-1)
 @click.option("--locales", default="en,uk,ko", show_default=True, help="Comma-separated locale codes, English first.")
-@click.option("--title", default="", help="The title of the site.")
+@click.option("--title", default="", help="The title of the site. Default: the API's own.")
 @click.option("--no-site", is_flag=True, help="Create no site: the project feeds exports or an existing site.")
-@click.option("--no-commit-pages", is_flag=True, help="Keep the generated pages out of git.")
+@click.option(
+    "--commit-pages/--no-commit-pages",
+    default=None,
+    help="Whether git tracks the generated pages. Default: only without SOURCE.",
+)
 @click.pass_obj
-def init(run: Run, folder: Path | None, locales: str, title: str, *, no_site: bool, no_commit_pages: bool) -> None:
-    """Create a project. Existing files are never overwritten.
+def init(
+    run: Run,
+    folder: Path | None,
+    sources: tuple[str, ...],
+    locales: str,
+    title: str,
+    *,
+    no_site: bool,
+    commit_pages: bool | None,
+) -> None:
+    """Create a project, import its sources and write the catalogs.
 
-    DIR is the new project's directory. You can also name it with --project.
+    DIR is the new project's directory. SOURCE is a file, directory or glob of CRDs or OpenAPI documents, which
+    apiglot.yml will list. Without SOURCE, the project is empty, and --project can name DIR. Existing files are never
+    overwritten.
 
     \b
     Example:
-      apiglot init docs-site --locales en,uk --title "Widget API"
+      apiglot init api crds/ --locales en,de
+      apiglot init api openapi.yaml --locales en,uk --title "Widget API"
     """
     folder = _choose_folder(folder, run.options["project"])
     codes = tuple(dict.fromkeys(code.strip() for code in locales.split(",") if code.strip()))
     check_locales(codes, "--locales")
-    if no_site and no_commit_pages:
-        warn_of_no_effect("--no-commit-pages", "with --no-site: it applies only to the pages of a site")
+    if no_site and commit_pages is not None:
+        flag = "--commit-pages" if commit_pages else "--no-commit-pages"
+        warn_of_no_effect(flag, "with --no-site: it applies only to the pages of a site")
     from apiglot.project import Project
 
     def print_files(written: Sequence[str], steps: Sequence[str]) -> None:
         for line in (*(f"added {path}" for path in written), *steps):
             run.info(line)
-        option = f"--project {shlex.quote(str(folder))}"
-        run.info(f"{format_count(len(written), 'file')} in {folder}; next: apiglot {option} import DOCUMENT")
+        name = shlex.quote(str(folder))
+        if not sources:
+            run.info(
+                f"{format_count(len(written), 'file')} in {folder}; next: apiglot --project {name} import DOCUMENT"
+            )
+        elif no_site:
+            run.info(f"next: list an export under `outputs` in {folder / 'apiglot.yml'}, or add the plugin to a site")
+        else:
+            run.info(f"next: cd {name} && apiglot build")
 
     Project.create(
         folder,
+        *sources,
         locales=codes,
         title=_decode_title(title),
         site=not no_site,
-        commit_pages=not no_commit_pages,
+        commit_pages=commit_pages,
         on_created=print_files,
+        on_imported=partial(_print_intake, run),
     )
+
+
+def _print_intake(run: Run, intake: Intake) -> None:
+    from apiglot.commands.importing.summary import format_counts
+    from apiglot.commands.translating.backlog import describe_backlog
+
+    assert intake.imported
+    for line in (format_counts(intake.imported.api), *intake.imported.notices, *map(describe_backlog, intake.backlogs)):
+        run.info(line)
 
 
 def _choose_folder(argument: Path | None, option: Path | None) -> Path:

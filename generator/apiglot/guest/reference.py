@@ -7,6 +7,7 @@ import logging
 from itertools import takewhile
 from pathlib import Path
 
+from apiglot.commands.checking.source_status import find_source_warning
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
 from apiglot.errors import ConfigError
 from apiglot.file_stamps import Stamp, stamp_files
@@ -112,6 +113,8 @@ def _load_project(root: Path, settings: GuestSettings) -> Project:
     project = Project.load(directory)
     if not project.model_texts:
         raise ConfigError("The project has no model. Run `apiglot import` in it.", where=settings.project)
+    if warning := find_source_warning(project):
+        _log.info("apiglot: %s: %s", settings.project, sanitize_line(warning))
     return project
 
 

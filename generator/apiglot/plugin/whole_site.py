@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import contextlib
 import gc
+import logging
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -80,6 +81,9 @@ class WholeSitePlugin(BasePlugin[NoSettings]):
             )
         for warning in report.warnings:
             _log.warning(sanitize_line(str(warning)))
+        if report.source_warning:
+            # As a warning, it would fail a strict build whose model is only behind.
+            _log.log(logging.INFO if report.published else logging.ERROR, sanitize_line(report.source_warning))
         if not report.published:
             raise PluginError(f"Aborted with {format_count(len(report.warnings), 'warning')} in strict mode.")
         for detail in (*report.rebuild_reasons, *report.details):

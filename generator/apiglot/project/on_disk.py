@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, By, FormatName, Output, load_config, parse_config, require_choice
 from apiglot.errors import ConfigError, ModelError
-from apiglot.file_plan import Plan, apply_plan, retry_if_changed, summarize_steps
+from apiglot.file_plan import Plan, apply_plan, merge_plans, retry_if_changed, summarize_steps
 from apiglot.locking import lock_project
 from apiglot.model.adoption import STANDALONE
 from apiglot.workspace.state import ProjectState
@@ -74,32 +74,68 @@ class Project(ProjectState):
     def create(
         cls,
         path: str | Path,
-        *,
+        *sources: str | Path,
         locales: Sequence[str] = ("en", "uk", "ko"),
         title: str = "",
         site: bool = True,
-        commit_pages: bool = True,
+        commit_pages: bool | None = None,
         on_created: Callable[[Sequence[str], Sequence[str]], None] | None = None,
+        on_imported: Callable[[Intake], None] | None = None,
     ) -> Self:
         """Create a project and open it, like `apiglot init`. Existing files are never overwritten.
 
         Args:
             path: The directory of the project.
+            *sources: Files, directories or globs to list in the settings and import. The catalogs are written too.
             locales: The locale codes, the main one first.
-            title: The title of the site.
+            title: The title of the site. Default: that of the imported API.
             site: False if the project only feeds exports or an existing site.
-            commit_pages: False keeps the generated pages out of git.
+            commit_pages: False keeps the generated pages out of git. Default: False with `sources`, otherwise True.
             on_created: Called with the paths of the new files, and the steps that are left to do by hand.
+            on_imported: Called with the results of importing `sources`, as `import_and_update` returns them.
         """
-        from apiglot.commands.starting.planning import create_project, list_setup_steps
+        from apiglot.commands.starting import first_import, planning
         from apiglot.commands.starting.scaffold import NewProject
 
+        folder, patterns = Path(path), tuple(map(str, sources))
         parse_config(json.dumps({"locales": list(locales)}), where="locales")
-        new = NewProject(locales=tuple(locales), title=title, site=site, commit_pages=commit_pages)
-        written = create_project(Path(path), new)
+        planning.refuse_existing_project(folder)
+        new = NewProject(
+            locales=tuple(locales),
+            title=title,
+            site=site,
+            commit_pages=not sources if commit_pages is None else commit_pages,
+            sources=tuple(first_import.name_sources(folder, patterns).items()),
+            has_glossaries=not sources,
+        )
+        imported = first_import.plan_first_import(folder, new, patterns) if sources else None
+        if imported:
+            new = replace(new, title=title or imported.api.title)
+        written = planning.create_project(folder, new)
+        project = cls.load(path)
+        intake = project._finish_first_import(imported) if imported else None  # noqa: SLF001 - our own class
+        if intake and on_imported:
+            on_imported(intake)
         if on_created:
-            on_created(written, tuple(list_setup_steps(Path(path), written, new)))
-        return cls.load(path)
+            steps = (*planning.list_setup_steps(folder, written, new), *first_import.list_unrecorded(folder, patterns))
+            on_created(written, steps)
+        return project
+
+    def _finish_first_import(self, imported: Import) -> Intake:
+        """Write the model of a new project, then its glossaries and catalogs, and its pages if they are committed."""
+        from apiglot.commands.checking.source_status import record_current_sources
+        from apiglot.commands.intake import Intake
+        from apiglot.commands.publishing.imported_model import store_imported_model
+        from apiglot.commands.translating.backlog import collect_backlogs
+
+        with self.lock():
+            apply_plan(imported.plan, self.root, self.config.paths.model)
+            store_imported_model(self.root, imported.files, imported.api)
+            self._forget_model()
+            record_current_sources(self)
+        update = self._update_after_import(migrates_model=False)
+        generated = self.generate() if self.config.commit_pages else {}
+        return Intake(imported=imported, update=update, generated=generated, backlogs=collect_backlogs(self))
 
     @staticmethod
     def from_sources(
@@ -169,6 +205,7 @@ class Project(ProjectState):
         Returns:
             The changed files in `plan`, and anything skipped in `notices`.
         """
+        from apiglot.commands.checking.source_status import record_current_sources
         from apiglot.commands.importing.edit_guard import EditPolicy
         from apiglot.commands.importing.planning import ImportRequest, plan_import
         from apiglot.commands.publishing.imported_model import store_imported_model
@@ -202,9 +239,12 @@ class Project(ProjectState):
         with self.lock():
             try:
                 # Standard input cannot be read twice.
-                return write_model() if "-" in request.sources else retry_if_changed(write_model, self._forget_model)
+                result = write_model() if "-" in request.sources else retry_if_changed(write_model, self._forget_model)
             finally:
                 self._forget_model()
+            if not (sources or cluster or only):
+                record_current_sources(self)
+        return result
 
     def import_and_update(self, *sources: str | Path, if_present: bool = False, **options: Any) -> Intake:
         """Import, update the catalogs and generate the pages, like `apiglot import --update`.
@@ -217,33 +257,39 @@ class Project(ProjectState):
         Returns:
             The results in `imported`, `update` and `generated`, and each language's remaining work in `backlogs`.
         """
-        from apiglot.commands.checking.catalogs import uses_catalogs
         from apiglot.commands.importing.tracking import can_import
         from apiglot.commands.intake import Intake, needs_update_first
         from apiglot.commands.translating.backlog import collect_backlogs
-        from apiglot.commands.translating.updating import UpdateOptions
 
         early_update = self.update_catalogs() if needs_update_first(self) else None
         imported = None
         if sources or options.get("cluster") or not if_present or can_import(self):
             imported = self.import_sources(*sources, **options, dry_run=False)
-        update = None
-        if uses_catalogs(self):
-            update = self._write_catalogs(UpdateOptions(draft=True, mark_labels=True), migrates_model=imported is None)
-            self.languages.reload_catalogs()
-            if early_update:
-                update = replace(update, plan=summarize_steps(early_update.plan, update.plan))
+        update = self._update_after_import(migrates_model=imported is None)
+        if update and early_update:
+            update = replace(update, plan=summarize_steps(early_update.plan, update.plan))
         return Intake(imported=imported, update=update, generated=self.generate(), backlogs=collect_backlogs(self))
+
+    def _update_after_import(self, *, migrates_model: bool) -> Update | None:
+        from apiglot.commands.checking.catalogs import uses_catalogs
+        from apiglot.commands.translating.updating import UpdateOptions
+
+        if not uses_catalogs(self):
+            return None
+        update = self._write_catalogs(UpdateOptions(draft=True, mark_labels=True), migrates_model=migrates_model)
+        self.languages.reload_catalogs()
+        return update
 
     def adopt(self, page: str | Path, *, path: str = "") -> Adopted:
         """Take the anchors, Go type names and enum descriptions of an old API page, like `apiglot adopt`.
 
         Args:
-            page: The output of crd-ref-docs or gen-crd-api-reference-docs.
+            page: The output of crd-ref-docs, gen-crd-api-reference-docs, genref or crdoc.
             path: Its path in the old site, such as `api/spec.md`. Default: its path in the docs folder.
 
         Returns:
-            The `file` that was written, the number of `matched` types, and the `unmatched` ones.
+            The `file` that was written, the number of `matched` types, and the `unmatched` ones. Of its `anchors`,
+            the `approximate_anchors` lead only to a parent, and the `lost_anchors` nowhere.
         """
         from apiglot.commands.importing.adopting import plan_adoption
 
@@ -454,7 +500,10 @@ class Project(ProjectState):
                 self._scaffold_locales()
             for folder, plan in plans:
                 apply_plan(plan, self.root, folder)
-        return dict(plans)
+        by_folder: dict[str, Plan] = {}
+        for folder, plan in plans:
+            by_folder[folder] = merge_plans(by_folder[folder], plan) if folder in by_folder else plan
+        return by_folder
 
     def check(self, *, only: Sequence[CheckPart] = ()) -> tuple[Finding, ...]:
         """Find stale files, bad translations and broken links, like `apiglot check`.
@@ -575,15 +624,21 @@ class Project(ProjectState):
             mkdocs: The options of `mkdocs build`, which the plugin passes on.
 
         Returns:
-            The number of `pages`, the `warnings`, and whether the site was `published`.
+            The number of `pages`, the `warnings`, whether the site was `published`, and a `source_warning` if
+            the model is behind its sources.
         """
+        from apiglot.commands.checking.source_status import NEVER_IMPORTED, find_source_warning
         from apiglot.commands.publishing.generated import GeneratedFiles
         from apiglot.site.assembly.build import build_site
+        from apiglot.site.records import BuildReport
 
         selected = self.config.select_locales(locales)
         self._require_site()
         generated = GeneratedFiles(self)
         plan = self._write_site_inputs(generated, selected)
+        source_warning = find_source_warning(self)
+        if strict and source_warning == NEVER_IMPORTED:
+            return BuildReport(published=False, pages=0, source_warning=source_warning)
         whole = generated.describe_site(Path(site_dir) if site_dir else None)
         options = mkdocs or whole.options
         whole = replace(whole, options=replace(options, site_url=site_url or options.site_url))
@@ -591,7 +646,7 @@ class Project(ProjectState):
             on_generated(plan)
         wrong_examples = generated.check_model("wrong-examples", self._find_wrong_examples)
         report = build_site(whole, only=selected, strict=strict, progress=progress)
-        return replace(report, wrong_examples=wrong_examples)
+        return replace(report, wrong_examples=wrong_examples, source_warning=source_warning)
 
     def serve(
         self,
@@ -611,12 +666,15 @@ class Project(ProjectState):
             log: Called with each status line.
             warn: Called with each warning and error. Default: `log`.
         """
+        from apiglot.commands.checking.source_status import find_source_warning
         from apiglot.site.assembly.serve import Settings, serve_site
 
         selected = self.config.select_locales(locales)
         self._require_site()
         with self.lock():
             self._scaffold_locales()
+        if source_warning := find_source_warning(self):
+            (warn or log)(f"warning: {source_warning}")
         settings = Settings(host=host, port=port, locales=selected)
         serve_site(*self._create_preview(selected), settings, say=log, warn=warn)
 

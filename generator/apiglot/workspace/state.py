@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 import msgspec
 
 from apiglot.bundled import bundled_path
-from apiglot.config import compile_globs, load_config
+from apiglot.config import ConfigFile, compile_globs, load_config
 from apiglot.file_plan import read_tree
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
@@ -35,9 +35,10 @@ class ProjectState:
     reads_sources_directly = False
     """The model is imported anew whenever the project is opened, so it cannot be behind its sources."""
 
-    def __init__(self, root: Path) -> None:
+    def __init__(self, root: Path, config: ConfigFile | None = None) -> None:
+        """Take the project's folder, and its settings if they are not in that folder yet."""
         self.root = root
-        self.config = load_config(root)
+        self.config = config or load_config(root)
         self.languages = Languages(self)
 
     def _forget_model(self) -> None:

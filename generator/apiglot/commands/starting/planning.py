@@ -31,6 +31,12 @@ _SETTINGS = "mkdocs.yml"
 _ALTERNATE = re.compile(r"^ *- \{name: .*, link: /([\w-]+)/, lang: .*\}\n", re.MULTILINE)
 
 
+def refuse_existing_project(folder: Path) -> None:
+    """Raise an OutputError if a folder already contains a project."""
+    if (folder / "apiglot.yml").exists():
+        raise OutputError("Already contains a project. Choose another directory.", where=str(folder))
+
+
 def create_project(folder: Path, new: NewProject) -> tuple[str, ...]:
     """Write the missing files of a new project and return their sorted paths, relative to `folder`.
 
@@ -40,8 +46,7 @@ def create_project(folder: Path, new: NewProject) -> tuple[str, ...]:
     Raises:
         OutputError: The directory already contains a project, or cannot be written.
     """
-    if (folder / "apiglot.yml").exists():
-        raise OutputError("Already contains a project. Choose another directory.", where=str(folder))
+    refuse_existing_project(folder)
     try:
         folder.mkdir(parents=True, exist_ok=True)
     except OSError as error:

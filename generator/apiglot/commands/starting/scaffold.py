@@ -39,6 +39,10 @@ class NewProject(Record, frozen=True, kw_only=True):
     """The `site` setting. Without a site there is no mkdocs.yml and no docs/."""
     commit_pages: bool = True
     """The `commit_pages` setting."""
+    sources: tuple[tuple[str, str], ...] = ()
+    """The `sources` setting, as pairs of a name and a path."""
+    has_glossaries: bool = True
+    """False leaves the glossaries to the first update of the catalogs, which follows an import."""
 
 
 OF_THE_REPOSITORY = (".github/workflows/apiglot.yml", ".pre-commit-config.yaml")
@@ -59,7 +63,7 @@ def project_files(new: NewProject) -> tuple[tuple[str, str], ...]:
         files[f".{name}"] = _render(f"{name}.jinja", new)
     files[".github/workflows/apiglot.yml"] = _render("workflow.yml.jinja", new)
     for locale in new.locales[1:]:
-        if locale != PSEUDO_LOCALE:
+        if new.has_glossaries and locale != PSEUDO_LOCALE:
             files[f"locales/{locale}/glossary.csv"] = _new_glossary(locale)
     for locale in new.locales if new.site else ():
         files[f"docs/{locale}/index.md"] = _render("index.md.jinja", new, locale)
@@ -94,6 +98,7 @@ def _render(template: str, new: NewProject, locale: str = "") -> str:
             site=new.site,
             commit_pages=new.commit_pages,
             titles=dict(new.titles),
+            sources=new.sources,
             package=new.package,
             locale=_describe_locale(locale or new.locales[0]),
             locales=[_describe_locale(each) for each in new.locales],

@@ -1,0 +1,72 @@
+"""Tell whether the model is behind its sources, for the commands that publish it without importing.
+
+The answer takes a whole import, so the build cache keeps it for as long as the sources and the model stay the same.
+"""
+
+from __future__ import annotations
+
+import re
+
+import msgspec
+
+from apiglot.commands.checking.model import check_sources
+from apiglot.commands.importing.tracking import list_missing_sources, list_tracked_sources, read_tracked_sources
+from apiglot.config import FILE_NAME
+from apiglot.errors import ApiglotError
+from apiglot.record import Record
+from apiglot.site.cache import digest, digest_values, read_entry, write_entry
+from apiglot.workspace.state import ProjectState
+
+_ENTRY = "sources"
+_ADVICE = "run `apiglot import --update`"
+NEVER_IMPORTED = f"the reference is empty, because the sources in {FILE_NAME} were never imported; {_ADVICE}"
+_CHANGED = f"the sources have changed since the last import, so the reference is out of date; {_ADVICE}"
+_FILE_REFERENCE = re.compile(rb"""\$ref["']?\s*:\s*["']?[\w./]""")
+
+
+class _Status(Record, frozen=True, kw_only=True):
+    key: str
+    """A digest of the sources, the model and the settings."""
+    warning: str = ""
+
+
+def find_source_warning(project: ProjectState) -> str:
+    """Return a warning if an import would change the model, and otherwise "". Missing sources are left to `check`."""
+    if project.reads_sources_directly:
+        return ""
+    if project.config.sources and not project.model_texts:
+        return NEVER_IMPORTED
+    try:
+        return _compare_with_sources(project) if _has_readable_sources(project) else ""
+    except ApiglotError as error:
+        return f"the reference may be out of date, because the sources cannot be imported: {error}"
+
+
+def record_current_sources(project: ProjectState) -> None:
+    """Note that all sources have just been imported, so that the next build need not import them to find that out."""
+    if not project.reads_sources_directly and _has_readable_sources(project):
+        write_entry(project.root, _ENTRY, _Status(key=_compute_key(project)))
+
+
+def _has_readable_sources(project: ProjectState) -> bool:
+    return bool(list_tracked_sources(project).keys() - list_missing_sources(project).keys())
+
+
+def _compare_with_sources(project: ProjectState) -> str:
+    key = _compute_key(project)
+    status = read_entry(project.root, _ENTRY, _Status)
+    if not key or status is None or status.key != key:
+        has_changed = any(finding.check == "source-changed" for finding in check_sources(project))
+        status = _Status(key=key, warning=_CHANGED if has_changed else "")
+        write_entry(project.root, _ENTRY, status)
+    return status.warning
+
+
+def _compute_key(project: ProjectState) -> str:
+    """Return a digest of what an import reads, or "" if a source refers to files that only an import finds."""
+    documents = list(read_tracked_sources(project, skip_missing=True))
+    if any(_FILE_REFERENCE.search(document.data) for document in documents):
+        return ""
+    sources = [(document.source, document.member, digest(document.data)) for document in documents]
+    model = [(path, digest(content)) for path, content in project.model_files.items()]
+    return digest_values(sources, model, msgspec.to_builtins(project.config))

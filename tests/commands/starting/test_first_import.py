@@ -1,0 +1,134 @@
+"""`apiglot init DIR SOURCE...` starts a project in one step, and a build says when the model is behind."""
+
+import json
+
+import pytest
+from apiglot import Project
+
+from tests.commands.conftest import git
+from tests.pottery import KILN_CRD
+from tests.small_sources import FAN, LAMP, rest_document, snapshot, write
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def operator(tmp_path, monkeypatch):
+    """A git repository with three CRDs, as the working directory."""
+    files = {"apis/pottery/crd/kiln.json": KILN_CRD, "apis/home/crd/lamp.yaml": LAMP, "apis/home/crd/fan.yaml": FAN}
+    root = write(tmp_path / "operator", files)
+    git(root, "init", "--quiet")
+    monkeypatch.chdir(root)
+    return root
+
+
+def test_one_command_gives_a_small_project_that_passes_its_checks(apiglot, operator):
+    result = apiglot("init", "api", "apis", "--locales", "en,de")
+    checked = apiglot("--project", "api", "check")
+    built = apiglot("--project", "api", "build", "--strict")
+
+    assert "next: cd api && apiglot build" in result.output
+    assert "0 errors, 0 warnings" in checked.output
+    assert (built.exit_code, "warning" in built.output) == (0, False)
+    assert (operator / "api/site/de/reference/pottery/kiln-v1/index.html").is_file()
+    committed = git(operator, "ls-files", "--others", "--exclude-standard", ":!apis").split()
+    assert {"api/locales/de/LC_MESSAGES/pottery.po", "api/locales/de/glossary.csv"} <= set(committed)
+    assert len(committed) <= 35
+    assert not [path for path in committed if "/reference/" in path]
+
+
+@pytest.mark.parametrize(
+    ("patterns", "sources"),
+    [
+        (["apis/*/crd"], {"apis": "../apis/*/crd"}),
+        (["apis/**/*.yaml"], {"apis": "../apis/**/*.yaml"}),
+        (["apis/home/crd", "apis/pottery/crd/"], {"crd": "../apis/home/crd", "pottery/crd": "../apis/pottery/crd"}),
+        (["apis/home/crd/fan.yaml"] * 2, {"fan": "../apis/home/crd/fan.yaml"}),
+    ],
+)
+@pytest.mark.usefixtures("operator")
+def test_sources_are_listed_and_checked_without_a_warning(patterns, sources):
+    project = Project.create("api", *patterns, locales=["en"])
+
+    assert project.config.sources == sources
+    assert [source.name for source in project.imported.sources] == list(sources)
+    assert not project.check()
+
+
+def test_committed_pages_are_written_at_once(operator):
+    project = Project.create("api", "apis", locales=["en"], commit_pages=True)
+
+    assert (operator / "api/docs/en/reference/pottery/kiln-v1.md").is_file()
+    assert not project.check()
+
+
+@pytest.mark.parametrize(
+    ("source", "message"),
+    [("nowhere", "no such file or folder"), ("broken.yaml", "broken.yaml"), (".", "contains the new project")],
+)
+def test_a_bad_source_leaves_nothing_behind(apiglot, operator, source, message):
+    before = snapshot(write(operator, {"broken.yaml": "openapi: [3"}))
+
+    result = apiglot("init", "api", source)
+
+    assert (result.exit_code, message in result.output) == (3, True)
+    assert snapshot(operator) == before
+    assert not (operator / "api").exists()
+
+
+def test_a_source_outside_the_repository_is_imported_but_not_listed(apiglot, operator):
+    write(operator.parent, {"shop.json": rest_document("/carts")})
+
+    result = apiglot("init", "api", "../shop.json", "--locales", "en")
+
+    assert "../shop.json is not in the repository" in result.output
+    config = Project.load("api").config
+    assert (config.sources, config.title) == ({}, "Shop")
+
+
+def test_a_glob_matches_folders_unless_it_matches_files(operator):
+    write(operator, {"apis/home/crd/patches/kiln.json": KILN_CRD, "apis/empty/crd/README.md": ""})
+
+    def list_kinds(pattern):
+        return sorted(resource.kind for resource in Project.from_sources(pattern).api.resources)
+
+    assert list_kinds("apis/[ep]*/crd") == ["Kiln"]
+    assert list_kinds("apis/home/crd/*") == ["Fan", "Lamp"]
+
+
+def test_a_strict_build_refuses_sources_that_were_never_imported(apiglot, operator):
+    write(Project.create("api", locales=["en"]).root, {"apiglot.yml": "sources: {crds: ../apis}\n"})
+
+    result = apiglot("--project", "api", "build", "--strict")
+
+    assert result.exit_code == 1
+    assert "were never imported; run `apiglot import --update`" in result.output
+    assert not (operator / "api/site").exists()
+
+
+def test_changed_sources_are_reported_until_they_are_imported(apiglot, operator):
+    def is_reported(command):
+        result = apiglot("--project", "api", *command.split())
+        assert result.exit_code == 0, result.output
+        return "the sources have changed since the last import" in result.output
+
+    Project.create("api", "apis", locales=["en"])
+    write(operator, {"apis/home/crd/fan.yaml": f"# Only a comment.\n{FAN}"})
+    assert not is_reported("generate")
+
+    write(operator, {"apis/pottery/crd/kiln.json": KILN_CRD.replace("hinge", "latch")})
+    assert is_reported("build --strict")
+    assert is_reported("generate")
+
+    apiglot("--project", "api", "import", "--update")
+    assert not is_reported("generate")
+
+
+def test_a_change_to_a_referenced_file_is_reported(apiglot, operator):
+    document = rest_document("/carts", components={"schemas": {"Cart": {"$ref": "cart.json"}}})
+    write(operator, {"shop/api.json": document, "shop/cart.json": json.dumps({"type": "string"})})
+    Project.create("api", "shop/api.json", locales=["en"])
+
+    write(operator, {"shop/cart.json": json.dumps({"type": "integer"})})
+
+    assert "the sources have changed" in apiglot("--project", "api", "generate").output
