@@ -44,7 +44,7 @@ def test_the_downloaded_document_is_built_in_three_languages(tmp_path: Path):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("site", ["out/en", "site", "api/site/en", "api/site/uk", "api/site/ko"])
+@pytest.mark.parametrize("site", ["out/en", "site", "api/site/en", "api/site/de"])
 def test_each_example_publishes_the_kind(folder: Path, site: str):
     page = (folder / site / "reference/garden/greenhouse-v1/index.html").read_text(encoding="utf-8")
 
