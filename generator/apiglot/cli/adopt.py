@@ -77,7 +77,7 @@ def _print_result(run: Run, result: Adopted) -> None:
     _print_anchors(run, result)
     for file in result.blocking:
         run.info(f"next: move or delete {relative_path(file)}, which the forwarding page replaces")
-    run.info(f"next: build the site, in which {result.path} will forward the old anchors")
+    run.info(f"next: build or export the reference, and {result.path} will forward the old anchors")
 
 
 def _print_unmatched(unmatched: tuple[Unmatched, ...]) -> None:

@@ -114,6 +114,7 @@ class Project(ProjectState):
         written = planning.create_project(folder, new)
         project = cls.load(path)
         intake = project._finish_first_import(imported) if imported else None  # noqa: SLF001 - our own class
+        project.reload()
         if intake and on_imported:
             on_imported(intake)
         if on_created:

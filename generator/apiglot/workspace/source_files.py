@@ -158,7 +158,8 @@ class _ConfiguredSources:
             # The folder of a new project does not exist yet, so `..` cannot be followed through it.
             path = root / named if root.exists() else Path(os.path.normpath(root / named))
             matches = [path] if path.exists() else find_source_folders(str(path)) or _list_matching_files(str(path))
-            self._places[name] = {match.resolve() for match in matches}
+            links = {match.parent.resolve() / match.name for match in matches}
+            self._places[name] = links | {match.resolve() for match in matches}
 
     def find_name(self, file: Path) -> str:
         """Return the name of the first source that includes a file, or ""."""

@@ -9,12 +9,13 @@ import re
 
 import msgspec
 
-from apiglot.commands.checking.model import check_sources
-from apiglot.commands.importing.tracking import list_missing_sources, list_tracked_sources, read_tracked_sources
+from apiglot.commands.importing.origins import read_origins
+from apiglot.commands.importing.tracking import is_in_repository, source_exists
 from apiglot.config import FILE_NAME
 from apiglot.errors import ApiglotError
 from apiglot.record import Record
 from apiglot.site.cache import digest, digest_values, read_entry, write_entry
+from apiglot.workspace.source_files import read_documents
 from apiglot.workspace.state import ProjectState
 
 _ENTRY = "sources"
@@ -37,36 +38,45 @@ def find_source_warning(project: ProjectState) -> str:
     if project.config.sources and not project.model_texts:
         return NEVER_IMPORTED
     try:
-        return _compare_with_sources(project) if _has_readable_sources(project) else ""
+        return _compare_with_sources(project) if _list_source_paths(project) else ""
     except ApiglotError as error:
         return f"the reference may be out of date, because the sources cannot be imported: {error}"
 
 
 def record_current_sources(project: ProjectState) -> None:
     """Note that all sources have just been imported, so that the next build need not import them to find that out."""
-    if not project.reads_sources_directly and _has_readable_sources(project):
-        write_entry(project.root, _ENTRY, _Status(key=_compute_key(project)))
-
-
-def _has_readable_sources(project: ProjectState) -> bool:
-    return bool(list_tracked_sources(project).keys() - list_missing_sources(project).keys())
+    if not project.reads_sources_directly:
+        # A copy, because the project would keep the files that it reads, and its owner may go on to edit them.
+        write_entry(project.root, _ENTRY, _Status(key=_compute_key(ProjectState(project.root, project.config))))
 
 
 def _compare_with_sources(project: ProjectState) -> str:
     key = _compute_key(project)
     status = read_entry(project.root, _ENTRY, _Status)
     if not key or status is None or status.key != key:
+        from apiglot.commands.checking.model import check_sources  # noqa: PLC0415 - most builds do not need it
+
         has_changed = any(finding.check == "source-changed" for finding in check_sources(project))
         status = _Status(key=key, warning=_CHANGED if has_changed else "")
         write_entry(project.root, _ENTRY, status)
     return status.warning
 
 
+def _list_source_paths(project: ProjectState) -> list[str]:
+    """Return the listed and recorded paths that exist. This does not parse the model, which a build may not need."""
+    paths = list(project.config.sources.values())
+    for origin in read_origins(project).values():
+        paths += (path for path in origin.paths if is_in_repository(project, path))
+    return [path for path in paths if source_exists(project.root, path)]
+
+
 def _compute_key(project: ProjectState) -> str:
     """Return a digest of what an import reads, or "" if a source refers to files that only an import finds."""
-    documents = list(read_tracked_sources(project, skip_missing=True))
-    if any(_FILE_REFERENCE.search(document.data) for document in documents):
-        return ""
-    sources = [(document.source, document.member, digest(document.data)) for document in documents]
+    sources = []
+    for path in _list_source_paths(project):
+        for document in read_documents(str(project.root.resolve() / path), project.config, project.root):
+            if _FILE_REFERENCE.search(document.data):
+                return ""
+            sources.append((path, document.member, digest(document.data)))
     model = [(path, digest(content)) for path, content in project.model_files.items()]
     return digest_values(sources, model, msgspec.to_builtins(project.config))

@@ -31,14 +31,14 @@ def list_missing_sources(project: ProjectState) -> dict[str, str]:
     return {
         name: missing[0]
         for name, paths in list_tracked_sources(project).items()
-        if (missing := [each for each in paths if not _exists(project.root, each)])
+        if (missing := [each for each in paths if not source_exists(project.root, each)])
     }
 
 
 def list_vanished_sources(project: ProjectState) -> set[str]:
     """Return the tracked sources of which no path is left."""
     tracked = list_tracked_sources(project)
-    return {name for name, paths in tracked.items() if not any(_exists(project.root, each) for each in paths)}
+    return {name for name, paths in tracked.items() if not any(source_exists(project.root, each) for each in paths)}
 
 
 def can_import(project: ProjectState) -> bool:
@@ -105,5 +105,6 @@ def is_in_repository(project: ProjectState, path: str) -> bool:
     return bool(path) and Path(os.path.realpath(project.root / path)).is_relative_to(top)
 
 
-def _exists(root: Path, pattern: str) -> bool:
+def source_exists(root: Path, pattern: str) -> bool:
+    """Return whether a path or glob, relative to a folder, matches anything."""
     return (root / pattern).exists() or bool(glob.glob(pattern, root_dir=root, recursive=True))  # noqa: PTH207
