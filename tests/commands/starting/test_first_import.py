@@ -96,6 +96,26 @@ def test_a_glob_matches_folders_unless_it_matches_files(operator):
     assert list_kinds("apis/home/crd/*") == ["Fan", "Lamp"]
 
 
+def test_files_of_a_listed_glob_stay_the_sources_that_they_were(operator):
+    write(
+        operator,
+        {"rest/a/shop.json": rest_document("/carts"), "rest/b/bank.json": rest_document("/loans", title="Bank")},
+    )
+    project = Project.create("api", locales=["en"], site=False)
+    project.import_sources("rest/*/*.json")
+    # Release 0.4.0 recorded no paths for them.
+    record = json.loads((operator / "api/model/.sources.json").read_text())
+    for origin in record["sources"].values():
+        del origin["paths"]
+    settings = 'site: false\nlocales: [en]\nsources: {rest: "../rest/*/*.json"}\n'
+    write(project.root, {"apiglot.yml": settings, "model/.sources.json": json.dumps(record)})
+    project.reload()
+
+    assert not project.check(only=["model"])
+    assert not project.import_sources().plan
+    assert not project.check(only=["model"])
+
+
 def test_a_strict_build_refuses_sources_that_were_never_imported(apiglot, operator):
     write(Project.create("api", locales=["en"]).root, {"apiglot.yml": "sources: {crds: ../apis}\n"})
 

@@ -87,6 +87,12 @@ def _checksum(location: str) -> str:
     return f"{zlib.crc32(location.encode(errors='replace')):08x}" if location else ""
 
 
+def find_source_at(location: str, origins: Mapping[str, Origin]) -> str:
+    """Return the source that was named after the file or folder at a path, or ""."""
+    checksum = _checksum(location)
+    return next((name for name, origin in origins.items() if origin.location == checksum), "")
+
+
 def assign_names(documents: Sequence[Document], origins: Mapping[str, Origin]) -> tuple[Document, ...]:
     """Give each file or folder the name that it had before, and distinct names to namesakes within one import."""
     defaults = {each.location: each.source for each in documents if each.location}

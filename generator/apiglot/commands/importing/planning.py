@@ -68,7 +68,7 @@ def plan_import(project: ProjectState, request: ImportRequest) -> Import:
         ConfigError: No source is named, in the request or in apiglot.yml.
     """
     config, current = project.config, project.imported
-    documents = _read_documents(project, request)
+    documents = tuple(tracking.keep_separate_sources(project, _read_documents(project, request)))
     options = ImportOptions(
         limits=config.limits,
         strict=request.strict or config.strict,

@@ -4,14 +4,18 @@ from __future__ import annotations
 
 import glob
 import os
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 
-from apiglot.commands.importing.origins import read_origins
+from msgspec.structs import replace
+
+from apiglot.commands.importing.origins import find_source_at, read_origins
 from apiglot.config import FILE_NAME
-from apiglot.errors import ConfigError
+from apiglot.errors import ConfigError, SourceError
+from apiglot.file_plan import relative_path
 from apiglot.sources import Document
-from apiglot.workspace.source_files import find_source_folders, read_documents
+from apiglot.workspace.source_files import find_source_files, find_source_folders, read_documents
 from apiglot.workspace.state import ProjectState, path_in_repository
 
 
@@ -51,7 +55,7 @@ def iter_unchecked_sources(project: ProjectState) -> Iterator[tuple[str, str]]:
     """Yield the name of each source that cannot be compared with the model, and the reason with its remedy."""
     if project.reads_sources_directly:
         return
-    tracked = list_tracked_sources(project)
+    tracked = {*list_tracked_sources(project), *_find_separate_sources(project).values()}
     for name, path in list_missing_sources(project).items():
         yield name, f"{path} does not exist; restore it, or import it from its new place"
     for source in project.imported.sources:
@@ -77,6 +81,34 @@ def read_tracked_sources(project: ProjectState, *, skip_missing: bool) -> Iterat
     for name, paths in tracked.items():
         for path in () if name in skipped else paths:
             yield from read_documents(str(root / path), config, root, "" if name in config.sources else name)
+
+
+def keep_separate_sources(project: ProjectState, documents: Iterable[Document]) -> Iterator[Document]:
+    """Give the files of a listed glob the source names that the model already has for them."""
+    separate = _find_separate_sources(project)
+    for document in documents:
+        if document.path in separate and document.source in project.config.sources:
+            location = relative_path(document.path, project.root.resolve())
+            yield replace(document, source=separate[document.path], location=location)
+        else:
+            yield document
+
+
+def _find_separate_sources(project: ProjectState) -> dict[Path, str]:
+    """Return the files of listed globs that are sources of their own, with their names.
+
+    Up to 0.4.0, a glob with `..` or `**` did not give its name to its files. Joining them now could remove pages,
+    because a source has only one title and introduction.
+    """
+    root, origins, separate = project.root.resolve(), read_origins(project), {}
+    for pattern in project.config.sources.values() if origins else ():
+        if {"..", "**"}.isdisjoint(Path(pattern).parts) or (root / pattern).exists():
+            continue
+        with suppress(SourceError):
+            for file in map(Path.resolve, find_source_files(str(root / pattern))):
+                if name := find_source_at(relative_path(file, root), origins):
+                    separate[file] = name
+    return separate
 
 
 def find_trackable_paths(
