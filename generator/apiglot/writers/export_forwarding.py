@@ -15,6 +15,7 @@ from apiglot.document.sitemap import INDEX
 from apiglot.model.yaml_writer import format_scalar
 from apiglot.writers.commonmark import ExportLocation
 from apiglot.writers.export import FORMATS, Locations
+from apiglot.writers.markdown import safe_uri
 from apiglot.writers.templates import render_template
 
 _OLD_PAGE = "old-page"
@@ -29,8 +30,14 @@ def move_locations(locations: Locations, folder: str) -> Locations:
     }
 
 
-def render_export_forwarding(
-    page: ForwardingPage, name: FormatName, document: Document, jinja: Environment, locations: Locations
+def render_export_forwarding(  # noqa: PLR0913 - the last one is optional
+    page: ForwardingPage,
+    name: FormatName,
+    document: Document,
+    jinja: Environment,
+    locations: Locations,
+    *,
+    is_sphinx: bool = False,
 ) -> str:
     """Return the content of a forwarding page.
 
@@ -40,6 +47,7 @@ def render_export_forwarding(
         document: The exported reference.
         jinja: The templates of its language.
         locations: The export's files, relative to the docs folder.
+        is_sphinx: Leave the new anchors to the script, because MyST rejects a link to one that is not a heading's.
 
     Raises:
         RenderError: The template fails.
@@ -49,8 +57,14 @@ def render_export_forwarding(
     # An export by group, or in a single file, has no index.
     first = INDEX if INDEX in locations else next(iter(locations))
 
-    def format_link(link: Link) -> str:
-        return md.link(link if link.src_uri in locations else replace(link, src_uri=first, anchor=""))
+    def format_link(link: Link) -> tuple[str, str]:
+        """Return the markup of a link, and the anchor that the script has to add to it."""
+        link = link if link.src_uri in locations else replace(link, src_uri=first, anchor="")
+        if name == "hugo":
+            return md.link(link), ""
+        file, anchor = md.target(link) or ("", "")
+        fragment = f"#{anchor}" if anchor and not is_sphinx else ""
+        return f"[{md.text(link.text)}]({safe_uri(file)}{fragment})", anchor if is_sphinx else ""
 
     return render_template(
         jinja,
@@ -58,8 +72,8 @@ def render_export_forwarding(
         page.src_uri,
         format=name,
         md=md,
-        index=format_link(Link(text=document.locale.translations.ui("API reference"), src_uri=INDEX)),
-        links=[(link.text, format_link(link)) for link in page.links],
+        index=format_link(Link(text=document.locale.translations.ui("API reference"), src_uri=INDEX))[0],
+        links=[(link.text, *format_link(link)) for link in page.links],
         missing=page.missing,
         yaml=format_scalar,
     )

@@ -44,6 +44,14 @@ def test_an_old_anchor_links_to_its_field(export, old_page, form, arguments, lin
     assert "warning" not in second
 
 
+def test_in_a_sphinx_site_the_script_adds_the_anchor(export, old_page, tmp_path):
+    write(tmp_path, {"docs/conf.py": ""})
+
+    export()
+
+    assert 'forward="#Kiln.spec.door"></a>[kilnspecdoor](../api/pottery/kiln-v1.md)' in old_page.read_text()
+
+
 def test_the_old_page_is_never_overwritten(export, tmp_path):
     output = export()
 

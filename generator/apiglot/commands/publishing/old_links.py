@@ -32,6 +32,8 @@ class _OldLinks:
         self._output = output
         self.docs = find_docs_folder(folder, project)
         self._locations = move_locations(layout.locations, folder.resolve().relative_to(self.docs).as_posix())
+        around = (folder.resolve(), *folder.resolve().parents)
+        self._is_sphinx = any((each / "conf.py").is_file() for each in around if each.is_relative_to(self.docs))
         self.pages = build_forwarding_pages(project.adoption, project.visible.api, layout.outline)
 
     def find_obstacle(self, page: ForwardingPage) -> str:
@@ -48,11 +50,13 @@ class _OldLinks:
         """Return the forwarding pages that have no obstacle, by path relative to the docs folder."""
         document = build_document(self._project, locale)
         jinja = create_environment(self._project.template_folders, document.locale.translations)
-        return {
-            page.src_uri: render_export_forwarding(page, self._output.format, document, jinja, self._locations)
-            for page in self.pages
-            if self._locations and not self.find_obstacle(page)
-        }
+        files = {}
+        for page in self.pages if self._locations else ():
+            if not self.find_obstacle(page):
+                files[page.src_uri] = render_export_forwarding(
+                    page, self._output.format, document, jinja, self._locations, is_sphinx=self._is_sphinx
+                )
+        return files
 
 
 def plan_old_links(
