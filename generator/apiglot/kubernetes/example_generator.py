@@ -14,6 +14,7 @@ from apiglot.kubernetes.metadata import is_custom_resource
 from apiglot.kubernetes.schema import NO_FACTS, RESOURCE_FIELDS
 from apiglot.kubernetes.validation import Validator
 from apiglot.model.api import Definition, Facts, Field, Number, Resource
+from apiglot.model.order import used_types
 from apiglot.model.types import Array, IntOrString, Map, OneOf, Ref, Scalar, Type, iter_references
 from apiglot.schema.scalars import COMMON_STRINGS, SAMPLES, iter_numbers
 
@@ -68,7 +69,7 @@ class _Generator:
 
     def manifests(self, resource: Resource) -> Iterator[dict[str, Any]]:
         kind = resource.definitions[0]
-        self._parameter_types = find_parameter_types(resource.definitions)
+        self._parameter_types = find_parameter_types(filter(None, map(self._definitions.get, used_types(kind))))
         return self._objects(kind, (kind.name,), manifest_header(resource))
 
     def _value(self, type_: Type, facts: Facts, parents: tuple[str, ...]) -> Any:
