@@ -9,7 +9,7 @@ from mkdocs.commands.build import build
 from mkdocs.config import load_config
 from mkdocs.exceptions import Abort
 
-from tests.guest.hosts import CRDS, find_broken_links, read_page, write_files
+from tests.guest.hosts import CRDS, MATERIAL, find_broken_links, read_page, write_files
 from tests.pottery import KILN_CRD, write_large_crd
 from tests.security.documents import crd, openapi
 from tests.security.reading import PageReader
@@ -138,3 +138,17 @@ def test_a_split_kind_stays_inside_its_group(build_site):
 
     navigation = read_page(site, "").findtext(".//nav")
     assert re.search(r"Pottery\(Pottery, Firing\(Firing, [^()]*spec\.[^()]*\), Kiln\)", navigation), navigation
+
+
+@pytest.mark.slow
+def test_only_a_large_page_of_the_reference_loses_the_indentation_of_its_menus(build_site):
+    firing = write_large_crd("Firing", branches=("bisque", "glaze"), description="Heat. " * 160)
+    files = {"crds/firing.json": firing, "crds/kiln.json": KILN_CRD}
+
+    site = build_site({"sources": ["crds"]}, files, theme=MATERIAL)
+
+    pages = sorted((path.read_text() for path in site.rglob("index.html")), key=len)
+    menus = [page.partition("<nav")[2].partition("<article")[0].rpartition("</nav>")[0] for page in pages]
+    assert re.search(r"\n +<li", menus[0])
+    assert "<li" in menus[-1]
+    assert not re.search(r"\n +<", menus[-1])

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import posixpath
+import re
 from collections.abc import Mapping
 from itertools import pairwise
 
@@ -12,6 +13,10 @@ from mkdocs.structure.nav import Navigation, Section
 from mkdocs.structure.pages import Page
 
 from apiglot.site.locale.navigation import iter_pages
+
+_LARGE_PAGE = 250_000
+"""In characters."""
+_INDENTATION = re.compile(r"\n\s+(?=<)")
 
 
 def insert_reference(nav: Navigation, files: Files, title: str, titles: Mapping[str, str]) -> None:
@@ -39,6 +44,15 @@ def insert_reference(nav: Navigation, files: Files, title: str, titles: Mapping[
     for previous, following in pairwise(nav.pages):
         if ours & {id(previous), id(following)}:
             previous.next_page, following.previous_page = following, previous
+
+
+def unindent_navigation(html: str) -> str:
+    """Remove the indentation of the menus above the reference on a large page. In Material, it is a third of them."""
+    content = html.find('<div class="apiglot') if len(html) > _LARGE_PAGE else -1
+    start, end = html.find("<nav", 0, max(content, 0)), html.rfind("</nav>", 0, max(content, 0))
+    if not 0 <= start < end:
+        return html
+    return html[:start] + _INDENTATION.sub("\n", html[start:end]) + html[end:]
 
 
 def _ensure_section(directory: str, sections: dict[str, Section], titles: Mapping[str, str]) -> Section:

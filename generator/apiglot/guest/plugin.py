@@ -25,7 +25,7 @@ from apiglot.fragments.tree import move_tree_types_to_files
 from apiglot.guest.assets import ASSETS, SCRIPT, STYLES, read_assets
 from apiglot.guest.extension import ApiglotExtension
 from apiglot.guest.hosts import create_page_file, label_search_entries, site_language, site_root, uses_static_i18n
-from apiglot.guest.navigation import insert_reference
+from apiglot.guest.navigation import insert_reference, unindent_navigation
 from apiglot.guest.reference import load_reference
 from apiglot.guest.stubs import iter_titles, render_stubs
 from apiglot.hosting.directive import embeds_page
@@ -140,6 +140,10 @@ class GuestPlugin(BasePlugin[_NoOptions]):
         html = move_originals_to_files(html, partial(_publish_data, "originals", page, config))
         html = move_tree_types_to_files(html, partial(_publish_data, "trees", page, config))
         return label_search_entries(html, config)
+
+    def on_post_page(self, output: str, /, *, page: Page, **_: Any) -> str:
+        """Make the largest pages of the reference smaller. The host's own pages stay as they are."""
+        return unindent_navigation(output) if page.file.src_uri in self._stubs else output
 
     def _choose_inclusion(self, src_uri: str, config: MkDocsConfig) -> InclusionLevel:
         """Keep pages out of the navigation until `on_nav`. awesome-nav can only place a page that is included."""
