@@ -47,7 +47,7 @@ def list_flags(main):
         f"{name} {flag} {choice}".strip()
         for name, command in {"": main, **main.commands}.items()
         for parameter in command.params
-        for flag in ("", *(each for each in parameter.opts if each.startswith("-")))
+        for flag in ("", *(each for each in (*parameter.opts, *parameter.secondary_opts) if each.startswith("-")))
         for choice in (getattr(parameter.type, "choices", ("",)) if flag else ("",))
     )
 
