@@ -9,6 +9,7 @@ from pathlib import Path
 
 from apiglot.commands.publishing.export_layouts import ExportLayout, lay_out_export
 from apiglot.commands.publishing.hand_edited import find_hand_edited, plan_removals
+from apiglot.commands.publishing.old_links import plan_old_links
 from apiglot.commands.publishing.unlisted_pages import (
     find_unlisted_exports,
     find_unlisted_forwarding_pages,
@@ -54,7 +55,7 @@ def render_pages(project: ProjectState, locale: str) -> dict[str, str]:
 def plan_exports(
     project: ProjectState, locales: tuple[str, ...], outputs: tuple[Output, ...], *, replace_harvested: bool = False
 ) -> Iterator[tuple[str, Plan]]:
-    """Yield the folder and the file changes of each export, in each of the locales that it has.
+    """Yield the folder and the file changes of each export, in each of its locales, then those of old links.
 
     With `replace_harvested`, the hand-edited pages that `harvest` has read give way to the export. If they have text
     that no catalog has, the locales folder comes first, with the changes that archive it.
@@ -78,6 +79,7 @@ def plan_exports(
         if archiving := merge_plans(*(plan_archiving(project, locale, exports[locale]) for locale in locales)):
             yield project.config.paths.locales, archiving
     yield from ((folder, plan) for _, folder, plan in plans)
+    yield from plan_old_links(project, locales, outputs)
 
 
 def _plan_each_export(

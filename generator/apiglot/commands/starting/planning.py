@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import msgspec
@@ -23,7 +23,7 @@ from apiglot.commands.starting.scaffold import (
 from apiglot.errors import ConfigError, OutputError
 from apiglot.file_plan import Plan, apply_plan, merge_plans, plan_files, plan_new_files
 from apiglot.git_process import run_git
-from apiglot.locking import lock_project
+from apiglot.locking import write_project
 from apiglot.model.suggestions import suggest_name
 from apiglot.workspace.state import ProjectState, path_in_repository
 
@@ -31,17 +31,23 @@ _SETTINGS = "mkdocs.yml"
 _ALTERNATE = re.compile(r"^ *- \{name: .*, link: /([\w-]+)/, lang: .*\}\n", re.MULTILINE)
 
 
-def create_project(folder: Path, new: NewProject) -> tuple[str, ...]:
+def refuse_existing_project(folder: Path) -> None:
+    """Raise an OutputError if a folder already contains a project."""
+    if (folder / "apiglot.yml").exists():
+        raise OutputError("Already contains a project. Choose another directory.", where=str(folder))
+
+
+def create_project(folder: Path, new: NewProject, finish: Callable[[], object] = lambda: None) -> tuple[str, ...]:
     """Write the missing files of a new project and return their sorted paths, relative to `folder`.
 
+    `finish` runs last, under the project's lock. If it raises, its writes and these are undone.
     The workflow and the pre-commit hooks go to the top of the git repository, where those tools look for them.
     A project that git ignores keeps them in its own folder.
 
     Raises:
         OutputError: The directory already contains a project, or cannot be written.
     """
-    if (folder / "apiglot.yml").exists():
-        raise OutputError("Already contains a project. Choose another directory.", where=str(folder))
+    refuse_existing_project(folder)
     try:
         folder.mkdir(parents=True, exist_ok=True)
     except OSError as error:
@@ -52,12 +58,13 @@ def create_project(folder: Path, new: NewProject) -> tuple[str, ...]:
     up = "../" * below.count("/")
     package = new.package or find_install_source(folder / up)
     written = []
-    with lock_project(folder):
+    with write_project(folder):
         for path, text in project_files(msgspec.structs.replace(new, below=below, package=package)):
             place = f"{up}{path}" if path in OF_THE_REPOSITORY else path
             if not (folder / place).exists():
                 apply_plan(plan_new_files({path: text}), folder / up if place != path else folder)
                 written.append(place)
+        finish()
     return tuple(sorted(written))
 
 

@@ -39,6 +39,8 @@ class NewProject(Record, frozen=True, kw_only=True):
     """The `site` setting. Without a site there is no mkdocs.yml and no docs/."""
     commit_pages: bool = True
     """The `commit_pages` setting."""
+    sources: tuple[tuple[str, str], ...] = ()
+    """The `sources` setting, as pairs of a name and a path."""
 
 
 OF_THE_REPOSITORY = (".github/workflows/apiglot.yml", ".pre-commit-config.yaml")
@@ -89,6 +91,7 @@ def _render(template: str, new: NewProject, locale: str = "") -> str:
             site=new.site,
             commit_pages=new.commit_pages,
             titles=dict(new.titles),
+            sources=new.sources,
             package=new.package,
             locale=_describe_locale(locale or new.locales[0]),
             locales=[_describe_locale(each) for each in new.locales],
