@@ -205,6 +205,19 @@ def test_a_misplaced_keyword_does_not_stop_the_comparison():
     assert list_encodings(*models) == [("<a>", "<b>")]
 
 
+@pytest.mark.parametrize("stray", [{"collectionFormat": "multi"}, {"xml": "name"}, {"encoding": "utf-8"}])
+def test_a_stray_keyword_does_not_hide_the_first_encoding_of_a_document(stray):
+    parameters = [{"name": "colour", "in": "query", "schema": {"type": "array", "items": {"type": "string"}} | stray}]
+    responses = {"200": {"content": {"application/json": stray}}}
+    base, revision = (
+        import_form(encoding, parameters=parameters, responses=responses)
+        for encoding in ("{}", "tags: {style: pipeDelimited}")
+    )
+
+    assert base.sources[0].misplaced_keywords == tuple(stray)
+    assert list_encodings(base, revision) == [("form, exploded", "pipeDelimited")]
+
+
 def import_swagger(collection):
     field = {"in": "formData", "name": "ids", "type": "array", "items": {"type": "string"}}
     consumes = ["application/x-www-form-urlencoded", "multipart/form-data"]

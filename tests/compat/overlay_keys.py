@@ -88,6 +88,7 @@ SOURCE = {
     "tags": [{"name": "orders", "description": "zqtag"}],
     "tag_groups": [{"name": "zqgroup", "tags": ["orders"]}],
     "left_out": [{"reason": "a", "what": "zqpart", "explanation": "b"}],
+    "misplaced_keywords": ["xml"],
 }
 
 

@@ -17,12 +17,11 @@ from apiglot.changes.models import Index, ModelPair
 from apiglot.changes.nodes import Node
 from apiglot.changes.xml_names import XmlComparer, iter_hints
 from apiglot.model.api import Body, Encoding, MediaType, Operation, Response, Source
-from apiglot.model.media_types import find_syntax, is_form
+from apiglot.model.media_types import SERIALIZATION_KEYWORDS, find_syntax, is_form
 from apiglot.model.types import AnyType, Array, Map, Object, OneOf
 
 _RULE = "serialization-changed"
-_FORM_KEYWORDS = frozenset({"encoding", "collectionFormat"})
-_KEYWORDS = _FORM_KEYWORDS | {"xml"}
+_FORM_KEYWORDS = SERIALIZATION_KEYWORDS - {"xml"}
 _EXPLODED = "form, exploded"
 _Payload = TypeVar("_Payload", Body, Response)
 
@@ -46,7 +45,8 @@ class EncodingComparer:
     def compare(self, base: Operation, revision: Operation, request: Location, response: Location) -> Iterator[Change]:
         """Yield the changes to one operation. The locations carry the two directions."""
         # Model format 1 has neither the source of an operation nor a list of omissions.
-        unknown = self._old_unknown.get(base.source, _KEYWORDS) | self._new_unknown.get(revision.source, _KEYWORDS)
+        unknown = self._old_unknown.get(base.source, SERIALIZATION_KEYWORDS)
+        unknown |= self._new_unknown.get(revision.source, SERIALIZATION_KEYWORDS)
         knows_xml = "xml" not in unknown
 
         for old, new, place in _pair_payloads(base, revision, request, response):
@@ -81,11 +81,13 @@ class EncodingComparer:
 
 
 def _list_unknown_keywords(source: Source, index: Index) -> frozenset[str]:
-    """Return the keywords that the import did not read, as those before model format 4 did not.
+    """Return the keywords that the import may not have read, as those before model format 4 did not.
 
-    A later import leaves them out only where they are misplaced, and stores the others.
+    Since format 5, an import records which of its omissions were only misplaced. For an import of format 4, a stored
+    encoding or XML name is the proof.
     """
-    unknown = _KEYWORDS & {omission.what for omission in source.left_out}
+    omitted = {omission.what for omission in source.left_out}
+    unknown = SERIALIZATION_KEYWORDS.intersection(omitted).difference(source.misplaced_keywords)
     if not unknown:
         return unknown
 

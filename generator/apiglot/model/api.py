@@ -641,6 +641,8 @@ class Source(Record, frozen=True, kw_only=True):
     tag_groups: tuple[TagGroup, ...] = ()
     left_out: tuple[Omission, ...] = ()
     """The parts of the API that the last import left out."""
+    misplaced_keywords: tuple[str, ...] = ()
+    """The keywords in `left_out` that the import did read wherever they have a meaning, such as a stray `xml`."""
 
 
 class GroupFolder(Record, frozen=True, kw_only=True):

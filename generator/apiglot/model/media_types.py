@@ -7,6 +7,8 @@ from typing import Literal
 
 Syntax = Literal["json", "form", "multipart", "xml", "yaml", "json-lines", "text", "other"]
 
+SERIALIZATION_KEYWORDS = frozenset({"collectionFormat", "encoding", "xml"})
+"""The keywords that say how a value is written in a form or in XML."""
 _PREFERENCE: tuple[Syntax, ...] = ("json", "multipart", "form", "xml", "yaml", "json-lines", "text", "other")
 _ENDINGS: dict[Syntax, tuple[str, ...]] = {
     "json": ("/json", "+json", "*/*", "application/*"),

@@ -18,7 +18,7 @@ _NEVER_SHOWN: dict[type, tuple[str, ...]] = {
     CommonDefinition: ("source",),
     Definition: ("kinds",),
     Resource: ("source", "since"),
-    Source: ("format", "left_out"),
+    Source: ("format", "left_out", "misplaced_keywords"),
 }
 _REST_ONLY = ("id", "webhook", "servers", "server_defaults", "security", "produces", "source", "other_tags")
 _KUBERNETES_ONLY = ("action", "kind")

@@ -14,6 +14,7 @@ from msgspec.structs import asdict
 from apiglot.errors import SourceError
 from apiglot.kubernetes.stages.release import add_recognized_release, is_too_old
 from apiglot.model.api import Api, Definition, Omission, Source
+from apiglot.model.media_types import SERIALIZATION_KEYWORDS
 from apiglot.model.order import used_types
 from apiglot.output import format_list
 from apiglot.record import Record
@@ -128,7 +129,7 @@ def _read_documents(found: list[ParsedDocument], files: Iterable[Document], cont
     _read_openapi([each for each in found if each.format.startswith("openapi")], files, parts, context)
     parts.definitions = inherit_fields(parts.definitions, context.limits)
     for name, source in parts.sources.items():
-        parts.sources[name] = msgspec.structs.replace(source, left_out=context.notes.list_omissions(name))
+        parts.sources[name] = _record_omissions(source, context.notes.list_omissions(name))
     from_v2 = (each for each in parts.definitions.values() if parts.origins[each.name].format == "openapi-v2")
     if kinds := {
         each.short_name for each in from_v2 if is_custom_resource(each.name, each.kinds) and _is_inlined(each, parts)
@@ -138,6 +139,13 @@ def _read_documents(found: list[ParsedDocument], files: Iterable[Document], cont
             f"({format_list(sorted(kinds), 5)}); import their CRDs too, or use --cluster"
         )
     return parts
+
+
+def _record_omissions(source: Source, left_out: tuple[Omission, ...]) -> Source:
+    """Tell stray keywords from those that an earlier release left out because it could not read them."""
+    omitted = set() if source.format == "crd" else {omission.what for omission in left_out}
+    misplaced = tuple(sorted(omitted & SERIALIZATION_KEYWORDS))
+    return msgspec.structs.replace(source, left_out=left_out, misplaced_keywords=misplaced)
 
 
 def _is_inlined(kind: Definition, parts: Parts) -> bool:
