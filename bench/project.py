@@ -95,6 +95,11 @@ class Workspace:
         """The same with the previous release."""
         return self._import_kubernetes((str(self._install_release(PREVIOUS)),))
 
+    @cached_property
+    def apiglot_before_page_diff(self) -> tuple[str, ...]:
+        """The command that runs release 0.3.0, whose `diff` compared no pages of plain files."""
+        return (str(self._install("0.3.0", (str(self.check_out("1e8844d2")),)) / "apiglot"),)
+
     def check_out(self, commit: str) -> Path:
         """Return a new clone of this repository at a commit."""
         clone = mkdtemp(dir=self.folder)

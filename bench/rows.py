@@ -187,6 +187,14 @@ def measure_diff_scale(workspace: Workspace, rounds: int) -> Iterator[Figure]:
         yield compare(f"Diff of {10 * count:,} {name} relative to {count:,}", pairs, 10)
 
 
+def measure_replaced_rules(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Time `diff` of a CRD whose CEL rules were all replaced."""
+    files = scaled.write_rules(workspace.folder, 300, share_half=False)
+    projects = [workspace.new_project(program) for program in (workspace.apiglot, workspace.apiglot_before_page_diff)]
+    pairs = [[each.run("diff", *files, "--fail-on", "none").cpu_seconds for each in projects] for _ in range(rounds)]
+    yield compare("Diff of 300 replaced CEL rules, relative to 0.3.0", pairs, 1.1)
+
+
 def measure_browser(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     """Measure the longest main-thread task while Chromium loads the English page of Pod."""
     projects = (workspace.whole_api, workspace.whole_api_baseline)
@@ -268,6 +276,7 @@ ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "linked": measure_linked_types,
     "locales": measure_locales,
     "diff": measure_diff_scale,
+    "cel": measure_replaced_rules,
     "browser": measure_browser,
     "preview": measure_preview,
     "size": measure_size,

@@ -88,19 +88,21 @@ def write_enums(folder: Path, count: int) -> list[Path]:
     return _write_revisions(folder / f"{count}-values", count, lambda numbers: {"enum": [f"v{n}" for n in numbers]})
 
 
-def write_rules(folder: Path, count: int) -> list[Path]:
+def write_rules(folder: Path, count: int, *, share_half: bool = True) -> list[Path]:
     """Write two revisions of a CRD with many CEL rules on one field, and return their paths."""
 
     def describe(numbers: range) -> dict[str, object]:
         return {"x-kubernetes-validations": [{"rule": f"self != 'v{number}'"} for number in numbers]}
 
-    return _write_revisions(folder / f"{count}-rules", count, describe)
+    return _write_revisions(folder / f"{count}-rules", count, describe, share_half=share_half)
 
 
-def _write_revisions(stem: Path, count: int, describe: Callable[[range], dict[str, object]]) -> list[Path]:
-    """Write two CRDs whose only field has `count` items, of which they share half."""
+def _write_revisions(
+    stem: Path, count: int, describe: Callable[[range], dict[str, object]], *, share_half: bool = True
+) -> list[Path]:
+    """Write two CRDs whose only field has `count` items, of which they share half or none."""
     paths = []
-    for start in (0, count // 2):
+    for start in (0, count // 2 if share_half else count):
         field = {"type": "string", **describe(range(start, start + count))}
         schema = {"openAPIV3Schema": {"type": "object", "properties": {"mode": field}}}
         crd = {

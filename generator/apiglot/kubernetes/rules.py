@@ -53,15 +53,28 @@ def check_rules(schema: Schema, value: Any, old: Any) -> Iterator[Problem]:
 
 def _passes(validation: Validation, schema: Schema, value: Any, old: Any) -> bool:
     rule = validation.rule
+    if isinstance(value, str) and isinstance(schema.type, Scalar) and old is UNSET and not validation.optional_old_self:
+        return _string_passes(rule, schema.type, value)
     converter = _Converter(sort=re.fullmatch(_PLAIN_COMPARISON, rule) is not None)
-    result = evaluate(rule, converter.variables(validation, schema, value, old))
-    if not isinstance(result, bool):
-        raise UnsupportedError("its result is not a boolean")
+    result = _decide(rule, converter.variables(validation, schema, value, old))
     # The server compares and concatenates lists of type `set` and `map` as sets, which the library cannot do.
     if converter.saw_unordered_list:
         when_sorted = evaluate(rule, _Converter(sort=True).variables(validation, schema, value, old))
         if result != when_sorted or (not result and re.search(_LIST_ARITHMETIC, rule)):
             raise UnsupportedError("its result depends on how a list of type set or map is compared")
+    return result
+
+
+@lru_cache(maxsize=4096)
+def _string_passes(rule: str, type_: Scalar, value: str) -> bool:
+    """The search for a counterexample validates the same string again in each object that it builds around it."""
+    return _decide(rule, {"self": _convert_scalar(type_, value)})
+
+
+def _decide(rule: str, variables: dict[str, Any]) -> bool:
+    result = evaluate(rule, variables)
+    if not isinstance(result, bool):
+        raise UnsupportedError("its result is not a boolean")
     return result
 
 

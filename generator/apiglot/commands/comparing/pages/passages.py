@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from functools import cache
@@ -27,6 +28,7 @@ _PART_START = re.compile(r'\n(?=<(?:h[2-6]|dt) (?:[^<>]* )?id=")')
 _PART_TITLE = re.compile(r"<(h[2-6]|dt) .*?</\1>", re.DOTALL)
 _HIDDEN_TEXT = re.compile(r"<(?:!--(?!.*-->)|script|style|template)")
 """A heading inside one of these starts no section."""
+_MAX_REPEATS = 30
 _CELL_SEPARATOR = " | "
 _LABEL_SEPARATOR = " > "
 
@@ -92,7 +94,10 @@ def find_hunks(before: Sequence[Passage], after: Sequence[Passage]) -> Iterator[
     """Yield the differences in reading order, one for each changed field or section."""
     if [each.runs for each in before] == [each.runs for each in after]:
         return
-    matcher = SequenceMatcher(None, [each.key for each in before], [each.key for each in after], autojunk=False)
+    # A passage that one field repeats, such as the label of each rule, would make the matching cubic.
+    repeats = max(Counter(each.key for each in after).values(), default=0)
+    old_keys, new_keys = [each.key for each in before], [each.key for each in after]
+    matcher = SequenceMatcher(None, old_keys, new_keys, autojunk=repeats > _MAX_REPEATS)
     for tag, i1, i2, j1, j2 in matcher.get_opcodes():
         if tag != "equal":
             yield from _split_by_anchor(before[i1:i2], after[j1:j2])
