@@ -16,7 +16,7 @@ from typing import Literal
 import msgspec
 
 from apiglot.compat.settings import find_conflicting_names, merge_renamed_settings
-from apiglot.errors import ConfigError
+from apiglot.errors import ConfigError, ProjectInSubfolderError
 from apiglot.model.limits import Limits
 from apiglot.model.paths import to_kebab_case
 from apiglot.model.yaml_reader import escape_pointer, parse_yaml
@@ -302,7 +302,8 @@ def find_project(start: Path) -> Path:
     below = [file for level in levels for file in sorted(glob.glob(level + FILE_NAME, root_dir=folder))]  # noqa: PTH207
     if below:
         options = " or ".join(f"--project {shlex.quote(str(Path(file).parent))}" for file in below[:_NAMED_PROJECTS])
-        raise ConfigError(f"no {FILE_NAME} here, but a subfolder has one; use {options}", where=str(start))
+        message = f"no {FILE_NAME} here, but a subfolder has one; use {options}"
+        raise ProjectInSubfolderError(message, where=str(start))
     raise ConfigError(
         f"no {FILE_NAME} here or in a parent folder; run `apiglot init DIR`, or use --project", where=str(start)
     )

@@ -26,8 +26,21 @@ class ConfigError(ApiglotError):
     """A setting or an argument is invalid."""
 
 
+class ProjectInSubfolderError(ConfigError):
+    """The working directory is not in a project, but a folder below it is one."""
+
+
 class SourceError(ApiglotError):
     """A source document is not OpenAPI or a CRD, cannot be read, or is beyond a stated limit."""
+
+
+class SourceConflictError(SourceError):
+    """Two documents define the same thing differently."""
+
+    def __init__(self, message: str, *, where: str = "", pointer: str = "", other: str = "") -> None:
+        self.other = other
+        """The place of the first definition, in the form of `where`."""
+        super().__init__(message, where=where, pointer=pointer)
 
 
 class UnresolvedRefError(SourceError):

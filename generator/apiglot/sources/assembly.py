@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping
 
 from msgspec.structs import replace
 
-from apiglot.errors import SourceError
+from apiglot.errors import SourceConflictError
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource, Source, Tag
 from apiglot.model.files import sort_model
 from apiglot.model.types import GroupVersionKind, version_priority
@@ -69,7 +69,7 @@ class Parts:
             return
         if definition.kinds:
             message = f"{definition.name} has a different definition in {first}; import one release at a time"
-            raise SourceError(message, where=document.where, pointer=document.pointer)
+            raise SourceConflictError(message, where=document.where, pointer=document.pointer, other=first)
         self._notes.add("second-definition", definition.name, f"already defined in {first}", where=document.where)
 
     def add_custom_resource(self, custom: CustomResource, document: ParsedDocument) -> None:
@@ -80,7 +80,7 @@ class Parts:
             if first != custom._replace(resource=same):
                 there = self.origins[resource.definitions[0].name].where
                 message = f"{resource.gvk} has a different definition in {there}; import only one of the two"
-                raise SourceError(message, where=document.where, pointer=document.pointer)
+                raise SourceConflictError(message, where=document.where, pointer=document.pointer, other=there)
             self._notes.add("same-again", str(resource.gvk), "an identical duplicate", where=document.where)
             return
         self.add_definitions(resource.definitions, document)
@@ -97,7 +97,7 @@ class Parts:
         ):
             other_document = "" if origin is document else origin.where
             message = _describe_conflict(first.operation, found.operation, other_document)
-            raise SourceError(message, where=document.where, pointer=document.pointer)
+            raise SourceConflictError(message, where=document.where, pointer=document.pointer, other=other_document)
 
 
 def _describe_conflict(first: Operation, second: Operation, other_document: str) -> str:

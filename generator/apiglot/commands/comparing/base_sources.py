@@ -17,7 +17,7 @@ from apiglot.commands.comparing.referenced_files import find_absent_files, list_
 from apiglot.commands.comparing.source_sides import Imported, check_skipped_files, read_adoption, read_source
 from apiglot.commands.comparing.trees import CommitTree
 from apiglot.config import ConfigFile
-from apiglot.errors import ConfigError, ModelError, SourceError
+from apiglot.errors import ConfigError, ModelError, SourceConflictError, SourceError
 from apiglot.model.adoption import STANDALONE
 from apiglot.model.api import Api
 from apiglot.output import format_list
@@ -162,9 +162,9 @@ def _import_sound_documents(
         except SourceError as error:
             blamed = [each for each in remaining if error.where.partition(":")[0] == each.name] or remaining
             # Of two documents that conflict, the faulty one is the one that the revision deletes.
-            rivals = [each for each in remaining if f" in {each.name};" in error.message and each.name not in kept]
-            if rivals and blamed[0].name in kept:
-                errors[rivals[0].name] = SourceError(f"it conflicts with {blamed[0].name}", where=rivals[0].name)
+            rival = error.other.partition(":")[0] if isinstance(error, SourceConflictError) else ""
+            if blamed[0].name in kept and any(each.name == rival for each in remaining) and rival not in kept:
+                errors[rival] = SourceError(f"it conflicts with {blamed[0].name}", where=rival)
             else:
                 errors |= {each.name: _explain_failure(each, config) or error for each in blamed}
             remaining = [each for each in remaining if each.name not in errors]

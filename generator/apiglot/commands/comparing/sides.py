@@ -27,7 +27,7 @@ from apiglot.commands.comparing.source_sides import check_skipped_files, import_
 from apiglot.commands.comparing.trees import Tree
 from apiglot.commands.comparing.unread_sources import add_unread_sources
 from apiglot.config import FILE_NAME, SOURCE_LANGUAGE, find_project
-from apiglot.errors import ConfigError
+from apiglot.errors import ConfigError, ProjectInSubfolderError
 from apiglot.workspace.state import ProjectState
 
 
@@ -84,9 +84,10 @@ def _explain_missing_sources(base: str) -> ConfigError:
     )
     try:
         find_project(Path.cwd())
-    except ConfigError as error:
-        if "subfolder" in error.message:
-            return error
+    except ProjectInSubfolderError as error:
+        return error
+    except ConfigError:
+        pass
     return ConfigError(message, where=base)
 
 
