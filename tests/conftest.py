@@ -14,8 +14,8 @@ from tests.data_folder import DATA, NO_DATA, find_missing_downloads
 from tests.shared_folders import Once, common_folder, once_in
 
 ROOT = Path(__file__).parent.parent
-NEVER_SKIPPED_IN_CI = ("browser", "editor", "gettext", "lowest", "server")
-EXTENDED = ("browser", "server", "data", "fuzz", "slow", "lowest", "editor", "gettext")
+NEVER_SKIPPED_IN_CI = ("browser", "editor", "gettext", "lowest", "renderers", "server")
+EXTENDED = ("browser", "server", "data", "fuzz", "slow", "lowest", "editor", "gettext", "renderers")
 """The markers of the tests that `make test` leaves out, slowest first."""
 BUILT = {"hostile", "half"}
 """Fixtures that build a large site."""

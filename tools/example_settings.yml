@@ -2,7 +2,7 @@
 checks:
   ignore: [{id: length-unusual, path: "com.example.light.v1.Lamp.spec/watts*", reason: The Korean text is complete.}]
 commit_pages: false
-diff: {stability: stable, levels: {default-changed: warning}}
+diff: {stability: stable, levels: {default-changed: warning}, unreleased: warning, embedded: error}
 edit_uri: https://github.com/example/lamps/edit/main/{path}
 examples: [../config/samples]
 featured_kinds: [Lamp]

@@ -117,6 +117,10 @@ class Diff(Record, frozen=True, kw_only=True):
     levels: dict[str, Literal["error", "warning", "info", "note", "hidden"]] = msgspec.field(default_factory=dict)
     """Overrides the level of diff rules, by rule id. The page diff's rules are `translation-lost`, `url-removed`
     and `page-edited`."""
+    unreleased: Literal["error", "warning", "info", "note"] = "info"
+    """The highest level of a change to a field or version that the last release lacks. `error` lowers nothing."""
+    embedded: Literal["error", "warning", "info", "note"] = "warning"
+    """The highest level of Kubernetes' own changes to a type that a CRD embeds. `error` lowers nothing."""
 
 
 class Paths(Record, frozen=True, kw_only=True):

@@ -13,12 +13,16 @@ _REPOSITORY_VARIABLES = re.compile(
 """Git sets these for hooks. They would make it take the current folder for the top of the repository."""
 
 
+def copy_environment() -> dict[str, str]:
+    """Return the environment for a program that may run git."""
+    return {name: value for name, value in os.environ.items() if not _REPOSITORY_VARIABLES.fullmatch(name)}
+
+
 def run_git(folder: Path, *arguments: str, stdin: bytes = b"") -> subprocess.CompletedProcess[bytes]:
     """Run git in a folder and capture its output. Paths are not patterns.
 
     Raises:
         FileNotFoundError: Git is not installed.
     """
-    environment = {name: value for name, value in os.environ.items() if not _REPOSITORY_VARIABLES.fullmatch(name)}
     command = ["git", "--literal-pathspecs", "-C", str(folder), *arguments]
-    return subprocess.run(command, input=stdin, capture_output=True, check=False, env=environment)  # noqa: S603
+    return subprocess.run(command, input=stdin, capture_output=True, check=False, env=copy_environment())  # noqa: S603

@@ -211,7 +211,7 @@ def test_a_stray_keyword_does_not_hide_the_first_encoding_of_a_document(stray):
     responses = {"200": {"content": {"application/json": stray}}}
     base, revision = (
         import_form(encoding, parameters=parameters, responses=responses)
-        for encoding in ("{}", "tags: {style: pipeDelimited}")
+        for encoding in ("-", "tags: {style: pipeDelimited}")
     )
 
     assert base.sources[0].misplaced_keywords == tuple(stray)

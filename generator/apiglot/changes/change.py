@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+from collections.abc import Iterable
 from typing import Literal
 
 from apiglot.model.types import GroupVersionKind, Json
@@ -80,12 +81,31 @@ class Change(Record, frozen=True, kw_only=True):
     stage: int = 0
     """0 for stable, 1 for beta, 2 for alpha, plus 1 behind a feature gate."""
     counterexample: Counterexample | None = None
+    unreleased: str = ""
+    """The name of the last release, if that lacks the field, version or operation."""
+    embedded: str = ""
+    """If Kubernetes made the change: the full name of its type that the CRD embeds."""
+    group: str = ""
+    """The fingerprint of all changes that have the same `embedded`."""
+    lowered_from: Level | None = None
+    """The level that it would have without `unreleased` and `embedded`, if that is higher."""
 
     @property
     def fingerprint(self) -> str:
         """A short hash that identifies the change. Acknowledgement files store it, so its inputs must not change."""
         parts = (self.rule, str(self.gvk or ""), self.path, self.base, self.revision)
         return hashlib.sha256("\0".join(parts).encode("utf-8", "surrogatepass")).hexdigest()[:12]
+
+
+def fingerprint_changes(changes: Iterable[Change]) -> str:
+    """Return a short hash that identifies a set of changes. Acknowledgement files store it."""
+    members = sorted({change.fingerprint for change in changes})
+    return hashlib.sha256(" ".join(["group", *members]).encode()).hexdigest()[:12]
+
+
+def is_at_or_below(path: str, ancestor: str) -> bool:
+    """Return whether a change's path or label is another one, or leads through it."""
+    return path == ancestor or (bool(ancestor) and path.startswith(tuple(ancestor + step for step in ".[ ")))
 
 
 def change_order(change: Change) -> tuple[str, ...]:

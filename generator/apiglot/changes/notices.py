@@ -7,7 +7,9 @@ from typing import Literal
 from apiglot.changes.change import Level
 from apiglot.record import Record
 
-NoticeReason = Literal["not-checked", "base-fault", "base-empty", "policy-changed", "moved", "broad-acknowledgement"]
+NoticeReason = Literal[
+    "not-checked", "base-fault", "base-empty", "policy-changed", "moved", "broad-acknowledgement", "other-edit"
+]
 NOTICE_TITLES: dict[NoticeReason, str] = {
     "not-checked": "Not checked",
     "base-fault": "Faulty in the base",
@@ -15,6 +17,7 @@ NOTICE_TITLES: dict[NoticeReason, str] = {
     "policy-changed": "Policy changed",
     "moved": "Moved",
     "broad-acknowledgement": "Broad acknowledgement",
+    "other-edit": "Acknowledged for another edit",
 }
 """In the order of a report."""
 API_RULES = "api"
@@ -40,6 +43,11 @@ class Notice(Record, frozen=True, kw_only=True):
 def report_base_fault(file: str, message: str) -> Notice:
     """Return the notice for an input of the base that has an error. It never fails a run."""
     return Notice(reason="base-fault", what=file, explanation="changes to it were not compared", detail=message)
+
+
+def report_unchecked_api(what: str, explanation: str, detail: str = "") -> Notice:
+    """Return the notice for a part of the API that could not be compared. It fails a run."""
+    return Notice(reason="not-checked", what=what, explanation=explanation, detail=detail, rules=(API_RULES,))
 
 
 def report_empty_base(name: str, cause: str) -> Notice:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal
@@ -14,7 +15,7 @@ from apiglot.cli.printing import colorize
 from apiglot.output import format_count, sanitize_json
 
 if TYPE_CHECKING:
-    from apiglot.changes.reports.content import FailOn, Report
+    from apiglot.changes.reports.content import Caller, FailOn, Report
     from apiglot.project import Project
 
 _FILE_FORMATS = ("text", "markdown", "json", "html")
@@ -67,6 +68,16 @@ def _parse_outputs(_context: click.Context, _option: click.Parameter, values: tu
     type=click.Path(path_type=Path, dir_okay=False),
     help="A file with settings of apiglot.yml, such as the `diff` policy, for sources without a project.",
 )
+@click.option(
+    "--released",
+    metavar="RELEASE",
+    help="The last release, as a git revision or a path. Default: the version tag that is nearest to BASE.",
+)
+@click.option(
+    "--render",
+    metavar="COMMAND",
+    help="A shell command that makes the sources, such as `helm template`. It runs once for each side.",
+)
 @click.pass_obj
 def diff(
     run: Run,
@@ -82,6 +93,8 @@ def diff(
     record: str | None,
     ack: Path | None,
     settings: Path | None,
+    released: str | None,
+    render: str | None,
 ) -> None:
     """Report breaking changes, changed pages and translations.
 
@@ -95,6 +108,7 @@ def diff(
     Example:
       apiglot diff main...
       apiglot diff main... config/crd/bases
+      apiglot diff main... crds.yaml --render 'helm template chart --include-crds > crds.yaml'
       apiglot diff main... --output html=diff.html --output markdown=comment.md
       apiglot diff swagger-1.35.json swagger-1.36.json --format markdown
       apiglot diff v1.35 --record 1.36
@@ -104,12 +118,13 @@ def diff(
     from apiglot.commands.comparing.output import render_report, write_report
     from apiglot.commands.comparing.request import DiffRequest
     from apiglot.project import Project
-    from apiglot.workspace.state import path_in_repository
 
     for name, value in (
         ("BASE", base),
         ("REVISION", revision),
         ("--record", record),
+        ("--released", released),
+        ("--render", render),
         *(("SOURCE", each) for each in sources),
     ):
         if value is not None and not value.strip():
@@ -128,12 +143,14 @@ def diff(
         stability=stability,
         fail_on=threshold,
         api_only=api_only,
+        released=released or "",
+        render=render or "",
+        caller=_find_caller(),
     )
     compare = project.compare if project else Project.compare_without_project
     report, before, after, compared = compare(request, log=run.info)
     written = _record(project, report, record) if project and record else ""
-    below = path_in_repository(compared.root) if compared and form == "github" else ""
-    locator = create_locator(compared, after, before, below)
+    locator = create_locator(compared, after, before, from_top=form == "github")
     for file, file_format in outputs.items():
         write_report(report, file_format, locator, file)
     for line in render_report(report, form, locator, colorize):
@@ -143,6 +160,13 @@ def diff(
         run.info(written)
     if reaches_threshold(report, report.fail_on):
         sys.exit(FINDINGS)
+
+
+def _find_caller() -> Caller:
+    """Return what started the command. The action says so, and every generated workflow defines APIGLOT_ACK."""
+    if os.environ.get("APIGLOT_CALLER") == "action":
+        return "action"
+    return "generated-workflow" if "APIGLOT_ACK" in os.environ else "command"
 
 
 def _record(project: Project, report: Report, name: str) -> str:

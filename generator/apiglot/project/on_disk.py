@@ -479,6 +479,7 @@ class Project(ProjectState):
         ack: str | Path | None = None,
         stability: Literal["by-version", "stable"] | None = None,
         api_only: bool = False,
+        released: str | Path | None = None,
     ) -> Report:
         """Report API changes and affected translations, like `apiglot diff`.
 
@@ -488,6 +489,7 @@ class Project(ProjectState):
             ack: A file of acknowledged changes.
             stability: Overrides the `diff.stability` setting.
             api_only: Skip the pages and the translations.
+            released: The last release, in the same forms. Default: the version tag that is nearest to the base.
 
         Returns:
             The report, with the classified changes in `changes`, and what could not be checked in `notices`.
@@ -500,6 +502,7 @@ class Project(ProjectState):
             ack=Path(ack) if ack else None,
             stability=stability,
             api_only=api_only,
+            released=str(released or ""),
         )
         return self.compare(request).report
 

@@ -396,11 +396,12 @@ def test_the_keys_of_the_json_report_are_the_promised_ones():
         *("rule", "level", "type", "field", "path", "label", "base", "revision", "used_by", "gvk", "variant"),
         *("graduated_to", "graduated_from", "cause", "operations", "file", "line", "fingerprint"),
         *("effect", "direction", "adjustment", "detail", "stage", "counterexample"),
+        *("unreleased", "embedded", "group", "lowered_from"),
     }
 
     assert {
         *("schema_version", "base", "revision", "summary", "changes", "acknowledged", "unused_acknowledgements"),
-        *("translations", "not_compared", "verdict", "notices"),
+        *("translations", "not_compared", "verdict", "notices", "advice"),
     } == whole.keys()
     assert all(promised == change.keys() for change in (*whole["changes"], whole["acknowledged"][0]["change"]))
 

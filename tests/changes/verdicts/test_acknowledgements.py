@@ -75,7 +75,7 @@ def test_a_wrong_entry_is_refused_with_its_line(entry: str, line: int, message: 
     assert message in str(caught.value)
 
 
-@pytest.mark.parametrize("text", ["", "- a\n", "acknowledgements: 1\n", "a: [\n"])
+@pytest.mark.parametrize("text", ["- a\n", "acknowledgements: 1\n", "a: [\n"])
 def test_a_file_of_another_form_is_refused(text: str):
     with pytest.raises(ConfigError):
         parse_acks(text, where="acks.yaml")

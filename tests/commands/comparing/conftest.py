@@ -8,6 +8,7 @@ from pathlib import Path
 import pytest
 
 from tests.commands.comparing.bakery import create_repository
+from tests.commands.conftest import git
 
 
 @pytest.fixture(scope="session")
@@ -25,3 +26,13 @@ def bakery(bakeries: Callable[[str], Path], tmp_path: Path, monkeypatch: pytest.
         return top
 
     return enter
+
+
+@pytest.fixture
+def empty(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    """A new repository, which is the working directory."""
+    top = tmp_path / "top"
+    top.mkdir()
+    git(top, "init", "-q", "-b", "main")
+    monkeypatch.chdir(top)
+    return top

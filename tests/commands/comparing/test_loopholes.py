@@ -56,7 +56,8 @@ def test_glob_that_the_shell_expanded_does_not_hide_a_deleted_file(bakery):
     top = bakery("folder")
     (top / "crds/oven.yaml").unlink()
 
-    assert "kind-removed" in list_rules(read_report("main", *list_crds(top)))
+    assert UNCHECKED == read_report("main", *list_crds(top))["verdict"]["text"]
+    assert "kind-removed" in list_rules(read_report("main", "crds/*.yaml"))
 
 
 def test_some_files_of_a_folder_do_not_stand_for_the_others(bakery):

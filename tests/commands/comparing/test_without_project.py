@@ -51,7 +51,7 @@ def test_settings_file_holds_the_policy_of_named_sources(bakery):
 
     report = read_report("main", "crds", "--settings", "gate.yml")
 
-    assert "Passed: no errors, but the policy changed" == report["verdict"]["text"]
+    assert "Passed: 1 breaking change below error level, but the policy changed" == report["verdict"]["text"]
     commit(top)
     assert [] == read_report("main", "crds", "--settings", "gate.yml")["notices"]
 

@@ -8,17 +8,21 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from typing import Literal, NamedTuple
 
-from apiglot.changes.change import LEVELS, Change, Level
+from msgspec.structs import replace
+
+from apiglot.changes.change import LEVELS, Change, Level, severity_order
 from apiglot.changes.notices import Notice
 from apiglot.changes.pages import PageDiff
 from apiglot.changes.rules import ADJUSTMENTS, TEXT_RULES, get_rule
-from apiglot.changes.verdicts.acknowledgements import Ack, Acknowledged, format_entry
+from apiglot.changes.verdicts.acknowledgements import Ack, Acknowledged
 from apiglot.changes.wording import format_name, format_placeholders
 from apiglot.model.types import version_priority
 from apiglot.output import format_count, format_list
 from apiglot.record import Record
 
 FailOn = Literal["error", "warning", "info", "none"]
+Caller = Literal["command", "action", "generated-workflow"]
+"""What started the run. `action` includes the reusable workflow, which has the same inputs."""
 Locator = Callable[[Change], tuple[str, int] | None]
 """File and line (from 1) of a change, relative to the project; None when it has none."""
 _ENUM_GROWTH = "enum-value-added"
@@ -98,6 +102,33 @@ class Report(Record, frozen=True, kw_only=True):
     """What limits the verdict, such as an empty base. Every format starts with them."""
     is_api_only: bool = False
     """Whether the user left out pages and translations."""
+    spent: tuple[Ack, ...] = ()
+    """The entries that the base has too. If unused, they accepted an earlier change, so only JSON lists them."""
+    ack_file: str = ""
+    """The acknowledgement file, as the user named it."""
+    ack_count: int = 0
+    """The number of its entries."""
+    caller: Caller = "command"
+    unknown_release: str = ""
+    """Why changes were not checked against the last release. It is Apiglot's own text, and follows "because"."""
+    lacks_stable_version: bool = False
+    """Whether the API has only versions whose breaking changes do not fail the run."""
+
+    @property
+    def all_changes(self) -> tuple[Change, ...]:
+        """The changes, including the acknowledged ones."""
+        return (*self.changes, *(each.change for each in self.acknowledged))
+
+    @property
+    def needless(self) -> tuple[Ack, ...]:
+        """The unused entries that the revision adds."""
+        return tuple(ack for ack in self.unused if ack not in self.spent)
+
+    @property
+    def has_news(self) -> bool:
+        """Whether anything changed, or limits the verdict."""
+        pages = self.pages or PageDiff()
+        return bool(self.all_changes or self.notices or pages.pages or pages.translations or pages.problems)
 
 
 class ReportEntry(Record, frozen=True, kw_only=True):
@@ -107,6 +138,8 @@ class ReportEntry(Record, frozen=True, kw_only=True):
     """The first of the changes."""
     also: tuple[Change, ...] = ()
     """The same difference elsewhere."""
+    members: tuple[Change, ...] = ()
+    """For an embedded type, all its changes. `change` is then the most severe one, at the highest level."""
 
 
 class ReportSection(Record, frozen=True, kw_only=True):
@@ -125,7 +158,7 @@ class SentencePart(NamedTuple):
 
 
 def locate_nothing(_change: Change) -> None:
-    """The locator for source documents, which have no model files."""
+    """The locator for a report without files."""
     return
 
 
@@ -149,39 +182,77 @@ def list_failing_levels(fail_on: FailOn) -> tuple[Level, ...]:
     return () if fail_on == "none" else LEVELS[: LEVELS.index(fail_on) + 1]
 
 
-def format_acknowledgements(report: Report) -> list[str]:
-    """Return the YAML lines that acknowledge every failing change, including each member of a group.
-
-    If the run already read an acknowledgement file with entries, the lines continue its list.
-    """
-    failing = list_failing_levels(report.fail_on)
-    subjects = {
-        change.fingerprint: f"{change.rule} {format_location(change)}"
-        for change in report.changes
-        if change.level in failing
-    }
-    problems = report.pages.problems if report.pages else ()
-    subjects |= {
-        each.fingerprint: f"{each.rule} {each.path}" for each in problems if each.level in failing and not each.reason
-    }
-    has_entries = report.acknowledged or report.unused or any(each.reason for each in problems)
-    header = [] if has_entries or not subjects else ["acknowledgements:"]
-    return [*header, *(line for entry in subjects.items() for line in format_entry(*entry))]
-
-
 def format_location(change: Change) -> str:
     """Return a change's full path, as people would write it."""
     return change.path if change.gvk else format_name(change.path, change.field)
 
 
+def list_acknowledged(report: Report) -> list[tuple[str, str, str]]:
+    """Return the rule, the location and the reason of each accepted change. An embedded type is listed once."""
+    rows = []
+    for each in report.acknowledged:
+        if not each.change.embedded:
+            rows.append((each.change.rule, format_location(each.change), each.reason))
+        elif (row := ("embedded", each.change.embedded, each.reason)) not in rows:
+            rows.append(row)
+    return rows
+
+
 def has_no_effect(change: Change) -> bool:
     """Return whether a change is a note that alters neither behavior nor a text."""
+    if change.embedded or change.lowered_from or change.effect == "breaking":
+        return False
     return change.level == "note" and change.rule not in {*TEXT_RULES, "validation-message-changed"}
 
 
 def group_entries(changes: Iterable[Change]) -> tuple[ReportEntry, ...]:
-    """Group the visible changes, so that the same change in several places is one entry."""
-    visible = [change for change in changes if change.level != "hidden"]
+    """Group the visible changes. An embedded type is one entry, and so is the same change in several places."""
+    own: list[Change] = []
+    embedded: defaultdict[str, list[Change]] = defaultdict(list)
+    for change in changes:
+        if change.level != "hidden":
+            (embedded[change.embedded] if change.embedded else own).append(change)
+    return (*_group_equal_changes(own), *map(_group_embedded_changes, embedded.values()))
+
+
+def _group_embedded_changes(members: list[Change]) -> ReportEntry:
+    level = min((change.level for change in members), key=LEVELS.index)
+    return ReportEntry(change=replace(min(members, key=severity_order), level=level), members=tuple(members))
+
+
+def list_risky_members(entry: ReportEntry) -> list[ReportEntry]:
+    """Return the changes inside an embedded type that break or may break clients, most severe first."""
+    risky = [change for change in entry.members if change.effect != "compatible"]
+    return sorted(_group_equal_changes(risky), key=lambda member: severity_order(member.change))
+
+
+def split_breaking(changes: Iterable[Change]) -> tuple[list[Change], list[Change]]:
+    """Return the changes of the entries that are errors or breaking, with which a report starts, and the others."""
+    first: list[Change] = []
+    others: list[Change] = []
+    for entry in group_entries(changes):
+        is_urgent = entry.change.level == "error" or entry.change.effect == "breaking"
+        (first if is_urgent else others).extend(entry.members or (entry.change, *entry.also))
+    return first, others
+
+
+def select_level(changes: Iterable[Change], level: Level) -> list[Change]:
+    """Return the changes of the entries that have a level."""
+    selected: list[Change] = []
+    for entry in group_entries(changes):
+        if entry.change.level == level:
+            selected += entry.members or (entry.change, *entry.also)
+    return selected
+
+
+def identify_entry(entry: ReportEntry) -> tuple[str, str]:
+    """Return the rule and the fingerprint that a report shows beside an entry."""
+    if entry.members:
+        return "embedded", entry.change.group
+    return entry.change.rule, entry.change.fingerprint
+
+
+def _group_equal_changes(visible: list[Change]) -> tuple[ReportEntry, ...]:
     new_values: defaultdict[object, set[str]] = defaultdict(set)
     for change in visible:
         if change.rule == _ENUM_GROWTH:
@@ -213,6 +284,7 @@ def _group_key(change: Change, number: int) -> tuple[str, ...]:
         change.adjustment,
         change.variant,
         change.detail,
+        change.unreleased,
         name,
         change.base,
         change.revision,
@@ -254,7 +326,11 @@ def _entry_order(entry: ReportEntry) -> tuple[int, str, str]:
 
 
 def describe_entry(entry: ReportEntry) -> Iterator[SentencePart]:
-    """Yield the sentence of an entry, with its effect, its reason and its other locations."""
+    """Return the sentence of an entry, with its effect, its reason and its other locations."""
+    return _describe_embedded_type(entry) if entry.members else _describe_change(entry)
+
+
+def _describe_change(entry: ReportEntry) -> Iterator[SentencePart]:
     change = entry.change
     values = format_placeholders(change)
     if change.rule == _ENUM_GROWTH:
@@ -266,6 +342,11 @@ def describe_entry(entry: ReportEntry) -> Iterator[SentencePart]:
             yield SentencePart(text)
         if name is not None:
             yield SentencePart(values[name], code=True) if values[name] else SentencePart("nothing")
+    yield from _describe_circumstances(change)
+    yield from _describe_other_locations(entry)
+
+
+def _describe_circumstances(change: Change) -> Iterator[SentencePart]:
     if change.detail:
         yield SentencePart(": ")
         yield SentencePart(change.detail, code=True)
@@ -275,15 +356,26 @@ def describe_entry(entry: ReportEntry) -> Iterator[SentencePart]:
         if version:
             yield SentencePart(f"; graduated {word} ")
             yield SentencePart(version, code=True)
+    if change.unreleased:
+        yield SentencePart("; not in ")
+        yield SentencePart(change.unreleased, code=True)
     if change.used_by > 1:
         yield SentencePart(f"; used by {change.used_by} {'operations' if change.operations else 'kinds'}")
-    yield from _describe_other_locations(entry)
 
 
 _MAX_LISTED_LOCATIONS = 3
 _MAX_LISTED_VALUES = 6
 _MAX_LISTED_OMISSIONS = 8
 _EFFECT_LABELS = {"breaking": "Breaking: ", "may-break": "May break: ", "compatible": ""}
+
+
+def _describe_embedded_type(entry: ReportEntry) -> Iterator[SentencePart]:
+    yield SentencePart(f"{_EFFECT_LABELS[entry.change.effect]}The embedded Kubernetes type ")
+    yield SentencePart(entry.change.embedded.rpartition(".")[2], code=True)
+    yield SentencePart(f" has {format_count(len(entry.members), 'change')}")
+    if breaking := sum(change.effect == "breaking" for change in entry.members):
+        yield SentencePart(f", {breaking} breaking")
+    yield SentencePart(", as after an update of the Kubernetes libraries")
 
 
 def _describe_other_locations(entry: ReportEntry) -> Iterator[SentencePart]:
@@ -308,7 +400,7 @@ _SENTENCE = re.compile(r"(?<=[.!?])\s+|\n+")
 
 def extract_changed_sentences(change: Change) -> tuple[str, str]:
     """Return the old and new sentences that differ, or two empty strings if the change is not to a text."""
-    if change.rule not in {"description-changed", "deprecation-warning-changed"}:
+    if change.embedded or change.rule not in {"description-changed", "deprecation-warning-changed"}:
         return "", ""
     old, new = _SENTENCE.split(change.base), _SENTENCE.split(change.revision)
     start = _common_length(old, new)

@@ -9,21 +9,25 @@ from urllib.parse import quote
 from jinja2 import Environment, FileSystemLoader, StrictUndefined
 from markupsafe import Markup, escape
 
-from apiglot.changes.change import LEVELS, Change, Level
+from apiglot.changes.change import LEVELS
 from apiglot.changes.notices import NOTICE_TITLES
 from apiglot.changes.pages import CAUSES, PageChange, PageDiff, Run, Runs
 from apiglot.changes.reports import page_summary
+from apiglot.changes.reports.advice import advise_on_acknowledgements, format_acknowledgements, list_advice
 from apiglot.changes.reports.content import (
     Locator,
     Report,
     describe_entry,
-    format_acknowledgements,
-    format_location,
     format_summary,
     group_not_compared,
     group_sections,
+    identify_entry,
+    list_acknowledged,
+    list_risky_members,
     locate_nothing,
     reaches_threshold,
+    select_level,
+    split_breaking,
 )
 from apiglot.changes.reports.counterexample import format_counterexample
 from apiglot.changes.reports.page_folds import fold_pages, join_translations
@@ -49,6 +53,8 @@ def render_html(report: Report, where: Locator = locate_nothing) -> str:
     used |= {cause for change in diff.translations for cause in change.causes}
     pages = page_summary.index_pages(diff)
     folds, repeated = fold_pages(diff)
+    urgent, others = split_breaking(report.changes)
+    tolerated = [change for level in LEVELS[1:] for change in select_level(urgent, level)]
     return jinja.get_template("report.html.j2").render(
         report=report,
         diff=diff,
@@ -57,7 +63,14 @@ def render_html(report: Report, where: Locator = locate_nothing) -> str:
         has_failed=reaches_threshold(report, report.fail_on),
         notice_titles=NOTICE_TITLES,
         totals=add_page_summary(format_summary(report), report.pages),
-        api_sections={level: group_sections(_select_level(report, level)) for level in LEVELS if level != "hidden"},
+        api_errors=group_sections(select_level(urgent, "error")),
+        api_breaks=group_sections(tolerated),
+        api_sections={level: group_sections(select_level(others, level)) for level in LEVELS[1:-1]},
+        advice=list_advice(report),
+        acknowledged=list_acknowledged(report),
+        way_out=advise_on_acknowledgements(report),
+        identify_entry=identify_entry,
+        list_risky_members=list_risky_members,
         acknowledgements=format_acknowledgements(report),
         translation_columns=COLUMNS,
         translation_rows=count_translations(report),
@@ -65,7 +78,6 @@ def render_html(report: Report, where: Locator = locate_nothing) -> str:
         folds=folds,
         repeated=repeated,
         where=where,
-        format_location=format_location,
         format_counterexample=format_counterexample,
         api_not_compared=group_not_compared(report),
         causes=[cause for cause in CAUSES if cause in used],
@@ -76,10 +88,6 @@ def render_html(report: Report, where: Locator = locate_nothing) -> str:
         link=lambda page, anchor="": _link_page(diff.site_url, page, anchor),
         mark_words=_mark_words,
     )
-
-
-def _select_level(report: Report, level: Level) -> list[Change]:
-    return [change for change in report.changes if change.level == level]
 
 
 def _link_page(site_url: str, page: PageChange, anchor: str) -> str:

@@ -10,6 +10,7 @@ import msgspec
 from msgspec.structs import asdict
 
 from apiglot.changes.change import LEVELS, Change
+from apiglot.changes.reports.advice import list_advice
 from apiglot.changes.reports.content import Locator, Report, count_levels, locate_nothing, reaches_threshold
 from apiglot.changes.reports.pages import convert_pages
 from apiglot.changes.reports.verdict import format_verdict
@@ -29,6 +30,7 @@ def render_json(report: Report, where: Locator = locate_nothing) -> str:
             "fail_on": report.fail_on,
         },
         "notices": [asdict(notice) for notice in report.notices],
+        "advice": list_advice(report),
         "base": report.base,
         "revision": report.revision,
         "summary": {

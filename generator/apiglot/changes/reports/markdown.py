@@ -7,13 +7,19 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from apiglot.changes.change import LEVELS, Level
+from apiglot.changes.change import LEVELS, Change, Level
 from apiglot.changes.notices import NOTICE_TITLES
 from apiglot.changes.pages import PageDiff
+from apiglot.changes.reports.advice import (
+    advise_on_acknowledgements,
+    advise_on_stability,
+    format_acknowledgements,
+    list_advice,
+)
 from apiglot.changes.reports.content import (
     Locator,
     MessageImpact,
@@ -22,15 +28,18 @@ from apiglot.changes.reports.content import (
     TranslationImpact,
     describe_entry,
     extract_changed_sentences,
-    format_acknowledgements,
     format_heading,
-    format_location,
     format_summary,
     group_entries,
     group_not_compared,
     group_sections,
     has_no_effect,
+    identify_entry,
+    list_acknowledged,
+    list_risky_members,
     locate_nothing,
+    select_level,
+    split_breaking,
 )
 from apiglot.changes.reports.counterexample import format_counterexample
 from apiglot.changes.reports.pages import (
@@ -57,13 +66,16 @@ from apiglot.record import Record
 
 MARKER = "<!-- apiglot diff -->"
 """The first line, by which a workflow finds its comment to update it."""
+NO_NEWS = "<!-- nothing changed -->"
+"""The last line of a report that is not worth a new comment."""
 COMMENT_LIMIT = 60_000
 """Characters; GitHub refuses a comment of more than 65,536."""
 SUMMARY_LIMIT = 1_000_000
 """Characters; GitHub refuses a job summary of more than 1 MiB."""
 _COMMANDS: dict[Level, AnnotationLevel] = {"error": "error", "warning": "warning", "info": "notice", "note": "notice"}
 _OPEN_UP_TO = 5
-"""Up to this many items, a part starts expanded. Errors always do."""
+"""Up to this many items, a part starts expanded. Errors and breaking changes always do."""
+_LISTED_MEMBERS = 10
 _NAMED_MESSAGES = 10
 _RESERVE = 400
 """Characters kept free for the line that says what was left out."""
@@ -123,7 +135,10 @@ def render_markdown(report: Report, where: Locator = locate_nothing, *, limit: i
     """Return the comment. If it would exceed `limit` characters, the least important items are left out and counted."""
     head = list(_render_head(report))
     tables = [*_render_table(report), *render_pages_table(report.pages), *_render_translation_table(report)]
-    errors, warnings, infos, notes = (_list_level(report, level, where) for level in LEVELS if level != "hidden")
+    urgent, others = split_breaking(report.changes)
+    errors = _list_level(urgent, "error", where)
+    breaks = _list_tolerated_breaks(urgent, where)
+    warnings, infos, notes = (_list_level(others, level, where) for level in LEVELS[1:-1])
     offer, omissions = _offer_acknowledgements(report), _list_not_compared(report)
     # The page diff lists outdated translations itself.
     impacts = () if report.pages and report.pages.translations else report.translations or ()
@@ -133,14 +148,17 @@ def render_markdown(report: Report, where: Locator = locate_nothing, *, limit: i
     (problems, skipped), details = _convert_lists(list_page_problems(pages)), _convert_lists(list_page_details(pages))
 
     room = limit - _RESERVE - len("\n".join([*head, *tables, *footer]))
-    major, minor = [errors, problems, omissions, skipped, warnings, offer], [*details, accepted, messages, infos, notes]
+    major = [errors, problems, breaks, omissions, skipped, warnings, offer]
+    minor = [*details, accepted, messages, infos, notes]
     left_out = _fit(major, minor, room)
 
-    lines = [*head, *_render_parts(errors, problems, offer), "", *tables]
+    lines = [*head, *_render_parts(errors, breaks, problems, offer), "", *tables]
     lines += _render_parts(warnings, omissions, skipped, infos, notes, *details, messages, accepted)
     lines += ["", *footer]
     if left_out:
         lines += ["", f"Left out to fit the size limit: {', '.join(left_out)}. The JSON report is complete."]
+    if not report.has_news:
+        lines += ["", NO_NEWS]
     return re.sub(r"\n{3,}", "\n\n", "\n".join(lines)).rstrip("\n") + "\n"
 
 
@@ -184,6 +202,8 @@ def _render_head(report: Report) -> Iterator[str]:
         yield f"- **{NOTICE_TITLES[notice.reason]}:** {code_span(notice.what)}: {notice.explanation}{detail}"
     summary = add_page_summary(format_summary(report), report.pages)
     yield from ("", f"{code_span(report.base)} → {code_span(report.revision)}: {summary}", "")
+    for advice in list_advice(report):
+        yield from (advice, "")
 
 
 def _render_table(report: Report) -> Iterator[str]:
@@ -193,30 +213,51 @@ def _render_table(report: Report) -> Iterator[str]:
     yield "| level | API changes | rules |"
     yield "|---|--:|---|"
     for level in LEVELS:
-        rules = Counter(entry.change.rule for entry in found if entry.change.level == level)
+        rules = Counter(identify_entry(entry)[0] for entry in found if entry.change.level == level)
         if rules:
             named = ", ".join(f"`{rule}` {number}" for rule, number in sorted(rules.items()))
             yield f"| {level} | {rules.total()} | {named} |"
     yield ""
 
 
-def _list_level(report: Report, level: Level, where: Locator) -> _Part:
-    changes = (change for change in report.changes if change.level == level and not has_no_effect(change))
-    items = [
-        _render_entry(entry, section.heading, where) for section in group_sections(changes) for entry in section.entries
-    ]
+def _list_level(changes: Sequence[Change], level: Level, where: Locator) -> _Part:
+    items = _list_entries([change for change in select_level(changes, level) if not has_no_effect(change)], where)
     is_open = level == "error" or len(items) <= _OPEN_UP_TO
     return _Part(format_count(len(items), level), level, items, is_open)
 
 
+def _list_tolerated_breaks(urgent: Sequence[Change], where: Locator) -> _Part:
+    items = _list_entries([change for level in LEVELS[1:] for change in select_level(urgent, level)], where)
+    return _Part(f"{format_count(len(items), 'breaking change')} below error level", "breaking change", items, True)
+
+
+def _list_entries(changes: Sequence[Change], where: Locator) -> list[_Item]:
+    items: list[_Item] = []
+    for section in group_sections(changes):
+        items += (_render_entry(entry, section.heading, where) for entry in section.entries)
+    return items
+
+
+def _render_sentence(entry: ReportEntry) -> str:
+    return "".join(code_span(truncate_middle(part.text)) if part.code else part.text for part in describe_entry(entry))
+
+
+def _render_members(entry: ReportEntry) -> Iterator[str]:
+    members = list_risky_members(entry)
+    for member in members[:_LISTED_MEMBERS]:
+        yield f"  - {_render_sentence(member)}"
+    if rest := members[_LISTED_MEMBERS:]:
+        yield f"  - and {len(rest)} more, which the text and HTML reports list"
+
+
 def _render_entry(entry: ReportEntry, heading: str, where: Locator) -> _Item:
     change = entry.change
-    sentence = "".join(
-        code_span(truncate_middle(part.text)) if part.code else part.text for part in describe_entry(entry)
-    )
     place = where(change)
     at = f", {code_span(f'{place[0]}:{place[1]}')}" if place else ""
-    line = f"- {sentence} (`{change.rule}` `{change.fingerprint}`{at})"
+    rule, fingerprint = identify_entry(entry)
+    line = f"- {_render_sentence(entry)} (`{rule}` `{fingerprint}`{at})"
+    if entry.members:
+        return _Item("\n".join([line, *_render_members(entry)]), heading)
     text = "\n".join([line, *_render_difference(*extract_changed_sentences(change))])
     if not change.counterexample:
         return _Item(text, heading)
@@ -232,14 +273,20 @@ def _count_notes_without_effect(report: Report) -> Iterator[str]:
 
 def _offer_acknowledgements(report: Report) -> _Part:
     lines = format_acknowledgements(report)
-    advice = "Add this to the file that you pass with `--ack`, and give your own reasons."
+    advice = f"To accept them, {advise_on_acknowledgements(report)}. Give your own reasons."
     items = [_Item("\n".join([advice, "", "```yaml", *lines, "```"]))] if lines else []
     return _Part("If these changes are intended", "block of acknowledgements", items)
 
 
 def _list_not_compared(report: Report) -> _Part:
     items = [_Item(f"- {code_span(names)}: {code_span(reason)}") for names, reason in group_not_compared(report)]
-    return _Part(f"Not compared: {len(report.not_compared)}", "omission", items, len(items) <= _OPEN_UP_TO)
+    is_open = len(items) <= _OPEN_UP_TO and _may_hide_changes(report)
+    return _Part(f"Not compared: {len(report.not_compared)}", "omission", items, is_open)
+
+
+def _may_hide_changes(report: Report) -> bool:
+    """Return whether an omission deserves attention. Vendor extensions that both sides have do not."""
+    return any(each.reason != "vendor-extension" or each.side != "both" for each in report.not_compared)
 
 
 def _render_difference(base: str, revision: str) -> Iterator[str]:
@@ -276,12 +323,9 @@ def _render_message(impact: TranslationImpact, message: MessageImpact) -> Iterat
 
 
 def _list_acknowledgements(report: Report) -> _Part:
-    lines = [
-        f"- `{each.change.rule}` {code_span(format_location(each.change))}: {code_span(each.reason)}"
-        for each in report.acknowledged
-    ]
-    lines += (f"- **unused** {code_span(ack.subject)}: {code_span(ack.reason)}" for ack in report.unused)
-    title = f"Acknowledged: {len(report.acknowledged)}; unused: {len(report.unused)}"
+    lines = [f"- `{rule}` {code_span(place)}: {code_span(reason)}" for rule, place, reason in list_acknowledged(report)]
+    lines += (f"- **unused** {code_span(ack.subject)}: {code_span(ack.reason)}" for ack in report.needless)
+    title = f"Acknowledged: {len(report.acknowledged)}; unused: {len(report.needless)}"
     return _Part(title, "acknowledgement", list(map(_Item, lines)))
 
 
@@ -302,19 +346,27 @@ def render_github(report: Report, where: Locator = locate_nothing) -> GithubRepo
         shown[severity] += 1
         text = sanitize_value(f"{notice.what}: {notice.explanation}")
         annotations.append(format_annotation(severity, text, title=NOTICE_TITLES[notice.reason]))
-    if report.not_compared:
+    if report.lacks_stable_version and split_breaking(report.changes)[0]:
+        shown["warning"] += 1
+        annotations.append(format_annotation("warning", advise_on_stability(report), title="No stable version"))
+    if _may_hide_changes(report):
         shown["notice"] += 1
         omitted = "; ".join(items for items, _ in group_not_compared(report))
         annotations.append(format_annotation("notice", truncate_middle(sanitize_value(omitted)), title="Not compared"))
     for level, annotation in list_page_annotations(report.pages):
         shown[level] += 1
         annotations.append(annotation)
-    for entry in sorted(group_entries(report.changes), key=lambda entry: LEVELS.index(entry.change.level)):
+    for entry in sorted(group_entries(report.changes), key=_rank_annotation):
         command = _COMMANDS[entry.change.level]
         if shown[command] < MAX_ANNOTATIONS and not has_no_effect(entry.change):
             shown[command] += 1
             annotations.append(_render_annotation(command, entry, where))
     return GithubReport(annotations=tuple(annotations), summary=render_markdown(report, where, limit=SUMMARY_LIMIT))
+
+
+def _rank_annotation(entry: ReportEntry) -> tuple[bool, int]:
+    change = entry.change
+    return change.level != "error" and change.effect != "breaking", LEVELS.index(change.level)
 
 
 def _render_annotation(command: AnnotationLevel, entry: ReportEntry, where: Locator) -> str:
@@ -323,4 +375,4 @@ def _render_annotation(command: AnnotationLevel, entry: ReportEntry, where: Loca
         truncate_middle(sanitize_value(part.text)) if part.code else part.text for part in describe_entry(entry)
     )
     text = f"{sanitize_value(format_heading(entry.change))}: {sentence}"
-    return format_annotation(command, text, file=sanitize_value(file), line=line, title=entry.change.rule)
+    return format_annotation(command, text, file=sanitize_value(file), line=line, title=identify_entry(entry)[0])

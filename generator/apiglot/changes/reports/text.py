@@ -9,19 +9,22 @@ from typing import NamedTuple
 from apiglot.changes.change import Change
 from apiglot.changes.notices import NOTICE_TITLES, Notice
 from apiglot.changes.pages import PageDiff
+from apiglot.changes.reports.advice import advise_on_acknowledgements, format_acknowledgements, list_advice
 from apiglot.changes.reports.content import (
     Locator,
     Report,
     ReportEntry,
     describe_entry,
     extract_changed_sentences,
-    format_acknowledgements,
-    format_location,
     format_summary,
     group_not_compared,
     group_sections,
+    identify_entry,
+    list_acknowledged,
+    list_risky_members,
     locate_nothing,
     reaches_threshold,
+    split_breaking,
 )
 from apiglot.changes.reports.counterexample import format_counterexample
 from apiglot.changes.reports.pages import Span, add_page_summary, list_page_sections
@@ -52,9 +55,12 @@ def render_text(report: Report, where: Locator = locate_nothing) -> Iterator[Lin
     yield from map(_render_notice, shorten_notices(report.notices))
     yield ()
     page_sections = list_page_sections(report.pages or PageDiff())
-    yield from _render_changes([change for change in report.changes if change.level == "error"], where)
+    breaking, others = split_breaking(report.changes)
+    yield from _render_changes(breaking, where)
+    for advice in list_advice(report):
+        yield from ((Styled(advice, "warning"),), ())
     yield from _render_section("Page problems", page_sections.pop("Page problems"))
-    yield from _render_changes([change for change in report.changes if change.level != "error"], where)
+    yield from _render_changes(others, where)
     if report.not_compared:
         yield (Styled("Not compared", "heading"),)
         for items, explanation in group_not_compared(report):
@@ -65,7 +71,7 @@ def render_text(report: Report, where: Locator = locate_nothing) -> Iterator[Lin
     for heading, section in page_sections.items():
         yield from _render_section(heading, section)
     if lines := format_acknowledgements(report):
-        yield (Styled("# If these changes are intended, add this to the file that you pass with --ack:", "faint"),)
+        yield (Styled(f"# If these changes are intended, {advise_on_acknowledgements(report)}:", "faint"),)
         yield from ((Styled(line, "code"),) for line in lines)
         yield ()
     names = f"{sanitize_value(report.base)} to {sanitize_value(report.revision)}: "
@@ -98,12 +104,12 @@ def _render_section(heading: str, section: Iterable[tuple[Span, ...]]) -> Iterat
 
 def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:
     change = entry.change
-    sentence = (
-        Styled(truncate_middle(sanitize_value(part.text)), "code") if part.code else Styled(part.text)
-        for part in describe_entry(entry)
-    )
-    rule = f"  [{change.rule} {change.fingerprint}]{_format_position(change, where)}"
-    yield (Styled(f"  {change.level:<8}", change.level), *sentence, Styled(rule, "faint"))
+    rule = f"  [{' '.join(identify_entry(entry))}]{_format_position(change, where)}"
+    yield (Styled(f"  {change.level:<8}", change.level), *_render_sentence(entry), Styled(rule, "faint"))
+    if entry.members:
+        for member in list_risky_members(entry):
+            yield (Styled("          - "), *_render_sentence(member), Styled(f"  [{member.change.rule}]", "faint"))
+        return
     removed, added = extract_changed_sentences(change)
     if removed:
         yield (Styled(f"          - {truncate_middle(sanitize_value(removed))}", "removed"),)
@@ -111,6 +117,11 @@ def _render_entry(entry: ReportEntry, where: Locator) -> Iterator[Line]:
         yield (Styled(f"          + {truncate_middle(sanitize_value(added))}", "added"),)
     for line in format_counterexample(change.counterexample) if change.counterexample else ():
         yield (Styled(f"            {line}", "faint" if line.startswith("#") else "code"),)
+
+
+def _render_sentence(entry: ReportEntry) -> Iterator[Styled]:
+    for part in describe_entry(entry):
+        yield Styled(truncate_middle(sanitize_value(part.text)), "code") if part.code else Styled(part.text)
 
 
 def _format_position(change: Change, where: Locator) -> str:
@@ -121,13 +132,12 @@ def _format_position(change: Change, where: Locator) -> str:
 def _render_acknowledgements(report: Report) -> Iterator[Line]:
     if report.acknowledged:
         yield (Styled("Acknowledged", "heading"),)
-        for each in report.acknowledged:
-            what = f"  {each.change.rule} {sanitize_value(format_location(each.change))}"
-            yield (Styled(what), Styled(f"  {sanitize_value(each.reason)}", "faint"))
+        for rule, location, reason in list_acknowledged(report):
+            yield (Styled(f"  {rule} {sanitize_value(location)}"), Styled(f"  {sanitize_value(reason)}", "faint"))
         yield ()
-    if report.unused:
+    if report.needless:
         yield (Styled("Unused acknowledgements", "heading"),)
-        for ack in report.unused:
+        for ack in report.needless:
             yield (
                 Styled(f"  {sanitize_value(ack.subject)}", "warning"),
                 Styled(f"  {sanitize_value(ack.reason)}", "faint"),

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import LEVELS, Level
 from apiglot.changes.notices import Notice, NoticeReason
-from apiglot.changes.reports.content import Report, count_levels, list_failing_levels, reaches_threshold
+from apiglot.changes.reports.content import Report, count_levels, group_entries, list_failing_levels, reaches_threshold
 from apiglot.output import format_count
 
 _CAVEATS: dict[NoticeReason, str] = {
@@ -26,19 +26,39 @@ _LISTED_NOTICES = 5
 def format_verdict(report: Report) -> str:
     """Return the verdict as `Failed: 2 API errors` or `Passed: no errors, but the policy changed`."""
     if reaches_threshold(report, report.fail_on):
-        return f"Failed: {', '.join(_count_findings(report, list_failing_levels(report.fail_on)))}"
+        failing = list_failing_levels(report.fail_on)
+        findings = ", ".join(_count_findings(report, failing))
+        tolerated = _count_tolerated_breaks(report, failing)
+        return f"Failed: {findings}, and {tolerated}" if tolerated else f"Failed: {findings}"
     reasons = {notice.reason for notice in report.notices}
     if any(notice.level == "error" for notice in report.notices):
         reasons.discard("not-checked")  # It is counted among the errors.
     caveats = [text for reason, text in _CAVEATS.items() if reason in reasons]
+    tolerated = _count_tolerated_breaks(report, ["error"])
     if errors := ", ".join(_count_findings(report, ["error"])):
-        verdict = f"Passed: --fail-on is none, despite {errors}"
+        verdict = f"Passed: --fail-on is none, despite {errors}" + (f", and {tolerated}" if tolerated else "")
+    elif tolerated:
+        verdict = f"Passed: {tolerated}"
     else:
         verdict = "Passed: no API errors" if report.is_api_only else "Passed: no errors"
     problems = report.pages.problems if report.pages else ()
     if accepted := len(report.acknowledged) + sum(bool(problem.reason) for problem in problems):
         verdict += f" ({format_count(accepted, 'change')} acknowledged)"
     return f"{verdict}, but {' and '.join(caveats)}" if caveats else verdict
+
+
+def _count_tolerated_breaks(report: Report, counted: Sequence[Level]) -> str:
+    """Return `2 breaking changes below error level` for those that the counted levels leave out, or ""."""
+    changes = [entry.change for entry in group_entries(report.changes)]
+    changes += (change for change in report.changes if change.level == "hidden" and not change.cause)
+    breaks = [change for change in changes if change.effect == "breaking" and change.level not in counted]
+    if not breaks:
+        return ""
+    text = f"{format_count(len(breaks), 'breaking change')} below {counted[-1]} level"
+    unreleased = sum(bool(change.unreleased and not change.embedded) for change in breaks)
+    embedded = sum(bool(change.embedded) for change in breaks)
+    shares = [f"{count} {what}" for count, what in ((unreleased, "unreleased"), (embedded, "by Kubernetes")) if count]
+    return f"{text} ({', '.join(shares)})" if shares else text
 
 
 def _count_findings(report: Report, levels: Sequence[Level]) -> Iterator[str]:

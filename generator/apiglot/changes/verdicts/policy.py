@@ -6,7 +6,7 @@ from collections.abc import Iterable
 
 from msgspec.structs import replace
 
-from apiglot.changes.change import Change
+from apiglot.changes.change import LEVELS, Change
 from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.rules import RULE_IDS, classify
 from apiglot.config import FILE_NAME, Diff
@@ -21,7 +21,7 @@ def apply_policy(changes: Iterable[Change], policy: Diff) -> list[Change]:
         ConfigError: The policy names an unknown rule.
     """
     check_policy(policy, where=FILE_NAME)
-    return [_apply(change, policy) for change in changes]
+    return [_lower(_apply(change, policy), policy) for change in changes]
 
 
 def check_policy(policy: Diff, *, where: str) -> None:
@@ -31,6 +31,16 @@ def check_policy(policy: Diff, *, where: str) -> None:
         if rule not in known:
             hint = suggest_name(rule, known) or "; reports show each rule id in brackets"
             raise ConfigError(f"Unknown rule {rule!r} in diff.levels{hint}", where=where)
+
+
+def _lower(change: Change, policy: Diff) -> Change:
+    """Limit the level of a change that released users do not meet, or that its author cannot avoid."""
+    level = change.level
+    if change.unreleased:
+        level = max(level, policy.unreleased, key=LEVELS.index)
+    if change.embedded:
+        level = max(level, policy.embedded, key=LEVELS.index)
+    return change if level == change.level else replace(change, level=level, lowered_from=change.level)
 
 
 def _apply(change: Change, policy: Diff) -> Change:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from collections.abc import Sequence
 from itertools import product
 from pathlib import Path
@@ -10,9 +9,10 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.changes.notices import API_RULES, Notice, report_base_fault, report_unread_submodule
+from apiglot.commands.comparing.absent_files import drop_sparse_documents, follow_moved_documents
 from apiglot.commands.comparing.base_faults import MISSING
 from apiglot.commands.comparing.loading import Inputs, Side, create_empty_side, import_api
-from apiglot.commands.comparing.moves import find_deleted_siblings, find_former_documents, is_openapi, looks_like_api
+from apiglot.commands.comparing.moves import is_openapi
 from apiglot.commands.comparing.referenced_files import find_absent_files, list_missing_references, restore_file
 from apiglot.commands.comparing.source_sides import Imported, check_skipped_files, read_adoption, read_source
 from apiglot.commands.comparing.trees import CommitTree
@@ -20,10 +20,7 @@ from apiglot.config import ConfigFile
 from apiglot.errors import ConfigError, ModelError, SourceConflictError, SourceError
 from apiglot.model.adoption import STANDALONE
 from apiglot.model.api import Api
-from apiglot.output import format_list
 from apiglot.sources import Document
-
-_NAMED_FILES = 3
 
 
 def import_base(name: str, inputs: Inputs, sources: Sequence[str], revision: Imported) -> Side:
@@ -37,8 +34,12 @@ def import_base(name: str, inputs: Inputs, sources: Sequence[str], revision: Imp
         documents, notices = _read_base_documents(inputs, sources, revision)
         notices += faults
     api, errors = _import_sound_documents(documents, inputs.config, revision)
+    moved, deletions = follow_moved_documents(api, documents, inputs, revision)
+    if moved:
+        documents += moved
+        api, errors = _import_sound_documents(documents, inputs.config, revision)
     _refuse_lost_references(api, inputs, revision)
-    side = Side(name=name, api=api, inputs=inputs, notices=tuple(notices))
+    side = Side(name=name, api=api, inputs=inputs, notices=(*notices, *deletions), documents=documents, sources=sources)
     try:
         side = replace(side, texts=read_adoption(inputs))
     except ModelError as error:
@@ -63,24 +64,9 @@ def _read_base_documents(
         detail = f"the source {wrong[0]} is not in the repository"
         notices.append(report_base_fault(inputs.tree.describe(inputs.host.file), detail))
 
-    tree = inputs.tree
-    assert isinstance(tree, CommitTree)
-    deleted = [] if inputs.host else find_deleted_siblings(tree, [inputs.root / source for source in sources])
-    has_api = any(looks_like_api(document.data) for document in documents)
-    if missing or not has_api:
-        names = {Path(document.name).name for document in revision.documents}
-        former = find_former_documents(tree, names)
-        # Beside other documents, a new one is no reason to compare whatever the revision deletes.
-        is_renamed = has_api and names.isdisjoint(path.name for path in former)
-        deleted += (path for path in former if not is_renamed or _has_successor(path, inputs, revision))
-    known = {document.path for document in documents}
-    if deleted := [path for path in dict.fromkeys(deleted) if path not in known]:
-        for path in deleted:
-            documents += read_source(inputs, os.path.relpath(path, inputs.root))
-        what = format_list([tree.describe(path) for path in deleted], _NAMED_FILES)
-        explanation = "these deleted files seem to have been among the sources, so they were compared too"
-        notices.append(Notice(reason="moved", what=what, explanation=explanation))
-    return documents, notices
+    assert isinstance(inputs.tree, CommitTree)
+    documents, unchecked = drop_sparse_documents(documents, inputs.tree, revision)
+    return documents, notices + unchecked
 
 
 def _read_sources(inputs: Inputs, sources: Sequence[str], revision: Imported) -> tuple[list[Document], list[str]]:
@@ -97,19 +83,6 @@ def _read_sources(inputs: Inputs, sources: Sequence[str], revision: Imported) ->
                 raise
             missing.append(source)
     return documents, missing
-
-
-def _has_successor(path: Path, inputs: Inputs, revision: Imported) -> bool:
-    """Return whether the revision has a kind or an operation of a deleted document."""
-    try:
-        old, _ = import_api(list(read_source(inputs, os.path.relpath(path, inputs.root))), inputs.config)
-    except SourceError:
-        return False
-    return not _list_subjects(old).isdisjoint(_list_subjects(revision.side.api))
-
-
-def _list_subjects(api: Api) -> set[object]:
-    return {*(page.gvk.kind for page in api.resources), *(operation.request for operation in api.operations())}
 
 
 def _restore_referenced_files(documents: Sequence[Document], inputs: Inputs, revision: Imported) -> list[Notice]:

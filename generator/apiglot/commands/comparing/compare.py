@@ -17,6 +17,7 @@ from apiglot.changes.verdicts.acknowledgements import Ack, apply_acknowledgement
 from apiglot.changes.verdicts.policy import apply_policy
 from apiglot.commands.comparing.loading import Side
 from apiglot.commands.comparing.translations import find_side_impacts
+from apiglot.commands.comparing.trees import CommitTree
 from apiglot.config import Diff
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api, Omission
@@ -39,27 +40,7 @@ def compare_sides(
     *,
     stability: Literal["by-version", "stable"] | None = None,
 ) -> Report:
-    """Do the same as `compare_apis`, and count the affected translations of a project.
-
-    Raises:
-        ConfigError: The policy names an unknown rule.
-        CatalogError: A catalog of the project cannot be read.
-    """
-    report = compare_apis(base, revision, project, acks, stability=stability)
-    if project is None:
-        return report
-    return replace(report, translations=tuple(find_side_impacts(base, revision, project.languages)))
-
-
-def compare_apis(
-    base: Side,
-    revision: Side,
-    project: ProjectState | None,
-    acks: tuple[Ack, ...] = (),
-    *,
-    stability: Literal["by-version", "stable"] | None = None,
-) -> Report:
-    """Compare the API of two sides and apply the project's policy.
+    """Compare the API of two sides, apply the project's policy, and count the affected translations of a project.
 
     Args:
         base: The old side.
@@ -70,14 +51,28 @@ def compare_apis(
 
     Raises:
         ConfigError: The policy names an unknown rule.
+        CatalogError: A catalog of the project cannot be read.
     """
     policy = find_policy(revision, project)
+    policy = replace(policy, stability=stability or policy.stability)
+    report = build_report(find_side_changes(base, revision, project), base, revision, policy, acks)
+    return add_translations(report, base, revision, project)
+
+
+def find_side_changes(base: Side, revision: Side, project: ProjectState | None) -> list[Change]:
+    """Return the differences between two sides, at the levels of their rules."""
     examples = _iter_examples(base, revision, project)
     found = list(find_changes(base.imported or base.api, revision.imported or revision.api, examples=examples))
-    if base.imported or revision.imported:
-        found = _add_overlay_changes(found, base, revision)
-    found = apply_policy(found, replace(policy, stability=stability or policy.stability))
-    result = apply_acknowledgements(sorted(found, key=change_order), acks)
+    return _add_overlay_changes(found, base, revision) if base.imported or revision.imported else found
+
+
+def build_report(changes: list[Change], base: Side, revision: Side, policy: Diff, acks: tuple[Ack, ...]) -> Report:
+    """Apply a policy and acknowledgements to the changes between two sides.
+
+    Raises:
+        ConfigError: The policy names an unknown rule.
+    """
+    result = apply_acknowledgements(sorted(apply_policy(changes, policy), key=change_order), acks)
     return Report(
         base=base.name,
         revision=revision.name,
@@ -86,6 +81,13 @@ def compare_apis(
         unused=result.unused,
         not_compared=_list_not_compared(base.api, revision.api, revision.unread),
     )
+
+
+def add_translations(report: Report, base: Side, revision: Side, project: ProjectState | None) -> Report:
+    """Return a report with the affected translations, if there is a project."""
+    if project is None:
+        return report
+    return replace(report, translations=tuple(find_side_impacts(base, revision, project.languages)))
 
 
 def find_policy(revision: Side, project: ProjectState | None) -> Diff:
@@ -149,10 +151,23 @@ def read_acknowledgements(path: Path | None) -> tuple[Ack, ...]:
     if path is None:
         return ()
     try:
-        data = path.read_bytes()
-        text = data.decode("utf-16" if data.startswith((b"\xff\xfe", b"\xfe\xff")) else "utf-8-sig")
+        return _decode_acknowledgements(path.read_bytes(), str(path))
     except OSError as error:
         raise ConfigError(f"Cannot read the file: {error.strerror}. Check the path.", where=str(path)) from None
+
+
+def read_former_acknowledgements(path: Path | None, base: Side) -> tuple[Ack, ...]:
+    """Return the entries that an acknowledgement file had at the base, if that is a commit."""
+    tree = base.inputs.tree if base.inputs else None
+    if path and isinstance(tree, CommitTree) and tree.working.contains(path.resolve()):
+        with suppress(ConfigError):
+            return _decode_acknowledgements(tree.read(tree.locate(path.resolve())) or b"", str(path))
+    return ()
+
+
+def _decode_acknowledgements(data: bytes, where: str) -> tuple[Ack, ...]:
+    try:
+        text = data.decode("utf-16" if data.startswith((b"\xff\xfe", b"\xfe\xff")) else "utf-8-sig")
     except UnicodeError:
-        raise ConfigError("Cannot decode the file. Save it as UTF-8.", where=str(path)) from None
-    return parse_acks(text, where=str(path))
+        raise ConfigError("Cannot decode the file. Save it as UTF-8.", where=where) from None
+    return parse_acks(text, where=where)

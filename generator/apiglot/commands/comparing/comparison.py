@@ -11,9 +11,24 @@ from apiglot.changes.notices import Notice
 from apiglot.changes.pages import PAGE_RULES
 from apiglot.changes.reports.content import FailOn, Report
 from apiglot.changes.verdicts.acknowledgements import Ack
+from apiglot.changes.verdicts.ownership import mark_embedded_changes
 from apiglot.changes.verdicts.policy import check_policy
-from apiglot.commands.comparing.compare import compare_apis, compare_sides, find_policy, read_acknowledgements
-from apiglot.commands.comparing.gate import keep_api_notices, list_notices, report_missing_pages
+from apiglot.commands.comparing.compare import (
+    add_translations,
+    build_report,
+    find_policy,
+    find_side_changes,
+    read_acknowledgements,
+    read_former_acknowledgements,
+)
+from apiglot.commands.comparing.gate import (
+    keep_api_notices,
+    lacks_stable_version,
+    list_notices,
+    report_missing_pages,
+    report_other_edits,
+)
+from apiglot.commands.comparing.last_release import judge_by_release
 from apiglot.commands.comparing.loading import Side
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.sides import load_request
@@ -49,17 +64,40 @@ def run_comparison(project: ProjectState | None, request: DiffRequest, log: Call
             log(note)
     policy = find_policy(after, project)
     check_policy(policy, where=FILE_NAME if project else _name_policy_file(request, after))
-    compare = compare_apis if request.api_only else compare_sides
-    report = compare(before, after, project, acks, stability=request.stability)
+    report = _compare_apis(before, after, project, request, acks)
     page_notices: list[Notice] = []
     if not request.api_only:
+        report = add_translations(report, before, after, project)
         report, page_notices = _add_page_diff(Comparison(report, before, after, project), acks)
-    notices = list_notices(before, after, policy, page_notices)
+    notices = list_notices(before, after, policy, [*page_notices, *report_other_edits(report, request.fail_on)])
     if request.api_only:
         notices = keep_api_notices(notices)
         report = replace(report, unused=tuple(ack for ack in report.unused if not _may_accept_page(ack, policy)))
     report = replace(report, fail_on=request.fail_on, notices=notices, is_api_only=request.api_only)
     return Comparison(report, before, after, project)
+
+
+def _compare_apis(
+    base: Side, revision: Side, project: ProjectState | None, request: DiffRequest, acks: tuple[Ack, ...]
+) -> Report:
+    """Return the report on the API, in which it matters who made a change and whether users have its subject."""
+    policy = find_policy(revision, project)
+    policy = replace(policy, stability=request.stability or policy.stability)
+    changes = find_side_changes(base, revision, project)
+    changes = mark_embedded_changes(changes, base.imported or base.api, revision.imported or revision.api)
+    unknown_release = ""
+    if policy.unreleased != "error" or request.released:
+        changes, unknown_release = judge_by_release(changes, (base, revision), project, request)
+    report = build_report(changes, base, revision, policy, acks)
+    return replace(
+        report,
+        spent=read_former_acknowledgements(request.ack, base) if report.unused else (),
+        ack_file=str(request.ack or ""),
+        ack_count=len(acks),
+        caller=request.caller,
+        unknown_release=unknown_release,
+        lacks_stable_version=lacks_stable_version((base.api, revision.api), policy, request.fail_on),
+    )
 
 
 def _name_policy_file(request: DiffRequest, revision: Side) -> str:

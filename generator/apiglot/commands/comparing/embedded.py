@@ -9,10 +9,13 @@ import yaml
 from msgspec.structs import replace
 
 from apiglot.changes.notices import Notice, report_base_fault
+from apiglot.commands.comparing.absent_files import report_generated_sources
 from apiglot.commands.comparing.base_sources import import_base
+from apiglot.commands.comparing.git import GitRevision
 from apiglot.commands.comparing.hosts import HOST_FILES, Host, iter_host_files, iter_nearby_host_files, read_host
 from apiglot.commands.comparing.loading import NULL_COMMIT, Inputs, Side, create_empty_side
 from apiglot.commands.comparing.moves import list_lost_files
+from apiglot.commands.comparing.rendering import RenderFailedError, create_unrendered_side, open_commit, open_revision
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.source_sides import WORKING_TREE, import_revision
 from apiglot.commands.comparing.trees import CommitTree, Tree
@@ -45,16 +48,19 @@ def load_embedded_sources(request: DiffRequest, host: Host) -> tuple[Side, Side]
     if request.settings:
         raise ConfigError(f"The plugin has its `settings` in {host.file.name}. Leave this out.", where="--settings")
     folder = host.file.parent
-    base_tree = None if NULL_COMMIT.fullmatch(request.base) else CommitTree(folder, request.base)
-    tree: Tree = Tree(folder)
-    new_host = host.relocate(tree, host.file)
-    if request.revision:
-        tree = CommitTree(folder, request.revision)
-        new_host = _find_host_in_commit(tree, host)
+    has_base = not NULL_COMMIT.fullmatch(request.base)
+    if has_base:
+        GitRevision(folder, request.base)  # A wrong name is reported before anything is rendered or imported.
+    tree = open_revision(folder, request.revision, request.render)
+    new_host = _find_host_in_commit(tree, host) if isinstance(tree, CommitTree) else host.relocate(tree, host.file)
     inputs = _describe_inputs(tree, new_host if new_host.sources else host.relocate(tree, new_host.file))
     revision = import_revision(request.revision or WORKING_TREE, inputs, new_host.sources or host.sources)
-    if base_tree is None:
+    if not has_base:
         return create_empty_side(request.base, "is not a commit"), revision.side
+    try:
+        base_tree = open_commit(folder, request.base, request.render)
+    except RenderFailedError as error:
+        return create_unrendered_side(request.base, error), revision.side
 
     notices = []
     try:
@@ -69,7 +75,7 @@ def load_embedded_sources(request: DiffRequest, host: Host) -> tuple[Side, Side]
         explanation = "the site was compared with its former configuration"
         notices.append(Notice(reason="moved", what=base_tree.describe(base_inputs.host.file), explanation=explanation))
     base = import_base(request.base, base_inputs, base_inputs.host.sources, revision)
-    return base.add_notices(*notices), revision.side
+    return report_generated_sources(base.add_notices(*notices), revision.side, base_tree, request), revision.side
 
 
 def load_former_sources(name: str, project: ProjectState) -> Side | None:

@@ -7,10 +7,15 @@ from collections.abc import Iterable, Iterator
 from msgspec.structs import replace
 
 from apiglot.changes.change import LEVELS, Level
+from apiglot.changes.models import get_stage, parse_group_version
 from apiglot.changes.notices import API_RULES, NOTICE_TITLES, Notice, report_unread_submodule
 from apiglot.changes.pages import PAGE_RULES
+from apiglot.changes.reports.content import FailOn, Report, list_failing_levels
+from apiglot.changes.rules import get_rule
+from apiglot.changes.verdicts.acknowledgements import fingerprint_subtree, list_subtree
 from apiglot.commands.comparing.loading import Side
 from apiglot.config import Diff
+from apiglot.model.api import Api
 
 _DEFAULT = "its default"
 
@@ -34,6 +39,27 @@ def report_missing_pages(base: Side, revision: Side, policy: Diff) -> list[Notic
     explanation = "this side is not a project, so pages were not compared; compare two revisions, or pass --api-only"
     name = revision.name if base.inputs else base.name
     return [Notice(reason="not-checked", what=name, explanation=explanation, rules=rules)]
+
+
+def report_other_edits(report: Report, fail_on: FailOn) -> Iterator[Notice]:
+    """Yield a notice for each entry for a subtree whose fingerprint is not that of the failing changes in it."""
+    failing = list_failing_levels(fail_on)
+    for ack in report.unused:
+        if ack.subtree and any(change.level in failing for change in list_subtree(ack.subtree, report.changes)):
+            fingerprint = fingerprint_subtree(ack.subtree, report.all_changes)
+            explanation = f"to accept the changes that this subtree has now, give it the fingerprint `{fingerprint}`"
+            yield Notice(reason="other-edit", what=ack.subtree, explanation=explanation)
+
+
+def lacks_stable_version(apis: Iterable[Api], policy: Diff, fail_on: FailOn) -> bool:
+    """Return whether every version is alpha or beta, and a breaking change in it would not fail the run."""
+    stages: set[int] = set()
+    for api in apis:
+        stages.update(get_stage(resource.version) for resource in api.resources)
+        stages.update(get_stage(parse_group_version(operation)[1]) for operation in api.discovery)
+    if not stages or policy.stability == "stable" or fail_on == "none":
+        return False
+    return get_rule("field-removed").get_level(min(stages)) not in list_failing_levels(fail_on)
 
 
 def keep_api_notices(notices: Iterable[Notice]) -> tuple[Notice, ...]:
@@ -60,7 +86,11 @@ def _report_submodules(base: Side, revision: Side) -> Iterator[Notice]:
 
 def _report_policy(old: Diff, new: Diff) -> Iterator[Notice]:
     """Yield each changed setting. The values are ours, because the settings admit only a few words."""
-    values: dict[str, tuple[str, str]] = {"diff.stability": (old.stability, new.stability)}
+    values: dict[str, tuple[str, str]] = {
+        "diff.stability": (old.stability, new.stability),
+        "diff.unreleased": (old.unreleased, new.unreleased),
+        "diff.embedded": (old.embedded, new.embedded),
+    }
     for rule in sorted(old.levels.keys() | new.levels.keys()):
         values[f"diff.levels.{rule}"] = (old.levels.get(rule, _DEFAULT), new.levels.get(rule, _DEFAULT))
     for setting, (before, after) in values.items():

@@ -16,7 +16,7 @@ from apiglot.errors import ConfigError
 from apiglot.git_process import run_git
 from apiglot.sources.gate import Gate, OutsideRootError
 
-_LINK, _SUBMODULE = "120000", "160000"
+_EXECUTABLE, _LINK, _SUBMODULE = "100755", "120000", "160000"
 _MAX_STEPS = 256
 """A path that takes more steps to follow has a loop of links."""
 
@@ -138,9 +138,37 @@ class GitRevision:
         """Return whether this is the commit of the working tree."""
         return self._commit == self._resolve("HEAD")
 
-    def list_tags(self, pattern: str) -> list[str]:
-        """Return the repository's tags that match a glob, including those on other branches."""
-        return self._read("tag", "--list", "--no-column", "--", pattern).decode(errors="replace").splitlines()
+    def count_shared_commits(self, name: str) -> int:
+        """Return the length of the history that this revision shares with a tag, or 0."""
+        ancestor = self._run("merge-base", self._commit, f"refs/tags/{name}").stdout.decode().strip()
+        return int(self._read("rev-list", "--count", ancestor)) if ancestor else 0
+
+    def is_shallow(self) -> bool:
+        """Return whether the clone lacks a part of the history."""
+        return self._run("rev-parse", "--is-shallow-repository").stdout.strip() == b"true"
+
+    def list_tags(self, pattern: str, *filters: str) -> list[str]:
+        """Return the tags that match a glob and options of `git tag`, including those on other branches."""
+        return self._read("tag", "--list", "--no-column", *filters, "--", pattern).decode(errors="replace").splitlines()
+
+    def get_object_id(self, name: str) -> str:
+        """Return the id of a file's content, or "" if there is no such file."""
+        return self._entries[name].object_id if name in self._entries else ""
+
+    def check_out(self, target: Path) -> None:
+        """Copy the whole commit into an empty directory, with its executable files and its links."""
+        self.write_files(target, ".")
+        links = []
+        for name, entry in self._entries.items():
+            if entry.mode == _EXECUTABLE:
+                (target / name).chmod(0o755)
+            elif entry.mode == _LINK and not (target / name).exists():
+                (target / name).parent.mkdir(parents=True, exist_ok=True)
+                links.append(name)
+        # Links to folders come last, so that nothing is written through them.
+        for name in links:
+            if (target / name).parent.resolve() == (target / name).parent:
+                (target / name).symlink_to(os.fsdecode(self._read("cat-file", "blob", self._entries[name].object_id)))
 
     def write_files(self, target: Path, *paths: str) -> None:
         """Copy the files at or below the given paths into a directory. See `read_files`."""
@@ -230,6 +258,24 @@ def list_submodules(root: Path) -> dict[str, str]:
         return {}
     entries = (line.partition("\t") for line in listing.split("\0") if line.startswith(_SUBMODULE))
     return {name: details.split()[1] for details, _, name in entries}
+
+
+def list_sparse_files(root: Path) -> dict[str, str]:
+    """Return the id of each file that the index has and a sparse checkout leaves out. Empty outside a repository."""
+    files = {}
+    with suppress(FileNotFoundError):
+        for line in os.fsdecode(run_git(root, "ls-files", "--stage", "-t", "-z").stdout).split("\0"):
+            details, _, name = line.partition("\t")
+            if details.startswith("S ") and not os.path.lexists(root / name):
+                files[name] = details.split()[2]
+    return files
+
+
+def list_untracked_files(root: Path, names: Sequence[str], *, ignored_only: bool) -> list[str]:
+    """Return those of the given files that are not in the index."""
+    options = ("--ignored", "--exclude-standard") if ignored_only else ()
+    listing = run_git(root, "ls-files", "--others", "-z", *options, "--", *names).stdout if names else b""
+    return [name for name in os.fsdecode(listing).split("\0") if name in names]
 
 
 def _match_paths(paths: Sequence[str]) -> Callable[[str], bool]:

@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-import glob
-import os
 import re
-import tempfile
 from collections.abc import Sequence
 from contextlib import suppress
 from functools import lru_cache, partial
-from itertools import pairwise, takewhile
+from itertools import pairwise
 from pathlib import Path
 
 from msgspec.structs import replace
@@ -18,16 +15,13 @@ from apiglot.commands.comparing.compare import compare_sides
 from apiglot.commands.comparing.git import GitRevision
 from apiglot.commands.comparing.loading import Side, load_git_revision, load_side
 from apiglot.commands.comparing.releases import record_release, shorten_base_name
-from apiglot.errors import ConfigError, SourceError
+from apiglot.commands.comparing.tags import VERSION_TAG, load_sources_at_tag, parse_version
+from apiglot.errors import ConfigError
 from apiglot.kubernetes.stages.release import add_recognized_release, states_version
 from apiglot.model.api import Api, Release
 from apiglot.record import Record
-from apiglot.sources import ImportOptions, import_documents
-from apiglot.workspace.source_files import read_documents
-from apiglot.workspace.state import ProjectState, path_in_repository
+from apiglot.workspace.state import ProjectState
 
-_VERSION_TAG = re.compile(r"(?P<prefix>(?:[A-Za-z][\w/-]*[-/_])?)v?(?P<version>\d+(?:\.\d+)*)")
-"""`v1.2`, `1.2.3`, `release-1.2` or `api/v1.2`, but not a pre-release such as `v1.2-rc.1`."""
 _VERSION_IN_NAME = re.compile(r"\d+(?:\.\d+)+|(?<=\bv)\d+\b")
 
 
@@ -52,7 +46,7 @@ def collect_history(project: ProjectState, tags: Sequence[str], match: str) -> H
     """
     if any(_is_document(project, tag) for tag in tags):
         return _collect_from_documents(project, tags)
-    loaders = [lru_cache(maxsize=2)(partial(load, project)) for load in (_load_model, _load_sources)]
+    loaders = [lru_cache(maxsize=2)(partial(load, project)) for load in (_load_model, load_sources_at_tag)]
     api, previous = project.imported, ""
     releases: list[Release] = []
     skipped = []
@@ -98,7 +92,7 @@ def _collect_from_documents(project: ProjectState, paths: Sequence[str]) -> Hist
     api = project.imported
     releases: list[Release] = []
     for (base, before), (name, after) in pairwise(zip(_name_documents(sides), sides, strict=True)):
-        if () < _parse_version(name) < _parse_version(base):
+        if () < parse_version(name) < parse_version(base):
             raise ConfigError(
                 f"Release {name} is older than {base}. List the documents oldest first.", where=after.name
             )
@@ -136,25 +130,20 @@ def _find_version_in_path(path: str) -> str:
 
 def _find_version_tags(project: ProjectState, match: str) -> list[str]:
     tags = GitRevision(project.root, "HEAD").list_tags(match)
-    found = [parts for tag in tags if (parts := _VERSION_TAG.fullmatch(tag))]
+    found = [parts for tag in tags if (parts := VERSION_TAG.fullmatch(tag))]
     series = {parts["prefix"]: parts.string for parts in found}
     if len(series) > 1:
         message = f"The tags form several series ({', '.join(series.values())}). Choose one, such as --match 'v*'."
         raise ConfigError(message, where="history")
-    by_version = {_parse_version(parts.string): parts.string for parts in found}
+    by_version = {parse_version(parts.string): parts.string for parts in found}
     # A tag such as v1 beside v1.2 is a moving alias, not a release.
     aliases = {version[:1] for version in by_version if len(version) > 1}
     return [tag for version, tag in sorted(by_version.items()) if version not in aliases]
 
 
 def _name_release(tag: str) -> str:
-    parts = _VERSION_TAG.fullmatch(tag)
+    parts = VERSION_TAG.fullmatch(tag)
     return parts["version"] if parts else tag
-
-
-def _parse_version(name: str) -> tuple[int, ...]:
-    parts = _VERSION_TAG.fullmatch(name)
-    return tuple(map(int, parts["version"].split("."))) if parts else ()
 
 
 def _merge_releases(recorded: Sequence[Release], found: Sequence[Release]) -> tuple[Release, ...]:
@@ -162,11 +151,11 @@ def _merge_releases(recorded: Sequence[Release], found: Sequence[Release]) -> tu
     by_name = {each.name: each for each in found}
     merged = [by_name.pop(each.name, each) for each in recorded]
     for release in reversed(by_name.values()):
-        version = _parse_version(release.name)
+        version = parse_version(release.name)
         older = (
             index
             for index, each in enumerate(merged)
-            if each.name == _name_release(release.base) or () < _parse_version(each.name) < version
+            if each.name == _name_release(release.base) or () < parse_version(each.name) < version
         )
         merged.insert(next(older, len(merged)), release)
     return tuple(merged)
@@ -175,34 +164,3 @@ def _merge_releases(recorded: Sequence[Release], found: Sequence[Release]) -> tu
 def _load_model(project: ProjectState, tag: str) -> Side | None:
     side = load_git_revision(tag, project)
     return replace(side, catalogs=None) if side.texts else None
-
-
-def _load_sources(project: ProjectState, tag: str) -> Side | None:
-    """Import the `sources` of today's apiglot.yml as they were at a tag."""
-    config, below = project.config, path_in_repository(project.root)
-    top = (project.root / ("../" * below.count("/"))).resolve()
-    paths = (Path(os.path.normpath(project.root.resolve() / path)) for _, path in sorted(config.sources.items()))
-    patterns = [path.relative_to(top) for path in paths if path.is_relative_to(top)]
-    if not patterns:
-        return None
-    # Whole directories are read, because a document can refer to the files beside it.
-    folders = [_find_source_folder(top, pattern) for pattern in patterns]
-    folders += [os.path.normpath(below + config.source_root)] if config.source_root else []
-    options = ImportOptions(limits=config.limits, drop_internal=config.texts.drop_internal)
-    with tempfile.TemporaryDirectory(prefix="apiglot-") as folder:
-        GitRevision(top, tag, folders).write_files(Path(folder), *folders)
-        present = [each for each in patterns if glob.glob(str(each), root_dir=folder, recursive=True)]  # noqa: PTH207
-        try:
-            documents = [
-                document
-                for each in present
-                for document in read_documents(str(folder / each), config, Path(folder, below))
-            ]
-            return Side(name=tag, api=import_documents(documents, options=options).api) if documents else None
-        except SourceError as error:
-            raise SourceError(error.message, where=f"{tag}:{error.where}") from None
-
-
-def _find_source_folder(top: Path, pattern: Path) -> str:
-    literal = Path(*takewhile(lambda part: glob.escape(part) == part, pattern.parts))
-    return (literal.parent if (top / literal).is_file() else literal).as_posix()

@@ -80,6 +80,10 @@ class Side(Record, frozen=True, kw_only=True):
     inputs: Inputs | None = None
     """None if the side has no pages to compare, like a model directory."""
     notices: tuple[Notice, ...] = ()
+    documents: Sequence[Document] = ()
+    """The files that the side was imported from. Empty for a model."""
+    sources: Sequence[str] = ()
+    """The files, folders and globs that name those in a revision."""
 
     def add_notices(self, *notices: Notice) -> Side:
         """Return this side with more notices."""
@@ -108,7 +112,7 @@ def load_side(name: str, project: ProjectState | None) -> Side:
     if path.exists() or "://" in name:
         config = project.config if project else ConfigFile()
         documents = list(read_documents(name, config, project.root if project else Path.cwd()))
-        return Side(name=name, api=import_api(documents, config)[0])
+        return Side(name=name, api=import_api(documents, config)[0], documents=documents)
     if project is None:
         raise ConfigError("No such file or directory. To compare with a git revision, name it first.", where=name)
     return load_git_revision(name, project)

@@ -1,4 +1,4 @@
-"""Find the model file and line of a change."""
+"""Find the file and line of a change."""
 
 from __future__ import annotations
 
@@ -9,26 +9,46 @@ from apiglot.changes.change import Change
 from apiglot.changes.reports.content import Locator, locate_nothing
 from apiglot.changes.rules import TEXT_RULES
 from apiglot.commands.comparing.loading import Side
+from apiglot.commands.comparing.source_lines import SourceLines
 from apiglot.model.api import Page, Resource
 from apiglot.model.overlay import FOLDER as OVERLAYS
 from apiglot.model.paths import Stems
 from apiglot.model.yaml_reader import escape_pointer, index_lines
-from apiglot.workspace.state import ProjectState
+from apiglot.workspace.state import ProjectState, path_in_repository
 
 
-def create_locator(project: ProjectState | None, revision: Side, base: Side, below: str = "") -> Locator:
+def create_locator(project: ProjectState | None, revision: Side, base: Side, *, from_top: bool = False) -> Locator:
     """Return a function that locates a change in the revision's files, or else in the base's.
 
-    `below` is a prefix for the paths, such as `website/api/`.
+    The files are those of the model in a project, and otherwise the sources. With `from_top`, their paths start at
+    the top of the repository, as annotations need.
     """
+    if revision.documents:
+        return _create_source_locator(revision, base, from_top=from_top)
     if project is None or not revision.texts:
         return locate_nothing
-    folder = f"{below}{project.config.paths.model}"
+    folder = f"{path_in_repository(project.root) if from_top else ''}{project.config.paths.model}"
     models = (ModelLines(revision), ModelLines(base))
 
     def locate(change: Change) -> tuple[str, int] | None:
         place = next(filter(None, (model.locate(change) for model in models)), None)
         return (f"{folder}/{place[0]}", place[1]) if place else None
+
+    return locate
+
+
+def _create_source_locator(*sides: Side, from_top: bool) -> Locator:
+    sources = [(side, SourceLines(side.documents)) for side in sides]
+
+    def locate(change: Change) -> tuple[str, int] | None:
+        for side, lines in sources:
+            if place := lines.locate(change):
+                document, line = place
+                tree = side.inputs.tree if side.inputs else None
+                if from_top and tree and document.path and tree.contains(document.path):
+                    return tree.describe(document.path), line
+                return document.name, line
+        return None
 
     return locate
 

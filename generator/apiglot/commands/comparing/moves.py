@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import os
 import re
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
-from apiglot.commands.comparing.trees import CommitTree
+from apiglot.commands.comparing.trees import CommitTree, Tree
 from apiglot.config import FILE_NAME
 from apiglot.workspace.source_files import SUFFIXES
 
@@ -28,7 +27,7 @@ def is_openapi(content: bytes) -> bool:
 def list_lost_files(tree: CommitTree, names: Collection[str]) -> list[Path]:
     """Return the commit's files with one of the given names that the working tree no longer has."""
     paths = (path for path in tree.revision.list_files(".") if path.rpartition("/")[2] in names)
-    return [tree.top / path for path in paths if not (tree.working.top / path).exists()]
+    return [tree.top / path for path in paths if not tree.working.has_file(path)]
 
 
 def list_lost_projects(tree: CommitTree) -> list[Path]:
@@ -49,32 +48,11 @@ def choose_former_project(tree: CommitTree, candidates: Sequence[Path], model_fi
     return best[0] if len(best) == 1 else None
 
 
-def find_former_documents(tree: CommitTree, current_names: Collection[str]) -> list[Path]:
-    """Return the commit's API documents that the working tree no longer has.
-
-    If some of them have the file name of a current document, only those in the same folders count.
-    """
-    lost = [
-        path
-        for path in tree.revision.list_files(".")
-        if path.lower().endswith(SUFFIXES) and not os.path.lexists(tree.working.top / path)
-    ]
-    documents = [Path(path) for path, content in tree.revision.read_files(*lost).items() if looks_like_api(content)]
-    folders = {path.parent for path in documents if path.name in current_names}
-    return [tree.top / path for path in documents if not folders or not folders.isdisjoint(path.parents)]
-
-
-def find_deleted_siblings(tree: CommitTree, sources: Sequence[Path]) -> list[Path]:
-    """Return the deleted documents that a pattern such as `crds/*.yaml` would match, had the shell not expanded it.
-
-    Files count as such a pattern if they are all the API documents that their folder has with their suffix.
-    """
-    named = {path for path in map(tree.locate_working, sources) if path.is_file() and tree.working.contains(path)}
-    lost = []
-    for folder, suffix in sorted({(path.parent, path.suffix) for path in named}):
-        others = (path for path in folder.glob(f"*{suffix}") if path not in named and path.is_file())
-        if not any(looks_like_api(path.read_bytes()) for path in others):
-            former = (tree.working.top / path for path in tree.revision.list_files(tree.working.describe(folder)))
-            siblings = (path for path in former if (path.parent, path.suffix) == (folder, suffix))
-            lost += [tree.working.describe(path) for path in siblings if not os.path.lexists(path)]
-    return [tree.top / path for path, content in tree.revision.read_files(*lost).items() if looks_like_api(content)]
+def list_deleted_documents(base: CommitTree, revision: Tree) -> list[Path]:
+    """Return the base's API documents that the revision no longer has."""
+    names = [name for name in base.revision.list_files(".") if name.lower().endswith(SUFFIXES)]
+    if isinstance(revision, CommitTree):
+        deleted = [name for name in names if not revision.revision.get_object_id(name)]
+    else:
+        deleted = [name for name in names if not revision.has_file(name)]
+    return [base.top / name for name, content in base.revision.read_files(*deleted).items() if looks_like_api(content)]

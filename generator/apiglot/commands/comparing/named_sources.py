@@ -7,8 +7,11 @@ from pathlib import Path
 from msgspec.structs import replace
 
 from apiglot.changes.notices import report_base_fault
+from apiglot.commands.comparing.absent_files import report_generated_sources
 from apiglot.commands.comparing.base_sources import import_base
+from apiglot.commands.comparing.git import GitRevision
 from apiglot.commands.comparing.loading import NULL_COMMIT, Inputs, Side, create_empty_side
+from apiglot.commands.comparing.rendering import RenderFailedError, create_unrendered_side, open_commit, open_revision
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.source_sides import WORKING_TREE, import_revision
 from apiglot.commands.comparing.trees import CommitTree, Tree
@@ -25,15 +28,21 @@ def load_named_sources(request: DiffRequest) -> tuple[Side, Side]:
         SourceError: A source of the revision cannot be imported.
     """
     root = Path.cwd().resolve()
-    base_tree = None if NULL_COMMIT.fullmatch(request.base) else CommitTree(root, request.base)
-    tree = CommitTree(root, request.revision) if request.revision else Tree(root)
+    has_base = not NULL_COMMIT.fullmatch(request.base)
+    if has_base:
+        GitRevision(root, request.base)  # A wrong name is reported before anything is rendered or imported.
+    tree = open_revision(root, request.revision, request.render)
     # Like the policy of a project, the settings are those of the working tree.
     inputs = Inputs(
         tree=tree, root=tree.locate(root), config=read_settings(Tree(root), request.settings), is_project=False
     )
     revision = import_revision(request.revision or WORKING_TREE, inputs, request.sources)
-    if base_tree is None:
+    if not has_base:
         return create_empty_side(request.base, "is not a commit"), revision.side
+    try:
+        base_tree = open_commit(root, request.base, request.render)
+    except RenderFailedError as error:
+        return create_unrendered_side(request.base, error), revision.side
 
     notices = []
     try:
@@ -42,7 +51,8 @@ def load_named_sources(request: DiffRequest) -> tuple[Side, Side]:
         config = inputs.config
         notices.append(report_base_fault(str(request.settings), error.message))
     base_inputs = replace(inputs, tree=base_tree, root=base_tree.locate(root), config=config)
-    return import_base(request.base, base_inputs, request.sources, revision).add_notices(*notices), revision.side
+    base = import_base(request.base, base_inputs, request.sources, revision).add_notices(*notices)
+    return report_generated_sources(base, revision.side, base_tree, request), revision.side
 
 
 def read_settings(tree: Tree, file: Path | None) -> ConfigFile:

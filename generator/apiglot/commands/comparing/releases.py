@@ -22,7 +22,7 @@ def record_release(api: Api, changes: Iterable[Change], name: str, base: str) ->
     Raises:
         ConfigError: The previous release already contains these changes.
     """
-    changes = tuple(changes)
+    changes = tuple(map(_restore_level, changes))
     release = Release(name=name, base=base, changes=tuple(_convert_changes(changes)))
     others = tuple(each for each in api.releases if each.name != name)
     if others and others[0].changes and _differences(others[0]) <= _differences(release):
@@ -42,6 +42,11 @@ def shorten_base_name(name: str) -> str:
     """Reduce a path to its last component. Git revisions stay as they are."""
     path = Path(name)
     return path.stem if path.is_file() else path.resolve().name if path.exists() else name
+
+
+def _restore_level(change: Change) -> Change:
+    """Undo what the gate allows an author. For readers, a change matters whoever made it."""
+    return replace(change, level=change.lowered_from or change.level, embedded="")
 
 
 def _differences(release: Release) -> set[ReleaseChange]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Literal
 
-from apiglot.changes.reports.content import FailOn
+from apiglot.changes.reports.content import Caller, FailOn
 from apiglot.record import Record
 
 
@@ -22,3 +22,8 @@ class DiffRequest(Record, frozen=True, kw_only=True):
     stability: Literal["by-version", "stable"] | None = None
     fail_on: FailOn = "error"
     api_only: bool = False
+    released: str = ""
+    """The last release, as a git revision or a path. Default: the version tag that is nearest to the base."""
+    render: str = ""
+    """A shell command that makes the sources. It runs for each side."""
+    caller: Caller = "command"

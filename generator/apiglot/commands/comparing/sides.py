@@ -57,6 +57,9 @@ def load_request(project: ProjectState | None, request: DiffRequest) -> tuple[Pr
             raise _explain_missing_sources(request.base)
         else:
             return None, *_load_commits_of_sources(request, host)
+    if request.render:
+        message = "This needs a git revision and sources without a project, as in `apiglot diff main... crds.yaml`."
+        raise ConfigError(message, where="--render")
     if request.sources:
         message = "Sources can only be named outside a project, after git revisions. Leave this out."
         raise ConfigError(message, where=request.sources[0])
@@ -70,7 +73,10 @@ def load_request(project: ProjectState | None, request: DiffRequest) -> tuple[Pr
 def _separate_sources(request: DiffRequest) -> DiffRequest:
     """Tell `BASE REVISION` from `BASE SOURCE`."""
     second = request.revision
-    if second is None or not (_is_path(second) or glob.glob(second, recursive=True)):  # noqa: PTH207
+    if second is None:
+        return request
+    is_rendered_later = bool(request.render) and not _is_revision(second)
+    if not (is_rendered_later or _is_path(second) or glob.glob(second, recursive=True)):  # noqa: PTH207
         return request
     if Path(second, FILE_NAME).is_file():
         raise ConfigError("This is a project, not a source. Pass it with --project.", where=second)
@@ -151,6 +157,14 @@ def _describe_plain_inputs(project: ProjectState | None, request: DiffRequest) -
 
 def _is_path(name: str) -> bool:
     return Path(name).exists() or "://" in name
+
+
+def _is_revision(name: str) -> bool:
+    try:
+        GitRevision(Path.cwd(), name)
+    except ConfigError:
+        return False
+    return True
 
 
 def _is_commit(name: str) -> bool:

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from apiglot.changes.notices import API_RULES, report_base_fault
+from apiglot.changes.notices import API_RULES, Notice, report_base_fault, report_unchecked_api
 from apiglot.commands.comparing.loading import Inputs, Side, import_api
 from apiglot.commands.comparing.moves import looks_like_api
 from apiglot.commands.comparing.trees import CommitTree, strip_glob
@@ -20,6 +21,7 @@ from apiglot.workspace.source_files import SUFFIXES, read_documents
 WORKING_TREE = "working tree"
 """The name of that side in reports."""
 _REFERENCED = (*SUFFIXES, ".md", ".markdown", ".txt")
+_TEMPLATE_ACTION = re.compile(rb"(?m)(^|[:-] )\s*\{\{")
 
 
 class Imported(NamedTuple):
@@ -41,7 +43,7 @@ def import_path(name: str, inputs: Inputs) -> Imported:
     """
     documents = list(read_documents(name, inputs.config, inputs.root))
     api, errors = import_api(documents, inputs.config)
-    return Imported(Side(name=name, api=api, inputs=inputs), documents, errors)
+    return Imported(Side(name=name, api=api, inputs=inputs, documents=documents), documents, errors)
 
 
 def import_revision(name: str, inputs: Inputs, sources: Sequence[str]) -> Imported:
@@ -52,21 +54,24 @@ def import_revision(name: str, inputs: Inputs, sources: Sequence[str]) -> Import
     """
     documents = [document for source in sources for document in read_source(inputs, source)]
     api, errors = import_api(documents, inputs.config)
-    side = Side(name=name, api=api, inputs=inputs, texts=read_adoption(inputs))
+    side = Side(name=name, api=api, inputs=inputs, texts=read_adoption(inputs), documents=documents, sources=sources)
     return Imported(side, documents, errors, sources)
 
 
 def check_skipped_files(base: Imported, revision: Imported) -> Side:
-    """Return the base with a notice for each API document that its import skipped.
+    """Return the base with a notice for each API document that an import skipped.
 
     Raises:
         SourceError: The revision skipped a file that the base imported, whose content would pass for removed.
     """
-    notices = []
+    notices = list(_report_unreadable_files(base, revision))
+    unreadable = {notice.what for notice in notices}
     for document in base.documents:
         counterpart = _find_counterpart(document, revision)
         new_error = revision.errors.get(counterpart.name) if counterpart else None
         if error := base.errors.get(document.name):
+            if counterpart and counterpart.name in unreadable:
+                continue
             if looks_like_api(document.data) or (counterpart and not new_error):
                 notices.append(report_base_fault(document.name, error.message))
         elif looks_like_api(document.data):
@@ -75,6 +80,27 @@ def check_skipped_files(base: Imported, revision: Imported) -> Side:
         elif counterpart and counterpart.name == document.name and looks_like_api(counterpart.data):
             notices.append(report_base_fault(document.name, "it describes no API"))
     return base.side.add_notices(*notices)
+
+
+def _report_unreadable_files(base: Imported, revision: Imported) -> Iterator[Notice]:
+    """Yield a failing notice for each API document that the revision cannot import, and the base could not either.
+
+    A broken file that stays as it is hides no change. A template does, because its values are in other files.
+    """
+    for document in revision.documents:
+        error = revision.errors.get(document.name)
+        if error is None or not looks_like_api(document.data):
+            continue
+        former = _find_counterpart(document, base)
+        if former and former.name not in base.errors and looks_like_api(former.data):
+            continue
+        if _TEMPLATE_ACTION.search(document.data):
+            explanation = (
+                "a template cannot be compared; render both sides with `--render`, or the input `render` in CI"
+            )
+            yield report_unchecked_api(document.name, explanation)
+        elif former is None or former.data != document.data:
+            yield report_unchecked_api(document.name, "correct this file, or move it out of the sources", error.message)
 
 
 def read_source(inputs: Inputs, source: str) -> Iterator[Document]:
@@ -103,10 +129,10 @@ def read_source(inputs: Inputs, source: str) -> Iterator[Document]:
         raise SourceError(error.message, where=source) from None
 
 
-def _find_counterpart(document: Document, revision: Imported) -> Document | None:
-    """Return the revision's version of a document: the one with the same path, or else the same name in its source."""
-    same_path = (each for each in revision.documents if each.name == document.name)
-    same_member = (each for each in revision.documents if each.member == document.member)
+def _find_counterpart(document: Document, other: Imported) -> Document | None:
+    """Return the other side's version of a document: with the same path, or else the same name in its source."""
+    same_path = (each for each in other.documents if each.name == document.name)
+    same_member = (each for each in other.documents if each.member == document.member)
     return next(same_path, None) or next(same_member, None)
 
 

@@ -14,7 +14,7 @@ from itertools import takewhile
 from pathlib import Path
 from typing import NamedTuple
 
-from apiglot.commands.comparing.git import GitRevision, list_submodules
+from apiglot.commands.comparing.git import GitRevision, list_sparse_files, list_submodules
 from apiglot.errors import SourceError
 from apiglot.file_plan import read_tree
 from apiglot.workspace.state import path_in_repository
@@ -87,6 +87,15 @@ class Tree:
         """Return the content of a file of this tree, or None if there is none."""
         self.fetch(path, None)
         return path.read_bytes() if path.is_file() else None
+
+    def has_file(self, name: str) -> bool:
+        """Return whether a file or folder exists, given its path from the top. It need not be checked out."""
+        return os.path.lexists(self.top / name) or name in self.sparse_files
+
+    @cached_property
+    def sparse_files(self) -> Mapping[str, str]:
+        """The id of each file that a sparse checkout leaves out, by its path from the top."""
+        return {} if isinstance(self, CommitTree) else list_sparse_files(self.top)
 
     def _record_gap(self, folder: str, commit: str, rules: Sequence[str] | None) -> None:
         if rules is not None:
@@ -168,6 +177,10 @@ class CommitTree(Tree):
     def is_link(self, path: Path) -> bool:
         """Return whether a path was a symbolic link in the commit, or led through one."""
         return self.revision.follow_links(self.describe(path)) != self.describe(path)
+
+    def has_file(self, name: str) -> bool:
+        """Return whether the commit has a file or folder, given its path from the top."""
+        return bool(self.revision.get_object_id(name) or self.revision.list_files(name))
 
     def find_refused_links(self, path: Path, within: Sequence[Path]) -> Mapping[str, SourceError]:
         """Return the links below a folder that `fetch` skips, by their path from the top."""

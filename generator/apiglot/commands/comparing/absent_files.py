@@ -1,0 +1,162 @@
+"""Ask git why a file is on one side only: it may be generated, not checked out, moved or deleted."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Sequence
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from apiglot.changes.notices import Notice, report_unchecked_api
+from apiglot.commands.comparing.git import list_untracked_files
+from apiglot.commands.comparing.loading import Inputs, Side, import_api
+from apiglot.commands.comparing.moves import list_deleted_documents, looks_like_api
+from apiglot.commands.comparing.request import DiffRequest
+from apiglot.commands.comparing.source_sides import Imported, read_source
+from apiglot.commands.comparing.trees import CommitTree, strip_glob
+from apiglot.errors import SourceError
+from apiglot.model.api import Api
+from apiglot.output import format_list
+from apiglot.sources import Document
+
+_NAMED_FILES = 3
+
+
+def report_generated_sources(base: Side, revision: Side, tree: CommitTree, request: DiffRequest) -> Side:
+    """Return the base with a failing notice if the revision has API files that no commit will ever have.
+
+    Those are the files that git ignores. In the action, nobody has new files to commit, so any untracked one counts.
+    """
+    assert revision.inputs
+    inputs = revision.inputs
+    if isinstance(inputs.tree, CommitTree):
+        return base
+    documents = [each for each in revision.documents if each.path and looks_like_api(each.data)]
+    paths = [each.path for each in documents if each.path]
+    if request.render:
+        # The command may make a file for the revision alone, but it must make the source on both sides.
+        sources = (Path(os.path.normpath(inputs.root / strip_glob(source))) for source in revision.sources)
+        unmade = [source for source in sources if not tree.locate(source).exists()]
+        paths = [path for path in paths if any(map(path.is_relative_to, unmade))]
+    # A file that a document refers to has taken the place of the base's missing one.
+    paths += (inputs.root / notice.what for notice in base.notices if notice.reason == "base-fault")
+
+    names = {inputs.tree.describe(path) for path in paths if inputs.tree.contains(path)}
+    names.difference_update(tree.revision.list_files("."))
+    generated = list_untracked_files(inputs.tree.top, sorted(names), ignored_only=request.caller == "command")
+    if not generated:
+        return base
+    option = "pass it with `--render`" if request.caller == "command" else "set it as the input `render`"
+    explanation = f"git does not track this, so the base never has it; commit it, or if a command makes it, {option}"
+    if request.render:
+        explanation = "git does not track this, and the command did not make it for the base; correct the command"
+    notices = [each for each in base.notices if each.reason != "base-empty"]
+    notices.append(report_unchecked_api(format_list(generated, _NAMED_FILES), explanation))
+    return replace(base, notices=tuple(notices), note="")
+
+
+def drop_sparse_documents(
+    documents: Sequence[Document], tree: CommitTree, revision: Imported
+) -> tuple[list[Document], list[Notice]]:
+    """Return the base's documents without those that a sparse checkout leaves out, and a notice if one has changed."""
+    assert revision.side.inputs
+    sparse = revision.side.inputs.tree.sparse_files
+    kept, notices = [], []
+    for document in documents:
+        name = tree.describe(document.path) if document.path else ""
+        if name not in sparse:
+            kept.append(document)
+        elif sparse[name] != tree.revision.get_object_id(name) and looks_like_api(document.data):
+            explanation = "this file changed, but the sparse checkout leaves it out; check it out too"
+            notices.append(report_unchecked_api(name, explanation))
+    return kept, notices
+
+
+def follow_moved_documents(
+    base: Api, documents: Sequence[Document], inputs: Inputs, revision: Imported
+) -> tuple[list[Document], list[Notice]]:
+    """Return the deleted documents whose kinds or operations reappear in the sources, and notices about deleted ones.
+
+    Args:
+        base: What the base has at the sources.
+        documents: The documents that it came from.
+        inputs: The base's.
+        revision: The other side.
+    """
+    tree, other = inputs.tree, revision.side.inputs
+    assert isinstance(tree, CommitTree)
+    assert other
+    new_subjects = _list_subjects(revision.side.api) - _list_subjects(base)
+    named_files = (
+        [] if inputs.host else [other.root / each for each in revision.sources if (other.root / each).is_file()]
+    )
+    if not (new_subjects or named_files):
+        return [], []
+
+    known = {document.path for document in documents}
+    deleted = [path for path in list_deleted_documents(tree, other.tree) if path not in known]
+    moved = [path for path in deleted if new_subjects and _has_successor(path, inputs, new_subjects)]
+    if not named_files:
+        # A folder that moved as a whole takes its deleted files along.
+        folders = {path.parent for path in moved if not other.tree.has_file(tree.describe(path.parent))}
+        moved = [path for path in deleted if path in moved or path.parent in folders]
+
+    notices = []
+    if moved:
+        explanation = "the sources now have the API of these deleted files, so they were compared too"
+        notices.append(Notice(reason="moved", what=_name_files(tree, moved), explanation=explanation))
+    named = [tree.top / other.tree.describe(path) for path in named_files]
+    for path in deleted:
+        siblings = {each.name for each in named if (each.parent, each.suffix) == (path.parent, path.suffix)}
+        if path not in moved and (siblings or (base == Api() and not moved)):
+            notices.append(_report_deleted(path, siblings, inputs, revision))
+    return [document for path in moved for document in _read_file(path, inputs)], notices
+
+
+def _report_deleted(path: Path, siblings: set[str], inputs: Inputs, revision: Imported) -> Notice:
+    """Return the notice for a deleted document that the user may have meant as a source.
+
+    A shell makes a list of the remaining files out of `crds/*.yaml`. So the notice fails the run if the named
+    `siblings` are all the API files of its folder, and are several or have its API group.
+    """
+    assert revision.side.inputs
+    name = inputs.tree.describe(path)
+    explanation = "this deleted file is not among the sources; if it was, name its folder or quote the glob"
+    folder = (revision.side.inputs.tree.top / name).parent
+    unnamed = (file for file in folder.glob(f"*{path.suffix}") if file.name not in siblings and file.is_file())
+    if siblings and not any(looks_like_api(file.read_bytes()) for file in unnamed):
+        groups = {page.gvk.group for page in revision.side.api.resources}
+        if len(siblings) > 1 or any(page.gvk.group in groups for page in _import_file(path, inputs).resources):
+            return report_unchecked_api(name, explanation)
+    return Notice(reason="not-checked", what=name, explanation=explanation)
+
+
+def _has_successor(path: Path, inputs: Inputs, new_subjects: set[object]) -> bool:
+    """Return whether the revision has gained a kind of a deleted document, or at least half of its operations."""
+    old = _import_file(path, inputs)
+    subjects = _list_subjects(old)
+    shared = subjects & new_subjects
+    return bool(shared) and (bool(old.resources) or 2 * len(shared) >= len(subjects))
+
+
+def _list_subjects(api: Api) -> set[object]:
+    """Return the kinds of an API and its other operations. Of a document that has neither, return the types."""
+    kinds = {(page.gvk.group, page.gvk.kind) for page in api.resources}
+    subjects: set[object] = {*kinds, *(operation.request for operation in api.discovery)}
+    return subjects or {definition.name for definition in api.definitions()}
+
+
+def _import_file(path: Path, inputs: Inputs) -> Api:
+    try:
+        return import_api(_read_file(path, inputs), inputs.config)[0]
+    except SourceError:
+        return Api()
+
+
+def _read_file(path: Path, inputs: Inputs) -> list[Document]:
+    return list(read_source(inputs, os.path.relpath(path, inputs.root)))
+
+
+def _name_files(tree: CommitTree, paths: Sequence[Path]) -> str:
+    return format_list([tree.describe(path) for path in paths], _NAMED_FILES)

@@ -1,0 +1,57 @@
+"""Recognize version tags, and read the sources of a project at one."""
+
+from __future__ import annotations
+
+import glob
+import os
+import re
+import tempfile
+from itertools import takewhile
+from pathlib import Path
+
+from apiglot.commands.comparing.git import GitRevision
+from apiglot.commands.comparing.loading import Side
+from apiglot.errors import SourceError
+from apiglot.sources import ImportOptions, import_documents
+from apiglot.workspace.source_files import read_documents
+from apiglot.workspace.state import ProjectState, path_in_repository
+
+VERSION_TAG = re.compile(r"(?P<prefix>(?:[A-Za-z][\w/-]*[-/_])?)v?(?P<version>\d+(?:\.\d+)*)")
+"""`v1.2`, `1.2.3`, `release-1.2` or `api/v1.2`, but not a pre-release such as `v1.2-rc.1`."""
+
+
+def parse_version(name: str) -> tuple[int, ...]:
+    """Return the numbers of a version tag, or nothing for another name."""
+    parts = VERSION_TAG.fullmatch(name)
+    return tuple(map(int, parts["version"].split("."))) if parts else ()
+
+
+def load_sources_at_tag(project: ProjectState, tag: str) -> Side | None:
+    """Import the `sources` of today's apiglot.yml as they were at a tag."""
+    config, below = project.config, path_in_repository(project.root)
+    top = (project.root / ("../" * below.count("/"))).resolve()
+    paths = (Path(os.path.normpath(project.root.resolve() / path)) for _, path in sorted(config.sources.items()))
+    patterns = [path.relative_to(top) for path in paths if path.is_relative_to(top)]
+    if not patterns:
+        return None
+    # Whole directories are read, because a document can refer to the files beside it.
+    folders = [_find_source_folder(top, pattern) for pattern in patterns]
+    folders += [os.path.normpath(below + config.source_root)] if config.source_root else []
+    options = ImportOptions(limits=config.limits, drop_internal=config.texts.drop_internal)
+    with tempfile.TemporaryDirectory(prefix="apiglot-") as folder:
+        GitRevision(top, tag, folders).write_files(Path(folder), *folders)
+        present = [each for each in patterns if glob.glob(str(each), root_dir=folder, recursive=True)]  # noqa: PTH207
+        try:
+            documents = [
+                document
+                for each in present
+                for document in read_documents(str(folder / each), config, Path(folder, below))
+            ]
+            return Side(name=tag, api=import_documents(documents, options=options).api) if documents else None
+        except SourceError as error:
+            raise SourceError(error.message, where=f"{tag}:{error.where}") from None
+
+
+def _find_source_folder(top: Path, pattern: Path) -> str:
+    literal = Path(*takewhile(lambda part: glob.escape(part) == part, pattern.parts))
+    return (literal.parent if (top / literal).is_file() else literal).as_posix()

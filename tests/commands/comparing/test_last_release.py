@@ -1,0 +1,198 @@
+"""A change to what no release has is reported at a lower level."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from apiglot import Project
+
+from tests.commands.comparing.bakery import FIELDS, diff, read_report, write_crd
+from tests.commands.comparing.ovens import format_crd, format_rest, list_breaks, run_gate, save_oven, start_branch
+from tests.commands.comparing.pages.lamps import commit, regenerate, substitute, write
+from tests.commands.conftest import git
+
+pytestmark = pytest.mark.slow
+STRICT, LOWERED = [("Oven.spec.dor", "error", "")], [("Oven.spec.dor", "info", "v1.0.0")]
+
+
+def judge(*words):
+    return list_breaks(run_gate("crds", *words), "unreleased")
+
+
+@pytest.fixture
+def renamed(empty):
+    """A branch that renames a field which was added after v1.0.0."""
+    save_oven(empty, "heat", tag="v1.0.0")
+    save_oven(empty, "heat", "dor")
+    start_branch(empty)
+    save_oven(empty, "heat", "door")
+    return empty
+
+
+@pytest.mark.usefixtures("renamed")
+def test_field_that_the_last_release_lacks_does_not_fail_the_run():
+    result = diff("main...", "crds", "--api-only")
+
+    assert (0, LOWERED) == (result.exit_code, judge())
+    assert result.stdout.startswith("Passed: 1 breaking change below error level (1 unreleased)\n")
+    assert "was removed (it was string); not in v1.0.0" in result.stdout
+
+
+def test_released_field_beside_it_still_fails(renamed):
+    save_oven(renamed, "door")
+
+    assert [*LOWERED, ("Oven.spec.heat", "error", "")] == judge()
+
+
+def test_unreleased_field_that_becomes_required_breaks_the_release(renamed):
+    write(renamed, "crds/oven.yaml", format_crd("heat", "dor") + "              required: [dor]\n")
+
+    assert STRICT == judge()
+
+
+def test_unreleased_kind_and_enum_value_can_change(empty):
+    save_oven(empty, "mode: {type: string, enum: [fan, grill]}", tag="v1.0.0")
+    write(empty, "crds/mixer.yaml", format_crd("speed", kind="Mixer"))
+    save_oven(empty, "mode: {type: string, enum: [fan, grill, steam]}")
+    start_branch(empty)
+    (empty / "crds/mixer.yaml").unlink()
+    save_oven(empty, "mode: {type: string, enum: [fan, grill]}")
+
+    assert [("Mixer", "info", "v1.0.0"), ("Oven.spec.mode", "info", "v1.0.0")] == judge()
+
+
+def test_tag_on_a_release_branch_is_found(renamed):
+    git(renamed, "switch", "-qc", "release-1.0", "v1.0.0")
+    save_oven(renamed, "heat", "dor", "fix", tag="v1.0.1")
+    git(renamed, "switch", "-q", "topic")
+
+    assert STRICT == judge()
+
+
+def test_release_branch_is_judged_by_its_own_releases(empty):
+    save_oven(empty, "heat", tag="v1.0.0")
+    save_oven(empty, "heat", "fan", tag="v2.0.0")
+    git(empty, "switch", "-qc", "release-1.0", "v1.0.0")
+    save_oven(empty, "heat", "dor", tag="v1.0.1")
+    save_oven(empty, "heat", "dor", "fix")
+    write(empty, "crds/oven.yaml", format_crd("heat", "fix"))
+
+    assert STRICT == list_breaks(read_report("HEAD", "crds", "--api-only"), "unreleased")
+
+
+@pytest.mark.parametrize(("tag", "expected"), [("operator-v0.5.0", STRICT), ("v1.1.0-rc.1", LOWERED)])
+def test_any_series_of_tags_counts_but_no_pre_release(renamed, tag, expected):
+    git(renamed, "tag", tag, "main^{commit}")
+
+    assert expected == judge()
+
+
+def test_release_that_has_the_revision_is_not_the_last_one(renamed):
+    git(renamed, "tag", "v1.1.0")
+
+    assert LOWERED == judge()
+
+
+def test_file_that_was_elsewhere_in_the_release_is_released(empty):
+    write(empty, "crds/mixer.yaml", format_crd("speed", kind="Mixer"))
+    write(empty, "old/oven.yaml", format_crd("heat", "dor"))
+    commit(empty)
+    git(empty, "tag", "v1.0.0")
+    git(empty, "mv", "old/oven.yaml", "crds")
+    start_branch(empty)
+    save_oven(empty, "heat")
+
+    assert STRICT == judge()
+
+
+def test_without_tags_the_gate_is_strict_and_says_why(renamed):
+    git(renamed, "tag", "-d", "v1.0.0")
+
+    assert STRICT == judge()
+    assert "because no release tag was found" in run_gate()["advice"][0]
+    assert [("Oven.spec.dor", "info", "main~2")] == judge("--released", "main~2")
+
+
+def test_shallow_clone_may_lack_the_last_release(renamed, monkeypatch):
+    git(renamed, "clone", "-q", "--depth=9", "--no-single-branch", renamed.as_uri(), "../clone")
+    git(renamed.parent / "clone", "fetch", "-q", "--depth=2")
+    monkeypatch.chdir(renamed.parent / "clone")
+
+    report = read_report("HEAD^", "crds", "--api-only")
+
+    assert (False, True) == (report["verdict"]["passed"], "this clone is shallow" in report["advice"][0])
+
+
+def test_unreadable_release_lowers_nothing(renamed):
+    git(renamed, "switch", "-qc", "release", "v1.0.0")
+    write(renamed, "crds/mixer.yaml", format_crd("speed", kind="Mixer"))
+    write(renamed, "crds/oven.yaml", format_crd("dor") + " : [")
+    commit(renamed)
+    git(renamed, "tag", "v1.0.1")
+    git(renamed, "switch", "-q", "topic")
+
+    assert (STRICT, True) == (judge(), "cannot be read at the last release, `v1.0.1`" in run_gate()["advice"][0])
+    assert [3, 3] == [diff("main...", "crds", "--released", name).exit_code for name in ("v1.0.1", "v9")]
+
+
+def test_policy_keeps_the_level(renamed):
+    write(renamed, "gate.yml", "diff: {unreleased: error}\n")
+
+    assert STRICT == judge("--settings", "gate.yml")
+
+
+def test_three_paths_need_no_git(renamed):
+    write(renamed, "release.yaml", format_crd("heat"))
+    write(renamed, "base.yaml", format_crd("heat", "dor"))
+
+    assert 0 == diff("base.yaml", "crds", "--released", "release.yaml", "--api-only").exit_code
+
+
+def test_unreleased_operation_and_parameter_can_be_removed(empty):
+    old, new = ({"name": name, "in": "query", "schema": {"type": "string"}} for name in ("old", "new"))
+    write(empty, "api/shop.json", format_rest("shop", parameters=[old]))
+    commit(empty)
+    git(empty, "tag", "v1.0.0")
+    write(empty, "api/shop.json", format_rest("shop", parameters=[old, new]))
+    write(empty, "api/staff.json", format_rest("staff"))
+    start_branch(empty)
+    write(empty, "api/shop.json", format_rest("shop"))
+    (empty / "api/staff.json").unlink()
+
+    marks = {label.split()[-1]: release for label, _, release in list_breaks(run_gate("api"), "unreleased")}
+
+    assert {"/staff": "v1.0.0", "new": "v1.0.0", "old": ""} == marks
+
+
+def test_type_that_was_renamed_since_the_release_is_released(empty):
+    def save(name, *fields):
+        schema = {"$ref": f"#/components/schemas/{name}"}
+        document = json.loads(
+            format_rest("shop", responses={"200": {"content": {"application/json": {"schema": schema}}}})
+        )
+        document["components"] = {"schemas": {name: {"properties": {field: {"type": "string"} for field in fields}}}}
+        write(empty, "api/shop.json", json.dumps(document))
+        commit(empty)
+
+    save("Cake", "size", "name")
+    git(empty, "tag", "v1.0.0")
+    save("Pastry", "size", "name")
+    start_branch(empty)
+    save("Pastry", "name")
+
+    assert [("Pastry.size", "error")] == list_breaks(run_gate("api"))
+
+
+def test_project_is_judged_by_its_model_at_the_release(bakery):
+    top = bakery("project")
+    git(top, "tag", "v1.0.0")
+    write_crd(top, "crds/oven.yaml", *FIELDS, "dor")
+    regenerate(top / "api", is_imported=True)
+    commit(top)
+    substitute(top, "crds/oven.yaml", '"dor"', '"lid"')
+    regenerate(top / "api", is_imported=True)
+
+    changes = Project.load(top / "api").diff("main", api_only=True).changes
+
+    assert [("info", "v1.0.0")] == [(each.level, each.unreleased) for each in changes if each.effect == "breaking"]

@@ -1,0 +1,189 @@
+"""Kubernetes' changes to an embedded type are one item, and the author's changes are never among them."""
+
+from __future__ import annotations
+
+import json
+
+import pytest
+from apiglot import Project
+from apiglot.kubernetes.stages.tables import load_tables
+
+from tests.commands.comparing.bakery import diff
+from tests.commands.comparing.ovens import format_crd, list_breaks, run_gate, save_oven, start_branch
+from tests.commands.comparing.pages.lamps import write
+
+pytestmark = pytest.mark.slow
+CONTAINER = "io.k8s.api.core.v1.Container"
+
+
+def copy_type(name, release=33):
+    """Return the fields that a generator would copy from a release, with strings for all scalars."""
+    known = load_tables().types[name]
+    properties = {}
+    for field in sorted(known.list_fields(release)):
+        target = known.targets.get(field, "")
+        is_copied = target.startswith("io.k8s.api.") and target in load_tables().types
+        properties[field] = copy_type(target, release) if is_copied else {"type": "string"}
+    return {"type": "object", "properties": properties}
+
+
+def reach(schema, path):
+    for name in path.split("."):
+        schema = schema["properties"][name]
+    return schema
+
+
+def format_fields(container, *others):
+    return (*(f"{name}: {json.dumps(container)}" for name in ("main", "sidecar")), *others)
+
+
+@pytest.fixture
+def container(empty):
+    """A Container with one field of the author, which the base embeds twice."""
+    schema = copy_type(CONTAINER)
+    schema["properties"]["flavour"] = {"type": "string"}
+    save_oven(empty, *format_fields(schema, "heat"))
+    start_branch(empty)
+    return schema
+
+
+def bump(container):
+    for probe in ("livenessProbe", "readinessProbe"):
+        reach(container, f"{probe}.grpc.service")["default"] = ""
+
+
+def paste_offer(top, *words):
+    offer = diff("main...", "crds", "--api-only", *words).stdout.partition("--ack:\n")[2].partition("\n\n")[0]
+    write(top, "acks.yml", offer)
+    return offer
+
+
+def test_bump_is_one_warning(empty, container):
+    bump(container)
+    save_oven(empty, *format_fields(container, "heat"))
+
+    result = diff("main...", "crds", "--api-only")
+
+    assert result.stdout.startswith("Passed: 1 breaking change below error level (1 by Kubernetes)\n")
+    assert "warning Breaking: The embedded Kubernetes type Container has 4 changes" in result.stdout
+    for form in ("text", "markdown", "html"):
+        assert (
+            "Oven.spec.main.livenessProbe.grpc.service"
+            in diff("main...", "crds", "--api-only", "--format", form).stdout
+        )
+
+
+def test_strict_policy_needs_one_acknowledgement_for_this_bump(empty, container):
+    bump(container)
+    save_oven(empty, *format_fields(container, "heat"))
+    write(empty, "gate.yml", "diff: {embedded: error}\n")
+    words = ("crds", "--settings", "gate.yml", "--ack", "acks.yml")
+
+    assert 1 == paste_offer(empty, "--settings", "gate.yml").count("fingerprint")
+    assert run_gate(*words)["verdict"]["passed"]
+
+    reach(container, "startupProbe.grpc.service")["default"] = ""
+    save_oven(empty, *format_fields(container, "heat"))
+    assert not run_gate(*words)["verdict"]["passed"]
+
+
+@pytest.mark.parametrize(
+    ("field", "schema"),
+    [
+        ("flavour", None),
+        ("flavour", {"type": "string", "default": "plain"}),
+        ("workingDir", None),
+        ("image", {"type": "string", "maxLength": 5}),
+        ("image", {"type": "integer"}),
+    ],
+)
+def test_change_by_the_author_is_not_grouped(empty, container, field, schema):
+    bump(container)
+    del container["properties"][field]
+    container["properties"] |= {field: schema} if schema else {}
+    save_oven(empty, *format_fields(container))
+
+    errors = {
+        label for label, level, embedded in list_breaks(run_gate(), "embedded") if level == "error" and not embedded
+    }
+
+    assert {"Oven.spec.heat", f"Oven.spec.main.{field}", f"Oven.spec.sidecar.{field}"} == {
+        label.split()[0] for label in errors
+    }
+
+
+def test_default_beside_the_embedded_type_is_the_authors(empty, container):
+    save_oven(empty, *format_fields(container | {"default": {"name": "a"}}, "heat"))
+
+    assert {"error"} == {level for _, level in list_breaks(run_gate())}
+
+
+def test_field_that_kubernetes_removed_is_grouped(empty):
+    pod = "io.k8s.api.core.v1.PodSpec"
+    save_oven(empty, f"pod: {json.dumps(copy_type(pod, 30))}")
+    start_branch(empty)
+    save_oven(empty, f"pod: {json.dumps(copy_type(pod, 31))}")
+
+    assert [("Oven.spec.pod.resourceClaims.source", "warning", pod)] == list_breaks(run_gate(), "embedded")
+
+
+@pytest.mark.parametrize(("description", "owner"), [("", "io.k8s.api.core.v1.Volume"), ("Our own pool.", "")])
+def test_trimmed_copy_gets_the_defaults_of_kubernetes(empty, description, owner):
+    rbd = {name: {"type": "string"} for name in ("image", "monitors", "pool", "user")}
+    rbd["pool"]["description"] = description
+    volume = {
+        "type": "object",
+        "properties": {"name": {"type": "string"}, "rbd": {"type": "object", "properties": rbd}},
+    }
+    save_oven(empty, f"volumes: {json.dumps({'type': 'array', 'items': volume})}")
+    start_branch(empty)
+    rbd["pool"]["default"], rbd["user"]["default"] = "rbd", "admin"
+    save_oven(empty, f"volumes: {json.dumps({'type': 'array', 'items': volume})}")
+
+    assert [owner, owner] == [embedded for _, _, embedded in list_breaks(run_gate(), "embedded")]
+
+
+def test_recorded_release_keeps_the_levels_that_readers_need(empty, container):
+    project = Project.create(empty / "api", locales=("en",))
+    write(empty, "old.yaml", format_crd(*format_fields(container)))
+    bump(container)
+    save_oven(empty, *format_fields(container))
+    project.import_sources(empty / "crds")
+
+    release = project.record_release("2.0", project.diff(empty / "old.yaml", api_only=True))
+
+    assert ["error"] * 4 == [change.level for change in release.changes]
+
+
+def format_gateway(*names):
+    return f"gateway: {json.dumps({'type': 'object', 'properties': {name: {'type': 'string'} for name in names}})}"
+
+
+def test_subtree_is_acknowledged_for_one_edit(empty):
+    save_oven(empty, "heat", format_gateway(*"abcdefg"))
+    start_branch(empty)
+    save_oven(empty, "heat", format_gateway(*"fg"))
+
+    offer = paste_offer(empty)
+    assert (1, True) == (offer.count("fingerprint"), 'subtree: "Oven.spec.gateway"' in offer)
+    assert run_gate("crds", "--ack", "acks.yml")["verdict"]["passed"]
+
+    save_oven(empty, format_gateway(*"fg"))
+    assert [("Oven.spec.heat", "error")] == list_breaks(run_gate("crds", "--ack", "acks.yml"))
+    save_oven(empty, "heat", format_gateway("g"))
+    assert 6 == len(list_breaks(run_gate("crds", "--ack", "acks.yml")))
+
+
+def test_subtree_without_a_fingerprint_is_told_its_fingerprint(empty):
+    save_oven(empty, format_gateway(*"abc"))
+    start_branch(empty)
+    save_oven(empty, format_gateway("c"))
+    entry = {"subtree": "Oven.spec.gateway", "reason": "A new Gateway API."}
+    write(empty, "acks.yml", json.dumps({"acknowledgements": [entry]}))
+
+    report = run_gate("crds", "--ack", "acks.yml")
+    assert not report["verdict"]["passed"]
+
+    entry["fingerprint"] = report["notices"][0]["explanation"].split("`")[1]
+    write(empty, "acks.yml", json.dumps({"acknowledgements": [entry]}))
+    assert run_gate("crds", "--ack", "acks.yml")["verdict"]["passed"]
