@@ -10,6 +10,17 @@ inputs:
   settings:
     description: A file with settings for `source`, such as the `diff` policy.
     default: ""
+  render:
+    description: >-
+      A shell command that makes the sources, such as `helm template chart --include-crds > crds.yaml`. It runs once
+      for each side.
+    default: ""
+  stability:
+    description: "`stable` protects alpha and beta versions too. By default, the settings decide."
+    default: ""
+  released:
+    description: The tag or commit of the last release. By default, the version tag that is nearest to the base.
+    default: ""
   package:
     description: A git URL or wheel to install. By default, the action installs its own copy of Apiglot.
     default: ""
@@ -18,8 +29,9 @@ inputs:
     default: "true"
   base:
     description: >-
-      A git revision to compare with, such as HEAD^1 in a pull request. By default, a project is not compared, and
-      anything else is compared with the base of the pull request or merge queue.
+      A git revision to compare with. In a pull request, HEAD^1 stands for its base, whichever commit is checked out.
+      By default, a project is not compared, and anything else is compared with the base of the pull request or merge
+      queue.
     default: ""
   diff-artifact:
     description: The name of the artifact with the page diff. If it is empty, nothing is uploaded.
@@ -58,12 +70,26 @@ runs:
       env:
         BASE: ${{ inputs.base }}
         EVENT_BASE: ${{ github.event_name == 'pull_request' && 'HEAD^1' || github.event.merge_group.base_sha }}
+        PULL_BASE: ${{ github.event.pull_request.base.sha }}
+        PULL_BRANCH: ${{ github.event.pull_request.base.ref }}
+        PULL_HEAD: ${{ github.event.pull_request.head.sha }}
       run: |
         if [ -f apiglot.yml ]; then
           echo "project=true" >> "$GITHUB_OUTPUT"
         elif [ -z "${BASE:=$EVENT_BASE}" ]; then
           echo "::error::There is no apiglot.yml to check, and no revision to compare with. Set project or base."
           exit 1
+        fi
+        # HEAD^1 is the base of a pull request only if its merge commit is checked out.
+        if [ "$BASE" = 'HEAD^1' ] && [ -n "$PULL_HEAD" ] && [ "$(git rev-parse -q --verify 'HEAD^2')" != "$PULL_HEAD" ]; then
+          target=$(git rev-parse -q --verify "refs/remotes/origin/$PULL_BRANCH") || target=$PULL_BASE
+          # If the pull request has been merged meanwhile, the branch has nothing to compare it with.
+          if git merge-base --is-ancestor "$PULL_HEAD" "$target" 2> /dev/null; then target=$PULL_BASE; fi
+          if git merge-base --is-ancestor "$PULL_HEAD" HEAD 2> /dev/null; then
+            BASE="$target..."
+          else
+            BASE="$target...$PULL_HEAD"
+          fi
         fi
         echo "base=$BASE" >> "$GITHUB_OUTPUT"
     - name: Regenerate catalogs and pages
@@ -91,10 +117,14 @@ runs:
       working-directory: ${{ inputs.project }}
       env:
         ACK: ${{ inputs.ack }}
+        APIGLOT_CALLER: action
         BASE: ${{ steps.find.outputs.base }}
         FAIL_ON: ${{ inputs.fail-on }}
+        RELEASED: ${{ inputs.released }}
+        RENDER: ${{ inputs.render }}
         SETTINGS: ${{ inputs.settings }}
         SOURCE: ${{ inputs.source }}
+        STABILITY: ${{ inputs.stability }}
       run: |
         set --
         while IFS= read -r path; do [ -z "$path" ] || set -- "$@" "$path"; done <<< "$SOURCE"
@@ -102,6 +132,7 @@ runs:
         rm -f "$report"
         status=0
         apiglot diff "$BASE" "$@" ${ACK:+--ack "$ACK"} ${SETTINGS:+--settings "$SETTINGS"} --fail-on "$FAIL_ON" \
+          ${RELEASED:+--released "$RELEASED"} ${RENDER:+--render "$RENDER"} ${STABILITY:+--stability "$STABILITY"} \
           --format github --output "html=$report" || status=$?
         [ ! -f "$report" ] || echo "report=true" >> "$GITHUB_OUTPUT"
         exit "$status"

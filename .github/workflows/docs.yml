@@ -19,6 +19,18 @@ on:
         description: A file with settings for `source`, such as the `diff` policy.
         type: string
         default: ""
+      render:
+        description: A shell command that makes the sources, such as `helm template`. It runs once for each side.
+        type: string
+        default: ""
+      stability:
+        description: "`stable` protects alpha and beta versions too. By default, the settings decide."
+        type: string
+        default: ""
+      released:
+        description: The tag or commit of the last release. By default, the version tag that is nearest to the base.
+        type: string
+        default: ""
       name:
         description: A word that keeps the artifacts and the comment apart from those of other calls in the same run.
         type: string
@@ -52,7 +64,7 @@ on:
         type: string
         default: error
       comment:
-        description: Whether a pull request gets a comment, which later runs update.
+        description: Whether a pull request that changes something gets a comment, which later runs update.
         type: boolean
         default: true
 jobs:
@@ -69,10 +81,14 @@ jobs:
       # A pull request is checked out as a merge commit. Its first parent is the base branch as it was merged.
       BASE: ${{ github.event_name == 'pull_request' && 'HEAD^1' || github.event.merge_group.base_sha || github.event.before }}
       ACK: ${{ inputs.ack }}
+      APIGLOT_CALLER: action
       FAIL_ON: ${{ inputs.fail-on }}
       PACKAGE: ${{ inputs.package }}
+      RELEASED: ${{ inputs.released }}
+      RENDER: ${{ inputs.render }}
       SETTINGS: ${{ inputs.settings }}
       SOURCE: ${{ inputs.source }}
+      STABILITY: ${{ inputs.stability }}
       SUFFIX: ${{ inputs.name && format('-{0}', inputs.name) }}
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
@@ -119,6 +135,7 @@ jobs:
           set --
           while IFS= read -r path; do [ -z "$path" ] || set -- "$@" "$path"; done <<< "$SOURCE"
           apiglot diff "$BASE" "$@" ${ACK:+--ack "$ACK"} ${SETTINGS:+--settings "$SETTINGS"} --fail-on "$FAIL_ON" --format github \
+            ${RELEASED:+--released "$RELEASED"} ${RENDER:+--render "$RENDER"} ${STABILITY:+--stability "$STABILITY"} \
             --output "markdown=$RUNNER_TEMP/apiglot/comment.md" --output "html=$RUNNER_TEMP/apiglot-diff.html"
       - name: Upload the page diff
         if: ${{ !cancelled() && env.BASE != '' }}
@@ -186,6 +203,6 @@ jobs:
             --jq '.[] | select(.user.type == "Bot") | select(.body | startswith(env.MARKER)) | .id' | sed -n 1p) || skip
           if [ -n "$id" ]; then
             gh api --silent --method PATCH "repos/$REPOSITORY/issues/comments/$id" --field body=@body.md || skip
-          else
+          elif [ "$(tail -n 1 body.md)" != "<!-- nothing changed -->" ]; then
             gh api --silent --method POST "repos/$REPOSITORY/issues/$NUMBER/comments" --field body=@body.md || skip
           fi

@@ -14,9 +14,12 @@ from typing import Any
 
 import pytest
 import yaml
+from apiglot.changes.reports.content import Report
+from apiglot.changes.reports.markdown import MARKER, render_markdown
 from apiglot.commands.starting.install_source import format_install_source
 from apiglot.commands.starting.scaffold import NewProject, project_files
 
+from tests.commands.comparing.ovens import format_crd, save_oven
 from tests.commands.conftest import edited, git
 from tests.commands.test_environments import save_as_poedit_does
 
@@ -133,8 +136,9 @@ def checkout(committed_project, tmp_path):
 def run_job(name, top, *, only=(), ack="", package=PACKAGE, **given):
     """Run the shell steps of a CI file for a pull request, with their own variables and directories.
 
-    Returns the result of the first step that fails, or of the last one.
+    Returns the result of the first step that fails, or of the last one. `given` has further inputs, and the `event`.
     """
+    event = given.pop("event", {})
     context = {
         "github.action_path": str(ROOT),
         "github.event_name == 'pull_request' && 'HEAD^1'": "HEAD^1",
@@ -142,6 +146,7 @@ def run_job(name, top, *, only=(), ack="", package=PACKAGE, **given):
         "inputs.project": PROJECT,
         "inputs.ack": ack,
     } | {f"inputs.{key}": value for key, value in given.items()}
+    context |= {f"github.event.pull_request.{key}": value for key, value in event.items()}
     outputs = top.parent / "outputs"
     variables = {"RUNNER_TEMP": str(top.parent), "GITHUB_STEP_SUMMARY": str(top.parent / "summary.md")}
     variables["GITHUB_OUTPUT"] = str(outputs)
@@ -235,8 +240,60 @@ def test_a_repository_without_a_project_gets_the_gate(checkout, tmp_path, root, 
     failed, passed = (run_job(name, checkout, **given | {"fail-on": level}) for level in ("error", "none"))
 
     assert (1, 0) == (failed.returncode, passed.returncode), failed.stderr + passed.stderr
-    assert "::error title=field-removed::" in failed.stdout
+    assert "::error title=field-removed,file=operator/my crds/lights.yaml,line=" in failed.stdout
     assert "reference/lights/sunset-timer-v1/" in (tmp_path / "apiglot-diff.html").read_text("utf-8")
+
+
+@pytest.fixture
+def pull_request(tmp_path):
+    """A checkout of main, and the event of a pull request that removes a field in the first of its two commits."""
+    top = tmp_path / "checkout"
+    top.mkdir()
+    command(tmp_path)
+    git(top, "init", "-q", "-b", "main")
+    save_oven(top, "door", "heat", version="v1beta1")
+    event = {"base.sha": git(top, "rev-parse", "HEAD").strip(), "base.ref": "main"}
+    git(top, "switch", "-qc", "topic")
+    save_oven(top, "heat", version="v1beta1")
+    git(top, "commit", "-qm", "Edit the changelog", "--allow-empty")
+    event["head.sha"] = git(top, "rev-parse", "HEAD").strip()
+    git(top, "switch", "-q", "main")
+    (top / "crds/mixer.yaml").write_text(format_crd("speed", kind="Mixer", version="v1beta1"))
+    git(top, "add", "-A")
+    git(top, "commit", "-qm", "Add a kind")
+    git(top, "update-ref", "refs/remotes/origin/main", "main")
+    return top, event
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("checked_out", ["merge", "head", "base"])
+def test_the_action_compares_the_whole_pull_request(pull_request, checked_out):
+    top, event = pull_request
+    git(top, "switch", "-q", "--detach", "topic" if checked_out == "head" else "main")
+    if checked_out == "merge":
+        git(top, "merge", "-q", "--no-edit", "topic")
+    given = {"project": ".", "base": "", "source": "crds", "stability": "stable"}
+
+    result = run_job("action", top, only=["Report API changes"], event=event, **given)
+
+    assert (1, "Failed: 1 API error") == (result.returncode, result.stdout.partition("\n")[0]), result.stderr
+    assert "Mixer" not in result.stdout
+    assert "`ack: acknowledgements.yml`" in (top.parent / "summary.md").read_text()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["reusable", "action"])
+def test_the_inputs_for_rendering_and_the_release_reach_the_diff(pull_request, name):
+    top, event = pull_request
+    git(top, "merge", "-q", "--no-edit", "topic")
+    (top.parent / "release.yaml").write_text(format_crd("heat", version="v1beta1"))
+    given = {"project": ".", "base": "", "source": "all.yaml", "render": "cat crds/oven.yaml > 'all.yaml'"}
+    given |= {"stability": "stable", "released": "../release.yaml"}
+
+    result = run_job(name, top, only=["Report API changes"], event=event, **given)
+
+    assert result.stdout.startswith("Passed: 1 breaking change below error level (1 unreleased)\n"), result.stderr
+    assert "No stable version" not in result.stdout
 
 
 def test_the_required_check_runs_in_a_merge_queue_and_not_for_a_push():
@@ -362,9 +419,16 @@ def test_a_comment_is_written_once_and_then_updated(tmp_path: Path, standing: st
     assert place in last
 
 
-def test_a_diff_that_could_not_run_replaces_the_comment(tmp_path):
-    from apiglot.changes.reports.markdown import MARKER  # noqa: PLC0415
+@pytest.mark.parametrize(("standing", "methods"), [("", []), ("42", ["PATCH"])])
+def test_a_report_without_changes_updates_a_comment_but_creates_none(tmp_path, standing, methods):
+    (tmp_path / "comment").mkdir()
+    (tmp_path / "comment/comment.md").write_text(render_markdown(Report(base="main", revision="model")))
+    gh = f'gh() {{ case "$*" in *--paginate*) echo {standing} ;; *) echo "$4" ;; esac; }}\n'
 
+    assert methods == run(gh + step("comment", "Create or update the comment"), tmp_path).stdout.split()
+
+
+def test_a_diff_that_could_not_run_replaces_the_comment(tmp_path):
     run("gh() { :; }\n" + step("comment", "Create or update the comment"), tmp_path, SUFFIX="")
 
     assert (tmp_path / "body.md").read_text().startswith(f"{MARKER}\n### Failed: the diff could not run\n")
