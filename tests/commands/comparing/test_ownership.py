@@ -143,6 +143,29 @@ def test_trimmed_copy_gets_the_defaults_of_kubernetes(empty, description, owner)
     assert [owner, owner] == [embedded for _, _, embedded in list_breaks(run_gate(), "embedded")]
 
 
+def test_field_that_left_with_a_replaced_type_is_grouped(empty):
+    claim = copy_type("io.k8s.api.core.v1.PersistentVolumeClaimSpec")
+    former = copy_type("io.k8s.api.core.v1.PersistentVolumeClaimSpec")
+    former["properties"]["resources"] = copy_type("io.k8s.api.core.v1.ResourceRequirements")
+    save_oven(empty, f"disk: {json.dumps({'type': 'object', 'properties': {'spec': former}})}")
+    start_branch(empty)
+    save_oven(empty, f"disk: {json.dumps({'type': 'object', 'properties': {'spec': claim}})}")
+
+    assert [("Oven.spec.disk.spec.resources.claims", "warning")] == list_breaks(run_gate())
+
+
+@pytest.mark.parametrize(("description", "level"), [("Name of the referent.", "error"), (None, "warning")])
+def test_small_type_is_recognized_by_its_description(empty, description, level):
+    original = "Name of the referent. This field is effectively required."
+    name = {"type": "string", "description": description or original}
+    save_oven(empty, f"secret: {json.dumps({'type': 'object', 'properties': {'name': name}})}")
+    start_branch(empty)
+    bumped = {"type": "object", "x-kubernetes-map-type": "atomic", "properties": {"name": name | {"default": ""}}}
+    save_oven(empty, f"secret: {json.dumps(bumped)}")
+
+    assert [("Oven.spec.secret", level), ("Oven.spec.secret.name", level)] == list_breaks(run_gate())
+
+
 def test_recorded_release_keeps_the_levels_that_readers_need(empty, container):
     project = Project.create(empty / "api", locales=("en",))
     write(empty, "old.yaml", format_crd(*format_fields(container)))
