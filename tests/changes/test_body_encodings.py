@@ -215,7 +215,9 @@ def test_a_stray_keyword_does_not_hide_the_first_encoding_of_a_document(stray):
     )
 
     assert base.sources[0].misplaced_keywords == tuple(stray)
-    assert list_encodings(base, revision) == [("form, exploded", "pipeDelimited")]
+    unrecorded = replace(base, sources=(replace(base.sources[0], misplaced_keywords=()),))
+    for model in (base, unrecorded):
+        assert list_encodings(model, revision) == [("form, exploded", "pipeDelimited")]
 
 
 def import_swagger(collection):

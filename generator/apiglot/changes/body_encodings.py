@@ -41,12 +41,17 @@ class EncodingComparer:
             {name: _list_unknown_keywords(source, index) for name, source in index.sources.items()}
             for index in (models.base, models.revision)
         )
+        self._misplaced: dict[str, set[str]] = {}
+        for source in (*models.base.sources.values(), *models.revision.sources.values()):
+            self._misplaced.setdefault(source.name, set()).update(source.misplaced_keywords)
 
     def compare(self, base: Operation, revision: Operation, request: Location, response: Location) -> Iterator[Change]:
         """Yield the changes to one operation. The locations carry the two directions."""
         # Model format 1 has neither the source of an operation nor a list of omissions.
         unknown = self._old_unknown.get(base.source, SERIALIZATION_KEYWORDS)
         unknown |= self._new_unknown.get(revision.source, SERIALIZATION_KEYWORDS)
+        # A keyword that one import found misplaced also explains the other's omission.
+        unknown -= self._misplaced.get(base.source, set()) | self._misplaced.get(revision.source, set())
         knows_xml = "xml" not in unknown
 
         for old, new, place in _pair_payloads(base, revision, request, response):
