@@ -321,8 +321,8 @@ def format_heading(change: Change) -> str:
     return "Operations" if change.operations else change.path
 
 
-def _entry_order(entry: ReportEntry) -> tuple[int, str, str]:
-    return (LEVELS.index(entry.change.level), entry.change.label, entry.change.rule)
+def _entry_order(entry: ReportEntry) -> tuple[int, bool, str, str]:
+    return (LEVELS.index(entry.change.level), bool(entry.members), entry.change.label, entry.change.rule)
 
 
 def describe_entry(entry: ReportEntry) -> Iterator[SentencePart]:
