@@ -166,6 +166,19 @@ def test_small_type_is_recognized_by_its_description(empty, description, level):
     assert [("Oven.spec.secret", level), ("Oven.spec.secret.name", level)] == list_breaks(run_gate())
 
 
+def test_label_selectors_that_become_atomic_are_one_item(empty):
+    selector = {
+        "type": "object",
+        "properties": {"matchLabels": {"type": "object"}, "matchExpressions": {"type": "array"}},
+    }
+    save_oven(empty, f"one: {json.dumps(selector)}", f"many: {json.dumps({'type': 'array', 'items': selector})}")
+    start_branch(empty)
+    selector["x-kubernetes-map-type"] = "atomic"
+    save_oven(empty, f"one: {json.dumps(selector)}", f"many: {json.dumps({'type': 'array', 'items': selector})}")
+
+    assert "Passed: 1 breaking change below error level (1 by Kubernetes)" == run_gate()["verdict"]["text"]
+
+
 def test_recorded_release_keeps_the_levels_that_readers_need(empty, container):
     project = Project.create(empty / "api", locales=("en",))
     write(empty, "old.yaml", format_crd(*format_fields(container)))

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from apiglot.kubernetes.metadata import is_custom_resource
 from apiglot.kubernetes.stages.embedded import find_embedded_types
-from apiglot.kubernetes.stages.tables import OLDEST_RELEASE, KnownType, digest_opening, load_tables
+from apiglot.kubernetes.stages.tables import OLDEST_RELEASE, UNDATED, KnownType, Lifetime, digest_opening, load_tables
 from apiglot.model.api import Api, Definition, Field
 from apiglot.model.types import iter_references
 
@@ -16,6 +16,10 @@ _CORE = "io.k8s.api.core.v1."
 _MIN_TRIMMED_FIELDS = 6
 _MIN_WHOLE_FIELDS = 12
 """In and below a type without descriptions. APIs imitate smaller types."""
+
+_SELECTOR = "io.k8s.apimachinery.pkg.apis.meta.v1.LabelSelector"
+_SELECTOR_FIELDS = frozenset({"matchExpressions", "matchLabels"})
+"""The tables lack this type, but its fields have never changed, and no other type has them."""
 
 _Definitions = Mapping[str, Definition]
 
@@ -46,6 +50,8 @@ def find_copies(api: Api) -> dict[str, Copy]:
         for field, child in _iter_children(definition, definitions):
             if parent and (original := _find_target(parent.original, field, child)):
                 copies[child.name] = parent._replace(original=original, is_nested=True)
+            elif {each.name for each in child.fields} == _SELECTOR_FIELDS:
+                copies[child.name] = Copy(_describe_selector(), _SELECTOR, is_certain=False)
             elif child.name in originals or definition.kinds:
                 continue  # A kind's `spec` is its own unless it is clearly a copy.
             elif copy := _match_by_texts(child) or _match_by_place(field, child, definitions):
@@ -61,7 +67,8 @@ def _iter_children(definition: Definition, definitions: _Definitions) -> Iterato
 
 def _find_target(owner: KnownType, field: Field, copy: Definition) -> KnownType | None:
     """Return the type of a field of Kubernetes. For an older copy, that may be the type that this one replaced."""
-    target = load_tables().types.get(owner.targets.get(field.name, ""))
+    name = owner.targets.get(field.name, "")
+    target = _describe_selector() if name == _SELECTOR else load_tables().types.get(name)
     names = {each.name for each in copy.fields}
     if target and target.lifetime.first_at_path < target.lifetime.first and not names <= target.fields.keys():
         return next((known for known in _list_targets(field.name) if names == known.fields.keys()), target)
@@ -98,14 +105,24 @@ def _check_fields(copy: Definition, known: KnownType, definitions: _Definitions)
     for field, child in _iter_children(copy, definitions):
         if target := _find_target(known, field, child):
             yield from _check_fields(child, target, definitions)
-        else:
+        elif known.name != _SELECTOR:
             yield False
 
 
 def _is_original(field: Field, known: KnownType) -> bool:
     """Return whether a type of Kubernetes has a field, and the field has its description or none."""
     openings = known.openings.get(field.name)
+    if known.name == _SELECTOR:
+        return openings is not None
     return openings is not None and (not field.description or digest_opening(field.description) in openings)
+
+
+@cache
+def _describe_selector() -> KnownType:
+    always = Lifetime(UNDATED, load_tables().releases[-1], UNDATED)
+    return KnownType(
+        _SELECTOR, always, dict.fromkeys(_SELECTOR_FIELDS, always), {}, {name: [] for name in _SELECTOR_FIELDS}
+    )
 
 
 @cache
