@@ -133,7 +133,7 @@ def test_changed_policy_is_at_the_top(bakery):
 
     lines = diff("main...").stdout.splitlines()
 
-    assert "Passed: no errors, but the policy changed" == lines[0]
+    assert "Passed: 1 breaking change below error level, but the policy changed" == lines[0]
     assert "diff.levels.field-removed: changed from its default to hidden" in lines[1]
     assert "diff.levels.translation-lost: changed from error to its default" in lines[2]
     assert "1 breaking change hidden by the policy" in lines[-1]
