@@ -16,7 +16,7 @@ from typing import Any, Literal
 import msgspec
 
 from apiglot.compat.settings import find_conflicting_names, merge_renamed_settings
-from apiglot.errors import ConfigError
+from apiglot.errors import ConfigError, ProjectInSubfolderError
 from apiglot.model.limits import Limits
 from apiglot.model.paths import to_kebab_case
 from apiglot.model.yaml_reader import escape_pointer, parse_yaml
@@ -140,6 +140,10 @@ class Diff(Record, frozen=True, kw_only=True):
     levels: dict[str, Literal["error", "warning", "info", "note", "hidden"]] = msgspec.field(default_factory=dict)
     """Overrides the level of diff rules, by rule id. The page diff's rules are `translation-lost`, `url-removed`
     and `page-edited`."""
+    unreleased: Literal["error", "warning", "info", "note"] = "info"
+    """The highest level of a change to a field or version that the last release lacks. `error` lowers nothing."""
+    embedded: Literal["error", "warning", "info", "note"] = "warning"
+    """The highest level of Kubernetes' own changes to a type that a CRD embeds. `error` lowers nothing."""
 
 
 class Paths(Record, frozen=True, kw_only=True):
@@ -325,7 +329,8 @@ def find_project(start: Path) -> Path:
     below = [file for level in levels for file in sorted(glob.glob(level + FILE_NAME, root_dir=folder))]  # noqa: PTH207
     if below:
         options = " or ".join(f"--project {shlex.quote(str(Path(file).parent))}" for file in below[:_NAMED_PROJECTS])
-        raise ConfigError(f"no {FILE_NAME} here, but a subfolder has one; use {options}", where=str(start))
+        message = f"no {FILE_NAME} here, but a subfolder has one; use {options}"
+        raise ProjectInSubfolderError(message, where=str(start))
     raise ConfigError(
         f"no {FILE_NAME} here or in a parent folder; run `apiglot init DIR`, or use --project", where=str(start)
     )
