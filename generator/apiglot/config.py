@@ -91,6 +91,9 @@ class Texts(Record, frozen=True, kw_only=True):
     """Omit `+kubebuilder:` markers, TODO lines and any text after a `---` line."""
     infer_badges: bool = True
     """Add badges for facts that a description states: default, immutable, read-only, deprecated, alpha or beta."""
+    prose_keys: tuple[str, ...] = ()
+    """Keys in extensions whose text a `source` output translates too, such as `x-mint.metadata.title`. `*` stands for
+    any key. A value such as `/en/pets` gets the language code instead."""
 
 
 class TranslationSettings(Record, frozen=True, kw_only=True):
@@ -134,7 +137,7 @@ class Paths(Record, frozen=True, kw_only=True):
     """The built site. This is the only directory that may be outside the project."""
 
 
-FormatName = Literal["markdown", "hugo"]
+FormatName = Literal["markdown", "hugo", "source"]
 By = Literal["kind", "group", "all"]
 
 
@@ -142,13 +145,20 @@ class Output(Record, frozen=True, kw_only=True):
     """An export for another site generator."""
 
     format: FormatName
-    """`markdown` is CommonMark for any site generator; `hugo` follows the layout of kubernetes.io."""
+    """`markdown` is CommonMark for any site generator; `hugo` follows the layout of kubernetes.io; `source` is your
+    OpenAPI documents and CRDs with their prose translated."""
     folder: str
-    """The output directory, relative to the project. `{locale}` is replaced by the language code."""
+    """The output directory, relative to the project. `{locale}` is replaced by the language code. For a `source` that
+    is one file, it can be a file name, such as `api.{locale}.yaml`."""
     by: By = "kind"
     """Write one file per kind, one per group, or a single file."""
     locales: tuple[str, ...] = ()
     """The languages to export and check. Default: all of the project's."""
+
+    @property
+    def is_file(self) -> bool:
+        """Whether `folder` is the name of a translated source."""
+        return self.format == "source" and self.folder.lower().endswith((".json", ".yaml", ".yml"))
 
 
 class Split(Record, frozen=True, kw_only=True):
@@ -210,7 +220,7 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     to be up to date."""
     paths: Paths = Paths()
     outputs: tuple[Output, ...] = ()
-    """Markdown or Hugo exports that `apiglot generate` writes and `apiglot check` verifies."""
+    """Markdown pages, Hugo pages or translated sources that `apiglot generate` writes and `apiglot check` verifies."""
     repo_url: str = ""
     """The URL of the project's repository. On github.com and gitlab.com, pages link each text to its PO file, or to a
     new issue if the translation is built in or shared."""
@@ -257,6 +267,16 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     def locale_codes(self) -> tuple[str, ...]:
         """`("en", "uk", "ko")`."""
         return tuple(locale.code for locale in self.languages)
+
+    @property
+    def exports_sources(self) -> bool:
+        """Whether an output has the format `source`, which gives the catalogs the texts that pages do not show."""
+        return any(output.format == "source" for output in self.outputs)
+
+    @property
+    def exports_only_sources(self) -> bool:
+        """Whether the project has no pages of any kind."""
+        return not self.site and {output.format for output in self.outputs} == {"source"}
 
     def select_locales(self, codes: Collection[str] = ()) -> tuple[str, ...]:
         """Return the given locales in the project's order, or all locales if none is given.
@@ -372,6 +392,9 @@ def _validate_config(config: ConfigFile) -> Iterator[tuple[str, str]]:
         if not ignored.reason.strip():
             yield f"/checks/ignore/{index}/reason", "is empty; explain why the finding is ignored"
     yield from _validate_outputs(config)
+    for index, key in enumerate(config.texts.prose_keys):
+        if not key.startswith("x-") or "" in key.split("."):
+            yield f"/texts/prose_keys/{index}", f"{key!r} is not a key in an extension, such as x-mint.metadata.title"
     yield from _validate_splits("split", config.split)
     yield from _validate_splits("message_contexts", config.message_contexts)
     yield from find_conflicting_names(config)

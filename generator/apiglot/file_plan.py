@@ -71,6 +71,8 @@ class Plan(Record, frozen=True, kw_only=True):
     """Generated files that are missing from their folder's record. The plan adds them to it."""
     strays: tuple[str, ...] = ()
     """Unlisted files that say that they are generated, but may be the user's copies. The plan leaves them alone."""
+    warnings: tuple[str, ...] = ()
+    """Problems with the content of the files, one line each."""
 
     def __bool__(self) -> bool:
         """Whether there is anything to do."""
@@ -89,6 +91,7 @@ def merge_plans(*plans: Plan) -> Plan:
         last=_concatenate(plan.last for plan in plans),
         unlisted=_sort_paths(_concatenate(plan.unlisted for plan in plans)),
         strays=_sort_paths(_concatenate(plan.strays for plan in plans)),
+        warnings=_concatenate(plan.warnings for plan in plans),
     )
 
 

@@ -24,7 +24,7 @@ from msgspec.structs import replace
 from apiglot.errors import OutputError
 from apiglot.file_plan import File, Plan, is_inner_path, plan_files, read_files, refuse_to_overwrite
 
-Writer = Literal["site", "pages", "export", "schemas", "stubs", "progress"]
+Writer = Literal["site", "pages", "export", "schemas", "stubs", "progress", "source"]
 FORMAT = 1
 _HEADER = f"# Apiglot replaces and removes only the files in this list. Do not edit it. Format {FORMAT}\n"
 _FORMAT = re.compile(r"^# Apiglot .* Format (\d{1,9})$", re.MULTILINE)

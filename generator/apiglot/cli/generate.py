@@ -36,8 +36,18 @@ class _Generate(click.Command):
 @click.command(cls=_Generate)
 @click.argument("sources", metavar="[SOURCE]...", nargs=-1)
 @click.option("--locale", "locales", multiple=True, metavar="CODE", help="Generate only this locale. Can be repeated.")
-@click.option("--format", "form", type=click.Choice(("markdown", "hugo")), help="Export in this format.")
-@click.option("--output", "folder", metavar="DIR", help="The export folder. {locale} is replaced by the locale.")
+@click.option(
+    "--format",
+    "form",
+    type=click.Choice(("markdown", "hugo", "source")),
+    help="Export in this format. `source` is your OpenAPI documents and CRDs with their prose translated.",
+)
+@click.option(
+    "--output",
+    "folder",
+    metavar="DIR",
+    help="The export folder, or the file name of one translated source. {locale} is replaced by the locale.",
+)
 @click.option(
     "--by",
     type=click.Choice(("kind", "group", "all")),
@@ -70,6 +80,7 @@ def generate(
       apiglot generate --locale uk
       apiglot generate crds/ --format markdown --output docs/api
       apiglot generate --format markdown --output ../docs/api.{locale} --single-file
+      apiglot generate --format source --output api.{locale}.yaml
     """
     from apiglot.config import FILE_NAME, Output
     from apiglot.file_plan import relative_path
@@ -83,8 +94,8 @@ def generate(
     _warn_of_idle_options(form, by, has_sources=bool(sources), replace_harvested=replace_harvested)
     project = run.project_or_sources(sources, locales)
     chosen = project.config.select_locales(locales)
-    _require_own_folders(folder, chosen)
     output = Output(format=form, folder=folder, by=by or "kind") if form and folder else None
+    _require_own_folders(output, chosen)
     outputs = (output,) if output else project.config.outputs
     if replace_harvested and not outputs:
         raise click.UsageError(f"--replace-harvested needs --format and --output, or `outputs` in {FILE_NAME}")
@@ -128,16 +139,22 @@ def _warn_of_idle_options(
         warn_of_no_effect("--replace-harvested", "with SOURCE: only a project records harvested pages")
 
 
-def _require_own_folders(folder: str | None, locales: tuple[str, ...]) -> None:
-    if folder and "{locale}" not in folder and len(locales) > 1:
-        advice = f"use --output {shlex.quote(folder + '/{locale}')}, or choose one with --locale"
-        raise click.UsageError(f"each language needs its own folder; {advice}")
+def _require_own_folders(output: Output | None, locales: tuple[str, ...]) -> None:
+    if output and "{locale}" not in output.folder and len(locales) > 1:
+        stem, _, suffix = output.folder.rpartition(".")
+        noun, better = (
+            ("file", f"{stem}.{{locale}}.{suffix}") if output.is_file else ("folder", output.folder + "/{locale}")
+        )
+        advice = f"use --output {shlex.quote(better)}, or choose one with --locale"
+        raise click.UsageError(f"each language needs its own {noun}; {advice}")
 
 
 def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> None:
     """List every hand-edited page that an export replaced, and warn of the reference pages that remain beside it."""
     from apiglot.commands.publishing.hand_edited import find_reference_pages, list_replaced
 
+    for warning in plan.warnings:
+        click.echo(sanitize_line(f"warning: {warning}"), err=True)
     for action, path in () if run.quiet else list_replaced(plan):
         click.echo(sanitize_line(f"{action} the hand-edited {name}/{path}"))
     if remaining := find_reference_pages(folder):

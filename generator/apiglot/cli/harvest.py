@@ -33,7 +33,7 @@ if TYPE_CHECKING:
     multiple=True,
     metavar="PATH",
     type=click.Path(path_type=Path),
-    help="The English page or folder that the pages were translated from. Can be repeated.",
+    help="The English page, document or folder that the pages were translated from. Can be repeated.",
 )
 @click.option("--credit", default="", metavar="TEXT", help="The authors to credit on the site.")
 @click.option("--source-url", default="", metavar="URL", help="Where the pages are published. Needs --credit.")
@@ -69,13 +69,14 @@ def harvest(
 ) -> None:
     """Import translations from existing pages for review.
 
-    PAGE is a kubernetes.io page or print view, a translated CRD, or a folder of them. Translations are added to the
-    catalogs as fuzzy, unless you use --accept. Existing translations are never changed.
+    PAGE is a kubernetes.io page or print view, a translated OpenAPI document or CRD, or a folder of them. Translations
+    are added to the catalogs as fuzzy, unless you use --accept. Existing translations are never changed.
 
     \b
     Example:
       apiglot harvest --locale uk pages/uk --source-pages pages/en
       apiglot update --accept lease-v1.md
+      apiglot harvest --locale zh zh.json --source-pages en.json
     """
     from apiglot.commands.translating.harvesting import create_attribution
     from apiglot.harvest.report import format_json, format_lines
@@ -123,6 +124,11 @@ def harvest(
 
 
 def _report_omissions(run: Run, result: Harvest) -> None:
+    from apiglot.harvest.documents import NOT_EXPORTED
+
+    if count := sum(text.why == NOT_EXPORTED for page in result.pages for text in page.texts):
+        advice = "to keep them, add an output with `format: source` to apiglot.yml, and harvest again"
+        run.info(f"warning: {format_count(count, 'text')} that pages do not show had no message; {advice}")
     if result.skipped:
         run.info(f"skipped {format_count(result.skipped, 'page')} that Apiglot generated")
     for place in result.unused_edits:

@@ -41,6 +41,8 @@ PAGE_MOSTLY_ENGLISH = N_("Most of this page is not translated yet and is shown i
 MODEL_WRITTEN = N_("This page includes model-written translations that have not been reviewed.")
 # Translators: in a file that is not a page; "model-written" means written by a language model
 MODEL_WRITTEN_FILE = N_("This reference includes model-written translations that have not been reviewed.")
+# Translators: in a file that is not a page
+DRAFTS_IN_FILE = N_("This reference includes draft translations that have not been reviewed.")
 # Translators: credits for imported translations follow
 ADAPTED_FROM = N_("Includes translations adapted from:")
 # Translators: a link on a partly translated page

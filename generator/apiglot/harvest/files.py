@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -35,20 +35,25 @@ class Page(NamedTuple):
     """The resolved path of a page that Apiglot wrote."""
 
 
-def load_pages(paths: Iterable[Path], source_paths: Sequence[Path], index: ApiIndex) -> Iterator[Page]:
+def load_pages(
+    paths: Iterable[Path], source_paths: Sequence[Path], index: ApiIndex, *, documents: Collection[Path] = ()
+) -> Iterator[Page]:
     """Read translated pages, and give each description its English from a comment or else from `source_paths`.
+
+    `documents` are the resolved paths of the files that belong to OpenAPI documents, which are skipped.
 
     Raises:
         ConfigError: a path does not exist, or the source pages describe nothing in the API.
     """
-    files = list(_find_files(paths))
+    files = [(name, file) for name, file in _find_files(paths) if file.resolve() not in documents]
+    source_files = [(name, file) for name, file in _find_files(source_paths) if file.resolve() not in documents]
     sources: dict[MessagePath | None, dict[str, str]] = {}
-    for name, file in _find_files(source_paths):
+    for name, file in source_files:
         # Translated CRDs share a folder with their originals.
         for text in _load(name, file, index).texts if original_file_name(file.name) == file.name else ():
             if text.path and text.text:
                 sources.setdefault(text.path, {}).setdefault(file.name, text.text)
-    if source_paths and not sources:
+    if source_paths and not sources and not documents:
         message = "no description of this API was found; --source-pages needs the English version of the pages"
         raise ConfigError(message, where=str(source_paths[0]))
     for name, file in files:

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+import re
+from collections import Counter
+from collections.abc import Iterator, Mapping, Sequence
 
-from apiglot.harvest.results import STATES, Harvest, summarize
+from apiglot.harvest.results import STATES, Drift, Harvest, summarize
 from apiglot.output import format_count, format_list
 
 SCHEMA_VERSION = 1
@@ -27,6 +29,29 @@ def format_lines(harvest: Harvest, *, verbose: bool = False) -> Iterator[str]:
     yield from ("", *(problems if verbose else problems[:_MAX_LINES]))
     if len(problems) > _MAX_LINES and not verbose:
         yield f"... and {len(problems) - _MAX_LINES} more; --verbose shows all"
+    yield from _list_drift(harvest, verbose=verbose)
+
+
+def _list_drift(harvest: Harvest, *, verbose: bool) -> Iterator[str]:
+    for page in harvest.pages:
+        if not page.drift:
+            continue
+        places = format_count(len(page.drift), "place")
+        yield from ("", f"{page.page} differs from the English in more than prose, in {places}:")
+        shown = page.drift if verbose else _vary(page.drift)[:_MAX_LINES]
+        yield from (f"  {drift.label}: {drift.why}" for drift in shown)
+        if len(shown) < len(page.drift):
+            yield f"  ... and {len(page.drift) - len(shown)} more; --verbose shows all"
+
+
+def _vary(drifts: Sequence[Drift]) -> list[Drift]:
+    """Put the rare kinds of drift first, so that fifty other `operationId`s do not hide a missing parameter."""
+
+    def find_key(drift: Drift) -> str:
+        return "example" if "example" in drift.label else re.split("[ .]", drift.label)[-1]
+
+    counts = Counter(map(find_key, drifts))
+    return sorted(drifts, key=lambda drift: counts[find_key(drift)])
 
 
 def _format_row(name: str, summary: Mapping[str, int], width: int) -> str:
@@ -39,7 +64,8 @@ def _list_problems(harvest: Harvest, *, verbose: bool) -> Iterator[str]:
     for page in harvest.pages:
         if page.missing:
             expected = summarize([page])["expected"]
-            names = [path.rpartition(".")[2].replace("/", ".") for path in page.missing]
+            short_names = [path.rpartition(".")[2].replace("/", ".") for path in page.missing]
+            names = list(page.missing) if page.is_document else short_names
             yield (
                 f"{page.page}: the API has {format_count(expected, 'description')} here, the page gave "
                 f"{expected - len(names)}; missing: {format_list(names, len(names) if verbose else _MAX_NAMES)}"
@@ -57,6 +83,7 @@ def format_json(harvest: Harvest) -> str:
             "problem": page.problem,
             "summary": summarize([page]),
             "missing": page.missing,
+            "drift": [{"label": drift.label, "why": drift.why} for drift in page.drift],
             "texts": [
                 {
                     "label": text.label,

@@ -56,6 +56,13 @@ class Outcome(Record, frozen=True, kw_only=True):
         return bool(self.found) and all(candidate.verified for candidate in self.found)
 
 
+class Drift(Record, frozen=True, kw_only=True):
+    """A place where a translated document differs from the English one in more than prose."""
+
+    label: str
+    why: str
+
+
 class PageReport(Record, frozen=True, kw_only=True):
     """The results for one page."""
 
@@ -66,6 +73,9 @@ class PageReport(Record, frozen=True, kw_only=True):
     """The paths of descriptions that the API has for the page's types, but that were not found on it."""
     problem: str = ""
     """A problem with the whole page."""
+    is_document: bool = False
+    """Whether it is an OpenAPI document. Its paths are then places in the source, such as `GET /pets summary`."""
+    drift: tuple[Drift, ...] = ()
 
 
 class Harvest(Record, frozen=True, kw_only=True):

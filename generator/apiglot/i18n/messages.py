@@ -64,8 +64,13 @@ class Message(Record, frozen=True, kw_only=True):
 
 def extract_api_messages(api: Api, splits: Splits = MappingProxyType({})) -> tuple[Message, ...]:
     """Return each distinct text of the API in page order: types, then parameters, then operations."""
+    return extract_messages(iter_descriptions(api), splits)
+
+
+def extract_messages(descriptions: Iterable[Described], splits: Splits = MappingProxyType({})) -> tuple[Message, ...]:
+    """Return a message for each distinct block of some descriptions, in their order."""
     found: dict[MessageKey, list[Described]] = {}
-    for described in iter_descriptions(api):
+    for described in descriptions:
         for text in _iter_blocks(described):
             match = match_pattern(text.text)
             found.setdefault((find_context(splits, text.path), match[0] if match else text.text), []).append(text)

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Any
 from msgspec.structs import replace
 
 from apiglot.config import FILE_NAME, Output, require_choice
-from apiglot.errors import ModelError
+from apiglot.errors import ConfigError, ModelError
 from apiglot.file_plan import File, Plan, apply_plan, plan_files, read_files, read_tree
 from apiglot.file_stamps import stamp_files
 from apiglot.model.adoption import IN_MODEL, STANDALONE
@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from apiglot.commands.publishing.previewing import Regeneration
     from apiglot.i18n.checks.finding import Finding
     from apiglot.site.records import BuildReport, Site
+    from apiglot.sources import Document
 
 
 class MemoryProject(Project):
@@ -72,6 +73,14 @@ class MemoryProject(Project):
         """The model as files. `build` and `generate` do not need them, which saves writing the YAML."""
         self._write_model()
         return ProjectState(self.root).model_files
+
+    def read_source_files(self) -> tuple[Document, ...]:
+        """Read the files that were given, or else those of the `sources` setting."""
+        from apiglot.workspace.source_files import read_sources
+
+        if "-" in self._sources:
+            raise ConfigError("has no file name to export; save it to a file first", where="<stdin>")
+        return tuple(read_sources(self, self._sources, "")) if self._sources else super().read_source_files()
 
     def _forget_model(self) -> None:
         self._write_model()

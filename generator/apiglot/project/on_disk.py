@@ -40,7 +40,7 @@ if TYPE_CHECKING:
     from apiglot.i18n.checks.finding import Finding
     from apiglot.model.api import Api, Release
     from apiglot.site.records import BuildReport, MkDocsOptions, Site
-    from apiglot.sources import Selector
+    from apiglot.sources import Document, Selector
 
 LOCK_TIMEOUT = 5.0
 """Seconds to wait for another process that is writing to the project, such as a live preview."""
@@ -133,6 +133,18 @@ class Project(ProjectState):
         from apiglot.commands.publishing.imported_model import load_imported_model
 
         return load_imported_model(self.root, self.model_files) or super().imported
+
+    def read_source_files(self) -> tuple[Document, ...]:
+        """Read the files that the model was imported from.
+
+        Raises:
+            ConfigError: The files of a source are unknown or missing.
+        """
+        from apiglot.commands.importing.tracking import iter_unchecked_sources, read_tracked_sources
+
+        for name, reason in iter_unchecked_sources(self):
+            raise ConfigError(f"cannot be translated as a document: {reason}", where=name)
+        return tuple(read_tracked_sources(self, skip_missing=False))
 
     def reload(self) -> None:
         """Read the settings, the model and the catalogs again."""
@@ -337,7 +349,7 @@ class Project(ProjectState):
         """Import translations from existing pages for review, like `apiglot harvest`.
 
         Args:
-            *pages: Pages of kubernetes.io, print views, translated CRDs, or folders of them.
+            *pages: Pages of kubernetes.io, print views, translated OpenAPI documents or CRDs, or folders of them.
             locale: The language of the pages.
             source_pages: The English pages that they were translated from.
             credit: The authors to credit on the site.

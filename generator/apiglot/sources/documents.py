@@ -63,6 +63,8 @@ class Document(Record, frozen=True, kw_only=True):
     """The file or folder after which the source is named, relative to the project. Empty if the user chose the name."""
     member: str = ""
     """The path inside the source's folder."""
+    folder: Path | None = None
+    """That folder, if the source is one."""
     is_redirected: bool = False
     """The source is named through a link to another folder, so it may not refer to other files."""
     error: SourceError | None = None

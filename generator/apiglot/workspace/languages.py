@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
 from apiglot.config import FILE_NAME, PSEUDO_LOCALE, SOURCE_LANGUAGE, language_of
-from apiglot.errors import ConfigError, ModelError
+from apiglot.errors import ConfigError, ModelError, SourceError
 from apiglot.file_plan import read_tree
 from apiglot.i18n.built_in import has_built_in, match_built_in, open_passages
 from apiglot.i18n.built_in_labels import load_built_in_labels
@@ -45,6 +45,7 @@ from apiglot.workspace.decoding import decode_utf8
 
 if TYPE_CHECKING:
     from apiglot.i18n.checks.finding import Context
+    from apiglot.workspace.source_prose import SourceProse
     from apiglot.workspace.state import ProjectState
 
 _MODULES = ("generator/apiglot/document/phrases.py", "generator/apiglot/fragments/theme_strings.py")
@@ -55,9 +56,11 @@ _WITHOUT_CATALOGS = {SOURCE_LANGUAGE: "the source language", PSEUDO_LOCALE: "the
 class Languages:
     """The catalogs and messages of a project. Each is read on first use, and once."""
 
-    def __init__(self, project: ProjectState) -> None:
+    def __init__(self, project: ProjectState, *, with_source_texts: bool = False) -> None:
+        """`with_source_texts` adds the messages of a `source` output, even if the settings have no such output."""
         self._project = project
         config = project.config
+        self._has_source_texts = with_source_texts or config.exports_sources
         self.targets = tuple(code for code in config.locale_codes if code not in _WITHOUT_CATALOGS)
         """The locales that have catalogs."""
         self.layout = Layout(locales=self.targets, folder=config.paths.locales, title=config.title)
@@ -168,7 +171,7 @@ class Languages:
         if not project.config.translations.built_in or not has_built_in(locale):
             return {}
         # The sample's catalogs are a source of built-in translations, so they have to be complete themselves.
-        texts = () if project.is_sample else self.api_messages
+        texts = () if project.is_sample else (*self.api_messages, *self.source_messages)
         return match_built_in(language_of(locale), (*texts, *self.titles), is_kubernetes=bool(project.api.resources))
 
     def find_earlier_text(self, locale: str, key: MessageKey, earlier: MessageKey) -> str:
@@ -249,13 +252,40 @@ class Languages:
             # The sample's ui.pot is offered to every project, so its own titles stay out of it.
             return combine_messages(self.api_messages, self._extract_ui())
         taken = {message.key for message in self.api_messages}
-        texts = (*self.api_messages, *(title for title in self.titles if title.key not in taken))
+        texts = (*self.api_messages, *(title for title in self.titles if title.key not in taken), *self.source_messages)
         return combine_messages(texts, self._extract_ui(), self._built_in_ui())
 
     @cached_property
     def api_messages(self) -> tuple[Message, ...]:
         """The descriptions, in model order."""
         return extract_api_messages(self._project.visible.api, self._project.config.splits)
+
+    @cached_property
+    def source_prose(self) -> SourceProse:
+        """The prose of the sources.
+
+        Raises:
+            ConfigError: The files of a source are unknown or missing.
+            SourceError: A file cannot be read.
+        """
+        from apiglot.workspace.source_prose import SourceProse  # noqa: PLC0415 - most projects do not need it
+
+        return SourceProse(self._project, self._project.read_source_files())
+
+    @cached_property
+    def source_messages(self) -> tuple[Message, ...]:
+        """The texts that only a `source` output shows. Without the sources' files, those of the last update."""
+        if not self._has_source_texts:
+            return ()
+        from apiglot.workspace.source_prose import iter_recorded_messages  # noqa: PLC0415 - as above
+
+        known = (*self.api_messages, *self.titles)
+        try:
+            return self.source_prose.extract_other_messages(known)
+        except (ConfigError, SourceError):
+            # The export and `check` report this. Translators can work on, and their texts stay in the catalogs.
+            keys = {message.key for message in known}
+            return tuple(each for each in iter_recorded_messages(self.catalogs.pots) if each.key not in keys)
 
     @cached_property
     def group_titles(self) -> tuple[Message, ...]:

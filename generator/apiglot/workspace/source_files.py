@@ -56,6 +56,7 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
             found=found,
             location="" if chosen else relative_path(folder or unfollowed, root),
             member=path.relative_to(named).as_posix() if folder else path.name,
+            folder=folder,
             is_redirected=gate.is_redirected,
             error=error,
         )

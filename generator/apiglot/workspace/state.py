@@ -11,6 +11,7 @@ import msgspec
 
 from apiglot.bundled import bundled_path
 from apiglot.config import compile_globs, load_config
+from apiglot.errors import ConfigError
 from apiglot.file_plan import read_tree
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
@@ -27,6 +28,7 @@ if TYPE_CHECKING:
     from apiglot.document.forwarding import ForwardingPage
     from apiglot.document.nodes import Outline
     from apiglot.kubernetes.samples import Sample
+    from apiglot.sources import Document
 
 
 class ProjectState:
@@ -56,6 +58,14 @@ class ProjectState:
     def model_texts(self) -> Mapping[str, str]:
         """The YAML files among them as text."""
         return decode_yaml_files(self.model_files, self.config.paths.model)
+
+    def read_source_files(self) -> tuple[Document, ...]:
+        """Read the files that the model was imported from. Only a `Project` can; a side of a diff has none.
+
+        Raises:
+            ConfigError: The files of a source are unknown or missing.
+        """
+        raise ConfigError("its sources are not available", where=str(self.root))
 
     @cached_property
     def overlays(self) -> tuple[Overlay, ...]:

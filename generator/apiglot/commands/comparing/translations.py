@@ -13,6 +13,7 @@ from apiglot.i18n.merge import merge_catalogs
 from apiglot.i18n.messages import Message
 from apiglot.i18n.po import Catalog, MessageKey
 from apiglot.workspace.languages import Languages
+from apiglot.workspace.source_prose import iter_recorded_messages
 
 _MAX_LISTED_MESSAGES = 20
 
@@ -21,9 +22,11 @@ def find_side_impacts(base: Side, revision: Side, languages: Languages) -> Itera
     """Yield the impact on the base's catalogs, or on the project's if the base has none."""
     current = languages.catalogs.readable()
     catalogs = [each for each in (base.catalogs or current).catalogs if each.locale in languages.targets]
-    if base.api == revision.api:
+    old_texts, new_texts = _list_source_messages(base, revision, languages)
+    if base.api == revision.api and [each.key for each in old_texts] == [each.key for each in new_texts]:
         return
-    before, after = (languages.texts(each.api) for each in (base, revision))
+    before = _add_messages(languages.texts(base.api), old_texts)
+    after = _add_messages(languages.texts(revision.api), new_texts)
     known = {message.key for message in before}
     added = [message for message in after if message.key not in known]
     inherited = {}
@@ -32,6 +35,21 @@ def find_side_impacts(base: Side, revision: Side, languages: Languages) -> Itera
         with suppress(ConfigError):
             inherited[locale] = languages.find_inherited(locale, added, revision.api)
     yield from find_translation_impacts(before, after, catalogs, languages.layout, inherited)
+
+
+def _list_source_messages(base: Side, revision: Side, languages: Languages) -> tuple[list[Message], list[Message]]:
+    """Return the messages that only a `source` output has. Those of a git revision are in its POT files."""
+    if base.catalogs is None or not languages.source_messages:
+        return [], []
+    old = list(iter_recorded_messages(base.catalogs.pots))
+    if revision.commit and revision.catalogs:
+        return old, list(iter_recorded_messages(revision.catalogs.pots))
+    return old, list(languages.source_messages)
+
+
+def _add_messages(messages: tuple[Message, ...], others: Iterable[Message]) -> tuple[Message, ...]:
+    keys = {message.key for message in messages}
+    return (*messages, *(message for message in others if message.key not in keys))
 
 
 def find_translation_impacts(

@@ -9,6 +9,7 @@ from pathlib import Path
 
 from apiglot.commands.publishing.export_layouts import ExportLayout, lay_out_export
 from apiglot.commands.publishing.hand_edited import find_hand_edited, plan_removals
+from apiglot.commands.publishing.source_export import SourceExport
 from apiglot.commands.publishing.unlisted_pages import (
     find_unlisted_exports,
     find_unlisted_forwarding_pages,
@@ -68,6 +69,10 @@ def plan_exports(
         exported = set(locales).intersection(project.config.select_locales(output.locales))
         if "{locale}" not in output.folder and len(exported) > 1:
             raise ConfigError("has no {locale}; each language needs its own folder", where=output.folder)
+
+    if source_outputs := [output for output in outputs if output.format == "source"]:
+        yield from SourceExport(project, replace_harvested=replace_harvested).plan(source_outputs, locales)
+        outputs = tuple(output for output in outputs if output.format != "source")
 
     lay_out = cache(partial(lay_out_export, project))
     for locale in locales:

@@ -26,6 +26,8 @@ def find_labels(project: ProjectState) -> tuple[MessageKey, ...]:
 
     Pages are rendered only if a locale has UI strings to translate; otherwise the titles are returned alone.
     """
+    if project.config.exports_only_sources:
+        return _find_source_labels(project)
     languages = project.languages
     if languages not in _labels:
         titles = tuple(message.key for message in languages.titles)
@@ -38,20 +40,30 @@ def find_labels(project: ProjectState) -> tuple[MessageKey, ...]:
 def find_shown_messages(project: ProjectState) -> list[Message]:
     """Return the project's messages without the UI strings that its site does not show."""
     labels = frozenset(find_labels(project))
+    has_theme = not project.config.exports_only_sources
+    messages = project.languages.messages
     return [
-        each for each in project.languages.messages if each.domain != UI or each.key in labels or is_theme_string(each)
+        each for each in messages if each.domain != UI or each.key in labels or (has_theme and is_theme_string(each))
     ]
 
 
 def find_unused_labels(project: ProjectState) -> set[MessageKey]:
     """Return the UI strings that translators can skip. If the project has exports, their labels are not among them."""
     shown = {message.key for message in find_shown_messages(project)}
+    exports_pages = any(output.format != "source" for output in project.config.outputs)
     unused = set()
     for message in project.languages.messages:
-        is_exported = project.config.outputs and any("/formats/" in path.owner for path in message.paths)
+        is_exported = exports_pages and any("/formats/" in path.owner for path in message.paths)
         if message.key not in shown and not is_exported:
             unused.add(message.key)
     return unused
+
+
+def _find_source_labels(project: ProjectState) -> tuple[MessageKey, ...]:
+    """Return the texts of the sources that are translated as UI strings, because they equal one."""
+    languages = project.languages
+    texts = {message.key for message in (*languages.api_messages, *languages.source_messages)}
+    return tuple(message.key for message in languages.messages if message.domain == UI and message.key in texts)
 
 
 def _record_labels(project: ProjectState) -> list[MessageKey]:

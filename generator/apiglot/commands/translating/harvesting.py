@@ -8,12 +8,13 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
+from apiglot.commands.translating.twins import Twins
 from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, merge_plans, plan_files, read_files
 from apiglot.harvest.api_index import ApiIndex
+from apiglot.harvest.documents import DocumentHarvester
 from apiglot.harvest.files import Page, load_pages
-from apiglot.harvest.outcomes import Harvester
 from apiglot.harvest.record import plan_record, read_harvested
 from apiglot.harvest.results import Harvest, PageReport
 from apiglot.harvest.storing import is_stored, mark_kept, rank_candidates, store_candidates
@@ -68,11 +69,16 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     languages.require_target(locale)
     credited = read_attributions(project.root, project.config.paths.locales, locale)
     merged = merge_project(project)
-    harvester = Harvester(api, languages.messages, languages.check_context(locale))
-    found = list(load_pages(pages, tuple(source_pages), ApiIndex(api)))
+    harvester = DocumentHarvester(api, languages.messages, languages.check_context(locale))
+    pages, source_pages = tuple(pages), tuple(source_pages)
+    twins = Twins(project, pages, source_pages)
+    found = list(load_pages(pages, source_pages, ApiIndex(api), documents=twins.paths))
     loaded = [page for page in found if not _is_skipped(page, project, locale, accept=accept)]
     for page in loaded:
         harvester.add_page(page.name, page.texts, page.problem)
+    found += twins.generated
+    documents = twins.add_to(harvester)
+    found, loaded = found + documents, loaded + documents
     reports = harvester.finish()
     candidates = rank_candidates(reports)
     filled = {
@@ -91,6 +97,7 @@ def plan_harvest(  # noqa: PLR0913 - the last three are options of the command
     replaceable = {
         page.digest: page.name for page, report in zip(loaded, reports, strict=True) if _is_replaceable(page, report)
     }
+    replaceable |= twins.list_referenced_files(replaceable)
     changes = merge_plans(changes, plan_record(project.root, project.config.paths.locales, locale, replaceable))
     if candidates and attribution is not None and attribution not in credited:
         credit = _plan_attribution(project, locale, attribution)

@@ -1,0 +1,163 @@
+"""Plan the files of a `source` output: each OpenAPI document and CRD in each language. Nothing is written here."""
+
+from __future__ import annotations
+
+import os
+import posixpath
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cached_property
+from pathlib import Path
+
+from msgspec.structs import replace
+
+from apiglot.commands.publishing.source_translation import SourceTranslation
+from apiglot.config import FILE_NAME, Output
+from apiglot.errors import ConfigError
+from apiglot.file_plan import Plan, locate_errors_in, read_files, refuse_to_overwrite, relative_path
+from apiglot.fragments.theme_strings import load_attributions
+from apiglot.harvest.record import digest_page, read_harvested
+from apiglot.output import format_list
+from apiglot.ownership import plan_output, read_record
+from apiglot.sources.prose.files import SourceFile
+from apiglot.sources.prose.rewriting import Rewriter, is_json
+from apiglot.workspace.languages import Languages
+from apiglot.workspace.state import ProjectState
+
+_NAMED = 5
+
+
+class SourceExport:
+    """Plans the `source` outputs of a project."""
+
+    def __init__(self, project: ProjectState, *, replace_harvested: bool = False) -> None:
+        """Read the sources.
+
+        Raises:
+            ConfigError: The files of a source are unknown or missing.
+            SourceError: A file cannot be read.
+        """
+        self._project = project
+        self._replace_harvested = replace_harvested
+        is_configured = project.config.exports_sources
+        self._languages = project.languages if is_configured else Languages(project, with_source_texts=True)
+        self._sources = self._languages.source_prose
+        files = [file for document in self._sources.documents for file in document.list_files()]
+        self._rewriters = {file: Rewriter(file) for file in files}
+
+    def plan(self, outputs: Sequence[Output], locales: Sequence[str]) -> Iterator[tuple[str, Plan]]:
+        """Yield each folder of some outputs with its changes. With a file name, languages share a folder.
+
+        Raises:
+            ConfigError: An output does not fit the sources.
+            OutputError: A file would overwrite one that Apiglot did not write.
+        """
+        folders: dict[str, dict[str, tuple[str, SourceFile]]] = {}
+        shared_folders = set()
+        for output in outputs:
+            for locale in self._project.config.select_locales(output.locales):
+                if locale in locales:
+                    folder, names = self._name_files(output, locale)
+                    folders.setdefault(folder, {}).update({name: (locale, file) for file, name in names.items()})
+                    if output.is_file:
+                        shared_folders.add(folder)
+
+        translations = {locale: self._translate(locale) for locale in locales}
+        warnings = list(self._warn_of_corrections())
+        for folder, files in folders.items():
+            if files:
+                with locate_errors_in(folder):
+                    plan = self._plan_folder(folder, files, translations, keep_others=folder in shared_folders)
+                yield folder, replace(plan, warnings=(*warnings, *plan.warnings))
+                warnings = []
+
+    def _translate(self, locale: str) -> SourceTranslation:
+        attributions = load_attributions(locale, self._project.root)
+        return SourceTranslation(self._sources, self._languages.translations(locale), attributions)
+
+    def _name_files(self, output: Output, locale: str) -> tuple[str, dict[SourceFile, str]]:
+        """Return the folder of an output in one locale, and the path of each file in it."""
+        folder = output.folder.replace("{locale}", locale)
+        names = self._relative_paths
+        if output.is_file:
+            self._require_one_file(output)
+            folder, name = posixpath.split(Path(folder).as_posix())
+            names = dict.fromkeys(names, name)
+
+        root = (self._project.root / folder).resolve()
+        # As in `en/openapi.json` and `zh/openapi.json`, the source itself can be the file of its language.
+        if locale == self._project.config.locale_codes[0] and all(root / names[file] == file.path for file in names):
+            return folder or ".", {}
+        source_paths = {file.path for file in names}
+        for file, name in names.items():
+            # The next import would read a new file in the folder of a source.
+            is_inside = file.document.folder and root.is_relative_to(file.document.folder)
+            if is_inside or root / name in source_paths:
+                message = f"would write {name} among the sources; choose a place outside of them"
+                raise ConfigError(message, where=output.folder)
+        return folder or ".", names
+
+    @cached_property
+    def _relative_paths(self) -> dict[SourceFile, str]:
+        """The path of each file below the folder that holds all of them, so that references stay valid."""
+        folders = [file.path.parent for file in self._rewriters]
+        for document in self._sources.documents:
+            if folder := document.root.file.document.folder:
+                folders.append(folder)
+        top = os.path.commonpath(folders)
+        return {file: relative_path(file.path, top) for file in self._rewriters}
+
+    def _require_one_file(self, output: Output) -> None:
+        if len(self._rewriters) > 1:
+            names = format_list(list(self._relative_paths.values()), _NAMED)
+            message = f"names one file, but the sources have several ({names}); use a folder with {{locale}}"
+            raise ConfigError(message, where=output.folder)
+        (file,) = self._rewriters
+        if output.folder.lower().endswith(".json") and not is_json(file):
+            message = f"names a JSON file, but {file.document.name} is YAML, and keeps its syntax; end it with .yaml"
+            raise ConfigError(message, where=output.folder)
+
+    def _plan_folder(
+        self,
+        folder: str,
+        files: Mapping[str, tuple[str, SourceFile]],
+        translations: Mapping[str, SourceTranslation],
+        *,
+        keep_others: bool,
+    ) -> Plan:
+        """Plan the given files, each with its locale. `keep_others` keeps those of the locales that are left out."""
+        root = self._project.root / folder
+        recorded = read_record(root, "source") or frozenset()
+        desired = read_files(root, recorded - files.keys()) if keep_others else {}
+        for name, (locale, file) in files.items():
+            desired[name] = self._rewriters[file].rewrite(translations[locale].edits.get(file, {}))
+
+        harvested, unknown = [], []
+        for name, content in read_files(root, files.keys() - recorded).items():
+            locale, _ = files[name]
+            if digest_page(content) in read_harvested(self._project.root, self._project.config.paths.locales, locale):
+                harvested.append(name)
+            elif digest_page(content) != digest_page(desired[name]):
+                unknown.append(name)
+        refuse_to_overwrite(
+            unknown, "was not generated, nor harvested as it is now; run `apiglot harvest` on it, or move or delete it"
+        )
+        if not self._replace_harvested:
+            refuse_to_overwrite(harvested, "is hand-edited; to replace it, run `apiglot generate --replace-harvested`")
+
+        plan = plan_output(root, "", "source", desired, recognize=lambda: harvested)
+        warnings = []
+        for locale in dict.fromkeys(locale for locale, _ in files.values()):
+            for file, warning in translations[locale].iter_size_warnings():
+                warnings.append(f"{self._relative_paths[file]} in {locale}: {warning}")
+        return replace(plan, warnings=tuple(warnings), unchanged=plan.unchanged - len(desired.keys() - files.keys()))
+
+    def _warn_of_corrections(self) -> Iterator[str]:
+        if paths := self._sources.list_unplaced_corrections():
+            names = format_list([str(path.at(1)).removesuffix(":1") for path in paths], _NAMED)
+            yield f"the sources have no place for some texts of the overlays ({names}); write those into the sources"
+        if not (self._project.config.exports_sources or self._project.reads_sources_directly):
+            if count := len(self._languages.source_messages):
+                yield (
+                    f"texts that only the sources have, such as the API's title, are not in the catalogs ({count}); "
+                    f"add this export to `outputs` in {FILE_NAME}, and run `apiglot update`"
+                )

@@ -1,0 +1,131 @@
+"""Translate a project's OpenAPI documents and CRDs into one language. Only their prose changes."""
+
+from __future__ import annotations
+
+import json
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from apiglot.config import SOURCE_LANGUAGE
+from apiglot.fragments.theme_strings import DRAFTS_IN_FILE, describe_origin
+from apiglot.i18n.attribution import Attribution
+from apiglot.i18n.translations import Localized, Translations
+from apiglot.sources.prose.files import Pointer, SourceFile
+from apiglot.sources.prose.places import DISPLAY_NAME, Node, ProseDocument, is_localized_path, localize_path
+from apiglot.sources.prose.rewriting import apply_edits
+from apiglot.text.replacing import replace_texts
+from apiglot.workspace.source_prose import Prose, SourceProse
+
+_CRD_LIMITS = (
+    (1_572_864, "etcd stores by default; translate less of it, or install the English CRD"),
+    (262_144, "`kubectl apply` can keep in its annotation; use `kubectl apply --server-side`"),
+)
+"""Sizes of a CRD as JSON, each with the end of its warning."""
+
+
+class SourceTranslation:
+    """The changes that turn the sources into those of one locale.
+
+    Attributes:
+        edits: The new values in each file.
+    """
+
+    def __init__(self, sources: SourceProse, translations: Translations, attributions: Sequence[Attribution]) -> None:
+        self.edits: defaultdict[SourceFile, dict[Pointer, Any]] = defaultdict(dict)
+        self._sources = sources
+        self._translations = translations
+        self._attributions = attributions
+        for document in sources.documents:
+            self._translate_document(document)
+
+    def _translate_document(self, document: ProseDocument) -> None:
+        used: list[Localized] = []
+        undeclared_tags: list[dict[str, str]] = []
+        for prose in self._sources.list_prose(document):
+            place = prose.place
+            text = self._translate(prose, used)
+            if place.owner is document.root and place.key.endswith(DISPLAY_NAME):
+                undeclared_tags.append({"name": place.text} | ({DISPLAY_NAME: text} if text != place.text else {}))
+            elif text != place.text:
+                self.edits[place.file][place.pointer] = text
+        # All are declared, because renderers put the declared tags before the others.
+        if any(DISPLAY_NAME in tag for tag in undeclared_tags):
+            self._declare_tags(document, undeclared_tags)
+        if notice := self._compose_notice(used):
+            self._add_notice(document, notice)
+
+    def _translate(self, prose: Prose, used: list[Localized]) -> str:
+        """Return a text in this language, and add the translations that it has to `used`."""
+        locale = self._translations.locale
+        if locale == SOURCE_LANGUAGE:
+            return prose.english
+        if is_localized_path(prose.place):
+            return localize_path(prose.english, locale)
+        blocks = [self._translations.lookup(text, context) for context, text in prose.list_blocks()]
+        translated = [block for block in blocks if block.text != block.source]
+        used += translated
+        return replace_texts(prose.english, [block.text for block in blocks]) if translated else prose.english
+
+    def _declare_tags(self, document: ProseDocument, tags: list[dict[str, str]]) -> None:
+        root = document.root
+        if "tags" not in root.value:
+            self.edits[root.file][*root.pointer, "tags"] = tags
+        for child in document.list_children(root):
+            declared = document.resolve(child)
+            if child.trail == ("tags",) and isinstance(declared.value, list):
+                for index, tag in enumerate(tags, len(declared.value)):
+                    self.edits[declared.file][*declared.pointer, index] = tag
+
+    def _compose_notice(self, used: Sequence[Localized]) -> str:
+        if not used:
+            return ""
+        translate = self._translations.ui
+        has_built_in = any(text.origin == "built-in" for text in used)
+        lines = describe_origin(translate, self._attributions, has_built_in=has_built_in)
+        if any(text.state == "draft" for text in used):
+            lines.insert(0, translate(DRAFTS_IN_FILE))
+        return "\n\n".join(lines)
+
+    def _add_notice(self, document: ProseDocument, notice: str) -> None:
+        """End the description of the API, or of each version of a kind, with a notice."""
+        for node in _iter_top_nodes(document):
+            for place in document.list_places(node):
+                if place.key == "description":
+                    text = self.edits[place.file].get(place.pointer, place.text)
+                    ending = "\n" if text.endswith("\n") else ""
+                    self.edits[place.file][place.pointer] = f"{text.rstrip()}\n\n{notice}{ending}".lstrip("\n")
+
+    def iter_size_warnings(self) -> Iterator[tuple[SourceFile, str]]:
+        """Yield a warning for each CRD that exceeds a limit of Kubernetes only because of its translation."""
+        for document in self._sources.documents:
+            root = document.root
+            if root.kind != "crd":
+                continue
+            depth = len(root.pointer)
+            edits = self.edits.get(root.file, {})
+            own = {(0, *pointer[depth:]): text for pointer, text in edits.items() if pointer[:depth] == root.pointer}
+            if not own:
+                continue
+            before, after = _measure_json(root.value), _measure_json(apply_edits([root.value], own)[0])
+            exceeded = [(limit, advice) for limit, advice in _CRD_LIMITS if before <= limit < after]
+            if exceeded:
+                limit, advice = exceeded[0]
+                name = (root.value.get("metadata") or {}).get("name", "the CRD")
+                yield root.file, f"{name} grows to {after:,} bytes, more than the {limit:,} that {advice}"
+
+
+def _iter_top_nodes(document: ProseDocument) -> Iterator[Node]:
+    """Yield the `info` of an OpenAPI document, or the schema of each version of a CRD."""
+    waiting = [document.root]
+    for node in waiting:
+        if node.kind in ("info", "schema"):
+            yield document.resolve(node)
+        else:
+            waiting += [each for each in document.list_children(node) if each.trail[0] in ("info", "spec")]
+
+
+def _measure_json(value: Any) -> int:
+    """Return the size of an object as kubectl sends it. Go writes `<`, `>` and `&` as six-byte escapes."""
+    text = json.dumps(value, ensure_ascii=False, separators=(",", ":"))
+    return len(text.encode()) + 5 * sum(map(text.count, "<>&"))

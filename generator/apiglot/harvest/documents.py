@@ -1,0 +1,210 @@
+"""Harvest translated OpenAPI documents, which teams keep beside the English one.
+
+A text of the translation is matched to its place in the original, and that place to the project's current source.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from apiglot.errors import ConfigError
+from apiglot.harvest.alignment import split_blocks
+from apiglot.harvest.api_index import PageText
+from apiglot.harvest.matching import Match, fingerprint
+from apiglot.harvest.outcomes import Harvester
+from apiglot.harvest.results import Candidate, Drift, Outcome
+from apiglot.i18n.checks.finding import Context
+from apiglot.i18n.messages import FLAG, Message, match_pattern
+from apiglot.i18n.texts import Path as MessagePath
+from apiglot.model.api import Api
+from apiglot.model.limits import Limits
+from apiglot.sources.documents import Document
+from apiglot.sources.gate import Gate
+from apiglot.sources.prose.files import FileSet, Pointer, SourceFile, is_openapi
+from apiglot.sources.prose.pairing import Pairing, count_shared_parts
+from apiglot.sources.prose.places import Place, ProseDocument, is_localized_path, localize_path
+
+_SUFFIXES = (".json", ".yaml", ".yml")
+_VERSION_KEY = re.compile(rb"""^["']?(?:openapi|swagger)["']?\s*:|"(?:openapi|swagger)"\s*:\s*["\d]""", re.MULTILINE)
+NOT_EXPORTED = "it has no message, because pages do not show it and the project has no `source` output"
+
+_Position = tuple[SourceFile, Pointer]
+
+
+class English(NamedTuple):
+    """The current English at a place, which an overlay may have corrected."""
+
+    text: str
+    blocks: Sequence[tuple[str, str]]
+    """The msgctxt and the text of each block."""
+
+
+def load_documents(
+    paths: Iterable[Path], limits: Limits, prose_keys: Sequence[str], source_root: Path | None
+) -> list[ProseDocument]:
+    """Read the OpenAPI documents among some files and folders.
+
+    Raises:
+        SourceError: One of them is malformed.
+    """
+    files = []
+    for path in paths:
+        folder = path.resolve() if path.is_dir() else None
+        for file in sorted(path.rglob("*")) if folder else [path]:
+            if file.suffix.lower() not in _SUFFIXES or not file.is_file():
+                continue
+            name = file.relative_to(path).as_posix() if folder else file.name
+            data = Gate(folder or file, source_root).read(file, limits.size, name)
+            if _VERSION_KEY.search(data.removeprefix(b"\xef\xbb\xbf")):
+                files.append(Document(name=name, source="", data=data, path=file.resolve(), root=source_root or folder))
+    file_set = FileSet(files, limits)
+    return [ProseDocument(root, file_set, prose_keys) for root in file_set.roots if is_openapi(root.value)]
+
+
+def choose_counterpart(document: ProseDocument, others: Sequence[ProseDocument]) -> ProseDocument | None:
+    """Return the document that has most in common with a given one, or None if none describes the same API."""
+    name = document.root.file.path.name
+    ranked = [(count_shared_parts(document, other), other.root.file.path.name == name, other) for other in others]
+    count, _, best = max(ranked, key=lambda rank: rank[:2], default=(0, False, None))
+    return best if count else None
+
+
+def require_original(twin: ProseDocument, originals: Sequence[ProseDocument]) -> ProseDocument | None:
+    """Return the English that a document was translated from, or None if no English was given.
+
+    Raises:
+        ConfigError: The English documents describe another API.
+    """
+    original = choose_counterpart(twin, originals)
+    if originals and original is None:
+        message = f"describes another API than {twin.root.file.document.name}; --source-pages needs its English version"
+        raise ConfigError(message, where=originals[0].root.file.document.name)
+    return original
+
+
+class DocumentHarvester(Harvester):
+    """Also takes OpenAPI documents. Their places get paths of their own, since the model lacks some of them."""
+
+    def __init__(self, api: Api, messages: Sequence[Message], context: Context) -> None:
+        super().__init__(api, messages, context)
+        self._messages_by_key = {message.key: message for message in messages}
+        self._is_reading_document = False
+
+    def add_document(
+        self,
+        twin: ProseDocument,
+        original: ProseDocument | None,
+        current: ProseDocument,
+        english: Mapping[_Position, English],
+    ) -> None:
+        """Match the texts of a translated document to messages, and record its drift.
+
+        Args:
+            twin: The translated document.
+            original: The English that it was translated from, if that is known.
+            current: The project's source.
+            english: The texts of that source, by their position.
+        """
+        pairing = Pairing(original or current, twin)
+        drift = [Drift(label=each.label, why=each.describe()) for each in pairing.differences]
+        successors = _find_successors(original, current, english)
+
+        texts, covered = [], set()
+        for source, translation in dict((_identify(pair), pair) for pair in pairing.places).values():
+            places = successors.get(_position(source), []) if original else [source]
+            covered.update(map(_position, places))
+            if is_localized_path(source):
+                if translation.text != (expected := localize_path(source.text, self._context.locale)):
+                    drift.append(Drift(label=source.label, why=f"{translation.text} instead of {expected}"))
+                continue
+            paths = [self._register(place, english[_position(place)]) for place in places]
+            for path in paths or [None]:
+                known = source.text if original else ""
+                texts.append(PageText(label=source.label, path=path, text=translation.text.strip(), english=known))
+
+        matched = {_position(translation) for _, translation in pairing.places}
+        for place in twin.collect_places():
+            if place.text.strip() and _position(place) not in matched and not is_localized_path(place):
+                texts.append(PageText(label=place.label, path=None, text=place.text))
+        missing = [place.label for place in _list_texts(current) if _position(place) not in covered]
+
+        self._is_reading_document = True
+        self.add_page(twin.root.file.document.name, texts)
+        self._is_reading_document = False
+        self._pages[-1] = replace(self._pages[-1], missing=tuple(missing), drift=tuple(drift), is_document=True)
+
+    def _register(self, place: Place, english: English) -> MessagePath:
+        """Give a place a path under which the base class finds its English and its messages."""
+        path = MessagePath(owner=place.file.document.name, part=place.label)
+        self._shown_english[path] = self._full_english[path] = english.text
+        for number, (context, text) in enumerate(english.blocks, 1):
+            pattern, _ = match_pattern(text) or (text, {})
+            if message := self._messages_by_key.get((context, pattern)):
+                self._messages[path.at(number)] = message
+        return path
+
+    def _match(self, description: PageText, paths_with_same_text: set[MessagePath]) -> Outcome:
+        outcome = super()._match(description, paths_with_same_text)
+        if not self._is_reading_document or description.path is None:
+            return outcome
+        outcome = replace(outcome, path=description.path.part)
+        if not outcome.needed:
+            return replace(outcome, why=NOT_EXPORTED)
+        return replace(outcome, found=tuple(_verify_exactly(each, description.english) for each in outcome.found))
+
+    def _create_candidate(self, message: Message, match: Match) -> Candidate:
+        """Keep the markup and links of a document. Unlike a rendered page, it has them as its translator wrote them."""
+        candidate = super()._create_candidate(message, match)
+        is_verbatim = self._is_reading_document and FLAG not in message.flags
+        return replace(candidate, msgstr=match.translation) if is_verbatim else candidate
+
+
+def _position(place: Place) -> _Position:
+    return place.file, place.pointer
+
+
+def _identify(pair: tuple[Place, Place]) -> tuple[_Position, _Position]:
+    return _position(pair[0]), _position(pair[1])
+
+
+def _list_texts(document: ProseDocument) -> Iterator[Place]:
+    return (place for place in document.collect_places() if place.text.strip() and not is_localized_path(place))
+
+
+def _find_successors(
+    original: ProseDocument | None, current: ProseDocument, english: Mapping[_Position, English]
+) -> dict[_Position, list[Place]]:
+    """Return the current places of each place of the original. One that has moved is recognized by its text."""
+    if original is None:
+        return {}
+    successors: dict[_Position, list[Place]] = {}
+    pairs = {_identify(pair): pair for pair in Pairing(original, current).places}
+    for old, new in pairs.values():
+        if _position(new) in english:
+            successors.setdefault(_position(old), []).append(new)
+
+    taken = {_position(new) for _, new in pairs.values()}
+    moved: dict[str, list[Place]] = {}
+    for place in _list_texts(current):
+        if _position(place) not in taken:
+            moved.setdefault(place.text, []).append(place)
+    for place in _list_texts(original):
+        if _position(place) not in successors and moved.get(place.text):
+            successors[_position(place)] = [moved[place.text].pop(0)]
+    return successors
+
+
+def _verify_exactly(candidate: Candidate, original: str) -> Candidate:
+    """Treat any change of the English as one. Pages are compared more loosely, because they lose punctuation."""
+    _, msgid = candidate.key
+    blocks = [block.text for block in split_blocks(original)]
+    patterns = [match[0] for match in map(match_pattern, blocks) if match]
+    if not candidate.verified or msgid in blocks or msgid in patterns:
+        return candidate
+    previous = next((text for text in blocks if fingerprint(text) == fingerprint(msgid)), " ".join(blocks))
+    return replace(candidate, verified=False, previous=previous)

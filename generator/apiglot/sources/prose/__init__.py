@@ -1,0 +1,5 @@
+"""The prose of source documents, as they are written. Harvesting and the `source` export share this package.
+
+files.py reads a document with the files that it references. places.py lists where it has prose, pairing.py matches
+the places of two documents, and rewriting.py replaces values in the text of a file.
+"""

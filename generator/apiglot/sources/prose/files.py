@@ -1,0 +1,205 @@
+"""Read OpenAPI documents and CRDs with the files that they reference, without inlining anything."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from functools import cached_property
+from pathlib import Path
+from typing import Any, NamedTuple
+from urllib.parse import unquote
+
+from msgspec.structs import replace
+
+from apiglot.errors import SourceError
+from apiglot.model.encoding import decode_unicode
+from apiglot.model.limits import Limits, Usage
+from apiglot.sources.documents import Document, parse_values
+from apiglot.sources.gate import Gate
+from apiglot.sources.references import unescape_segment
+from apiglot.sources.xrd import is_xrd
+
+Pointer = tuple[str | int, ...]
+"""The keys and indexes that lead to a value. The first is the number of the document in its file."""
+
+_TEXT_SUFFIXES = (".md", ".markdown", ".txt")
+_DATA_SUFFIXES = (".json", ".yaml", ".yml")
+_URL = re.compile(r"[a-z][a-z0-9+.-]*:|[/\\]{2}", re.IGNORECASE)
+
+
+class SourceFile:
+    """One file, which is parsed on first use.
+
+    Attributes:
+        document: Its name and content.
+        path: Its absolute path, or only a name if it came from standard input.
+        yaml_1_2: The YAML version of the document that references it. None if its own content decides.
+    """
+
+    def __init__(self, document: Document, limits: Limits, *, yaml_1_2: bool | None = None) -> None:
+        self.document = document
+        self.path = document.path or Path(document.name)
+        self.yaml_1_2 = yaml_1_2
+        self._limits = limits
+
+    @property
+    def is_text(self) -> bool:
+        """Whether the whole file is one description."""
+        return self.path.suffix.lower() in _TEXT_SUFFIXES
+
+    @cached_property
+    def text(self) -> str:
+        """The content with LF line ends, so that a checkout on Windows gives the same export."""
+        return decode_unicode(self.document.data, where=self.document.name, error=SourceError).replace("\r\n", "\n")
+
+    @cached_property
+    def values(self) -> list[Any]:
+        """The documents in the file, as plain data."""
+        return [self.text] if self.is_text else self.parse(self.document.data)
+
+    def parse(self, content: bytes) -> list[Any]:
+        """Return the documents in a version of this file.
+
+        Raises:
+            SourceError: The content is malformed or exceeds a limit.
+        """
+        parsed = parse_values(replace(self.document, data=content), self._limits, Usage(), yaml_1_2=self.yaml_1_2)
+        return [value for value, _ in parsed]
+
+
+class Located(NamedTuple):
+    """A value and its position."""
+
+    value: Any
+    file: SourceFile
+    pointer: Pointer
+
+
+class FileSet:
+    """Some OpenAPI documents and CRDs, and the files that they reference.
+
+    Attributes:
+        roots: The OpenAPI documents, CRDs and XRDs.
+    """
+
+    def __init__(self, documents: Iterable[Document], limits: Limits) -> None:
+        """Parse the documents. As in an import, a faulty file is skipped if it was only found in a folder.
+
+        Raises:
+            SourceError: Any other file is malformed.
+        """
+        self.roots: list[Located] = []
+        self._limits = limits
+        self._files: dict[Path, SourceFile] = {}
+        self._targets: dict[tuple[SourceFile, str], Located | None] = {}
+        for document in documents:
+            file = SourceFile(document, limits)
+            try:
+                roots = list(_find_roots(file))
+            except SourceError:
+                if document.found:
+                    continue
+                raise
+            if roots and self._files.setdefault(file.path, file) is file:
+                self.roots += roots
+
+    def resolve(self, ref: str, start: SourceFile) -> Located | None:
+        """Return the target of a `$ref` in a file, or None if it is a URL, is missing or cannot be read."""
+        if (start, ref) not in self._targets:
+            path, _, fragment = ref.partition("#")
+            file = self._open(path, start) if path else start
+            self._targets[start, ref] = _descend(file, fragment) if file else None
+        return self._targets[start, ref]
+
+    def list_files(self, root: Located) -> list[SourceFile]:
+        """Return the file of a root, and every file that it needs, such as those of examples and code samples."""
+        files = [root.file]
+        if not is_openapi(root.value):
+            return files
+        for file in files:
+            if file is not root.file and file.path.suffix.lower() not in _DATA_SUFFIXES:
+                continue
+            with suppress(SourceError):
+                for path in sorted(set(_iter_referenced_paths(file.values))):
+                    referenced = self._open(path, file)
+                    if referenced and referenced not in files:
+                        files.append(referenced)
+        return files
+
+    def _open(self, relative: str, start: SourceFile) -> SourceFile | None:
+        referrer = start.document
+        if _URL.match(relative) or referrer.path is None or referrer.is_redirected:
+            return None
+        path = Path(os.path.normpath(referrer.path.parent / unquote(relative)))
+        if path not in self._files:
+            root = referrer.root or referrer.path.parent
+            name = os.path.normpath(Path(referrer.name).parent / unquote(relative))
+            try:
+                if not Gate(root).admit(path).is_file():
+                    return None
+            except (SourceError, OSError, ValueError):
+                return None
+            data = Gate(root).read(path, self._limits.size, name)
+            document = replace(referrer, name=name, data=data, path=path, root=root)
+            is_openapi_3 = start.yaml_1_2
+            if is_openapi_3 is None:
+                is_openapi_3 = any(isinstance(value, dict) and "openapi" in value for value in start.values)
+            self._files[path] = SourceFile(document, self._limits, yaml_1_2=is_openapi_3)
+        return self._files[path]
+
+
+def is_openapi(value: Any) -> bool:
+    """Return whether a parsed document is Swagger 2 or OpenAPI 3."""
+    return isinstance(value, dict) and ("openapi" in value or "swagger" in value)
+
+
+def _find_roots(file: SourceFile) -> Iterator[Located]:
+    waiting = [Located(value, file, (number,)) for number, value in enumerate(file.values)]
+    for located in waiting:
+        value, _, pointer = located
+        if isinstance(value, list):
+            waiting += [Located(item, file, (*pointer, index)) for index, item in enumerate(value)]
+        elif not isinstance(value, dict):
+            continue
+        elif is_openapi(value) or _is_crd(value):
+            yield located
+        elif str(value.get("kind", "")).endswith("List"):
+            waiting.append(Located(value.get("items"), file, (*pointer, "items")))
+
+
+def _is_crd(value: dict[str, Any]) -> bool:
+    """Return whether an object is a whole CRD or XRD. The items of a typed list have no kind."""
+    spec = value.get("spec")
+    has_versions = isinstance(spec, dict) and "versions" in spec
+    return has_versions and (value.get("kind") in ("CustomResourceDefinition", None) or is_xrd(value))
+
+
+def _descend(file: SourceFile, fragment: str) -> Located | None:
+    anchor, *steps = fragment.split("/")
+    try:
+        value = file.values[0]
+        pointer: Pointer = (0,)
+        for step in map(unescape_segment, steps):
+            key = int(step) if isinstance(value, list) else step
+            value, pointer = value[key], (*pointer, key)
+    except (SourceError, LookupError, TypeError, ValueError):
+        return None
+    return None if anchor else Located(value, file, pointer)
+
+
+def _iter_referenced_paths(values: list[Any]) -> Iterator[str]:
+    waiting: list[Any] = [values]
+    while waiting:
+        value = waiting.pop()
+        if isinstance(value, list):
+            waiting += value
+        elif isinstance(value, dict):
+            waiting += value.values()
+            refs = [value.get("$ref"), value.get("externalValue")]
+            if "propertyName" in value and isinstance(value.get("mapping"), dict):
+                refs += value["mapping"].values()
+            for ref in refs:
+                if isinstance(ref, str) and (path := ref.partition("#")[0]):
+                    yield path

@@ -1,0 +1,300 @@
+"""Match the places of two versions of a document by meaning, and list where they differ in more than prose.
+
+Both are walked together through their references, so they need not be split into the same files. What has no certain
+counterpart stays unmatched: a translation at the wrong place is worse than none.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections import Counter, deque
+from collections.abc import Hashable, Iterator, Sequence
+from typing import Any, NamedTuple
+
+from apiglot.sources.prose.files import Pointer, SourceFile
+from apiglot.sources.prose.places import (
+    LIST,
+    METHODS,
+    REF,
+    TEXTS,
+    Node,
+    Place,
+    ProseDocument,
+    Trail,
+    format_trail,
+    list_operation_tags,
+)
+
+_VARIABLE = re.compile(r"\{[^{}]*\}")
+_UNORDERED = frozenset({"required", "enum", "type", "consumes", "produces", "schemes"})
+_SHOWN_CHARACTERS = 60
+_ABSENT: Any = object()
+
+
+class Difference(NamedTuple):
+    """A place where the second document differs from the first in more than prose."""
+
+    label: str
+    first: Any
+    second: Any
+
+    def describe(self) -> str:
+        """Say how a translation, the second document, differs from its original."""
+        if self.second is _ABSENT:
+            return "missing from the translation"
+        if self.first is _ABSENT:
+            return "only in the translation"
+        return f"{_abbreviate(self.second)} instead of {_abbreviate(self.first)}"
+
+
+class Pairing:
+    """The result of comparing two OpenAPI documents.
+
+    Attributes:
+        places: The corresponding places. One that is referenced several times can have several counterparts.
+        differences: Everything else that differs. A translated tag name is not among them.
+    """
+
+    def __init__(self, first: ProseDocument, second: ProseDocument) -> None:
+        self.places: list[tuple[Place, Place]] = []
+        self.differences: list[Difference] = []
+        self._first, self._second = first, second
+        self._operations: list[tuple[Node, Node]] = []
+        self._tag_names: dict[str, str] = {}
+        """The name in the first document of each tag in the second."""
+        self._seen: set[tuple[SourceFile, Pointer, SourceFile, Pointer]] = set()
+
+        # Tags are known only by their operations, so they wait for those.
+        postponed: list[tuple[Node, Node]] = []
+        self._walk([(first.root, second.root)], postponed)
+        self._match_tags()
+        self._walk(postponed, None)
+        self.differences.sort(key=lambda difference: difference.label)
+
+    def _walk(self, pairs: Sequence[tuple[Node, Node]], postponed: list[tuple[Node, Node]] | None) -> None:
+        waiting = deque(pairs)
+        while waiting:
+            one, other = pair = waiting.popleft()
+            identity = (one.file, one.pointer, other.file, other.pointer)
+            if postponed is not None and one.kind in (LIST + "tag", LIST + "tag group"):
+                postponed.append(pair)
+            elif identity not in self._seen:
+                self._seen.add(identity)
+                waiting += self._compare(one, other)
+
+    def _compare(self, one: Node, other: Node) -> Iterator[tuple[Node, Node]]:
+        """Record the places and differences of two nodes, and yield the pairs below them."""
+        own_places, other_places = self._first.list_places(one), self._second.list_places(other)
+        self._match_places(own_places, other_places)
+        own_target, other_target = self._first.follow(one), self._second.follow(other)
+        if own_target or other_target:
+            yield own_target or one, other_target or other
+            if not (own_target and other_target):
+                return
+        if type(one.value) is not type(other.value):
+            self._note(one.trail, one.value, other.value)
+            return
+
+        own_children, other_children = self._first.list_children(one), self._second.list_children(other)
+        if isinstance(one.value, dict):
+            own = _strip(one, own_places, own_children, is_followed=bool(own_target))
+            self._compare_values(one, own, _strip(other, other_places, other_children, is_followed=bool(other_target)))
+        if one.kind == "operation" and not own_target:
+            self._operations.append((one, other))
+        for own_child, other_child in self._match_children(one, own_children, other_children):
+            if own_child.kind != TEXTS or _has_same_order(one, other, own_child):
+                yield own_child, other_child
+
+    def _match_places(self, own: list[Place], others: list[Place]) -> None:
+        by_key = {place.key: place for place in others if place.text}
+        for place in own:
+            # The items of a list in an extension have nothing but their position to go by.
+            if place.text and place.key in by_key and _count_siblings(place, own) == _count_siblings(place, others):
+                self.places.append((place, by_key[place.key]))
+
+    def _compare_values(self, node: Node, own: dict[str, Any], other: dict[str, Any]) -> None:
+        if node.kind in ("operation", "tag"):
+            key = "tags" if node.kind == "operation" else "name"
+            own.pop(key, None)
+            other.pop(key, None)
+        elif node.kind == "tag group" and isinstance(other.get("tags"), list):
+            other["tags"] = [self._tag_names.get(str(name), name) for name in other["tags"]]
+        self._note_differences(node.trail, own, other)
+
+    def _note_differences(self, trail: Trail, own: Any, other: Any) -> None:
+        if own == other:
+            return
+        if isinstance(own, dict) and isinstance(other, dict):
+            for key in own | other:
+                self._note_differences((*trail, key), own.get(key, _ABSENT), other.get(key, _ABSENT))
+        elif not (isinstance(own, list) and isinstance(other, list)):
+            self._note(trail, own, other)
+        elif trail[-1] in _UNORDERED:
+            if sorted(map(repr, own)) != sorted(map(repr, other)):
+                self._note(trail, own, other)
+        elif len(own) == len(other):
+            for index, items in enumerate(zip(own, other, strict=True)):
+                self._note_differences((*trail, str(index)), *items)
+        else:
+            self._note(trail, own, other)
+
+    def _note(self, trail: Trail, own: Any, other: Any) -> None:
+        self.differences.append(Difference(format_trail(trail), own, other))
+
+    def _match_children(self, parent: Node, own: list[Node], others: list[Node]) -> Iterator[tuple[Node, Node]]:
+        own_keys = _number_repeats([self._identify(child, self._first) for child in own])
+        other_keys = _number_repeats([self._identify(child, self._second) for child in others])
+        unmatched = dict(zip(other_keys, others, strict=True))
+        missing = []
+        for key, child in zip(own_keys, own, strict=True):
+            if key in unmatched:
+                yield child, unmatched.pop(key)
+            else:
+                missing.append(child)
+
+        # One item that differs in an otherwise equal list is the same item with drift, such as a translated enum.
+        if isinstance(parent.value, list) and len(missing) == len(unmatched) == 1:
+            (extra,) = unmatched.values()
+            if self._is_variant(missing[0], extra):
+                yield missing[0], extra
+                return
+        for child in missing:
+            self._note_unmatched(child, self._first)
+        for child in unmatched.values():
+            self._note_unmatched(child, self._second)
+
+    def _note_unmatched(self, node: Node, document: ProseDocument) -> None:
+        # An entry of `components` shows up as a difference where it is used, and tags need no declaration.
+        if node.trail[0] == "tags" or (
+            node.trail[0] == "components" and len(node.trail) <= len(("components", "kind"))
+        ):
+            return
+        members = document.list_children(node) if node.kind in (LIST + "parameter", "path") else [node]
+        for member in members:
+            values = (member.value, _ABSENT) if document is self._first else (_ABSENT, member.value)
+            self._note(member.trail, *values)
+
+    def _identify(self, node: Node, document: ProseDocument) -> Hashable:
+        """Return what tells a node from its siblings, in any language."""
+        name = node.trail[-1]
+        if node.kind == "path":
+            return _VARIABLE.sub("{}", name) if name.startswith("/") else name
+        if not isinstance(node.pointer[-1], int):
+            return name
+        value = _as_mapping(document.resolve(node).value)
+        rename = self._tag_names if document is self._second else {}
+        identities = {
+            "schema": lambda: _identify_schema(node, value),
+            "code sample": lambda: str(value.get("lang")),
+            "tag": lambda: rename.get(name, name),
+            "tag group": lambda: frozenset(rename.get(str(tag), str(tag)) for tag in value.get("tags") or ()),
+        }
+        return identities[node.kind]() if node.kind in identities else name
+
+    def _is_variant(self, one: Node, other: Node) -> bool:
+        if one.pointer[-1] != other.pointer[-1] or one.kind not in ("schema", "server"):
+            return False
+        own, others = _as_mapping(self._first.resolve(one).value), _as_mapping(self._second.resolve(other).value)
+        own_names, other_names = (_as_mapping(each.get("properties")).keys() for each in (own, others))
+        has_same_fields = 2 * len(own_names & other_names) >= len(own_names | other_names)
+        return own.get("type") == others.get("type") and has_same_fields
+
+    def _match_tags(self) -> None:
+        """Pair the tags that have the same name, or else mostly the same operations."""
+        own_tags = self._first.list_tags(list(self._first.iter_nodes()))
+        other_tags = self._second.list_tags(list(self._second.iter_nodes()))
+        shared: Counter[tuple[str, str]] = Counter()
+        for one, other in self._operations:
+            own, others = list_operation_tags(one), list_operation_tags(other)
+            if len(own) == len(others):
+                shared.update(zip(own, others, strict=True))
+
+        self._tag_names = {name: name for name in other_tags if name in own_tags}
+        for (own_name, other_name), _ in shared.most_common():
+            if other_name not in self._tag_names and own_name not in self._tag_names.values():
+                self._tag_names[other_name] = own_name
+
+        for other_name, own_name in self._tag_names.items():
+            self.places.append((own_tags[own_name], other_tags[other_name]))
+        for one, other in self._operations:
+            own, others = list_operation_tags(one), list_operation_tags(other)
+            if set(own) != {self._tag_names.get(name, name) for name in others}:
+                self._note((*one.trail, "tags"), own, others)
+
+
+def count_shared_parts(first: ProseDocument, second: ProseDocument) -> int:
+    """Count the operations and named schemas that two documents have in common."""
+    return len(_list_parts(first) & _list_parts(second))
+
+
+def _list_parts(document: ProseDocument) -> set[str]:
+    parts = set()
+    for node in document.iter_nodes():
+        match [step for step in node.trail if step != REF]:
+            case ["paths" | "webhooks" | "x-webhooks", path, method] if method in METHODS:
+                parts.add(f"{method} {_VARIABLE.sub('{}', path)}")
+            case ["components", "schemas", name] | ["definitions", name]:
+                parts.add(name)
+    return parts
+
+
+def _identify_schema(node: Node, schema: dict[str, Any]) -> Hashable:
+    """Tell the alternatives of `oneOf` and the like apart by their fields and constants."""
+    properties = _as_mapping(schema.get("properties"))
+    if not properties and isinstance(ref := _as_mapping(node.value).get(REF), str):
+        return re.sub(r"\.(?:json|ya?ml)\Z", "", ref.rpartition("/")[2])
+    constants = []
+    for name, field in sorted(properties.items()):
+        values = _as_mapping(field).get("enum") or [_as_mapping(field).get("const")]
+        constants.append((name, values if isinstance(values, list) and len(values) == 1 else None))
+    return repr([constants, *(schema.get(key) for key in ("type", "format", "const", "enum"))])
+
+
+def _number_repeats(keys: Sequence[Hashable]) -> list[Hashable]:
+    """Make keys unique. Equal ones match by position, and only if both documents have equally many."""
+    totals = Counter(keys)
+    seen: Counter[Hashable] = Counter()
+    numbered: list[Hashable] = []
+    for key in keys:
+        seen[key] += 1
+        numbered.append((key, seen[key], totals[key]))
+    return numbered
+
+
+def _has_same_order(one: Node, other: Node, texts: Node) -> bool:
+    """Return whether the meanings of enum values can be matched. In a list, they follow the order of the values."""
+    return isinstance(texts.value, dict) or one.value.get("enum") == other.value.get("enum")
+
+
+def _count_siblings(place: Place, places: Sequence[Place]) -> int:
+    pattern = re.sub(r"\.\d+", "", place.key)
+    return sum(re.sub(r"\.\d+", "", other.key) == pattern for other in places) if pattern != place.key else 1
+
+
+def _strip(node: Node, places: Sequence[Place], children: Sequence[Node], *, is_followed: bool) -> dict[str, Any]:
+    """Return the value of a node without its prose, and without the parts that are compared as nodes."""
+    skipped = {child.pointer[-1] for child in children} | ({REF} if is_followed else set())
+    keys = {place.key for place in places}
+
+    def strip(value: Any, key: str) -> Any:
+        if key in keys:
+            return None
+        if not any(each.startswith(f"{key}.") for each in keys):
+            return value
+        if isinstance(value, list):
+            return [strip(item, f"{key}.{index}") for index, item in enumerate(value)]
+        if isinstance(value, dict):
+            return {name: strip(item, f"{key}.{name}") for name, item in value.items() if f"{key}.{name}" not in keys}
+        return value
+
+    return {key: strip(value, key) for key, value in node.value.items() if key not in skipped and key not in keys}
+
+
+def _as_mapping(value: Any) -> dict[str, Any]:
+    return value if isinstance(value, dict) else {}
+
+
+def _abbreviate(value: Any) -> str:
+    text = json.dumps(value, ensure_ascii=False)
+    return text if len(text) <= _SHOWN_CHARACTERS else f"{text[:_SHOWN_CHARACTERS]}..."

@@ -1,0 +1,336 @@
+"""The one list of the places where an OpenAPI document or a CRD has prose.
+
+A key is prose because of the object that it is in, never because of its name alone. So a property that is named
+`description`, a default, the value of an example and an unknown extension are not.
+"""
+
+from __future__ import annotations
+
+from collections import deque
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from apiglot.sources.prose.files import FileSet, Located, Pointer, SourceFile, is_openapi
+
+METHODS = ("get", "put", "post", "delete", "options", "head", "patch", "trace", "query")
+REF = "$ref"
+DISPLAY_NAME = "x-displayName"
+
+# The kind of a collection is one of these prefixes and the kind of its members.
+LIST = "list of "
+MAP = "map of "
+_OPEN_MAP = "map with extensions of "
+TEXTS = "texts"
+"""A mapping or list whose values are all prose, such as OAuth scopes."""
+
+
+class _Shape(NamedTuple):
+    prose: tuple[str, ...]
+    children: Mapping[str, str] = {}
+    """The kind of the value of each key that can have prose further down."""
+
+
+_DESCRIBED = ("description",)
+_SUMMARIZED = ("summary", "description")
+_ENUM_TEXTS = dict.fromkeys(("x-enumDescriptions", "x-enum-descriptions"), TEXTS)
+_PAYLOAD = {"schema": "schema", "content": MAP + "media type", "examples": MAP + "example"}
+_SUBSCHEMAS = (
+    "items", "additionalProperties", "additionalItems", "unevaluatedItems", "unevaluatedProperties", "contains",
+    "propertyNames", "contentSchema", "not", "if", "then", "else",
+)  # fmt: skip
+_SHAPES = {
+    "document": _Shape((), {
+        "info": "info",
+        "externalDocs": "link",
+        "servers": LIST + "server",
+        "tags": LIST + "tag",
+        "x-tagGroups": LIST + "tag group",
+        "components": "components",
+        "definitions": MAP + "schema",
+        "parameters": MAP + "parameter",
+        "responses": MAP + "response",
+        "securityDefinitions": MAP + "security scheme",
+        "paths": _OPEN_MAP + "path",
+        "webhooks": MAP + "path",
+        "x-webhooks": MAP + "path",
+    }),
+    "components": _Shape((), {
+        "schemas": MAP + "schema",
+        "parameters": MAP + "parameter",
+        "headers": MAP + "parameter",
+        "requestBodies": MAP + "body",
+        "responses": MAP + "response",
+        "examples": MAP + "example",
+        "securitySchemes": MAP + "security scheme",
+        "links": MAP + "link",
+        "callbacks": MAP + _OPEN_MAP + "path",
+        "pathItems": MAP + "path",
+        "mediaTypes": MAP + "media type",
+    }),
+    "info": _Shape(("title", *_SUMMARIZED)),
+    "link": _Shape(_DESCRIBED, {"server": "server"}),
+    "server": _Shape(_DESCRIBED, {"variables": MAP + "variable"}),
+    "variable": _Shape(_DESCRIBED),
+    "tag": _Shape((DISPLAY_NAME, *_SUMMARIZED), {"externalDocs": "link"}),
+    "tag group": _Shape(("name",)),
+    "security scheme": _Shape(_DESCRIBED, {"flows": _OPEN_MAP + "flow", "scopes": TEXTS}),
+    "flow": _Shape((), {"scopes": TEXTS}),
+    "path": _Shape(_SUMMARIZED, {
+        **dict.fromkeys(METHODS, "operation"),
+        "additionalOperations": MAP + "operation",
+        "parameters": LIST + "parameter",
+        "servers": LIST + "server",
+    }),
+    "operation": _Shape(_SUMMARIZED, {
+        "externalDocs": "link",
+        "parameters": LIST + "parameter",
+        "requestBody": "body",
+        "responses": _OPEN_MAP + "response",
+        "callbacks": MAP + _OPEN_MAP + "path",
+        "servers": LIST + "server",
+        "x-codeSamples": LIST + "code sample",
+        "x-code-samples": LIST + "code sample",
+    }),
+    "code sample": _Shape(("label",)),
+    "parameter": _Shape(_DESCRIBED, {**_PAYLOAD, **_ENUM_TEXTS, "items": "schema"}),
+    "body": _Shape(_DESCRIBED, {"content": MAP + "media type"}),
+    # In Swagger 2, the `examples` of a response are plain values.
+    "response": _Shape(_SUMMARIZED, {
+        "schema": "schema",
+        "content": MAP + "media type",
+        "headers": MAP + "parameter",
+        "links": MAP + "link",
+    }),
+    "media type": _Shape(_DESCRIBED, {**_PAYLOAD, "itemSchema": "schema", "encoding": MAP + "encoding"}),
+    "encoding": _Shape((), {"headers": MAP + "parameter"}),
+    "example": _Shape(_SUMMARIZED),
+    "schema": _Shape(("title", "description"), {
+        **dict.fromkeys(("properties", "patternProperties", "dependentSchemas", "$defs", "definitions"), MAP + "schema"),
+        **dict.fromkeys(("allOf", "oneOf", "anyOf", "prefixItems"), LIST + "schema"),
+        **dict.fromkeys(_SUBSCHEMAS, "schema"),
+        **_ENUM_TEXTS,
+        "externalDocs": "link",
+    }),
+    # The messages of validation rules and deprecation warnings are responses of the API server, so they are not here.
+    "crd": _Shape((), {"spec": "crd spec"}),
+    "crd spec": _Shape((), {"versions": LIST + "crd version"}),
+    "crd version": _Shape((), {"schema": "crd validation", "additionalPrinterColumns": LIST + "column"}),
+    "crd validation": _Shape((), {"openAPIV3Schema": "schema"}),
+    "column": _Shape(_DESCRIBED),
+}  # fmt: skip
+_NAMING_KEYS = {"tag": "name", "server": "url", "crd version": "name", "column": "name"}
+_SECTIONS = frozenset({"components", "definitions", "parameters", "responses"})
+"""The parts of a document whose entries have names of their own, wherever they are used."""
+
+Trail = tuple[str, ...]
+"""The way to an object by meaning. A parameter is `query limit`, not its position in a list."""
+
+
+class Node(NamedTuple):
+    """An object or collection in a document."""
+
+    kind: str
+    value: Any
+    file: SourceFile
+    pointer: Pointer
+    trail: Trail
+
+
+class Place(NamedTuple):
+    """A place for prose."""
+
+    owner: Node
+    key: str
+    """The key in the owner, such as `summary` or `x-mint.metadata.title`."""
+    text: str
+    """Empty if the owner could have a description, but has none."""
+    file: SourceFile
+    pointer: Pointer
+
+    @property
+    def label(self) -> str:
+        """The place as users read it: `GET /pets parameters.query limit.description`."""
+        return format_trail((*self.owner.trail, self.key))
+
+
+def format_trail(trail: Trail) -> str:
+    """Return a trail as users read it."""
+    steps = [step for step in trail if step != REF]
+    match steps:
+        case ["paths", path, method, *rest] if method in METHODS:
+            return f"{method.upper()} {path} {'.'.join(rest)}".rstrip()
+    return ".".join(steps)
+
+
+class ProseDocument:
+    """One OpenAPI document or CRD, read through its references.
+
+    Attributes:
+        root: Its top object.
+    """
+
+    def __init__(self, root: Located, files: FileSet, prose_keys: Sequence[str] = ()) -> None:
+        """Wrap one of the roots of `files`. `prose_keys` is the setting of that name."""
+        self.root = Node("document" if is_openapi(root.value) else "crd", *root, trail=())
+        self._located = root
+        self._files = files
+        self._prose_keys = [key.split(".") for key in prose_keys]
+
+    def list_files(self) -> list[SourceFile]:
+        """Return its own file, then those that it references."""
+        return self._files.list_files(self._located)
+
+    def iter_nodes(self) -> Iterator[Node]:
+        """Yield each object and collection once, however often it is referenced."""
+        waiting = deque([self.root])
+        seen: set[tuple[SourceFile, Pointer]] = set()
+        while waiting:
+            node = waiting.popleft()
+            if (node.file, node.pointer) in seen:
+                continue
+            seen.add((node.file, node.pointer))
+            yield node
+            waiting += self.list_children(node)
+            if target := self.follow(node):
+                waiting.append(target)
+
+    def follow(self, node: Node) -> Node | None:
+        """Return the target of a node's `$ref`, if it has one that can be resolved."""
+        ref = node.value.get(REF) if isinstance(node.value, dict) else None
+        target = self._files.resolve(ref, node.file) if isinstance(ref, str) else None
+        if target is None or not isinstance(target.value, dict | list):
+            return None
+        steps = tuple(map(str, target.pointer[1:]))
+        is_named = target.file is self.root.file and bool(steps) and steps[0] in _SECTIONS
+        return Node(node.kind, *target, trail=steps if is_named else (*node.trail, REF))
+
+    def resolve(self, node: Node) -> Node:
+        """Return the end of a chain of references."""
+        seen = set()
+        while (target := self.follow(node)) and (target.file, target.pointer) not in seen:
+            seen.add((target.file, target.pointer))
+            node = target
+        return node
+
+    def list_children(self, node: Node) -> list[Node]:
+        """Return the objects and collections directly inside a node that can have prose."""
+        children = []
+        for key, kind in _iter_child_kinds(node):
+            value = node.value[key]
+            if isinstance(value, list) and kind == "schema":
+                children.append(Node(LIST + kind, value, node.file, (*node.pointer, key), (*node.trail, str(key))))
+            elif isinstance(value, dict) or (isinstance(value, list) and kind.startswith((LIST, TEXTS))):
+                child = Node(kind, value, node.file, (*node.pointer, key), (*node.trail, str(key)))
+                name = self._name_item(child) if isinstance(key, int) else ""
+                children.append(child._replace(trail=(*node.trail, name)) if name else child)
+        return children
+
+    def _name_item(self, item: Node) -> str:
+        if item.kind != "parameter" and item.kind not in _NAMING_KEYS:
+            return ""
+        value = self.resolve(item).value
+        if not isinstance(value, dict):
+            return ""
+        if item.kind == "parameter":
+            return f"{value.get('in')} {value['name']}" if "name" in value else ""
+        return str(value.get(_NAMING_KEYS[item.kind], ""))
+
+    def list_places(self, node: Node) -> list[Place]:
+        """Return the places for prose that belong to a node itself."""
+        found: list[tuple[Pointer, Any]] = []
+        if node.kind == TEXTS:
+            pairs = node.value.items() if isinstance(node.value, dict) else enumerate(node.value)
+            found += [((key,), value) for key, value in pairs if key != REF and not str(key).startswith("x-")]
+        elif node.kind in _SHAPES and isinstance(node.value, dict):
+            for key in _SHAPES[node.kind].prose:
+                if key in node.value or key == "description":
+                    found.append(((key,), node.value.get(key, "")))
+            for steps in self._prose_keys:
+                if steps[0] in node.value:
+                    found += _iter_matches(node.value, steps, ())
+
+        places = []
+        for keys, value in found:
+            text = Located(value, node.file, (*node.pointer, *keys))
+            if isinstance(value, dict) and isinstance(value.get(REF), str):
+                text = self._files.resolve(value[REF], node.file) or text
+            if isinstance(text.value, str):
+                places.append(Place(node, ".".join(map(str, keys)), *text))
+        return places
+
+    def list_tags(self, nodes: Sequence[Node]) -> dict[str, Place]:
+        """Return the place for the display name of each tag: the declared ones, then those that operations add.
+
+        The text of a place is the tag's name if it has no display name yet. The place of a tag that is not declared has
+        the root as its owner.
+
+        Args:
+            nodes: The result of `iter_nodes`.
+        """
+        tags: dict[str, Place] = {}
+        for node in nodes:
+            name = node.value.get("name") if node.kind == "tag" and isinstance(node.value, dict) else None
+            if isinstance(name, str):
+                # OpenAPI 3.2 has `summary` for this.
+                key = "summary" if "summary" in node.value and DISPLAY_NAME not in node.value else DISPLAY_NAME
+                text = node.value.get(key)
+                shown = text if isinstance(text, str) and text else name
+                tags.setdefault(name, Place(node, key, shown, node.file, (*node.pointer, key)))
+        for node in nodes:
+            for name in list_operation_tags(node):
+                pointer = (*self.root.pointer, "tags", name)
+                tags.setdefault(name, Place(self.root, f"tags.{name}.{DISPLAY_NAME}", name, self.root.file, pointer))
+        return tags
+
+    def collect_places(self) -> list[Place]:
+        """Return every place for prose, each once."""
+        nodes = list(self.iter_nodes())
+        places = {}
+        for node in nodes:
+            for place in self.list_places(node):
+                places.setdefault((place.file, place.pointer), place)
+        for place in self.list_tags(nodes).values():
+            places[place.file, place.pointer] = place
+        return list(places.values())
+
+
+def list_operation_tags(node: Node) -> list[str]:
+    """Return the tags of a node that is an operation."""
+    tags = node.value.get("tags") if node.kind == "operation" and isinstance(node.value, dict) else None
+    return [tag for tag in tags if isinstance(tag, str)] if isinstance(tags, list) else []
+
+
+def is_localized_path(place: Place) -> bool:
+    """Return whether a place has the path of an English page, as `x-mint.href` does, instead of words."""
+    return place.key.startswith("x-") and place.text.startswith("/") and "/en/" in place.text and " " not in place.text
+
+
+def localize_path(path: str, locale: str) -> str:
+    """Return `/zh/api` for `/en/api`."""
+    return path.replace("/en/", f"/{locale}/", 1)
+
+
+def _iter_child_kinds(node: Node) -> Iterator[tuple[str | int, str]]:
+    if isinstance(node.value, list):
+        if node.kind.startswith(LIST):
+            yield from ((index, node.kind.removeprefix(LIST)) for index in range(len(node.value)))
+    elif node.kind.startswith(MAP):
+        yield from ((key, node.kind.removeprefix(MAP)) for key in node.value)
+    elif node.kind.startswith(_OPEN_MAP):
+        yield from ((key, node.kind.removeprefix(_OPEN_MAP)) for key in node.value if not key.startswith("x-"))
+    elif node.kind in _SHAPES:
+        kinds = _SHAPES[node.kind].children
+        yield from ((key, kinds[key]) for key in node.value if key in kinds)
+
+
+def _iter_matches(value: Any, steps: Sequence[str], keys: Pointer) -> Iterator[tuple[Pointer, Any]]:
+    """Yield the values that the steps of a prose key lead to. A list needs no step, and `*` is any key."""
+    if isinstance(value, list):
+        for index, item in enumerate(value):
+            yield from _iter_matches(item, steps, (*keys, index))
+    elif not steps:
+        yield keys, value
+    elif isinstance(value, dict):
+        for key in value:
+            if steps[0] in (key, "*"):
+                yield from _iter_matches(value[key], steps[1:], (*keys, key))

@@ -1,0 +1,244 @@
+"""Change values in the text of a JSON or YAML file. Comments, key order, quotes and numbers stay as they are.
+
+Libraries that load and dump a file respell its numbers and rewrap its lines, so each value is replaced in place.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from functools import cached_property
+from typing import Any, NamedTuple
+
+import yaml
+
+from apiglot.errors import SourceError
+from apiglot.model.yaml_reader import Loader, parse_scalar_1_1, parse_scalar_1_2
+from apiglot.sources.prose.files import Pointer, SourceFile
+
+Edits = Mapping[Pointer, Any]
+"""New values. An existing value must be a string. A new key or the next index adds to a mapping or list."""
+
+_JSON_TOKEN = re.compile(r'("[^"\\]*+(?:\\.[^"\\]*+)*+")(\s*:)?|[{}\[\],]')
+_PROPERTIES = re.compile(r"(?:[&!]\S*\s+)*")
+"""The anchor and the tag before a YAML value."""
+_NEEDS_ESCAPE = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]")
+_PLAIN = re.compile(r"[^\W\d_](?:[^\n\t:#]|:(?=\S)|(?<=\S)#)*(?<! )")
+
+
+class _Splice(NamedTuple):
+    start: int
+    end: int
+    text: str
+
+
+class Rewriter:
+    """Writes versions of one file. The positions of its values are found once for all languages."""
+
+    def __init__(self, file: SourceFile) -> None:
+        self._file = file
+
+    def rewrite(self, edits: Edits) -> bytes:
+        """Return the content of the file with the edits."""
+        file = self._file
+        if not edits:
+            return file.document.data.replace(b"\r\n", b"\n") if _is_utf8(file.document.data) else file.document.data
+        if file.is_text:
+            return str(edits[0,]).encode()
+        if is_json(file):
+            return _apply_splices(file.text, [self._splice_json(*edit) for edit in _deepest_first(edits)])
+
+        expected = apply_edits(file.values, edits)
+        with suppress(yaml.YAMLError, SourceError, LookupError):
+            content = _apply_splices(file.text, [self._splice_yaml(*edit) for edit in _deepest_first(edits)])
+            if file.parse(content) == expected:
+                return content
+        # An alias uses a text in a place where it must not change, so the aliases have to be expanded.
+        return yaml.dump_all(expected, Dumper=_Dumper, allow_unicode=True, sort_keys=False).encode()
+
+    @cached_property
+    def _json_spans(self) -> dict[Pointer, tuple[int, int]]:
+        """The start and end of each string, object and array."""
+        spans = {}
+        steps: list[Any] = [0]
+        starts: list[int] = []
+        for token in _JSON_TOKEN.finditer(self._file.text):
+            string, colon = token.groups()
+            if colon:
+                steps[-1] = json.loads(string) if "\\" in string else string[1:-1]
+            elif string:
+                spans[tuple(steps)] = token.span()
+            elif token[0] in "{[":
+                starts.append(token.start())
+                steps.append(0 if token[0] == "[" else "")
+            elif token[0] in "}]":
+                steps.pop()
+                spans[tuple(steps)] = starts.pop(), token.end()
+                if not starts:
+                    steps[0] += 1
+            elif isinstance(steps[-1], int):
+                steps[-1] += 1
+        return spans
+
+    def _splice_json(self, pointer: Pointer, value: Any) -> _Splice:
+        text, written = self._file.text, json.dumps(value, ensure_ascii=False)
+        if pointer in self._json_spans:
+            return _Splice(*self._json_spans[pointer], written)
+
+        start, end = self._json_spans[pointer[:-1]]
+        content = text[start + 1 : end - 1]
+        indentation = content[: len(content) - len(content.lstrip())]
+        position = start + 1 + len(content.rstrip())
+        key = pointer[-1]
+        member = written if isinstance(key, int) else f"{json.dumps(key, ensure_ascii=False)}: {written}"
+        has_members = bool(content.strip()) or (isinstance(key, int) and key > 0)
+        return _Splice(position, position, f",{indentation or ' '}{member}" if has_members else member)
+
+    @cached_property
+    def _yaml_documents(self) -> list[Any]:
+        documents = yaml.compose_all(self._file.text, Loader=Loader)
+        return [node for node in documents if not node.tag.endswith(":null")]
+
+    def _splice_yaml(self, pointer: Pointer, value: Any) -> _Splice:
+        number, *steps, key = pointer
+        parent = self._yaml_documents[int(number)]
+        for step in steps:
+            parent = _find_child(parent, step)
+        text = self._file.text
+        try:
+            node = _find_child(parent, key)
+        except LookupError:
+            return _add_yaml_member(text, parent, key, value)
+
+        start = _skip_properties(text, node)
+        old = text[start : node.end_mark.index].rstrip()
+        if node.style in ("|", ">") and (block := _format_block_scalar(value, old)):
+            return _Splice(start, start + len(old), block)
+        is_plain = not node.style and not parent.flow_style and _is_plain(value)
+        return _Splice(start, start + len(old), value if is_plain else _format_flow(value))
+
+
+def is_json(file: SourceFile) -> bool:
+    """Return whether a file is JSON. YAML in flow style can start like it."""
+    return file.text.lstrip()[:1] in ("{", "[") and file.path.suffix.lower() not in (".yaml", ".yml")
+
+
+def apply_edits(values: list[Any], edits: Edits) -> list[Any]:
+    """Return a copy of the documents of a file with the edits."""
+    # Unlike `deepcopy`, this separates the uses of a YAML alias.
+    copy: list[Any] = json.loads(json.dumps(values))
+    for (*steps, key), value in edits.items():
+        parent: Any = copy
+        for step in steps:
+            parent = parent[step]
+        if isinstance(parent, list) and key == len(parent):
+            parent.append(value)
+        else:
+            parent[key] = value
+    return copy
+
+
+class _Dumper(yaml.SafeDumper):
+    """Quotes every string that either version of YAML would read as something else."""
+
+    def represent_str(self, data: str) -> yaml.ScalarNode:
+        is_ambiguous = parse_scalar_1_1(data) != data or parse_scalar_1_2(data) != data
+        style = "|" if "\n" in data else '"' if is_ambiguous else None
+        return self.represent_scalar("tag:yaml.org,2002:str", data, style)
+
+
+_Dumper.add_representer(str, _Dumper.represent_str)
+
+
+def _is_utf8(data: bytes) -> bool:
+    try:
+        data.decode()
+    except UnicodeError:
+        return False
+    return True
+
+
+def _deepest_first(edits: Edits) -> list[tuple[Pointer, Any]]:
+    """Order the edits so that a new key of an inner mapping comes before one of the mapping that ends with it."""
+    return sorted(edits.items(), key=lambda edit: -len(edit[0]))
+
+
+def _apply_splices(text: str, splices: list[_Splice]) -> bytes:
+    parts = []
+    done = 0
+    # The uses of an alias give the same splice several times.
+    for start, end, new in sorted(dict.fromkeys(splices), key=lambda splice: splice.start):
+        if start >= done:
+            parts += [text[done:start], new]
+            done = end
+    return "".join([*parts, text[done:]]).encode()
+
+
+def _find_child(parent: Any, step: str | int) -> Any:
+    if isinstance(step, int):
+        return parent.value[step]
+    for key, value in _iter_pairs(parent):
+        if key == step:
+            return value
+    raise KeyError(step)
+
+
+def _iter_pairs(mapping: Any) -> Iterator[tuple[str, Any]]:
+    """Yield the keys and value nodes of a mapping, and then those that `<<` merges into it."""
+    merged = []
+    for key, value in mapping.value:
+        if key.tag.endswith(":merge"):
+            merged += value.value if isinstance(value, yaml.SequenceNode) else [value]
+        else:
+            yield key.value, value
+    for other in merged:
+        yield from _iter_pairs(other)
+
+
+def _skip_properties(text: str, node: Any) -> int:
+    properties = _PROPERTIES.match(text, node.start_mark.index)
+    return properties.end() if properties else int(node.start_mark.index)
+
+
+def _add_yaml_member(text: str, parent: Any, key: str | int, value: Any) -> _Splice:
+    written = _format_flow(value)
+    if parent.flow_style:
+        position = len(text[: parent.end_mark.index - 1].rstrip().removesuffix(","))
+        member = written if isinstance(key, int) else f"{_format_flow(key)}: {written}"
+        return _Splice(position, position, f", {member}" if parent.value or key not in (0, str(key)) else member)
+
+    last = parent
+    while not isinstance(last, yaml.ScalarNode) and not last.flow_style:
+        last = last.value[-1][1] if isinstance(last, yaml.MappingNode) else last.value[-1]
+    end = len(text[: last.end_mark.index].rstrip())
+    line_end = text.find("\n", end)
+    position = len(text) if line_end < 0 else line_end
+
+    start = _skip_properties(text, parent)
+    indentation = " " * (start - text.rfind("\n", 0, start) - 1)
+    member = f"- {written}" if isinstance(key, int) else f"{key}: {written}"
+    return _Splice(position, position, f"\n{indentation}{member}")
+
+
+def _format_block_scalar(value: str, old: str) -> str:
+    """Return a literal block with the indentation of the old one, or "" if the value cannot be written as one."""
+    header, *lines = old.split("\n")
+    first_line = next((line for line in lines if line.strip()), "")
+    content = value.removesuffix("\n")
+    if not first_line or re.match(r"\S*[\d+]", header) or content != content.strip() or _NEEDS_ESCAPE.search(value):
+        return ""
+    indentation = first_line[: len(first_line) - len(first_line.lstrip(" "))]
+    indented = [indentation + line if line else "" for line in content.split("\n")]
+    return "\n".join(["|" if value.endswith("\n") else "|-", *indented])
+
+
+def _is_plain(value: str) -> bool:
+    is_string = parse_scalar_1_1(value) == value and value.lower() not in ("y", "n")
+    return is_string and bool(_PLAIN.fullmatch(value)) and not _NEEDS_ESCAPE.search(value)
+
+
+def _format_flow(value: Any) -> str:
+    """Return a value as JSON that is also valid YAML."""
+    return _NEEDS_ESCAPE.sub(lambda match: f"\\u{ord(match[0]):04x}", json.dumps(value, ensure_ascii=False))

@@ -1,0 +1,161 @@
+"""The prose of a project's sources, with the corrections of its overlays, and the messages that only the sources have.
+
+The model leaves out what pages do not show, such as the API's title or the label of a code sample. A translated source
+shows all of it, so a project with a `source` output has further messages.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping
+from functools import cached_property
+from typing import TYPE_CHECKING, NamedTuple
+
+from apiglot.i18n.entries import Catalog
+from apiglot.i18n.messages import FLAG, Message, extract_messages, find_context
+from apiglot.i18n.texts import COMMON, Described, Path, TextPlace, parse_reference
+from apiglot.sources.documents import Document
+from apiglot.sources.prose.files import FileSet
+from apiglot.sources.prose.places import REF, Place, ProseDocument, is_localized_path
+from apiglot.text.blocks import iter_texts
+from apiglot.text.description import parse_description
+from apiglot.workspace.model_places import ModelPlaces, index_texts
+
+if TYPE_CHECKING:
+    from apiglot.workspace.state import ProjectState
+
+_PART = "document."
+"""The start of the part in the path of a message that only a source has."""
+
+
+class Prose(NamedTuple):
+    """The English at one place of a source."""
+
+    place: Place
+    english: str
+    """The text of the place, or the one with which an overlay corrects it."""
+    contexts: tuple[str, ...] = ()
+    """The msgctxt of each block. Empty if none has one."""
+
+    @property
+    def path(self) -> Path:
+        """The path of the place, which does not depend on the model."""
+        steps = [step for step in (*self.place.owner.trail, self.place.key) if step != REF]
+        return Path(owner=f"sources/{self.place.owner.file.document.source}", part=_PART + ".".join(steps))
+
+    def list_blocks(self) -> list[tuple[str, str]]:
+        """Return the msgctxt and the text of each block."""
+        texts = list(iter_texts(parse_description(self.english).blocks))
+        return list(zip(self.contexts or [""] * len(texts), texts, strict=True))
+
+
+class SourceProse:
+    """The OpenAPI documents and CRDs of a project.
+
+    Attributes:
+        documents: Each of them, in the order of their files.
+    """
+
+    def __init__(self, project: ProjectState, files: Iterable[Document]) -> None:
+        self._project = project
+        file_set = FileSet(files, project.config.limits)
+        self.documents = [ProseDocument(root, file_set, project.config.texts.prose_keys) for root in file_set.roots]
+        self._prose: dict[ProseDocument, list[Prose]] = {}
+        self._applied: set[Path] = set()
+
+    def list_prose(self, document: ProseDocument) -> list[Prose]:
+        """Return every text of a document."""
+        if document not in self._prose:
+            found = (self._read(place, document) for place in document.collect_places())
+            self._prose[document] = [prose for prose in found if prose.english.strip() or prose.place.text.strip()]
+        return self._prose[document]
+
+    def list_unplaced_corrections(self) -> list[Path]:
+        """Return the texts that overlays change, but that have no place in any source."""
+        for document in self.documents:
+            self.list_prose(document)
+        return sorted(self._corrections.keys() - self._applied)
+
+    def extract_other_messages(self, known: Iterable[Message]) -> tuple[Message, ...]:
+        """Return the messages of the sources that are not among those of the model."""
+        descriptions = []
+        for document in self.documents:
+            for prose in self.list_prose(document):
+                if not prose.contexts and not is_localized_path(prose.place):
+                    place = TextPlace(domain=COMMON, file="model/api.yaml")
+                    descriptions.append(Described(prose.english, prose.path, place, prose.place.label))
+        keys = {message.key for message in known}
+        return tuple(message for message in extract_messages(descriptions) if message.key not in keys)
+
+    def _read(self, place: Place, document: ProseDocument) -> Prose:
+        splits = self._project.config.splits
+        if not splits and not self._corrections:
+            return Prose(place, place.text)
+
+        path = self._find_path(place, document)
+        prose = Prose(place, place.text)
+        if path in self._corrections:
+            self._applied.add(path)
+            prose = Prose(place, self._corrections[path])
+        if path is None or not splits:
+            return prose
+        contexts = tuple(find_context(splits, path.at(number + 1)) for number in range(len(prose.list_blocks())))
+        return prose._replace(contexts=contexts if any(contexts) else ())
+
+    def _find_path(self, place: Place, document: ProseDocument) -> Path | None:
+        """Return the text of the model that was imported from a place, or that an overlay adds there."""
+        text = _squeeze(place.text)
+        paths = self._model_places.find_paths(place, document)
+        if not text:
+            # The description of a part of `allOf` or of a reference would repeat that of the whole.
+            is_part = place.owner.trail[-2:-1] == ("allOf",) or (REF in place.owner.value and len(paths) == 1)
+            return paths[0] if paths and not is_part and not self._imported_texts.get(paths[0]) else None
+        for path in paths:
+            # The import joins some texts, and `drop_internal` shortens them.
+            imported = _squeeze(self._imported_texts.get(path, ""))
+            if imported and (imported.startswith(text) or text.startswith(imported)):
+                return path
+        return self._unique_corrections.get(text)
+
+    @cached_property
+    def _model_places(self) -> ModelPlaces:
+        return ModelPlaces(self._project.imported)
+
+    @cached_property
+    def _imported_texts(self) -> Mapping[Path, str]:
+        return index_texts(self._project.imported)
+
+    @cached_property
+    def _corrections(self) -> Mapping[Path, str]:
+        if not self._project.overlays:
+            return {}
+        corrected = index_texts(self._project.api)
+        return {path: text for path, text in corrected.items() if text != self._imported_texts.get(path)}
+
+    @cached_property
+    def _unique_corrections(self) -> Mapping[str, Path]:
+        """The corrected texts that occur only once in the model, so that their words tell their place."""
+        counts = Counter(map(_squeeze, self._imported_texts.values()))
+        originals = {_squeeze(self._imported_texts.get(path, "")): path for path in self._corrections}
+        return {text: path for text, path in originals.items() if counts[text] == 1}
+
+
+def iter_recorded_messages(pots: Iterable[Catalog]) -> Iterator[Message]:
+    """Yield the messages that only the sources had at the last update, for a project whose sources are not at hand."""
+    for pot in pots:
+        for entry in pot.entries if pot.domain == COMMON else ():
+            paths = tuple(map(parse_reference, entry.references))
+            if paths and all(path.owner.startswith("sources/") and path.part.startswith(_PART) for path in paths):
+                flags = (FLAG,) if FLAG in entry.flags else ()
+                yield Message(
+                    msgid=entry.msgid,
+                    domain=COMMON,
+                    comment=entry.comment,
+                    paths=paths,
+                    file="model/api.yaml",
+                    flags=flags,
+                )
+
+
+def _squeeze(text: str) -> str:
+    return " ".join(text.split())
