@@ -152,9 +152,12 @@ def _require_own_folders(output: Output | None, locales: tuple[str, ...]) -> Non
 def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> None:
     """List every hand-edited page that an export replaced, and warn of the reference pages that remain beside it."""
     from apiglot.commands.publishing.hand_edited import find_reference_pages, list_replaced
+    from apiglot.ownership import read_record
 
     for warning in plan.warnings:
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
+    if read_record(folder, "source") is not None:  # Translated sources have no marker, and are no pages.
+        return
     for action, path in () if run.quiet else list_replaced(plan):
         click.echo(sanitize_line(f"{action} the hand-edited {name}/{path}"))
     if remaining := find_reference_pages(folder):

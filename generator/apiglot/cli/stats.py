@@ -34,12 +34,15 @@ def stats(run: Run, form: str, locales: tuple[str, ...], limit: int | None, *, v
     if verbose and limit and form == "text":
         warn_of_no_effect("--verbose", "with --next")
 
-    report = run.project().stats(locales=locales)
+    project = run.project()
+    report = project.stats(locales=locales)
     if form == "json":
         click.echo(sanitize_json(format_stats_json(report.coverage, report.steps, report.review_steps, limit or 0)))
         return
     if not limit:
-        for line in format_stats(report.coverage, report.steps, report.review_steps, verbose=verbose):
+        has_pages = not project.config.exports_only_sources
+        lines = format_stats(report.coverage, report.steps, report.review_steps, verbose=verbose, has_pages=has_pages)
+        for line in lines:
             click.echo(sanitize_line(line))
         return
 

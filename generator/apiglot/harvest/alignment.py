@@ -20,6 +20,7 @@ from apiglot.text.inline import split_sentences
 
 PARAGRAPH = "paragraph"
 ITEM = "list item"
+TOO_LONG = "the description is too long to align reliably"
 _VALUE = "value "
 """The start of the kind of an enum value's block. The value follows."""
 
@@ -221,7 +222,7 @@ def _align_prose(english: Sequence[Block], translated: Sequence[Block]) -> list[
     if len(english) * len(fragments) ** 2 <= 2 * _MAX_SPANS:
         return _Aligner(english, fragments).solve()
 
-    doubt = "the description is too long to align reliably"
+    doubt = TOO_LONG
     if len(english) == len(translated):
         return [Aligned(block.text, doubt) for block in translated]
     whole_text = join_sentences(block.text for block in translated)

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from apiglot.errors import ConfigError
-from apiglot.harvest.alignment import split_blocks
+from apiglot.harvest.alignment import TOO_LONG, split_blocks
 from apiglot.harvest.api_index import PageText
 from apiglot.harvest.matching import Match, fingerprint
 from apiglot.harvest.outcomes import Harvester
@@ -115,7 +115,7 @@ class DocumentHarvester(Harvester):
         successors = _find_successors(original, current, english)
 
         texts, covered = [], set()
-        for source, translation in dict((_identify(pair), pair) for pair in pairing.places).values():
+        for source, translation in pairing.places:
             places = successors.get(_position(source), []) if original else [source]
             covered.update(map(_position, places))
             if is_localized_path(source):
@@ -128,9 +128,8 @@ class DocumentHarvester(Harvester):
                 texts.append(PageText(label=source.label, path=path, text=translation.text.strip(), english=known))
 
         matched = {_position(translation) for _, translation in pairing.places}
-        for place in twin.collect_places():
-            if place.text.strip() and _position(place) not in matched and not is_localized_path(place):
-                texts.append(PageText(label=place.label, path=None, text=place.text))
+        orphans = [place for place in _list_texts(twin) if _position(place) not in matched]
+        texts += [PageText(label=place.label, path=None, text=place.text) for place in orphans]
         missing = [place.label for place in _list_texts(current) if _position(place) not in covered]
 
         self._is_reading_document = True
@@ -155,7 +154,12 @@ class DocumentHarvester(Harvester):
         outcome = replace(outcome, path=description.path.part)
         if not outcome.needed:
             return replace(outcome, why=NOT_EXPORTED)
-        return replace(outcome, found=tuple(_verify_exactly(each, description.english) for each in outcome.found))
+
+        candidates = [_verify_exactly(candidate, description.english) for candidate in outcome.found]
+        # The same sequence of paragraphs, items and cells leaves nothing to align.
+        if _list_kinds(description.text) == _list_kinds(description.english or self._full_english[description.path]):
+            candidates = [replace(each, doubt="") if each.doubt == TOO_LONG else each for each in candidates]
+        return replace(outcome, found=tuple(candidates))
 
     def _create_candidate(self, message: Message, match: Match) -> Candidate:
         """Keep the markup and links of a document. Unlike a rendered page, it has them as its translator wrote them."""
@@ -164,12 +168,12 @@ class DocumentHarvester(Harvester):
         return replace(candidate, msgstr=match.translation) if is_verbatim else candidate
 
 
+def _list_kinds(description: str) -> list[str]:
+    return [block.kind for block in split_blocks(description)]
+
+
 def _position(place: Place) -> _Position:
     return place.file, place.pointer
-
-
-def _identify(pair: tuple[Place, Place]) -> tuple[_Position, _Position]:
-    return _position(pair[0]), _position(pair[1])
 
 
 def _list_texts(document: ProseDocument) -> Iterator[Place]:
@@ -183,12 +187,12 @@ def _find_successors(
     if original is None:
         return {}
     successors: dict[_Position, list[Place]] = {}
-    pairs = {_identify(pair): pair for pair in Pairing(original, current).places}
-    for old, new in pairs.values():
+    pairs = Pairing(original, current).places
+    for old, new in pairs:
         if _position(new) in english:
             successors.setdefault(_position(old), []).append(new)
 
-    taken = {_position(new) for _, new in pairs.values()}
+    taken = {_position(new) for _, new in pairs}
     moved: dict[str, list[Place]] = {}
     for place in _list_texts(current):
         if _position(place) not in taken:

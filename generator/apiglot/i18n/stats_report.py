@@ -32,12 +32,13 @@ def format_stats(
     review_steps: Steps | None = None,
     *,
     verbose: bool = False,
+    has_pages: bool = True,
 ) -> Iterator[str]:
     """Yield a table for each locale, with the most remaining work first, followed by the order of that work."""
     for locale in stats:
         code = locale.locale
         yield from _format_table(locale, verbose=verbose)
-        yield from _format_origins(locale.total)
+        yield from _format_origins(locale.total, "On the site" if has_pages else "In the documents")
         if locale.built_in_labels:
             yield f"Built-in labels (model-written, not counted above): {locale.built_in_labels}"
         verb, remaining = choose_work((steps or {}).get(code, ()), (review_steps or {}).get(code, ()))
@@ -45,7 +46,8 @@ def format_stats(
             yield f"{verb} in this order (`apiglot stats --locale {code} --next 20` lists the messages):"
             rows = []
             for number, step in enumerate(remaining, 1):
-                rows.append((f"  {number}. {STEP_TITLES[step.name]}", _format_size(len(step.messages), step.words)))
+                title = STEP_TITLES[step.name] if has_pages else STEP_TITLES[step.name].removesuffix(" (collapsed)")
+                rows.append((f"  {number}. {title}", _format_size(len(step.messages), step.words)))
             yield from _align(rows)
         yield ""
 
@@ -79,8 +81,8 @@ def _keep_most_urgent(parts: Sequence[Part]) -> list[Part]:
     return [part for part in parts if not part.coverage.is_finished][:_ROWS]
 
 
-def _format_origins(total: Coverage) -> Iterator[str]:
-    yield f"On the site: {_format_size(total.messages, total.words)}"
+def _format_origins(total: Coverage, scope: str) -> Iterator[str]:
+    yield f"{scope}: {_format_size(total.messages, total.words)}"
     if total.translated:
         own = total.translated - total.built_in - total.shared
         own_words = total.translated_words - total.built_in_words - total.shared_words

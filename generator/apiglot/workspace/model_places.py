@@ -33,25 +33,12 @@ class ModelPlaces:
         if place.owner.kind == "parameter" and place.key == "description":
             return list(self._find_parameters(place, trail))
 
-        source = f"sources/{document.root.file.document.source}"
-        match [*trail, place.key]:
-            case ["info", "description"]:
-                return [Path(owner=source)]
-            case ["tags", name, key] if key in ("description", DISPLAY_NAME):
-                return [Path(owner=source, part=f"tag.{name}" if key == "description" else f"tag.{name}.title")]
-            case ["components", "securitySchemes", name, "description"] | ["securityDefinitions", name, "description"]:
-                return [Path(owner=source, part=f"security.{name}")]
         operation, rest = self._find_operation(trail)
-        match [*rest, place.key]:
-            case ["description"] if operation:
-                return [_operation_path(operation)]
-            case ["summary"] if operation:
-                return [_operation_path(operation, "summary")]
-            case ["requestBody", "description"] if operation:
-                return [_operation_path(operation, "body")]
-            case ["responses", code, "description"] if operation:
-                return [_operation_path(operation, f"response.{code}")]
-        return []
+        if operation:
+            owner, part = f"operations/{operation.id}", _find_operation_part([*rest, place.key])
+        else:
+            owner, part = f"sources/{document.root.file.document.source}", _find_source_part([*trail, place.key])
+        return [] if part is None else [Path(owner=owner, part=part)]
 
     def _find_operation(self, trail: Sequence[str]) -> tuple[Operation | None, list[str]]:
         """Return the operation that a trail starts with, and the rest of the trail."""
@@ -64,7 +51,7 @@ class ModelPlaces:
         stated = place.owner.value
         operation, _ = self._find_operation(trail)
         if operation and stated.get("in") == "body":
-            yield _operation_path(operation, "body")
+            yield Path(owner=f"operations/{operation.id}", part="body")
         for key in operation.parameters if operation else self._parameters:
             parameter = self._parameters[key]
             if (parameter.name, parameter.location) == (stated.get("name"), stated.get("in")):
@@ -77,19 +64,9 @@ class ModelPlaces:
         steps = iter(rest)
         for step in steps:
             if step == "properties":
-                name = next(steps, "")
-                owner = self._types.get(type_.name) if isinstance(type_, Ref) else None
-                field = next((each for each in owner.fields if each.name == name), None) if owner else None
-                if owner is None or field is None:
-                    return
-                path, type_ = Path(owner=owner.name, field=name), field.type
+                path, type_ = self._find_field(type_, next(steps, ""))
             elif step in ("items", "additionalProperties"):
-                if isinstance(type_, Ref) and type_.name in self._types:
-                    path, type_ = Path(owner=type_.name), self._types[type_.name].type
-                if not isinstance(type_, Array | Map):
-                    return
-                path = path and _add_part(path, "items")
-                type_ = type_.items if isinstance(type_, Array) else type_.values
+                path, type_ = self._find_items(type_, path)
             elif step in ("oneOf", "anyOf"):
                 path, type_ = None, self._find_option(type_, next(steps, ""))
             elif step == REF:
@@ -100,6 +77,20 @@ class ModelPlaces:
             yield path
         if isinstance(type_, Ref):
             yield Path(owner=type_.name)
+
+    def _find_field(self, type_: Type | None, name: str) -> tuple[Path | None, Type | None]:
+        owner = self._types.get(type_.name) if isinstance(type_, Ref) else None
+        for field in owner.fields if owner else ():
+            if owner and field.name == name:
+                return Path(owner=owner.name, field=name), field.type
+        return None, None
+
+    def _find_items(self, type_: Type | None, path: Path | None) -> tuple[Path | None, Type | None]:
+        if isinstance(type_, Ref) and type_.name in self._types:
+            path, type_ = Path(owner=type_.name), self._types[type_.name].type
+        if not isinstance(type_, Array | Map):
+            return None, None
+        return _add_part(path, "items") if path else None, type_.items if isinstance(type_, Array) else type_.values
 
     def _find_option(self, type_: Type | None, index: str) -> Type | None:
         if isinstance(type_, Ref) and type_.name in self._types:
@@ -129,8 +120,30 @@ class ModelPlaces:
         return operation.body.type if operation.body and is_body else None, inside
 
 
-def _operation_path(operation: Operation, part: str = "") -> Path:
-    return Path(owner=f"operations/{operation.id}", part=part)
+def _find_operation_part(steps: Sequence[str]) -> str | None:
+    match steps:
+        case ["description"]:
+            return ""
+        case ["summary"]:
+            return "summary"
+        case ["requestBody", "description"]:
+            return "body"
+        case ["responses", code, "description"]:
+            return f"response.{code}"
+    return None
+
+
+def _find_source_part(steps: Sequence[str]) -> str | None:
+    match steps:
+        case ["info", "description"]:
+            return ""
+        case ["tags", name, "description"]:
+            return f"tag.{name}"
+        case ["tags", name, key] if key == DISPLAY_NAME:
+            return f"tag.{name}.title"
+        case ["components", "securitySchemes", name, "description"] | ["securityDefinitions", name, "description"]:
+            return f"security.{name}"
+    return None
 
 
 def _add_part(path: Path, part: str) -> Path:

@@ -9,7 +9,6 @@ from pathlib import Path
 
 from apiglot.commands.publishing.export_layouts import ExportLayout, lay_out_export
 from apiglot.commands.publishing.hand_edited import find_hand_edited, plan_removals
-from apiglot.commands.publishing.source_export import SourceExport
 from apiglot.commands.publishing.unlisted_pages import (
     find_unlisted_exports,
     find_unlisted_forwarding_pages,
@@ -71,6 +70,8 @@ def plan_exports(
             raise ConfigError("has no {locale}; each language needs its own folder", where=output.folder)
 
     if source_outputs := [output for output in outputs if output.format == "source"]:
+        from apiglot.commands.publishing.source_export import SourceExport  # noqa: PLC0415 - it loads the importers
+
         yield from SourceExport(project, replace_harvested=replace_harvested).plan(source_outputs, locales)
         outputs = tuple(output for output in outputs if output.format != "source")
 

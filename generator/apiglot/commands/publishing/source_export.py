@@ -61,8 +61,9 @@ class SourceExport:
                     if output.is_file:
                         shared_folders.add(folder)
 
-        translations = {locale: self._translate(locale) for locale in locales}
-        warnings = list(self._warn_of_corrections())
+        needed = {locale for files in folders.values() for locale, _ in files.values()}
+        translations = {locale: self._translate(locale) for locale in locales if locale in needed}
+        warnings = list(self._warn_of_omissions())
         for folder, files in folders.items():
             if files:
                 with locate_errors_in(folder):
@@ -100,9 +101,7 @@ class SourceExport:
     def _relative_paths(self) -> dict[SourceFile, str]:
         """The path of each file below the folder that holds all of them, so that references stay valid."""
         folders = [file.path.parent for file in self._rewriters]
-        for document in self._sources.documents:
-            if folder := document.root.file.document.folder:
-                folders.append(folder)
+        folders += [file.document.folder for file in self._rewriters if file.document.folder]
         top = os.path.commonpath(folders)
         return {file: relative_path(file.path, top) for file in self._rewriters}
 
@@ -147,17 +146,17 @@ class SourceExport:
         plan = plan_output(root, "", "source", desired, recognize=lambda: harvested)
         warnings = []
         for locale in dict.fromkeys(locale for locale, _ in files.values()):
-            for file, warning in translations[locale].iter_size_warnings():
-                warnings.append(f"{self._relative_paths[file]} in {locale}: {warning}")
+            too_large = translations[locale].iter_size_warnings()
+            warnings += [f"{self._relative_paths[file]} in {locale}: {warning}" for file, warning in too_large]
         return replace(plan, warnings=tuple(warnings), unchanged=plan.unchanged - len(desired.keys() - files.keys()))
 
-    def _warn_of_corrections(self) -> Iterator[str]:
+    def _warn_of_omissions(self) -> Iterator[str]:
         if paths := self._sources.list_unplaced_corrections():
             names = format_list([str(path.at(1)).removesuffix(":1") for path in paths], _NAMED)
             yield f"the sources have no place for some texts of the overlays ({names}); write those into the sources"
-        if not (self._project.config.exports_sources or self._project.reads_sources_directly):
-            if count := len(self._languages.source_messages):
-                yield (
-                    f"texts that only the sources have, such as the API's title, are not in the catalogs ({count}); "
-                    f"add this export to `outputs` in {FILE_NAME}, and run `apiglot update`"
-                )
+        has_catalogs_for_them = self._project.config.exports_sources or self._project.reads_sources_directly
+        if not has_catalogs_for_them and (count := len(self._languages.source_messages)):
+            yield (
+                f"texts that only the sources have, such as the API's title, are not in the catalogs ({count}); "
+                f"add this export to `outputs` in {FILE_NAME}, and run `apiglot update`"
+            )

@@ -70,6 +70,9 @@ class Pairing:
         self._walk([(first.root, second.root)], postponed)
         self._match_tags()
         self._walk(postponed, None)
+        # A tag's display name is found both as a key and as its title.
+        distinct = {(one.file, one.pointer, other.file, other.pointer): (one, other) for one, other in self.places}
+        self.places = list(distinct.values())
         self.differences.sort(key=lambda difference: difference.label)
 
     def _walk(self, pairs: Sequence[tuple[Node, Node]], postponed: list[tuple[Node, Node]] | None) -> None:
@@ -165,10 +168,8 @@ class Pairing:
             self._note_unmatched(child, self._second)
 
     def _note_unmatched(self, node: Node, document: ProseDocument) -> None:
-        # An entry of `components` shows up as a difference where it is used, and tags need no declaration.
-        if node.trail[0] == "tags" or (
-            node.trail[0] == "components" and len(node.trail) <= len(("components", "kind"))
-        ):
+        # Tags need no declaration, and a document in several files may need no `components`.
+        if node.trail[0] == "tags" or _is_shared_section(node.trail):
             return
         members = document.list_children(node) if node.kind in (LIST + "parameter", "path") else [node]
         for member in members:
@@ -237,6 +238,13 @@ def _list_parts(document: ProseDocument) -> set[str]:
             case ["components", "schemas", name] | ["definitions", name]:
                 parts.add(name)
     return parts
+
+
+def _is_shared_section(trail: Trail) -> bool:
+    match trail:
+        case ["components"] | ["components", _] | ["definitions" | "parameters" | "responses"]:
+            return True
+    return False
 
 
 def _identify_schema(node: Node, schema: dict[str, Any]) -> Hashable:

@@ -34,6 +34,7 @@ _DESCRIBED = ("description",)
 _SUMMARIZED = ("summary", "description")
 _ENUM_TEXTS = dict.fromkeys(("x-enumDescriptions", "x-enum-descriptions"), TEXTS)
 _PAYLOAD = {"schema": "schema", "content": MAP + "media type", "examples": MAP + "example"}
+_SCHEMA_MAPS = ("properties", "patternProperties", "dependentSchemas", "$defs", "definitions")
 _SUBSCHEMAS = (
     "items", "additionalProperties", "additionalItems", "unevaluatedItems", "unevaluatedProperties", "contains",
     "propertyNames", "contentSchema", "not", "if", "then", "else",
@@ -105,7 +106,7 @@ _SHAPES = {
     "encoding": _Shape((), {"headers": MAP + "parameter"}),
     "example": _Shape(_SUMMARIZED),
     "schema": _Shape(("title", "description"), {
-        **dict.fromkeys(("properties", "patternProperties", "dependentSchemas", "$defs", "definitions"), MAP + "schema"),
+        **dict.fromkeys(_SCHEMA_MAPS, MAP + "schema"),
         **dict.fromkeys(("allOf", "oneOf", "anyOf", "prefixItems"), LIST + "schema"),
         **dict.fromkeys(_SUBSCHEMAS, "schema"),
         **_ENUM_TEXTS,

@@ -1,0 +1,360 @@
+"""Translated OpenAPI documents come into the catalogs, and go out again with only their prose changed."""
+
+from __future__ import annotations
+
+import json
+import subprocess
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import polib
+import pytest
+import yaml
+from click.testing import Result
+
+from tests.commands.conftest import Apiglot
+from tests.sources.build import crd_data
+
+ENGLISH = """\
+openapi: 3.0.3
+info: {title: Lamp store, version: "1", description: Sells lamps.}
+tags:
+  - name: Lamps # shown in the sidebar
+paths:
+  /lamps/{id}:
+    get:
+      operationId: getLamp
+      summary: Fetch one lamp
+      tags: [Lamps, Shelves]
+      x-page: {title: Lamp page, href: /en/lamps, note: Sells lamps.}
+      x-codeSamples: [{lang: sh, label: With a shell, source: curl}]
+      parameters:
+        - {name: id, in: path, required: true, description: The number of the lamp., schema: {type: string}}
+        - {name: color, in: query, description: The wanted color., schema: {type: string, enum: [red, blue]}}
+      responses:
+        "200":
+          description: The lamp was found.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Lamp"}
+              examples:
+                small: {summary: A small lamp, value: {description: Sells lamps.}}
+components:
+  schemas:
+    Lamp:
+      title: A desk lamp
+      type: object
+      properties:
+        description: {type: string, default: Sells lamps., description: The text on the box.}
+        label: {type: string, description: The text on the box.}
+        watts: {type: integer}
+"""
+WORDS = {
+    "title: Lamp store": "title: Крамниця ламп",
+    "description: Sells lamps.}\ntags": "description: Продає лампи.}\ntags",
+    "Lamps": "Лампи",
+    "Shelves": "Полиці",
+    "Fetch one lamp": "Отримати одну лампу",
+    "Lamp page": "Сторінка лампи",
+    "/en/": "/uk/",
+    "With a shell": "В оболонці",
+    "The number of the lamp.": "Номер цієї лампи.",
+    "The wanted color.": "Бажаний колір.",
+    "The lamp was found.": "Лампу знайдено.",
+    "A small lamp": "Мала лампа",
+    "A desk lamp": "Настільна лампа",
+    "The text on the box.": "Текст на коробці.",
+}
+SETTINGS = """\
+locales: [en, uk, pl]
+site: false
+outputs: [{format: source, folder: "{locale}.yaml"}]
+texts: {prose_keys: [x-page.title, x-page.href]}
+"""
+HARVEST = ("harvest", "--locale", "uk", "uk.yaml", "--source-pages", "en.yaml")
+Run = Callable[..., Result]
+
+pytestmark = pytest.mark.slow
+
+
+def translate(text: str) -> str:
+    for english, ukrainian in WORDS.items():
+        text = text.replace(english, ukrainian)
+    return text
+
+
+def read(name: str) -> Any:
+    return yaml.safe_load(Path(name).read_text(encoding="utf-8"))
+
+
+def write(name: str, content: Any) -> None:
+    Path(name).parent.mkdir(parents=True, exist_ok=True)
+    Path(name).write_text(content if isinstance(content, str) else json.dumps(content), encoding="utf-8")
+
+
+def edit(name: str, old: str, new: str) -> None:
+    text = Path(name).read_text(encoding="utf-8")
+    assert old in text
+    write(name, text.replace(old, new))
+
+
+def operation(document: Any) -> Any:
+    return document["paths"]["/lamps/{id}"]["get"]
+
+
+def read_catalogs() -> dict[str, polib.POEntry]:
+    files = Path("locales/uk/LC_MESSAGES").glob("*.po")
+    return {entry.msgid: entry for file in files for entry in polib.pofile(str(file))}
+
+
+@pytest.fixture
+def run(apiglot: Apiglot, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Run:
+    """Runs a command in an empty folder, and checks its exit code."""
+    monkeypatch.chdir(tmp_path)
+
+    def run_command(*words: object, exit_code: int = 0) -> Result:
+        result = apiglot(*words)
+        assert result.exit_code == exit_code, result.output
+        return result
+
+    return run_command
+
+
+@pytest.fixture
+def team(run: Run) -> Run:
+    """A project beside an English document and its hand-kept Ukrainian twin."""
+    write("en.yaml", ENGLISH)
+    write("uk.yaml", translate(ENGLISH))
+    write("apiglot.yml", SETTINGS)
+    run("import", "en.yaml")
+    return run
+
+
+@pytest.fixture
+def adopted(team: Run) -> Run:
+    team(*HARVEST, "--accept")
+    team("generate", "--replace-harvested")
+    return team
+
+
+@pytest.mark.usefixtures("adopted")
+def test_all_prose_comes_back_and_nothing_else_changes() -> None:
+    expected = yaml.safe_load(translate(ENGLISH))
+    expected["tags"] = [{"name": "Lamps", "x-displayName": "Лампи"}, {"name": "Shelves", "x-displayName": "Полиці"}]
+    operation(expected)["tags"] = ["Lamps", "Shelves"]
+
+    assert read("uk.yaml") == expected
+    assert "# shown in the sidebar" in Path("uk.yaml").read_text(encoding="utf-8")
+    assert Path("en.yaml").read_text(encoding="utf-8") == ENGLISH
+    assert read("pl.yaml") == yaml.safe_load(ENGLISH.replace("/en/", "/pl/"))
+
+
+def test_check_guards_the_documents(adopted: Run) -> None:
+    adopted("check")
+    edit("uk.yaml", "Мала лампа", "Інша лампа")
+    assert "uk.yaml" in adopted("check", exit_code=1).output
+    assert "hand-edited" not in adopted("generate").output
+    adopted("check")
+
+
+def test_a_hand_kept_document_is_replaced_only_after_its_harvest(team: Run) -> None:
+    assert "run `apiglot harvest` on it" in team("generate", "--replace-harvested", exit_code=3).output
+    team(*HARVEST, "--accept")
+    assert "--replace-harvested" in team("generate", exit_code=3).output
+    assert Path("uk.yaml").read_text(encoding="utf-8") == translate(ENGLISH)
+
+
+def test_one_locale_leaves_the_files_of_the_others(adopted: Run) -> None:
+    adopted("generate", "--locale", "pl")
+    assert read("uk.yaml")["info"]["title"] == "Крамниця ламп"
+    adopted("check")
+
+
+def test_a_generated_document_is_not_harvested(adopted: Run) -> None:
+    assert "skipped 1 page that Apiglot generated" in adopted(*HARVEST).output
+
+
+def test_changed_english_is_exported_as_it_is(adopted: Run) -> None:
+    edit("en.yaml", "The wanted color.", "The unwanted color.")
+    edit("en.yaml", "Lamp page", "Old lamp page")
+    adopted("import", "--update")
+
+    exported = operation(read("uk.yaml"))
+    assert exported["parameters"][1]["description"] == "The unwanted color."
+    assert exported["x-page"]["title"] == "Old lamp page"
+    assert read_catalogs()["Old lamp page"].previous_msgid == "Lamp page"
+
+
+def test_any_change_since_the_original_makes_a_translation_outdated(team: Run) -> None:
+    write("old.yaml", ENGLISH.replace("The wanted color.", "The wanted color?"))
+    team("harvest", "--locale", "uk", "uk.yaml", "--source-pages", "old.yaml", "--accept")
+
+    entry = read_catalogs()["The wanted color."]
+    assert (entry.fuzzy, entry.previous_msgid) == (True, "The wanted color?")
+
+
+def test_without_the_original_the_text_is_unverified(team: Run) -> None:
+    assert "the original English of" in team(*HARVEST[:4], "--accept").output
+    entry = read_catalogs()["The wanted color."]
+    assert (entry.msgstr, entry.fuzzy) == ("Бажаний колір.", True)
+
+
+def test_drafts_follow_the_setting_and_come_with_a_notice_and_credits(team: Run) -> None:
+    team(*HARVEST, "--credit", "The lamp team")
+    team("generate", "--replace-harvested")
+    assert read("uk.yaml")["info"] == read("en.yaml")["info"]
+
+    write("apiglot.yml", SETTINGS + "translations: {publish_drafts: true}\n")
+    team("generate")
+    text, notice, credit = read("uk.yaml")["info"]["description"].split("\n\n")
+    assert text == "Продає лампи."
+    assert "чернетки" in notice
+    assert credit.endswith("The lamp team")
+
+
+def test_drift_is_reported_and_misaligns_nothing(team: Run) -> None:
+    twin = yaml.safe_load(translate(ENGLISH))
+    operation(twin)["operationId"] = "getLampUk"
+    del operation(twin)["parameters"][0]
+    operation(twin)["parameters"][0]["schema"]["enum"] = ["червоний", "blue"]
+    write("uk.yaml", twin)
+
+    (page,) = json.loads(team(*HARVEST, "--format", "json").stdout)["pages"]
+
+    assert {each["label"]: each["why"] for each in page["drift"]} == {
+        "GET /lamps/{id} operationId": '"getLampUk" instead of "getLamp"',
+        "GET /lamps/{id} parameters.path id": "missing from the translation",
+        "GET /lamps/{id} parameters.query color.schema.enum": '["червоний", "blue"] instead of ["red", "blue"]',
+    }
+    assert page["missing"] == ["GET /lamps/{id} parameters.path id.description"]
+    entries = read_catalogs()
+    assert (entries["The number of the lamp."].msgstr, entries["The wanted color."].msgstr) == ("", "Бажаний колір.")
+    assert "differs from the English in more than prose, in 3 places" in team(*HARVEST).output
+
+
+def test_alternatives_are_matched_by_their_content(run: Run) -> None:
+    def write_api(name: str, texts: dict[str, str]) -> None:
+        options = [{"type": "object", "properties": {key: {}}, "description": text} for key, text in texts.items()]
+        write(name, {"swagger": "2.0", "info": {}, "paths": {}, "definitions": {"Payment": {"oneOf": options}}})
+
+    write_api("en.yaml", {"card": "Paid by card.", "cash": "Paid in cash.", "gift": "Paid with a gift."})
+    write_api("uk.yaml", {"gift": "Оплачено подарунком.", "card": "Оплачено карткою."})
+    write("apiglot.yml", SETTINGS)
+    run("import", "en.yaml")
+    run(*HARVEST)
+
+    found = {text: entry.msgstr for text, entry in read_catalogs().items() if text.startswith("Paid")}
+    assert found == {
+        "Paid by card.": "Оплачено карткою.",
+        "Paid in cash.": "",
+        "Paid with a gift.": "Оплачено подарунком.",
+    }
+
+
+def write_split(folder: str, text: str) -> None:
+    document = yaml.safe_load(text)
+    write(f"{folder}/schemas/Lamp.json", document.pop("components")["schemas"]["Lamp"])
+    write(f"{folder}/intro.md", document["info"]["description"] + "\n")
+    write(f"{folder}/sample.sh", "curl\n")
+    document["info"]["description"] = {"$ref": "intro.md"}
+    operation(document)["x-codeSamples"][0]["source"] = {"$ref": "sample.sh"}
+    operation(document)["responses"]["200"]["content"]["application/json"]["schema"] = {"$ref": "schemas/Lamp.json"}
+    write(f"{folder}/api.json", document)
+
+
+@pytest.mark.parametrize("twin", ["uk", "uk/api.json", "bundled.yaml"])
+def test_a_document_in_several_files_keeps_its_layout(run: Run, twin: str) -> None:
+    write_split("en", ENGLISH)
+    write_split("old" if twin == "bundled.yaml" else "uk", translate(ENGLISH))
+    write("bundled.yaml", translate(ENGLISH))
+    write("apiglot.yml", SETTINGS.replace("{locale}.yaml", "{locale}"))
+    run("import", "en/api.json")
+    run("harvest", "--locale", "uk", twin, "--source-pages", "en", "--accept")
+    run("generate", "--replace-harvested")
+
+    assert read("uk/api.json")["info"]["description"] == {"$ref": "intro.md"}
+    assert read("uk/intro.md") == "Продає лампи."
+    assert read("uk/schemas/Lamp.json")["title"] == "Настільна лампа"
+    assert read("pl/sample.sh") == "curl"
+    run("check")
+
+
+def test_overlays_and_message_contexts_apply_at_their_place(adopted: Run) -> None:
+    (page,) = Path("model").rglob("lamp.yaml")
+    write(f"model/overlay/{page.relative_to('model')}", "texts: {Lamp.watts: The power., Lamp.description: Its name.}")
+    write("model/overlay/parameters.yaml", "texts: {color: The text on the box.}")
+    write("apiglot.yml", SETTINGS + "message_contexts: [{path: Lamp/label, context: label}]\n")
+    adopted("update")
+    for file in Path("locales/uk/LC_MESSAGES").glob("*.po"):
+        catalog = polib.pofile(str(file))
+        if entry := catalog.find("The text on the box.", msgctxt="label"):
+            entry.msgstr, entry.flags = "Напис на коробці.", []
+            catalog.save()
+    adopted("generate")
+
+    fields = read("uk.yaml")["components"]["schemas"]["Lamp"]["properties"]
+    assert [field["description"] for field in fields.values()] == ["Its name.", "Напис на коробці.", "The power."]
+    assert operation(read("uk.yaml"))["parameters"][1]["description"] == "Текст на коробці."
+
+
+def test_stats_count_the_texts_of_the_document_and_no_labels(adopted: Run) -> None:
+    assert "In the documents: 13 messages" in adopted("stats", "--locale", "uk").output
+    assert "In the documents: 13 messages" in adopted("stats", "--locale", "pl").output
+
+
+def test_diff_reports_a_translation_that_only_the_document_has(adopted: Run) -> None:
+    identity = ("-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false")
+    for words in (("init", "-q"), ("add", "."), ("commit", "-qm", "Adopt")):
+        subprocess.run(("git", *identity, *words), check=True)
+    edit("en.yaml", "Lamp page", "Old lamp page")
+
+    report = json.loads(adopted("diff", "HEAD", "--format", "json").stdout)
+
+    assert "Old lamp page" in json.dumps(report["translations"])
+
+
+def test_translators_need_no_source(adopted: Run) -> None:
+    before = read_catalogs().keys()
+    Path("en.yaml").unlink()
+    adopted("update")
+
+    assert read_catalogs().keys() == before
+    assert not read_catalogs()["Lamp page"].obsolete
+    assert "en.yaml does not exist" in adopted("generate", exit_code=3).output
+
+
+def test_harvest_says_what_it_cannot_keep_without_the_output(team: Run) -> None:
+    write("apiglot.yml", "locales: [en, uk]\nsite: false\n")
+    assert "add an output with `format: source`" in team(*HARVEST).output
+
+
+@pytest.mark.parametrize(
+    ("source", "output", "problem"),
+    [
+        ("api", "api/{locale}", "among the sources"),
+        ("api/api.json", "{locale}.json", "the sources have several"),
+        ("one.yaml", "{locale}.json", "keeps its syntax"),
+    ],
+)
+def test_an_output_must_fit_the_sources(run: Run, source: str, output: str, problem: str) -> None:
+    write_split("api", ENGLISH)
+    write("one.yaml", ENGLISH)
+    result = run("generate", source, "--locale", "uk", "--format", "source", "--output", output, exit_code=3)
+    assert problem in result.output
+
+
+BUILT_IN = "Name of the referent."
+
+
+@pytest.mark.parametrize(("fields", "is_too_large"), [(1, False), (3900, True)])
+def test_a_crd_gets_built_in_text_without_a_project(run: Run, fields: int, *, is_too_large: bool) -> None:
+    properties = {f"f{number}": {"type": "string", "description": BUILT_IN} for number in range(fields)}
+    write("crd.json", crd_data({"type": "object", "properties": properties}))
+
+    result = run("generate", "crd.json", "--locale", "uk", "--format", "source", "--output", "out/{locale}")
+
+    schema = json.loads(Path("out/uk/crd.json").read_bytes())["spec"]["versions"][0]["schema"]["openAPIV3Schema"]
+    assert not schema["properties"]["f0"]["description"].isascii()
+    assert "модел" in schema["description"]
+    assert ("kubectl apply --server-side" in result.output) == is_too_large

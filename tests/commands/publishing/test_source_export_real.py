@@ -1,0 +1,134 @@
+"""Translated sources of real documents: only prose changes, and a team's own translations come back."""
+
+from __future__ import annotations
+
+import json
+import shutil
+from collections.abc import Iterator
+from itertools import pairwise
+from pathlib import Path
+from typing import Any
+
+import pytest
+from apiglot import Project
+from apiglot.changes.rules import TEXT_RULES
+from apiglot.commands.comparing.request import DiffRequest
+from apiglot.config import Output
+from apiglot.model.limits import Limits, Usage
+from apiglot.sources.documents import Document, parse_values
+
+PROSE = {"description", "summary", "title", "label", "x-displayName"}
+PROSE_CONTAINERS = {"scopes", "x-enumDescriptions", "x-enum-descriptions", "x-tagGroups"}
+DATA_KEYS = {"example", "default", "enum", "const", "value"}
+SETTINGS = """\
+locales: [en, zh, ja]
+site: false
+outputs: [{format: source, folder: "out/{locale}.json"}]
+texts: {prose_keys: [x-mint.metadata.*, x-mint.href]}
+"""
+
+
+def parse(file: Path) -> list[Any]:
+    document = Document(name=file.name, source="", data=file.read_bytes())
+    return [value for value, _ in parse_values(document, Limits(), Usage())]
+
+
+def iter_differences(old: Any, new: Any, path: tuple[Any, ...] = ()) -> Iterator[tuple[tuple[Any, ...], Any, Any]]:
+    if isinstance(old, dict) and isinstance(new, dict):
+        assert [key for key in new if key in old] == list(old), path
+        for key in new:
+            yield from iter_differences(old.get(key), new[key], (*path, key))
+    elif isinstance(old, list) and isinstance(new, list) and len(old) <= len(new):
+        for index, item in enumerate(new):
+            yield from iter_differences(old[index] if index < len(old) else None, item, (*path, index))
+    elif old != new:
+        yield path, old, new
+
+
+def is_prose(path: tuple[Any, ...]) -> bool:
+    """Judge by the keys alone, independently of the list of places that the export uses."""
+    for parent, key in pairwise(path):
+        if key in DATA_KEYS and parent not in ("properties", "responses", "examples", "schemas"):
+            return False
+    return path[-1] in PROSE or not PROSE_CONTAINERS.isdisjoint(path)
+
+
+def assert_only_prose_changes(source: Path, folder: Path) -> None:
+    project = Project.from_sources(
+        source, settings={"locales": ["en", "xx", "fi"], "translations": {"built_in": False}}
+    )
+    project.generate(output=Output(format="source", folder=f"{folder}/{{locale}}"))
+
+    for marked in sorted((folder / "xx").rglob("[!.]*.*")):
+        name = marked.relative_to(folder / "xx")
+        original = parse((source if source.is_dir() else source.parent) / name)
+        assert parse(folder / "fi" / name) == original
+        for path, old, _ in iter_differences(original, parse(marked)):
+            is_new_tag = old is None and path[1] == "tags"
+            assert is_new_tag or is_prose(path), path
+
+    revision = folder / "xx" / ("" if source.is_dir() else source.name)
+    request = DiffRequest(base=str(source), revision=str(revision), api_only=True)
+    rules = {change.rule for change in Project.compare_without_project(request).report.changes}
+    assert rules <= TEXT_RULES, rules - TEXT_RULES
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "rest/museum.yaml",
+        "rest/petstore.yaml",
+        "rest/starter",
+        "rest-large/qdrant.json",
+        "crds/kueue_clusterqueues.yaml",
+    ],
+)
+def test_only_prose_changes(data: Path, tmp_path: Path, name: str) -> None:
+    assert_only_prose_changes(data / name, tmp_path)
+
+
+def harvest_dify(folder: Path, tmp_path: Path, locales: tuple[str, ...]) -> Project:
+    shutil.copyfile(folder / "en.json", tmp_path / "en.json")
+    (tmp_path / "apiglot.yml").write_text(SETTINGS)
+    project = Project.load(tmp_path)
+    project.import_sources(tmp_path / "en.json")
+    for locale in locales:
+        project.harvest(folder / f"{locale}.json", locale=locale, source_pages=[folder / "en.json"], accept=True)
+    return project
+
+
+def read_texts(file: Path) -> dict[tuple[Any, ...], str]:
+    """Return the descriptions and summaries of a document by their keys, without white space."""
+    texts = {}
+    waiting: list[tuple[tuple[Any, ...], Any]] = [((), json.loads(file.read_bytes()))]
+    for path, value in waiting:
+        if isinstance(value, dict | list):
+            waiting += [((*path, key), value[key]) for key in (value if isinstance(value, dict) else range(len(value)))]
+        elif isinstance(value, str) and path[-1] in ("description", "summary") and is_prose(path):
+            texts[path] = "".join(value.split())
+    return texts
+
+
+def test_a_teams_translations_come_back(data: Path, tmp_path: Path) -> None:
+    folder = data / "translated/dify/current"
+    harvest_dify(folder, tmp_path, ("zh", "ja")).generate()
+
+    english = read_texts(folder / "en.json")
+    for locale in ("zh", "ja"):
+        theirs, ours = read_texts(folder / f"{locale}.json"), read_texts(tmp_path / f"out/{locale}.json")
+        translated = [path for path in english if theirs[path] != english[path]]
+        assert sum(ours[path] == theirs[path] for path in translated) >= 0.97 * len(translated) > 1900
+
+
+def test_changed_english_loses_its_old_translation(data: Path, tmp_path: Path) -> None:
+    previous, current = data / "translated/dify/previous", data / "translated/dify/current"
+    project = harvest_dify(previous, tmp_path, ("zh",))
+    shutil.copyfile(current / "en.json", tmp_path / "en.json")
+    project.import_and_update()
+
+    old, new = read_texts(previous / "en.json"), read_texts(current / "en.json")
+    translation, exported = read_texts(previous / "zh.json"), read_texts(tmp_path / "out/zh.json")
+    # A text that only moved, such as that of the next parameter, rightly has a translation from elsewhere.
+    changed = [path for path in new if path in old and new[path] != old[path] and new[path] not in old.values()]
+    assert len(changed) > 50
+    assert [path for path in changed if exported[path] == translation[path]] == []

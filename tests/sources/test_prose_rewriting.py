@@ -1,0 +1,57 @@
+"""Values change in the text of a file, and everything else stays as it was written."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from apiglot.model.limits import Limits
+from apiglot.sources.documents import Document
+from apiglot.sources.prose.files import SourceFile
+from apiglot.sources.prose.rewriting import Rewriter
+
+
+def rewrite(text: str, edits: dict[Any, Any], name: str = "api.yaml") -> str:
+    file = SourceFile(Document(name=name, source="", data=text.encode()), Limits())
+    return Rewriter(file).rewrite(edits).decode()
+
+
+@pytest.mark.parametrize(
+    ("before", "value", "after"),
+    [
+        ("# é😀\na: old # note\nb: 1.10\n", "новий", "# é😀\na: новий # note\nb: 1.10\n"),
+        ("a: old\n", "так: ні #1", 'a: "так: ні #1"\n'),
+        ("a: old\n", "No", 'a: "No"\n'),
+        ("a: old\n  wrapped\nb: 1\n", "x\ny", 'a: "x\\ny"\nb: 1\n'),
+        ("a: |-\n    old\n\nb: 1\n", "x\n\n- y", "a: |-\n    x\n\n    - y\n\nb: 1\n"),
+        ("a: >\n  old\n  text\nb: 1\n", "x\n", "a: |\n  x\nb: 1\n"),
+        ("{a: old, b: 1}\n", "x, y", '{a: "x, y", b: 1}\n'),
+        ("a: !!str 'old'\r\nb: 1\r\n", "x\u2028", 'a: !!str "x\\u2028"\nb: 1\n'),
+    ],
+)
+def test_a_yaml_string_is_replaced(before: str, value: str, after: str) -> None:
+    assert rewrite(before, {(0, "a"): value}) == after
+
+
+def test_keys_and_items_are_added_to_yaml() -> None:
+    text = "---\n---\ntags:\n- name: a # first\n  b: |\n    c\n- {name: d}\n"
+    edits = {(0, "tags", 0, "x"): "1", (0, "tags", 1, "x"): "2", (0, "tags", 2): {"name": "e"}, (0, "y"): "3"}
+    added = '  x: "1"\n- {name: d, "x": "2"}\n- {"name": "e"}\ny: "3"\n'
+    assert rewrite(text, edits) == text.removesuffix("- {name: d}\n") + added
+
+
+def test_an_alias_stays_if_all_its_uses_change() -> None:
+    text = "a: &shared\n  d: old\nb:\n  <<: *shared\n"
+    assert rewrite(text, {(0, "a", "d"): "new", (0, "b", "d"): "new"}) == text.replace("old", "new")
+
+
+def test_an_alias_is_expanded_if_a_use_must_not_change() -> None:
+    text = "description: &text old\ndefault: *text\nversion: '1e3'\n"
+    assert rewrite(text, {(0, "description"): "new"}) == 'description: new\ndefault: old\nversion: "1e3"\n'
+
+
+def test_json_keeps_its_layout_and_numbers() -> None:
+    text = '{\n  "a\\"": ["[", {"b": "old"}],\n  "n": 1.0e2,\n  "t": []\n}\n{"b": "old"}'
+    edits = {(0, 'a"', 1, "b"): "新", (0, "c"): "x", (0, "t", 0): 1, (0, "t", 1): 2, (1, "b"): "y"}
+    expected = '{\n  "a\\"": ["[", {"b": "新"}],\n  "n": 1.0e2,\n  "t": [1, 2],\n  "c": "x"\n}\n{"b": "y"}'
+    assert rewrite(text, edits, "api.json") == expected
