@@ -24,6 +24,9 @@ _PEER_CONFIG = """site_name: Peer
 theme: {name: material}
 plugins: [search, crd-viewer, macros: {modules: [mkdocs_crd_viewer.macros]}]
 """
+_SOURCE_SETTINGS = """outputs: [{format: source, folder: "{locale}.json"}]
+texts: {prose_keys: [x-mint.metadata.*, x-mint.href]}
+"""
 
 
 def measure_peer(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -68,6 +71,26 @@ def measure_rest(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     yield compare("Qdrant to a site, relative to the Redocly CLI 1.34", against_1, 0.5)
     yield compare("Qdrant, first run on a machine", first, None)
     yield compare("Qdrant, relative to the Redocly CLI 2.83", against_2, None)
+
+
+def measure_source_export(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Time the export of Dify's OpenAPI document in Chinese and Japanese, against a cold build of the same project."""
+    folder = _require(workspace.data / "translated/dify/current")
+    project = workspace.new_project(workspace.apiglot)
+    shutil.copyfile(folder / "en.json", project.root / "en.json")
+    project.run("init", ".", "--locales", "en,zh,ja")
+    with (project.root / "apiglot.yml").open("a", encoding="utf-8") as settings:
+        settings.write(_SOURCE_SETTINGS)
+    project.run("import", "en.json")
+    for locale in ("zh", "ja"):
+        project.run("harvest", "--locale", locale, folder / f"{locale}.json", "--source-pages", "en.json", "--accept")
+    pairs = []
+    for number in range(rounds):
+        project.remove_build()
+        export = project.run("generate", "--format", "source", "--output", f"export-{number}/{{locale}}.json")
+        project.remove_build()
+        pairs.append((export.cpu_seconds, project.run("build").cpu_seconds))
+    yield compare("Dify's document in two languages, relative to a cold build", pairs, 0.3)
 
 
 def measure_cold_build(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -258,6 +281,7 @@ def _require(path: Path) -> Path:
 ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "peer": measure_peer,
     "rest": measure_rest,
+    "source": measure_source_export,
     "cold": measure_cold_build,
     "rebuild": measure_rebuilds,
     "release": measure_release,
