@@ -15,6 +15,7 @@ from msgspec import Struct
 from msgspec.structs import asdict
 
 from apiglot.changes.media_types import find_inline_renames
+from apiglot.changes.retitled import find_retitled
 from apiglot.model.api import Api, Definition
 from apiglot.model.types import Array, Map, OneOf, Ref
 
@@ -25,6 +26,9 @@ def align_alternatives(base: Api, revision: Api) -> Api:
     """Return the base with its alternatives and inline payloads renumbered after their counterparts in the revision."""
     if renames := find_inline_renames(base, revision):
         base = _rename(base, dict(sorted(renames.items(), key=lambda each: -len(each[0]))))
+    # An alternative inside another one is found once the outer one has its new name.
+    while renames := find_retitled(base, revision):
+        base = _rename(base, renames)
     old, new = _group_alternatives(base), _group_alternatives(revision)
     for owner in sorted(new):
         if renames := _match(owner, old[owner], new[owner]):
