@@ -109,7 +109,7 @@ def generate(
     if not plans:
         missing = f"`outputs` for {', '.join(chosen)}" if outputs else "`outputs`"
         run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no {missing}.")
-    print_generation_notices(run, project, Path() if sources else project.root, outputs)
+    print_generation_notices(run, project, Path() if sources else project.root, outputs, with_site=not output)
     for _, plan in plans:
         run.info(summarize_plan(plan))
 
@@ -166,8 +166,13 @@ def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> None:
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
 
 
-def print_generation_notices(run: Run, project: Project, root: Path, outputs: tuple[Output, ...]) -> None:
+def print_generation_notices(
+    run: Run, project: Project, root: Path, outputs: tuple[Output, ...], *, with_site: bool = True
+) -> None:
     """Print the warnings about exports and examples, and what the settings hide. `outputs` are relative to `root`."""
+    if {output.format for output in outputs} == {"source"} and not (with_site and project.config.site):
+        return  # All of these are about pages.
+
     from apiglot.commands.checking.examples import check_examples
     from apiglot.commands.checking.rest_examples import CHECK, format_warning, list_warnings
     from apiglot.commands.checking.settings import find_unused_hide_rules

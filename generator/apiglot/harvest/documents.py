@@ -114,7 +114,8 @@ class DocumentHarvester(Harvester):
         drift = [Drift(label=each.label, why=each.describe()) for each in pairing.differences]
         successors = _find_successors(original, current, english)
 
-        texts, covered = [], set()
+        texts: list[PageText] = []
+        covered: set[_Position] = set()
         for source, translation in pairing.places:
             places = successors.get(_position(source), []) if original else [source]
             covered.update(map(_position, places))
@@ -122,7 +123,7 @@ class DocumentHarvester(Harvester):
                 if translation.text != (expected := localize_path(source.text, self._context.locale)):
                     drift.append(Drift(label=source.label, why=f"{translation.text} instead of {expected}"))
                 continue
-            paths = [self._register(place, english[_position(place)]) for place in places]
+            paths: list[MessagePath | None] = [self._register(place, english[_position(place)]) for place in places]
             for path in paths or [None]:
                 known = source.text if original else ""
                 texts.append(PageText(label=source.label, path=path, text=translation.text.strip(), english=known))

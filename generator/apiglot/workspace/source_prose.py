@@ -94,7 +94,7 @@ class SourceProse:
 
         path = self._find_path(place, document)
         prose = Prose(place, place.text)
-        if path in self._corrections:
+        if path and path in self._corrections:
             self._applied.add(path)
             prose = Prose(place, self._corrections[path])
         if path is None or not splits:

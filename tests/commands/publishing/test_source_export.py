@@ -11,6 +11,7 @@ from typing import Any
 import polib
 import pytest
 import yaml
+from apiglot.changes.rules import TEXT_RULES
 from click.testing import Result
 
 from tests.commands.conftest import Apiglot
@@ -250,6 +251,26 @@ def test_alternatives_are_matched_by_their_content(run: Run) -> None:
         "Paid in cash.": "",
         "Paid with a gift.": "Оплачено подарунком.",
     }
+
+
+def test_a_reference_to_another_schema_is_drift(team: Run) -> None:
+    twin = yaml.safe_load(translate(ENGLISH).replace("schemas/Lamp", "schemas/Error"))
+    twin["components"]["schemas"]["Error"] = {"title": "Опис помилки"}
+    write("uk.yaml", twin)
+
+    assert '"#/components/schemas/Error" instead of "#/components/schemas/Lamp"' in team(*HARVEST).output
+    assert "Опис помилки" not in str(read_catalogs()["A desk lamp"])
+
+
+def test_a_translated_title_of_an_alternative_is_no_api_change(run: Run) -> None:
+    for name, title in (("en.json", "Card"), ("uk.json", "Картка")):
+        inner = {"oneOf": [{"title": title, "type": "object", "properties": {"number": {}}}, {"type": "string"}]}
+        outer = {"oneOf": [{"title": title, "type": "object", "properties": {"source": inner}}, {"type": "string"}]}
+        write(name, {"openapi": "3.0.3", "info": {}, "paths": {}, "components": {"schemas": {"Payment": outer}}})
+
+    changes = json.loads(run("diff", "en.json", "uk.json", "--format", "json").stdout)["changes"]
+
+    assert {change["rule"] for change in changes} <= TEXT_RULES
 
 
 def write_split(folder: str, text: str) -> None:

@@ -78,7 +78,7 @@ class Twins:
 
     def list_referenced_files(self, replaceable: Mapping[str, str]) -> dict[str, str]:
         """Return the further files of the documents that an export may replace, as names by digest."""
-        names = {}
+        names: dict[str, str] = {}
         for twin in self._twins:
             if digest_page(twin.root.file.document.data) in replaceable:
                 names |= {digest_page(file.document.data): file.document.name for file in twin.list_files()}

@@ -91,6 +91,9 @@ class Pairing:
         own_places, other_places = self._first.list_places(one), self._second.list_places(other)
         self._match_places(own_places, other_places)
         own_target, other_target = self._first.follow(one), self._second.follow(other)
+        if own_target and other_target and self._refers_elsewhere(one, other, other_target):
+            self._note(one.trail, one.value[REF], other.value[REF])
+            return
         if own_target or other_target:
             yield own_target or one, other_target or other
             if not (own_target and other_target):
@@ -108,6 +111,14 @@ class Pairing:
         for own_child, other_child in self._match_children(one, own_children, other_children):
             if own_child.kind != TEXTS or _has_same_order(one, other, own_child):
                 yield own_child, other_child
+
+    def _refers_elsewhere(self, one: Node, other: Node, target: Node) -> bool:
+        """Return whether the second document has the target of the first one's reference, but uses another."""
+        expected = self._second.follow(other._replace(value=one.value))
+        if expected is None:
+            return False
+        ends = [self._second.resolve(node) for node in (expected, target)]
+        return len({(end.file, end.pointer) for end in ends}) > 1
 
     def _match_places(self, own: list[Place], others: list[Place]) -> None:
         by_key = {place.key: place for place in others if place.text}
@@ -185,13 +196,13 @@ class Pairing:
             return name
         value = _as_mapping(document.resolve(node).value)
         rename = self._tag_names if document is self._second else {}
-        identities = {
-            "schema": lambda: _identify_schema(node, value),
-            "code sample": lambda: str(value.get("lang")),
-            "tag": lambda: rename.get(name, name),
-            "tag group": lambda: frozenset(rename.get(str(tag), str(tag)) for tag in value.get("tags") or ()),
-        }
-        return identities[node.kind]() if node.kind in identities else name
+        if node.kind == "schema":
+            return _identify_schema(node, value)
+        if node.kind == "code sample":
+            return str(value.get("lang"))
+        if node.kind == "tag group":
+            return frozenset(rename.get(str(tag), str(tag)) for tag in value.get("tags") or ())
+        return rename.get(name, name) if node.kind == "tag" else name
 
     def _is_variant(self, one: Node, other: Node) -> bool:
         if one.pointer[-1] != other.pointer[-1] or one.kind not in ("schema", "server"):

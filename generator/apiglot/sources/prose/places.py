@@ -286,7 +286,7 @@ class ProseDocument:
     def collect_places(self) -> list[Place]:
         """Return every place for prose, each once."""
         nodes = list(self.iter_nodes())
-        places = {}
+        places: dict[tuple[SourceFile, Pointer], Place] = {}
         for node in nodes:
             for place in self.list_places(node):
                 places.setdefault((place.file, place.pointer), place)

@@ -51,7 +51,7 @@ class Rewriter:
             return _apply_splices(file.text, [self._splice_json(*edit) for edit in _deepest_first(edits)])
 
         expected = apply_edits(file.values, edits)
-        with suppress(yaml.YAMLError, SourceError, LookupError):
+        with suppress(yaml.YAMLError, SourceError, LookupError, ValueError):
             content = _apply_splices(file.text, [self._splice_yaml(*edit) for edit in _deepest_first(edits)])
             if file.parse(content) == expected:
                 return content
@@ -187,7 +187,7 @@ def _find_child(parent: Any, step: str | int) -> Any:
 
 def _iter_pairs(mapping: Any) -> Iterator[tuple[str, Any]]:
     """Yield the keys and value nodes of a mapping, and then those that `<<` merges into it."""
-    merged = []
+    merged: list[Any] = []
     for key, value in mapping.value:
         if key.tag.endswith(":merge"):
             merged += value.value if isinstance(value, yaml.SequenceNode) else [value]
