@@ -324,15 +324,21 @@ def test_stats_count_the_texts_of_the_document_and_no_labels(adopted: Run) -> No
     assert "In the documents: 13 messages" in adopted("stats", "--locale", "pl").output
 
 
-def test_diff_reports_a_translation_that_only_the_document_has(adopted: Run) -> None:
+def test_diff_reports_outdated_translations_and_no_pages(adopted: Run) -> None:
     identity = ("-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false")
     for words in (("init", "-q"), ("add", "."), ("commit", "-qm", "Adopt")):
         subprocess.run(("git", *identity, *words), check=True)
     edit("en.yaml", "Lamp page", "Old lamp page")
+    edit("en.yaml", "The wanted color.", "The unwanted color.")
+    adopted("import", "--update")
 
     report = json.loads(adopted("diff", "HEAD", "--format", "json").stdout)
 
     assert "Old lamp page" in json.dumps(report["translations"])
+    for form in ("text", "markdown", "html"):
+        output = adopted("diff", "HEAD", "--format", form).stdout
+        assert "Бажаний колір." in output
+        assert "/reference/" not in output
 
 
 def test_translators_need_no_source(adopted: Run) -> None:

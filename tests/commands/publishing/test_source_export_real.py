@@ -98,14 +98,14 @@ def harvest_dify(folder: Path, tmp_path: Path, locales: tuple[str, ...]) -> Proj
 
 
 def read_texts(file: Path) -> dict[tuple[Any, ...], str]:
-    """Return the descriptions and summaries of a document by their keys, without white space."""
+    """Return the descriptions and summaries of a document by their keys, with line breaks as their only white space."""
     texts = {}
     waiting: list[tuple[tuple[Any, ...], Any]] = [((), json.loads(file.read_bytes()))]
     for path, value in waiting:
         if isinstance(value, dict | list):
             waiting += [((*path, key), value[key]) for key in (value if isinstance(value, dict) else range(len(value)))]
         elif isinstance(value, str) and path[-1] in ("description", "summary") and is_prose(path):
-            texts[path] = "".join(value.split())
+            texts[path] = "\n".join("".join(line.split()) for line in value.split("\n") if line.strip())
     return texts
 
 
@@ -120,15 +120,17 @@ def test_a_teams_translations_come_back(data: Path, tmp_path: Path) -> None:
         assert sum(ours[path] == theirs[path] for path in translated) >= 0.97 * len(translated) > 1900
 
 
-def test_changed_english_loses_its_old_translation(data: Path, tmp_path: Path) -> None:
+@pytest.mark.parametrize("locale", ["zh", "ja"])
+def test_changed_english_loses_its_old_translation(data: Path, tmp_path: Path, locale: str) -> None:
     previous, current = data / "translated/dify/previous", data / "translated/dify/current"
-    project = harvest_dify(previous, tmp_path, ("zh",))
+    project = harvest_dify(previous, tmp_path, (locale,))
     shutil.copyfile(current / "en.json", tmp_path / "en.json")
     project.import_and_update()
 
     old, new = read_texts(previous / "en.json"), read_texts(current / "en.json")
-    translation, exported = read_texts(previous / "zh.json"), read_texts(tmp_path / "out/zh.json")
-    # A text that only moved, such as that of the next parameter, rightly has a translation from elsewhere.
-    changed = [path for path in new if path in old and new[path] != old[path] and new[path] not in old.values()]
-    assert len(changed) > 50
+    translation, exported = read_texts(previous / f"{locale}.json"), read_texts(tmp_path / f"out/{locale}.json")
+    # A line that the old document has elsewhere rightly gets the translation from there, which may be the same.
+    known = {line for text in old.values() for line in text.split("\n")}
+    changed = [path for path in new if path in old and not known.issuperset(new[path].split("\n"))]
+    assert len(changed) > 200
     assert [path for path in changed if exported[path] == translation[path]] == []

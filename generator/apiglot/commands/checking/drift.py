@@ -52,7 +52,7 @@ def check_line_endings(project: ProjectState) -> Iterator[Finding]:
 
 
 def _relative_path(folder: str, path: str) -> str:
-    return f"{folder}/{path}" if folder else path
+    return f"{folder}/{path}" if folder not in ("", ".") else path
 
 
 def _first_difference(before: bytes, after: bytes) -> tuple[int, tuple[str, ...]]:

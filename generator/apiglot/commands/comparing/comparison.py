@@ -86,6 +86,10 @@ def _add_page_diff(comparison: Comparison, acks: tuple[Ack, ...]) -> tuple[Repor
     from apiglot.commands.comparing.pages.problems import drop_used, judge_problems, report_broad_acks  # noqa: PLC0415
 
     pages, notices = compare_pages(before, after, project)
+    if all(inputs.config.exports_only_sources and not inputs.host for inputs in (before.inputs, after.inputs)):
+        # Nobody reads these pages, so only their translations matter.
+        problems = tuple(problem for problem in pages.problems if problem.rule == "translation-lost")
+        pages = replace(pages, pages=(), passages=(), problems=problems)
     pages = judge_problems(pages, policy, acks)
     report = replace(report, pages=pages, unused=drop_used(report.unused, pages))
     return report, [*notices, *report_broad_acks(pages, acks)]
