@@ -33,6 +33,8 @@ class Twins:
         config = project.config
         source_root = (project.root / config.source_root).resolve() if config.source_root else None
         found = load_documents(pages, config.limits, config.texts.prose_keys, source_root)
+        # An English document is no original of translated pages.
+        source_pages = source_pages if found else ()
         self._originals = load_documents(source_pages, config.limits, config.texts.prose_keys, source_root)
         self.paths = {file.path for document in (*found, *self._originals) for file in document.list_files()}
 
