@@ -109,6 +109,10 @@ def read_texts(file: Path) -> dict[tuple[Any, ...], str]:
     return texts
 
 
+def list_lines(text: str) -> list[str]:
+    return [line.removeprefix("-") for line in text.split("\n")]
+
+
 def test_a_teams_translations_come_back(data: Path, tmp_path: Path) -> None:
     folder = data / "translated/dify/current"
     harvest_dify(folder, tmp_path, ("zh", "ja")).generate()
@@ -130,7 +134,7 @@ def test_changed_english_loses_its_old_translation(data: Path, tmp_path: Path, l
     old, new = read_texts(previous / "en.json"), read_texts(current / "en.json")
     translation, exported = read_texts(previous / f"{locale}.json"), read_texts(tmp_path / f"out/{locale}.json")
     # A line that the old document has elsewhere rightly gets the translation from there, which may be the same.
-    known = {line for text in old.values() for line in text.split("\n")}
-    changed = [path for path in new if path in old and not known.issuperset(new[path].split("\n"))]
+    known = {line for text in old.values() for line in list_lines(text)}
+    changed = [path for path in new if path in old and not known.issuperset(list_lines(new[path]))]
     assert len(changed) > 200
     assert [path for path in changed if exported[path] == translation[path]] == []
