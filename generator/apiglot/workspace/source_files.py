@@ -56,6 +56,7 @@ def read_documents(pattern: str, config: ConfigFile, root: Path, source: str = "
             found=path != named,
             location="" if chosen else relative_path(folder or unfollowed, root),
             member=member,
+            folder=folder,
             is_redirected=gate.is_redirected,
             error=error,
         )

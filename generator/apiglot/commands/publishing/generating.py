@@ -71,6 +71,12 @@ def plan_exports(
         if "{locale}" not in output.folder and len(exported) > 1:
             raise ConfigError("has no {locale}; each language needs its own folder", where=output.folder)
 
+    if source_outputs := [output for output in outputs if output.format == "source"]:
+        from apiglot.commands.publishing.source_export import SourceExport  # noqa: PLC0415 - it loads the importers
+
+        yield from SourceExport(project, replace_harvested=replace_harvested).plan(source_outputs, locales)
+        outputs = tuple(output for output in outputs if output.format != "source")
+
     plans = list(_plan_each_export(project, locales, outputs, replace_harvested=replace_harvested))
     if replace_harvested:
         from apiglot.commands.publishing.archiving import plan_archiving  # noqa: PLC0415 - loads the harvester
