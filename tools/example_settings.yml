@@ -8,6 +8,7 @@ examples: [../config/samples]
 featured_kinds: [Lamp]
 groups: [{name: light.example.com, title: Lighting, order: 1}]
 hide: ["*.Lamp.spec.internal*"]
+layout: compact
 limits: {size: 134217728}
 links:
   io.k8s.api.core.v1.PodSpec: https://example.com/kubernetes/pod-spec

@@ -37,6 +37,7 @@ SHARED_OPTIONS = {
     "--only": "Limit the command to a part of its work: some kinds, or some checks",
     "--format": "The format of the result",
     "--output": "Where to write the result",
+    "--layout": "How much the pages repeat, in place of the `layout` setting",
     "--title": "The title of the site",
     "--config-file": "The configuration of a site that embeds the reference",
     "--accept": "Mark translations as reviewed",

@@ -136,6 +136,7 @@ class Paths(Record, frozen=True, kw_only=True):
 
 FormatName = Literal["markdown", "hugo"]
 By = Literal["kind", "group", "all"]
+LayoutName = Literal["full", "compact"]
 
 
 class Output(Record, frozen=True, kw_only=True):
@@ -194,8 +195,12 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     """The kinds that the home page leads with, as `Kind` or `group/Kind`. By default, all kinds of an API with up to
     12, or else the most used Kubernetes kinds."""
     texts: Texts = Texts()
+    layout: LayoutName = "full"
+    """With `compact`, embedded Kubernetes types are links, the operations of a custom kind are one table, and a shape
+    that a kind repeats is described once. `apiglot init` chooses it for new projects."""
     hide: tuple[str, ...] = ()
-    """Types and fields to omit from the site, as globs over their full names."""
+    """Types and fields to omit from the pages, as globs over their full names. Validation, schemas and `diff` still
+    know them."""
     operations: bool = True
     """Show the parameters and responses of each operation. With `false`, pages keep only a table of operations, and the
     catalogs omit the hidden descriptions."""
@@ -241,7 +246,8 @@ class ConfigFile(Record, frozen=True, kw_only=True):
     project."""
     links: dict[str, str] = msgspec.field(default_factory=dict)
     """Maps the full name of an external type to its documentation, or a URL in a description to a replacement. Common
-    Kubernetes types such as ObjectMeta link to kubernetes.io by default."""
+    Kubernetes types such as ObjectMeta link to kubernetes.io by default. A Kubernetes type that is listed here is a
+    link also where a CRD embeds it."""
     names: dict[str, str] = msgspec.field(default_factory=dict)
     """Earlier name of `object_references`."""
     object_references: dict[str, str] = msgspec.field(default_factory=dict)

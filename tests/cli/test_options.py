@@ -25,6 +25,7 @@ USERS = {
     "--check": "import stubs",
     "--config-file": "adopt stubs",
     "--format": "check diff explain generate harvest stats",
+    "--layout": "build generate",
     "--locale": "build explain generate harvest schemas serve stats translate update",
     "--only": "check import",
     "--output": "diff generate",

@@ -5,14 +5,18 @@ from __future__ import annotations
 import shlex
 import sys
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import click
 
-from apiglot.cli.context import Run
+from apiglot.cli.context import Run, layout_option
 from apiglot.cli.exit_codes import FINDINGS
-from apiglot.cli.generate import print_wrong_examples
+from apiglot.cli.generate import print_layout_hint, print_wrong_examples
 from apiglot.cli.printing import progress_bars, summarize_plan
 from apiglot.output import format_count, sanitize_line
+
+if TYPE_CHECKING:
+    from apiglot.config import LayoutName
 
 
 @click.command()
@@ -34,6 +38,7 @@ from apiglot.output import format_count, sanitize_line
 )
 @click.option("--title", default="", help="With SOURCE: the title of the site. Default: the API's own.")
 @click.option("--site-url", default="", metavar="URL", help="The public URL. Default: site_url in mkdocs.yml.")
+@layout_option
 @click.option("-v", "--verbose", is_flag=True, help="Say why pages were not reused, or took the slower conversion.")
 @click.pass_obj
 def build(
@@ -44,6 +49,7 @@ def build(
     title: str,
     site_url: str,
     *,
+    layout: LayoutName | None,
     strict: bool,
     verbose: bool,
 ) -> None:
@@ -60,7 +66,7 @@ def build(
     """
     if site_url and not site_url.startswith(("http://", "https://")):
         raise click.BadParameter("must start with http:// or https://", param_hint="--site-url")
-    project = run.project_or_sources(sources, locales, title)
+    project = run.project_or_sources(sources, locales, title, layout)
     with progress_bars(quiet=run.quiet) as progress:
         report = project.build(
             locales=() if sources else locales,
@@ -77,6 +83,7 @@ def build(
         click.echo(sanitize_line(detail), err=True)
     for notice in report.notices:
         run.info(sanitize_line(f"notice: {notice}"))
+    print_layout_hint(run, project, layout)
     if not report.published:
         run.info("The previous site was kept. Fix the warnings, or build without --strict.")
         sys.exit(FINDINGS)

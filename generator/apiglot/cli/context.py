@@ -14,6 +14,7 @@ from apiglot.errors import ConfigError
 from apiglot.output import sanitize_line
 
 if TYPE_CHECKING:
+    from apiglot.config import LayoutName
     from apiglot.project import Project
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
@@ -36,8 +37,15 @@ class Run:
 
         return Project.load(self._folder(), on_scaffold=lambda plan: print_plan(plan, ""))
 
-    def project_or_sources(self, sources: tuple[str, ...], locales: tuple[str, ...], title: str = "") -> Project:
-        """Import SOURCE arguments into a temporary project in English and `locales`, or else load the project."""
+    def project_or_sources(
+        self, sources: tuple[str, ...], locales: tuple[str, ...], title: str = "", layout: LayoutName | None = None
+    ) -> Project:
+        """Import SOURCE arguments into a temporary project in English and `locales`, or else load the project.
+
+        `layout` takes the place of the setting for this run.
+        """
+        from msgspec.structs import replace
+
         from apiglot.config import FILE_NAME, SOURCE_LANGUAGE
         from apiglot.project import MemoryProject
 
@@ -49,7 +57,9 @@ class Run:
             except ConfigError as error:
                 advice = "To work without a project, name a SOURCE such as crds/."
                 raise ConfigError(f"{error.message}. {advice}", where=error.where) from None
-            return self.project()
+            loaded = self.project()
+            loaded.config = replace(loaded.config, layout=layout or loaded.config.layout)
+            return loaded
         if self.options["project"]:
             raise click.UsageError("Give SOURCE or --project, not both. `apiglot import` adds a source to a project.")
         for source in sources:
@@ -60,7 +70,7 @@ class Run:
         codes = tuple(dict.fromkeys((SOURCE_LANGUAGE, *locales)))
         check_locales(codes, "--locale")
         settings = {"locales": list(codes), **({"title": title} if title else {})}
-        project = MemoryProject(sources, settings)
+        project = MemoryProject(sources, settings | ({"layout": layout} if layout else {}))
         for notice in project.notices:
             self.info(notice)
         return project
@@ -107,6 +117,13 @@ def report_format_option(*formats: str) -> Callable[[_Command], _Command]:
         show_default=True,
         help="The format of the report.",
     )
+
+
+layout_option = click.option(
+    "--layout",
+    type=click.Choice(("full", "compact")),
+    help="compact links embedded Kubernetes types, and shortens operations and repeats. Default: the setting, or full.",
+)
 
 
 def choose_last_locale(_context: click.Context, _option: click.Parameter, codes: tuple[str, ...]) -> str:

@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING
 
 import click
 
-from apiglot.cli.context import Run, warn_of_no_effect
+from apiglot.cli.context import Run, layout_option, warn_of_no_effect
 from apiglot.cli.printing import print_plan, summarize_plan
 from apiglot.output import format_list, sanitize_line
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from apiglot.config import By, FormatName, Output
+    from apiglot.config import By, FormatName, LayoutName, Output
     from apiglot.file_plan import Plan
     from apiglot.project import Project
 
@@ -47,6 +47,7 @@ class _Generate(click.Command):
 @click.option(
     "--replace-harvested", is_flag=True, help="Let the export replace the hand-edited pages that were harvested."
 )
+@layout_option
 @click.pass_obj
 def generate(
     run: Run,
@@ -58,6 +59,7 @@ def generate(
     by: By | None,
     single_file: bool,
     replace_harvested: bool,
+    layout: LayoutName | None,
 ) -> None:
     """Generate Markdown pages from the model and translations.
 
@@ -81,7 +83,7 @@ def generate(
     if single_file:
         by = _combine_with_single_file(by)
     _warn_of_idle_options(form, by, has_sources=bool(sources), replace_harvested=replace_harvested)
-    project = run.project_or_sources(sources, locales)
+    project = run.project_or_sources(sources, locales, layout=layout)
     chosen = project.config.select_locales(locales)
     _require_own_folders(folder, chosen)
     output = Output(format=form, folder=folder, by=by or "kind") if form and folder else None
@@ -99,6 +101,7 @@ def generate(
         missing = f"`outputs` for {', '.join(chosen)}" if outputs else "`outputs`"
         run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no {missing}.")
     print_generation_notices(run, project, Path() if sources else project.root, outputs)
+    print_layout_hint(run, project, layout)
     for _, plan in plans:
         run.info(summarize_plan(plan))
 
@@ -168,6 +171,14 @@ def print_generation_notices(run: Run, project: Project, root: Path, outputs: tu
             click.echo(sanitize_line(f"warning: {format_warning(finding)}"))
     # A finding has no file in a run without a project.
     print_wrong_examples(list_warnings(project, findings), has_project=all(finding.file for finding in findings))
+
+
+def print_layout_hint(run: Run, project: Project, chosen: LayoutName | None) -> None:
+    """Recommend the compact layout to a project that has chosen none, if it would at least halve the pages."""
+    from apiglot.commands.publishing.layout_hint import recommend_layout
+
+    for line in () if run.quiet or chosen else recommend_layout(project):
+        run.info(f"hint: {line}")
 
 
 def print_wrong_examples(warnings: Sequence[str], *, has_project: bool) -> None:

@@ -11,14 +11,17 @@ from apiglot.model.api import Definition, Field, Resource
 from apiglot.model.types import Array, Map, Type, iter_references
 
 _PATHS_SHOWN = 3
+_PATHS_SHOWN_IF_COMPACT = 8
+"""There a repeated type is named after one of its paths, so a reader who came by another looks for that."""
 _MAX_PATHS = 100
 """How many paths to one type are followed further. Types that contain each other have exponentially many."""
 
 
 def find_field_paths(resources: Iterable[Resource], sitemap: SiteMap) -> dict[str, FieldPaths]:
     """Return the paths to each type that a kind owns, by the type's full name. Recursion adds no paths."""
+    shown = _PATHS_SHOWN_IF_COMPACT if sitemap.is_compact else _PATHS_SHOWN
     return {
-        name: FieldPaths(kind=resource.kind, paths=tuple(links[:_PATHS_SHOWN]), more=max(0, len(links) - _PATHS_SHOWN))
+        name: FieldPaths(kind=resource.kind, paths=tuple(links[:shown]), more=max(0, len(links) - shown))
         for resource in resources
         for name, links in _paths_in_kind(resource, sitemap).items()
     }

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from msgspec.structs import replace
+
 from apiglot.document import phrases
 from apiglot.document.nodes import Example, Link, Phrase, TypeWord
 from apiglot.document.sitemap import EXAMPLE_ANCHOR, SiteMap
@@ -19,8 +21,17 @@ _NO_LINK = Link(text="")
 _GENERATED_COMMENTS = {phrase.msgid: phrase for phrase in (*phrases.SCALAR_TYPES.values(), phrases.INTEGER_OR_STRING)}
 
 
-def build_example(resource: Resource, definitions: Mapping[str, Definition], sitemap: SiteMap) -> Example | None:
-    """Return the example of a kind, or only its skeleton; None if it has neither."""
+def build_example(
+    resource: Resource, definitions: Mapping[str, Definition], sitemap: SiteMap, whole: Mapping[str, Definition]
+) -> Example | None:
+    """Return the example of a kind, or only its skeleton; None if it has neither.
+
+    Args:
+        resource: The kind.
+        definitions: The types that pages show, which the skeleton lists.
+        sitemap: Names the types.
+        whole: All types with all their fields, which the manifest must satisfy.
+    """
     comments: dict[str, _Words] = {}
 
     def name_type(type_: Type) -> str:
@@ -31,7 +42,7 @@ def build_example(resource: Resource, definitions: Mapping[str, Definition], sit
         return comment
 
     skeleton = build_skeleton(resource, definitions, name_type)
-    manifest = choose_example(resource, definitions)
+    manifest = choose_example(replace(resource, definitions=(whole[resource.definitions[0].name],)), whole)
     if manifest is None and not skeleton:
         return None
     return Example(

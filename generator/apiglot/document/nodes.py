@@ -780,3 +780,5 @@ class Outline(Record, frozen=True, kw_only=True):
     """The English texts whose markup, and that of their translations, is CommonMark."""
     link_targets: tuple[tuple[str, str], ...] = ()
     """The places that those texts can link to. See `links.resolve_link`."""
+    is_compact: bool = False
+    """Whether it has the compact layout."""

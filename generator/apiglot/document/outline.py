@@ -61,9 +61,11 @@ from apiglot.i18n.group_titles import group_title
 from apiglot.i18n.messages import split_texts
 from apiglot.kubernetes.badges import BadgeResolver
 from apiglot.kubernetes.kinds import known_kind
+from apiglot.kubernetes.linking import load_website_urls
 from apiglot.model.api import Api, CommonDefinition, Operation, PrinterColumn, Resource
 from apiglot.model.named_values import copy_named_values
 from apiglot.model.paths import RESERVED
+from apiglot.model.repeats import Subset
 from apiglot.model.types import has_stage, stability
 from apiglot.sources.assembly import go_import
 from apiglot.text.description import parse_description
@@ -71,19 +73,31 @@ from apiglot.text.description import parse_description
 _STAGES = {"": phrases.STABLE_VERSION, "alpha": phrases.ALPHA_VERSION, "beta": phrases.BETA_VERSION}
 
 
-def build_outline(api: Api, settings: ConfigFile | None = None, *, max_page_size: int = MAX_PAGE_SIZE) -> Outline:
+def build_outline(
+    api: Api,
+    settings: ConfigFile | None = None,
+    *,
+    max_page_size: int = MAX_PAGE_SIZE,
+    whole: Api | None = None,
+    subsets: Mapping[str, Subset] | None = None,
+) -> Outline:
     """Return the outline of the whole reference.
 
     Args:
         api: The model, without the elements that the project hides.
         settings: The project's settings.
         max_page_size: The estimated bytes of HTML above which a kind is split into subpages.
+        whole: The model with those elements, which examples must satisfy. Default: `api`.
+        subsets: The types whose fields another type describes, by full name.
     """
-    return _OutlineBuilder(copy_named_values(api), settings or ConfigFile(), max_page_size).build()
+    shown = copy_named_values(api)
+    return _OutlineBuilder(shown, settings or ConfigFile(), max_page_size, whole or shown, subsets or {}).build()
 
 
 class _OutlineBuilder:
-    def __init__(self, api: Api, settings: ConfigFile, max_page_size: int) -> None:
+    def __init__(
+        self, api: Api, settings: ConfigFile, max_page_size: int, whole: Api, subsets: Mapping[str, Subset]
+    ) -> None:
         self._api = api
         self._overviews = tuple(build_overviews(api))
         self._common_names = Counter(page.definitions[0].short_name for page in api.common)
@@ -92,13 +106,16 @@ class _OutlineBuilder:
         self._tags = Tags(api)
         self._tagged = list_tagged_operations(api)
         self._groups = {group.name: group for group in settings.groups}
-        self._sitemap = SiteMap(api, max_page_size=max_page_size, external_urls=settings.definition_links)
+        is_compact = settings.layout == "compact"
+        external_urls = {**(load_website_urls() if is_compact else {}), **settings.definition_links}
+        self._sitemap = SiteMap(api, max_page_size=max_page_size, external_urls=external_urls, is_compact=is_compact)
         self._references = ObjectReferences(api, self._sitemap, settings.names)
         self._releases = Releases(api, self._sitemap)
         self._badges = BadgeResolver(api, infer=settings.texts.infer_badges, release=settings.release)
-        self._types = TypeSections(api, self._sitemap, self._references, self._contexts, self._badges)
+        self._types = TypeSections(api, self._sitemap, self._references, self._contexts, self._badges, subsets=subsets)
         self._operations = OperationSections(api, self._sitemap, self._badges, self._types, self._contexts)
         self._definitions = {definition.name: definition for definition in api.definitions()}
+        self._whole = {definition.name: definition for definition in whole.definitions()}
 
     def build(self) -> Outline:
         """Every page, partial and redirect."""
@@ -116,6 +133,7 @@ class _OutlineBuilder:
             kinds=tuple(self._references.words()),
             commonmark=find_commonmark_texts(self._api),
             link_targets=tuple(sorted(find_link_targets(self._api, pages).items())),
+            is_compact=self._settings.layout == "compact",
             redirects=build_redirects(self._api, self._sitemap, (page.src_uri for page in pages)),
         )
 
@@ -169,7 +187,7 @@ class _OutlineBuilder:
             sections=sections,
             moved=tuple(self._link_moved_types(resource, part) for part in layout.parts),
             path_facts=tuple(self._types.path_facts(resource)),
-            example=build_example(resource, self._definitions, self._sitemap),
+            example=build_example(resource, self._definitions, self._sitemap, self._whole),
             operations=self._operations.build(resource),
         )
 

@@ -621,6 +621,10 @@ REFRESH_URL = N_("Refresh URL: {value}")
 SERIALIZATION = N_("Serialization: {style}")
 # Translators: this type has all the fields of {type}, and its own
 EXTENDS = N_("Extends {type}")
+# Translators: {type} is a link to the type whose section describes the fields
+SAME_FIELDS = N_("Has the same fields as {type}")
+# Translators: {type} is a link to another type; {fields} is a list of field names
+SAME_FIELDS_EXCEPT = N_("Has the same fields as {type}, except {fields}")
 # Translators: {name} is the name of the type in the source code; Go is the programming language
 GO_TYPE = N_("Go type: {name}")
 # Translators: a noun: the package that a shared type comes from

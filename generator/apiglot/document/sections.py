@@ -16,7 +16,7 @@ from apiglot.document.constraints import (
 )
 from apiglot.document.details import apply_contexts, build_details
 from apiglot.document.field_paths import find_field_paths
-from apiglot.document.nodes import Badge, Details, Entry, Link, PathFacts, Section, Shape, TypeText, Uses
+from apiglot.document.nodes import Badge, Details, Entry, Link, PathFacts, Phrase, Section, Shape, TypeText, Uses
 from apiglot.document.object_references import ObjectReferences
 from apiglot.document.releases import find_changed_fields, find_removed_fields
 from apiglot.document.rest.bodies.value_examples import ValueExamples
@@ -27,6 +27,7 @@ from apiglot.kubernetes.requirements import FieldRequirements, find_requirements
 from apiglot.model.api import Api, Definition, Field, Resource
 from apiglot.model.boilerplate import trim_field_description
 from apiglot.model.order import group_by_branch, is_list
+from apiglot.model.repeats import Subset
 from apiglot.model.rest import find_rest_pages
 from apiglot.model.types import Array, Json, Map, Object, Ref, Scalar, Type, iter_references
 from apiglot.text.description import parse_description
@@ -42,9 +43,17 @@ Contexts = Mapping[tuple[str, str], Mapping[str, str]]
 class TypeSections:
     """Builds the type sections of one API."""
 
-    def __init__(
-        self, api: Api, sitemap: SiteMap, references: ObjectReferences, contexts: Contexts, badges: BadgeResolver
+    def __init__(  # noqa: PLR0913 - each is a part of the outline's builder
+        self,
+        api: Api,
+        sitemap: SiteMap,
+        references: ObjectReferences,
+        contexts: Contexts,
+        badges: BadgeResolver,
+        *,
+        subsets: Mapping[str, Subset],
     ) -> None:
+        self._subsets = subsets
         self._badges = badges
         self._definitions = {each.name: each for each in api.definitions()}
         self._rest_types = {each.name for page in find_rest_pages(api) for each in page.definitions}
@@ -117,7 +126,19 @@ class TypeSections:
         bases = (
             replace(phrases.EXTENDS.filled(type=link.text), link=link) for link in map(self._sitemap.link, of.bases)
         )
-        return replace(details, constraints=(*bases, *details.constraints, *self._removed.get(of.name, ())))
+        return replace(
+            details,
+            constraints=(*bases, *self._refer_to_fields(of), *details.constraints, *self._removed.get(of.name, ())),
+        )
+
+    def _refer_to_fields(self, of: Definition) -> Iterator[Phrase]:
+        """Yield the sentence that takes the place of a type's fields, if another type describes them."""
+        if subset := self._subsets.get(of.name):
+            link = self._sitemap.link(subset.of)
+            if subset.without:
+                yield replace(phrases.SAME_FIELDS_EXCEPT.filled(type=link.text, fields=subset.without), link=link)
+            else:
+                yield replace(phrases.SAME_FIELDS.filled(type=link.text), link=link)
 
     def _label_examples(self, details: Details, of: Definition | Field, owner: Definition) -> Details:
         """Add a note for each example of a REST type or field that its schema refuses."""

@@ -71,7 +71,12 @@ class SiteMap:
     """Assigns pages and anchors to the types of an API, and creates links to them."""
 
     def __init__(
-        self, api: Api, *, max_page_size: int = MAX_PAGE_SIZE, external_urls: Mapping[str, str] | None = None
+        self,
+        api: Api,
+        *,
+        max_page_size: int = MAX_PAGE_SIZE,
+        external_urls: Mapping[str, str] | None = None,
+        is_compact: bool = False,
     ) -> None:
         """Lay out an API.
 
@@ -79,7 +84,13 @@ class SiteMap:
             api: The visible model.
             max_page_size: The estimated bytes of HTML above which a kind is split into subpages.
             external_urls: The URLs of types that are documented elsewhere, by full name.
+            is_compact: Whether the inline types of kinds are always called `object`, because fields may share them.
         """
+        self.is_compact = is_compact
+        self._paths = {
+            each.name for page in api.resources for each in page.definitions if each.heading and not each.label
+        }
+        """The types of kinds that are named after their path."""
         self.families = group_versions(api)
         self.splits = {resource.gvk: split_resource(resource, max_page_size) for resource in api.resources}
         parameters = {parameter.key: parameter for parameter in api.parameters}
@@ -159,13 +170,17 @@ class SiteMap:
         names = (name for name in dict.fromkeys(iter_references(item)) if self._may_have_fields(name))
         targets = tuple(link for link in map(self.link, names) if link.src_uri)
         words = tuple(self._iter_words(type_))
-        brief = tuple(self._iter_words(type_, is_brief=True)) if self._rest else words
+        is_path = isinstance(item, Ref) and item.name in self._paths
+        brief = tuple(self._iter_words(type_, is_brief=True)) if self._rest or is_path else words
+        is_anonymous = is_path and self.is_compact
+        if is_anonymous:
+            words = brief
         return TypeText(
             parts=join_words(words),
             words=words,
             brief=() if brief == words else brief,
             shapes=tuple(shapes),
-            item=self._name_type(item),
+            item="object" if is_anonymous else self._name_type(item),
             is_empty_object=isinstance(item, Ref) and item.name in self._empty_objects,
             targets=targets,
             options=tuple(map(self.type_text, item.options)) if isinstance(item, OneOf) else (),
@@ -188,6 +203,9 @@ class SiteMap:
         text = self.link(name).text
         is_labelled = name in self._inline and text.endswith(")")
         return text[:-1].rpartition(" (")[2] if is_labelled else text
+
+    def _shorten_reference(self, name: str, link: Link) -> tuple[Link | TypeWord, ...]:
+        return (TypeWord(phrase=phrases.OBJECT, link=link),) if name in self._paths else self._abbreviate(name, link)
 
     def _abbreviate(self, name: str, link: Link) -> tuple[Link | TypeWord, ...]:
         """Return what an inline type, a named list or a named scalar is, in place of its name."""
@@ -236,7 +254,7 @@ class SiteMap:
 
         match type_:
             case Ref(name):
-                yield from (self._abbreviate if is_brief else self._describe_reference)(name, link)
+                yield from (self._shorten_reference if is_brief else self._describe_reference)(name, link)
             case IntOrString():
                 yield from (text("IntOrString"), *_gloss(phrases.INTEGER_OR_STRING, link))
             case Scalar(name, format_):

@@ -10,6 +10,7 @@ from typing import TypeVar
 import msgspec
 
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, ReleaseChange, Resource
+from apiglot.model.repeats import Subset
 from apiglot.record import Record
 
 _Page = TypeVar("_Page", Resource, CommonDefinition)
@@ -21,6 +22,10 @@ class Visible(Record, frozen=True, kw_only=True):
     api: Api
     hidden: tuple[str, ...] = ()
     """Full names of the definitions and fields that are left out, sorted."""
+    replaced: dict[str, str] = msgspec.field(default_factory=dict)
+    """The types that have no section because they are linked or repeated, each with the type that stands for it."""
+    subsets: dict[str, Subset] = msgspec.field(default_factory=dict)
+    """The types whose section refers to another for its fields."""
 
 
 def iter_hideable_names(api: Api) -> Iterator[str]:
@@ -67,6 +72,21 @@ def strip_request_details(api: Api) -> Api:
         ),
         parameters=tuple(parameter for parameter in api.parameters if parameter.key in kept),
     )
+
+
+def strip_standard_operations(api: Api, is_selected: Callable[[Resource], bool]) -> Api:
+    """Do the same for the selected kinds, except to operations such as a proxy, whose parameters are their own."""
+
+    def strip(operation: Operation) -> Operation:
+        return operation if operation.action in {"", "connect"} else _strip_details(operation)
+
+    resources = []
+    for resource in api.resources:
+        operations = tuple(map(strip, resource.operations)) if is_selected(resource) else resource.operations
+        resources.append(msgspec.structs.replace(resource, operations=operations))
+    api = msgspec.structs.replace(api, resources=tuple(resources))
+    kept = {key for operation in api.operations() for key in operation.parameters}
+    return msgspec.structs.replace(api, parameters=tuple(each for each in api.parameters if each.key in kept))
 
 
 def _strip_details(operation: Operation) -> Operation:

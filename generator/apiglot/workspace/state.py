@@ -7,19 +7,18 @@ from functools import cached_property
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-import msgspec
-
 from apiglot.bundled import bundled_path
-from apiglot.config import compile_globs, load_config
+from apiglot.config import load_config
 from apiglot.file_plan import read_tree
 from apiglot.kubernetes.stages.release import add_recognized_release
 from apiglot.model.adoption import IN_MODEL, Adoption, apply_adoption, parse_adoption
 from apiglot.model.api import Api
 from apiglot.model.boilerplate import strip_internal_texts
 from apiglot.model.files import load_model
-from apiglot.model.hiding import Visible, apply_hide_rules, strip_request_details
+from apiglot.model.hiding import Visible
 from apiglot.model.idioms import resolve_idioms
 from apiglot.model.overlay import Overlay, apply_overlays, follow_renames, load_overlays
+from apiglot.workspace.abridging import abridge_model
 from apiglot.workspace.decoding import decode_yaml_files
 from apiglot.workspace.languages import Languages
 
@@ -104,6 +103,14 @@ class ProjectState:
         return parse_adoption(self.read_adoption_text(), self.adoption_name)
 
     @cached_property
+    def whole(self) -> Api:
+        """The model for validation and schemas: `visible` before anything is hidden, linked or merged."""
+        config = self.config
+        if config.layout == "full" and config.operations and not (config.hide or config.links):
+            return self.visible.api
+        return resolve_idioms(self.complete(self.api))
+
+    @cached_property
     def visible(self) -> Visible:
         """The part of the model that pages show."""
         return self.visible_of(self.api)
@@ -112,13 +119,22 @@ class ProjectState:
         """Apply the `texts.drop_internal` setting to a model."""
         return strip_internal_texts(api) if self.config.texts.drop_internal else api
 
-    def visible_of(self, api: Api) -> Visible:
-        """Apply the adopted pages and the `texts`, `hide` and `operations` settings, and resolve the idioms."""
+    def complete(self, api: Api) -> Api:
+        """Apply the adopted pages and the `texts` setting to a model."""
         # Models of earlier releases do not name their Kubernetes release, and hidden fields would disguise it.
-        api = self.readable(apply_adoption(add_recognized_release(api), self.adoption))
-        shown = apply_hide_rules(api, compile_globs(self.config.hide)) if self.config.hide else Visible(api=api)
-        api = resolve_idioms(shown.api)
-        return msgspec.structs.replace(shown, api=api if self.config.operations else strip_request_details(api))
+        return self.readable(apply_adoption(add_recognized_release(api), self.adoption))
+
+    def visible_of(self, api: Api) -> Visible:
+        """Return the part of a model that pages would show with this project's settings."""
+        return abridge_model(self.complete(api), self.config, self.edited_types)
+
+    @cached_property
+    def edited_types(self) -> frozenset[str]:
+        """The full names of the types that overlays change."""
+        if not self.overlays:
+            return frozenset()
+        imported = {definition.name: definition for definition in self.imported.definitions()}
+        return frozenset(each.name for each in self.api.definitions() if each != imported.get(each.name))
 
     @cached_property
     def samples(self) -> tuple[Sample, ...]:
@@ -134,7 +150,8 @@ class ProjectState:
         from apiglot.document.outline import build_outline  # noqa: PLC0415
         from apiglot.kubernetes.samples import add_samples  # noqa: PLC0415
 
-        return build_outline(add_samples(self.visible.api, self.samples), self.config)
+        shown = self.visible
+        return build_outline(add_samples(shown.api, self.samples), self.config, whole=self.whole, subsets=shown.subsets)
 
     @cached_property
     def forwarding_pages(self) -> tuple[ForwardingPage, ...]:

@@ -71,7 +71,7 @@ class JsonSchemaWriter:
         """Return the schema for the manifests of a kind. `comment` is for people who read the file."""
         name = resource.definitions[0].name
         variants = _Variants()
-        root = self._variant(name, self._briefs[name].at_paths if self._briefs else (), variants)
+        root = self._variant(name, self._briefs[name].at_paths if name in self._briefs else (), variants)
         definitions = {}
         for key, inner, overrides in variants.queue:
             definitions[key] = self._variant(inner, overrides, variants)

@@ -24,9 +24,8 @@ _MAX_MESSAGE_LENGTH = 200
 
 def check_examples(project: ProjectState) -> Iterator[Finding]:
     """Report the examples of overlays, sample files and sources that are invalid, unchecked or unused."""
-    api = project.visible.api
+    api = project.whole
     validator = Validator({definition.name: definition for definition in api.definitions()})
-    # Hidden kinds have no page, so their examples are never shown.
     pages = dict(Stems(project.api).pages(api))
     for overlay in project.overlays:
         if (overlay.file.example or overlay.file.examples) and overlay.page in pages:
@@ -62,20 +61,19 @@ def _check_sample_files(project: ProjectState, validator: Validator) -> Iterator
         line = error.where.removeprefix(f"{name}:")
         message = error.message if line.isdigit() or line == name else str(error)
         yield create_finding("example-invalid", name, message, line=int(line) if line.isdigit() else 1)
-    known = {(each.gvk.api_version, each.kind) for each in project.api.resources}
+    known = {(each.gvk.api_version, each.kind): each for each in project.whole.resources}
     for entry, samples in files.by_entry.items():
-        if not files.errors and known.isdisjoint((sample.api_version, sample.kind) for sample in samples):
+        if not files.errors and known.keys().isdisjoint((sample.api_version, sample.kind) for sample in samples):
             yield create_finding(
                 "example-unused", "apiglot.yml", f"examples: {entry} has no manifest of this API", line=1
             )
-    visible = {(each.gvk.api_version, each.kind): each for each in project.visible.api.resources}
     for sample in files.samples:
         key = (sample.api_version, sample.kind)
-        if key in visible:
-            for problem in _find_problems(sample.text, visible[key], validator):
+        if key in known:
+            for problem in _find_problems(sample.text, known[key], validator):
                 offset = _line_of(problem, sample.text) - 1 if sample.verbatim else 0
                 yield _finding(problem, sample.kind, sample.file, sample.line + offset)
-        elif key not in known and (similar := _find_similar_kind(sample, project.api)):
+        elif similar := _find_similar_kind(sample, project.api):
             message = f"the model has no {' '.join(key)}; did you mean {similar.gvk}?"
             yield create_finding("example-unused", sample.file, message, line=sample.line)
 

@@ -36,7 +36,7 @@ class _Mismatch(NamedTuple):
 
 def check_rest_examples(project: ProjectState) -> Iterator[Finding]:
     """Report each wrong example of a body, parameter, header, type or field once."""
-    api = project.visible.api
+    api = project.whole
     if not find_rest_pages(api) and not any(operation.is_rest for operation in api.discovery):
         return
     # The examples of overlays are reported at their own lines.

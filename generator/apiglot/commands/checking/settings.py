@@ -6,6 +6,8 @@ from collections.abc import Iterable, Iterator
 
 from apiglot.config import compile_globs
 from apiglot.document.home import kind_names
+from apiglot.kubernetes.schema import is_built_in
+from apiglot.kubernetes.stages.embedded import find_embedded_types
 from apiglot.model.hiding import iter_hideable_names
 from apiglot.model.suggestions import suggest_name
 from apiglot.workspace.state import ProjectState
@@ -24,12 +26,20 @@ def find_unused_settings(project: ProjectState) -> Iterator[tuple[str, str]]:
         if group.name not in groups:
             yield "setting-unused", f"groups: the model has no group {group.name!r}{_suggest(group.name, groups)}"
     # Names and addresses stand in the files as they are.
-    for target in sorted(config.links):
+    for target in sorted(config.links.keys() - _list_embedded_types(project)):
         if not any(target.encode() in content for content in project.model_files.values()):
             yield "setting-unused", f"links: {target} does not occur in the model; correct or remove the entry"
     for what, kind in config.names.items():
         if kind and kind not in kinds:
             yield "setting-unused", f"object_references: {what}: the model has no kind {kind}{_suggest(kind, kinds)}"
+
+
+def _list_embedded_types(project: ProjectState) -> set[str]:
+    """Return the Kubernetes types that the kinds contain under names of their own."""
+    if not any(map(is_built_in, project.config.links)):
+        return set()
+    inline = {each.name: each for page in project.api.resources for each in page.definitions if each.heading}
+    return {*find_embedded_types(inline).values(), *project.visible.replaced.values()}
 
 
 def _suggest(name: str, names: Iterable[str]) -> str:

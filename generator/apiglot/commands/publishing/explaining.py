@@ -57,7 +57,8 @@ def collect_reference(project: ProjectState, locale: str) -> Reference:
     """Return the reference of a loaded project, without the cache."""
     from apiglot.commands.publishing.briefs import collect_briefs
 
-    return build_reference(*collect_briefs(project, locale), project.languages.translations(locale))
+    _, briefs = collect_briefs(project, locale)
+    return build_reference(project.visible.api, briefs, project.languages.translations(locale))
 
 
 def _describe_other_inputs(root: Path, config: ConfigFile, locale: str) -> Iterator[object]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from apiglot.config import Output
 from apiglot.document.nodes import Outline
+from apiglot.document.twins import copy_shared_specs
 from apiglot.document.website.names import is_built_in_kind
 from apiglot.document.website.outline import build_website_outline
 from apiglot.document.website.owners import Owners
@@ -31,10 +32,13 @@ def lay_out_export(project: ProjectState, output: Output) -> ExportLayout:
     """Return the pages of an export and their files."""
     outline, api = project.outline, project.visible.api
     if output.format != "hugo" or not any(map(is_built_in_kind, api.resources)):
+        outline = outline if output.format == "markdown" and output.by == "all" else copy_shared_specs(outline, api)
         locations = FORMATS[output.format].locate(outline, output.by, build_navigation(outline))
         return ExportLayout(outline=outline, locations=locations)
     # The English pages are made from the whole API, so hiding a kind must not move any type.
     owners = Owners(project.api)
-    website = build_website_outline(add_samples(api, project.samples), owners, project.config)
+    website = build_website_outline(
+        add_samples(api, project.samples), owners, project.config, whole=project.whole, subsets=project.visible.subsets
+    )
     layout = WebsiteLayout(api, owners, project.config)
     return ExportLayout(outline=website, locations=layout.locate(website, outline, build_navigation(website)))

@@ -87,7 +87,7 @@ def render_described_schemas(project: ProjectState, locale: str, previous: Schem
     writer, paths = JsonSchemaWriter(api, briefs), _list_paths(api, ".json")
     digests = {name: digest(msgspec.msgpack.encode(brief)) for name, brief in briefs.items()}
     document, attributions = build_document(project, locale), load_attributions(locale, project.root)
-    with_built_in = _find_built_in_types(document, briefs.keys())
+    with_built_in = _find_built_in_types(document, briefs.keys() - project.visible.replaced.keys())
     files, keys = {}, {}
     for resource in api.resources:
         path, types = paths[resource.gvk], writer.list_types(resource)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
@@ -18,6 +18,7 @@ from apiglot.document.website.operations import sort_operations
 from apiglot.document.website.owners import Owners
 from apiglot.model.api import Api
 from apiglot.model.boilerplate import trim_field_description
+from apiglot.model.repeats import Subset
 from apiglot.model.types import version_priority
 from apiglot.text.description import parse_description
 
@@ -31,12 +32,19 @@ class GroupVersionsPage(Page, frozen=True, kw_only=True):
     """Each group with its versions, the preferred one first."""
 
 
-def build_website_outline(api: Api, owners: Owners, settings: ConfigFile) -> Outline:
+def build_website_outline(
+    api: Api,
+    owners: Owners,
+    settings: ConfigFile,
+    *,
+    whole: Api | None = None,
+    subsets: Mapping[str, Subset] | None = None,
+) -> Outline:
     """Return the outline of an API that has built-in kinds, with their types and operations where the site has them."""
     moved = owners.move_types(api)
     # The site never splits a kind into subpages.
     sizes = (estimate_page_size(resource) for resource in moved.resources if is_built_in_kind(resource))
-    outline = build_outline(moved, settings, max_page_size=max((MAX_PAGE_SIZE, *sizes)))
+    outline = build_outline(moved, settings, max_page_size=max((MAX_PAGE_SIZE, *sizes)), whole=whole, subsets=subsets)
     descriptions = dict(_find_standard_descriptions(api))
     pages = [_adapt_page(page, descriptions) for page in outline.pages]
     pages.append(_build_group_versions(api))

@@ -47,6 +47,10 @@ class Owners:
         """Return whether a type has a newer version, so that the site omits it."""
         return name in self._superseded
 
+    def is_published(self, name: str) -> bool:
+        """Return whether the site has a section for a type."""
+        return bool(self._find_published_page(name))
+
     def move_types(self, api: Api) -> Api:
         """Return the model, or a visible part of it, with every type on its page."""
         types = self._group_by_page(api)

@@ -19,6 +19,11 @@ _CONVINCING_SHARE = 0.75
 _MAX_FOREIGN_SHARE = 0.25
 """The share of fields that an operator, or a release after the tables, may have added."""
 
+_CONDITION_AND_SELECTOR = tuple(
+    f"io.k8s.apimachinery.pkg.apis.meta.v1.{name}" for name in ("Condition", "LabelSelector")
+)
+"""The types of no API group that custom resources embed."""
+
 _Match = list[tuple[Definition, KnownType]]
 
 
@@ -34,6 +39,28 @@ def find_embedded_types(definitions: Mapping[str, Definition]) -> dict[str, str]
             for copy, original in _find_best_match(definition, definitions):
                 originals.setdefault(copy.name, original.name)
     return originals
+
+
+def find_original(definition: Definition, definitions: Mapping[str, Definition]) -> KnownType | None:
+    """Return the Kubernetes type whose documentation can stand for a definition, or None if that is in doubt.
+
+    This needs Kubernetes' descriptions, or none at all: an author who rewrote them has something else to say.
+    The descriptions also tell types with the same fields apart, such as PodAffinity and PodAntiAffinity.
+    """
+    names = frozenset(field.name for field in definition.fields)
+    shared = [load_tables().types[name] for name in _CONDITION_AND_SELECTOR]
+    ranked = []
+    for known in (*_list_candidates(names), *(each for each in shared if _fits(names, each))):
+        match = list(_match_subtree(definition, known, definitions, set()))
+        texts = [is_original for pair in match for is_original in _compare_texts(*pair)]
+        size = _count_matching_fields(match)
+        is_large_copy = size >= _CONVINCING_FIELDS and sum(texts) >= _CONVINCING_SHARE * len(texts)
+        if is_large_copy or _has_original_texts(match):
+            # Later groups copied some types of the core group word for word, such as Toleration.
+            ranked.append(((size, sum(texts), ".core.v1." in known.name), known))
+    best = max((rank for rank, _ in ranked), default=None)
+    winners = [known for rank, known in ranked if rank == best]
+    return winners[0] if len(winners) == 1 else None
 
 
 def _find_best_match(definition: Definition, definitions: Mapping[str, Definition]) -> _Match:

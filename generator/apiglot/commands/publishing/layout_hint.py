@@ -1,0 +1,52 @@
+"""Tell a project that has not chosen a layout when the compact one would at least halve its pages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from functools import partial
+
+from msgspec.structs import replace
+
+from apiglot.commands.publishing.generated import GeneratedFiles
+from apiglot.config import FILE_NAME
+from apiglot.model.api import Api
+from apiglot.model.yaml_reader import parse_yaml
+from apiglot.workspace.abridging import abridge_model
+from apiglot.workspace.state import ProjectState
+
+# The bytes that each part of a page takes besides its descriptions.
+_PAGE, _TYPE, _FIELD, _OPERATION, _PARAMETER = 1_500, 250, 150, 250, 250
+
+
+def recommend_layout(project: ProjectState) -> tuple[str, ...]:
+    """Return the hint, or nothing. The answer is cached, so an unchanged build does not read the model for it."""
+    settings = parse_yaml((project.root / FILE_NAME).read_text(encoding="utf-8-sig"), where=FILE_NAME)
+    if "layout" in (settings or {}):
+        return ()
+    return GeneratedFiles(project).check_model("layout-hint", partial(_compare_layouts, project))
+
+
+def _compare_layouts(project: ProjectState) -> Iterator[str]:
+    if not project.api.resources:
+        return
+    compact = abridge_model(project.whole, replace(project.config, layout="compact"), project.edited_types)
+    share = estimate_size(compact.api) / estimate_size(project.visible.api) if project.visible.api.resources else 1
+    if share > 1 / 2:
+        return
+    if project.reads_sources_directly:
+        advice = "use --layout compact, or --layout full to keep them as they are"
+    else:
+        advice = f"set `layout: compact` in {FILE_NAME}, or `layout: full` to keep them as they are"
+    saved = int(10 * (1 - share)) * 10
+    yield f"the compact layout would make the pages about {saved}% smaller; {advice}"
+
+
+def estimate_size(api: Api) -> int:
+    """Estimate the bytes of the pages of a model, in English and without a theme."""
+    size = _PAGE * len(api.pages())
+    for definition in api.definitions():
+        size += _TYPE + len(definition.description)
+        size += sum(_FIELD + len(field.description) for field in definition.fields)
+    for operation in api.operations():
+        size += _OPERATION + _PARAMETER * (len(operation.parameters) + len(operation.responses))
+    return size

@@ -1,0 +1,136 @@
+"""Put a spec that several kinds share on the page of each of them.
+
+The site shows such a spec in each kind's field tree. An export has no tree, so the page itself must have the fields.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from typing import Any, TypeVar
+
+from msgspec import Struct
+from msgspec.structs import replace
+
+from apiglot.document.nodes import (
+    DefinitionPage,
+    DefinitionsPage,
+    Link,
+    Outline,
+    Page,
+    ReferencePage,
+    ResourcePage,
+    Section,
+)
+from apiglot.document.traversal import BLOCK_TYPES
+from apiglot.kubernetes.schema import is_built_in
+from apiglot.model.api import Api
+from apiglot.model.order import claim_reachable, used_types
+from apiglot.model.types import Ref
+from apiglot.sources.ownership import is_kind
+
+_Node = TypeVar("_Node")
+_Place = tuple[str, str]
+"""The `src_uri` of a page, and an anchor on it."""
+
+
+def copy_shared_specs(outline: Outline, api: Api) -> Outline:
+    """Return an outline in which each kind's page has its spec and status, with the types that only those lead to.
+
+    In the compact layout, the pages that had nothing but these types are gone.
+    """
+    places = {
+        section.definition: (page.src_uri, section)
+        for page in outline.pages
+        for section in getattr(page, "sections", ())
+    }
+    shared = _find_shared_types(api)
+    pages: list[Page] = []
+    first_copies: dict[_Place, str] = {}
+    for page in outline.pages:
+        names = shared.get(page.sections[0].definition, ()) if isinstance(page, ResourcePage) else ()
+        if isinstance(page, ResourcePage) and names:
+            copy, moved = _add_sections(page, [places[name] for name in names])
+            first_copies = moved | first_copies
+            pages.append(copy)
+        else:
+            pages.append(page)
+    if not first_copies:
+        return outline
+    return replace(outline, pages=_remove_copied_pages(pages, first_copies) if outline.is_compact else tuple(pages))
+
+
+def _find_shared_types(api: Api) -> dict[str, list[str]]:
+    """Map the full name of each kind to the types that its page lacks, in reading order."""
+    definitions = {each.name: each for each in api.definitions()}
+    twins: defaultdict[str, set[str]] = defaultdict(set)
+    for kind, *_ in (resource.definitions for resource in api.resources):
+        for field in kind.fields:
+            if field.name in {"spec", "status"} and isinstance(field.type, Ref) and field.type.name in definitions:
+                twins[field.type.name].add(kind.name)
+
+    custom = {name: each for name, each in definitions.items() if not is_built_in(name)}
+    kinds = {resource.definitions[0].name for resource in api.resources} & custom.keys()
+    shared: dict[str, list[str]] = {}
+    for resource in api.resources:
+        kind, own = resource.definitions[0], {each.name for each in resource.definitions}
+        heads = [name for name in used_types(kind) if kind.name in twins.get(name, ()) and name in custom]
+        if all(name in own and len(twins[name]) == 1 for name in heads):
+            continue
+        # A type that other kinds use apart from this spec keeps to its own page.
+        others = kinds.difference(*(twins[head] for head in heads))
+        taken = {*heads, *(name for name, each in custom.items() if is_kind(each))}
+        claim_reachable(others, custom, taken)
+        shared[kind.name] = [name for name in (*heads, *claim_reachable(heads, custom, taken)) if name not in own]
+    return shared
+
+
+def _add_sections(page: ResourcePage, found: list[tuple[str, Section]]) -> tuple[ResourcePage, dict[_Place, str]]:
+    """Return a page with the sections of other pages, and the places that now link to it."""
+    taken = {each.anchor for each in page.sections} | {each.anchor for each in page.operations}
+    added, moved = [], {}
+    for src_uri, section in found:
+        if section.anchor not in taken:
+            taken.add(section.anchor)
+            added.append(replace(section, paths=None))
+            moved |= {(src_uri, node.anchor): page.src_uri for node in (section, *section.fields)}
+    kind, *own = page.sections
+    heads = {entry.target for entry in kind.fields}
+    sections = sorted((*added, *own), key=lambda each: (each.is_list, each.definition not in heads))
+    return _relink(replace(page, sections=(kind, *sections)), moved), moved
+
+
+def _remove_copied_pages(pages: list[Page], copies: Mapping[_Place, str]) -> tuple[Page, ...]:
+    gone = {
+        page.src_uri
+        for page in pages
+        if isinstance(page, DefinitionPage) and all((page.src_uri, each.anchor) in copies for each in page.sections)
+    }
+    moved = {place: src_uri for place, src_uri in copies.items() if place[0] in gone}
+    return tuple(_relink(page, moved) for page in _unlist_pages(pages, gone))
+
+
+def _unlist_pages(pages: list[Page], gone: set[str]) -> Iterator[Page]:
+    """Yield the remaining pages. The index of definitions goes with its last row."""
+    has_definitions = any(isinstance(page, DefinitionPage) and page.src_uri not in gone for page in pages)
+    for page in pages:
+        if isinstance(page, DefinitionsPage):
+            if has_definitions:
+                yield replace(page, rows=tuple(row for row in page.rows if row.src_uri not in gone))
+        elif isinstance(page, ReferencePage) and not has_definitions:
+            yield replace(page, definitions="")
+        elif page.src_uri not in gone:
+            yield page
+
+
+def _relink(node: _Node, moved: Mapping[_Place, str]) -> _Node:
+    """Return a node in which each link to one of the places leads to that place's new page."""
+    result: Any = node
+    if isinstance(node, Link):
+        result = replace(node, src_uri=moved.get((node.src_uri, node.anchor), node.src_uri))
+    elif type(node) is tuple:
+        result = tuple(_relink(each, moved) for each in node)
+    elif isinstance(node, Struct) and not isinstance(node, BLOCK_TYPES):
+        result = replace(node, **{name: _relink(getattr(node, name), moved) for name in node.__struct_fields__})
+    relinked: _Node = result
+    return relinked

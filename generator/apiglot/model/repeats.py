@@ -1,0 +1,120 @@
+"""Find the shapes that a kind repeats, so that its page describes each of them once.
+
+A CRD has no named types, so a type that its author uses in ten fields is in the schema ten times.
+"""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping
+
+from msgspec.structs import replace
+
+from apiglot.model.api import Definition, Resource
+from apiglot.model.order import claim_reachable, sort_for_reading, used_types
+from apiglot.model.retargeting import retarget_definition
+from apiglot.record import Record
+
+_MIN_SHARED_FIELDS = 4
+"""Fewer fields are quicker to read again than to look up."""
+
+
+class Subset(Record, frozen=True, kw_only=True):
+    """A type whose fields are all described in a neighbouring type, as Crossplane's `initProvider` in `forProvider`."""
+
+    of: str
+    """The full name of that type."""
+    without: tuple[str, ...] = ()
+    """The fields of that type which this one lacks."""
+
+
+class MergedKind(Record, frozen=True, kw_only=True):
+    """A kind without its repeated types."""
+
+    resource: Resource
+    replaced: dict[str, str]
+    """The type that stands for each removed one, by full name."""
+    subsets: dict[str, Subset]
+    """The types that keep their section but not their fields, by full name."""
+
+
+def merge_repeats(resource: Resource, is_pinned: Callable[[Definition], bool]) -> MergedKind:
+    """Keep one of the inline types of a kind that have the same fields, descriptions and constraints.
+
+    Args:
+        resource: The kind. Other kinds are left alone, so that each page is complete.
+        is_pinned: Returns whether a type must keep its own section.
+    """
+    own = {definition.name: definition for definition in resource.definitions}
+    kind = resource.definitions[0]
+    # Readers look for `spec` and `status` by name.
+    top = {kind.name, *used_types(kind)}
+    mergeable = {name for name, each in own.items() if each.heading and name not in top and not is_pinned(each)}
+    replaced = _find_repeats(own, mergeable)
+
+    former: defaultdict[str, list[str]] = defaultdict(list)
+    for name, target in replaced.items():
+        former[target] += (own[name].heading, *own[name].former_headings)
+    kept = {}
+    for name, definition in own.items():
+        if name not in replaced:
+            headings = (*definition.former_headings, *former[name])
+            kept[name] = replace(retarget_definition(definition, replaced), former_headings=headings)
+
+    subsets = dict(_find_subsets(kept, mergeable))
+    for name in subsets:
+        kept[name] = replace(kept[name], fields=())
+    definitions = sort_for_reading(kept.values()) if replaced else tuple(kept.values())
+    return MergedKind(resource=replace(resource, definitions=definitions), replaced=replaced, subsets=subsets)
+
+
+def _find_repeats(own: Mapping[str, Definition], mergeable: set[str]) -> dict[str, str]:
+    """Map each repeated type to the one of its shape that a reader meets first."""
+    shape_ids: dict[str, str] = {}
+    shapes: dict[Definition, str] = {}
+    # An inline type is named after its path, so the types inside it have longer names and come before it.
+    for name in sorted(mergeable, key=len, reverse=True):
+        shape = replace(retarget_definition(own[name], shape_ids), name="", heading="", former_headings=())
+        shape_ids[name] = shapes.setdefault(shape, name)
+
+    first_of_shape: dict[str, str] = {}
+    replaced = {}
+    for name in _list_shallowest_first(own):
+        if name in mergeable and (first := first_of_shape.setdefault(shape_ids[name], name)) != name:
+            replaced[name] = first
+    return replaced
+
+
+def _list_shallowest_first(own: Mapping[str, Definition]) -> list[str]:
+    """Return the types of `spec` breadth first, and then those of the kind's later fields."""
+    kind = next(iter(own.values()))
+    taken = {kind.name}
+    names: list[str] = []
+    for head in used_types(kind):
+        if head in own:
+            names += claim_reachable([head], own, taken)
+    return names
+
+
+def _find_subsets(kept: Mapping[str, Definition], mergeable: set[str]) -> Iterator[tuple[str, Subset]]:
+    """Yield each type that has most of the fields of an earlier neighbour, and no others."""
+    emptied: set[str] = set()
+    bases: set[str] = set()
+    for parent in kept.values():
+        neighbours = [kept[name] for name in used_types(parent) if name in kept]
+        for position, definition in enumerate(neighbours):
+            if definition.name not in mergeable or definition.name in emptied or definition.name in bases:
+                continue
+            for base in neighbours[:position]:
+                if base.name not in emptied and _is_subset(definition, base):
+                    emptied.add(definition.name)
+                    bases.add(base.name)
+                    without = tuple(field.name for field in base.fields if field not in definition.fields)
+                    yield definition.name, Subset(of=base.name, without=without)
+                    break
+
+
+def _is_subset(definition: Definition, base: Definition) -> bool:
+    count = len(definition.fields)
+    is_worth_it = count >= _MIN_SHARED_FIELDS and 2 * count > len(base.fields)
+    return is_worth_it and set(definition.fields) <= set(base.fields)

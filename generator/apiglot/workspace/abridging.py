@@ -1,0 +1,82 @@
+"""Reduce a model to what its pages show, by the `hide`, `links`, `layout` and `operations` settings."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection
+from functools import partial
+
+from msgspec.structs import replace
+
+from apiglot.config import ConfigFile, compile_globs
+from apiglot.kubernetes.linking import link_copies, link_named_types, load_website_urls
+from apiglot.kubernetes.schema import is_built_in
+from apiglot.model.api import Api, Definition, Resource
+from apiglot.model.hiding import Visible, apply_hide_rules, strip_request_details, strip_standard_operations
+from apiglot.model.idioms import resolve_idioms
+from apiglot.model.order import is_list, used_types
+from apiglot.model.repeats import merge_repeats
+from apiglot.model.retargeting import rewrite_definitions
+
+
+def abridge_model(api: Api, config: ConfigFile, edited: Collection[str] = ()) -> Visible:
+    """Return the part of a model that pages show.
+
+    Args:
+        api: The whole model.
+        config: The settings.
+        edited: The full names of the types that overlays change. They are never replaced by a link.
+    """
+    is_compact = config.layout == "compact"
+    is_pinned = _pin_types(config, edited)
+    linkable = {name for name in config.links if is_built_in(name)}
+    if is_compact:
+        linkable |= load_website_urls().keys()
+
+    # Types are recognized by their fields, so this comes before any are hidden.
+    api, replaced = link_copies(api, linkable, is_pinned) if linkable else (api, {})
+    shown = apply_hide_rules(api, compile_globs(config.hide)) if config.hide else Visible(api=api)
+    api = resolve_idioms(shown.api)
+    shown = replace(shown, api=api if config.operations else strip_request_details(api), replaced=replaced)
+    return _compact(shown, linkable.difference(edited), is_pinned) if is_compact else shown
+
+
+def _pin_types(config: ConfigFile, edited: Collection[str]) -> Callable[[Definition], bool]:
+    """Return a predicate for the types that an overlay or a setting is about, which keep their own sections."""
+    names = {*edited, *(path.partition("/")[0] for path in config.splits)}
+    has_reference = compile_globs(tuple(pattern for pattern in config.names if "." in pattern))
+
+    def is_pinned(definition: Definition) -> bool:
+        fields = definition.fields if config.names else ()
+        return definition.name in names or any(has_reference(f"{definition.name}.{field.name}") for field in fields)
+
+    return is_pinned
+
+
+def _compact(shown: Visible, linkable: Collection[str], is_pinned: Callable[[Definition], bool]) -> Visible:
+    api = strip_standard_operations(shown.api, _is_custom)
+    api = _remove_unused_lists(api)
+    api, named = link_named_types(api, linkable)
+
+    resources, replaced, subsets = [], shown.replaced | named, {}
+    for merged in map(partial(merge_repeats, is_pinned=is_pinned), api.resources):
+        resources.append(merged.resource)
+        replaced |= merged.replaced
+        subsets |= merged.subsets
+    return replace(shown, api=replace(api, resources=tuple(resources)), replaced=replaced, subsets=subsets)
+
+
+def _is_custom(resource: Resource) -> bool:
+    return not is_built_in(resource.definitions[0].name)
+
+
+def _remove_unused_lists(api: Api) -> Api:
+    """Remove the List types of custom kinds, which only the responses of their operations referred to."""
+    lists = set()
+    for resource in filter(_is_custom, api.resources):
+        kind, *others = resource.definitions
+        lists |= {definition.name for definition in others if is_list(definition, kind)}
+    for definition in api.definitions():
+        lists.difference_update(used_types(definition))
+    for operation in api.operations():
+        lists.difference_update(operation.used_types())
+    return rewrite_definitions(api, lists, lambda definition: definition)

@@ -1,0 +1,30 @@
+"""Write the table of the pages that kubernetes.io has for each type: `python -m tools.website_pages swagger.json`."""
+
+from __future__ import annotations
+
+import sys
+from collections import defaultdict
+
+from apiglot import Output, Project
+from apiglot.commands.publishing.export_layouts import lay_out_export
+from apiglot.document.website.owners import Owners
+from apiglot.kubernetes.linking import WEBSITE_PAGES
+
+
+def render_table(document: str) -> str:
+    """Return the table for the OpenAPI document of a Kubernetes release."""
+    project = Project.from_sources(document)
+    export = lay_out_export(project, Output(format="hugo", folder=""))
+    owners = Owners(project.api)
+    rows: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
+    for page in export.outline.pages:
+        for section in getattr(page, "sections", ()):
+            if owners.is_published(section.definition):
+                package, _, name = section.definition.rpartition(".")
+                rows[export.locations[page.src_uri].file.removesuffix(".md"), package].append(name)
+    lines = [f"{page}\t{package}\t{' '.join(sorted(names))}\n" for (page, package), names in sorted(rows.items())]
+    return "".join(["page\tpackage\ttypes\n", *lines])
+
+
+if __name__ == "__main__":
+    WEBSITE_PAGES.write_text(render_table(sys.argv[1]), encoding="utf-8")
