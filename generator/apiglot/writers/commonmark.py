@@ -9,21 +9,40 @@ import html
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Mapping
+from functools import cached_property
 from typing import Any
 
 from msgspec.structs import replace
 
 from apiglot.document import phrases
 from apiglot.document.localize import Document
-from apiglot.document.nodes import Badge, Details, Entry, GroupRow, KindRow, Link, Page, Rule, Text
+from apiglot.document.nodes import (
+    Badge,
+    Details,
+    Entry,
+    GroupRow,
+    KindRow,
+    Link,
+    Outline,
+    Page,
+    Rule,
+    Section,
+    Text,
+    TypeText,
+)
 from apiglot.document.texts import draft_sources, first_sentence
+from apiglot.document.type_words import abbreviate
+from apiglot.document.website.outline import GroupVersionsPage
 from apiglot.record import Record
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
 from apiglot.text.inline import Span, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
+from apiglot.writers.export_titles import find_ambiguous_kinds, shorten_section_titles, title_page
+from apiglot.writers.heading_links import HeadingLinks
 from apiglot.writers.markdown import safe_uri
 from apiglot.writers.plain_text import EMPTY_STRING
 from apiglot.writers.template_context import PageMarkdown
+from apiglot.writers.wrapping import split_at_break_points
 
 # Syntax of Markdown dialects, shortcodes, mathematics and emoji, and URLs that GFM would link automatically.
 _ACTIVE = re.compile(r"[\\`*_{}\[\]#|~$]|^[-+=](?=\s|$)|(?<=^\d)[.)]|(?<=:)//|(?<=www)\.|(?<=\w)@(?=\w)|:(?=[\w+-]+:)")
@@ -37,8 +56,9 @@ _BLOCK_BEGINS, _BLOCK_ENDS = ("<ul", "<ol", "<pre", "<table"), ("</ul>", "</ol>"
 
 
 def escape_text(text: str) -> str:
-    """Escape a text and put it on one line."""
-    return _entities(_BREAKING_SPACE.sub(" ", normalize_text(text)).strip(" "))
+    """Escape a text, put it on one line, and let its long words wrap."""
+    line = _BREAKING_SPACE.sub(" ", normalize_text(text)).strip(" ")
+    return "<wbr/>".join(map(_entities, split_at_break_points(line)))
 
 
 def _entities(text: str) -> str:
@@ -58,20 +78,56 @@ class ExportLocation(Record, frozen=True, kw_only=True):
     """The prefix of its anchors if the file has several pages, such as `csi-driver-v1--`."""
 
 
+class ExportContext:
+    """The state that the pages of one export share."""
+
+    def __init__(self, outline: Outline) -> None:
+        self.links = HeadingLinks()
+        self._outline = outline
+        self.is_website = any(isinstance(page, GroupVersionsPage) for page in outline.pages)
+        """Whether these are the pages of kubernetes.io, which has its own titles and styles."""
+        self._groups = {} if self.is_website else find_ambiguous_kinds(outline.pages)
+
+    def title_page(self, page: Page, version: str = "") -> str:
+        """Return a page's title and a version, followed by the group of a kind whose name is ambiguous."""
+        group = self._groups.get(page.src_uri)
+        return " ".join(filter(None, (title_page(page), version, group and f"({group})")))
+
+    @cached_property
+    def owners(self) -> dict[tuple[str, str], str]:
+        """The anchor of each field's type, by the `src_uri` and the anchor of the field."""
+        owners = {}
+        for page in self._outline.pages:
+            for section in getattr(page, "sections", ()):
+                owners |= {(page.src_uri, entry.anchor): section.anchor for entry in section.fields}
+        return owners
+
+
 class CommonMarkPage(PageMarkdown):
     """Formats the nodes of one exported page."""
 
     is_brief = True
     """Whether to shorten repeated parameter descriptions and long URLs."""
 
-    def __init__(self, page: Page, locations: Mapping[str, ExportLocation], document: Document) -> None:
+    def __init__(
+        self,
+        page: Page,
+        locations: Mapping[str, ExportLocation],
+        document: Document,
+        context: ExportContext | None = None,
+    ) -> None:
         super().__init__(page.src_uri, document)
+        self._page = page
         self._locations = locations
         self._location = locations[page.src_uri]
+        self._context = context or ExportContext(document.outline)
+        self._section_titles = shorten_section_titles(page, is_compact=document.outline.is_compact)
 
     def front_matter(self, title: str, blocks: tuple[Block, ...], **more: str) -> str:
         """Format the front matter. Docusaurus counts `<a id>` as an anchor only in a page that it reads as Markdown."""
-        return super().front_matter(title, blocks, **more).removesuffix("---\n") + "mdx:\n  format: md\n---\n"
+        start = super().front_matter(title, blocks, **more).removesuffix("---\n")
+        slugs = "myst:\n  heading_anchors: 6\n" if self._context.links.has_targets(self._location.file) else ""
+        return f"{start}mdx:\n  format: md\n{slugs}---\n"
 
     @staticmethod
     def original_id(text: Text) -> str:  # noqa: ARG004 - overrides a method
@@ -111,7 +167,8 @@ class CommonMarkPage(PageMarkdown):
     @staticmethod
     def pre(code: str) -> str:
         """Format a code block as a single line of HTML, because a blank line would end the HTML block."""
-        return f"<pre><code>{'&#10;'.join(map(_entities, code.rstrip().split(chr(10))))}</code></pre>"
+        lines = "&#10;".join(map(_entities, code.rstrip().split("\n")))
+        return f'<pre><code style="white-space:pre-wrap;overflow-wrap:anywhere">{lines}</code></pre>'
 
     def cell(self, blocks: Iterable[Block]) -> str:
         """Format a description on one line, for a table cell."""
@@ -241,7 +298,7 @@ class CommonMarkPage(PageMarkdown):
         details = self._document.details(entry)
         if entry.whole and self.is_brief:
             more = phrases.MORE_OF.filled(operation=self.title(entry.whole.operation))
-            return f"{self.sentence(details.blocks)} [{self.phrase(more)}](#{self.anchor(entry.whole.anchor)})"
+            return f"{self.sentence(details.blocks)} {_link_within(self.phrase(more), self.anchor(entry.whole.anchor))}"
         text = self.cell(details.blocks) or (self.aside(self.phrase(entry.body_text)) if entry.body_text else "")
         return f"{text}{self.facts_of(details)}"
 
@@ -263,12 +320,50 @@ class CommonMarkPage(PageMarkdown):
 
     def anchor(self, anchor: str) -> str:
         """Return an anchor of this page with its prefix."""
-        return f"{self._location.prefix}{anchor}"
+        prefixed = f"{self._location.prefix}{anchor}"
+        self._context.links.add_anchor(self._location.file, prefixed)
+        return prefixed
+
+    def anchors(self, anchor: str) -> tuple[str, ...]:
+        """Return every id that the element with this anchor has."""
+        return (self.anchor(anchor),)
+
+    @property
+    def page_title(self) -> str:
+        """The page's title with a kind's version, and with its group if another group has a kind of that name."""
+        gvk = self.of(self._page, "gvk")
+        return self.html(self._context.title_page(self._page, gvk.version if gvk else ""))
+
+    def page_heading(self, *, whole: bool) -> str:
+        """Format the heading of the page. `whole` says whether the file has no other pages."""
+        return self._heading(1, self.page_title, "") if whole else self._heading(2, self.page_title, self.top)
+
+    def page_link(self) -> str:
+        """Format the link to the page from the contents of its file."""
+        return _link_within(self.page_title, self.top)
+
+    def section_title(self, section: Section) -> str:
+        """Format the title of a type. A long path is reduced to its end."""
+        return self.html(self._section_titles.get(section.anchor, section.title))
+
+    def name_column(self, heading: str) -> str:
+        """Format the heading of a column of names. Long descriptions would otherwise squeeze it on a wide screen."""
+        return heading if self._context.is_website else f'<div style="min-width:min(14em,30vw)">{heading}</div>'
+
+    def type(self, type_text: TypeText | None) -> str:
+        """Format a type. One that is named after its path is called `object`."""
+        is_path = type_text and any(part.src_uri and "." in part.text for part in type_text.parts)
+        return super().type(abbreviate(type_text) if type_text and is_path else type_text)
 
     def titled(self, level: int, title: str, anchor: str) -> str:
         """Format a heading with an anchor, one level deeper if the file has several pages."""
-        # Docusaurus copies a heading into a link, which ends where the anchor starts.
-        return f'{"#" * (level + bool(self._location.prefix))} {title}<a id="{self.anchor(anchor)}"></a>'
+        return self._heading(level + bool(self._location.prefix), title, self.anchor(anchor))
+
+    def _heading(self, level: int, title: str, anchor: str) -> str:
+        slug = self._context.links.add_heading(self._location.file, anchor, title)
+        targets = "".join(f'<a id="{name}"></a>' for name in dict.fromkeys((anchor, slug)) if name)
+        # Sphinx and Docusaurus copy a heading into their navigation, with any element inside it.
+        return f"{targets}\n\n{'#' * level} {title}".lstrip()
 
     def row_link(self, row: KindRow | GroupRow) -> str:
         """Format the link of an index row."""
@@ -289,7 +384,23 @@ class CommonMarkPage(PageMarkdown):
         if target is None:
             return _external_link(link.text, link.url) if link.url else escape_text(link.text)
         file, anchor = target
-        return f"[{escape_text(link.text)}]({safe_uri(file)}{f'#{anchor}' if anchor else ''})"
+        if not file:
+            return _link_within(escape_text(link.text), anchor)
+        slug = self._link_to_heading(link) if anchor else ""
+        return f"[{escape_text(link.text)}]({safe_uri(file)}{f'#{slug}' if slug else ''})"
+
+    def _link_to_heading(self, link: Link) -> str:
+        """Return the fragment for a link into another file. A field is represented by its type."""
+        location = self._locations[link.src_uri]
+        heading = self._context.owners.get((link.src_uri, link.anchor), link.anchor)
+        anchors = [f"{location.prefix}{heading}"] if heading else []
+        anchors += [_page_anchor(location)] if location.prefix else []
+        return self._context.links.link(self._location.file, location.file, tuple(anchors))
+
+
+def _link_within(markup: str, anchor: str) -> str:
+    """Format a link to the same file as HTML, because MyST rejects a Markdown link to an `<a id>`."""
+    return f'<a href="#{anchor}">{markup}</a>'
 
 
 def _wrap_facts(text: str) -> str:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 
 from jinja2 import Environment
 
@@ -14,7 +14,7 @@ from apiglot.document.sitemap import ROOT
 from apiglot.document.website.outline import GroupVersionsPage
 from apiglot.i18n.attribution import Attribution
 from apiglot.record import Record
-from apiglot.writers.commonmark import CommonMarkPage, ExportLocation
+from apiglot.writers.commonmark import CommonMarkPage, ExportContext, ExportLocation
 from apiglot.writers.hugo import HugoPage
 from apiglot.writers.hugo_layout import HugoLocation, locate_hugo_pages
 from apiglot.writers.templates import render_template
@@ -89,29 +89,43 @@ def export_files(  # noqa: PLR0913 - the last two are optional
     for page in document.pages:
         if page.src_uri in locations:
             files.setdefault(locations[page.src_uri].file, []).append(page)
-    contents = {}
-    files_in_folder: Counter[str] = Counter()
-    for file, pages in files.items():
-        folder, location = file.rpartition("/")[0], locations[pages[0].src_uri]
-        files_in_folder[folder] += 1
-        parts = [(page, format_.page(page, locations, document)) for page in pages]
+    shared = ExportContext(document.outline)
+    weights = _number_files(files)
+
+    def render(file: str) -> str:
+        pages = files[file]
+        location = locations[pages[0].src_uri]
+        parts = [(page, format_.page(page, locations, document, shared)) for page in pages]
         context = {
-            "title": _file_title(pages, document.locale),
+            "title": shared.title_page(pages[0]) if len(pages) == 1 else _file_title(pages, document.locale),
             "parts": parts,
             "has_built_in": document.shows_built_in(tuple(pages)),
             "whole": len(pages) == 1,
-            "weight": location.weight if isinstance(location, HugoLocation) else 10 * files_in_folder[folder],
+            "weight": location.weight if isinstance(location, HugoLocation) else weights[file],
         }
         template = pages[0].template if isinstance(pages[0], GroupVersionsPage) else format_.template
-        contents[file] = render_template(jinja, template, file, **context)
+        content = render_template(jinja, template, file, **context)
         # A separate template, so that an override of the page's layout cannot lose the credits.
         if attributions:
-            contents[file] += "\n" + render_template(jinja, _CREDITS, file, md=parts[0][1], attributions=attributions)
-    return contents
+            content += "\n" + render_template(jinja, _CREDITS, file, md=parts[0][1], attributions=attributions)
+        return content
+
+    contents = {file: render(file) for file in files}
+    shared.links.resolve()
+    return contents | {file: render(file) for file in sorted(shared.links.files)}
+
+
+def _number_files(files: Iterable[str]) -> dict[str, int]:
+    """Return the weight of each file within its folder."""
+    files_in_folder: Counter[str] = Counter()
+    weights = {}
+    for file in files:
+        folder = file.rpartition("/")[0]
+        files_in_folder[folder] += 1
+        weights[file] = 10 * files_in_folder[folder]
+    return weights
 
 
 def _file_title(pages: list[Page], locale: Locale) -> str:
-    if len(pages) == 1:
-        return pages[0].title
     folders = {page.src_uri.split("/")[1] for page in pages}
     return folders.pop().capitalize() if len(folders) == 1 else locale.translations.ui("API reference")

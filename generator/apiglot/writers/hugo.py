@@ -10,7 +10,7 @@ from apiglot.document.nodes import Link, Page, Phrase
 from apiglot.document.texts import first_sentence
 from apiglot.model.yaml_writer import quote
 from apiglot.text.inline import plain_text
-from apiglot.writers.commonmark import CommonMarkPage, ExportLocation, escape_text
+from apiglot.writers.commonmark import CommonMarkPage, ExportContext, ExportLocation, escape_text
 from apiglot.writers.hugo_layout import HugoLocation
 
 
@@ -19,8 +19,14 @@ class HugoPage(CommonMarkPage):
 
     is_brief = False
 
-    def __init__(self, page: Page, locations: Mapping[str, ExportLocation], document: Document) -> None:
-        super().__init__(page, locations, document)
+    def __init__(
+        self,
+        page: Page,
+        locations: Mapping[str, ExportLocation],
+        document: Document,
+        context: ExportContext | None = None,
+    ) -> None:
+        super().__init__(page, locations, document, context)
         location = self._location
         self._place = location if isinstance(location, HugoLocation) else HugoLocation(file=location.file)
 
@@ -58,7 +64,7 @@ class HugoPage(CommonMarkPage):
             "content_type": "api_reference",
             "description": plain_text(first_sentence(page.blocks).text),
             "title": title,
-            "linkTitle": place.link_title or None,
+            "linkTitle": place.link_title or (page.title if self.of(page, "gvk") and title != page.title else None),
             "weight": weight,
             "toc_hide": place.is_hidden or None,
             "hide_summary": place.is_hidden or None,

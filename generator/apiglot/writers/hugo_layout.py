@@ -10,9 +10,10 @@ from collections.abc import Collection, Iterable, Mapping
 import msgspec
 from msgspec.structs import replace
 
-from apiglot.document.nodes import DefinitionPage, Link, Outline, Page, ResourcePage
+from apiglot.document.nodes import DefinitionPage, Link, Outline, Page, ResourcePage, SplitPage
 from apiglot.document.sitemap import ROOT
 from apiglot.writers.commonmark import ExportLocation
+from apiglot.writers.export_titles import shorten_paths
 
 INDEX_FILE = "_index.md"
 _WEIGHT_STEP = 10
@@ -47,6 +48,7 @@ def locate_hugo_pages(outline: Outline, navigation: Mapping[str, str]) -> dict[s
     locations = {}
     for page in outline.pages:
         title = navigation.get(page.src_uri) or name_version(page)
+        title = shorten_paths(title) if isinstance(page, SplitPage) else title
         locations[page.src_uri] = HugoLocation(file=files[page.src_uri], link_title=title)
     return assign_weights(locations, navigation or locations)
 

@@ -1,0 +1,60 @@
+"""Links from one Markdown file into another.
+
+MyST, the Markdown of Sphinx, does not see `<a id>`. It accepts a link into another file only if that ends in the slug
+of a heading. So such a link leads to the heading above its target, and that heading gets its slug as a second anchor,
+for the engines that derive slugs differently.
+"""
+
+from __future__ import annotations
+
+import html
+import re
+from collections import defaultdict
+
+_TAG = re.compile(r"<[^<>]*>")
+_NOT_IN_SLUG = re.compile(r"[^\w -]")
+
+
+class HeadingLinks:
+    """Collects the headings and links of an export. Files that link or are linked to must be rendered again."""
+
+    def __init__(self) -> None:
+        self.files: set[str] = set()
+        """The files at either end of a link."""
+        self._slugs: defaultdict[str, dict[str, str]] = defaultdict(dict)
+        """For each file, the anchor of the first heading that has each slug."""
+        self._headings: dict[tuple[str, str], str] = {}
+        self._anchors: defaultdict[str, set[str]] = defaultdict(set)
+        self._links: set[tuple[str, tuple[str, ...]]] = set()
+        self._targets: dict[tuple[str, str], str] = {}
+
+    def add_anchor(self, file: str, anchor: str) -> None:
+        """Record an id, which no slug may take."""
+        self._anchors[file].add(anchor)
+
+    def add_heading(self, file: str, anchor: str, markup: str) -> str:
+        """Record a heading. Return its slug if a link uses that, or else an empty string."""
+        text = html.unescape(_TAG.sub("", markup))
+        slug = _NOT_IN_SLUG.sub("", text.lower()).replace(" ", "-")
+        if slug.isascii() and self._slugs[file].setdefault(slug, anchor) == anchor:
+            self._headings[file, anchor] = slug
+        return self._targets.get((file, anchor), "")
+
+    def link(self, source: str, file: str, anchors: tuple[str, ...]) -> str:
+        """Record a link, and return its fragment: the slug of the first of the headings at `anchors` that has one."""
+        self._links.add((file, anchors))
+        self.files |= {source, file}
+        return next(filter(None, (self._targets.get((file, anchor)) for anchor in anchors)), "")
+
+    def resolve(self) -> None:
+        """Choose the heading of each link, after all files have been rendered once."""
+        for file, anchors in self._links:
+            for anchor in anchors:
+                slug = self._headings.get((file, anchor))
+                if slug and (slug == anchor or slug not in self._anchors[file]):
+                    self._targets[file, anchor] = slug
+                    break
+
+    def has_targets(self, file: str) -> bool:
+        """Return whether another file links to a heading of this one."""
+        return any(target == file for target, _ in self._targets)

@@ -1,0 +1,116 @@
+"""An export can be read without Apiglot's field tree and styles, in either layout."""
+
+from __future__ import annotations
+
+import re
+from pathlib import Path
+
+import lxml.html
+import pytest
+from apiglot import Output, Project
+from apiglot.config import By, FormatName
+from apiglot.writers.wrapping import split_at_break_points
+
+from tests.commands.publishing.test_formats import check_links, read
+from tests.host_engines import build_sphinx
+from tests.operator_sources import Schema, firing, kiln, twins, wheel, write_sources
+
+LAYOUTS = pytest.mark.parametrize("layout", ["full", "compact"])
+
+
+def export(
+    folder: Path, documents: list[Schema], layout: str, form: FormatName = "markdown", by: By = "kind"
+) -> dict[str, str]:
+    project = Project.from_sources(write_sources(folder / "sources", *documents), settings={"layout": layout})
+    project.generate(output=Output(format=form, folder=str(folder / "out"), by=by))
+    return {path.relative_to(folder / "out").as_posix(): path.read_text() for path in (folder / "out").rglob("*.md")}
+
+
+@pytest.mark.parametrize(
+    ("text", "pieces"),
+    [
+        ("a short.path", ["a short.path"]),
+        ("in spec.template.spec.containers now", ["in spec.template.", "spec.containers now"]),
+        ("requiredDuringSchedulingIgnored", ["requiredDuring", "Scheduling", "Ignored"]),
+        ("x" * 20, ["x" * 16, "x" * 4]),
+    ],
+)
+def test_only_long_words_get_break_points(text: str, pieces: list[str]):
+    assert pieces == split_at_break_points(text)
+
+
+@pytest.mark.parametrize("form", ["markdown", "hugo"])
+def test_types_and_headings_are_short_and_no_word_is_too_long_to_wrap(tmp_path: Path, form: FormatName):
+    pages = export(tmp_path, [firing()], "full", form)
+    # Hugo replaces its shortcodes before it reads the HTML.
+    trees = [read(re.sub(r"\{\{< ref .*? >\}\}", "", page)) for page in pages.values()]
+
+    labels = {label.text_content() for tree in trees for label in tree.xpath("//td[1]/em/a")}
+    words = [
+        word
+        for tree in trees
+        for run in tree.xpath("//td//text()[not(ancestor::pre)] | //h2//text()")
+        for word in run.split()
+    ]
+
+    assert {"object", "object array"} <= labels
+    assert not any("." in label for label in labels)
+    assert max(len(word) for word in words if not word.startswith("{#")) <= 16
+    assert not any(
+        "spec.template.spec.affinity" in each.text_content().split()[0] for tree in trees for each in tree.iter("h2")
+    )
+
+
+@LAYOUTS
+@pytest.mark.parametrize("spec", ["CoatingSpec", "GlazeSpec"])
+def test_twin_kinds_both_have_their_spec_and_the_types_that_only_it_uses(tmp_path: Path, layout: str, spec: str):
+    pages = export(tmp_path, [twins(spec)], layout)
+
+    for twin in ("pottery/glaze-v1.md", "pottery/cluster-glaze-v1.md"):
+        assert "The colour of the glaze." in pages[twin]
+        assert "What the bristles are made of." in pages[twin]
+        assert f'<a href="#{spec}">{spec}</a>' in pages[twin]
+        assert "The size of the grit." not in pages[twin]
+    check_links({path: read(text) for path, text in pages.items()})
+
+
+@pytest.mark.parametrize(("layout", "has_pages"), [("full", True), ("compact", False)])
+def test_only_the_full_layout_keeps_the_pages_of_a_shared_spec(tmp_path: Path, layout: str, *, has_pages: bool):
+    pages = export(tmp_path, [twins()], layout, "hugo")
+
+    assert has_pages == any("brush" in path for path in pages)
+
+
+def test_kinds_of_the_same_name_show_their_group(tmp_path: Path):
+    documents = [wheel(), wheel("studio.pottery.m.crossplane.io"), kiln()]
+    titles = ["Kiln v1", "Wheel v1 (studio.pottery.crossplane.io)", "Wheel v1 (studio.pottery.m.crossplane.io)"]
+
+    page = read(export(tmp_path / "a", documents, "compact", by="all")["reference.md"])
+    hugo = export(tmp_path / "b", documents, "compact", "hugo").values()
+
+    assert titles == sorted(each.text_content() for each in page.iter("h2"))
+    assert titles == sorted(each.text_content() for each in page.xpath("(//ul)[1]/li/a"))
+    assert 1 == sum('title: "Wheel (studio.pottery.m.crossplane.io)"' in each for each in hugo)
+
+
+@pytest.mark.slow
+def test_sphinx_builds_every_export_without_a_warning_and_every_link_arrives(root: Path, tmp_path: Path):
+    sources = write_sources(tmp_path / "sources", kiln(), wheel(), twins())
+    projects = {layout: Project.from_sources(sources, settings={"layout": layout}) for layout in ("full", "compact")}
+    projects["rest"] = Project.from_sources(root / "tools/example_rest.yaml")
+    for name, project in projects.items():
+        for by in ("kind", "group", "all"):
+            project.generate(output=Output(format="markdown", folder=str(tmp_path / "docs/api" / name / by), by=by))
+
+    site = build_sphinx(tmp_path / "docs")
+
+    pages = {path: lxml.html.parse(path) for path in (site / "api").rglob("*.html")}
+    between_pages = 0
+    for path, page in pages.items():
+        assert not page.xpath("//div[@class='sphinxsidebar']//a[@id]")
+        for link in page.xpath("//div[@role='main']//a[not(starts-with(@href, 'http'))]/@href"):
+            file, _, anchor = link.partition("#")
+            target = pages[(path.parent / file).resolve() if file else path]
+            assert not anchor or target.xpath("//*[@id=$id]", id=anchor), (path, link)
+            between_pages += bool(file and anchor)
+    assert between_pages
