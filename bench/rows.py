@@ -35,20 +35,35 @@ def measure_peer(workspace: Workspace, rounds: int) -> Iterator[Figure]:
     (peer.root / "docs").mkdir()
     for path in crds.glob("*.yaml"):
         (peer.root / "docs" / f"{path.stem}.md").write_text(f"{{{{ crd_viewer('crds/{path.name}') }}}}\n")
-    first, direct, in_project = [], [], []
+    first, direct, compact, in_project = [], [], [], []
     for _ in range(rounds):
         apiglot = workspace.isolate_apiglot()
         ours_first = workspace.new_project(apiglot).run("build", crds, "--strict").cpu_seconds
         theirs = peer.run("build", "--strict").cpu_seconds
         ours = workspace.new_project(apiglot).run("build", crds, "--strict").cpu_seconds
+        ours_compact = workspace.new_project(apiglot).run("build", crds, "--strict", "--layout", "compact").cpu_seconds
+        compact.append((ours_compact, theirs))
         project = workspace.new_project(apiglot)
         steps = (("init", ".", "--locales", "en"), ("import", crds), ("build", "--strict"))
         first.append((ours_first, theirs))
         direct.append((ours, theirs))
         in_project.append((sum(project.run(*step).cpu_seconds for step in steps), theirs))
     yield compare("25 CRDs to a site, relative to mkdocs-crd-viewer", direct, 0.35)
+    yield compare("25 CRDs to a site in the compact layout, relative to mkdocs-crd-viewer", compact, 0.35)
     yield compare("25 CRDs, first run on a machine", first, None)
     yield compare("25 CRDs with `init`, `import` and `build`", in_project, 0.5)
+
+
+def measure_compact_export(workspace: Workspace, rounds: int) -> Iterator[Figure]:
+    """Compare the Markdown export of CloudNativePG's CRDs in the compact layout with that in the full one."""
+    export = ("generate", _require(workspace.data / "cnpg/crds"), "--format", "markdown", "--output", "api", "--layout")
+    times, sizes = [], []
+    for _ in range(rounds):
+        projects = {layout: workspace.new_project(workspace.apiglot) for layout in ("compact", "full")}
+        times.append([project.run(*export, layout).cpu_seconds for layout, project in projects.items()])
+        sizes = [sum(path.stat().st_size for path in each.root.rglob("*.md")) / 1000 for each in projects.values()]
+    yield compare("Compact Markdown export of 11 CRDs relative to the full one, time", times, None)
+    yield compare("Compact Markdown export of 11 CRDs relative to the full one, size", [sizes], None, "kB")
 
 
 def measure_rest(workspace: Workspace, rounds: int) -> Iterator[Figure]:
@@ -257,6 +272,7 @@ def _require(path: Path) -> Path:
 
 ROWS: dict[str, Callable[[Workspace, int], Iterator[Figure]]] = {
     "peer": measure_peer,
+    "compact": measure_compact_export,
     "rest": measure_rest,
     "cold": measure_cold_build,
     "rebuild": measure_rebuilds,
