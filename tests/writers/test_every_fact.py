@@ -36,6 +36,7 @@ LAYOUT = [
     "commonmark",
     "link_targets",
     "is_rest",
+    "is_compact",
     "KindRow.section",
     "is_open",
     "is_webhook",

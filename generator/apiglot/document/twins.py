@@ -88,12 +88,14 @@ def _find_shared_types(api: Api) -> dict[str, list[str]]:
 def _add_sections(page: ResourcePage, found: list[tuple[str, Section]]) -> tuple[ResourcePage, dict[_Place, str]]:
     """Return a page with the sections of other pages, and the places that now link to it."""
     taken = {each.anchor for each in page.sections} | {each.anchor for each in page.operations}
-    added, moved = [], {}
+    added = []
+    moved: dict[_Place, str] = {}
     for src_uri, section in found:
         if section.anchor not in taken:
             taken.add(section.anchor)
             added.append(replace(section, paths=None))
-            moved |= {(src_uri, node.anchor): page.src_uri for node in (section, *section.fields)}
+            anchors = (section.anchor, *(entry.anchor for entry in section.fields))
+            moved |= {(src_uri, anchor): page.src_uri for anchor in anchors}
     kind, *own = page.sections
     heads = {entry.target for entry in kind.fields}
     sections = sorted((*added, *own), key=lambda each: (each.is_list, each.definition not in heads))
@@ -129,7 +131,7 @@ def _relink(node: _Node, moved: Mapping[_Place, str]) -> _Node:
     if isinstance(node, Link):
         result = replace(node, src_uri=moved.get((node.src_uri, node.anchor), node.src_uri))
     elif type(node) is tuple:
-        result = tuple(_relink(each, moved) for each in node)
+        result = tuple(_relink(each, moved) for each in result)
     elif isinstance(node, Struct) and not isinstance(node, BLOCK_TYPES):
         result = replace(node, **{name: _relink(getattr(node, name), moved) for name in node.__struct_fields__})
     relinked: _Node = result

@@ -6,13 +6,14 @@ A CRD has no named types, so a type that its author uses in ten fields is in the
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from msgspec.structs import replace
 
 from apiglot.model.api import Definition, Resource
 from apiglot.model.order import claim_reachable, sort_for_reading, used_types
 from apiglot.model.retargeting import retarget_definition
+from apiglot.model.types import iter_references
 from apiglot.record import Record
 
 _MIN_SHARED_FIELDS = 4
@@ -50,7 +51,7 @@ def merge_repeats(resource: Resource, is_pinned: Callable[[Definition], bool]) -
     # Readers look for `spec` and `status` by name.
     top = {kind.name, *used_types(kind)}
     mergeable = {name for name, each in own.items() if each.heading and name not in top and not is_pinned(each)}
-    replaced = _find_repeats(own, mergeable)
+    replaced = _find_repeats(own, mergeable - _find_constrained_types(own[name] for name in top if name in own))
 
     former: defaultdict[str, list[str]] = defaultdict(list)
     for name, target in replaced.items():
@@ -66,6 +67,16 @@ def merge_repeats(resource: Resource, is_pinned: Callable[[Definition], bool]) -
         kept[name] = replace(kept[name], fields=())
     definitions = sort_for_reading(kept.values()) if replaced else tuple(kept.values())
     return MergedKind(resource=replace(resource, definitions=definitions), replaced=replaced, subsets=subsets)
+
+
+def _find_constrained_types(parents: Iterable[Definition]) -> set[str]:
+    """Return the types whose fields a rule of their parent is about. Such a rule does not hold for a lookalike."""
+    constrained: set[str] = set()
+    for parent in parents:
+        for field in parent.fields:
+            if any(f"self.{field.name}." in validation.rule for validation in parent.validations):
+                constrained.update(iter_references(field.type))
+    return constrained
 
 
 def _find_repeats(own: Mapping[str, Definition], mergeable: set[str]) -> dict[str, str]:

@@ -14,7 +14,7 @@ from apiglot.model.api import Api, Definition, Resource
 from apiglot.model.hiding import Visible, apply_hide_rules, strip_request_details, strip_standard_operations
 from apiglot.model.idioms import resolve_idioms
 from apiglot.model.order import is_list, used_types
-from apiglot.model.repeats import merge_repeats
+from apiglot.model.repeats import Subset, merge_repeats
 from apiglot.model.retargeting import rewrite_definitions
 
 
@@ -57,7 +57,8 @@ def _compact(shown: Visible, linkable: Collection[str], is_pinned: Callable[[Def
     api = _remove_unused_lists(api)
     api, named = link_named_types(api, linkable)
 
-    resources, replaced, subsets = [], shown.replaced | named, {}
+    resources, replaced = [], shown.replaced | named
+    subsets: dict[str, Subset] = {}
     for merged in map(partial(merge_repeats, is_pinned=is_pinned), api.resources):
         resources.append(merged.resource)
         replaced |= merged.replaced

@@ -9,7 +9,6 @@ import html
 import posixpath
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from functools import cached_property
 from typing import Any
 
 from msgspec.structs import replace
@@ -23,7 +22,6 @@ from apiglot.document.nodes import (
     GroupRow,
     KindRow,
     Link,
-    Outline,
     Page,
     Rule,
     Section,
@@ -32,13 +30,12 @@ from apiglot.document.nodes import (
 )
 from apiglot.document.texts import draft_sources, first_sentence
 from apiglot.document.type_words import abbreviate
-from apiglot.document.website.outline import GroupVersionsPage
 from apiglot.record import Record
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, EnumValue, Item, ListBlock, Paragraph, Table
 from apiglot.text.inline import Span, parse_spans, plain_text
 from apiglot.text.lines import normalize_text
-from apiglot.writers.export_titles import find_ambiguous_kinds, shorten_section_titles, title_page
-from apiglot.writers.heading_links import HeadingLinks
+from apiglot.writers.export_context import ExportContext
+from apiglot.writers.export_titles import shorten_section_titles
 from apiglot.writers.markdown import safe_uri
 from apiglot.writers.plain_text import EMPTY_STRING
 from apiglot.writers.template_context import PageMarkdown
@@ -78,31 +75,6 @@ class ExportLocation(Record, frozen=True, kw_only=True):
     """The prefix of its anchors if the file has several pages, such as `csi-driver-v1--`."""
 
 
-class ExportContext:
-    """The state that the pages of one export share."""
-
-    def __init__(self, outline: Outline) -> None:
-        self.links = HeadingLinks()
-        self._outline = outline
-        self.is_website = any(isinstance(page, GroupVersionsPage) for page in outline.pages)
-        """Whether these are the pages of kubernetes.io, which has its own titles and styles."""
-        self._groups = {} if self.is_website else find_ambiguous_kinds(outline.pages)
-
-    def title_page(self, page: Page, version: str = "") -> str:
-        """Return a page's title and a version, followed by the group of a kind whose name is ambiguous."""
-        group = self._groups.get(page.src_uri)
-        return " ".join(filter(None, (title_page(page), version, group and f"({group})")))
-
-    @cached_property
-    def owners(self) -> dict[tuple[str, str], str]:
-        """The anchor of each field's type, by the `src_uri` and the anchor of the field."""
-        owners = {}
-        for page in self._outline.pages:
-            for section in getattr(page, "sections", ()):
-                owners |= {(page.src_uri, entry.anchor): section.anchor for entry in section.fields}
-        return owners
-
-
 class CommonMarkPage(PageMarkdown):
     """Formats the nodes of one exported page."""
 
@@ -116,7 +88,9 @@ class CommonMarkPage(PageMarkdown):
         document: Document,
         context: ExportContext | None = None,
     ) -> None:
+        """Take a page. Without the `context` of a whole export, links into other files keep their exact anchors."""
         super().__init__(page.src_uri, document)
+        self._is_alone = context is None
         self._page = page
         self._locations = locations
         self._location = locations[page.src_uri]
@@ -386,8 +360,9 @@ class CommonMarkPage(PageMarkdown):
         file, anchor = target
         if not file:
             return _link_within(escape_text(link.text), anchor)
-        slug = self._link_to_heading(link) if anchor else ""
-        return f"[{escape_text(link.text)}]({safe_uri(file)}{f'#{slug}' if slug else ''})"
+        if anchor and not self._is_alone:
+            anchor = self._link_to_heading(link)
+        return f"[{escape_text(link.text)}]({safe_uri(file)}{f'#{anchor}' if anchor else ''})"
 
     def _link_to_heading(self, link: Link) -> str:
         """Return the fragment for a link into another file. A field is represented by its type."""

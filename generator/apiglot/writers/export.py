@@ -14,7 +14,8 @@ from apiglot.document.sitemap import ROOT
 from apiglot.document.website.outline import GroupVersionsPage
 from apiglot.i18n.attribution import Attribution
 from apiglot.record import Record
-from apiglot.writers.commonmark import CommonMarkPage, ExportContext, ExportLocation
+from apiglot.writers.commonmark import CommonMarkPage, ExportLocation
+from apiglot.writers.export_context import ExportContext
 from apiglot.writers.hugo import HugoPage
 from apiglot.writers.hugo_layout import HugoLocation, locate_hugo_pages
 from apiglot.writers.templates import render_template

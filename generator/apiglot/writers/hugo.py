@@ -10,7 +10,8 @@ from apiglot.document.nodes import Link, Page, Phrase
 from apiglot.document.texts import first_sentence
 from apiglot.model.yaml_writer import quote
 from apiglot.text.inline import plain_text
-from apiglot.writers.commonmark import CommonMarkPage, ExportContext, ExportLocation, escape_text
+from apiglot.writers.commonmark import CommonMarkPage, ExportLocation, escape_text
+from apiglot.writers.export_context import ExportContext
 from apiglot.writers.hugo_layout import HugoLocation
 
 

@@ -188,6 +188,13 @@ def test_shapes_that_differ_at_any_depth_keep_their_sections(tmp_path: Path, oth
     assert 6 == len(list_sections(load(tmp_path, crd("Kiln", spec))))
 
 
+def test_a_type_that_a_rule_of_the_spec_is_about_stands_for_no_other(tmp_path: Path):
+    door = obj(side=text("The side."))
+    spec = obj(back=door, front=door) | {"x-kubernetes-validations": [{"rule": "has(self.back.side)"}]}
+
+    assert {"Kiln.spec.back", "Kiln.spec.front"} <= list_sections(load(tmp_path, crd("Kiln", spec))).keys()
+
+
 def test_a_description_with_its_own_message_context_is_not_merged(tmp_path: Path):
     door = obj(side=text("The side."))
     contexts = [{"path": "org.example.pottery.v1.Kiln.spec.front/side", "context": "front"}]

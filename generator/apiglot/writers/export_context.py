@@ -1,0 +1,35 @@
+"""The state that the pages of one export share: their titles, and the links between their files."""
+
+from __future__ import annotations
+
+from functools import cached_property
+
+from apiglot.document.nodes import Outline, Page
+from apiglot.document.website.outline import GroupVersionsPage
+from apiglot.writers.export_titles import find_ambiguous_kinds, title_page
+from apiglot.writers.heading_links import HeadingLinks
+
+
+class ExportContext:
+    """What the `md` of one page needs to know about the others."""
+
+    def __init__(self, outline: Outline) -> None:
+        self.links = HeadingLinks()
+        self._outline = outline
+        self.is_website = any(isinstance(page, GroupVersionsPage) for page in outline.pages)
+        """Whether these are the pages of kubernetes.io, which has its own titles and styles."""
+        self._groups = {} if self.is_website else find_ambiguous_kinds(outline.pages)
+
+    def title_page(self, page: Page, version: str = "") -> str:
+        """Return a page's title and a version, followed by the group of a kind whose name is ambiguous."""
+        group = self._groups.get(page.src_uri)
+        return " ".join(filter(None, (title_page(page), version, group and f"({group})")))
+
+    @cached_property
+    def owners(self) -> dict[tuple[str, str], str]:
+        """The anchor of each field's type, by the `src_uri` and the anchor of the field."""
+        owners: dict[tuple[str, str], str] = {}
+        for page in self._outline.pages:
+            for section in getattr(page, "sections", ()):
+                owners |= {(page.src_uri, entry.anchor): section.anchor for entry in section.fields}
+        return owners
