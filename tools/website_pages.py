@@ -10,6 +10,14 @@ from apiglot.commands.publishing.export_layouts import lay_out_export
 from apiglot.document.website.owners import Owners
 from apiglot.kubernetes.linking import WEBSITE_PAGES
 
+_OMITTED = frozenset(
+    {
+        "BoundObjectReference", "DeploymentStrategy", "JSONSchemaPropsOrStringArray", "RollingUpdateDaemonSet",
+        "RollingUpdateDeployment", "TokenRequest", "TokenRequestSpec", "TokenRequestStatus",
+    }
+)  # fmt: skip
+"""The types that have a heading in Apiglot's export but not on the site. A test compares the table with its pages."""
+
 
 def render_table(document: str) -> str:
     """Return the table for the OpenAPI document of a Kubernetes release."""
@@ -19,8 +27,8 @@ def render_table(document: str) -> str:
     rows: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
     for page in export.outline.pages:
         for section in getattr(page, "sections", ()):
-            if owners.is_published(section.definition):
-                package, _, name = section.definition.rpartition(".")
+            package, _, name = section.definition.rpartition(".")
+            if owners.is_published(section.definition) and name not in _OMITTED:
                 rows[export.locations[page.src_uri].file.removesuffix(".md"), package].append(name)
     lines = [f"{page}\t{package}\t{' '.join(sorted(names))}\n" for (page, package), names in sorted(rows.items())]
     return "".join(["page\tpackage\ttypes\n", *lines])

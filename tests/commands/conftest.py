@@ -33,6 +33,9 @@ def apiglot() -> Apiglot:
 def new_project(tmp_path_factory: pytest.TempPathFactory, apiglot: Apiglot) -> Path:
     folder = tmp_path_factory.mktemp("new") / "project"
     assert 0 == apiglot("init", folder, "--locales", "en,uk").exit_code
+    # Many tests need the parameters of operations, which the compact layout leaves out.
+    settings = folder / "apiglot.yml"
+    settings.write_text(settings.read_text().replace("layout: compact", "layout: full"))
     return folder
 
 

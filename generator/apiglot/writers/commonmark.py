@@ -95,6 +95,8 @@ class CommonMarkPage(PageMarkdown):
         self._locations = locations
         self._location = locations[page.src_uri]
         self._context = context or ExportContext(document.outline)
+        self._open_levels = [1, 2] if self._location.prefix else [1]
+        """The levels that templates gave to the headings above the current place."""
         self._section_titles = shorten_section_titles(page, is_compact=document.outline.is_compact)
 
     def front_matter(self, title: str, blocks: tuple[Block, ...], **more: str) -> str:
@@ -310,6 +312,7 @@ class CommonMarkPage(PageMarkdown):
 
     def page_heading(self, *, whole: bool) -> str:
         """Format the heading of the page. `whole` says whether the file has no other pages."""
+        self._open_levels = [] if whole else [1]
         return self._heading(1, self.page_title, "") if whole else self._heading(2, self.page_title, self.top)
 
     def page_link(self) -> str:
@@ -334,10 +337,12 @@ class CommonMarkPage(PageMarkdown):
         return self._heading(level + bool(self._location.prefix), title, self.anchor(anchor))
 
     def _heading(self, level: int, title: str, anchor: str) -> str:
+        # MyST warns of a skipped level, which a description's own headings may have.
+        self._open_levels = [*(above for above in self._open_levels if above < level), level]
         slug = self._context.links.add_heading(self._location.file, anchor, title)
         targets = "".join(f'<a id="{name}"></a>' for name in dict.fromkeys((anchor, slug)) if name)
         # Sphinx and Docusaurus copy a heading into their navigation, with any element inside it.
-        return f"{targets}\n\n{'#' * level} {title}".lstrip()
+        return f"{targets}\n\n{'#' * len(self._open_levels)} {title}".lstrip()
 
     def row_link(self, row: KindRow | GroupRow) -> str:
         """Format the link of an index row."""

@@ -249,8 +249,10 @@ def test_a_compact_site_builds_without_a_broken_link(tmp_path: Path, apiglot: Ap
     assert POD_TEMPLATE_URL in (tmp_path / "site/uk/reference/pottery/firing-v1/index.html").read_text()
 
 
-def test_a_new_project_is_compact(project: Path):
-    assert "compact" == Project.load(project).config.layout
+def test_a_new_project_is_compact(tmp_path: Path, apiglot: Apiglot):
+    apiglot("init", tmp_path)
+
+    assert "compact" == Project.load(tmp_path).config.layout
 
 
 @pytest.mark.parametrize(
