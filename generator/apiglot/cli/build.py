@@ -11,7 +11,7 @@ import click
 
 from apiglot.cli.context import Run, layout_option
 from apiglot.cli.exit_codes import FINDINGS
-from apiglot.cli.generate import print_layout_hint, print_wrong_examples
+from apiglot.cli.generate import print_layout_hints, print_wrong_examples
 from apiglot.cli.printing import progress_bars, summarize_plan
 from apiglot.output import format_count, sanitize_line
 
@@ -83,7 +83,7 @@ def build(
         click.echo(sanitize_line(detail), err=True)
     for notice in report.notices:
         run.info(sanitize_line(f"notice: {notice}"))
-    print_layout_hint(run, project, layout)
+    print_layout_hints(run, project, report.layout_hints, layout)
     if not report.published:
         run.info("The previous site was kept. Fix the warnings, or build without --strict.")
         sys.exit(FINDINGS)

@@ -13,7 +13,7 @@ from apiglot.cli.printing import print_plan, summarize_plan
 from apiglot.output import format_list, sanitize_line
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterable, Sequence
 
     from apiglot.config import By, FormatName, LayoutName, Output
     from apiglot.file_plan import Plan
@@ -73,6 +73,7 @@ def generate(
       apiglot generate crds/ --format markdown --output docs/api
       apiglot generate --format markdown --output ../docs/api.{locale} --single-file
     """
+    from apiglot.commands.publishing.layout_hint import recommend_layout
     from apiglot.config import FILE_NAME, Output
     from apiglot.file_plan import relative_path
 
@@ -101,7 +102,7 @@ def generate(
         missing = f"`outputs` for {', '.join(chosen)}" if outputs else "`outputs`"
         run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no {missing}.")
     print_generation_notices(run, project, Path() if sources else project.root, outputs)
-    print_layout_hint(run, project, layout)
+    print_layout_hints(run, project, recommend_layout(project), layout)
     for _, plan in plans:
         run.info(summarize_plan(plan))
 
@@ -173,12 +174,12 @@ def print_generation_notices(run: Run, project: Project, root: Path, outputs: tu
     print_wrong_examples(list_warnings(project, findings), has_project=all(finding.file for finding in findings))
 
 
-def print_layout_hint(run: Run, project: Project, chosen: LayoutName | None) -> None:
-    """Recommend the compact layout to a project that has chosen none, if it would at least halve the pages."""
-    from apiglot.commands.publishing.layout_hint import recommend_layout
+def print_layout_hints(run: Run, project: Project, hints: Iterable[str], chosen: LayoutName | None) -> None:
+    """Recommend the compact layout, unless the option or the settings have chosen one."""
+    from apiglot.commands.publishing.layout_hint import has_chosen_layout
 
-    for line in () if run.quiet or chosen else recommend_layout(project):
-        run.info(f"hint: {line}")
+    for hint in () if run.quiet or chosen or has_chosen_layout(project) else hints:
+        run.info(f"hint: {hint}")
 
 
 def print_wrong_examples(warnings: Sequence[str], *, has_project: bool) -> None:

@@ -578,6 +578,7 @@ class Project(ProjectState):
             The number of `pages`, the `warnings`, and whether the site was `published`.
         """
         from apiglot.commands.publishing.generated import GeneratedFiles
+        from apiglot.commands.publishing.layout_hint import recommend_layout
         from apiglot.site.assembly.build import build_site
 
         selected = self.config.select_locales(locales)
@@ -590,8 +591,9 @@ class Project(ProjectState):
         if on_generated:
             on_generated(plan)
         wrong_examples = generated.check_model("wrong-examples", self._find_wrong_examples)
+        layout_hints = generated.check_model("layout-hints", lambda: recommend_layout(self))
         report = build_site(whole, only=selected, strict=strict, progress=progress)
-        return replace(report, wrong_examples=wrong_examples)
+        return replace(report, wrong_examples=wrong_examples, layout_hints=layout_hints)
 
     def serve(
         self,

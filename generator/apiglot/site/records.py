@@ -134,6 +134,8 @@ class BuildReport(Record, frozen=True, kw_only=True):
     """For verbose output: why the HTML of the previous build was not reused, for each locale where it was not."""
     wrong_examples: tuple[str, ...] = ()
     """A line for each REST example that its schema refuses. Pages label them, so a strict build publishes."""
+    layout_hints: tuple[str, ...] = ()
+    """The advice to use the compact layout, if that would at least halve the pages."""
 
 
 def config_path(project: Path, locale: str) -> Path:

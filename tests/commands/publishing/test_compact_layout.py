@@ -249,6 +249,13 @@ def test_a_compact_site_builds_without_a_broken_link(tmp_path: Path, apiglot: Ap
     assert POD_TEMPLATE_URL in (tmp_path / "site/uk/reference/pottery/firing-v1/index.html").read_text()
 
 
+@pytest.mark.slow
+def test_a_build_of_sources_names_the_option_in_its_hint(tmp_path: Path, apiglot: Apiglot):
+    result = apiglot("build", write_sources(tmp_path / "crds", kiln()), "--site", tmp_path / "site")
+
+    assert "use --layout compact" in result.stderr
+
+
 def test_a_new_project_is_compact(tmp_path: Path, apiglot: Apiglot):
     apiglot("init", tmp_path)
 

@@ -3,11 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from functools import partial
 
 from msgspec.structs import replace
 
-from apiglot.commands.publishing.generated import GeneratedFiles
 from apiglot.config import FILE_NAME
 from apiglot.model.api import Api
 from apiglot.model.yaml_reader import parse_yaml
@@ -18,19 +16,18 @@ from apiglot.workspace.state import ProjectState
 _PAGE, _TYPE, _FIELD, _OPERATION, _PARAMETER = 1_500, 250, 150, 250, 250
 
 
-def recommend_layout(project: ProjectState) -> tuple[str, ...]:
-    """Return the hint, or nothing. The answer is cached, so an unchanged build does not read the model for it."""
+def has_chosen_layout(project: ProjectState) -> bool:
+    """Return whether the settings state a layout, even the default one."""
     settings = parse_yaml((project.root / FILE_NAME).read_text(encoding="utf-8-sig"), where=FILE_NAME)
-    if "layout" in (settings or {}):
-        return ()
-    return GeneratedFiles(project).check_model("layout-hint", partial(_compare_layouts, project))
+    return "layout" in (settings or {})
 
 
-def _compare_layouts(project: ProjectState) -> Iterator[str]:
-    if not project.api.resources:
+def recommend_layout(project: ProjectState) -> Iterator[str]:
+    """Yield the hint, if the compact layout would at least halve the pages."""
+    if project.config.layout == "compact" or not project.visible.api.resources:
         return
     compact = abridge_model(project.whole, replace(project.config, layout="compact"), project.edited_types)
-    share = estimate_size(compact.api) / estimate_size(project.visible.api) if project.visible.api.resources else 1
+    share = estimate_size(compact.api) / estimate_size(project.visible.api)
     if share > 1 / 2:
         return
     if project.reads_sources_directly:
