@@ -3,15 +3,14 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
+from functools import cached_property
 
-from apiglot.document.localize import Document
 from apiglot.document.nodes import Link, Page, Phrase
 from apiglot.document.texts import first_sentence
 from apiglot.model.yaml_writer import quote
 from apiglot.text.inline import plain_text
-from apiglot.writers.commonmark import CommonMarkPage, ExportLocation, escape_text
-from apiglot.writers.export_context import ExportContext
+from apiglot.writers.commonmark import CommonMarkPage, escape_text
 from apiglot.writers.hugo_layout import HugoLocation
 
 
@@ -20,16 +19,10 @@ class HugoPage(CommonMarkPage):
 
     is_brief = False
 
-    def __init__(
-        self,
-        page: Page,
-        locations: Mapping[str, ExportLocation],
-        document: Document,
-        context: ExportContext | None = None,
-    ) -> None:
-        super().__init__(page, locations, document, context)
+    @cached_property
+    def _place(self) -> HugoLocation:
         location = self._location
-        self._place = location if isinstance(location, HugoLocation) else HugoLocation(file=location.file)
+        return location if isinstance(location, HugoLocation) else HugoLocation(file=location.file)
 
     @property
     def moved_types(self) -> tuple[tuple[Link, tuple[str, ...]], ...]:
