@@ -7,6 +7,7 @@ from pathlib import Path
 from tests.security.fuzzing import ROUNDS
 from tests.security.hostile import done
 from tests.shared_folders import Once
+from tests.small_sources import use_full_layout
 
 LOCALES = ("en", "uk", "ko") if ROUNDS == 1 else ("en", "uk", "ko", "xx")
 
@@ -24,6 +25,7 @@ def built(once: Once, data: Path, name: str) -> Path:
 
     def build(folder: Path) -> None:
         done("init", folder / "project", "--locales", ",".join(LOCALES))
+        use_full_layout(folder / "project")
         settings = folder / "project" / "apiglot.yml"
         # Nobody asks these sites for a schema.
         settings.write_text(settings.read_text(encoding="utf-8").replace("schemas: true", "schemas: false"))

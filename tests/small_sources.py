@@ -21,3 +21,10 @@ def write(root, files):
 
 def snapshot(root):
     return {path.relative_to(root).as_posix(): path.read_bytes() for path in root.rglob("*") if path.is_file()}
+
+
+def use_full_layout(project):
+    """Make a new project describe everything, for tests that need the parameters of a CRD's operations or its List."""
+    settings = project / "apiglot.yml"
+    text = settings.read_text(encoding="utf-8")
+    settings.write_text(text.replace("layout: compact", "layout: full"), encoding="utf-8")

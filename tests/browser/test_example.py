@@ -12,6 +12,7 @@ from tests.browser.test_accessibility import barriers
 from tests.browser.test_fields import PHONE, arrived, click_name, row
 from tests.indexes.test_site_indexes import crd
 from tests.security.hostile import done
+from tests.small_sources import use_full_layout
 
 PAGE = "reference/farm/goose-v1/"
 WIDE = {"width": 1600, "height": 900}
@@ -56,6 +57,7 @@ def farm(tmp_path_factory, root):
     """A site whose Ukrainian locale overrides the theme with the templates of 0.1."""
     folder = tmp_path_factory.mktemp("farm") / "project"
     done("init", folder, "--locales", "en,ar,ko,uk")
+    use_full_layout(folder)
     document = crd("farm", "Goose", "geese", "v1")
     document["spec"]["versions"][0] |= {
         "deprecated": True,

@@ -17,6 +17,7 @@ from tests.browser.test_accessibility import barriers
 from tests.guest.hosts import ENGLISH, built_site, create_project
 from tests.i18n.projects import configure, invoke, make_project, run, write_crd
 from tests.rest.pages import describe_api, json_body, ref
+from tests.small_sources import use_full_layout
 
 REPOSITORY = "https://github.com/example/lamps"
 LAMP = "reference/light/lamp-v1/"
@@ -82,6 +83,7 @@ def translate_own_texts(project, locale):
 def build_project(folder):
     project = folder / "project"
     invoke("init", project, "--locales", "en,uk,fa")
+    use_full_layout(project)
     shared = polib.POFile()
     shared.metadata = {"Content-Type": "text/plain; charset=UTF-8", "Language": "uk"}
     shared.extend(polib.POEntry(msgid=msgid, msgstr=msgstr.strip()) for msgid, msgstr in SHARED.items())

@@ -14,6 +14,7 @@ from tests.browser.chromium import serving
 from tests.browser.conftest import Opener
 from tests.browser.test_accessibility import SCHEMES, barriers
 from tests.browser.test_layout import UNFOLD, WIDER
+from tests.small_sources import use_full_layout
 
 NEWEST = "reference/fruit/tree-v1/"
 OLD = "reference/fruit/tree-v1beta1/"
@@ -38,6 +39,7 @@ def orchard(root: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     project = folder / "project"
     documents = [str(specs / name) for name in ("orchard.yaml", "crd-versions.yaml")]
     run("init", str(project), "--locales", "en,uk", "--title", "Orchard")
+    use_full_layout(project)
     run("--project", str(project), "import", *documents)
     run("--project", str(project), "diff", str(former), "--record", "2.0", "--fail-on", "none")
     run("--project", str(project), "update")

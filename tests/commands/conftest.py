@@ -14,6 +14,8 @@ import pytest
 from apiglot.cli import main
 from click.testing import CliRunner, Result
 
+from tests.small_sources import use_full_layout
+
 Apiglot = Callable[..., Result]
 
 
@@ -33,9 +35,7 @@ def apiglot() -> Apiglot:
 def new_project(tmp_path_factory: pytest.TempPathFactory, apiglot: Apiglot) -> Path:
     folder = tmp_path_factory.mktemp("new") / "project"
     assert 0 == apiglot("init", folder, "--locales", "en,uk").exit_code
-    # Many tests need the parameters of operations, which the compact layout leaves out.
-    settings = folder / "apiglot.yml"
-    settings.write_text(settings.read_text().replace("layout: compact", "layout: full"))
+    use_full_layout(folder)
     return folder
 
 

@@ -8,6 +8,8 @@ from apiglot.i18n.po import format_po, read_po
 from click.testing import CliRunner
 from msgspec.structs import replace
 
+from tests.small_sources import use_full_layout
+
 DESCRIPTIONS = {
     "colour": "The colour of the bulb.",
     "delay": "The node waits 30 seconds.",
@@ -46,6 +48,7 @@ def write_crd(project, descriptions):
 def make_project(folder, locales, descriptions=DESCRIPTIONS):
     project = folder / "project"
     invoke("init", project, "--locales", locales)
+    use_full_layout(project)
     run(project, "import", write_crd(project, descriptions))
     run(project, "update")
     return project

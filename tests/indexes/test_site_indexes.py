@@ -36,6 +36,7 @@ from msgspec.structs import replace
 
 from tests.fragments.conversion import inside
 from tests.site.projects import write_files
+from tests.small_sources import use_full_layout
 
 URL = "reference/zeta/goose-v1"
 PAGE = f"{URL}.md"
@@ -118,6 +119,7 @@ def original(tmp_path_factory):
         crd("alpha", "Hen", "hens", "v1"),
     ]
     run("init", folder, "--locales", "en,de")
+    use_full_layout(folder)
     (folder / "crds.yaml").write_text(yaml.safe_dump_all(json.loads(json.dumps(crds))))
     configure(folder, groups=[{"name": "zeta.example.com", "order": 1}, {"name": "alpha.example.com", "order": 2}])
     run("--project", folder, "import", folder / "crds.yaml")

@@ -14,6 +14,7 @@ from click.testing import CliRunner, Result
 from tests.security.documents import GROUP, crd, openapi
 from tests.security.payloads import TEXTS
 from tests.shared_folders import Once
+from tests.small_sources import use_full_layout
 
 LOCALE = "uk"
 WORD = "слово <script>pwned(100)</script> | [x](javascript:pwned(101)) {{{{ 7*191 }}}} {{onclick=pwned(102) .pwned}}"
@@ -37,6 +38,7 @@ def done(*words: object) -> Result:
 def hostile_project(folder: Path) -> Path:
     """A generated project in English and Ukrainian; every translation is a payload."""
     done("init", folder, "--locales", f"en,{LOCALE}", "--title", 'T </title><script>pwned(120)</script> "\\')
+    use_full_layout(folder)
     (folder / "api.json").write_text(json.dumps(openapi()), encoding="utf-8")
     (folder / "crd.json").write_text(json.dumps(crd()), encoding="utf-8")
     _settings(folder)

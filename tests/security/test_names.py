@@ -18,6 +18,7 @@ from apiglot.writers.markdown import heading
 
 from tests.security.hostile import done, run
 from tests.security.payloads import GROUPS, KINDS, TEXTS
+from tests.small_sources import use_full_layout
 
 SPECS = Path(__file__).parent.parent / "specs"
 DEVICES = {"con", "prn", "aux", "nul", *(f"{name}{number}" for name in ("com", "lpt") for number in range(10))}
@@ -84,6 +85,7 @@ def _two_parameters(first: str, second: str) -> dict[str, Any]:
 def test_parameters_whose_names_are_alike_keep_their_own_texts(tmp_path: Path, first: str, second: str):
     project = tmp_path / "p"
     done("init", project, "--locales", "en")
+    use_full_layout(project)
     (project / "x.json").write_text(json.dumps(_two_parameters(first, second)), encoding="utf-8")
     done("--project", project, "import", project / "x.json")
     done("--project", project, "generate")
@@ -140,6 +142,7 @@ def test_example_of_a_kind_shows_a_format_as_one_value(hostile: Path):
 def test_model_in_which_something_stands_twice_is_refused(tmp_path: Path, inner: str):
     project = tmp_path / "p"
     done("init", project, "--locales", "en")
+    use_full_layout(project)
     done("--project", project, "import", SPECS / "one-kind.json")
     path = next((project / "model").rglob("lantern-v1.yaml"))
     model = yaml.safe_load(path.read_text(encoding="utf-8"))

@@ -8,6 +8,8 @@ from pathlib import Path
 from apiglot.commands.starting.scaffold import NewProject, project_files
 from apiglot.site.records import Site
 
+from tests.small_sources import use_full_layout
+
 LOCALES = ("en", "uk")
 PAGES = {
     "reference/index.md": "# Reference\n",
@@ -32,6 +34,7 @@ def write_files(folder: Path, files: dict[str, str]) -> None:
 def new_project(folder: Path, pages: dict[str, str] | None = None, locales: tuple[str, ...] = LOCALES) -> Site:
     """A fresh project with the same pages in each locale."""
     write_files(folder, dict(project_files(NewProject(locales=locales, title="Reference of things"))))
+    use_full_layout(folder)
     for locale in locales:
         write_files(folder / "docs" / locale, PAGES if pages is None else pages)
     return Site(project=folder, locales=locales, site_dir=folder / "site")

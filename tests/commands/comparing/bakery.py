@@ -12,6 +12,7 @@ from click.testing import CliRunner, Result
 
 from tests.commands.comparing.pages.lamps import commit, configure, regenerate, write
 from tests.commands.conftest import git
+from tests.small_sources import use_full_layout
 from tests.sources.build import crd_data
 
 FIELDS = ("door", "fuel", "steam")
@@ -32,6 +33,7 @@ def create_repository(top: Path, way: str) -> Path:
     git(top, "init", "-q", "-b", "main")
     if way == "project":
         Project.create(top / "api", locales=("en", "uk"))
+        use_full_layout(top / "api")
         configure(top / "api", POLICY)
         Project.load(top / "api").import_sources(top / "crds")
         write(top, "api/model/overlay/example/mixer-v1.yaml", "texts: {Mixer.spec.bowl: The big bowl.}\n")

@@ -17,6 +17,7 @@ from tests.conftest import Golden
 from tests.data_folder import DATA
 from tests.real_sites import built, documents
 from tests.shared_folders import Once
+from tests.small_sources import use_full_layout
 
 ROOT = Path(__file__).parents[3]
 EXAMPLE = ROOT / "tests" / "specs" / "greenhouse.yaml"
@@ -27,8 +28,9 @@ _ONE_VALUE = ("apiVersion", "kind")
 
 def build_project(folder: Path, sources: list[Path], apiglot: Apiglot) -> Path:
     """A project with a reference of some files in three languages."""
+    assert 0 == apiglot("init", folder, "--locales", ",".join(LOCALES)).exit_code
+    use_full_layout(folder)
     for words in (
-        ("init", folder, "--locales", ",".join(LOCALES)),
         ("--project", folder, "import", *sources),
         ("--project", folder, "update"),
         ("--project", folder, "generate"),
