@@ -156,4 +156,4 @@ def test_an_export_links_from_a_further_tag(apiglot, project, format_):
 
     (crew,) = (page for page in (project / "out").rglob("crew.md") if "en" in page.parts)
     assert "List the trips: " in crew.read_text()
-    assert "#get-trips" in crew.read_text()
+    assert {"markdown": "#1-list-the-trips", "hugo": "#get-trips"}[format_] in crew.read_text()

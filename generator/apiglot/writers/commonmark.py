@@ -49,13 +49,14 @@ _MARKDOWN_LINK = re.compile(r"\[([^\[\]]*)\]\([^()]*\)")
 """Brackets in text are entities, so this matches only links."""
 _TAGS = {"strong": "strong", "emphasis": "em"}
 _BREAK = "<br/>"
+BREAK_POINT = "<wbr/>"
 _BLOCK_BEGINS, _BLOCK_ENDS = ("<ul", "<ol", "<pre", "<table"), ("</ul>", "</ol>", "</pre>", "</table>")
 
 
 def escape_text(text: str) -> str:
     """Escape a text, put it on one line, and let its long words wrap."""
     line = _BREAKING_SPACE.sub(" ", normalize_text(text)).strip(" ")
-    return "<wbr/>".join(map(_entities, split_at_break_points(line)))
+    return BREAK_POINT.join(map(_entities, split_at_break_points(line)))
 
 
 def _entities(text: str) -> str:

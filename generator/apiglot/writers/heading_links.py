@@ -36,7 +36,7 @@ class HeadingLinks:
         """Record a heading. Return its slug if a link uses that, or else an empty string."""
         text = html.unescape(_TAG.sub("", markup))
         slug = _NOT_IN_SLUG.sub("", text.lower()).replace(" ", "-")
-        if slug.isascii() and self._slugs[file].setdefault(slug, anchor) == anchor:
+        if self._slugs[file].setdefault(slug, anchor) == anchor:
             self._headings[file, anchor] = slug
         return self._targets.get((file, anchor), "")
 

@@ -32,7 +32,8 @@ def export(
         ("a short.path", ["a short.path"]),
         ("in spec.template.spec.containers now", ["in spec.template.", "spec.containers now"]),
         ("requiredDuringSchedulingIgnored", ["requiredDuring", "Scheduling", "Ignored"]),
-        ("x" * 20, ["x" * 16, "x" * 4]),
+        ("internationalization", ["internationalization"]),
+        ("x" * 30, ["x" * 16, "x" * 14]),
     ],
 )
 def test_only_long_words_get_break_points(text: str, pieces: list[str]):

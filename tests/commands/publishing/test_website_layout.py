@@ -125,7 +125,7 @@ def test_a_custom_resource_beside_built_in_kinds_keeps_its_path_and_anchors(tmp_
     assert "create" in headings(pages["light/lamp-v1.md"])
     assert "aliases" not in front_matter(pages["light/lamp-v1.md"])
     assert {"discovery/slice-v1.md", "discovery-endpoints.md"} <= pages.keys()
-    assert "<code>light.example.com</code>" in pages["group-versions.md"].replace("<wbr/>", "")
+    assert "<code>light.example.com</code>" in pages["group-versions.md"]
 
 
 def test_weights_of_custom_resources_follow_the_order_of_groups(tmp_path):
