@@ -367,16 +367,19 @@ class CommonMarkPage(PageMarkdown):
         if not file:
             return _link_within(escape_text(link.text), anchor)
         if anchor and not self._is_alone:
-            anchor = self._link_to_heading(link)
+            anchor = self._link_to_heading(link, anchor)
         return f"[{escape_text(link.text)}]({safe_uri(file)}{f'#{anchor}' if anchor else ''})"
 
-    def _link_to_heading(self, link: Link) -> str:
-        """Return the fragment for a link into another file. A field is represented by its type."""
+    def _link_to_heading(self, link: Link, exact: str) -> str:
+        """Return the fragment that takes the place of `exact` in a link into another file."""
         location = self._locations[link.src_uri]
         heading = self._context.owners.get((link.src_uri, link.anchor), link.anchor)
         anchors = [f"{location.prefix}{heading}"] if heading else []
         anchors += [_page_anchor(location)] if location.prefix else []
-        return self._context.links.link(self._location.file, location.file, tuple(anchors))
+        links = self._context.links
+        slug = links.link(self._location.file, location.file, tuple(anchors))
+        has_page_heading = any(links.has_heading(location.file, each) for each in ("", _page_anchor(location)))
+        return slug if has_page_heading else exact
 
 
 def _link_within(markup: str, anchor: str) -> str:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import cached_property
 
-from apiglot.document.nodes import Outline, Page
+from apiglot.document.nodes import DefinitionPage, Outline, Page
 from apiglot.document.website.outline import GroupVersionsPage
 from apiglot.writers.export_titles import find_ambiguous_kinds, title_page
 from apiglot.writers.heading_links import HeadingLinks
@@ -27,9 +27,11 @@ class ExportContext:
 
     @cached_property
     def owners(self) -> dict[tuple[str, str], str]:
-        """The anchor of each field's type, by the `src_uri` and the anchor of the field."""
+        """The anchor of the heading that stands for a field or type, by `src_uri` and anchor; "" for the page's."""
         owners: dict[tuple[str, str], str] = {}
         for page in self._outline.pages:
             for section in getattr(page, "sections", ()):
                 owners |= {(page.src_uri, entry.anchor): section.anchor for entry in section.fields}
+            if isinstance(page, DefinitionPage) and page.sections[0].title == page.title:
+                owners[page.src_uri, page.sections[0].anchor] = ""
         return owners

@@ -10,6 +10,7 @@ from __future__ import annotations
 import html
 import re
 from collections import defaultdict
+from itertools import chain, count
 
 _TAG = re.compile(r"<[^<>]*>")
 _NOT_IN_SLUG = re.compile(r"[^\w -]")
@@ -21,9 +22,10 @@ class HeadingLinks:
     def __init__(self) -> None:
         self.files: set[str] = set()
         """The files at either end of a link."""
-        self._slugs: defaultdict[str, dict[str, str]] = defaultdict(dict)
-        """For each file, the anchor of the first heading that has each slug."""
+        self._is_resolved = False
+        self._slugs: defaultdict[str, set[str]] = defaultdict(set)
         self._headings: dict[tuple[str, str], str] = {}
+        """The slug of each heading, by its file and anchor."""
         self._anchors: defaultdict[str, set[str]] = defaultdict(set)
         self._links: set[tuple[str, tuple[str, ...]]] = set()
         self._targets: dict[tuple[str, str], str] = {}
@@ -34,11 +36,19 @@ class HeadingLinks:
 
     def add_heading(self, file: str, anchor: str, markup: str) -> str:
         """Record a heading. Return its slug if a link uses that, or else an empty string."""
+        if self._is_resolved:
+            return self._targets.get((file, anchor), "")
         text = html.unescape(_TAG.sub("", markup))
-        slug = _NOT_IN_SLUG.sub("", text.lower()).replace(" ", "-")
-        if self._slugs[file].setdefault(slug, anchor) == anchor:
-            self._headings[file, anchor] = slug
-        return self._targets.get((file, anchor), "")
+        base = _NOT_IN_SLUG.sub("", text.lower()).replace(" ", "-")
+        candidates = chain([base], (f"{base}-{number}" for number in count(1)))
+        slug = next(each for each in candidates if each not in self._slugs[file])
+        self._slugs[file].add(slug)
+        self._headings.setdefault((file, anchor), slug)
+        return ""
+
+    def has_heading(self, file: str, anchor: str) -> bool:
+        """Return whether a heading was recorded. An overridden template may write its own."""
+        return (file, anchor) in self._headings
 
     def link(self, source: str, file: str, anchors: tuple[str, ...]) -> str:
         """Record a link, and return its fragment: the slug of the first of the headings at `anchors` that has one."""
@@ -48,6 +58,7 @@ class HeadingLinks:
 
     def resolve(self) -> None:
         """Choose the heading of each link, after all files have been rendered once."""
+        self._is_resolved = True
         for file, anchors in self._links:
             for anchor in anchors:
                 slug = self._headings.get((file, anchor))

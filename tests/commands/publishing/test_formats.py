@@ -160,7 +160,7 @@ def test_mkdocs_takes_plain_markdown_without_our_plugin(root: Path, tmp_path: Pa
 
     page = (tmp_path / "site/api/storage/csi-driver-v1/index.html").read_text(encoding="utf-8")
     assert 'href="#CSIDriverSpec"' in page
-    assert 'href="../../definitions/meta-object-meta-v1/#ObjectMeta"' in page
+    assert 'href="../../definitions/meta-object-meta-v1/"' in page
 
 
 @pytest.mark.slow
