@@ -326,7 +326,9 @@ class CommonMarkPage(PageMarkdown):
 
     def name_column(self, heading: str) -> str:
         """Format the heading of a column of names. Long descriptions would otherwise squeeze it on a wide screen."""
-        return heading if self._context.is_website else f'<div style="min-width:min(14em,30vw)">{heading}</div>'
+        if self._context.is_website:
+            return heading
+        return f'<span style="display:inline-block;min-width:min(14em,30vw)">{heading}</span>'
 
     def type(self, type_text: TypeText | None) -> str:
         """Format a type. One that is named after its path is called `object`."""

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from apiglot.document.nodes import Page, ResourcePage, Section, SplitPage
 
 _MAX_PATH = 30
-"""In the full layout, a path up to this length is shown whole."""
+"""On a kind's page in the full layout, a path up to this length is shown whole."""
 _RANGE = " … "
 
 
@@ -22,7 +22,7 @@ def shorten_section_titles(page: Page, *, is_compact: bool) -> dict[str, str]:
     endings = Counter(".".join(path[start:]) for path in paths.values() for start in range(len(path)))
     titles = {}
     for anchor, path in paths.items():
-        is_long = path[2:] if is_compact else len(".".join(path)) > _MAX_PATH
+        is_long = path[2:] if is_compact or isinstance(page, SplitPage) else len(".".join(path)) > _MAX_PATH
         for start in reversed(range(len(path) - 1)) if is_long else ():
             ending = ".".join(path[start:])
             if endings[ending] == 1:

@@ -29,6 +29,11 @@ class HugoPage(CommonMarkPage):
         """The types that earlier exports had on this page: a link to each, and the anchors that it had here."""
         return self._place.moved
 
+    @property
+    def table_style(self) -> str:
+        """The attribute that lets the words of a table break, so that it fits a phone."""
+        return "" if self._context.is_website else ' style="overflow-wrap:anywhere"'
+
     def anchors(self, anchor: str) -> tuple[str, ...]:
         """Return an anchor of this page, followed by the one that kubernetes.io has for it, if that differs."""
         return (anchor, self._place.anchors[anchor]) if anchor in self._place.anchors else (anchor,)
