@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
+from string import punctuation
 
 _MAX_WORD = 16
 """Two columns of this many monospaced letters fit the screen of a phone."""
 _MAX_UNBROKEN = 24
-"""A run without punctuation or capitals may be a word of some language, so it is cut only above this length."""
+"""A run of letters may be a word of some language, so it is cut only above this length."""
 _LONG_WORD = re.compile(rf"[!-~]{{{_MAX_WORD + 1},}}")
 _SEPARATORS = re.compile(r"(?<=[./_,;=|&?-])(?=[^./])|(?<=[\])])(?=\w)")
 _HUMPS = re.compile(r"(?<=[a-z0-9])(?=[A-Z])")
@@ -30,7 +31,8 @@ def _measure_chunks(word: str) -> list[int]:
     lengths = [0]
     for segment in _SEPARATORS.split(word):
         for part in _HUMPS.split(segment) if len(segment) > _MAX_WORD else (segment,):
-            step = len(part) if 0 < len(part) <= _MAX_UNBROKEN else _MAX_WORD
+            is_word = len(part) <= _MAX_UNBROKEN and part.strip(punctuation).isalpha()
+            step = len(part) if is_word else _MAX_WORD
             for start in range(0, len(part), step):
                 length = min(step, len(part) - start)
                 if lengths[-1] and lengths[-1] + length > _MAX_WORD:

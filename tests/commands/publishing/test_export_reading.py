@@ -56,7 +56,7 @@ def test_types_and_headings_are_short_and_no_word_is_too_long_to_wrap(tmp_path: 
 
     assert {"object", "object array"} <= labels
     assert not any("." in label for label in labels)
-    assert max(len(word) for word in words if not word.startswith("{#")) <= 24
+    assert max(len(word) for word in words if not word.startswith("{#")) <= 16
     assert not any(
         "spec.template.spec.affinity" in each.text_content().split()[0] for tree in trees for each in tree.iter("h2")
     )
