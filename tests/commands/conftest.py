@@ -14,6 +14,8 @@ import pytest
 from apiglot.cli import main
 from click.testing import CliRunner, Result
 
+from tests.small_sources import use_full_layout
+
 Apiglot = Callable[..., Result]
 
 
@@ -33,6 +35,7 @@ def apiglot() -> Apiglot:
 def new_project(tmp_path_factory: pytest.TempPathFactory, apiglot: Apiglot) -> Path:
     folder = tmp_path_factory.mktemp("new") / "project"
     assert 0 == apiglot("init", folder, "--locales", "en,uk").exit_code
+    use_full_layout(folder)
     return folder
 
 

@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING
 
 import click
 
-from apiglot.cli.context import Run, warn_of_no_effect
+from apiglot.cli.context import Run, layout_option, warn_of_no_effect
 from apiglot.cli.printing import print_plan, summarize_plan
 from apiglot.output import format_list, sanitize_line
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterable, Sequence
 
-    from apiglot.config import By, FormatName, Output
+    from apiglot.config import By, FormatName, LayoutName, Output
     from apiglot.file_plan import Plan
     from apiglot.project import Project
 
@@ -57,6 +57,7 @@ class _Generate(click.Command):
 @click.option(
     "--replace-harvested", is_flag=True, help="Let the export replace the hand-edited pages that were harvested."
 )
+@layout_option
 @click.pass_obj
 def generate(
     run: Run,
@@ -68,6 +69,7 @@ def generate(
     by: By | None,
     single_file: bool,
     replace_harvested: bool,
+    layout: LayoutName | None,
 ) -> None:
     """Generate Markdown pages from the model and translations.
 
@@ -82,6 +84,7 @@ def generate(
       apiglot generate --format markdown --output ../docs/api.{locale} --single-file
       apiglot generate --format source --output api.{locale}.yaml
     """
+    from apiglot.commands.publishing.layout_hint import recommend_layout
     from apiglot.config import FILE_NAME, Output
     from apiglot.file_plan import relative_path
 
@@ -92,7 +95,7 @@ def generate(
     if single_file:
         by = _combine_with_single_file(by)
     _warn_of_idle_options(form, by, has_sources=bool(sources), replace_harvested=replace_harvested)
-    project = run.project_or_sources(sources, locales)
+    project = run.project_or_sources(sources, locales, layout=layout)
     chosen = project.config.select_locales(locales)
     output = Output(format=form, folder=folder, by=by or "kind") if form and folder else None
     _require_own_folders(output, chosen)
@@ -111,6 +114,7 @@ def generate(
         run.info(f"Nothing to generate: {FILE_NAME} has `site: false` and no {missing}.")
     _warn_of_stale_model(project)
     print_generation_notices(run, project, Path() if sources else project.root, outputs, with_site=not output)
+    print_layout_hints(run, project, recommend_layout(project), layout)
     for _, plan in plans:
         run.info(summarize_plan(plan))
 
@@ -205,6 +209,14 @@ def print_generation_notices(
             click.echo(sanitize_line(f"warning: {format_warning(finding)}"))
     # A finding has no file in a run without a project.
     print_wrong_examples(list_warnings(project, findings), has_project=all(finding.file for finding in findings))
+
+
+def print_layout_hints(run: Run, project: Project, hints: Iterable[str], chosen: LayoutName | None) -> None:
+    """Recommend the compact layout, unless the option or the settings have chosen one."""
+    from apiglot.commands.publishing.layout_hint import has_chosen_layout
+
+    for hint in () if run.quiet or chosen or has_chosen_layout(project) else hints:
+        run.info(f"hint: {hint}")
 
 
 def print_wrong_examples(warnings: Sequence[str], *, has_project: bool) -> None:

@@ -685,6 +685,7 @@ class Project(ProjectState):
         """
         from apiglot.commands.checking.source_status import NEVER_IMPORTED, find_source_warning
         from apiglot.commands.publishing.generated import GeneratedFiles
+        from apiglot.commands.publishing.layout_hint import recommend_layout
         from apiglot.site.assembly.build import build_site
         from apiglot.site.records import BuildReport
 
@@ -701,8 +702,9 @@ class Project(ProjectState):
         if on_generated:
             on_generated(plan)
         wrong_examples = generated.check_model("wrong-examples", self._find_wrong_examples)
+        layout_hints = generated.check_model("layout-hints", lambda: recommend_layout(self))
         report = build_site(whole, only=selected, strict=strict, progress=progress)
-        return replace(report, wrong_examples=wrong_examples, source_warning=source_warning)
+        return replace(report, wrong_examples=wrong_examples, source_warning=source_warning, layout_hints=layout_hints)
 
     def serve(
         self,

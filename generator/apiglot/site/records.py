@@ -136,6 +136,8 @@ class BuildReport(Record, frozen=True, kw_only=True):
     """A line for each REST example that its schema refuses. Pages label them, so a strict build publishes."""
     source_warning: str = ""
     """Says that the sources have changed or were never imported. A strict build publishes unless they never were."""
+    layout_hints: tuple[str, ...] = ()
+    """The advice to use the compact layout, if that would at least halve the pages."""
 
 
 def config_path(project: Path, locale: str) -> Path:

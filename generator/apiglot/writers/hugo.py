@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
+from functools import cached_property
 
-from apiglot.document.localize import Document
 from apiglot.document.nodes import Link, Page, Phrase
 from apiglot.document.texts import first_sentence
 from apiglot.model.yaml_writer import quote
 from apiglot.text.inline import plain_text
-from apiglot.writers.commonmark import CommonMarkPage, ExportLocation, escape_text
+from apiglot.writers.commonmark import CommonMarkPage, escape_text
 from apiglot.writers.hugo_layout import HugoLocation
 
 
@@ -19,15 +19,20 @@ class HugoPage(CommonMarkPage):
 
     is_brief = False
 
-    def __init__(self, page: Page, locations: Mapping[str, ExportLocation], document: Document) -> None:
-        super().__init__(page, locations, document)
+    @cached_property
+    def _place(self) -> HugoLocation:
         location = self._location
-        self._place = location if isinstance(location, HugoLocation) else HugoLocation(file=location.file)
+        return location if isinstance(location, HugoLocation) else HugoLocation(file=location.file)
 
     @property
     def moved_types(self) -> tuple[tuple[Link, tuple[str, ...]], ...]:
         """The types that earlier exports had on this page: a link to each, and the anchors that it had here."""
         return self._place.moved
+
+    @property
+    def table_style(self) -> str:
+        """The attribute that lets the words of a table break, so that it fits a phone."""
+        return "" if self._context.is_website else ' style="overflow-wrap:anywhere"'
 
     def anchors(self, anchor: str) -> tuple[str, ...]:
         """Return an anchor of this page, followed by the one that kubernetes.io has for it, if that differs."""
@@ -58,7 +63,7 @@ class HugoPage(CommonMarkPage):
             "content_type": "api_reference",
             "description": plain_text(first_sentence(page.blocks).text),
             "title": title,
-            "linkTitle": place.link_title or None,
+            "linkTitle": place.link_title or (page.title if self.of(page, "gvk") and title != page.title else None),
             "weight": weight,
             "toc_hide": place.is_hidden or None,
             "hide_summary": place.is_hidden or None,

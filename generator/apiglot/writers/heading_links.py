@@ -1,0 +1,71 @@
+"""Links from one Markdown file into another.
+
+MyST, the Markdown of Sphinx, does not see `<a id>`. It accepts a link into another file only if that ends in the slug
+of a heading. So such a link leads to the heading above its target, and that heading gets its slug as a second anchor,
+for the engines that derive slugs differently.
+"""
+
+from __future__ import annotations
+
+import html
+import re
+from collections import defaultdict
+from itertools import chain, count
+
+_TAG = re.compile(r"<[^<>]*>")
+_NOT_IN_SLUG = re.compile(r"[^\w -]")
+
+
+class HeadingLinks:
+    """Collects the headings and links of an export. Files that link or are linked to must be rendered again."""
+
+    def __init__(self) -> None:
+        self.files: set[str] = set()
+        """The files at either end of a link."""
+        self._is_resolved = False
+        self._slugs: defaultdict[str, set[str]] = defaultdict(set)
+        self._headings: dict[tuple[str, str], str] = {}
+        """The slug of each heading, by its file and anchor."""
+        self._anchors: defaultdict[str, set[str]] = defaultdict(set)
+        self._links: set[tuple[str, tuple[str, ...]]] = set()
+        self._targets: dict[tuple[str, str], str] = {}
+
+    def add_anchor(self, file: str, anchor: str) -> None:
+        """Record an id, which no slug may take."""
+        self._anchors[file].add(anchor)
+
+    def add_heading(self, file: str, anchor: str, markup: str) -> str:
+        """Record a heading. Return its slug if a link uses that, or else an empty string."""
+        if self._is_resolved:
+            return self._targets.get((file, anchor), "")
+        text = html.unescape(_TAG.sub("", markup))
+        base = _NOT_IN_SLUG.sub("", text.lower()).replace(" ", "-")
+        candidates = chain([base], (f"{base}-{number}" for number in count(1)))
+        slug = next(each for each in candidates if each not in self._slugs[file])
+        self._slugs[file].add(slug)
+        self._headings.setdefault((file, anchor), slug)
+        return ""
+
+    def has_heading(self, file: str, anchor: str) -> bool:
+        """Return whether a heading was recorded. An overridden template may write its own."""
+        return (file, anchor) in self._headings
+
+    def link(self, source: str, file: str, anchors: tuple[str, ...]) -> str:
+        """Record a link, and return its fragment: the slug of the first of the headings at `anchors` that has one."""
+        self._links.add((file, anchors))
+        self.files |= {source, file}
+        return next(filter(None, (self._targets.get((file, anchor)) for anchor in anchors)), "")
+
+    def resolve(self) -> None:
+        """Choose the heading of each link, after all files have been rendered once."""
+        self._is_resolved = True
+        for file, anchors in self._links:
+            for anchor in anchors:
+                slug = self._headings.get((file, anchor))
+                if slug and (slug == anchor or slug not in self._anchors[file]):
+                    self._targets[file, anchor] = slug
+                    break
+
+    def has_targets(self, file: str) -> bool:
+        """Return whether another file links to a heading of this one."""
+        return any(target == file for target, _ in self._targets)
