@@ -252,7 +252,7 @@ class _LocaleRun:
 
     def _keep(self, task: Task, answer: Entry) -> None:
         self._recent_failures.clear()
-        draft = mark_draft(answer, task.entry, self._endpoint.model)
+        draft = mark_draft(answer, task, self._endpoint.model)
         if draft.state == "draft":
             self._memory.add(draft.msgid, draft.msgstr)
         self._store.add(task, draft)

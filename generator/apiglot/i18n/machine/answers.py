@@ -23,6 +23,8 @@ from apiglot.i18n.machine.memory import TranslationMemory
 from apiglot.i18n.machine.prompt import describe_context
 from apiglot.i18n.machine.refusals import is_refusal
 
+SAME_AS_ENGLISH = "the text is the same as the English, which is right only for a name or command"
+
 _FENCE = re.compile(r"```\w*\n(.*)\n```", re.DOTALL)
 _CONTROL = re.compile(r"[\x00-\x08\x0b-\x1f\x7f\ud800-\udfff]")
 _REQUEST_FIELD = re.compile(
@@ -172,5 +174,5 @@ def _judge_copy(english: str) -> list[Doubt]:
         raise RejectedError("the text is still English")
     # A title such as "Create Order" cannot be told from a name.
     if len(_PLAIN_WORD.findall(text.prose)) > 1:
-        return [Doubt("english-left", "the text is the same as the English, which is right only for a name or command")]
+        return [Doubt("english-left", SAME_AS_ENGLISH)]
     return []

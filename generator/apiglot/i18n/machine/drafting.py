@@ -6,8 +6,12 @@ from contextlib import suppress
 from itertools import combinations
 from typing import Any
 
-from apiglot.i18n.entries import DOUBTFUL, DRAFT, Entry
+from msgspec.structs import replace
+
+from apiglot.i18n.english_copies import clear_english_copies
+from apiglot.i18n.entries import BUILT_IN_COPY, DOUBTFUL, DRAFT, SENTENCE_DRAFT, WRITTEN_FOR, Entry
 from apiglot.i18n.machine.answers import (
+    SAME_AS_ENGLISH,
     Answer,
     AnswerChecker,
     RejectedError,
@@ -15,12 +19,13 @@ from apiglot.i18n.machine.answers import (
     parse_answer,
     say_the_same,
 )
-from apiglot.i18n.machine.batches import Batch, match_reply
+from apiglot.i18n.machine.batches import Batch, Task, match_reply
 from apiglot.i18n.machine.client import Chat, ChatClient, Reply, RequestError
-from apiglot.i18n.provenance import is_unedited_machine_draft, record_machine_draft
+from apiglot.i18n.provenance import is_unedited_machine_draft, read_provenance, record_machine_draft
 from apiglot.i18n.supplied import has_own_text
 
 _EARLIER = f"{DRAFT}; earlier "
+_KEEP_ENGLISH = "apiglot-ignore: text-untranslated (repeated by a model)"
 
 
 class UnusableReplyError(RejectedError):
@@ -28,8 +33,15 @@ class UnusableReplyError(RejectedError):
 
 
 def needs_draft(entry: Entry) -> bool:
-    """Return whether an entry has no text of its own, or only a translation of a known earlier English text."""
-    return not has_own_text(entry) or (entry.state == "outdated" and bool(entry.previous))
+    """Return whether an entry has no text of its own, or only a translation of a known earlier English text.
+
+    An outdated translation that someone has begun to revise needs none.
+    """
+    if not has_own_text(entry):
+        return True
+    has_checksum = any(map(entry.has_note, (WRITTEN_FOR, BUILT_IN_COPY, SENTENCE_DRAFT)))
+    is_edited = has_checksum and read_provenance(entry) is None
+    return entry.state == "outdated" and bool(entry.previous) and not is_edited
 
 
 def may_be_persons_text(entry: Entry) -> bool:
@@ -107,9 +119,14 @@ def _check_reply(reply: Reply, entry: Entry, checker: AnswerChecker) -> Answer:
     return checker.check(parse_answer(reply.text, entry), entry)
 
 
-def mark_draft(answer: Entry, original: Entry, model: str) -> Entry:
+def mark_draft(answer: Entry, task: Task, model: str) -> Entry:
     """Flag an answer for review, naming the model and quoting the person's translation that it replaces."""
+    catalog, original = task
+    answer = answer.without_notes(_KEEP_ENGLISH)
     notes = [f"{DRAFT} by {model}."]
+    if clear_english_copies(replace(catalog, entries=(answer,))).entries[0].repeats_english:
+        # Without the mark, the text would count as untranslated once it is approved, and be sent again.
+        notes += [DOUBTFUL + SAME_AS_ENGLISH, _KEEP_ENGLISH]
     if may_be_persons_text(original):
         notes.append(f"{_EARLIER}English: {original.previous}")
         notes.append(f"{_EARLIER}translation: {' | '.join(original.forms)}")
