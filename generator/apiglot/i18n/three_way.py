@@ -6,8 +6,9 @@ from collections import defaultdict
 
 from msgspec.structs import replace
 
+from apiglot.i18n.english_copies import clear_english_copies
 from apiglot.i18n.entries import Catalog, Entry, MessageKey
-from apiglot.i18n.machine.drafting import may_be_persons_text
+from apiglot.i18n.machine.drafting import may_be_persons_text, needs_draft
 from apiglot.i18n.supplied import has_own_text
 
 
@@ -17,6 +18,7 @@ def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
     If both sides changed an entry, a person's work wins over a model's. Between two people, ours wins and quotes
     theirs. An entry that one side removed stays if a person on the other has worked on it, for `update` to archive.
     """
+    ours, theirs = _clear_rival_copies(ours, theirs), _clear_rival_copies(theirs, ours)
     additions = _find_additions(base, ours, theirs)
     entries = list(additions[None])
     for key, their_entry in theirs.by_key.items():
@@ -36,6 +38,21 @@ def merge_versions(base: Catalog, ours: Catalog, theirs: Catalog) -> Catalog:
         notes=ours.notes if theirs.notes == base.notes else theirs.notes,
         entries=(*entries, *obsolete.values()),
     )
+
+
+def _clear_rival_copies(catalog: Catalog, other: Catalog) -> Catalog:
+    """Empty the copies of the English that a platform wrote, where the other side has a translation.
+
+    The rest stay, because the project's settings may mark them as intended.
+    """
+    cleared = clear_english_copies(catalog).by_key
+
+    def clear(entry: Entry) -> Entry:
+        rival = other.by_key.get(entry.key)
+        has_rival = rival is not None and rival.has_text and not rival.has_english
+        return cleared[entry.key] if has_rival and not entry.obsolete else entry
+
+    return catalog.mapped(clear)
 
 
 def _find_additions(base: Catalog, ours: Catalog, theirs: Catalog) -> defaultdict[MessageKey | None, list[Entry]]:
@@ -69,8 +86,8 @@ def _merge_entry(base: Entry | None, ours: Entry, theirs: Entry) -> Entry:
 
 
 def _rank(base: Entry | None, entry: Entry) -> tuple[bool, bool, bool]:
-    """Order the versions of an entry. An outdated text is a person's, but it is there because the English changed."""
-    return _is_persons_change(base, entry) and entry.state != "outdated", has_own_text(entry), entry.has_text
+    """Order the versions of an entry. An unrevised outdated text is there only because the English changed."""
+    return _is_persons_change(base, entry) and not needs_draft(entry), has_own_text(entry), entry.has_text
 
 
 def _is_persons_change(base: Entry | None, entry: Entry) -> bool:

@@ -22,7 +22,8 @@ def merge_files(base: Path, ours: Path, theirs: Path, where: str) -> None:
     Raises:
         CatalogError: A version cannot be read.
     """
-    versions = [read_po(file.read_bytes(), where, Path(where).stem) for file in (base, ours, theirs)]
+    domain, locale = Path(where).stem, Path(where).parent.parent.name
+    versions = [read_po(file.read_bytes(), where, domain, locale) for file in (base, ours, theirs)]
     merged = merge_versions(*(version.mapped(interpret_entry) for version in versions))
     # Their layout is kept, so that the pull request shows only the changed entries.
     ours.write_bytes(update_po(theirs.read_bytes() or format_po(merged).encode(), merged))
