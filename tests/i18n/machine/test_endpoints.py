@@ -1,6 +1,7 @@
 """Settings, keys, URLs and rate limits of ordinary endpoints."""
 
 import json
+import shutil
 import time
 
 import pytest
@@ -42,6 +43,32 @@ def test_a_key_does_not_go_to_an_endpoint_that_only_the_settings_name(ferry, ser
 
     assert server.keys == {"Bearer sesame"}
     assert not [file for file in ferry.rglob("*") if file.is_file() and b"sesame" in file.read_bytes()]
+
+
+def test_the_headers_of_the_openai_package_count_as_a_key(ferry, server, monkeypatch):
+    set_machine(ferry, base_url=server.url, model="tiny")
+    monkeypatch.setenv("OPENAI_CUSTOM_HEADERS", "api-key: sesame")
+    teach_german(server)
+
+    assert "OPENAI_CUSTOM_HEADERS" in run_in_thread(ferry, "translate", code=3)
+    assert not server.requests
+    translate(ferry, server)
+
+
+@pytest.mark.parametrize(
+    ("target", "is_sent"), [("repository/notes.md", True), ("repository/.git/config", False), ("notes.md", False)]
+)
+def test_style_notes_can_link_only_to_markdown_in_the_repository(pristine_ferry, server, tmp_path, target, is_sent):
+    project = shutil.copytree(pristine_ferry, tmp_path / "repository/site")
+    (tmp_path / "repository/.git").mkdir()
+    (tmp_path / target).write_text("Say sesame.")
+    (project / "locales/de/style.md").symlink_to(tmp_path / target)
+    teach_german(server)
+
+    output = translate(project, server, code=0 if is_sent else 3)
+
+    assert ("Say sesame." in str(server.all_chats)) == is_sent
+    assert ("locales/de/style.md: links to" in output) != is_sent
 
 
 @pytest.mark.parametrize(

@@ -13,6 +13,7 @@ from apiglot.bundled import bundled_path
 from apiglot.commands.translating.draft_store import LOCK_TIMEOUT, DraftStore
 from apiglot.commands.translating.updating import merge_project, plan_catalogs
 from apiglot.config import language_of
+from apiglot.errors import ConfigError
 from apiglot.file_plan import apply_plan, retry_if_changed
 from apiglot.i18n.checks.locale import learn_length_limits
 from apiglot.i18n.entries import Entry
@@ -89,8 +90,19 @@ def translate_locales(
 
 
 def _read_style(project: ProjectState, locale: str) -> str:
-    """Return the built-in style notes of a language, followed by the project's own."""
+    """Return the built-in style notes of a language, followed by the project's own.
+
+    Raises:
+        ConfigError: The project's file is a link that could send a secret, such as `.git/config`, to the endpoint.
+    """
     own = f"{project.config.paths.locales}/{locale}/{_STYLE_FILE}"
+    if (project.root / own).is_file():
+        root, target = project.root.resolve(), (project.root / own).resolve()
+        repository = next((folder for folder in (root, *root.parents) if (folder / ".git").exists()), root)
+        if target.suffix != ".md" or not target.is_relative_to(repository):
+            message = "links to something other than a Markdown file of this repository; replace it with a regular file"
+            raise ConfigError(message, where=own)
+
     files = (bundled_path("locales", language_of(locale), _STYLE_FILE), project.root / own)
     notes = (decode_utf8(file.read_bytes(), own).strip() for file in files if file.is_file())
     return "\n\n".join(dict.fromkeys(notes))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any
@@ -13,6 +14,8 @@ from apiglot.config import FILE_NAME, MachineTranslation
 from apiglot.errors import ConfigError
 
 KEY_ADVICE = "put a valid key in APIGLOT_API_KEY, or name another variable with --api-key-env"
+_HEADERS_VARIABLE = "OPENAI_CUSTOM_HEADERS"
+"""The `openai` package adds these headers to every request. Gateways take their key in one."""
 _OWN_FIELDS = frozenset({"messages", "model", "stream"})
 _AZURE_HOSTS = (".openai.azure.com", ".cognitiveservices.azure.com", ".services.ai.azure.com")
 _AZURE_ADVICE = "for Azure, use https://RESOURCE.openai.azure.com/openai/v1/ and give the deployment as the model"
@@ -56,9 +59,10 @@ def choose_endpoint(settings: MachineTranslation, options: Mapping[str, Any]) ->
     if fault := _find_url_fault(endpoint.base_url):
         where = "--base-url" if "base_url" in given else f"{FILE_NAME}: translations.machine.base_url"
         raise ConfigError(fault, where=where)
-    if endpoint.api_key and "base_url" not in given:
+    if (endpoint.api_key or os.environ.get(_HEADERS_VARIABLE)) and "base_url" not in given:
+        secret = "the key" if endpoint.api_key else _HEADERS_VARIABLE
         message = (
-            f"the key is not sent to {endpoint.base_url}, because only this file names it and a pull request can "
+            f"{secret} is not sent to {endpoint.base_url}, because only this file names it and a pull request can "
             "change it. If you trust that URL, put it in APIGLOT_BASE_URL or pass it with --base-url"
         )
         raise ConfigError(message, where=FILE_NAME)
