@@ -243,3 +243,18 @@ def test_accepted_drafts_survive_a_platform_that_rebuilds_the_file_from_the_temp
     assert "would send 1 message," in run(ferry, "translate", "--dry-run")
     assert read_german(ferry)[FARE].translated
     assert read_german(ferry, "archive")[PETS].msgstr == GERMAN[PETS]
+
+
+def test_no_text_of_a_rotated_reply_is_kept_if_the_checks_notice_some(ferry, server):
+    departure = "The ferry leaves after 30 minutes."
+    import_ferry(ferry, FIELDS | {"departure": departure})
+    german = {departure: "Die Fähre legt nach 30 Minuten ab."}
+    teach_german(server, german)
+    other = {departure: GERMAN[FARE], FARE: GERMAN[DECK], DECK: german[departure]}
+    server.edit_batch = lambda items: [
+        item | {"translation": other.get(item["english"], item["translation"])} for item in items
+    ]
+
+    translate(ferry, server)
+
+    assert read_texts(ferry).items() <= (GERMAN | german).items()

@@ -68,6 +68,12 @@ async def request_batch(client: ChatClient, chat: Chat, batch: Batch, checker: A
         return None
 
     answers = {position: entry for position, value in values.items() if (entry := accept(position, value))}
+    for flawed in values.keys() - answers.keys():
+        fitting = {position for position, value in values.items() if accept(flawed, value)}
+        if fitting and fitting.isdisjoint(answers):
+            # Its translation is on another message, so the texts between the two may be shifted as well.
+            return {}
+
     suspects: set[int] = set()
     for first, second in combinations(values, 2):
         if values[first] == values[second]:
