@@ -1,14 +1,22 @@
 """A REST operation shows what to send and what comes back."""
 
 import lxml.html
+import markdown
 import pytest
+from apiglot.document.localize import Locale, localize
+from apiglot.document.outline import build_outline
 from apiglot.fragments.conversion.blocks import convert_blocks
+from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.translations import Translations
 from apiglot.indexes.field_tree import TreeBuilder
+from apiglot.model.idioms import resolve_idioms
 from apiglot.writers.export import export_files
+from apiglot.writers.mkdocs import MkDocsWriter
 from apiglot.writers.templates import create_environment
 
 from tests.document.builders import TEMPLATES
 from tests.rest.pages import create_writer, describe_api, json_body, ref, render, text_of
+from tests.sources import build
 
 PAGE = "operations/pets"
 SCHEMAS = {
@@ -223,3 +231,23 @@ def test_an_older_section_macro_adds_no_empty_section_to_the_shared_page(tmp_pat
         (tmp_path / name).write_text((root / "tests/compat/released_templates" / release / name).read_text())
 
     assert text_of(render(document, page)) == text_of(render(document, page, tmp_path))
+
+
+@pytest.mark.parametrize("form", ["site", "markdown", "hugo"])
+@pytest.mark.parametrize("msgstr", ["", "Dateien wie `*name*` finden"])
+def test_the_literal_marks_of_a_title_are_shown(form, msgstr):
+    summary = r"Find \*name\* files"
+    operation = {"summary": summary, "responses": {"200": {"description": "OK"}}}
+    api = resolve_idioms(build.api(build.document(describe_api({"/files": {"get": operation}}))))
+    catalog = Catalog(domain="files", locale="de", entries=(Entry(msgid=summary, msgstr=msgstr),))
+    document = localize(build_outline(api), Locale(Translations("de", (catalog,)), "de"))
+    jinja = create_environment((TEMPLATES,), document.locale.translations)
+
+    if form == "site":
+        source = MkDocsWriter(document, jinja).render_page("reference/operations/files.md")
+    else:
+        source = export_files(form, document, "kind", jinja)["operations/files.md"]
+
+    page = lxml.html.fromstring(markdown.markdown(source))
+    title = msgstr.replace("`", "") or "Find *name* files"
+    assert any(title in text_of(heading) for heading in page.xpath("//h2 | //h3"))

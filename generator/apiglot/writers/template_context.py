@@ -51,6 +51,7 @@ from apiglot.document.type_words import spell_type
 from apiglot.text.blocks import Block, CodeBlock, EnumTable, ListBlock, Paragraph, Table, split_first_sentence
 from apiglot.text.direction import mark_direction
 from apiglot.text.inline import plain_text
+from apiglot.text.stand_ins import make_literal
 from apiglot.writers import markdown
 from apiglot.writers.marks import TemplateMarks
 from apiglot.writers.released_layouts import ReleasedLayouts
@@ -285,6 +286,11 @@ class PageMarkdown(ReleasedLayouts):
         """Return a UI string as unescaped text, to pass to `heading` or `text`."""
         return self._locale.phrase(phrase)
 
+    def operation_title(self, operation: OperationSection) -> str:
+        """Return an operation's title, to pass to `heading`, `link_to` or `html`. Its signs are not read as marks."""
+        title = self.title(operation.title)
+        return title if plain_text(title) == title else make_literal(title)
+
     def constraints(self, constraints: Iterable[Phrase]) -> str:
         """Format constraints on one line."""
         return SEPARATOR.join(map(self.phrase, constraints))
@@ -373,7 +379,7 @@ class PageMarkdown(ReleasedLayouts):
         """Format the heading of a REST operation, which is directly below the title of its page."""
         classes = ("operation", "webhook") if operation.is_webhook else ("operation",)
         attributes = self.attr(operation.anchor, *classes, data_original=self._identify_title(operation))
-        return f"{self.heading(self.title(operation.title), 2)} {attributes}"
+        return f"{self.heading(self.operation_title(operation), 2)} {attributes}"
 
     def _identify_title(self, operation: OperationSection) -> str:
         """Return the `original_id` of the summary that an operation has as its title."""
@@ -536,7 +542,7 @@ class PageMarkdown(ReleasedLayouts):
 
     def deprecated_operations(self, operations: Iterable[OperationSection]) -> str:
         """Format the quoted title of the collapsible section for deprecated operations."""
-        titles = ", ".join(self.title(operation.title) for operation in operations)
+        titles = ", ".join(self.operation_title(operation) for operation in operations)
         return self.quoted(phrases.DEPRECATED_OPERATIONS.filled(operations=titles))
 
     def more_link(self, whole: WholeText) -> str:
