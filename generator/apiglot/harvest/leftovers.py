@@ -9,22 +9,29 @@ from __future__ import annotations
 import html
 import re
 from collections.abc import Iterable, Iterator
+from itertools import pairwise
 
 from apiglot.i18n.entries import Catalog, Entry
 
 CONTEXT = "replaced page"
 """The msgctxt of the archive's entry for a page. Its msgid is the page's path."""
 
+_SHORTCODE = re.compile(r"\{\{[<%].*?[%>]\}\}")
+_TAG = re.compile(r"</?[A-Za-z][^<>\n]*>")
+_CAPTION = re.compile(r"""\b(?:alt|caption|text|title)=(["'])(.*?)\1""")
 _NOT_TEXT = re.compile(
-    r"\{\{[<%].*?[%>]\}\}"  # a Hugo shortcode
-    r"|</?[A-Za-z][^<>\n]*>"  # an HTML tag
-    r"|\]\([^()\s]*\)"  # the target of a link
+    r"\]\([^()\s]*\)"  # the target of a link
     r"|\{#[^{}\s]*\}"  # an anchor
     r"|https?://[!-~]+"
     r"|^\s*[a-z][A-Za-z_]*:(?=\s|$)"  # a key of the front matter
-    r"|(?<![\w./-])[A-Za-z0-9]+(?:[./_][A-Za-z0-9]+)+"  # a field path, an API version or a package
+    r"|(?<![\w./-])[A-Za-z][A-Za-z0-9]*(?:[./_][A-Za-z0-9]+)+"  # a field path, an API version or a package
 )
-_PHRASE_END = re.compile(r"[.:;!?](?=\s|$)|[|()\[\]*`\n。：；！？（）]")
+_ADDRESS = re.compile(r"""(?:(?=https?://)|\]\((?=/)|href=["'](?=/)|!\[[^\]]*\]\(|src=["'])([^\s"'<>()\[\]`]+)""")
+"""A URL, a link from the site's root, or an image. The links between reference pages are relative."""
+_SENTENCE_END = re.compile(r"[.:;!?](?=\s|$)|[。：；！？]")
+_MARKUP = re.compile(r"[|()\[\]*`\n（）]")
+_EDGE = "|"
+"""Marks where a sentence starts or ends, so that a part of a stored sentence does not pass for a whole one."""
 _WORD = re.compile(r"[^\W_]+")
 _TYPES = "array boolean byte int32 int64 integer map number object string"
 _MIN_ENGLISH_WORDS = 5
@@ -44,24 +51,25 @@ class StoredText:
                 translations += (*entry.forms, entry.notes.replace("\n", " "))
         self._english_words = {word for text in (*english_texts, _TYPES) for word in _split_words(text)}
         self._phrases: set[str] = set()
-        self._letters = ""
-        self.add("\n".join((*translations, *english_texts)))
+        self._letters = _EDGE
+        self._typed = ""
+        self.add("\n.\n".join((*translations, *english_texts)))
 
     def add(self, text: str) -> None:
         """Count a text as stored."""
-        phrases = ["".join(words) for words in _split_phrases(text)]
+        phrases = [phrase for phrase, _ in _split_phrases(text, starts_sentence=True)]
         self._phrases.update(phrases)
-        self._letters += "".join(phrases)
+        self._letters += _EDGE.join("".join(_split_words(sentence)) for sentence in _split_sentences(text)) + _EDGE
+        self._typed += text
 
-    def has(self, text: str) -> bool:
-        """Return whether every phrase of a text is stored, apart from case, spacing, punctuation and markup."""
-        for words in _split_phrases(text):
+    def has(self, line: str, *, starts_sentence: bool) -> bool:
+        """Return whether every phrase and address of a line is stored, apart from case, spacing and markup."""
+        for phrase, words in _split_phrases(line, starts_sentence=starts_sentence):
             is_label = len(words) < _MIN_ENGLISH_WORDS and self._english_words.issuperset(words)
-            phrase = "".join(words)
             if not (is_label or phrase in self._phrases or phrase in self._letters):
                 return False
             self._phrases.add(phrase)
-        return True
+        return all(address.rstrip(".,:;") in self._typed for address in _ADDRESS.findall(line))
 
 
 def collect_leftovers(path: str, page: str, stored: StoredText) -> Entry | None:
@@ -70,18 +78,32 @@ def collect_leftovers(path: str, page: str, stored: StoredText) -> Entry | None:
     The lines then count as stored, so that a text that many pages repeat is kept once.
     """
     lines = []
-    for line in page.splitlines():
-        if not stored.has(line):
+    for previous, line in pairwise(["", *page.splitlines()]):
+        if not stored.has(line, starts_sentence=not previous.strip()):
             lines.append(line.strip())
             stored.add(line)
     return Entry(msgctxt=CONTEXT, msgid=path, msgstr="\n".join(lines)).as_fuzzy() if lines else None
 
 
-def _split_phrases(text: str) -> Iterator[list[str]]:
-    """Yield the words of each run of text between markup and the ends of sentences."""
-    for phrase in _PHRASE_END.split(html.unescape(_NOT_TEXT.sub("\n", text))):
-        if words := _split_words(phrase):
-            yield words
+def _split_sentences(text: str) -> list[str]:
+    """Split a text at the ends of sentences. Line breaks take the place of everything but words and their marks."""
+
+    def keep_captions(tag: re.Match[str]) -> str:
+        return "\n" + "".join(f"{caption}\n" for _, caption in _CAPTION.findall(tag[0]))
+
+    text = _TAG.sub(keep_captions, _SHORTCODE.sub(lambda found: keep_captions(found).replace("\n", " "), text))
+    return _SENTENCE_END.split(html.unescape(_NOT_TEXT.sub("\n", text)))
+
+
+def _split_phrases(text: str, *, starts_sentence: bool) -> Iterator[tuple[str, list[str]]]:
+    """Yield the letters and the words of each run of text between markup and the ends of sentences."""
+    sentences = _split_sentences(text)
+    for number, sentence in enumerate(sentences, 1):
+        runs = list(filter(None, map(_split_words, _MARKUP.split(sentence))))
+        for position, words in enumerate(runs, 1):
+            start = _EDGE if position == 1 and (starts_sentence or number > 1) else ""
+            end = _EDGE if position == len(runs) and number < len(sentences) else ""
+            yield start + "".join(words) + end, words
 
 
 def _split_words(text: str) -> list[str]:
