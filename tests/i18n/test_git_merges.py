@@ -5,8 +5,9 @@ import subprocess
 
 import polib
 import pytest
+from apiglot.i18n.entries import STAND_IN
 
-from tests.i18n.projects import make_project, po_file, read_entries, run, write_crd
+from tests.i18n.projects import edit_entry, make_project, po_file, read_entries, run, write_crd
 
 pytestmark = [pytest.mark.gettext, pytest.mark.skipif(not shutil.which("msgcat"), reason="needs GNU gettext")]
 
@@ -92,3 +93,76 @@ def test_the_revision_of_an_outdated_entry_is_not_published_after_another_change
     run(project, "update")
     entry = read_entries(project, "de")[NEVER]
     assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
+
+
+def move_to_another_group(project):
+    crd = project / "lamp.yaml"
+    crd.write_text(crd.read_text().replace("light.example.com", "heat.example.com"))
+    run(project, "import", crd)
+    run(project, "update")
+    commit(project)
+
+
+@pytest.mark.parametrize("is_one_release", [True, False])
+def test_a_translation_stays_with_its_english_when_git_follows_a_renamed_file(tmp_path, is_one_release):
+    others = {f"gauge{number}": f"Gauge {number} shows the heat{', and shows the heat' * 8}." for number in range(5)}
+    project = make_project(tmp_path, "en,de", others | {"door": MAY})
+    for english in others.values():
+        edit_entry(project, "de", english, msgstr=english.replace("shows the heat", "zeigt die Hitze"))
+    git(project, "init", "-qb", "main")
+    commit(project)
+    git(project, "checkout", "-qb", "translator")
+    file, untranslated = po_file(project, "de"), f'msgid "{MAY}"\nmsgstr ""\n'
+    file.write_text(file.read_text("utf-8").replace(untranslated, f'{untranslated}"{GERMAN}"\n'), "utf-8")
+    commit(project)
+    git(project, "checkout", "-q", "main")
+    crd = write_crd(project, others | {"door": NEVER})
+    if not is_one_release:
+        run(project, "import", crd, "--update")
+    move_to_another_group(project)
+
+    assert git(project, "merge", "--no-edit", "--strategy-option=theirs", "translator") == 0
+
+    run(project, "update")
+    entry = read_entries(project, "de", "heat")[NEVER]
+    assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
+
+
+def test_a_stand_in_is_still_one_after_a_tool_drops_its_comment(tmp_path):
+    project = make_project(tmp_path, "en,de", {"door": MAY})
+    run(project, "import", write_crd(project, {"door": NEVER}), "--update")
+    file = po_file(project, "de")
+    written = file.read_text(encoding="utf-8")
+    file.write_text(written.replace(f"# {STAND_IN}\n", ""), encoding="utf-8")
+
+    assert not read_entries(project, "de")[NEVER].has_text
+    run(project, "update")
+    assert file.read_text(encoding="utf-8") == written
+
+
+def test_a_resolved_conflict_does_not_make_a_text_the_reviewed_translation_of_a_removed_message(tmp_path):
+    """Git takes the first line of a wrapped msgstr for the empty msgstr of the next entry."""
+    dust = OTHER["dust"]
+    project = make_project(tmp_path, "en,de", {"door": MAY} | OTHER)
+    earlier_file = po_file(project, "de").read_bytes()
+    translate(project, MAY, GERMAN)
+    run(project, "import", write_crd(project, {"door": NEVER}), "--update")
+    po_file(project, "de").write_bytes(earlier_file)
+    translate(project, dust, GERMAN)
+
+    run(project, "update")
+
+    run(project, "import", write_crd(project, {"door": MAY} | OTHER), "--update")
+    entries = read_entries(project, "de")
+    assert entries[MAY].translated
+    assert not entries[dust].translated
+
+
+def test_a_translation_that_git_merged_into_a_pot_file_is_not_overwritten(tmp_path):
+    """Git can take a new POT file for a renamed PO file that had few translations."""
+    project = make_project(tmp_path, "en,de", {"door": MAY})
+    file, untranslated = project / "locales/light.pot", f'msgid "{MAY}"\nmsgstr ""\n'
+    file.write_text(file.read_text("utf-8").replace(untranslated, f'{untranslated}"{GERMAN}"\n'), "utf-8")
+
+    assert "has a translation, but a POT file keeps none" in run(project, "update", code=3)
+    assert GERMAN in file.read_text("utf-8")

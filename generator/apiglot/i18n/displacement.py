@@ -6,6 +6,7 @@ place. The two changes can be in different commits, and in either order. The fil
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from difflib import SequenceMatcher
 from itertools import groupby
 from typing import NamedTuple
@@ -18,6 +19,8 @@ ADDED = "added-later"
 BESIDE_REMOVED = "beside-removed"
 """The reference of the neighbors of a removed entry that was untranslated."""
 MARKS = (ADDED, BESIDE_REMOVED)
+_FEW_ENTRIES = 3
+"""Two files with so few entries are alike by their headers."""
 
 
 class Displacement(NamedTuple):
@@ -27,6 +30,16 @@ class Displacement(NamedTuple):
     """The references that each message has to record."""
     displacing: set[MessageKey]
     """The messages that stand where another one stood."""
+
+
+def find_former_file(new: Catalog, removed: Iterable[Catalog]) -> Catalog | None:
+    """Return the removed file of a locale that Git may take for the earlier version of a new one, if there is any."""
+
+    def count_shared(old: Catalog) -> int:
+        return len(old.by_key.keys() & new.by_key.keys())
+
+    alike = [old for old in removed if count_shared(old) or max(len(old.entries), len(new.entries)) <= _FEW_ENTRIES]
+    return max(alike, key=count_shared, default=None)
 
 
 def trace_displacement(old: Catalog, new: Catalog) -> Displacement:

@@ -29,7 +29,7 @@ from apiglot.i18n.archive import (
 from apiglot.i18n.built_in_review import make_copy
 from apiglot.i18n.catalogs import Layout, message_flags
 from apiglot.i18n.cosmetic import carry_translation
-from apiglot.i18n.entries import DOUBTFUL, DRAFT, OUTDATED, WRITTEN_FOR, Catalog, Entry, MessageKey
+from apiglot.i18n.entries import DOUBTFUL, DRAFT, MAYBE_OUTDATED, OUTDATED, WRITTEN_FOR, Catalog, Entry, MessageKey
 from apiglot.i18n.formats import describe_upgrade
 from apiglot.i18n.late_files import find_late_predecessors
 from apiglot.i18n.messages import Message
@@ -114,7 +114,7 @@ def merge_catalogs(
     for locale in layout.locales:
         files = [catalog for catalog in catalogs if catalog.locale == locale]
         late = find_late_predecessors(files, messages, known)
-        merges.append(_LocaleMerge(locale, files, messages, _Succession(new, late, find_earlier_text)))
+        merges.append(_LocaleMerge(locale, files, messages, _Succession(known, new, late, find_earlier_text)))
     upgrade = describe_upgrade(pots)
     return Merged(
         pots=tuple(layout.pot(domain, members, upgrade) for domain, members in _group_by_domain(messages)),
@@ -137,6 +137,8 @@ def _group_by_domain(messages: Iterable[Message]) -> list[tuple[str, list[Messag
 class _Succession(NamedTuple):
     """Which messages replaced which."""
 
+    known: Container[MessageKey]
+    """The messages that the POT files have."""
     new: Mapping[MessageKey, Sequence[Predecessor]]
     """The messages that the POT files lack, each with the ones that it replaced."""
     late: Mapping[MessageKey, Sequence[Predecessor]]
@@ -190,9 +192,20 @@ class _LocaleMerge:
             if catalog.domain == ARCHIVE or entry.obsolete:
                 self._archive.add(entry)
                 continue
+            if self._may_be_misplaced(entry):
+                entry = entry.as_fuzzy().with_notes(MAYBE_OUTDATED)
             domain, known = self._old.get(entry.key, (catalog.domain, entry))
             is_better = rank_entry(entry) > rank_entry(known)
             self._old[entry.key] = (catalog.domain if is_better else domain, choose_entry(known, entry))
+
+    def _may_be_misplaced(self, entry: Entry) -> bool:
+        """Return whether a removed message is back in a file, with the text that the archive has for other English.
+
+        Git takes the first line of a wrapped msgstr for the empty msgstr of a removed entry. A conflict then ends
+        between the two, and whoever resolves it puts the one's msgid above the other's text.
+        """
+        is_removed = entry.key not in self._succession.known and entry.key not in self._current
+        return is_removed and entry.translated and self._archive.has_only_elsewhere(entry)
 
     def _index_originals(self) -> dict[MessageKey, tuple[MessageKey, Entry]]:
         """Return each outdated entry's key and its original, by the English that its record names."""

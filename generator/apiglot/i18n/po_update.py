@@ -17,17 +17,22 @@ from apiglot.i18n.po_wrapping import Wrapping
 from apiglot.i18n.stored_entries import interpret_entry, prepare_entries
 
 
-def update_po(existing: bytes | None, catalog: Catalog) -> bytes:
+def update_po(existing: bytes | None, catalog: Catalog, former: Catalog | None = None) -> bytes:
     """Return the new content of a PO file.
 
     If no message changed, and the file records the current format, that is the existing content. Otherwise the header
     and every unchanged entry keep their text. The other entries follow the file's line wrapping.
 
+    Args:
+        existing: The content of the file, or None if it is new.
+        catalog: The messages to write.
+        former: For a new file, the one that it replaces, as `read_po` returns it. Git sees one renamed file.
+
     Raises:
         CatalogError: The existing content cannot be parsed.
     """
     if existing is None:
-        return format_po(prepare_entries(catalog, None)).encode()
+        return format_po(prepare_entries(catalog, former)).encode()
     old = read_po(existing, catalog.where, catalog.domain, catalog.locale)
     catalog = prepare_entries(catalog, old)
     if existing == format_po(catalog).encode():

@@ -49,7 +49,7 @@ def prepare_entries(catalog: Catalog, stored: Catalog | None) -> Catalog:
 
     Args:
         catalog: The new content of a PO file.
-        stored: Its present content as `read_po` returns it, or None if there is no such file yet.
+        stored: Its present content as `read_po` returns it. For a new file, the one that it replaces, or None.
     """
     if catalog.domain == ARCHIVE:
         return catalog
@@ -70,13 +70,14 @@ def _fill_untranslated(entry: Entry, old: Entry | None, *, is_displacing: bool) 
     if old is not None and old.translated and old.has_english and not is_displacing:
         # The platform that wrote this copy would only write it again.
         return replace(entry, msgstr=old.msgstr, plurals=old.plurals)
-    if is_displacing or (old is not None and old.has_note(STAND_IN)):
+    if is_displacing or (old is not None and (old.has_note(STAND_IN) or _is_stand_in(old))):
         return entry.with_english().as_fuzzy().with_notes(STAND_IN)
     return entry
 
 
 def _is_stand_in(entry: Entry) -> bool:
-    return entry.fuzzy and entry.has_note(STAND_IN) and entry.has_english
+    # Some tools drop comments.
+    return entry.fuzzy and (entry.has_note(STAND_IN) or not entry.notes) and entry.has_english
 
 
 def _format_checksum(entry: Entry) -> str:

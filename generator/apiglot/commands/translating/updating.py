@@ -19,12 +19,13 @@ from apiglot.commands.translating.reviewing import (
     warn_of_several_languages,
 )
 from apiglot.commands.translating.selectors import TERM_PREFIX, Selectors
-from apiglot.errors import ApiglotError, ConfigError
+from apiglot.errors import ApiglotError, CatalogError, ConfigError
 from apiglot.file_plan import Plan, plan_files, read_tree
 from apiglot.i18n.built_in_review import annotate_inherited
 from apiglot.i18n.catalogs import Catalogs, Layout, read_catalogs
 from apiglot.i18n.checks.finding import Context
 from apiglot.i18n.checks.formatting import apply_safe_fixes
+from apiglot.i18n.displacement import find_former_file
 from apiglot.i18n.drafts import Skipped, accept_drafts
 from apiglot.i18n.formats import select_own_pots
 from apiglot.i18n.glossary_export import export_tbx
@@ -213,11 +214,16 @@ def plan_catalogs(
         result: Its catalogs after the merge.
         unused_labels: The UI strings to mark as unused. By default, each file keeps its marks.
         locales: If given, the files of other locales are not rewritten just to refresh their hints.
+
+    Raises:
+        CatalogError: A POT file has a translation, which writing it would delete.
     """
     languages = project.languages
+    _refuse_translated_pots(languages.catalogs.pots)
     # The bytes that the merge saw, so that a later save is noticed and not overwritten.
     existing = dict(languages.catalogs.contents)
     desired = {pot.where: format_po(pot).encode() for pot in result.pots}
+    own = set(_find_own_catalogs(languages.catalogs, result))
     has_same_messages = all(existing.get(path) == content for path, content in desired.items())
 
     for locale in languages.targets:
@@ -226,16 +232,33 @@ def plan_catalogs(
         memory = languages.collect_sentences(locale, catalogs)
         unused = read_unused_labels(languages.catalogs.of(locale)) if unused_labels is None else unused_labels
         keeps_hints = has_same_messages and bool(locales) and locale not in locales
+        gone = own - {catalog.where for catalog in catalogs}
+        removed = [
+            read_po(existing[old.where], old.where, old.domain, locale)
+            for old in languages.catalogs.of(locale)
+            if old.where in gone and old.domain != ARCHIVE
+        ]
         for catalog in catalogs:
             annotated = annotate_known_sentences(annotate_inherited(catalog, built_in, shared), memory, built_in)
             before = existing.get(catalog.where)
-            after = update_po(before, mark_unused_labels(annotated, unused))
+            former = find_former_file(catalog, removed) if before is None else None
+            after = update_po(before, mark_unused_labels(annotated, unused), former)
             if keeps_hints and before and before != after and differ_only_in_hints(before, after):
                 after = before
             desired[catalog.where] = after
 
-    own = {*desired, *_find_own_catalogs(languages.catalogs, result)}
-    return plan_files(desired, existing, lambda path, _: path in own)
+    return plan_files(desired, existing, lambda path, _: path in desired or path in own)
+
+
+def _refuse_translated_pots(pots: Iterable[Catalog]) -> None:
+    for pot in select_own_pots(pots):
+        for entry in pot.entries:
+            if entry.has_text and not entry.has_english:
+                raise CatalogError(
+                    "has a translation, but a POT file keeps none; move the text to the PO file of its language. "
+                    "If a Git merge put it here, it may translate an earlier msgid",
+                    where=f"{pot.where}:{entry.lineno}",
+                )
 
 
 def _find_own_catalogs(stored: Catalogs, result: Merged) -> Iterator[str]:
