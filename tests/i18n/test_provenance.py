@@ -1,8 +1,11 @@
 """An entry records the English that its text was written for, and only that record can restore a review."""
 
+from functools import partial
+
 import polib
 import pytest
 from apiglot.i18n.entries import WRITTEN_FOR, Entry
+from apiglot.i18n.proposals import add_proposal, proposal_note
 from apiglot.i18n.provenance import is_unedited_machine_draft, record_machine_draft
 from msgspec.structs import replace
 
@@ -80,6 +83,16 @@ def test_a_draft_returns_as_a_draft():
     state = edit(started(door(OPEN)), OPEN, lambda found: replace(found, msgstr=GERMAN_OPEN).as_fuzzy())
 
     assert entry(updated(updated(state, door(LOCKED)), door(OPEN)), OPEN).state == "draft"
+
+
+def test_a_harvested_text_whose_english_is_unknown_returns_as_unverified():
+    harvested = partial(add_proposal, msgstr=GERMAN_OPEN, previous="", notes=[proposal_note("door.md")])
+    state = edit(started(door(OPEN)), OPEN, harvested)
+
+    for english in (LOCKED, WARM, OPEN):
+        state = updated(state, door(english))
+
+    assert entry(state, OPEN).state == "unverified"
 
 
 def test_both_revisions_of_a_split_paragraph_survive_its_reversal():

@@ -67,7 +67,7 @@ def add_proposal(entry: Entry, msgstr: str, previous: str, notes: Iterable[str])
     entry = replace(clear_supplied(entry), msgstr=msgstr, previous=previous).with_notes(*notes)
     if not msgstr:
         return entry
-    return record_text(entry.as_fuzzy(), previous or entry.msgid, "person")
+    return record_text(entry.as_fuzzy(), previous, "person") if previous else entry.as_fuzzy()
 
 
 def with_proposals(

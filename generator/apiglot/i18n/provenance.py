@@ -12,7 +12,7 @@ from typing import Literal, NamedTuple
 
 from msgspec.structs import replace
 
-from apiglot.i18n.entries import OUTDATED, WRITTEN_FOR, Entry
+from apiglot.i18n.entries import OUTDATED, PROPOSED_FROM, WRITTEN_FOR, Entry
 from apiglot.i18n.supplied import checksum_text, is_supplied
 
 Author = Literal["reviewer", "person", "model"]
@@ -63,7 +63,8 @@ def mark_outdated(entry: Entry) -> Entry:
     if entry.state == "outdated":
         return entry.with_notes(OUTDATED)
     outdated = replace(entry, previous=entry.msgid).as_fuzzy().with_notes(OUTDATED)
-    if is_supplied(entry):
+    has_unknown_english = entry.fuzzy and entry.has_note(PROPOSED_FROM) and not entry.previous
+    if is_supplied(entry) or has_unknown_english:
         return outdated
     if is_unedited_machine_draft(entry):
         return record_text(outdated, entry.msgid, "model")
