@@ -86,7 +86,7 @@ def test_missing_hints_pass_the_check_and_update_restores_them(lamps):
     file = po_file(lamps, "uk")
     original = file.read_bytes()
     replace_in(file, r', placeholders:r"\{[a-z_]+"', "")
-    replace_in(file, "#: model/light/lamp-v1.yaml\n", "")
+    replace_in(file, "#: model/light/lamp-v1.yaml ", "#: ")
 
     run(lamps, "check", "--only", "catalogs")
     run(lamps, "update")
