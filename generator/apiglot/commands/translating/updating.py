@@ -250,7 +250,7 @@ def plan_catalogs(
     return plan_files(desired, existing, lambda path, _: path in desired or path in own)
 
 
-def _refuse_translated_pots(pots: Iterable[Catalog]) -> None:
+def _refuse_translated_pots(pots: Sequence[Catalog]) -> None:
     for pot in select_own_pots(pots):
         for entry in pot.entries:
             if entry.has_text and not entry.has_english:
