@@ -87,7 +87,24 @@ def test_the_cases_cover_every_key_of_a_release(release):
     if "patch" in accepted["overlay.json"]:
         assert accepted["BadgeOverrides"] == BADGES.keys()
         for target in TARGETS.values():
-            assert accepted[target.schema] - structure <= target.values.keys(), target.schema
+            # `xml` needs an XML body, and has the next test.
+            assert accepted[target.schema] - structure <= {*target.values, "xml"}, target.schema
+
+
+@pytest.mark.slow
+def test_a_patch_of_xml_reaches_the_xml_samples(tmp_path):
+    document = (HERE / "inputs-overlays/shop.yaml").read_text(encoding="utf-8")
+    write(tmp_path / "shop.yaml", document.replace("application/json", "application/xml"))
+    Project.create(tmp_path / "project", tmp_path / "shop.yaml", locales=["en"])
+    changes = {"xml": {"name": "zqroot"}, "fields": {"count": {"xml": {"name": "zqelement"}}}}
+
+    pages, findings = try_overlay(
+        tmp_path / "project", "definitions/order", {"patch": nest(("definitions", "Order"), changes)}
+    )
+
+    assert "<zqroot>" in pages
+    assert "<zqelement>" in pages
+    assert not findings
 
 
 @pytest.mark.slow

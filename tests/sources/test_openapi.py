@@ -324,7 +324,10 @@ def test_a_webhook_with_a_name_that_its_document_already_uses_is_an_error(first,
 @pytest.mark.parametrize(
     ("section", "message"),
     [
-        ("paths", "has a different definition in a.json; import one release at a time"),
+        (
+            "paths",
+            "has a different definition in a.json; import one release at a time, or give each API its own project",
+        ),
         ("webhooks", "is both a path and a webhook, here and in a.json; rename the webhook"),
     ],
 )

@@ -58,7 +58,7 @@ def write_kind(path, kind, uses):
         definitions[f"io.light.v1.{name}"] = {"type": "object", "properties": fields or {"id": {"type": "string"}}}
     gvk = {"group": "light.io", "version": "v1", "kind": kind}
     definitions[f"io.light.v1.{kind}"]["x-kubernetes-group-version-kind"] = [gvk]
-    path.write_text(json.dumps({"swagger": "2.0", "info": {"title": kind}, "paths": {}, "definitions": definitions}))
+    path.write_text(json.dumps({"swagger": "2.0", "info": {"title": "Light"}, "paths": {}, "definitions": definitions}))
     return path
 
 
