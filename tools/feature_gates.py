@@ -1,6 +1,6 @@
 """Add a Kubernetes release to the tables in generator/apiglot/kubernetes/stages/.
 
-The facts come from a checkout of kubernetes/kubernetes: its OpenAPI document, its list of feature gates, and the
+The facts come from a checkout of kubernetes/kubernetes: its OpenAPI documents, its list of feature gates, and the
 `+featureGate` tags of its Go types. Whatever needs a person's judgement is printed.
 """
 
@@ -20,6 +20,7 @@ from apiglot.kubernetes.stages.tables import (
     FIELD_GATES,
     FIELDS,
     FOLDER,
+    MARKERS,
     UNDATED,
     KnownType,
     Lifetime,
@@ -29,15 +30,19 @@ from apiglot.kubernetes.stages.tables import (
     read_release,
     read_rows,
 )
+from apiglot.model.types import stability
 from apiglot.text.inference import infer_status
 
 DOCUMENT = "api/openapi-spec/swagger.json"
+V3_DOCUMENTS = "api/openapi-spec/v3"
+"""Only these have defaults."""
 GATE_LIST = "test/compatibility_lifecycle/reference/versioned_feature_list.yaml"
 GO_MODULES = "staging/src/k8s.io"
 HEADERS = {
     FIELDS: ("type", "field", "target", "first", "last", "first_at_path", "openings"),
     FIELD_GATES: ("type", "field", "gates", "from", "applies_to", "source"),
     FEATURE_GATES: ("gate", "release", "stage", "default", "source"),
+    MARKERS: ("type", "field", "marker", "value"),
 }
 _STAGES = {"Alpha": "alpha", "Beta": "beta", "GA": "stable", "Deprecated": "deprecated"}
 _GO_STRUCT = re.compile(r"^type (\w+) struct \{\n(.*?)^\}", re.MULTILINE | re.DOTALL)
@@ -95,6 +100,30 @@ def list_field_rows(types: Mapping[str, KnownType], newest: int) -> Iterator[Row
             yield ("", field, target, *format_lifetime(lifetime), " ".join(known.openings.get(field, ())))
 
 
+def list_markers(schemas: Schemas) -> Iterator[tuple[str, ...]]:
+    """Yield the rows of markers.tsv for the schemas of a document."""
+    for name, schema in schemas.items():
+        if not name.startswith(KUBERNETES_PREFIXES) or stability(name.split(".")[-2]):
+            continue
+        fields, required = schema.get("properties", {}), schema.get("required", ())
+        # A generator also makes the types atomic that inline LocalObjectReference, whose name has this default.
+        has_reference = "name" not in required and fields.get("name", {}).get("default") == ""
+        if has_reference or schema.get("x-kubernetes-map-type") == "atomic":
+            yield name, "", "map-type", "atomic"
+        for field, value in fields.items():
+            if field in required:
+                yield name, field, "required", ""
+            # The document gives Go's zero value to structs and required fields, but a generator does not.
+            default = value.get("default", {})
+            if default or (default != {} and field not in required):
+                yield name, field, "default", json.dumps(default)
+            if (list_type := value.get("x-kubernetes-list-type", "atomic")) != "atomic":
+                keys = ", ".join(sorted(value.get("x-kubernetes-list-map-keys", ())))
+                yield name, field, "list-type", f"{list_type} ({keys})" if keys else list_type
+            if value.get("x-kubernetes-map-type") == "atomic":
+                yield name, field, "map-type", "atomic"
+
+
 def read_gate_tags(folder: Path) -> dict[tuple[str, str], str]:
     """Return the tagged gates of each (struct, JSON name) of a Go package, also through embedded structs."""
     tags: dict[tuple[str, str], str] = {}
@@ -143,7 +172,14 @@ class Refresh:
             FIELDS: list(list_field_rows(types, self._release)),
             FIELD_GATES: field_gates,
             FEATURE_GATES: [row for gate in sorted(needed | self._old.gates.keys()) for row in self._list_states(gate)],
+            MARKERS: sorted(self._collect_markers()),
         }
+
+    def _collect_markers(self) -> set[tuple[str, ...]]:
+        markers = self._old.markers | set(list_markers(self._schemas))
+        for path in (self._checkout / V3_DOCUMENTS).glob("*.json"):
+            markers.update(list_markers(json.loads(path.read_bytes()).get("components", {}).get("schemas", {})))
+        return markers
 
     def _note_replaced_types(self, types: Mapping[str, KnownType]) -> None:
         for name, old in self._old.types.items():

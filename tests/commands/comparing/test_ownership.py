@@ -95,6 +95,7 @@ def test_strict_policy_needs_one_acknowledgement_for_this_bump(empty, container)
         ("workingDir", None),
         ("image", {"type": "string", "maxLength": 5}),
         ("image", {"type": "integer"}),
+        ("imagePullPolicy", {"type": "string", "default": "Always"}),
     ],
 )
 def test_change_by_the_author_is_not_grouped(empty, container, field, schema):
@@ -110,6 +111,51 @@ def test_change_by_the_author_is_not_grouped(empty, container, field, schema):
     assert {"Oven.spec.heat", f"Oven.spec.main.{field}", f"Oven.spec.sidecar.{field}"} == {
         label.split()[0] for label in errors
     }
+
+
+def as_list(schema, key):
+    return {"type": "array", "items": schema, "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": [key]}
+
+
+@pytest.mark.parametrize(
+    ("path", "patch", "owner"),
+    [
+        ("securityContext", {"required": ["runAsUser"]}, ""),
+        ("livenessProbe.grpc", {"required": ["port"]}, CONTAINER),
+        ("ports.protocol", {"default": "UDP"}, ""),
+        ("ports.protocol", {"default": "TCP"}, CONTAINER),
+        ("securityContext", {"x-kubernetes-map-type": "atomic"}, ""),
+        ("envFrom.secretRef", {"x-kubernetes-map-type": "atomic"}, CONTAINER),
+    ],
+)
+def test_marker_is_the_authors_unless_kubernetes_has_it(empty, container, path, patch, owner):
+    reach(container, path).update(patch)
+    save_oven(empty, *format_fields(container, "heat"))
+
+    assert {("warning" if owner else "error", owner)} == {each[1:] for each in list_breaks(run_gate(), "embedded")}
+
+
+@pytest.mark.parametrize(("key", "owner"), [("name", CONTAINER), ("value", "")])
+def test_list_key_is_the_authors_unless_kubernetes_has_it(empty, key, owner):
+    container = copy_type(CONTAINER)
+    variable = reach(container, "env") | {"required": ["name", "value"]}
+    container["properties"]["env"] = {"type": "array", "items": variable}
+    save_oven(empty, *format_fields(container))
+    start_branch(empty)
+    container["properties"]["env"] = as_list(variable, key)
+    save_oven(empty, *format_fields(container))
+
+    assert {owner} == {embedded for _, _, embedded in list_breaks(run_gate(), "embedded")}
+
+
+def test_removed_default_is_the_authors(empty):
+    container = copy_type(CONTAINER)
+    reach(container, "imagePullPolicy")["default"] = "Always"
+    save_oven(empty, *format_fields(container))
+    start_branch(empty)
+    save_oven(empty, *format_fields(copy_type(CONTAINER)))
+
+    assert {"error"} == {level for _, level in list_breaks(run_gate())}
 
 
 def test_default_beside_the_embedded_type_is_the_authors(empty, container):

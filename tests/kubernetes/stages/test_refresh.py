@@ -10,7 +10,7 @@ from click.testing import CliRunner
 
 from tests.kubernetes.stages.documents import CORE, fields_of, kubernetes
 from tests.site.projects import contents, write_files
-from tools.feature_gates import DOCUMENT, GATE_LIST, main
+from tools.feature_gates import DOCUMENT, GATE_LIST, V3_DOCUMENTS, main
 
 NEWEST = load_tables().releases[-1]
 NEXT = f"1.{NEWEST + 1}"
@@ -52,6 +52,8 @@ def checkout(tmp_path):
     pod |= {"destination": {"type": "string"}, "speed": {"type": "string"}}
     del pod["hostname"]
     fields_of(document, f"{CORE}Volume")["portal"] = {"type": "string"}
+    document["definitions"][f"{CORE}PodSpec"]["required"] = ["destination"]
+    v3 = {"components": {"schemas": {f"{CORE}PodSpec": {"properties": {"speed": {"default": "slow"}}}}}}
     gates = {
         "Teleport": [spec(NEXT, "Alpha"), spec(f"1.{NEWEST + 2}", "Beta")],
         "Portals": [spec(NEXT, "Beta"), spec(NEXT, "Beta", default=True)],
@@ -59,7 +61,11 @@ def checkout(tmp_path):
         "Unrelated": [spec(NEXT, "Alpha")],
     }
     listed = [{"name": name, "versionedSpecs": specs} for name, specs in gates.items()]
-    files = {DOCUMENT: json.dumps(document), GATE_LIST: yaml.safe_dump(listed)}
+    files = {
+        DOCUMENT: json.dumps(document),
+        GATE_LIST: yaml.safe_dump(listed),
+        f"{V3_DOCUMENTS}/a.json": json.dumps(v3),
+    }
     write_files(tmp_path / "kubernetes", files | {"staging/src/k8s.io/api/core/v1/types.go": GO})
     return tmp_path / "kubernetes"
 
@@ -83,6 +89,8 @@ def test_next_release_is_added(checkout, tables):
     assert [(33, "alpha", False), (NEWEST + 1, "stable", True)] == states["ContainerStopSignals"]
     assert load_tables().gates["VolumeScheduling"] == after.gates["VolumeScheduling"]
     assert "Unrelated" not in states
+    added = {row[1:] for row in after.markers - load_tables().markers}
+    assert {("destination", "required", ""), ("speed", "default", '"slow"')} == added
     assert f"review: {CORE}PodSpec.speed is new and names no gate" in result.output
 
 

@@ -1,7 +1,7 @@
 """Tell Kubernetes' own changes to the types that a CRD embeds from the changes of the CRD's author.
 
 A generator copies types such as PodSpec into a CRD, so a dependency bump changes them. An author can patch the copy
-too. A change therefore counts as Kubernetes' only if it is to a field of Kubernetes, and of a sort that a bump causes.
+too. A change therefore counts as Kubernetes' only if Kubernetes has the field, and has it as the result does.
 """
 
 from __future__ import annotations
@@ -13,22 +13,18 @@ from msgspec.structs import replace
 
 from apiglot.changes.change import Change, fingerprint_changes
 from apiglot.changes.verdicts.copies import Copy, find_copies
-from apiglot.kubernetes.stages.tables import load_tables
+from apiglot.kubernetes.stages.tables import KnownType, load_tables
 from apiglot.model.api import Api
 
-_FROM_GO_MARKERS = frozenset(
-    {
-        "default-added",
-        "default-removed",
-        "field-became-required",
-        "list-type-changed",
-        "list-type-stated",
-        "list-type-withdrawn",
-        "map-keys-changed",
-        "map-type-changed",
-    }
-)
-"""What a generator takes from Kubernetes' Go types. New limits, enums, patterns and CEL rules come from patches."""
+_MARKERS = {
+    "default-added": "default",
+    "field-became-required": "required",
+    "list-type-changed": "list-type",
+    "list-type-stated": "list-type",
+    "map-keys-changed": "list-type",
+    "map-type-changed": "map-type",
+}
+"""What a generator takes from Kubernetes' Go types, by rule. New limits, enums and CEL rules come from patches."""
 _IN_ANY_COPY = frozenset({"default-added", "map-type-changed"})
 """Those that count also in a type that the author may have written or trimmed."""
 
@@ -66,11 +62,23 @@ def _find_owner(change: Change, old: Copy | None, new: Copy | None) -> str:
     else:
         is_kubernetes = change.field in new.original.fields
 
-    if new.is_certain:
-        is_from_bump = change.effect == "compatible" or change.rule in _FROM_GO_MARKERS
-    else:
-        is_from_bump = change.rule in _IN_ANY_COPY
-    return new.outermost if is_kubernetes and is_from_bump else ""
+    if not is_kubernetes:
+        return ""
+    if new.is_certain and change.effect == "compatible":
+        return new.outermost
+    is_from_go = change.rule in (_MARKERS if new.is_certain else _IN_ANY_COPY)
+    return new.outermost if is_from_go and _has_marker(new.original, change) else ""
+
+
+def _has_marker(original: KnownType, change: Change) -> bool:
+    """Return whether Kubernetes' type states what a copy states after a change."""
+    markers, marker = load_tables().markers, _MARKERS[change.rule]
+    if marker == "map-type":
+        places = [(original.name, change.field), (original.targets.get(change.field, ""), "")]
+        is_atomic = any((*place, marker, "atomic") in markers for place in places)
+        return is_atomic == (change.revision == "atomic")
+    value = f"map ({change.revision})" if change.rule == "map-keys-changed" else change.revision
+    return (original.name, change.field, marker, "" if marker == "required" else value) in markers
 
 
 def _find_atomic_type(change: Change, target: Copy | None) -> str:

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 FOLDER = Path(__file__).parent
 FIELDS, FIELD_GATES, FEATURE_GATES = "fields.tsv", "field-gates.tsv", "feature-gates.tsv"
+MARKERS = "markers.tsv"
 OLDEST_RELEASE = 28
 """The first release that the tables describe in full. Here, a release is its minor number: 28 is Kubernetes 1.28."""
 UNDATED = 0
@@ -127,6 +128,11 @@ class Tables:
             if applies_to != "part":
                 conditions.setdefault((type_name, field), []).append((read_release(release), gates))
         return conditions
+
+    @cached_property
+    def markers(self) -> set[tuple[str, ...]]:
+        """Each (type, field, marker, value) that a release has had. An empty field means the whole type."""
+        return set(map(tuple, read_rows(self._folder / MARKERS)))
 
 
 @cache
