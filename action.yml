@@ -73,7 +73,14 @@ runs:
         PULL_BASE: ${{ github.event.pull_request.base.sha }}
         PULL_BRANCH: ${{ github.event.pull_request.base.ref }}
         PULL_HEAD: ${{ github.event.pull_request.head.sha }}
+        EVENT: ${{ github.event_name }}
+        RENDER: ${{ inputs.render }}
       run: |
+        # The pull request is rendered even if it is not checked out.
+        if [ -n "$RENDER" ] && [ "$EVENT" = pull_request_target ]; then
+          echo "::error::render would run the pull request's code with your secrets. Use the pull_request event."
+          exit 1
+        fi
         if [ -f apiglot.yml ]; then
           echo "project=true" >> "$GITHUB_OUTPUT"
         elif [ -z "${BASE:=$EVENT_BASE}" ]; then

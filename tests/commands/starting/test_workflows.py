@@ -143,6 +143,7 @@ def run_job(name, top, *, only=(), ack="", package=PACKAGE, **given):
     context = {
         "github.action_path": str(ROOT),
         "github.event_name == 'pull_request' && 'HEAD^1'": "HEAD^1",
+        "github.event_name": given.pop("event_name", "pull_request"),
         "inputs.base": "HEAD~",
         "inputs.project": PROJECT,
         "inputs.ack": ack,
@@ -295,6 +296,16 @@ def test_the_inputs_for_rendering_and_the_release_reach_the_diff(pull_request, n
 
     assert result.stdout.startswith("Passed: 1 breaking change below error level (1 unreleased)\n"), result.stderr
     assert "No stable version" not in result.stdout
+
+
+@pytest.mark.slow
+def test_the_action_does_not_render_a_pull_request_beside_secrets(pull_request):
+    top, event = pull_request
+    given = {"project": ".", "base": "HEAD^1", "source": "crds", "render": "true", "event_name": "pull_request_target"}
+
+    result = run_job("action", top, only=["Report API changes"], event=event, **given)
+
+    assert (1, True) == (result.returncode, "Use the pull_request event" in result.stdout)
 
 
 def test_the_required_check_runs_in_a_merge_queue_and_not_for_a_push():
