@@ -200,6 +200,16 @@ def test_field_that_left_with_a_replaced_type_is_grouped(empty):
     assert [("Oven.spec.disk.spec.resources.claims", "warning")] == list_breaks(run_gate())
 
 
+def test_reference_that_was_atomic_before_its_type_was_replaced_is_grouped(empty):
+    claim = copy_type("io.k8s.api.core.v1.PersistentVolumeClaimSpec")
+    save_oven(empty, f"disk: {json.dumps({'type': 'object', 'properties': {'spec': claim}})}")
+    start_branch(empty)
+    reach(claim, "dataSourceRef")["x-kubernetes-map-type"] = "atomic"
+    save_oven(empty, f"disk: {json.dumps({'type': 'object', 'properties': {'spec': claim}})}")
+
+    assert [("Oven.spec.disk.spec.dataSourceRef", "warning")] == list_breaks(run_gate())
+
+
 @pytest.mark.parametrize(("description", "level"), [("Name of the referent.", "error"), (None, "warning")])
 def test_small_type_is_recognized_by_its_description(empty, description, level):
     original = "Name of the referent. This field is effectively required."

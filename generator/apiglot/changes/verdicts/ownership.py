@@ -82,7 +82,11 @@ def _has_marker(original: KnownType, change: Change) -> bool:
 
 
 def _find_atomic_type(change: Change, target: Copy | None) -> str:
-    """Kubernetes makes its selectors and references atomic, and a generator states that at the author's field."""
-    if target and not target.is_nested and (change.rule, change.revision) == ("map-type-changed", "atomic"):
-        return target.outermost if target.original.name.endswith(("Reference", "Selector")) else ""
-    return ""
+    """Kubernetes makes its selectors and references atomic, and a generator states that at the field that has one."""
+    if target is None or (change.rule, change.revision) != ("map-type-changed", "atomic"):
+        return ""
+    # The markers decide inside a copy, but they do not describe the type that this one replaced.
+    has_predecessor = target.original.lifetime.first_at_path < target.original.lifetime.first
+    if target.is_nested and not has_predecessor:
+        return ""
+    return target.outermost if target.original.name.endswith(("Reference", "Selector")) else ""
