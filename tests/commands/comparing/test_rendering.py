@@ -103,6 +103,42 @@ def test_command_that_does_not_work_for_the_base_fails_the_run(generated, comman
     assert ["not-checked"] == [reason for reason, _ in list_notices(report)]
 
 
+@pytest.mark.parametrize(
+    "command",
+    [
+        "cat mixer.txt local | cat > out.yaml",
+        "cat mixer.txt local > out.yaml; echo Done",
+        "if test -f local; then cat local; fi > out.yaml",
+    ],
+)
+def test_failure_for_the_base_is_not_hidden_by_the_shell(empty, command):
+    write(empty, ".gitignore", "local\nout.yaml\n")
+    write(empty, "mixer.txt", format_crd("speed", kind="Mixer") + "---\n")
+    write(empty, "local", format_crd("heat"))
+    start_branch(empty)
+
+    assert "Failed: 1 input not checked" == run_gate("out.yaml", "--render", command)["verdict"]["text"]
+
+
+def test_base_that_renders_no_api_fails_the_run(generated):
+    write(generated, "local", "")
+    command = "mkdir -p made; echo 'kind: ConfigMap' > made/a.yaml; test ! -f local || cp oven.txt made/oven.yaml"
+
+    assert "Failed: 1 input not checked" == run_gate("made", "--render", command)["verdict"]["text"]
+
+
+def test_variable_for_the_checkout_leads_to_each_side(generated, monkeypatch):
+    monkeypatch.setenv("GITHUB_WORKSPACE", str(generated))
+
+    assert DOOR == list_breaks(run_gate("oven.yaml", "--render", 'cp "$GITHUB_WORKSPACE/oven.txt" oven.yaml'))
+
+
+def test_command_that_names_the_checkout_is_refused(generated):
+    result = diff("main...", "oven.yaml", "--render", f"cp {generated}/oven.txt oven.yaml")
+
+    assert (3, True) == (result.exit_code, "Use relative paths" in result.stderr)
+
+
 @pytest.mark.usefixtures("generated")
 def test_command_that_fails_for_the_revision_is_an_error():
     result = diff("main...", "out", "--render", "echo No chart >&2; exit 4")

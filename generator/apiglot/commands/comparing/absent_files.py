@@ -26,7 +26,7 @@ _NAMED_FILES = 3
 def report_generated_sources(base: Side, revision: Side, tree: CommitTree, request: DiffRequest) -> Side:
     """Return the base with a failing notice if the revision has API files that no commit will ever have.
 
-    Those are the files that git ignores. In the action, nobody has new files to commit, so any untracked one counts.
+    Those are the files that git ignores. In the action or with a command that renders, any untracked one counts.
     """
     assert revision.inputs
     inputs = revision.inputs
@@ -34,7 +34,7 @@ def report_generated_sources(base: Side, revision: Side, tree: CommitTree, reque
         return base
     documents = [each for each in revision.documents if each.path and looks_like_api(each.data)]
     paths = [each.path for each in documents if each.path]
-    if request.render:
+    if request.render and base.api != Api():
         # The command may make a file for the revision alone, but it must make the source on both sides.
         sources = (Path(os.path.normpath(inputs.root / strip_glob(source))) for source in revision.sources)
         unmade = [source for source in sources if not tree.locate(source).exists()]
@@ -44,7 +44,8 @@ def report_generated_sources(base: Side, revision: Side, tree: CommitTree, reque
 
     names = {inputs.tree.describe(path) for path in paths if inputs.tree.contains(path)}
     names.difference_update(tree.revision.list_files("."))
-    generated = list_untracked_files(inputs.tree.top, sorted(names), ignored_only=request.caller == "command")
+    may_be_new = request.caller == "command" and not request.render
+    generated = list_untracked_files(inputs.tree.top, sorted(names), ignored_only=may_be_new)
     if not generated:
         return base
     option = "pass it with `--render`" if request.caller == "command" else "set it as the input `render`"
