@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from msgspec.structs import replace
-
 from apiglot.changes.change import Change, is_at_or_below
 from apiglot.changes.diff import find_changes
 from apiglot.model.api import Api
@@ -14,36 +12,40 @@ _NEW_KINDS = ("kind-added", "version-added")
 _NEW_PLACES = ("field-added", "parameter-added", "response-added", "body-added")
 
 
-def mark_unreleased_changes(changes: Sequence[Change], apis: tuple[Api, Api, Api], name: str) -> list[Change]:
-    """Return the changes, with the release's name on each one that cannot affect its users.
+def find_unreleased_changes(changes: Sequence[Change], release: Api, base: Api, revision: Api) -> list[Change]:
+    """Return those of the changes from the base to the revision that cannot affect the users of a release.
 
     Such a change is to something that was added after the release, and leaves nothing there that breaks the release.
-    A new field that becomes required is therefore not marked.
-
-    Args:
-        changes: The changes from the base to the revision.
-        apis: The release, the base and the revision.
-        name: The name of the release.
+    A new field that becomes required is therefore not among them.
     """
-    release, base, revision = apis
     additions = _Additions(list(find_changes(release, base, search=False)))
-    candidates = {change for change in changes if change.effect != "compatible" and additions.include(change)}
+    candidates = [change for change in changes if change.effect != "compatible" and additions.include(change)]
     if not candidates:
-        return list(changes)
+        return []
 
     harms = [each for each in find_changes(release, revision, search=False) if each.effect != "compatible"]
-    unreleased = {change for change in candidates if not any(_may_cause(change, harm) for harm in harms)}
-    return [replace(change, unreleased=name) if change in unreleased else change for change in changes]
+    return [change for change in candidates if not any(_may_cause(change, harm) for harm in harms)]
 
 
 def _may_cause(change: Change, harm: Change) -> bool:
     """Return whether a change may be the reason for a difference that breaks the release."""
+    if harm.rule == "version-mismatch-added" and _is_stored_for(change, harm):
+        return True
     if harm.operations and change.operations and set(harm.operations).isdisjoint(change.operations):
         return False
     if is_at_or_below(change.path, harm.path):
         return True
     # A renamed type looks new, and the release's users meet its changes as a changed type.
     return harm.rule == "type-changed" and not (change.gvk or change.operations)
+
+
+def _is_stored_for(change: Change, mismatch: Change) -> bool:
+    """Return whether a change is at a field in which another version differs from the one that stores its objects."""
+    version, other = change.gvk, mismatch.gvk
+    if not (version and other) or version == other or (version.group, version.kind) != (other.group, other.kind):
+        return False
+    labels = (version.kind + path.replace("[]", "").rstrip(".") for path in mismatch.revision.split(", "))
+    return any(is_at_or_below(change.label, label) for label in labels)
 
 
 class _Additions:

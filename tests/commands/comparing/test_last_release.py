@@ -8,7 +8,15 @@ import pytest
 from apiglot import Project
 
 from tests.commands.comparing.bakery import FIELDS, diff, read_report, write_crd
-from tests.commands.comparing.ovens import format_crd, format_rest, list_breaks, run_gate, save_oven, start_branch
+from tests.commands.comparing.ovens import (
+    format_crd,
+    format_rest,
+    format_template,
+    list_breaks,
+    run_gate,
+    save_oven,
+    start_branch,
+)
 from tests.commands.comparing.pages.lamps import commit, regenerate, substitute, write
 from tests.commands.conftest import git
 
@@ -196,3 +204,99 @@ def test_project_is_judged_by_its_model_at_the_release(bakery):
     changes = Project.load(top / "api").diff("main", api_only=True).changes
 
     assert [("info", "v1.0.0")] == [(each.level, each.unreleased) for each in changes if each.effect == "breaking"]
+
+
+def tag_side_branch(top, start, tag, *fields):
+    git(top, "switch", "-q", "--detach", start)
+    write(top, "NEWS", tag)
+    save_oven(top, *fields, tag=tag)
+    git(top, "switch", "-q", "main")
+
+
+def remove_dor(top):
+    save_oven(top, "heat", "dor")
+    start_branch(top)
+    save_oven(top, "heat")
+
+
+@pytest.mark.parametrize("newer", ["v1.1.0", "chart-4.0.0"])
+def test_field_that_only_a_patch_of_an_older_release_has_is_released(empty, newer):
+    save_oven(empty, "heat", tag="v1.0.0")
+    write(empty, "README", "A bakery.")
+    save_oven(empty, "heat", tag=newer)
+    tag_side_branch(empty, "v1.0.0", "v1.0.1", "heat", "dor")
+    remove_dor(empty)
+
+    assert STRICT == judge()
+
+
+def test_tag_of_another_series_does_not_replace_the_release(empty):
+    save_oven(empty, "heat", "dor", tag="v1.0.0")
+    save_oven(empty, "heat", tag="preview-7")
+    remove_dor(empty)
+
+    assert STRICT == judge()
+
+
+@pytest.mark.parametrize("tag", ["v1.1.0+build.5", "v1.1.0-2", "bakery@1.1.0", "1.1.0.Final", "V1.1"])
+def test_release_with_another_spelling_counts(renamed, tag):
+    git(renamed, "tag", tag, "main")
+
+    assert STRICT == judge()
+
+
+def test_pull_request_cannot_tag_its_own_release(empty):
+    save_oven(empty, "heat", "dor", tag="v1.0.0")
+    save_oven(empty, "heat", "dor", "fan")
+    tag_side_branch(empty, "main", "v1.1.0", "heat", "fan")
+    write(empty, "README", "A bakery.")
+    start_branch(empty)
+    git(empty, "merge", "-q", "--no-edit", "v1.1.0")
+
+    assert STRICT == judge()
+
+
+def test_pull_request_cannot_add_a_folder_for_the_named_release(renamed):
+    git(renamed, "tag", "v1.1.0", "main")
+    write(renamed, "v1.1.0/oven.yaml", format_crd("heat"))
+
+    assert STRICT == judge("--released", "v1.1.0")
+
+
+@pytest.mark.parametrize("former", [format_template("heat", "dor"), format_crd("heat", "dor")])
+def test_kind_that_the_release_shipped_from_another_file_is_released(empty, former):
+    write(empty, "crds/mixer.yaml", format_crd("speed", kind="Mixer"))
+    write(empty, "chart/templates/oven.yaml", former)
+    commit(empty)
+    git(empty, "tag", "v1.0.0")
+    remove_dor(empty)
+
+    assert STRICT == judge()
+
+
+def test_project_that_was_imported_after_the_tag_is_judged_by_its_sources(bakery):
+    top = bakery("project")
+    write_crd(top, "crds/oven.yaml", *FIELDS, "dor")
+    commit(top)
+    git(top, "tag", "v1.0.0")
+    regenerate(top / "api", is_imported=True)
+    commit(top)
+    substitute(top, "crds/oven.yaml", '"dor"', '"lid"')
+    regenerate(top / "api", is_imported=True)
+
+    changes = Project.load(top / "api").diff("main", api_only=True).changes
+
+    assert [("error", "")] == [(each.level, each.unreleased) for each in changes if each.effect == "breaking"]
+
+
+def test_default_in_an_unreleased_storage_version_reaches_the_released_one(empty):
+    def save(field):
+        old = format_crd("heat").replace("storage: true", "storage: false")
+        write(empty, "crds/oven.yaml", old + format_crd(field, version="v2").partition("versions:\n")[2])
+
+    save_oven(empty, "heat", tag="v1.0.0")
+    save("heat")
+    start_branch(empty)
+    save("heat: {type: string, default: low}")
+
+    assert ("Oven.spec.heat", "error", "") in judge()

@@ -26,6 +26,14 @@ class _Entry(NamedTuple):
     object_id: str
 
 
+class Fork(NamedTuple):
+    """The commit at which two lines of history part."""
+
+    depth: int
+    """The number of commits that they share."""
+    date: int
+
+
 class GitRevision:
     """A commit, seen from one directory of the working tree.
 
@@ -138,10 +146,17 @@ class GitRevision:
         """Return whether this is the commit of the working tree."""
         return self._commit == self._resolve("HEAD")
 
-    def count_shared_commits(self, name: str) -> int:
-        """Return the length of the history that this revision shares with a tag, or 0."""
-        ancestor = self._run("merge-base", self._commit, f"refs/tags/{name}").stdout.decode().strip()
-        return int(self._read("rev-list", "--count", ancestor)) if ancestor else 0
+    def find_fork(self, tag: str) -> Fork | None:
+        """Return the last commit that this revision shares with a tag, if they are related."""
+        ancestor = self._run("merge-base", self._commit, f"refs/tags/{tag}").stdout.decode().strip()
+        if not ancestor:
+            return None
+        date, _ = self._read("rev-list", "--timestamp", "--max-count=1", ancestor).split()
+        return Fork(depth=int(self._read("rev-list", "--count", ancestor)), date=int(date))
+
+    def mentions(self, text: str) -> bool:
+        """Return whether a text file of the commit contains a string. If git cannot tell, it may."""
+        return self._run("grep", "--quiet", "-I", "--fixed-strings", "-e", text, self._commit).returncode != 1
 
     def is_shallow(self) -> bool:
         """Return whether the clone lacks a part of the history."""
@@ -150,6 +165,11 @@ class GitRevision:
     def list_tags(self, pattern: str, *filters: str) -> list[str]:
         """Return the tags that match a glob and options of `git tag`, including those on other branches."""
         return self._read("tag", "--list", "--no-column", *filters, "--", pattern).decode(errors="replace").splitlines()
+
+    def list_tag_dates(self) -> dict[str, int]:
+        """Return the Unix time of each tag. That of a lightweight tag is its commit's."""
+        lines = (line.partition(" ") for line in self.list_tags("*", "--format=%(refname:strip=2) %(creatordate:unix)"))
+        return {name: int(date or 0) for name, _, date in lines}
 
     def get_object_id(self, name: str) -> str:
         """Return the id of a file's content, or "" if there is no such file."""

@@ -2,21 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from apiglot.changes.change import Change
-from apiglot.changes.unreleased import mark_unreleased_changes
+from apiglot.changes.unreleased import find_unreleased_changes
 from apiglot.commands.comparing.base_sources import import_base
 from apiglot.commands.comparing.git import GitRevision
 from apiglot.commands.comparing.loading import Inputs, Side, load_git_revision, load_side
+from apiglot.commands.comparing.release_tags import find_release_tags
 from apiglot.commands.comparing.rendering import open_commit
 from apiglot.commands.comparing.request import DiffRequest
 from apiglot.commands.comparing.source_sides import Imported
-from apiglot.commands.comparing.tags import VERSION_TAG, load_sources_at_tag, parse_version
+from apiglot.commands.comparing.tags import load_sources_at_tag
 from apiglot.commands.comparing.trees import CommitTree
+from apiglot.commands.importing.tracking import list_tracked_sources
 from apiglot.errors import ApiglotError, ConfigError
 from apiglot.model.api import Api
 from apiglot.workspace.state import ProjectState
@@ -25,10 +29,9 @@ _REMEDY = "Name a release that has the API, or leave out --released."
 
 
 class _Release(NamedTuple):
-    name: str = ""
-    api: Api | None = None
-    """None if nothing can be unreleased, or if there is a problem."""
-    problem: str = ""
+    apis: Sequence[Api]
+    """For a project, its model and its sources: the model may have been imported after the tag."""
+    commit: GitRevision | None = None
 
 
 class Judged(NamedTuple):
@@ -47,90 +50,123 @@ def judge_by_release(
     Raises:
         ApiglotError: The release that the user named does not exist, or has no readable API.
     """
-    base, revision = sides
-    tree = base.inputs.tree if base.inputs else None
-    if request.released and not Path(request.released).exists():
-        GitRevision(tree.working.top if isinstance(tree, CommitTree) else Path.cwd(), request.released)
+    base, _ = sides
+    tree = base.inputs.tree if base.inputs and isinstance(base.inputs.tree, CommitTree) else None
+    name = request.released or ""
+    is_path = bool(name) and _is_path(name, tree)
     if all(change.effect == "compatible" for change in changes):
         return Judged(list(changes))
 
-    if request.released:
-        release = _Release(request.released, _load_release(request.released, base, project, request))
-        if release.api is None:
-            raise ConfigError(f"The API cannot be read at this release. {_REMEDY}", where=release.name)
-    else:
-        release = _find_release(base, revision, project, request)
-    if release.api is None:
-        return Judged(list(changes), release.problem)
-    apis = (release.api, base.imported or base.api, revision.imported or revision.api)
-    return Judged(mark_unreleased_changes(changes, apis, release.name))
+    if name:
+        release = _read_path(name, project) if is_path else _read_commit(name, base, project, request)
+        if release is None:
+            raise ConfigError(f"The API cannot be read at this release. {_REMEDY}", where=name)
+        return Judged(_mark(changes, _keep_unreleased(changes, release, sides), name))
+    if tree is None:
+        return Judged(list(changes))
+    return _judge_by_tags(changes, sides, tree, project, request)
 
 
-def _find_release(base: Side, revision: Side, project: ProjectState | None, request: DiffRequest) -> _Release:
-    tree = base.inputs.tree if base.inputs else None
-    if not isinstance(tree, CommitTree):
-        return _Release()
+def _judge_by_tags(
+    changes: Sequence[Change],
+    sides: tuple[Side, Side],
+    tree: CommitTree,
+    project: ProjectState | None,
+    request: DiffRequest,
+) -> Judged:
+    base, revision = sides
     if tree.revision.is_shallow():
-        return _Release(problem="this clone is shallow")
-    tag = find_last_tag(tree.revision, _find_commit(revision, tree))
-    if not tag:
-        return _Release(problem="no release tag was found")
-    if tag in tree.revision.list_tags("*", f"--contains={tree.revision.commit}"):
-        return _Release(tag)  # It has all that the base has.
-    with suppress(ApiglotError):
-        if api := _load_release(tag, base, project, request):
-            return _Release(tag, api)
-    return _Release(tag, problem=f"the API cannot be read at the last release, `{tag}`")
+        return Judged(list(changes), "this clone is shallow")
+    tags = find_release_tags(tree.revision, _find_commit(revision, tree))
+    if not tags:
+        return Judged(list(changes), "no release tag was found")
+    if not set(tags).isdisjoint(tree.revision.list_tags("*", f"--contains={tree.revision.commit}")):
+        return Judged(list(changes))  # A release has all that the base has.
+
+    unreleased = changes
+    for tag in tags:
+        release = None
+        with suppress(ApiglotError):
+            release = _read_commit(tag, base, project, request)
+        if release is None:
+            place = "the last release" if tag == tags[0] else "a recent release"
+            return Judged(list(changes), f"the API cannot be read at {place}, `{tag.replace('`', '')}`")
+        unreleased = _keep_unreleased(unreleased, release, sides)
+        if not unreleased:
+            break
+    return Judged(_mark(changes, unreleased, tags[0]))
 
 
-def find_last_tag(base: GitRevision, revision: str) -> str:
-    """Return the version tag that shares the most history with the base, or "".
+def _mark(changes: Sequence[Change], unreleased: Sequence[Change], name: str) -> list[Change]:
+    marked = set(unreleased)
+    return [replace(change, unreleased=name) if change in marked else change for change in changes]
 
-    That is the newest release of the base's own line, also if it was tagged on a release branch. Of the tags that
-    left the line at the same commit, the highest wins. Releases that already contain the revision do not count.
+
+def _keep_unreleased(changes: Sequence[Change], release: _Release, sides: tuple[Side, Side]) -> Sequence[Change]:
+    base, revision = (side.imported or side.api for side in sides)
+    for api in release.apis:
+        changes = find_unreleased_changes(changes, api, base, revision)
+    if not (changes and release.commit):
+        return changes
+
+    # A CRD that the release's sources lack may have been shipped from another file, such as a chart's template.
+    known = {(page.group, page.kind) for api in release.apis for page in api.resources}
+    for group, kind, plural in {(page.group, page.kind, page.plural) for page in base.resources}:
+        affected = {each for each in changes if _concerns(each, group, kind)}
+        if affected and (group, kind) not in known and release.commit.mentions(f"{plural}.{group}"):
+            changes = [change for change in changes if change not in affected]
+    return changes
+
+
+def _concerns(change: Change, group: str, kind: str) -> bool:
+    return (change.gvk.group, change.gvk.kind) == (group, kind) if change.gvk else change.path == group
+
+
+def _is_path(name: str, tree: CommitTree | None) -> bool:
+    """Return whether the named release is a path. A revision comes first, because a pull request can add a folder.
+
+    Raises:
+        ConfigError: It is neither.
     """
-    later = set() if revision == base.commit else set(base.list_tags("*", f"--contains={revision}"))
-    tags = [tag for tag in base.list_tags("*") if VERSION_TAG.fullmatch(tag) and tag not in later]
-    merged = set(base.list_tags("*", f"--merged={base.commit}"))
-    candidates = _keep_highest(tag for tag in tags if tag in merged)
-    candidates += _keep_highest(tag for tag in tags if tag not in merged)
-
-    ranks = {}
-    for tag in candidates:
-        if shared := base.count_shared_commits(tag):
-            # A plain `v1.2` names the release better than `chart-4.0` does.
-            ranks[tag] = (shared, tag.removeprefix("v")[0].isdigit(), parse_version(tag))
-    return max(ranks, key=ranks.__getitem__, default="")
+    if tree is None and Path(name).exists():
+        return True
+    try:
+        GitRevision(tree.working.top if tree else Path.cwd(), name)
+    except ConfigError:
+        if Path(name).exists():
+            return True
+        raise
+    return False
 
 
-def _keep_highest(tags: Iterable[str]) -> list[str]:
-    """Return the last patch release of each minor version in each series of tags."""
-    highest = {}
-    for tag in sorted(tags, key=parse_version):
-        highest[tag.rstrip("0123456789."), parse_version(tag)[:2]] = tag
-    return list(highest.values())
-
-
-def _find_commit(revision: Side, base: CommitTree) -> str:
+def _find_commit(revision: Side, base: CommitTree) -> GitRevision:
     tree = revision.inputs.tree if revision.inputs else None
-    return tree.revision.commit if isinstance(tree, CommitTree) else GitRevision(base.working.top, "HEAD").commit
+    return tree.revision if isinstance(tree, CommitTree) else GitRevision(base.working.top, "HEAD")
 
 
-def _load_release(name: str, base: Side, project: ProjectState | None, request: DiffRequest) -> Api | None:
-    """Return the whole API at a release, or None. With a part of it missing, released fields would pass for new."""
+def _read_path(name: str, project: ProjectState | None) -> _Release | None:
+    return _collect_apis([load_side(name, project)], None)
+
+
+def _read_commit(name: str, base: Side, project: ProjectState | None, request: DiffRequest) -> _Release | None:
     inputs = base.inputs
-    if Path(name).exists() and request.released:
-        side: Side | None = load_side(name, project)
-    elif inputs and base.sources and isinstance(inputs.tree, CommitTree):
+    if inputs and base.sources and isinstance(inputs.tree, CommitTree):
         folder = inputs.tree.locate_working(inputs.root)
         tree = open_commit(inputs.tree.working.top, name, request.render)
         at_release = Inputs(tree=tree, root=tree.locate(folder), config=inputs.config, is_project=False)
         side = import_base(name, at_release, base.sources, Imported(base, base.documents, {}, base.sources))
-    elif project:
-        side = load_git_revision(name, project, base)
-        side = side if side.texts else load_sources_at_tag(project, name)
-    else:
+        return _collect_apis([side], tree.revision)
+    if project is None:
         raise ConfigError("The sides are paths, so give the release as a path too.", where=name)
-    if side is None or any(each.rules or each.reason in ("base-fault", "base-empty") for each in side.notices):
+    model = load_git_revision(name, project, base)
+    sources = [path for paths in list_tracked_sources(project).values() for path in paths]
+    sides = [model if model.texts else None, load_sources_at_tag(project, name, sources)]
+    return _collect_apis([side for side in sides if side], CommitTree(project.root, name).revision)
+
+
+def _collect_apis(sides: Sequence[Side], commit: GitRevision | None) -> _Release | None:
+    """Return None unless the whole API was read. With a part of it missing, released fields would pass for new."""
+    notices = [notice for side in sides for notice in side.notices]
+    if not sides or any(each.rules or each.reason in ("base-fault", "base-empty") for each in notices):
         return None
-    return side.imported or side.api
+    return _Release([side.imported or side.api for side in sides], commit)

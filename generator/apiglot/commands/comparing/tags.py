@@ -6,6 +6,7 @@ import glob
 import os
 import re
 import tempfile
+from collections.abc import Sequence
 from itertools import takewhile
 from pathlib import Path
 
@@ -26,11 +27,12 @@ def parse_version(name: str) -> tuple[int, ...]:
     return tuple(map(int, parts["version"].split("."))) if parts else ()
 
 
-def load_sources_at_tag(project: ProjectState, tag: str) -> Side | None:
-    """Import the `sources` of today's apiglot.yml as they were at a tag."""
+def load_sources_at_tag(project: ProjectState, tag: str, sources: Sequence[str] = ()) -> Side | None:
+    """Import sources, by default the `sources` of today's apiglot.yml, as they were at a tag."""
     config, below = project.config, path_in_repository(project.root)
     top = (project.root / ("../" * below.count("/"))).resolve()
-    paths = (Path(os.path.normpath(project.root.resolve() / path)) for _, path in sorted(config.sources.items()))
+    sources = sources or [path for _, path in sorted(config.sources.items())]
+    paths = (Path(os.path.normpath(project.root.resolve() / path)) for path in sources)
     patterns = [path.relative_to(top) for path in paths if path.is_relative_to(top)]
     if not patterns:
         return None
