@@ -164,7 +164,7 @@ def report_hand_edited(run: Run, folder: Path, name: str, plan: Plan) -> None:
 
     for file in (*plan.added, *plan.changed):
         if file.path.endswith(".po"):
-            run.info(f"{name}/{file.path} now has the text of the replaced pages that no other catalog has")
+            run.info(f"{name}/{file.path} now has the text of the replaced files that no other catalog has")
     for warning in plan.warnings:
         click.echo(sanitize_line(f"warning: {warning}"), err=True)
     if read_record(folder, "source") is not None:  # Translated sources have no marker, and are no pages.

@@ -166,6 +166,57 @@ def test_a_hand_kept_document_is_replaced_only_after_its_harvest(team: Run) -> N
     assert Path("uk.yaml").read_text(encoding="utf-8") == translate(ENGLISH)
 
 
+def read_archive() -> dict[str, list[str]]:
+    archive = polib.pofile("locales/uk/LC_MESSAGES/archive.po")
+    return {entry.msgid: entry.msgstr.split("\n") for entry in archive}
+
+
+def test_text_that_no_catalog_has_is_archived_before_the_replacement(team: Run) -> None:
+    edit("uk.yaml", "getLamp", "get_lamp_uk # питали в підтримці")
+    edit("uk.yaml", "note: Sells lamps.", "note: Не для друку")
+    edit("uk.yaml", "value: {description: Sells lamps.}", "value: {description: лампи, ціна: 5}")
+    edit("uk.yaml", "components:", "  /old:\n    get:\n      summary: | # не чіпати\n        Стара дія\ncomponents:")
+    team(*HARVEST, "--accept")
+
+    assert "archive.po" in team("generate", "--replace-harvested").output
+    team("update")
+
+    example = "GET /lamps/{id} responses.200.content.application/json.examples.small.value"
+    assert read_archive() == {
+        "uk.yaml": [
+            "GET /lamps/{id} operationId: get_lamp_uk",
+            "GET /lamps/{id} x-page.note: Не для друку",
+            f"{example}.description: лампи",
+            f"{example}.ціна: 5",
+            "GET /old summary: Стара дія",
+            "# питали в підтримці",
+            "# не чіпати",
+        ]
+    }
+    team("check")
+
+
+@pytest.mark.parametrize("options", [(), ("--accept",)])
+def test_nothing_is_archived_if_the_catalogs_have_everything(team: Run, options: tuple[str, ...]) -> None:
+    edit("uk.yaml", "label: {type: string, description: Текст на", "label: {type: string, description: Напис на")
+    team(*HARVEST, *options)
+    assert "archive.po" not in team("generate", "--replace-harvested").output
+
+
+def test_the_text_of_referenced_files_is_archived(run: Run) -> None:
+    write_split("en", ENGLISH)
+    write_split("uk", translate(ENGLISH))
+    write("en/intro.md", "Sells lamps.\n\n```sh\n# List them all\ncurl\n```\n")
+    write("uk/intro.md", "Продає лампи.\n\n```sh\n# Перелічити всі\ncurl\n```\n")
+    write("uk/sample.sh", "curl # з ключем\n")
+    write("apiglot.yml", SETTINGS.replace("{locale}.yaml", "{locale}"))
+    run("import", "en/api.json")
+    run("harvest", "--locale", "uk", "uk", "--source-pages", "en", "--accept")
+    run("generate", "--replace-harvested")
+
+    assert read_archive() == {"uk/intro.md": ["# Перелічити всі"], "uk/sample.sh": ["curl # з ключем"]}
+
+
 def test_one_locale_leaves_the_files_of_the_others(adopted: Run) -> None:
     adopted("generate", "--locale", "pl")
     assert read("uk.yaml")["info"]["title"] == "Крамниця ламп"

@@ -92,7 +92,7 @@ def test_text_that_the_harvest_did_not_take_is_archived_before_its_page_is_repla
 
     result = team("generate", "--replace-harvested")
 
-    assert "locales/uk/LC_MESSAGES/archive.po now has the text of the replaced pages" in result.output
+    assert "locales/uk/LC_MESSAGES/archive.po now has the text of the replaced files" in result.output
     team("update")
     archive = polib.pofile(str(tmp_path / "locales/uk/LC_MESSAGES/archive.po"))
     assert [(entry.msgid, entry.msgstr) for entry in archive] == [("light/lamp-v1.md", f"## Поради\n{advice}")]

@@ -1,11 +1,12 @@
-"""Archive the text of hand-edited pages before `--replace-harvested` replaces them."""
+"""Archive the text of hand-edited pages and documents before `--replace-harvested` replaces them."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from apiglot.commands.publishing.hand_edited import iter_replaced
 from apiglot.file_plan import Plan, plan_files
+from apiglot.harvest.document_leftovers import Replacement, collect_document_leftovers
 from apiglot.harvest.files import decode_page
 from apiglot.harvest.leftovers import StoredText, collect_leftovers
 from apiglot.i18n.archive import add_to_archive
@@ -14,8 +15,10 @@ from apiglot.i18n.texts import ARCHIVE
 from apiglot.workspace.state import ProjectState
 
 
-def plan_archiving(project: ProjectState, locale: str, exports: Iterable[Plan]) -> Plan:
-    """Plan adding to a locale's archive the text that only the hand-edited pages have which some exports replace.
+def plan_archiving(
+    project: ProjectState, locale: str, exports: Iterable[Plan], documents: Sequence[Replacement]
+) -> Plan:
+    """Plan adding to a locale's archive the text that only the replaced pages of some exports, or `documents`, have.
 
     The plan's paths are relative to the locales folder.
 
@@ -23,7 +26,7 @@ def plan_archiving(project: ProjectState, locale: str, exports: Iterable[Plan]) 
         CatalogError: A catalog cannot be read.
     """
     pages = [page for plan in exports for page in iter_replaced(plan)]
-    if not pages:
+    if not pages and not documents:
         return Plan()
     languages = project.languages
     catalogs = languages.catalogs.readable()
@@ -32,6 +35,8 @@ def plan_archiving(project: ProjectState, locale: str, exports: Iterable[Plan]) 
         names += (definition.name, *(field.name for field in definition.fields))
     stored = StoredText(catalogs.of(locale), names)
     leftovers = [collect_leftovers(path, decode_page(content)[0], stored) for path, content in pages]
+    if documents:
+        leftovers += collect_document_leftovers(documents, list(catalogs.of(locale)))
     if not any(leftovers):
         return Plan()
 

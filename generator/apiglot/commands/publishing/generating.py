@@ -71,10 +71,12 @@ def plan_exports(
         if "{locale}" not in output.folder and len(exported) > 1:
             raise ConfigError("has no {locale}; each language needs its own folder", where=output.folder)
 
+    source_plans, documents = [], {}
     if source_outputs := [output for output in outputs if output.format == "source"]:
         from apiglot.commands.publishing.source_export import SourceExport  # noqa: PLC0415 - it loads the importers
 
-        yield from SourceExport(project, replace_harvested=replace_harvested).plan(source_outputs, locales)
+        export = SourceExport(project, replace_harvested=replace_harvested)
+        source_plans, documents = list(export.plan(source_outputs, locales)), export.replacements
         outputs = tuple(output for output in outputs if output.format != "source")
 
     plans = list(_plan_each_export(project, locales, outputs, replace_harvested=replace_harvested))
@@ -82,8 +84,10 @@ def plan_exports(
         from apiglot.commands.publishing.archiving import plan_archiving  # noqa: PLC0415 - loads the harvester
 
         exports = {locale: [plan for each, _, plan in plans if each == locale] for locale in locales}
-        if archiving := merge_plans(*(plan_archiving(project, locale, exports[locale]) for locale in locales)):
+        archives = [plan_archiving(project, locale, exports[locale], documents.get(locale, ())) for locale in locales]
+        if archiving := merge_plans(*archives):
             yield project.config.paths.locales, archiving
+    yield from source_plans
     yield from ((folder, plan) for _, folder, plan in plans)
     yield from plan_old_links(project, locales, outputs)
 

@@ -15,6 +15,7 @@ from apiglot.config import FILE_NAME, Output
 from apiglot.errors import ConfigError
 from apiglot.file_plan import Plan, locate_errors_in, read_files, refuse_to_overwrite, relative_path
 from apiglot.fragments.theme_strings import load_attributions
+from apiglot.harvest.document_leftovers import Replacement
 from apiglot.harvest.record import digest_page, read_harvested
 from apiglot.output import format_list
 from apiglot.ownership import plan_output, read_record
@@ -27,7 +28,11 @@ _NAMED = 5
 
 
 class SourceExport:
-    """Plans the `source` outputs of a project."""
+    """Plans the `source` outputs of a project.
+
+    Attributes:
+        replacements: The hand-kept files that the plans so far replace, by locale.
+    """
 
     def __init__(self, project: ProjectState, *, replace_harvested: bool = False) -> None:
         """Read the sources.
@@ -36,6 +41,7 @@ class SourceExport:
             ConfigError: The files of a source are unknown or missing.
             SourceError: A file cannot be read.
         """
+        self.replacements: dict[str, list[Replacement]] = {}
         self._project = project
         self._replace_harvested = replace_harvested
         is_configured = project.config.exports_sources
@@ -132,9 +138,11 @@ class SourceExport:
 
         harvested, unknown = [], []
         for name, content in read_files(root, files.keys() - recorded).items():
-            locale, _ = files[name]
+            locale, file = files[name]
             if digest_page(content) in read_harvested(self._project.root, self._project.config.paths.locales, locale):
                 harvested.append(name)
+                path = posixpath.normpath(f"{folder}/{name}")
+                self.replacements.setdefault(locale, []).append(Replacement(path, content, desired[name], file))
             elif digest_page(content) != digest_page(desired[name]):
                 unknown.append(name)
         refuse_to_overwrite(

@@ -49,6 +49,11 @@ class SourceFile:
         """Whether the whole file is one description."""
         return self.path.suffix.lower() in _TEXT_SUFFIXES
 
+    @property
+    def is_data(self) -> bool:
+        """Whether it is JSON or YAML, unlike a referenced description, code sample or image."""
+        return self.yaml_1_2 is None or self.path.suffix.lower() in _DATA_SUFFIXES
+
     @cached_property
     def text(self) -> str:
         """The content with LF line ends, so that a checkout on Windows gives the same export."""

@@ -1,0 +1,116 @@
+"""Find the text of hand-kept OpenAPI documents that would be lost if generated ones replaced them.
+
+A harvest takes only the prose that the English has too. A copy can also have operations of its own, translated examples
+and extensions, and comments.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any, NamedTuple
+
+import yaml
+
+from apiglot.errors import SourceError
+from apiglot.harvest.files import decode_page
+from apiglot.harvest.leftovers import CONTEXT, StoredText, collect_leftovers
+from apiglot.i18n.entries import ALTERNATIVE, Catalog, Entry
+from apiglot.model.yaml_reader import Loader
+from apiglot.sources.prose.files import SourceFile
+from apiglot.sources.prose.places import format_trail
+from apiglot.sources.prose.rewriting import is_json
+
+_COMMENT = re.compile(r"#.*")
+
+
+class Replacement(NamedTuple):
+    """A hand-kept file, and the generated one that takes its place."""
+
+    path: str
+    old: bytes
+    new: bytes
+    source: SourceFile
+
+
+class _Value(NamedTuple):
+    keys: tuple[str, ...]
+    """Empty for a comment, and for a file that is all text."""
+    content: Any
+
+
+def collect_document_leftovers(replacements: Sequence[Replacement], catalogs: Sequence[Catalog]) -> Iterator[Entry]:
+    """Yield an entry for each file that has text which is neither in a locale's catalogs nor in the generated files."""
+    kept = set(_iter_catalog_texts(catalogs))
+    for replacement in replacements:
+        for keys, content in _list_values(replacement.new, replacement.source):
+            kept.update((*keys, str(content)))
+    stored = StoredText(catalogs, sorted(kept))
+    known = set(map(_squeeze, kept))
+
+    for replacement in replacements:
+        lines = []
+        for keys, content in _list_values(replacement.old, replacement.source):
+            text = content.strip() if isinstance(content, str) else json.dumps(content)
+            has_new_key = bool(keys) and not keys[-1].isdigit() and _squeeze(keys[-1]) not in known
+            if not has_new_key:
+                text = _find_lost_text(text, known, stored) if isinstance(content, str) else ""
+            if text:
+                lines.append(f"{format_trail(keys)}: {text}" if keys else text)
+        if lines:
+            yield Entry(msgctxt=CONTEXT, msgid=replacement.path, msgstr="\n".join(lines)).as_fuzzy()
+
+
+def _find_lost_text(text: str, known: set[str], stored: StoredText) -> str:
+    if _squeeze(text) in known:
+        return ""
+    # A single line may be a name or an example, so it does not count as stored because its words occur elsewhere.
+    if "\n" not in text:
+        return text
+    lost = collect_leftovers("", text, stored)
+    return lost.msgstr if lost else ""
+
+
+def _iter_catalog_texts(catalogs: Iterable[Catalog]) -> Iterator[str]:
+    for catalog in catalogs:
+        for entry in catalog.entries:
+            yield from (entry.msgid, *entry.forms)
+            yield from (remark.removeprefix(ALTERNATIVE) for remark in entry.remarks)
+
+
+def _list_values(content: bytes, source: SourceFile) -> list[_Value]:
+    """Return the scalars and the comments in one language's version of a source file."""
+    text, _ = decode_page(content)
+    whole = [_Value((), text)]
+    if not source.is_data:
+        return whole
+    try:
+        values = [value for document in source.parse(content) for value in _iter_scalars(document, ())]
+        comments = () if is_json(source) else _iter_comments(text)
+        return values + [_Value((), comment) for comment in comments]
+    except (SourceError, yaml.YAMLError):
+        return whole
+
+
+def _iter_scalars(value: Any, keys: tuple[str, ...]) -> Iterator[_Value]:
+    if isinstance(value, dict | list):
+        for key, item in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from _iter_scalars(item, (*keys, str(key)))
+    else:
+        yield _Value(keys, value)
+
+
+def _iter_comments(text: str) -> Iterator[str]:
+    """Yield the comments of a YAML file, which are between its tokens, or in the first line of a block scalar."""
+    done = 0
+    for token in yaml.scan(text, Loader=Loader):
+        start, end = token.start_mark.index, token.end_mark.index
+        yield from _COMMENT.findall(text, done, start)
+        if getattr(token, "style", None) in ("|", ">"):
+            yield from _COMMENT.findall(text[start:end].partition("\n")[0])
+        done = max(done, end)
+
+
+def _squeeze(text: str) -> str:
+    return "".join(text.split())
