@@ -25,6 +25,8 @@ def rewrite(text: str, edits: dict[Any, Any], name: str = "api.yaml") -> str:
         ("a: old\n  wrapped\nb: 1\n", "x\ny", 'a: "x\\ny"\nb: 1\n'),
         ("a: |-\n    old\n\nb: 1\n", "x\n\n- y", "a: |-\n    x\n\n    - y\n\nb: 1\n"),
         ("a: >\n  old\n  text\nb: 1\n", "x\n", "a: |\n  x\nb: 1\n"),
+        ("a: >- # why\n  old\nb: 1\n", "x", "a: |- # why\n  x\nb: 1\n"),
+        ("a: |+ # why\n  old\n\nb: 1\n", "x\n\n", 'a: "x\\n\\n" # why\n\nb: 1\n'),
         ("{a: old, b: 1}\n", "x, y", '{a: "x, y", b: 1}\n'),
         ("a: !!str 'old'\r\nb: 1\r\n", "x\u2028", 'a: !!str "x\\u2028"\nb: 1\n'),
     ],
@@ -45,9 +47,27 @@ def test_an_alias_stays_if_all_its_uses_change() -> None:
     assert rewrite(text, {(0, "a", "d"): "new", (0, "b", "d"): "new"}) == text.replace("old", "new")
 
 
-def test_an_alias_is_expanded_if_a_use_must_not_change() -> None:
-    text = "description: &text old\ndefault: *text\nversion: '1e3'\n"
-    assert rewrite(text, {(0, "description"): "new"}) == 'description: new\ndefault: old\nversion: "1e3"\n'
+@pytest.mark.parametrize(
+    ("before", "pointer", "after"),
+    [
+        ("a: &x old\nb: *x # note\n", ("a",), 'a: &x new\nb: "old" # note\n'),
+        ("a: &x old\nb: *x\n", ("b",), 'a: &x old\nb: "new"\n'),
+        ("a: &x {d: old}\nb: [*x, *x]\n", ("b", 1, "d"), 'a: &x {d: old}\nb: [*x, {"d": "new"}]\n'),
+        ("a: &x {d: old}\nb:\n  <<: *x\n", ("b", "d"), 'a: &x {d: old}\nb:\n  <<: *x\n  d: "new"\n'),
+        ("a: &x {d: old}\nb:\n  <<: *x\n", ("a", "d"), 'a: &x {d: "new"}\nb:\n  <<: *x\n  d: "old"\n'),
+        ("a: &x 1\nb:\n  c: *x\n", ("b", "d"), 'a: &x 1\nb:\n  c: *x\n  d: "new"\n'),
+        (
+            "a: &x old\nb: &y [*x]\nc: *y\n",
+            ("b", 0),
+            'a: &x old\nb: &y ["new"]\nc: ["old"]\n',
+        ),
+    ],
+)
+def test_only_the_aliases_that_differ_from_their_anchor_are_expanded(
+    before: str, pointer: tuple[Any, ...], after: str
+) -> None:
+    rest = "# A comment\nversion: 1.10\n"
+    assert rewrite(before + rest, {(0, *pointer): "new"}) == after + rest
 
 
 def test_json_keeps_its_layout_and_numbers() -> None:

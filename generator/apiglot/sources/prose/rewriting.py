@@ -21,6 +21,8 @@ from apiglot.sources.prose.files import Pointer, SourceFile
 Edits = Mapping[Pointer, Any]
 """New values. An existing value must be a string. A new key or the next index adds to a mapping or list."""
 
+_ALIAS = "alias"
+"""The tag of a node that stands for an alias."""
 _JSON_TOKEN = re.compile(r'("[^"\\]*+(?:\\.[^"\\]*+)*+")(\s*:)?|[{}\[\],]')
 _PROPERTIES = re.compile(r"(?:[&!]\S*\s+)*")
 """The anchor and the tag before a YAML value."""
@@ -52,11 +54,41 @@ class Rewriter:
 
         expected = apply_edits(file.values, edits)
         with suppress(yaml.YAMLError, SourceError, LookupError, ValueError):
-            content = _apply_splices(file.text, [self._splice_yaml(*edit) for edit in _deepest_first(edits)])
-            if file.parse(content) == expected:
-                return content
-        # An alias uses a text in a place where it must not change, so the aliases have to be expanded.
+            return self._rewrite_yaml(edits, expected)
+        # The last resort for unusual syntax loses the comments, but has the right values.
         return yaml.dump_all(expected, Dumper=_Dumper, allow_unicode=True, sort_keys=False).encode()
+
+    def _rewrite_yaml(self, edits: Edits, expected: list[Any]) -> bytes:
+        """Edit the values that are written in their place, then correct those that an alias or a merge gets wrong.
+
+        Raises:
+            ValueError: No edit of the text gives the expected documents.
+        """
+        written = {pointer: value for pointer, value in edits.items() if not self._is_borrowed(pointer)}
+        while True:
+            content = _apply_splices(self._file.text, [self._splice_yaml(*edit) for edit in _deepest_first(written)])
+            actual = self._file.parse(content)
+            if actual == expected:
+                return content
+            corrections: dict[Pointer, Any] = {}
+            for number, node in enumerate(self._yaml_documents):
+                corrections.update(_iter_corrections(node, actual[number], expected[number], (number,)))
+            if corrections.keys() <= written.keys():
+                raise ValueError("the edits have another effect")
+            written |= corrections
+
+    def _is_borrowed(self, pointer: Pointer) -> bool:
+        """Return whether a value comes from an alias or a merge."""
+        node, value = self._yaml_documents[int(pointer[0])], self._file.values[int(pointer[0])]
+        for step in pointer[1:]:
+            try:
+                node = _find_child(node, step)
+            except LookupError:
+                return isinstance(value, dict) and step in value
+            if node.tag == _ALIAS:
+                return True
+            value = value[step]
+        return False
 
     @cached_property
     def _json_spans(self) -> dict[Pointer, tuple[int, int]]:
@@ -98,8 +130,18 @@ class Rewriter:
 
     @cached_property
     def _yaml_documents(self) -> list[Any]:
-        documents = yaml.compose_all(self._file.text, Loader=Loader)
-        return [node for node in documents if not node.tag.endswith(":null")]
+        """The nodes of each document. An alias is a scalar at its own position, and not the node of its anchor."""
+        text = self._file.text
+        tokens = yaml.scan(text, Loader=Loader) if "&" in text else ()
+        aliases = {token.start_mark.index for token in tokens if isinstance(token, yaml.AliasToken)}
+        masked = _apply_splices(text, [_Splice(start, start + 1, "_") for start in aliases]).decode()
+        documents = [node for node in yaml.compose_all(masked, Loader=Loader) if not node.tag.endswith(":null")]
+        waiting = list(documents) if aliases else []
+        for node in waiting:
+            waiting += (child for _, child in _iter_children(node))
+            if isinstance(node, yaml.ScalarNode) and node.start_mark.index in aliases:
+                node.tag = _ALIAS
+        return documents
 
     def _splice_yaml(self, pointer: Pointer, value: Any) -> _Splice:
         number, *steps, key = pointer
@@ -114,9 +156,9 @@ class Rewriter:
 
         start = _skip_properties(text, node)
         old = text[start : node.end_mark.index].rstrip()
-        if node.style in ("|", ">") and (block := _format_block_scalar(value, old)):
-            return _Splice(start, start + len(old), block)
-        is_plain = not node.style and not parent.flow_style and _is_plain(value)
+        if node.style in ("|", ">"):
+            return _Splice(start, start + len(old), _format_block_scalar(value, old))
+        is_plain = not node.style and not parent.flow_style and node.tag != _ALIAS and _is_plain(value)
         return _Splice(start, start + len(old), value if is_plain else _format_flow(value))
 
 
@@ -168,33 +210,41 @@ def _deepest_first(edits: Edits) -> list[tuple[Pointer, Any]]:
 def _apply_splices(text: str, splices: list[_Splice]) -> bytes:
     parts = []
     done = 0
-    # The uses of an alias give the same splice several times.
-    for start, end, new in sorted(dict.fromkeys(splices), key=lambda splice: splice.start):
-        if start >= done:
-            parts += [text[done:start], new]
-            done = end
+    for start, end, new in sorted(splices, key=lambda splice: splice.start):
+        parts += [text[done:start], new]
+        done = end
     return "".join([*parts, text[done:]]).encode()
 
 
 def _find_child(parent: Any, step: str | int) -> Any:
     if isinstance(step, int):
         return parent.value[step]
-    for key, value in _iter_pairs(parent):
-        if key == step:
+    for key, value in parent.value:
+        if key.value == step:
             return value
     raise KeyError(step)
 
 
-def _iter_pairs(mapping: Any) -> Iterator[tuple[str, Any]]:
-    """Yield the keys and value nodes of a mapping, and then those that `<<` merges into it."""
-    merged: list[Any] = []
-    for key, value in mapping.value:
-        if key.tag.endswith(":merge"):
-            merged += value.value if isinstance(value, yaml.SequenceNode) else [value]
-        else:
-            yield key.value, value
-    for other in merged:
-        yield from _iter_pairs(other)
+def _iter_children(node: Any) -> Iterator[tuple[str | int, Any]]:
+    if isinstance(node, yaml.SequenceNode):
+        yield from enumerate(node.value)
+    elif isinstance(node, yaml.MappingNode):
+        yield from ((key.value, value) for key, value in node.value)
+
+
+def _iter_corrections(node: Any, actual: Any, expected: Any, pointer: Pointer) -> Iterator[tuple[Pointer, Any]]:
+    """Yield the expected value of each alias, and of each merged key, that has another one."""
+    if actual == expected:
+        return
+    if isinstance(node, yaml.ScalarNode):
+        yield pointer, expected
+        return
+    children = dict(_iter_children(node))
+    for key in expected if isinstance(expected, dict) else range(len(children)):
+        if key in children:
+            yield from _iter_corrections(children[key], actual[key], expected[key], (*pointer, key))
+        elif actual.get(key) != expected[key]:
+            yield (*pointer, key), expected[key]
 
 
 def _skip_properties(text: str, node: Any) -> int:
@@ -223,15 +273,17 @@ def _add_yaml_member(text: str, parent: Any, key: str | int, value: Any) -> _Spl
 
 
 def _format_block_scalar(value: str, old: str) -> str:
-    """Return a literal block with the indentation of the old one, or "" if the value cannot be written as one."""
-    header, *lines = old.split("\n")
+    """Return a literal block with the indentation of the old one, or a quoted string if the value needs one."""
+    top, *lines = old.split("\n")
+    header = top.split()[0]
+    comment = top.removeprefix(header)
     first_line = next((line for line in lines if line.strip()), "")
     content = value.removesuffix("\n")
     if not first_line or re.match(r"\S*[\d+]", header) or content != content.strip() or _NEEDS_ESCAPE.search(value):
-        return ""
+        return _format_flow(value) + comment
     indentation = first_line[: len(first_line) - len(first_line.lstrip(" "))]
     indented = [indentation + line if line else "" for line in content.split("\n")]
-    return "\n".join(["|" if value.endswith("\n") else "|-", *indented])
+    return "\n".join([("|" if value.endswith("\n") else "|-") + comment, *indented])
 
 
 def _is_plain(value: str) -> bool:
