@@ -52,9 +52,10 @@ class Harvester:
         self._full_english = self._shown_english | find_untrimmed_descriptions(api)
         """The descriptions with the boilerplate that Apiglot's pages omit, but other pages have."""
         self._messages: dict[Path, Message] = {}
+        self._flags: dict[MessageKey, tuple[str, ...]] = {}
         for message in messages:
             self._messages |= dict.fromkeys(message.paths, message)
-        self._flags = {message.key: message.flags for message in self._messages.values()}
+            self._flags[message.key] = message.flags
         self._field_names: dict[str, list[str]] = {}
         for definition in api.definitions():
             self._field_names[definition.name] = [field.name for field in definition.fields]

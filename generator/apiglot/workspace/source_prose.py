@@ -37,10 +37,9 @@ class Prose(NamedTuple):
     contexts: tuple[str, ...] = ()
     """The msgctxt of each block. Empty if none has one."""
 
-    @property
-    def path(self) -> Path:
-        """The path of the place, which does not depend on the model."""
-        steps = [step for step in (*self.place.owner.trail, self.place.key) if step != REF]
+    def build_path(self, prefix: tuple[str, ...]) -> Path:
+        """Return the path of the place, which does not depend on the model. `prefix` names its document."""
+        steps = [step for step in (*prefix, *self.place.owner.trail, self.place.key) if step != REF]
         return Path(owner=f"sources/{self.place.owner.file.document.source}", part=_PART + ".".join(steps))
 
     def list_blocks(self) -> list[tuple[str, str]]:
@@ -79,11 +78,13 @@ class SourceProse:
     def extract_other_messages(self, known: Iterable[Message]) -> tuple[Message, ...]:
         """Return the messages of the sources that are not among those of the model."""
         descriptions = []
+        counts = Counter(document.root.file.document.source for document in self.documents)
         for document in self.documents:
+            prefix = (_name_document(document),) if counts[document.root.file.document.source] > 1 else ()
             for prose in self.list_prose(document):
                 if not prose.contexts and not is_localized_path(prose.place):
                     place = TextPlace(domain=COMMON, file="model/api.yaml")
-                    descriptions.append(Described(prose.english, prose.path, place, prose.place.label))
+                    descriptions.append(Described(prose.english, prose.build_path(prefix), place, prose.place.label))
         keys = {message.key for message in known}
         return tuple(message for message in extract_messages(descriptions) if message.key not in keys)
 
@@ -155,6 +156,13 @@ def iter_recorded_messages(pots: Iterable[Catalog]) -> Iterator[Message]:
                     file="model/api.yaml",
                     flags=flags,
                 )
+
+
+def _name_document(document: ProseDocument) -> str:
+    """Tell a document from the others of its source. A file can have several CRDs."""
+    metadata = document.root.value.get("metadata")
+    name = metadata.get("name") if isinstance(metadata, dict) else None
+    return str(name or document.root.file.path.stem)
 
 
 def _squeeze(text: str) -> str:
