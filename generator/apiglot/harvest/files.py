@@ -16,6 +16,7 @@ from apiglot.harvest.layouts import original_file_name, read_page
 from apiglot.harvest.matching import fingerprint
 from apiglot.harvest.record import digest_page, is_reference_page
 from apiglot.i18n.texts import Path as MessagePath
+from apiglot.ownership import read_record
 
 _SUFFIXES = frozenset({".md", ".markdown", ".html", ".htm", ".txt", ".yaml", ".yml"})
 _MAX_BYTES = 64 * 1024 * 1024
@@ -28,7 +29,7 @@ class Page(NamedTuple):
     texts: list[PageText]
     problem: str
     digest: str = ""
-    """The identity of a hand-edited Markdown page, which an export could replace. Empty for any other file."""
+    """The identity of a hand-edited Markdown page or source, which an export could replace. Otherwise empty."""
     is_reference: bool = False
     """Whether its front matter says that it documents a type."""
     generated_file: Path | None = None
@@ -62,7 +63,17 @@ def load_pages(
         yield _identify(page._replace(texts=texts), file)
 
 
+def is_generated_source(file: Path) -> bool:
+    """Return whether a `source` output wrote a file, which is given by its resolved path."""
+    return any(file.relative_to(folder).as_posix() in (read_record(folder, "source") or ()) for folder in file.parents)
+
+
 def _identify(page: Page, file: Path) -> Page:
+    # A `doc-ru-` file is only a part of a CRD, so no export takes its place.
+    if file.suffix in (".yaml", ".yml") and page.texts and original_file_name(file.name) == file.name:
+        if is_generated_source(file.resolve()):
+            return page._replace(generated_file=file.resolve())
+        return page._replace(digest=digest_page(file.read_bytes()), is_reference=True)
     if file.suffix != ".md" or file.stat().st_size > _MAX_BYTES:
         return page
     content = file.read_bytes()

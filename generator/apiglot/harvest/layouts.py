@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
+from itertools import islice
 from typing import Any
 
 from apiglot.errors import SourceError
@@ -30,7 +31,12 @@ def read_page(text: str, file: str, index: ApiIndex, *, original: str = "") -> t
     """
     if _SCHEMA.search(text):
         try:
-            found = list(_read_crd(_parse_yaml(text), file, _parse_yaml(original), index))
+            definition = next(_parse_yaml(original), {})
+            # The name of a `doc-ru-` file identifies one CRD. Any other file can have several whole ones.
+            count = None if original_file_name(file) == file else 1
+            found = []
+            for translated in islice(_parse_yaml(text), count):
+                found += _read_crd(translated, file, definition, index)
         except SourceError as error:
             return [], f"line {error.where.rpartition(':')[2]}: {error.message}"
     elif _MARKED_UP.search(text):
@@ -40,9 +46,8 @@ def read_page(text: str, file: str, index: ApiIndex, *, original: str = "") -> t
     return found, "" if any(each.text for each in found) else "no description of a type, field or parameter was found"
 
 
-def _parse_yaml(text: str) -> dict[str, Any]:
-    found, _ = next(parse_source_yaml(text, "", Limits()), ({}, 0))
-    return found if isinstance(found, dict) else {}
+def _parse_yaml(text: str) -> Iterator[dict[str, Any]]:
+    return (_mapping(document) for document, _ in parse_source_yaml(text, "", Limits()))
 
 
 _TRANSLATED_CRD = re.compile(r"doc-[a-z]{2,3}(?:[-_][A-Za-z]+)?-(.+)\.ya?ml\Z")

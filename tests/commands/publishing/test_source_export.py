@@ -352,6 +352,44 @@ def test_a_document_in_several_files_keeps_its_layout(run: Run, twin: str) -> No
     run("check")
 
 
+def test_the_documents_of_one_folder_keep_their_own_titles(run: Run) -> None:
+    for name, title, translation in (("lamps", "Lamp store", "Крамниця ламп"), ("rugs", "Rug market", "Ринок килимів")):
+        for folder, text in (("en", title), ("uk", translation)):
+            paths = {f"/{name}": {"get": {"responses": {}}}}
+            write(f"{folder}/{name}.json", {"openapi": "3.0.3", "info": {"title": text}, "paths": paths})
+    write("apiglot.yml", SETTINGS.replace("{locale}.yaml", "{locale}"))
+    run("import", "en")
+    run("harvest", "--locale", "uk", "uk", "--source-pages", "en", "--accept")
+    run("generate", "--replace-harvested")
+    assert read("uk/lamps.json")["info"]["title"] == "Крамниця ламп"
+    assert read("uk/rugs.json")["info"]["title"] == "Ринок килимів"
+
+    edit("en/lamps.json", "Lamp store", "Shop")
+    edit("en/rugs.json", "Rug market", "Bazaar")
+    run("import", "--update")
+    entries = read_catalogs()
+    assert (entries["Shop"].previous_msgid, entries["Bazaar"].previous_msgid) == ("Lamp store", "Rug market")
+
+
+def test_hand_kept_crds_are_harvested_and_replaced(run: Run) -> None:
+    def write_crds(name: str, *texts: str) -> None:
+        widget, gadget = (yaml.safe_dump(crd_data({"type": "object", "description": text})) for text in texts)
+        write(name, f"{widget}---\n" + gadget.replace("Widget", "Gadget").replace("widget", "gadget"))
+
+    write_crds("en/all.yaml", "A small thing.", "A clever thing.")
+    write_crds("uk/all.yaml", "Маленька річ.", "Розумна річ.")
+    write("apiglot.yml", SETTINGS.replace("{locale}.yaml", "{locale}"))
+    run("import", "en")
+    harvest = ("harvest", "--locale", "uk", "uk", "--source-pages", "en", "--accept")
+    run(*harvest)
+    run("generate", "--replace-harvested")
+
+    generated = Path("uk/all.yaml").read_text(encoding="utf-8")
+    assert "Маленька річ." in generated
+    assert "Розумна річ." in generated
+    assert "skipped 1 page that Apiglot generated" in run(*harvest).output
+
+
 def test_overlays_and_message_contexts_apply_at_their_place(adopted: Run) -> None:
     (page,) = Path("model").rglob("lamp.yaml")
     write(f"model/overlay/{page.relative_to('model')}", "texts: {Lamp.watts: The power., Lamp.description: Its name.}")

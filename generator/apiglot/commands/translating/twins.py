@@ -7,9 +7,8 @@ from pathlib import Path
 
 from apiglot.errors import ConfigError
 from apiglot.harvest.documents import DocumentHarvester, English, choose_counterpart, load_documents, require_original
-from apiglot.harvest.files import Page
+from apiglot.harvest.files import Page, is_generated_source
 from apiglot.harvest.record import digest_page
-from apiglot.ownership import read_record
 from apiglot.sources.prose.places import ProseDocument
 from apiglot.workspace.source_prose import Prose
 from apiglot.workspace.state import ProjectState
@@ -38,7 +37,7 @@ class Twins:
         self._originals = load_documents(source_pages, config.limits, config.texts.prose_keys, source_root)
         self.paths = {file.path for document in (*found, *self._originals) for file in document.list_files()}
 
-        self._twins = [twin for twin in found if not _is_generated(twin.root.file.path)]
+        self._twins = [twin for twin in found if not is_generated_source(twin.root.file.path)]
         self.generated = [Page(twin.root.file.document.name, [], "") for twin in found if twin not in self._twins]
 
     def add_to(self, harvester: DocumentHarvester) -> list[Page]:
@@ -85,7 +84,3 @@ class Twins:
             if digest_page(twin.root.file.document.data) in replaceable:
                 names |= {digest_page(file.document.data): file.document.name for file in twin.list_files()}
         return names
-
-
-def _is_generated(file: Path) -> bool:
-    return any(file.relative_to(folder).as_posix() in (read_record(folder, "source") or ()) for folder in file.parents)
