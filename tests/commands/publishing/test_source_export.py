@@ -13,8 +13,10 @@ import pytest
 import yaml
 from apiglot.changes.rules import TEXT_RULES
 from click.testing import Result
+from openapi_spec_validator.shortcuts import get_validator_cls
 
 from tests.commands.conftest import Apiglot
+from tests.guide_runner import Reader, blocks
 from tests.sources.build import crd_data
 
 ENGLISH = """\
@@ -149,6 +151,76 @@ def test_all_prose_comes_back_and_nothing_else_changes() -> None:
     assert "# shown in the sidebar" in Path("uk.yaml").read_text(encoding="utf-8")
     assert Path("en.yaml").read_text(encoding="utf-8") == ENGLISH
     assert read("pl.yaml") == yaml.safe_load(ENGLISH.replace("/en/", "/pl/"))
+
+
+def test_the_guide_leads_from_three_copies_to_guarded_documents(tmp_path: Path) -> None:
+    def write_copy(locale: str, title: str, summary: str) -> None:
+        paths = {"/lamps": {"get": {"summary": summary, "responses": {}}}}
+        write(f"{tmp_path}/{locale}.json", {"openapi": "3.0.3", "info": {"title": title}, "paths": paths})
+
+    write_copy("en", "Lamp store", "List the lamps")
+    write_copy("zh", "灯具商店", "列出所有灯具")
+    write_copy("ja", "ランプの店", "ランプを一覧表示する")
+    copies = {locale: read(f"{tmp_path}/{locale}.json") for locale in ("en", "zh", "ja")}
+    reader = Reader(tmp_path)
+    reader.run("git init -q")
+    init, setting, adoption, update, *_ = blocks("translated-sources")
+    assert len((init.text + adoption.text).splitlines()) <= 4
+
+    for block in (init, setting, adoption):
+        reader.follow(block)
+    reader.run("apiglot check")
+    assert {locale: read(f"{tmp_path}/{locale}.json") for locale in copies} == copies
+
+    write_copy("zh", "别的商店", "列出所有灯具")
+    reader.run("if apiglot check > report.txt; then false; else grep zh.json report.txt; fi")
+
+    write_copy("en", "Lamp store", "List the new lamps")
+    reader.follow(update)
+    reader.run("apiglot check")
+    assert read(f"{tmp_path}/zh.json") == read(f"{tmp_path}/en.json") | {"info": copies["zh"]["info"]}
+
+
+def test_the_guides_command_translates_crds(tmp_path: Path) -> None:
+    write(f"{tmp_path}/crds/widget.json", crd_data({"type": "object", "description": BUILT_IN}))
+    generate, apply = blocks("translated-sources")[-1].text.splitlines()
+
+    Reader(tmp_path).run(generate)
+
+    assert BUILT_IN not in (tmp_path / apply.split()[-1] / "widget.json").read_text(encoding="utf-8")
+
+
+SWAGGER = """\
+swagger: "2.0"
+info: {title: Lamp store, version: "1"}
+x-shared: &problem
+  description: |
+    Something went wrong.
+paths:
+  /lamps:
+    get:
+      tags: [Lamps]
+      responses: {"200": {description: The lamps.}, default: *problem}
+"""
+
+
+@pytest.mark.parametrize(
+    ("source", "is_valid"),
+    [
+        (ENGLISH, True),
+        (ENGLISH.replace("3.0.3", "3.1.0"), True),
+        (SWAGGER, True),
+        (ENGLISH.replace(', version: "1"', ""), False),
+    ],
+    ids=["3.0", "3.1", "2.0", "invalid"],
+)
+def test_an_independent_validator_gives_the_same_verdict(run: Run, source: str, *, is_valid: bool) -> None:
+    write("api.yaml", source)
+    run("generate", "api.yaml", "--locale", "xx", "--format", "source", "--output", "out/{locale}.yaml")
+
+    assert read("out/xx.yaml")["info"]["title"] != "Lamp store"
+    for document in (read("api.yaml"), read("out/xx.yaml")):
+        assert get_validator_cls(document)(document).is_valid() == is_valid
 
 
 def test_check_guards_the_documents(adopted: Run) -> None:
