@@ -485,10 +485,27 @@ def test_stats_count_the_texts_of_the_document_and_no_labels(adopted: Run) -> No
     assert "In the documents: 13 messages" in adopted("stats", "--locale", "pl").output
 
 
-def test_diff_reports_outdated_translations_and_no_pages(adopted: Run) -> None:
+def commit() -> None:
     identity = ("-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false")
     for words in (("init", "-q"), ("add", "."), ("commit", "-qm", "Adopt")):
         subprocess.run(("git", *identity, *words), check=True)
+
+
+def test_archived_text_is_no_new_draft_in_a_diff(team: Run) -> None:
+    edit("uk.yaml", "note: Sells lamps.", "note: Не для друку")
+    team(*HARVEST, "--accept")
+    team("generate", "--replace-harvested")
+    commit()
+    edit("locales/uk/LC_MESSAGES/common.po", "Крамниця ламп", "Магазин ламп")
+
+    output = team("diff", "HEAD").stdout
+
+    assert "Магазин" in output
+    assert "draft" not in output
+
+
+def test_diff_reports_outdated_translations_and_no_pages(adopted: Run) -> None:
+    commit()
     edit("en.yaml", "Lamp page", "Old lamp page")
     edit("en.yaml", "The wanted color.", "The unwanted color.")
     adopted("import", "--update")
@@ -499,6 +516,7 @@ def test_diff_reports_outdated_translations_and_no_pages(adopted: Run) -> None:
     for form in ("text", "markdown", "html"):
         output = adopted("diff", "HEAD", "--format", form).stdout
         assert "Бажаний колір." in output
+        assert "Сторінка лампи" in output
         assert "/reference/" not in output
 
 

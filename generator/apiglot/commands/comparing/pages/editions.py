@@ -67,8 +67,19 @@ class Edition(ProjectState):
 
     @cached_property
     def api_messages(self) -> tuple[Message, ...]:
+        """The messages of the model's descriptions, then those that only a `source` output shows."""
+        if not self.config.exports_sources:
+            return self.model_messages
+        from apiglot.workspace.source_prose import iter_recorded_messages  # noqa: PLC0415 - it loads the importers
+
+        keys = {message.key for message in self.model_messages}
+        recorded = iter_recorded_messages(self.languages.catalogs.pots)
+        return (*self.model_messages, *(message for message in recorded if message.key not in keys))
+
+    @cached_property
+    def model_messages(self) -> tuple[Message, ...]:
         """The messages of the model's descriptions."""
-        return self.languages.texts(self.api) if self._same_outline is self else self._same_outline.api_messages
+        return self.languages.texts(self.api) if self._same_outline is self else self._same_outline.model_messages
 
     @cached_property
     def message_keys(self) -> frozenset[MessageKey]:

@@ -13,7 +13,7 @@ from apiglot.commands.comparing.pages.reading import PageReader
 from apiglot.i18n.entries import MessageKey
 from apiglot.i18n.messages import extract_link_titles
 from apiglot.i18n.predecessors import find_predecessors
-from apiglot.i18n.texts import UI
+from apiglot.i18n.texts import ARCHIVE, UI
 from apiglot.i18n.translations import Translations
 
 
@@ -26,7 +26,7 @@ def compare_translations(steps: Sequence[Step], readers: Sequence[PageReader]) -
 def count_unpublished_drafts(base: PageReader, revision: PageReader) -> int:
     """Return the number of drafts that the revision adds or rewords, and that readers do not see."""
     old, new = base.document.locale.translations, revision.document.locale.translations
-    catalogs = revision.edition.languages.catalogs.of(new.locale)
+    catalogs = [each for each in revision.edition.languages.catalogs.of(new.locale) if each.domain != ARCHIVE]
     drafts = (entry for catalog in catalogs for entry in catalog.by_key.values() if entry.state == "draft")
     return sum(
         new.lookup(draft.msgid, draft.msgctxt).state != "draft"
