@@ -64,7 +64,7 @@ def print_plan(plan: Plan, folder: str, limit: int = 0) -> None:
     rows += [("changed", file.path) for file in plan.changed]
     rows += [("removed", path) for path in plan.removed]
     for word, path in rows[: limit or None]:
-        click.echo(sanitize_line(f"{word} {folder}/{path}" if folder else f"{word} {path}"))
+        click.echo(sanitize_line(f"{word} {folder}/{path}" if folder not in ("", ".") else f"{word} {path}"))
     if limit and len(rows) > limit:
         click.echo(f"... and {len(rows) - limit} more")
 
