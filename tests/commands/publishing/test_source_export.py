@@ -13,8 +13,10 @@ import pytest
 import yaml
 from apiglot.changes.rules import TEXT_RULES
 from click.testing import Result
+from openapi_spec_validator.shortcuts import get_validator_cls
 
 from tests.commands.conftest import Apiglot
+from tests.guide_runner import Reader, blocks
 from tests.sources.build import crd_data
 
 ENGLISH = """\
@@ -151,6 +153,76 @@ def test_all_prose_comes_back_and_nothing_else_changes() -> None:
     assert read("pl.yaml") == yaml.safe_load(ENGLISH.replace("/en/", "/pl/"))
 
 
+def test_the_guide_leads_from_three_copies_to_guarded_documents(tmp_path: Path) -> None:
+    def write_copy(locale: str, title: str, summary: str) -> None:
+        paths = {"/lamps": {"get": {"summary": summary, "responses": {}}}}
+        write(f"{tmp_path}/{locale}.json", {"openapi": "3.0.3", "info": {"title": title}, "paths": paths})
+
+    write_copy("en", "Lamp store", "List the lamps")
+    write_copy("zh", "灯具商店", "列出所有灯具")
+    write_copy("ja", "ランプの店", "ランプを一覧表示する")
+    copies = {locale: read(f"{tmp_path}/{locale}.json") for locale in ("en", "zh", "ja")}
+    reader = Reader(tmp_path)
+    reader.run("git init -q")
+    init, setting, adoption, update, *_ = blocks("translated-sources")
+    assert len((init.text + adoption.text).splitlines()) <= 4
+
+    for block in (init, setting, adoption):
+        reader.follow(block)
+    reader.run("apiglot check")
+    assert {locale: read(f"{tmp_path}/{locale}.json") for locale in copies} == copies
+
+    write_copy("zh", "别的商店", "列出所有灯具")
+    reader.run("if apiglot check > report.txt; then false; else grep zh.json report.txt; fi")
+
+    write_copy("en", "Lamp store", "List the new lamps")
+    reader.follow(update)
+    reader.run("apiglot check")
+    assert read(f"{tmp_path}/zh.json") == read(f"{tmp_path}/en.json") | {"info": copies["zh"]["info"]}
+
+
+def test_the_guides_command_translates_crds(tmp_path: Path) -> None:
+    write(f"{tmp_path}/crds/widget.json", crd_data({"type": "object", "description": BUILT_IN}))
+    generate, apply = blocks("translated-sources")[-1].text.splitlines()
+
+    Reader(tmp_path).run(generate)
+
+    assert BUILT_IN not in (tmp_path / apply.split()[-1] / "widget.json").read_text(encoding="utf-8")
+
+
+SWAGGER = """\
+swagger: "2.0"
+info: {title: Lamp store, version: "1"}
+x-shared: &problem
+  description: |
+    Something went wrong.
+paths:
+  /lamps:
+    get:
+      tags: [Lamps]
+      responses: {"200": {description: The lamps.}, default: *problem}
+"""
+
+
+@pytest.mark.parametrize(
+    ("source", "is_valid"),
+    [
+        (ENGLISH, True),
+        (ENGLISH.replace("3.0.3", "3.1.0"), True),
+        (SWAGGER, True),
+        (ENGLISH.replace(', version: "1"', ""), False),
+    ],
+    ids=["3.0", "3.1", "2.0", "invalid"],
+)
+def test_an_independent_validator_gives_the_same_verdict(run: Run, source: str, *, is_valid: bool) -> None:
+    write("api.yaml", source)
+    run("generate", "api.yaml", "--locale", "xx", "--format", "source", "--output", "out/{locale}.yaml")
+
+    assert read("out/xx.yaml")["info"]["title"] != "Lamp store"
+    for document in (read("api.yaml"), read("out/xx.yaml")):
+        assert get_validator_cls(document)(document).is_valid() == is_valid
+
+
 def test_check_guards_the_documents(adopted: Run) -> None:
     adopted("check")
     edit("uk.yaml", "Мала лампа", "Інша лампа")
@@ -164,6 +236,57 @@ def test_a_hand_kept_document_is_replaced_only_after_its_harvest(team: Run) -> N
     team(*HARVEST, "--accept")
     assert "--replace-harvested" in team("generate", exit_code=3).output
     assert Path("uk.yaml").read_text(encoding="utf-8") == translate(ENGLISH)
+
+
+def read_archive() -> dict[str, list[str]]:
+    archive = polib.pofile("locales/uk/LC_MESSAGES/archive.po")
+    return {entry.msgid: entry.msgstr.split("\n") for entry in archive}
+
+
+def test_text_that_no_catalog_has_is_archived_before_the_replacement(team: Run) -> None:
+    edit("uk.yaml", "getLamp", "get_lamp_uk # питали в підтримці")
+    edit("uk.yaml", "note: Sells lamps.", "note: Не для друку")
+    edit("uk.yaml", "value: {description: Sells lamps.}", "value: {description: лампи, ціна: 5}")
+    edit("uk.yaml", "components:", "  /old:\n    get:\n      summary: | # не чіпати\n        Стара дія\ncomponents:")
+    team(*HARVEST, "--accept")
+
+    assert "archive.po" in team("generate", "--replace-harvested").output
+    team("update")
+
+    example = "GET /lamps/{id} responses.200.content.application/json.examples.small.value"
+    assert read_archive() == {
+        "uk.yaml": [
+            "GET /lamps/{id} operationId: get_lamp_uk",
+            "GET /lamps/{id} x-page.note: Не для друку",
+            f"{example}.description: лампи",
+            f"{example}.ціна: 5",
+            "GET /old summary: Стара дія",
+            "# питали в підтримці",
+            "# не чіпати",
+        ]
+    }
+    team("check")
+
+
+@pytest.mark.parametrize("options", [(), ("--accept",)])
+def test_nothing_is_archived_if_the_catalogs_have_everything(team: Run, options: tuple[str, ...]) -> None:
+    edit("uk.yaml", "label: {type: string, description: Текст на", "label: {type: string, description: Напис на")
+    team(*HARVEST, *options)
+    assert "archive.po" not in team("generate", "--replace-harvested").output
+
+
+def test_the_text_of_referenced_files_is_archived(run: Run) -> None:
+    write_split("en", ENGLISH)
+    write_split("uk", translate(ENGLISH))
+    write("en/intro.md", "Sells lamps.\n\n```sh\n# List them all\ncurl\n```\n")
+    write("uk/intro.md", "Продає лампи.\n\n```sh\n# Перелічити всі\ncurl\n```\n")
+    write("uk/sample.sh", "curl # з ключем\n")
+    write("apiglot.yml", SETTINGS.replace("{locale}.yaml", "{locale}"))
+    run("import", "en/api.json")
+    run("harvest", "--locale", "uk", "uk", "--source-pages", "en", "--accept")
+    run("generate", "--replace-harvested")
+
+    assert read_archive() == {"uk/intro.md": ["# Перелічити всі"], "uk/sample.sh": ["curl # з ключем"]}
 
 
 def test_one_locale_leaves_the_files_of_the_others(adopted: Run) -> None:
@@ -301,6 +424,44 @@ def test_a_document_in_several_files_keeps_its_layout(run: Run, twin: str) -> No
     run("check")
 
 
+def test_the_documents_of_one_folder_keep_their_own_titles(run: Run) -> None:
+    for name, title, translation in (("lamps", "Lamp store", "Крамниця ламп"), ("rugs", "Rug market", "Ринок килимів")):
+        for folder, text in (("en", title), ("uk", translation)):
+            paths = {f"/{name}": {"get": {"responses": {}}}}
+            write(f"{folder}/{name}.json", {"openapi": "3.0.3", "info": {"title": text}, "paths": paths})
+    write("apiglot.yml", SETTINGS.replace("{locale}.yaml", "{locale}"))
+    run("import", "en")
+    run("harvest", "--locale", "uk", "uk", "--source-pages", "en", "--accept")
+    run("generate", "--replace-harvested")
+    assert read("uk/lamps.json")["info"]["title"] == "Крамниця ламп"
+    assert read("uk/rugs.json")["info"]["title"] == "Ринок килимів"
+
+    edit("en/lamps.json", "Lamp store", "Shop")
+    edit("en/rugs.json", "Rug market", "Bazaar")
+    run("import", "--update")
+    entries = read_catalogs()
+    assert (entries["Shop"].previous_msgid, entries["Bazaar"].previous_msgid) == ("Lamp store", "Rug market")
+
+
+def test_hand_kept_crds_are_harvested_and_replaced(run: Run) -> None:
+    def write_crds(name: str, *texts: str) -> None:
+        widget, gadget = (yaml.safe_dump(crd_data({"type": "object", "description": text})) for text in texts)
+        write(name, f"{widget}---\n" + gadget.replace("Widget", "Gadget").replace("widget", "gadget"))
+
+    write_crds("en/all.yaml", "A small thing.", "A clever thing.")
+    write_crds("uk/all.yaml", "Маленька річ.", "Розумна річ.")
+    write("apiglot.yml", SETTINGS.replace("{locale}.yaml", "{locale}"))
+    run("import", "en")
+    harvest = ("harvest", "--locale", "uk", "uk", "--source-pages", "en", "--accept")
+    run(*harvest)
+    run("generate", "--replace-harvested")
+
+    generated = Path("uk/all.yaml").read_text(encoding="utf-8")
+    assert "Маленька річ." in generated
+    assert "Розумна річ." in generated
+    assert "skipped 1 page that Apiglot generated" in run(*harvest).output
+
+
 def test_overlays_and_message_contexts_apply_at_their_place(adopted: Run) -> None:
     (page,) = Path("model").rglob("lamp.yaml")
     write(f"model/overlay/{page.relative_to('model')}", "texts: {Lamp.watts: The power., Lamp.description: Its name.}")
@@ -324,10 +485,27 @@ def test_stats_count_the_texts_of_the_document_and_no_labels(adopted: Run) -> No
     assert "In the documents: 13 messages" in adopted("stats", "--locale", "pl").output
 
 
-def test_diff_reports_outdated_translations_and_no_pages(adopted: Run) -> None:
+def commit() -> None:
     identity = ("-c", "user.name=Test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false")
     for words in (("init", "-q"), ("add", "."), ("commit", "-qm", "Adopt")):
         subprocess.run(("git", *identity, *words), check=True)
+
+
+def test_archived_text_is_no_new_draft_in_a_diff(team: Run) -> None:
+    edit("uk.yaml", "note: Sells lamps.", "note: Не для друку")
+    team(*HARVEST, "--accept")
+    team("generate", "--replace-harvested")
+    commit()
+    edit("locales/uk/LC_MESSAGES/common.po", "Крамниця ламп", "Магазин ламп")
+
+    output = team("diff", "HEAD").stdout
+
+    assert "Магазин" in output
+    assert "draft" not in output
+
+
+def test_diff_reports_outdated_translations_and_no_pages(adopted: Run) -> None:
+    commit()
     edit("en.yaml", "Lamp page", "Old lamp page")
     edit("en.yaml", "The wanted color.", "The unwanted color.")
     adopted("import", "--update")
@@ -338,6 +516,7 @@ def test_diff_reports_outdated_translations_and_no_pages(adopted: Run) -> None:
     for form in ("text", "markdown", "html"):
         output = adopted("diff", "HEAD", "--format", form).stdout
         assert "Бажаний колір." in output
+        assert "Сторінка лампи" in output
         assert "/reference/" not in output
 
 
