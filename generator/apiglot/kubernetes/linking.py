@@ -9,6 +9,7 @@ from typing import TypeVar
 
 from msgspec.structs import replace
 
+from apiglot.kubernetes.originals import adds_constraints, has_original_fields
 from apiglot.kubernetes.schema import is_built_in
 from apiglot.kubernetes.stages.embedded import find_original
 from apiglot.kubernetes.stages.tables import KnownType, load_tables, read_rows
@@ -38,7 +39,7 @@ def link_copies(
 ) -> tuple[Api, dict[str, str]]:
     """Replace the inline copies of Kubernetes types with references to the originals.
 
-    A copy stays if it says more than the original, since a link would lose that. The types inside it can still go.
+    A copy stays if it differs from the original, since a link would lose that. The types inside it can still go.
 
     Args:
         api: The model.
@@ -130,19 +131,13 @@ def _has_only_known_fields(definition: Definition, known: KnownType) -> bool:
 def _adds_nothing(
     definition: Definition, known: KnownType, inline: Mapping[str, Definition], is_pinned: Callable[[Definition], bool]
 ) -> bool:
-    """Return whether a copy has no field, and below its top no rule, that the original lacks."""
-    if is_pinned(definition) or not _has_only_known_fields(definition, known):
-        return False
-    if any(map(_has_rules, definition.fields)):
+    """Return whether a copy is unchanged, apart from rules about its top, which the linking field can show."""
+    if is_pinned(definition) or not has_original_fields(definition, known):
         return False
     for child, original in _pair_children(definition, known, inline):
-        if original is None or _has_rules(child) or not _adds_nothing(child, original, inline, is_pinned):
+        if original is None or adds_constraints(child) or not _adds_nothing(child, original, inline, is_pinned):
             return False
     return True
-
-
-def _has_rules(facts: Facts) -> bool:
-    return bool(facts.validations) or (facts.items is not None and _has_rules(facts.items))
 
 
 def _add_object_facts(facts: _Facts, type_: Type, copy: Definition) -> _Facts:

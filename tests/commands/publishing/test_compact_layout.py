@@ -34,6 +34,11 @@ from tests.small_sources import write
 
 POD_TEMPLATE_URL = "https://kubernetes.io/docs/reference/kubernetes-api/core/pod-template-v1/#PodTemplateSpec"
 CONVENTIONS = "https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata"
+POD_TEXTS = {
+    "hostIPC": "Use the host's ipc namespace. Optional: Default to false.",
+    "hostPID": "Use the host's pid namespace. Optional: Default to false.",
+    "hostname": "Specifies the hostname of the Pod",
+}
 IMMUTABLE = [{"rule": "self == oldSelf", "message": "cannot change"}]
 
 
@@ -98,6 +103,37 @@ def test_a_copy_with_a_field_or_rule_of_its_own_is_shown_down_to_that(tmp_path: 
 
     assert addition.keys() <= types.keys()
     assert ("Container array", "PodOS") == (types["containers"], types["os"])
+
+
+@pytest.mark.parametrize(
+    "change",
+    [{"default": "kiln"}, {"enum": ["kiln"]}, {"maxLength": 8}, {"pattern": "^k"}, {"description": "Is ignored."}],
+    ids=lambda change: next(iter(change)),
+)
+def test_a_copy_with_a_changed_field_is_shown_down_to_that(tmp_path: Path, change: Schema):
+    document = firing()
+    fields = find_template(document)["properties"]["spec"]["properties"]
+    for name, description in POD_TEXTS.items():
+        fields[name]["description"] = description
+    fields["os"]["properties"]["name"] |= change
+
+    sections = list_sections(load(tmp_path, document))
+
+    assert ["Firing.spec.template", "Firing.spec.template.spec", "Firing.spec.template.spec.os"] == list(sections)[2:]
+
+
+def test_a_copy_that_requires_or_drops_a_field_is_not_a_link(tmp_path: Path):
+    usual, stricter, smaller = (embed("io.k8s.api.core.v1.Container") for _ in range(3))
+    usual["required"] = ["name"]
+    usual["properties"]["ports"]["properties"]["protocol"]["default"] = "TCP"
+    stricter["required"] = ["name", "image"]
+    del smaller["properties"]["securityContext"]["properties"]["privileged"]
+
+    sections = list_sections(load(tmp_path, crd("Kiln", obj(usual=usual, stricter=stricter, smaller=smaller))))
+
+    assert ["smaller", "smaller.securityContext", "stricter"] == sorted(
+        title.removeprefix("Kiln.spec.") for title in list(sections)[2:]
+    )
 
 
 def test_a_type_that_its_author_described_anew_is_not_a_link(tmp_path: Path):

@@ -114,11 +114,11 @@ def _names_own_gate(definition: Definition, known: KnownType) -> bool:
 
 def _fits(names: frozenset[str] | set[str], known: KnownType) -> bool:
     is_mostly_known = len(names - known.fields.keys()) <= _MAX_FOREIGN_SHARE * len(names)
-    return bool(names) and is_mostly_known and _list_constant_fields(known.name) <= names
+    return bool(names) and is_mostly_known and list_constant_fields(known.name) <= names
 
 
 @cache
-def _list_constant_fields(type_name: str) -> frozenset[str]:
+def list_constant_fields(type_name: str) -> frozenset[str]:
     """Return the fields that a type has in all of its releases."""
     known = load_tables().types[type_name]
     return frozenset(known.list_fields(known.lifetime.first) & known.list_fields(known.lifetime.last))
@@ -137,7 +137,7 @@ def _index_types() -> dict[str, list[KnownType]]:
     for name, known in load_tables().types.items():
         is_kind = {"apiVersion", "kind", "metadata"} <= known.fields.keys()
         is_stable = name.startswith(BUILT_IN_PREFIXES) and not stability(name.split(".")[-2])
-        if is_stable and not is_kind and (constant := _list_constant_fields(name)):
+        if is_stable and not is_kind and (constant := list_constant_fields(name)):
             index.setdefault(min(constant), []).append(known)
     return index
 
