@@ -115,8 +115,12 @@ class Languages:
     def _references(self) -> dict[MessageKey, tuple[str, ...]]:
         return {message.key: message.references for message in self.api_messages}
 
-    def translations(self, locale: str) -> Translations:
+    def translations(self, locale: str, *, unshown: Api | None = None) -> Translations:
         """Return the translations of one locale: the project's own, then the shared ones, then the built-in ones.
+
+        Args:
+            locale: The locale's code.
+            unshown: Types that no page shows. They have no messages, but get the built-in translations too.
 
         Raises:
             CatalogError: a catalog of the project, or a shared one, cannot be read.
@@ -126,12 +130,14 @@ class Languages:
             return PseudoTranslations()
         own = self.catalogs.readable().of(locale)
         ui_strings = tuple(map(add_released_wordings, shipped_catalogs(self.targets).of(locale)))
-        shared = self.shared(locale)
+        shared, built_in = self.shared(locale), self.built_in(locale)
+        if unshown and self._uses_built_in(locale):
+            built_in = match_built_in(language_of(locale), extract_api_messages(unshown), is_kubernetes=True) | built_in
         return Translations(
             locale,
             (*own, *shared.labels, *ui_strings),
             glossary=self.glossary(locale),
-            built_in=self.built_in(locale),
+            built_in=built_in,
             built_in_labels=load_built_in_labels(locale),
             shared=shared,
             drafts=self._published_drafts(locale),

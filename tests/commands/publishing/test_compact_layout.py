@@ -195,6 +195,24 @@ def test_diff_and_explain_reach_into_a_linked_type(tmp_path: Path, apiglot: Apig
     assert "hostname" in explained.stdout
 
 
+@pytest.mark.slow
+def test_the_inside_of_a_linked_type_keeps_its_built_in_translation(tmp_path: Path):
+    document = firing()
+    find_template(document)["properties"]["spec"]["properties"]["hostPID"]["description"] = POD_TEXTS["hostPID"]
+    compact, full = (load(tmp_path / each, document, layout=each, locales=["en", "uk"]) for each in ("compact", "full"))
+
+    answers = [project.explain("firing.spec.template.spec.hostPID", locale="uk") for project in (compact, full)]
+
+    assert POD_TEXTS["hostPID"] != answers[0]["description"] == answers[1]["description"]
+
+
+def test_explain_reaches_into_repeated_shapes(tmp_path: Path):
+    project = load(tmp_path, wheel())
+
+    for parent in ("forProvider", "initProvider"):
+        assert "When." == project.explain(f"wheel.spec.{parent}.pedalRef.policy.resolve")["description"]
+
+
 def test_a_repeated_shape_has_one_section_which_lists_its_paths(tmp_path: Path):
     sections = list_sections(load(tmp_path, wheel()))
     reference = sections["Wheel.spec.forProvider.motorRef"]

@@ -7,7 +7,7 @@ selects the schema by kind. The `-strict.json` variants reject unknown fields.
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from functools import partial
 from pathlib import Path
 
@@ -87,7 +87,7 @@ def render_described_schemas(project: ProjectState, locale: str, previous: Schem
     writer, paths = JsonSchemaWriter(api, briefs), _list_paths(api, ".json")
     digests = {name: digest(msgspec.msgpack.encode(brief)) for name, brief in briefs.items()}
     document, attributions = build_document(project, locale), load_attributions(locale, project.root)
-    with_built_in = _find_built_in_types(document, briefs.keys() - project.visible.replaced.keys())
+    with_built_in = _find_built_in_types(document, briefs, project.visible.replaced)
     files, keys = {}, {}
     for resource in api.resources:
         path, types = paths[resource.gvk], writer.list_types(resource)
@@ -101,13 +101,18 @@ def render_described_schemas(project: ProjectState, locale: str, previous: Schem
     return Schemas(files=files | {"all.json": msgspec.json.encode(dispatch_schema(paths))}, keys=keys)
 
 
-def _find_built_in_types(document: Document, names: Iterable[str]) -> set[str]:
+def _find_built_in_types(document: Document, names: Iterable[str], replaced: Mapping[str, str]) -> set[str]:
     """Return those of the types whose descriptions include a built-in translation."""
     if not has_built_in(document.locale.translations.locale):
         return set()
     sections = {section.definition: section for page in document.pages for section in getattr(page, "sections", ())}
-    # A type without a section, such as the ObjectMeta of a CRD, comes from the built-in model and its catalogs.
-    return {name for name in names if name not in sections or document.shows_built_in(sections[name])}
+    found = set()
+    for name in names:
+        section = sections.get(replaced.get(name, name))
+        # A type without a section is Kubernetes' own, such as the ObjectMeta of a CRD or a linked type.
+        if section is None or document.shows_built_in(section):
+            found.add(name)
+    return found
 
 
 def render_strict_schemas(project: ProjectState) -> Schemas:
