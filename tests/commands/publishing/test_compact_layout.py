@@ -34,6 +34,11 @@ from tests.small_sources import write
 
 POD_TEMPLATE_URL = "https://kubernetes.io/docs/reference/kubernetes-api/core/pod-template-v1/#PodTemplateSpec"
 CONVENTIONS = "https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#metadata"
+POD_TEXTS = {
+    "hostIPC": "Use the host's ipc namespace. Optional: Default to false.",
+    "hostPID": "Use the host's pid namespace. Optional: Default to false.",
+    "hostname": "Specifies the hostname of the Pod",
+}
 IMMUTABLE = [{"rule": "self == oldSelf", "message": "cannot change"}]
 
 
@@ -100,6 +105,37 @@ def test_a_copy_with_a_field_or_rule_of_its_own_is_shown_down_to_that(tmp_path: 
     assert ("Container array", "PodOS") == (types["containers"], types["os"])
 
 
+@pytest.mark.parametrize(
+    "change",
+    [{"default": "kiln"}, {"enum": ["kiln"]}, {"maxLength": 8}, {"pattern": "^k"}, {"description": "Is ignored."}],
+    ids=lambda change: next(iter(change)),
+)
+def test_a_copy_with_a_changed_field_is_shown_down_to_that(tmp_path: Path, change: Schema):
+    document = firing()
+    fields = find_template(document)["properties"]["spec"]["properties"]
+    for name, description in POD_TEXTS.items():
+        fields[name]["description"] = description
+    fields["os"]["properties"]["name"] |= change
+
+    sections = list_sections(load(tmp_path, document))
+
+    assert ["Firing.spec.template", "Firing.spec.template.spec", "Firing.spec.template.spec.os"] == list(sections)[2:]
+
+
+def test_a_copy_that_requires_or_drops_a_field_is_not_a_link(tmp_path: Path):
+    usual, stricter, smaller = (embed("io.k8s.api.core.v1.Container") for _ in range(3))
+    usual["required"] = ["name"]
+    usual["properties"]["ports"]["properties"]["protocol"]["default"] = "TCP"
+    stricter["required"] = ["name", "image"]
+    del smaller["properties"]["securityContext"]["properties"]["privileged"]
+
+    sections = list_sections(load(tmp_path, crd("Kiln", obj(usual=usual, stricter=stricter, smaller=smaller))))
+
+    assert ["smaller", "smaller.securityContext", "stricter"] == sorted(
+        title.removeprefix("Kiln.spec.") for title in list(sections)[2:]
+    )
+
+
 def test_a_type_that_its_author_described_anew_is_not_a_link(tmp_path: Path):
     container = embed("io.k8s.api.core.v1.Container")
     for name, field in container["properties"].items():
@@ -157,6 +193,24 @@ def test_diff_and_explain_reach_into_a_linked_type(tmp_path: Path, apiglot: Apig
     assert (1, True) == (compared.exit_code, "hostname" in compared.stdout)
     assert 0 == explained.exit_code, explained.stderr
     assert "hostname" in explained.stdout
+
+
+@pytest.mark.slow
+def test_the_inside_of_a_linked_type_keeps_its_built_in_translation(tmp_path: Path):
+    document = firing()
+    find_template(document)["properties"]["spec"]["properties"]["hostPID"]["description"] = POD_TEXTS["hostPID"]
+    compact, full = (load(tmp_path / each, document, layout=each, locales=["en", "uk"]) for each in ("compact", "full"))
+
+    answers = [project.explain("firing.spec.template.spec.hostPID", locale="uk") for project in (compact, full)]
+
+    assert POD_TEXTS["hostPID"] != answers[0]["description"] == answers[1]["description"]
+
+
+def test_explain_reaches_into_repeated_shapes(tmp_path: Path):
+    project = load(tmp_path, wheel())
+
+    for parent in ("forProvider", "initProvider"):
+        assert "When." == project.explain(f"wheel.spec.{parent}.pedalRef.policy.resolve")["description"]
 
 
 def test_a_repeated_shape_has_one_section_which_lists_its_paths(tmp_path: Path):
