@@ -59,7 +59,8 @@ def test_an_export_forwards_without_apiglots_scripts(tabs, tmp_path):
 
     with serving(tmp_path / "site") as address, tabs.lent(address) as tab:
         tab.page.route(lambda url: not url.startswith(address), lambda route: route.abort())
-        for anchor, target in (("#kilnspecdoor", "pottery/kiln-v1/#Kiln.spec.door"), ("#api-reference", ""), ("", "")):
+        kiln = "pottery/kiln-v1/"
+        for anchor, target in (("#kilnspecdoor", f"{kiln}#Kiln.spec.door"), ("#api-reference", kiln), ("", kiln)):
             tab.page.goto(f"{tab.host}api/{anchor}", wait_until="commit")
 
             tab.page.wait_for_url(f"{tab.host}reference/{target}")

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Iterable, Mapping
 
-from apiglot.document.nodes import Link, Outline, ResourcePage, Section
+from apiglot.document.nodes import GroupPage, Link, Outline, ResourcePage, Section
 from apiglot.document.sitemap import INDEX, folder_uri
 from apiglot.errors import ConfigError
 from apiglot.model import adoption
-from apiglot.model.api import Api
 from apiglot.model.field_paths import FieldPath, FieldPathResolver, parse_field_path
+from apiglot.model.hiding import Visible
+from apiglot.model.repeats import Subset
 from apiglot.record import Record
 
 
@@ -22,38 +24,52 @@ class ForwardingPage(Record, frozen=True, kw_only=True):
     """The new place of each old anchor. The text of a link is that anchor."""
     missing: tuple[str, ...]
     """The old anchors that have no counterpart."""
+    subject: str = INDEX
+    """The `src_uri` of the only kind or group that the old page described, or else of the index."""
 
 
-def build_forwarding_pages(adopted: adoption.Adoption, api: Api, outline: Outline) -> tuple[ForwardingPage, ...]:
+def build_forwarding_pages(adopted: adoption.Adoption, shown: Visible, outline: Outline) -> tuple[ForwardingPage, ...]:
     """Return a page for each adopted one. The anchor of a removed or hidden field leads to its closest parent."""
     if not adopted.pages:
         return ()
-    resolver = FieldPathResolver(api)
-    sections = _SectionFinder(outline)
+    resolver = FieldPathResolver(shown.api)
+    sections = _SectionFinder(outline, shown.subsets)
 
-    def locate(target: str | None) -> tuple[str, str] | None:
+    def locate(target: str | None, depth: int | None = None) -> tuple[str, str] | None:
         if target == adoption.INDEX:
             return INDEX, ""
         path = parse_field_path(target or "")
         kind = resolver.find_kind(path.kind) if path else None
         root = resolver.resolve(FieldPath(kind=kind)) if kind else None
-        return sections.locate(root.owner.name, path.fields) if path and root else None
+        return sections.locate(root.owner.name, path.fields[:depth]) if path and root else None
 
     def build(src_uri: str, anchors: Mapping[str, str | None]) -> ForwardingPage:
         found = {anchor: locate(target) for anchor, target in anchors.items()}
+        kinds = filter(None, (locate(target, depth=0) for target in anchors.values()))
         return ForwardingPage(
             src_uri=src_uri,
             links=tuple(Link(text=old, src_uri=new[0], anchor=new[1]) for old, new in found.items() if new),
             missing=tuple(old for old, new in found.items() if not new),
+            subject=_find_subject({kind_uri for kind_uri, _ in kinds} - {INDEX}, outline),
         )
 
     return tuple(build(src_uri, anchors) for src_uri, anchors in adopted.pages.items())
 
 
+def _find_subject(kinds: set[str], outline: Outline) -> str:
+    """Return the narrowest page that covers the pages of some kinds."""
+    if len(kinds) == 1:
+        return min(kinds)
+    folders = {posixpath.dirname(src_uri) for src_uri in kinds}
+    groups = (page.src_uri for page in outline.pages if isinstance(page, GroupPage))
+    return next((src_uri for src_uri in groups if {posixpath.dirname(src_uri)} == folders), INDEX)
+
+
 class _SectionFinder:
     """Follows field paths through the sections of an outline, so it finds a field wherever a layout shows it."""
 
-    def __init__(self, outline: Outline) -> None:
+    def __init__(self, outline: Outline, subsets: Mapping[str, Subset]) -> None:
+        self._subsets = subsets
         self._sections: dict[str, dict[str, Section]] = {}
         """The sections of each type, by the page that they are on."""
         self._tops: set[tuple[str, str]] = set()
@@ -69,6 +85,10 @@ class _SectionFinder:
         if section is None:
             return None
         for name in fields:
+            if (subset := self._subsets.get(section.definition)) and name not in subset.without:
+                base_uri, base = self._find_section(subset.of, near=src_uri)
+                if base:
+                    src_uri, section = base_uri, base
             entry = next((each for each in section.fields if each.name == name), None)
             if entry is None:
                 break

@@ -66,13 +66,16 @@ def render_export_forwarding(  # noqa: PLR0913 - the last one is optional
         fragment = f"#{anchor}" if anchor and not is_sphinx else ""
         return f"[{md.text(link.text)}]({safe_uri(file)}{fragment})", anchor if is_sphinx else ""
 
+    subject = page.subject
+    if subject not in locations:
+        subject = next((link.src_uri for link in page.links if link.src_uri in locations), first)
     return render_template(
         jinja,
         "formats/forwarding.md.j2",
         page.src_uri,
         format=name,
         md=md,
-        index=format_link(Link(text=document.locale.translations.ui("API reference"), src_uri=INDEX))[0],
+        index=format_link(Link(text=document.locale.translations.ui("API reference"), src_uri=subject))[0],
         links=[(link.text, *format_link(link)) for link in page.links],
         missing=page.missing,
         yaml=format_scalar,

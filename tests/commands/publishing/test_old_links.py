@@ -3,7 +3,9 @@
 import pytest
 from apiglot import Project
 
-from tests.pottery import CRDOC, KILN_CRD
+from tests.host_engines import build_sphinx
+from tests.operator_sources import wheel, write_sources
+from tests.pottery import CRDOC, KILN_CRD, describe_object, describe_text, write_crd
 from tests.small_sources import write
 
 
@@ -50,6 +52,58 @@ def test_in_a_sphinx_site_the_script_adds_the_anchor(export, old_page, tmp_path)
     export()
 
     assert 'forward="#Kiln.spec.door"></a>[kilnspecdoor](../api/pottery/kiln-v1.md)' in old_page.read_text()
+
+
+def test_a_page_beside_the_sphinx_site_keeps_its_anchors(export, old_page, tmp_path):
+    write(tmp_path, {"docs/website/conf.py": ""})
+
+    export("docs/website/api")
+
+    assert "(../website/api/pottery/kiln-v1.md#Kiln.spec.door)" in old_page.read_text()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("by", ["kind", "all"])
+def test_sphinx_accepts_the_page_beside_a_compact_export(export, old_page, tmp_path, by):
+    write(tmp_path, {"docs/conf.py": ""})
+    export("docs/api", "--layout", "compact", "--by", by)
+
+    site = build_sphinx(old_page.parent.parent)
+
+    assert 'id="kilnspecdoor"' in (site / "old/api.html").read_text()
+
+
+@pytest.mark.parametrize(
+    ("kinds", "target"),
+    [
+        (["Kiln"], "api/pottery/kiln-v1.md"),
+        (["Kiln", "Pot"], "api/pottery/index.md"),
+        (["Kiln", "Loom"], "api/index.md"),
+    ],
+)
+def test_the_old_url_leads_to_what_the_page_described(apiglot, tmp_path, monkeypatch, kinds, target):
+    groups = {"Kiln": "pottery.example.org", "Pot": "pottery.example.org", "Loom": "weaving.example.org"}
+    spec = describe_object(size=describe_text())
+    write(tmp_path, {f"crds/{kind}.json": write_crd(kind, spec, group) for kind, group in groups.items()})
+    anchors = ", ".join(f"{kind}: {groups[kind]}/v1/{kind}.spec" for kind in kinds)
+    monkeypatch.chdir(write(tmp_path, {"apiglot-adopted.yaml": f"format: 1\npages: {{old.md: {{{anchors}}}}}"}))
+
+    apiglot("generate", "crds", "--format", "markdown", "--output", "docs/api")
+
+    assert f"[API reference]({target})" in (tmp_path / "docs/old.md").read_text()
+
+
+def test_an_anchor_follows_a_type_to_the_one_that_describes_its_fields(apiglot, tmp_path, monkeypatch):
+    sources = write_sources(tmp_path / "crds", wheel())
+    path = "studio.pottery.crossplane.io/v1/Wheel.spec.initProvider"
+    anchors = f"init: {path}, brand: {path}.brand, policy: {path}.pedalRef.policy"
+    monkeypatch.chdir(write(tmp_path, {"apiglot-adopted.yaml": f"format: 1\npages: {{old.md: {{{anchors}}}}}"}))
+
+    apiglot("generate", sources, "--format", "markdown", "--output", "docs/api", "--layout", "compact")
+
+    page = (tmp_path / "docs/old.md").read_text()
+    for anchor in ("initProvider", "forProvider-brand", "forProvider.motorRef.policy"):
+        assert f"#Wheel.spec.{anchor})" in page
 
 
 def test_the_old_page_is_never_overwritten(export, tmp_path):

@@ -16,7 +16,7 @@ from apiglot.document.forwarding import ForwardingPage, build_forwarding_pages
 from apiglot.document.sitemap import folder_uri
 from apiglot.file_plan import Plan, locate_errors_in, read_files, relative_path
 from apiglot.ownership import plan_output, read_record
-from apiglot.workspace.docs_folders import find_docs_folder
+from apiglot.workspace.docs_folders import find_docs_folder, is_in_sphinx_site
 from apiglot.workspace.documents import build_document
 from apiglot.workspace.state import ProjectState
 from apiglot.writers.export_forwarding import move_locations, render_export_forwarding
@@ -32,9 +32,7 @@ class _OldLinks:
         self._output = output
         self.docs = find_docs_folder(folder, project)
         self._locations = move_locations(layout.locations, folder.resolve().relative_to(self.docs).as_posix())
-        around = (folder.resolve(), *folder.resolve().parents)
-        self._is_sphinx = any((each / "conf.py").is_file() for each in around if each.is_relative_to(self.docs))
-        self.pages = build_forwarding_pages(project.adoption, project.visible.api, layout.outline)
+        self.pages = build_forwarding_pages(project.adoption, project.visible, layout.outline)
 
     def find_obstacle(self, page: ForwardingPage) -> str:
         """Return why a page cannot be forwarded, with the remedy, or "" if it can."""
@@ -53,8 +51,9 @@ class _OldLinks:
         files = {}
         for page in self.pages if self._locations else ():
             if not self.find_obstacle(page):
+                is_sphinx = is_in_sphinx_site((self.docs / page.src_uri).parent, self._project)
                 files[page.src_uri] = render_export_forwarding(
-                    page, self._output.format, document, jinja, self._locations, is_sphinx=self._is_sphinx
+                    page, self._output.format, document, jinja, self._locations, is_sphinx=is_sphinx
                 )
         return files
 
