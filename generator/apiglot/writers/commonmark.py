@@ -139,8 +139,10 @@ class CommonMarkPage(PageMarkdown):
 
     @staticmethod
     def code(text: str) -> str:
-        """Format inline code."""
-        return f"<code>{escape_text(text)}</code>" if text.strip() else ""
+        """Format inline code. It wraps by a style, because Docusaurus shows code with a `<wbr>` as a block."""
+        pieces = escape_text(text).split(BREAK_POINT)
+        style = ' style="overflow-wrap:anywhere"' if len(pieces) > 1 else ""
+        return f"<code{style}>{''.join(pieces)}</code>" if text.strip() else ""
 
     @staticmethod
     def name_cell(text: str) -> str:

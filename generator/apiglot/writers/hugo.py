@@ -34,6 +34,11 @@ class HugoPage(CommonMarkPage):
         """The attribute that lets the words of a table break, so that it fits a phone."""
         return "" if self._context.is_website else ' style="overflow-wrap:anywhere"'
 
+    @staticmethod
+    def code(text: str) -> str:
+        """Format inline code, with break points."""
+        return f"<code>{escape_text(text)}</code>" if text.strip() else ""
+
     def anchors(self, anchor: str) -> tuple[str, ...]:
         """Return an anchor of this page, followed by the one that kubernetes.io has for it, if that differs."""
         return (anchor, self._place.anchors[anchor]) if anchor in self._place.anchors else (anchor,)

@@ -50,7 +50,7 @@ def test_types_and_headings_are_short_and_no_word_is_too_long_to_wrap(tmp_path: 
     words = [
         word
         for tree in trees
-        for run in tree.xpath("//td//text()[not(ancestor::pre)] | //h2//text()")
+        for run in tree.xpath("//td//text()[not(ancestor::pre or parent::code/@style)] | //h2//text()")
         for word in run.split()
     ]
 
@@ -80,6 +80,14 @@ def test_only_the_full_layout_keeps_the_pages_of_a_shared_spec(tmp_path: Path, l
     pages = export(tmp_path, [twins()], layout, "hugo")
 
     assert has_pages == any("brush" in path for path in pages)
+
+
+def test_inline_code_has_no_elements_because_docusaurus_would_make_it_a_block(tmp_path: Path):
+    trees = [read(page) for page in export(tmp_path, [firing()], "full").values()]
+    spans = [span for tree in trees for span in tree.iter("code")]
+
+    assert not any(len(span) for span in spans)
+    assert "overflow-wrap:anywhere" in {span.get("style") for span in spans}
 
 
 def test_kinds_of_the_same_name_show_their_group(tmp_path: Path):
