@@ -34,7 +34,7 @@ def read_page(text: str, file: str, index: ApiIndex, *, original: str = "") -> t
             definition = next(_parse_yaml(original), {})
             # The name of a `doc-ru-` file identifies one CRD. Any other file can have several whole ones.
             count = None if original_file_name(file) == file else 1
-            found = []
+            found: list[PageText] = []
             for translated in islice(_parse_yaml(text), count):
                 found += _read_crd(translated, file, definition, index)
         except SourceError as error:
