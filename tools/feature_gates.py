@@ -172,7 +172,7 @@ class Refresh:
             FIELDS: list(list_field_rows(types, self._release)),
             FIELD_GATES: field_gates,
             FEATURE_GATES: [row for gate in sorted(needed | self._old.gates.keys()) for row in self._list_states(gate)],
-            MARKERS: sorted(self._collect_markers()),
+            MARKERS: [*sorted(self._collect_markers())],
         }
 
     def _collect_markers(self) -> set[tuple[str, ...]]:

@@ -4,12 +4,15 @@ import pytest
 from apiglot import Project, RenderError
 
 from tests.site.projects import write_files
+from tests.small_sources import use_full_layout
 
 pytestmark = pytest.mark.slow
 
 
 def build_with_override(root, folder, template):
-    project = Project.create(folder, locales=("en", "uk"))
+    Project.create(folder, locales=("en", "uk"))
+    use_full_layout(folder)
+    project = Project.load(folder)
     project.import_sources(root / "tests/specs/lamp.yaml")
     write_files(folder, {"theme/partials/english_section.html": template})
     settings = folder / "mkdocs.yml"
