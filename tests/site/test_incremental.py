@@ -15,6 +15,7 @@ from apiglot.commands.publishing.coverage import plan_progress
 from apiglot.commands.publishing.explaining import load_reference
 from apiglot.commands.publishing.generated import GeneratedFiles
 from apiglot.commands.publishing.generating import plan_pages
+from apiglot.commands.publishing.layout_hint import recommend_layout
 from apiglot.config import load_config
 from apiglot.file_plan import apply_plan
 from apiglot.site.assembly.build import build_site
@@ -228,7 +229,8 @@ def test_incremental_build_equals_cold_build(project, tmp_path):
 
         assert cold.check() == Project.load(project).check(), edit.__name__
         expected, report = build_without_cache(cold), Project.load(project).build()
-        assert replace(expected, rebuild_reasons=report.rebuild_reasons) == report, edit.__name__
+        expected = replace(expected, rebuild_reasons=report.rebuild_reasons, layout_hints=tuple(recommend_layout(cold)))
+        assert expected == report, edit.__name__
         assert [] == list_differences(tmp_path / "cold/site", project / "site"), edit.__name__
         assert [] == list_differences(tmp_path / "cold/docs", project / "docs"), edit.__name__
 

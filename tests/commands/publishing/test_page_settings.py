@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from pathlib import Path
 from typing import Any
 
@@ -154,6 +155,5 @@ def test_without_requests_a_table_of_the_operations_stays_and_nobody_translates_
     assert "parameters.yaml" not in "".join(path.read_text(encoding="utf-8") for path in catalogs.glob("*.po"))
     assert 0 == apiglot("--project", imported, "check").exit_code
     assert 0 == exported.exit_code
-    assert "Read | <code>GET /apis/" in "".join(
-        path.read_text(encoding="utf-8") for path in (tmp_path / "en").rglob("*.md")
-    )
+    markdown = "".join(path.read_text(encoding="utf-8") for path in (tmp_path / "en").rglob("*.md"))
+    assert re.search(r"Read \| <code[^>]*>GET /apis/", markdown)
