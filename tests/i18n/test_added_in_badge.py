@@ -1,5 +1,7 @@
 """The badge with a field's first release follows "beta", "alpha" or "deprecated", and must not seem to date them."""
 
+import re
+
 import pytest
 from apiglot import Project
 from apiglot.document import phrases
@@ -29,7 +31,8 @@ def test_a_translation_of_the_former_wording_stays_translated(tmp_path):
     project = make_project(tmp_path, "en,it")
     catalog = po_file(project, "it", "ui")
     untranslated = 'msgid "added in {release}"\nmsgstr ""'
-    text = catalog.read_text(encoding="utf-8")
+    # The release that had the former wording wrote no checksums.
+    text = re.sub(r" msgid-\w{8}", "", catalog.read_text(encoding="utf-8"))
     catalog.write_text(
         text.replace(untranslated, 'msgid "since {release}"\nmsgstr "dalla {release}"'), encoding="utf-8"
     )
