@@ -52,7 +52,7 @@ def test_a_released_template_works_alone(tmp_path, release, name):
     shutil.copy(RELEASED / release / name, tmp_path / name)
 
     form = name.split("/")[1].partition(".")[0] if name.startswith("formats/") else "site"
-    for each in ("markdown", "hugo") if form == "shared" else (form,):
+    for each in ("markdown", "hugo") if form in {"shared", "credits", "standard_field"} else (form,):
         assert_complete(tmp_path, each)
 
 

@@ -65,7 +65,8 @@ def test_reviewed_text_stays_reviewed_and_published(upgraded, name, pages):
     current_pages = read_text(upgraded / name / pages, "*.md")
 
     assert shown
-    assert [text for text in shown if text not in current_pages] == []
+    # This label was false outside Kubernetes' own API, where another has replaced it.
+    assert [text for text in shown if text not in current_pages and "usually disabled by default" not in text] == []
     # Labels may be reworded or removed by a release, but the API's texts may not.
     labels = {entry.msgid for entry in polib.pofile(str(FROZEN / name / "locales/ui.pot"))}
     assert {msgid for msgid, _ in before - list_reviewed(upgraded / name)} <= labels

@@ -79,6 +79,7 @@ def init(
         title=_decode_title(title),
         site=not no_site,
         commit_pages=commit_pages,
+        layout="compact",
         on_created=print_files,
         on_imported=partial(_print_intake, run),
     )

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, Literal, Self, get_args
 
 from msgspec.structs import replace
 
-from apiglot.config import FILE_NAME, By, FormatName, Output, load_config, parse_config, require_choice
+from apiglot.config import FILE_NAME, By, FormatName, LayoutName, Output, load_config, parse_config, require_choice
 from apiglot.errors import ConfigError, ModelError
 from apiglot.file_plan import Plan, apply_plan, merge_plans, retry_if_changed, summarize_steps
 from apiglot.locking import lock_project, recover_project, write_project
@@ -86,6 +86,7 @@ class Project(ProjectState):
         title: str = "",
         site: bool = True,
         commit_pages: bool | None = None,
+        layout: LayoutName | None = None,
         on_created: Callable[[Sequence[str], Sequence[str]], None] | None = None,
         on_imported: Callable[[Intake], None] | None = None,
     ) -> Self:
@@ -98,6 +99,7 @@ class Project(ProjectState):
             title: The title of the site. Default: that of the imported API.
             site: False if the project only feeds exports or an existing site.
             commit_pages: False keeps the generated pages out of git. Default: False with `sources`, otherwise True.
+            layout: The `layout` setting. Default: "compact" with `sources`, otherwise "full".
             on_created: Called with the paths of the new files, and the steps that are left to do by hand.
             on_imported: Called with the results of importing `sources`, as `import_and_update` returns them.
         """
@@ -106,6 +108,9 @@ class Project(ProjectState):
 
         folder, patterns = Path(path), tuple(map(str, sources))
         parse_config(json.dumps({"locales": list(locales)}), where="locales")
+        # Programs that were written before there were layouts name no sources, and expect every message.
+        layout = layout or ("compact" if sources else "full")
+        require_choice(layout, get_args(LayoutName), where="layout")
         planning.refuse_existing_project(folder)
         new = NewProject(
             locales=tuple(locales),
@@ -113,6 +118,7 @@ class Project(ProjectState):
             site=site,
             commit_pages=not sources if commit_pages is None else commit_pages,
             sources=tuple(first_import.name_sources(folder, patterns).items()),
+            layout=layout,
         )
         imported = first_import.plan_first_import(folder, new, patterns) if sources else None
         if imported:

@@ -41,6 +41,8 @@ class NewProject(Record, frozen=True, kw_only=True):
     """The `commit_pages` setting."""
     sources: tuple[tuple[str, str], ...] = ()
     """The `sources` setting, as pairs of a name and a path."""
+    layout: str = "compact"
+    """The `layout` setting."""
 
 
 OF_THE_REPOSITORY = (".github/workflows/apiglot.yml", ".pre-commit-config.yaml")
@@ -90,6 +92,7 @@ def _render(template: str, new: NewProject, locale: str = "") -> str:
             below=new.below,
             site=new.site,
             commit_pages=new.commit_pages,
+            layout=new.layout,
             titles=dict(new.titles),
             sources=new.sources,
             package=new.package,
