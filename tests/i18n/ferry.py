@@ -5,6 +5,7 @@ from apiglot import Project
 
 from tests.i18n.chat_server import reverse_words
 from tests.i18n.projects import configure, invoke, read_entries, run, run_in_thread
+from tests.small_sources import use_full_layout
 
 FIELDS = {
     "berth": "The berth that the ferry leaves from.",
@@ -69,6 +70,7 @@ def translate(project, server, *options, code=0):
 def draft_external_secrets(data, project, server):
     """Draft a real API in imitated German, and return the number of its English words."""
     invoke("init", project, "--locales", "en,de")
+    use_full_layout(project)
     run(project, "import", data / "bench/external-secrets")
     words = sum(len(entry.msgid.split()) for _, entry in Project.load(project).list_untranslated("de"))
     server.follows_batches = True
