@@ -95,6 +95,52 @@ def test_the_revision_of_an_outdated_entry_is_not_published_after_another_change
     assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
 
 
+REVERSED = "Die Tür dieses Ofens darf während des Brennens nur von jemandem geöffnet werden, den keiner je nennt."
+
+
+def mix_two_entries(project, repository):
+    """Commit a merge that has the msgid of main above the wrapped translation of a branch."""
+    save_with_gettext(project)
+    git(repository, "init", "-qb", "main")
+    commit(repository)
+    git(project, "checkout", "-qb", "translator")
+    translate(project, MAY, GERMAN)
+    save_with_gettext(project)
+    commit(project)
+    git(project, "checkout", "-q", "main")
+    release(project, {"door": NEVER})
+    translate(project, NEVER, REVERSED)
+    run(project, "update")
+    save_with_gettext(project)
+    commit(project)
+    assert git(project, "merge", "--no-edit", "--strategy-option=theirs", "translator") == 0
+    assert read_entries(project, "de")[NEVER].msgstr == GERMAN
+
+
+@pytest.mark.parametrize("folder", ["", "docs"])
+def test_an_entry_that_a_merge_commit_mixed_is_outdated(tmp_path, folder):
+    (tmp_path / folder).mkdir(exist_ok=True)
+    project = make_project(tmp_path / folder, "en,de", FIRST | {"door": MAY} | LAST)
+    mix_two_entries(project, tmp_path)
+
+    run(project, "update")
+
+    entry = read_entries(project, "de")[NEVER]
+    assert (entry.state, entry.msgstr) == ("outdated", GERMAN)
+
+
+def test_a_person_can_approve_a_mixed_entry(tmp_path):
+    project = make_project(tmp_path, "en,de", FIRST | {"door": MAY} | LAST)
+    mix_two_entries(project, tmp_path)
+    run(project, "update")
+
+    translate(project, NEVER, GERMAN)
+    run(project, "update")
+    run(project, "update")
+
+    assert read_entries(project, "de")[NEVER].translated
+
+
 def move_to_another_group(project):
     crd = project / "lamp.yaml"
     crd.write_text(crd.read_text().replace("light.example.com", "heat.example.com"))

@@ -74,7 +74,9 @@ def test_twenty_one_word_edits_touch_twenty_messages_a_locale(official: Path, ap
 
     for locale in ("uk", "ko"):
         changed = git(official, "diff", "-U0", "--", f"locales/{locale}").splitlines()
-        kinds = [re.split(r' "|, | model/| for English', line)[0] for line in changed if re.match(r"[+-](?![+-])", line)]
+        kinds = [
+            re.split(r' "|, | model/| for English', line)[0] for line in changed if re.match(r"[+-](?![+-])", line)
+        ]
         # Each message gets its new English and checksum, the fuzzy flag, the previous English, a note and a record.
         expected = ("-msgid", "+msgid", "-#:", "+#:", "+#", "+#| msgid", f"+# {OUTDATED}", "+# Written")
         assert dict.fromkeys(expected, EDITED) == Counter(kinds)

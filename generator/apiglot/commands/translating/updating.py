@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from apiglot.bundled import bundled_path
 from apiglot.commands.publishing.labels import find_unused_labels
+from apiglot.commands.translating.mixed_entries import mark_mixed_entries
 from apiglot.commands.translating.reviewing import (
     TermUse,
     collect_drafts,
@@ -194,10 +195,9 @@ def _add_line_numbers(uses: Iterable[TermUse], project: ProjectState, plan: Plan
 def merge_project(project: ProjectState) -> Merged:
     """Merge a project's messages into its catalogs, in memory."""
     languages = project.languages
-    catalogs = languages.catalogs.readable()
-    return merge_catalogs(
-        catalogs.pots, catalogs.catalogs, languages.messages, languages.layout, languages.find_earlier_text
-    )
+    stored = languages.catalogs.readable()
+    catalogs = mark_mixed_entries(project.root, stored)
+    return merge_catalogs(stored.pots, catalogs, languages.messages, languages.layout, languages.find_earlier_text)
 
 
 def plan_catalogs(
