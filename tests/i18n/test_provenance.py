@@ -4,7 +4,7 @@ from functools import partial
 
 import polib
 import pytest
-from apiglot.i18n.entries import WRITTEN_FOR, Entry
+from apiglot.i18n.entries import DRAFT, WRITTEN_FOR, Entry
 from apiglot.i18n.proposals import add_proposal, proposal_note
 from apiglot.i18n.provenance import is_unedited_machine_draft, record_machine_draft
 from msgspec.structs import replace
@@ -145,7 +145,8 @@ def test_a_project_that_shares_the_catalogs_does_not_publish_an_unfinished_revis
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("edited", "is_reported"), [(0, True), (2, False)])
-def test_many_flags_that_vanish_without_an_edit_are_reported(tmp_path, edited, is_reported):
+@pytest.mark.parametrize("keeps_comments", [True, False])
+def test_many_flags_that_vanish_without_an_edit_are_reported(tmp_path, edited, is_reported, keeps_comments):
     before = {f"shelf{number}": f"Shelf {number} is cold." for number in range(4)}
     project = make_project(tmp_path, "en,de", before)
     for number, english in enumerate(before.values()):
@@ -155,9 +156,19 @@ def test_many_flags_that_vanish_without_an_edit_are_reported(tmp_path, edited, i
     catalog = polib.pofile(str(po_file(project, "de")))
     for position, found in enumerate(catalog.fuzzy_entries()):
         found.flags, found.previous_msgid = [], None
+        found.tcomment = found.tcomment if keeps_comments else ""
         found.msgstr = found.msgstr.replace("kalt", "heiß") if position < edited else found.msgstr
     catalog.save()
 
     assert ("warning flags-lost" in run(project, "check", "--only", "catalogs")) == is_reported
     assert ("4 outdated translations lost their fuzzy flag" in run(project, "update", "--quiet")) == is_reported
     assert all(read_entries(project, "de")[english].translated for english in after.values())
+    assert "flags-lost" not in run(project, "check", "--only", "catalogs")
+
+
+def test_a_persons_comment_that_starts_like_a_doubt_stays():
+    entry = Entry(msgid=OPEN, msgstr=GERMAN_OPEN, notes="Doubtful: is this the oven's door?")
+
+    assert entry.as_reviewed().notes == entry.notes
+    assert entry.remarks == (entry.notes,)
+    assert not entry.with_notes(DRAFT).as_fuzzy().as_reviewed().has_note(DRAFT)

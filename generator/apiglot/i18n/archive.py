@@ -11,13 +11,13 @@ from collections.abc import Container, Iterable
 from msgspec.structs import replace
 
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG
-from apiglot.i18n.entries import Catalog, Entry, MessageKey
+from apiglot.i18n.entries import AWAITS_REVIEW, Catalog, Entry, MessageKey
 from apiglot.i18n.messages import FLAG
 from apiglot.i18n.provenance import restore_original
 from apiglot.i18n.supplied import clear_supplied, has_own_text
 
-MANAGED_FLAGS = frozenset({FLAG, PLACEHOLDER_FLAG, "python-format"})
-"""The flags that follow from the msgid. All others belong to translators and their tools."""
+MANAGED_FLAGS = frozenset({FLAG, PLACEHOLDER_FLAG, AWAITS_REVIEW, "python-format"})
+"""The flags that Apiglot derives. All others belong to translators and their tools."""
 
 
 class Archive:
@@ -63,7 +63,18 @@ def add_to_archive(catalog: Catalog, entries: Iterable[Entry]) -> Catalog:
     for entry in entries:
         if not is_redundant(entry, stored):
             archive.add(entry)
-    return replace(catalog, entries=tuple(archive.list_entries()))
+    awaiting = [entry for entry in catalog.entries if AWAITS_REVIEW in entry.flags]
+    return replace(catalog, entries=tuple(mark_awaiting_review(archive.list_entries(), awaiting)))
+
+
+def mark_awaiting_review(archived: Iterable[Entry], awaiting: Iterable[Entry]) -> list[Entry]:
+    """Return the archived entries, with a flag on those that have the text of an entry that awaits review."""
+    texts = {entry.forms for entry in awaiting}
+    marked = []
+    for entry in archived:
+        flags = (*entry.flags, AWAITS_REVIEW) if entry.forms in texts else entry.flags
+        marked.append(replace(entry, flags=flags))
+    return marked
 
 
 def is_redundant(entry: Entry, stored: Container[tuple[str, ...]]) -> bool:

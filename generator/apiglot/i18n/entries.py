@@ -44,6 +44,8 @@ STATUS_NOTES = (
     STAND_IN,
     MAYBE_OUTDATED,
 )
+AWAITS_REVIEW = "apiglot-awaits-review"
+"""The flag of an archived text while an outdated entry has a copy of it. Platforms never rewrite the archive."""
 ALTERNATIVE = "Also translated as: "
 _PROPOSED_ALTERNATIVE = re.compile(rf"^{PROPOSED_FROM}.*?, (?:alternative|doubtful):(?: |$)", re.MULTILINE)
 
@@ -128,6 +130,11 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
         notes = self.as_reviewed().notes
         return tuple(filter(None, re.split(rf"\n(?={ALTERNATIVE.strip()})", notes)))
 
+    @property
+    def has_status(self) -> bool:
+        """Whether Apiglot has written status lines. It never writes a doubt alone, so such a line is a person's."""
+        return any(self.has_note(prefix) for prefix in STATUS_NOTES if prefix != DOUBTFUL)
+
     def has_note(self, prefix: str) -> bool:
         """Return whether a line of the translator's comment starts with the prefix."""
         return self.notes.startswith(prefix) or f"\n{prefix}" in self.notes
@@ -165,7 +172,8 @@ class Entry(Record, frozen=True, kw_only=True, gc=False):
             return self
         flags = tuple(flag for flag in self.flags if flag != "fuzzy")
         notes = _PROPOSED_ALTERNATIVE.sub(ALTERNATIVE, self.notes)
-        return replace(self, notes=notes, flags=flags, previous="").without_notes(*STATUS_NOTES)
+        entry = replace(self, notes=notes, flags=flags, previous="")
+        return entry.without_notes(*STATUS_NOTES) if self.has_status else entry
 
     def without_text(self) -> Entry:
         """Return an untranslated copy that keeps the remarks."""

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from apiglot.i18n.checks.finding import Finding, create_finding
 from apiglot.i18n.checks.registry import CHECKS
-from apiglot.i18n.entries import OUTDATED, WRITTEN_FOR, Catalog, Entry
+from apiglot.i18n.entries import AWAITS_REVIEW, OUTDATED, WRITTEN_FOR, Catalog, Entry
 from apiglot.i18n.provenance import read_provenance
 from apiglot.i18n.texts import ARCHIVE
 
@@ -17,11 +17,15 @@ _MANY = 3
 
 def check_lost_flags(catalogs: Sequence[Catalog]) -> Finding | None:
     """Return a warning if many of one locale's outdated entries are no longer fuzzy, although nobody edited them."""
-    archived = {entry.forms for catalog in catalogs if catalog.domain == ARCHIVE for entry in catalog.entries}
+    archived = [entry for catalog in catalogs if catalog.domain == ARCHIVE for entry in catalog.entries]
+    texts = {entry.forms for entry in archived}
+    awaiting = {entry.forms for entry in archived if AWAITS_REVIEW in entry.flags}
+    # Another message may rightly have the text that an outdated entry still has.
+    awaiting -= {entry.forms for catalog in catalogs for entry in catalog.entries if entry.state == "outdated"}
     unedited: list[tuple[Catalog, Entry]] = []
     for catalog in catalogs:
-        approved = (entry for entry in catalog.by_key.values() if entry.translated and entry.has_note(OUTDATED))
-        unedited += [(catalog, entry) for entry in approved if _is_unedited(entry, archived)]
+        approved = (entry for entry in catalog.by_key.values() if entry.translated and catalog.domain != ARCHIVE)
+        unedited += [(catalog, entry) for entry in approved if _is_unedited(entry, texts, awaiting)]
     if len(unedited) < _MANY:
         return None
 
@@ -30,7 +34,10 @@ def check_lost_flags(catalogs: Sequence[Catalog]) -> Finding | None:
     return create_finding(CHECK, catalog.where, advice, locale=catalog.locale, line=first.lineno, msgid=first.msgid)
 
 
-def _is_unedited(entry: Entry, archived: set[tuple[str, ...]]) -> bool:
+def _is_unedited(entry: Entry, archived: set[tuple[str, ...]], awaiting: set[tuple[str, ...]]) -> bool:
+    if not entry.has_note(OUTDATED):
+        # The export may have dropped the comments too.
+        return entry.forms in awaiting
     if entry.has_note(WRITTEN_FOR):
         return read_provenance(entry) is not None
     return entry.forms in archived

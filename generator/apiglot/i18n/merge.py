@@ -24,6 +24,7 @@ from apiglot.i18n.archive import (
     absorb_entry,
     choose_entry,
     is_redundant,
+    mark_awaiting_review,
     rank_entry,
 )
 from apiglot.i18n.built_in_review import make_copy
@@ -183,7 +184,8 @@ class _LocaleMerge:
         for domain, messages in _group_by_domain(self._messages):
             entries = [self._placed[message.key] for message in messages]
             yield _fit_plural_forms(layout.po(self._locale, domain, entries, existing.get(domain)))
-        if entries := self._archive.list_entries():
+        outdated = (entry for entry in self._placed.values() if entry.state == "outdated")
+        if entries := mark_awaiting_review(self._archive.list_entries(), outdated):
             yield layout.po(self._locale, ARCHIVE, entries, existing.get(ARCHIVE))
 
     def _index(self, catalog: Catalog) -> None:
@@ -302,6 +304,8 @@ class _LocaleMerge:
         if entry.has_text and entry.msgid_plural and entry.msgid_plural != message.msgid_plural:
             entry = entry.as_fuzzy().with_notes(OUTDATED)
         fuzzy = entry.has_text and entry.fuzzy
+        if entry.has_status and not entry.has_text:
+            entry = entry.without_notes(OUTDATED, DOUBTFUL, DRAFT, WRITTEN_FOR)
         foreign = (flag for flag in entry.flags if flag not in MANAGED_FLAGS and flag != "fuzzy")
         self._placed[message.key] = Entry(
             msgid=message.msgid,
@@ -312,7 +316,7 @@ class _LocaleMerge:
             flags=tuple(dict.fromkeys((*(["fuzzy"] if fuzzy else []), *message_flags(message), *foreign))),
             previous=entry.previous if fuzzy else "",
             comment=message.comment,
-            notes=entry.notes if entry.has_text else entry.without_notes(OUTDATED, DOUBTFUL, DRAFT, WRITTEN_FOR).notes,
+            notes=entry.notes,
             references=(message.file,),
         )
 

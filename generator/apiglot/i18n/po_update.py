@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from apiglot.errors import CatalogError
 from apiglot.i18n.catalogs import PLACEHOLDER_FLAG
-from apiglot.i18n.entries import Catalog, Entry
+from apiglot.i18n.entries import AWAITS_REVIEW, Catalog, Entry
 from apiglot.i18n.formats import read_format
 from apiglot.i18n.headers import header_problems
 from apiglot.i18n.po import format_entry, format_po, format_string, header_entry, read_po
@@ -67,7 +67,7 @@ def differ_only_in_hints(before: bytes, after: bytes) -> bool:
     def strip_hints(stored: Entry) -> tuple[object, ...]:
         entry = interpret_entry(stored)
         entry = entry if entry.has_text and entry.fuzzy else entry.as_reviewed()
-        flags = tuple(flag for flag in entry.flags if flag != PLACEHOLDER_FLAG)
+        flags = tuple(flag for flag in entry.flags if flag not in {PLACEHOLDER_FLAG, AWAITS_REVIEW})
         return _content(replace(entry, flags=flags, comment="", references=()))
 
     old, new = (set(map(strip_hints, read_po(data, "", "").entries)) for data in (before, after))
