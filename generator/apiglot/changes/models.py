@@ -173,8 +173,9 @@ def _index_operations(api: Api) -> dict[str, tuple[Operation, Location]]:
 
     for operation in api.discovery:
         _, version = parse_group_version(operation)
-        is_rest = operation.tag or not api.resources
-        location = Location(stage=get_stage(version), direction="both" if is_rest else "")
+        # Without kinds, only the direction can tell how a type is used.
+        has_direction = operation.is_rest or not api.resources
+        location = Location(stage=get_stage(version), direction="both" if has_direction else "")
         operations[operation.request] = operation, location
     return operations
 

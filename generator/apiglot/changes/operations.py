@@ -121,6 +121,8 @@ def _compare_operation(
         base = replace(base, id=revision.id)
     if _mixes_model_formats(base, revision):
         base, revision = _strip_to_format_1(base), _strip_to_format_1(revision)
+    if base.tag and revision.tag and base.is_rest != revision.is_rest:
+        base, revision = _strip_rest_attributes(base), _strip_rest_attributes(revision)
     remaining = base
     if location.direction and knows_each_response(base) and knows_each_response(revision):
         yield from compare_response_media_types(base, revision, location)
@@ -177,6 +179,13 @@ def _strip_to_format_1(operation: Operation) -> Operation:
     body = operation.body and replace(operation.body, facts=None, examples=())
     responses = tuple(replace(response, facts=None, headers=(), examples=()) for response in operation.responses)
     return replace(operation, servers=(), security=(), body=body, responses=responses)
+
+
+def _strip_rest_attributes(operation: Operation) -> Operation:
+    """Remove the attributes that an import does not store for a Kubernetes operation, where they are unknown."""
+    body = operation.body and replace(operation.body, content=())
+    responses = tuple(replace(response, content=()) for response in operation.responses)
+    return replace(operation, servers=(), server_defaults=(), security=(), body=body, responses=responses)
 
 
 def _strip_serialization(parameter: Parameter) -> Parameter:
@@ -347,5 +356,6 @@ OPERATION: tuple[Comparison, ...] = (
     media_type_row("produces"),
     (("servers", "server_defaults", "security"), None),
     (("method", "path", "parameters", "body", "responses", "tag", "other_tags", "badges", "source"), None),
+    (("api_type",), None),
 )
 """How each attribute of an operation is compared."""

@@ -101,7 +101,7 @@ def kubectl_verb(operation: Operation, resource: Resource) -> str:
 
 def raw_commands(operation: Operation) -> tuple[str, ...]:
     """Return the commands for an operation that belongs to no kind. A REST API gets only curl."""
-    kubectl = _kubectl_raw(operation) if _is_kubernetes(operation) else ()
+    kubectl = () if operation.is_rest else _kubectl_raw(operation)
     return (*kubectl, _curl(operation))
 
 
@@ -124,10 +124,6 @@ def subresource_path(operation: Operation, resource: Resource) -> tuple[str, ...
         return ()
     last = len(segments) - 1 - segments[::-1].index(resource.plural)
     return tuple(segments[last + 2 :])
-
-
-def _is_kubernetes(operation: Operation) -> bool:
-    return not operation.tag or operation.path.startswith("/apis/")
 
 
 def _kubectl(operation: Operation, resource: Resource, name: str, segments: tuple[str, ...]) -> Iterator[str]:
@@ -176,7 +172,7 @@ def _kubectl_raw(operation: Operation) -> Iterator[str]:
 def _curl(operation: Operation, query: str = "") -> str:
     method = {"GET": "", "HEAD": "--head "}.get(operation.method, f"-X {operation.method} ")
     words = [f'curl {method}"$APISERVER{_path(operation)}{query}"', '-H "Authorization: Bearer $TOKEN"']
-    if _is_kubernetes(operation):
+    if not operation.is_rest:
         words[-1] += ' --cacert "$CACERT"'
     if operation.body and operation.method in {"POST", "PUT", "PATCH"}:
         content_type = _content_type(operation)

@@ -20,7 +20,8 @@ Number = int | float
 ListType = Literal["atomic", "set", "map"]
 MapType = Literal["atomic", "granular"]
 
-_GROUP_PATH = re.compile(r"/apis/[^/{}]+/v\d")
+GROUP_PATH = re.compile(r"/apis/[^/{}]+/v\d")
+"""The start of the paths of a group version, on a Kubernetes API server."""
 _REASONS = {str(status.value): status.phrase for status in HTTPStatus}
 
 
@@ -367,6 +368,8 @@ class Operation(Record, frozen=True, kw_only=True):
     """Operations without a kind share one page per tag. Empty for an API server's discovery endpoints."""
     other_tags: tuple[str, ...] = ()
     """The further tags of a REST operation, whose pages link to it."""
+    api_type: Literal["", "rest", "kubernetes"] = ""
+    """The kind of API that an operation with a tag is in, which decides its layout and commands. The import sets it."""
 
     @property
     def request(self) -> str:
@@ -381,7 +384,12 @@ class Operation(Record, frozen=True, kw_only=True):
     @property
     def is_rest(self) -> bool:
         """Whether it belongs to an ordinary HTTP API, and not to a Kubernetes API server."""
-        return bool(self.tag) and not _GROUP_PATH.match(self.path)
+        if not self.tag:
+            return False
+        if self.api_type:
+            return self.api_type == "rest"
+        # Imports before model format 5 recorded nothing, and removed the servers and credentials of these paths.
+        return not GROUP_PATH.match(self.path)
 
     def list_content(self, payload: Body | Response) -> tuple[MediaType, ...]:
         """Return the formats of the body or of one response, each with its type and constraints filled in.

@@ -12,6 +12,7 @@ from apiglot.errors import SourceConflictError
 from apiglot.model.api import Api, CommonDefinition, Definition, Operation, Parameter, Resource, Source, Tag
 from apiglot.model.files import sort_model
 from apiglot.model.types import GroupVersionKind, version_priority
+from apiglot.sources.api_types import classify_operation, find_independent_sources, find_kubernetes_sources
 from apiglot.sources.crd import CustomResource
 from apiglot.sources.documents import ParsedDocument, named_schemas
 from apiglot.sources.keywords import join_paragraphs, read_selectable_fields
@@ -19,7 +20,7 @@ from apiglot.sources.openapi import ParsedOperation
 from apiglot.sources.ownership import Ownership, assign_pages
 from apiglot.sources.packages import label_pages
 from apiglot.sources.parameter_keys import assign_keys, reuse_hashed_keys
-from apiglot.sources.paths import Uses, choose_tag, group_by_resource, infer_kinds, parse_path
+from apiglot.sources.paths import Uses, group_by_resource, infer_kinds, parse_path
 from apiglot.sources.report import Notes
 
 # Groups such as snapshot.storage.k8s.io give names with the same prefix, so only the known repositories count.
@@ -140,7 +141,9 @@ def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> Api:
 
     `held` has the parameters that are already in the project. The operations of CRDs reuse them.
     """
-    parts.definitions, stated = infer_kinds(parts.definitions, tuple(parts.operations.values()))
+    parsed = tuple(parts.operations.values())
+    independent = find_independent_sources(parts.sources, (found.operation for found in parsed), parts.definitions)
+    parts.definitions, stated = infer_kinds(parts.definitions, parsed, skipped_sources=independent)
     derived = [
         found
         for custom in parts.customs.values()
@@ -159,10 +162,9 @@ def assemble_model(parts: Parts, held: tuple[Parameter, ...] = ()) -> Api:
     ]
     pages, others = _assign_operations(operations, parts)
     owners = assign_pages(parts.definitions, [page.definition for page in pages], parts.roots)
-    # Paths such as /version and /healthz are only discovery endpoints on a Kubernetes API server.
-    kubernetes = {parts.origins[name].source for name, each in parts.definitions.items() if each.kinds}
-    kubernetes |= {name for name, source in parts.sources.items() if source.title == "Kubernetes"}
-    others = [replace(each, tag=choose_tag(each, kubernetes=each.source in kubernetes)) for each in others]
+    api_servers = find_kubernetes_sources(parts.sources.values(), (found.operation for found in stated))
+    others = [classify_operation(each, api_servers) for each in others]
+    kubernetes = api_servers | {parts.origins[name].source for name, each in parts.definitions.items() if each.kinds}
     kubernetes -= {each.source for each in others if each.is_rest}
     # An operation that was derived from a CRD has no position in a document.
     written = (each for each in others if (each.path, each.method) in parts.operations)

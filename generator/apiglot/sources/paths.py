@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Container, Iterable, Iterator, Mapping
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -99,12 +99,16 @@ def group_by_resource(operations: Iterable[Operation]) -> dict[tuple[str, str, s
 
 
 def infer_kinds(
-    definitions: dict[str, Definition], operations: tuple[ParsedOperation, ...]
+    definitions: dict[str, Definition], operations: tuple[ParsedOperation, ...], skipped_sources: Container[str] = ()
 ) -> tuple[dict[str, Definition], tuple[ParsedOperation, ...]]:
-    """Return the definitions and operations with the kinds and actions that their paths imply."""
+    """Return the definitions and operations with the kinds and actions that their paths imply.
+
+    The operations of `skipped_sources` imply none.
+    """
+    candidates = (found.operation for found in operations if found.operation.source not in skipped_sources)
     kinds: defaultdict[str, set[GroupVersionKind]] = defaultdict(set)
     served: dict[tuple[str, str, str], GroupVersionKind] = {}
-    for resource, uses in group_by_resource(found.operation for found in operations).items():
+    for resource, uses in group_by_resource(candidates).items():
         if any(operation.kind for _, operation in uses) or not (name := _find_object_type(uses, definitions)):
             continue
         for each in (name, *_find_list_types(name, uses, definitions)):
