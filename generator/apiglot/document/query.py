@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections import deque
 from collections.abc import Iterator
 from difflib import get_close_matches
 from typing import NamedTuple
@@ -30,9 +31,13 @@ _API_VERSION = re.compile(r"(?:[\w.-]+/)?v\d\w*", re.ASCII)
 _MAX_LISTED_FIELDS = 60
 _MAX_SEARCH_DEPTH = 4
 """How many levels are searched for a field that was given without its parents."""
+_MAX_REPEATING_FIELDS = 5000
+"""The length up to which a recursive listing repeats the fields of a type at each use. A Pod has about 1,000."""
+_MAX_LISTED_DEPTH = 100
 _MIN_SIMILARITY = 0.7
 
-_Overrides = dict[tuple[str, ...], Brief]
+_Path = tuple[str, ...]
+_Overrides = dict[_Path, Brief]
 """The fields whose facts at some path of a kind differ from those in their type, by that path."""
 
 
@@ -151,22 +156,47 @@ def _parse_query(query: str) -> tuple[str, list[str]]:
 def list_fields(reference: Reference, answer: Answer, *, recursive: bool = False) -> tuple[FieldTree, ...]:
     """Return the fields of an answer, each with the facts that hold at its path.
 
-    With `recursive`, nested fields are included until a type contains itself.
+    With `recursive`, nested fields are included until a type contains itself. Types that link to each other have
+    too many paths for that, so in a very long listing each type is expanded only once, at its shortest path.
     """
     if not answer.type:
         return ()
     overrides = _path_overrides(reference, answer)
+    expanded: set[_Path] = set()
+    if recursive:
+        for path, count in _iter_nested_types(reference, answer.type, answer.path, once=False):
+            if count > _MAX_REPEATING_FIELDS:
+                expanded = {path for path, _ in _iter_nested_types(reference, answer.type, answer.path, once=True)}
+                break
+            expanded.add(path)
 
-    def expand(field: Brief, parent_path: tuple[str, ...], enclosing_types: tuple[str, ...]) -> FieldTree:
+    def expand(field: Brief, parent_path: _Path) -> FieldTree:
         path = (*parent_path, field.name)
         brief = overrides.get(path, field)
-        field_type = reference.types.get(field.target)
-        if not recursive or field_type is None or field.target in enclosing_types:
+        if path not in expanded:
             return FieldTree(brief, None)
-        children = [expand(child, path, (*enclosing_types, field.target)) for child in field_type.fields]
-        return FieldTree(brief, tuple(children))
+        return FieldTree(brief, tuple(expand(child, path) for child in reference.types[field.target].fields))
 
-    return tuple(expand(field, answer.path, ()) for field in answer.type.fields)
+    return tuple(expand(field, answer.path) for field in answer.type.fields)
+
+
+def _iter_nested_types(
+    reference: Reference, root: TypeBrief, start: _Path, *, once: bool
+) -> Iterator[tuple[_Path, int]]:
+    """Yield the path of each field to expand, shortest first, with the number of nested fields up to there."""
+    seen = {name for name, type_ in reference.types.items() if type_.itself is root.itself}
+    waiting: deque[tuple[TypeBrief, _Path, tuple[str, ...]]] = deque([(root, start, ())])
+    count = 0
+    while waiting:
+        owner, path, enclosing_types = waiting.popleft()
+        for field in owner.fields if len(enclosing_types) < _MAX_LISTED_DEPTH else ():
+            field_type = reference.types.get(field.target)
+            if field_type is None or field.target in (seen if once else enclosing_types):
+                continue
+            seen.add(field.target)
+            count += len(field_type.fields)
+            waiting.append((field_type, (*path, field.name), (*enclosing_types, field.target)))
+            yield (*path, field.name), count
 
 
 def _path_overrides(reference: Reference, answer: Answer) -> _Overrides:
